@@ -115,6 +115,7 @@ func New(o Options) *Gateway {
 		Exporter: export.Exporter{Backend: o.Backend}, Uses: &service.Uses{Backend: o.Backend}, Logger: o.Logger, Mail: o.Mail, Outgoing: o.Outgoing, Hooks: o.Hooks, PausedMail: o.PausedMail, Bans: func() *bans.State { return g.hub.Bans() }}
 	env.Starts.Rate, env.Starts.Burst = float64(l.StartsHour)/3600, max(1, l.StartsHour/2)
 	env.InboxStarts.Rate, env.InboxStarts.Burst = 1, 1 // only inboxes with a limit of their own are counted
+	env.Attach = store.Attach
 	g.service = env
 	g.notify(env)
 	starts := session.StartsAMinute(l.StartsMinute)

@@ -31,6 +31,7 @@ var allowed = map[string]string{
 	"create_api_key": "d", "api_keys": "d", "revoke_api_key": "d",
 	"put_webhook": "d", "webhooks": "d", "test_webhook": "d", "attempts": "d",
 	"rotate_secret": "d", "rotate_token": "d", "delete_integration": "d",
+	"put_channel": "d", "channels": "d", "receive": "d", "report_delivery": "d", "resend": "asd",
 	"original_mail": "asd", "set_aside_mails": "sd", "set_aside_original": "sd", "accept_mail": "sd", "erase_set_aside_mails": "sd", "accepted_senders": "sd", "remove_accepted_senders": "sd",
 	"pause_status": "d", "resume_outbound": "d",
 	"stream":      "asd",
@@ -111,7 +112,15 @@ func bodyOf(cmd, conv, contact string) any {
 		return protocol.SetSkills{Conv: conv, Skills: []protocol.Requirement{}}
 	case "set_priority":
 		return protocol.SetPriority{Conv: conv, Priority: "high"}
-	case "delete_message":
+	case "put_channel":
+		return protocol.PutChannel{Kind: "api"}
+	case "channels":
+		return protocol.Empty{}
+	case "receive":
+		return protocol.Receive{Inbox: id.Format(id.Inbox, gatewaytest.Inbox)}
+	case "report_delivery":
+		return protocol.ReportDelivery{Status: "read"}
+	case "delete_message", "resend":
 		return protocol.OfMessage{Conv: conv, Seq: 2}
 	case "viewing":
 		return protocol.Viewing{Conv: conv, On: true}

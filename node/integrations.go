@@ -4,6 +4,8 @@ import (
 	"context"
 
 	"parley/actors"
+	"parley/channel/messaging"
+	"parley/engine/channel"
 	"parley/engine/id"
 )
 
@@ -12,11 +14,19 @@ func (n *Node) handlers() []actors.Handler {
 	all := []actors.Handler{
 		n.sender.Handler(),
 		n.hooks.Handler(),
+		n.replies.Handler(),
 	}
 	for i := range all {
 		all[i].Paused = n.Paused
 	}
 	return all
+}
+
+// channelKinds returns what sends the replies of each kind of messaging channel.
+func (n *Node) channelKinds() map[string]messaging.Kind {
+	return map[string]messaging.Kind{
+		channel.API.Via: messaging.API{Hooks: n.hooks},
+	}
 }
 
 // questionAttempts asks a node for its latest requests to integrations.

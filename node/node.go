@@ -19,6 +19,7 @@ import (
 	"parley/channel/mail"
 	"parley/channel/mail/send"
 	"parley/channel/mail/text"
+	"parley/channel/messaging"
 	"parley/cluster/journal"
 	"parley/cluster/replica"
 	"parley/config"
@@ -50,6 +51,7 @@ type Node struct {
 	sender    *send.Sender
 	outgoing  *outgoing.Client
 	hooks     *webhook.Sender
+	replies   *messaging.Sender
 	checks    ops.Checks
 	server    *http.Server
 	stopOps   func() error
@@ -219,6 +221,7 @@ func (n *Node) openCore(store *journal.Store, registry prometheus.Registerer) (e
 	o := &n.opts
 	n.sender = send.New(changed(send.Options{Now: o.Now, Zone: zone.OrUTC, ChatURL: n.conf.PublicURL, Clustered: o.Clustered, Logger: n.log}, o.Mail))
 	n.hooks = webhook.New(webhook.Options{Client: n.outgoing, Now: o.Now, Logger: n.log, Registerer: registry, AskOthers: n.askAttempts})
+	n.replies = &messaging.Sender{Now: o.Now, Kinds: n.channelKinds()}
 	a := actornode.Options{
 		Handlers: n.handlers(),
 		Types:    o.Types, Newest: uint32(o.NewestVersion), ClusterVersion: n.clusterVersion,
@@ -250,6 +253,7 @@ func (n *Node) openCore(store *journal.Store, registry prometheus.Registerer) (e
 	}
 	n.actors, n.sender.Backend = n.core.Actors, n.core.Actors
 	n.hooks.Backend = n.core.Actors
+	n.replies.Backend = n.core.Actors
 	n.purges.Log = n.replicas
 	return nil
 }

@@ -33,6 +33,8 @@ type Command struct {
 	// Waits is set if the command waits for another system or for news. A session limits such commands separately, so that they keep
 	// no other one from running.
 	Waits bool
+	// InlineFiles is set if the body can contain files in Base64, so that it may be larger over REST than that of other commands.
+	InlineFiles bool
 }
 
 // Kind is how a command is executed.

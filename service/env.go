@@ -24,6 +24,8 @@ type Env struct {
 	TextLimit int // code points of a message
 	// Files checks the files that a message names and determines their properties. It reads files and may block.
 	Files func(ctx context.Context, who event.Author, v *conv.View, named []protocol.File) ([]*conv.Attachment, *protocol.Error)
+	// Attach stores a file that a channel has received. It returns nil for one that no message can have. It may block.
+	Attach func(conversation id.ID, by event.Author, name string, content []byte) (*conv.Attachment, error)
 	// Sent is called with the files of a message once the message is accepted. It does not block.
 	Sent func(conversation id.ID, named []*conv.Attachment)
 	// Carry copies files from one conversation to another. It may block.

@@ -3,6 +3,7 @@ package service
 import (
 	"context"
 	"errors"
+	"strconv"
 	"strings"
 	"time"
 
@@ -76,6 +77,9 @@ func (x *Exec) refused(a *actors.Answer) *protocol.Error {
 	}
 	if d := a.Refusal.Detail; a.Refusal.Code == entity.ErrUnknownSkill.Code {
 		e = unknownSkill(d)
+	}
+	if limit, err := strconv.Atoi(a.Refusal.Detail); err == nil && (code == protocol.TextTooLong || code == protocol.TooLarge) {
+		e = beyondChannel(a.Refusal.Code, limit)
 	}
 	if d := a.Refusal.Detail; code == "overflow_cycle" {
 		e = e.Say("The overflow would lead in a circle: %s. Remove one of these steps.", d).With("path", d)

@@ -46,12 +46,10 @@ func (e *Env) MessageLimit() int { return min(e.TextLimit, conversation.MaxText)
 //
 // Errors: banned, also if the customer of answered is banned (F31), busy, and those of the backend.
 func (e *Env) Sender(ctx context.Context, inbox id.ID, address string, answered *conv.View) (*Sender, *protocol.Error) {
-	// Env.Bans is empty for a moment after the start of a node, which is when the messages that have waited arrive.
-	stored, bad := e.Backend.View(ctx, bans.All)
-	if bad != nil { // whatever the reason is, it concerns every sender, so all messages wait
-		return nil, protocol.NewError(protocol.Busy).After(retryAfter).Say("The bans cannot be read at the moment.")
+	all, err := e.storedBans(ctx)
+	if err != nil {
+		return nil, err
 	}
-	all := bans.Follow(stored.(*ban.View))
 	banned := func(c id.ID) *protocol.Error { return e.bannedBy(all, &Caller{Role: Customer, ID: c}) }
 	s := &Sender{Contact: contact.ByEmail(e.Backend.Derive, address), env: e, inbox: inbox, address: address}
 	for _, c := range []id.ID{s.Contact, id.FromBytes(answered.GetContact())} {
@@ -69,6 +67,17 @@ func (e *Env) Sender(ctx context.Context, inbox id.ID, address string, answered 
 		}
 	}
 	return s, nil
+}
+
+// storedBans reads the bans. Env.Bans is empty for a moment after the start of a node, which is when the messages that have waited arrive.
+//
+// Errors: busy.
+func (e *Env) storedBans(ctx context.Context) (*bans.State, *protocol.Error) {
+	stored, bad := e.Backend.View(ctx, bans.All)
+	if bad != nil { // whatever the reason is, it concerns every sender, so all messages wait
+		return nil, protocol.NewError(protocol.Busy).After(retryAfter).Say("The bans cannot be read at the moment.")
+	}
+	return bans.Follow(stored.(*ban.View)), nil
 }
 
 // consider applies the ban or the muted conversation of a record that has the sender's address, if it is proven to be the sender's.
@@ -199,8 +208,13 @@ func (e *Env) MailFailed(ctx context.Context, key, c id.ID, failed *conv.MailFai
 
 // askAsSystem sends a command of the cluster itself, and waits for its answer. key may be zero.
 func (e *Env) askAsSystem(ctx context.Context, target id.Ref, key id.ID, body event.Message) (event.Message, *protocol.Error) {
+	return e.askAs(ctx, event.System, target, key, body)
+}
+
+// askAs is askAsSystem for any author.
+func (e *Env) askAs(ctx context.Context, by event.Author, target id.Ref, key id.ID, body event.Message) (event.Message, *protocol.Error) {
 	done := make(chan actors.Answer, 1)
-	e.Backend.Ask(actors.Ask{Target: target, By: event.System, Key: key, Body: body, Done: func(a actors.Answer) { done <- a }})
+	e.Backend.Ask(actors.Ask{Target: target, By: by, Key: key, Body: body, Done: func(a actors.Answer) { done <- a }})
 	select {
 	case a := <-done:
 		got := (&Exec{Env: e, Caller: &Caller{}}).answered(&a)

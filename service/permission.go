@@ -57,6 +57,7 @@ var (
 	agentManage         = permission(Permission{Name: "agent.manage", Role: Administrator, Summary: "Create and change agents, their passwords and sign-in links. This gives access to any account."})
 	configRead          = permission(Permission{Name: "config.read", Role: Agent, Summary: "Read the configuration."})
 	configEdit          = permission(Permission{Name: "config.edit", Role: Administrator, Summary: "Change settings, pools, inboxes, e-mail accounts, labels, attributes, rules and policies."})
+	channelUse          = permission(Permission{Name: "channel.use", Role: Administrator, AllQueues: true, Summary: "Pass on the messages of customers in API channels, and report the delivery of replies."})
 	auditRead           = permission(Permission{Name: "audit.read", Role: Administrator, Summary: "Read the audit log."})
 	apiKeyManage        = permission(Permission{Name: "api_key.manage", Role: Administrator, Summary: "Create, list and revoke API keys."})
 	integrationManage   = permission(Permission{Name: "integration.manage", Role: Administrator, AllQueues: true, Summary: "Set up webhooks, bots, channels and panels. This gives access to all conversations."})
@@ -68,7 +69,7 @@ var (
 var integrationPermissions = map[centre.KeyUse][]*Permission{
 	centre.KeyUse_OF_BOT: {},
 
-	centre.KeyUse_OF_CHANNEL: {},
+	centre.KeyUse_OF_CHANNEL: {channelUse},
 }
 
 // findPermission returns a permission by its name, or nil if there is none.
@@ -82,12 +83,12 @@ func findPermission(name string) *Permission {
 // can reports whether an agent or a program has a permission. Nobody has the permission nil.
 func (c *Caller) can(p *Permission) bool {
 	switch {
+	case c.Key.GetUse() != centre.KeyUse_PROGRAM:
+		return slices.Contains(integrationPermissions[c.Key.Use], p)
 	case p == nil || c.Role < p.Role:
 		return false
 	case c.Key == nil:
 		return true
-	case c.Key.Use != centre.KeyUse_PROGRAM:
-		return slices.Contains(integrationPermissions[c.Key.Use], p)
 	case p.Personal || p.AllQueues && len(c.Key.Queues) > 0:
 		return false
 	}

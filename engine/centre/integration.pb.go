@@ -354,6 +354,9 @@ func (*Bot) Descriptor() ([]byte, []int) {
 // Connector links an inbox to a messaging channel.
 type Connector struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
+	Inbox         []byte                 `protobuf:"bytes,1,opt,name=inbox,proto3" json:"inbox,omitempty"`
+	Kind          string                 `protobuf:"bytes,2,opt,name=kind,proto3" json:"kind,omitempty"` // the Via of a messaging channel in engine/channel, such as api
+	Capabilities  *Capabilities          `protobuf:"bytes,3,opt,name=capabilities,proto3" json:"capabilities,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -388,6 +391,96 @@ func (*Connector) Descriptor() ([]byte, []int) {
 	return file_engine_centre_integration_proto_rawDescGZIP(), []int{4}
 }
 
+func (x *Connector) GetInbox() []byte {
+	if x != nil {
+		return x.Inbox
+	}
+	return nil
+}
+
+func (x *Connector) GetKind() string {
+	if x != nil {
+		return x.Kind
+	}
+	return ""
+}
+
+func (x *Connector) GetCapabilities() *Capabilities {
+	if x != nil {
+		return x.Capabilities
+	}
+	return nil
+}
+
+// Capabilities are the limits of the replies in a messaging channel. An absent limit means that only those of parley apply.
+type Capabilities struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	MaxLength     *uint32                `protobuf:"varint,1,opt,name=max_length,json=maxLength,proto3,oneof" json:"max_length,omitempty"`            // code points of the text
+	MaxFileBytes  *int64                 `protobuf:"varint,2,opt,name=max_file_bytes,json=maxFileBytes,proto3,oneof" json:"max_file_bytes,omitempty"` // 0 = no files
+	MaxButtons    *uint32                `protobuf:"varint,3,opt,name=max_buttons,json=maxButtons,proto3,oneof" json:"max_buttons,omitempty"`         // 0 = no buttons
+	WindowMs      int64                  `protobuf:"varint,4,opt,name=window_ms,json=windowMs,proto3" json:"window_ms,omitempty"`                     // replies are allowed for so long after the customer's last message; 0 = always
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Capabilities) Reset() {
+	*x = Capabilities{}
+	mi := &file_engine_centre_integration_proto_msgTypes[5]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Capabilities) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Capabilities) ProtoMessage() {}
+
+func (x *Capabilities) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_centre_integration_proto_msgTypes[5]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Capabilities.ProtoReflect.Descriptor instead.
+func (*Capabilities) Descriptor() ([]byte, []int) {
+	return file_engine_centre_integration_proto_rawDescGZIP(), []int{5}
+}
+
+func (x *Capabilities) GetMaxLength() uint32 {
+	if x != nil && x.MaxLength != nil {
+		return *x.MaxLength
+	}
+	return 0
+}
+
+func (x *Capabilities) GetMaxFileBytes() int64 {
+	if x != nil && x.MaxFileBytes != nil {
+		return *x.MaxFileBytes
+	}
+	return 0
+}
+
+func (x *Capabilities) GetMaxButtons() uint32 {
+	if x != nil && x.MaxButtons != nil {
+		return *x.MaxButtons
+	}
+	return 0
+}
+
+func (x *Capabilities) GetWindowMs() int64 {
+	if x != nil {
+		return x.WindowMs
+	}
+	return 0
+}
+
 // Panel shows the company's data beside a conversation.
 type Panel struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -398,7 +491,7 @@ type Panel struct {
 
 func (x *Panel) Reset() {
 	*x = Panel{}
-	mi := &file_engine_centre_integration_proto_msgTypes[5]
+	mi := &file_engine_centre_integration_proto_msgTypes[6]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -410,7 +503,7 @@ func (x *Panel) String() string {
 func (*Panel) ProtoMessage() {}
 
 func (x *Panel) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_centre_integration_proto_msgTypes[5]
+	mi := &file_engine_centre_integration_proto_msgTypes[6]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -423,7 +516,7 @@ func (x *Panel) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Panel.ProtoReflect.Descriptor instead.
 func (*Panel) Descriptor() ([]byte, []int) {
-	return file_engine_centre_integration_proto_rawDescGZIP(), []int{5}
+	return file_engine_centre_integration_proto_rawDescGZIP(), []int{6}
 }
 
 func (x *Panel) GetInboxes() [][]byte {
@@ -462,8 +555,21 @@ const file_engine_centre_integration_proto_rawDesc = "" +
 	"stopped_at\x18\x03 \x01(\x03R\tstoppedAt\x12\x1f\n" +
 	"\vstopped_why\x18\x04 \x01(\tR\n" +
 	"stoppedWhy\"\x05\n" +
-	"\x03Bot\"\v\n" +
-	"\tConnector\"!\n" +
+	"\x03Bot\"v\n" +
+	"\tConnector\x12\x14\n" +
+	"\x05inbox\x18\x01 \x01(\fR\x05inbox\x12\x12\n" +
+	"\x04kind\x18\x02 \x01(\tR\x04kind\x12?\n" +
+	"\fcapabilities\x18\x03 \x01(\v2\x1b.parley.centre.CapabilitiesR\fcapabilities\"\xd2\x01\n" +
+	"\fCapabilities\x12\"\n" +
+	"\n" +
+	"max_length\x18\x01 \x01(\rH\x00R\tmaxLength\x88\x01\x01\x12)\n" +
+	"\x0emax_file_bytes\x18\x02 \x01(\x03H\x01R\fmaxFileBytes\x88\x01\x01\x12$\n" +
+	"\vmax_buttons\x18\x03 \x01(\rH\x02R\n" +
+	"maxButtons\x88\x01\x01\x12\x1b\n" +
+	"\twindow_ms\x18\x04 \x01(\x03R\bwindowMsB\r\n" +
+	"\v_max_lengthB\x11\n" +
+	"\x0f_max_file_bytesB\x0e\n" +
+	"\f_max_buttons\"!\n" +
 	"\x05Panel\x12\x18\n" +
 	"\ainboxes\x18\x01 \x03(\fR\ainboxesB\x16Z\x14parley/engine/centreb\x06proto3"
 
@@ -479,26 +585,28 @@ func file_engine_centre_integration_proto_rawDescGZIP() []byte {
 	return file_engine_centre_integration_proto_rawDescData
 }
 
-var file_engine_centre_integration_proto_msgTypes = make([]protoimpl.MessageInfo, 6)
+var file_engine_centre_integration_proto_msgTypes = make([]protoimpl.MessageInfo, 7)
 var file_engine_centre_integration_proto_goTypes = []any{
-	(*Integration)(nil), // 0: parley.centre.Integration
-	(*Salts)(nil),       // 1: parley.centre.Salts
-	(*Webhook)(nil),     // 2: parley.centre.Webhook
-	(*Bot)(nil),         // 3: parley.centre.Bot
-	(*Connector)(nil),   // 4: parley.centre.Connector
-	(*Panel)(nil),       // 5: parley.centre.Panel
+	(*Integration)(nil),  // 0: parley.centre.Integration
+	(*Salts)(nil),        // 1: parley.centre.Salts
+	(*Webhook)(nil),      // 2: parley.centre.Webhook
+	(*Bot)(nil),          // 3: parley.centre.Bot
+	(*Connector)(nil),    // 4: parley.centre.Connector
+	(*Capabilities)(nil), // 5: parley.centre.Capabilities
+	(*Panel)(nil),        // 6: parley.centre.Panel
 }
 var file_engine_centre_integration_proto_depIdxs = []int32{
 	1, // 0: parley.centre.Integration.salts:type_name -> parley.centre.Salts
 	2, // 1: parley.centre.Integration.webhook:type_name -> parley.centre.Webhook
 	3, // 2: parley.centre.Integration.bot:type_name -> parley.centre.Bot
 	4, // 3: parley.centre.Integration.connector:type_name -> parley.centre.Connector
-	5, // 4: parley.centre.Integration.panel:type_name -> parley.centre.Panel
-	5, // [5:5] is the sub-list for method output_type
-	5, // [5:5] is the sub-list for method input_type
-	5, // [5:5] is the sub-list for extension type_name
-	5, // [5:5] is the sub-list for extension extendee
-	0, // [0:5] is the sub-list for field type_name
+	6, // 4: parley.centre.Integration.panel:type_name -> parley.centre.Panel
+	5, // 5: parley.centre.Connector.capabilities:type_name -> parley.centre.Capabilities
+	6, // [6:6] is the sub-list for method output_type
+	6, // [6:6] is the sub-list for method input_type
+	6, // [6:6] is the sub-list for extension type_name
+	6, // [6:6] is the sub-list for extension extendee
+	0, // [0:6] is the sub-list for field type_name
 }
 
 func init() { file_engine_centre_integration_proto_init() }
@@ -512,13 +620,14 @@ func file_engine_centre_integration_proto_init() {
 		(*Integration_Connector)(nil),
 		(*Integration_Panel)(nil),
 	}
+	file_engine_centre_integration_proto_msgTypes[5].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_engine_centre_integration_proto_rawDesc), len(file_engine_centre_integration_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   6,
+			NumMessages:   7,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

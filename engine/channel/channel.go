@@ -2,7 +2,11 @@
 // particular channel, so that a new channel is a new entry here.
 package channel
 
-import "parley/engine/msg/conv"
+import (
+	"cmp"
+
+	"parley/engine/msg/conv"
+)
 
 // Channel is a way in which customers write. A conversation has the channel of its first message. Later messages may come by another one.
 type Channel struct {
@@ -10,7 +14,7 @@ type Channel struct {
 	// Via is the name of the channel in messages (conv.Post.Via).
 	Via string
 
-	// Live is set if the customer stays connected and waits for the answer. Otherwise a conversation begins as a ticket.
+	// Live is set if the customer waits for the answer. Otherwise a conversation begins as a ticket.
 	Live bool
 	// Form is set if the customer fills in the inbox's form before a conversation begins.
 	Form bool
@@ -20,18 +24,35 @@ type Channel struct {
 	Parallel bool
 	// ProvesAddress is set if a message shows that the customer has the e-mail address of its conversation, unless the sender is in doubt.
 	ProvesAddress bool
+	// Messaging is set if the customer writes in another service, to which a centre.Connector links the inbox. Via is then its kind.
+	Messaging bool
 }
 
 // The channels. They must not be changed.
 var (
 	Web   = &Channel{ID: conv.Channel_WEB, Live: true, Form: true, SignIn: true}
 	Email = &Channel{ID: conv.Channel_EMAIL, Via: "email", Parallel: true, ProvesAddress: true}
+	API   = &Channel{ID: conv.Channel_API, Via: "api", Live: true, Messaging: true}
 )
+
+var all = []*Channel{Web, Email, API}
 
 // Of returns the channel of a message by its field Via.
 func Of(via string) *Channel {
-	if via == Email.Via {
-		return Email
+	for _, c := range all {
+		if c.Via == via {
+			return c
+		}
 	}
 	return Web
+}
+
+// Name returns the word for the channel of a conversation in the protocol and in rules, or "" if it is not known.
+func Name(of conv.Channel) string {
+	for _, c := range all {
+		if c.ID == of {
+			return cmp.Or(c.Via, "web")
+		}
+	}
+	return ""
 }

@@ -47,6 +47,8 @@ func (s *State) decide(in entity.Input, env *entity.Env) (entity.Outcome, error)
 	switch c := cmd.Body.(type) {
 	case *ctc.Command_Start:
 		return s.start(c.Start, in, env)
+	case *ctc.Command_Receive:
+		return s.receive(c.Receive, in, env)
 	case *ctc.Command_CreateTicket:
 		return s.createTicket(c.CreateTicket, in, env)
 	case *ctc.Command_Ended:

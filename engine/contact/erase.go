@@ -109,7 +109,7 @@ func (s *State) applyErased(at int64) {
 	for _, l := range s.conversations {
 		s.touch(id.FromBytes(l.Conversation))
 	}
-	*s = State{since: s.since, erasedAt: at, verified: s.verified, browsers: s.browsers, joined: s.joined, dirty: s.dirty}
+	*s = State{since: s.since, erasedAt: at, verified: s.verified, browsers: s.browsers, joined: s.joined, received: s.received, dirty: s.dirty, dirtyReceived: s.dirtyReceived}
 }
 
 // Fields of events that an erasure treats differently than other fields of their type.

@@ -78,7 +78,7 @@ func (s *State) startAfter(c *ctc.Start, after, key id.ID, env *entity.Env) (ent
 	if err := f.refusal(); err != nil {
 		return entity.Outcome{}, err
 	}
-	return s.begin(c, after, f, inbox, env), nil
+	return s.begin(c, env.NewID(), after, f, inbox, env), nil
 }
 
 // textKeyLife is how long a key that a client has made from a text stands for one start. The client may use the text again later.
@@ -92,12 +92,11 @@ func repeats(c *ctc.Start, key id.ID, l *ctc.Line, now time.Time) bool {
 }
 
 // begin records the start before the conversation is created.
-func (s *State) begin(c *ctc.Start, after id.ID, f *filled, inbox *centre.Inbox, env *entity.Env) entity.Outcome {
+func (s *State) begin(c *ctc.Start, conversation, after id.ID, f *filled, inbox *centre.Inbox, env *entity.Env) entity.Outcome {
 	var out entity.Outcome
 	if l := s.find(after); l != nil && !l.Ended {
 		out = wrote(endedEvent(after)) // the conversation's own message about its end may not have arrived yet
 	}
-	conversation := env.NewID()
 	newName, newEmail := s.news(f.name, f.email)
 	starting := &ctc.Starting{
 		Conversation: conversation.Bytes(), Inbox: c.Inbox, Key: c.Key, Name: newName, Email: newEmail,
@@ -205,6 +204,9 @@ func (s *State) verdict(a *entity.Answered, env *entity.Env) (entity.Outcome, er
 	case *conv.Command:
 		if c := body.GetStart(); c != nil && c.Message == nil && a.Code != "" { // askAgain; the verdict on the start itself changes the card
 			return entity.Outcome{}, entity.ErrUnknownEntity
+		}
+		if c := body.GetReceive(); c != nil {
+			return s.receiveVerdict(a, c, env)
 		}
 		if body.GetStart() != nil || body.GetTicket() != nil { // a conversation that refuses another command stays on the card
 			return s.started(a, env), nil

@@ -13,6 +13,7 @@ import (
 	"parley/engine/entity"
 	"parley/engine/event"
 	"parley/engine/id"
+	"parley/engine/msg/conv"
 	"parley/engine/msg/ctc"
 )
 
@@ -46,7 +47,12 @@ type State struct {
 	erasedAt      int64  // unix milliseconds; 0 = never
 	unknown       []byte // fields of a head row that was written by a newer version
 
-	dirty map[id.ID]bool
+	external  *conv.ExternalAddress // of a customer in a messaging channel
+	receiving id.ID                 // the conversation that got their last message
+	received  []*ctc.Received       // their newest messages, oldest first; an erasure keeps them, so that a repetition stays one
+
+	dirty         map[id.ID]bool
+	dirtyReceived []id.ID
 }
 
 // New returns a contact without events.
@@ -79,6 +85,7 @@ func Type() entity.Type {
 			"signed_in": 3, "joined": 3, "taken_over": 3,
 			"merged": 3, "separated": 3, "followed": 3,
 			"erased": 3, "forgotten": 3,
+			"received": 4,
 		}),
 		Redact: redact,
 	}
@@ -103,7 +110,10 @@ func (s *State) Evolve(e *event.Event) {
 		s.forgetOldest()
 		s.cameFrom(b.Starting.Device, b.Starting.Network)
 	case *ctc.Event_StartRefused:
+		s.forgetReceived(s.find(id.FromBytes(b.StartRefused.Conversation)).GetKey())
 		s.drop(id.FromBytes(b.StartRefused.Conversation))
+	case *ctc.Event_Received:
+		s.applyReceived(b.Received, e.Seq)
 	case *ctc.Event_ConversationEnded:
 		if old := s.find(id.FromBytes(b.ConversationEnded.Conversation)); old != nil {
 			s.put(&ctc.Line{Conversation: old.Conversation, Inbox: old.Inbox, At: old.At, Key: old.Key, Ended: true})
@@ -220,11 +230,14 @@ func (s *State) Dirty() []entity.Row {
 	}
 	slices.SortFunc(rows, func(a, b entity.Row) int { return bytes.Compare(a.Rest, b.Rest) })
 	s.dirty = nil
-	return rows
+	return append(rows, s.receivedRows()...)
 }
 
 // LoadRow restores a row that Dirty returned.
 func (s *State) LoadRow(rest, value []byte, _ bool) error {
+	if len(rest) == 1+len(id.ID{}) && rest[0] == rowReceived {
+		return s.loadReceived(value)
+	}
 	var l ctc.Line
 	if len(rest) != 1+len(id.ID{}) || rest[0] != rowConversation {
 		return fmt.Errorf("contact: unknown row %q", rest)
@@ -237,11 +250,11 @@ func (s *State) LoadRow(rest, value []byte, _ bool) error {
 	return nil
 }
 
-// Head encodes everything except the conversations.
+// Head encodes everything except the conversations and the received messages.
 func (s *State) Head() []byte {
 	m := &ctc.State{Name: s.name, Email: s.email, Since: s.since, MaybeSame: id.ListBytes(s.same), Labels: id.ListBytes(s.labels), Attributes: s.attributes,
 		Verified: s.verified, SiteId: s.siteID, EmailProven: s.emailProven, Browsers: s.browsers, Joined: s.joined.Bytes(),
-		Device: s.device, Network: s.network, Merged: s.merged, Into: s.into, ErasedAt: s.erasedAt}
+		Device: s.device, Network: s.network, Merged: s.merged, Into: s.into, ErasedAt: s.erasedAt, External: s.external, Receiving: s.receiving.Bytes()}
 	m.ProtoReflect().SetUnknown(s.unknown)
 	return entity.EncodeRow(m)
 }
@@ -256,6 +269,7 @@ func (s *State) LoadHead(head []byte) error {
 	s.labels, s.attributes = id.ListFromBytes(m.Labels), m.Attributes
 	s.verified, s.siteID, s.emailProven, s.browsers, s.joined = m.Verified, m.SiteId, m.EmailProven, m.Browsers, id.FromBytes(m.Joined)
 	s.device, s.network, s.merged, s.into, s.erasedAt = m.Device, m.Network, m.Merged, m.Into, m.ErasedAt
+	s.external, s.receiving = m.External, id.FromBytes(m.Receiving)
 	s.unknown = m.ProtoReflect().GetUnknown()
 	return nil
 }
@@ -266,6 +280,6 @@ func (s *State) View() *ctc.View {
 		Name: s.name, Email: s.email, Conversations: slices.Clone(s.conversations), Since: s.since,
 		MaybeSame: id.ListBytes(s.same), Labels: id.ListBytes(s.labels), Attributes: s.attributes,
 		Verified: s.verified, SiteId: s.siteID, EmailProven: s.emailProven, Browsers: s.browsers, Joined: s.joined.Bytes(),
-		Device: s.device, Network: s.network, Merged: s.merged, Into: s.into, ErasedAt: s.erasedAt,
+		Device: s.device, Network: s.network, Merged: s.merged, Into: s.into, ErasedAt: s.erasedAt, External: s.external, Receiving: s.receiving.Bytes(),
 	}
 }

@@ -19,6 +19,7 @@ func (s *State) Decide(in entity.Input, env *entity.Env) (entity.Outcome, error)
 	d.automate()
 	d.settleUnattended(&s.core)
 	d.releaseInvited(s.invitations)
+	d.sendReplies(s.seq)
 	d.planMail()
 	d.tellLinked(s.status)
 	return d.out, nil
@@ -146,6 +147,8 @@ func (d *draft) agent(cmd *conv.Command) error {
 		return d.mute(who, c.Mute)
 	case *conv.Command_Transcript:
 		return d.transcript(who, c.Transcript)
+	case *conv.Command_Resend:
+		return d.resend(who, c.Resend)
 	case *conv.Command_SendMail:
 		return d.sendMail(who)
 	case *conv.Command_CreateTicket:
@@ -187,6 +190,10 @@ func (d *draft) effect(cmd *conv.Command) error {
 		return d.setContact(c.SetContact)
 	case *conv.Command_Erase:
 		return d.eraseFor(c.Erase.Why)
+	case *conv.Command_Receive:
+		return d.receive(c.Receive)
+	case *conv.Command_ReportDelivery:
+		return d.reportDelivery(c.ReportDelivery)
 	case *conv.Command_MailFailed:
 		return d.mailFailed(c.MailFailed)
 	case *conv.Command_KeepOriginal:

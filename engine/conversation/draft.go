@@ -174,7 +174,7 @@ func (d *draft) enqueue(w enqueueOptions) {
 		queued.WaitUntil = d.waitUntil
 	}
 	m := q.MaxWait()
-	if d.ticket() {
+	if d.ticket() || d.messaging != nil { // the customer would not learn that the wait is over
 		m = 0
 	}
 	if m > 0 && w.renewed {

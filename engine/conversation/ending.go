@@ -125,7 +125,7 @@ func (d *draft) closeAfter() time.Duration {
 }
 
 // asksSurvey reports whether the customer is asked for a rating: the inbox has ratings, an agent has written, and there is
-// no rating yet (F22, F39).
+// no rating yet (F22, F39). A messaging channel has no form for it.
 func (d *draft) asksSurvey() bool {
-	return d.answered && d.score == 0 && !d.muted && d.env.Config.Inbox(d.inbox).GetRating()
+	return d.answered && d.score == 0 && !d.muted && d.messaging == nil && d.env.Config.Inbox(d.inbox).GetRating()
 }

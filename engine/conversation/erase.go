@@ -107,6 +107,7 @@ func bringsText(c *conv.Command) bool {
 func (c *core) applyErased(at int64) {
 	c.erasedAt = at
 	c.name, c.email, c.page, c.subject, c.comment = "", "", "", "", ""
+	c.messaging = nil
 	c.copies, c.copied, c.ruleState = nil, nil, nil
 	c.record, c.last, c.attributes, c.mentioned, c.invitations, c.unknown = nil, lastMessage{}, nil, nil, nil, nil
 }
@@ -115,6 +116,7 @@ func (c *core) applyErased(at int64) {
 var (
 	keptTexts = []protoreflect.FullName{
 		"parley.conv.Started.topic", "parley.conv.Started.language", "parley.conv.Posted.via", "parley.conv.SeekEnded.code", "parley.conv.Mail.why",
+		"parley.conv.Delivery.code",
 		"parley.conv.ActionRefused.code", "parley.act.Action.status", "parley.act.Action.priority", "parley.centre.Requirement.name",
 	}
 	droppedFields = []protoreflect.FullName{

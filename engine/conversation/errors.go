@@ -44,6 +44,12 @@ var (
 	ErrRatingOver = entity.Refuse("rating_over", "the time to rate is over")
 	ErrScore      = entity.Refuse("rating_invalid", "a score is 1, 2 or 3, a comment has at most 2,000 characters")
 
+	ErrChannelGone  = entity.Refuse(DeliveryChannelGone, "the messaging channel was deleted")
+	ErrWindowClosed = entity.Refuse("reply_window_closed", "the channel takes no reply until the customer writes again")
+	ErrFileTooLarge = entity.Refuse("too_large", "a file is larger than the channel allows")
+	ErrNotFailed    = entity.Refuse("not_failed", "only a reply that has failed, or whose fate is unknown, is sent again")
+	ErrBanned       = entity.Refuse("banned", "the customer was banned")
+
 	ErrMailOff            = entity.Refuse(MailOff, "the inbox sends no e-mail")
 	ErrNoAddress          = entity.Refuse("address_missing", "no e-mail address of the recipient is known")
 	ErrAddress            = entity.Refuse("email_invalid", "not an e-mail address")

@@ -60,6 +60,8 @@ func (c *core) apply(e *event.Event) {
 		c.mail.due = b.MailPlanned.At
 	case *conv.Event_SilenceTimed:
 		c.silentUntil = b.SilenceTimed.Until
+	case *conv.Event_Delivery:
+		c.applyDelivery(b.Delivery)
 	case *conv.Event_Mail:
 		c.applyMail(b.Mail, at)
 	case *conv.Event_Banned:
@@ -230,6 +232,9 @@ func (c *core) applyPosted(b *conv.Posted, e *event.Event, at int64) {
 		return // changes no clock and no list (F43)
 	}
 	c.messages++
+	if c.messaging != nil || b.From != nil {
+		c.applyMessaging(b, e, at)
+	}
 	if b.Mailed {
 		c.mail.reply = e.Pub
 	}

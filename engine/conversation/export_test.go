@@ -33,6 +33,10 @@ func Differ(a, b *State) string {
 	if !proto.Equal(x.targets, y.targets) || !proto.Equal(x.ruleState, y.ruleState) {
 		return fmt.Sprintf("targets: %v and %v, rules: %v and %v", x.targets, y.targets, x.ruleState, y.ruleState)
 	}
+	if !proto.Equal(x.messaging, y.messaging) {
+		return fmt.Sprintf("messaging: %v and %v", x.messaging, y.messaging)
+	}
+	x.messaging, y.messaging = nil, nil
 	if len(x.labels)+len(y.labels) == 0 { // empty or nil
 		x.labels, y.labels = nil, nil
 	}
@@ -100,6 +104,7 @@ func slowest(c *core) int64 {
 	for _, t := range c.ruleState.GetTimers() {
 		all = append(all, t.At)
 	}
+	all = append(all, c.deliveryDeadline())
 	all = append(all, c.targetDeadline())
 	for _, i := range c.invitations {
 		all = append(all, i.Until)

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"parley/engine/centre"
+	"parley/engine/channel"
 	"parley/engine/event"
 	"parley/engine/id"
 	"parley/engine/msg/conv"
@@ -113,14 +114,11 @@ func (d *draft) facts(why cause, keys []string) rules.Facts {
 		rules.Inbox: idText(d.inbox), rules.Queue: idText(d.queue), rules.Agent: idText(d.presentOrLastAgent()),
 		rules.Status: word(statusWords, d.status), rules.Style: word(styleWords, d.style),
 		rules.Priority: word(priorityWords[:], d.rank.Priority), rules.Score: word(scoreWords[:], d.score),
-		rules.Channel: "web", rules.LastFrom: "agent", rules.Verified: strconv.FormatBool(d.verified),
+		rules.Channel: cmp.Or(channel.Name(d.channel), "web"), rules.LastFrom: "agent", rules.Verified: strconv.FormatBool(d.verified),
 		rules.OpenHours: strconv.FormatBool(d.env.Hours(d.queue).OpenAt(d.env.Now)),
 	}}
 	if why.text != nil {
 		f.Values[rules.Text] = *why.text
-	}
-	if d.channel == conv.Channel_EMAIL {
-		f.Values[rules.Channel] = "email"
 	}
 	if d.lastByCustomer {
 		f.Values[rules.LastFrom] = "customer"

@@ -54,6 +54,7 @@ type fields struct {
 	attributes      []*centre.Value
 	snoozedUntil    int64
 	snoozeEndedAt   int64
+	messaging       *conv.Messaging
 	invitations     []*conv.Invitation
 	transfers       []id.ID
 	deleted         []uint64
@@ -149,6 +150,7 @@ func (f *fields) toState() *conv.State {
 		SnoozedUntil:    f.snoozedUntil,
 		SnoozeEndedAt:   f.snoozeEndedAt,
 		Channel:         f.channel,
+		Messaging:       f.messaging,
 		Muted:           f.muted,
 		Invitations:     f.invitations,
 		Transfers:       id.ListBytes(f.transfers),
@@ -231,6 +233,7 @@ func (f *fields) fromState(m *conv.State) {
 	f.snoozedUntil = m.SnoozedUntil
 	f.snoozeEndedAt = m.SnoozeEndedAt
 	f.channel = m.Channel
+	f.messaging = m.Messaging
 	f.muted = m.Muted
 	f.invitations = m.Invitations
 	f.transfers = id.ListFromBytes(m.Transfers)
@@ -303,6 +306,7 @@ func (f *fields) toView(earlier *conv.View) *conv.View {
 		SnoozedUntil:    f.snoozedUntil,
 		SnoozeEndedAt:   f.snoozeEndedAt,
 		Channel:         f.channel,
+		Messaging:       f.messaging,
 		Muted:           f.muted,
 		Invitations:     f.invitations,
 		Transfers:       id.ListBytes(f.transfers),
@@ -369,6 +373,7 @@ func (f *fields) fromView(m *conv.View) {
 	f.snoozedUntil = m.SnoozedUntil
 	f.snoozeEndedAt = m.SnoozeEndedAt
 	f.channel = m.Channel
+	f.messaging = m.Messaging
 	f.muted = m.Muted
 	f.invitations = m.Invitations
 	f.transfers = id.ListFromBytes(m.Transfers)

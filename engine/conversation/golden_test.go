@@ -93,6 +93,7 @@ func everyKind(t fataler) *talk {
 	k.do(customer, say("Hello?"))
 	k.do(event.Agent(sue), unmute)
 	k.do(customer, rate(3))
+	deliveries(k)
 	k.do(event.Entity(id.Ref{Kind: id.Contact, ID: contact}), setContact(name("signed in")))
 	signedIn := event.Entity(id.Ref{Kind: id.Contact, ID: name("signed in")})
 	k.do(signedIn, shownAs(name("signed in"), &conv.Record{Contact: name("main").Bytes(), Name: "Anna", Email: "anna@example.org"}))
@@ -112,6 +113,23 @@ func silences(k *talk) {
 	k.advance(10 * time.Second)
 	q.InactiveMs = 0
 	k.advance(10 * time.Second)
+}
+
+// deliveries leads to the events of a messaging channel.
+func deliveries(k *talk) {
+	channel := name("pigeon")
+	k.cfg.Integrations = map[id.ID]*centre.Integration{channel: {Id: channel.Bytes(), Kind: &centre.Integration_Connector{Connector: &centre.Connector{}}}}
+	k.do(event.Entity(id.Ref{Kind: id.Contact, ID: contact}), &conv.Command{Body: &conv.Command_Receive{Receive: &conv.Receive{Message: &conv.Post{
+		Text: "By pigeon", Via: "api", From: &conv.ExternalAddress{Channel: channel.Bytes(), Id: "4917", Alias: "DE.7"}, SentAt: k.now.UnixMilli() - 1000}}}})
+	r, _ := k.reserve()
+	k.do(fromAgent, offer(r, sue, k.s.View().N))
+	seq := k.do(event.Agent(sue), say("Coo")).Seq
+	if _, err := k.answered(k.last[0], "", &conv.Delivery{State: conv.DeliveryState_DELIVERY_FAILED, Detail: "The loft is closed."}); err != nil {
+		k.t.Fatalf("verdict: %v", err)
+	}
+	k.do(event.Agent(sue), &conv.Command{Body: &conv.Command_Resend{Resend: &conv.Resend{Seq: seq}}})
+	k.advance(time.Minute)
+	k.do(event.Agent(sue), resolve)
 }
 
 // mails leads to the events about e-mails.

@@ -73,7 +73,7 @@ func (d *draft) sendsMail() bool { return d.env.Config.Mailboxes[d.inbox].GetSmt
 // or the inbox receives e-mail. Their e-mail then fails with MailOff, so that they are listed and can be sent again.
 func (d *draft) expectsMail() bool {
 	box := d.env.Config.Mailboxes[d.inbox]
-	return d.sendsMail() || d.ticket() && (d.mail.reply > 0 || box.GetImap() != nil || box.GetPush() != nil)
+	return d.sendsMail() && d.messaging == nil || d.ticket() && (d.mail.reply > 0 || box.GetImap() != nil || box.GetPush() != nil)
 }
 
 // ticketMail is how long after a reply to a ticket it is sent. Replies that follow soon are in the same e-mail.

@@ -108,6 +108,9 @@ func (d *draft) agentPost(who *centre.Agent, p *conv.Post) error {
 	if !p.Note && !program {
 		e.GetPosted().SilentUntil = d.silentBy()
 	}
+	if refusal := d.checkReply(e.GetPosted()); refusal != nil {
+		return refusal
+	}
 	d.emit(e)
 	d.answer()
 	return nil

@@ -181,6 +181,8 @@ func (d *draft) verdict(a *entity.Answered) error {
 		} else if c := cmp.Or(body.GetCheck(), body.GetEnqueue().GetCheck()); c != nil {
 			d.overflowVerdict(a, c)
 		}
+	case *conv.Delivery:
+		d.deliveryVerdict(a, body)
 	case *conv.Mail:
 		if d.erasedAt == 0 { // it contains the address
 			d.mailVerdict(a, body)

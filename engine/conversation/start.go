@@ -33,6 +33,10 @@ func (d *draft) start(c *conv.Start) error {
 	if style == centre.Style_STYLE_UNSET {
 		style = inbox.GetStyle()
 	}
+	messaging := channel.Of(c.Message.Via).Messaging
+	if messaging {
+		style = centre.Style_MESSAGING
+	}
 	session := c.Session
 	if c.Kind == conv.Kind_KIND_TICKET {
 		if d.env.ClusterVersion < 3 {
@@ -53,7 +57,7 @@ func (d *draft) start(c *conv.Start) error {
 	if d.env.ClusterVersion >= 4 {
 		started.Channel = channel.Of(c.Message.Via).ID
 	}
-	started.AskEmail = c.Kind == conv.Kind_KIND_LIVE && inbox.GetAskEmail() && c.Email == "" && started.Proactive == ""
+	started.AskEmail = c.Kind == conv.Kind_KIND_LIVE && inbox.GetAskEmail() && c.Email == "" && started.Proactive == "" && !messaging
 	by, key := event.Customer(contact), idOf(c.Key)
 	if c.Created != nil {
 		by, started.Origin = d.env.Config.Author(idOf(c.Created.Agent)), c.Created.Origin
@@ -69,7 +73,7 @@ func (d *draft) start(c *conv.Start) error {
 	d.starting = started
 	d.automate()
 	d.starting = nil
-	if !d.ticket() {
+	if !d.ticket() && !messaging { // only the chat shows it
 		started.Greeting = d.render(cmp.Or(d.env.Config.Queue(d.queue).GetGreeting(), inbox.GetGreeting()))
 	}
 	d.requireAtStart(inbox)

@@ -11,13 +11,15 @@ import (
 // MaxText is how many code points the text of a message can have (F41).
 const MaxText = 10_000
 
+// MaxAttachments is how many files a message can have.
+const MaxAttachments = 10
+
 // Other bounds of a message.
 const (
-	maxAttachments = 10
-	maxName        = 255
-	maxPage        = 2_000
-	maxComment     = 2_000
-	shortened      = 200 // code points of a text that lists show
+	maxName    = 255
+	maxPage    = 2_000
+	maxComment = 2_000
+	shortened  = 200 // code points of a text that lists show
 )
 
 // CheckPost checks a message: valid UTF-8 of 1 to 10,000 code points some of which can be seen, or at least one
@@ -34,7 +36,7 @@ func CheckPost(p *conv.Post) error {
 	case !short(p.GetQuoted(), MaxText) || !short(p.GetVia(), maxName) || !short(p.GetDoubt(), maxName) || !short(p.GetMailId(), MaxText),
 		!validPeople(p.GetPeople()) || !short(p.GetForward().GetText(), MaxText) || !short(p.GetValue(), MaxChoiceValue):
 		return ErrTextInvalid
-	case len(files) > maxAttachments:
+	case len(files) > MaxAttachments:
 		return ErrTooManyAttachments
 	case len(files) == 0 && spelling.Blank(text):
 		return ErrTextEmpty

@@ -17,6 +17,7 @@ import (
 // fromCustomer returns the event of a customer's message. The time for the reply begins with the first one without an answer.
 func (d *draft) fromCustomer(p *conv.Post) *conv.Event {
 	e := posted(p)
+	d.addOrigin(e.GetPosted(), p)
 	if d.env.ClusterVersion >= 4 {
 		e.GetPosted().People, e.GetPosted().Value = p.GetPeople(), p.GetValue()
 	}

@@ -40,7 +40,7 @@ func Type() entity.Type {
 		View:      func(m entity.Machine, _ id.ID, _ *centre.Config) event.Message { return m.(*State).View() },
 		Creates: func(cmd event.Message) bool {
 			c, ok := cmd.(*idn.Command)
-			return ok && c.GetLink() != nil
+			return ok && (c.GetLink() != nil || c.GetClaim() != nil)
 		},
 	}
 }
@@ -54,6 +54,9 @@ func (s *State) Decide(in entity.Input, env *entity.Env) (entity.Outcome, error)
 		return entity.Outcome{}, nil
 	}
 	cmd, ok := in.Body.(*idn.Command)
+	if c := cmd.GetClaim(); c != nil {
+		return s.claim(id.FromBytes(c.Contact), in, env)
+	}
 	if !ok || cmd.GetLink() == nil {
 		return entity.Outcome{}, entity.ErrUnknownCommand
 	}
@@ -76,6 +79,25 @@ func (s *State) Decide(in entity.Input, env *entity.Env) (entity.Outcome, error)
 		})
 	}
 	return out, nil
+}
+
+// claim gives a key that identifies one customer, such as an id in a messaging channel, to the first contact that is named. The answer has
+// that contact.
+//
+// Errors: entity.ErrForbidden, entity.ErrInvalid, entity.ErrClusterVersion.
+func (s *State) claim(contact id.ID, in entity.Input, env *entity.Env) (entity.Outcome, error) {
+	switch {
+	case in.By != event.System:
+		return entity.Outcome{}, entity.ErrForbidden
+	case contact.IsZero():
+		return entity.Outcome{}, entity.ErrInvalid
+	case env.ClusterVersion < 4:
+		return entity.Outcome{}, entity.ErrClusterVersion
+	case len(s.contacts) > 0:
+		return entity.Outcome{Reply: &idn.Reply{Contacts: id.ListBytes(s.contacts)}}, nil
+	}
+	linked := &idn.Event{Body: &idn.Event_Linked{Linked: &idn.Linked{Contact: contact.Bytes()}}}
+	return entity.Outcome{Events: []entity.New{{Body: linked}}, Reply: &idn.Reply{Contacts: [][]byte{contact.Bytes()}}}, nil
 }
 
 func (s *State) others(contact id.ID) [][]byte {

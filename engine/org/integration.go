@@ -52,6 +52,9 @@ func (m *Machine) validIntegration(i *centre.Integration) error {
 	if i.GetPanel() != nil {
 		return m.validPanel(i)
 	}
+	if i.GetConnector() != nil {
+		return m.validConnector(i)
+	}
 	if w := i.GetWebhook(); w != nil && len(w.Events) == 0 {
 		return entity.Invalid("events")
 	}

@@ -47,6 +47,8 @@ func conversationType(e *conv.Event) string {
 		}
 	case *conv.Event_MessageDeleted:
 		return "message.deleted"
+	case *conv.Event_Delivery:
+		return "message.delivery"
 	case *conv.Event_Started:
 		return "conversation.started"
 	case *conv.Event_Assigned:

@@ -158,6 +158,9 @@ func (w *writer) diffRow(a, b *Row) {
 	if len(a.Linked)+len(b.Linked) > 0 && !reflect.DeepEqual(a.Linked, b.Linked) && !w.null(`,"linked":`, b.Linked == nil) {
 		w.value(`,"linked":`, b.Linked)
 	}
+	if !reflect.DeepEqual(a.Messaging, b.Messaging) && !w.null(`,"messaging":`, reflect.ValueOf(b.Messaging).IsZero()) {
+		w.value(`,"messaging":`, b.Messaging)
+	}
 	if a.Topic != b.Topic && !w.null(`,"topic":`, b.Topic == "") {
 		w.text(`,"topic":`, b.Topic)
 	}

@@ -185,6 +185,11 @@ var Codes = []Code{
 	{"too_many_transcripts", http.StatusTooManyRequests, Stop, "This conversation was sent 5 times in the last hour. Try again later."},
 	{"transcript_over", http.StatusConflict, Stop, "The conversation ended more than a day ago. It cannot be sent any more."},
 
+	// Messaging channels.
+	{"reply_window_closed", http.StatusConflict, Stop, "The reply window of this channel is closed. It opens when the customer writes again."},
+	{"channel_gone", http.StatusConflict, Stop, "The channel of this conversation was deleted, so no reply can be sent."},
+	{"not_failed", http.StatusConflict, Stop, "Only a reply that has failed, or whose delivery is unknown, can be sent again."},
+
 	// Bans.
 	{Banned, http.StatusForbidden, Stop, "You cannot use this chat at the moment."},
 	{OwnAddress, http.StatusUnprocessableEntity, Fix, "This is the address from which you work. A ban would refuse customers in your own network."},

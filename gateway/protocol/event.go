@@ -54,6 +54,7 @@ var Events = []Kind{
 	{"kind_set", PublicKindSet{}, "The conversation has become a ticket, which is answered by e-mail, or a live one again."},
 	{"mail_planned", UntilBody{}, "Unread replies will be sent by e-mail at `until`. Without it they will not."},
 	{"mail", MailBody{}, "An e-mail about the conversation, or its result. Customers get it only for transcripts that they requested."},
+	{"delivery", DeliveryBody{}, "A reply in a messaging channel has another state. Without this event it is pending."},
 	{"original_kept", OriginalKeptBody{}, "The e-mail that has become these messages is stored as it arrived. `original_mail` returns it."},
 	{"linked", Linked{}, "A ticket was created from the conversation, or a linked conversation has another status."},
 	{"other", PublicNothing{}, "An event of a newer kind, or a note to another agent. Use only its `seq`."},
@@ -105,7 +106,7 @@ type MessageBody struct {
 	Note     bool    `json:"note,omitempty"`
 	Mentions []Named `json:"mentions,omitempty" doc:"agents whom the note mentions: its text has @ and their id"`
 	To       *Named  `json:"to,omitempty" doc:"of a note that only this agent and supervisors read; all others get the event as other, without its author"`
-	Via      string  `json:"via,omitempty" enum:"email" doc:"how the customer has written, if not in the chat"`
+	Via      string  `json:"via,omitempty" enum:"email,api" doc:"how the customer has written, if not in the chat"`
 	Quoted   string  `json:"quoted,omitempty" doc:"what the e-mail repeats: its signature and earlier messages"`
 	Doubt    string  `json:"doubt,omitempty" enum:"other_sender,forged" doc:"why the e-mail is not part of the conversation to whose address it went"`
 

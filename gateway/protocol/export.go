@@ -25,15 +25,16 @@ type CustomerData struct {
 
 // DataRecord is one record of a customer.
 type DataRecord struct {
-	Contact    string      `json:"contact"`
-	Relation   string      `json:"relation,omitempty" enum:"merged,signed_in" doc:"of another record: an agent has merged it, or the customer has signed in with its browser"`
-	Name       string      `json:"name,omitempty"`
-	Email      string      `json:"email,omitempty"`
-	Verified   bool        `json:"verified,omitempty" doc:"the site has signed who it is"`
-	SiteID     string      `json:"site_id,omitempty" doc:"the site's identifier of a verified customer: the claim sub of the token"`
-	Since      int64       `json:"since"`
-	Labels     []string    `json:"labels,omitempty" doc:"their names"`
-	Attributes []DataValue `json:"attributes,omitempty"`
+	Contact     string      `json:"contact"`
+	Relation    string      `json:"relation,omitempty" enum:"merged,signed_in" doc:"of another record: an agent has merged it, or the customer has signed in with its browser"`
+	Name        string      `json:"name,omitempty"`
+	Email       string      `json:"email,omitempty"`
+	Verified    bool        `json:"verified,omitempty" doc:"the site has signed who it is"`
+	SiteID      string      `json:"site_id,omitempty" doc:"the site's identifier of a verified customer: the claim sub of the token"`
+	ExternalIDs []string    `json:"external_ids,omitempty" doc:"of a customer in a messaging channel, also earlier ones"`
+	Since       int64       `json:"since"`
+	Labels      []string    `json:"labels,omitempty" doc:"their names"`
+	Attributes  []DataValue `json:"attributes,omitempty"`
 
 	EarlierNames      []string    `json:"earlier_names,omitempty"`
 	EarlierEmails     []string    `json:"earlier_emails,omitempty"`
@@ -101,7 +102,7 @@ type DataMessage struct {
 	Name    string `json:"name,omitempty" doc:"of the agent, or the address of somebody in copy who has written in place of the customer"`
 	Text    string `json:"text"`
 	Quoted  string `json:"quoted,omitempty" doc:"what an e-mail repeats: its signature and earlier messages"`
-	Via     string `json:"via,omitempty" enum:"email"`
+	Via     string `json:"via,omitempty" enum:"email,api"`
 	Note    bool   `json:"note,omitempty"`
 	Deleted bool   `json:"deleted,omitempty"`
 	Files   []File `json:"files,omitempty"`

@@ -3,6 +3,7 @@ package rest
 import (
 	"cmp"
 	"context"
+	"encoding/base64"
 	"errors"
 	"io"
 	"mime"
@@ -54,7 +55,11 @@ func (a *API) run(c *service.Command, w http.ResponseWriter, r *http.Request) *p
 	if err != nil {
 		return err
 	}
-	raw, err := a.body(w, r)
+	limit := int64(a.Limits.FrameBytes())
+	if c.InlineFiles && c.Check(&caller) == nil {
+		limit += int64(base64.StdEncoding.EncodedLen(int(a.Files.Bytes)))
+	}
+	raw, err := a.body(w, r, limit)
 	if err != nil {
 		return err
 	}
@@ -123,10 +128,9 @@ func (a *API) attach(w http.ResponseWriter, file *service.Download) {
 	}
 }
 
-// body reads the body of a request, up to the size limit of frames.
-func (a *API) body(w http.ResponseWriter, r *http.Request) ([]byte, *protocol.Error) {
-	limit := a.Limits.FrameBytes()
-	raw, err := io.ReadAll(http.MaxBytesReader(w, r.Body, int64(limit)))
+// body reads the body of a request, up to a limit in bytes.
+func (a *API) body(w http.ResponseWriter, r *http.Request, limit int64) ([]byte, *protocol.Error) {
+	raw, err := io.ReadAll(http.MaxBytesReader(w, r.Body, limit))
 	var large *http.MaxBytesError
 	switch {
 	case errors.As(err, &large):

@@ -96,7 +96,7 @@ func (a *API) display(w http.ResponseWriter, r *http.Request) *protocol.Error {
 }
 
 func (a *API) read(w http.ResponseWriter, r *http.Request, v any) *protocol.Error {
-	raw, err := a.body(w, r)
+	raw, err := a.body(w, r, int64(a.Limits.FrameBytes()))
 	if err != nil {
 		return err
 	}
@@ -174,6 +174,12 @@ func (a *API) participant(ctx context.Context, name string, caller *service.Call
 // get serves a file. The headers prevent browsers from guessing its type and from running its content.
 func (a *API) get(w http.ResponseWriter, r *http.Request) *protocol.Error {
 	caller, err := a.caller(r)
+	if err == nil && caller.IsChannel() {
+		c, _ := id.Parse(id.Conversation, r.PathValue("conv"))
+		ctx, cancel := context.WithTimeout(r.Context(), readWait)
+		defer cancel()
+		caller, err = a.Env.ChannelCustomer(ctx, &caller, c)
+	}
 	if err == nil {
 		err = caller.MayDownload()
 	}

@@ -20,7 +20,7 @@ var mayImport = map[string][]string{
 	"privacy":     {"engine", "cluster", "actors", "index", protocol, "service"},
 	"gateway":     {"engine", "actors", "index", protocol, "service", "privacy"},
 	"client":      {"engine", protocol},
-	"channel":     {"engine", "cluster", "actors", "index", "service", "gateway"}, // the types of the protocol, and the store of files
+	"channel":     {"engine", "cluster", "actors", "index", "service", "gateway", "integration"}, // the types of the protocol, and the store of files
 	"integration": {"engine", "cluster", "actors", "index", "service", "gateway"},
 	"node":        {"engine", "cluster", "index", "actors", "service", "privacy", "gateway", "channel", "integration", "web", "config", "ops"},
 	"bench":       {"engine", "cluster", "gateway", "client", "node", "config", "ops"},                     // only bench/runner uses cluster, node and config

@@ -108,6 +108,11 @@ func (c *collector) addRecord(ctx context.Context, contact id.ID, relation strin
 		if s := m.GetStarting(); s != nil {
 			c.begun[id.FromBytes(s.Conversation)] = true
 		}
+		for _, external := range []string{m.GetReceived().GetFrom().GetId(), m.GetReceived().GetFrom().GetAlias()} {
+			if external != "" && !slices.Contains(r.ExternalIDs, external) {
+				r.ExternalIDs = append(r.ExternalIDs, external)
+			}
+		}
 		if t := m.GetTakenOver(); t != nil {
 			taken = append(taken, id.FromBytes(t.From))
 		}

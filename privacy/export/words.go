@@ -32,6 +32,7 @@ var texts = map[string][len(languages)]string{
 	"name":          {"Name", "Name", "Imię i nazwisko", "Nom", "Nombre", "الاسم"},
 	"email":         {"E-mail", "E-Mail", "E-mail", "E-mail", "Correo electrónico", "البريد الإلكتروني"},
 	"siteID":        {"Identifier on the site", "Kennung auf der Website", "Identyfikator w witrynie", "Identifiant sur le site", "Identificador en el sitio", "المعرّف في الموقع"},
+	"externalIDs":   {"Identifiers in the messaging channel", "Kennungen im Messaging-Kanal", "Identyfikatory w kanale wiadomości", "Identifiants dans le canal de messagerie", "Identificadores en el canal de mensajería", "المعرّفات في قناة المراسلة"},
 	"verified":      {"Signed in on the site", "Auf der Website angemeldet", "Zalogowano w witrynie", "Connexion sur le site", "Sesión iniciada en el sitio", "مسجّل الدخول في الموقع"},
 	"since":         {"Known since", "Bekannt seit", "W systemie od", "Connu depuis", "Conocido desde", "معروف منذ"},
 	"labels":        {"Labels", "Labels", "Etykiety", "Étiquettes", "Etiquetas", "الوسوم"},

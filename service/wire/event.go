@@ -134,6 +134,8 @@ func body(s *Scope, e *event.Event) (string, any) {
 		return "left", left
 	case *conv.Event_Transferred:
 		return "transferred", protocol.TransferredBody{Queue: s.queue(b.Transferred.Queue)}
+	case *conv.Event_Delivery:
+		return "delivery", delivery(b.Delivery)
 	case *conv.Event_MailPlanned:
 		return "mail_planned", protocol.UntilBody{Until: b.MailPlanned.At}
 	case *conv.Event_Mail:

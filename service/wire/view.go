@@ -4,6 +4,7 @@ import (
 	"cmp"
 
 	"parley/engine/centre"
+	"parley/engine/channel"
 	"parley/engine/conversation"
 	"parley/engine/id"
 	"parley/engine/listing"
@@ -44,11 +45,12 @@ func fillRow(r *protocol.Row, line *protocol.Line, v *conv.View, c *centre.Confi
 	customer := conversation.Customer(v)
 	*r = protocol.Row{
 		Status: Status(v.Status), Route: routes.of(v.Route), Activity: activities.of(v.Activity), CloseReason: closeReasons[v.CloseReason],
-		Kind: kinds[v.Kind], Channel: channels[v.Channel], Priority: priorities[v.Rank.GetPriority()], Score: scores[v.Score],
+		Kind: kinds[v.Kind], Channel: channel.Name(v.Channel), Priority: priorities[v.Rank.GetPriority()], Score: scores[v.Score],
 		Name: customer.Name, Email: customer.Email, CustomerOnline: v.CustomerConnected, Last: last(line, v, c), Transfers: len(v.Transfers),
 		Peek: c.Inbox(id.FromBytes(v.Inbox)).GetPeek(),
 	}
 	copyToRow(r, v)
+	r.Messaging = messaging(v, c)
 	r.Mail = v.Kind == conv.Kind_KIND_TICKET && customer.Email != "" && c.Mailboxes[id.FromBytes(v.Inbox)].GetSmtp() != nil
 	reply, resolution := conversation.Clocks(v, c, zone.OrUTC)
 	r.ReplyWarn, r.ReplyDue, r.ResolveDue, r.Policy = reply.Near, reply.Due, resolution.Due, policyName(v, c)

@@ -56,8 +56,6 @@ var closeReasons = map[conv.CloseReason]string{
 	conv.CloseReason_TICKET: "ticket", conv.CloseReason_MAX_WAIT: "max_wait",
 }
 
-var channels = map[conv.Channel]string{conv.Channel_WEB: "web", conv.Channel_EMAIL: "email"}
-
 var kinds = map[conv.Kind]string{conv.Kind_KIND_LIVE: "live", conv.Kind_KIND_TICKET: "ticket"}
 
 // KindOf parses a kind.

@@ -1,5 +1,7 @@
 package conv
 
+import "cmp"
+
 // AttachmentHashes are the hashes of the attachments and the original e-mail that this event names, nil for one that names none.
 func (x *Event) AttachmentHashes() [][]byte {
 	var out [][]byte
@@ -16,14 +18,17 @@ func (x *Event) AttachmentHashes() [][]byte {
 func (x *Event) RemovedHashes() [][]byte { return x.GetMessageDeleted().GetFiles() }
 
 // EarlierAttachments are the attachments that the first message of a conversation takes over from the one before, whose
-// customer wrote on after its end. Their files must be copied before an event names them.
+// customer wrote on after its end, or that a message of a messaging channel has in another conversation. Their files must be copied before an event names them.
 func (x *Command) EarlierAttachments() (previous []byte, hashes [][]byte) {
-	s := x.GetStart()
-	if len(s.GetPrevious()) == 0 {
+	p, previous := cmp.Or(x.GetStart().GetMessage(), x.GetReceive().GetMessage()), x.GetStart().GetPrevious()
+	if p.GetFrom() != nil {
+		previous = p.StoredWith
+	}
+	if len(previous) == 0 {
 		return nil, nil
 	}
-	for _, a := range s.GetMessage().GetAttachments() {
+	for _, a := range p.GetAttachments() {
 		hashes = append(hashes, a.GetHash())
 	}
-	return s.Previous, hashes
+	return previous, hashes
 }

@@ -316,6 +316,7 @@ const (
 	Channel_CHANNEL_UNSET Channel = 0 // it began before cluster version 4
 	Channel_WEB           Channel = 1
 	Channel_EMAIL         Channel = 2
+	Channel_API           Channel = 3
 )
 
 // Enum value maps for Channel.
@@ -324,11 +325,13 @@ var (
 		0: "CHANNEL_UNSET",
 		1: "WEB",
 		2: "EMAIL",
+		3: "API",
 	}
 	Channel_value = map[string]int32{
 		"CHANNEL_UNSET": 0,
 		"WEB":           1,
 		"EMAIL":         2,
+		"API":           3,
 	}
 )
 
@@ -486,6 +489,68 @@ func (How) EnumDescriptor() ([]byte, []int) {
 	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{7}
 }
 
+// DeliveryState is how far a reply in a messaging channel is. Within one attempt only a higher number replaces a lower one.
+type DeliveryState int32
+
+const (
+	DeliveryState_DELIVERY_PENDING   DeliveryState = 0
+	DeliveryState_DELIVERY_LATE      DeliveryState = 1 // the channel has not taken it in time, and is still being asked
+	DeliveryState_DELIVERY_UNKNOWN   DeliveryState = 2 // it may or may not have left, and is not repeated
+	DeliveryState_DELIVERY_SENT      DeliveryState = 3
+	DeliveryState_DELIVERY_FAILED    DeliveryState = 4
+	DeliveryState_DELIVERY_DELIVERED DeliveryState = 5
+	DeliveryState_DELIVERY_READ      DeliveryState = 6
+)
+
+// Enum value maps for DeliveryState.
+var (
+	DeliveryState_name = map[int32]string{
+		0: "DELIVERY_PENDING",
+		1: "DELIVERY_LATE",
+		2: "DELIVERY_UNKNOWN",
+		3: "DELIVERY_SENT",
+		4: "DELIVERY_FAILED",
+		5: "DELIVERY_DELIVERED",
+		6: "DELIVERY_READ",
+	}
+	DeliveryState_value = map[string]int32{
+		"DELIVERY_PENDING":   0,
+		"DELIVERY_LATE":      1,
+		"DELIVERY_UNKNOWN":   2,
+		"DELIVERY_SENT":      3,
+		"DELIVERY_FAILED":    4,
+		"DELIVERY_DELIVERED": 5,
+		"DELIVERY_READ":      6,
+	}
+)
+
+func (x DeliveryState) Enum() *DeliveryState {
+	p := new(DeliveryState)
+	*p = x
+	return p
+}
+
+func (x DeliveryState) String() string {
+	return protoimpl.X.EnumStringOf(x.Descriptor(), protoreflect.EnumNumber(x))
+}
+
+func (DeliveryState) Descriptor() protoreflect.EnumDescriptor {
+	return file_engine_msg_conv_conv_proto_enumTypes[8].Descriptor()
+}
+
+func (DeliveryState) Type() protoreflect.EnumType {
+	return &file_engine_msg_conv_conv_proto_enumTypes[8]
+}
+
+func (x DeliveryState) Number() protoreflect.EnumNumber {
+	return protoreflect.EnumNumber(x)
+}
+
+// Deprecated: Use DeliveryState.Descriptor instead.
+func (DeliveryState) EnumDescriptor() ([]byte, []int) {
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{8}
+}
+
 // EraseWhy is why a conversation is erased.
 type EraseWhy int32
 
@@ -523,11 +588,11 @@ func (x EraseWhy) String() string {
 }
 
 func (EraseWhy) Descriptor() protoreflect.EnumDescriptor {
-	return file_engine_msg_conv_conv_proto_enumTypes[8].Descriptor()
+	return file_engine_msg_conv_conv_proto_enumTypes[9].Descriptor()
 }
 
 func (EraseWhy) Type() protoreflect.EnumType {
-	return &file_engine_msg_conv_conv_proto_enumTypes[8]
+	return &file_engine_msg_conv_conv_proto_enumTypes[9]
 }
 
 func (x EraseWhy) Number() protoreflect.EnumNumber {
@@ -536,7 +601,7 @@ func (x EraseWhy) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use EraseWhy.Descriptor instead.
 func (EraseWhy) EnumDescriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{8}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{9}
 }
 
 // MailKind is why an e-mail is sent.
@@ -576,11 +641,11 @@ func (x MailKind) String() string {
 }
 
 func (MailKind) Descriptor() protoreflect.EnumDescriptor {
-	return file_engine_msg_conv_conv_proto_enumTypes[9].Descriptor()
+	return file_engine_msg_conv_conv_proto_enumTypes[10].Descriptor()
 }
 
 func (MailKind) Type() protoreflect.EnumType {
-	return &file_engine_msg_conv_conv_proto_enumTypes[9]
+	return &file_engine_msg_conv_conv_proto_enumTypes[10]
 }
 
 func (x MailKind) Number() protoreflect.EnumNumber {
@@ -589,7 +654,7 @@ func (x MailKind) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use MailKind.Descriptor instead.
 func (MailKind) EnumDescriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{9}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{10}
 }
 
 // MailState is how far an e-mail is.
@@ -632,11 +697,11 @@ func (x MailState) String() string {
 }
 
 func (MailState) Descriptor() protoreflect.EnumDescriptor {
-	return file_engine_msg_conv_conv_proto_enumTypes[10].Descriptor()
+	return file_engine_msg_conv_conv_proto_enumTypes[11].Descriptor()
 }
 
 func (MailState) Type() protoreflect.EnumType {
-	return &file_engine_msg_conv_conv_proto_enumTypes[10]
+	return &file_engine_msg_conv_conv_proto_enumTypes[11]
 }
 
 func (x MailState) Number() protoreflect.EnumNumber {
@@ -645,7 +710,7 @@ func (x MailState) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use MailState.Descriptor instead.
 func (MailState) EnumDescriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{10}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{11}
 }
 
 // Target is what a service level promises within a time.
@@ -685,11 +750,11 @@ func (x Target) String() string {
 }
 
 func (Target) Descriptor() protoreflect.EnumDescriptor {
-	return file_engine_msg_conv_conv_proto_enumTypes[11].Descriptor()
+	return file_engine_msg_conv_conv_proto_enumTypes[12].Descriptor()
 }
 
 func (Target) Type() protoreflect.EnumType {
-	return &file_engine_msg_conv_conv_proto_enumTypes[11]
+	return &file_engine_msg_conv_conv_proto_enumTypes[12]
 }
 
 func (x Target) Number() protoreflect.EnumNumber {
@@ -698,7 +763,7 @@ func (x Target) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use Target.Descriptor instead.
 func (Target) EnumDescriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{11}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{12}
 }
 
 // Result is what has become of a target.
@@ -738,11 +803,11 @@ func (x Result) String() string {
 }
 
 func (Result) Descriptor() protoreflect.EnumDescriptor {
-	return file_engine_msg_conv_conv_proto_enumTypes[12].Descriptor()
+	return file_engine_msg_conv_conv_proto_enumTypes[13].Descriptor()
 }
 
 func (Result) Type() protoreflect.EnumType {
-	return &file_engine_msg_conv_conv_proto_enumTypes[12]
+	return &file_engine_msg_conv_conv_proto_enumTypes[13]
 }
 
 func (x Result) Number() protoreflect.EnumNumber {
@@ -751,7 +816,7 @@ func (x Result) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use Result.Descriptor instead.
 func (Result) EnumDescriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{12}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{13}
 }
 
 type Attachment struct {
@@ -1173,6 +1238,9 @@ type Command struct {
 	//	*Command_Transcript
 	//	*Command_MailFailed
 	//	*Command_SendMail
+	//	*Command_Receive
+	//	*Command_ReportDelivery
+	//	*Command_Resend
 	//	*Command_KeepOriginal
 	//	*Command_Link
 	//	*Command_CreateTicket
@@ -1539,6 +1607,33 @@ func (x *Command) GetSendMail() *SendMail {
 	return nil
 }
 
+func (x *Command) GetReceive() *Receive {
+	if x != nil {
+		if x, ok := x.Body.(*Command_Receive); ok {
+			return x.Receive
+		}
+	}
+	return nil
+}
+
+func (x *Command) GetReportDelivery() *DeliveryReport {
+	if x != nil {
+		if x, ok := x.Body.(*Command_ReportDelivery); ok {
+			return x.ReportDelivery
+		}
+	}
+	return nil
+}
+
+func (x *Command) GetResend() *Resend {
+	if x != nil {
+		if x, ok := x.Body.(*Command_Resend); ok {
+			return x.Resend
+		}
+	}
+	return nil
+}
+
 func (x *Command) GetKeepOriginal() *Original {
 	if x != nil {
 		if x, ok := x.Body.(*Command_KeepOriginal); ok {
@@ -1762,6 +1857,18 @@ type Command_SendMail struct {
 	SendMail *SendMail `protobuf:"bytes,520,opt,name=send_mail,json=sendMail,proto3,oneof"` // agent
 }
 
+type Command_Receive struct {
+	Receive *Receive `protobuf:"bytes,1080,opt,name=receive,proto3,oneof"` // from contact: a message of a messaging channel
+}
+
+type Command_ReportDelivery struct {
+	ReportDelivery *DeliveryReport `protobuf:"bytes,1081,opt,name=report_delivery,json=reportDelivery,proto3,oneof"` // from the messaging channel
+}
+
+type Command_Resend struct {
+	Resend *Resend `protobuf:"bytes,1082,opt,name=resend,proto3,oneof"` // agent
+}
+
 type Command_KeepOriginal struct {
 	KeepOriginal *Original `protobuf:"bytes,710,opt,name=keep_original,json=keepOriginal,proto3,oneof"` // from the intake of e-mails
 }
@@ -1863,6 +1970,12 @@ func (*Command_Transcript) isCommand_Body() {}
 func (*Command_MailFailed) isCommand_Body() {}
 
 func (*Command_SendMail) isCommand_Body() {}
+
+func (*Command_Receive) isCommand_Body() {}
+
+func (*Command_ReportDelivery) isCommand_Body() {}
+
+func (*Command_Resend) isCommand_Body() {}
 
 func (*Command_KeepOriginal) isCommand_Body() {}
 
@@ -2698,20 +2811,23 @@ func (x *Record) GetEmail() string {
 
 type Post struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
-	Text          string                 `protobuf:"bytes,1,opt,name=text,proto3" json:"text,omitempty"`                     // 1 to 10,000 code points unless there are attachments
-	Attachments   []*Attachment          `protobuf:"bytes,2,rep,name=attachments,proto3" json:"attachments,omitempty"`       // at most 10
-	Note          bool                   `protobuf:"varint,3,opt,name=note,proto3" json:"note,omitempty"`                    // visible to agents only (F43)
-	Beside        [][]byte               `protobuf:"bytes,4,rep,name=beside,proto3" json:"beside,omitempty"`                 // to a closed conversation: resolved ones that do not keep a new one from beginning
-	Answer        []byte                 `protobuf:"bytes,5,opt,name=answer,proto3" json:"answer,omitempty"`                 // the canned response that an agent's text came from
-	Choices       []*Choice              `protobuf:"bytes,1040,rep,name=choices,proto3" json:"choices,omitempty"`            // of a message to the customer: at most 10 buttons (F87)
-	Value         string                 `protobuf:"bytes,1041,opt,name=value,proto3" json:"value,omitempty"`                // of a customer's message: the value of the choice that was pressed; text is its label
-	Via           string                 `protobuf:"bytes,130,opt,name=via,proto3" json:"via,omitempty"`                     // the channel of a customer's message (channel.Channel.Via); empty = the chat
-	Quoted        string                 `protobuf:"bytes,131,opt,name=quoted,proto3" json:"quoted,omitempty"`               // what the e-mail repeats: signature and earlier messages
-	Doubt         string                 `protobuf:"bytes,132,opt,name=doubt,proto3" json:"doubt,omitempty"`                 // why an e-mail begins a conversation of its own: other_sender or forged
-	MailId        string                 `protobuf:"bytes,520,opt,name=mail_id,json=mailId,proto3" json:"mail_id,omitempty"` // Message-ID of the e-mail, to which the answer refers
-	To            []byte                 `protobuf:"bytes,390,opt,name=to,proto3" json:"to,omitempty"`                       // of a supervisor's note: the only agent who reads it (F72)
-	People        *MailPeople            `protobuf:"bytes,720,opt,name=people,proto3" json:"people,omitempty"`               // of an e-mail; an agent's message has only cc
-	Forward       *Forward               `protobuf:"bytes,721,opt,name=forward,proto3" json:"forward,omitempty"`             // of a customer's e-mail that an agent has forwarded
+	Text          string                 `protobuf:"bytes,1,opt,name=text,proto3" json:"text,omitempty"`                                  // 1 to 10,000 code points unless there are attachments
+	Attachments   []*Attachment          `protobuf:"bytes,2,rep,name=attachments,proto3" json:"attachments,omitempty"`                    // at most 10
+	Note          bool                   `protobuf:"varint,3,opt,name=note,proto3" json:"note,omitempty"`                                 // visible to agents only (F43)
+	Beside        [][]byte               `protobuf:"bytes,4,rep,name=beside,proto3" json:"beside,omitempty"`                              // to a closed conversation: resolved ones that do not keep a new one from beginning
+	Answer        []byte                 `protobuf:"bytes,5,opt,name=answer,proto3" json:"answer,omitempty"`                              // the canned response that an agent's text came from
+	Choices       []*Choice              `protobuf:"bytes,1040,rep,name=choices,proto3" json:"choices,omitempty"`                         // of a message to the customer: at most 10 buttons (F87)
+	Value         string                 `protobuf:"bytes,1041,opt,name=value,proto3" json:"value,omitempty"`                             // of a customer's message: the value of the choice that was pressed; text is its label
+	Via           string                 `protobuf:"bytes,130,opt,name=via,proto3" json:"via,omitempty"`                                  // the channel of a customer's message (channel.Channel.Via); empty = the chat
+	Quoted        string                 `protobuf:"bytes,131,opt,name=quoted,proto3" json:"quoted,omitempty"`                            // what the e-mail repeats: signature and earlier messages
+	Doubt         string                 `protobuf:"bytes,132,opt,name=doubt,proto3" json:"doubt,omitempty"`                              // why an e-mail begins a conversation of its own: other_sender or forged
+	MailId        string                 `protobuf:"bytes,520,opt,name=mail_id,json=mailId,proto3" json:"mail_id,omitempty"`              // Message-ID of the e-mail, to which the answer refers
+	To            []byte                 `protobuf:"bytes,390,opt,name=to,proto3" json:"to,omitempty"`                                    // of a supervisor's note: the only agent who reads it (F72)
+	From          *ExternalAddress       `protobuf:"bytes,1080,opt,name=from,proto3" json:"from,omitempty"`                               // of a customer's message in a messaging channel
+	SentAt        int64                  `protobuf:"varint,1081,opt,name=sent_at,json=sentAt,proto3" json:"sent_at,omitempty"`            // with from: when the customer sent it; 0 = now
+	StoredWith    []byte                 `protobuf:"bytes,1082,opt,name=stored_with,json=storedWith,proto3" json:"stored_with,omitempty"` // with from: the conversation that has the files, if it is not the one that gets the message
+	People        *MailPeople            `protobuf:"bytes,720,opt,name=people,proto3" json:"people,omitempty"`                            // of an e-mail; an agent's message has only cc
+	Forward       *Forward               `protobuf:"bytes,721,opt,name=forward,proto3" json:"forward,omitempty"`                          // of a customer's e-mail that an agent has forwarded
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2830,6 +2946,27 @@ func (x *Post) GetTo() []byte {
 	return nil
 }
 
+func (x *Post) GetFrom() *ExternalAddress {
+	if x != nil {
+		return x.From
+	}
+	return nil
+}
+
+func (x *Post) GetSentAt() int64 {
+	if x != nil {
+		return x.SentAt
+	}
+	return 0
+}
+
+func (x *Post) GetStoredWith() []byte {
+	if x != nil {
+		return x.StoredWith
+	}
+	return nil
+}
+
 func (x *Post) GetPeople() *MailPeople {
 	if x != nil {
 		return x.People
@@ -2897,6 +3034,371 @@ func (x *Choice) GetValue() string {
 	return ""
 }
 
+// ExternalAddress identifies a customer in a messaging channel. One of the two identifiers may be missing.
+type ExternalAddress struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Channel       []byte                 `protobuf:"bytes,1,opt,name=channel,proto3" json:"channel,omitempty"`
+	Id            string                 `protobuf:"bytes,2,opt,name=id,proto3" json:"id,omitempty"`
+	Alias         string                 `protobuf:"bytes,3,opt,name=alias,proto3" json:"alias,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ExternalAddress) Reset() {
+	*x = ExternalAddress{}
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[17]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ExternalAddress) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ExternalAddress) ProtoMessage() {}
+
+func (x *ExternalAddress) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[17]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ExternalAddress.ProtoReflect.Descriptor instead.
+func (*ExternalAddress) Descriptor() ([]byte, []int) {
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{17}
+}
+
+func (x *ExternalAddress) GetChannel() []byte {
+	if x != nil {
+		return x.Channel
+	}
+	return nil
+}
+
+func (x *ExternalAddress) GetId() string {
+	if x != nil {
+		return x.Id
+	}
+	return ""
+}
+
+func (x *ExternalAddress) GetAlias() string {
+	if x != nil {
+		return x.Alias
+	}
+	return ""
+}
+
+// Receive is a customer's message in a messaging channel. Without a message it is answered after those before it, and changes nothing.
+type Receive struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Message       *Post                  `protobuf:"bytes,1,opt,name=message,proto3" json:"message,omitempty"`
+	Key           []byte                 `protobuf:"bytes,2,opt,name=key,proto3" json:"key,omitempty"` // derived from the external id of the message
+	Inbox         []byte                 `protobuf:"bytes,3,opt,name=inbox,proto3" json:"inbox,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Receive) Reset() {
+	*x = Receive{}
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[18]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Receive) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Receive) ProtoMessage() {}
+
+func (x *Receive) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[18]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Receive.ProtoReflect.Descriptor instead.
+func (*Receive) Descriptor() ([]byte, []int) {
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{18}
+}
+
+func (x *Receive) GetMessage() *Post {
+	if x != nil {
+		return x.Message
+	}
+	return nil
+}
+
+func (x *Receive) GetKey() []byte {
+	if x != nil {
+		return x.Key
+	}
+	return nil
+}
+
+func (x *Receive) GetInbox() []byte {
+	if x != nil {
+		return x.Inbox
+	}
+	return nil
+}
+
+// Delivery is one attempt to send a reply in a messaging channel. It is the effect that sends the reply, the answer to that effect, the event
+// of a change, and an entry of the state.
+type Delivery struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Seq           uint64                 `protobuf:"varint,1,opt,name=seq,proto3" json:"seq,omitempty"`         // of the message
+	Attempt       uint32                 `protobuf:"varint,2,opt,name=attempt,proto3" json:"attempt,omitempty"` // how often an agent has sent it again
+	State         DeliveryState          `protobuf:"varint,3,opt,name=state,proto3,enum=parley.conv.DeliveryState" json:"state,omitempty"`
+	At            int64                  `protobuf:"varint,4,opt,name=at,proto3" json:"at,omitempty"`        // of a pending one: when the attempt began
+	Code          string                 `protobuf:"bytes,5,opt,name=code,proto3" json:"code,omitempty"`     // of a failure, see engine/conversation/delivery.go
+	Detail        string                 `protobuf:"bytes,6,opt,name=detail,proto3" json:"detail,omitempty"` // of a failure: what the channel said
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Delivery) Reset() {
+	*x = Delivery{}
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[19]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Delivery) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Delivery) ProtoMessage() {}
+
+func (x *Delivery) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[19]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Delivery.ProtoReflect.Descriptor instead.
+func (*Delivery) Descriptor() ([]byte, []int) {
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{19}
+}
+
+func (x *Delivery) GetSeq() uint64 {
+	if x != nil {
+		return x.Seq
+	}
+	return 0
+}
+
+func (x *Delivery) GetAttempt() uint32 {
+	if x != nil {
+		return x.Attempt
+	}
+	return 0
+}
+
+func (x *Delivery) GetState() DeliveryState {
+	if x != nil {
+		return x.State
+	}
+	return DeliveryState_DELIVERY_PENDING
+}
+
+func (x *Delivery) GetAt() int64 {
+	if x != nil {
+		return x.At
+	}
+	return 0
+}
+
+func (x *Delivery) GetCode() string {
+	if x != nil {
+		return x.Code
+	}
+	return ""
+}
+
+func (x *Delivery) GetDetail() string {
+	if x != nil {
+		return x.Detail
+	}
+	return ""
+}
+
+type DeliveryReport struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Channel       []byte                 `protobuf:"bytes,1,opt,name=channel,proto3" json:"channel,omitempty"`
+	Delivery      *Delivery              `protobuf:"bytes,2,opt,name=delivery,proto3" json:"delivery,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *DeliveryReport) Reset() {
+	*x = DeliveryReport{}
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[20]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *DeliveryReport) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*DeliveryReport) ProtoMessage() {}
+
+func (x *DeliveryReport) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[20]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use DeliveryReport.ProtoReflect.Descriptor instead.
+func (*DeliveryReport) Descriptor() ([]byte, []int) {
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{20}
+}
+
+func (x *DeliveryReport) GetChannel() []byte {
+	if x != nil {
+		return x.Channel
+	}
+	return nil
+}
+
+func (x *DeliveryReport) GetDelivery() *Delivery {
+	if x != nil {
+		return x.Delivery
+	}
+	return nil
+}
+
+type Resend struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Seq           uint64                 `protobuf:"varint,1,opt,name=seq,proto3" json:"seq,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Resend) Reset() {
+	*x = Resend{}
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[21]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Resend) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Resend) ProtoMessage() {}
+
+func (x *Resend) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[21]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Resend.ProtoReflect.Descriptor instead.
+func (*Resend) Descriptor() ([]byte, []int) {
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{21}
+}
+
+func (x *Resend) GetSeq() uint64 {
+	if x != nil {
+		return x.Seq
+	}
+	return 0
+}
+
+// Messaging is what a conversation in a messaging channel knows beside its messages.
+type Messaging struct {
+	state           protoimpl.MessageState `protogen:"open.v1"`
+	Customer        *ExternalAddress       `protobuf:"bytes,1,opt,name=customer,proto3" json:"customer,omitempty"`
+	CustomerWroteAt int64                  `protobuf:"varint,2,opt,name=customer_wrote_at,json=customerWroteAt,proto3" json:"customer_wrote_at,omitempty"` // the reply window begins then
+	Deliveries      []*Delivery            `protobuf:"bytes,3,rep,name=deliveries,proto3" json:"deliveries,omitempty"`                                     // of the newest replies, by seq, without code and detail
+	unknownFields   protoimpl.UnknownFields
+	sizeCache       protoimpl.SizeCache
+}
+
+func (x *Messaging) Reset() {
+	*x = Messaging{}
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[22]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Messaging) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Messaging) ProtoMessage() {}
+
+func (x *Messaging) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[22]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Messaging.ProtoReflect.Descriptor instead.
+func (*Messaging) Descriptor() ([]byte, []int) {
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{22}
+}
+
+func (x *Messaging) GetCustomer() *ExternalAddress {
+	if x != nil {
+		return x.Customer
+	}
+	return nil
+}
+
+func (x *Messaging) GetCustomerWroteAt() int64 {
+	if x != nil {
+		return x.CustomerWroteAt
+	}
+	return 0
+}
+
+func (x *Messaging) GetDeliveries() []*Delivery {
+	if x != nil {
+		return x.Deliveries
+	}
+	return nil
+}
+
 // MailPeople has the addresses of an e-mail, in their normal form. Customers get none of them.
 type MailPeople struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -2913,7 +3415,7 @@ type MailPeople struct {
 
 func (x *MailPeople) Reset() {
 	*x = MailPeople{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[17]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[23]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2925,7 +3427,7 @@ func (x *MailPeople) String() string {
 func (*MailPeople) ProtoMessage() {}
 
 func (x *MailPeople) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[17]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[23]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2938,7 +3440,7 @@ func (x *MailPeople) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MailPeople.ProtoReflect.Descriptor instead.
 func (*MailPeople) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{17}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{23}
 }
 
 func (x *MailPeople) GetFrom() string {
@@ -3001,7 +3503,7 @@ type Forward struct {
 
 func (x *Forward) Reset() {
 	*x = Forward{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[18]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[24]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3013,7 +3515,7 @@ func (x *Forward) String() string {
 func (*Forward) ProtoMessage() {}
 
 func (x *Forward) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[18]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[24]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3026,7 +3528,7 @@ func (x *Forward) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Forward.ProtoReflect.Descriptor instead.
 func (*Forward) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{18}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{24}
 }
 
 func (x *Forward) GetAgent() []byte {
@@ -3057,7 +3559,7 @@ type PostWithActions struct {
 
 func (x *PostWithActions) Reset() {
 	*x = PostWithActions{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[19]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[25]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3069,7 +3571,7 @@ func (x *PostWithActions) String() string {
 func (*PostWithActions) ProtoMessage() {}
 
 func (x *PostWithActions) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[19]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[25]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3082,7 +3584,7 @@ func (x *PostWithActions) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PostWithActions.ProtoReflect.Descriptor instead.
 func (*PostWithActions) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{19}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{25}
 }
 
 func (x *PostWithActions) GetPost() *Post {
@@ -3125,7 +3627,7 @@ type Offer struct {
 
 func (x *Offer) Reset() {
 	*x = Offer{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[20]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[26]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3137,7 +3639,7 @@ func (x *Offer) String() string {
 func (*Offer) ProtoMessage() {}
 
 func (x *Offer) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[20]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[26]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3150,7 +3652,7 @@ func (x *Offer) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Offer.ProtoReflect.Descriptor instead.
 func (*Offer) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{20}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{26}
 }
 
 func (x *Offer) GetR() []byte {
@@ -3190,7 +3692,7 @@ type Accept struct {
 
 func (x *Accept) Reset() {
 	*x = Accept{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[21]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[27]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3202,7 +3704,7 @@ func (x *Accept) String() string {
 func (*Accept) ProtoMessage() {}
 
 func (x *Accept) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[21]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[27]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3215,7 +3717,7 @@ func (x *Accept) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Accept.ProtoReflect.Descriptor instead.
 func (*Accept) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{21}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{27}
 }
 
 func (x *Accept) GetR() []byte {
@@ -3235,7 +3737,7 @@ type Decline struct {
 
 func (x *Decline) Reset() {
 	*x = Decline{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[22]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[28]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3247,7 +3749,7 @@ func (x *Decline) String() string {
 func (*Decline) ProtoMessage() {}
 
 func (x *Decline) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[22]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[28]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3260,7 +3762,7 @@ func (x *Decline) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Decline.ProtoReflect.Descriptor instead.
 func (*Decline) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{22}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{28}
 }
 
 func (x *Decline) GetR() []byte {
@@ -3287,7 +3789,7 @@ type Holds struct {
 
 func (x *Holds) Reset() {
 	*x = Holds{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[23]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[29]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3299,7 +3801,7 @@ func (x *Holds) String() string {
 func (*Holds) ProtoMessage() {}
 
 func (x *Holds) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[23]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[29]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3312,7 +3814,7 @@ func (x *Holds) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Holds.ProtoReflect.Descriptor instead.
 func (*Holds) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{23}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{29}
 }
 
 func (x *Holds) GetR() []byte {
@@ -3339,7 +3841,7 @@ type Withdraw struct {
 
 func (x *Withdraw) Reset() {
 	*x = Withdraw{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[24]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[30]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3351,7 +3853,7 @@ func (x *Withdraw) String() string {
 func (*Withdraw) ProtoMessage() {}
 
 func (x *Withdraw) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[24]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[30]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3364,7 +3866,7 @@ func (x *Withdraw) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Withdraw.ProtoReflect.Descriptor instead.
 func (*Withdraw) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{24}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{30}
 }
 
 func (x *Withdraw) GetR() []byte {
@@ -3393,7 +3895,7 @@ type AgentGone struct {
 
 func (x *AgentGone) Reset() {
 	*x = AgentGone{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[25]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[31]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3405,7 +3907,7 @@ func (x *AgentGone) String() string {
 func (*AgentGone) ProtoMessage() {}
 
 func (x *AgentGone) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[25]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[31]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3418,7 +3920,7 @@ func (x *AgentGone) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentGone.ProtoReflect.Descriptor instead.
 func (*AgentGone) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{25}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{31}
 }
 
 func (x *AgentGone) GetAgent() []byte {
@@ -3458,7 +3960,7 @@ type OwnerBack struct {
 
 func (x *OwnerBack) Reset() {
 	*x = OwnerBack{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[26]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[32]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3470,7 +3972,7 @@ func (x *OwnerBack) String() string {
 func (*OwnerBack) ProtoMessage() {}
 
 func (x *OwnerBack) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[26]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[32]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3483,7 +3985,7 @@ func (x *OwnerBack) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OwnerBack.ProtoReflect.Descriptor instead.
 func (*OwnerBack) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{26}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{32}
 }
 
 func (x *OwnerBack) GetAgent() []byte {
@@ -3501,7 +4003,7 @@ type Reroute struct {
 
 func (x *Reroute) Reset() {
 	*x = Reroute{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[27]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[33]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3513,7 +4015,7 @@ func (x *Reroute) String() string {
 func (*Reroute) ProtoMessage() {}
 
 func (x *Reroute) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[27]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[33]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3526,7 +4028,7 @@ func (x *Reroute) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reroute.ProtoReflect.Descriptor instead.
 func (*Reroute) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{27}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{33}
 }
 
 type Resolve struct {
@@ -3538,7 +4040,7 @@ type Resolve struct {
 
 func (x *Resolve) Reset() {
 	*x = Resolve{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[28]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[34]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3550,7 +4052,7 @@ func (x *Resolve) String() string {
 func (*Resolve) ProtoMessage() {}
 
 func (x *Resolve) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[28]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[34]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3563,7 +4065,7 @@ func (x *Resolve) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Resolve.ProtoReflect.Descriptor instead.
 func (*Resolve) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{28}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{34}
 }
 
 func (x *Resolve) GetAfterMs() int64 {
@@ -3581,7 +4083,7 @@ type Reopen struct {
 
 func (x *Reopen) Reset() {
 	*x = Reopen{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[29]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[35]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3593,7 +4095,7 @@ func (x *Reopen) String() string {
 func (*Reopen) ProtoMessage() {}
 
 func (x *Reopen) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[29]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[35]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3606,7 +4108,7 @@ func (x *Reopen) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reopen.ProtoReflect.Descriptor instead.
 func (*Reopen) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{29}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{35}
 }
 
 type End struct {
@@ -3617,7 +4119,7 @@ type End struct {
 
 func (x *End) Reset() {
 	*x = End{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[30]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[36]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3629,7 +4131,7 @@ func (x *End) String() string {
 func (*End) ProtoMessage() {}
 
 func (x *End) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[30]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[36]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3642,7 +4144,7 @@ func (x *End) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use End.ProtoReflect.Descriptor instead.
 func (*End) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{30}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{36}
 }
 
 // Delete and Restore are both the commands and their events.
@@ -3654,7 +4156,7 @@ type Delete struct {
 
 func (x *Delete) Reset() {
 	*x = Delete{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[31]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[37]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3666,7 +4168,7 @@ func (x *Delete) String() string {
 func (*Delete) ProtoMessage() {}
 
 func (x *Delete) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[31]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[37]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3679,7 +4181,7 @@ func (x *Delete) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Delete.ProtoReflect.Descriptor instead.
 func (*Delete) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{31}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{37}
 }
 
 type Restore struct {
@@ -3690,7 +4192,7 @@ type Restore struct {
 
 func (x *Restore) Reset() {
 	*x = Restore{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[32]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[38]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3702,7 +4204,7 @@ func (x *Restore) String() string {
 func (*Restore) ProtoMessage() {}
 
 func (x *Restore) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[32]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[38]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3715,7 +4217,7 @@ func (x *Restore) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Restore.ProtoReflect.Descriptor instead.
 func (*Restore) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{32}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{38}
 }
 
 // Erase is both the command and its event.
@@ -3728,7 +4230,7 @@ type Erase struct {
 
 func (x *Erase) Reset() {
 	*x = Erase{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[33]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[39]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3740,7 +4242,7 @@ func (x *Erase) String() string {
 func (*Erase) ProtoMessage() {}
 
 func (x *Erase) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[33]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[39]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3753,7 +4255,7 @@ func (x *Erase) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Erase.ProtoReflect.Descriptor instead.
 func (*Erase) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{33}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{39}
 }
 
 func (x *Erase) GetWhy() EraseWhy {
@@ -3773,7 +4275,7 @@ type Assign struct {
 
 func (x *Assign) Reset() {
 	*x = Assign{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[34]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[40]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3785,7 +4287,7 @@ func (x *Assign) String() string {
 func (*Assign) ProtoMessage() {}
 
 func (x *Assign) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[34]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[40]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3798,7 +4300,7 @@ func (x *Assign) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Assign.ProtoReflect.Descriptor instead.
 func (*Assign) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{34}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{40}
 }
 
 func (x *Assign) GetAgent() []byte {
@@ -3823,7 +4325,7 @@ type Unassign struct {
 
 func (x *Unassign) Reset() {
 	*x = Unassign{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[35]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[41]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3835,7 +4337,7 @@ func (x *Unassign) String() string {
 func (*Unassign) ProtoMessage() {}
 
 func (x *Unassign) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[35]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[41]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3848,7 +4350,7 @@ func (x *Unassign) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Unassign.ProtoReflect.Descriptor instead.
 func (*Unassign) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{35}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{41}
 }
 
 type Transfer struct {
@@ -3863,7 +4365,7 @@ type Transfer struct {
 
 func (x *Transfer) Reset() {
 	*x = Transfer{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[36]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[42]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3875,7 +4377,7 @@ func (x *Transfer) String() string {
 func (*Transfer) ProtoMessage() {}
 
 func (x *Transfer) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[36]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[42]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3888,7 +4390,7 @@ func (x *Transfer) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Transfer.ProtoReflect.Descriptor instead.
 func (*Transfer) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{36}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{42}
 }
 
 func (x *Transfer) GetQueue() []byte {
@@ -3929,7 +4431,7 @@ type Invite struct {
 
 func (x *Invite) Reset() {
 	*x = Invite{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[37]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[43]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3941,7 +4443,7 @@ func (x *Invite) String() string {
 func (*Invite) ProtoMessage() {}
 
 func (x *Invite) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[37]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[43]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3954,7 +4456,7 @@ func (x *Invite) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Invite.ProtoReflect.Descriptor instead.
 func (*Invite) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{37}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{43}
 }
 
 func (x *Invite) GetAgent() []byte {
@@ -3980,7 +4482,7 @@ type Leave struct {
 
 func (x *Leave) Reset() {
 	*x = Leave{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[38]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[44]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3992,7 +4494,7 @@ func (x *Leave) String() string {
 func (*Leave) ProtoMessage() {}
 
 func (x *Leave) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[38]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[44]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4005,7 +4507,7 @@ func (x *Leave) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Leave.ProtoReflect.Descriptor instead.
 func (*Leave) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{38}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{44}
 }
 
 func (x *Leave) GetAgent() []byte {
@@ -4025,7 +4527,7 @@ type SetStatus struct {
 
 func (x *SetStatus) Reset() {
 	*x = SetStatus{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[39]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[45]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4037,7 +4539,7 @@ func (x *SetStatus) String() string {
 func (*SetStatus) ProtoMessage() {}
 
 func (x *SetStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[39]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[45]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4050,7 +4552,7 @@ func (x *SetStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetStatus.ProtoReflect.Descriptor instead.
 func (*SetStatus) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{39}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{45}
 }
 
 func (x *SetStatus) GetStatus() Status {
@@ -4076,7 +4578,7 @@ type SetPriority struct {
 
 func (x *SetPriority) Reset() {
 	*x = SetPriority{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[40]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[46]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4088,7 +4590,7 @@ func (x *SetPriority) String() string {
 func (*SetPriority) ProtoMessage() {}
 
 func (x *SetPriority) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[40]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[46]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4101,7 +4603,7 @@ func (x *SetPriority) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetPriority.ProtoReflect.Descriptor instead.
 func (*SetPriority) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{40}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{46}
 }
 
 func (x *SetPriority) GetPriority() int32 {
@@ -4121,7 +4623,7 @@ type Skills struct {
 
 func (x *Skills) Reset() {
 	*x = Skills{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[41]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[47]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4133,7 +4635,7 @@ func (x *Skills) String() string {
 func (*Skills) ProtoMessage() {}
 
 func (x *Skills) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[41]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[47]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4146,7 +4648,7 @@ func (x *Skills) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Skills.ProtoReflect.Descriptor instead.
 func (*Skills) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{41}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{47}
 }
 
 func (x *Skills) GetRequired() []*centre.Requirement {
@@ -4165,7 +4667,7 @@ type Mute struct {
 
 func (x *Mute) Reset() {
 	*x = Mute{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[42]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[48]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4177,7 +4679,7 @@ func (x *Mute) String() string {
 func (*Mute) ProtoMessage() {}
 
 func (x *Mute) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[42]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[48]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4190,7 +4692,7 @@ func (x *Mute) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Mute.ProtoReflect.Descriptor instead.
 func (*Mute) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{42}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{48}
 }
 
 func (x *Mute) GetOff() bool {
@@ -4209,7 +4711,7 @@ type Transcript struct {
 
 func (x *Transcript) Reset() {
 	*x = Transcript{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[43]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[49]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4221,7 +4723,7 @@ func (x *Transcript) String() string {
 func (*Transcript) ProtoMessage() {}
 
 func (x *Transcript) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[43]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[49]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4234,7 +4736,7 @@ func (x *Transcript) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Transcript.ProtoReflect.Descriptor instead.
 func (*Transcript) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{43}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{49}
 }
 
 func (x *Transcript) GetTo() string {
@@ -4252,7 +4754,7 @@ type SendMail struct {
 
 func (x *SendMail) Reset() {
 	*x = SendMail{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[44]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[50]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4264,7 +4766,7 @@ func (x *SendMail) String() string {
 func (*SendMail) ProtoMessage() {}
 
 func (x *SendMail) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[44]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[50]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4277,7 +4779,7 @@ func (x *SendMail) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SendMail.ProtoReflect.Descriptor instead.
 func (*SendMail) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{44}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{50}
 }
 
 type MailFailed struct {
@@ -4291,7 +4793,7 @@ type MailFailed struct {
 
 func (x *MailFailed) Reset() {
 	*x = MailFailed{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[45]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[51]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4303,7 +4805,7 @@ func (x *MailFailed) String() string {
 func (*MailFailed) ProtoMessage() {}
 
 func (x *MailFailed) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[45]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[51]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4316,7 +4818,7 @@ func (x *MailFailed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MailFailed.ProtoReflect.Descriptor instead.
 func (*MailFailed) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{45}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{51}
 }
 
 func (x *MailFailed) GetTo() string {
@@ -4361,7 +4863,7 @@ type Mail struct {
 
 func (x *Mail) Reset() {
 	*x = Mail{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[46]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[52]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4373,7 +4875,7 @@ func (x *Mail) String() string {
 func (*Mail) ProtoMessage() {}
 
 func (x *Mail) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[46]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[52]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4386,7 +4888,7 @@ func (x *Mail) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Mail.ProtoReflect.Descriptor instead.
 func (*Mail) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{46}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{52}
 }
 
 func (x *Mail) GetKind() MailKind {
@@ -4486,7 +4988,7 @@ type Banned struct {
 
 func (x *Banned) Reset() {
 	*x = Banned{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[47]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[53]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4498,7 +5000,7 @@ func (x *Banned) String() string {
 func (*Banned) ProtoMessage() {}
 
 func (x *Banned) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[47]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[53]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4511,7 +5013,7 @@ func (x *Banned) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Banned.ProtoReflect.Descriptor instead.
 func (*Banned) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{47}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{53}
 }
 
 func (x *Banned) GetAgent() []byte {
@@ -4552,7 +5054,7 @@ type Rate struct {
 
 func (x *Rate) Reset() {
 	*x = Rate{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[48]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[54]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4564,7 +5066,7 @@ func (x *Rate) String() string {
 func (*Rate) ProtoMessage() {}
 
 func (x *Rate) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[48]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[54]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4577,7 +5079,7 @@ func (x *Rate) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Rate.ProtoReflect.Descriptor instead.
 func (*Rate) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{48}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{54}
 }
 
 func (x *Rate) GetScore() int32 {
@@ -4603,7 +5105,7 @@ type Connected struct {
 
 func (x *Connected) Reset() {
 	*x = Connected{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[49]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[55]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4615,7 +5117,7 @@ func (x *Connected) String() string {
 func (*Connected) ProtoMessage() {}
 
 func (x *Connected) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[49]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[55]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4628,7 +5130,7 @@ func (x *Connected) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Connected.ProtoReflect.Descriptor instead.
 func (*Connected) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{49}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{55}
 }
 
 func (x *Connected) GetSession() []byte {
@@ -4648,7 +5150,7 @@ type Disconnected struct {
 
 func (x *Disconnected) Reset() {
 	*x = Disconnected{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[50]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[56]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4660,7 +5162,7 @@ func (x *Disconnected) String() string {
 func (*Disconnected) ProtoMessage() {}
 
 func (x *Disconnected) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[50]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[56]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4673,7 +5175,7 @@ func (x *Disconnected) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Disconnected.ProtoReflect.Descriptor instead.
 func (*Disconnected) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{50}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{56}
 }
 
 func (x *Disconnected) GetSession() []byte {
@@ -4711,7 +5213,7 @@ type Reply struct {
 
 func (x *Reply) Reset() {
 	*x = Reply{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[51]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[57]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4723,7 +5225,7 @@ func (x *Reply) String() string {
 func (*Reply) ProtoMessage() {}
 
 func (x *Reply) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[51]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[57]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4736,7 +5238,7 @@ func (x *Reply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reply.ProtoReflect.Descriptor instead.
 func (*Reply) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{51}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{57}
 }
 
 func (x *Reply) GetSeq() uint64 {
@@ -4866,6 +5368,7 @@ type Event struct {
 	//	*Event_KindSet
 	//	*Event_MailPlanned
 	//	*Event_Mail
+	//	*Event_Delivery
 	//	*Event_OriginalKept
 	//	*Event_Linked
 	//	*Event_Unattended
@@ -4884,7 +5387,7 @@ type Event struct {
 
 func (x *Event) Reset() {
 	*x = Event{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[52]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[58]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4896,7 +5399,7 @@ func (x *Event) String() string {
 func (*Event) ProtoMessage() {}
 
 func (x *Event) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[52]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[58]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4909,7 +5412,7 @@ func (x *Event) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Event.ProtoReflect.Descriptor instead.
 func (*Event) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{52}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{58}
 }
 
 func (x *Event) GetBody() isEvent_Body {
@@ -5270,6 +5773,15 @@ func (x *Event) GetMail() *Mail {
 	return nil
 }
 
+func (x *Event) GetDelivery() *Delivery {
+	if x != nil {
+		if x, ok := x.Body.(*Event_Delivery); ok {
+			return x.Delivery
+		}
+	}
+	return nil
+}
+
 func (x *Event) GetOriginalKept() *Original {
 	if x != nil {
 		if x, ok := x.Body.(*Event_OriginalKept); ok {
@@ -5529,6 +6041,10 @@ type Event_Mail struct {
 	Mail *Mail `protobuf:"bytes,121,opt,name=mail,proto3,oneof"` // public if the customer requested it
 }
 
+type Event_Delivery struct {
+	Delivery *Delivery `protobuf:"bytes,1080,opt,name=delivery,proto3,oneof"`
+}
+
 type Event_OriginalKept struct {
 	OriginalKept *Original `protobuf:"bytes,710,opt,name=original_kept,json=originalKept,proto3,oneof"`
 }
@@ -5651,6 +6167,8 @@ func (*Event_MailPlanned) isEvent_Body() {}
 
 func (*Event_Mail) isEvent_Body() {}
 
+func (*Event_Delivery) isEvent_Body() {}
+
 func (*Event_OriginalKept) isEvent_Body() {}
 
 func (*Event_Linked) isEvent_Body() {}
@@ -5685,7 +6203,7 @@ type RuleTimer struct {
 
 func (x *RuleTimer) Reset() {
 	*x = RuleTimer{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[53]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[59]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5697,7 +6215,7 @@ func (x *RuleTimer) String() string {
 func (*RuleTimer) ProtoMessage() {}
 
 func (x *RuleTimer) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[53]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[59]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5710,7 +6228,7 @@ func (x *RuleTimer) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RuleTimer.ProtoReflect.Descriptor instead.
 func (*RuleTimer) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{53}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{59}
 }
 
 func (x *RuleTimer) GetRule() []byte {
@@ -5743,7 +6261,7 @@ type RuleActed struct {
 
 func (x *RuleActed) Reset() {
 	*x = RuleActed{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[54]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[60]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5755,7 +6273,7 @@ func (x *RuleActed) String() string {
 func (*RuleActed) ProtoMessage() {}
 
 func (x *RuleActed) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[54]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[60]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5768,7 +6286,7 @@ func (x *RuleActed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RuleActed.ProtoReflect.Descriptor instead.
 func (*RuleActed) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{54}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{60}
 }
 
 func (x *RuleActed) GetRule() []byte {
@@ -5791,7 +6309,7 @@ type RuleState struct {
 
 func (x *RuleState) Reset() {
 	*x = RuleState{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[55]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[61]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5803,7 +6321,7 @@ func (x *RuleState) String() string {
 func (*RuleState) ProtoMessage() {}
 
 func (x *RuleState) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[55]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[61]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5816,7 +6334,7 @@ func (x *RuleState) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RuleState.ProtoReflect.Descriptor instead.
 func (*RuleState) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{55}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{61}
 }
 
 func (x *RuleState) GetTimers() []*RuleTimer {
@@ -5861,7 +6379,7 @@ type Clock struct {
 
 func (x *Clock) Reset() {
 	*x = Clock{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[56]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[62]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5873,7 +6391,7 @@ func (x *Clock) String() string {
 func (*Clock) ProtoMessage() {}
 
 func (x *Clock) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[56]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[62]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5886,7 +6404,7 @@ func (x *Clock) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Clock.ProtoReflect.Descriptor instead.
 func (*Clock) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{56}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{62}
 }
 
 func (x *Clock) GetTarget() Target {
@@ -5937,7 +6455,7 @@ type Targets struct {
 
 func (x *Targets) Reset() {
 	*x = Targets{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[57]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[63]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5949,7 +6467,7 @@ func (x *Targets) String() string {
 func (*Targets) ProtoMessage() {}
 
 func (x *Targets) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[57]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[63]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5962,7 +6480,7 @@ func (x *Targets) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Targets.ProtoReflect.Descriptor instead.
 func (*Targets) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{57}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{63}
 }
 
 func (x *Targets) GetPolicy() []byte {
@@ -6003,7 +6521,7 @@ type TargetsSet struct {
 
 func (x *TargetsSet) Reset() {
 	*x = TargetsSet{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[58]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[64]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6015,7 +6533,7 @@ func (x *TargetsSet) String() string {
 func (*TargetsSet) ProtoMessage() {}
 
 func (x *TargetsSet) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[58]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[64]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6028,7 +6546,7 @@ func (x *TargetsSet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TargetsSet.ProtoReflect.Descriptor instead.
 func (*TargetsSet) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{58}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{64}
 }
 
 func (x *TargetsSet) GetTargets() *Targets {
@@ -6078,7 +6596,7 @@ type Started struct {
 
 func (x *Started) Reset() {
 	*x = Started{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[59]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[65]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6090,7 +6608,7 @@ func (x *Started) String() string {
 func (*Started) ProtoMessage() {}
 
 func (x *Started) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[59]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[65]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6103,7 +6621,7 @@ func (x *Started) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Started.ProtoReflect.Descriptor instead.
 func (*Started) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{59}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{65}
 }
 
 func (x *Started) GetContact() []byte {
@@ -6296,7 +6814,7 @@ type KindSet struct {
 
 func (x *KindSet) Reset() {
 	*x = KindSet{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[60]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[66]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6308,7 +6826,7 @@ func (x *KindSet) String() string {
 func (*KindSet) ProtoMessage() {}
 
 func (x *KindSet) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[60]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[66]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6321,7 +6839,7 @@ func (x *KindSet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KindSet.ProtoReflect.Descriptor instead.
 func (*KindSet) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{60}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{66}
 }
 
 func (x *KindSet) GetKind() Kind {
@@ -6370,7 +6888,7 @@ type Unattended struct {
 
 func (x *Unattended) Reset() {
 	*x = Unattended{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[61]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[67]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6382,7 +6900,7 @@ func (x *Unattended) String() string {
 func (*Unattended) ProtoMessage() {}
 
 func (x *Unattended) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[61]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[67]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6395,7 +6913,7 @@ func (x *Unattended) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Unattended.ProtoReflect.Descriptor instead.
 func (*Unattended) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{61}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{67}
 }
 
 func (x *Unattended) GetN() uint64 {
@@ -6422,7 +6940,7 @@ type SilenceTimed struct {
 
 func (x *SilenceTimed) Reset() {
 	*x = SilenceTimed{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[62]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[68]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6434,7 +6952,7 @@ func (x *SilenceTimed) String() string {
 func (*SilenceTimed) ProtoMessage() {}
 
 func (x *SilenceTimed) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[62]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[68]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6447,7 +6965,7 @@ func (x *SilenceTimed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SilenceTimed.ProtoReflect.Descriptor instead.
 func (*SilenceTimed) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{62}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{68}
 }
 
 func (x *SilenceTimed) GetUntil() int64 {
@@ -6475,6 +6993,8 @@ type Posted struct {
 	ReplyUntil    int64                  `protobuf:"varint,180,opt,name=reply_until,json=replyUntil,proto3" json:"reply_until,omitempty"`    // of a customer: when the time for the agent's reply is over (T20); 0 = unchanged
 	Awaits        bool                   `protobuf:"varint,181,opt,name=awaits,proto3" json:"awaits,omitempty"`                              // of a customer: listed until somebody replies
 	To            []byte                 `protobuf:"bytes,390,opt,name=to,proto3" json:"to,omitempty"`                                       // as in Post, since cluster version 3
+	From          *ExternalAddress       `protobuf:"bytes,1080,opt,name=from,proto3" json:"from,omitempty"`                                  // as in Post, if it is new. Since cluster version 4
+	SentAt        int64                  `protobuf:"varint,1081,opt,name=sent_at,json=sentAt,proto3" json:"sent_at,omitempty"`               // as in Post
 	People        *MailPeople            `protobuf:"bytes,720,opt,name=people,proto3" json:"people,omitempty"`                               // since cluster version 4
 	SilentUntil   int64                  `protobuf:"varint,821,opt,name=silent_until,json=silentUntil,proto3" json:"silent_until,omitempty"` // when the customer is reminded or the conversation is parked (T23); 0 = unchanged. Since cluster version 4
 	unknownFields protoimpl.UnknownFields
@@ -6483,7 +7003,7 @@ type Posted struct {
 
 func (x *Posted) Reset() {
 	*x = Posted{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[63]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[69]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6495,7 +7015,7 @@ func (x *Posted) String() string {
 func (*Posted) ProtoMessage() {}
 
 func (x *Posted) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[63]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[69]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6508,7 +7028,7 @@ func (x *Posted) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Posted.ProtoReflect.Descriptor instead.
 func (*Posted) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{63}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{69}
 }
 
 func (x *Posted) GetText() string {
@@ -6623,6 +7143,20 @@ func (x *Posted) GetTo() []byte {
 	return nil
 }
 
+func (x *Posted) GetFrom() *ExternalAddress {
+	if x != nil {
+		return x.From
+	}
+	return nil
+}
+
+func (x *Posted) GetSentAt() int64 {
+	if x != nil {
+		return x.SentAt
+	}
+	return 0
+}
+
 func (x *Posted) GetPeople() *MailPeople {
 	if x != nil {
 		return x.People
@@ -6653,7 +7187,7 @@ type Queued struct {
 
 func (x *Queued) Reset() {
 	*x = Queued{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[64]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[70]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6665,7 +7199,7 @@ func (x *Queued) String() string {
 func (*Queued) ProtoMessage() {}
 
 func (x *Queued) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[64]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[70]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6678,7 +7212,7 @@ func (x *Queued) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Queued.ProtoReflect.Descriptor instead.
 func (*Queued) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{64}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{70}
 }
 
 func (x *Queued) GetN() uint64 {
@@ -6747,7 +7281,7 @@ type Overflow struct {
 
 func (x *Overflow) Reset() {
 	*x = Overflow{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[65]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[71]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6759,7 +7293,7 @@ func (x *Overflow) String() string {
 func (*Overflow) ProtoMessage() {}
 
 func (x *Overflow) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[65]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[71]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6772,7 +7306,7 @@ func (x *Overflow) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Overflow.ProtoReflect.Descriptor instead.
 func (*Overflow) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{65}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{71}
 }
 
 func (x *Overflow) GetFrom() []byte {
@@ -6801,7 +7335,7 @@ type Offered struct {
 
 func (x *Offered) Reset() {
 	*x = Offered{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[66]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[72]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6813,7 +7347,7 @@ func (x *Offered) String() string {
 func (*Offered) ProtoMessage() {}
 
 func (x *Offered) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[66]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[72]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6826,7 +7360,7 @@ func (x *Offered) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Offered.ProtoReflect.Descriptor instead.
 func (*Offered) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{66}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{72}
 }
 
 func (x *Offered) GetR() []byte {
@@ -6868,7 +7402,7 @@ type OfferEnded struct {
 
 func (x *OfferEnded) Reset() {
 	*x = OfferEnded{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[67]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[73]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6880,7 +7414,7 @@ func (x *OfferEnded) String() string {
 func (*OfferEnded) ProtoMessage() {}
 
 func (x *OfferEnded) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[67]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[73]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6893,7 +7427,7 @@ func (x *OfferEnded) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OfferEnded.ProtoReflect.Descriptor instead.
 func (*OfferEnded) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{67}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{73}
 }
 
 func (x *OfferEnded) GetR() []byte {
@@ -6933,7 +7467,7 @@ type Assigned struct {
 
 func (x *Assigned) Reset() {
 	*x = Assigned{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[68]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[74]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6945,7 +7479,7 @@ func (x *Assigned) String() string {
 func (*Assigned) ProtoMessage() {}
 
 func (x *Assigned) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[68]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[74]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6958,7 +7492,7 @@ func (x *Assigned) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Assigned.ProtoReflect.Descriptor instead.
 func (*Assigned) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{68}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{74}
 }
 
 func (x *Assigned) GetR() []byte {
@@ -7033,7 +7567,7 @@ type Seeking struct {
 
 func (x *Seeking) Reset() {
 	*x = Seeking{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[69]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[75]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7045,7 +7579,7 @@ func (x *Seeking) String() string {
 func (*Seeking) ProtoMessage() {}
 
 func (x *Seeking) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[69]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[75]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7058,7 +7592,7 @@ func (x *Seeking) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Seeking.ProtoReflect.Descriptor instead.
 func (*Seeking) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{69}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{75}
 }
 
 func (x *Seeking) GetR() []byte {
@@ -7127,7 +7661,7 @@ type SeekEnded struct {
 
 func (x *SeekEnded) Reset() {
 	*x = SeekEnded{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[70]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[76]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7139,7 +7673,7 @@ func (x *SeekEnded) String() string {
 func (*SeekEnded) ProtoMessage() {}
 
 func (x *SeekEnded) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[70]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[76]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7152,7 +7686,7 @@ func (x *SeekEnded) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SeekEnded.ProtoReflect.Descriptor instead.
 func (*SeekEnded) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{70}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{76}
 }
 
 func (x *SeekEnded) GetR() []byte {
@@ -7182,7 +7716,7 @@ type Resolved struct {
 
 func (x *Resolved) Reset() {
 	*x = Resolved{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[71]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[77]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7194,7 +7728,7 @@ func (x *Resolved) String() string {
 func (*Resolved) ProtoMessage() {}
 
 func (x *Resolved) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[71]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[77]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7207,7 +7741,7 @@ func (x *Resolved) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Resolved.ProtoReflect.Descriptor instead.
 func (*Resolved) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{71}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{77}
 }
 
 func (x *Resolved) GetBy() CloseReason {
@@ -7257,7 +7791,7 @@ type Reopened struct {
 
 func (x *Reopened) Reset() {
 	*x = Reopened{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[72]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[78]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7269,7 +7803,7 @@ func (x *Reopened) String() string {
 func (*Reopened) ProtoMessage() {}
 
 func (x *Reopened) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[72]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[78]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7282,7 +7816,7 @@ func (x *Reopened) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reopened.ProtoReflect.Descriptor instead.
 func (*Reopened) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{72}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{78}
 }
 
 func (x *Reopened) GetByCustomer() bool {
@@ -7324,7 +7858,7 @@ type Closed struct {
 
 func (x *Closed) Reset() {
 	*x = Closed{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[73]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[79]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7336,7 +7870,7 @@ func (x *Closed) String() string {
 func (*Closed) ProtoMessage() {}
 
 func (x *Closed) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[73]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[79]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7349,7 +7883,7 @@ func (x *Closed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Closed.ProtoReflect.Descriptor instead.
 func (*Closed) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{73}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{79}
 }
 
 func (x *Closed) GetReason() CloseReason {
@@ -7384,7 +7918,7 @@ type Unassigned struct {
 
 func (x *Unassigned) Reset() {
 	*x = Unassigned{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[74]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[80]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7396,7 +7930,7 @@ func (x *Unassigned) String() string {
 func (*Unassigned) ProtoMessage() {}
 
 func (x *Unassigned) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[74]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[80]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7409,7 +7943,7 @@ func (x *Unassigned) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Unassigned.ProtoReflect.Descriptor instead.
 func (*Unassigned) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{74}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{80}
 }
 
 func (x *Unassigned) GetAgent() []byte {
@@ -7442,7 +7976,7 @@ type CustomerConnected struct {
 
 func (x *CustomerConnected) Reset() {
 	*x = CustomerConnected{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[75]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[81]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7454,7 +7988,7 @@ func (x *CustomerConnected) String() string {
 func (*CustomerConnected) ProtoMessage() {}
 
 func (x *CustomerConnected) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[75]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[81]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7467,7 +8001,7 @@ func (x *CustomerConnected) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CustomerConnected.ProtoReflect.Descriptor instead.
 func (*CustomerConnected) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{75}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{81}
 }
 
 func (x *CustomerConnected) GetSession() []byte {
@@ -7487,7 +8021,7 @@ type CustomerDisconnected struct {
 
 func (x *CustomerDisconnected) Reset() {
 	*x = CustomerDisconnected{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[76]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[82]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7499,7 +8033,7 @@ func (x *CustomerDisconnected) String() string {
 func (*CustomerDisconnected) ProtoMessage() {}
 
 func (x *CustomerDisconnected) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[76]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[82]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7512,7 +8046,7 @@ func (x *CustomerDisconnected) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CustomerDisconnected.ProtoReflect.Descriptor instead.
 func (*CustomerDisconnected) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{76}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{82}
 }
 
 func (x *CustomerDisconnected) GetSession() []byte {
@@ -7537,7 +8071,7 @@ type CustomerLeft struct {
 
 func (x *CustomerLeft) Reset() {
 	*x = CustomerLeft{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[77]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[83]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7549,7 +8083,7 @@ func (x *CustomerLeft) String() string {
 func (*CustomerLeft) ProtoMessage() {}
 
 func (x *CustomerLeft) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[77]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[83]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7562,7 +8096,7 @@ func (x *CustomerLeft) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CustomerLeft.ProtoReflect.Descriptor instead.
 func (*CustomerLeft) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{77}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{83}
 }
 
 type Rated struct {
@@ -7575,7 +8109,7 @@ type Rated struct {
 
 func (x *Rated) Reset() {
 	*x = Rated{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[78]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[84]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7587,7 +8121,7 @@ func (x *Rated) String() string {
 func (*Rated) ProtoMessage() {}
 
 func (x *Rated) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[78]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[84]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7600,7 +8134,7 @@ func (x *Rated) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Rated.ProtoReflect.Descriptor instead.
 func (*Rated) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{78}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{84}
 }
 
 func (x *Rated) GetScore() int32 {
@@ -7626,7 +8160,7 @@ type NotHeld struct {
 
 func (x *NotHeld) Reset() {
 	*x = NotHeld{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[79]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[85]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7638,7 +8172,7 @@ func (x *NotHeld) String() string {
 func (*NotHeld) ProtoMessage() {}
 
 func (x *NotHeld) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[79]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[85]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7651,7 +8185,7 @@ func (x *NotHeld) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NotHeld.ProtoReflect.Descriptor instead.
 func (*NotHeld) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{79}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{85}
 }
 
 func (x *NotHeld) GetR() []byte {
@@ -7670,7 +8204,7 @@ type ReturnWaits struct {
 
 func (x *ReturnWaits) Reset() {
 	*x = ReturnWaits{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[80]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[86]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7682,7 +8216,7 @@ func (x *ReturnWaits) String() string {
 func (*ReturnWaits) ProtoMessage() {}
 
 func (x *ReturnWaits) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[80]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[86]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7695,7 +8229,7 @@ func (x *ReturnWaits) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReturnWaits.ProtoReflect.Descriptor instead.
 func (*ReturnWaits) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{80}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{86}
 }
 
 func (x *ReturnWaits) GetUntil() int64 {
@@ -7714,7 +8248,7 @@ type ResolveScheduled struct {
 
 func (x *ResolveScheduled) Reset() {
 	*x = ResolveScheduled{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[81]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[87]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7726,7 +8260,7 @@ func (x *ResolveScheduled) String() string {
 func (*ResolveScheduled) ProtoMessage() {}
 
 func (x *ResolveScheduled) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[81]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[87]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7739,7 +8273,7 @@ func (x *ResolveScheduled) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ResolveScheduled.ProtoReflect.Descriptor instead.
 func (*ResolveScheduled) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{81}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{87}
 }
 
 func (x *ResolveScheduled) GetAt() int64 {
@@ -7757,7 +8291,7 @@ type ResolveCancelled struct {
 
 func (x *ResolveCancelled) Reset() {
 	*x = ResolveCancelled{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[82]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[88]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7769,7 +8303,7 @@ func (x *ResolveCancelled) String() string {
 func (*ResolveCancelled) ProtoMessage() {}
 
 func (x *ResolveCancelled) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[82]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[88]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7782,7 +8316,7 @@ func (x *ResolveCancelled) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ResolveCancelled.ProtoReflect.Descriptor instead.
 func (*ResolveCancelled) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{82}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{88}
 }
 
 type StatusSet struct {
@@ -7797,7 +8331,7 @@ type StatusSet struct {
 
 func (x *StatusSet) Reset() {
 	*x = StatusSet{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[83]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[89]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7809,7 +8343,7 @@ func (x *StatusSet) String() string {
 func (*StatusSet) ProtoMessage() {}
 
 func (x *StatusSet) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[83]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[89]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7822,7 +8356,7 @@ func (x *StatusSet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StatusSet.ProtoReflect.Descriptor instead.
 func (*StatusSet) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{83}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{89}
 }
 
 func (x *StatusSet) GetStatus() Status {
@@ -7862,7 +8396,7 @@ type PrioritySet struct {
 
 func (x *PrioritySet) Reset() {
 	*x = PrioritySet{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[84]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[90]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7874,7 +8408,7 @@ func (x *PrioritySet) String() string {
 func (*PrioritySet) ProtoMessage() {}
 
 func (x *PrioritySet) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[84]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[90]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7887,7 +8421,7 @@ func (x *PrioritySet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PrioritySet.ProtoReflect.Descriptor instead.
 func (*PrioritySet) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{84}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{90}
 }
 
 func (x *PrioritySet) GetPriority() int32 {
@@ -7908,7 +8442,7 @@ type ActionRefused struct {
 
 func (x *ActionRefused) Reset() {
 	*x = ActionRefused{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[85]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[91]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7920,7 +8454,7 @@ func (x *ActionRefused) String() string {
 func (*ActionRefused) ProtoMessage() {}
 
 func (x *ActionRefused) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[85]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[91]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7933,7 +8467,7 @@ func (x *ActionRefused) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ActionRefused.ProtoReflect.Descriptor instead.
 func (*ActionRefused) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{85}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{91}
 }
 
 func (x *ActionRefused) GetAction() *act.Action {
@@ -7961,7 +8495,7 @@ type Muted struct {
 
 func (x *Muted) Reset() {
 	*x = Muted{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[86]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[92]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7973,7 +8507,7 @@ func (x *Muted) String() string {
 func (*Muted) ProtoMessage() {}
 
 func (x *Muted) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[86]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[92]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7986,7 +8520,7 @@ func (x *Muted) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Muted.ProtoReflect.Descriptor instead.
 func (*Muted) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{86}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{92}
 }
 
 func (x *Muted) GetOff() bool {
@@ -8018,7 +8552,7 @@ type MessageRef struct {
 
 func (x *MessageRef) Reset() {
 	*x = MessageRef{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[87]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[93]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8030,7 +8564,7 @@ func (x *MessageRef) String() string {
 func (*MessageRef) ProtoMessage() {}
 
 func (x *MessageRef) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[87]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[93]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8043,7 +8577,7 @@ func (x *MessageRef) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MessageRef.ProtoReflect.Descriptor instead.
 func (*MessageRef) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{87}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{93}
 }
 
 func (x *MessageRef) GetSeq() uint64 {
@@ -8091,7 +8625,7 @@ type OwnerLost struct {
 
 func (x *OwnerLost) Reset() {
 	*x = OwnerLost{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[88]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[94]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8103,7 +8637,7 @@ func (x *OwnerLost) String() string {
 func (*OwnerLost) ProtoMessage() {}
 
 func (x *OwnerLost) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[88]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[94]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8116,7 +8650,7 @@ func (x *OwnerLost) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OwnerLost.ProtoReflect.Descriptor instead.
 func (*OwnerLost) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{88}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{94}
 }
 
 func (x *OwnerLost) GetAgent() []byte {
@@ -8151,7 +8685,7 @@ type Invitation struct {
 
 func (x *Invitation) Reset() {
 	*x = Invitation{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[89]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[95]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8163,7 +8697,7 @@ func (x *Invitation) String() string {
 func (*Invitation) ProtoMessage() {}
 
 func (x *Invitation) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[89]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[95]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8176,7 +8710,7 @@ func (x *Invitation) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Invitation.ProtoReflect.Descriptor instead.
 func (*Invitation) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{89}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{95}
 }
 
 func (x *Invitation) GetR() []byte {
@@ -8255,7 +8789,7 @@ type InvitationEnded struct {
 
 func (x *InvitationEnded) Reset() {
 	*x = InvitationEnded{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[90]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[96]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8267,7 +8801,7 @@ func (x *InvitationEnded) String() string {
 func (*InvitationEnded) ProtoMessage() {}
 
 func (x *InvitationEnded) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[90]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[96]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8280,7 +8814,7 @@ func (x *InvitationEnded) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use InvitationEnded.ProtoReflect.Descriptor instead.
 func (*InvitationEnded) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{90}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{96}
 }
 
 func (x *InvitationEnded) GetR() []byte {
@@ -8328,7 +8862,7 @@ type MailPlanned struct {
 
 func (x *MailPlanned) Reset() {
 	*x = MailPlanned{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[91]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[97]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8340,7 +8874,7 @@ func (x *MailPlanned) String() string {
 func (*MailPlanned) ProtoMessage() {}
 
 func (x *MailPlanned) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[91]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[97]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8353,7 +8887,7 @@ func (x *MailPlanned) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MailPlanned.ProtoReflect.Descriptor instead.
 func (*MailPlanned) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{91}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{97}
 }
 
 func (x *MailPlanned) GetAt() int64 {
@@ -8373,7 +8907,7 @@ type Joined struct {
 
 func (x *Joined) Reset() {
 	*x = Joined{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[92]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[98]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8385,7 +8919,7 @@ func (x *Joined) String() string {
 func (*Joined) ProtoMessage() {}
 
 func (x *Joined) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[92]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[98]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8398,7 +8932,7 @@ func (x *Joined) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Joined.ProtoReflect.Descriptor instead.
 func (*Joined) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{92}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{98}
 }
 
 func (x *Joined) GetR() []byte {
@@ -8426,7 +8960,7 @@ type Left struct {
 
 func (x *Left) Reset() {
 	*x = Left{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[93]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[99]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8438,7 +8972,7 @@ func (x *Left) String() string {
 func (*Left) ProtoMessage() {}
 
 func (x *Left) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[93]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[99]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8451,7 +8985,7 @@ func (x *Left) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Left.ProtoReflect.Descriptor instead.
 func (*Left) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{93}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{99}
 }
 
 func (x *Left) GetR() []byte {
@@ -8484,7 +9018,7 @@ type Transferred struct {
 
 func (x *Transferred) Reset() {
 	*x = Transferred{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[94]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[100]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8496,7 +9030,7 @@ func (x *Transferred) String() string {
 func (*Transferred) ProtoMessage() {}
 
 func (x *Transferred) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[94]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[100]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8509,7 +9043,7 @@ func (x *Transferred) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Transferred.ProtoReflect.Descriptor instead.
 func (*Transferred) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{94}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{100}
 }
 
 func (x *Transferred) GetQueue() []byte {
@@ -8528,7 +9062,7 @@ type Marks struct {
 
 func (x *Marks) Reset() {
 	*x = Marks{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[95]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[101]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8540,7 +9074,7 @@ func (x *Marks) String() string {
 func (*Marks) ProtoMessage() {}
 
 func (x *Marks) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[95]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[101]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8553,7 +9087,7 @@ func (x *Marks) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Marks.ProtoReflect.Descriptor instead.
 func (*Marks) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{95}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{101}
 }
 
 func (x *Marks) GetOf() map[string]*Mark {
@@ -8573,7 +9107,7 @@ type Mark struct {
 
 func (x *Mark) Reset() {
 	*x = Mark{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[96]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[102]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8585,7 +9119,7 @@ func (x *Mark) String() string {
 func (*Mark) ProtoMessage() {}
 
 func (x *Mark) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[96]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[102]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8598,7 +9132,7 @@ func (x *Mark) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Mark.ProtoReflect.Descriptor instead.
 func (*Mark) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{96}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{102}
 }
 
 func (x *Mark) GetDelivered() uint64 {
@@ -8668,6 +9202,7 @@ type View struct {
 	SnoozedUntil      int64                  `protobuf:"varint,41,opt,name=snoozed_until,json=snoozedUntil,proto3" json:"snoozed_until,omitempty"`       // 0 = until the customer writes
 	SnoozeEndedAt     int64                  `protobuf:"varint,760,opt,name=snooze_ended_at,json=snoozeEndedAt,proto3" json:"snooze_ended_at,omitempty"` // as in State
 	Channel           Channel                `protobuf:"varint,42,opt,name=channel,proto3,enum=parley.conv.Channel" json:"channel,omitempty"`
+	Messaging         *Messaging             `protobuf:"bytes,1080,opt,name=messaging,proto3" json:"messaging,omitempty"` // only in a messaging channel
 	Muted             bool                   `protobuf:"varint,70,opt,name=muted,proto3" json:"muted,omitempty"`
 	Invitations       []*Invitation          `protobuf:"bytes,80,rep,name=invitations,proto3" json:"invitations,omitempty"`                           // open ones, and agents who take part
 	Transfers         [][]byte               `protobuf:"bytes,81,rep,name=transfers,proto3" json:"transfers,omitempty"`                               // agents and queues that got it by a transfer since the customer last came, at most 16
@@ -8693,7 +9228,7 @@ type View struct {
 
 func (x *View) Reset() {
 	*x = View{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[97]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[103]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8705,7 +9240,7 @@ func (x *View) String() string {
 func (*View) ProtoMessage() {}
 
 func (x *View) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[97]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[103]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8718,7 +9253,7 @@ func (x *View) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use View.ProtoReflect.Descriptor instead.
 func (*View) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{97}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{103}
 }
 
 func (x *View) GetId() []byte {
@@ -9071,6 +9606,13 @@ func (x *View) GetChannel() Channel {
 	return Channel_CHANNEL_UNSET
 }
 
+func (x *View) GetMessaging() *Messaging {
+	if x != nil {
+		return x.Messaging
+	}
+	return nil
+}
+
 func (x *View) GetMuted() bool {
 	if x != nil {
 		return x.Muted
@@ -9266,6 +9808,7 @@ type State struct {
 	SnoozedUntil    int64                  `protobuf:"varint,49,opt,name=snoozed_until,json=snoozedUntil,proto3" json:"snoozed_until,omitempty"`       // 0 = until the customer writes, or not snoozed
 	SnoozeEndedAt   int64                  `protobuf:"varint,760,opt,name=snooze_ended_at,json=snoozeEndedAt,proto3" json:"snooze_ended_at,omitempty"` // when its snooze ended; 0 once an agent has replied, parked or resolved it
 	Channel         Channel                `protobuf:"varint,50,opt,name=channel,proto3,enum=parley.conv.Channel" json:"channel,omitempty"`
+	Messaging       *Messaging             `protobuf:"bytes,1080,opt,name=messaging,proto3" json:"messaging,omitempty"`   // only in a messaging channel
 	Muted           bool                   `protobuf:"varint,70,opt,name=muted,proto3" json:"muted,omitempty"`            // a message of the customer does not reopen it
 	Invitations     []*Invitation          `protobuf:"bytes,80,rep,name=invitations,proto3" json:"invitations,omitempty"` // open ones and agents who take part, oldest first
 	Transfers       [][]byte               `protobuf:"bytes,81,rep,name=transfers,proto3" json:"transfers,omitempty"`     // agents and queues that got it by a transfer since the customer last came, newest last
@@ -9293,7 +9836,7 @@ type State struct {
 
 func (x *State) Reset() {
 	*x = State{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[98]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[104]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9305,7 +9848,7 @@ func (x *State) String() string {
 func (*State) ProtoMessage() {}
 
 func (x *State) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[98]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[104]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9318,7 +9861,7 @@ func (x *State) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use State.ProtoReflect.Descriptor instead.
 func (*State) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{98}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{104}
 }
 
 func (x *State) GetSeq() uint64 {
@@ -9720,6 +10263,13 @@ func (x *State) GetChannel() Channel {
 	return Channel_CHANNEL_UNSET
 }
 
+func (x *State) GetMessaging() *Messaging {
+	if x != nil {
+		return x.Messaging
+	}
+	return nil
+}
+
 func (x *State) GetMuted() bool {
 	if x != nil {
 		return x.Muted
@@ -9888,7 +10438,7 @@ type MailLedger struct {
 
 func (x *MailLedger) Reset() {
 	*x = MailLedger{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[99]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[105]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9900,7 +10450,7 @@ func (x *MailLedger) String() string {
 func (*MailLedger) ProtoMessage() {}
 
 func (x *MailLedger) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[99]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[105]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9913,7 +10463,7 @@ func (x *MailLedger) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MailLedger.ProtoReflect.Descriptor instead.
 func (*MailLedger) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{99}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{105}
 }
 
 func (x *MailLedger) GetDue() int64 {
@@ -10011,7 +10561,7 @@ type MailRange struct {
 
 func (x *MailRange) Reset() {
 	*x = MailRange{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[100]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[106]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10023,7 +10573,7 @@ func (x *MailRange) String() string {
 func (*MailRange) ProtoMessage() {}
 
 func (x *MailRange) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[100]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[106]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10036,7 +10586,7 @@ func (x *MailRange) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MailRange.ProtoReflect.Descriptor instead.
 func (*MailRange) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{100}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{106}
 }
 
 func (x *MailRange) GetAfter() uint64 {
@@ -10095,7 +10645,7 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"last_agent\x18\x05 \x01(\fR\tlastAgent\x12(\n" +
 	"\x10last_agent_until\x18\x06 \x01(\x03R\x0elastAgentUntil\x12\x1d\n" +
 	"\n" +
-	"rank_until\x18\a \x01(\x03R\trankUntil\"\xb2\x12\n" +
+	"rank_until\x18\a \x01(\x03R\trankUntil\"\xde\x13\n" +
 	"\aCommand\x12*\n" +
 	"\x05start\x18\x01 \x01(\v2\x12.parley.conv.StartH\x00R\x05start\x12'\n" +
 	"\x04post\x18\x02 \x01(\v2\x11.parley.conv.PostH\x00R\x04post\x12*\n" +
@@ -10140,7 +10690,10 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"transcript\x12:\n" +
 	"\vmail_failed\x18y \x01(\v2\x17.parley.conv.MailFailedH\x00R\n" +
 	"mailFailed\x125\n" +
-	"\tsend_mail\x18\x88\x04 \x01(\v2\x15.parley.conv.SendMailH\x00R\bsendMail\x12=\n" +
+	"\tsend_mail\x18\x88\x04 \x01(\v2\x15.parley.conv.SendMailH\x00R\bsendMail\x121\n" +
+	"\areceive\x18\xb8\b \x01(\v2\x14.parley.conv.ReceiveH\x00R\areceive\x12G\n" +
+	"\x0freport_delivery\x18\xb9\b \x01(\v2\x1b.parley.conv.DeliveryReportH\x00R\x0ereportDelivery\x12.\n" +
+	"\x06resend\x18\xba\b \x01(\v2\x13.parley.conv.ResendH\x00R\x06resend\x12=\n" +
 	"\rkeep_original\x18\xc6\x05 \x01(\v2\x15.parley.conv.OriginalH\x00R\fkeepOriginal\x12'\n" +
 	"\x04link\x18o \x01(\v2\x11.parley.conv.LinkH\x00R\x04link\x12@\n" +
 	"\rcreate_ticket\x18p \x01(\v2\x19.parley.conv.CreateTicketH\x00R\fcreateTicket\x12.\n" +
@@ -10223,7 +10776,7 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x06Record\x12\x18\n" +
 	"\acontact\x18\x01 \x01(\fR\acontact\x12\x12\n" +
 	"\x04name\x18\x02 \x01(\tR\x04name\x12\x14\n" +
-	"\x05email\x18\x03 \x01(\tR\x05email\"\xb1\x03\n" +
+	"\x05email\x18\x03 \x01(\tR\x05email\"\xa0\x04\n" +
 	"\x04Post\x12\x12\n" +
 	"\x04text\x18\x01 \x01(\tR\x04text\x129\n" +
 	"\vattachments\x18\x02 \x03(\v2\x17.parley.conv.AttachmentR\vattachments\x12\x12\n" +
@@ -10236,12 +10789,42 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x06quoted\x18\x83\x01 \x01(\tR\x06quoted\x12\x15\n" +
 	"\x05doubt\x18\x84\x01 \x01(\tR\x05doubt\x12\x18\n" +
 	"\amail_id\x18\x88\x04 \x01(\tR\x06mailId\x12\x0f\n" +
-	"\x02to\x18\x86\x03 \x01(\fR\x02to\x120\n" +
+	"\x02to\x18\x86\x03 \x01(\fR\x02to\x121\n" +
+	"\x04from\x18\xb8\b \x01(\v2\x1c.parley.conv.ExternalAddressR\x04from\x12\x18\n" +
+	"\asent_at\x18\xb9\b \x01(\x03R\x06sentAt\x12 \n" +
+	"\vstored_with\x18\xba\b \x01(\fR\n" +
+	"storedWith\x120\n" +
 	"\x06people\x18\xd0\x05 \x01(\v2\x17.parley.conv.MailPeopleR\x06people\x12/\n" +
 	"\aforward\x18\xd1\x05 \x01(\v2\x14.parley.conv.ForwardR\aforward\"4\n" +
 	"\x06Choice\x12\x14\n" +
 	"\x05label\x18\x01 \x01(\tR\x05label\x12\x14\n" +
-	"\x05value\x18\x02 \x01(\tR\x05value\"\xa9\x01\n" +
+	"\x05value\x18\x02 \x01(\tR\x05value\"Q\n" +
+	"\x0fExternalAddress\x12\x18\n" +
+	"\achannel\x18\x01 \x01(\fR\achannel\x12\x0e\n" +
+	"\x02id\x18\x02 \x01(\tR\x02id\x12\x14\n" +
+	"\x05alias\x18\x03 \x01(\tR\x05alias\"^\n" +
+	"\aReceive\x12+\n" +
+	"\amessage\x18\x01 \x01(\v2\x11.parley.conv.PostR\amessage\x12\x10\n" +
+	"\x03key\x18\x02 \x01(\fR\x03key\x12\x14\n" +
+	"\x05inbox\x18\x03 \x01(\fR\x05inbox\"\xa4\x01\n" +
+	"\bDelivery\x12\x10\n" +
+	"\x03seq\x18\x01 \x01(\x04R\x03seq\x12\x18\n" +
+	"\aattempt\x18\x02 \x01(\rR\aattempt\x120\n" +
+	"\x05state\x18\x03 \x01(\x0e2\x1a.parley.conv.DeliveryStateR\x05state\x12\x0e\n" +
+	"\x02at\x18\x04 \x01(\x03R\x02at\x12\x12\n" +
+	"\x04code\x18\x05 \x01(\tR\x04code\x12\x16\n" +
+	"\x06detail\x18\x06 \x01(\tR\x06detail\"]\n" +
+	"\x0eDeliveryReport\x12\x18\n" +
+	"\achannel\x18\x01 \x01(\fR\achannel\x121\n" +
+	"\bdelivery\x18\x02 \x01(\v2\x15.parley.conv.DeliveryR\bdelivery\"\x1a\n" +
+	"\x06Resend\x12\x10\n" +
+	"\x03seq\x18\x01 \x01(\x04R\x03seq\"\xa8\x01\n" +
+	"\tMessaging\x128\n" +
+	"\bcustomer\x18\x01 \x01(\v2\x1c.parley.conv.ExternalAddressR\bcustomer\x12*\n" +
+	"\x11customer_wrote_at\x18\x02 \x01(\x03R\x0fcustomerWroteAt\x125\n" +
+	"\n" +
+	"deliveries\x18\x03 \x03(\v2\x15.parley.conv.DeliveryR\n" +
+	"deliveries\"\xa9\x01\n" +
 	"\n" +
 	"MailPeople\x12\x12\n" +
 	"\x04from\x18\x01 \x01(\tR\x04from\x12\x1b\n" +
@@ -10370,7 +10953,7 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"attributes\x12\x1d\n" +
 	"\n" +
 	"resolve_at\x18\v \x01(\x03R\tresolveAt\x12*\n" +
-	"\x06action\x18\f \x01(\v2\x12.parley.act.ActionR\x06action\"\xf5\x16\n" +
+	"\x06action\x18\f \x01(\v2\x12.parley.act.ActionR\x06action\"\xab\x17\n" +
 	"\x05Event\x120\n" +
 	"\astarted\x18\x01 \x01(\v2\x14.parley.conv.StartedH\x00R\astarted\x12-\n" +
 	"\x06posted\x18\x02 \x01(\v2\x13.parley.conv.PostedH\x00R\x06posted\x12-\n" +
@@ -10419,7 +11002,8 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x06banned\x18G \x01(\v2\x13.parley.conv.BannedH\x00R\x06banned\x121\n" +
 	"\bkind_set\x18n \x01(\v2\x14.parley.conv.KindSetH\x00R\akindSet\x12=\n" +
 	"\fmail_planned\x18x \x01(\v2\x18.parley.conv.MailPlannedH\x00R\vmailPlanned\x12'\n" +
-	"\x04mail\x18y \x01(\v2\x11.parley.conv.MailH\x00R\x04mail\x12=\n" +
+	"\x04mail\x18y \x01(\v2\x11.parley.conv.MailH\x00R\x04mail\x124\n" +
+	"\bdelivery\x18\xb8\b \x01(\v2\x15.parley.conv.DeliveryH\x00R\bdelivery\x12=\n" +
 	"\roriginal_kept\x18\xc6\x05 \x01(\v2\x15.parley.conv.OriginalH\x00R\foriginalKept\x12+\n" +
 	"\x06linked\x18o \x01(\v2\x11.parley.conv.LinkH\x00R\x06linked\x12:\n" +
 	"\n" +
@@ -10503,7 +11087,7 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x01n\x18\x01 \x01(\x04R\x01n\x12\x14\n" +
 	"\x05until\x18\x02 \x01(\x03R\x05until\"$\n" +
 	"\fSilenceTimed\x12\x14\n" +
-	"\x05until\x18\x01 \x01(\x03R\x05until\"\x8b\x04\n" +
+	"\x05until\x18\x01 \x01(\x03R\x05until\"\xd8\x04\n" +
 	"\x06Posted\x12\x12\n" +
 	"\x04text\x18\x01 \x01(\tR\x04text\x129\n" +
 	"\vattachments\x18\x02 \x03(\v2\x17.parley.conv.AttachmentR\vattachments\x12\x12\n" +
@@ -10521,7 +11105,9 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\vreply_until\x18\xb4\x01 \x01(\x03R\n" +
 	"replyUntil\x12\x17\n" +
 	"\x06awaits\x18\xb5\x01 \x01(\bR\x06awaits\x12\x0f\n" +
-	"\x02to\x18\x86\x03 \x01(\fR\x02to\x120\n" +
+	"\x02to\x18\x86\x03 \x01(\fR\x02to\x121\n" +
+	"\x04from\x18\xb8\b \x01(\v2\x1c.parley.conv.ExternalAddressR\x04from\x12\x18\n" +
+	"\asent_at\x18\xb9\b \x01(\x03R\x06sentAt\x120\n" +
 	"\x06people\x18\xd0\x05 \x01(\v2\x17.parley.conv.MailPeopleR\x06people\x12\"\n" +
 	"\fsilent_until\x18\xb5\x06 \x01(\x03R\vsilentUntil\"\x84\x02\n" +
 	"\x06Queued\x12\f\n" +
@@ -10668,7 +11254,7 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x05value\x18\x02 \x01(\v2\x11.parley.conv.MarkR\x05value:\x028\x01\"8\n" +
 	"\x04Mark\x12\x1c\n" +
 	"\tdelivered\x18\x01 \x01(\x04R\tdelivered\x12\x12\n" +
-	"\x04seen\x18\x02 \x01(\x04R\x04seen\"\xa9\x11\n" +
+	"\x04seen\x18\x02 \x01(\x04R\x04seen\"\xe0\x11\n" +
 	"\x04View\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\fR\x02id\x12\x16\n" +
 	"\x06number\x18\x02 \x01(\x04R\x06number\x12\x18\n" +
@@ -10728,7 +11314,8 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"attributes\x12#\n" +
 	"\rsnoozed_until\x18) \x01(\x03R\fsnoozedUntil\x12'\n" +
 	"\x0fsnooze_ended_at\x18\xf8\x05 \x01(\x03R\rsnoozeEndedAt\x12.\n" +
-	"\achannel\x18* \x01(\x0e2\x14.parley.conv.ChannelR\achannel\x12\x14\n" +
+	"\achannel\x18* \x01(\x0e2\x14.parley.conv.ChannelR\achannel\x125\n" +
+	"\tmessaging\x18\xb8\b \x01(\v2\x16.parley.conv.MessagingR\tmessaging\x12\x14\n" +
 	"\x05muted\x18F \x01(\bR\x05muted\x129\n" +
 	"\vinvitations\x18P \x03(\v2\x17.parley.conv.InvitationR\vinvitations\x12\x1c\n" +
 	"\ttransfers\x18Q \x03(\fR\ttransfers\x12\x1a\n" +
@@ -10749,7 +11336,7 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\n" +
 	"deleted_at\x18\x98\x02 \x01(\x03R\tdeletedAt\x12\x1c\n" +
 	"\terased_at\x18\xfc\x02 \x01(\x03R\berasedAt\x12/\n" +
-	"\atargets\x18\xf0\x06 \x01(\v2\x14.parley.conv.TargetsR\atargets\"\xbe\x13\n" +
+	"\atargets\x18\xf0\x06 \x01(\v2\x14.parley.conv.TargetsR\atargets\"\xf5\x13\n" +
 	"\x05State\x12\x10\n" +
 	"\x03seq\x18\x01 \x01(\x04R\x03seq\x12\x10\n" +
 	"\x03pub\x18\x02 \x01(\x04R\x03pub\x12\x16\n" +
@@ -10818,7 +11405,8 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"attributes\x12#\n" +
 	"\rsnoozed_until\x181 \x01(\x03R\fsnoozedUntil\x12'\n" +
 	"\x0fsnooze_ended_at\x18\xf8\x05 \x01(\x03R\rsnoozeEndedAt\x12.\n" +
-	"\achannel\x182 \x01(\x0e2\x14.parley.conv.ChannelR\achannel\x12\x14\n" +
+	"\achannel\x182 \x01(\x0e2\x14.parley.conv.ChannelR\achannel\x125\n" +
+	"\tmessaging\x18\xb8\b \x01(\v2\x16.parley.conv.MessagingR\tmessaging\x12\x14\n" +
 	"\x05muted\x18F \x01(\bR\x05muted\x129\n" +
 	"\vinvitations\x18P \x03(\v2\x17.parley.conv.InvitationR\vinvitations\x12\x1c\n" +
 	"\ttransfers\x18Q \x03(\fR\ttransfers\x12\x1a\n" +
@@ -10898,11 +11486,12 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\bMAX_WAIT\x10\b*&\n" +
 	"\x04Kind\x12\r\n" +
 	"\tKIND_LIVE\x10\x00\x12\x0f\n" +
-	"\vKIND_TICKET\x10\x01*0\n" +
+	"\vKIND_TICKET\x10\x01*9\n" +
 	"\aChannel\x12\x11\n" +
 	"\rCHANNEL_UNSET\x10\x00\x12\a\n" +
 	"\x03WEB\x10\x01\x12\t\n" +
-	"\x05EMAIL\x10\x02*\x8d\x01\n" +
+	"\x05EMAIL\x10\x02\x12\a\n" +
+	"\x03API\x10\x03*\x8d\x01\n" +
 	"\bOfferEnd\x12\x13\n" +
 	"\x0fOFFER_END_UNSET\x10\x00\x12\f\n" +
 	"\bDECLINED\x10\x01\x12\n" +
@@ -10923,7 +11512,15 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\aBY_HAND\x10\x03\x12\f\n" +
 	"\bRETURNED\x10\x04\x12\f\n" +
 	"\bREOPENED\x10\x05\x12\f\n" +
-	"\bRELIEVED\x10\x06*P\n" +
+	"\bRELIEVED\x10\x06*\xa1\x01\n" +
+	"\rDeliveryState\x12\x14\n" +
+	"\x10DELIVERY_PENDING\x10\x00\x12\x11\n" +
+	"\rDELIVERY_LATE\x10\x01\x12\x14\n" +
+	"\x10DELIVERY_UNKNOWN\x10\x02\x12\x11\n" +
+	"\rDELIVERY_SENT\x10\x03\x12\x13\n" +
+	"\x0fDELIVERY_FAILED\x10\x04\x12\x16\n" +
+	"\x12DELIVERY_DELIVERED\x10\x05\x12\x11\n" +
+	"\rDELIVERY_READ\x10\x06*P\n" +
 	"\bEraseWhy\x12\x0e\n" +
 	"\n" +
 	"ON_REQUEST\x10\x00\x12\x12\n" +
@@ -10970,8 +11567,8 @@ func file_engine_msg_conv_conv_proto_rawDescGZIP() []byte {
 	return file_engine_msg_conv_conv_proto_rawDescData
 }
 
-var file_engine_msg_conv_conv_proto_enumTypes = make([]protoimpl.EnumInfo, 13)
-var file_engine_msg_conv_conv_proto_msgTypes = make([]protoimpl.MessageInfo, 102)
+var file_engine_msg_conv_conv_proto_enumTypes = make([]protoimpl.EnumInfo, 14)
+var file_engine_msg_conv_conv_proto_msgTypes = make([]protoimpl.MessageInfo, 108)
 var file_engine_msg_conv_conv_proto_goTypes = []any{
 	(Status)(0),                  // 0: parley.conv.Status
 	(Route)(0),                   // 1: parley.conv.Route
@@ -10981,314 +11578,334 @@ var file_engine_msg_conv_conv_proto_goTypes = []any{
 	(Channel)(0),                 // 5: parley.conv.Channel
 	(OfferEnd)(0),                // 6: parley.conv.OfferEnd
 	(How)(0),                     // 7: parley.conv.How
-	(EraseWhy)(0),                // 8: parley.conv.EraseWhy
-	(MailKind)(0),                // 9: parley.conv.MailKind
-	(MailState)(0),               // 10: parley.conv.MailState
-	(Target)(0),                  // 11: parley.conv.Target
-	(Result)(0),                  // 12: parley.conv.Result
-	(*Attachment)(nil),           // 13: parley.conv.Attachment
-	(*Original)(nil),             // 14: parley.conv.Original
-	(*Rank)(nil),                 // 15: parley.conv.Rank
-	(*Wait)(nil),                 // 16: parley.conv.Wait
-	(*Command)(nil),              // 17: parley.conv.Command
-	(*ExpectOwner)(nil),          // 18: parley.conv.ExpectOwner
-	(*Start)(nil),                // 19: parley.conv.Start
-	(*CustomerAttributes)(nil),   // 20: parley.conv.CustomerAttributes
-	(*CreateTicket)(nil),         // 21: parley.conv.CreateTicket
-	(*Creation)(nil),             // 22: parley.conv.Creation
-	(*Link)(nil),                 // 23: parley.conv.Link
-	(*Ticket)(nil),               // 24: parley.conv.Ticket
-	(*Live)(nil),                 // 25: parley.conv.Live
-	(*SetContact)(nil),           // 26: parley.conv.SetContact
-	(*Record)(nil),               // 27: parley.conv.Record
-	(*Post)(nil),                 // 28: parley.conv.Post
-	(*Choice)(nil),               // 29: parley.conv.Choice
-	(*MailPeople)(nil),           // 30: parley.conv.MailPeople
-	(*Forward)(nil),              // 31: parley.conv.Forward
-	(*PostWithActions)(nil),      // 32: parley.conv.PostWithActions
-	(*Offer)(nil),                // 33: parley.conv.Offer
-	(*Accept)(nil),               // 34: parley.conv.Accept
-	(*Decline)(nil),              // 35: parley.conv.Decline
-	(*Holds)(nil),                // 36: parley.conv.Holds
-	(*Withdraw)(nil),             // 37: parley.conv.Withdraw
-	(*AgentGone)(nil),            // 38: parley.conv.AgentGone
-	(*OwnerBack)(nil),            // 39: parley.conv.OwnerBack
-	(*Reroute)(nil),              // 40: parley.conv.Reroute
-	(*Resolve)(nil),              // 41: parley.conv.Resolve
-	(*Reopen)(nil),               // 42: parley.conv.Reopen
-	(*End)(nil),                  // 43: parley.conv.End
-	(*Delete)(nil),               // 44: parley.conv.Delete
-	(*Restore)(nil),              // 45: parley.conv.Restore
-	(*Erase)(nil),                // 46: parley.conv.Erase
-	(*Assign)(nil),               // 47: parley.conv.Assign
-	(*Unassign)(nil),             // 48: parley.conv.Unassign
-	(*Transfer)(nil),             // 49: parley.conv.Transfer
-	(*Invite)(nil),               // 50: parley.conv.Invite
-	(*Leave)(nil),                // 51: parley.conv.Leave
-	(*SetStatus)(nil),            // 52: parley.conv.SetStatus
-	(*SetPriority)(nil),          // 53: parley.conv.SetPriority
-	(*Skills)(nil),               // 54: parley.conv.Skills
-	(*Mute)(nil),                 // 55: parley.conv.Mute
-	(*Transcript)(nil),           // 56: parley.conv.Transcript
-	(*SendMail)(nil),             // 57: parley.conv.SendMail
-	(*MailFailed)(nil),           // 58: parley.conv.MailFailed
-	(*Mail)(nil),                 // 59: parley.conv.Mail
-	(*Banned)(nil),               // 60: parley.conv.Banned
-	(*Rate)(nil),                 // 61: parley.conv.Rate
-	(*Connected)(nil),            // 62: parley.conv.Connected
-	(*Disconnected)(nil),         // 63: parley.conv.Disconnected
-	(*Reply)(nil),                // 64: parley.conv.Reply
-	(*Event)(nil),                // 65: parley.conv.Event
-	(*RuleTimer)(nil),            // 66: parley.conv.RuleTimer
-	(*RuleActed)(nil),            // 67: parley.conv.RuleActed
-	(*RuleState)(nil),            // 68: parley.conv.RuleState
-	(*Clock)(nil),                // 69: parley.conv.Clock
-	(*Targets)(nil),              // 70: parley.conv.Targets
-	(*TargetsSet)(nil),           // 71: parley.conv.TargetsSet
-	(*Started)(nil),              // 72: parley.conv.Started
-	(*KindSet)(nil),              // 73: parley.conv.KindSet
-	(*Unattended)(nil),           // 74: parley.conv.Unattended
-	(*SilenceTimed)(nil),         // 75: parley.conv.SilenceTimed
-	(*Posted)(nil),               // 76: parley.conv.Posted
-	(*Queued)(nil),               // 77: parley.conv.Queued
-	(*Overflow)(nil),             // 78: parley.conv.Overflow
-	(*Offered)(nil),              // 79: parley.conv.Offered
-	(*OfferEnded)(nil),           // 80: parley.conv.OfferEnded
-	(*Assigned)(nil),             // 81: parley.conv.Assigned
-	(*Seeking)(nil),              // 82: parley.conv.Seeking
-	(*SeekEnded)(nil),            // 83: parley.conv.SeekEnded
-	(*Resolved)(nil),             // 84: parley.conv.Resolved
-	(*Reopened)(nil),             // 85: parley.conv.Reopened
-	(*Closed)(nil),               // 86: parley.conv.Closed
-	(*Unassigned)(nil),           // 87: parley.conv.Unassigned
-	(*CustomerConnected)(nil),    // 88: parley.conv.CustomerConnected
-	(*CustomerDisconnected)(nil), // 89: parley.conv.CustomerDisconnected
-	(*CustomerLeft)(nil),         // 90: parley.conv.CustomerLeft
-	(*Rated)(nil),                // 91: parley.conv.Rated
-	(*NotHeld)(nil),              // 92: parley.conv.NotHeld
-	(*ReturnWaits)(nil),          // 93: parley.conv.ReturnWaits
-	(*ResolveScheduled)(nil),     // 94: parley.conv.ResolveScheduled
-	(*ResolveCancelled)(nil),     // 95: parley.conv.ResolveCancelled
-	(*StatusSet)(nil),            // 96: parley.conv.StatusSet
-	(*PrioritySet)(nil),          // 97: parley.conv.PrioritySet
-	(*ActionRefused)(nil),        // 98: parley.conv.ActionRefused
-	(*Muted)(nil),                // 99: parley.conv.Muted
-	(*MessageRef)(nil),           // 100: parley.conv.MessageRef
-	(*OwnerLost)(nil),            // 101: parley.conv.OwnerLost
-	(*Invitation)(nil),           // 102: parley.conv.Invitation
-	(*InvitationEnded)(nil),      // 103: parley.conv.InvitationEnded
-	(*MailPlanned)(nil),          // 104: parley.conv.MailPlanned
-	(*Joined)(nil),               // 105: parley.conv.Joined
-	(*Left)(nil),                 // 106: parley.conv.Left
-	(*Transferred)(nil),          // 107: parley.conv.Transferred
-	(*Marks)(nil),                // 108: parley.conv.Marks
-	(*Mark)(nil),                 // 109: parley.conv.Mark
-	(*View)(nil),                 // 110: parley.conv.View
-	(*State)(nil),                // 111: parley.conv.State
-	(*MailLedger)(nil),           // 112: parley.conv.MailLedger
-	(*MailRange)(nil),            // 113: parley.conv.MailRange
-	nil,                          // 114: parley.conv.Marks.OfEntry
-	(*centre.Requirement)(nil),   // 115: parley.centre.Requirement
-	(*centre.LabelChange)(nil),   // 116: parley.centre.LabelChange
-	(*centre.ValueChange)(nil),   // 117: parley.centre.ValueChange
-	(centre.Style)(0),            // 118: parley.centre.Style
-	(*centre.Value)(nil),         // 119: parley.centre.Value
-	(*act.Action)(nil),           // 120: parley.act.Action
+	(DeliveryState)(0),           // 8: parley.conv.DeliveryState
+	(EraseWhy)(0),                // 9: parley.conv.EraseWhy
+	(MailKind)(0),                // 10: parley.conv.MailKind
+	(MailState)(0),               // 11: parley.conv.MailState
+	(Target)(0),                  // 12: parley.conv.Target
+	(Result)(0),                  // 13: parley.conv.Result
+	(*Attachment)(nil),           // 14: parley.conv.Attachment
+	(*Original)(nil),             // 15: parley.conv.Original
+	(*Rank)(nil),                 // 16: parley.conv.Rank
+	(*Wait)(nil),                 // 17: parley.conv.Wait
+	(*Command)(nil),              // 18: parley.conv.Command
+	(*ExpectOwner)(nil),          // 19: parley.conv.ExpectOwner
+	(*Start)(nil),                // 20: parley.conv.Start
+	(*CustomerAttributes)(nil),   // 21: parley.conv.CustomerAttributes
+	(*CreateTicket)(nil),         // 22: parley.conv.CreateTicket
+	(*Creation)(nil),             // 23: parley.conv.Creation
+	(*Link)(nil),                 // 24: parley.conv.Link
+	(*Ticket)(nil),               // 25: parley.conv.Ticket
+	(*Live)(nil),                 // 26: parley.conv.Live
+	(*SetContact)(nil),           // 27: parley.conv.SetContact
+	(*Record)(nil),               // 28: parley.conv.Record
+	(*Post)(nil),                 // 29: parley.conv.Post
+	(*Choice)(nil),               // 30: parley.conv.Choice
+	(*ExternalAddress)(nil),      // 31: parley.conv.ExternalAddress
+	(*Receive)(nil),              // 32: parley.conv.Receive
+	(*Delivery)(nil),             // 33: parley.conv.Delivery
+	(*DeliveryReport)(nil),       // 34: parley.conv.DeliveryReport
+	(*Resend)(nil),               // 35: parley.conv.Resend
+	(*Messaging)(nil),            // 36: parley.conv.Messaging
+	(*MailPeople)(nil),           // 37: parley.conv.MailPeople
+	(*Forward)(nil),              // 38: parley.conv.Forward
+	(*PostWithActions)(nil),      // 39: parley.conv.PostWithActions
+	(*Offer)(nil),                // 40: parley.conv.Offer
+	(*Accept)(nil),               // 41: parley.conv.Accept
+	(*Decline)(nil),              // 42: parley.conv.Decline
+	(*Holds)(nil),                // 43: parley.conv.Holds
+	(*Withdraw)(nil),             // 44: parley.conv.Withdraw
+	(*AgentGone)(nil),            // 45: parley.conv.AgentGone
+	(*OwnerBack)(nil),            // 46: parley.conv.OwnerBack
+	(*Reroute)(nil),              // 47: parley.conv.Reroute
+	(*Resolve)(nil),              // 48: parley.conv.Resolve
+	(*Reopen)(nil),               // 49: parley.conv.Reopen
+	(*End)(nil),                  // 50: parley.conv.End
+	(*Delete)(nil),               // 51: parley.conv.Delete
+	(*Restore)(nil),              // 52: parley.conv.Restore
+	(*Erase)(nil),                // 53: parley.conv.Erase
+	(*Assign)(nil),               // 54: parley.conv.Assign
+	(*Unassign)(nil),             // 55: parley.conv.Unassign
+	(*Transfer)(nil),             // 56: parley.conv.Transfer
+	(*Invite)(nil),               // 57: parley.conv.Invite
+	(*Leave)(nil),                // 58: parley.conv.Leave
+	(*SetStatus)(nil),            // 59: parley.conv.SetStatus
+	(*SetPriority)(nil),          // 60: parley.conv.SetPriority
+	(*Skills)(nil),               // 61: parley.conv.Skills
+	(*Mute)(nil),                 // 62: parley.conv.Mute
+	(*Transcript)(nil),           // 63: parley.conv.Transcript
+	(*SendMail)(nil),             // 64: parley.conv.SendMail
+	(*MailFailed)(nil),           // 65: parley.conv.MailFailed
+	(*Mail)(nil),                 // 66: parley.conv.Mail
+	(*Banned)(nil),               // 67: parley.conv.Banned
+	(*Rate)(nil),                 // 68: parley.conv.Rate
+	(*Connected)(nil),            // 69: parley.conv.Connected
+	(*Disconnected)(nil),         // 70: parley.conv.Disconnected
+	(*Reply)(nil),                // 71: parley.conv.Reply
+	(*Event)(nil),                // 72: parley.conv.Event
+	(*RuleTimer)(nil),            // 73: parley.conv.RuleTimer
+	(*RuleActed)(nil),            // 74: parley.conv.RuleActed
+	(*RuleState)(nil),            // 75: parley.conv.RuleState
+	(*Clock)(nil),                // 76: parley.conv.Clock
+	(*Targets)(nil),              // 77: parley.conv.Targets
+	(*TargetsSet)(nil),           // 78: parley.conv.TargetsSet
+	(*Started)(nil),              // 79: parley.conv.Started
+	(*KindSet)(nil),              // 80: parley.conv.KindSet
+	(*Unattended)(nil),           // 81: parley.conv.Unattended
+	(*SilenceTimed)(nil),         // 82: parley.conv.SilenceTimed
+	(*Posted)(nil),               // 83: parley.conv.Posted
+	(*Queued)(nil),               // 84: parley.conv.Queued
+	(*Overflow)(nil),             // 85: parley.conv.Overflow
+	(*Offered)(nil),              // 86: parley.conv.Offered
+	(*OfferEnded)(nil),           // 87: parley.conv.OfferEnded
+	(*Assigned)(nil),             // 88: parley.conv.Assigned
+	(*Seeking)(nil),              // 89: parley.conv.Seeking
+	(*SeekEnded)(nil),            // 90: parley.conv.SeekEnded
+	(*Resolved)(nil),             // 91: parley.conv.Resolved
+	(*Reopened)(nil),             // 92: parley.conv.Reopened
+	(*Closed)(nil),               // 93: parley.conv.Closed
+	(*Unassigned)(nil),           // 94: parley.conv.Unassigned
+	(*CustomerConnected)(nil),    // 95: parley.conv.CustomerConnected
+	(*CustomerDisconnected)(nil), // 96: parley.conv.CustomerDisconnected
+	(*CustomerLeft)(nil),         // 97: parley.conv.CustomerLeft
+	(*Rated)(nil),                // 98: parley.conv.Rated
+	(*NotHeld)(nil),              // 99: parley.conv.NotHeld
+	(*ReturnWaits)(nil),          // 100: parley.conv.ReturnWaits
+	(*ResolveScheduled)(nil),     // 101: parley.conv.ResolveScheduled
+	(*ResolveCancelled)(nil),     // 102: parley.conv.ResolveCancelled
+	(*StatusSet)(nil),            // 103: parley.conv.StatusSet
+	(*PrioritySet)(nil),          // 104: parley.conv.PrioritySet
+	(*ActionRefused)(nil),        // 105: parley.conv.ActionRefused
+	(*Muted)(nil),                // 106: parley.conv.Muted
+	(*MessageRef)(nil),           // 107: parley.conv.MessageRef
+	(*OwnerLost)(nil),            // 108: parley.conv.OwnerLost
+	(*Invitation)(nil),           // 109: parley.conv.Invitation
+	(*InvitationEnded)(nil),      // 110: parley.conv.InvitationEnded
+	(*MailPlanned)(nil),          // 111: parley.conv.MailPlanned
+	(*Joined)(nil),               // 112: parley.conv.Joined
+	(*Left)(nil),                 // 113: parley.conv.Left
+	(*Transferred)(nil),          // 114: parley.conv.Transferred
+	(*Marks)(nil),                // 115: parley.conv.Marks
+	(*Mark)(nil),                 // 116: parley.conv.Mark
+	(*View)(nil),                 // 117: parley.conv.View
+	(*State)(nil),                // 118: parley.conv.State
+	(*MailLedger)(nil),           // 119: parley.conv.MailLedger
+	(*MailRange)(nil),            // 120: parley.conv.MailRange
+	nil,                          // 121: parley.conv.Marks.OfEntry
+	(*centre.Requirement)(nil),   // 122: parley.centre.Requirement
+	(*centre.LabelChange)(nil),   // 123: parley.centre.LabelChange
+	(*centre.ValueChange)(nil),   // 124: parley.centre.ValueChange
+	(centre.Style)(0),            // 125: parley.centre.Style
+	(*centre.Value)(nil),         // 126: parley.centre.Value
+	(*act.Action)(nil),           // 127: parley.act.Action
 }
 var file_engine_msg_conv_conv_proto_depIdxs = []int32{
-	115, // 0: parley.conv.Rank.skills:type_name -> parley.centre.Requirement
-	16,  // 1: parley.conv.Rank.wait:type_name -> parley.conv.Wait
-	19,  // 2: parley.conv.Command.start:type_name -> parley.conv.Start
-	28,  // 3: parley.conv.Command.post:type_name -> parley.conv.Post
-	33,  // 4: parley.conv.Command.offer:type_name -> parley.conv.Offer
-	34,  // 5: parley.conv.Command.accept:type_name -> parley.conv.Accept
-	35,  // 6: parley.conv.Command.decline:type_name -> parley.conv.Decline
-	36,  // 7: parley.conv.Command.holds:type_name -> parley.conv.Holds
-	37,  // 8: parley.conv.Command.withdraw:type_name -> parley.conv.Withdraw
-	38,  // 9: parley.conv.Command.agent_gone:type_name -> parley.conv.AgentGone
-	41,  // 10: parley.conv.Command.resolve:type_name -> parley.conv.Resolve
-	42,  // 11: parley.conv.Command.reopen:type_name -> parley.conv.Reopen
-	43,  // 12: parley.conv.Command.end:type_name -> parley.conv.End
-	47,  // 13: parley.conv.Command.assign:type_name -> parley.conv.Assign
-	48,  // 14: parley.conv.Command.unassign:type_name -> parley.conv.Unassign
-	61,  // 15: parley.conv.Command.rate:type_name -> parley.conv.Rate
-	62,  // 16: parley.conv.Command.connected:type_name -> parley.conv.Connected
-	63,  // 17: parley.conv.Command.disconnected:type_name -> parley.conv.Disconnected
-	39,  // 18: parley.conv.Command.owner_back:type_name -> parley.conv.OwnerBack
-	40,  // 19: parley.conv.Command.reroute:type_name -> parley.conv.Reroute
-	116, // 20: parley.conv.Command.label:type_name -> parley.centre.LabelChange
-	117, // 21: parley.conv.Command.set_attributes:type_name -> parley.centre.ValueChange
-	49,  // 22: parley.conv.Command.transfer:type_name -> parley.conv.Transfer
-	52,  // 23: parley.conv.Command.set_status:type_name -> parley.conv.SetStatus
-	53,  // 24: parley.conv.Command.set_priority:type_name -> parley.conv.SetPriority
-	32,  // 25: parley.conv.Command.post_with_actions:type_name -> parley.conv.PostWithActions
-	54,  // 26: parley.conv.Command.set_skills:type_name -> parley.conv.Skills
-	55,  // 27: parley.conv.Command.mute:type_name -> parley.conv.Mute
-	50,  // 28: parley.conv.Command.invite:type_name -> parley.conv.Invite
-	51,  // 29: parley.conv.Command.leave:type_name -> parley.conv.Leave
-	26,  // 30: parley.conv.Command.set_contact:type_name -> parley.conv.SetContact
-	100, // 31: parley.conv.Command.delete_message:type_name -> parley.conv.MessageRef
-	60,  // 32: parley.conv.Command.banned:type_name -> parley.conv.Banned
-	24,  // 33: parley.conv.Command.ticket:type_name -> parley.conv.Ticket
-	56,  // 34: parley.conv.Command.transcript:type_name -> parley.conv.Transcript
-	58,  // 35: parley.conv.Command.mail_failed:type_name -> parley.conv.MailFailed
-	57,  // 36: parley.conv.Command.send_mail:type_name -> parley.conv.SendMail
-	14,  // 37: parley.conv.Command.keep_original:type_name -> parley.conv.Original
-	23,  // 38: parley.conv.Command.link:type_name -> parley.conv.Link
-	21,  // 39: parley.conv.Command.create_ticket:type_name -> parley.conv.CreateTicket
-	44,  // 40: parley.conv.Command.delete:type_name -> parley.conv.Delete
-	45,  // 41: parley.conv.Command.restore:type_name -> parley.conv.Restore
-	25,  // 42: parley.conv.Command.live:type_name -> parley.conv.Live
-	46,  // 43: parley.conv.Command.erase:type_name -> parley.conv.Erase
-	20,  // 44: parley.conv.Command.customer_attributes:type_name -> parley.conv.CustomerAttributes
-	18,  // 45: parley.conv.Command.expect_owner:type_name -> parley.conv.ExpectOwner
-	118, // 46: parley.conv.Start.style:type_name -> parley.centre.Style
-	28,  // 47: parley.conv.Start.message:type_name -> parley.conv.Post
-	119, // 48: parley.conv.Start.attributes:type_name -> parley.centre.Value
-	4,   // 49: parley.conv.Start.kind:type_name -> parley.conv.Kind
-	22,  // 50: parley.conv.Start.created:type_name -> parley.conv.Creation
-	119, // 51: parley.conv.Start.form:type_name -> parley.centre.Value
-	119, // 52: parley.conv.Start.customer_attributes:type_name -> parley.centre.Value
-	119, // 53: parley.conv.CustomerAttributes.values:type_name -> parley.centre.Value
-	23,  // 54: parley.conv.Creation.origin:type_name -> parley.conv.Link
-	4,   // 55: parley.conv.Link.kind:type_name -> parley.conv.Kind
-	0,   // 56: parley.conv.Link.status:type_name -> parley.conv.Status
-	28,  // 57: parley.conv.Ticket.message:type_name -> parley.conv.Post
-	119, // 58: parley.conv.Ticket.attributes:type_name -> parley.centre.Value
-	119, // 59: parley.conv.Ticket.form:type_name -> parley.centre.Value
-	27,  // 60: parley.conv.SetContact.record:type_name -> parley.conv.Record
-	13,  // 61: parley.conv.Post.attachments:type_name -> parley.conv.Attachment
-	29,  // 62: parley.conv.Post.choices:type_name -> parley.conv.Choice
-	30,  // 63: parley.conv.Post.people:type_name -> parley.conv.MailPeople
-	31,  // 64: parley.conv.Post.forward:type_name -> parley.conv.Forward
-	28,  // 65: parley.conv.PostWithActions.post:type_name -> parley.conv.Post
-	120, // 66: parley.conv.PostWithActions.actions:type_name -> parley.act.Action
-	98,  // 67: parley.conv.PostWithActions.refused:type_name -> parley.conv.ActionRefused
-	8,   // 68: parley.conv.Erase.why:type_name -> parley.conv.EraseWhy
-	0,   // 69: parley.conv.SetStatus.status:type_name -> parley.conv.Status
-	115, // 70: parley.conv.Skills.required:type_name -> parley.centre.Requirement
-	9,   // 71: parley.conv.Mail.kind:type_name -> parley.conv.MailKind
-	10,  // 72: parley.conv.Mail.state:type_name -> parley.conv.MailState
-	120, // 73: parley.conv.Reply.action:type_name -> parley.act.Action
-	72,  // 74: parley.conv.Event.started:type_name -> parley.conv.Started
-	76,  // 75: parley.conv.Event.posted:type_name -> parley.conv.Posted
-	77,  // 76: parley.conv.Event.queued:type_name -> parley.conv.Queued
-	79,  // 77: parley.conv.Event.offered:type_name -> parley.conv.Offered
-	80,  // 78: parley.conv.Event.offer_ended:type_name -> parley.conv.OfferEnded
-	81,  // 79: parley.conv.Event.assigned:type_name -> parley.conv.Assigned
-	82,  // 80: parley.conv.Event.seeking:type_name -> parley.conv.Seeking
-	83,  // 81: parley.conv.Event.seek_ended:type_name -> parley.conv.SeekEnded
-	84,  // 82: parley.conv.Event.resolved:type_name -> parley.conv.Resolved
-	85,  // 83: parley.conv.Event.reopened:type_name -> parley.conv.Reopened
-	86,  // 84: parley.conv.Event.closed:type_name -> parley.conv.Closed
-	87,  // 85: parley.conv.Event.unassigned:type_name -> parley.conv.Unassigned
-	88,  // 86: parley.conv.Event.customer_connected:type_name -> parley.conv.CustomerConnected
-	89,  // 87: parley.conv.Event.customer_disconnected:type_name -> parley.conv.CustomerDisconnected
-	90,  // 88: parley.conv.Event.customer_left:type_name -> parley.conv.CustomerLeft
-	91,  // 89: parley.conv.Event.rated:type_name -> parley.conv.Rated
-	92,  // 90: parley.conv.Event.not_held:type_name -> parley.conv.NotHeld
-	93,  // 91: parley.conv.Event.return_waits:type_name -> parley.conv.ReturnWaits
-	101, // 92: parley.conv.Event.owner_lost:type_name -> parley.conv.OwnerLost
-	94,  // 93: parley.conv.Event.resolve_scheduled:type_name -> parley.conv.ResolveScheduled
-	95,  // 94: parley.conv.Event.resolve_cancelled:type_name -> parley.conv.ResolveCancelled
-	116, // 95: parley.conv.Event.labelled:type_name -> parley.centre.LabelChange
-	117, // 96: parley.conv.Event.attributes_set:type_name -> parley.centre.ValueChange
-	96,  // 97: parley.conv.Event.status_set:type_name -> parley.conv.StatusSet
-	97,  // 98: parley.conv.Event.priority_set:type_name -> parley.conv.PrioritySet
-	98,  // 99: parley.conv.Event.action_refused:type_name -> parley.conv.ActionRefused
-	54,  // 100: parley.conv.Event.skills_set:type_name -> parley.conv.Skills
-	99,  // 101: parley.conv.Event.muted:type_name -> parley.conv.Muted
-	102, // 102: parley.conv.Event.invited:type_name -> parley.conv.Invitation
-	103, // 103: parley.conv.Event.invitation_ended:type_name -> parley.conv.InvitationEnded
-	105, // 104: parley.conv.Event.joined:type_name -> parley.conv.Joined
-	106, // 105: parley.conv.Event.left:type_name -> parley.conv.Left
-	107, // 106: parley.conv.Event.transferred:type_name -> parley.conv.Transferred
-	26,  // 107: parley.conv.Event.contact_set:type_name -> parley.conv.SetContact
-	100, // 108: parley.conv.Event.message_deleted:type_name -> parley.conv.MessageRef
-	60,  // 109: parley.conv.Event.banned:type_name -> parley.conv.Banned
-	73,  // 110: parley.conv.Event.kind_set:type_name -> parley.conv.KindSet
-	104, // 111: parley.conv.Event.mail_planned:type_name -> parley.conv.MailPlanned
-	59,  // 112: parley.conv.Event.mail:type_name -> parley.conv.Mail
-	14,  // 113: parley.conv.Event.original_kept:type_name -> parley.conv.Original
-	23,  // 114: parley.conv.Event.linked:type_name -> parley.conv.Link
-	74,  // 115: parley.conv.Event.unattended:type_name -> parley.conv.Unattended
-	75,  // 116: parley.conv.Event.silence_timed:type_name -> parley.conv.SilenceTimed
-	44,  // 117: parley.conv.Event.deleted:type_name -> parley.conv.Delete
-	45,  // 118: parley.conv.Event.restored:type_name -> parley.conv.Restore
-	46,  // 119: parley.conv.Event.erased:type_name -> parley.conv.Erase
-	20,  // 120: parley.conv.Event.customer_attributes_set:type_name -> parley.conv.CustomerAttributes
-	66,  // 121: parley.conv.Event.rule_scheduled:type_name -> parley.conv.RuleTimer
-	67,  // 122: parley.conv.Event.rule_acted:type_name -> parley.conv.RuleActed
-	71,  // 123: parley.conv.Event.targets_set:type_name -> parley.conv.TargetsSet
-	66,  // 124: parley.conv.RuleState.timers:type_name -> parley.conv.RuleTimer
-	119, // 125: parley.conv.RuleState.customer_attributes:type_name -> parley.centre.Value
-	11,  // 126: parley.conv.Clock.target:type_name -> parley.conv.Target
-	12,  // 127: parley.conv.Clock.result:type_name -> parley.conv.Result
-	69,  // 128: parley.conv.Targets.reply:type_name -> parley.conv.Clock
-	69,  // 129: parley.conv.Targets.resolution:type_name -> parley.conv.Clock
-	70,  // 130: parley.conv.TargetsSet.targets:type_name -> parley.conv.Targets
-	69,  // 131: parley.conv.TargetsSet.results:type_name -> parley.conv.Clock
-	118, // 132: parley.conv.Started.style:type_name -> parley.centre.Style
-	4,   // 133: parley.conv.Started.kind:type_name -> parley.conv.Kind
-	23,  // 134: parley.conv.Started.origin:type_name -> parley.conv.Link
-	5,   // 135: parley.conv.Started.channel:type_name -> parley.conv.Channel
-	4,   // 136: parley.conv.KindSet.kind:type_name -> parley.conv.Kind
-	118, // 137: parley.conv.KindSet.style:type_name -> parley.centre.Style
-	13,  // 138: parley.conv.Posted.attachments:type_name -> parley.conv.Attachment
-	29,  // 139: parley.conv.Posted.choices:type_name -> parley.conv.Choice
-	30,  // 140: parley.conv.Posted.people:type_name -> parley.conv.MailPeople
-	15,  // 141: parley.conv.Queued.rank:type_name -> parley.conv.Rank
-	78,  // 142: parley.conv.Queued.overflow:type_name -> parley.conv.Overflow
-	6,   // 143: parley.conv.OfferEnded.why:type_name -> parley.conv.OfferEnd
-	7,   // 144: parley.conv.Assigned.how:type_name -> parley.conv.How
-	7,   // 145: parley.conv.Seeking.how:type_name -> parley.conv.How
-	3,   // 146: parley.conv.Resolved.by:type_name -> parley.conv.CloseReason
-	3,   // 147: parley.conv.Closed.reason:type_name -> parley.conv.CloseReason
-	6,   // 148: parley.conv.Unassigned.why:type_name -> parley.conv.OfferEnd
-	0,   // 149: parley.conv.StatusSet.status:type_name -> parley.conv.Status
-	120, // 150: parley.conv.ActionRefused.action:type_name -> parley.act.Action
-	6,   // 151: parley.conv.InvitationEnded.why:type_name -> parley.conv.OfferEnd
-	6,   // 152: parley.conv.Left.why:type_name -> parley.conv.OfferEnd
-	114, // 153: parley.conv.Marks.of:type_name -> parley.conv.Marks.OfEntry
-	118, // 154: parley.conv.View.style:type_name -> parley.centre.Style
-	0,   // 155: parley.conv.View.status:type_name -> parley.conv.Status
-	1,   // 156: parley.conv.View.route:type_name -> parley.conv.Route
-	2,   // 157: parley.conv.View.activity:type_name -> parley.conv.Activity
-	3,   // 158: parley.conv.View.close_reason:type_name -> parley.conv.CloseReason
-	76,  // 159: parley.conv.View.last:type_name -> parley.conv.Posted
-	4,   // 160: parley.conv.View.kind:type_name -> parley.conv.Kind
-	23,  // 161: parley.conv.View.links:type_name -> parley.conv.Link
-	15,  // 162: parley.conv.View.rank:type_name -> parley.conv.Rank
-	108, // 163: parley.conv.View.marks:type_name -> parley.conv.Marks
-	119, // 164: parley.conv.View.attributes:type_name -> parley.centre.Value
-	5,   // 165: parley.conv.View.channel:type_name -> parley.conv.Channel
-	102, // 166: parley.conv.View.invitations:type_name -> parley.conv.Invitation
-	27,  // 167: parley.conv.View.record:type_name -> parley.conv.Record
-	70,  // 168: parley.conv.View.targets:type_name -> parley.conv.Targets
-	118, // 169: parley.conv.State.style:type_name -> parley.centre.Style
-	4,   // 170: parley.conv.State.kind:type_name -> parley.conv.Kind
-	23,  // 171: parley.conv.State.links:type_name -> parley.conv.Link
-	0,   // 172: parley.conv.State.status:type_name -> parley.conv.Status
-	1,   // 173: parley.conv.State.route:type_name -> parley.conv.Route
-	2,   // 174: parley.conv.State.activity:type_name -> parley.conv.Activity
-	3,   // 175: parley.conv.State.reason:type_name -> parley.conv.CloseReason
-	15,  // 176: parley.conv.State.rank:type_name -> parley.conv.Rank
-	82,  // 177: parley.conv.State.seek:type_name -> parley.conv.Seeking
-	76,  // 178: parley.conv.State.last:type_name -> parley.conv.Posted
-	119, // 179: parley.conv.State.attributes:type_name -> parley.centre.Value
-	5,   // 180: parley.conv.State.channel:type_name -> parley.conv.Channel
-	102, // 181: parley.conv.State.invitations:type_name -> parley.conv.Invitation
-	27,  // 182: parley.conv.State.record:type_name -> parley.conv.Record
-	112, // 183: parley.conv.State.mail:type_name -> parley.conv.MailLedger
-	70,  // 184: parley.conv.State.targets:type_name -> parley.conv.Targets
-	68,  // 185: parley.conv.State.rule_state:type_name -> parley.conv.RuleState
-	113, // 186: parley.conv.MailLedger.unsent:type_name -> parley.conv.MailRange
-	109, // 187: parley.conv.Marks.OfEntry.value:type_name -> parley.conv.Mark
-	188, // [188:188] is the sub-list for method output_type
-	188, // [188:188] is the sub-list for method input_type
-	188, // [188:188] is the sub-list for extension type_name
-	188, // [188:188] is the sub-list for extension extendee
-	0,   // [0:188] is the sub-list for field type_name
+	122, // 0: parley.conv.Rank.skills:type_name -> parley.centre.Requirement
+	17,  // 1: parley.conv.Rank.wait:type_name -> parley.conv.Wait
+	20,  // 2: parley.conv.Command.start:type_name -> parley.conv.Start
+	29,  // 3: parley.conv.Command.post:type_name -> parley.conv.Post
+	40,  // 4: parley.conv.Command.offer:type_name -> parley.conv.Offer
+	41,  // 5: parley.conv.Command.accept:type_name -> parley.conv.Accept
+	42,  // 6: parley.conv.Command.decline:type_name -> parley.conv.Decline
+	43,  // 7: parley.conv.Command.holds:type_name -> parley.conv.Holds
+	44,  // 8: parley.conv.Command.withdraw:type_name -> parley.conv.Withdraw
+	45,  // 9: parley.conv.Command.agent_gone:type_name -> parley.conv.AgentGone
+	48,  // 10: parley.conv.Command.resolve:type_name -> parley.conv.Resolve
+	49,  // 11: parley.conv.Command.reopen:type_name -> parley.conv.Reopen
+	50,  // 12: parley.conv.Command.end:type_name -> parley.conv.End
+	54,  // 13: parley.conv.Command.assign:type_name -> parley.conv.Assign
+	55,  // 14: parley.conv.Command.unassign:type_name -> parley.conv.Unassign
+	68,  // 15: parley.conv.Command.rate:type_name -> parley.conv.Rate
+	69,  // 16: parley.conv.Command.connected:type_name -> parley.conv.Connected
+	70,  // 17: parley.conv.Command.disconnected:type_name -> parley.conv.Disconnected
+	46,  // 18: parley.conv.Command.owner_back:type_name -> parley.conv.OwnerBack
+	47,  // 19: parley.conv.Command.reroute:type_name -> parley.conv.Reroute
+	123, // 20: parley.conv.Command.label:type_name -> parley.centre.LabelChange
+	124, // 21: parley.conv.Command.set_attributes:type_name -> parley.centre.ValueChange
+	56,  // 22: parley.conv.Command.transfer:type_name -> parley.conv.Transfer
+	59,  // 23: parley.conv.Command.set_status:type_name -> parley.conv.SetStatus
+	60,  // 24: parley.conv.Command.set_priority:type_name -> parley.conv.SetPriority
+	39,  // 25: parley.conv.Command.post_with_actions:type_name -> parley.conv.PostWithActions
+	61,  // 26: parley.conv.Command.set_skills:type_name -> parley.conv.Skills
+	62,  // 27: parley.conv.Command.mute:type_name -> parley.conv.Mute
+	57,  // 28: parley.conv.Command.invite:type_name -> parley.conv.Invite
+	58,  // 29: parley.conv.Command.leave:type_name -> parley.conv.Leave
+	27,  // 30: parley.conv.Command.set_contact:type_name -> parley.conv.SetContact
+	107, // 31: parley.conv.Command.delete_message:type_name -> parley.conv.MessageRef
+	67,  // 32: parley.conv.Command.banned:type_name -> parley.conv.Banned
+	25,  // 33: parley.conv.Command.ticket:type_name -> parley.conv.Ticket
+	63,  // 34: parley.conv.Command.transcript:type_name -> parley.conv.Transcript
+	65,  // 35: parley.conv.Command.mail_failed:type_name -> parley.conv.MailFailed
+	64,  // 36: parley.conv.Command.send_mail:type_name -> parley.conv.SendMail
+	32,  // 37: parley.conv.Command.receive:type_name -> parley.conv.Receive
+	34,  // 38: parley.conv.Command.report_delivery:type_name -> parley.conv.DeliveryReport
+	35,  // 39: parley.conv.Command.resend:type_name -> parley.conv.Resend
+	15,  // 40: parley.conv.Command.keep_original:type_name -> parley.conv.Original
+	24,  // 41: parley.conv.Command.link:type_name -> parley.conv.Link
+	22,  // 42: parley.conv.Command.create_ticket:type_name -> parley.conv.CreateTicket
+	51,  // 43: parley.conv.Command.delete:type_name -> parley.conv.Delete
+	52,  // 44: parley.conv.Command.restore:type_name -> parley.conv.Restore
+	26,  // 45: parley.conv.Command.live:type_name -> parley.conv.Live
+	53,  // 46: parley.conv.Command.erase:type_name -> parley.conv.Erase
+	21,  // 47: parley.conv.Command.customer_attributes:type_name -> parley.conv.CustomerAttributes
+	19,  // 48: parley.conv.Command.expect_owner:type_name -> parley.conv.ExpectOwner
+	125, // 49: parley.conv.Start.style:type_name -> parley.centre.Style
+	29,  // 50: parley.conv.Start.message:type_name -> parley.conv.Post
+	126, // 51: parley.conv.Start.attributes:type_name -> parley.centre.Value
+	4,   // 52: parley.conv.Start.kind:type_name -> parley.conv.Kind
+	23,  // 53: parley.conv.Start.created:type_name -> parley.conv.Creation
+	126, // 54: parley.conv.Start.form:type_name -> parley.centre.Value
+	126, // 55: parley.conv.Start.customer_attributes:type_name -> parley.centre.Value
+	126, // 56: parley.conv.CustomerAttributes.values:type_name -> parley.centre.Value
+	24,  // 57: parley.conv.Creation.origin:type_name -> parley.conv.Link
+	4,   // 58: parley.conv.Link.kind:type_name -> parley.conv.Kind
+	0,   // 59: parley.conv.Link.status:type_name -> parley.conv.Status
+	29,  // 60: parley.conv.Ticket.message:type_name -> parley.conv.Post
+	126, // 61: parley.conv.Ticket.attributes:type_name -> parley.centre.Value
+	126, // 62: parley.conv.Ticket.form:type_name -> parley.centre.Value
+	28,  // 63: parley.conv.SetContact.record:type_name -> parley.conv.Record
+	14,  // 64: parley.conv.Post.attachments:type_name -> parley.conv.Attachment
+	30,  // 65: parley.conv.Post.choices:type_name -> parley.conv.Choice
+	31,  // 66: parley.conv.Post.from:type_name -> parley.conv.ExternalAddress
+	37,  // 67: parley.conv.Post.people:type_name -> parley.conv.MailPeople
+	38,  // 68: parley.conv.Post.forward:type_name -> parley.conv.Forward
+	29,  // 69: parley.conv.Receive.message:type_name -> parley.conv.Post
+	8,   // 70: parley.conv.Delivery.state:type_name -> parley.conv.DeliveryState
+	33,  // 71: parley.conv.DeliveryReport.delivery:type_name -> parley.conv.Delivery
+	31,  // 72: parley.conv.Messaging.customer:type_name -> parley.conv.ExternalAddress
+	33,  // 73: parley.conv.Messaging.deliveries:type_name -> parley.conv.Delivery
+	29,  // 74: parley.conv.PostWithActions.post:type_name -> parley.conv.Post
+	127, // 75: parley.conv.PostWithActions.actions:type_name -> parley.act.Action
+	105, // 76: parley.conv.PostWithActions.refused:type_name -> parley.conv.ActionRefused
+	9,   // 77: parley.conv.Erase.why:type_name -> parley.conv.EraseWhy
+	0,   // 78: parley.conv.SetStatus.status:type_name -> parley.conv.Status
+	122, // 79: parley.conv.Skills.required:type_name -> parley.centre.Requirement
+	10,  // 80: parley.conv.Mail.kind:type_name -> parley.conv.MailKind
+	11,  // 81: parley.conv.Mail.state:type_name -> parley.conv.MailState
+	127, // 82: parley.conv.Reply.action:type_name -> parley.act.Action
+	79,  // 83: parley.conv.Event.started:type_name -> parley.conv.Started
+	83,  // 84: parley.conv.Event.posted:type_name -> parley.conv.Posted
+	84,  // 85: parley.conv.Event.queued:type_name -> parley.conv.Queued
+	86,  // 86: parley.conv.Event.offered:type_name -> parley.conv.Offered
+	87,  // 87: parley.conv.Event.offer_ended:type_name -> parley.conv.OfferEnded
+	88,  // 88: parley.conv.Event.assigned:type_name -> parley.conv.Assigned
+	89,  // 89: parley.conv.Event.seeking:type_name -> parley.conv.Seeking
+	90,  // 90: parley.conv.Event.seek_ended:type_name -> parley.conv.SeekEnded
+	91,  // 91: parley.conv.Event.resolved:type_name -> parley.conv.Resolved
+	92,  // 92: parley.conv.Event.reopened:type_name -> parley.conv.Reopened
+	93,  // 93: parley.conv.Event.closed:type_name -> parley.conv.Closed
+	94,  // 94: parley.conv.Event.unassigned:type_name -> parley.conv.Unassigned
+	95,  // 95: parley.conv.Event.customer_connected:type_name -> parley.conv.CustomerConnected
+	96,  // 96: parley.conv.Event.customer_disconnected:type_name -> parley.conv.CustomerDisconnected
+	97,  // 97: parley.conv.Event.customer_left:type_name -> parley.conv.CustomerLeft
+	98,  // 98: parley.conv.Event.rated:type_name -> parley.conv.Rated
+	99,  // 99: parley.conv.Event.not_held:type_name -> parley.conv.NotHeld
+	100, // 100: parley.conv.Event.return_waits:type_name -> parley.conv.ReturnWaits
+	108, // 101: parley.conv.Event.owner_lost:type_name -> parley.conv.OwnerLost
+	101, // 102: parley.conv.Event.resolve_scheduled:type_name -> parley.conv.ResolveScheduled
+	102, // 103: parley.conv.Event.resolve_cancelled:type_name -> parley.conv.ResolveCancelled
+	123, // 104: parley.conv.Event.labelled:type_name -> parley.centre.LabelChange
+	124, // 105: parley.conv.Event.attributes_set:type_name -> parley.centre.ValueChange
+	103, // 106: parley.conv.Event.status_set:type_name -> parley.conv.StatusSet
+	104, // 107: parley.conv.Event.priority_set:type_name -> parley.conv.PrioritySet
+	105, // 108: parley.conv.Event.action_refused:type_name -> parley.conv.ActionRefused
+	61,  // 109: parley.conv.Event.skills_set:type_name -> parley.conv.Skills
+	106, // 110: parley.conv.Event.muted:type_name -> parley.conv.Muted
+	109, // 111: parley.conv.Event.invited:type_name -> parley.conv.Invitation
+	110, // 112: parley.conv.Event.invitation_ended:type_name -> parley.conv.InvitationEnded
+	112, // 113: parley.conv.Event.joined:type_name -> parley.conv.Joined
+	113, // 114: parley.conv.Event.left:type_name -> parley.conv.Left
+	114, // 115: parley.conv.Event.transferred:type_name -> parley.conv.Transferred
+	27,  // 116: parley.conv.Event.contact_set:type_name -> parley.conv.SetContact
+	107, // 117: parley.conv.Event.message_deleted:type_name -> parley.conv.MessageRef
+	67,  // 118: parley.conv.Event.banned:type_name -> parley.conv.Banned
+	80,  // 119: parley.conv.Event.kind_set:type_name -> parley.conv.KindSet
+	111, // 120: parley.conv.Event.mail_planned:type_name -> parley.conv.MailPlanned
+	66,  // 121: parley.conv.Event.mail:type_name -> parley.conv.Mail
+	33,  // 122: parley.conv.Event.delivery:type_name -> parley.conv.Delivery
+	15,  // 123: parley.conv.Event.original_kept:type_name -> parley.conv.Original
+	24,  // 124: parley.conv.Event.linked:type_name -> parley.conv.Link
+	81,  // 125: parley.conv.Event.unattended:type_name -> parley.conv.Unattended
+	82,  // 126: parley.conv.Event.silence_timed:type_name -> parley.conv.SilenceTimed
+	51,  // 127: parley.conv.Event.deleted:type_name -> parley.conv.Delete
+	52,  // 128: parley.conv.Event.restored:type_name -> parley.conv.Restore
+	53,  // 129: parley.conv.Event.erased:type_name -> parley.conv.Erase
+	21,  // 130: parley.conv.Event.customer_attributes_set:type_name -> parley.conv.CustomerAttributes
+	73,  // 131: parley.conv.Event.rule_scheduled:type_name -> parley.conv.RuleTimer
+	74,  // 132: parley.conv.Event.rule_acted:type_name -> parley.conv.RuleActed
+	78,  // 133: parley.conv.Event.targets_set:type_name -> parley.conv.TargetsSet
+	73,  // 134: parley.conv.RuleState.timers:type_name -> parley.conv.RuleTimer
+	126, // 135: parley.conv.RuleState.customer_attributes:type_name -> parley.centre.Value
+	12,  // 136: parley.conv.Clock.target:type_name -> parley.conv.Target
+	13,  // 137: parley.conv.Clock.result:type_name -> parley.conv.Result
+	76,  // 138: parley.conv.Targets.reply:type_name -> parley.conv.Clock
+	76,  // 139: parley.conv.Targets.resolution:type_name -> parley.conv.Clock
+	77,  // 140: parley.conv.TargetsSet.targets:type_name -> parley.conv.Targets
+	76,  // 141: parley.conv.TargetsSet.results:type_name -> parley.conv.Clock
+	125, // 142: parley.conv.Started.style:type_name -> parley.centre.Style
+	4,   // 143: parley.conv.Started.kind:type_name -> parley.conv.Kind
+	24,  // 144: parley.conv.Started.origin:type_name -> parley.conv.Link
+	5,   // 145: parley.conv.Started.channel:type_name -> parley.conv.Channel
+	4,   // 146: parley.conv.KindSet.kind:type_name -> parley.conv.Kind
+	125, // 147: parley.conv.KindSet.style:type_name -> parley.centre.Style
+	14,  // 148: parley.conv.Posted.attachments:type_name -> parley.conv.Attachment
+	30,  // 149: parley.conv.Posted.choices:type_name -> parley.conv.Choice
+	31,  // 150: parley.conv.Posted.from:type_name -> parley.conv.ExternalAddress
+	37,  // 151: parley.conv.Posted.people:type_name -> parley.conv.MailPeople
+	16,  // 152: parley.conv.Queued.rank:type_name -> parley.conv.Rank
+	85,  // 153: parley.conv.Queued.overflow:type_name -> parley.conv.Overflow
+	6,   // 154: parley.conv.OfferEnded.why:type_name -> parley.conv.OfferEnd
+	7,   // 155: parley.conv.Assigned.how:type_name -> parley.conv.How
+	7,   // 156: parley.conv.Seeking.how:type_name -> parley.conv.How
+	3,   // 157: parley.conv.Resolved.by:type_name -> parley.conv.CloseReason
+	3,   // 158: parley.conv.Closed.reason:type_name -> parley.conv.CloseReason
+	6,   // 159: parley.conv.Unassigned.why:type_name -> parley.conv.OfferEnd
+	0,   // 160: parley.conv.StatusSet.status:type_name -> parley.conv.Status
+	127, // 161: parley.conv.ActionRefused.action:type_name -> parley.act.Action
+	6,   // 162: parley.conv.InvitationEnded.why:type_name -> parley.conv.OfferEnd
+	6,   // 163: parley.conv.Left.why:type_name -> parley.conv.OfferEnd
+	121, // 164: parley.conv.Marks.of:type_name -> parley.conv.Marks.OfEntry
+	125, // 165: parley.conv.View.style:type_name -> parley.centre.Style
+	0,   // 166: parley.conv.View.status:type_name -> parley.conv.Status
+	1,   // 167: parley.conv.View.route:type_name -> parley.conv.Route
+	2,   // 168: parley.conv.View.activity:type_name -> parley.conv.Activity
+	3,   // 169: parley.conv.View.close_reason:type_name -> parley.conv.CloseReason
+	83,  // 170: parley.conv.View.last:type_name -> parley.conv.Posted
+	4,   // 171: parley.conv.View.kind:type_name -> parley.conv.Kind
+	24,  // 172: parley.conv.View.links:type_name -> parley.conv.Link
+	16,  // 173: parley.conv.View.rank:type_name -> parley.conv.Rank
+	115, // 174: parley.conv.View.marks:type_name -> parley.conv.Marks
+	126, // 175: parley.conv.View.attributes:type_name -> parley.centre.Value
+	5,   // 176: parley.conv.View.channel:type_name -> parley.conv.Channel
+	36,  // 177: parley.conv.View.messaging:type_name -> parley.conv.Messaging
+	109, // 178: parley.conv.View.invitations:type_name -> parley.conv.Invitation
+	28,  // 179: parley.conv.View.record:type_name -> parley.conv.Record
+	77,  // 180: parley.conv.View.targets:type_name -> parley.conv.Targets
+	125, // 181: parley.conv.State.style:type_name -> parley.centre.Style
+	4,   // 182: parley.conv.State.kind:type_name -> parley.conv.Kind
+	24,  // 183: parley.conv.State.links:type_name -> parley.conv.Link
+	0,   // 184: parley.conv.State.status:type_name -> parley.conv.Status
+	1,   // 185: parley.conv.State.route:type_name -> parley.conv.Route
+	2,   // 186: parley.conv.State.activity:type_name -> parley.conv.Activity
+	3,   // 187: parley.conv.State.reason:type_name -> parley.conv.CloseReason
+	16,  // 188: parley.conv.State.rank:type_name -> parley.conv.Rank
+	89,  // 189: parley.conv.State.seek:type_name -> parley.conv.Seeking
+	83,  // 190: parley.conv.State.last:type_name -> parley.conv.Posted
+	126, // 191: parley.conv.State.attributes:type_name -> parley.centre.Value
+	5,   // 192: parley.conv.State.channel:type_name -> parley.conv.Channel
+	36,  // 193: parley.conv.State.messaging:type_name -> parley.conv.Messaging
+	109, // 194: parley.conv.State.invitations:type_name -> parley.conv.Invitation
+	28,  // 195: parley.conv.State.record:type_name -> parley.conv.Record
+	119, // 196: parley.conv.State.mail:type_name -> parley.conv.MailLedger
+	77,  // 197: parley.conv.State.targets:type_name -> parley.conv.Targets
+	75,  // 198: parley.conv.State.rule_state:type_name -> parley.conv.RuleState
+	120, // 199: parley.conv.MailLedger.unsent:type_name -> parley.conv.MailRange
+	116, // 200: parley.conv.Marks.OfEntry.value:type_name -> parley.conv.Mark
+	201, // [201:201] is the sub-list for method output_type
+	201, // [201:201] is the sub-list for method input_type
+	201, // [201:201] is the sub-list for extension type_name
+	201, // [201:201] is the sub-list for extension extendee
+	0,   // [0:201] is the sub-list for field type_name
 }
 
 func init() { file_engine_msg_conv_conv_proto_init() }
@@ -11332,6 +11949,9 @@ func file_engine_msg_conv_conv_proto_init() {
 		(*Command_Transcript)(nil),
 		(*Command_MailFailed)(nil),
 		(*Command_SendMail)(nil),
+		(*Command_Receive)(nil),
+		(*Command_ReportDelivery)(nil),
+		(*Command_Resend)(nil),
 		(*Command_KeepOriginal)(nil),
 		(*Command_Link)(nil),
 		(*Command_CreateTicket)(nil),
@@ -11341,7 +11961,7 @@ func file_engine_msg_conv_conv_proto_init() {
 		(*Command_Erase)(nil),
 		(*Command_CustomerAttributes)(nil),
 	}
-	file_engine_msg_conv_conv_proto_msgTypes[52].OneofWrappers = []any{
+	file_engine_msg_conv_conv_proto_msgTypes[58].OneofWrappers = []any{
 		(*Event_Started)(nil),
 		(*Event_Posted)(nil),
 		(*Event_Queued)(nil),
@@ -11381,6 +12001,7 @@ func file_engine_msg_conv_conv_proto_init() {
 		(*Event_KindSet)(nil),
 		(*Event_MailPlanned)(nil),
 		(*Event_Mail)(nil),
+		(*Event_Delivery)(nil),
 		(*Event_OriginalKept)(nil),
 		(*Event_Linked)(nil),
 		(*Event_Unattended)(nil),
@@ -11398,8 +12019,8 @@ func file_engine_msg_conv_conv_proto_init() {
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_engine_msg_conv_conv_proto_rawDesc), len(file_engine_msg_conv_conv_proto_rawDesc)),
-			NumEnums:      13,
-			NumMessages:   102,
+			NumEnums:      14,
+			NumMessages:   108,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

@@ -36,6 +36,7 @@ type Command struct {
 	//	*Command_SignIn
 	//	*Command_Join
 	//	*Command_TakeOver
+	//	*Command_Receive
 	//	*Command_Banned
 	//	*Command_Merge
 	//	*Command_Separate
@@ -166,6 +167,15 @@ func (x *Command) GetTakeOver() *TakeOver {
 	return nil
 }
 
+func (x *Command) GetReceive() *Receive {
+	if x != nil {
+		if x, ok := x.Body.(*Command_Receive); ok {
+			return x.Receive
+		}
+	}
+	return nil
+}
+
 func (x *Command) GetBanned() *Banned {
 	if x != nil {
 		if x, ok := x.Body.(*Command_Banned); ok {
@@ -269,6 +279,10 @@ type Command_TakeOver struct {
 	TakeOver *TakeOver `protobuf:"bytes,22,opt,name=take_over,json=takeOver,proto3,oneof"` // from contact: join
 }
 
+type Command_Receive struct {
+	Receive *Receive `protobuf:"bytes,1080,opt,name=receive,proto3,oneof"` // the customer, in a messaging channel
+}
+
 type Command_Banned struct {
 	Banned *Banned `protobuf:"bytes,70,opt,name=banned,proto3,oneof"` // from bans (T25)
 }
@@ -314,6 +328,8 @@ func (*Command_SignIn) isCommand_Body() {}
 func (*Command_Join) isCommand_Body() {}
 
 func (*Command_TakeOver) isCommand_Body() {}
+
+func (*Command_Receive) isCommand_Body() {}
 
 func (*Command_Banned) isCommand_Body() {}
 
@@ -427,6 +443,128 @@ func (x *Forget) GetContact() []byte {
 	return nil
 }
 
+// Receive takes a message of a messaging channel to the customer's open conversation, or begins one.
+type Receive struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Start         *Start                 `protobuf:"bytes,1,opt,name=start,proto3" json:"start,omitempty"`               // its key is derived from the external id of the message
+	Conversation  []byte                 `protobuf:"bytes,2,opt,name=conversation,proto3" json:"conversation,omitempty"` // an unused id for a new conversation, under which the files are stored; empty = any
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Receive) Reset() {
+	*x = Receive{}
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[3]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Receive) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Receive) ProtoMessage() {}
+
+func (x *Receive) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[3]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Receive.ProtoReflect.Descriptor instead.
+func (*Receive) Descriptor() ([]byte, []int) {
+	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{3}
+}
+
+func (x *Receive) GetStart() *Start {
+	if x != nil {
+		return x.Start
+	}
+	return nil
+}
+
+func (x *Receive) GetConversation() []byte {
+	if x != nil {
+		return x.Conversation
+	}
+	return nil
+}
+
+// Received records a message of a messaging channel. It is both the event and a row.
+type Received struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Key           []byte                 `protobuf:"bytes,1,opt,name=key,proto3" json:"key,omitempty"`
+	Conversation  []byte                 `protobuf:"bytes,2,opt,name=conversation,proto3" json:"conversation,omitempty"` // empty = the message was refused, and may come again
+	From          *conv.ExternalAddress  `protobuf:"bytes,3,opt,name=from,proto3" json:"from,omitempty"`                 // of the event, if it is new
+	Seq           uint64                 `protobuf:"varint,4,opt,name=seq,proto3" json:"seq,omitempty"`                  // of the row: that of the event
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Received) Reset() {
+	*x = Received{}
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[4]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Received) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Received) ProtoMessage() {}
+
+func (x *Received) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[4]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Received.ProtoReflect.Descriptor instead.
+func (*Received) Descriptor() ([]byte, []int) {
+	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{4}
+}
+
+func (x *Received) GetKey() []byte {
+	if x != nil {
+		return x.Key
+	}
+	return nil
+}
+
+func (x *Received) GetConversation() []byte {
+	if x != nil {
+		return x.Conversation
+	}
+	return nil
+}
+
+func (x *Received) GetFrom() *conv.ExternalAddress {
+	if x != nil {
+		return x.From
+	}
+	return nil
+}
+
+func (x *Received) GetSeq() uint64 {
+	if x != nil {
+		return x.Seq
+	}
+	return 0
+}
+
 // CreateTicket begins a ticket for the customer.
 type CreateTicket struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -439,7 +577,7 @@ type CreateTicket struct {
 
 func (x *CreateTicket) Reset() {
 	*x = CreateTicket{}
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[3]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[5]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -451,7 +589,7 @@ func (x *CreateTicket) String() string {
 func (*CreateTicket) ProtoMessage() {}
 
 func (x *CreateTicket) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[3]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[5]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -464,7 +602,7 @@ func (x *CreateTicket) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CreateTicket.ProtoReflect.Descriptor instead.
 func (*CreateTicket) Descriptor() ([]byte, []int) {
-	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{3}
+	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{5}
 }
 
 func (x *CreateTicket) GetTicket() *conv.CreateTicket {
@@ -502,7 +640,7 @@ type Merge struct {
 
 func (x *Merge) Reset() {
 	*x = Merge{}
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[4]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[6]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -514,7 +652,7 @@ func (x *Merge) String() string {
 func (*Merge) ProtoMessage() {}
 
 func (x *Merge) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[4]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[6]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -527,7 +665,7 @@ func (x *Merge) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Merge.ProtoReflect.Descriptor instead.
 func (*Merge) Descriptor() ([]byte, []int) {
-	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{4}
+	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{6}
 }
 
 func (x *Merge) GetContact() []byte {
@@ -574,7 +712,7 @@ type Separate struct {
 
 func (x *Separate) Reset() {
 	*x = Separate{}
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[5]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[7]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -586,7 +724,7 @@ func (x *Separate) String() string {
 func (*Separate) ProtoMessage() {}
 
 func (x *Separate) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[5]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[7]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -599,7 +737,7 @@ func (x *Separate) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Separate.ProtoReflect.Descriptor instead.
 func (*Separate) Descriptor() ([]byte, []int) {
-	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{5}
+	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{7}
 }
 
 func (x *Separate) GetContact() []byte {
@@ -622,7 +760,7 @@ type Follow struct {
 
 func (x *Follow) Reset() {
 	*x = Follow{}
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[6]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[8]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -634,7 +772,7 @@ func (x *Follow) String() string {
 func (*Follow) ProtoMessage() {}
 
 func (x *Follow) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[6]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[8]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -647,7 +785,7 @@ func (x *Follow) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Follow.ProtoReflect.Descriptor instead.
 func (*Follow) Descriptor() ([]byte, []int) {
-	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{6}
+	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{8}
 }
 
 func (x *Follow) GetInto() []byte {
@@ -691,7 +829,7 @@ type Merged struct {
 
 func (x *Merged) Reset() {
 	*x = Merged{}
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[7]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[9]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -703,7 +841,7 @@ func (x *Merged) String() string {
 func (*Merged) ProtoMessage() {}
 
 func (x *Merged) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[7]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[9]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -716,7 +854,7 @@ func (x *Merged) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Merged.ProtoReflect.Descriptor instead.
 func (*Merged) Descriptor() ([]byte, []int) {
-	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{7}
+	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{9}
 }
 
 func (x *Merged) GetContact() []byte {
@@ -760,7 +898,7 @@ type Taken struct {
 
 func (x *Taken) Reset() {
 	*x = Taken{}
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[8]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[10]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -772,7 +910,7 @@ func (x *Taken) String() string {
 func (*Taken) ProtoMessage() {}
 
 func (x *Taken) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[8]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[10]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -785,7 +923,7 @@ func (x *Taken) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Taken.ProtoReflect.Descriptor instead.
 func (*Taken) Descriptor() ([]byte, []int) {
-	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{8}
+	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{10}
 }
 
 func (x *Taken) GetValue() *centre.Value {
@@ -840,7 +978,7 @@ type Start struct {
 
 func (x *Start) Reset() {
 	*x = Start{}
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[9]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[11]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -852,7 +990,7 @@ func (x *Start) String() string {
 func (*Start) ProtoMessage() {}
 
 func (x *Start) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[9]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[11]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -865,7 +1003,7 @@ func (x *Start) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Start.ProtoReflect.Descriptor instead.
 func (*Start) Descriptor() ([]byte, []int) {
-	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{9}
+	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{11}
 }
 
 func (x *Start) GetInbox() []byte {
@@ -1041,7 +1179,7 @@ type Banned struct {
 
 func (x *Banned) Reset() {
 	*x = Banned{}
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[10]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[12]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1053,7 +1191,7 @@ func (x *Banned) String() string {
 func (*Banned) ProtoMessage() {}
 
 func (x *Banned) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[10]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[12]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1066,7 +1204,7 @@ func (x *Banned) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Banned.ProtoReflect.Descriptor instead.
 func (*Banned) Descriptor() ([]byte, []int) {
-	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{10}
+	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{12}
 }
 
 func (x *Banned) GetAgent() []byte {
@@ -1106,7 +1244,7 @@ type Ended struct {
 
 func (x *Ended) Reset() {
 	*x = Ended{}
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[11]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[13]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1118,7 +1256,7 @@ func (x *Ended) String() string {
 func (*Ended) ProtoMessage() {}
 
 func (x *Ended) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[11]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[13]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1131,7 +1269,7 @@ func (x *Ended) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Ended.ProtoReflect.Descriptor instead.
 func (*Ended) Descriptor() ([]byte, []int) {
-	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{11}
+	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{13}
 }
 
 func (x *Ended) GetConversation() []byte {
@@ -1151,7 +1289,7 @@ type Update struct {
 
 func (x *Update) Reset() {
 	*x = Update{}
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[12]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[14]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1163,7 +1301,7 @@ func (x *Update) String() string {
 func (*Update) ProtoMessage() {}
 
 func (x *Update) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[12]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[14]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1176,7 +1314,7 @@ func (x *Update) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Update.ProtoReflect.Descriptor instead.
 func (*Update) Descriptor() ([]byte, []int) {
-	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{12}
+	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{14}
 }
 
 func (x *Update) GetName() string {
@@ -1202,7 +1340,7 @@ type SameAs struct {
 
 func (x *SameAs) Reset() {
 	*x = SameAs{}
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[13]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[15]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1214,7 +1352,7 @@ func (x *SameAs) String() string {
 func (*SameAs) ProtoMessage() {}
 
 func (x *SameAs) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[13]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[15]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1227,7 +1365,7 @@ func (x *SameAs) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SameAs.ProtoReflect.Descriptor instead.
 func (*SameAs) Descriptor() ([]byte, []int) {
-	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{13}
+	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{15}
 }
 
 func (x *SameAs) GetContacts() [][]byte {
@@ -1254,7 +1392,7 @@ type SignIn struct {
 
 func (x *SignIn) Reset() {
 	*x = SignIn{}
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[14]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[16]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1266,7 +1404,7 @@ func (x *SignIn) String() string {
 func (*SignIn) ProtoMessage() {}
 
 func (x *SignIn) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[14]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[16]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1279,7 +1417,7 @@ func (x *SignIn) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SignIn.ProtoReflect.Descriptor instead.
 func (*SignIn) Descriptor() ([]byte, []int) {
-	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{14}
+	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{16}
 }
 
 func (x *SignIn) GetBrowser() []byte {
@@ -1354,7 +1492,7 @@ type Join struct {
 
 func (x *Join) Reset() {
 	*x = Join{}
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[15]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[17]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1366,7 +1504,7 @@ func (x *Join) String() string {
 func (*Join) ProtoMessage() {}
 
 func (x *Join) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[15]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[17]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1379,7 +1517,7 @@ func (x *Join) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Join.ProtoReflect.Descriptor instead.
 func (*Join) Descriptor() ([]byte, []int) {
-	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{15}
+	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{17}
 }
 
 func (x *Join) GetInto() []byte {
@@ -1405,7 +1543,7 @@ type TakeOver struct {
 
 func (x *TakeOver) Reset() {
 	*x = TakeOver{}
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[16]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[18]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1417,7 +1555,7 @@ func (x *TakeOver) String() string {
 func (*TakeOver) ProtoMessage() {}
 
 func (x *TakeOver) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[16]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[18]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1430,7 +1568,7 @@ func (x *TakeOver) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TakeOver.ProtoReflect.Descriptor instead.
 func (*TakeOver) Descriptor() ([]byte, []int) {
-	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{16}
+	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{18}
 }
 
 func (x *TakeOver) GetFrom() []byte {
@@ -1501,7 +1639,7 @@ type Reply struct {
 
 func (x *Reply) Reset() {
 	*x = Reply{}
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[17]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[19]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1513,7 +1651,7 @@ func (x *Reply) String() string {
 func (*Reply) ProtoMessage() {}
 
 func (x *Reply) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[17]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[19]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1526,7 +1664,7 @@ func (x *Reply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reply.ProtoReflect.Descriptor instead.
 func (*Reply) Descriptor() ([]byte, []int) {
-	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{17}
+	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{19}
 }
 
 func (x *Reply) GetConversation() []byte {
@@ -1618,6 +1756,7 @@ type Event struct {
 	//	*Event_Followed
 	//	*Event_Erased
 	//	*Event_Forgotten
+	//	*Event_Received
 	Body          isEvent_Body `protobuf_oneof:"body"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -1625,7 +1764,7 @@ type Event struct {
 
 func (x *Event) Reset() {
 	*x = Event{}
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[18]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[20]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1637,7 +1776,7 @@ func (x *Event) String() string {
 func (*Event) ProtoMessage() {}
 
 func (x *Event) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[18]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[20]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1650,7 +1789,7 @@ func (x *Event) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Event.ProtoReflect.Descriptor instead.
 func (*Event) Descriptor() ([]byte, []int) {
-	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{18}
+	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{20}
 }
 
 func (x *Event) GetBody() isEvent_Body {
@@ -1795,6 +1934,15 @@ func (x *Event) GetForgotten() *Forget {
 	return nil
 }
 
+func (x *Event) GetReceived() *Received {
+	if x != nil {
+		if x, ok := x.Body.(*Event_Received); ok {
+			return x.Received
+		}
+	}
+	return nil
+}
+
 type isEvent_Body interface {
 	isEvent_Body()
 }
@@ -1859,6 +2007,10 @@ type Event_Forgotten struct {
 	Forgotten *Forget `protobuf:"bytes,181,opt,name=forgotten,proto3,oneof"`
 }
 
+type Event_Received struct {
+	Received *Received `protobuf:"bytes,1080,opt,name=received,proto3,oneof"`
+}
+
 func (*Event_Starting) isEvent_Body() {}
 
 func (*Event_StartRefused) isEvent_Body() {}
@@ -1889,6 +2041,8 @@ func (*Event_Erased) isEvent_Body() {}
 
 func (*Event_Forgotten) isEvent_Body() {}
 
+func (*Event_Received) isEvent_Body() {}
+
 type SignedIn struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Browser       *Browser               `protobuf:"bytes,1,opt,name=browser,proto3" json:"browser,omitempty"`
@@ -1903,7 +2057,7 @@ type SignedIn struct {
 
 func (x *SignedIn) Reset() {
 	*x = SignedIn{}
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[19]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[21]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1915,7 +2069,7 @@ func (x *SignedIn) String() string {
 func (*SignedIn) ProtoMessage() {}
 
 func (x *SignedIn) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[19]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[21]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1928,7 +2082,7 @@ func (x *SignedIn) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SignedIn.ProtoReflect.Descriptor instead.
 func (*SignedIn) Descriptor() ([]byte, []int) {
-	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{19}
+	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{21}
 }
 
 func (x *SignedIn) GetBrowser() *Browser {
@@ -1982,7 +2136,7 @@ type Joined struct {
 
 func (x *Joined) Reset() {
 	*x = Joined{}
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[20]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[22]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1994,7 +2148,7 @@ func (x *Joined) String() string {
 func (*Joined) ProtoMessage() {}
 
 func (x *Joined) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[20]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[22]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2007,7 +2161,7 @@ func (x *Joined) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Joined.ProtoReflect.Descriptor instead.
 func (*Joined) Descriptor() ([]byte, []int) {
-	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{20}
+	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{22}
 }
 
 func (x *Joined) GetInto() []byte {
@@ -2030,7 +2184,7 @@ type Browser struct {
 
 func (x *Browser) Reset() {
 	*x = Browser{}
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[21]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[23]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2042,7 +2196,7 @@ func (x *Browser) String() string {
 func (*Browser) ProtoMessage() {}
 
 func (x *Browser) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[21]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[23]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2055,7 +2209,7 @@ func (x *Browser) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Browser.ProtoReflect.Descriptor instead.
 func (*Browser) Descriptor() ([]byte, []int) {
-	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{21}
+	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{23}
 }
 
 func (x *Browser) GetId() []byte {
@@ -2103,7 +2257,7 @@ type Starting struct {
 
 func (x *Starting) Reset() {
 	*x = Starting{}
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[22]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[24]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2115,7 +2269,7 @@ func (x *Starting) String() string {
 func (*Starting) ProtoMessage() {}
 
 func (x *Starting) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[22]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[24]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2128,7 +2282,7 @@ func (x *Starting) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Starting.ProtoReflect.Descriptor instead.
 func (*Starting) Descriptor() ([]byte, []int) {
-	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{22}
+	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{24}
 }
 
 func (x *Starting) GetConversation() []byte {
@@ -2204,7 +2358,7 @@ type StartRefused struct {
 
 func (x *StartRefused) Reset() {
 	*x = StartRefused{}
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[23]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[25]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2216,7 +2370,7 @@ func (x *StartRefused) String() string {
 func (*StartRefused) ProtoMessage() {}
 
 func (x *StartRefused) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[23]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[25]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2229,7 +2383,7 @@ func (x *StartRefused) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StartRefused.ProtoReflect.Descriptor instead.
 func (*StartRefused) Descriptor() ([]byte, []int) {
-	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{23}
+	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{25}
 }
 
 func (x *StartRefused) GetConversation() []byte {
@@ -2255,7 +2409,7 @@ type ConversationEnded struct {
 
 func (x *ConversationEnded) Reset() {
 	*x = ConversationEnded{}
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[24]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[26]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2267,7 +2421,7 @@ func (x *ConversationEnded) String() string {
 func (*ConversationEnded) ProtoMessage() {}
 
 func (x *ConversationEnded) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[24]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[26]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2280,7 +2434,7 @@ func (x *ConversationEnded) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConversationEnded.ProtoReflect.Descriptor instead.
 func (*ConversationEnded) Descriptor() ([]byte, []int) {
-	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{24}
+	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{26}
 }
 
 func (x *ConversationEnded) GetConversation() []byte {
@@ -2300,7 +2454,7 @@ type Updated struct {
 
 func (x *Updated) Reset() {
 	*x = Updated{}
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[25]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[27]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2312,7 +2466,7 @@ func (x *Updated) String() string {
 func (*Updated) ProtoMessage() {}
 
 func (x *Updated) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[25]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[27]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2325,7 +2479,7 @@ func (x *Updated) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Updated.ProtoReflect.Descriptor instead.
 func (*Updated) Descriptor() ([]byte, []int) {
-	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{25}
+	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{27}
 }
 
 func (x *Updated) GetName() string {
@@ -2351,7 +2505,7 @@ type MaybeSame struct {
 
 func (x *MaybeSame) Reset() {
 	*x = MaybeSame{}
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[26]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[28]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2363,7 +2517,7 @@ func (x *MaybeSame) String() string {
 func (*MaybeSame) ProtoMessage() {}
 
 func (x *MaybeSame) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[26]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[28]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2376,7 +2530,7 @@ func (x *MaybeSame) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MaybeSame.ProtoReflect.Descriptor instead.
 func (*MaybeSame) Descriptor() ([]byte, []int) {
-	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{26}
+	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{28}
 }
 
 func (x *MaybeSame) GetContacts() [][]byte {
@@ -2400,7 +2554,7 @@ type Line struct {
 
 func (x *Line) Reset() {
 	*x = Line{}
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[27]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[29]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2412,7 +2566,7 @@ func (x *Line) String() string {
 func (*Line) ProtoMessage() {}
 
 func (x *Line) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[27]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[29]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2425,7 +2579,7 @@ func (x *Line) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Line.ProtoReflect.Descriptor instead.
 func (*Line) Descriptor() ([]byte, []int) {
-	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{27}
+	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{29}
 }
 
 func (x *Line) GetConversation() []byte {
@@ -2484,13 +2638,15 @@ type View struct {
 	Merged        []*Merged              `protobuf:"bytes,140,rep,name=merged,proto3" json:"merged,omitempty"` // oldest first
 	Into          *Follow                `protobuf:"bytes,141,opt,name=into,proto3" json:"into,omitempty"`
 	ErasedAt      int64                  `protobuf:"varint,180,opt,name=erased_at,json=erasedAt,proto3" json:"erased_at,omitempty"` // when the card was erased last, unix ms; 0 = never
+	External      *conv.ExternalAddress  `protobuf:"bytes,1080,opt,name=external,proto3" json:"external,omitempty"`                 // of a customer in a messaging channel
+	Receiving     []byte                 `protobuf:"bytes,1081,opt,name=receiving,proto3" json:"receiving,omitempty"`               // the conversation that got their last message
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *View) Reset() {
 	*x = View{}
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[28]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[30]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2502,7 +2658,7 @@ func (x *View) String() string {
 func (*View) ProtoMessage() {}
 
 func (x *View) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[28]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[30]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2515,7 +2671,7 @@ func (x *View) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use View.ProtoReflect.Descriptor instead.
 func (*View) Descriptor() ([]byte, []int) {
-	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{28}
+	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{30}
 }
 
 func (x *View) GetId() []byte {
@@ -2644,6 +2800,20 @@ func (x *View) GetErasedAt() int64 {
 	return 0
 }
 
+func (x *View) GetExternal() *conv.ExternalAddress {
+	if x != nil {
+		return x.External
+	}
+	return nil
+}
+
+func (x *View) GetReceiving() []byte {
+	if x != nil {
+		return x.Receiving
+	}
+	return nil
+}
+
 // State is the head row: the card without its lines, which are rows.
 type State struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -2663,13 +2833,15 @@ type State struct {
 	Merged        []*Merged              `protobuf:"bytes,140,rep,name=merged,proto3" json:"merged,omitempty"`
 	Into          *Follow                `protobuf:"bytes,141,opt,name=into,proto3" json:"into,omitempty"`
 	ErasedAt      int64                  `protobuf:"varint,180,opt,name=erased_at,json=erasedAt,proto3" json:"erased_at,omitempty"` // when the card was erased last, unix ms; 0 = never
+	External      *conv.ExternalAddress  `protobuf:"bytes,1080,opt,name=external,proto3" json:"external,omitempty"`                 // of a customer in a messaging channel
+	Receiving     []byte                 `protobuf:"bytes,1081,opt,name=receiving,proto3" json:"receiving,omitempty"`               // the conversation that got their last message
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *State) Reset() {
 	*x = State{}
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[29]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[31]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2681,7 +2853,7 @@ func (x *State) String() string {
 func (*State) ProtoMessage() {}
 
 func (x *State) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[29]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[31]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2694,7 +2866,7 @@ func (x *State) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use State.ProtoReflect.Descriptor instead.
 func (*State) Descriptor() ([]byte, []int) {
-	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{29}
+	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{31}
 }
 
 func (x *State) GetName() string {
@@ -2809,12 +2981,26 @@ func (x *State) GetErasedAt() int64 {
 	return 0
 }
 
+func (x *State) GetExternal() *conv.ExternalAddress {
+	if x != nil {
+		return x.External
+	}
+	return nil
+}
+
+func (x *State) GetReceiving() []byte {
+	if x != nil {
+		return x.Receiving
+	}
+	return nil
+}
+
 var File_engine_msg_ctc_ctc_proto protoreflect.FileDescriptor
 
 const file_engine_msg_ctc_ctc_proto_rawDesc = "" +
 	"\n" +
 	"\x18engine/msg/ctc/ctc.proto\x12\n" +
-	"parley.ctc\x1a\x1aengine/centre/centre.proto\x1a\x1aengine/msg/conv/conv.proto\"\xa4\x06\n" +
+	"parley.ctc\x1a\x1aengine/centre/centre.proto\x1a\x1aengine/msg/conv/conv.proto\"\xd6\x06\n" +
 	"\aCommand\x12)\n" +
 	"\x05start\x18\x01 \x01(\v2\x11.parley.ctc.StartH\x00R\x05start\x12)\n" +
 	"\x05ended\x18\x02 \x01(\v2\x11.parley.ctc.EndedH\x00R\x05ended\x12,\n" +
@@ -2824,7 +3010,8 @@ const file_engine_msg_ctc_ctc_proto_rawDesc = "" +
 	"\x0eset_attributes\x18\x06 \x01(\v2\x1a.parley.centre.ValueChangeH\x00R\rsetAttributes\x12-\n" +
 	"\asign_in\x18\x14 \x01(\v2\x12.parley.ctc.SignInH\x00R\x06signIn\x12&\n" +
 	"\x04join\x18\x15 \x01(\v2\x10.parley.ctc.JoinH\x00R\x04join\x123\n" +
-	"\ttake_over\x18\x16 \x01(\v2\x14.parley.ctc.TakeOverH\x00R\btakeOver\x12,\n" +
+	"\ttake_over\x18\x16 \x01(\v2\x14.parley.ctc.TakeOverH\x00R\btakeOver\x120\n" +
+	"\areceive\x18\xb8\b \x01(\v2\x13.parley.ctc.ReceiveH\x00R\areceive\x12,\n" +
 	"\x06banned\x18F \x01(\v2\x12.parley.ctc.BannedH\x00R\x06banned\x12*\n" +
 	"\x05merge\x18\x8c\x01 \x01(\v2\x11.parley.ctc.MergeH\x00R\x05merge\x123\n" +
 	"\bseparate\x18\x8d\x01 \x01(\v2\x14.parley.ctc.SeparateH\x00R\bseparate\x12-\n" +
@@ -2837,7 +3024,15 @@ const file_engine_msg_ctc_ctc_proto_rawDesc = "" +
 	"\x02at\x18\x01 \x01(\x03R\x02at\"F\n" +
 	"\x06Forget\x12\"\n" +
 	"\fconversation\x18\x01 \x01(\fR\fconversation\x12\x18\n" +
-	"\acontact\x18\x02 \x01(\fR\acontact\"k\n" +
+	"\acontact\x18\x02 \x01(\fR\acontact\"V\n" +
+	"\aReceive\x12'\n" +
+	"\x05start\x18\x01 \x01(\v2\x11.parley.ctc.StartR\x05start\x12\"\n" +
+	"\fconversation\x18\x02 \x01(\fR\fconversation\"\x84\x01\n" +
+	"\bReceived\x12\x10\n" +
+	"\x03key\x18\x01 \x01(\fR\x03key\x12\"\n" +
+	"\fconversation\x18\x02 \x01(\fR\fconversation\x120\n" +
+	"\x04from\x18\x03 \x01(\v2\x1c.parley.conv.ExternalAddressR\x04from\x12\x10\n" +
+	"\x03seq\x18\x04 \x01(\x04R\x03seq\"k\n" +
 	"\fCreateTicket\x121\n" +
 	"\x06ticket\x18\x01 \x01(\v2\x19.parley.conv.CreateTicketR\x06ticket\x12\x14\n" +
 	"\x05inbox\x18\x02 \x01(\fR\x05inbox\x12\x12\n" +
@@ -2937,7 +3132,7 @@ const file_engine_msg_ctc_ctc_proto_rawDesc = "" +
 	"\x05email\x18\x15 \x01(\tR\x05email\x12\x1a\n" +
 	"\bverified\x18\x16 \x01(\bR\bverified\x12\x18\n" +
 	"\amissing\x18\x1e \x03(\tR\amissing\x12\x18\n" +
-	"\ainvalid\x18\x1f \x03(\tR\ainvalid\"\xd1\x06\n" +
+	"\ainvalid\x18\x1f \x03(\tR\ainvalid\"\x86\a\n" +
 	"\x05Event\x122\n" +
 	"\bstarting\x18\x01 \x01(\v2\x14.parley.ctc.StartingH\x00R\bstarting\x12?\n" +
 	"\rstart_refused\x18\x02 \x01(\v2\x18.parley.ctc.StartRefusedH\x00R\fstartRefused\x12N\n" +
@@ -2955,7 +3150,8 @@ const file_engine_msg_ctc_ctc_proto_rawDesc = "" +
 	"\tseparated\x18\x8d\x01 \x01(\v2\x14.parley.ctc.SeparateH\x00R\tseparated\x121\n" +
 	"\bfollowed\x18\x8e\x01 \x01(\v2\x12.parley.ctc.FollowH\x00R\bfollowed\x12,\n" +
 	"\x06erased\x18\xb4\x01 \x01(\v2\x11.parley.ctc.EraseH\x00R\x06erased\x123\n" +
-	"\tforgotten\x18\xb5\x01 \x01(\v2\x12.parley.ctc.ForgetH\x00R\tforgottenB\x06\n" +
+	"\tforgotten\x18\xb5\x01 \x01(\v2\x12.parley.ctc.ForgetH\x00R\tforgotten\x123\n" +
+	"\breceived\x18\xb8\b \x01(\v2\x14.parley.ctc.ReceivedH\x00R\breceivedB\x06\n" +
 	"\x04body\"\xae\x01\n" +
 	"\bSignedIn\x12-\n" +
 	"\abrowser\x18\x01 \x01(\v2\x13.parley.ctc.BrowserR\abrowser\x12\x12\n" +
@@ -2997,7 +3193,7 @@ const file_engine_msg_ctc_ctc_proto_rawDesc = "" +
 	"\x05inbox\x18\x02 \x01(\fR\x05inbox\x12\x0e\n" +
 	"\x02at\x18\x03 \x01(\x03R\x02at\x12\x14\n" +
 	"\x05ended\x18\x04 \x01(\bR\x05ended\x12\x10\n" +
-	"\x03key\x18\x05 \x01(\fR\x03key\"\xc2\x04\n" +
+	"\x03key\x18\x05 \x01(\fR\x03key\"\x9c\x05\n" +
 	"\x04View\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\fR\x02id\x12\x12\n" +
 	"\x04name\x18\x02 \x01(\tR\x04name\x12\x14\n" +
@@ -3019,7 +3215,9 @@ const file_engine_msg_ctc_ctc_proto_rawDesc = "" +
 	"\anetwork\x18G \x01(\fR\anetwork\x12+\n" +
 	"\x06merged\x18\x8c\x01 \x03(\v2\x12.parley.ctc.MergedR\x06merged\x12'\n" +
 	"\x04into\x18\x8d\x01 \x01(\v2\x12.parley.ctc.FollowR\x04into\x12\x1c\n" +
-	"\terased_at\x18\xb4\x01 \x01(\x03R\berasedAt\"\xfb\x03\n" +
+	"\terased_at\x18\xb4\x01 \x01(\x03R\berasedAt\x129\n" +
+	"\bexternal\x18\xb8\b \x01(\v2\x1c.parley.conv.ExternalAddressR\bexternal\x12\x1d\n" +
+	"\treceiving\x18\xb9\b \x01(\fR\treceiving\"\xd5\x04\n" +
 	"\x05State\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x14\n" +
 	"\x05email\x18\x02 \x01(\tR\x05email\x12\x1d\n" +
@@ -3039,7 +3237,9 @@ const file_engine_msg_ctc_ctc_proto_rawDesc = "" +
 	"\anetwork\x18G \x01(\fR\anetwork\x12+\n" +
 	"\x06merged\x18\x8c\x01 \x03(\v2\x12.parley.ctc.MergedR\x06merged\x12'\n" +
 	"\x04into\x18\x8d\x01 \x01(\v2\x12.parley.ctc.FollowR\x04into\x12\x1c\n" +
-	"\terased_at\x18\xb4\x01 \x01(\x03R\berasedAtB\x17Z\x15parley/engine/msg/ctcb\x06proto3"
+	"\terased_at\x18\xb4\x01 \x01(\x03R\berasedAt\x129\n" +
+	"\bexternal\x18\xb8\b \x01(\v2\x1c.parley.conv.ExternalAddressR\bexternal\x12\x1d\n" +
+	"\treceiving\x18\xb9\b \x01(\fR\treceivingB\x17Z\x15parley/engine/msg/ctcb\x06proto3"
 
 var (
 	file_engine_msg_ctc_ctc_proto_rawDescOnce sync.Once
@@ -3053,106 +3253,115 @@ func file_engine_msg_ctc_ctc_proto_rawDescGZIP() []byte {
 	return file_engine_msg_ctc_ctc_proto_rawDescData
 }
 
-var file_engine_msg_ctc_ctc_proto_msgTypes = make([]protoimpl.MessageInfo, 30)
+var file_engine_msg_ctc_ctc_proto_msgTypes = make([]protoimpl.MessageInfo, 32)
 var file_engine_msg_ctc_ctc_proto_goTypes = []any{
-	(*Command)(nil),            // 0: parley.ctc.Command
-	(*Erase)(nil),              // 1: parley.ctc.Erase
-	(*Forget)(nil),             // 2: parley.ctc.Forget
-	(*CreateTicket)(nil),       // 3: parley.ctc.CreateTicket
-	(*Merge)(nil),              // 4: parley.ctc.Merge
-	(*Separate)(nil),           // 5: parley.ctc.Separate
-	(*Follow)(nil),             // 6: parley.ctc.Follow
-	(*Merged)(nil),             // 7: parley.ctc.Merged
-	(*Taken)(nil),              // 8: parley.ctc.Taken
-	(*Start)(nil),              // 9: parley.ctc.Start
-	(*Banned)(nil),             // 10: parley.ctc.Banned
-	(*Ended)(nil),              // 11: parley.ctc.Ended
-	(*Update)(nil),             // 12: parley.ctc.Update
-	(*SameAs)(nil),             // 13: parley.ctc.SameAs
-	(*SignIn)(nil),             // 14: parley.ctc.SignIn
-	(*Join)(nil),               // 15: parley.ctc.Join
-	(*TakeOver)(nil),           // 16: parley.ctc.TakeOver
-	(*Reply)(nil),              // 17: parley.ctc.Reply
-	(*Event)(nil),              // 18: parley.ctc.Event
-	(*SignedIn)(nil),           // 19: parley.ctc.SignedIn
-	(*Joined)(nil),             // 20: parley.ctc.Joined
-	(*Browser)(nil),            // 21: parley.ctc.Browser
-	(*Starting)(nil),           // 22: parley.ctc.Starting
-	(*StartRefused)(nil),       // 23: parley.ctc.StartRefused
-	(*ConversationEnded)(nil),  // 24: parley.ctc.ConversationEnded
-	(*Updated)(nil),            // 25: parley.ctc.Updated
-	(*MaybeSame)(nil),          // 26: parley.ctc.MaybeSame
-	(*Line)(nil),               // 27: parley.ctc.Line
-	(*View)(nil),               // 28: parley.ctc.View
-	(*State)(nil),              // 29: parley.ctc.State
-	(*centre.LabelChange)(nil), // 30: parley.centre.LabelChange
-	(*centre.ValueChange)(nil), // 31: parley.centre.ValueChange
-	(*conv.CreateTicket)(nil),  // 32: parley.conv.CreateTicket
-	(*centre.Value)(nil),       // 33: parley.centre.Value
-	(*conv.Post)(nil),          // 34: parley.conv.Post
-	(*conv.Creation)(nil),      // 35: parley.conv.Creation
-	(conv.Kind)(0),             // 36: parley.conv.Kind
+	(*Command)(nil),              // 0: parley.ctc.Command
+	(*Erase)(nil),                // 1: parley.ctc.Erase
+	(*Forget)(nil),               // 2: parley.ctc.Forget
+	(*Receive)(nil),              // 3: parley.ctc.Receive
+	(*Received)(nil),             // 4: parley.ctc.Received
+	(*CreateTicket)(nil),         // 5: parley.ctc.CreateTicket
+	(*Merge)(nil),                // 6: parley.ctc.Merge
+	(*Separate)(nil),             // 7: parley.ctc.Separate
+	(*Follow)(nil),               // 8: parley.ctc.Follow
+	(*Merged)(nil),               // 9: parley.ctc.Merged
+	(*Taken)(nil),                // 10: parley.ctc.Taken
+	(*Start)(nil),                // 11: parley.ctc.Start
+	(*Banned)(nil),               // 12: parley.ctc.Banned
+	(*Ended)(nil),                // 13: parley.ctc.Ended
+	(*Update)(nil),               // 14: parley.ctc.Update
+	(*SameAs)(nil),               // 15: parley.ctc.SameAs
+	(*SignIn)(nil),               // 16: parley.ctc.SignIn
+	(*Join)(nil),                 // 17: parley.ctc.Join
+	(*TakeOver)(nil),             // 18: parley.ctc.TakeOver
+	(*Reply)(nil),                // 19: parley.ctc.Reply
+	(*Event)(nil),                // 20: parley.ctc.Event
+	(*SignedIn)(nil),             // 21: parley.ctc.SignedIn
+	(*Joined)(nil),               // 22: parley.ctc.Joined
+	(*Browser)(nil),              // 23: parley.ctc.Browser
+	(*Starting)(nil),             // 24: parley.ctc.Starting
+	(*StartRefused)(nil),         // 25: parley.ctc.StartRefused
+	(*ConversationEnded)(nil),    // 26: parley.ctc.ConversationEnded
+	(*Updated)(nil),              // 27: parley.ctc.Updated
+	(*MaybeSame)(nil),            // 28: parley.ctc.MaybeSame
+	(*Line)(nil),                 // 29: parley.ctc.Line
+	(*View)(nil),                 // 30: parley.ctc.View
+	(*State)(nil),                // 31: parley.ctc.State
+	(*centre.LabelChange)(nil),   // 32: parley.centre.LabelChange
+	(*centre.ValueChange)(nil),   // 33: parley.centre.ValueChange
+	(*conv.ExternalAddress)(nil), // 34: parley.conv.ExternalAddress
+	(*conv.CreateTicket)(nil),    // 35: parley.conv.CreateTicket
+	(*centre.Value)(nil),         // 36: parley.centre.Value
+	(*conv.Post)(nil),            // 37: parley.conv.Post
+	(*conv.Creation)(nil),        // 38: parley.conv.Creation
+	(conv.Kind)(0),               // 39: parley.conv.Kind
 }
 var file_engine_msg_ctc_ctc_proto_depIdxs = []int32{
-	9,  // 0: parley.ctc.Command.start:type_name -> parley.ctc.Start
-	11, // 1: parley.ctc.Command.ended:type_name -> parley.ctc.Ended
-	12, // 2: parley.ctc.Command.update:type_name -> parley.ctc.Update
-	13, // 3: parley.ctc.Command.same_as:type_name -> parley.ctc.SameAs
-	30, // 4: parley.ctc.Command.label:type_name -> parley.centre.LabelChange
-	31, // 5: parley.ctc.Command.set_attributes:type_name -> parley.centre.ValueChange
-	14, // 6: parley.ctc.Command.sign_in:type_name -> parley.ctc.SignIn
-	15, // 7: parley.ctc.Command.join:type_name -> parley.ctc.Join
-	16, // 8: parley.ctc.Command.take_over:type_name -> parley.ctc.TakeOver
-	10, // 9: parley.ctc.Command.banned:type_name -> parley.ctc.Banned
-	4,  // 10: parley.ctc.Command.merge:type_name -> parley.ctc.Merge
-	5,  // 11: parley.ctc.Command.separate:type_name -> parley.ctc.Separate
-	6,  // 12: parley.ctc.Command.follow:type_name -> parley.ctc.Follow
-	3,  // 13: parley.ctc.Command.create_ticket:type_name -> parley.ctc.CreateTicket
-	1,  // 14: parley.ctc.Command.erase:type_name -> parley.ctc.Erase
-	2,  // 15: parley.ctc.Command.forget:type_name -> parley.ctc.Forget
-	32, // 16: parley.ctc.CreateTicket.ticket:type_name -> parley.conv.CreateTicket
-	30, // 17: parley.ctc.Merge.labels:type_name -> parley.centre.LabelChange
-	31, // 18: parley.ctc.Merge.attributes:type_name -> parley.centre.ValueChange
-	8,  // 19: parley.ctc.Merged.taken:type_name -> parley.ctc.Taken
-	33, // 20: parley.ctc.Taken.value:type_name -> parley.centre.Value
-	33, // 21: parley.ctc.Taken.before:type_name -> parley.centre.Value
-	34, // 22: parley.ctc.Start.message:type_name -> parley.conv.Post
-	33, // 23: parley.ctc.Start.answers:type_name -> parley.centre.Value
-	35, // 24: parley.ctc.Start.created:type_name -> parley.conv.Creation
-	36, // 25: parley.ctc.Start.kind:type_name -> parley.conv.Kind
-	27, // 26: parley.ctc.TakeOver.conversations:type_name -> parley.ctc.Line
-	33, // 27: parley.ctc.TakeOver.attributes:type_name -> parley.centre.Value
-	7,  // 28: parley.ctc.TakeOver.merged:type_name -> parley.ctc.Merged
-	22, // 29: parley.ctc.Event.starting:type_name -> parley.ctc.Starting
-	23, // 30: parley.ctc.Event.start_refused:type_name -> parley.ctc.StartRefused
-	24, // 31: parley.ctc.Event.conversation_ended:type_name -> parley.ctc.ConversationEnded
-	25, // 32: parley.ctc.Event.updated:type_name -> parley.ctc.Updated
-	26, // 33: parley.ctc.Event.maybe_same:type_name -> parley.ctc.MaybeSame
-	30, // 34: parley.ctc.Event.labelled:type_name -> parley.centre.LabelChange
-	31, // 35: parley.ctc.Event.attributes_set:type_name -> parley.centre.ValueChange
-	19, // 36: parley.ctc.Event.signed_in:type_name -> parley.ctc.SignedIn
-	20, // 37: parley.ctc.Event.joined:type_name -> parley.ctc.Joined
-	16, // 38: parley.ctc.Event.taken_over:type_name -> parley.ctc.TakeOver
-	4,  // 39: parley.ctc.Event.merged:type_name -> parley.ctc.Merge
-	5,  // 40: parley.ctc.Event.separated:type_name -> parley.ctc.Separate
-	6,  // 41: parley.ctc.Event.followed:type_name -> parley.ctc.Follow
-	1,  // 42: parley.ctc.Event.erased:type_name -> parley.ctc.Erase
-	2,  // 43: parley.ctc.Event.forgotten:type_name -> parley.ctc.Forget
-	21, // 44: parley.ctc.SignedIn.browser:type_name -> parley.ctc.Browser
-	27, // 45: parley.ctc.View.conversations:type_name -> parley.ctc.Line
-	33, // 46: parley.ctc.View.attributes:type_name -> parley.centre.Value
-	21, // 47: parley.ctc.View.browsers:type_name -> parley.ctc.Browser
-	7,  // 48: parley.ctc.View.merged:type_name -> parley.ctc.Merged
-	6,  // 49: parley.ctc.View.into:type_name -> parley.ctc.Follow
-	33, // 50: parley.ctc.State.attributes:type_name -> parley.centre.Value
-	21, // 51: parley.ctc.State.browsers:type_name -> parley.ctc.Browser
-	7,  // 52: parley.ctc.State.merged:type_name -> parley.ctc.Merged
-	6,  // 53: parley.ctc.State.into:type_name -> parley.ctc.Follow
-	54, // [54:54] is the sub-list for method output_type
-	54, // [54:54] is the sub-list for method input_type
-	54, // [54:54] is the sub-list for extension type_name
-	54, // [54:54] is the sub-list for extension extendee
-	0,  // [0:54] is the sub-list for field type_name
+	11, // 0: parley.ctc.Command.start:type_name -> parley.ctc.Start
+	13, // 1: parley.ctc.Command.ended:type_name -> parley.ctc.Ended
+	14, // 2: parley.ctc.Command.update:type_name -> parley.ctc.Update
+	15, // 3: parley.ctc.Command.same_as:type_name -> parley.ctc.SameAs
+	32, // 4: parley.ctc.Command.label:type_name -> parley.centre.LabelChange
+	33, // 5: parley.ctc.Command.set_attributes:type_name -> parley.centre.ValueChange
+	16, // 6: parley.ctc.Command.sign_in:type_name -> parley.ctc.SignIn
+	17, // 7: parley.ctc.Command.join:type_name -> parley.ctc.Join
+	18, // 8: parley.ctc.Command.take_over:type_name -> parley.ctc.TakeOver
+	3,  // 9: parley.ctc.Command.receive:type_name -> parley.ctc.Receive
+	12, // 10: parley.ctc.Command.banned:type_name -> parley.ctc.Banned
+	6,  // 11: parley.ctc.Command.merge:type_name -> parley.ctc.Merge
+	7,  // 12: parley.ctc.Command.separate:type_name -> parley.ctc.Separate
+	8,  // 13: parley.ctc.Command.follow:type_name -> parley.ctc.Follow
+	5,  // 14: parley.ctc.Command.create_ticket:type_name -> parley.ctc.CreateTicket
+	1,  // 15: parley.ctc.Command.erase:type_name -> parley.ctc.Erase
+	2,  // 16: parley.ctc.Command.forget:type_name -> parley.ctc.Forget
+	11, // 17: parley.ctc.Receive.start:type_name -> parley.ctc.Start
+	34, // 18: parley.ctc.Received.from:type_name -> parley.conv.ExternalAddress
+	35, // 19: parley.ctc.CreateTicket.ticket:type_name -> parley.conv.CreateTicket
+	32, // 20: parley.ctc.Merge.labels:type_name -> parley.centre.LabelChange
+	33, // 21: parley.ctc.Merge.attributes:type_name -> parley.centre.ValueChange
+	10, // 22: parley.ctc.Merged.taken:type_name -> parley.ctc.Taken
+	36, // 23: parley.ctc.Taken.value:type_name -> parley.centre.Value
+	36, // 24: parley.ctc.Taken.before:type_name -> parley.centre.Value
+	37, // 25: parley.ctc.Start.message:type_name -> parley.conv.Post
+	36, // 26: parley.ctc.Start.answers:type_name -> parley.centre.Value
+	38, // 27: parley.ctc.Start.created:type_name -> parley.conv.Creation
+	39, // 28: parley.ctc.Start.kind:type_name -> parley.conv.Kind
+	29, // 29: parley.ctc.TakeOver.conversations:type_name -> parley.ctc.Line
+	36, // 30: parley.ctc.TakeOver.attributes:type_name -> parley.centre.Value
+	9,  // 31: parley.ctc.TakeOver.merged:type_name -> parley.ctc.Merged
+	24, // 32: parley.ctc.Event.starting:type_name -> parley.ctc.Starting
+	25, // 33: parley.ctc.Event.start_refused:type_name -> parley.ctc.StartRefused
+	26, // 34: parley.ctc.Event.conversation_ended:type_name -> parley.ctc.ConversationEnded
+	27, // 35: parley.ctc.Event.updated:type_name -> parley.ctc.Updated
+	28, // 36: parley.ctc.Event.maybe_same:type_name -> parley.ctc.MaybeSame
+	32, // 37: parley.ctc.Event.labelled:type_name -> parley.centre.LabelChange
+	33, // 38: parley.ctc.Event.attributes_set:type_name -> parley.centre.ValueChange
+	21, // 39: parley.ctc.Event.signed_in:type_name -> parley.ctc.SignedIn
+	22, // 40: parley.ctc.Event.joined:type_name -> parley.ctc.Joined
+	18, // 41: parley.ctc.Event.taken_over:type_name -> parley.ctc.TakeOver
+	6,  // 42: parley.ctc.Event.merged:type_name -> parley.ctc.Merge
+	7,  // 43: parley.ctc.Event.separated:type_name -> parley.ctc.Separate
+	8,  // 44: parley.ctc.Event.followed:type_name -> parley.ctc.Follow
+	1,  // 45: parley.ctc.Event.erased:type_name -> parley.ctc.Erase
+	2,  // 46: parley.ctc.Event.forgotten:type_name -> parley.ctc.Forget
+	4,  // 47: parley.ctc.Event.received:type_name -> parley.ctc.Received
+	23, // 48: parley.ctc.SignedIn.browser:type_name -> parley.ctc.Browser
+	29, // 49: parley.ctc.View.conversations:type_name -> parley.ctc.Line
+	36, // 50: parley.ctc.View.attributes:type_name -> parley.centre.Value
+	23, // 51: parley.ctc.View.browsers:type_name -> parley.ctc.Browser
+	9,  // 52: parley.ctc.View.merged:type_name -> parley.ctc.Merged
+	8,  // 53: parley.ctc.View.into:type_name -> parley.ctc.Follow
+	34, // 54: parley.ctc.View.external:type_name -> parley.conv.ExternalAddress
+	36, // 55: parley.ctc.State.attributes:type_name -> parley.centre.Value
+	23, // 56: parley.ctc.State.browsers:type_name -> parley.ctc.Browser
+	9,  // 57: parley.ctc.State.merged:type_name -> parley.ctc.Merged
+	8,  // 58: parley.ctc.State.into:type_name -> parley.ctc.Follow
+	34, // 59: parley.ctc.State.external:type_name -> parley.conv.ExternalAddress
+	60, // [60:60] is the sub-list for method output_type
+	60, // [60:60] is the sub-list for method input_type
+	60, // [60:60] is the sub-list for extension type_name
+	60, // [60:60] is the sub-list for extension extendee
+	0,  // [0:60] is the sub-list for field type_name
 }
 
 func init() { file_engine_msg_ctc_ctc_proto_init() }
@@ -3170,6 +3379,7 @@ func file_engine_msg_ctc_ctc_proto_init() {
 		(*Command_SignIn)(nil),
 		(*Command_Join)(nil),
 		(*Command_TakeOver)(nil),
+		(*Command_Receive)(nil),
 		(*Command_Banned)(nil),
 		(*Command_Merge)(nil),
 		(*Command_Separate)(nil),
@@ -3178,7 +3388,7 @@ func file_engine_msg_ctc_ctc_proto_init() {
 		(*Command_Erase)(nil),
 		(*Command_Forget)(nil),
 	}
-	file_engine_msg_ctc_ctc_proto_msgTypes[18].OneofWrappers = []any{
+	file_engine_msg_ctc_ctc_proto_msgTypes[20].OneofWrappers = []any{
 		(*Event_Starting)(nil),
 		(*Event_StartRefused)(nil),
 		(*Event_ConversationEnded)(nil),
@@ -3194,6 +3404,7 @@ func file_engine_msg_ctc_ctc_proto_init() {
 		(*Event_Followed)(nil),
 		(*Event_Erased)(nil),
 		(*Event_Forgotten)(nil),
+		(*Event_Received)(nil),
 	}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
@@ -3201,7 +3412,7 @@ func file_engine_msg_ctc_ctc_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_engine_msg_ctc_ctc_proto_rawDesc), len(file_engine_msg_ctc_ctc_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   30,
+			NumMessages:   32,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

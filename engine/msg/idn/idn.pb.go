@@ -26,6 +26,7 @@ type Command struct {
 	// Types that are valid to be assigned to Body:
 	//
 	//	*Command_Link
+	//	*Command_Claim
 	Body          isCommand_Body `protobuf_oneof:"body"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -77,6 +78,15 @@ func (x *Command) GetLink() *Link {
 	return nil
 }
 
+func (x *Command) GetClaim() *Link {
+	if x != nil {
+		if x, ok := x.Body.(*Command_Claim); ok {
+			return x.Claim
+		}
+	}
+	return nil
+}
+
 type isCommand_Body interface {
 	isCommand_Body()
 }
@@ -85,7 +95,13 @@ type Command_Link struct {
 	Link *Link `protobuf:"bytes,1,opt,name=link,proto3,oneof"` // from contact: this card gave the key (a normalised e-mail)
 }
 
+type Command_Claim struct {
+	Claim *Link `protobuf:"bytes,1080,opt,name=claim,proto3,oneof"` // from the cluster: the key belongs to this card, unless it has one. The reply has the card that it belongs to
+}
+
 func (*Command_Link) isCommand_Body() {}
+
+func (*Command_Claim) isCommand_Body() {}
 
 type Link struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -379,9 +395,10 @@ var File_engine_msg_idn_idn_proto protoreflect.FileDescriptor
 const file_engine_msg_idn_idn_proto_rawDesc = "" +
 	"\n" +
 	"\x18engine/msg/idn/idn.proto\x12\n" +
-	"parley.idn\"9\n" +
+	"parley.idn\"d\n" +
 	"\aCommand\x12&\n" +
-	"\x04link\x18\x01 \x01(\v2\x10.parley.idn.LinkH\x00R\x04linkB\x06\n" +
+	"\x04link\x18\x01 \x01(\v2\x10.parley.idn.LinkH\x00R\x04link\x12)\n" +
+	"\x05claim\x18\xb8\b \x01(\v2\x10.parley.idn.LinkH\x00R\x05claimB\x06\n" +
 	"\x04body\" \n" +
 	"\x04Link\x12\x18\n" +
 	"\acontact\x18\x01 \x01(\fR\acontact\"#\n" +
@@ -421,12 +438,13 @@ var file_engine_msg_idn_idn_proto_goTypes = []any{
 }
 var file_engine_msg_idn_idn_proto_depIdxs = []int32{
 	1, // 0: parley.idn.Command.link:type_name -> parley.idn.Link
-	4, // 1: parley.idn.Event.linked:type_name -> parley.idn.Linked
-	2, // [2:2] is the sub-list for method output_type
-	2, // [2:2] is the sub-list for method input_type
-	2, // [2:2] is the sub-list for extension type_name
-	2, // [2:2] is the sub-list for extension extendee
-	0, // [0:2] is the sub-list for field type_name
+	1, // 1: parley.idn.Command.claim:type_name -> parley.idn.Link
+	4, // 2: parley.idn.Event.linked:type_name -> parley.idn.Linked
+	3, // [3:3] is the sub-list for method output_type
+	3, // [3:3] is the sub-list for method input_type
+	3, // [3:3] is the sub-list for extension type_name
+	3, // [3:3] is the sub-list for extension extendee
+	0, // [0:3] is the sub-list for field type_name
 }
 
 func init() { file_engine_msg_idn_idn_proto_init() }
@@ -436,6 +454,7 @@ func file_engine_msg_idn_idn_proto_init() {
 	}
 	file_engine_msg_idn_idn_proto_msgTypes[0].OneofWrappers = []any{
 		(*Command_Link)(nil),
+		(*Command_Claim)(nil),
 	}
 	file_engine_msg_idn_idn_proto_msgTypes[3].OneofWrappers = []any{
 		(*Event_Linked)(nil),

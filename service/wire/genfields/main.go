@@ -41,7 +41,7 @@ var (
 	// renamed are the fields of conv.State that have another name in conv.View.
 	renamed = map[string]string{"Reason": "CloseReason", "Owner": "Agent"}
 	// derived are the fields of protocol.Row that are not copies of the field of conv.View with their name.
-	derived = []string{"Name", "Email", "OfferUntil"}
+	derived = []string{"Name", "Email", "OfferUntil", "Messaging"}
 )
 
 func main() {

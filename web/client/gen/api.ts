@@ -264,6 +264,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/channels": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * List the messaging channels.
+         * @description Who: administrator (integration.manage).
+         */
+        post: operations["channels"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/config": {
         parameters: {
             query?: never;
@@ -1469,6 +1489,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/put_channel": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Connect an inbox to a messaging channel, or change its channel. Only the answer for a new channel has the token.
+         * @description Who: administrator (integration.manage).
+         */
+        post: operations["put_channel"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/put_identity_key": {
         parameters: {
             query?: never;
@@ -1769,6 +1809,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/receive": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Pass on a customer's message from a messaging channel. It needs no key: a message counts once by its id.
+         * @description Who: administrator (channel.use).
+         */
+        post: operations["receive"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/redeem": {
         parameters: {
             query?: never;
@@ -1840,6 +1900,46 @@ export interface paths {
          * @description Who: supervisor (report.read).
          */
         post: operations["report"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/report_delivery": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Report what has become of a reply in a messaging channel. Reports may come in any order, and repeatedly.
+         * @description Who: administrator (channel.use).
+         */
+        post: operations["report_delivery"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/resend": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Send a reply in a messaging channel again that has failed, or whose fate is unknown.
+         * @description Who: agent (conversation.reply).
+         */
+        post: operations["resend"];
         delete?: never;
         options?: never;
         head?: never;
@@ -4713,7 +4813,7 @@ export interface webhooks {
                              * @description how the customer has written, if not in the chat
                              * @enum {string}
                              */
-                            via?: "email";
+                            via?: "email" | "api";
                         };
                         /** @description evt_…, the same as the header webhook-id, and in every attempt */
                         id: string;
@@ -4803,6 +4903,96 @@ export interface webhooks {
                         timestamp: string;
                         /** @enum {string} */
                         type: "message.deleted";
+                    };
+                };
+            };
+            responses: {
+                /** @description The webhook is disabled. */
+                410: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content?: never;
+                };
+                /** @description The event is taken. After any other answer it is sent again. */
+                "2XX": {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content?: never;
+                };
+            };
+        };
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "message.delivery": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** A reply in a messaging channel was sent, delivered or read, or has failed. */
+        post: {
+            parameters: {
+                query?: never;
+                header: {
+                    /** @description The same in every attempt */
+                    "webhook-id": string;
+                    /** @description Of the attempt, in Unix seconds */
+                    "webhook-timestamp": string;
+                    /** @description As Standard Webhooks prescribes */
+                    "webhook-signature": string;
+                };
+                path?: never;
+                cookie?: never;
+            };
+            requestBody: {
+                content: {
+                    "application/json": {
+                        data: {
+                            /** @description who did it; absent when the system did, and on messages, which have from */
+                            actor?: components["schemas"]["Who"];
+                            /** @description of failed: refused, unreachable, deleted, or the error that send would have returned */
+                            code?: string;
+                            conv: string;
+                            /**
+                             * Format: int64
+                             * @description seq of the reply
+                             */
+                            message_seq: number;
+                            /** @description of failed: what the channel said */
+                            reason?: string;
+                            /** @description of unknown: the channel is still being asked */
+                            retrying?: boolean;
+                            /** @description the conversation at the time of delivery; absent once it is erased */
+                            row?: components["schemas"]["Row"];
+                            /**
+                             * Format: int64
+                             * @description ascends in a conversation, with gaps
+                             */
+                            seq: number;
+                            /**
+                             * @description pending: an agent has sent it again
+                             * @enum {string}
+                             */
+                            status: "pending" | "unknown" | "sent" | "failed" | "delivered" | "read";
+                        };
+                        /** @description evt_…, the same as the header webhook-id, and in every attempt */
+                        id: string;
+                        /**
+                         * Format: date-time
+                         * @description of the event
+                         */
+                        timestamp: string;
+                        /** @enum {string} */
+                        type: "message.delivery";
                     };
                 };
             };
@@ -5347,6 +5537,28 @@ export interface components {
             /** @description 1 to 10,000 characters, with variables such as {{customer.name|there}} */
             text: string;
         };
+        Capabilities: {
+            /**
+             * Format: int32
+             * @description choices of a message; more are sent as lines of its text; left out: as many as any message has
+             */
+            max_buttons?: number;
+            /**
+             * Format: int64
+             * @description size of a file; 0: no files; left out: as large as any file
+             */
+            max_file_bytes?: number;
+            /**
+             * Format: int32
+             * @description characters of the text; left out: as many as in any message
+             */
+            max_length?: number;
+            /**
+             * Format: int64
+             * @description replies are allowed for so long after the customer's last message; left out: always
+             */
+            window_ms?: number;
+        };
         CardOK: {
             contact: components["schemas"]["Contact"];
             /** @description newest first, at most 20 */
@@ -5364,6 +5576,19 @@ export interface components {
             queues: components["schemas"]["Named"][];
             /** @description IANA time zone of the centre */
             zone?: string;
+        };
+        Channel: {
+            capabilities: components["schemas"]["Capabilities"];
+            id: string;
+            inbox: string;
+            /** @enum {string} */
+            kind: "api";
+            name: string;
+            url?: string;
+        };
+        ChannelsOK: {
+            /** @description by name */
+            channels: components["schemas"]["Channel"][];
         };
         Choice: {
             /** @description what the button says: one line of up to 80 characters */
@@ -5704,7 +5929,7 @@ export interface components {
             /** @description of the choice that the customer has pressed */
             value?: string;
             /** @enum {string} */
-            via?: "email";
+            via?: "email" | "api";
         };
         DataRating: {
             /** Format: int64 */
@@ -5720,6 +5945,8 @@ export interface components {
             earlier_emails?: string[];
             earlier_names?: string[];
             email?: string;
+            /** @description of a customer in a messaging channel, also earlier ones */
+            external_ids?: string[];
             /** @description their names */
             labels?: string[];
             name?: string;
@@ -5793,6 +6020,24 @@ export interface components {
             conv: string;
             /** @description an agent, or none; the command is refused with owner_changed if any other agent has the conversation; left out: do not check */
             expect_owner?: string;
+        };
+        DeliveryBody: {
+            /** @description of failed: refused, unreachable, deleted, or the error that send would have returned */
+            code?: string;
+            /**
+             * Format: int64
+             * @description seq of the reply
+             */
+            message_seq: number;
+            /** @description of failed: what the channel said */
+            reason?: string;
+            /** @description of unknown: the channel is still being asked */
+            retrying?: boolean;
+            /**
+             * @description pending: an agent has sent it again
+             * @enum {string}
+             */
+            status: "pending" | "unknown" | "sent" | "failed" | "delivered" | "read";
         };
         Display: {
             /** @description of make_display, for the same name and queues */
@@ -6630,6 +6875,21 @@ export interface components {
         } | {
             /** Format: int64 */
             at: number;
+            body: components["schemas"]["DeliveryBody"];
+            /** @description who did it; absent when the system did, and on messages, which have from */
+            by?: components["schemas"]["Who"];
+            conv: string;
+            /** @enum {string} */
+            ev: "delivery";
+            /** Format: int64 */
+            seq: number;
+            /** @description live events only: the fields of the row that changed */
+            set?: {
+                [key: string]: unknown;
+            };
+        } | {
+            /** Format: int64 */
+            at: number;
             body: components["schemas"]["OriginalKeptBody"];
             /** @description who did it; absent when the system did, and on messages, which have from */
             by?: components["schemas"]["Who"];
@@ -6700,6 +6960,16 @@ export interface components {
         Exported: {
             /** @description its name, up to 200 characters */
             file: string;
+        };
+        ExternalSender: {
+            /** @description a second id of the same customer */
+            alias?: string;
+            /** @description in the channel, up to 255 characters; replies are addressed to it */
+            id: string;
+            /** @description such as de-AT, for a conversation that the message begins */
+            language?: string;
+            /** @description it is used while the customer has none */
+            name?: string;
         };
         File: {
             /** @description 64 hex digits */
@@ -7125,6 +7395,11 @@ export interface components {
              */
             visitor_starts?: number;
         };
+        InlineFile: {
+            /** @description the content in Base64 */
+            data: string;
+            name?: string;
+        };
         Invitation: {
             agent: components["schemas"]["Named"];
             by: components["schemas"]["Named"];
@@ -7261,7 +7536,7 @@ export interface components {
              * @description to agents: how the customer has written, if not in the chat
              * @enum {string}
              */
-            via?: "email";
+            via?: "email" | "api";
         };
         Link: {
             text: string;
@@ -7773,7 +8048,26 @@ export interface components {
              * @description how the customer has written, if not in the chat
              * @enum {string}
              */
-            via?: "email";
+            via?: "email" | "api";
+        };
+        Messaging: {
+            alias?: string;
+            capabilities: components["schemas"]["Capabilities"];
+            channel: components["schemas"]["Named"];
+            /** @description the channel was deleted, so no reply is possible */
+            deleted?: boolean;
+            /** @description of the customer in the channel */
+            external_id?: string;
+            /**
+             * Format: int64
+             * @description replies that have failed, or whose fate is unknown
+             */
+            undelivered?: number;
+            /**
+             * Format: int64
+             * @description end of the reply window; left out: the channel has none
+             */
+            window_until?: number;
         };
         Moved: {
             conv: string;
@@ -8380,6 +8674,20 @@ export interface components {
              * @description unix ms; left out: until it is lifted
              */
             until?: number;
+        };
+        PutChannel: {
+            /** @description of the kind api */
+            capabilities?: components["schemas"]["Capabilities"];
+            inbox: string;
+            /**
+             * @description it cannot be changed
+             * @enum {string}
+             */
+            kind: "api";
+            /** @description what agents see, such as Telegram; the default is the name of the inbox */
+            name?: string;
+            /** @description of the kind api: where the connector takes replies */
+            url?: string;
         };
         PutIdentityKey: {
             /**
@@ -9233,6 +9541,27 @@ export interface components {
             /** @enum {string} */
             score: "bad" | "fine" | "good";
         };
+        Receive: {
+            /**
+             * Format: int64
+             * @description when the customer sent it, which is when the reply window begins; left out: now
+             */
+            at?: number;
+            /** @description together at most as large as one uploaded file */
+            files?: components["schemas"]["InlineFile"][];
+            from: components["schemas"]["ExternalSender"];
+            /** @description of the message in the channel, up to 255 characters. A message of the same customer with the same id counts once */
+            id: string;
+            inbox: string;
+            /** @description 1 to 10,000 characters unless there are files */
+            text?: string;
+            /** @description of the choice that the customer has pressed; text is its label */
+            value?: string;
+        };
+        ReceiveOK: {
+            /** @description the conversation that has the message */
+            conv: string;
+        };
         Redeem: {
             link: string;
         };
@@ -9382,6 +9711,14 @@ export interface components {
             /** @description time zone of the intervals */
             zone: string;
         };
+        ReportDelivery: {
+            /** @description of the reply, as the connector got it */
+            id: string;
+            /** @description of failed: a sentence for the agent, of which 300 characters are kept */
+            reason?: string;
+            /** @enum {string} */
+            status: "sent" | "delivered" | "read" | "failed";
+        };
         ReportOK: {
             /** @description longest durations first, then newest; once for each time that one is counted; without those that were deleted or that one may not read any more */
             conversations?: components["schemas"]["ReportConversation"][];
@@ -9506,7 +9843,7 @@ export interface components {
              * @description where it began; left out if that was before cluster version 4
              * @enum {string}
              */
-            channel?: "web" | "email";
+            channel?: "web" | "email" | "api";
             close_reason?: string;
             comment?: string;
             contact: string;
@@ -9554,6 +9891,8 @@ export interface components {
              * @description an e-mail could not be sent yet; this is the next attempt
              */
             mail_next?: number;
+            /** @description only in a messaging channel */
+            messaging?: components["schemas"]["Messaging"];
             /** @description the customer's messages do not reopen it */
             muted?: boolean;
             /** Format: int64 */
@@ -11024,6 +11363,39 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["CardOK"];
+                };
+            };
+            /** @description An error with a code of the one table. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    channels: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["Empty"];
+            };
+        };
+        responses: {
+            /** @description Done. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ChannelsOK"];
                 };
             };
             /** @description An error with a code of the one table. */
@@ -13165,6 +13537,42 @@ export interface operations {
             };
         };
     };
+    put_channel: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Any text of up to 255 characters that is used for this command only */
+                "Idempotency-Key"?: string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["PutChannel"];
+            };
+        };
+        responses: {
+            /** @description Done. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Credentials"];
+                };
+            };
+            /** @description An error with a code of the one table. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     put_identity_key: {
         parameters: {
             query?: never;
@@ -13705,6 +14113,39 @@ export interface operations {
             };
         };
     };
+    receive: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["Receive"];
+            };
+        };
+        responses: {
+            /** @description Done. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ReceiveOK"];
+                };
+            };
+            /** @description An error with a code of the one table. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     redeem: {
         parameters: {
             query?: never;
@@ -13830,6 +14271,75 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["ReportOK"];
+                };
+            };
+            /** @description An error with a code of the one table. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    report_delivery: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ReportDelivery"];
+            };
+        };
+        responses: {
+            /** @description Done. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Empty"];
+                };
+            };
+            /** @description An error with a code of the one table. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    resend: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Any text of up to 255 characters that is used for this command only */
+                "Idempotency-Key"?: string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["OfMessage"];
+            };
+        };
+        responses: {
+            /** @description Done. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Empty"];
                 };
             };
             /** @description An error with a code of the one table. */

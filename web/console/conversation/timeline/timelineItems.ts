@@ -164,7 +164,7 @@ function itemOf(event: Event, look: Look, routing: Routing, keys: Set<string>): 
         choices: hidden ? undefined : choices,
         deleted,
         to,
-        via,
+        via: via === 'email' ? via : undefined,
         quoted: hidden ? undefined : quoted,
         doubt,
         people: hidden && !people?.in_copy ? undefined : people,

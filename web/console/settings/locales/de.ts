@@ -463,6 +463,7 @@ export const words = {
     'agent.manage': 'Agenten, ihre Passwörter und Anmeldelinks anlegen und ändern. Das gibt Zugriff auf jedes Konto.',
     'config.read': 'Die Konfiguration lesen.',
     'config.edit': 'Einstellungen, Pools, Kanäle, E-Mail-Konten, Labels und Attribute ändern.',
+    'channel.use': 'Nachrichten von Kunden in API-Kanälen weitergeben und die Zustellung von Antworten melden.',
     'audit.read': 'Das Änderungsprotokoll lesen.',
     'integration.manage': 'Webhooks, Bots, Kanäle und Panels einrichten. Das gibt Zugriff auf alle Unterhaltungen.',
     'api_key.manage': 'API-Schlüssel erstellen, auflisten und widerrufen.',

@@ -479,6 +479,7 @@ export const words = {
     'config.read': 'Lire la configuration.',
     'config.edit':
       'Modifier les paramètres, les groupes, les canaux, les comptes e-mail, les étiquettes et les attributs.',
+    'channel.use': 'Transmettre les messages des clients dans les canaux API et signaler la remise des réponses.',
     'audit.read': 'Lire le journal d’audit.',
     'integration.manage':
       'Configurer des webhooks, des bots, des canaux et des panneaux. Cela donne accès à toutes les conversations.',

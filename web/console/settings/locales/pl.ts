@@ -457,6 +457,7 @@ export const words = {
       'Tworzenie i zmienianie kont konsultantów, ich haseł i linków do logowania. Daje to dostęp do każdego konta.',
     'config.read': 'Odczyt konfiguracji.',
     'config.edit': 'Zmienianie ustawień, pul, kanałów, kont e-mail, etykiet i atrybutów.',
+    'channel.use': 'Przekazywanie wiadomości klientów w kanałach API i zgłaszanie doręczenia odpowiedzi.',
     'audit.read': 'Odczyt dziennika zmian.',
     'integration.manage': 'Konfigurowanie webhooków, botów, kanałów i paneli. Daje to dostęp do wszystkich rozmów.',
     'api_key.manage': 'Tworzenie, wyświetlanie i unieważnianie kluczy API.',

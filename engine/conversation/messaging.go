@@ -1,0 +1,122 @@
+package conversation
+
+import (
+	"strconv"
+	"unicode/utf8"
+
+	"google.golang.org/protobuf/proto"
+
+	"parley/engine/centre"
+	"parley/engine/entity"
+	"parley/engine/event"
+	"parley/engine/id"
+	"parley/engine/msg/conv"
+)
+
+// This file contains the messages of a customer in a messaging channel (F3), and the limits that the channel sets for replies.
+
+// receive handles a message that the contact passes on. After the end of the conversation the contact begins the next one.
+//
+// Errors: ErrEnded, ErrBanned, entity.ErrForbidden, those of customerPost.
+func (d *draft) receive(c *conv.Receive) error {
+	switch {
+	case d.in.By != event.Entity(id.Ref{Kind: id.Contact, ID: d.contact}):
+		return entity.ErrForbidden
+	case c.Message == nil:
+		return nil
+	case d.reason == conv.CloseReason_BANNED:
+		return ErrBanned
+	case d.status == conv.Status_CLOSED:
+		return ErrEnded
+	}
+	customer := event.Customer(d.contact)
+	d.in.By, d.sender, d.actor = customer, customer, customer
+	return d.customerPost(c.Message)
+}
+
+// addOrigin adds to a customer's message what its messaging channel has told about it.
+func (d *draft) addOrigin(e *conv.Posted, p *conv.Post) {
+	if p.GetFrom() == nil {
+		return
+	}
+	if !proto.Equal(p.From, d.messaging.GetCustomer()) {
+		e.From = p.From
+	}
+	if p.SentAt > 0 && p.SentAt < d.now() {
+		e.SentAt = p.SentAt
+	}
+}
+
+// applyMessaging applies a public message of a conversation in a messaging channel.
+func (c *core) applyMessaging(b *conv.Posted, e *event.Event, at int64) {
+	if !c.byCustomer(e.By) {
+		c.applyDelivery(&conv.Delivery{Seq: e.Seq, At: at})
+		return
+	}
+	if b.SentAt != 0 {
+		at = b.SentAt
+	}
+	m := &conv.Messaging{Customer: c.messaging.GetCustomer(), CustomerWroteAt: max(at, c.messaging.GetCustomerWroteAt()), Deliveries: c.messaging.GetDeliveries()}
+	if b.From != nil {
+		m.Customer = b.From
+	}
+	c.messaging = m
+}
+
+// WindowEnd returns until when a channel takes replies, in unix milliseconds, or 0 if it has no reply window.
+func WindowEnd(m *conv.Messaging, limits *centre.Capabilities) int64 {
+	if limits.GetWindowMs() == 0 {
+		return 0
+	}
+	return m.GetCustomerWroteAt() + limits.WindowMs
+}
+
+// channelLimits returns the capabilities of the conversation's messaging channel, if it takes replies now.
+//
+// Errors: ErrChannelGone, ErrWindowClosed.
+func (d *draft) channelLimits() (*centre.Capabilities, *entity.Refusal) {
+	channel := d.env.Config.Channel(d.messaging.Customer.GetChannel())
+	limits := channel.GetConnector().GetCapabilities()
+	switch end := WindowEnd(d.messaging, limits); {
+	case !channel.Active():
+		return nil, ErrChannelGone
+	case end != 0 && d.now() >= end:
+		return nil, ErrWindowClosed
+	}
+	return limits, nil
+}
+
+// ForChannel returns a message as a channel gets it. If it has more choices than the channel has buttons, they become lines of the text.
+func ForChannel(p *conv.Posted, limits *centre.Capabilities) *conv.Posted {
+	if limits == nil || limits.MaxButtons == nil || len(p.GetChoices()) <= int(*limits.MaxButtons) {
+		return p
+	}
+	plain := proto.CloneOf(p)
+	plain.Text, plain.Choices = p.Text+"\n", nil
+	for _, c := range p.Choices {
+		plain.Text += "\n• " + c.Label
+	}
+	return plain
+}
+
+// checkReply checks a message against the capabilities of the conversation's messaging channel, if it has one.
+//
+// Errors: those of channelLimits; ErrTextTooLong and ErrFileTooLarge, whose detail is the limit.
+func (d *draft) checkReply(p *conv.Posted) *entity.Refusal {
+	if d.messaging == nil || p.Note {
+		return nil
+	}
+	limits, refusal := d.channelLimits()
+	if limits == nil {
+		return refusal
+	}
+	if most := limits.MaxLength; most != nil && utf8.RuneCountInString(ForChannel(p, limits).Text) > int(*most) {
+		return entity.Refuse(ErrTextTooLong.Code, strconv.Itoa(int(*most)))
+	}
+	for _, a := range p.Attachments {
+		if most := limits.MaxFileBytes; most != nil && a.Size > *most {
+			return entity.Refuse(ErrFileTooLarge.Code, strconv.FormatInt(*most, 10))
+		}
+	}
+	return nil
+}

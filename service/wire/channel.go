@@ -1,0 +1,74 @@
+package wire
+
+import (
+	"cmp"
+	"slices"
+
+	"parley/engine/centre"
+	"parley/engine/conversation"
+	"parley/engine/event"
+	"parley/engine/id"
+	"parley/engine/msg/conv"
+	"parley/gateway/protocol"
+)
+
+// Channel returns a messaging channel without its secrets.
+func Channel(i *centre.Integration) protocol.Channel {
+	c := i.GetConnector()
+	return protocol.Channel{
+		ID: i.Ref().String(), Inbox: id.Format(id.Inbox, id.FromBytes(c.Inbox)), Kind: c.Kind, Name: i.Name, URL: i.Url, Capabilities: capabilities(c.Capabilities),
+	}
+}
+
+func capabilities(c *centre.Capabilities) protocol.Capabilities {
+	if c == nil {
+		return protocol.Capabilities{}
+	}
+	return protocol.Capabilities{MaxLength: c.MaxLength, MaxFileBytes: c.MaxFileBytes, MaxButtons: c.MaxButtons, WindowMS: c.WindowMs}
+}
+
+// messaging returns the messaging channel of a conversation, or nil if it has none.
+func messaging(v *conv.View, c *centre.Config) *protocol.Messaging {
+	if v.Messaging == nil {
+		return nil
+	}
+	customer := v.Messaging.Customer
+	self := id.FromBytes(customer.GetChannel())
+	channel := c.Integrations[self]
+	limits := channel.GetConnector().GetCapabilities()
+	m := &protocol.Messaging{
+		Channel: protocol.Named{ID: id.Format(id.Channel, self), Name: channel.GetName()}, Deleted: !channel.Active(),
+		ExternalID: customer.GetId(), Alias: customer.GetAlias(), Capabilities: capabilities(limits), WindowUntil: conversation.WindowEnd(v.Messaging, limits),
+	}
+	for _, d := range v.Messaging.Deliveries {
+		if conversation.Undelivered(d) && !slices.Contains(v.Deleted, d.Seq) {
+			m.Undelivered++
+		}
+	}
+	return m
+}
+
+var deliveryStates = map[conv.DeliveryState]string{
+	conv.DeliveryState_DELIVERY_PENDING: "pending", conv.DeliveryState_DELIVERY_LATE: "unknown", conv.DeliveryState_DELIVERY_UNKNOWN: "unknown",
+	conv.DeliveryState_DELIVERY_SENT: "sent", conv.DeliveryState_DELIVERY_FAILED: "failed", conv.DeliveryState_DELIVERY_DELIVERED: "delivered",
+	conv.DeliveryState_DELIVERY_READ: "read",
+}
+
+func delivery(d *conv.Delivery) protocol.DeliveryBody {
+	return protocol.DeliveryBody{MessageSeq: d.Seq, Status: deliveryStates[d.State], Retrying: d.State == conv.DeliveryState_DELIVERY_LATE, Code: d.Code, Reason: d.Detail}
+}
+
+// ChannelReply returns the event of a public message for the connector of its conversation. It has only what the customer may see.
+func ChannelReply(replyID string, e *event.Event, v *conv.View, c *centre.Config) protocol.ChannelReply {
+	s, to := ScopeOf(v, c), v.Messaging.GetCustomer()
+	_, body := publicBody(s, e)
+	m, _ := body.(protocol.PublicMessage)
+	r := protocol.ChannelReply{
+		ID: replyID, Inbox: id.Format(id.Inbox, id.FromBytes(v.Inbox)), Conv: id.Format(id.Conversation, s.Conv), Seq: e.Seq,
+		To: cmp.Or(to.GetId(), to.GetAlias()), Alias: to.GetAlias(), From: m.From, Text: m.Text, Choices: m.Choices,
+	}
+	for _, f := range m.Files {
+		r.Files = append(r.Files, protocol.ChannelFile{File: f, Path: "/api/v1/files/" + r.Conv + "/" + f.Hash})
+	}
+	return r
+}
