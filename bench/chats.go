@@ -44,6 +44,7 @@ type Chats struct {
 	Queues    int     // among which agents and customers are divided; 0 = 1
 	Skills    int     // among which agents and customers are divided; 0 = none
 	Rules     int     // on the messages of customers and agents, of which none matches
+	Webhook   bool    // gets every message
 	Open      int     // further conversations, which wait in a queue of their own
 	Watchers  int     // supervisors who follow each conversation
 	Invited   int     // agents who are invited to each conversation
@@ -184,6 +185,14 @@ func (c Chats) run(ctx context.Context, all *counters) (rep *Report, err error) 
 	if c.Open == 0 {
 		rep.ServerRSS = float64(readUsages(c.PIDs).sum().rss-before.rss) / float64(len(talks)+len(stage.Tokens))
 	}
+	delivered := func(*Report) error { return nil }
+	if c.Webhook && !c.Relay {
+		var stop func() error
+		if delivered, stop, err = c.subscribe(ctx); err != nil {
+			return nil, err
+		}
+		defer func() { err = errors.Join(err, stop()) }()
+	}
 	first, err := readMetrics(ctx, c.Ops)
 	if err != nil {
 		return nil, err
@@ -197,6 +206,9 @@ func (c Chats) run(ctx context.Context, all *counters) (rep *Report, err error) 
 	const applied = "parley_journal_applied_total"
 	rep.LogEntries, rep.Entities = ratio(last[applied]-first[applied], float64(rep.Finished*int64(max(1, c.Replicas)))), int(last["parley_entities"])
 	rep.SlowSyncPercent = 100 * ratio(slowSyncSeconds(last)-slowSyncSeconds(first), time.Since(began).Seconds()*float64(len(c.Ops)))
+	if err := delivered(rep); err != nil {
+		return nil, err
+	}
 	if c.Indexes && len(c.Ops) > 0 && rep.CPUPercent > 0 {
 		if err := c.addIndexWork(ctx, rep); err != nil {
 			return nil, err

@@ -54,7 +54,7 @@ func UntilHangUp(parent context.Context) context.Context {
 // ServeCommand returns the arguments and variables with which parley serves on free ports, with room for so many connections.
 func ServeCommand(connections int) (args, env []string) {
 	return []string{"serve", "--json", "--port", "0", "--ops-port", "0", "--log-level", "error"},
-		[]string{"PARLEY_PEERS_GOSSIP_PORT=0", "PARLEY_PEERS_LINK_PORT=0", "PARLEY_LIMITS_CONNECTIONS=" + strconv.Itoa(2*connections+100)}
+		[]string{"PARLEY_PEERS_GOSSIP_PORT=0", "PARLEY_PEERS_LINK_PORT=0", "PARLEY_OUTGOING_ALLOW=127.0.0.1", "PARLEY_LIMITS_CONNECTIONS=" + strconv.Itoa(2*connections+100)}
 }
 
 // Administrator signs in with the link that a new server prints, and returns the token.

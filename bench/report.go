@@ -98,6 +98,8 @@ type Report struct {
 	CPUOfFloor  float64      `json:"cpu_of_floor,omitempty"`
 	AckOfFloor  float64      `json:"ack_p99_of_floor,omitempty"`
 
+	Webhook *WebhookReport `json:"webhook,omitempty"`
+
 	Rounds []*Report `json:"rounds,omitempty"` // if there were several; the other figures are their medians
 }
 
@@ -175,6 +177,7 @@ func (r *Report) Write(w io.Writer) {
 	r.Offer.write(w, "start to offer")
 	r.BurstOffer.write(w, "offer, first s")
 	r.Freed.write(w, "freed to offer")
+	r.Webhook.write(w)
 	r.Fdatasync.write(w, "fdatasync 256 B")
 	if r.AckOfSync > 0 {
 		fmt.Fprintf(w, "  ack             %.1f times an fdatasync at p50\n", r.AckOfSync)

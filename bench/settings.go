@@ -18,6 +18,7 @@ type Settings struct {
 	Queues   int     `json:"queues,omitempty"`
 	Skills   int     `json:"skills,omitempty"`
 	Rules    int     `json:"rules,omitempty"`
+	Webhook  bool    `json:"webhook,omitempty"`
 	Nodes    int     `json:"nodes,omitempty"`
 	URL      string  `json:"url,omitempty"`
 	Profile  string  `json:"profile,omitempty"`
@@ -36,6 +37,9 @@ func (s Settings) heading(scenario string) string {
 		if value := fmt.Sprint(flag.value); value != "" && value != "0" {
 			words = append(words, "--"+flag.name, value)
 		}
+	}
+	if s.Webhook {
+		words = append(words, "--webhook")
 	}
 	return strings.Join(words, " ")
 }

@@ -40,16 +40,18 @@ type nodesFlag struct {
 	Nodes int `default:"1" help:"Nodes to start on this machine. Customers and agents are spread over their gateways."`
 }
 
-// routingFlags are the flags of the scenarios that can have skills and rules.
+// routingFlags are the flags of the scenarios that can have skills, rules and a webhook.
 type routingFlags struct {
-	Skills int `help:"Skills that are divided among the agents. Each conversation requires one. Default: none." placeholder:"N"`
-	Rules  int `help:"Rules on messages, of which none matches. Default: none." placeholder:"N"`
+	Skills  int  `help:"Skills that are divided among the agents. Each conversation requires one. Default: none." placeholder:"N"`
+	Rules   int  `help:"Rules on messages, of which none matches. Default: none." placeholder:"N"`
+	Webhook bool `help:"Send every message to a webhook on this machine, and measure its deliveries."`
 }
 
-// require adds the skills and rules to a scenario whose agents are known.
+// require adds them to a scenario whose agents are known.
 func (f routingFlags) require(run *bench.Chats) error {
 	run.Skills, run.Settings.Skills = f.Skills, f.Skills
 	run.Rules, run.Settings.Rules = f.Rules, f.Rules
+	run.Webhook, run.Settings.Webhook = f.Webhook, f.Webhook
 	if f.Rules < 0 || f.Rules > bench.MaxRules {
 		return usageError{fmt.Errorf("bench %s: --rules must be from 0 to %d", run.Scenario, bench.MaxRules)}
 	}

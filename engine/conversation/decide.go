@@ -21,6 +21,7 @@ func (s *State) Decide(in entity.Input, env *entity.Env) (entity.Outcome, error)
 	d.releaseInvited(s.invitations)
 	d.sendReplies(s.seq)
 	d.planMail()
+	d.settleUnread()
 	d.tellLinked(s.status)
 	return d.out, nil
 }

@@ -65,6 +65,7 @@ func (d *draft) emitAs(body *conv.Event, by event.Author, key id.ID) {
 	if n.Pub {
 		e.Pub = d.pub + 1
 	}
+	d.timeUnread(body.GetPosted(), e.By)
 	d.apply(&e)
 	d.notifyMentioned(body.GetPosted(), e.By.ID)
 }

@@ -58,6 +58,8 @@ func (c *core) apply(e *event.Event) {
 		c.applyDeleted(b.MessageDeleted)
 	case *conv.Event_MailPlanned:
 		c.mail.due = b.MailPlanned.At
+	case *conv.Event_UnreadChecked:
+		c.unreadAt, c.unreadPub = 0, 0
 	case *conv.Event_SilenceTimed:
 		c.silentUntil = b.SilenceTimed.Until
 	case *conv.Event_Delivery:
@@ -235,6 +237,7 @@ func (c *core) applyPosted(b *conv.Posted, e *event.Event, at int64) {
 	if c.messaging != nil || b.From != nil {
 		c.applyMessaging(b, e, at)
 	}
+	c.applyUnreadTime(b, e)
 	if b.Mailed {
 		c.mail.reply = e.Pub
 	}

@@ -91,7 +91,7 @@ func Broken(s *State) string {
 }
 
 func slowest(c *core) int64 {
-	all := []int64{c.offerUntil, c.search.until, c.returnUntil, c.graceUntil, c.closeAt, c.resolveAt, c.snoozedUntil, c.mail.due, c.eraseDeadline()}
+	all := []int64{c.unreadAt, c.offerUntil, c.search.until, c.returnUntil, c.graceUntil, c.closeAt, c.resolveAt, c.snoozedUntil, c.mail.due, c.eraseDeadline()}
 	if c.resolveAt == 0 {
 		all = append(all, c.silentUntil)
 	}

@@ -67,6 +67,8 @@ type fields struct {
 	reopenedAt      int64
 	replyUntil      int64
 	unattendedN     uint64
+	unreadAt        int64
+	unreadPub       uint64
 	silentUntil     int64
 	deletedAt       int64
 	erasedAt        int64
@@ -166,6 +168,8 @@ func (f *fields) toState() *conv.State {
 		QueueByRule:     f.queueByRule,
 		ReplyUntil:      f.replyUntil,
 		UnattendedN:     f.unattendedN,
+		UnreadAt:        f.unreadAt,
+		UnreadPub:       f.unreadPub,
 		SilentUntil:     f.silentUntil,
 		Reminded:        f.reminded,
 		DeletedAt:       f.deletedAt,
@@ -249,6 +253,8 @@ func (f *fields) fromState(m *conv.State) {
 	f.queueByRule = m.QueueByRule
 	f.replyUntil = m.ReplyUntil
 	f.unattendedN = m.UnattendedN
+	f.unreadAt = m.UnreadAt
+	f.unreadPub = m.UnreadPub
 	f.silentUntil = m.SilentUntil
 	f.reminded = m.Reminded
 	f.deletedAt = m.DeletedAt

@@ -65,6 +65,7 @@ func everyKind(t fataler) *talk {
 	r, _ := k.reserve()
 	k.do(fromAgent, offer(r, sue, 4))
 	silences(k)
+	unreads(k)
 	k.do(event.Agent(sue), resolve)
 	k.do(customer, &conv.Command{Body: &conv.Command_Post{Post: &conv.Post{Text: "One more", Via: "email", Quoted: "> Bye", Doubt: "forged"}}})
 	r, _ = k.reserve()
@@ -130,6 +131,16 @@ func deliveries(k *talk) {
 	k.do(event.Agent(sue), &conv.Command{Body: &conv.Command_Resend{Resend: &conv.Resend{Seq: seq}}})
 	k.advance(time.Minute)
 	k.do(event.Agent(sue), resolve)
+}
+
+// unreads leads to the event about a reply that the customer has not seen.
+func unreads(k *talk) {
+	plain := *k.cfg
+	k.cfg.Integrations = map[id.ID]*centre.Integration{name("webhook"): {Kind: &centre.Integration_Webhook{Webhook: &centre.Webhook{Events: []string{"*"}}}}}
+	k.cfg.Index()
+	k.do(event.Agent(sue), say("Did you see it?"))
+	k.advance(20 * time.Second)
+	*k.cfg = plain
 }
 
 // mails leads to the events about e-mails.

@@ -103,6 +103,7 @@ func Type() entity.Type {
 			"unattended": 3,
 			"deleted":    3, "restored": 3, "erased": 3,
 			"action_refused": 4,
+			"unread_checked": 4,
 			"silence_timed":  4,
 			"delivery":       4,
 			"original_kept":  4,
@@ -130,7 +131,7 @@ func (s *State) Wake() time.Time {
 
 func (c *core) deadline() int64 {
 	var first int64
-	for _, d := range [...]int64{c.offerUntil, c.search.until, c.returnUntil, c.waitDeadline(), c.reviewDeadline(), c.graceUntil, c.closeAt, c.resolveAt, c.snoozedUntil, c.invitationUntil(), c.mail.due, c.deliveryDeadline(), c.replyDeadline(), c.silenceDeadline(), c.eraseDeadline(), c.ruleDeadline(), c.targetDeadline()} {
+	for _, d := range [...]int64{c.unreadAt, c.offerUntil, c.search.until, c.returnUntil, c.waitDeadline(), c.reviewDeadline(), c.graceUntil, c.closeAt, c.resolveAt, c.snoozedUntil, c.invitationUntil(), c.mail.due, c.deliveryDeadline(), c.replyDeadline(), c.silenceDeadline(), c.eraseDeadline(), c.ruleDeadline(), c.targetDeadline()} {
 		if d != 0 && (first == 0 || d < first) {
 			first = d
 		}

@@ -10,7 +10,7 @@ import (
 )
 
 // deadlines is the number of deadlines that a state can have. One wake-up handles each of them at most twice.
-const deadlines = 17 + maxInvitations
+const deadlines = 18 + maxInvitations
 
 // wake handles all deadlines that have passed, the earliest first. Each step clears its deadline or ends the conversation;
 // the bound only limits the effect of a mistake in a rule.
@@ -81,6 +81,8 @@ func (d *draft) expire(due int64) {
 		d.seekFailed("no_answer", agt.Presence_OFFLINE)
 	case d.invitationUntil():
 		d.invitationOver(due)
+	case d.unreadAt:
+		d.checkUnread()
 	case d.mail.due:
 		d.mailReplies()
 	case d.deliveryDeadline():

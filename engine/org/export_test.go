@@ -20,6 +20,9 @@ func (m *Machine) TouchAll() {
 	for _, r := range m.rules {
 		m.touch(rowRule, r.Id)
 	}
+	for _, i := range m.integrations {
+		m.touch(rowIntegration, i.Id)
+	}
 	for _, l := range m.labels {
 		m.touch(rowLabel, l.Id)
 	}

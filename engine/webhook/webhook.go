@@ -18,6 +18,7 @@ import (
 const (
 	All                = "*" // in the list of a webhook
 	ConversationErased = "conversation.erased"
+	ConversationUnread = "conversation.unread"
 	ContactErased      = "contact.erased"
 )
 
@@ -49,6 +50,10 @@ func conversationType(e *conv.Event) string {
 		return "message.deleted"
 	case *conv.Event_Delivery:
 		return "message.delivery"
+	case *conv.Event_UnreadChecked:
+		if b.UnreadChecked.Unread {
+			return ConversationUnread
+		}
 	case *conv.Event_Started:
 		return "conversation.started"
 	case *conv.Event_Assigned:
@@ -126,6 +131,11 @@ func Wants(w *centre.Webhook, e *event.Event) bool {
 // Lists reports whether a webhook gets the events of a type.
 func Lists(w *centre.Webhook, eventType string) bool {
 	return slices.Contains(w.GetEvents(), All) || slices.Contains(w.GetEvents(), eventType)
+}
+
+// Wanted reports whether any webhook gets the events of a type.
+func Wanted(c *centre.Config, eventType string) bool {
+	return slices.ContainsFunc(c.IntegrationsOf(id.Webhook), func(w *centre.Integration) bool { return w.Active() && Lists(w.GetWebhook(), eventType) })
 }
 
 // Effects returns the deliveries of the events of one decision, one for each webhook that wants some of them. The host adds them to the batch

@@ -26,6 +26,7 @@ var Hooks = []HookType{
 	{"message.created", ConvData{Body: MessageBody{}}, "A customer, an agent, a bot, a rule or a program has written. Notes are sent only on request."},
 	{"message.deleted", ConvData{Body: DeletedMessage{}}, "A message was deleted. Remove your copy of its text."},
 	{"message.delivery", ConvData{Body: DeliveryBody{}}, "A reply in a messaging channel was sent, delivered or read, or has failed."},
+	{"conversation.unread", ConvData{Body: Empty{}}, "The customer of a chat has not seen a reply: at once if they are not connected, otherwise after 20 s. It is recorded only while a webhook asks for it."},
 	{"conversation.assigned", ConvData{Body: AssignedBody{}}, "An agent has the conversation."},
 	{"conversation.unassigned", ConvData{Body: UnassignedBody{}}, "Its agent has given it up or was lost."},
 	{"conversation.transferred", ConvData{Body: TransferredBody{}}, "It was moved to another queue."},

@@ -11,7 +11,10 @@ import (
 
 	standardwebhooks "github.com/standard-webhooks/standard-webhooks/libraries/go"
 
+	"parley/actors"
+	"parley/engine/event"
 	"parley/engine/id"
+	"parley/engine/msg/conv"
 	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
 	"parley/integration/webhook"
@@ -141,7 +144,7 @@ func TestAWebhookIsDisabled(t *testing.T) {
 			hook := r.subscribe("message.created")
 			r.fails(status)
 			c, _ := r.begin(1, "lost")
-			for range 5 {
+			for range map[string]int{"gone": 4, "backlog": 5}[why] {
 				r.Write(c, "lost")
 			}
 			r.after(5 * time.Second)
@@ -289,6 +292,43 @@ func TestTheAuditLogHasChangesAndNoSecrets(t *testing.T) {
 		slices.Sort(got)
 		if want := "deleted true; events *; events contact.erased; name crm.test; secret <nil>; url <nil>; url <nil>; url <nil>"; strings.Join(got, "; ") != want {
 			t.Errorf("the audit log has %q", got)
+		}
+	})
+}
+
+func TestUnreadRepliesAreReported(t *testing.T) {
+	inRig(t, webhook.Options{}, func(r *rig) {
+		r.subscribe("conversation.unread")
+		c, _ := r.begin(1, "Hello")
+		r.Connect(gatewaytest.Ana)
+		r.Assign(c, gatewaytest.Ana)
+		r.Note(gatewaytest.Ana, c, "A note is for nobody's phone")
+		r.expect()
+		r.Answer(gatewaytest.Ana, c, "Are you there?")
+		if got := r.expect("conversation.unread"); got[0].Data.Row.Last.Text != "Are you there?" {
+			t.Errorf("%s", got[0].body)
+		}
+
+		session := actors.SessionPair{Entity: id.Ref{Kind: id.Conversation, ID: c}, Session: id.ID{1: 7}}
+		r.Converse(event.Customer(customer(1)), c, &conv.Command{Body: &conv.Command_Connected{Connected: &conv.Connected{Session: session.Session.Bytes()}}})
+		connected := func(seconds int) (got []request) {
+			for range seconds {
+				r.Beat([]actors.SessionPair{session})
+				got = append(got, r.after(time.Second)...)
+			}
+			return got
+		}
+		r.Answer(gatewaytest.Ana, c, "Seen")
+		r.Mark(c, actors.Volatile{By: event.Customer(customer(1)), Kind: "marks", Seen: r.Conversation(c).Seq, SeenPub: r.Conversation(c).Pub})
+		if got := connected(22); got != nil {
+			t.Errorf("a reply that was seen: %s", got[0].body)
+		}
+		began := time.Now()
+		r.Answer(gatewaytest.Ana, c, "Not seen")
+		connected(10)
+		r.Answer(gatewaytest.Ana, c, "Nor this")
+		if got := connected(30); len(got) != 1 || got[0].at.Sub(began) != 20*time.Second {
+			t.Errorf("two replies in the background: %+v", got)
 		}
 	})
 }

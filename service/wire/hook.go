@@ -55,8 +55,11 @@ func Hook(source id.Ref, e *event.Event, view event.Message, c *centre.Config) *
 func convData(e *event.Event, v *conv.View, c *centre.Config) protocol.ConvData {
 	ev := Event(ScopeOf(v, c), e)
 	data := protocol.ConvData{Conv: ev.Conv, Seq: e.Seq, Actor: ev.By, Body: ev.Body}
-	if deleted, ok := ev.Body.(protocol.PublicDeleted); ok {
-		data.Body = protocol.DeletedMessage{MessageSeq: deleted.Seq}
+	switch body := ev.Body.(type) {
+	case protocol.PublicDeleted:
+		data.Body = protocol.DeletedMessage{MessageSeq: body.Seq}
+	case protocol.PublicNothing: // it is of no use to the console
+		data.Body, data.Actor = protocol.Empty{}, nil
 	}
 	if v.ErasedAt == 0 {
 		data.Row = new(RowOf(v, c))

@@ -26,8 +26,11 @@ func TestHooksAreDescribed(t *testing.T) {
 		empty := source.empty.(proto.Message).ProtoReflect()
 		for fields, i := empty.Descriptor().Fields(), 0; i < fields.Len(); i++ {
 			body := empty.New()
-			if set, ok := body.Mutable(fields.Get(i)).Message().Interface().(*conv.TargetsSet); ok {
-				set.Results = []*conv.Clock{{Target: conv.Target_FIRST_REPLY, Result: conv.Result_MISSED}}
+			switch b := body.Mutable(fields.Get(i)).Message().Interface().(type) {
+			case *conv.TargetsSet:
+				b.Results = []*conv.Clock{{Target: conv.Target_FIRST_REPLY, Result: conv.Result_MISSED}}
+			case *conv.UnreadChecked:
+				b.Unread = true
 			}
 			h := wire.Hook(id.Ref{}, &event.Event{Seq: 1, Body: body.Interface().(event.Message)}, source.view, &centre.Config{})
 			if h == nil {

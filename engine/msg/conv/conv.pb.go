@@ -5373,6 +5373,7 @@ type Event struct {
 	//	*Event_Linked
 	//	*Event_Unattended
 	//	*Event_SilenceTimed
+	//	*Event_UnreadChecked
 	//	*Event_Deleted
 	//	*Event_Restored
 	//	*Event_Erased
@@ -5818,6 +5819,15 @@ func (x *Event) GetSilenceTimed() *SilenceTimed {
 	return nil
 }
 
+func (x *Event) GetUnreadChecked() *UnreadChecked {
+	if x != nil {
+		if x, ok := x.Body.(*Event_UnreadChecked); ok {
+			return x.UnreadChecked
+		}
+	}
+	return nil
+}
+
 func (x *Event) GetDeleted() *Delete {
 	if x != nil {
 		if x, ok := x.Body.(*Event_Deleted); ok {
@@ -6061,6 +6071,10 @@ type Event_SilenceTimed struct {
 	SilenceTimed *SilenceTimed `protobuf:"bytes,820,opt,name=silence_timed,json=silenceTimed,proto3,oneof"` // T23
 }
 
+type Event_UnreadChecked struct {
+	UnreadChecked *UnreadChecked `protobuf:"bytes,1000,opt,name=unread_checked,json=unreadChecked,proto3,oneof"`
+}
+
 type Event_Deleted struct {
 	Deleted *Delete `protobuf:"bytes,280,opt,name=deleted,proto3,oneof"` // nobody sees it but supervisors among the deleted ones
 }
@@ -6176,6 +6190,8 @@ func (*Event_Linked) isEvent_Body() {}
 func (*Event_Unattended) isEvent_Body() {}
 
 func (*Event_SilenceTimed) isEvent_Body() {}
+
+func (*Event_UnreadChecked) isEvent_Body() {}
 
 func (*Event_Deleted) isEvent_Body() {}
 
@@ -6930,6 +6946,51 @@ func (x *Unattended) GetUntil() int64 {
 	return 0
 }
 
+// UnreadChecked ends the time that a reply has set in unread_at.
+type UnreadChecked struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Unread        bool                   `protobuf:"varint,1,opt,name=unread,proto3" json:"unread,omitempty"` // the customer has not seen the last reply
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *UnreadChecked) Reset() {
+	*x = UnreadChecked{}
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[68]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *UnreadChecked) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*UnreadChecked) ProtoMessage() {}
+
+func (x *UnreadChecked) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[68]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use UnreadChecked.ProtoReflect.Descriptor instead.
+func (*UnreadChecked) Descriptor() ([]byte, []int) {
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{68}
+}
+
+func (x *UnreadChecked) GetUnread() bool {
+	if x != nil {
+		return x.Unread
+	}
+	return false
+}
+
 // SilenceTimed corrects the time that the last message has set in silent_until.
 type SilenceTimed struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -6940,7 +7001,7 @@ type SilenceTimed struct {
 
 func (x *SilenceTimed) Reset() {
 	*x = SilenceTimed{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[68]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[69]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6952,7 +7013,7 @@ func (x *SilenceTimed) String() string {
 func (*SilenceTimed) ProtoMessage() {}
 
 func (x *SilenceTimed) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[68]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[69]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6965,7 +7026,7 @@ func (x *SilenceTimed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SilenceTimed.ProtoReflect.Descriptor instead.
 func (*SilenceTimed) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{68}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{69}
 }
 
 func (x *SilenceTimed) GetUntil() int64 {
@@ -6995,6 +7056,7 @@ type Posted struct {
 	To            []byte                 `protobuf:"bytes,390,opt,name=to,proto3" json:"to,omitempty"`                                       // as in Post, since cluster version 3
 	From          *ExternalAddress       `protobuf:"bytes,1080,opt,name=from,proto3" json:"from,omitempty"`                                  // as in Post, if it is new. Since cluster version 4
 	SentAt        int64                  `protobuf:"varint,1081,opt,name=sent_at,json=sentAt,proto3" json:"sent_at,omitempty"`               // as in Post
+	UnreadAt      int64                  `protobuf:"varint,1000,opt,name=unread_at,json=unreadAt,proto3" json:"unread_at,omitempty"`         // of a reply: when it is reported if the customer has not seen it; 0 = never. Since cluster version 4
 	People        *MailPeople            `protobuf:"bytes,720,opt,name=people,proto3" json:"people,omitempty"`                               // since cluster version 4
 	SilentUntil   int64                  `protobuf:"varint,821,opt,name=silent_until,json=silentUntil,proto3" json:"silent_until,omitempty"` // when the customer is reminded or the conversation is parked (T23); 0 = unchanged. Since cluster version 4
 	unknownFields protoimpl.UnknownFields
@@ -7003,7 +7065,7 @@ type Posted struct {
 
 func (x *Posted) Reset() {
 	*x = Posted{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[69]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[70]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7015,7 +7077,7 @@ func (x *Posted) String() string {
 func (*Posted) ProtoMessage() {}
 
 func (x *Posted) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[69]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[70]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7028,7 +7090,7 @@ func (x *Posted) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Posted.ProtoReflect.Descriptor instead.
 func (*Posted) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{69}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{70}
 }
 
 func (x *Posted) GetText() string {
@@ -7157,6 +7219,13 @@ func (x *Posted) GetSentAt() int64 {
 	return 0
 }
 
+func (x *Posted) GetUnreadAt() int64 {
+	if x != nil {
+		return x.UnreadAt
+	}
+	return 0
+}
+
 func (x *Posted) GetPeople() *MailPeople {
 	if x != nil {
 		return x.People
@@ -7187,7 +7256,7 @@ type Queued struct {
 
 func (x *Queued) Reset() {
 	*x = Queued{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[70]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[71]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7199,7 +7268,7 @@ func (x *Queued) String() string {
 func (*Queued) ProtoMessage() {}
 
 func (x *Queued) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[70]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[71]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7212,7 +7281,7 @@ func (x *Queued) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Queued.ProtoReflect.Descriptor instead.
 func (*Queued) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{70}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{71}
 }
 
 func (x *Queued) GetN() uint64 {
@@ -7281,7 +7350,7 @@ type Overflow struct {
 
 func (x *Overflow) Reset() {
 	*x = Overflow{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[71]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[72]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7293,7 +7362,7 @@ func (x *Overflow) String() string {
 func (*Overflow) ProtoMessage() {}
 
 func (x *Overflow) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[71]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[72]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7306,7 +7375,7 @@ func (x *Overflow) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Overflow.ProtoReflect.Descriptor instead.
 func (*Overflow) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{71}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{72}
 }
 
 func (x *Overflow) GetFrom() []byte {
@@ -7335,7 +7404,7 @@ type Offered struct {
 
 func (x *Offered) Reset() {
 	*x = Offered{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[72]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[73]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7347,7 +7416,7 @@ func (x *Offered) String() string {
 func (*Offered) ProtoMessage() {}
 
 func (x *Offered) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[72]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[73]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7360,7 +7429,7 @@ func (x *Offered) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Offered.ProtoReflect.Descriptor instead.
 func (*Offered) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{72}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{73}
 }
 
 func (x *Offered) GetR() []byte {
@@ -7402,7 +7471,7 @@ type OfferEnded struct {
 
 func (x *OfferEnded) Reset() {
 	*x = OfferEnded{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[73]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[74]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7414,7 +7483,7 @@ func (x *OfferEnded) String() string {
 func (*OfferEnded) ProtoMessage() {}
 
 func (x *OfferEnded) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[73]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[74]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7427,7 +7496,7 @@ func (x *OfferEnded) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OfferEnded.ProtoReflect.Descriptor instead.
 func (*OfferEnded) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{73}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{74}
 }
 
 func (x *OfferEnded) GetR() []byte {
@@ -7467,7 +7536,7 @@ type Assigned struct {
 
 func (x *Assigned) Reset() {
 	*x = Assigned{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[74]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[75]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7479,7 +7548,7 @@ func (x *Assigned) String() string {
 func (*Assigned) ProtoMessage() {}
 
 func (x *Assigned) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[74]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[75]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7492,7 +7561,7 @@ func (x *Assigned) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Assigned.ProtoReflect.Descriptor instead.
 func (*Assigned) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{74}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{75}
 }
 
 func (x *Assigned) GetR() []byte {
@@ -7567,7 +7636,7 @@ type Seeking struct {
 
 func (x *Seeking) Reset() {
 	*x = Seeking{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[75]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[76]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7579,7 +7648,7 @@ func (x *Seeking) String() string {
 func (*Seeking) ProtoMessage() {}
 
 func (x *Seeking) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[75]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[76]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7592,7 +7661,7 @@ func (x *Seeking) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Seeking.ProtoReflect.Descriptor instead.
 func (*Seeking) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{75}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{76}
 }
 
 func (x *Seeking) GetR() []byte {
@@ -7661,7 +7730,7 @@ type SeekEnded struct {
 
 func (x *SeekEnded) Reset() {
 	*x = SeekEnded{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[76]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[77]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7673,7 +7742,7 @@ func (x *SeekEnded) String() string {
 func (*SeekEnded) ProtoMessage() {}
 
 func (x *SeekEnded) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[76]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[77]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7686,7 +7755,7 @@ func (x *SeekEnded) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SeekEnded.ProtoReflect.Descriptor instead.
 func (*SeekEnded) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{76}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{77}
 }
 
 func (x *SeekEnded) GetR() []byte {
@@ -7716,7 +7785,7 @@ type Resolved struct {
 
 func (x *Resolved) Reset() {
 	*x = Resolved{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[77]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[78]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7728,7 +7797,7 @@ func (x *Resolved) String() string {
 func (*Resolved) ProtoMessage() {}
 
 func (x *Resolved) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[77]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[78]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7741,7 +7810,7 @@ func (x *Resolved) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Resolved.ProtoReflect.Descriptor instead.
 func (*Resolved) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{77}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{78}
 }
 
 func (x *Resolved) GetBy() CloseReason {
@@ -7791,7 +7860,7 @@ type Reopened struct {
 
 func (x *Reopened) Reset() {
 	*x = Reopened{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[78]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[79]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7803,7 +7872,7 @@ func (x *Reopened) String() string {
 func (*Reopened) ProtoMessage() {}
 
 func (x *Reopened) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[78]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[79]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7816,7 +7885,7 @@ func (x *Reopened) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reopened.ProtoReflect.Descriptor instead.
 func (*Reopened) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{78}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{79}
 }
 
 func (x *Reopened) GetByCustomer() bool {
@@ -7858,7 +7927,7 @@ type Closed struct {
 
 func (x *Closed) Reset() {
 	*x = Closed{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[79]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[80]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7870,7 +7939,7 @@ func (x *Closed) String() string {
 func (*Closed) ProtoMessage() {}
 
 func (x *Closed) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[79]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[80]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7883,7 +7952,7 @@ func (x *Closed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Closed.ProtoReflect.Descriptor instead.
 func (*Closed) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{79}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{80}
 }
 
 func (x *Closed) GetReason() CloseReason {
@@ -7918,7 +7987,7 @@ type Unassigned struct {
 
 func (x *Unassigned) Reset() {
 	*x = Unassigned{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[80]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[81]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7930,7 +7999,7 @@ func (x *Unassigned) String() string {
 func (*Unassigned) ProtoMessage() {}
 
 func (x *Unassigned) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[80]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[81]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7943,7 +8012,7 @@ func (x *Unassigned) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Unassigned.ProtoReflect.Descriptor instead.
 func (*Unassigned) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{80}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{81}
 }
 
 func (x *Unassigned) GetAgent() []byte {
@@ -7976,7 +8045,7 @@ type CustomerConnected struct {
 
 func (x *CustomerConnected) Reset() {
 	*x = CustomerConnected{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[81]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[82]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7988,7 +8057,7 @@ func (x *CustomerConnected) String() string {
 func (*CustomerConnected) ProtoMessage() {}
 
 func (x *CustomerConnected) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[81]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[82]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8001,7 +8070,7 @@ func (x *CustomerConnected) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CustomerConnected.ProtoReflect.Descriptor instead.
 func (*CustomerConnected) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{81}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{82}
 }
 
 func (x *CustomerConnected) GetSession() []byte {
@@ -8021,7 +8090,7 @@ type CustomerDisconnected struct {
 
 func (x *CustomerDisconnected) Reset() {
 	*x = CustomerDisconnected{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[82]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[83]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8033,7 +8102,7 @@ func (x *CustomerDisconnected) String() string {
 func (*CustomerDisconnected) ProtoMessage() {}
 
 func (x *CustomerDisconnected) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[82]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[83]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8046,7 +8115,7 @@ func (x *CustomerDisconnected) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CustomerDisconnected.ProtoReflect.Descriptor instead.
 func (*CustomerDisconnected) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{82}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{83}
 }
 
 func (x *CustomerDisconnected) GetSession() []byte {
@@ -8071,7 +8140,7 @@ type CustomerLeft struct {
 
 func (x *CustomerLeft) Reset() {
 	*x = CustomerLeft{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[83]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[84]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8083,7 +8152,7 @@ func (x *CustomerLeft) String() string {
 func (*CustomerLeft) ProtoMessage() {}
 
 func (x *CustomerLeft) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[83]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[84]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8096,7 +8165,7 @@ func (x *CustomerLeft) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CustomerLeft.ProtoReflect.Descriptor instead.
 func (*CustomerLeft) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{83}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{84}
 }
 
 type Rated struct {
@@ -8109,7 +8178,7 @@ type Rated struct {
 
 func (x *Rated) Reset() {
 	*x = Rated{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[84]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[85]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8121,7 +8190,7 @@ func (x *Rated) String() string {
 func (*Rated) ProtoMessage() {}
 
 func (x *Rated) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[84]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[85]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8134,7 +8203,7 @@ func (x *Rated) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Rated.ProtoReflect.Descriptor instead.
 func (*Rated) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{84}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{85}
 }
 
 func (x *Rated) GetScore() int32 {
@@ -8160,7 +8229,7 @@ type NotHeld struct {
 
 func (x *NotHeld) Reset() {
 	*x = NotHeld{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[85]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[86]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8172,7 +8241,7 @@ func (x *NotHeld) String() string {
 func (*NotHeld) ProtoMessage() {}
 
 func (x *NotHeld) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[85]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[86]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8185,7 +8254,7 @@ func (x *NotHeld) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NotHeld.ProtoReflect.Descriptor instead.
 func (*NotHeld) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{85}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{86}
 }
 
 func (x *NotHeld) GetR() []byte {
@@ -8204,7 +8273,7 @@ type ReturnWaits struct {
 
 func (x *ReturnWaits) Reset() {
 	*x = ReturnWaits{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[86]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[87]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8216,7 +8285,7 @@ func (x *ReturnWaits) String() string {
 func (*ReturnWaits) ProtoMessage() {}
 
 func (x *ReturnWaits) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[86]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[87]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8229,7 +8298,7 @@ func (x *ReturnWaits) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReturnWaits.ProtoReflect.Descriptor instead.
 func (*ReturnWaits) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{86}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{87}
 }
 
 func (x *ReturnWaits) GetUntil() int64 {
@@ -8248,7 +8317,7 @@ type ResolveScheduled struct {
 
 func (x *ResolveScheduled) Reset() {
 	*x = ResolveScheduled{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[87]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[88]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8260,7 +8329,7 @@ func (x *ResolveScheduled) String() string {
 func (*ResolveScheduled) ProtoMessage() {}
 
 func (x *ResolveScheduled) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[87]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[88]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8273,7 +8342,7 @@ func (x *ResolveScheduled) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ResolveScheduled.ProtoReflect.Descriptor instead.
 func (*ResolveScheduled) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{87}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{88}
 }
 
 func (x *ResolveScheduled) GetAt() int64 {
@@ -8291,7 +8360,7 @@ type ResolveCancelled struct {
 
 func (x *ResolveCancelled) Reset() {
 	*x = ResolveCancelled{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[88]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[89]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8303,7 +8372,7 @@ func (x *ResolveCancelled) String() string {
 func (*ResolveCancelled) ProtoMessage() {}
 
 func (x *ResolveCancelled) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[88]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[89]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8316,7 +8385,7 @@ func (x *ResolveCancelled) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ResolveCancelled.ProtoReflect.Descriptor instead.
 func (*ResolveCancelled) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{88}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{89}
 }
 
 type StatusSet struct {
@@ -8331,7 +8400,7 @@ type StatusSet struct {
 
 func (x *StatusSet) Reset() {
 	*x = StatusSet{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[89]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[90]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8343,7 +8412,7 @@ func (x *StatusSet) String() string {
 func (*StatusSet) ProtoMessage() {}
 
 func (x *StatusSet) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[89]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[90]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8356,7 +8425,7 @@ func (x *StatusSet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StatusSet.ProtoReflect.Descriptor instead.
 func (*StatusSet) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{89}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{90}
 }
 
 func (x *StatusSet) GetStatus() Status {
@@ -8396,7 +8465,7 @@ type PrioritySet struct {
 
 func (x *PrioritySet) Reset() {
 	*x = PrioritySet{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[90]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[91]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8408,7 +8477,7 @@ func (x *PrioritySet) String() string {
 func (*PrioritySet) ProtoMessage() {}
 
 func (x *PrioritySet) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[90]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[91]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8421,7 +8490,7 @@ func (x *PrioritySet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PrioritySet.ProtoReflect.Descriptor instead.
 func (*PrioritySet) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{90}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{91}
 }
 
 func (x *PrioritySet) GetPriority() int32 {
@@ -8442,7 +8511,7 @@ type ActionRefused struct {
 
 func (x *ActionRefused) Reset() {
 	*x = ActionRefused{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[91]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[92]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8454,7 +8523,7 @@ func (x *ActionRefused) String() string {
 func (*ActionRefused) ProtoMessage() {}
 
 func (x *ActionRefused) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[91]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[92]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8467,7 +8536,7 @@ func (x *ActionRefused) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ActionRefused.ProtoReflect.Descriptor instead.
 func (*ActionRefused) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{91}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{92}
 }
 
 func (x *ActionRefused) GetAction() *act.Action {
@@ -8495,7 +8564,7 @@ type Muted struct {
 
 func (x *Muted) Reset() {
 	*x = Muted{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[92]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[93]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8507,7 +8576,7 @@ func (x *Muted) String() string {
 func (*Muted) ProtoMessage() {}
 
 func (x *Muted) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[92]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[93]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8520,7 +8589,7 @@ func (x *Muted) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Muted.ProtoReflect.Descriptor instead.
 func (*Muted) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{92}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{93}
 }
 
 func (x *Muted) GetOff() bool {
@@ -8552,7 +8621,7 @@ type MessageRef struct {
 
 func (x *MessageRef) Reset() {
 	*x = MessageRef{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[93]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[94]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8564,7 +8633,7 @@ func (x *MessageRef) String() string {
 func (*MessageRef) ProtoMessage() {}
 
 func (x *MessageRef) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[93]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[94]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8577,7 +8646,7 @@ func (x *MessageRef) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MessageRef.ProtoReflect.Descriptor instead.
 func (*MessageRef) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{93}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{94}
 }
 
 func (x *MessageRef) GetSeq() uint64 {
@@ -8625,7 +8694,7 @@ type OwnerLost struct {
 
 func (x *OwnerLost) Reset() {
 	*x = OwnerLost{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[94]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[95]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8637,7 +8706,7 @@ func (x *OwnerLost) String() string {
 func (*OwnerLost) ProtoMessage() {}
 
 func (x *OwnerLost) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[94]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[95]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8650,7 +8719,7 @@ func (x *OwnerLost) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OwnerLost.ProtoReflect.Descriptor instead.
 func (*OwnerLost) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{94}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{95}
 }
 
 func (x *OwnerLost) GetAgent() []byte {
@@ -8685,7 +8754,7 @@ type Invitation struct {
 
 func (x *Invitation) Reset() {
 	*x = Invitation{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[95]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[96]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8697,7 +8766,7 @@ func (x *Invitation) String() string {
 func (*Invitation) ProtoMessage() {}
 
 func (x *Invitation) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[95]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[96]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8710,7 +8779,7 @@ func (x *Invitation) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Invitation.ProtoReflect.Descriptor instead.
 func (*Invitation) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{95}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{96}
 }
 
 func (x *Invitation) GetR() []byte {
@@ -8789,7 +8858,7 @@ type InvitationEnded struct {
 
 func (x *InvitationEnded) Reset() {
 	*x = InvitationEnded{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[96]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[97]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8801,7 +8870,7 @@ func (x *InvitationEnded) String() string {
 func (*InvitationEnded) ProtoMessage() {}
 
 func (x *InvitationEnded) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[96]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[97]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8814,7 +8883,7 @@ func (x *InvitationEnded) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use InvitationEnded.ProtoReflect.Descriptor instead.
 func (*InvitationEnded) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{96}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{97}
 }
 
 func (x *InvitationEnded) GetR() []byte {
@@ -8862,7 +8931,7 @@ type MailPlanned struct {
 
 func (x *MailPlanned) Reset() {
 	*x = MailPlanned{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[97]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[98]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8874,7 +8943,7 @@ func (x *MailPlanned) String() string {
 func (*MailPlanned) ProtoMessage() {}
 
 func (x *MailPlanned) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[97]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[98]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8887,7 +8956,7 @@ func (x *MailPlanned) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MailPlanned.ProtoReflect.Descriptor instead.
 func (*MailPlanned) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{97}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{98}
 }
 
 func (x *MailPlanned) GetAt() int64 {
@@ -8907,7 +8976,7 @@ type Joined struct {
 
 func (x *Joined) Reset() {
 	*x = Joined{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[98]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[99]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8919,7 +8988,7 @@ func (x *Joined) String() string {
 func (*Joined) ProtoMessage() {}
 
 func (x *Joined) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[98]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[99]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8932,7 +9001,7 @@ func (x *Joined) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Joined.ProtoReflect.Descriptor instead.
 func (*Joined) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{98}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{99}
 }
 
 func (x *Joined) GetR() []byte {
@@ -8960,7 +9029,7 @@ type Left struct {
 
 func (x *Left) Reset() {
 	*x = Left{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[99]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[100]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8972,7 +9041,7 @@ func (x *Left) String() string {
 func (*Left) ProtoMessage() {}
 
 func (x *Left) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[99]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[100]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8985,7 +9054,7 @@ func (x *Left) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Left.ProtoReflect.Descriptor instead.
 func (*Left) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{99}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{100}
 }
 
 func (x *Left) GetR() []byte {
@@ -9018,7 +9087,7 @@ type Transferred struct {
 
 func (x *Transferred) Reset() {
 	*x = Transferred{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[100]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[101]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9030,7 +9099,7 @@ func (x *Transferred) String() string {
 func (*Transferred) ProtoMessage() {}
 
 func (x *Transferred) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[100]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[101]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9043,7 +9112,7 @@ func (x *Transferred) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Transferred.ProtoReflect.Descriptor instead.
 func (*Transferred) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{100}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{101}
 }
 
 func (x *Transferred) GetQueue() []byte {
@@ -9062,7 +9131,7 @@ type Marks struct {
 
 func (x *Marks) Reset() {
 	*x = Marks{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[101]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[102]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9074,7 +9143,7 @@ func (x *Marks) String() string {
 func (*Marks) ProtoMessage() {}
 
 func (x *Marks) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[101]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[102]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9087,7 +9156,7 @@ func (x *Marks) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Marks.ProtoReflect.Descriptor instead.
 func (*Marks) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{101}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{102}
 }
 
 func (x *Marks) GetOf() map[string]*Mark {
@@ -9107,7 +9176,7 @@ type Mark struct {
 
 func (x *Mark) Reset() {
 	*x = Mark{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[102]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[103]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9119,7 +9188,7 @@ func (x *Mark) String() string {
 func (*Mark) ProtoMessage() {}
 
 func (x *Mark) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[102]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[103]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9132,7 +9201,7 @@ func (x *Mark) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Mark.ProtoReflect.Descriptor instead.
 func (*Mark) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{102}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{103}
 }
 
 func (x *Mark) GetDelivered() uint64 {
@@ -9228,7 +9297,7 @@ type View struct {
 
 func (x *View) Reset() {
 	*x = View{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[103]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[104]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9240,7 +9309,7 @@ func (x *View) String() string {
 func (*View) ProtoMessage() {}
 
 func (x *View) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[103]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[104]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9253,7 +9322,7 @@ func (x *View) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use View.ProtoReflect.Descriptor instead.
 func (*View) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{103}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{104}
 }
 
 func (x *View) GetId() []byte {
@@ -9824,6 +9893,8 @@ type State struct {
 	QueueByRule     bool                   `protobuf:"varint,890,opt,name=queue_by_rule,json=queueByRule,proto3" json:"queue_by_rule,omitempty"`
 	ReplyUntil      int64                  `protobuf:"varint,183,opt,name=reply_until,json=replyUntil,proto3" json:"reply_until,omitempty"`    // when the time for the owner's reply is over (T20)
 	UnattendedN     uint64                 `protobuf:"varint,184,opt,name=unattended_n,json=unattendedN,proto3" json:"unattended_n,omitempty"` // attempt in which the queue offers it to others; 0 = it does not
+	UnreadAt        int64                  `protobuf:"varint,1000,opt,name=unread_at,json=unreadAt,proto3" json:"unread_at,omitempty"`         // as in Posted
+	UnreadPub       uint64                 `protobuf:"varint,1001,opt,name=unread_pub,json=unreadPub,proto3" json:"unread_pub,omitempty"`      // public number of that reply
 	SilentUntil     int64                  `protobuf:"varint,820,opt,name=silent_until,json=silentUntil,proto3" json:"silent_until,omitempty"` // as in Posted
 	Reminded        bool                   `protobuf:"varint,821,opt,name=reminded,proto3" json:"reminded,omitempty"`                          // the customer was reminded since the last message of an agent
 	DeletedAt       int64                  `protobuf:"varint,280,opt,name=deleted_at,json=deletedAt,proto3" json:"deleted_at,omitempty"`       // 0 = not deleted
@@ -9836,7 +9907,7 @@ type State struct {
 
 func (x *State) Reset() {
 	*x = State{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[104]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[105]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9848,7 +9919,7 @@ func (x *State) String() string {
 func (*State) ProtoMessage() {}
 
 func (x *State) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[104]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[105]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9861,7 +9932,7 @@ func (x *State) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use State.ProtoReflect.Descriptor instead.
 func (*State) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{104}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{105}
 }
 
 func (x *State) GetSeq() uint64 {
@@ -10375,6 +10446,20 @@ func (x *State) GetUnattendedN() uint64 {
 	return 0
 }
 
+func (x *State) GetUnreadAt() int64 {
+	if x != nil {
+		return x.UnreadAt
+	}
+	return 0
+}
+
+func (x *State) GetUnreadPub() uint64 {
+	if x != nil {
+		return x.UnreadPub
+	}
+	return 0
+}
+
 func (x *State) GetSilentUntil() int64 {
 	if x != nil {
 		return x.SilentUntil
@@ -10438,7 +10523,7 @@ type MailLedger struct {
 
 func (x *MailLedger) Reset() {
 	*x = MailLedger{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[105]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[106]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10450,7 +10535,7 @@ func (x *MailLedger) String() string {
 func (*MailLedger) ProtoMessage() {}
 
 func (x *MailLedger) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[105]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[106]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10463,7 +10548,7 @@ func (x *MailLedger) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MailLedger.ProtoReflect.Descriptor instead.
 func (*MailLedger) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{105}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{106}
 }
 
 func (x *MailLedger) GetDue() int64 {
@@ -10561,7 +10646,7 @@ type MailRange struct {
 
 func (x *MailRange) Reset() {
 	*x = MailRange{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[106]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[107]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10573,7 +10658,7 @@ func (x *MailRange) String() string {
 func (*MailRange) ProtoMessage() {}
 
 func (x *MailRange) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[106]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[107]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10586,7 +10671,7 @@ func (x *MailRange) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MailRange.ProtoReflect.Descriptor instead.
 func (*MailRange) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{106}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{107}
 }
 
 func (x *MailRange) GetAfter() uint64 {
@@ -10953,7 +11038,7 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"attributes\x12\x1d\n" +
 	"\n" +
 	"resolve_at\x18\v \x01(\x03R\tresolveAt\x12*\n" +
-	"\x06action\x18\f \x01(\v2\x12.parley.act.ActionR\x06action\"\xab\x17\n" +
+	"\x06action\x18\f \x01(\v2\x12.parley.act.ActionR\x06action\"\xf1\x17\n" +
 	"\x05Event\x120\n" +
 	"\astarted\x18\x01 \x01(\v2\x14.parley.conv.StartedH\x00R\astarted\x12-\n" +
 	"\x06posted\x18\x02 \x01(\v2\x13.parley.conv.PostedH\x00R\x06posted\x12-\n" +
@@ -11009,7 +11094,8 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\n" +
 	"unattended\x18\xb4\x01 \x01(\v2\x17.parley.conv.UnattendedH\x00R\n" +
 	"unattended\x12A\n" +
-	"\rsilence_timed\x18\xb4\x06 \x01(\v2\x19.parley.conv.SilenceTimedH\x00R\fsilenceTimed\x120\n" +
+	"\rsilence_timed\x18\xb4\x06 \x01(\v2\x19.parley.conv.SilenceTimedH\x00R\fsilenceTimed\x12D\n" +
+	"\x0eunread_checked\x18\xe8\a \x01(\v2\x1a.parley.conv.UnreadCheckedH\x00R\runreadChecked\x120\n" +
 	"\adeleted\x18\x98\x02 \x01(\v2\x13.parley.conv.DeleteH\x00R\adeleted\x123\n" +
 	"\brestored\x18\x99\x02 \x01(\v2\x14.parley.conv.RestoreH\x00R\brestored\x12-\n" +
 	"\x06erased\x18\xfc\x02 \x01(\v2\x12.parley.conv.EraseH\x00R\x06erased\x12Z\n" +
@@ -11085,9 +11171,11 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\n" +
 	"Unattended\x12\f\n" +
 	"\x01n\x18\x01 \x01(\x04R\x01n\x12\x14\n" +
-	"\x05until\x18\x02 \x01(\x03R\x05until\"$\n" +
+	"\x05until\x18\x02 \x01(\x03R\x05until\"'\n" +
+	"\rUnreadChecked\x12\x16\n" +
+	"\x06unread\x18\x01 \x01(\bR\x06unread\"$\n" +
 	"\fSilenceTimed\x12\x14\n" +
-	"\x05until\x18\x01 \x01(\x03R\x05until\"\xd8\x04\n" +
+	"\x05until\x18\x01 \x01(\x03R\x05until\"\xf6\x04\n" +
 	"\x06Posted\x12\x12\n" +
 	"\x04text\x18\x01 \x01(\tR\x04text\x129\n" +
 	"\vattachments\x18\x02 \x03(\v2\x17.parley.conv.AttachmentR\vattachments\x12\x12\n" +
@@ -11107,7 +11195,8 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x06awaits\x18\xb5\x01 \x01(\bR\x06awaits\x12\x0f\n" +
 	"\x02to\x18\x86\x03 \x01(\fR\x02to\x121\n" +
 	"\x04from\x18\xb8\b \x01(\v2\x1c.parley.conv.ExternalAddressR\x04from\x12\x18\n" +
-	"\asent_at\x18\xb9\b \x01(\x03R\x06sentAt\x120\n" +
+	"\asent_at\x18\xb9\b \x01(\x03R\x06sentAt\x12\x1c\n" +
+	"\tunread_at\x18\xe8\a \x01(\x03R\bunreadAt\x120\n" +
 	"\x06people\x18\xd0\x05 \x01(\v2\x17.parley.conv.MailPeopleR\x06people\x12\"\n" +
 	"\fsilent_until\x18\xb5\x06 \x01(\x03R\vsilentUntil\"\x84\x02\n" +
 	"\x06Queued\x12\f\n" +
@@ -11336,7 +11425,7 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\n" +
 	"deleted_at\x18\x98\x02 \x01(\x03R\tdeletedAt\x12\x1c\n" +
 	"\terased_at\x18\xfc\x02 \x01(\x03R\berasedAt\x12/\n" +
-	"\atargets\x18\xf0\x06 \x01(\v2\x14.parley.conv.TargetsR\atargets\"\xf5\x13\n" +
+	"\atargets\x18\xf0\x06 \x01(\v2\x14.parley.conv.TargetsR\atargets\"\xb3\x14\n" +
 	"\x05State\x12\x10\n" +
 	"\x03seq\x18\x01 \x01(\x04R\x03seq\x12\x10\n" +
 	"\x03pub\x18\x02 \x01(\x04R\x03pub\x12\x16\n" +
@@ -11423,7 +11512,10 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\rqueue_by_rule\x18\xfa\x06 \x01(\bR\vqueueByRule\x12 \n" +
 	"\vreply_until\x18\xb7\x01 \x01(\x03R\n" +
 	"replyUntil\x12\"\n" +
-	"\funattended_n\x18\xb8\x01 \x01(\x04R\vunattendedN\x12\"\n" +
+	"\funattended_n\x18\xb8\x01 \x01(\x04R\vunattendedN\x12\x1c\n" +
+	"\tunread_at\x18\xe8\a \x01(\x03R\bunreadAt\x12\x1e\n" +
+	"\n" +
+	"unread_pub\x18\xe9\a \x01(\x04R\tunreadPub\x12\"\n" +
 	"\fsilent_until\x18\xb4\x06 \x01(\x03R\vsilentUntil\x12\x1b\n" +
 	"\breminded\x18\xb5\x06 \x01(\bR\breminded\x12\x1e\n" +
 	"\n" +
@@ -11568,7 +11660,7 @@ func file_engine_msg_conv_conv_proto_rawDescGZIP() []byte {
 }
 
 var file_engine_msg_conv_conv_proto_enumTypes = make([]protoimpl.EnumInfo, 14)
-var file_engine_msg_conv_conv_proto_msgTypes = make([]protoimpl.MessageInfo, 108)
+var file_engine_msg_conv_conv_proto_msgTypes = make([]protoimpl.MessageInfo, 109)
 var file_engine_msg_conv_conv_proto_goTypes = []any{
 	(Status)(0),                  // 0: parley.conv.Status
 	(Route)(0),                   // 1: parley.conv.Route
@@ -11652,55 +11744,56 @@ var file_engine_msg_conv_conv_proto_goTypes = []any{
 	(*Started)(nil),              // 79: parley.conv.Started
 	(*KindSet)(nil),              // 80: parley.conv.KindSet
 	(*Unattended)(nil),           // 81: parley.conv.Unattended
-	(*SilenceTimed)(nil),         // 82: parley.conv.SilenceTimed
-	(*Posted)(nil),               // 83: parley.conv.Posted
-	(*Queued)(nil),               // 84: parley.conv.Queued
-	(*Overflow)(nil),             // 85: parley.conv.Overflow
-	(*Offered)(nil),              // 86: parley.conv.Offered
-	(*OfferEnded)(nil),           // 87: parley.conv.OfferEnded
-	(*Assigned)(nil),             // 88: parley.conv.Assigned
-	(*Seeking)(nil),              // 89: parley.conv.Seeking
-	(*SeekEnded)(nil),            // 90: parley.conv.SeekEnded
-	(*Resolved)(nil),             // 91: parley.conv.Resolved
-	(*Reopened)(nil),             // 92: parley.conv.Reopened
-	(*Closed)(nil),               // 93: parley.conv.Closed
-	(*Unassigned)(nil),           // 94: parley.conv.Unassigned
-	(*CustomerConnected)(nil),    // 95: parley.conv.CustomerConnected
-	(*CustomerDisconnected)(nil), // 96: parley.conv.CustomerDisconnected
-	(*CustomerLeft)(nil),         // 97: parley.conv.CustomerLeft
-	(*Rated)(nil),                // 98: parley.conv.Rated
-	(*NotHeld)(nil),              // 99: parley.conv.NotHeld
-	(*ReturnWaits)(nil),          // 100: parley.conv.ReturnWaits
-	(*ResolveScheduled)(nil),     // 101: parley.conv.ResolveScheduled
-	(*ResolveCancelled)(nil),     // 102: parley.conv.ResolveCancelled
-	(*StatusSet)(nil),            // 103: parley.conv.StatusSet
-	(*PrioritySet)(nil),          // 104: parley.conv.PrioritySet
-	(*ActionRefused)(nil),        // 105: parley.conv.ActionRefused
-	(*Muted)(nil),                // 106: parley.conv.Muted
-	(*MessageRef)(nil),           // 107: parley.conv.MessageRef
-	(*OwnerLost)(nil),            // 108: parley.conv.OwnerLost
-	(*Invitation)(nil),           // 109: parley.conv.Invitation
-	(*InvitationEnded)(nil),      // 110: parley.conv.InvitationEnded
-	(*MailPlanned)(nil),          // 111: parley.conv.MailPlanned
-	(*Joined)(nil),               // 112: parley.conv.Joined
-	(*Left)(nil),                 // 113: parley.conv.Left
-	(*Transferred)(nil),          // 114: parley.conv.Transferred
-	(*Marks)(nil),                // 115: parley.conv.Marks
-	(*Mark)(nil),                 // 116: parley.conv.Mark
-	(*View)(nil),                 // 117: parley.conv.View
-	(*State)(nil),                // 118: parley.conv.State
-	(*MailLedger)(nil),           // 119: parley.conv.MailLedger
-	(*MailRange)(nil),            // 120: parley.conv.MailRange
-	nil,                          // 121: parley.conv.Marks.OfEntry
-	(*centre.Requirement)(nil),   // 122: parley.centre.Requirement
-	(*centre.LabelChange)(nil),   // 123: parley.centre.LabelChange
-	(*centre.ValueChange)(nil),   // 124: parley.centre.ValueChange
-	(centre.Style)(0),            // 125: parley.centre.Style
-	(*centre.Value)(nil),         // 126: parley.centre.Value
-	(*act.Action)(nil),           // 127: parley.act.Action
+	(*UnreadChecked)(nil),        // 82: parley.conv.UnreadChecked
+	(*SilenceTimed)(nil),         // 83: parley.conv.SilenceTimed
+	(*Posted)(nil),               // 84: parley.conv.Posted
+	(*Queued)(nil),               // 85: parley.conv.Queued
+	(*Overflow)(nil),             // 86: parley.conv.Overflow
+	(*Offered)(nil),              // 87: parley.conv.Offered
+	(*OfferEnded)(nil),           // 88: parley.conv.OfferEnded
+	(*Assigned)(nil),             // 89: parley.conv.Assigned
+	(*Seeking)(nil),              // 90: parley.conv.Seeking
+	(*SeekEnded)(nil),            // 91: parley.conv.SeekEnded
+	(*Resolved)(nil),             // 92: parley.conv.Resolved
+	(*Reopened)(nil),             // 93: parley.conv.Reopened
+	(*Closed)(nil),               // 94: parley.conv.Closed
+	(*Unassigned)(nil),           // 95: parley.conv.Unassigned
+	(*CustomerConnected)(nil),    // 96: parley.conv.CustomerConnected
+	(*CustomerDisconnected)(nil), // 97: parley.conv.CustomerDisconnected
+	(*CustomerLeft)(nil),         // 98: parley.conv.CustomerLeft
+	(*Rated)(nil),                // 99: parley.conv.Rated
+	(*NotHeld)(nil),              // 100: parley.conv.NotHeld
+	(*ReturnWaits)(nil),          // 101: parley.conv.ReturnWaits
+	(*ResolveScheduled)(nil),     // 102: parley.conv.ResolveScheduled
+	(*ResolveCancelled)(nil),     // 103: parley.conv.ResolveCancelled
+	(*StatusSet)(nil),            // 104: parley.conv.StatusSet
+	(*PrioritySet)(nil),          // 105: parley.conv.PrioritySet
+	(*ActionRefused)(nil),        // 106: parley.conv.ActionRefused
+	(*Muted)(nil),                // 107: parley.conv.Muted
+	(*MessageRef)(nil),           // 108: parley.conv.MessageRef
+	(*OwnerLost)(nil),            // 109: parley.conv.OwnerLost
+	(*Invitation)(nil),           // 110: parley.conv.Invitation
+	(*InvitationEnded)(nil),      // 111: parley.conv.InvitationEnded
+	(*MailPlanned)(nil),          // 112: parley.conv.MailPlanned
+	(*Joined)(nil),               // 113: parley.conv.Joined
+	(*Left)(nil),                 // 114: parley.conv.Left
+	(*Transferred)(nil),          // 115: parley.conv.Transferred
+	(*Marks)(nil),                // 116: parley.conv.Marks
+	(*Mark)(nil),                 // 117: parley.conv.Mark
+	(*View)(nil),                 // 118: parley.conv.View
+	(*State)(nil),                // 119: parley.conv.State
+	(*MailLedger)(nil),           // 120: parley.conv.MailLedger
+	(*MailRange)(nil),            // 121: parley.conv.MailRange
+	nil,                          // 122: parley.conv.Marks.OfEntry
+	(*centre.Requirement)(nil),   // 123: parley.centre.Requirement
+	(*centre.LabelChange)(nil),   // 124: parley.centre.LabelChange
+	(*centre.ValueChange)(nil),   // 125: parley.centre.ValueChange
+	(centre.Style)(0),            // 126: parley.centre.Style
+	(*centre.Value)(nil),         // 127: parley.centre.Value
+	(*act.Action)(nil),           // 128: parley.act.Action
 }
 var file_engine_msg_conv_conv_proto_depIdxs = []int32{
-	122, // 0: parley.conv.Rank.skills:type_name -> parley.centre.Requirement
+	123, // 0: parley.conv.Rank.skills:type_name -> parley.centre.Requirement
 	17,  // 1: parley.conv.Rank.wait:type_name -> parley.conv.Wait
 	20,  // 2: parley.conv.Command.start:type_name -> parley.conv.Start
 	29,  // 3: parley.conv.Command.post:type_name -> parley.conv.Post
@@ -11720,8 +11813,8 @@ var file_engine_msg_conv_conv_proto_depIdxs = []int32{
 	70,  // 17: parley.conv.Command.disconnected:type_name -> parley.conv.Disconnected
 	46,  // 18: parley.conv.Command.owner_back:type_name -> parley.conv.OwnerBack
 	47,  // 19: parley.conv.Command.reroute:type_name -> parley.conv.Reroute
-	123, // 20: parley.conv.Command.label:type_name -> parley.centre.LabelChange
-	124, // 21: parley.conv.Command.set_attributes:type_name -> parley.centre.ValueChange
+	124, // 20: parley.conv.Command.label:type_name -> parley.centre.LabelChange
+	125, // 21: parley.conv.Command.set_attributes:type_name -> parley.centre.ValueChange
 	56,  // 22: parley.conv.Command.transfer:type_name -> parley.conv.Transfer
 	59,  // 23: parley.conv.Command.set_status:type_name -> parley.conv.SetStatus
 	60,  // 24: parley.conv.Command.set_priority:type_name -> parley.conv.SetPriority
@@ -11731,7 +11824,7 @@ var file_engine_msg_conv_conv_proto_depIdxs = []int32{
 	57,  // 28: parley.conv.Command.invite:type_name -> parley.conv.Invite
 	58,  // 29: parley.conv.Command.leave:type_name -> parley.conv.Leave
 	27,  // 30: parley.conv.Command.set_contact:type_name -> parley.conv.SetContact
-	107, // 31: parley.conv.Command.delete_message:type_name -> parley.conv.MessageRef
+	108, // 31: parley.conv.Command.delete_message:type_name -> parley.conv.MessageRef
 	67,  // 32: parley.conv.Command.banned:type_name -> parley.conv.Banned
 	25,  // 33: parley.conv.Command.ticket:type_name -> parley.conv.Ticket
 	63,  // 34: parley.conv.Command.transcript:type_name -> parley.conv.Transcript
@@ -11749,20 +11842,20 @@ var file_engine_msg_conv_conv_proto_depIdxs = []int32{
 	53,  // 46: parley.conv.Command.erase:type_name -> parley.conv.Erase
 	21,  // 47: parley.conv.Command.customer_attributes:type_name -> parley.conv.CustomerAttributes
 	19,  // 48: parley.conv.Command.expect_owner:type_name -> parley.conv.ExpectOwner
-	125, // 49: parley.conv.Start.style:type_name -> parley.centre.Style
+	126, // 49: parley.conv.Start.style:type_name -> parley.centre.Style
 	29,  // 50: parley.conv.Start.message:type_name -> parley.conv.Post
-	126, // 51: parley.conv.Start.attributes:type_name -> parley.centre.Value
+	127, // 51: parley.conv.Start.attributes:type_name -> parley.centre.Value
 	4,   // 52: parley.conv.Start.kind:type_name -> parley.conv.Kind
 	23,  // 53: parley.conv.Start.created:type_name -> parley.conv.Creation
-	126, // 54: parley.conv.Start.form:type_name -> parley.centre.Value
-	126, // 55: parley.conv.Start.customer_attributes:type_name -> parley.centre.Value
-	126, // 56: parley.conv.CustomerAttributes.values:type_name -> parley.centre.Value
+	127, // 54: parley.conv.Start.form:type_name -> parley.centre.Value
+	127, // 55: parley.conv.Start.customer_attributes:type_name -> parley.centre.Value
+	127, // 56: parley.conv.CustomerAttributes.values:type_name -> parley.centre.Value
 	24,  // 57: parley.conv.Creation.origin:type_name -> parley.conv.Link
 	4,   // 58: parley.conv.Link.kind:type_name -> parley.conv.Kind
 	0,   // 59: parley.conv.Link.status:type_name -> parley.conv.Status
 	29,  // 60: parley.conv.Ticket.message:type_name -> parley.conv.Post
-	126, // 61: parley.conv.Ticket.attributes:type_name -> parley.centre.Value
-	126, // 62: parley.conv.Ticket.form:type_name -> parley.centre.Value
+	127, // 61: parley.conv.Ticket.attributes:type_name -> parley.centre.Value
+	127, // 62: parley.conv.Ticket.form:type_name -> parley.centre.Value
 	28,  // 63: parley.conv.SetContact.record:type_name -> parley.conv.Record
 	14,  // 64: parley.conv.Post.attachments:type_name -> parley.conv.Attachment
 	30,  // 65: parley.conv.Post.choices:type_name -> parley.conv.Choice
@@ -11775,137 +11868,138 @@ var file_engine_msg_conv_conv_proto_depIdxs = []int32{
 	31,  // 72: parley.conv.Messaging.customer:type_name -> parley.conv.ExternalAddress
 	33,  // 73: parley.conv.Messaging.deliveries:type_name -> parley.conv.Delivery
 	29,  // 74: parley.conv.PostWithActions.post:type_name -> parley.conv.Post
-	127, // 75: parley.conv.PostWithActions.actions:type_name -> parley.act.Action
-	105, // 76: parley.conv.PostWithActions.refused:type_name -> parley.conv.ActionRefused
+	128, // 75: parley.conv.PostWithActions.actions:type_name -> parley.act.Action
+	106, // 76: parley.conv.PostWithActions.refused:type_name -> parley.conv.ActionRefused
 	9,   // 77: parley.conv.Erase.why:type_name -> parley.conv.EraseWhy
 	0,   // 78: parley.conv.SetStatus.status:type_name -> parley.conv.Status
-	122, // 79: parley.conv.Skills.required:type_name -> parley.centre.Requirement
+	123, // 79: parley.conv.Skills.required:type_name -> parley.centre.Requirement
 	10,  // 80: parley.conv.Mail.kind:type_name -> parley.conv.MailKind
 	11,  // 81: parley.conv.Mail.state:type_name -> parley.conv.MailState
-	127, // 82: parley.conv.Reply.action:type_name -> parley.act.Action
+	128, // 82: parley.conv.Reply.action:type_name -> parley.act.Action
 	79,  // 83: parley.conv.Event.started:type_name -> parley.conv.Started
-	83,  // 84: parley.conv.Event.posted:type_name -> parley.conv.Posted
-	84,  // 85: parley.conv.Event.queued:type_name -> parley.conv.Queued
-	86,  // 86: parley.conv.Event.offered:type_name -> parley.conv.Offered
-	87,  // 87: parley.conv.Event.offer_ended:type_name -> parley.conv.OfferEnded
-	88,  // 88: parley.conv.Event.assigned:type_name -> parley.conv.Assigned
-	89,  // 89: parley.conv.Event.seeking:type_name -> parley.conv.Seeking
-	90,  // 90: parley.conv.Event.seek_ended:type_name -> parley.conv.SeekEnded
-	91,  // 91: parley.conv.Event.resolved:type_name -> parley.conv.Resolved
-	92,  // 92: parley.conv.Event.reopened:type_name -> parley.conv.Reopened
-	93,  // 93: parley.conv.Event.closed:type_name -> parley.conv.Closed
-	94,  // 94: parley.conv.Event.unassigned:type_name -> parley.conv.Unassigned
-	95,  // 95: parley.conv.Event.customer_connected:type_name -> parley.conv.CustomerConnected
-	96,  // 96: parley.conv.Event.customer_disconnected:type_name -> parley.conv.CustomerDisconnected
-	97,  // 97: parley.conv.Event.customer_left:type_name -> parley.conv.CustomerLeft
-	98,  // 98: parley.conv.Event.rated:type_name -> parley.conv.Rated
-	99,  // 99: parley.conv.Event.not_held:type_name -> parley.conv.NotHeld
-	100, // 100: parley.conv.Event.return_waits:type_name -> parley.conv.ReturnWaits
-	108, // 101: parley.conv.Event.owner_lost:type_name -> parley.conv.OwnerLost
-	101, // 102: parley.conv.Event.resolve_scheduled:type_name -> parley.conv.ResolveScheduled
-	102, // 103: parley.conv.Event.resolve_cancelled:type_name -> parley.conv.ResolveCancelled
-	123, // 104: parley.conv.Event.labelled:type_name -> parley.centre.LabelChange
-	124, // 105: parley.conv.Event.attributes_set:type_name -> parley.centre.ValueChange
-	103, // 106: parley.conv.Event.status_set:type_name -> parley.conv.StatusSet
-	104, // 107: parley.conv.Event.priority_set:type_name -> parley.conv.PrioritySet
-	105, // 108: parley.conv.Event.action_refused:type_name -> parley.conv.ActionRefused
+	84,  // 84: parley.conv.Event.posted:type_name -> parley.conv.Posted
+	85,  // 85: parley.conv.Event.queued:type_name -> parley.conv.Queued
+	87,  // 86: parley.conv.Event.offered:type_name -> parley.conv.Offered
+	88,  // 87: parley.conv.Event.offer_ended:type_name -> parley.conv.OfferEnded
+	89,  // 88: parley.conv.Event.assigned:type_name -> parley.conv.Assigned
+	90,  // 89: parley.conv.Event.seeking:type_name -> parley.conv.Seeking
+	91,  // 90: parley.conv.Event.seek_ended:type_name -> parley.conv.SeekEnded
+	92,  // 91: parley.conv.Event.resolved:type_name -> parley.conv.Resolved
+	93,  // 92: parley.conv.Event.reopened:type_name -> parley.conv.Reopened
+	94,  // 93: parley.conv.Event.closed:type_name -> parley.conv.Closed
+	95,  // 94: parley.conv.Event.unassigned:type_name -> parley.conv.Unassigned
+	96,  // 95: parley.conv.Event.customer_connected:type_name -> parley.conv.CustomerConnected
+	97,  // 96: parley.conv.Event.customer_disconnected:type_name -> parley.conv.CustomerDisconnected
+	98,  // 97: parley.conv.Event.customer_left:type_name -> parley.conv.CustomerLeft
+	99,  // 98: parley.conv.Event.rated:type_name -> parley.conv.Rated
+	100, // 99: parley.conv.Event.not_held:type_name -> parley.conv.NotHeld
+	101, // 100: parley.conv.Event.return_waits:type_name -> parley.conv.ReturnWaits
+	109, // 101: parley.conv.Event.owner_lost:type_name -> parley.conv.OwnerLost
+	102, // 102: parley.conv.Event.resolve_scheduled:type_name -> parley.conv.ResolveScheduled
+	103, // 103: parley.conv.Event.resolve_cancelled:type_name -> parley.conv.ResolveCancelled
+	124, // 104: parley.conv.Event.labelled:type_name -> parley.centre.LabelChange
+	125, // 105: parley.conv.Event.attributes_set:type_name -> parley.centre.ValueChange
+	104, // 106: parley.conv.Event.status_set:type_name -> parley.conv.StatusSet
+	105, // 107: parley.conv.Event.priority_set:type_name -> parley.conv.PrioritySet
+	106, // 108: parley.conv.Event.action_refused:type_name -> parley.conv.ActionRefused
 	61,  // 109: parley.conv.Event.skills_set:type_name -> parley.conv.Skills
-	106, // 110: parley.conv.Event.muted:type_name -> parley.conv.Muted
-	109, // 111: parley.conv.Event.invited:type_name -> parley.conv.Invitation
-	110, // 112: parley.conv.Event.invitation_ended:type_name -> parley.conv.InvitationEnded
-	112, // 113: parley.conv.Event.joined:type_name -> parley.conv.Joined
-	113, // 114: parley.conv.Event.left:type_name -> parley.conv.Left
-	114, // 115: parley.conv.Event.transferred:type_name -> parley.conv.Transferred
+	107, // 110: parley.conv.Event.muted:type_name -> parley.conv.Muted
+	110, // 111: parley.conv.Event.invited:type_name -> parley.conv.Invitation
+	111, // 112: parley.conv.Event.invitation_ended:type_name -> parley.conv.InvitationEnded
+	113, // 113: parley.conv.Event.joined:type_name -> parley.conv.Joined
+	114, // 114: parley.conv.Event.left:type_name -> parley.conv.Left
+	115, // 115: parley.conv.Event.transferred:type_name -> parley.conv.Transferred
 	27,  // 116: parley.conv.Event.contact_set:type_name -> parley.conv.SetContact
-	107, // 117: parley.conv.Event.message_deleted:type_name -> parley.conv.MessageRef
+	108, // 117: parley.conv.Event.message_deleted:type_name -> parley.conv.MessageRef
 	67,  // 118: parley.conv.Event.banned:type_name -> parley.conv.Banned
 	80,  // 119: parley.conv.Event.kind_set:type_name -> parley.conv.KindSet
-	111, // 120: parley.conv.Event.mail_planned:type_name -> parley.conv.MailPlanned
+	112, // 120: parley.conv.Event.mail_planned:type_name -> parley.conv.MailPlanned
 	66,  // 121: parley.conv.Event.mail:type_name -> parley.conv.Mail
 	33,  // 122: parley.conv.Event.delivery:type_name -> parley.conv.Delivery
 	15,  // 123: parley.conv.Event.original_kept:type_name -> parley.conv.Original
 	24,  // 124: parley.conv.Event.linked:type_name -> parley.conv.Link
 	81,  // 125: parley.conv.Event.unattended:type_name -> parley.conv.Unattended
-	82,  // 126: parley.conv.Event.silence_timed:type_name -> parley.conv.SilenceTimed
-	51,  // 127: parley.conv.Event.deleted:type_name -> parley.conv.Delete
-	52,  // 128: parley.conv.Event.restored:type_name -> parley.conv.Restore
-	53,  // 129: parley.conv.Event.erased:type_name -> parley.conv.Erase
-	21,  // 130: parley.conv.Event.customer_attributes_set:type_name -> parley.conv.CustomerAttributes
-	73,  // 131: parley.conv.Event.rule_scheduled:type_name -> parley.conv.RuleTimer
-	74,  // 132: parley.conv.Event.rule_acted:type_name -> parley.conv.RuleActed
-	78,  // 133: parley.conv.Event.targets_set:type_name -> parley.conv.TargetsSet
-	73,  // 134: parley.conv.RuleState.timers:type_name -> parley.conv.RuleTimer
-	126, // 135: parley.conv.RuleState.customer_attributes:type_name -> parley.centre.Value
-	12,  // 136: parley.conv.Clock.target:type_name -> parley.conv.Target
-	13,  // 137: parley.conv.Clock.result:type_name -> parley.conv.Result
-	76,  // 138: parley.conv.Targets.reply:type_name -> parley.conv.Clock
-	76,  // 139: parley.conv.Targets.resolution:type_name -> parley.conv.Clock
-	77,  // 140: parley.conv.TargetsSet.targets:type_name -> parley.conv.Targets
-	76,  // 141: parley.conv.TargetsSet.results:type_name -> parley.conv.Clock
-	125, // 142: parley.conv.Started.style:type_name -> parley.centre.Style
-	4,   // 143: parley.conv.Started.kind:type_name -> parley.conv.Kind
-	24,  // 144: parley.conv.Started.origin:type_name -> parley.conv.Link
-	5,   // 145: parley.conv.Started.channel:type_name -> parley.conv.Channel
-	4,   // 146: parley.conv.KindSet.kind:type_name -> parley.conv.Kind
-	125, // 147: parley.conv.KindSet.style:type_name -> parley.centre.Style
-	14,  // 148: parley.conv.Posted.attachments:type_name -> parley.conv.Attachment
-	30,  // 149: parley.conv.Posted.choices:type_name -> parley.conv.Choice
-	31,  // 150: parley.conv.Posted.from:type_name -> parley.conv.ExternalAddress
-	37,  // 151: parley.conv.Posted.people:type_name -> parley.conv.MailPeople
-	16,  // 152: parley.conv.Queued.rank:type_name -> parley.conv.Rank
-	85,  // 153: parley.conv.Queued.overflow:type_name -> parley.conv.Overflow
-	6,   // 154: parley.conv.OfferEnded.why:type_name -> parley.conv.OfferEnd
-	7,   // 155: parley.conv.Assigned.how:type_name -> parley.conv.How
-	7,   // 156: parley.conv.Seeking.how:type_name -> parley.conv.How
-	3,   // 157: parley.conv.Resolved.by:type_name -> parley.conv.CloseReason
-	3,   // 158: parley.conv.Closed.reason:type_name -> parley.conv.CloseReason
-	6,   // 159: parley.conv.Unassigned.why:type_name -> parley.conv.OfferEnd
-	0,   // 160: parley.conv.StatusSet.status:type_name -> parley.conv.Status
-	127, // 161: parley.conv.ActionRefused.action:type_name -> parley.act.Action
-	6,   // 162: parley.conv.InvitationEnded.why:type_name -> parley.conv.OfferEnd
-	6,   // 163: parley.conv.Left.why:type_name -> parley.conv.OfferEnd
-	121, // 164: parley.conv.Marks.of:type_name -> parley.conv.Marks.OfEntry
-	125, // 165: parley.conv.View.style:type_name -> parley.centre.Style
-	0,   // 166: parley.conv.View.status:type_name -> parley.conv.Status
-	1,   // 167: parley.conv.View.route:type_name -> parley.conv.Route
-	2,   // 168: parley.conv.View.activity:type_name -> parley.conv.Activity
-	3,   // 169: parley.conv.View.close_reason:type_name -> parley.conv.CloseReason
-	83,  // 170: parley.conv.View.last:type_name -> parley.conv.Posted
-	4,   // 171: parley.conv.View.kind:type_name -> parley.conv.Kind
-	24,  // 172: parley.conv.View.links:type_name -> parley.conv.Link
-	16,  // 173: parley.conv.View.rank:type_name -> parley.conv.Rank
-	115, // 174: parley.conv.View.marks:type_name -> parley.conv.Marks
-	126, // 175: parley.conv.View.attributes:type_name -> parley.centre.Value
-	5,   // 176: parley.conv.View.channel:type_name -> parley.conv.Channel
-	36,  // 177: parley.conv.View.messaging:type_name -> parley.conv.Messaging
-	109, // 178: parley.conv.View.invitations:type_name -> parley.conv.Invitation
-	28,  // 179: parley.conv.View.record:type_name -> parley.conv.Record
-	77,  // 180: parley.conv.View.targets:type_name -> parley.conv.Targets
-	125, // 181: parley.conv.State.style:type_name -> parley.centre.Style
-	4,   // 182: parley.conv.State.kind:type_name -> parley.conv.Kind
-	24,  // 183: parley.conv.State.links:type_name -> parley.conv.Link
-	0,   // 184: parley.conv.State.status:type_name -> parley.conv.Status
-	1,   // 185: parley.conv.State.route:type_name -> parley.conv.Route
-	2,   // 186: parley.conv.State.activity:type_name -> parley.conv.Activity
-	3,   // 187: parley.conv.State.reason:type_name -> parley.conv.CloseReason
-	16,  // 188: parley.conv.State.rank:type_name -> parley.conv.Rank
-	89,  // 189: parley.conv.State.seek:type_name -> parley.conv.Seeking
-	83,  // 190: parley.conv.State.last:type_name -> parley.conv.Posted
-	126, // 191: parley.conv.State.attributes:type_name -> parley.centre.Value
-	5,   // 192: parley.conv.State.channel:type_name -> parley.conv.Channel
-	36,  // 193: parley.conv.State.messaging:type_name -> parley.conv.Messaging
-	109, // 194: parley.conv.State.invitations:type_name -> parley.conv.Invitation
-	28,  // 195: parley.conv.State.record:type_name -> parley.conv.Record
-	119, // 196: parley.conv.State.mail:type_name -> parley.conv.MailLedger
-	77,  // 197: parley.conv.State.targets:type_name -> parley.conv.Targets
-	75,  // 198: parley.conv.State.rule_state:type_name -> parley.conv.RuleState
-	120, // 199: parley.conv.MailLedger.unsent:type_name -> parley.conv.MailRange
-	116, // 200: parley.conv.Marks.OfEntry.value:type_name -> parley.conv.Mark
-	201, // [201:201] is the sub-list for method output_type
-	201, // [201:201] is the sub-list for method input_type
-	201, // [201:201] is the sub-list for extension type_name
-	201, // [201:201] is the sub-list for extension extendee
-	0,   // [0:201] is the sub-list for field type_name
+	83,  // 126: parley.conv.Event.silence_timed:type_name -> parley.conv.SilenceTimed
+	82,  // 127: parley.conv.Event.unread_checked:type_name -> parley.conv.UnreadChecked
+	51,  // 128: parley.conv.Event.deleted:type_name -> parley.conv.Delete
+	52,  // 129: parley.conv.Event.restored:type_name -> parley.conv.Restore
+	53,  // 130: parley.conv.Event.erased:type_name -> parley.conv.Erase
+	21,  // 131: parley.conv.Event.customer_attributes_set:type_name -> parley.conv.CustomerAttributes
+	73,  // 132: parley.conv.Event.rule_scheduled:type_name -> parley.conv.RuleTimer
+	74,  // 133: parley.conv.Event.rule_acted:type_name -> parley.conv.RuleActed
+	78,  // 134: parley.conv.Event.targets_set:type_name -> parley.conv.TargetsSet
+	73,  // 135: parley.conv.RuleState.timers:type_name -> parley.conv.RuleTimer
+	127, // 136: parley.conv.RuleState.customer_attributes:type_name -> parley.centre.Value
+	12,  // 137: parley.conv.Clock.target:type_name -> parley.conv.Target
+	13,  // 138: parley.conv.Clock.result:type_name -> parley.conv.Result
+	76,  // 139: parley.conv.Targets.reply:type_name -> parley.conv.Clock
+	76,  // 140: parley.conv.Targets.resolution:type_name -> parley.conv.Clock
+	77,  // 141: parley.conv.TargetsSet.targets:type_name -> parley.conv.Targets
+	76,  // 142: parley.conv.TargetsSet.results:type_name -> parley.conv.Clock
+	126, // 143: parley.conv.Started.style:type_name -> parley.centre.Style
+	4,   // 144: parley.conv.Started.kind:type_name -> parley.conv.Kind
+	24,  // 145: parley.conv.Started.origin:type_name -> parley.conv.Link
+	5,   // 146: parley.conv.Started.channel:type_name -> parley.conv.Channel
+	4,   // 147: parley.conv.KindSet.kind:type_name -> parley.conv.Kind
+	126, // 148: parley.conv.KindSet.style:type_name -> parley.centre.Style
+	14,  // 149: parley.conv.Posted.attachments:type_name -> parley.conv.Attachment
+	30,  // 150: parley.conv.Posted.choices:type_name -> parley.conv.Choice
+	31,  // 151: parley.conv.Posted.from:type_name -> parley.conv.ExternalAddress
+	37,  // 152: parley.conv.Posted.people:type_name -> parley.conv.MailPeople
+	16,  // 153: parley.conv.Queued.rank:type_name -> parley.conv.Rank
+	86,  // 154: parley.conv.Queued.overflow:type_name -> parley.conv.Overflow
+	6,   // 155: parley.conv.OfferEnded.why:type_name -> parley.conv.OfferEnd
+	7,   // 156: parley.conv.Assigned.how:type_name -> parley.conv.How
+	7,   // 157: parley.conv.Seeking.how:type_name -> parley.conv.How
+	3,   // 158: parley.conv.Resolved.by:type_name -> parley.conv.CloseReason
+	3,   // 159: parley.conv.Closed.reason:type_name -> parley.conv.CloseReason
+	6,   // 160: parley.conv.Unassigned.why:type_name -> parley.conv.OfferEnd
+	0,   // 161: parley.conv.StatusSet.status:type_name -> parley.conv.Status
+	128, // 162: parley.conv.ActionRefused.action:type_name -> parley.act.Action
+	6,   // 163: parley.conv.InvitationEnded.why:type_name -> parley.conv.OfferEnd
+	6,   // 164: parley.conv.Left.why:type_name -> parley.conv.OfferEnd
+	122, // 165: parley.conv.Marks.of:type_name -> parley.conv.Marks.OfEntry
+	126, // 166: parley.conv.View.style:type_name -> parley.centre.Style
+	0,   // 167: parley.conv.View.status:type_name -> parley.conv.Status
+	1,   // 168: parley.conv.View.route:type_name -> parley.conv.Route
+	2,   // 169: parley.conv.View.activity:type_name -> parley.conv.Activity
+	3,   // 170: parley.conv.View.close_reason:type_name -> parley.conv.CloseReason
+	84,  // 171: parley.conv.View.last:type_name -> parley.conv.Posted
+	4,   // 172: parley.conv.View.kind:type_name -> parley.conv.Kind
+	24,  // 173: parley.conv.View.links:type_name -> parley.conv.Link
+	16,  // 174: parley.conv.View.rank:type_name -> parley.conv.Rank
+	116, // 175: parley.conv.View.marks:type_name -> parley.conv.Marks
+	127, // 176: parley.conv.View.attributes:type_name -> parley.centre.Value
+	5,   // 177: parley.conv.View.channel:type_name -> parley.conv.Channel
+	36,  // 178: parley.conv.View.messaging:type_name -> parley.conv.Messaging
+	110, // 179: parley.conv.View.invitations:type_name -> parley.conv.Invitation
+	28,  // 180: parley.conv.View.record:type_name -> parley.conv.Record
+	77,  // 181: parley.conv.View.targets:type_name -> parley.conv.Targets
+	126, // 182: parley.conv.State.style:type_name -> parley.centre.Style
+	4,   // 183: parley.conv.State.kind:type_name -> parley.conv.Kind
+	24,  // 184: parley.conv.State.links:type_name -> parley.conv.Link
+	0,   // 185: parley.conv.State.status:type_name -> parley.conv.Status
+	1,   // 186: parley.conv.State.route:type_name -> parley.conv.Route
+	2,   // 187: parley.conv.State.activity:type_name -> parley.conv.Activity
+	3,   // 188: parley.conv.State.reason:type_name -> parley.conv.CloseReason
+	16,  // 189: parley.conv.State.rank:type_name -> parley.conv.Rank
+	90,  // 190: parley.conv.State.seek:type_name -> parley.conv.Seeking
+	84,  // 191: parley.conv.State.last:type_name -> parley.conv.Posted
+	127, // 192: parley.conv.State.attributes:type_name -> parley.centre.Value
+	5,   // 193: parley.conv.State.channel:type_name -> parley.conv.Channel
+	36,  // 194: parley.conv.State.messaging:type_name -> parley.conv.Messaging
+	110, // 195: parley.conv.State.invitations:type_name -> parley.conv.Invitation
+	28,  // 196: parley.conv.State.record:type_name -> parley.conv.Record
+	120, // 197: parley.conv.State.mail:type_name -> parley.conv.MailLedger
+	77,  // 198: parley.conv.State.targets:type_name -> parley.conv.Targets
+	75,  // 199: parley.conv.State.rule_state:type_name -> parley.conv.RuleState
+	121, // 200: parley.conv.MailLedger.unsent:type_name -> parley.conv.MailRange
+	117, // 201: parley.conv.Marks.OfEntry.value:type_name -> parley.conv.Mark
+	202, // [202:202] is the sub-list for method output_type
+	202, // [202:202] is the sub-list for method input_type
+	202, // [202:202] is the sub-list for extension type_name
+	202, // [202:202] is the sub-list for extension extendee
+	0,   // [0:202] is the sub-list for field type_name
 }
 
 func init() { file_engine_msg_conv_conv_proto_init() }
@@ -12006,6 +12100,7 @@ func file_engine_msg_conv_conv_proto_init() {
 		(*Event_Linked)(nil),
 		(*Event_Unattended)(nil),
 		(*Event_SilenceTimed)(nil),
+		(*Event_UnreadChecked)(nil),
 		(*Event_Deleted)(nil),
 		(*Event_Restored)(nil),
 		(*Event_Erased)(nil),
@@ -12020,7 +12115,7 @@ func file_engine_msg_conv_conv_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_engine_msg_conv_conv_proto_rawDesc), len(file_engine_msg_conv_conv_proto_rawDesc)),
 			NumEnums:      14,
-			NumMessages:   108,
+			NumMessages:   109,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

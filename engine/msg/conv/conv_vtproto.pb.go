@@ -6232,6 +6232,33 @@ func (m *Event_TargetsSet) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 	}
 	return len(dAtA) - i, nil
 }
+func (m *Event_UnreadChecked) MarshalToVT(dAtA []byte) (int, error) {
+	size := m.SizeVT()
+	return m.MarshalToSizedBufferVT(dAtA[:size])
+}
+
+func (m *Event_UnreadChecked) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
+	i := len(dAtA)
+	if m.UnreadChecked != nil {
+		size, err := m.UnreadChecked.MarshalToSizedBufferVT(dAtA[:i])
+		if err != nil {
+			return 0, err
+		}
+		i -= size
+		i = protohelpers.EncodeVarint(dAtA, i, uint64(size))
+		i--
+		dAtA[i] = 0x3e
+		i--
+		dAtA[i] = 0xc2
+	} else {
+		i = protohelpers.EncodeVarint(dAtA, i, 0)
+		i--
+		dAtA[i] = 0x3e
+		i--
+		dAtA[i] = 0xc2
+	}
+	return len(dAtA) - i, nil
+}
 func (m *Event_Delivery) MarshalToVT(dAtA []byte) (int, error) {
 	size := m.SizeVT()
 	return m.MarshalToSizedBufferVT(dAtA[:size])
@@ -6970,6 +6997,49 @@ func (m *Unattended) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 	return len(dAtA) - i, nil
 }
 
+func (m *UnreadChecked) MarshalVT() (dAtA []byte, err error) {
+	if m == nil {
+		return nil, nil
+	}
+	size := m.SizeVT()
+	dAtA = make([]byte, size)
+	n, err := m.MarshalToSizedBufferVT(dAtA[:size])
+	if err != nil {
+		return nil, err
+	}
+	return dAtA[:n], nil
+}
+
+func (m *UnreadChecked) MarshalToVT(dAtA []byte) (int, error) {
+	size := m.SizeVT()
+	return m.MarshalToSizedBufferVT(dAtA[:size])
+}
+
+func (m *UnreadChecked) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
+	if m == nil {
+		return 0, nil
+	}
+	i := len(dAtA)
+	_ = i
+	var l int
+	_ = l
+	if m.unknownFields != nil {
+		i -= len(m.unknownFields)
+		copy(dAtA[i:], m.unknownFields)
+	}
+	if m.Unread {
+		i--
+		if m.Unread {
+			dAtA[i] = 1
+		} else {
+			dAtA[i] = 0
+		}
+		i--
+		dAtA[i] = 0x8
+	}
+	return len(dAtA) - i, nil
+}
+
 func (m *SilenceTimed) MarshalVT() (dAtA []byte, err error) {
 	if m == nil {
 		return nil, nil
@@ -7079,6 +7149,13 @@ func (m *Posted) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 			i--
 			dAtA[i] = 0x82
 		}
+	}
+	if m.UnreadAt != 0 {
+		i = protohelpers.EncodeVarint(dAtA, i, uint64(m.UnreadAt))
+		i--
+		dAtA[i] = 0x3e
+		i--
+		dAtA[i] = 0xc0
 	}
 	if m.SilentUntil != 0 {
 		i = protohelpers.EncodeVarint(dAtA, i, uint64(m.SilentUntil))
@@ -9780,6 +9857,20 @@ func (m *State) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 		dAtA[i] = 0x43
 		i--
 		dAtA[i] = 0xc2
+	}
+	if m.UnreadPub != 0 {
+		i = protohelpers.EncodeVarint(dAtA, i, uint64(m.UnreadPub))
+		i--
+		dAtA[i] = 0x3e
+		i--
+		dAtA[i] = 0xc8
+	}
+	if m.UnreadAt != 0 {
+		i = protohelpers.EncodeVarint(dAtA, i, uint64(m.UnreadAt))
+		i--
+		dAtA[i] = 0x3e
+		i--
+		dAtA[i] = 0xc0
 	}
 	if m.QueueByRule {
 		i--
@@ -13500,6 +13591,20 @@ func (m *Event_TargetsSet) SizeVT() (n int) {
 	}
 	return n
 }
+func (m *Event_UnreadChecked) SizeVT() (n int) {
+	if m == nil {
+		return 0
+	}
+	var l int
+	_ = l
+	if m.UnreadChecked != nil {
+		l = m.UnreadChecked.SizeVT()
+		n += 2 + l + protohelpers.SizeOfVarint(uint64(l))
+	} else {
+		n += 3
+	}
+	return n
+}
 func (m *Event_Delivery) SizeVT() (n int) {
 	if m == nil {
 		return 0
@@ -13805,6 +13910,19 @@ func (m *Unattended) SizeVT() (n int) {
 	return n
 }
 
+func (m *UnreadChecked) SizeVT() (n int) {
+	if m == nil {
+		return 0
+	}
+	var l int
+	_ = l
+	if m.Unread {
+		n += 2
+	}
+	n += len(m.unknownFields)
+	return n
+}
+
 func (m *SilenceTimed) SizeVT() (n int) {
 	if m == nil {
 		return 0
@@ -13883,6 +14001,9 @@ func (m *Posted) SizeVT() (n int) {
 	}
 	if m.SilentUntil != 0 {
 		n += 2 + protohelpers.SizeOfVarint(uint64(m.SilentUntil))
+	}
+	if m.UnreadAt != 0 {
+		n += 2 + protohelpers.SizeOfVarint(uint64(m.UnreadAt))
 	}
 	if len(m.Choices) > 0 {
 		for _, e := range m.Choices {
@@ -15177,6 +15298,12 @@ func (m *State) SizeVT() (n int) {
 	}
 	if m.QueueByRule {
 		n += 3
+	}
+	if m.UnreadAt != 0 {
+		n += 2 + protohelpers.SizeOfVarint(uint64(m.UnreadAt))
+	}
+	if m.UnreadPub != 0 {
+		n += 2 + protohelpers.SizeOfVarint(uint64(m.UnreadPub))
 	}
 	if m.Messaging != nil {
 		l = m.Messaging.SizeVT()
@@ -28213,6 +28340,47 @@ func (m *Event) UnmarshalVT(dAtA []byte) error {
 				m.Body = &Event_TargetsSet{TargetsSet: v}
 			}
 			iNdEx = postIndex
+		case 1000:
+			if wireType != 2 {
+				return fmt.Errorf("proto: wrong wireType = %d for field UnreadChecked", wireType)
+			}
+			var msglen int
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				msglen |= int(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+			if msglen < 0 {
+				return protohelpers.ErrInvalidLength
+			}
+			postIndex := iNdEx + msglen
+			if postIndex < 0 {
+				return protohelpers.ErrInvalidLength
+			}
+			if postIndex > l {
+				return io.ErrUnexpectedEOF
+			}
+			if oneof, ok := m.Body.(*Event_UnreadChecked); ok {
+				if err := oneof.UnreadChecked.UnmarshalVT(dAtA[iNdEx:postIndex]); err != nil {
+					return err
+				}
+			} else {
+				v := &UnreadChecked{}
+				if err := v.UnmarshalVT(dAtA[iNdEx:postIndex]); err != nil {
+					return err
+				}
+				m.Body = &Event_UnreadChecked{UnreadChecked: v}
+			}
+			iNdEx = postIndex
 		case 1080:
 			if wireType != 2 {
 				return fmt.Errorf("proto: wrong wireType = %d for field Delivery", wireType)
@@ -30205,6 +30373,77 @@ func (m *Unattended) UnmarshalVT(dAtA []byte) error {
 	}
 	return nil
 }
+func (m *UnreadChecked) UnmarshalVT(dAtA []byte) error {
+	l := len(dAtA)
+	iNdEx := 0
+	for iNdEx < l {
+		preIndex := iNdEx
+		var wire uint64
+		for shift := uint(0); ; shift += 7 {
+			if shift >= 64 {
+				return protohelpers.ErrIntOverflow
+			}
+			if iNdEx >= l {
+				return io.ErrUnexpectedEOF
+			}
+			b := dAtA[iNdEx]
+			iNdEx++
+			wire |= uint64(b&0x7F) << shift
+			if b < 0x80 {
+				break
+			}
+		}
+		fieldNum := int32(wire >> 3)
+		wireType := int(wire & 0x7)
+		if wireType == 4 {
+			return fmt.Errorf("proto: UnreadChecked: wiretype end group for non-group")
+		}
+		if fieldNum <= 0 {
+			return fmt.Errorf("proto: UnreadChecked: illegal tag %d (wire type %d)", fieldNum, wire)
+		}
+		switch fieldNum {
+		case 1:
+			if wireType != 0 {
+				return fmt.Errorf("proto: wrong wireType = %d for field Unread", wireType)
+			}
+			var v int
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				v |= int(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+			m.Unread = bool(v != 0)
+		default:
+			iNdEx = preIndex
+			skippy, err := protohelpers.Skip(dAtA[iNdEx:])
+			if err != nil {
+				return err
+			}
+			if (skippy < 0) || (iNdEx+skippy) < 0 {
+				return protohelpers.ErrInvalidLength
+			}
+			if (iNdEx + skippy) > l {
+				return io.ErrUnexpectedEOF
+			}
+			m.unknownFields = append(m.unknownFields, dAtA[iNdEx:iNdEx+skippy]...)
+			iNdEx += skippy
+		}
+	}
+
+	if iNdEx > l {
+		return io.ErrUnexpectedEOF
+	}
+	return nil
+}
 func (m *SilenceTimed) UnmarshalVT(dAtA []byte) error {
 	l := len(dAtA)
 	iNdEx := 0
@@ -30750,6 +30989,25 @@ func (m *Posted) UnmarshalVT(dAtA []byte) error {
 				b := dAtA[iNdEx]
 				iNdEx++
 				m.SilentUntil |= int64(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+		case 1000:
+			if wireType != 0 {
+				return fmt.Errorf("proto: wrong wireType = %d for field UnreadAt", wireType)
+			}
+			m.UnreadAt = 0
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				m.UnreadAt |= int64(b&0x7F) << shift
 				if b < 0x80 {
 					break
 				}
@@ -39334,6 +39592,44 @@ func (m *State) UnmarshalVT(dAtA []byte) error {
 				}
 			}
 			m.QueueByRule = bool(v != 0)
+		case 1000:
+			if wireType != 0 {
+				return fmt.Errorf("proto: wrong wireType = %d for field UnreadAt", wireType)
+			}
+			m.UnreadAt = 0
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				m.UnreadAt |= int64(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+		case 1001:
+			if wireType != 0 {
+				return fmt.Errorf("proto: wrong wireType = %d for field UnreadPub", wireType)
+			}
+			m.UnreadPub = 0
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				m.UnreadPub |= uint64(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
 		case 1080:
 			if wireType != 2 {
 				return fmt.Errorf("proto: wrong wireType = %d for field Messaging", wireType)
