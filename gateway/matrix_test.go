@@ -34,7 +34,8 @@ var allowed = map[string]string{
 	"put_channel": "d", "channels": "d", "receive": "d", "report_delivery": "d", "resend": "asd",
 	"original_mail": "asd", "set_aside_mails": "sd", "set_aside_original": "sd", "accept_mail": "sd", "erase_set_aside_mails": "sd", "accepted_senders": "sd", "remove_accepted_senders": "sd",
 	"pause_status": "d", "resume_outbound": "d",
-	"stream":      "asd",
+	"stream":  "asd",
+	"put_bot": "d", "bots": "d", "handover": "asd", "request_agent": "c",
 	"end_wrap_up": "asd", "offers": "sd",
 	"ban": "asd", "unban": "sd", "bans": "sd",
 	"push_key": "asd", "subscribe_push": "asd", "unsubscribe_push": "asd",
@@ -108,6 +109,10 @@ func bodyOf(cmd, conv, contact string) any {
 		return protocol.TestPanel{ID: id.Format(id.Panel, id.ID{1: 1})}
 	case "panel", "press_panel_button":
 		return protocol.OfPanel{ID: id.Format(id.Panel, id.ID{1: 1}), Conv: conv}
+	case "put_bot":
+		return protocol.Bot{Name: "Robin"} // without a URL, so that none is created
+	case "bots":
+		return protocol.Empty{}
 	case "set_skills":
 		return protocol.SetSkills{Conv: conv, Skills: []protocol.Requirement{}}
 	case "set_priority":

@@ -251,7 +251,7 @@ func TestReportsAreThoseOfTheLog(t *testing.T) {
 					for _, m := range report.Metrics {
 						for _, by := range []string{"", "queue", "agent", "style", "hour"} {
 							q := protocol.Report{Metric: m.Name, By: by, Since: since.UnixMilli(), Until: since.Add(30 * time.Minute).UnixMilli()}
-							if !m.Groups(service.Groups[by]) {
+							if !m.Groups(service.Groups[by]) || strings.HasPrefix(m.Name, "bot_") { // this centre has no bot, and commands are limited
 								continue
 							}
 							if by != "hour" {

@@ -13,7 +13,10 @@ import (
 	"pgregory.net/rapid"
 
 	"parley/engine/centre"
+	"parley/engine/event"
 	"parley/engine/id"
+	"parley/engine/msg/cfg"
+	"parley/engine/org"
 	"parley/gateway/protocol"
 )
 
@@ -51,6 +54,8 @@ func (d *settingsClient) read(o *centre.Object, self any) map[string]any {
 	return nil
 }
 
+var deskBot = id.ID{1: 51}
+
 func atDesk(t *testing.T, f func(d *settingsClient)) {
 	t.Helper()
 	inCentre(t, func(h *testCentre) {
@@ -62,6 +67,8 @@ func atDesk(t *testing.T, f func(d *settingsClient)) {
 				t.Fatalf("%s", answer.body)
 			}
 		}
+		bot := &centre.Integration{Id: deskBot.Bytes(), Name: "Robin", Url: "http://bot.test/", Kind: &centre.Integration_Bot{Bot: &centre.Bot{}}}
+		h.node.Do(event.System, org.Self, &cfg.Command{Body: &cfg.Command_PutIntegration{PutIntegration: bot}, Create: true})
 		f(d)
 	})
 }
@@ -138,6 +145,8 @@ func (d *settingsClient) reference(t *rapid.T, s *centre.Setting) any {
 		return d.config.Pools[0].ID
 	case id.Queue:
 		return rapid.SampledFrom(d.config.Queues).Draw(t, s.Name).ID
+	case id.Bot:
+		return id.Format(id.Bot, deskBot)
 	default:
 		return rapid.SampledFrom(d.config.Agents).Draw(t, s.Name).ID
 	}

@@ -7,6 +7,7 @@ import (
 	"parley/channel/messaging"
 	"parley/engine/channel"
 	"parley/engine/id"
+	"parley/integration/bot"
 )
 
 // handlers returns what executes the effects on other systems. All of them wait while a restored centre is paused.
@@ -15,6 +16,7 @@ func (n *Node) handlers() []actors.Handler {
 		n.sender.Handler(),
 		n.hooks.Handler(),
 		n.replies.Handler(),
+		(&bot.Bots{Hooks: n.hooks}).Handler(),
 	}
 	for i := range all {
 		all[i].Paused = n.Paused

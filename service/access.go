@@ -43,7 +43,7 @@ func (e *Env) conversation(ctx context.Context, c id.ID) (*conv.View, *protocol.
 // MayRead decides for every command, file and push whether somebody may read a conversation (docs/rules.md 2.5). It returns
 // nil, or not_found, which does not reveal that the conversation exists.
 //
-// Customers read their own ones, except internal tickets. For agents the view and the configuration decide in most cases. Otherwise it
+// Customers read their own ones, except internal tickets, and bots those that they have. For agents the view and the configuration decide in most cases. Otherwise it
 // reads the customer's open conversations and then the log, and may block. Errors: also those of the backend.
 func (e *Env) MayRead(ctx context.Context, who *Caller, v *conv.View) *protocol.Error {
 	return e.mayRead(ctx, who, v, func() (bool, *protocol.Error) {
@@ -60,6 +60,9 @@ func (e *Env) mayRead(ctx context.Context, who *Caller, v *conv.View, serving fu
 		return nil
 	}
 	sees := conversation.SeenBy(v, e.Backend.Config(), who.ID)
+	if who.Key.OfBot() {
+		sees = conversation.HasBot(v, who.ID) && e.Backend.Config().ActiveBot(who.ID) != nil
+	}
 	if v.DeletedAt != 0 && (!sees || e.Now().Sub(time.UnixMilli(v.DeletedAt)) >= conversation.RestoreWithin) {
 		return protocol.NewError(protocol.NotFound)
 	}
@@ -158,7 +161,7 @@ const hiddenWithin = 5 * time.Second
 // refuse ends a command that its entity refused. A caller who may not read the conversation gets not_found, because any other
 // refusal would reveal that it exists. This check may block, so it has its own goroutine.
 func (x *Exec) refuse(target id.Ref, a *actors.Answer, done Done) {
-	if target.Kind != id.Conversation || x.Caller.Role == Customer { // the conversation itself refuses other customers
+	if target.Kind != id.Conversation || x.Caller.Role == Customer || x.Caller.Key.OfBot() { // the conversation itself refuses other customers and bots
 		done(nil, x.refused(a))
 		return
 	}

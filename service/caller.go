@@ -52,6 +52,8 @@ func (c *Caller) Author() event.Author {
 	switch {
 	case c.Role == Customer:
 		return event.Customer(c.ID)
+	case c.Key.OfBot():
+		return event.Bot(c.ID)
 	case c.Key != nil:
 		return event.Program(c.ID)
 	}

@@ -108,6 +108,22 @@ func (c *Command) Run(ctx context.Context, x *Exec, body any, done Done) {
 	c.run(ctx, x, body, done)
 }
 
+// await executes an admitted command and waits for its answer.
+func (c *Command) await(ctx context.Context, x *Exec, body any) (any, *protocol.Error) {
+	type result struct {
+		ok  any
+		err *protocol.Error
+	}
+	done := make(chan result, 1)
+	c.Run(ctx, x, body, func(ok any, err *protocol.Error) { done <- result{ok, err} })
+	select {
+	case r := <-done:
+		return r.ok, r.err
+	case <-ctx.Done():
+		return nil, Fault(ctx.Err())
+	}
+}
+
 // plan is a command for an entity, and the conversion of its reply.
 type plan struct {
 	target id.Ref

@@ -158,6 +158,9 @@ func post(ctx context.Context, x *Exec, b *protocol.Send, note bool) (plan, *pro
 			r.fail("to")
 		}
 	}
+	if p.ReplyToSeq = b.ReplyToSeq; p.ReplyToSeq != 0 && !x.Caller.Key.OfBot() {
+		r.fail("reply_to_seq")
+	}
 	if len(b.Cc) > 0 {
 		p.People = &conv.MailPeople{Cc: b.Cc}
 		if x.Caller.Role == Customer || len(b.Cc) > conversation.MaxRecipients {

@@ -177,19 +177,8 @@ func (s *Sender) Ticket(ctx context.Context, key id.ID, name, subject string, p 
 
 // run executes a command of the table and waits for its answer.
 func (s *Sender) run(ctx context.Context, command string, key, customer id.ID, p *conv.Post, body any) (any, *protocol.Error) {
-	type result struct {
-		ok  any
-		err *protocol.Error
-	}
 	x := &Exec{Env: s.env, Caller: &Caller{Role: Customer, ID: customer, Inbox: s.inbox}, Key: key, inbound: p}
-	done := make(chan result, 1)
-	Find(command).Run(ctx, x, body, func(ok any, err *protocol.Error) { done <- result{ok, err} })
-	select {
-	case r := <-done:
-		return r.ok, r.err
-	case <-ctx.Done():
-		return nil, Fault(ctx.Err())
-	}
+	return Find(command).await(ctx, x, body)
 }
 
 // newPost returns the message of a command. That of a Sender also has the fields that only its channel can know.

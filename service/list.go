@@ -164,7 +164,7 @@ func (r *listReader) filter(k id.Kind, field, s string) []byte {
 func (r *listReader) principal(field, s string) []byte { return r.filter(principalKind(s), field, s) }
 
 func principalKind(s string) id.Kind {
-	for _, kind := range [...]id.Kind{id.APIKey, id.Rule} {
+	for _, kind := range [...]id.Kind{id.APIKey, id.Bot, id.Rule} {
 		if strings.HasPrefix(s, kind.Prefix()) {
 			return kind
 		}

@@ -2,6 +2,7 @@ package service
 
 import (
 	"slices"
+	"strings"
 
 	"parley/engine/centre"
 	"parley/gateway/protocol"
@@ -67,7 +68,7 @@ var (
 
 // integrationPermissions are the permissions of the tokens of bots and channels.
 var integrationPermissions = map[centre.KeyUse][]*Permission{
-	centre.KeyUse_OF_BOT: {},
+	centre.KeyUse_OF_BOT: {conversationRead, conversationReply, conversationLabel, conversationResolve, conversationAssign}, // for botCommands
 
 	centre.KeyUse_OF_CHANNEL: {channelUse},
 }
@@ -130,6 +131,8 @@ func (c *Caller) MayUpload() *protocol.Error {
 // Check returns the refusal of a caller who may not use the command at all.
 func (c *Command) Check(who *Caller) *protocol.Error {
 	switch {
+	case who.Key.OfBot() && !slices.Contains(botCommands, c.Name):
+		return protocol.NewError(protocol.Forbidden).Say("A bot can use only these commands: %s.", strings.Join(botCommands, ", "))
 	case who.Role == Customer && c.Customers, who.can(c.Needs), who.can(c.Or):
 		return nil
 	case who.Role < Agent || c.Needs == nil:

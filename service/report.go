@@ -19,6 +19,7 @@ import (
 // Groups are the values of by.
 var Groups = map[string]report.By{
 	"": report.By_NOTHING, "queue": report.By_QUEUE, "agent": report.By_AGENT, "topic": report.By_TOPIC, "label": report.By_LABEL, "style": report.By_STYLE, "hour": report.By_HOUR,
+	"reason": report.By_REASON,
 }
 
 var units = map[report.Unit]string{report.Count: "count", report.Duration: "duration", report.Share: "share", report.Messages: "messages"}

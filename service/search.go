@@ -246,7 +246,7 @@ func statusClause(text string) (*listing.Clause, *protocol.Error) {
 		c.Statuses = append(c.Statuses, conv.Status_NEW)
 	}
 	if len(c.Statuses) == 0 {
-		return nil, wrongQuery("no_status", text, "The status %q is not known. It is waiting, open, pending, on_hold, snoozed, resolved or closed.", text)
+		return nil, wrongQuery("no_status", text, "The status %q is not known. It is bot, waiting, open, pending, on_hold, snoozed, resolved or closed.", text)
 	}
 	return c, nil
 }

@@ -12,6 +12,7 @@ var Table = slices.Concat(customers, agents, banning, contacts, exports, describ
 	channels,
 	integrations,
 	webhooks,
+	bots,
 )
 
 // views are the commands that change what a session follows.

@@ -307,6 +307,7 @@ type Inbox struct {
 	ProactiveAfterMs  int64                  `protobuf:"varint,14,opt,name=proactive_after_ms,json=proactiveAfterMs,proto3" json:"proactive_after_ms,omitempty"`
 	ProactiveAgent    []byte                 `protobuf:"bytes,15,opt,name=proactive_agent,json=proactiveAgent,proto3" json:"proactive_agent,omitempty"`
 	PullOnly          bool                   `protobuf:"varint,70,opt,name=pull_only,json=pullOnly,proto3" json:"pull_only,omitempty"` // offered to nobody (F57)
+	Bot               []byte                 `protobuf:"bytes,1010,opt,name=bot,proto3" json:"bot,omitempty"`                          // answers before an agent does (F25)
 	VerifiedOnly      bool                   `protobuf:"varint,40,opt,name=verified_only,json=verifiedOnly,proto3" json:"verified_only,omitempty"`
 	Form              []string               `protobuf:"bytes,50,rep,name=form,proto3" json:"form,omitempty"`
 	FormRequired      []string               `protobuf:"bytes,51,rep,name=form_required,json=formRequired,proto3" json:"form_required,omitempty"`
@@ -489,6 +490,13 @@ func (x *Inbox) GetPullOnly() bool {
 		return x.PullOnly
 	}
 	return false
+}
+
+func (x *Inbox) GetBot() []byte {
+	if x != nil {
+		return x.Bot
+	}
+	return nil
 }
 
 func (x *Inbox) GetVerifiedOnly() bool {
@@ -3122,7 +3130,7 @@ var File_engine_centre_centre_proto protoreflect.FileDescriptor
 
 const file_engine_centre_centre_proto_rawDesc = "" +
 	"\n" +
-	"\x1aengine/centre/centre.proto\x12\rparley.centre\"\xda\r\n" +
+	"\x1aengine/centre/centre.proto\x12\rparley.centre\"\xed\r\n" +
 	"\x05Inbox\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\fR\x02id\x12\x12\n" +
 	"\x04name\x18\x02 \x01(\tR\x04name\x12*\n" +
@@ -3140,7 +3148,8 @@ const file_engine_centre_centre_proto_rawDesc = "" +
 	"\x0fproactive_pages\x18\r \x03(\tR\x0eproactivePages\x12,\n" +
 	"\x12proactive_after_ms\x18\x0e \x01(\x03R\x10proactiveAfterMs\x12'\n" +
 	"\x0fproactive_agent\x18\x0f \x01(\fR\x0eproactiveAgent\x12\x1b\n" +
-	"\tpull_only\x18F \x01(\bR\bpullOnly\x12#\n" +
+	"\tpull_only\x18F \x01(\bR\bpullOnly\x12\x11\n" +
+	"\x03bot\x18\xf2\a \x01(\fR\x03bot\x12#\n" +
 	"\rverified_only\x18( \x01(\bR\fverifiedOnly\x12\x12\n" +
 	"\x04form\x182 \x03(\tR\x04form\x12#\n" +
 	"\rform_required\x183 \x03(\tR\fformRequired\x12,\n" +

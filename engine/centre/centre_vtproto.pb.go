@@ -50,6 +50,15 @@ func (m *Inbox) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 		i -= len(m.unknownFields)
 		copy(dAtA[i:], m.unknownFields)
 	}
+	if len(m.Bot) > 0 {
+		i -= len(m.Bot)
+		copy(dAtA[i:], m.Bot)
+		i = protohelpers.EncodeVarint(dAtA, i, uint64(len(m.Bot)))
+		i--
+		dAtA[i] = 0x3f
+		i--
+		dAtA[i] = 0x92
+	}
 	if m.CloseMessagingMs != 0 {
 		i = protohelpers.EncodeVarint(dAtA, i, uint64(m.CloseMessagingMs))
 		i--
@@ -2918,6 +2927,10 @@ func (m *Inbox) SizeVT() (n int) {
 	if m.CloseMessagingMs != 0 {
 		n += 2 + protohelpers.SizeOfVarint(uint64(m.CloseMessagingMs))
 	}
+	l = len(m.Bot)
+	if l > 0 {
+		n += 2 + l + protohelpers.SizeOfVarint(uint64(l))
+	}
 	n += len(m.unknownFields)
 	return n
 }
@@ -5295,6 +5308,40 @@ func (m *Inbox) UnmarshalVT(dAtA []byte) error {
 					break
 				}
 			}
+		case 1010:
+			if wireType != 2 {
+				return fmt.Errorf("proto: wrong wireType = %d for field Bot", wireType)
+			}
+			var byteLen int
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				byteLen |= int(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+			if byteLen < 0 {
+				return protohelpers.ErrInvalidLength
+			}
+			postIndex := iNdEx + byteLen
+			if postIndex < 0 {
+				return protohelpers.ErrInvalidLength
+			}
+			if postIndex > l {
+				return io.ErrUnexpectedEOF
+			}
+			m.Bot = append(m.Bot[:0], dAtA[iNdEx:postIndex]...)
+			if m.Bot == nil {
+				m.Bot = []byte{}
+			}
+			iNdEx = postIndex
 		default:
 			iNdEx = preIndex
 			skippy, err := protohelpers.Skip(dAtA[iNdEx:])

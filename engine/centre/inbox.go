@@ -32,6 +32,8 @@ var Inboxes = Object{Kind: "inbox", ID: id.Inbox, Type: "InboxConfig", Doc: "Inb
 		{"messaging", "Messaging", "Goes on for days, answers may take time"},
 	}, Section: "work", Label: "Style", Doc: "How long a conversation lives once it is resolved.", TakesEffect: nextConversation},
 	{Name: "queue", Type: Reference, Refers: id.Queue, Must: true, Section: "work", Label: "Queue", Doc: "Queue in which the conversations of this inbox wait.", TakesEffect: nextConversation},
+	{Name: "bot", Type: Reference, Since: 4, Refers: id.Bot, None: "none",
+		Section: "work", Label: "Bot", Doc: "Answers new conversations first, and hands them over to the queue. It gets no tickets.", TakesEffect: nextConversation},
 	{Name: "pull_only", Type: Flag, Since: 3,
 		Section: "work", Label: "Only picking by hand", Doc: "Conversations of this inbox are offered to nobody: they wait unassigned until an agent picks them.", TakesEffect: nextConversation},
 	{Name: "anonymous", Type: Flag,

@@ -317,6 +317,7 @@ func (x *Webhook) GetStoppedWhy() string {
 // Bot answers customers before an agent does.
 type Bot struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
+	TimeoutMs     int64                  `protobuf:"varint,1,opt,name=timeout_ms,json=timeoutMs,proto3" json:"timeout_ms,omitempty"` // in which it has to answer a message; 0 = default
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -349,6 +350,13 @@ func (x *Bot) ProtoReflect() protoreflect.Message {
 // Deprecated: Use Bot.ProtoReflect.Descriptor instead.
 func (*Bot) Descriptor() ([]byte, []int) {
 	return file_engine_centre_integration_proto_rawDescGZIP(), []int{3}
+}
+
+func (x *Bot) GetTimeoutMs() int64 {
+	if x != nil {
+		return x.TimeoutMs
+	}
+	return 0
 }
 
 // Connector links an inbox to a messaging channel.
@@ -554,8 +562,10 @@ const file_engine_centre_integration_proto_rawDesc = "" +
 	"\n" +
 	"stopped_at\x18\x03 \x01(\x03R\tstoppedAt\x12\x1f\n" +
 	"\vstopped_why\x18\x04 \x01(\tR\n" +
-	"stoppedWhy\"\x05\n" +
-	"\x03Bot\"v\n" +
+	"stoppedWhy\"$\n" +
+	"\x03Bot\x12\x1d\n" +
+	"\n" +
+	"timeout_ms\x18\x01 \x01(\x03R\ttimeoutMs\"v\n" +
 	"\tConnector\x12\x14\n" +
 	"\x05inbox\x18\x01 \x01(\fR\x05inbox\x12\x12\n" +
 	"\x04kind\x18\x02 \x01(\tR\x04kind\x12?\n" +

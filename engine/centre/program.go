@@ -13,9 +13,9 @@ var APIKeys = Object{Kind: "api_key", ID: id.APIKey, Since: 4}
 // Valid reports whether the key exists and is not revoked. The service checks its expiry.
 func (k *APIKey) Valid() bool { return k != nil && k.RevokedAt == 0 }
 
-// Covers reports whether the key is valid for the conversations of a queue.
+// Covers reports whether the key is valid for the conversations of a queue. That of a bot is valid for none.
 func (k *APIKey) Covers(queue id.ID) bool {
-	return k.Valid() && (len(k.Queues) == 0 || slices.ContainsFunc(k.Queues, func(q []byte) bool { return id.FromBytes(q) == queue }))
+	return k.Valid() && !k.OfBot() && (len(k.Queues) == 0 || slices.ContainsFunc(k.Queues, func(q []byte) bool { return id.FromBytes(q) == queue }))
 }
 
 // Principal returns the name, role and access of an agent or of a program's API key, or nil if the id is neither. A program is a member
@@ -43,9 +43,11 @@ func (c *Config) Staff(by event.Author) *Agent {
 	return nil
 }
 
-// Author returns the agent, the program or the rule that an id belongs to. Events and commands name them by their id alone.
+// Author returns the agent, the program, the bot or the rule that an id belongs to. Events and commands name them by their id alone.
 func (c *Config) Author(i id.ID) event.Author {
 	switch {
+	case c.APIKeys[i].OfBot():
+		return event.Bot(i)
 	case c.APIKeys[i] != nil:
 		return event.Program(i)
 	case c.Rules[i] != nil:

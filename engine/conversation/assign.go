@@ -99,7 +99,7 @@ func (d *draft) mayForce(who *centre.Agent, asked bool) bool {
 	return asked && d.supervises(who) || d.env.Config.Queue(d.home()).GetPullBeyondLimit()
 }
 
-// reopen assigns a resolved, parked or waiting conversation to the sender (T19). Only a supervisor may take it from another agent. It
+// reopen assigns a resolved, parked or waiting conversation, or that of a bot, to the sender (T19). Only a supervisor may take it from another agent. It
 // undoes a resolution that has not taken effect; the owner stays. A program has no conversations, so one that it reopens is routed as
 // when the customer writes again.
 //
@@ -115,6 +115,8 @@ func (d *draft) reopen(who *centre.Agent) error {
 		d.emit(&conv.Event{Body: &conv.Event_ResolveCancelled{ResolveCancelled: &conv.ResolveCancelled{}}})
 		d.answer()
 		return nil
+	case program && d.withBot():
+		return d.handOverByStaff(&conv.HandOver{})
 	case program:
 		if d.status == conv.Status_RESOLVED || d.parked() {
 			d.comeBack(&conv.Reopened{})
@@ -160,6 +162,8 @@ func (d *draft) unassign(who *centre.Agent) error {
 		return ErrNotMember
 	case d.status == conv.Status_NEW:
 		return nil // it is in the queue, or is being added to it
+	case d.withBot():
+		return d.handOverByStaff(&conv.HandOver{})
 	case !owner.IsZero() && owner != d.in.By.ID && !d.leads(who):
 		return ErrNotOwner.With(&conv.Reply{Agent: owner.Bytes()})
 	}
@@ -186,7 +190,7 @@ func (d *draft) giveTo(queue id.ID) {
 // mayTransfer checks whether the sender may transfer the conversation: whoever may handle it while it waits, otherwise the assignee and
 // supervisors.
 func (d *draft) mayTransfer(who *centre.Agent) error {
-	waits := d.status == conv.Status_NEW
+	waits := d.status == conv.Status_NEW || d.withBot()
 	switch {
 	case d.ended():
 		return ErrEnded
@@ -215,6 +219,8 @@ func (d *draft) transfer(who *centre.Agent, c *conv.Transfer) error {
 	switch {
 	case queue.IsZero():
 		return entity.Invalid("queue")
+	case d.withBot():
+		return d.handOverByStaff(&conv.HandOver{Summary: c.Note, Queue: c.Queue})
 	case !c.Anyway && queue != d.queue && contains(d.transfers, queue):
 		return ErrLoop
 	}

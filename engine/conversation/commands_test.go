@@ -12,6 +12,7 @@ import (
 	"parley/engine/msg/conv"
 	"parley/engine/msg/ctc"
 	"parley/engine/msg/era"
+	"parley/engine/msg/hook"
 	"parley/engine/msg/que"
 )
 
@@ -160,6 +161,8 @@ func effectName(e entity.Send) string {
 		}
 	case *ctc.Command:
 		return fmt.Sprintf("%T", c.Body)[len("*ctc.Command_"):] + " to contact"
+	case *hook.Delivery:
+		return "Delivery"
 	case *entity.Erase:
 		return "entity.Erase to erasure"
 	case *era.Command:

@@ -23,6 +23,7 @@ func (s *State) Decide(in entity.Input, env *entity.Env) (entity.Outcome, error)
 	d.planMail()
 	d.settleUnread()
 	d.tellLinked(s.status)
+	d.tellBot(&s.core)
 	return d.out, nil
 }
 
@@ -46,6 +47,8 @@ func (d *draft) decide() error {
 		return entity.ErrUnknownEntity
 	case d.in.By.IsCustomer():
 		return d.customer(cmd)
+	case d.in.By.IsBot():
+		return d.botCommand(cmd)
 	case d.in.By.IsStaff():
 		return d.agent(cmd)
 	}
@@ -73,6 +76,8 @@ func (d *draft) customer(cmd *conv.Command) error {
 	switch c := cmd.Body.(type) {
 	case *conv.Command_End:
 		return d.end()
+	case *conv.Command_HandOver:
+		return d.requestAgent()
 	case *conv.Command_Live:
 		return d.becomeLive(c.Live)
 	case *conv.Command_Rate:
@@ -128,6 +133,8 @@ func (d *draft) agent(cmd *conv.Command) error {
 		return d.unassign(who)
 	case *conv.Command_Transfer:
 		return d.transfer(who, c.Transfer)
+	case *conv.Command_HandOver:
+		return d.handOverByHand(who, c.HandOver)
 	case *conv.Command_Invite:
 		return d.invite(who, c.Invite)
 	case *conv.Command_Leave:

@@ -90,7 +90,8 @@ func public(e *conv.Event) bool {
 	case *conv.Event_Mail:
 		return b.Mail.ByCustomer
 	case *conv.Event_Started, *conv.Event_Assigned, *conv.Event_Unassigned, *conv.Event_Resolved,
-		*conv.Event_Reopened, *conv.Event_Closed, *conv.Event_Rated, *conv.Event_Joined, *conv.Event_Left, *conv.Event_KindSet:
+		*conv.Event_Reopened, *conv.Event_Closed, *conv.Event_Rated, *conv.Event_Joined, *conv.Event_Left, *conv.Event_KindSet,
+		*conv.Event_BotAssigned, *conv.Event_HandedOver:
 		return true
 	}
 	return false

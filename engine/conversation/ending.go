@@ -124,8 +124,9 @@ func (d *draft) closeAfter() time.Duration {
 	return d.env.Config.Inbox(d.inbox).CloseAfter(d.style)
 }
 
-// asksSurvey reports whether the customer is asked for a rating: the inbox has ratings, an agent has written, and there is
-// no rating yet (F22, F39). A messaging channel has no form for it.
+// asksSurvey reports whether the customer is asked for a rating: the inbox has ratings, an agent or the bot that has the conversation
+// has written, and there is no rating yet (F22, F39). A messaging channel has no form for it.
 func (d *draft) asksSurvey() bool {
-	return d.answered && d.score == 0 && !d.muted && d.messaging == nil && d.env.Config.Inbox(d.inbox).GetRating()
+	written := d.answered || d.withBot() && d.bot.Wrote
+	return written && d.score == 0 && !d.muted && d.messaging == nil && d.env.Config.Inbox(d.inbox).GetRating()
 }

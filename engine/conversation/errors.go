@@ -19,6 +19,11 @@ var (
 	ErrDeleteOver     = entity.Refuse("delete_over", "a message can be deleted by its author for 15 minutes")
 	ErrTooManyDeleted = entity.Refuse("too_many_deleted", "more than 1,000 deleted messages in one conversation")
 
+	ErrNoBot     = entity.Refuse("no_bot", "the inbox has no active bot, or the conversation is a ticket")
+	ErrBotDone   = entity.Refuse("not_with_bot", "the conversation was handed over or has ended")
+	ErrOvertaken = entity.Refuse("overtaken", "the conversation has a newer message than the one that is answered")
+	ErrBotFloods = entity.Refuse("too_many_bot_messages", "20 messages of a bot since the customer last wrote")
+
 	ErrSnooze = entity.Refuse("snooze_invalid", "a conversation is snoozed until a time in the future, at most a year ahead")
 
 	ErrTaken        = entity.Refuse("taken", "somebody else has the conversation")

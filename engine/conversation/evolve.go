@@ -37,7 +37,7 @@ func (c *core) apply(e *event.Event) {
 	if !ok {
 		return // erased
 	}
-	at := e.At.UnixMilli()
+	at, withBot := e.At.UnixMilli(), c.withBot()
 	if c.ruleState != nil {
 		c.noteCause(body, e.By)
 	}
@@ -46,6 +46,13 @@ func (c *core) apply(e *event.Event) {
 		c.applyStarted(b.Started, at)
 	case *conv.Event_Posted:
 		c.applyPosted(b.Posted, e, at)
+		if withBot {
+			c.applyBotStatus(b.Posted, e, at)
+		}
+	case *conv.Event_BotAssigned:
+		c.applyBotAssigned(b.BotAssigned, at)
+	case *conv.Event_HandedOver:
+		c.applyHandedOver(b.HandedOver, at)
 	case *conv.Event_ContactSet:
 		c.applyContactSet(b.ContactSet)
 	case *conv.Event_Linked:
@@ -81,6 +88,9 @@ func (c *core) apply(e *event.Event) {
 		c.applyStatus(body, e.By.ID, at)
 		c.applySession(body)
 		c.applyInvitation(body)
+	}
+	if withBot && !c.withBot() {
+		c.changeBot(func(s *conv.BotState) { s.Until = e.Seq })
 	}
 	if c.status != conv.Status_OPEN || c.unansweredSince != 0 || body.GetAssigned() != nil { // an agent has to write next
 		c.silentUntil, c.reminded = 0, false
@@ -259,6 +269,9 @@ func (c *core) applyPosted(b *conv.Posted, e *event.Event, at int64) {
 	}
 	if e.By.IsStaff() {
 		c.last.by = e.By.ID
+	}
+	if e.By.IsBot() {
+		return
 	}
 	c.answered = true
 	if !e.By.IsProgram() { // its message may be automatic, so an agent still owes the reply

@@ -37,6 +37,10 @@ func Differ(a, b *State) string {
 		return fmt.Sprintf("messaging: %v and %v", x.messaging, y.messaging)
 	}
 	x.messaging, y.messaging = nil, nil
+	if !proto.Equal(x.bot, y.bot) {
+		return fmt.Sprintf("bot: %v and %v", x.bot, y.bot)
+	}
+	x.bot, y.bot = nil, nil
 	if len(x.labels)+len(y.labels) == 0 { // empty or nil
 		x.labels, y.labels = nil, nil
 	}
@@ -105,7 +109,7 @@ func slowest(c *core) int64 {
 		all = append(all, t.At)
 	}
 	all = append(all, c.deliveryDeadline())
-	all = append(all, c.targetDeadline())
+	all = append(all, c.targetDeadline(), c.botDeadline())
 	for _, i := range c.invitations {
 		all = append(all, i.Until)
 	}

@@ -150,11 +150,15 @@ func (d *draft) render(text string) string {
 	if template.Plain(text) {
 		return text
 	}
-	plain := func(s string) string { return strings.ReplaceAll(s, mentionMark, "@ "+mentionMark[1:]) } // a mention gives access
 	return clip(template.Render(text, template.Values{
-		Language: d.language, Customer: plain(d.name), Email: plain(d.email), Number: strconv.FormatUint(d.number, 10),
+		Language: d.language, Customer: withoutMentions(d.name), Email: withoutMentions(d.email), Number: strconv.FormatUint(d.number, 10),
 		Agent: d.env.Config.Agent(d.presentOrLastAgent()).GetName(), Queue: d.env.Config.Queue(d.queue).GetName(),
 	}), MaxText)
+}
+
+// withoutMentions breaks the mentions in a text that a customer may have chosen, because a mention gives access.
+func withoutMentions(s string) string {
+	return strings.ReplaceAll(s, mentionMark, "@ "+mentionMark[1:])
 }
 
 // copyCustomerAttributes records the attributes of the customer that rules test, if they have changed.

@@ -55,6 +55,7 @@ type fields struct {
 	snoozedUntil    int64
 	snoozeEndedAt   int64
 	messaging       *conv.Messaging
+	bot             *conv.BotState
 	invitations     []*conv.Invitation
 	transfers       []id.ID
 	deleted         []uint64
@@ -153,6 +154,7 @@ func (f *fields) toState() *conv.State {
 		SnoozeEndedAt:   f.snoozeEndedAt,
 		Channel:         f.channel,
 		Messaging:       f.messaging,
+		Bot:             f.bot,
 		Muted:           f.muted,
 		Invitations:     f.invitations,
 		Transfers:       id.ListBytes(f.transfers),
@@ -238,6 +240,7 @@ func (f *fields) fromState(m *conv.State) {
 	f.snoozeEndedAt = m.SnoozeEndedAt
 	f.channel = m.Channel
 	f.messaging = m.Messaging
+	f.bot = m.Bot
 	f.muted = m.Muted
 	f.invitations = m.Invitations
 	f.transfers = id.ListFromBytes(m.Transfers)
@@ -313,6 +316,7 @@ func (f *fields) toView(earlier *conv.View) *conv.View {
 		SnoozeEndedAt:   f.snoozeEndedAt,
 		Channel:         f.channel,
 		Messaging:       f.messaging,
+		Bot:             f.bot,
 		Muted:           f.muted,
 		Invitations:     f.invitations,
 		Transfers:       id.ListBytes(f.transfers),
@@ -380,6 +384,7 @@ func (f *fields) fromView(m *conv.View) {
 	f.snoozeEndedAt = m.SnoozeEndedAt
 	f.channel = m.Channel
 	f.messaging = m.Messaging
+	f.bot = m.Bot
 	f.muted = m.Muted
 	f.invitations = m.Invitations
 	f.transfers = id.ListFromBytes(m.Transfers)

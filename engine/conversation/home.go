@@ -57,9 +57,9 @@ func (d *draft) serves(agent id.ID) bool {
 }
 
 // leads reports whether the sender may act in conversations of other agents: a supervisor, an administrator or a program, in the
-// queues whose conversations they see, and every rule.
+// queues whose conversations they see, every rule, and the bot that botCommand has admitted.
 func (d *draft) leads(a *centre.Agent) bool {
-	return d.in.By.IsRule() || (a.Leads() || d.in.By.IsProgram()) && d.seen(d.env.Config, d.in.By.ID)
+	return d.in.By.IsRule() || d.in.By.IsBot() || (a.Leads() || d.in.By.IsProgram()) && d.seen(d.env.Config, d.in.By.ID)
 }
 
 // supervises reports whether the sender leads the conversation with the role of a supervisor, which a program need not have.

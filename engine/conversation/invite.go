@@ -105,6 +105,8 @@ func (d *draft) mayAsk(agent id.ID) error {
 	switch {
 	case d.env.ClusterVersion < 3:
 		return entity.ErrClusterVersion
+	case d.withBot(): // the sender opens it first
+		return ErrNotOwner
 	case agent == d.in.By.ID:
 		return ErrOneself
 	case a == nil || a.Deactivated:
@@ -141,7 +143,7 @@ func (d *draft) askColleague(agent id.ID, ask *agt.Reserve) error {
 // asked records the invitation when the agent's entity has granted the reservation. If the conversation has changed meanwhile, it is
 // refused, and the reservation ends when the agent's entity asks about it (holds).
 //
-// Errors: ErrEnded, ErrTaken with who has it, ErrInvited.
+// Errors: ErrEnded, ErrTaken with who has it, ErrNotOwner if a bot has it, ErrInvited.
 func (d *draft) asked(a *entity.Answered, ask *agt.Reserve) error {
 	r, agent, by := idOf(ask.R), a.Effect.Target.ID, d.env.Config.Author(idOf(ask.By))
 	if a.Code != "" || d.invitation(r) != nil {
@@ -152,6 +154,8 @@ func (d *draft) asked(a *entity.Answered, ask *agt.Reserve) error {
 		return ErrEnded
 	case agent == d.assignee():
 		return ErrTaken.With(&conv.Reply{Agent: agent.Bytes()})
+	case d.withBot():
+		return ErrNotOwner
 	case d.invited(agent) != nil || contains(d.notHeld, r):
 		return ErrInvited
 	}

@@ -39,6 +39,10 @@ func (d *draft) customerPost(p *conv.Post) error {
 	d.reposition()
 	switch {
 	case d.muted:
+	case (d.withBot() || d.endedWithBot()) && d.asksForAgent(p):
+		return d.requestAgent()
+	case d.withBot() && d.env.Config.ActiveBot(idOf(d.bot.Id)) == nil:
+		d.botFailed(conv.Handover_HANDOVER_DISABLED)
 	case d.status == conv.Status_RESOLVED || d.parked():
 		d.comeBack(&conv.Reopened{ByCustomer: true})
 	case d.lost:
@@ -72,7 +76,7 @@ func (d *draft) moved(a *entity.Answered) error {
 	return nil
 }
 
-// agentPost handles an agent's message or note. The assignee, invited agents and programs write to the customer. Members and supervisors write notes,
+// agentPost handles an agent's message or note. The assignee, invited agents, programs and the bot write to the customer. Members and supervisors write notes,
 // also after the end of the conversation (F43).
 //
 // Errors: what CheckPost returns, ErrNotOwner, ErrNotMember, ErrEnded, those of checkWhisper, checkChoices and copiesOf.
@@ -80,7 +84,7 @@ func (d *draft) agentPost(who *centre.Agent, p *conv.Post) error {
 	if err := CheckPost(p); err != nil {
 		return err
 	}
-	me, program := d.in.By.ID, d.in.By.IsProgram()
+	me, program := d.in.By.ID, d.in.By.IsProgram() || d.in.By.IsBot()
 	switch {
 	case (p.Note || program) && !d.mayNote(who):
 		return ErrNotMember
@@ -137,13 +141,15 @@ func (d *draft) checkWhisper(who *centre.Agent, p *conv.Post) error {
 }
 
 // ReadsNote reports whether an agent who may read the conversation may read an event. A note to one agent is for that agent, its author and
-// supervisors. An agent who is only invited reads no note but that of the invitation.
+// supervisors. An agent who is only invited reads no note but that of the invitation, and a bot only its own.
 func ReadsNote(e *event.Event, v *conv.View, reader id.ID, config *centre.Config) bool {
 	m, _ := e.Body.(*conv.Event)
 	to := idOf(m.GetPosted().GetTo())
 	switch {
 	case !m.GetPosted().GetNote() || to == reader || e.By.IsStaff() && e.By.ID == reader:
 		return true
+	case config.APIKeys[reader].OfBot():
+		return false
 	case OnlyInvited(v, config, reader):
 		return e.Seq == Invited(v, reader).NoteSeq
 	}

@@ -11,6 +11,7 @@ import (
 	"parley/engine/msg/agt"
 	"parley/engine/msg/conv"
 	"parley/engine/msg/ctc"
+	"parley/engine/msg/hook"
 	"parley/engine/msg/que"
 )
 
@@ -51,6 +52,9 @@ func (d *draft) assignTo(a *conv.Assigned, queue id.ID) {
 	queued, oldOwner, oldR, had := d.queuedN, d.owner, d.r, d.assignee()
 	if d.route == conv.Route_OFFERED {
 		d.endOffer(conv.OfferEnd_SUPERSEDED)
+	}
+	if d.withBot() {
+		d.takeFromBot(idOf(a.By))
 	}
 	if d.status == conv.Status_RESOLVED {
 		d.emit(&conv.Event{Body: &conv.Event_Reopened{Reopened: &conv.Reopened{Resolved: d.env.ClusterVersion >= 3}}})
@@ -114,11 +118,15 @@ func (d *draft) ownerBack(agent id.ID) error {
 }
 
 // comeBack reopens a conversation for its customer, or at the end of a snooze. It returns to its last agent, or, when another
-// queue serves it by now, to the head of that queue.
+// queue serves it by now, to the head of that queue. One that has ended with a bot returns to the bot when its customer writes.
 func (d *draft) comeBack(why *conv.Reopened) {
-	home := d.home()
+	home, message, toBot := d.home(), d.seq, why.ByCustomer && d.endedWithBot()
 	why.Resolved = d.status == conv.Status_RESOLVED && d.env.ClusterVersion >= 3
 	d.emit(&conv.Event{Body: &conv.Event_Reopened{Reopened: why}})
+	if bot := d.inboxBot(); toBot && bot != nil {
+		d.giveToBot(bot, &conv.BotAssigned{From: message})
+		return
+	}
 	d.returns = true
 	if home != d.queue {
 		d.enqueue(enqueueOptions{head: d.wasServed(), queue: home})
@@ -159,6 +167,8 @@ func ignoresDone(s entity.Send) bool {
 		return c.GetConfirm() != nil || c.GetRelease() != nil
 	case *ctc.Command:
 		return c.GetEnded() != nil
+	case *hook.Delivery:
+		return true
 	}
 	return false
 }
@@ -181,6 +191,8 @@ func (d *draft) verdict(a *entity.Answered) error {
 		} else if c := cmp.Or(body.GetCheck(), body.GetEnqueue().GetCheck()); c != nil {
 			d.overflowVerdict(a, c)
 		}
+	case *hook.Delivery:
+		d.botVerdict(a, body)
 	case *conv.Delivery:
 		d.deliveryVerdict(a, body)
 	case *conv.Mail:

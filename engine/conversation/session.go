@@ -55,8 +55,13 @@ func (d *draft) graceOver() {
 	}
 	d.emit(&conv.Event{Body: &conv.Event_CustomerLeft{CustomerLeft: &conv.CustomerLeft{}}})
 	if abandoned {
-		d.send(id.Queue, d.queue, &que.Command{Body: &que.Command_Abandon{Abandon: &que.Abandon{SinceMs: d.rank.SinceMs}}})
+		d.askToAbandon()
 	}
+}
+
+// askToAbandon asks the queue whether the wait of a customer who has left may end.
+func (d *draft) askToAbandon() {
+	d.send(id.Queue, d.queue, &que.Command{Body: &que.Command_Abandon{Abandon: &que.Abandon{SinceMs: d.rank.SinceMs}}})
 }
 
 // abandonVerdict closes a conversation that still waits, and whose customer is gone or has waited too long, unless its queue keeps

@@ -12,7 +12,7 @@ import (
 	"parley/engine/msg/conv"
 )
 
-// start begins a conversation in the queue, with its first message, in one batch (T2). A repeated start gets the same
+// start begins a conversation with its bot or in the queue, with its first message, in one batch (T1, T2). A repeated start gets the same
 // answer.
 //
 // Errors: what CheckPost returns, ErrUnknownInbox, entity.ErrForbidden, entity.ErrInvalid.
@@ -64,6 +64,9 @@ func (d *draft) start(c *conv.Start) error {
 	}
 	d.emitAs(&conv.Event{Body: &conv.Event_Started{Started: started}}, by, id.ID{})
 	d.emitAs(d.fromCustomer(c.Message), by, key)
+	if bot := d.inboxBot(); bot != nil && len(started.ProactiveAgent) == 0 { // a customer who answers an agent expects a person (T5)
+		d.giveToBot(bot, &conv.BotAssigned{From: d.seq, LastAgent: c.LastAgent})
+	}
 	d.noteForward(c.Message)
 	d.recordForm(c.Attributes, c.Form, by)
 	d.copyCustomerAttributes(c.CustomerAttributes)
@@ -73,12 +76,13 @@ func (d *draft) start(c *conv.Start) error {
 	d.starting = started
 	d.automate()
 	d.starting = nil
-	if !d.ticket() && !messaging { // only the chat shows it
+	// Only the chat shows the greeting. A bot greets by itself, but a chat without a form has shown the greeting before.
+	if !d.ticket() && !messaging && (!d.withBot() || inbox.NoForm) {
 		started.Greeting = d.render(cmp.Or(d.env.Config.Queue(d.queue).GetGreeting(), inbox.GetGreeting()))
 	}
 	d.requireAtStart(inbox)
 	switch assignee := idOf(c.Created.GetAssignee()); {
-	case d.ended():
+	case d.ended(), d.withBot():
 	case !assignee.IsZero():
 		d.endSeek("taken")
 		d.leaveWith(assignee, by)

@@ -109,6 +109,8 @@ func Type() entity.Type {
 			"original_kept":  4,
 			"skills_set":     4,
 
+			"bot_assigned": 4, "handed_over": 4,
+
 			"rule_scheduled": 4, "rule_acted": 4, "customer_attributes_set": 4, "targets_set": 4,
 		}),
 		Redact:      redact,
@@ -131,7 +133,7 @@ func (s *State) Wake() time.Time {
 
 func (c *core) deadline() int64 {
 	var first int64
-	for _, d := range [...]int64{c.unreadAt, c.offerUntil, c.search.until, c.returnUntil, c.waitDeadline(), c.reviewDeadline(), c.graceUntil, c.closeAt, c.resolveAt, c.snoozedUntil, c.invitationUntil(), c.mail.due, c.deliveryDeadline(), c.replyDeadline(), c.silenceDeadline(), c.eraseDeadline(), c.ruleDeadline(), c.targetDeadline()} {
+	for _, d := range [...]int64{c.unreadAt, c.offerUntil, c.search.until, c.returnUntil, c.waitDeadline(), c.reviewDeadline(), c.graceUntil, c.closeAt, c.resolveAt, c.snoozedUntil, c.invitationUntil(), c.mail.due, c.deliveryDeadline(), c.replyDeadline(), c.silenceDeadline(), c.botDeadline(), c.eraseDeadline(), c.ruleDeadline(), c.targetDeadline()} {
 		if d != 0 && (first == 0 || d < first) {
 			first = d
 		}

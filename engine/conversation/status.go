@@ -24,16 +24,18 @@ func (d *draft) assignee() id.ID {
 	return d.owner
 }
 
-// setStatus sets one of the statuses that people choose. Open and resolved are those of reopen and resolve. The others release
+// setStatus sets one of the statuses that people choose. Open and resolved are those of reopen and resolve, and bot is returnToBot. The others release
 // the agent's capacity (T12); setting the present one again changes only the end of a snooze.
 //
-// Errors: those of reopen and resolve, ErrEnded, ErrNotOwner, ErrSnooze, entity.ErrInvalid, entity.ErrClusterVersion.
+// Errors: those of reopen, resolve and returnToBot, ErrEnded, ErrNotOwner, ErrSnooze, entity.ErrInvalid, entity.ErrClusterVersion.
 func (d *draft) setStatus(who *centre.Agent, c *conv.SetStatus) error {
 	end, ok := centre.SnoozeEnd(c.Until, d.env.LocalTime())
 	if !ok || c.Until != "" && c.Status != conv.Status_SNOOZED {
 		return entity.Invalid("until")
 	}
 	switch c.Status {
+	case conv.Status_BOT:
+		return d.returnToBot(who)
 	case conv.Status_OPEN:
 		return d.reopen(who)
 	case conv.Status_RESOLVED:
@@ -47,7 +49,7 @@ func (d *draft) setStatus(who *centre.Agent, c *conv.SetStatus) error {
 		return entity.ErrClusterVersion
 	case d.ended():
 		return ErrEnded
-	case d.status == conv.Status_NEW || d.assignee() != d.in.By.ID && !d.leads(who):
+	case d.status == conv.Status_NEW || d.withBot() || d.assignee() != d.in.By.ID && !d.leads(who):
 		return ErrNotOwner.With(&conv.Reply{Agent: d.assignee().Bytes()})
 	case !end.IsZero() && (!end.After(d.env.Now) || end.After(d.env.Now.Add(centre.MaxSnooze))):
 		return ErrSnooze

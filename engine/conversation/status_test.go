@@ -253,7 +253,7 @@ func TestWhoMayPark(t *testing.T) {
 
 func TestStatusesThatNobodyChooses(t *testing.T) {
 	k := opened(t, centre.Style_LIVE)
-	for _, s := range []conv.Status{conv.Status_STATUS_UNSET, conv.Status_BOT, conv.Status_NEW, conv.Status_CLOSED} {
+	for _, s := range []conv.Status{conv.Status_STATUS_UNSET, conv.Status_NEW, conv.Status_CLOSED} {
 		if _, err := k.try(event.Agent(ana), setStatus(s, "")); !errors.Is(err, entity.ErrInvalid) {
 			t.Errorf("%v: %v", s, err)
 		}

@@ -30,9 +30,10 @@ type Clock struct {
 // Clocks returns the targets for the next reply and for the resolution. zone finds a time zone by its name.
 //
 // A target of a policy runs from the customer's message or the start, except in the status pending. The reply target of a queue runs only while
-// an agent has a live conversation, and that for the first reply not before the assignment (T20).
+// an agent has a live conversation, and that for the first reply not before the assignment (T20). No clock runs while a bot has it, and all begin at
+// the handover (T6).
 func Clocks(v *conv.View, c *centre.Config, zone func(string) *time.Location) (reply, resolution Clock) {
-	if Ended(v) {
+	if Ended(v) || v.Status == conv.Status_BOT {
 		return reply, resolution
 	}
 	q, policy := c.Queue(idOf(v.Queue)), c.ActiveRules().Rule(idOf(v.Targets.GetPolicy())).Stored()
@@ -71,7 +72,7 @@ func Clocks(v *conv.View, c *centre.Config, zone func(string) *time.Location) (r
 		}
 		reply = clock(target, since, from, ofPolicy, ofQueue)
 	}
-	began := max(v.StartedAt, v.ReopenedAt)
+	began := max(v.StartedAt, v.ReopenedAt, v.Bot.GetHandedOverAt())
 	return reply, clock(conv.Target_RESOLUTION, began, began, policy.GetResolveMs(), q.ResolveTarget())
 }
 
@@ -104,10 +105,10 @@ func (d *draft) settleTargets() bool {
 		}
 		now := &conv.Targets{Policy: d.policy(set), Pauses: d.pauses(), Reply: was.GetReply()}
 		reply, resolution := Clocks(&conv.View{
-			Queue: d.queue[:], Status: d.status, Kind: d.kind, Answered: d.answered, Targets: now,
+			Queue: d.queue[:], Status: d.status, Kind: d.kind, Answered: d.answered, Targets: now, Bot: d.bot,
 			StartedAt: d.startedAt, ReopenedAt: d.reopenedAt, AssignedAt: d.assignedAt, UnansweredSince: d.unansweredSince,
 		}, d.env.Config, d.env.Location)
-		now.Reply = d.advance(was.GetReply(), reply, d.unansweredSince == 0 && !d.lastByCustomer, change)
+		now.Reply = d.advance(was.GetReply(), reply, d.unansweredSince == 0 && !d.lastByCustomer && !d.lastByBot(), change)
 		now.Resolution = d.advance(was.GetResolution(), resolution, d.ended() && (d.answered || d.assignedAt != 0), change)
 		change.Targets = now
 	}

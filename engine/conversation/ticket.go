@@ -28,7 +28,7 @@ func (d *draft) becomeTicket(c *conv.Ticket) error {
 		return entity.ErrClusterVersion
 	case d.ended():
 		return ErrEnded
-	case !d.ticket() && d.status != conv.Status_NEW:
+	case !d.ticket() && d.status != conv.Status_NEW && !d.withBot():
 		return ErrAnswered
 	}
 	if said {
@@ -37,6 +37,9 @@ func (d *draft) becomeTicket(c *conv.Ticket) error {
 		}
 	}
 	by := event.Customer(d.contact)
+	if d.withBot() {
+		d.leaveBot(conv.Handover_HANDOVER_CUSTOMER, by)
+	}
 	switch {
 	case !d.ticket():
 		if said {

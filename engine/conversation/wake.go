@@ -10,7 +10,7 @@ import (
 )
 
 // deadlines is the number of deadlines that a state can have. One wake-up handles each of them at most twice.
-const deadlines = 18 + maxInvitations
+const deadlines = 19 + maxInvitations
 
 // wake handles all deadlines that have passed, the earliest first. Each step clears its deadline or ends the conversation;
 // the bound only limits the effect of a mistake in a rule.
@@ -53,6 +53,9 @@ func (d *draft) renewDeadlines() {
 	if d.env.TooFar(d.silentUntil, q.InactiveAfter()) {
 		d.retimeSilence()
 	}
+	if d.withBot() && d.env.TooFar(d.botDeadline(), d.botWait()) {
+		d.botWaitOver()
+	}
 	d.renewRuleTimers()
 	if until := d.invitationUntil(); d.env.TooFar(until, inviteFor) {
 		d.invitationOver(until)
@@ -91,6 +94,8 @@ func (d *draft) expire(due int64) {
 		d.replyOver()
 	case d.silenceDeadline():
 		d.silenceOver()
+	case d.botDeadline():
+		d.botWaitOver()
 	case d.eraseDeadline():
 		d.erase(conv.EraseWhy_DELETED_BEFORE)
 		d.register(conv.EraseWhy_DELETED_BEFORE, nil)

@@ -33,7 +33,7 @@ type Event struct {
 	Erased  string
 }
 
-// Author is who caused an event: a customer, an agent, a program, a rule, an entity or the system. The zero value is nobody.
+// Author is who caused an event: a customer, an agent, a program, a bot, a rule, an entity or the system. The zero value is nobody.
 type Author struct {
 	Kind Actor_Kind
 	ID   id.ID
@@ -57,6 +57,9 @@ func Agent(agent id.ID) Author { return Author{Kind: Actor_AGENT, ID: agent} }
 // Program is the holder of an API key as an actor.
 func Program(key id.ID) Author { return Author{Kind: Actor_PROGRAM, ID: key} }
 
+// Bot is a bot as an actor.
+func Bot(bot id.ID) Author { return Author{Kind: Actor_BOT, ID: bot} }
+
 // Rule is a rule as an actor.
 func Rule(rule id.ID) Author { return Author{Kind: Actor_RULE, ID: rule} }
 
@@ -72,14 +75,17 @@ func (a Author) IsAgent() bool { return a.Kind == Actor_AGENT }
 // IsProgram reports whether a program acts with an API key.
 func (a Author) IsProgram() bool { return a.Kind == Actor_PROGRAM }
 
+// IsBot reports whether a bot acts.
+func (a Author) IsBot() bool { return a.Kind == Actor_BOT }
+
 // IsRule reports whether a rule acts.
 func (a Author) IsRule() bool { return a.Kind == Actor_RULE }
 
 // IsAutomatic reports whether a rule or a timer acts. Their messages answer nothing.
 func (a Author) IsAutomatic() bool { return a.IsRule() || a.Kind == Actor_SYSTEM }
 
-// IsStaff reports whether the author acts for the centre: an agent, a program or a rule.
-func (a Author) IsStaff() bool { return a.IsAgent() || a.IsProgram() || a.IsRule() }
+// IsStaff reports whether the author acts for the centre: an agent, a program, a bot or a rule.
+func (a Author) IsStaff() bool { return a.IsAgent() || a.IsProgram() || a.IsBot() || a.IsRule() }
 
 // ErrBroken is returned for bytes that are not an event.
 var ErrBroken = errors.New("event: broken encoding")

@@ -99,9 +99,9 @@ func Owner(v *conv.View) []byte {
 	return v.GetAgent()
 }
 
-// Abandoned reports whether a conversation ended before an agent had it. Tickets are never abandoned.
+// Abandoned reports whether a conversation ended before an agent had it. Tickets are never abandoned, nor are those that end with a bot.
 func Abandoned(v *conv.View) bool {
-	return conversation.Ended(v) && v.GetAssignedAt() == 0 && v.GetKind() == conv.Kind_KIND_LIVE
+	return conversation.Ended(v) && v.GetAssignedAt() == 0 && v.GetKind() == conv.Kind_KIND_LIVE && conversation.BotOf(v).IsZero()
 }
 
 // Due returns the earliest target of a conversation in unix seconds; 0 = none.

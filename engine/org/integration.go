@@ -55,6 +55,9 @@ func (m *Machine) validIntegration(i *centre.Integration) error {
 	if i.GetConnector() != nil {
 		return m.validConnector(i)
 	}
+	if i.GetBot() != nil {
+		return validBot(i)
+	}
 	if w := i.GetWebhook(); w != nil && len(w.Events) == 0 {
 		return entity.Invalid("events")
 	}

@@ -105,6 +105,9 @@ func (m *Machine) validInbox(i *centre.Inbox) error {
 		!m.knows(slices.Concat(i.TicketForm, i.TicketRequired), ofTicket, old.GetTicketForm(), old.GetTicketRequired()) {
 		return ErrUnknownReference
 	}
+	if m.integrations[id.FromBytes(i.Bot)].GetDeleted() && !bytes.Equal(i.Bot, old.GetBot()) {
+		return ErrUnknownReference
+	}
 	if !centre.ValidTopics(i.Topics) {
 		return entity.Invalid("topics")
 	}
@@ -208,6 +211,8 @@ func (m *Machine) refers(s *centre.Setting, to []byte) bool {
 		return m.pools[i] != nil || len(m.pools) == 0 && i == firstPool
 	case s.Refers == id.Queue:
 		return m.queues[i] != nil
+	case s.Refers == id.Bot: // validInbox refuses a deleted one that is new to the inbox
+		return m.integrations[i].GetBot() != nil
 	default:
 		return m.agents[i] != nil
 	}

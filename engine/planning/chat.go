@@ -43,7 +43,7 @@ type Chat struct {
 }
 
 // Record reads a chat from its events, for a period that ends at until. It returns nil for a ticket, and for a conversation whose first
-// queue the viewer does not see or that an agent began. The texts of a chat that the viewer may not read any more are left out.
+// queue the viewer does not see, that an agent began, or that has ended with a bot. The texts of a chat that the viewer may not read any more are left out.
 func Record(events []event.Event, sees func(queue id.ID) bool, until, now time.Time) *Chat {
 	r := recorder{Chat: &Chat{}, paused: true}
 	readable := true
@@ -68,7 +68,7 @@ func Record(events []event.Event, sees func(queue id.ID) bool, until, now time.T
 		readable = readable && body.GetDeleted() == nil
 		r.record(e, body)
 	}
-	if r.queue.IsZero() && !r.assigned && r.actual.end == automatic {
+	if r.queue.IsZero() && !r.assigned && !r.withBot && r.actual.end == automatic {
 		r.queue = r.startedIn
 	}
 	if r.queue.IsZero() || !sees(r.queue) {
@@ -112,6 +112,7 @@ type recorder struct {
 	ended     bool // it is resolved or closed
 	assigned  bool // an agent has had it
 	paused    bool // it waits for an agent
+	withBot   bool // a bot has it, or had it when it ended
 	last      time.Time
 	elapsed   time.Duration // from the last step until last, without pauses
 	offeredAt time.Time     // zero = no offer is open
@@ -141,9 +142,19 @@ func (r *recorder) record(e *event.Event, body *conv.Event) {
 		switch {
 		case e.Seq == 2 && b.Posted.Text != "":
 			r.start.Message = &conv.Post{Text: b.Posted.Text, Via: b.Posted.Via}
-		case !b.Posted.Note && (e.By.IsCustomer() || e.By.IsAgent()):
+		case !b.Posted.Note && !r.withBot && (e.By.IsCustomer() || e.By.IsAgent()):
 			r.step(post, e.By.IsCustomer())
 		}
+	case *conv.Event_BotAssigned:
+		if r.open {
+			r.step(resolve, false)
+		}
+		r.open, r.withBot = false, true
+	case *conv.Event_HandedOver:
+		if r.withBot = false; r.queue.IsZero() {
+			r.at = e.At
+		}
+		r.step(post, true)
 	case *conv.Event_Offered:
 		r.offeredAt = e.At
 	case *conv.Event_Invited:
@@ -161,7 +172,7 @@ func (r *recorder) record(e *event.Event, body *conv.Event) {
 		if !r.offeredAt.IsZero() {
 			r.answers = append(r.answers, simulation.Answer{After: e.At.Sub(r.offeredAt)})
 		}
-		r.assigned, r.open, r.paused, r.offeredAt = true, true, false, time.Time{}
+		r.assigned, r.open, r.paused, r.withBot, r.offeredAt = true, true, false, false, time.Time{}
 	case *conv.Event_Transferred:
 		if e.By.IsStaff() && !e.By.IsRule() && !r.paused {
 			r.step(&conv.Command{Body: &conv.Command_Transfer{Transfer: &conv.Transfer{Queue: b.Transferred.Queue, Anyway: true}}}, false)
@@ -187,7 +198,7 @@ func (r *recorder) record(e *event.Event, body *conv.Event) {
 			r.releasedByRule(resolve)
 		case r.open:
 			r.step(resolve, false)
-		case !r.assigned && !r.ended && body.GetClosed().GetReason() != conv.CloseReason_MAX_WAIT:
+		case !r.assigned && !r.ended && !r.withBot && body.GetClosed().GetReason() != conv.CloseReason_MAX_WAIT:
 			r.gaveUp = true
 		}
 		r.open, r.ended = false, true

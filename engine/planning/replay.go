@@ -138,7 +138,7 @@ func (p *Period) presence(c *centre.Config) (changes []simulation.PresenceChange
 }
 
 // withoutManualWork returns a configuration without the settings that ask for what simulated agents cannot do: picking a conversation,
-// filling in attributes, and naming the reason of a break.
+// filling in attributes, and naming the reason of a break. It has no bots either, because a recorded chat begins at its handover.
 func withoutManualWork(c *centre.Config) *centre.Config {
 	copied := *c
 	copied.Queues, copied.Inboxes = maps.Clone(c.Queues), maps.Clone(c.Inboxes)
@@ -149,7 +149,7 @@ func withoutManualWork(c *centre.Config) *centre.Config {
 	}
 	for i, inbox := range c.Inboxes {
 		inbox = proto.CloneOf(inbox)
-		inbox.PullOnly = false
+		inbox.PullOnly, inbox.Bot = false, nil
 		copied.Inboxes[i] = inbox
 	}
 	if c.Settings != nil {

@@ -2,7 +2,6 @@ package queue
 
 import (
 	"parley/engine/entity"
-	"parley/engine/event"
 	"parley/engine/id"
 	"parley/engine/msg/que"
 	"parley/engine/routing"
@@ -20,7 +19,7 @@ func (m *Machine) Decide(in entity.Input, env *entity.Env) (entity.Outcome, erro
 	if !ok {
 		return entity.Outcome{}, entity.ErrUnknownCommand
 	}
-	if in.By.IsCustomer() || in.By.IsStaff() || in.By.Kind == event.Actor_BOT {
+	if in.By.IsCustomer() || in.By.IsStaff() {
 		return entity.Outcome{}, entity.ErrForbidden
 	}
 	switch c := cmd.Body.(type) {

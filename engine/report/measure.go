@@ -117,6 +117,11 @@ func (m *measuring) apply(body *conv.Event, by event.Author) bool {
 			m.Wrote = append(slices.Clip(m.Wrote), by.ID.Bytes())
 		}
 		m.respond(by.ID)
+	case *conv.Event_BotAssigned:
+		m.botAssigned(b.BotAssigned)
+	case *conv.Event_HandedOver:
+		m.add(Kind_BOT_HANDED_OVER, int64(b.HandedOver.Why)).Agent = b.HandedOver.Bot
+		m.Bot, m.Began, m.Uncounted, m.Responded, m.Asked = nil, m.at, m.pub, false, 0
 	case *conv.Event_RuleActed:
 		m.add(Kind_RULE_ACTED, 0).Agent = b.RuleActed.Rule
 	case *conv.Event_TargetsSet:
@@ -130,22 +135,33 @@ func (m *measuring) apply(body *conv.Event, by event.Author) bool {
 		if m.Ended {
 			return false
 		}
+		if why := body.GetResolved().GetBy(); m.Bot != nil && endsWithBot(why) {
+			m.add(Kind_BOT_RESOLVED, int64(why)).Agent = m.Bot
+		}
 		m.end(by)
 	case *conv.Event_Reopened:
 		if !m.Ended {
 			return false // it was parked
 		}
-		m.add(Kind_REOPENED, 0)
-		m.Ended, m.Began = false, m.at
+		if m.Bot == nil {
+			m.add(Kind_REOPENED, 0)
+		}
+		m.Ended, m.Began, m.Bot = false, m.at, nil
 		if b.Reopened.ByCustomer {
 			m.Responded, m.Asked = false, m.at
 		}
 	case *conv.Event_Rated:
 		if m.RatedAt == 0 {
 			m.RatedAt, m.RatedSeq = m.at, m.seq
+			if len(m.Wrote) == 0 {
+				m.RatedBot = m.Bot
+			}
 		}
 		r := m.add(Kind_RATED, int64(b.Rated.Score))
 		r.At, r.Seq, r.Wrote = m.RatedAt, m.RatedSeq, m.Wrote
+		if m.RatedBot != nil {
+			r.Kind, r.Agent, r.Wrote = Kind_BOT_RATED, m.RatedBot, nil
+		}
 	default:
 		return false
 	}
@@ -194,6 +210,15 @@ func (m *measuring) assigned(b *conv.Assigned) {
 	m.ask()
 }
 
+// botAssigned ends the part of the agents, if they return the conversation. Nothing counts for them until the handover.
+func (m *measuring) botAssigned(b *conv.BotAssigned) {
+	if b.Returned {
+		m.release()
+		m.measureEnd()
+	}
+	m.Bot, m.Queued, m.Asked = b.Bot, 0, 0
+}
+
 // transferred counts a transfer for the agent who had the conversation.
 func (m *measuring) transferred() {
 	if t := m.add(Kind_TRANSFERRED, 0); m.Held == 0 {
@@ -231,9 +256,14 @@ func (m *measuring) end(by event.Author) {
 	if m.Queued != 0 && !m.Ticket && !(by.IsProgram() && m.ProgramReplied) {
 		m.add(Kind_ABANDONED, m.at-m.Queued)
 	}
-	if m.Answered {
-		m.add(Kind_ENDED, m.at-m.Began).Messages = int64(m.pub - m.Uncounted)
-	}
+	m.measureEnd()
 	m.Uncounted = m.pub
 	m.Ended, m.Queued, m.Asked, m.Responded = true, 0, 0, true
+}
+
+// measureEnd measures the time and the messages of a conversation that an agent has had, unless a bot has it.
+func (m *measuring) measureEnd() {
+	if m.Answered && m.Bot == nil {
+		m.add(Kind_ENDED, m.at-m.Began).Messages = int64(m.pub - m.Uncounted)
+	}
 }

@@ -42,7 +42,7 @@ var Metrics = []*Metric{
 	{Name: "handling", Unit: Duration, counts: Kind_HELD,
 		Means: "how long an agent had a conversation, until it ended, was parked, was transferred or went back to the queue. Each time counts by itself"},
 	{Name: "resolution", Unit: Duration, counts: Kind_ENDED,
-		Means: "time from the start of a conversation, or its last reopening, to its end. Conversations that no agent had do not count"},
+		Means: "time from the start of a conversation, or its last reopening, to its end. Conversations that no agent had do not count, nor does the time with a bot"},
 	{Name: "messages", Unit: Messages, counts: Kind_ENDED,
 		Means: "messages of the customer and the agents from the start of a conversation to its end, and again if it is reopened. Notes do not count, nor do conversations that no agent had"},
 	{Name: "reopened", Unit: Share, counts: Kind_REOPENED, of: []Kind{Kind_ENDED},
@@ -59,6 +59,12 @@ var Metrics = []*Metric{
 		Means: "questions that a suggested article has solved, as a share of these and all conversations that began. A question counts in the queue of its inbox"},
 	{Name: "program_replies", Unit: Count, counts: Kind_PROGRAM_REPLIED,
 		Means: "messages that programs sent to customers with an API key. They count for no agent. By agent: the program that sent them"},
+	{Name: "bot_resolved", Unit: Share, counts: Kind_BOT_RESOLVED, of: []Kind{Kind_BOT_RESOLVED, Kind_BOT_HANDED_OVER},
+		Means: "conversations that ended with a bot, as a share of these and the handovers. One that is reopened counts again. By reason: the bot resolved it, the customer ended it, or the customer did not answer. By agent: the bot"},
+	{Name: "bot_handovers", Unit: Count, counts: Kind_BOT_HANDED_OVER,
+		Means: "how often conversations went from a bot to a queue or an agent. By reason: who asked for it, or what was wrong with the bot. By agent: the bot"},
+	{Name: "bot_satisfaction", Unit: Share, counts: Kind_BOT_RATED, good: 3, of: []Kind{Kind_BOT_RATED},
+		Means: "good ratings as a share of all, of conversations that ended with a bot and in which no agent wrote. They count in no other figure. By agent: the bot"},
 	{Name: "first_reply_target", Unit: Share, counts: Kind_FIRST_REPLY_TARGET, good: 1, of: []Kind{Kind_FIRST_REPLY_TARGET},
 		Means: "first replies within their target, as a share of these and the targets that were missed. It is measured while the centre has a service level policy"},
 	{Name: "next_reply_target", Unit: Share, counts: Kind_NEXT_REPLY_TARGET, good: 1, of: []Kind{Kind_NEXT_REPLY_TARGET},
@@ -90,6 +96,9 @@ func Find(name string) *Metric {
 func (m *Metric) Groups(by By) bool {
 	if m == Occupancy {
 		return by == By_NOTHING || by == By_QUEUE || by == By_AGENT || by == By_HOUR
+	}
+	if by == By_REASON {
+		return reasons[m.counts] != nil
 	}
 	if m.counts == Kind_SOLVED {
 		return by == By_NOTHING || by == By_QUEUE || by == By_HOUR

@@ -47,6 +47,8 @@ func Recount(events []event.Event) (out []*Measurement, labels []id.ID) {
 			if m := add(Kind_TRANSFERRED, 0); h.heldSince(i) < 0 {
 				m.Agent = nil
 			}
+		case b.GetHandedOver() != nil:
+			add(Kind_BOT_HANDED_OVER, int64(b.GetHandedOver().Why)).Agent = b.GetHandedOver().Bot
 		case b.GetRuleActed() != nil:
 			add(Kind_RULE_ACTED, 0).Agent = b.GetRuleActed().Rule
 		case b.GetTargetsSet() != nil:
@@ -62,20 +64,24 @@ func Recount(events []event.Event) (out []*Measurement, labels []id.ID) {
 					m.Agent = nil
 				}
 			}
-		case b.GetUnassigned() != nil, b.GetStatusSet() != nil, h.ends(i):
+		case b.GetUnassigned() != nil, b.GetStatusSet() != nil, h.ends(i), h.returnsToBot(i):
 			if from := h.heldSince(i); from >= 0 {
 				add(Kind_HELD, h.between(from, i))
 			}
-			if !h.ends(i) || h.ended(i) {
+			if !h.returnsToBot(i) && (!h.ends(i) || h.ended(i)) {
 				continue
 			}
-			if from := h.waitsSince(i); from >= 0 && chat && !(h[i].By.IsProgram() && h.last(i, h.programReplies) >= 0) {
+			if why := b.GetResolved().GetBy(); h.bot(i) != nil && endsWithBot(why) {
+				add(Kind_BOT_RESOLVED, int64(why)).Agent = h.bot(i)
+			}
+			if from := h.waitsSince(i); from >= 0 && chat && h.ends(i) && !(h[i].By.IsProgram() && h.last(i, h.programReplies) >= 0) {
 				add(Kind_ABANDONED, h.between(from, i))
 			}
-			if h.last(i, h.assigns) >= 0 {
-				add(Kind_ENDED, h.between(h.last(i, func(n int) bool { return h.body(n).GetStarted() != nil || h.reopens(n) }), i)).Messages = h.messages(i)
+			if h.last(i, h.assigns) >= 0 && h.bot(i) == nil {
+				began := h.last(i, func(n int) bool { return h.body(n).GetStarted() != nil || h.reopens(n) || h.handsOver(n) })
+				add(Kind_ENDED, h.between(began, i)).Messages = h.messages(i)
 			}
-		case h.reopens(i):
+		case h.reopens(i) && h.bot(i) == nil:
 			add(Kind_REOPENED, 0)
 		case b.GetRated() != nil:
 			if rated < 0 {
@@ -85,6 +91,10 @@ func Recount(events []event.Event) (out []*Measurement, labels []id.ID) {
 			}
 			m := add(Kind_RATED, int64(b.GetRated().Score))
 			m.At, m.Seq = h[rated].At.UnixMilli(), h[rated].Seq
+			if bot := h.bot(rated); bot != nil && h.last(rated, h.replies) < 0 {
+				m.Kind, m.Agent = Kind_BOT_RATED, bot
+				continue
+			}
 			for n := range h[:i] {
 				if a := h[n].By.ID; h.replies(n) && !slices.Contains(id.ListFromBytes(m.Wrote), a) {
 					m.Wrote = append(m.Wrote, a.Bytes())
@@ -148,7 +158,7 @@ func CountTimelines(q *Query, s Scope, all map[id.ID]*Timeline, now int64) *Answ
 
 func withoutRating(all []*Measurement) (rest []*Measurement) {
 	for _, m := range all {
-		if m.Kind != Kind_RATED {
+		if m.Kind != Kind_RATED && m.Kind != Kind_BOT_RATED {
 			rest = append(rest, m)
 		}
 	}
@@ -199,6 +209,19 @@ func (h history) ends(i int) bool {
 	return h.body(i).GetResolved() != nil || h.body(i).GetClosed() != nil
 }
 
+func (h history) givesToBot(i int) bool   { return h.body(i).GetBotAssigned() != nil }
+func (h history) returnsToBot(i int) bool { return h.body(i).GetBotAssigned().GetReturned() }
+func (h history) handsOver(i int) bool    { return h.body(i).GetHandedOver() != nil }
+
+// bot returns the bot that had the conversation before the event, or when it ended; nil = none.
+func (h history) bot(i int) []byte {
+	n := h.last(i, func(n int) bool { return h.givesToBot(n) || h.handsOver(n) || h.reopens(n) })
+	if n < 0 {
+		return nil
+	}
+	return h.body(n).GetBotAssigned().GetBot()
+}
+
 // replies reports whether an agent writes to the customer. Bots and notes do not count.
 func (h history) replies(i int) bool {
 	p := h.body(i).GetPosted()
@@ -211,9 +234,9 @@ func (h history) programReplies(i int) bool {
 	return p != nil && !p.Note && h[i].By.IsProgram()
 }
 
-// messages counts the messages before an event, since the conversation began or last ended. A deleted message has lost its body.
+// messages counts the messages before an event, since the conversation began, last ended or was handed over. A deleted message has lost its body.
 func (h history) messages(i int) (count int64) {
-	for n := h.last(i, func(n int) bool { return h.ends(n) && !h.ended(n) }) + 1; n < i; n++ {
+	for n := h.last(i, func(n int) bool { return h.ends(n) && !h.ended(n) || h.handsOver(n) }) + 1; n < i; n++ {
 		if h[n].Pub > 0 && (h.body(n) == nil || h.body(n).GetPosted() != nil) {
 			count++
 		}
@@ -233,7 +256,7 @@ func (h history) reopens(i int) bool { return h.body(i).GetReopened() != nil && 
 // heldSince returns the assignment from which on an agent has had the conversation until the event, or -1.
 func (h history) heldSince(i int) int {
 	at := h.last(i, func(n int) bool {
-		return h.assigns(n) || h.ends(n) || h.body(n).GetUnassigned() != nil || h.body(n).GetStatusSet() != nil
+		return h.assigns(n) || h.ends(n) || h.returnsToBot(n) || h.body(n).GetUnassigned() != nil || h.body(n).GetStatusSet() != nil
 	})
 	if at < 0 || !h.assigns(at) {
 		return -1
@@ -249,21 +272,21 @@ func (h history) waitsSince(i int) int {
 	if h.last(i, h.assigns) >= 0 {
 		return -1
 	}
-	return h.first(max(h.last(i, h.ends), h.last(i, h.becomesLive)), i, h.queues)
+	return h.first(max(h.last(i, h.ends), h.last(i, h.becomesLive), h.last(i, h.givesToBot)), i, h.queues)
 }
 
 // asksSince returns the event from which on the customer has waited for the first message of an agent, or -1.
 func (h history) asksSince(i int) int {
 	byCustomer := func(n int) bool { return h.reopens(n) && h.body(n).GetReopened().ByCustomer }
-	from := h.last(i, func(n int) bool { return h.body(n).GetStarted() != nil || h.ends(n) || byCustomer(n) })
+	from := h.last(i, func(n int) bool { return h.body(n).GetStarted() != nil || h.ends(n) || byCustomer(n) || h.handsOver(n) })
 	if from < 0 || h.ends(from) || h.first(from, i, h.replies) >= 0 {
 		return -1
 	}
-	live := h.last(i, h.becomesLive)
-	if byCustomer(from) && live < from {
+	anew := max(h.last(i, h.becomesLive), h.last(i, h.givesToBot))
+	if byCustomer(from) && anew < from {
 		return from
 	}
-	return h.first(max(from, live), i, func(n int) bool { return h.queues(n) || h.assigns(n) })
+	return h.first(max(from, anew), i, func(n int) bool { return h.queues(n) || h.assigns(n) })
 }
 
 // dimensions returns a measurement with what the conversation was grouped by at the event.

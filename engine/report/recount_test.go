@@ -255,8 +255,10 @@ func TestMeasurementsAreThoseOfTheRecount(t *testing.T) {
 				{Body: &conv.Event_Labelled{Labelled: &centre.LabelChange{Add: [][]byte{{15: byte(len(l.events))}}}}},
 				{Body: &conv.Event_Queued{Queued: &conv.Queued{Queue: queue.Bytes(), Assigning: true}}},
 				{Body: &conv.Event_CustomerLeft{CustomerLeft: &conv.CustomerLeft{}}},
-			}[rapid.IntRange(0, 22).Draw(t, "event")]
-			if ended && (body.GetQueued() != nil || len(body.GetAssigned().GetR()) > 0 || body.GetTransferred() != nil || body.GetStatusSet() != nil) {
+				botAssigned(false), botAssigned(true), handedOver(conv.Handover_HANDOVER_TIMEOUT), resolvedBy(conv.CloseReason_BY_BOT),
+			}[rapid.IntRange(0, 26).Draw(t, "event")]
+			if ended && (body.GetQueued() != nil || len(body.GetAssigned().GetR()) > 0 || body.GetTransferred() != nil || body.GetStatusSet() != nil ||
+				body.GetBotAssigned() != nil || body.GetHandedOver() != nil) {
 				continue // it has to be reopened first
 			}
 			ended = (ended || body.GetResolved() != nil || body.GetClosed() != nil) && body.GetReopened() == nil

@@ -37,9 +37,12 @@ const (
 	Kind_REOPENED           Kind = 7
 	Kind_RATED              Kind = 8 // value: the score
 	Kind_TRANSFERRED        Kind = 9
-	Kind_SOLVED             Kind = 10 // by an article, so there is no conversation; value: how many questions
-	Kind_PROGRAM_REPLIED    Kind = 11 // agent: the API key of the program
-	Kind_OVERFLOWED_OUT     Kind = 80 // queue: the one that it has left
+	Kind_SOLVED             Kind = 10  // by an article, so there is no conversation; value: how many questions
+	Kind_PROGRAM_REPLIED    Kind = 11  // agent: the API key of the program
+	Kind_BOT_RESOLVED       Kind = 100 // it has ended while a bot had it; agent: the bot; value: conv.CloseReason
+	Kind_BOT_HANDED_OVER    Kind = 101 // agent: the bot; value: conv.Handover
+	Kind_BOT_RATED          Kind = 102 // only a bot has written; agent: the bot; value: the score
+	Kind_OVERFLOWED_OUT     Kind = 80  // queue: the one that it has left
 	Kind_OVERFLOWED_IN      Kind = 81
 	Kind_RULE_ACTED         Kind = 20 // agent: the rule
 	Kind_FIRST_REPLY_TARGET Kind = 21 // value: 1 if it was met, otherwise 0
@@ -51,25 +54,28 @@ const (
 // Enum value maps for Kind.
 var (
 	Kind_name = map[int32]string{
-		0:  "KIND_UNSET",
-		1:  "STARTED",
-		2:  "ANSWERED",
-		3:  "ABANDONED",
-		4:  "RESPONDED",
-		5:  "HELD",
-		6:  "ENDED",
-		7:  "REOPENED",
-		8:  "RATED",
-		9:  "TRANSFERRED",
-		10: "SOLVED",
-		11: "PROGRAM_REPLIED",
-		80: "OVERFLOWED_OUT",
-		81: "OVERFLOWED_IN",
-		20: "RULE_ACTED",
-		21: "FIRST_REPLY_TARGET",
-		22: "NEXT_REPLY_TARGET",
-		23: "RESOLUTION_TARGET",
-		90: "PROACTIVE_SHOWN",
+		0:   "KIND_UNSET",
+		1:   "STARTED",
+		2:   "ANSWERED",
+		3:   "ABANDONED",
+		4:   "RESPONDED",
+		5:   "HELD",
+		6:   "ENDED",
+		7:   "REOPENED",
+		8:   "RATED",
+		9:   "TRANSFERRED",
+		10:  "SOLVED",
+		11:  "PROGRAM_REPLIED",
+		100: "BOT_RESOLVED",
+		101: "BOT_HANDED_OVER",
+		102: "BOT_RATED",
+		80:  "OVERFLOWED_OUT",
+		81:  "OVERFLOWED_IN",
+		20:  "RULE_ACTED",
+		21:  "FIRST_REPLY_TARGET",
+		22:  "NEXT_REPLY_TARGET",
+		23:  "RESOLUTION_TARGET",
+		90:  "PROACTIVE_SHOWN",
 	}
 	Kind_value = map[string]int32{
 		"KIND_UNSET":         0,
@@ -84,6 +90,9 @@ var (
 		"TRANSFERRED":        9,
 		"SOLVED":             10,
 		"PROGRAM_REPLIED":    11,
+		"BOT_RESOLVED":       100,
+		"BOT_HANDED_OVER":    101,
+		"BOT_RATED":          102,
 		"OVERFLOWED_OUT":     80,
 		"OVERFLOWED_IN":      81,
 		"RULE_ACTED":         20,
@@ -182,6 +191,7 @@ const (
 	By_LABEL   By = 4
 	By_STYLE   By = 5
 	By_HOUR    By = 6 // of the day
+	By_REASON  By = 7 // why a bot has lost the conversation
 )
 
 // Enum value maps for By.
@@ -194,6 +204,7 @@ var (
 		4: "LABEL",
 		5: "STYLE",
 		6: "HOUR",
+		7: "REASON",
 	}
 	By_value = map[string]int32{
 		"NOTHING": 0,
@@ -203,6 +214,7 @@ var (
 		"LABEL":   4,
 		"STYLE":   5,
 		"HOUR":    6,
+		"REASON":  7,
 	}
 )
 
@@ -388,6 +400,8 @@ type Progress struct {
 	Uncounted      uint64                 `protobuf:"varint,17,opt,name=uncounted,proto3" json:"uncounted,omitempty"`                                  // public events up to the last end, and those after it that are no messages
 	Wrote          [][]byte               `protobuf:"bytes,390,rep,name=wrote,proto3" json:"wrote,omitempty"`                                          // agents who have written to the customer
 	ProgramReplied bool                   `protobuf:"varint,400,opt,name=program_replied,json=programReplied,proto3" json:"program_replied,omitempty"` // a program has written to the customer
+	Bot            []byte                 `protobuf:"bytes,1010,opt,name=bot,proto3" json:"bot,omitempty"`                                             // that has the conversation, or had it when it ended
+	RatedBot       []byte                 `protobuf:"bytes,1011,opt,name=rated_bot,json=ratedBot,proto3" json:"rated_bot,omitempty"`                   // for which the rating counts
 	unknownFields  protoimpl.UnknownFields
 	sizeCache      protoimpl.SizeCache
 }
@@ -553,6 +567,20 @@ func (x *Progress) GetProgramReplied() bool {
 		return x.ProgramReplied
 	}
 	return false
+}
+
+func (x *Progress) GetBot() []byte {
+	if x != nil {
+		return x.Bot
+	}
+	return nil
+}
+
+func (x *Progress) GetRatedBot() []byte {
+	if x != nil {
+		return x.RatedBot
+	}
+	return nil
 }
 
 // Timeline has the changes of an agent's activity. The agent is away before the first one.
@@ -1135,7 +1163,7 @@ const file_engine_report_report_proto_rawDesc = "" +
 	"\x06ticket\x18\n" +
 	" \x01(\bR\x06ticket\x12\x1a\n" +
 	"\bmessages\x18\v \x01(\x03R\bmessages\x12\x15\n" +
-	"\x05wrote\x18\x86\x03 \x03(\fR\x05wrote\"\xf9\x03\n" +
+	"\x05wrote\x18\x86\x03 \x03(\fR\x05wrote\"\xaa\x04\n" +
 	"\bProgress\x12\x10\n" +
 	"\x03seq\x18\x01 \x01(\x04R\x03seq\x12\x14\n" +
 	"\x05queue\x18\x02 \x01(\fR\x05queue\x12\x14\n" +
@@ -1156,7 +1184,9 @@ const file_engine_report_report_proto_rawDesc = "" +
 	"\x06labels\x18\x10 \x03(\fR\x06labels\x12\x1c\n" +
 	"\tuncounted\x18\x11 \x01(\x04R\tuncounted\x12\x15\n" +
 	"\x05wrote\x18\x86\x03 \x03(\fR\x05wrote\x12(\n" +
-	"\x0fprogram_replied\x18\x90\x03 \x01(\bR\x0eprogramReplied\"Y\n" +
+	"\x0fprogram_replied\x18\x90\x03 \x01(\bR\x0eprogramReplied\x12\x11\n" +
+	"\x03bot\x18\xf2\a \x01(\fR\x03bot\x12\x1c\n" +
+	"\trated_bot\x18\xf3\a \x01(\fR\bratedBot\"Y\n" +
 	"\bTimeline\x12\x14\n" +
 	"\x05times\x18\x01 \x03(\x03R\x05times\x127\n" +
 	"\n" +
@@ -1205,7 +1235,7 @@ const file_engine_report_report_proto_rawDesc = "" +
 	"\fconversation\x18\x01 \x01(\fR\fconversation\x12\x0e\n" +
 	"\x02at\x18\x02 \x01(\x03R\x02at\x12\x14\n" +
 	"\x05value\x18\x03 \x01(\x03R\x05value\x12\x1c\n" +
-	"\tabandoned\x18\x04 \x01(\bR\tabandoned*\xc1\x02\n" +
+	"\tabandoned\x18\x04 \x01(\bR\tabandoned*\xf7\x02\n" +
 	"\x04Kind\x12\x0e\n" +
 	"\n" +
 	"KIND_UNSET\x10\x00\x12\v\n" +
@@ -1221,7 +1251,10 @@ const file_engine_report_report_proto_rawDesc = "" +
 	"\n" +
 	"\x06SOLVED\x10\n" +
 	"\x12\x13\n" +
-	"\x0fPROGRAM_REPLIED\x10\v\x12\x12\n" +
+	"\x0fPROGRAM_REPLIED\x10\v\x12\x10\n" +
+	"\fBOT_RESOLVED\x10d\x12\x13\n" +
+	"\x0fBOT_HANDED_OVER\x10e\x12\r\n" +
+	"\tBOT_RATED\x10f\x12\x12\n" +
 	"\x0eOVERFLOWED_OUT\x10P\x12\x11\n" +
 	"\rOVERFLOWED_IN\x10Q\x12\x0e\n" +
 	"\n" +
@@ -1233,7 +1266,7 @@ const file_engine_report_report_proto_rawDesc = "" +
 	"\bActivity\x12\b\n" +
 	"\x04AWAY\x10\x00\x12\b\n" +
 	"\x04IDLE\x10\x01\x12\b\n" +
-	"\x04BUSY\x10\x02*R\n" +
+	"\x04BUSY\x10\x02*^\n" +
 	"\x02By\x12\v\n" +
 	"\aNOTHING\x10\x00\x12\t\n" +
 	"\x05QUEUE\x10\x01\x12\t\n" +
@@ -1241,7 +1274,9 @@ const file_engine_report_report_proto_rawDesc = "" +
 	"\x05TOPIC\x10\x03\x12\t\n" +
 	"\x05LABEL\x10\x04\x12\t\n" +
 	"\x05STYLE\x10\x05\x12\b\n" +
-	"\x04HOUR\x10\x06B\x16Z\x14parley/engine/reportb\x06proto3"
+	"\x04HOUR\x10\x06\x12\n" +
+	"\n" +
+	"\x06REASON\x10\aB\x16Z\x14parley/engine/reportb\x06proto3"
 
 var (
 	file_engine_report_report_proto_rawDescOnce sync.Once

@@ -78,6 +78,15 @@ func (t *Table) Add(conversation id.ID, m *Measurement) {
 			}
 		}
 		return
+	case By_REASON: // each reason is compared with all
+		for value, reason := range reasons[t.metric.counts] {
+			if m.Kind == t.metric.counts && m.Value == value {
+				t.count(conversation, from, reason, m)
+			} else if t.metric.of != nil && (t.query.Key == nil || *t.query.Key == reason) {
+				t.row(from, reason).Of++
+			}
+		}
+		return
 	case By_LABEL:
 	default:
 		t.count(conversation, from, t.group(m), m)
@@ -125,6 +134,8 @@ func agentKey(k Kind, agent []byte) string {
 	switch k {
 	case Kind_PROGRAM_REPLIED:
 		return id.Format(id.APIKey, id.FromBytes(agent))
+	case Kind_BOT_RESOLVED, Kind_BOT_HANDED_OVER, Kind_BOT_RATED:
+		return id.Format(id.Bot, id.FromBytes(agent))
 	case Kind_RULE_ACTED, Kind_PROACTIVE_SHOWN:
 		return id.Format(id.Rule, id.FromBytes(agent))
 	}

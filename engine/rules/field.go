@@ -62,7 +62,7 @@ var Fields = [...]FieldInfo{
 	Channel:   {Name: "channel", Ops: equalityOps, Values: []string{"web", "email", "api"}},
 	Queue:     {Name: "queue", Ops: equalityOps, Refers: id.Queue},
 	Topic:     {Name: "topic", Ops: textOps},
-	Status:    {Name: "status", Ops: equalityOps, Values: []string{"new", "open", "pending", "on_hold", "snoozed", "resolved", "closed"}, Transient: true},
+	Status:    {Name: "status", Ops: equalityOps, Values: []string{"bot", "new", "open", "pending", "on_hold", "snoozed", "resolved", "closed"}, Transient: true},
 	Priority:  {Name: "priority", Ops: []string{"is", "is_not", "less", "more"}, Values: []string{"low", "normal", "high", "urgent"}},
 	Style:     {Name: "style", Ops: equalityOps, Values: []string{"live", "live_return", "messaging"}},
 	Label:     {Name: "label", Ops: optionalOps, Refers: id.Label},

@@ -60,6 +60,10 @@ func conversationType(e *conv.Event) string {
 		return "conversation.assigned"
 	case *conv.Event_Unassigned:
 		return "conversation.unassigned"
+	case *conv.Event_BotAssigned:
+		return "conversation.bot_assigned"
+	case *conv.Event_HandedOver:
+		return "conversation.handed_over"
 	case *conv.Event_Transferred:
 		return "conversation.transferred"
 	case *conv.Event_Joined:

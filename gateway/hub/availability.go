@@ -110,8 +110,11 @@ func availabilityFrame(now protocol.Availability) []byte {
 	return f
 }
 
-// of returns the availability of an inbox. If the inbox has topics, it is the best of them.
+// of returns the availability of an inbox. If the inbox has topics, it is the best of them. A bot answers at once, at any time.
 func (a *availability) of(c *centre.Config, inbox id.ID, now time.Time) protocol.Availability {
+	if c.BotOf(c.Inbox(inbox)) != nil {
+		return protocol.Availability{State: availabilities[queue.Chat]}
+	}
 	var out protocol.Availability
 	best := queue.Availability(-1)
 	for _, t := range c.Inbox(inbox).GetTopics() {

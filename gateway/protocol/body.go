@@ -93,6 +93,8 @@ type Send struct {
 	Answer string `json:"answer,omitempty" doc:"agents: the canned response that the text came from, to count its uses. Its actions run only if they are in actions"`
 	To     string `json:"to,omitempty" doc:"note: the agent who has the conversation or takes part. Only that agent and supervisors read it. From supervisors only"`
 
+	ReplyToSeq uint64 `json:"reply_to_seq,omitempty" doc:"bots: the seq of the message that this one answers or follows. It is refused with overtaken if the customer or the bot has written since"`
+
 	Cc []string `json:"cc,omitempty" doc:"agents: who gets a copy of the reply to a ticket. Only addresses that have been in copy of its e-mails, such as copies of the row"`
 
 	Actions        []Action `json:"actions,omitempty" doc:"agents: at most 10 actions that follow the message. If the sender may not run one, nothing is sent, and the error names it as action. Any other refusal is the event action_refused"`
@@ -150,7 +152,7 @@ type Resolve struct {
 // SetStatus sets the status of a conversation by hand. Open and resolved are the same as reopen and resolve.
 type SetStatus struct {
 	Conv   string `json:"conv"`
-	Status string `json:"status" enum:"open,pending,on_hold,snoozed,resolved"`
+	Status string `json:"status" enum:"open,pending,on_hold,snoozed,resolved,bot"`
 	Until  Until  `json:"until,omitempty" doc:"of snoozed, see Statuses; left out: until the customer writes"`
 }
 

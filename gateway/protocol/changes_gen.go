@@ -161,6 +161,15 @@ func (w *writer) diffRow(a, b *Row) {
 	if !reflect.DeepEqual(a.Messaging, b.Messaging) && !w.null(`,"messaging":`, reflect.ValueOf(b.Messaging).IsZero()) {
 		w.value(`,"messaging":`, b.Messaging)
 	}
+	if !sameNamed(a.Bot, b.Bot) && !w.null(`,"bot":`, b.Bot == nil) {
+		w.named(`,"bot":`, b.Bot)
+	}
+	if a.Handover != b.Handover && !w.null(`,"handover":`, b.Handover == "") {
+		w.text(`,"handover":`, b.Handover)
+	}
+	if a.Summary != b.Summary && !w.null(`,"summary":`, b.Summary == "") {
+		w.text(`,"summary":`, b.Summary)
+	}
 	if a.Topic != b.Topic && !w.null(`,"topic":`, b.Topic == "") {
 		w.text(`,"topic":`, b.Topic)
 	}
@@ -196,6 +205,9 @@ func (w *writer) diffConv(a, b *Conv) {
 	}
 	if !sameNamed(a.Agent, b.Agent) && !w.null(`,"agent":`, b.Agent == nil) {
 		w.named(`,"agent":`, b.Agent)
+	}
+	if !sameNamed(a.Bot, b.Bot) && !w.null(`,"bot":`, b.Bot == nil) {
+		w.named(`,"bot":`, b.Bot)
 	}
 	if a.StartedAt != b.StartedAt {
 		w.int(`,"started_at":`, b.StartedAt)

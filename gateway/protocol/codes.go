@@ -209,6 +209,10 @@ var Codes = []Code{
 
 	// Configuration.
 	{"too_many_rules", http.StatusConflict, Stop, "A centre can have 1,000 rules and policies, 100 of them with a delay. Delete one first."},
+	{"no_bot", http.StatusConflict, Stop, "No bot can take this conversation. Its inbox has no active bot, or it is a ticket."},
+	{"not_with_bot", http.StatusConflict, Stop, "The bot no longer has this conversation. It was handed over or has ended."},
+	{"overtaken", http.StatusConflict, Stop, "The conversation has a newer message than the one that this answers."},
+	{"too_many_bot_messages", http.StatusTooManyRequests, Stop, "A bot can send 20 messages until the customer writes again."},
 	{"too_many_replies", http.StatusConflict, Stop, "Rules have replied too often since an agent last wrote."},
 	{"no_reply_address", http.StatusConflict, Stop, "Rules do not reply to an address such as no-reply@."},
 	{"too_many_api_keys", http.StatusConflict, Stop, "The centre has 200 API keys. Revoke one of them first."},

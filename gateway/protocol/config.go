@@ -257,6 +257,8 @@ type ConfigOK struct {
 
 	Mail map[string]Mail `json:"mail,omitempty" doc:"by inbox with an e-mail account; only administrators are told more than the address"`
 
+	Bots []ConfigBot `json:"bots,omitempty"`
+
 	ProactiveInboxes []string `json:"proactive_inboxes,omitempty" doc:"inboxes in which a rule on visit can show a message"`
 }
 

@@ -13,6 +13,8 @@ var Events = []Kind{
 	{"message", MessageBody{}, "A message, or for agents also a note. The text of a deleted one is empty, except for supervisors."},
 	{"assigned", AssignedBody{}, "An agent has the conversation."},
 	{"unassigned", UnassignedBody{}, "The conversation no longer has an owner."},
+	{"bot_assigned", BotAssignedBody{}, "A bot has the conversation."},
+	{"handed_over", HandedOverBody{}, "The bot no longer has the conversation, which goes to the queue or to an agent."},
 	{"resolved", PublicResolved{}, "The conversation was resolved."},
 	{"reopened", ReopenedBody{}, "A resolved or parked conversation continues."},
 	{"closed", PublicClosed{}, "The conversation is closed. A further message starts a new one."},
@@ -73,7 +75,7 @@ type Event struct {
 
 // Who is the person who caused an event.
 type Who struct {
-	Kind    string `json:"kind" enum:"customer,agent,system"`
+	Kind    string `json:"kind" enum:"customer,agent,bot,system"`
 	ID      string `json:"id"`
 	Name    string `json:"name"`
 	Program *Named `json:"program,omitempty" doc:"the API key, if a program acts; the kind is then system"`

@@ -29,6 +29,8 @@ var Hooks = []HookType{
 	{"conversation.unread", ConvData{Body: Empty{}}, "The customer of a chat has not seen a reply: at once if they are not connected, otherwise after 20 s. It is recorded only while a webhook asks for it."},
 	{"conversation.assigned", ConvData{Body: AssignedBody{}}, "An agent has the conversation."},
 	{"conversation.unassigned", ConvData{Body: UnassignedBody{}}, "Its agent has given it up or was lost."},
+	{"conversation.bot_assigned", ConvData{Body: BotAssignedBody{}}, "A bot has the conversation."},
+	{"conversation.handed_over", ConvData{Body: HandedOverBody{}}, "It has gone from its bot to the queue or to an agent."},
 	{"conversation.transferred", ConvData{Body: TransferredBody{}}, "It was moved to another queue."},
 	{"conversation.joined", ConvData{Body: PublicJoined{}}, "An agent takes part beside the owner."},
 	{"conversation.left", ConvData{Body: LeftBody{}}, "That agent has left."},

@@ -25,6 +25,8 @@ var PublicEvents = map[string]PublicBody{
 	"closed":          PublicClosed{},
 	"rated":           PublicRated{},
 	"message_deleted": PublicDeleted{},
+	"bot_assigned":    PublicBot{},
+	"handed_over":     PublicBot{},
 	"joined":          PublicJoined{},
 	"left":            PublicLeft{},
 	"kind_set":        PublicKindSet{},
@@ -70,9 +72,16 @@ type PublicAssigned struct {
 	How   string `json:"how" enum:"accepted,picked,by_hand,returned,reopened,relieved"`
 }
 
+// PublicBot names the bot that gets or loses the conversation.
+type PublicBot struct {
+	Bot Named `json:"bot"`
+}
+
+func (PublicBot) public() {}
+
 // PublicResolved reports that the conversation was resolved.
 type PublicResolved struct {
-	By      string `json:"by" enum:"agent,customer"`
+	By      string `json:"by" enum:"agent,customer,bot,timer" doc:"timer: the customer has not answered the bot"`
 	Survey  bool   `json:"survey"`
 	CloseAt int64  `json:"close_at"`
 	Program *Named `json:"program,omitempty" doc:"the API key, if a program resolved it; the name of the centre without an id, if a rule did"`

@@ -70,6 +70,7 @@ type InboxConfig struct {
 	Name              string    `json:"name" doc:"Name of the inbox. The chat shows it below the centre’s name. Up to 200 characters."`
 	Style             string    `json:"style" doc:"How long a conversation lives once it is resolved." enum:"live,live_return,messaging"`
 	Queue             string    `json:"queue" doc:"Queue in which the conversations of this inbox wait."`
+	Bot               *string   `json:"bot,omitempty" doc:"Answers new conversations first, and hands them over to the queue. It gets no tickets. Default: none. A change without this field leaves it as it is."`
 	PullOnly          *bool     `json:"pull_only,omitempty" doc:"Conversations of this inbox are offered to nobody: they wait unassigned until an agent picks them. A change without this field leaves it as it is."`
 	Anonymous         bool      `json:"anonymous,omitempty" doc:"Customers may begin without giving their name and e-mail address. Otherwise both are asked for, so that an answer can reach them."`
 	VerifiedOnly      *bool     `json:"verified_only,omitempty" doc:"Only customers whom the site has signed in with a token can use the chat. Everybody else is refused. A change without this field leaves it as it is."`

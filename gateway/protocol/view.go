@@ -5,10 +5,10 @@ type Line struct {
 	Text    string `json:"text" doc:"of a message without text the name of its first file"`
 	File    string `json:"file,omitempty" doc:"name of its first file"`
 	At      int64  `json:"at"`
-	From    string `json:"from" enum:"customer,agent,system"`
+	From    string `json:"from" enum:"customer,agent,bot,system"`
 	Note    bool   `json:"note,omitempty"`
 	Deleted bool   `json:"deleted,omitempty" doc:"the message was deleted, and its text is empty"`
-	By      *Named `json:"by,omitempty" doc:"to agents: the agent who wrote it"`
+	By      *Named `json:"by,omitempty" doc:"to agents: the agent or the bot that wrote it"`
 	Via     string `json:"via,omitempty" enum:"email,api" doc:"to agents: how the customer has written, if not in the chat"`
 	Program *Named `json:"program,omitempty" doc:"the API key, if a program wrote it; from is then system"`
 }
@@ -20,6 +20,7 @@ type Conv struct {
 	Status    string `json:"status" enum:"bot,new,open,pending,on_hold,snoozed,resolved,closed"`
 	Seq       uint64 `json:"seq" doc:"public number of the last event"`
 	Agent     *Named `json:"agent,omitempty" doc:"who has the conversation, or had it when it ended"`
+	Bot       *Named `json:"bot,omitempty" doc:"the bot that has the conversation, or had it when it ended; request_agent asks for a person"`
 	StartedAt int64  `json:"started_at"`
 	EndedAt   int64  `json:"ended_at,omitempty"`
 	Survey    bool   `json:"survey"`
@@ -91,6 +92,10 @@ type Row struct {
 
 	Messaging *Messaging `json:"messaging,omitempty" doc:"only in a messaging channel"`
 
+	Bot      *Named `json:"bot,omitempty" doc:"the bot that has the conversation, or had it last"`
+	Handover string `json:"handover,omitempty" enum:"bot,customer,timeout,failed,disabled,agent,rule" doc:"why that bot has lost it, as in the event handed_over"`
+	Summary  string `json:"summary,omitempty" doc:"the first 500 characters of the bot's summary"`
+
 	Topic      string   `json:"topic,omitempty" doc:"chosen by the customer before the chat"`
 	Labels     []string `json:"labels,omitempty"`
 	Attributes Values   `json:"attributes,omitempty"`
@@ -144,6 +149,7 @@ type Inbox struct {
 	Topics      []string          `json:"topics,omitempty" doc:"subjects of which the customer chooses one"`
 	Consent     string            `json:"consent,omitempty" doc:"text that the customer must agree to"`
 	ConsentLink string            `json:"consent_link,omitempty"`
+	Bot         *Named            `json:"bot,omitempty" doc:"answers new conversations first"`
 	Articles    bool              `json:"articles,omitempty" doc:"suggest is asked before the first message is sent"`
 
 	Logo   string `json:"logo,omitempty" doc:"image as a data: address"`
@@ -179,7 +185,7 @@ type HiddenPush struct {
 // Pushes are all kinds of frames without a seq.
 var Pushes = []Kind{
 	{"queue", QueuePush{}, "To customers, with `conv`: the place in the queue. Position 0 without other fields means that the wait is over."},
-	{"availability", Availability{}, "To customers, within 2 s of a change, also before a conversation begins. `chat`: an agent can answer at once; `wait`: the customer waits; `message`: the queue is closed, or nobody is available and it takes tickets. With topics, the first fields are those of the topic with the best state."},
+	{"availability", Availability{}, "To customers, within 2 s of a change, also before a conversation begins. `chat`: an agent or the inbox's bot can answer at once; `wait`: the customer waits; `message`: the queue is closed, or nobody is available and it takes tickets. With topics, the first fields are those of the topic with the best state."},
 	{"typing", TypingPush{}, "To the other side. Customers get it only from agents who answer them, and not for notes."},
 	{"stream", StreamPush{}, "To both sides, with `conv`: a message that is still being written. It ends with the next message of its author, with a change of the status, or after 10 s without another one."},
 	{"viewing", ViewingPush{}, "To agents: a colleague has the conversation on the screen. It ends after 60 s without another one."},

@@ -23,10 +23,11 @@ var mayImport = map[string][]string{
 	"channel":     {"engine", "cluster", "actors", "index", "service", "gateway", "integration"}, // the types of the protocol, and the store of files
 	"integration": {"engine", "cluster", "actors", "index", "service", "gateway"},
 	"node":        {"engine", "cluster", "index", "actors", "service", "privacy", "gateway", "channel", "integration", "web", "config", "ops"},
-	"bench":       {"engine", "cluster", "gateway", "client", "node", "config", "ops"},                     // only bench/runner uses cluster, node and config
-	"demo":        {"engine", "cluster", "actors", "service", "gateway", "client", "node", "bench", "web"}, // a seeded centre and its customers
-	"docs":        {},                                                                                      // the pages of /help, embedded
-	"web":         {"docs"},                                                                                // renders them
+	"bench":       {"engine", "cluster", "gateway", "client", "node", "config", "ops"},                                 // only bench/runner uses cluster, node and config
+	"demo":        {"engine", "cluster", "actors", "service", "gateway", "client", "node", "bench", "web", "examples"}, // a seeded centre and its customers
+	"examples":    {},                                                                                                  // programs as others would write them
+	"docs":        {},                                                                                                  // the pages of /help, embedded
+	"web":         {"docs"},                                                                                            // renders them
 	"config":      {},
 	"ops":         {},
 	"tools":       {}, // a module of its own: programs that build a release

@@ -30,6 +30,7 @@ var providers = map[string]string{
 	"cluster/journal/wal_linux.go": "vfs.FS cannot open a file for direct writes; used only with the machine's file system",
 	"cluster/journal/options.go":   "defaults of clock and randomness, for whoever hands in none",
 	"cmd/parley/":                  "the binary is where the world enters; nothing imports it, so nothing simulated can lean on it",
+	"examples/":                    "programs that talk to a real server from outside",
 	"gateway/protocol/settings/":   "generator that make gen runs; nothing imports it",
 	"demo/server/folder.go":        "examines the data folder of the machine before the demo's nodes start",
 	"internal/heap/huge_linux.go":  "reads how the memory of the process is mapped",

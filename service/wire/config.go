@@ -13,7 +13,7 @@ import (
 
 // Config returns the complete configuration for an administrator. Each list is sorted by name.
 func Config(c *centre.Config) protocol.ConfigOK {
-	return protocol.ConfigOK{
+	ok := protocol.ConfigOK{
 		ProactiveInboxes: proactiveInboxes(c),
 
 		Version:  c.Version,
@@ -29,6 +29,8 @@ func Config(c *centre.Config) protocol.ConfigOK {
 		Identities: identities(c),
 		Mail:       mailboxes(c),
 	}
+	addBots(&ok, c)
+	return ok
 }
 
 // identities says of which kind the identity keys are, and nothing else about them.

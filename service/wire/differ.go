@@ -34,7 +34,7 @@ func (d *Differ) Row(before, after *conv.View, c *centre.Config) protocol.Change
 
 // Conv returns the changes for the customer. own is the customer's current mark. The marks of agents are not compared.
 func (d *Differ) Conv(before, after *conv.View, c *centre.Config, own *conv.Mark) protocol.Changes[protocol.Conv] {
-	same := bytes.Equal(before.Id, after.Id) && bytes.Equal(listing.Owner(before), listing.Owner(after))
+	same := bytes.Equal(before.Id, after.Id) && bytes.Equal(listing.Owner(before), listing.Owner(after)) && conversation.BotOf(before) == conversation.BotOf(after)
 	for i, v := range [...]*conv.View{before, after} {
 		if fillConv(&d.convs[i], &d.lines[i], v, c, own); !same {
 			nameConv(&d.convs[i], v, c)
@@ -49,5 +49,5 @@ func sameNames(a, b *conv.View) bool {
 	return a.Route == b.Route && a.Route != conv.Route_OFFERED && slices.EqualFunc(a.Labels, b.Labels, bytes.Equal) &&
 		slices.Equal(a.Attributes, b.Attributes) && slices.Equal(a.Links, b.Links) && slices.Equal(a.Invitations, b.Invitations) &&
 		slices.Equal(a.Rank.GetSkills(), b.Rank.GetSkills()) && bytes.Equal(a.Id, b.Id) && bytes.Equal(a.Inbox, b.Inbox) && bytes.Equal(a.Queue, b.Queue) && bytes.Equal(a.Previous, b.Previous) &&
-		bytes.Equal(listing.Owner(a), listing.Owner(b)) && bytes.Equal(conversation.Customer(a).Contact, conversation.Customer(b).Contact)
+		bytes.Equal(a.Bot.GetId(), b.Bot.GetId()) && bytes.Equal(listing.Owner(a), listing.Owner(b)) && bytes.Equal(conversation.Customer(a).Contact, conversation.Customer(b).Contact)
 }

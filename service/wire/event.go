@@ -9,9 +9,9 @@ import (
 )
 
 // Event returns an event for agents. An event of an unknown kind becomes "other" and keeps its seq.
-// So does a note that the reader may not read.
+// So does a note that the reader may not read, and for a bot every event that customers do not get.
 func Event(s *Scope, e *event.Event) protocol.Event {
-	if !conversation.ReadsNote(e, s.View, s.Reader, s.Config) {
+	if !conversation.ReadsNote(e, s.View, s.Reader, s.Config) || e.Pub == 0 && s.Config.APIKeys[s.Reader].OfBot() {
 		return protocol.Event{Ev: "other", Conv: id.Format(id.Conversation, s.Conv), Seq: e.Seq, At: e.At.UnixMilli(), Body: protocol.PublicNothing{}}
 	}
 	ev, body := body(s, e)
@@ -59,6 +59,10 @@ func body(s *Scope, e *event.Event) (string, any) {
 			why = "by_hand"
 		}
 		return "unassigned", protocol.UnassignedBody{Why: why}
+	case *conv.Event_BotAssigned:
+		return "bot_assigned", protocol.BotAssignedBody{PublicBot: protocol.PublicBot{Bot: botNamed(b.BotAssigned.Bot, s.Config)}, Returned: b.BotAssigned.Returned}
+	case *conv.Event_HandedOver:
+		return "handed_over", protocol.HandedOverBody{PublicBot: protocol.PublicBot{Bot: botNamed(b.HandedOver.Bot, s.Config)}, Why: handovers[b.HandedOver.Why]}
 	case *conv.Event_Queued, *conv.Event_Offered, *conv.Event_OfferEnded, *conv.Event_Seeking, *conv.Event_SeekEnded:
 		return routingEvent(s, m)
 	case *conv.Event_CustomerConnected:

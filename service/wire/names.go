@@ -23,9 +23,12 @@ type Scope struct {
 // AgentName returns the name of an agent, or an empty string if the configuration does not contain the agent.
 func (s *Scope) AgentName(agent id.ID) string { return s.Config.Agent(agent).GetName() }
 
-// Named returns id and name of an agent, of the API key of a program, or of a rule.
+// Named returns id and name of an agent, of the API key of a program, of a bot, or of a rule.
 func Named(who id.ID, c *centre.Config) protocol.Named {
 	a := c.Agent(who)
+	if a == nil && c.APIKeys[who].OfBot() {
+		return botNamed(who.Bytes(), c)
+	}
 	if a == nil && c.APIKeys[who] != nil {
 		return protocol.Named{ID: id.Format(id.APIKey, who), Name: c.APIKeys[who].Name}
 	}

@@ -28,6 +28,7 @@ centre.Agent.name centre.Queue.name centre.Settings.name centre.Topic.name
 centre.Attribute.choices centre.Attribute.key centre.Attribute.name
 centre.Inbox.brand centre.Inbox.consent centre.Inbox.consent_link centre.Inbox.id centre.Inbox.links centre.Inbox.logo centre.Inbox.name centre.Inbox.notice
 centre.Inbox.name_label centre.Inbox.email_label centre.Inbox.subject_label centre.Inbox.topic_label centre.Inbox.text_label
+conv.BotAssigned.bot conv.HandedOver.bot centre.Integration.name
 conv.Assigned.agent conv.Joined.agent conv.Left.agent
 conv.Attachment.hash conv.Attachment.height conv.Attachment.name conv.Attachment.size conv.Attachment.type conv.Attachment.width
 conv.Choice.label conv.Choice.value conv.Posted.value

@@ -38,6 +38,10 @@ func publicBody(s *Scope, e *event.Event) (string, protocol.PublicBody) {
 		return "assigned", protocol.PublicAssigned{Agent: s.agent(b.Assigned.Agent), How: publicHow(b.Assigned.How)}
 	case *conv.Event_Unassigned:
 		return "unassigned", protocol.PublicNothing{}
+	case *conv.Event_BotAssigned:
+		return "bot_assigned", protocol.PublicBot{Bot: botNamed(b.BotAssigned.Bot, s.Config)}
+	case *conv.Event_HandedOver:
+		return "handed_over", protocol.PublicBot{Bot: botNamed(b.HandedOver.Bot, s.Config)}
 	case *conv.Event_Resolved:
 		r := b.Resolved
 		body := protocol.PublicResolved{By: closeReasons[r.By], Survey: r.Survey, CloseAt: r.CloseAt, Program: Author(s, e.By).Program}
@@ -108,7 +112,7 @@ func message(s *Scope, e *event.Event, b *conv.Posted) protocol.PublicMessage {
 	return m
 }
 
-// Author returns the person, the program or the rule that caused an event.
+// Author returns the person, the program, the bot or the rule that caused an event.
 func Author(s *Scope, w event.Author) protocol.Who {
 	switch w.Kind {
 	case event.Actor_CUSTOMER:
@@ -118,6 +122,8 @@ func Author(s *Scope, w event.Author) protocol.Who {
 	case event.Actor_PROGRAM:
 		program := protocol.Named{ID: id.Format(id.APIKey, w.ID), Name: s.Config.APIKeys[w.ID].GetName()}
 		return protocol.Who{Kind: "system", ID: program.ID, Name: program.Name, Program: &program}
+	case event.Actor_BOT:
+		return protocol.Who{Kind: "bot", ID: id.Format(id.Bot, w.ID), Name: s.Config.Integrations[w.ID].GetName()}
 	case event.Actor_RULE:
 		rule := ruleNamed(w.ID, s.Config)
 		return protocol.Who{Kind: "system", ID: rule.ID, Name: rule.Name, Rule: &rule}

@@ -47,7 +47,7 @@ func fillRow(r *protocol.Row, line *protocol.Line, v *conv.View, c *centre.Confi
 		Status: Status(v.Status), Route: routes.of(v.Route), Activity: activities.of(v.Activity), CloseReason: closeReasons[v.CloseReason],
 		Kind: kinds[v.Kind], Channel: channel.Name(v.Channel), Priority: priorities[v.Rank.GetPriority()], Score: scores[v.Score],
 		Name: customer.Name, Email: customer.Email, CustomerOnline: v.CustomerConnected, Last: last(line, v, c), Transfers: len(v.Transfers),
-		Peek: c.Inbox(id.FromBytes(v.Inbox)).GetPeek(),
+		Peek: c.Inbox(id.FromBytes(v.Inbox)).GetPeek(), Handover: handovers[v.Bot.GetHandover()], Summary: v.Bot.GetSummary(),
 	}
 	copyToRow(r, v)
 	r.Messaging = messaging(v, c)
@@ -75,7 +75,7 @@ func nameRow(r *protocol.Row, v *conv.View, c *centre.Config) {
 	s := ScopeOf(v, c)
 	r.Conv, r.Contact = id.Format(id.Conversation, s.Conv), id.Format(id.Contact, id.FromBytes(conversation.Customer(v).Contact))
 	r.Inbox, r.Queue, r.Owner = id.Format(id.Inbox, id.FromBytes(v.Inbox)), s.queue(v.Queue), s.agentOrNone(listing.Owner(v))
-	r.Previous = id.Format(id.Conversation, id.FromBytes(v.Previous))
+	r.Previous, r.Bot = id.Format(id.Conversation, id.FromBytes(v.Previous)), botOrNone(v.Bot.GetId(), c)
 	r.Labels, r.Attributes, r.Skills = Labels(v.Labels), Values(v.Attributes), Requirements(v.Rank.GetSkills())
 	for _, l := range v.Links {
 		r.Linked = append(r.Linked, linked(l))
@@ -123,6 +123,7 @@ func ConvOf(v *conv.View, c *centre.Config, own *conv.Mark) protocol.Conv {
 // nameConv is nameRow for customers.
 func nameConv(out *protocol.Conv, v *conv.View, c *centre.Config) {
 	out.Conv, out.Agent = id.Format(id.Conversation, id.FromBytes(v.Id)), ScopeOf(v, c).agentOrNone(listing.Owner(v))
+	out.Bot = botOrNone(conversation.BotOf(v).Bytes(), c)
 }
 
 // fillConv is fillRow for customers.
@@ -149,7 +150,9 @@ func last(line *protocol.Line, v *conv.View, c *centre.Config) *protocol.Line {
 		from = "customer"
 	}
 	*line = protocol.Line{Text: v.Last.Text, At: v.LastAt, From: from, Deleted: v.Last.Deleted}
-	if by := id.FromBytes(v.Last.By); c.APIKeys[by] != nil {
+	if by := id.FromBytes(v.Last.By); c.APIKeys[by].OfBot() {
+		line.From = "bot"
+	} else if c.APIKeys[by] != nil {
 		line.From, line.Program = "system", new(Named(by, c))
 	}
 	if len(v.Last.Attachments) > 0 {
@@ -165,6 +168,7 @@ func Inbox(b *centre.Inbox, c *centre.Config) *protocol.Inbox {
 		ID: id.Format(id.Inbox, id.FromBytes(b.Id)), Name: b.Name, Anonymous: !asksWho(b, c), Peek: b.Peek, Rating: b.Rating,
 		Brand: b.Brand, Centre: c.Settings.GetName(), Form: form(c.Form(b)), TicketForm: form(c.TicketForm(b)), Topics: topics(b), Consent: b.Consent, ConsentLink: b.ConsentLink, Articles: b.Articles,
 		Logo: b.Logo, Notice: b.Notice, Mail: c.Mailboxes[id.FromBytes(b.Id)].GetSmtp() != nil, NoForm: b.NoForm, Labels: b.FieldLabels(),
+		Bot: botOrNone(c.BotOf(b).GetId(), c),
 	}
 	if b.NoForm {
 		q := c.Queue(id.FromBytes(b.Queue))

@@ -207,20 +207,22 @@ const (
 	CloseReason_BANNED      CloseReason = 6
 	CloseReason_TICKET      CloseReason = 7
 	CloseReason_MAX_WAIT    CloseReason = 8
+	CloseReason_BY_BOT      CloseReason = 1010
 )
 
 // Enum value maps for CloseReason.
 var (
 	CloseReason_name = map[int32]string{
-		0: "CLOSE_UNSET",
-		1: "BY_AGENT",
-		2: "BY_CUSTOMER",
-		3: "BY_TRIGGER",
-		4: "BY_TIMER",
-		5: "ABANDONED",
-		6: "BANNED",
-		7: "TICKET",
-		8: "MAX_WAIT",
+		0:    "CLOSE_UNSET",
+		1:    "BY_AGENT",
+		2:    "BY_CUSTOMER",
+		3:    "BY_TRIGGER",
+		4:    "BY_TIMER",
+		5:    "ABANDONED",
+		6:    "BANNED",
+		7:    "TICKET",
+		8:    "MAX_WAIT",
+		1010: "BY_BOT",
 	}
 	CloseReason_value = map[string]int32{
 		"CLOSE_UNSET": 0,
@@ -232,6 +234,7 @@ var (
 		"BANNED":      6,
 		"TICKET":      7,
 		"MAX_WAIT":    8,
+		"BY_BOT":      1010,
 	}
 )
 
@@ -713,6 +716,71 @@ func (MailState) EnumDescriptor() ([]byte, []int) {
 	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{11}
 }
 
+// Handover is why a bot has lost a conversation to agents.
+type Handover int32
+
+const (
+	Handover_HANDOVER_UNSET    Handover = 0
+	Handover_HANDOVER_BOT      Handover = 1 // the bot has asked for it
+	Handover_HANDOVER_CUSTOMER Handover = 2
+	Handover_HANDOVER_TIMEOUT  Handover = 3
+	Handover_HANDOVER_FAILED   Handover = 4 // its endpoint has not accepted an event
+	Handover_HANDOVER_DISABLED Handover = 5 // or deleted
+	Handover_HANDOVER_AGENT    Handover = 6 // or a program
+	Handover_HANDOVER_RULE     Handover = 7
+)
+
+// Enum value maps for Handover.
+var (
+	Handover_name = map[int32]string{
+		0: "HANDOVER_UNSET",
+		1: "HANDOVER_BOT",
+		2: "HANDOVER_CUSTOMER",
+		3: "HANDOVER_TIMEOUT",
+		4: "HANDOVER_FAILED",
+		5: "HANDOVER_DISABLED",
+		6: "HANDOVER_AGENT",
+		7: "HANDOVER_RULE",
+	}
+	Handover_value = map[string]int32{
+		"HANDOVER_UNSET":    0,
+		"HANDOVER_BOT":      1,
+		"HANDOVER_CUSTOMER": 2,
+		"HANDOVER_TIMEOUT":  3,
+		"HANDOVER_FAILED":   4,
+		"HANDOVER_DISABLED": 5,
+		"HANDOVER_AGENT":    6,
+		"HANDOVER_RULE":     7,
+	}
+)
+
+func (x Handover) Enum() *Handover {
+	p := new(Handover)
+	*p = x
+	return p
+}
+
+func (x Handover) String() string {
+	return protoimpl.X.EnumStringOf(x.Descriptor(), protoreflect.EnumNumber(x))
+}
+
+func (Handover) Descriptor() protoreflect.EnumDescriptor {
+	return file_engine_msg_conv_conv_proto_enumTypes[12].Descriptor()
+}
+
+func (Handover) Type() protoreflect.EnumType {
+	return &file_engine_msg_conv_conv_proto_enumTypes[12]
+}
+
+func (x Handover) Number() protoreflect.EnumNumber {
+	return protoreflect.EnumNumber(x)
+}
+
+// Deprecated: Use Handover.Descriptor instead.
+func (Handover) EnumDescriptor() ([]byte, []int) {
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{12}
+}
+
 // Target is what a service level promises within a time.
 type Target int32
 
@@ -750,11 +818,11 @@ func (x Target) String() string {
 }
 
 func (Target) Descriptor() protoreflect.EnumDescriptor {
-	return file_engine_msg_conv_conv_proto_enumTypes[12].Descriptor()
+	return file_engine_msg_conv_conv_proto_enumTypes[13].Descriptor()
 }
 
 func (Target) Type() protoreflect.EnumType {
-	return &file_engine_msg_conv_conv_proto_enumTypes[12]
+	return &file_engine_msg_conv_conv_proto_enumTypes[13]
 }
 
 func (x Target) Number() protoreflect.EnumNumber {
@@ -763,7 +831,7 @@ func (x Target) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use Target.Descriptor instead.
 func (Target) EnumDescriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{12}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{13}
 }
 
 // Result is what has become of a target.
@@ -803,11 +871,11 @@ func (x Result) String() string {
 }
 
 func (Result) Descriptor() protoreflect.EnumDescriptor {
-	return file_engine_msg_conv_conv_proto_enumTypes[13].Descriptor()
+	return file_engine_msg_conv_conv_proto_enumTypes[14].Descriptor()
 }
 
 func (Result) Type() protoreflect.EnumType {
-	return &file_engine_msg_conv_conv_proto_enumTypes[13]
+	return &file_engine_msg_conv_conv_proto_enumTypes[14]
 }
 
 func (x Result) Number() protoreflect.EnumNumber {
@@ -816,7 +884,7 @@ func (x Result) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use Result.Descriptor instead.
 func (Result) EnumDescriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{13}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{14}
 }
 
 type Attachment struct {
@@ -1224,6 +1292,7 @@ type Command struct {
 	//	*Command_Label
 	//	*Command_SetAttributes
 	//	*Command_Transfer
+	//	*Command_HandOver
 	//	*Command_SetStatus
 	//	*Command_SetPriority
 	//	*Command_PostWithActions
@@ -1476,6 +1545,15 @@ func (x *Command) GetTransfer() *Transfer {
 	if x != nil {
 		if x, ok := x.Body.(*Command_Transfer); ok {
 			return x.Transfer
+		}
+	}
+	return nil
+}
+
+func (x *Command) GetHandOver() *HandOver {
+	if x != nil {
+		if x, ok := x.Body.(*Command_HandOver); ok {
+			return x.HandOver
 		}
 	}
 	return nil
@@ -1801,6 +1879,10 @@ type Command_Transfer struct {
 	Transfer *Transfer `protobuf:"bytes,32,opt,name=transfer,proto3,oneof"` // T22
 }
 
+type Command_HandOver struct {
+	HandOver *HandOver `protobuf:"bytes,1010,opt,name=hand_over,json=handOver,proto3,oneof"` // bot, customer or agent (T6)
+}
+
 type Command_SetStatus struct {
 	SetStatus *SetStatus `protobuf:"bytes,19,opt,name=set_status,json=setStatus,proto3,oneof"` // agent (T12, T13, T19)
 }
@@ -1942,6 +2024,8 @@ func (*Command_Label) isCommand_Body() {}
 func (*Command_SetAttributes) isCommand_Body() {}
 
 func (*Command_Transfer) isCommand_Body() {}
+
+func (*Command_HandOver) isCommand_Body() {}
 
 func (*Command_SetStatus) isCommand_Body() {}
 
@@ -2811,23 +2895,24 @@ func (x *Record) GetEmail() string {
 
 type Post struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
-	Text          string                 `protobuf:"bytes,1,opt,name=text,proto3" json:"text,omitempty"`                                  // 1 to 10,000 code points unless there are attachments
-	Attachments   []*Attachment          `protobuf:"bytes,2,rep,name=attachments,proto3" json:"attachments,omitempty"`                    // at most 10
-	Note          bool                   `protobuf:"varint,3,opt,name=note,proto3" json:"note,omitempty"`                                 // visible to agents only (F43)
-	Beside        [][]byte               `protobuf:"bytes,4,rep,name=beside,proto3" json:"beside,omitempty"`                              // to a closed conversation: resolved ones that do not keep a new one from beginning
-	Answer        []byte                 `protobuf:"bytes,5,opt,name=answer,proto3" json:"answer,omitempty"`                              // the canned response that an agent's text came from
-	Choices       []*Choice              `protobuf:"bytes,1040,rep,name=choices,proto3" json:"choices,omitempty"`                         // of a message to the customer: at most 10 buttons (F87)
-	Value         string                 `protobuf:"bytes,1041,opt,name=value,proto3" json:"value,omitempty"`                             // of a customer's message: the value of the choice that was pressed; text is its label
-	Via           string                 `protobuf:"bytes,130,opt,name=via,proto3" json:"via,omitempty"`                                  // the channel of a customer's message (channel.Channel.Via); empty = the chat
-	Quoted        string                 `protobuf:"bytes,131,opt,name=quoted,proto3" json:"quoted,omitempty"`                            // what the e-mail repeats: signature and earlier messages
-	Doubt         string                 `protobuf:"bytes,132,opt,name=doubt,proto3" json:"doubt,omitempty"`                              // why an e-mail begins a conversation of its own: other_sender or forged
-	MailId        string                 `protobuf:"bytes,520,opt,name=mail_id,json=mailId,proto3" json:"mail_id,omitempty"`              // Message-ID of the e-mail, to which the answer refers
-	To            []byte                 `protobuf:"bytes,390,opt,name=to,proto3" json:"to,omitempty"`                                    // of a supervisor's note: the only agent who reads it (F72)
-	From          *ExternalAddress       `protobuf:"bytes,1080,opt,name=from,proto3" json:"from,omitempty"`                               // of a customer's message in a messaging channel
-	SentAt        int64                  `protobuf:"varint,1081,opt,name=sent_at,json=sentAt,proto3" json:"sent_at,omitempty"`            // with from: when the customer sent it; 0 = now
-	StoredWith    []byte                 `protobuf:"bytes,1082,opt,name=stored_with,json=storedWith,proto3" json:"stored_with,omitempty"` // with from: the conversation that has the files, if it is not the one that gets the message
-	People        *MailPeople            `protobuf:"bytes,720,opt,name=people,proto3" json:"people,omitempty"`                            // of an e-mail; an agent's message has only cc
-	Forward       *Forward               `protobuf:"bytes,721,opt,name=forward,proto3" json:"forward,omitempty"`                          // of a customer's e-mail that an agent has forwarded
+	Text          string                 `protobuf:"bytes,1,opt,name=text,proto3" json:"text,omitempty"`                                     // 1 to 10,000 code points unless there are attachments
+	Attachments   []*Attachment          `protobuf:"bytes,2,rep,name=attachments,proto3" json:"attachments,omitempty"`                       // at most 10
+	Note          bool                   `protobuf:"varint,3,opt,name=note,proto3" json:"note,omitempty"`                                    // visible to agents only (F43)
+	Beside        [][]byte               `protobuf:"bytes,4,rep,name=beside,proto3" json:"beside,omitempty"`                                 // to a closed conversation: resolved ones that do not keep a new one from beginning
+	Answer        []byte                 `protobuf:"bytes,5,opt,name=answer,proto3" json:"answer,omitempty"`                                 // the canned response that an agent's text came from
+	Choices       []*Choice              `protobuf:"bytes,1040,rep,name=choices,proto3" json:"choices,omitempty"`                            // of a message to the customer: at most 10 buttons (F87)
+	Value         string                 `protobuf:"bytes,1041,opt,name=value,proto3" json:"value,omitempty"`                                // of a customer's message: the value of the choice that was pressed; text is its label
+	ReplyToSeq    uint64                 `protobuf:"varint,1010,opt,name=reply_to_seq,json=replyToSeq,proto3" json:"reply_to_seq,omitempty"` // of a bot: the last message that it knows; 0 = no condition
+	Via           string                 `protobuf:"bytes,130,opt,name=via,proto3" json:"via,omitempty"`                                     // the channel of a customer's message (channel.Channel.Via); empty = the chat
+	Quoted        string                 `protobuf:"bytes,131,opt,name=quoted,proto3" json:"quoted,omitempty"`                               // what the e-mail repeats: signature and earlier messages
+	Doubt         string                 `protobuf:"bytes,132,opt,name=doubt,proto3" json:"doubt,omitempty"`                                 // why an e-mail begins a conversation of its own: other_sender or forged
+	MailId        string                 `protobuf:"bytes,520,opt,name=mail_id,json=mailId,proto3" json:"mail_id,omitempty"`                 // Message-ID of the e-mail, to which the answer refers
+	To            []byte                 `protobuf:"bytes,390,opt,name=to,proto3" json:"to,omitempty"`                                       // of a supervisor's note: the only agent who reads it (F72)
+	From          *ExternalAddress       `protobuf:"bytes,1080,opt,name=from,proto3" json:"from,omitempty"`                                  // of a customer's message in a messaging channel
+	SentAt        int64                  `protobuf:"varint,1081,opt,name=sent_at,json=sentAt,proto3" json:"sent_at,omitempty"`               // with from: when the customer sent it; 0 = now
+	StoredWith    []byte                 `protobuf:"bytes,1082,opt,name=stored_with,json=storedWith,proto3" json:"stored_with,omitempty"`    // with from: the conversation that has the files, if it is not the one that gets the message
+	People        *MailPeople            `protobuf:"bytes,720,opt,name=people,proto3" json:"people,omitempty"`                               // of an e-mail; an agent's message has only cc
+	Forward       *Forward               `protobuf:"bytes,721,opt,name=forward,proto3" json:"forward,omitempty"`                             // of a customer's e-mail that an agent has forwarded
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2909,6 +2994,13 @@ func (x *Post) GetValue() string {
 		return x.Value
 	}
 	return ""
+}
+
+func (x *Post) GetReplyToSeq() uint64 {
+	if x != nil {
+		return x.ReplyToSeq
+	}
+	return 0
 }
 
 func (x *Post) GetVia() string {
@@ -4421,6 +4513,59 @@ func (x *Transfer) GetAnyway() bool {
 	return false
 }
 
+// HandOver takes a conversation from its bot and adds it to a queue.
+type HandOver struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Summary       string                 `protobuf:"bytes,1,opt,name=summary,proto3" json:"summary,omitempty"` // becomes a note
+	Queue         []byte                 `protobuf:"bytes,2,opt,name=queue,proto3" json:"queue,omitempty"`     // empty = that of the conversation
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *HandOver) Reset() {
+	*x = HandOver{}
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[43]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *HandOver) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*HandOver) ProtoMessage() {}
+
+func (x *HandOver) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[43]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use HandOver.ProtoReflect.Descriptor instead.
+func (*HandOver) Descriptor() ([]byte, []int) {
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{43}
+}
+
+func (x *HandOver) GetSummary() string {
+	if x != nil {
+		return x.Summary
+	}
+	return ""
+}
+
+func (x *HandOver) GetQueue() []byte {
+	if x != nil {
+		return x.Queue
+	}
+	return nil
+}
+
 type Invite struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Agent         []byte                 `protobuf:"bytes,1,opt,name=agent,proto3" json:"agent,omitempty"`
@@ -4431,7 +4576,7 @@ type Invite struct {
 
 func (x *Invite) Reset() {
 	*x = Invite{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[43]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[44]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4443,7 +4588,7 @@ func (x *Invite) String() string {
 func (*Invite) ProtoMessage() {}
 
 func (x *Invite) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[43]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[44]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4456,7 +4601,7 @@ func (x *Invite) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Invite.ProtoReflect.Descriptor instead.
 func (*Invite) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{43}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{44}
 }
 
 func (x *Invite) GetAgent() []byte {
@@ -4482,7 +4627,7 @@ type Leave struct {
 
 func (x *Leave) Reset() {
 	*x = Leave{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[44]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[45]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4494,7 +4639,7 @@ func (x *Leave) String() string {
 func (*Leave) ProtoMessage() {}
 
 func (x *Leave) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[44]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[45]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4507,7 +4652,7 @@ func (x *Leave) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Leave.ProtoReflect.Descriptor instead.
 func (*Leave) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{44}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{45}
 }
 
 func (x *Leave) GetAgent() []byte {
@@ -4519,7 +4664,7 @@ func (x *Leave) GetAgent() []byte {
 
 type SetStatus struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
-	Status        Status                 `protobuf:"varint,1,opt,name=status,proto3,enum=parley.conv.Status" json:"status,omitempty"` // OPEN, PENDING, ON_HOLD, SNOOZED or RESOLVED
+	Status        Status                 `protobuf:"varint,1,opt,name=status,proto3,enum=parley.conv.Status" json:"status,omitempty"` // BOT, OPEN, PENDING, ON_HOLD, SNOOZED or RESOLVED
 	Until         string                 `protobuf:"bytes,2,opt,name=until,proto3" json:"until,omitempty"`                            // of SNOOZED, see centre.SnoozeEnd; empty = until the customer writes
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -4527,7 +4672,7 @@ type SetStatus struct {
 
 func (x *SetStatus) Reset() {
 	*x = SetStatus{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[45]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[46]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4539,7 +4684,7 @@ func (x *SetStatus) String() string {
 func (*SetStatus) ProtoMessage() {}
 
 func (x *SetStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[45]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[46]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4552,7 +4697,7 @@ func (x *SetStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetStatus.ProtoReflect.Descriptor instead.
 func (*SetStatus) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{45}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{46}
 }
 
 func (x *SetStatus) GetStatus() Status {
@@ -4578,7 +4723,7 @@ type SetPriority struct {
 
 func (x *SetPriority) Reset() {
 	*x = SetPriority{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[46]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[47]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4590,7 +4735,7 @@ func (x *SetPriority) String() string {
 func (*SetPriority) ProtoMessage() {}
 
 func (x *SetPriority) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[46]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[47]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4603,7 +4748,7 @@ func (x *SetPriority) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetPriority.ProtoReflect.Descriptor instead.
 func (*SetPriority) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{46}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{47}
 }
 
 func (x *SetPriority) GetPriority() int32 {
@@ -4623,7 +4768,7 @@ type Skills struct {
 
 func (x *Skills) Reset() {
 	*x = Skills{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[47]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[48]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4635,7 +4780,7 @@ func (x *Skills) String() string {
 func (*Skills) ProtoMessage() {}
 
 func (x *Skills) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[47]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[48]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4648,7 +4793,7 @@ func (x *Skills) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Skills.ProtoReflect.Descriptor instead.
 func (*Skills) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{47}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{48}
 }
 
 func (x *Skills) GetRequired() []*centre.Requirement {
@@ -4667,7 +4812,7 @@ type Mute struct {
 
 func (x *Mute) Reset() {
 	*x = Mute{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[48]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[49]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4679,7 +4824,7 @@ func (x *Mute) String() string {
 func (*Mute) ProtoMessage() {}
 
 func (x *Mute) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[48]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[49]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4692,7 +4837,7 @@ func (x *Mute) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Mute.ProtoReflect.Descriptor instead.
 func (*Mute) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{48}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{49}
 }
 
 func (x *Mute) GetOff() bool {
@@ -4711,7 +4856,7 @@ type Transcript struct {
 
 func (x *Transcript) Reset() {
 	*x = Transcript{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[49]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[50]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4723,7 +4868,7 @@ func (x *Transcript) String() string {
 func (*Transcript) ProtoMessage() {}
 
 func (x *Transcript) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[49]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[50]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4736,7 +4881,7 @@ func (x *Transcript) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Transcript.ProtoReflect.Descriptor instead.
 func (*Transcript) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{49}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{50}
 }
 
 func (x *Transcript) GetTo() string {
@@ -4754,7 +4899,7 @@ type SendMail struct {
 
 func (x *SendMail) Reset() {
 	*x = SendMail{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[50]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[51]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4766,7 +4911,7 @@ func (x *SendMail) String() string {
 func (*SendMail) ProtoMessage() {}
 
 func (x *SendMail) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[50]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[51]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4779,7 +4924,7 @@ func (x *SendMail) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SendMail.ProtoReflect.Descriptor instead.
 func (*SendMail) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{50}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{51}
 }
 
 type MailFailed struct {
@@ -4793,7 +4938,7 @@ type MailFailed struct {
 
 func (x *MailFailed) Reset() {
 	*x = MailFailed{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[51]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[52]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4805,7 +4950,7 @@ func (x *MailFailed) String() string {
 func (*MailFailed) ProtoMessage() {}
 
 func (x *MailFailed) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[51]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[52]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4818,7 +4963,7 @@ func (x *MailFailed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MailFailed.ProtoReflect.Descriptor instead.
 func (*MailFailed) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{51}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{52}
 }
 
 func (x *MailFailed) GetTo() string {
@@ -4863,7 +5008,7 @@ type Mail struct {
 
 func (x *Mail) Reset() {
 	*x = Mail{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[52]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[53]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4875,7 +5020,7 @@ func (x *Mail) String() string {
 func (*Mail) ProtoMessage() {}
 
 func (x *Mail) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[52]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[53]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4888,7 +5033,7 @@ func (x *Mail) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Mail.ProtoReflect.Descriptor instead.
 func (*Mail) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{52}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{53}
 }
 
 func (x *Mail) GetKind() MailKind {
@@ -4988,7 +5133,7 @@ type Banned struct {
 
 func (x *Banned) Reset() {
 	*x = Banned{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[53]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[54]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5000,7 +5145,7 @@ func (x *Banned) String() string {
 func (*Banned) ProtoMessage() {}
 
 func (x *Banned) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[53]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[54]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5013,7 +5158,7 @@ func (x *Banned) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Banned.ProtoReflect.Descriptor instead.
 func (*Banned) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{53}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{54}
 }
 
 func (x *Banned) GetAgent() []byte {
@@ -5054,7 +5199,7 @@ type Rate struct {
 
 func (x *Rate) Reset() {
 	*x = Rate{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[54]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[55]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5066,7 +5211,7 @@ func (x *Rate) String() string {
 func (*Rate) ProtoMessage() {}
 
 func (x *Rate) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[54]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[55]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5079,7 +5224,7 @@ func (x *Rate) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Rate.ProtoReflect.Descriptor instead.
 func (*Rate) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{54}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{55}
 }
 
 func (x *Rate) GetScore() int32 {
@@ -5105,7 +5250,7 @@ type Connected struct {
 
 func (x *Connected) Reset() {
 	*x = Connected{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[55]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[56]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5117,7 +5262,7 @@ func (x *Connected) String() string {
 func (*Connected) ProtoMessage() {}
 
 func (x *Connected) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[55]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[56]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5130,7 +5275,7 @@ func (x *Connected) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Connected.ProtoReflect.Descriptor instead.
 func (*Connected) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{55}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{56}
 }
 
 func (x *Connected) GetSession() []byte {
@@ -5150,7 +5295,7 @@ type Disconnected struct {
 
 func (x *Disconnected) Reset() {
 	*x = Disconnected{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[56]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[57]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5162,7 +5307,7 @@ func (x *Disconnected) String() string {
 func (*Disconnected) ProtoMessage() {}
 
 func (x *Disconnected) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[56]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[57]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5175,7 +5320,7 @@ func (x *Disconnected) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Disconnected.ProtoReflect.Descriptor instead.
 func (*Disconnected) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{56}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{57}
 }
 
 func (x *Disconnected) GetSession() []byte {
@@ -5213,7 +5358,7 @@ type Reply struct {
 
 func (x *Reply) Reset() {
 	*x = Reply{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[57]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[58]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5225,7 +5370,7 @@ func (x *Reply) String() string {
 func (*Reply) ProtoMessage() {}
 
 func (x *Reply) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[57]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[58]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5238,7 +5383,7 @@ func (x *Reply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reply.ProtoReflect.Descriptor instead.
 func (*Reply) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{57}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{58}
 }
 
 func (x *Reply) GetSeq() uint64 {
@@ -5361,6 +5506,8 @@ type Event struct {
 	//	*Event_InvitationEnded
 	//	*Event_Joined
 	//	*Event_Left
+	//	*Event_BotAssigned
+	//	*Event_HandedOver
 	//	*Event_Transferred
 	//	*Event_ContactSet
 	//	*Event_MessageDeleted
@@ -5388,7 +5535,7 @@ type Event struct {
 
 func (x *Event) Reset() {
 	*x = Event{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[58]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[59]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5400,7 +5547,7 @@ func (x *Event) String() string {
 func (*Event) ProtoMessage() {}
 
 func (x *Event) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[58]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[59]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5413,7 +5560,7 @@ func (x *Event) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Event.ProtoReflect.Descriptor instead.
 func (*Event) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{58}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{59}
 }
 
 func (x *Event) GetBody() isEvent_Body {
@@ -5706,6 +5853,24 @@ func (x *Event) GetLeft() *Left {
 	if x != nil {
 		if x, ok := x.Body.(*Event_Left); ok {
 			return x.Left
+		}
+	}
+	return nil
+}
+
+func (x *Event) GetBotAssigned() *BotAssigned {
+	if x != nil {
+		if x, ok := x.Body.(*Event_BotAssigned); ok {
+			return x.BotAssigned
+		}
+	}
+	return nil
+}
+
+func (x *Event) GetHandedOver() *HandedOver {
+	if x != nil {
+		if x, ok := x.Body.(*Event_HandedOver); ok {
+			return x.HandedOver
 		}
 	}
 	return nil
@@ -6023,6 +6188,14 @@ type Event_Left struct {
 	Left *Left `protobuf:"bytes,83,opt,name=left,proto3,oneof"` // public
 }
 
+type Event_BotAssigned struct {
+	BotAssigned *BotAssigned `protobuf:"bytes,1010,opt,name=bot_assigned,json=botAssigned,proto3,oneof"` // public
+}
+
+type Event_HandedOver struct {
+	HandedOver *HandedOver `protobuf:"bytes,1011,opt,name=handed_over,json=handedOver,proto3,oneof"` // public
+}
+
 type Event_Transferred struct {
 	Transferred *Transferred `protobuf:"bytes,84,opt,name=transferred,proto3,oneof"` // to a queue; to an agent: invited, then assigned
 }
@@ -6167,6 +6340,10 @@ func (*Event_Joined) isEvent_Body() {}
 
 func (*Event_Left) isEvent_Body() {}
 
+func (*Event_BotAssigned) isEvent_Body() {}
+
+func (*Event_HandedOver) isEvent_Body() {}
+
 func (*Event_Transferred) isEvent_Body() {}
 
 func (*Event_ContactSet) isEvent_Body() {}
@@ -6207,6 +6384,285 @@ func (*Event_RuleActed) isEvent_Body() {}
 
 func (*Event_TargetsSet) isEvent_Body() {}
 
+// BotAssigned gives a conversation to a bot (T1, T12).
+type BotAssigned struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Bot           []byte                 `protobuf:"bytes,1,opt,name=bot,proto3" json:"bot,omitempty"`
+	TimeoutMs     int64                  `protobuf:"varint,2,opt,name=timeout_ms,json=timeoutMs,proto3" json:"timeout_ms,omitempty"` // in which the bot has to answer a message
+	From          uint64                 `protobuf:"varint,3,opt,name=from,proto3" json:"from,omitempty"`                            // seq of the message that the bot has to answer, or of this event if the conversation is returned
+	Returned      bool                   `protobuf:"varint,4,opt,name=returned,proto3" json:"returned,omitempty"`                    // an agent had the conversation
+	LastAgent     []byte                 `protobuf:"bytes,5,opt,name=last_agent,json=lastAgent,proto3" json:"last_agent,omitempty"`  // as in Start
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *BotAssigned) Reset() {
+	*x = BotAssigned{}
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[60]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *BotAssigned) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*BotAssigned) ProtoMessage() {}
+
+func (x *BotAssigned) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[60]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use BotAssigned.ProtoReflect.Descriptor instead.
+func (*BotAssigned) Descriptor() ([]byte, []int) {
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{60}
+}
+
+func (x *BotAssigned) GetBot() []byte {
+	if x != nil {
+		return x.Bot
+	}
+	return nil
+}
+
+func (x *BotAssigned) GetTimeoutMs() int64 {
+	if x != nil {
+		return x.TimeoutMs
+	}
+	return 0
+}
+
+func (x *BotAssigned) GetFrom() uint64 {
+	if x != nil {
+		return x.From
+	}
+	return 0
+}
+
+func (x *BotAssigned) GetReturned() bool {
+	if x != nil {
+		return x.Returned
+	}
+	return false
+}
+
+func (x *BotAssigned) GetLastAgent() []byte {
+	if x != nil {
+		return x.LastAgent
+	}
+	return nil
+}
+
+// HandedOver takes a conversation from its bot (T6, T19). Queued or Assigned follows.
+type HandedOver struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Bot           []byte                 `protobuf:"bytes,1,opt,name=bot,proto3" json:"bot,omitempty"`
+	Why           Handover               `protobuf:"varint,2,opt,name=why,proto3,enum=parley.conv.Handover" json:"why,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *HandedOver) Reset() {
+	*x = HandedOver{}
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[61]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *HandedOver) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*HandedOver) ProtoMessage() {}
+
+func (x *HandedOver) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[61]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use HandedOver.ProtoReflect.Descriptor instead.
+func (*HandedOver) Descriptor() ([]byte, []int) {
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{61}
+}
+
+func (x *HandedOver) GetBot() []byte {
+	if x != nil {
+		return x.Bot
+	}
+	return nil
+}
+
+func (x *HandedOver) GetWhy() Handover {
+	if x != nil {
+		return x.Why
+	}
+	return Handover_HANDOVER_UNSET
+}
+
+// BotState is what a conversation knows of the bot that has it, or had it last.
+type BotState struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Id            []byte                 `protobuf:"bytes,1,opt,name=id,proto3" json:"id,omitempty"`
+	TimeoutMs     int64                  `protobuf:"varint,2,opt,name=timeout_ms,json=timeoutMs,proto3" json:"timeout_ms,omitempty"`
+	LastAgent     []byte                 `protobuf:"bytes,3,opt,name=last_agent,json=lastAgent,proto3" json:"last_agent,omitempty"`          // as in Start
+	From          uint64                 `protobuf:"varint,4,opt,name=from,proto3" json:"from,omitempty"`                                    // as in BotAssigned
+	Until         uint64                 `protobuf:"varint,5,opt,name=until,proto3" json:"until,omitempty"`                                  // seq of the event with which a bot last lost the conversation; 0 = none
+	Latest        uint64                 `protobuf:"varint,6,opt,name=latest,proto3" json:"latest,omitempty"`                                // seq of the last message of the customer or the bot, and at least from
+	Since         int64                  `protobuf:"varint,7,opt,name=since,proto3" json:"since,omitempty"`                                  // when the wait for the next message began
+	Owes          bool                   `protobuf:"varint,8,opt,name=owes,proto3" json:"owes,omitempty"`                                    // the next message has to be the bot's
+	InARow        uint32                 `protobuf:"varint,9,opt,name=in_a_row,json=inARow,proto3" json:"in_a_row,omitempty"`                // messages of the bot since the customer's last one
+	Wrote         bool                   `protobuf:"varint,10,opt,name=wrote,proto3" json:"wrote,omitempty"`                                 // the bot has written to the customer
+	Handover      Handover               `protobuf:"varint,11,opt,name=handover,proto3,enum=parley.conv.Handover" json:"handover,omitempty"` // unset while the bot has the conversation, and if it has ended so
+	HandedOverAt  int64                  `protobuf:"varint,12,opt,name=handed_over_at,json=handedOverAt,proto3" json:"handed_over_at,omitempty"`
+	Summary       string                 `protobuf:"bytes,13,opt,name=summary,proto3" json:"summary,omitempty"` // shortened
+	SummarySeq    uint64                 `protobuf:"varint,14,opt,name=summary_seq,json=summarySeq,proto3" json:"summary_seq,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *BotState) Reset() {
+	*x = BotState{}
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[62]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *BotState) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*BotState) ProtoMessage() {}
+
+func (x *BotState) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[62]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use BotState.ProtoReflect.Descriptor instead.
+func (*BotState) Descriptor() ([]byte, []int) {
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{62}
+}
+
+func (x *BotState) GetId() []byte {
+	if x != nil {
+		return x.Id
+	}
+	return nil
+}
+
+func (x *BotState) GetTimeoutMs() int64 {
+	if x != nil {
+		return x.TimeoutMs
+	}
+	return 0
+}
+
+func (x *BotState) GetLastAgent() []byte {
+	if x != nil {
+		return x.LastAgent
+	}
+	return nil
+}
+
+func (x *BotState) GetFrom() uint64 {
+	if x != nil {
+		return x.From
+	}
+	return 0
+}
+
+func (x *BotState) GetUntil() uint64 {
+	if x != nil {
+		return x.Until
+	}
+	return 0
+}
+
+func (x *BotState) GetLatest() uint64 {
+	if x != nil {
+		return x.Latest
+	}
+	return 0
+}
+
+func (x *BotState) GetSince() int64 {
+	if x != nil {
+		return x.Since
+	}
+	return 0
+}
+
+func (x *BotState) GetOwes() bool {
+	if x != nil {
+		return x.Owes
+	}
+	return false
+}
+
+func (x *BotState) GetInARow() uint32 {
+	if x != nil {
+		return x.InARow
+	}
+	return 0
+}
+
+func (x *BotState) GetWrote() bool {
+	if x != nil {
+		return x.Wrote
+	}
+	return false
+}
+
+func (x *BotState) GetHandover() Handover {
+	if x != nil {
+		return x.Handover
+	}
+	return Handover_HANDOVER_UNSET
+}
+
+func (x *BotState) GetHandedOverAt() int64 {
+	if x != nil {
+		return x.HandedOverAt
+	}
+	return 0
+}
+
+func (x *BotState) GetSummary() string {
+	if x != nil {
+		return x.Summary
+	}
+	return ""
+}
+
+func (x *BotState) GetSummarySeq() uint64 {
+	if x != nil {
+		return x.SummarySeq
+	}
+	return 0
+}
+
 // RuleTimer is when a rule with a delay acts. As an event it replaces the earlier timer of that rule.
 type RuleTimer struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -6219,7 +6675,7 @@ type RuleTimer struct {
 
 func (x *RuleTimer) Reset() {
 	*x = RuleTimer{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[59]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[63]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6231,7 +6687,7 @@ func (x *RuleTimer) String() string {
 func (*RuleTimer) ProtoMessage() {}
 
 func (x *RuleTimer) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[59]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[63]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6244,7 +6700,7 @@ func (x *RuleTimer) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RuleTimer.ProtoReflect.Descriptor instead.
 func (*RuleTimer) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{59}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{63}
 }
 
 func (x *RuleTimer) GetRule() []byte {
@@ -6277,7 +6733,7 @@ type RuleActed struct {
 
 func (x *RuleActed) Reset() {
 	*x = RuleActed{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[60]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[64]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6289,7 +6745,7 @@ func (x *RuleActed) String() string {
 func (*RuleActed) ProtoMessage() {}
 
 func (x *RuleActed) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[60]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[64]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6302,7 +6758,7 @@ func (x *RuleActed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RuleActed.ProtoReflect.Descriptor instead.
 func (*RuleActed) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{60}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{64}
 }
 
 func (x *RuleActed) GetRule() []byte {
@@ -6325,7 +6781,7 @@ type RuleState struct {
 
 func (x *RuleState) Reset() {
 	*x = RuleState{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[61]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[65]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6337,7 +6793,7 @@ func (x *RuleState) String() string {
 func (*RuleState) ProtoMessage() {}
 
 func (x *RuleState) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[61]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[65]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6350,7 +6806,7 @@ func (x *RuleState) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RuleState.ProtoReflect.Descriptor instead.
 func (*RuleState) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{61}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{65}
 }
 
 func (x *RuleState) GetTimers() []*RuleTimer {
@@ -6395,7 +6851,7 @@ type Clock struct {
 
 func (x *Clock) Reset() {
 	*x = Clock{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[62]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[66]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6407,7 +6863,7 @@ func (x *Clock) String() string {
 func (*Clock) ProtoMessage() {}
 
 func (x *Clock) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[62]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[66]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6420,7 +6876,7 @@ func (x *Clock) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Clock.ProtoReflect.Descriptor instead.
 func (*Clock) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{62}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{66}
 }
 
 func (x *Clock) GetTarget() Target {
@@ -6471,7 +6927,7 @@ type Targets struct {
 
 func (x *Targets) Reset() {
 	*x = Targets{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[63]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[67]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6483,7 +6939,7 @@ func (x *Targets) String() string {
 func (*Targets) ProtoMessage() {}
 
 func (x *Targets) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[63]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[67]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6496,7 +6952,7 @@ func (x *Targets) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Targets.ProtoReflect.Descriptor instead.
 func (*Targets) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{63}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{67}
 }
 
 func (x *Targets) GetPolicy() []byte {
@@ -6537,7 +6993,7 @@ type TargetsSet struct {
 
 func (x *TargetsSet) Reset() {
 	*x = TargetsSet{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[64]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[68]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6549,7 +7005,7 @@ func (x *TargetsSet) String() string {
 func (*TargetsSet) ProtoMessage() {}
 
 func (x *TargetsSet) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[64]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[68]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6562,7 +7018,7 @@ func (x *TargetsSet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TargetsSet.ProtoReflect.Descriptor instead.
 func (*TargetsSet) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{64}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{68}
 }
 
 func (x *TargetsSet) GetTargets() *Targets {
@@ -6612,7 +7068,7 @@ type Started struct {
 
 func (x *Started) Reset() {
 	*x = Started{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[65]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[69]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6624,7 +7080,7 @@ func (x *Started) String() string {
 func (*Started) ProtoMessage() {}
 
 func (x *Started) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[65]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[69]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6637,7 +7093,7 @@ func (x *Started) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Started.ProtoReflect.Descriptor instead.
 func (*Started) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{65}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{69}
 }
 
 func (x *Started) GetContact() []byte {
@@ -6830,7 +7286,7 @@ type KindSet struct {
 
 func (x *KindSet) Reset() {
 	*x = KindSet{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[66]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[70]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6842,7 +7298,7 @@ func (x *KindSet) String() string {
 func (*KindSet) ProtoMessage() {}
 
 func (x *KindSet) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[66]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[70]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6855,7 +7311,7 @@ func (x *KindSet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KindSet.ProtoReflect.Descriptor instead.
 func (*KindSet) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{66}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{70}
 }
 
 func (x *KindSet) GetKind() Kind {
@@ -6904,7 +7360,7 @@ type Unattended struct {
 
 func (x *Unattended) Reset() {
 	*x = Unattended{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[67]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[71]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6916,7 +7372,7 @@ func (x *Unattended) String() string {
 func (*Unattended) ProtoMessage() {}
 
 func (x *Unattended) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[67]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[71]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6929,7 +7385,7 @@ func (x *Unattended) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Unattended.ProtoReflect.Descriptor instead.
 func (*Unattended) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{67}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{71}
 }
 
 func (x *Unattended) GetN() uint64 {
@@ -6956,7 +7412,7 @@ type UnreadChecked struct {
 
 func (x *UnreadChecked) Reset() {
 	*x = UnreadChecked{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[68]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[72]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6968,7 +7424,7 @@ func (x *UnreadChecked) String() string {
 func (*UnreadChecked) ProtoMessage() {}
 
 func (x *UnreadChecked) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[68]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[72]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6981,7 +7437,7 @@ func (x *UnreadChecked) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use UnreadChecked.ProtoReflect.Descriptor instead.
 func (*UnreadChecked) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{68}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{72}
 }
 
 func (x *UnreadChecked) GetUnread() bool {
@@ -7001,7 +7457,7 @@ type SilenceTimed struct {
 
 func (x *SilenceTimed) Reset() {
 	*x = SilenceTimed{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[69]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[73]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7013,7 +7469,7 @@ func (x *SilenceTimed) String() string {
 func (*SilenceTimed) ProtoMessage() {}
 
 func (x *SilenceTimed) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[69]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[73]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7026,7 +7482,7 @@ func (x *SilenceTimed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SilenceTimed.ProtoReflect.Descriptor instead.
 func (*SilenceTimed) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{69}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{73}
 }
 
 func (x *SilenceTimed) GetUntil() int64 {
@@ -7065,7 +7521,7 @@ type Posted struct {
 
 func (x *Posted) Reset() {
 	*x = Posted{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[70]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[74]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7077,7 +7533,7 @@ func (x *Posted) String() string {
 func (*Posted) ProtoMessage() {}
 
 func (x *Posted) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[70]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[74]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7090,7 +7546,7 @@ func (x *Posted) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Posted.ProtoReflect.Descriptor instead.
 func (*Posted) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{70}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{74}
 }
 
 func (x *Posted) GetText() string {
@@ -7256,7 +7712,7 @@ type Queued struct {
 
 func (x *Queued) Reset() {
 	*x = Queued{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[71]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[75]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7268,7 +7724,7 @@ func (x *Queued) String() string {
 func (*Queued) ProtoMessage() {}
 
 func (x *Queued) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[71]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[75]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7281,7 +7737,7 @@ func (x *Queued) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Queued.ProtoReflect.Descriptor instead.
 func (*Queued) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{71}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{75}
 }
 
 func (x *Queued) GetN() uint64 {
@@ -7350,7 +7806,7 @@ type Overflow struct {
 
 func (x *Overflow) Reset() {
 	*x = Overflow{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[72]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[76]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7362,7 +7818,7 @@ func (x *Overflow) String() string {
 func (*Overflow) ProtoMessage() {}
 
 func (x *Overflow) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[72]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[76]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7375,7 +7831,7 @@ func (x *Overflow) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Overflow.ProtoReflect.Descriptor instead.
 func (*Overflow) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{72}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{76}
 }
 
 func (x *Overflow) GetFrom() []byte {
@@ -7404,7 +7860,7 @@ type Offered struct {
 
 func (x *Offered) Reset() {
 	*x = Offered{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[73]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[77]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7416,7 +7872,7 @@ func (x *Offered) String() string {
 func (*Offered) ProtoMessage() {}
 
 func (x *Offered) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[73]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[77]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7429,7 +7885,7 @@ func (x *Offered) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Offered.ProtoReflect.Descriptor instead.
 func (*Offered) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{73}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{77}
 }
 
 func (x *Offered) GetR() []byte {
@@ -7471,7 +7927,7 @@ type OfferEnded struct {
 
 func (x *OfferEnded) Reset() {
 	*x = OfferEnded{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[74]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[78]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7483,7 +7939,7 @@ func (x *OfferEnded) String() string {
 func (*OfferEnded) ProtoMessage() {}
 
 func (x *OfferEnded) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[74]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[78]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7496,7 +7952,7 @@ func (x *OfferEnded) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OfferEnded.ProtoReflect.Descriptor instead.
 func (*OfferEnded) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{74}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{78}
 }
 
 func (x *OfferEnded) GetR() []byte {
@@ -7536,7 +7992,7 @@ type Assigned struct {
 
 func (x *Assigned) Reset() {
 	*x = Assigned{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[75]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[79]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7548,7 +8004,7 @@ func (x *Assigned) String() string {
 func (*Assigned) ProtoMessage() {}
 
 func (x *Assigned) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[75]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[79]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7561,7 +8017,7 @@ func (x *Assigned) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Assigned.ProtoReflect.Descriptor instead.
 func (*Assigned) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{75}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{79}
 }
 
 func (x *Assigned) GetR() []byte {
@@ -7636,7 +8092,7 @@ type Seeking struct {
 
 func (x *Seeking) Reset() {
 	*x = Seeking{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[76]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[80]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7648,7 +8104,7 @@ func (x *Seeking) String() string {
 func (*Seeking) ProtoMessage() {}
 
 func (x *Seeking) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[76]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[80]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7661,7 +8117,7 @@ func (x *Seeking) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Seeking.ProtoReflect.Descriptor instead.
 func (*Seeking) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{76}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{80}
 }
 
 func (x *Seeking) GetR() []byte {
@@ -7730,7 +8186,7 @@ type SeekEnded struct {
 
 func (x *SeekEnded) Reset() {
 	*x = SeekEnded{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[77]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[81]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7742,7 +8198,7 @@ func (x *SeekEnded) String() string {
 func (*SeekEnded) ProtoMessage() {}
 
 func (x *SeekEnded) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[77]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[81]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7755,7 +8211,7 @@ func (x *SeekEnded) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SeekEnded.ProtoReflect.Descriptor instead.
 func (*SeekEnded) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{77}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{81}
 }
 
 func (x *SeekEnded) GetR() []byte {
@@ -7774,7 +8230,7 @@ func (x *SeekEnded) GetCode() string {
 
 type Resolved struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
-	By            CloseReason            `protobuf:"varint,1,opt,name=by,proto3,enum=parley.conv.CloseReason" json:"by,omitempty"` // BY_AGENT or BY_CUSTOMER
+	By            CloseReason            `protobuf:"varint,1,opt,name=by,proto3,enum=parley.conv.CloseReason" json:"by,omitempty"` // BY_AGENT or BY_CUSTOMER; in the status BOT also BY_BOT or BY_TIMER
 	Survey        bool                   `protobuf:"varint,2,opt,name=survey,proto3" json:"survey,omitempty"`                      // the customer is asked (F39)
 	CloseAt       int64                  `protobuf:"varint,3,opt,name=close_at,json=closeAt,proto3" json:"close_at,omitempty"`
 	R             []byte                 `protobuf:"bytes,4,opt,name=r,proto3" json:"r,omitempty"`          // reservation that ended with it
@@ -7785,7 +8241,7 @@ type Resolved struct {
 
 func (x *Resolved) Reset() {
 	*x = Resolved{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[78]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[82]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7797,7 +8253,7 @@ func (x *Resolved) String() string {
 func (*Resolved) ProtoMessage() {}
 
 func (x *Resolved) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[78]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[82]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7810,7 +8266,7 @@ func (x *Resolved) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Resolved.ProtoReflect.Descriptor instead.
 func (*Resolved) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{78}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{82}
 }
 
 func (x *Resolved) GetBy() CloseReason {
@@ -7860,7 +8316,7 @@ type Reopened struct {
 
 func (x *Reopened) Reset() {
 	*x = Reopened{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[79]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[83]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7872,7 +8328,7 @@ func (x *Reopened) String() string {
 func (*Reopened) ProtoMessage() {}
 
 func (x *Reopened) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[79]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[83]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7885,7 +8341,7 @@ func (x *Reopened) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reopened.ProtoReflect.Descriptor instead.
 func (*Reopened) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{79}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{83}
 }
 
 func (x *Reopened) GetByCustomer() bool {
@@ -7927,7 +8383,7 @@ type Closed struct {
 
 func (x *Closed) Reset() {
 	*x = Closed{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[80]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[84]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7939,7 +8395,7 @@ func (x *Closed) String() string {
 func (*Closed) ProtoMessage() {}
 
 func (x *Closed) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[80]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[84]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7952,7 +8408,7 @@ func (x *Closed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Closed.ProtoReflect.Descriptor instead.
 func (*Closed) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{80}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{84}
 }
 
 func (x *Closed) GetReason() CloseReason {
@@ -7987,7 +8443,7 @@ type Unassigned struct {
 
 func (x *Unassigned) Reset() {
 	*x = Unassigned{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[81]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[85]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7999,7 +8455,7 @@ func (x *Unassigned) String() string {
 func (*Unassigned) ProtoMessage() {}
 
 func (x *Unassigned) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[81]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[85]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8012,7 +8468,7 @@ func (x *Unassigned) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Unassigned.ProtoReflect.Descriptor instead.
 func (*Unassigned) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{81}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{85}
 }
 
 func (x *Unassigned) GetAgent() []byte {
@@ -8045,7 +8501,7 @@ type CustomerConnected struct {
 
 func (x *CustomerConnected) Reset() {
 	*x = CustomerConnected{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[82]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[86]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8057,7 +8513,7 @@ func (x *CustomerConnected) String() string {
 func (*CustomerConnected) ProtoMessage() {}
 
 func (x *CustomerConnected) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[82]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[86]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8070,7 +8526,7 @@ func (x *CustomerConnected) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CustomerConnected.ProtoReflect.Descriptor instead.
 func (*CustomerConnected) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{82}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{86}
 }
 
 func (x *CustomerConnected) GetSession() []byte {
@@ -8090,7 +8546,7 @@ type CustomerDisconnected struct {
 
 func (x *CustomerDisconnected) Reset() {
 	*x = CustomerDisconnected{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[83]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[87]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8102,7 +8558,7 @@ func (x *CustomerDisconnected) String() string {
 func (*CustomerDisconnected) ProtoMessage() {}
 
 func (x *CustomerDisconnected) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[83]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[87]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8115,7 +8571,7 @@ func (x *CustomerDisconnected) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CustomerDisconnected.ProtoReflect.Descriptor instead.
 func (*CustomerDisconnected) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{83}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{87}
 }
 
 func (x *CustomerDisconnected) GetSession() []byte {
@@ -8140,7 +8596,7 @@ type CustomerLeft struct {
 
 func (x *CustomerLeft) Reset() {
 	*x = CustomerLeft{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[84]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[88]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8152,7 +8608,7 @@ func (x *CustomerLeft) String() string {
 func (*CustomerLeft) ProtoMessage() {}
 
 func (x *CustomerLeft) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[84]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[88]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8165,7 +8621,7 @@ func (x *CustomerLeft) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CustomerLeft.ProtoReflect.Descriptor instead.
 func (*CustomerLeft) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{84}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{88}
 }
 
 type Rated struct {
@@ -8178,7 +8634,7 @@ type Rated struct {
 
 func (x *Rated) Reset() {
 	*x = Rated{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[85]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[89]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8190,7 +8646,7 @@ func (x *Rated) String() string {
 func (*Rated) ProtoMessage() {}
 
 func (x *Rated) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[85]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[89]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8203,7 +8659,7 @@ func (x *Rated) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Rated.ProtoReflect.Descriptor instead.
 func (*Rated) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{85}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{89}
 }
 
 func (x *Rated) GetScore() int32 {
@@ -8229,7 +8685,7 @@ type NotHeld struct {
 
 func (x *NotHeld) Reset() {
 	*x = NotHeld{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[86]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[90]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8241,7 +8697,7 @@ func (x *NotHeld) String() string {
 func (*NotHeld) ProtoMessage() {}
 
 func (x *NotHeld) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[86]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[90]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8254,7 +8710,7 @@ func (x *NotHeld) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NotHeld.ProtoReflect.Descriptor instead.
 func (*NotHeld) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{86}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{90}
 }
 
 func (x *NotHeld) GetR() []byte {
@@ -8273,7 +8729,7 @@ type ReturnWaits struct {
 
 func (x *ReturnWaits) Reset() {
 	*x = ReturnWaits{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[87]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[91]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8285,7 +8741,7 @@ func (x *ReturnWaits) String() string {
 func (*ReturnWaits) ProtoMessage() {}
 
 func (x *ReturnWaits) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[87]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[91]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8298,7 +8754,7 @@ func (x *ReturnWaits) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReturnWaits.ProtoReflect.Descriptor instead.
 func (*ReturnWaits) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{87}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{91}
 }
 
 func (x *ReturnWaits) GetUntil() int64 {
@@ -8317,7 +8773,7 @@ type ResolveScheduled struct {
 
 func (x *ResolveScheduled) Reset() {
 	*x = ResolveScheduled{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[88]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[92]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8329,7 +8785,7 @@ func (x *ResolveScheduled) String() string {
 func (*ResolveScheduled) ProtoMessage() {}
 
 func (x *ResolveScheduled) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[88]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[92]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8342,7 +8798,7 @@ func (x *ResolveScheduled) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ResolveScheduled.ProtoReflect.Descriptor instead.
 func (*ResolveScheduled) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{88}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{92}
 }
 
 func (x *ResolveScheduled) GetAt() int64 {
@@ -8360,7 +8816,7 @@ type ResolveCancelled struct {
 
 func (x *ResolveCancelled) Reset() {
 	*x = ResolveCancelled{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[89]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[93]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8372,7 +8828,7 @@ func (x *ResolveCancelled) String() string {
 func (*ResolveCancelled) ProtoMessage() {}
 
 func (x *ResolveCancelled) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[89]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[93]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8385,7 +8841,7 @@ func (x *ResolveCancelled) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ResolveCancelled.ProtoReflect.Descriptor instead.
 func (*ResolveCancelled) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{89}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{93}
 }
 
 type StatusSet struct {
@@ -8400,7 +8856,7 @@ type StatusSet struct {
 
 func (x *StatusSet) Reset() {
 	*x = StatusSet{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[90]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[94]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8412,7 +8868,7 @@ func (x *StatusSet) String() string {
 func (*StatusSet) ProtoMessage() {}
 
 func (x *StatusSet) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[90]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[94]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8425,7 +8881,7 @@ func (x *StatusSet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StatusSet.ProtoReflect.Descriptor instead.
 func (*StatusSet) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{90}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{94}
 }
 
 func (x *StatusSet) GetStatus() Status {
@@ -8465,7 +8921,7 @@ type PrioritySet struct {
 
 func (x *PrioritySet) Reset() {
 	*x = PrioritySet{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[91]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[95]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8477,7 +8933,7 @@ func (x *PrioritySet) String() string {
 func (*PrioritySet) ProtoMessage() {}
 
 func (x *PrioritySet) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[91]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[95]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8490,7 +8946,7 @@ func (x *PrioritySet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PrioritySet.ProtoReflect.Descriptor instead.
 func (*PrioritySet) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{91}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{95}
 }
 
 func (x *PrioritySet) GetPriority() int32 {
@@ -8511,7 +8967,7 @@ type ActionRefused struct {
 
 func (x *ActionRefused) Reset() {
 	*x = ActionRefused{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[92]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[96]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8523,7 +8979,7 @@ func (x *ActionRefused) String() string {
 func (*ActionRefused) ProtoMessage() {}
 
 func (x *ActionRefused) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[92]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[96]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8536,7 +8992,7 @@ func (x *ActionRefused) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ActionRefused.ProtoReflect.Descriptor instead.
 func (*ActionRefused) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{92}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{96}
 }
 
 func (x *ActionRefused) GetAction() *act.Action {
@@ -8564,7 +9020,7 @@ type Muted struct {
 
 func (x *Muted) Reset() {
 	*x = Muted{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[93]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[97]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8576,7 +9032,7 @@ func (x *Muted) String() string {
 func (*Muted) ProtoMessage() {}
 
 func (x *Muted) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[93]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[97]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8589,7 +9045,7 @@ func (x *Muted) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Muted.ProtoReflect.Descriptor instead.
 func (*Muted) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{93}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{97}
 }
 
 func (x *Muted) GetOff() bool {
@@ -8621,7 +9077,7 @@ type MessageRef struct {
 
 func (x *MessageRef) Reset() {
 	*x = MessageRef{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[94]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[98]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8633,7 +9089,7 @@ func (x *MessageRef) String() string {
 func (*MessageRef) ProtoMessage() {}
 
 func (x *MessageRef) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[94]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[98]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8646,7 +9102,7 @@ func (x *MessageRef) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MessageRef.ProtoReflect.Descriptor instead.
 func (*MessageRef) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{94}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{98}
 }
 
 func (x *MessageRef) GetSeq() uint64 {
@@ -8694,7 +9150,7 @@ type OwnerLost struct {
 
 func (x *OwnerLost) Reset() {
 	*x = OwnerLost{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[95]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[99]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8706,7 +9162,7 @@ func (x *OwnerLost) String() string {
 func (*OwnerLost) ProtoMessage() {}
 
 func (x *OwnerLost) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[95]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[99]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8719,7 +9175,7 @@ func (x *OwnerLost) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OwnerLost.ProtoReflect.Descriptor instead.
 func (*OwnerLost) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{95}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{99}
 }
 
 func (x *OwnerLost) GetAgent() []byte {
@@ -8754,7 +9210,7 @@ type Invitation struct {
 
 func (x *Invitation) Reset() {
 	*x = Invitation{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[96]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[100]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8766,7 +9222,7 @@ func (x *Invitation) String() string {
 func (*Invitation) ProtoMessage() {}
 
 func (x *Invitation) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[96]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[100]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8779,7 +9235,7 @@ func (x *Invitation) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Invitation.ProtoReflect.Descriptor instead.
 func (*Invitation) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{96}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{100}
 }
 
 func (x *Invitation) GetR() []byte {
@@ -8858,7 +9314,7 @@ type InvitationEnded struct {
 
 func (x *InvitationEnded) Reset() {
 	*x = InvitationEnded{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[97]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[101]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8870,7 +9326,7 @@ func (x *InvitationEnded) String() string {
 func (*InvitationEnded) ProtoMessage() {}
 
 func (x *InvitationEnded) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[97]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[101]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8883,7 +9339,7 @@ func (x *InvitationEnded) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use InvitationEnded.ProtoReflect.Descriptor instead.
 func (*InvitationEnded) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{97}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{101}
 }
 
 func (x *InvitationEnded) GetR() []byte {
@@ -8931,7 +9387,7 @@ type MailPlanned struct {
 
 func (x *MailPlanned) Reset() {
 	*x = MailPlanned{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[98]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[102]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8943,7 +9399,7 @@ func (x *MailPlanned) String() string {
 func (*MailPlanned) ProtoMessage() {}
 
 func (x *MailPlanned) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[98]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[102]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8956,7 +9412,7 @@ func (x *MailPlanned) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MailPlanned.ProtoReflect.Descriptor instead.
 func (*MailPlanned) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{98}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{102}
 }
 
 func (x *MailPlanned) GetAt() int64 {
@@ -8976,7 +9432,7 @@ type Joined struct {
 
 func (x *Joined) Reset() {
 	*x = Joined{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[99]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[103]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8988,7 +9444,7 @@ func (x *Joined) String() string {
 func (*Joined) ProtoMessage() {}
 
 func (x *Joined) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[99]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[103]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9001,7 +9457,7 @@ func (x *Joined) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Joined.ProtoReflect.Descriptor instead.
 func (*Joined) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{99}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{103}
 }
 
 func (x *Joined) GetR() []byte {
@@ -9029,7 +9485,7 @@ type Left struct {
 
 func (x *Left) Reset() {
 	*x = Left{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[100]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[104]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9041,7 +9497,7 @@ func (x *Left) String() string {
 func (*Left) ProtoMessage() {}
 
 func (x *Left) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[100]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[104]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9054,7 +9510,7 @@ func (x *Left) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Left.ProtoReflect.Descriptor instead.
 func (*Left) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{100}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{104}
 }
 
 func (x *Left) GetR() []byte {
@@ -9087,7 +9543,7 @@ type Transferred struct {
 
 func (x *Transferred) Reset() {
 	*x = Transferred{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[101]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[105]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9099,7 +9555,7 @@ func (x *Transferred) String() string {
 func (*Transferred) ProtoMessage() {}
 
 func (x *Transferred) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[101]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[105]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9112,7 +9568,7 @@ func (x *Transferred) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Transferred.ProtoReflect.Descriptor instead.
 func (*Transferred) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{101}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{105}
 }
 
 func (x *Transferred) GetQueue() []byte {
@@ -9131,7 +9587,7 @@ type Marks struct {
 
 func (x *Marks) Reset() {
 	*x = Marks{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[102]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[106]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9143,7 +9599,7 @@ func (x *Marks) String() string {
 func (*Marks) ProtoMessage() {}
 
 func (x *Marks) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[102]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[106]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9156,7 +9612,7 @@ func (x *Marks) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Marks.ProtoReflect.Descriptor instead.
 func (*Marks) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{102}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{106}
 }
 
 func (x *Marks) GetOf() map[string]*Mark {
@@ -9176,7 +9632,7 @@ type Mark struct {
 
 func (x *Mark) Reset() {
 	*x = Mark{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[103]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[107]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9188,7 +9644,7 @@ func (x *Mark) String() string {
 func (*Mark) ProtoMessage() {}
 
 func (x *Mark) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[103]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[107]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9201,7 +9657,7 @@ func (x *Mark) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Mark.ProtoReflect.Descriptor instead.
 func (*Mark) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{103}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{107}
 }
 
 func (x *Mark) GetDelivered() uint64 {
@@ -9272,6 +9728,7 @@ type View struct {
 	SnoozeEndedAt     int64                  `protobuf:"varint,760,opt,name=snooze_ended_at,json=snoozeEndedAt,proto3" json:"snooze_ended_at,omitempty"` // as in State
 	Channel           Channel                `protobuf:"varint,42,opt,name=channel,proto3,enum=parley.conv.Channel" json:"channel,omitempty"`
 	Messaging         *Messaging             `protobuf:"bytes,1080,opt,name=messaging,proto3" json:"messaging,omitempty"` // only in a messaging channel
+	Bot               *BotState              `protobuf:"bytes,1010,opt,name=bot,proto3" json:"bot,omitempty"`
 	Muted             bool                   `protobuf:"varint,70,opt,name=muted,proto3" json:"muted,omitempty"`
 	Invitations       []*Invitation          `protobuf:"bytes,80,rep,name=invitations,proto3" json:"invitations,omitempty"`                           // open ones, and agents who take part
 	Transfers         [][]byte               `protobuf:"bytes,81,rep,name=transfers,proto3" json:"transfers,omitempty"`                               // agents and queues that got it by a transfer since the customer last came, at most 16
@@ -9297,7 +9754,7 @@ type View struct {
 
 func (x *View) Reset() {
 	*x = View{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[104]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[108]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9309,7 +9766,7 @@ func (x *View) String() string {
 func (*View) ProtoMessage() {}
 
 func (x *View) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[104]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[108]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9322,7 +9779,7 @@ func (x *View) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use View.ProtoReflect.Descriptor instead.
 func (*View) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{104}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{108}
 }
 
 func (x *View) GetId() []byte {
@@ -9682,6 +10139,13 @@ func (x *View) GetMessaging() *Messaging {
 	return nil
 }
 
+func (x *View) GetBot() *BotState {
+	if x != nil {
+		return x.Bot
+	}
+	return nil
+}
+
 func (x *View) GetMuted() bool {
 	if x != nil {
 		return x.Muted
@@ -9878,6 +10342,7 @@ type State struct {
 	SnoozeEndedAt   int64                  `protobuf:"varint,760,opt,name=snooze_ended_at,json=snoozeEndedAt,proto3" json:"snooze_ended_at,omitempty"` // when its snooze ended; 0 once an agent has replied, parked or resolved it
 	Channel         Channel                `protobuf:"varint,50,opt,name=channel,proto3,enum=parley.conv.Channel" json:"channel,omitempty"`
 	Messaging       *Messaging             `protobuf:"bytes,1080,opt,name=messaging,proto3" json:"messaging,omitempty"`   // only in a messaging channel
+	Bot             *BotState              `protobuf:"bytes,1010,opt,name=bot,proto3" json:"bot,omitempty"`               // none = no bot has had it
 	Muted           bool                   `protobuf:"varint,70,opt,name=muted,proto3" json:"muted,omitempty"`            // a message of the customer does not reopen it
 	Invitations     []*Invitation          `protobuf:"bytes,80,rep,name=invitations,proto3" json:"invitations,omitempty"` // open ones and agents who take part, oldest first
 	Transfers       [][]byte               `protobuf:"bytes,81,rep,name=transfers,proto3" json:"transfers,omitempty"`     // agents and queues that got it by a transfer since the customer last came, newest last
@@ -9907,7 +10372,7 @@ type State struct {
 
 func (x *State) Reset() {
 	*x = State{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[105]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[109]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9919,7 +10384,7 @@ func (x *State) String() string {
 func (*State) ProtoMessage() {}
 
 func (x *State) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[105]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[109]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9932,7 +10397,7 @@ func (x *State) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use State.ProtoReflect.Descriptor instead.
 func (*State) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{105}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{109}
 }
 
 func (x *State) GetSeq() uint64 {
@@ -10341,6 +10806,13 @@ func (x *State) GetMessaging() *Messaging {
 	return nil
 }
 
+func (x *State) GetBot() *BotState {
+	if x != nil {
+		return x.Bot
+	}
+	return nil
+}
+
 func (x *State) GetMuted() bool {
 	if x != nil {
 		return x.Muted
@@ -10523,7 +10995,7 @@ type MailLedger struct {
 
 func (x *MailLedger) Reset() {
 	*x = MailLedger{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[106]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[110]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10535,7 +11007,7 @@ func (x *MailLedger) String() string {
 func (*MailLedger) ProtoMessage() {}
 
 func (x *MailLedger) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[106]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[110]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10548,7 +11020,7 @@ func (x *MailLedger) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MailLedger.ProtoReflect.Descriptor instead.
 func (*MailLedger) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{106}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{110}
 }
 
 func (x *MailLedger) GetDue() int64 {
@@ -10646,7 +11118,7 @@ type MailRange struct {
 
 func (x *MailRange) Reset() {
 	*x = MailRange{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[107]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[111]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10658,7 +11130,7 @@ func (x *MailRange) String() string {
 func (*MailRange) ProtoMessage() {}
 
 func (x *MailRange) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[107]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[111]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10671,7 +11143,7 @@ func (x *MailRange) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MailRange.ProtoReflect.Descriptor instead.
 func (*MailRange) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{107}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{111}
 }
 
 func (x *MailRange) GetAfter() uint64 {
@@ -10730,7 +11202,7 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"last_agent\x18\x05 \x01(\fR\tlastAgent\x12(\n" +
 	"\x10last_agent_until\x18\x06 \x01(\x03R\x0elastAgentUntil\x12\x1d\n" +
 	"\n" +
-	"rank_until\x18\a \x01(\x03R\trankUntil\"\xde\x13\n" +
+	"rank_until\x18\a \x01(\x03R\trankUntil\"\x95\x14\n" +
 	"\aCommand\x12*\n" +
 	"\x05start\x18\x01 \x01(\v2\x12.parley.conv.StartH\x00R\x05start\x12'\n" +
 	"\x04post\x18\x02 \x01(\v2\x11.parley.conv.PostH\x00R\x04post\x12*\n" +
@@ -10755,7 +11227,8 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\areroute\x18\x12 \x01(\v2\x14.parley.conv.RerouteH\x00R\areroute\x122\n" +
 	"\x05label\x18\x1e \x01(\v2\x1a.parley.centre.LabelChangeH\x00R\x05label\x12C\n" +
 	"\x0eset_attributes\x18\x1f \x01(\v2\x1a.parley.centre.ValueChangeH\x00R\rsetAttributes\x123\n" +
-	"\btransfer\x18  \x01(\v2\x15.parley.conv.TransferH\x00R\btransfer\x127\n" +
+	"\btransfer\x18  \x01(\v2\x15.parley.conv.TransferH\x00R\btransfer\x125\n" +
+	"\thand_over\x18\xf2\a \x01(\v2\x15.parley.conv.HandOverH\x00R\bhandOver\x127\n" +
 	"\n" +
 	"set_status\x18\x13 \x01(\v2\x16.parley.conv.SetStatusH\x00R\tsetStatus\x12=\n" +
 	"\fset_priority\x18\x14 \x01(\v2\x18.parley.conv.SetPriorityH\x00R\vsetPriority\x12J\n" +
@@ -10861,7 +11334,7 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x06Record\x12\x18\n" +
 	"\acontact\x18\x01 \x01(\fR\acontact\x12\x12\n" +
 	"\x04name\x18\x02 \x01(\tR\x04name\x12\x14\n" +
-	"\x05email\x18\x03 \x01(\tR\x05email\"\xa0\x04\n" +
+	"\x05email\x18\x03 \x01(\tR\x05email\"\xc3\x04\n" +
 	"\x04Post\x12\x12\n" +
 	"\x04text\x18\x01 \x01(\tR\x04text\x129\n" +
 	"\vattachments\x18\x02 \x03(\v2\x17.parley.conv.AttachmentR\vattachments\x12\x12\n" +
@@ -10869,7 +11342,9 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x06beside\x18\x04 \x03(\fR\x06beside\x12\x16\n" +
 	"\x06answer\x18\x05 \x01(\fR\x06answer\x12.\n" +
 	"\achoices\x18\x90\b \x03(\v2\x13.parley.conv.ChoiceR\achoices\x12\x15\n" +
-	"\x05value\x18\x91\b \x01(\tR\x05value\x12\x11\n" +
+	"\x05value\x18\x91\b \x01(\tR\x05value\x12!\n" +
+	"\freply_to_seq\x18\xf2\a \x01(\x04R\n" +
+	"replyToSeq\x12\x11\n" +
 	"\x03via\x18\x82\x01 \x01(\tR\x03via\x12\x17\n" +
 	"\x06quoted\x18\x83\x01 \x01(\tR\x06quoted\x12\x15\n" +
 	"\x05doubt\x18\x84\x01 \x01(\tR\x05doubt\x12\x18\n" +
@@ -10969,7 +11444,10 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x05queue\x18\x01 \x01(\fR\x05queue\x12\x12\n" +
 	"\x04note\x18\x02 \x01(\tR\x04note\x12\x14\n" +
 	"\x05agent\x18\x03 \x01(\fR\x05agent\x12\x16\n" +
-	"\x06anyway\x18\x04 \x01(\bR\x06anyway\"2\n" +
+	"\x06anyway\x18\x04 \x01(\bR\x06anyway\":\n" +
+	"\bHandOver\x12\x18\n" +
+	"\asummary\x18\x01 \x01(\tR\asummary\x12\x14\n" +
+	"\x05queue\x18\x02 \x01(\fR\x05queue\"2\n" +
 	"\x06Invite\x12\x14\n" +
 	"\x05agent\x18\x01 \x01(\fR\x05agent\x12\x12\n" +
 	"\x04note\x18\x02 \x01(\tR\x04note\"\x1d\n" +
@@ -11038,7 +11516,7 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"attributes\x12\x1d\n" +
 	"\n" +
 	"resolve_at\x18\v \x01(\x03R\tresolveAt\x12*\n" +
-	"\x06action\x18\f \x01(\v2\x12.parley.act.ActionR\x06action\"\xf1\x17\n" +
+	"\x06action\x18\f \x01(\v2\x12.parley.act.ActionR\x06action\"\xee\x18\n" +
 	"\x05Event\x120\n" +
 	"\astarted\x18\x01 \x01(\v2\x14.parley.conv.StartedH\x00R\astarted\x12-\n" +
 	"\x06posted\x18\x02 \x01(\v2\x13.parley.conv.PostedH\x00R\x06posted\x12-\n" +
@@ -11079,7 +11557,10 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\ainvited\x18P \x01(\v2\x17.parley.conv.InvitationH\x00R\ainvited\x12I\n" +
 	"\x10invitation_ended\x18Q \x01(\v2\x1c.parley.conv.InvitationEndedH\x00R\x0finvitationEnded\x12-\n" +
 	"\x06joined\x18R \x01(\v2\x13.parley.conv.JoinedH\x00R\x06joined\x12'\n" +
-	"\x04left\x18S \x01(\v2\x11.parley.conv.LeftH\x00R\x04left\x12<\n" +
+	"\x04left\x18S \x01(\v2\x11.parley.conv.LeftH\x00R\x04left\x12>\n" +
+	"\fbot_assigned\x18\xf2\a \x01(\v2\x18.parley.conv.BotAssignedH\x00R\vbotAssigned\x12;\n" +
+	"\vhanded_over\x18\xf3\a \x01(\v2\x17.parley.conv.HandedOverH\x00R\n" +
+	"handedOver\x12<\n" +
 	"\vtransferred\x18T \x01(\v2\x18.parley.conv.TransferredH\x00R\vtransferred\x12:\n" +
 	"\vcontact_set\x18( \x01(\v2\x17.parley.conv.SetContactH\x00R\n" +
 	"contactSet\x12B\n" +
@@ -11105,7 +11586,38 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"rule_acted\x18\xf2\x06 \x01(\v2\x16.parley.conv.RuleActedH\x00R\truleActed\x12;\n" +
 	"\vtargets_set\x18\xf3\x06 \x01(\v2\x17.parley.conv.TargetsSetH\x00R\n" +
 	"targetsSetB\x06\n" +
-	"\x04body\"Q\n" +
+	"\x04body\"\x8d\x01\n" +
+	"\vBotAssigned\x12\x10\n" +
+	"\x03bot\x18\x01 \x01(\fR\x03bot\x12\x1d\n" +
+	"\n" +
+	"timeout_ms\x18\x02 \x01(\x03R\ttimeoutMs\x12\x12\n" +
+	"\x04from\x18\x03 \x01(\x04R\x04from\x12\x1a\n" +
+	"\breturned\x18\x04 \x01(\bR\breturned\x12\x1d\n" +
+	"\n" +
+	"last_agent\x18\x05 \x01(\fR\tlastAgent\"G\n" +
+	"\n" +
+	"HandedOver\x12\x10\n" +
+	"\x03bot\x18\x01 \x01(\fR\x03bot\x12'\n" +
+	"\x03why\x18\x02 \x01(\x0e2\x15.parley.conv.HandoverR\x03why\"\x88\x03\n" +
+	"\bBotState\x12\x0e\n" +
+	"\x02id\x18\x01 \x01(\fR\x02id\x12\x1d\n" +
+	"\n" +
+	"timeout_ms\x18\x02 \x01(\x03R\ttimeoutMs\x12\x1d\n" +
+	"\n" +
+	"last_agent\x18\x03 \x01(\fR\tlastAgent\x12\x12\n" +
+	"\x04from\x18\x04 \x01(\x04R\x04from\x12\x14\n" +
+	"\x05until\x18\x05 \x01(\x04R\x05until\x12\x16\n" +
+	"\x06latest\x18\x06 \x01(\x04R\x06latest\x12\x14\n" +
+	"\x05since\x18\a \x01(\x03R\x05since\x12\x12\n" +
+	"\x04owes\x18\b \x01(\bR\x04owes\x12\x18\n" +
+	"\bin_a_row\x18\t \x01(\rR\x06inARow\x12\x14\n" +
+	"\x05wrote\x18\n" +
+	" \x01(\bR\x05wrote\x121\n" +
+	"\bhandover\x18\v \x01(\x0e2\x15.parley.conv.HandoverR\bhandover\x12$\n" +
+	"\x0ehanded_over_at\x18\f \x01(\x03R\fhandedOverAt\x12\x18\n" +
+	"\asummary\x18\r \x01(\tR\asummary\x12\x1f\n" +
+	"\vsummary_seq\x18\x0e \x01(\x04R\n" +
+	"summarySeq\"Q\n" +
 	"\tRuleTimer\x12\x12\n" +
 	"\x04rule\x18\x01 \x01(\fR\x04rule\x12\x0e\n" +
 	"\x02at\x18\x02 \x01(\x03R\x02at\x12 \n" +
@@ -11343,7 +11855,7 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x05value\x18\x02 \x01(\v2\x11.parley.conv.MarkR\x05value:\x028\x01\"8\n" +
 	"\x04Mark\x12\x1c\n" +
 	"\tdelivered\x18\x01 \x01(\x04R\tdelivered\x12\x12\n" +
-	"\x04seen\x18\x02 \x01(\x04R\x04seen\"\xe0\x11\n" +
+	"\x04seen\x18\x02 \x01(\x04R\x04seen\"\x8a\x12\n" +
 	"\x04View\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\fR\x02id\x12\x16\n" +
 	"\x06number\x18\x02 \x01(\x04R\x06number\x12\x18\n" +
@@ -11404,7 +11916,8 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\rsnoozed_until\x18) \x01(\x03R\fsnoozedUntil\x12'\n" +
 	"\x0fsnooze_ended_at\x18\xf8\x05 \x01(\x03R\rsnoozeEndedAt\x12.\n" +
 	"\achannel\x18* \x01(\x0e2\x14.parley.conv.ChannelR\achannel\x125\n" +
-	"\tmessaging\x18\xb8\b \x01(\v2\x16.parley.conv.MessagingR\tmessaging\x12\x14\n" +
+	"\tmessaging\x18\xb8\b \x01(\v2\x16.parley.conv.MessagingR\tmessaging\x12(\n" +
+	"\x03bot\x18\xf2\a \x01(\v2\x15.parley.conv.BotStateR\x03bot\x12\x14\n" +
 	"\x05muted\x18F \x01(\bR\x05muted\x129\n" +
 	"\vinvitations\x18P \x03(\v2\x17.parley.conv.InvitationR\vinvitations\x12\x1c\n" +
 	"\ttransfers\x18Q \x03(\fR\ttransfers\x12\x1a\n" +
@@ -11425,7 +11938,7 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\n" +
 	"deleted_at\x18\x98\x02 \x01(\x03R\tdeletedAt\x12\x1c\n" +
 	"\terased_at\x18\xfc\x02 \x01(\x03R\berasedAt\x12/\n" +
-	"\atargets\x18\xf0\x06 \x01(\v2\x14.parley.conv.TargetsR\atargets\"\xb3\x14\n" +
+	"\atargets\x18\xf0\x06 \x01(\v2\x14.parley.conv.TargetsR\atargets\"\xdd\x14\n" +
 	"\x05State\x12\x10\n" +
 	"\x03seq\x18\x01 \x01(\x04R\x03seq\x12\x10\n" +
 	"\x03pub\x18\x02 \x01(\x04R\x03pub\x12\x16\n" +
@@ -11495,7 +12008,8 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\rsnoozed_until\x181 \x01(\x03R\fsnoozedUntil\x12'\n" +
 	"\x0fsnooze_ended_at\x18\xf8\x05 \x01(\x03R\rsnoozeEndedAt\x12.\n" +
 	"\achannel\x182 \x01(\x0e2\x14.parley.conv.ChannelR\achannel\x125\n" +
-	"\tmessaging\x18\xb8\b \x01(\v2\x16.parley.conv.MessagingR\tmessaging\x12\x14\n" +
+	"\tmessaging\x18\xb8\b \x01(\v2\x16.parley.conv.MessagingR\tmessaging\x12(\n" +
+	"\x03bot\x18\xf2\a \x01(\v2\x15.parley.conv.BotStateR\x03bot\x12\x14\n" +
 	"\x05muted\x18F \x01(\bR\x05muted\x129\n" +
 	"\vinvitations\x18P \x03(\v2\x17.parley.conv.InvitationR\vinvitations\x12\x1c\n" +
 	"\ttransfers\x18Q \x03(\fR\ttransfers\x12\x1a\n" +
@@ -11562,7 +12076,7 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\n" +
 	"\x06ACTIVE\x10\x00\x12\f\n" +
 	"\bINACTIVE\x10\x01\x12\x11\n" +
-	"\rCUSTOMER_GONE\x10\x02*\x90\x01\n" +
+	"\rCUSTOMER_GONE\x10\x02*\x9d\x01\n" +
 	"\vCloseReason\x12\x0f\n" +
 	"\vCLOSE_UNSET\x10\x00\x12\f\n" +
 	"\bBY_AGENT\x10\x01\x12\x0f\n" +
@@ -11575,7 +12089,8 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x06BANNED\x10\x06\x12\n" +
 	"\n" +
 	"\x06TICKET\x10\a\x12\f\n" +
-	"\bMAX_WAIT\x10\b*&\n" +
+	"\bMAX_WAIT\x10\b\x12\v\n" +
+	"\x06BY_BOT\x10\xf2\a*&\n" +
 	"\x04Kind\x12\r\n" +
 	"\tKIND_LIVE\x10\x00\x12\x0f\n" +
 	"\vKIND_TICKET\x10\x01*9\n" +
@@ -11632,7 +12147,16 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\tMAIL_SENT\x10\x01\x12\x0f\n" +
 	"\vMAIL_FAILED\x10\x02\x12\x11\n" +
 	"\rMAIL_NEEDLESS\x10\x03\x12\x11\n" +
-	"\fMAIL_DELAYED\x10\xc8\x01*K\n" +
+	"\fMAIL_DELAYED\x10\xc8\x01*\xb0\x01\n" +
+	"\bHandover\x12\x12\n" +
+	"\x0eHANDOVER_UNSET\x10\x00\x12\x10\n" +
+	"\fHANDOVER_BOT\x10\x01\x12\x15\n" +
+	"\x11HANDOVER_CUSTOMER\x10\x02\x12\x14\n" +
+	"\x10HANDOVER_TIMEOUT\x10\x03\x12\x13\n" +
+	"\x0fHANDOVER_FAILED\x10\x04\x12\x15\n" +
+	"\x11HANDOVER_DISABLED\x10\x05\x12\x12\n" +
+	"\x0eHANDOVER_AGENT\x10\x06\x12\x11\n" +
+	"\rHANDOVER_RULE\x10\a*K\n" +
 	"\x06Target\x12\x10\n" +
 	"\fTARGET_UNSET\x10\x00\x12\x0f\n" +
 	"\vFIRST_REPLY\x10\x01\x12\x0e\n" +
@@ -11659,8 +12183,8 @@ func file_engine_msg_conv_conv_proto_rawDescGZIP() []byte {
 	return file_engine_msg_conv_conv_proto_rawDescData
 }
 
-var file_engine_msg_conv_conv_proto_enumTypes = make([]protoimpl.EnumInfo, 14)
-var file_engine_msg_conv_conv_proto_msgTypes = make([]protoimpl.MessageInfo, 109)
+var file_engine_msg_conv_conv_proto_enumTypes = make([]protoimpl.EnumInfo, 15)
+var file_engine_msg_conv_conv_proto_msgTypes = make([]protoimpl.MessageInfo, 113)
 var file_engine_msg_conv_conv_proto_goTypes = []any{
 	(Status)(0),                  // 0: parley.conv.Status
 	(Route)(0),                   // 1: parley.conv.Route
@@ -11674,332 +12198,344 @@ var file_engine_msg_conv_conv_proto_goTypes = []any{
 	(EraseWhy)(0),                // 9: parley.conv.EraseWhy
 	(MailKind)(0),                // 10: parley.conv.MailKind
 	(MailState)(0),               // 11: parley.conv.MailState
-	(Target)(0),                  // 12: parley.conv.Target
-	(Result)(0),                  // 13: parley.conv.Result
-	(*Attachment)(nil),           // 14: parley.conv.Attachment
-	(*Original)(nil),             // 15: parley.conv.Original
-	(*Rank)(nil),                 // 16: parley.conv.Rank
-	(*Wait)(nil),                 // 17: parley.conv.Wait
-	(*Command)(nil),              // 18: parley.conv.Command
-	(*ExpectOwner)(nil),          // 19: parley.conv.ExpectOwner
-	(*Start)(nil),                // 20: parley.conv.Start
-	(*CustomerAttributes)(nil),   // 21: parley.conv.CustomerAttributes
-	(*CreateTicket)(nil),         // 22: parley.conv.CreateTicket
-	(*Creation)(nil),             // 23: parley.conv.Creation
-	(*Link)(nil),                 // 24: parley.conv.Link
-	(*Ticket)(nil),               // 25: parley.conv.Ticket
-	(*Live)(nil),                 // 26: parley.conv.Live
-	(*SetContact)(nil),           // 27: parley.conv.SetContact
-	(*Record)(nil),               // 28: parley.conv.Record
-	(*Post)(nil),                 // 29: parley.conv.Post
-	(*Choice)(nil),               // 30: parley.conv.Choice
-	(*ExternalAddress)(nil),      // 31: parley.conv.ExternalAddress
-	(*Receive)(nil),              // 32: parley.conv.Receive
-	(*Delivery)(nil),             // 33: parley.conv.Delivery
-	(*DeliveryReport)(nil),       // 34: parley.conv.DeliveryReport
-	(*Resend)(nil),               // 35: parley.conv.Resend
-	(*Messaging)(nil),            // 36: parley.conv.Messaging
-	(*MailPeople)(nil),           // 37: parley.conv.MailPeople
-	(*Forward)(nil),              // 38: parley.conv.Forward
-	(*PostWithActions)(nil),      // 39: parley.conv.PostWithActions
-	(*Offer)(nil),                // 40: parley.conv.Offer
-	(*Accept)(nil),               // 41: parley.conv.Accept
-	(*Decline)(nil),              // 42: parley.conv.Decline
-	(*Holds)(nil),                // 43: parley.conv.Holds
-	(*Withdraw)(nil),             // 44: parley.conv.Withdraw
-	(*AgentGone)(nil),            // 45: parley.conv.AgentGone
-	(*OwnerBack)(nil),            // 46: parley.conv.OwnerBack
-	(*Reroute)(nil),              // 47: parley.conv.Reroute
-	(*Resolve)(nil),              // 48: parley.conv.Resolve
-	(*Reopen)(nil),               // 49: parley.conv.Reopen
-	(*End)(nil),                  // 50: parley.conv.End
-	(*Delete)(nil),               // 51: parley.conv.Delete
-	(*Restore)(nil),              // 52: parley.conv.Restore
-	(*Erase)(nil),                // 53: parley.conv.Erase
-	(*Assign)(nil),               // 54: parley.conv.Assign
-	(*Unassign)(nil),             // 55: parley.conv.Unassign
-	(*Transfer)(nil),             // 56: parley.conv.Transfer
-	(*Invite)(nil),               // 57: parley.conv.Invite
-	(*Leave)(nil),                // 58: parley.conv.Leave
-	(*SetStatus)(nil),            // 59: parley.conv.SetStatus
-	(*SetPriority)(nil),          // 60: parley.conv.SetPriority
-	(*Skills)(nil),               // 61: parley.conv.Skills
-	(*Mute)(nil),                 // 62: parley.conv.Mute
-	(*Transcript)(nil),           // 63: parley.conv.Transcript
-	(*SendMail)(nil),             // 64: parley.conv.SendMail
-	(*MailFailed)(nil),           // 65: parley.conv.MailFailed
-	(*Mail)(nil),                 // 66: parley.conv.Mail
-	(*Banned)(nil),               // 67: parley.conv.Banned
-	(*Rate)(nil),                 // 68: parley.conv.Rate
-	(*Connected)(nil),            // 69: parley.conv.Connected
-	(*Disconnected)(nil),         // 70: parley.conv.Disconnected
-	(*Reply)(nil),                // 71: parley.conv.Reply
-	(*Event)(nil),                // 72: parley.conv.Event
-	(*RuleTimer)(nil),            // 73: parley.conv.RuleTimer
-	(*RuleActed)(nil),            // 74: parley.conv.RuleActed
-	(*RuleState)(nil),            // 75: parley.conv.RuleState
-	(*Clock)(nil),                // 76: parley.conv.Clock
-	(*Targets)(nil),              // 77: parley.conv.Targets
-	(*TargetsSet)(nil),           // 78: parley.conv.TargetsSet
-	(*Started)(nil),              // 79: parley.conv.Started
-	(*KindSet)(nil),              // 80: parley.conv.KindSet
-	(*Unattended)(nil),           // 81: parley.conv.Unattended
-	(*UnreadChecked)(nil),        // 82: parley.conv.UnreadChecked
-	(*SilenceTimed)(nil),         // 83: parley.conv.SilenceTimed
-	(*Posted)(nil),               // 84: parley.conv.Posted
-	(*Queued)(nil),               // 85: parley.conv.Queued
-	(*Overflow)(nil),             // 86: parley.conv.Overflow
-	(*Offered)(nil),              // 87: parley.conv.Offered
-	(*OfferEnded)(nil),           // 88: parley.conv.OfferEnded
-	(*Assigned)(nil),             // 89: parley.conv.Assigned
-	(*Seeking)(nil),              // 90: parley.conv.Seeking
-	(*SeekEnded)(nil),            // 91: parley.conv.SeekEnded
-	(*Resolved)(nil),             // 92: parley.conv.Resolved
-	(*Reopened)(nil),             // 93: parley.conv.Reopened
-	(*Closed)(nil),               // 94: parley.conv.Closed
-	(*Unassigned)(nil),           // 95: parley.conv.Unassigned
-	(*CustomerConnected)(nil),    // 96: parley.conv.CustomerConnected
-	(*CustomerDisconnected)(nil), // 97: parley.conv.CustomerDisconnected
-	(*CustomerLeft)(nil),         // 98: parley.conv.CustomerLeft
-	(*Rated)(nil),                // 99: parley.conv.Rated
-	(*NotHeld)(nil),              // 100: parley.conv.NotHeld
-	(*ReturnWaits)(nil),          // 101: parley.conv.ReturnWaits
-	(*ResolveScheduled)(nil),     // 102: parley.conv.ResolveScheduled
-	(*ResolveCancelled)(nil),     // 103: parley.conv.ResolveCancelled
-	(*StatusSet)(nil),            // 104: parley.conv.StatusSet
-	(*PrioritySet)(nil),          // 105: parley.conv.PrioritySet
-	(*ActionRefused)(nil),        // 106: parley.conv.ActionRefused
-	(*Muted)(nil),                // 107: parley.conv.Muted
-	(*MessageRef)(nil),           // 108: parley.conv.MessageRef
-	(*OwnerLost)(nil),            // 109: parley.conv.OwnerLost
-	(*Invitation)(nil),           // 110: parley.conv.Invitation
-	(*InvitationEnded)(nil),      // 111: parley.conv.InvitationEnded
-	(*MailPlanned)(nil),          // 112: parley.conv.MailPlanned
-	(*Joined)(nil),               // 113: parley.conv.Joined
-	(*Left)(nil),                 // 114: parley.conv.Left
-	(*Transferred)(nil),          // 115: parley.conv.Transferred
-	(*Marks)(nil),                // 116: parley.conv.Marks
-	(*Mark)(nil),                 // 117: parley.conv.Mark
-	(*View)(nil),                 // 118: parley.conv.View
-	(*State)(nil),                // 119: parley.conv.State
-	(*MailLedger)(nil),           // 120: parley.conv.MailLedger
-	(*MailRange)(nil),            // 121: parley.conv.MailRange
-	nil,                          // 122: parley.conv.Marks.OfEntry
-	(*centre.Requirement)(nil),   // 123: parley.centre.Requirement
-	(*centre.LabelChange)(nil),   // 124: parley.centre.LabelChange
-	(*centre.ValueChange)(nil),   // 125: parley.centre.ValueChange
-	(centre.Style)(0),            // 126: parley.centre.Style
-	(*centre.Value)(nil),         // 127: parley.centre.Value
-	(*act.Action)(nil),           // 128: parley.act.Action
+	(Handover)(0),                // 12: parley.conv.Handover
+	(Target)(0),                  // 13: parley.conv.Target
+	(Result)(0),                  // 14: parley.conv.Result
+	(*Attachment)(nil),           // 15: parley.conv.Attachment
+	(*Original)(nil),             // 16: parley.conv.Original
+	(*Rank)(nil),                 // 17: parley.conv.Rank
+	(*Wait)(nil),                 // 18: parley.conv.Wait
+	(*Command)(nil),              // 19: parley.conv.Command
+	(*ExpectOwner)(nil),          // 20: parley.conv.ExpectOwner
+	(*Start)(nil),                // 21: parley.conv.Start
+	(*CustomerAttributes)(nil),   // 22: parley.conv.CustomerAttributes
+	(*CreateTicket)(nil),         // 23: parley.conv.CreateTicket
+	(*Creation)(nil),             // 24: parley.conv.Creation
+	(*Link)(nil),                 // 25: parley.conv.Link
+	(*Ticket)(nil),               // 26: parley.conv.Ticket
+	(*Live)(nil),                 // 27: parley.conv.Live
+	(*SetContact)(nil),           // 28: parley.conv.SetContact
+	(*Record)(nil),               // 29: parley.conv.Record
+	(*Post)(nil),                 // 30: parley.conv.Post
+	(*Choice)(nil),               // 31: parley.conv.Choice
+	(*ExternalAddress)(nil),      // 32: parley.conv.ExternalAddress
+	(*Receive)(nil),              // 33: parley.conv.Receive
+	(*Delivery)(nil),             // 34: parley.conv.Delivery
+	(*DeliveryReport)(nil),       // 35: parley.conv.DeliveryReport
+	(*Resend)(nil),               // 36: parley.conv.Resend
+	(*Messaging)(nil),            // 37: parley.conv.Messaging
+	(*MailPeople)(nil),           // 38: parley.conv.MailPeople
+	(*Forward)(nil),              // 39: parley.conv.Forward
+	(*PostWithActions)(nil),      // 40: parley.conv.PostWithActions
+	(*Offer)(nil),                // 41: parley.conv.Offer
+	(*Accept)(nil),               // 42: parley.conv.Accept
+	(*Decline)(nil),              // 43: parley.conv.Decline
+	(*Holds)(nil),                // 44: parley.conv.Holds
+	(*Withdraw)(nil),             // 45: parley.conv.Withdraw
+	(*AgentGone)(nil),            // 46: parley.conv.AgentGone
+	(*OwnerBack)(nil),            // 47: parley.conv.OwnerBack
+	(*Reroute)(nil),              // 48: parley.conv.Reroute
+	(*Resolve)(nil),              // 49: parley.conv.Resolve
+	(*Reopen)(nil),               // 50: parley.conv.Reopen
+	(*End)(nil),                  // 51: parley.conv.End
+	(*Delete)(nil),               // 52: parley.conv.Delete
+	(*Restore)(nil),              // 53: parley.conv.Restore
+	(*Erase)(nil),                // 54: parley.conv.Erase
+	(*Assign)(nil),               // 55: parley.conv.Assign
+	(*Unassign)(nil),             // 56: parley.conv.Unassign
+	(*Transfer)(nil),             // 57: parley.conv.Transfer
+	(*HandOver)(nil),             // 58: parley.conv.HandOver
+	(*Invite)(nil),               // 59: parley.conv.Invite
+	(*Leave)(nil),                // 60: parley.conv.Leave
+	(*SetStatus)(nil),            // 61: parley.conv.SetStatus
+	(*SetPriority)(nil),          // 62: parley.conv.SetPriority
+	(*Skills)(nil),               // 63: parley.conv.Skills
+	(*Mute)(nil),                 // 64: parley.conv.Mute
+	(*Transcript)(nil),           // 65: parley.conv.Transcript
+	(*SendMail)(nil),             // 66: parley.conv.SendMail
+	(*MailFailed)(nil),           // 67: parley.conv.MailFailed
+	(*Mail)(nil),                 // 68: parley.conv.Mail
+	(*Banned)(nil),               // 69: parley.conv.Banned
+	(*Rate)(nil),                 // 70: parley.conv.Rate
+	(*Connected)(nil),            // 71: parley.conv.Connected
+	(*Disconnected)(nil),         // 72: parley.conv.Disconnected
+	(*Reply)(nil),                // 73: parley.conv.Reply
+	(*Event)(nil),                // 74: parley.conv.Event
+	(*BotAssigned)(nil),          // 75: parley.conv.BotAssigned
+	(*HandedOver)(nil),           // 76: parley.conv.HandedOver
+	(*BotState)(nil),             // 77: parley.conv.BotState
+	(*RuleTimer)(nil),            // 78: parley.conv.RuleTimer
+	(*RuleActed)(nil),            // 79: parley.conv.RuleActed
+	(*RuleState)(nil),            // 80: parley.conv.RuleState
+	(*Clock)(nil),                // 81: parley.conv.Clock
+	(*Targets)(nil),              // 82: parley.conv.Targets
+	(*TargetsSet)(nil),           // 83: parley.conv.TargetsSet
+	(*Started)(nil),              // 84: parley.conv.Started
+	(*KindSet)(nil),              // 85: parley.conv.KindSet
+	(*Unattended)(nil),           // 86: parley.conv.Unattended
+	(*UnreadChecked)(nil),        // 87: parley.conv.UnreadChecked
+	(*SilenceTimed)(nil),         // 88: parley.conv.SilenceTimed
+	(*Posted)(nil),               // 89: parley.conv.Posted
+	(*Queued)(nil),               // 90: parley.conv.Queued
+	(*Overflow)(nil),             // 91: parley.conv.Overflow
+	(*Offered)(nil),              // 92: parley.conv.Offered
+	(*OfferEnded)(nil),           // 93: parley.conv.OfferEnded
+	(*Assigned)(nil),             // 94: parley.conv.Assigned
+	(*Seeking)(nil),              // 95: parley.conv.Seeking
+	(*SeekEnded)(nil),            // 96: parley.conv.SeekEnded
+	(*Resolved)(nil),             // 97: parley.conv.Resolved
+	(*Reopened)(nil),             // 98: parley.conv.Reopened
+	(*Closed)(nil),               // 99: parley.conv.Closed
+	(*Unassigned)(nil),           // 100: parley.conv.Unassigned
+	(*CustomerConnected)(nil),    // 101: parley.conv.CustomerConnected
+	(*CustomerDisconnected)(nil), // 102: parley.conv.CustomerDisconnected
+	(*CustomerLeft)(nil),         // 103: parley.conv.CustomerLeft
+	(*Rated)(nil),                // 104: parley.conv.Rated
+	(*NotHeld)(nil),              // 105: parley.conv.NotHeld
+	(*ReturnWaits)(nil),          // 106: parley.conv.ReturnWaits
+	(*ResolveScheduled)(nil),     // 107: parley.conv.ResolveScheduled
+	(*ResolveCancelled)(nil),     // 108: parley.conv.ResolveCancelled
+	(*StatusSet)(nil),            // 109: parley.conv.StatusSet
+	(*PrioritySet)(nil),          // 110: parley.conv.PrioritySet
+	(*ActionRefused)(nil),        // 111: parley.conv.ActionRefused
+	(*Muted)(nil),                // 112: parley.conv.Muted
+	(*MessageRef)(nil),           // 113: parley.conv.MessageRef
+	(*OwnerLost)(nil),            // 114: parley.conv.OwnerLost
+	(*Invitation)(nil),           // 115: parley.conv.Invitation
+	(*InvitationEnded)(nil),      // 116: parley.conv.InvitationEnded
+	(*MailPlanned)(nil),          // 117: parley.conv.MailPlanned
+	(*Joined)(nil),               // 118: parley.conv.Joined
+	(*Left)(nil),                 // 119: parley.conv.Left
+	(*Transferred)(nil),          // 120: parley.conv.Transferred
+	(*Marks)(nil),                // 121: parley.conv.Marks
+	(*Mark)(nil),                 // 122: parley.conv.Mark
+	(*View)(nil),                 // 123: parley.conv.View
+	(*State)(nil),                // 124: parley.conv.State
+	(*MailLedger)(nil),           // 125: parley.conv.MailLedger
+	(*MailRange)(nil),            // 126: parley.conv.MailRange
+	nil,                          // 127: parley.conv.Marks.OfEntry
+	(*centre.Requirement)(nil),   // 128: parley.centre.Requirement
+	(*centre.LabelChange)(nil),   // 129: parley.centre.LabelChange
+	(*centre.ValueChange)(nil),   // 130: parley.centre.ValueChange
+	(centre.Style)(0),            // 131: parley.centre.Style
+	(*centre.Value)(nil),         // 132: parley.centre.Value
+	(*act.Action)(nil),           // 133: parley.act.Action
 }
 var file_engine_msg_conv_conv_proto_depIdxs = []int32{
-	123, // 0: parley.conv.Rank.skills:type_name -> parley.centre.Requirement
-	17,  // 1: parley.conv.Rank.wait:type_name -> parley.conv.Wait
-	20,  // 2: parley.conv.Command.start:type_name -> parley.conv.Start
-	29,  // 3: parley.conv.Command.post:type_name -> parley.conv.Post
-	40,  // 4: parley.conv.Command.offer:type_name -> parley.conv.Offer
-	41,  // 5: parley.conv.Command.accept:type_name -> parley.conv.Accept
-	42,  // 6: parley.conv.Command.decline:type_name -> parley.conv.Decline
-	43,  // 7: parley.conv.Command.holds:type_name -> parley.conv.Holds
-	44,  // 8: parley.conv.Command.withdraw:type_name -> parley.conv.Withdraw
-	45,  // 9: parley.conv.Command.agent_gone:type_name -> parley.conv.AgentGone
-	48,  // 10: parley.conv.Command.resolve:type_name -> parley.conv.Resolve
-	49,  // 11: parley.conv.Command.reopen:type_name -> parley.conv.Reopen
-	50,  // 12: parley.conv.Command.end:type_name -> parley.conv.End
-	54,  // 13: parley.conv.Command.assign:type_name -> parley.conv.Assign
-	55,  // 14: parley.conv.Command.unassign:type_name -> parley.conv.Unassign
-	68,  // 15: parley.conv.Command.rate:type_name -> parley.conv.Rate
-	69,  // 16: parley.conv.Command.connected:type_name -> parley.conv.Connected
-	70,  // 17: parley.conv.Command.disconnected:type_name -> parley.conv.Disconnected
-	46,  // 18: parley.conv.Command.owner_back:type_name -> parley.conv.OwnerBack
-	47,  // 19: parley.conv.Command.reroute:type_name -> parley.conv.Reroute
-	124, // 20: parley.conv.Command.label:type_name -> parley.centre.LabelChange
-	125, // 21: parley.conv.Command.set_attributes:type_name -> parley.centre.ValueChange
-	56,  // 22: parley.conv.Command.transfer:type_name -> parley.conv.Transfer
-	59,  // 23: parley.conv.Command.set_status:type_name -> parley.conv.SetStatus
-	60,  // 24: parley.conv.Command.set_priority:type_name -> parley.conv.SetPriority
-	39,  // 25: parley.conv.Command.post_with_actions:type_name -> parley.conv.PostWithActions
-	61,  // 26: parley.conv.Command.set_skills:type_name -> parley.conv.Skills
-	62,  // 27: parley.conv.Command.mute:type_name -> parley.conv.Mute
-	57,  // 28: parley.conv.Command.invite:type_name -> parley.conv.Invite
-	58,  // 29: parley.conv.Command.leave:type_name -> parley.conv.Leave
-	27,  // 30: parley.conv.Command.set_contact:type_name -> parley.conv.SetContact
-	108, // 31: parley.conv.Command.delete_message:type_name -> parley.conv.MessageRef
-	67,  // 32: parley.conv.Command.banned:type_name -> parley.conv.Banned
-	25,  // 33: parley.conv.Command.ticket:type_name -> parley.conv.Ticket
-	63,  // 34: parley.conv.Command.transcript:type_name -> parley.conv.Transcript
-	65,  // 35: parley.conv.Command.mail_failed:type_name -> parley.conv.MailFailed
-	64,  // 36: parley.conv.Command.send_mail:type_name -> parley.conv.SendMail
-	32,  // 37: parley.conv.Command.receive:type_name -> parley.conv.Receive
-	34,  // 38: parley.conv.Command.report_delivery:type_name -> parley.conv.DeliveryReport
-	35,  // 39: parley.conv.Command.resend:type_name -> parley.conv.Resend
-	15,  // 40: parley.conv.Command.keep_original:type_name -> parley.conv.Original
-	24,  // 41: parley.conv.Command.link:type_name -> parley.conv.Link
-	22,  // 42: parley.conv.Command.create_ticket:type_name -> parley.conv.CreateTicket
-	51,  // 43: parley.conv.Command.delete:type_name -> parley.conv.Delete
-	52,  // 44: parley.conv.Command.restore:type_name -> parley.conv.Restore
-	26,  // 45: parley.conv.Command.live:type_name -> parley.conv.Live
-	53,  // 46: parley.conv.Command.erase:type_name -> parley.conv.Erase
-	21,  // 47: parley.conv.Command.customer_attributes:type_name -> parley.conv.CustomerAttributes
-	19,  // 48: parley.conv.Command.expect_owner:type_name -> parley.conv.ExpectOwner
-	126, // 49: parley.conv.Start.style:type_name -> parley.centre.Style
-	29,  // 50: parley.conv.Start.message:type_name -> parley.conv.Post
-	127, // 51: parley.conv.Start.attributes:type_name -> parley.centre.Value
-	4,   // 52: parley.conv.Start.kind:type_name -> parley.conv.Kind
-	23,  // 53: parley.conv.Start.created:type_name -> parley.conv.Creation
-	127, // 54: parley.conv.Start.form:type_name -> parley.centre.Value
-	127, // 55: parley.conv.Start.customer_attributes:type_name -> parley.centre.Value
-	127, // 56: parley.conv.CustomerAttributes.values:type_name -> parley.centre.Value
-	24,  // 57: parley.conv.Creation.origin:type_name -> parley.conv.Link
-	4,   // 58: parley.conv.Link.kind:type_name -> parley.conv.Kind
-	0,   // 59: parley.conv.Link.status:type_name -> parley.conv.Status
-	29,  // 60: parley.conv.Ticket.message:type_name -> parley.conv.Post
-	127, // 61: parley.conv.Ticket.attributes:type_name -> parley.centre.Value
-	127, // 62: parley.conv.Ticket.form:type_name -> parley.centre.Value
-	28,  // 63: parley.conv.SetContact.record:type_name -> parley.conv.Record
-	14,  // 64: parley.conv.Post.attachments:type_name -> parley.conv.Attachment
-	30,  // 65: parley.conv.Post.choices:type_name -> parley.conv.Choice
-	31,  // 66: parley.conv.Post.from:type_name -> parley.conv.ExternalAddress
-	37,  // 67: parley.conv.Post.people:type_name -> parley.conv.MailPeople
-	38,  // 68: parley.conv.Post.forward:type_name -> parley.conv.Forward
-	29,  // 69: parley.conv.Receive.message:type_name -> parley.conv.Post
-	8,   // 70: parley.conv.Delivery.state:type_name -> parley.conv.DeliveryState
-	33,  // 71: parley.conv.DeliveryReport.delivery:type_name -> parley.conv.Delivery
-	31,  // 72: parley.conv.Messaging.customer:type_name -> parley.conv.ExternalAddress
-	33,  // 73: parley.conv.Messaging.deliveries:type_name -> parley.conv.Delivery
-	29,  // 74: parley.conv.PostWithActions.post:type_name -> parley.conv.Post
-	128, // 75: parley.conv.PostWithActions.actions:type_name -> parley.act.Action
-	106, // 76: parley.conv.PostWithActions.refused:type_name -> parley.conv.ActionRefused
-	9,   // 77: parley.conv.Erase.why:type_name -> parley.conv.EraseWhy
-	0,   // 78: parley.conv.SetStatus.status:type_name -> parley.conv.Status
-	123, // 79: parley.conv.Skills.required:type_name -> parley.centre.Requirement
-	10,  // 80: parley.conv.Mail.kind:type_name -> parley.conv.MailKind
-	11,  // 81: parley.conv.Mail.state:type_name -> parley.conv.MailState
-	128, // 82: parley.conv.Reply.action:type_name -> parley.act.Action
-	79,  // 83: parley.conv.Event.started:type_name -> parley.conv.Started
-	84,  // 84: parley.conv.Event.posted:type_name -> parley.conv.Posted
-	85,  // 85: parley.conv.Event.queued:type_name -> parley.conv.Queued
-	87,  // 86: parley.conv.Event.offered:type_name -> parley.conv.Offered
-	88,  // 87: parley.conv.Event.offer_ended:type_name -> parley.conv.OfferEnded
-	89,  // 88: parley.conv.Event.assigned:type_name -> parley.conv.Assigned
-	90,  // 89: parley.conv.Event.seeking:type_name -> parley.conv.Seeking
-	91,  // 90: parley.conv.Event.seek_ended:type_name -> parley.conv.SeekEnded
-	92,  // 91: parley.conv.Event.resolved:type_name -> parley.conv.Resolved
-	93,  // 92: parley.conv.Event.reopened:type_name -> parley.conv.Reopened
-	94,  // 93: parley.conv.Event.closed:type_name -> parley.conv.Closed
-	95,  // 94: parley.conv.Event.unassigned:type_name -> parley.conv.Unassigned
-	96,  // 95: parley.conv.Event.customer_connected:type_name -> parley.conv.CustomerConnected
-	97,  // 96: parley.conv.Event.customer_disconnected:type_name -> parley.conv.CustomerDisconnected
-	98,  // 97: parley.conv.Event.customer_left:type_name -> parley.conv.CustomerLeft
-	99,  // 98: parley.conv.Event.rated:type_name -> parley.conv.Rated
-	100, // 99: parley.conv.Event.not_held:type_name -> parley.conv.NotHeld
-	101, // 100: parley.conv.Event.return_waits:type_name -> parley.conv.ReturnWaits
-	109, // 101: parley.conv.Event.owner_lost:type_name -> parley.conv.OwnerLost
-	102, // 102: parley.conv.Event.resolve_scheduled:type_name -> parley.conv.ResolveScheduled
-	103, // 103: parley.conv.Event.resolve_cancelled:type_name -> parley.conv.ResolveCancelled
-	124, // 104: parley.conv.Event.labelled:type_name -> parley.centre.LabelChange
-	125, // 105: parley.conv.Event.attributes_set:type_name -> parley.centre.ValueChange
-	104, // 106: parley.conv.Event.status_set:type_name -> parley.conv.StatusSet
-	105, // 107: parley.conv.Event.priority_set:type_name -> parley.conv.PrioritySet
-	106, // 108: parley.conv.Event.action_refused:type_name -> parley.conv.ActionRefused
-	61,  // 109: parley.conv.Event.skills_set:type_name -> parley.conv.Skills
-	107, // 110: parley.conv.Event.muted:type_name -> parley.conv.Muted
-	110, // 111: parley.conv.Event.invited:type_name -> parley.conv.Invitation
-	111, // 112: parley.conv.Event.invitation_ended:type_name -> parley.conv.InvitationEnded
-	113, // 113: parley.conv.Event.joined:type_name -> parley.conv.Joined
-	114, // 114: parley.conv.Event.left:type_name -> parley.conv.Left
-	115, // 115: parley.conv.Event.transferred:type_name -> parley.conv.Transferred
-	27,  // 116: parley.conv.Event.contact_set:type_name -> parley.conv.SetContact
-	108, // 117: parley.conv.Event.message_deleted:type_name -> parley.conv.MessageRef
-	67,  // 118: parley.conv.Event.banned:type_name -> parley.conv.Banned
-	80,  // 119: parley.conv.Event.kind_set:type_name -> parley.conv.KindSet
-	112, // 120: parley.conv.Event.mail_planned:type_name -> parley.conv.MailPlanned
-	66,  // 121: parley.conv.Event.mail:type_name -> parley.conv.Mail
-	33,  // 122: parley.conv.Event.delivery:type_name -> parley.conv.Delivery
-	15,  // 123: parley.conv.Event.original_kept:type_name -> parley.conv.Original
-	24,  // 124: parley.conv.Event.linked:type_name -> parley.conv.Link
-	81,  // 125: parley.conv.Event.unattended:type_name -> parley.conv.Unattended
-	83,  // 126: parley.conv.Event.silence_timed:type_name -> parley.conv.SilenceTimed
-	82,  // 127: parley.conv.Event.unread_checked:type_name -> parley.conv.UnreadChecked
-	51,  // 128: parley.conv.Event.deleted:type_name -> parley.conv.Delete
-	52,  // 129: parley.conv.Event.restored:type_name -> parley.conv.Restore
-	53,  // 130: parley.conv.Event.erased:type_name -> parley.conv.Erase
-	21,  // 131: parley.conv.Event.customer_attributes_set:type_name -> parley.conv.CustomerAttributes
-	73,  // 132: parley.conv.Event.rule_scheduled:type_name -> parley.conv.RuleTimer
-	74,  // 133: parley.conv.Event.rule_acted:type_name -> parley.conv.RuleActed
-	78,  // 134: parley.conv.Event.targets_set:type_name -> parley.conv.TargetsSet
-	73,  // 135: parley.conv.RuleState.timers:type_name -> parley.conv.RuleTimer
-	127, // 136: parley.conv.RuleState.customer_attributes:type_name -> parley.centre.Value
-	12,  // 137: parley.conv.Clock.target:type_name -> parley.conv.Target
-	13,  // 138: parley.conv.Clock.result:type_name -> parley.conv.Result
-	76,  // 139: parley.conv.Targets.reply:type_name -> parley.conv.Clock
-	76,  // 140: parley.conv.Targets.resolution:type_name -> parley.conv.Clock
-	77,  // 141: parley.conv.TargetsSet.targets:type_name -> parley.conv.Targets
-	76,  // 142: parley.conv.TargetsSet.results:type_name -> parley.conv.Clock
-	126, // 143: parley.conv.Started.style:type_name -> parley.centre.Style
-	4,   // 144: parley.conv.Started.kind:type_name -> parley.conv.Kind
-	24,  // 145: parley.conv.Started.origin:type_name -> parley.conv.Link
-	5,   // 146: parley.conv.Started.channel:type_name -> parley.conv.Channel
-	4,   // 147: parley.conv.KindSet.kind:type_name -> parley.conv.Kind
-	126, // 148: parley.conv.KindSet.style:type_name -> parley.centre.Style
-	14,  // 149: parley.conv.Posted.attachments:type_name -> parley.conv.Attachment
-	30,  // 150: parley.conv.Posted.choices:type_name -> parley.conv.Choice
-	31,  // 151: parley.conv.Posted.from:type_name -> parley.conv.ExternalAddress
-	37,  // 152: parley.conv.Posted.people:type_name -> parley.conv.MailPeople
-	16,  // 153: parley.conv.Queued.rank:type_name -> parley.conv.Rank
-	86,  // 154: parley.conv.Queued.overflow:type_name -> parley.conv.Overflow
-	6,   // 155: parley.conv.OfferEnded.why:type_name -> parley.conv.OfferEnd
-	7,   // 156: parley.conv.Assigned.how:type_name -> parley.conv.How
-	7,   // 157: parley.conv.Seeking.how:type_name -> parley.conv.How
-	3,   // 158: parley.conv.Resolved.by:type_name -> parley.conv.CloseReason
-	3,   // 159: parley.conv.Closed.reason:type_name -> parley.conv.CloseReason
-	6,   // 160: parley.conv.Unassigned.why:type_name -> parley.conv.OfferEnd
-	0,   // 161: parley.conv.StatusSet.status:type_name -> parley.conv.Status
-	128, // 162: parley.conv.ActionRefused.action:type_name -> parley.act.Action
-	6,   // 163: parley.conv.InvitationEnded.why:type_name -> parley.conv.OfferEnd
-	6,   // 164: parley.conv.Left.why:type_name -> parley.conv.OfferEnd
-	122, // 165: parley.conv.Marks.of:type_name -> parley.conv.Marks.OfEntry
-	126, // 166: parley.conv.View.style:type_name -> parley.centre.Style
-	0,   // 167: parley.conv.View.status:type_name -> parley.conv.Status
-	1,   // 168: parley.conv.View.route:type_name -> parley.conv.Route
-	2,   // 169: parley.conv.View.activity:type_name -> parley.conv.Activity
-	3,   // 170: parley.conv.View.close_reason:type_name -> parley.conv.CloseReason
-	84,  // 171: parley.conv.View.last:type_name -> parley.conv.Posted
-	4,   // 172: parley.conv.View.kind:type_name -> parley.conv.Kind
-	24,  // 173: parley.conv.View.links:type_name -> parley.conv.Link
-	16,  // 174: parley.conv.View.rank:type_name -> parley.conv.Rank
-	116, // 175: parley.conv.View.marks:type_name -> parley.conv.Marks
-	127, // 176: parley.conv.View.attributes:type_name -> parley.centre.Value
-	5,   // 177: parley.conv.View.channel:type_name -> parley.conv.Channel
-	36,  // 178: parley.conv.View.messaging:type_name -> parley.conv.Messaging
-	110, // 179: parley.conv.View.invitations:type_name -> parley.conv.Invitation
-	28,  // 180: parley.conv.View.record:type_name -> parley.conv.Record
-	77,  // 181: parley.conv.View.targets:type_name -> parley.conv.Targets
-	126, // 182: parley.conv.State.style:type_name -> parley.centre.Style
-	4,   // 183: parley.conv.State.kind:type_name -> parley.conv.Kind
-	24,  // 184: parley.conv.State.links:type_name -> parley.conv.Link
-	0,   // 185: parley.conv.State.status:type_name -> parley.conv.Status
-	1,   // 186: parley.conv.State.route:type_name -> parley.conv.Route
-	2,   // 187: parley.conv.State.activity:type_name -> parley.conv.Activity
-	3,   // 188: parley.conv.State.reason:type_name -> parley.conv.CloseReason
-	16,  // 189: parley.conv.State.rank:type_name -> parley.conv.Rank
-	90,  // 190: parley.conv.State.seek:type_name -> parley.conv.Seeking
-	84,  // 191: parley.conv.State.last:type_name -> parley.conv.Posted
-	127, // 192: parley.conv.State.attributes:type_name -> parley.centre.Value
-	5,   // 193: parley.conv.State.channel:type_name -> parley.conv.Channel
-	36,  // 194: parley.conv.State.messaging:type_name -> parley.conv.Messaging
-	110, // 195: parley.conv.State.invitations:type_name -> parley.conv.Invitation
-	28,  // 196: parley.conv.State.record:type_name -> parley.conv.Record
-	120, // 197: parley.conv.State.mail:type_name -> parley.conv.MailLedger
-	77,  // 198: parley.conv.State.targets:type_name -> parley.conv.Targets
-	75,  // 199: parley.conv.State.rule_state:type_name -> parley.conv.RuleState
-	121, // 200: parley.conv.MailLedger.unsent:type_name -> parley.conv.MailRange
-	117, // 201: parley.conv.Marks.OfEntry.value:type_name -> parley.conv.Mark
-	202, // [202:202] is the sub-list for method output_type
-	202, // [202:202] is the sub-list for method input_type
-	202, // [202:202] is the sub-list for extension type_name
-	202, // [202:202] is the sub-list for extension extendee
-	0,   // [0:202] is the sub-list for field type_name
+	128, // 0: parley.conv.Rank.skills:type_name -> parley.centre.Requirement
+	18,  // 1: parley.conv.Rank.wait:type_name -> parley.conv.Wait
+	21,  // 2: parley.conv.Command.start:type_name -> parley.conv.Start
+	30,  // 3: parley.conv.Command.post:type_name -> parley.conv.Post
+	41,  // 4: parley.conv.Command.offer:type_name -> parley.conv.Offer
+	42,  // 5: parley.conv.Command.accept:type_name -> parley.conv.Accept
+	43,  // 6: parley.conv.Command.decline:type_name -> parley.conv.Decline
+	44,  // 7: parley.conv.Command.holds:type_name -> parley.conv.Holds
+	45,  // 8: parley.conv.Command.withdraw:type_name -> parley.conv.Withdraw
+	46,  // 9: parley.conv.Command.agent_gone:type_name -> parley.conv.AgentGone
+	49,  // 10: parley.conv.Command.resolve:type_name -> parley.conv.Resolve
+	50,  // 11: parley.conv.Command.reopen:type_name -> parley.conv.Reopen
+	51,  // 12: parley.conv.Command.end:type_name -> parley.conv.End
+	55,  // 13: parley.conv.Command.assign:type_name -> parley.conv.Assign
+	56,  // 14: parley.conv.Command.unassign:type_name -> parley.conv.Unassign
+	70,  // 15: parley.conv.Command.rate:type_name -> parley.conv.Rate
+	71,  // 16: parley.conv.Command.connected:type_name -> parley.conv.Connected
+	72,  // 17: parley.conv.Command.disconnected:type_name -> parley.conv.Disconnected
+	47,  // 18: parley.conv.Command.owner_back:type_name -> parley.conv.OwnerBack
+	48,  // 19: parley.conv.Command.reroute:type_name -> parley.conv.Reroute
+	129, // 20: parley.conv.Command.label:type_name -> parley.centre.LabelChange
+	130, // 21: parley.conv.Command.set_attributes:type_name -> parley.centre.ValueChange
+	57,  // 22: parley.conv.Command.transfer:type_name -> parley.conv.Transfer
+	58,  // 23: parley.conv.Command.hand_over:type_name -> parley.conv.HandOver
+	61,  // 24: parley.conv.Command.set_status:type_name -> parley.conv.SetStatus
+	62,  // 25: parley.conv.Command.set_priority:type_name -> parley.conv.SetPriority
+	40,  // 26: parley.conv.Command.post_with_actions:type_name -> parley.conv.PostWithActions
+	63,  // 27: parley.conv.Command.set_skills:type_name -> parley.conv.Skills
+	64,  // 28: parley.conv.Command.mute:type_name -> parley.conv.Mute
+	59,  // 29: parley.conv.Command.invite:type_name -> parley.conv.Invite
+	60,  // 30: parley.conv.Command.leave:type_name -> parley.conv.Leave
+	28,  // 31: parley.conv.Command.set_contact:type_name -> parley.conv.SetContact
+	113, // 32: parley.conv.Command.delete_message:type_name -> parley.conv.MessageRef
+	69,  // 33: parley.conv.Command.banned:type_name -> parley.conv.Banned
+	26,  // 34: parley.conv.Command.ticket:type_name -> parley.conv.Ticket
+	65,  // 35: parley.conv.Command.transcript:type_name -> parley.conv.Transcript
+	67,  // 36: parley.conv.Command.mail_failed:type_name -> parley.conv.MailFailed
+	66,  // 37: parley.conv.Command.send_mail:type_name -> parley.conv.SendMail
+	33,  // 38: parley.conv.Command.receive:type_name -> parley.conv.Receive
+	35,  // 39: parley.conv.Command.report_delivery:type_name -> parley.conv.DeliveryReport
+	36,  // 40: parley.conv.Command.resend:type_name -> parley.conv.Resend
+	16,  // 41: parley.conv.Command.keep_original:type_name -> parley.conv.Original
+	25,  // 42: parley.conv.Command.link:type_name -> parley.conv.Link
+	23,  // 43: parley.conv.Command.create_ticket:type_name -> parley.conv.CreateTicket
+	52,  // 44: parley.conv.Command.delete:type_name -> parley.conv.Delete
+	53,  // 45: parley.conv.Command.restore:type_name -> parley.conv.Restore
+	27,  // 46: parley.conv.Command.live:type_name -> parley.conv.Live
+	54,  // 47: parley.conv.Command.erase:type_name -> parley.conv.Erase
+	22,  // 48: parley.conv.Command.customer_attributes:type_name -> parley.conv.CustomerAttributes
+	20,  // 49: parley.conv.Command.expect_owner:type_name -> parley.conv.ExpectOwner
+	131, // 50: parley.conv.Start.style:type_name -> parley.centre.Style
+	30,  // 51: parley.conv.Start.message:type_name -> parley.conv.Post
+	132, // 52: parley.conv.Start.attributes:type_name -> parley.centre.Value
+	4,   // 53: parley.conv.Start.kind:type_name -> parley.conv.Kind
+	24,  // 54: parley.conv.Start.created:type_name -> parley.conv.Creation
+	132, // 55: parley.conv.Start.form:type_name -> parley.centre.Value
+	132, // 56: parley.conv.Start.customer_attributes:type_name -> parley.centre.Value
+	132, // 57: parley.conv.CustomerAttributes.values:type_name -> parley.centre.Value
+	25,  // 58: parley.conv.Creation.origin:type_name -> parley.conv.Link
+	4,   // 59: parley.conv.Link.kind:type_name -> parley.conv.Kind
+	0,   // 60: parley.conv.Link.status:type_name -> parley.conv.Status
+	30,  // 61: parley.conv.Ticket.message:type_name -> parley.conv.Post
+	132, // 62: parley.conv.Ticket.attributes:type_name -> parley.centre.Value
+	132, // 63: parley.conv.Ticket.form:type_name -> parley.centre.Value
+	29,  // 64: parley.conv.SetContact.record:type_name -> parley.conv.Record
+	15,  // 65: parley.conv.Post.attachments:type_name -> parley.conv.Attachment
+	31,  // 66: parley.conv.Post.choices:type_name -> parley.conv.Choice
+	32,  // 67: parley.conv.Post.from:type_name -> parley.conv.ExternalAddress
+	38,  // 68: parley.conv.Post.people:type_name -> parley.conv.MailPeople
+	39,  // 69: parley.conv.Post.forward:type_name -> parley.conv.Forward
+	30,  // 70: parley.conv.Receive.message:type_name -> parley.conv.Post
+	8,   // 71: parley.conv.Delivery.state:type_name -> parley.conv.DeliveryState
+	34,  // 72: parley.conv.DeliveryReport.delivery:type_name -> parley.conv.Delivery
+	32,  // 73: parley.conv.Messaging.customer:type_name -> parley.conv.ExternalAddress
+	34,  // 74: parley.conv.Messaging.deliveries:type_name -> parley.conv.Delivery
+	30,  // 75: parley.conv.PostWithActions.post:type_name -> parley.conv.Post
+	133, // 76: parley.conv.PostWithActions.actions:type_name -> parley.act.Action
+	111, // 77: parley.conv.PostWithActions.refused:type_name -> parley.conv.ActionRefused
+	9,   // 78: parley.conv.Erase.why:type_name -> parley.conv.EraseWhy
+	0,   // 79: parley.conv.SetStatus.status:type_name -> parley.conv.Status
+	128, // 80: parley.conv.Skills.required:type_name -> parley.centre.Requirement
+	10,  // 81: parley.conv.Mail.kind:type_name -> parley.conv.MailKind
+	11,  // 82: parley.conv.Mail.state:type_name -> parley.conv.MailState
+	133, // 83: parley.conv.Reply.action:type_name -> parley.act.Action
+	84,  // 84: parley.conv.Event.started:type_name -> parley.conv.Started
+	89,  // 85: parley.conv.Event.posted:type_name -> parley.conv.Posted
+	90,  // 86: parley.conv.Event.queued:type_name -> parley.conv.Queued
+	92,  // 87: parley.conv.Event.offered:type_name -> parley.conv.Offered
+	93,  // 88: parley.conv.Event.offer_ended:type_name -> parley.conv.OfferEnded
+	94,  // 89: parley.conv.Event.assigned:type_name -> parley.conv.Assigned
+	95,  // 90: parley.conv.Event.seeking:type_name -> parley.conv.Seeking
+	96,  // 91: parley.conv.Event.seek_ended:type_name -> parley.conv.SeekEnded
+	97,  // 92: parley.conv.Event.resolved:type_name -> parley.conv.Resolved
+	98,  // 93: parley.conv.Event.reopened:type_name -> parley.conv.Reopened
+	99,  // 94: parley.conv.Event.closed:type_name -> parley.conv.Closed
+	100, // 95: parley.conv.Event.unassigned:type_name -> parley.conv.Unassigned
+	101, // 96: parley.conv.Event.customer_connected:type_name -> parley.conv.CustomerConnected
+	102, // 97: parley.conv.Event.customer_disconnected:type_name -> parley.conv.CustomerDisconnected
+	103, // 98: parley.conv.Event.customer_left:type_name -> parley.conv.CustomerLeft
+	104, // 99: parley.conv.Event.rated:type_name -> parley.conv.Rated
+	105, // 100: parley.conv.Event.not_held:type_name -> parley.conv.NotHeld
+	106, // 101: parley.conv.Event.return_waits:type_name -> parley.conv.ReturnWaits
+	114, // 102: parley.conv.Event.owner_lost:type_name -> parley.conv.OwnerLost
+	107, // 103: parley.conv.Event.resolve_scheduled:type_name -> parley.conv.ResolveScheduled
+	108, // 104: parley.conv.Event.resolve_cancelled:type_name -> parley.conv.ResolveCancelled
+	129, // 105: parley.conv.Event.labelled:type_name -> parley.centre.LabelChange
+	130, // 106: parley.conv.Event.attributes_set:type_name -> parley.centre.ValueChange
+	109, // 107: parley.conv.Event.status_set:type_name -> parley.conv.StatusSet
+	110, // 108: parley.conv.Event.priority_set:type_name -> parley.conv.PrioritySet
+	111, // 109: parley.conv.Event.action_refused:type_name -> parley.conv.ActionRefused
+	63,  // 110: parley.conv.Event.skills_set:type_name -> parley.conv.Skills
+	112, // 111: parley.conv.Event.muted:type_name -> parley.conv.Muted
+	115, // 112: parley.conv.Event.invited:type_name -> parley.conv.Invitation
+	116, // 113: parley.conv.Event.invitation_ended:type_name -> parley.conv.InvitationEnded
+	118, // 114: parley.conv.Event.joined:type_name -> parley.conv.Joined
+	119, // 115: parley.conv.Event.left:type_name -> parley.conv.Left
+	75,  // 116: parley.conv.Event.bot_assigned:type_name -> parley.conv.BotAssigned
+	76,  // 117: parley.conv.Event.handed_over:type_name -> parley.conv.HandedOver
+	120, // 118: parley.conv.Event.transferred:type_name -> parley.conv.Transferred
+	28,  // 119: parley.conv.Event.contact_set:type_name -> parley.conv.SetContact
+	113, // 120: parley.conv.Event.message_deleted:type_name -> parley.conv.MessageRef
+	69,  // 121: parley.conv.Event.banned:type_name -> parley.conv.Banned
+	85,  // 122: parley.conv.Event.kind_set:type_name -> parley.conv.KindSet
+	117, // 123: parley.conv.Event.mail_planned:type_name -> parley.conv.MailPlanned
+	68,  // 124: parley.conv.Event.mail:type_name -> parley.conv.Mail
+	34,  // 125: parley.conv.Event.delivery:type_name -> parley.conv.Delivery
+	16,  // 126: parley.conv.Event.original_kept:type_name -> parley.conv.Original
+	25,  // 127: parley.conv.Event.linked:type_name -> parley.conv.Link
+	86,  // 128: parley.conv.Event.unattended:type_name -> parley.conv.Unattended
+	88,  // 129: parley.conv.Event.silence_timed:type_name -> parley.conv.SilenceTimed
+	87,  // 130: parley.conv.Event.unread_checked:type_name -> parley.conv.UnreadChecked
+	52,  // 131: parley.conv.Event.deleted:type_name -> parley.conv.Delete
+	53,  // 132: parley.conv.Event.restored:type_name -> parley.conv.Restore
+	54,  // 133: parley.conv.Event.erased:type_name -> parley.conv.Erase
+	22,  // 134: parley.conv.Event.customer_attributes_set:type_name -> parley.conv.CustomerAttributes
+	78,  // 135: parley.conv.Event.rule_scheduled:type_name -> parley.conv.RuleTimer
+	79,  // 136: parley.conv.Event.rule_acted:type_name -> parley.conv.RuleActed
+	83,  // 137: parley.conv.Event.targets_set:type_name -> parley.conv.TargetsSet
+	12,  // 138: parley.conv.HandedOver.why:type_name -> parley.conv.Handover
+	12,  // 139: parley.conv.BotState.handover:type_name -> parley.conv.Handover
+	78,  // 140: parley.conv.RuleState.timers:type_name -> parley.conv.RuleTimer
+	132, // 141: parley.conv.RuleState.customer_attributes:type_name -> parley.centre.Value
+	13,  // 142: parley.conv.Clock.target:type_name -> parley.conv.Target
+	14,  // 143: parley.conv.Clock.result:type_name -> parley.conv.Result
+	81,  // 144: parley.conv.Targets.reply:type_name -> parley.conv.Clock
+	81,  // 145: parley.conv.Targets.resolution:type_name -> parley.conv.Clock
+	82,  // 146: parley.conv.TargetsSet.targets:type_name -> parley.conv.Targets
+	81,  // 147: parley.conv.TargetsSet.results:type_name -> parley.conv.Clock
+	131, // 148: parley.conv.Started.style:type_name -> parley.centre.Style
+	4,   // 149: parley.conv.Started.kind:type_name -> parley.conv.Kind
+	25,  // 150: parley.conv.Started.origin:type_name -> parley.conv.Link
+	5,   // 151: parley.conv.Started.channel:type_name -> parley.conv.Channel
+	4,   // 152: parley.conv.KindSet.kind:type_name -> parley.conv.Kind
+	131, // 153: parley.conv.KindSet.style:type_name -> parley.centre.Style
+	15,  // 154: parley.conv.Posted.attachments:type_name -> parley.conv.Attachment
+	31,  // 155: parley.conv.Posted.choices:type_name -> parley.conv.Choice
+	32,  // 156: parley.conv.Posted.from:type_name -> parley.conv.ExternalAddress
+	38,  // 157: parley.conv.Posted.people:type_name -> parley.conv.MailPeople
+	17,  // 158: parley.conv.Queued.rank:type_name -> parley.conv.Rank
+	91,  // 159: parley.conv.Queued.overflow:type_name -> parley.conv.Overflow
+	6,   // 160: parley.conv.OfferEnded.why:type_name -> parley.conv.OfferEnd
+	7,   // 161: parley.conv.Assigned.how:type_name -> parley.conv.How
+	7,   // 162: parley.conv.Seeking.how:type_name -> parley.conv.How
+	3,   // 163: parley.conv.Resolved.by:type_name -> parley.conv.CloseReason
+	3,   // 164: parley.conv.Closed.reason:type_name -> parley.conv.CloseReason
+	6,   // 165: parley.conv.Unassigned.why:type_name -> parley.conv.OfferEnd
+	0,   // 166: parley.conv.StatusSet.status:type_name -> parley.conv.Status
+	133, // 167: parley.conv.ActionRefused.action:type_name -> parley.act.Action
+	6,   // 168: parley.conv.InvitationEnded.why:type_name -> parley.conv.OfferEnd
+	6,   // 169: parley.conv.Left.why:type_name -> parley.conv.OfferEnd
+	127, // 170: parley.conv.Marks.of:type_name -> parley.conv.Marks.OfEntry
+	131, // 171: parley.conv.View.style:type_name -> parley.centre.Style
+	0,   // 172: parley.conv.View.status:type_name -> parley.conv.Status
+	1,   // 173: parley.conv.View.route:type_name -> parley.conv.Route
+	2,   // 174: parley.conv.View.activity:type_name -> parley.conv.Activity
+	3,   // 175: parley.conv.View.close_reason:type_name -> parley.conv.CloseReason
+	89,  // 176: parley.conv.View.last:type_name -> parley.conv.Posted
+	4,   // 177: parley.conv.View.kind:type_name -> parley.conv.Kind
+	25,  // 178: parley.conv.View.links:type_name -> parley.conv.Link
+	17,  // 179: parley.conv.View.rank:type_name -> parley.conv.Rank
+	121, // 180: parley.conv.View.marks:type_name -> parley.conv.Marks
+	132, // 181: parley.conv.View.attributes:type_name -> parley.centre.Value
+	5,   // 182: parley.conv.View.channel:type_name -> parley.conv.Channel
+	37,  // 183: parley.conv.View.messaging:type_name -> parley.conv.Messaging
+	77,  // 184: parley.conv.View.bot:type_name -> parley.conv.BotState
+	115, // 185: parley.conv.View.invitations:type_name -> parley.conv.Invitation
+	29,  // 186: parley.conv.View.record:type_name -> parley.conv.Record
+	82,  // 187: parley.conv.View.targets:type_name -> parley.conv.Targets
+	131, // 188: parley.conv.State.style:type_name -> parley.centre.Style
+	4,   // 189: parley.conv.State.kind:type_name -> parley.conv.Kind
+	25,  // 190: parley.conv.State.links:type_name -> parley.conv.Link
+	0,   // 191: parley.conv.State.status:type_name -> parley.conv.Status
+	1,   // 192: parley.conv.State.route:type_name -> parley.conv.Route
+	2,   // 193: parley.conv.State.activity:type_name -> parley.conv.Activity
+	3,   // 194: parley.conv.State.reason:type_name -> parley.conv.CloseReason
+	17,  // 195: parley.conv.State.rank:type_name -> parley.conv.Rank
+	95,  // 196: parley.conv.State.seek:type_name -> parley.conv.Seeking
+	89,  // 197: parley.conv.State.last:type_name -> parley.conv.Posted
+	132, // 198: parley.conv.State.attributes:type_name -> parley.centre.Value
+	5,   // 199: parley.conv.State.channel:type_name -> parley.conv.Channel
+	37,  // 200: parley.conv.State.messaging:type_name -> parley.conv.Messaging
+	77,  // 201: parley.conv.State.bot:type_name -> parley.conv.BotState
+	115, // 202: parley.conv.State.invitations:type_name -> parley.conv.Invitation
+	29,  // 203: parley.conv.State.record:type_name -> parley.conv.Record
+	125, // 204: parley.conv.State.mail:type_name -> parley.conv.MailLedger
+	82,  // 205: parley.conv.State.targets:type_name -> parley.conv.Targets
+	80,  // 206: parley.conv.State.rule_state:type_name -> parley.conv.RuleState
+	126, // 207: parley.conv.MailLedger.unsent:type_name -> parley.conv.MailRange
+	122, // 208: parley.conv.Marks.OfEntry.value:type_name -> parley.conv.Mark
+	209, // [209:209] is the sub-list for method output_type
+	209, // [209:209] is the sub-list for method input_type
+	209, // [209:209] is the sub-list for extension type_name
+	209, // [209:209] is the sub-list for extension extendee
+	0,   // [0:209] is the sub-list for field type_name
 }
 
 func init() { file_engine_msg_conv_conv_proto_init() }
@@ -12029,6 +12565,7 @@ func file_engine_msg_conv_conv_proto_init() {
 		(*Command_Label)(nil),
 		(*Command_SetAttributes)(nil),
 		(*Command_Transfer)(nil),
+		(*Command_HandOver)(nil),
 		(*Command_SetStatus)(nil),
 		(*Command_SetPriority)(nil),
 		(*Command_PostWithActions)(nil),
@@ -12055,7 +12592,7 @@ func file_engine_msg_conv_conv_proto_init() {
 		(*Command_Erase)(nil),
 		(*Command_CustomerAttributes)(nil),
 	}
-	file_engine_msg_conv_conv_proto_msgTypes[58].OneofWrappers = []any{
+	file_engine_msg_conv_conv_proto_msgTypes[59].OneofWrappers = []any{
 		(*Event_Started)(nil),
 		(*Event_Posted)(nil),
 		(*Event_Queued)(nil),
@@ -12088,6 +12625,8 @@ func file_engine_msg_conv_conv_proto_init() {
 		(*Event_InvitationEnded)(nil),
 		(*Event_Joined)(nil),
 		(*Event_Left)(nil),
+		(*Event_BotAssigned)(nil),
+		(*Event_HandedOver)(nil),
 		(*Event_Transferred)(nil),
 		(*Event_ContactSet)(nil),
 		(*Event_MessageDeleted)(nil),
@@ -12114,8 +12653,8 @@ func file_engine_msg_conv_conv_proto_init() {
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_engine_msg_conv_conv_proto_rawDesc), len(file_engine_msg_conv_conv_proto_rawDesc)),
-			NumEnums:      14,
-			NumMessages:   109,
+			NumEnums:      15,
+			NumMessages:   113,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

@@ -244,6 +244,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/bots": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * List the bots.
+         * @description Who: administrator (integration.manage).
+         */
+        post: operations["bots"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/card": {
         parameters: {
             query?: never;
@@ -829,6 +849,26 @@ export interface paths {
          * @description Who: customer.
          */
         post: operations["give_email"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/handover": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Move a conversation from its bot to a queue.
+         * @description Who: agent (conversation.assign).
+         */
+        post: operations["handover"];
         delete?: never;
         options?: never;
         head?: never;
@@ -1489,6 +1529,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/put_bot": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Create or replace a bot. Only the answer about a new one contains its token. The setting bot of an inbox gives it conversations.
+         * @description Who: administrator (integration.manage).
+         */
+        post: operations["put_bot"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/put_channel": {
         parameters: {
             query?: never;
@@ -1920,6 +1980,26 @@ export interface paths {
          * @description Who: administrator (channel.use).
          */
         post: operations["report_delivery"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/request_agent": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Ask for a person instead of the bot. The bot cannot prevent it.
+         * @description Who: customer.
+         */
+        post: operations["request_agent"];
         delete?: never;
         options?: never;
         head?: never;
@@ -3339,6 +3419,83 @@ export interface webhooks {
         patch?: never;
         trace?: never;
     };
+    "conversation.bot_assigned": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** A bot has the conversation. */
+        post: {
+            parameters: {
+                query?: never;
+                header: {
+                    /** @description The same in every attempt */
+                    "webhook-id": string;
+                    /** @description Of the attempt, in Unix seconds */
+                    "webhook-timestamp": string;
+                    /** @description As Standard Webhooks prescribes */
+                    "webhook-signature": string;
+                };
+                path?: never;
+                cookie?: never;
+            };
+            requestBody: {
+                content: {
+                    "application/json": {
+                        data: {
+                            /** @description who did it; absent when the system did, and on messages, which have from */
+                            actor?: components["schemas"]["Who"];
+                            bot: components["schemas"]["Named"];
+                            conv: string;
+                            /** @description an agent has returned the conversation to the bot */
+                            returned?: boolean;
+                            /** @description the conversation at the time of delivery; absent once it is erased */
+                            row?: components["schemas"]["Row"];
+                            /**
+                             * Format: int64
+                             * @description ascends in a conversation, with gaps
+                             */
+                            seq: number;
+                        };
+                        /** @description evt_…, the same as the header webhook-id, and in every attempt */
+                        id: string;
+                        /**
+                         * Format: date-time
+                         * @description of the event
+                         */
+                        timestamp: string;
+                        /** @enum {string} */
+                        type: "conversation.bot_assigned";
+                    };
+                };
+            };
+            responses: {
+                /** @description The webhook is disabled. */
+                410: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content?: never;
+                };
+                /** @description The event is taken. After any other answer it is sent again. */
+                "2XX": {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content?: never;
+                };
+            };
+        };
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "conversation.closed": {
         parameters: {
             query?: never;
@@ -3618,6 +3775,86 @@ export interface webhooks {
                         timestamp: string;
                         /** @enum {string} */
                         type: "conversation.erased";
+                    };
+                };
+            };
+            responses: {
+                /** @description The webhook is disabled. */
+                410: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content?: never;
+                };
+                /** @description The event is taken. After any other answer it is sent again. */
+                "2XX": {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content?: never;
+                };
+            };
+        };
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "conversation.handed_over": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** It has gone from its bot to the queue or to an agent. */
+        post: {
+            parameters: {
+                query?: never;
+                header: {
+                    /** @description The same in every attempt */
+                    "webhook-id": string;
+                    /** @description Of the attempt, in Unix seconds */
+                    "webhook-timestamp": string;
+                    /** @description As Standard Webhooks prescribes */
+                    "webhook-signature": string;
+                };
+                path?: never;
+                cookie?: never;
+            };
+            requestBody: {
+                content: {
+                    "application/json": {
+                        data: {
+                            /** @description who did it; absent when the system did, and on messages, which have from */
+                            actor?: components["schemas"]["Who"];
+                            bot: components["schemas"]["Named"];
+                            conv: string;
+                            /** @description the conversation at the time of delivery; absent once it is erased */
+                            row?: components["schemas"]["Row"];
+                            /**
+                             * Format: int64
+                             * @description ascends in a conversation, with gaps
+                             */
+                            seq: number;
+                            /**
+                             * @description to agents: who has asked for it, or what was wrong with the bot
+                             * @enum {string}
+                             */
+                            why?: "bot" | "customer" | "timeout" | "failed" | "disabled" | "agent" | "rule";
+                        };
+                        /** @description evt_…, the same as the header webhook-id, and in every attempt */
+                        id: string;
+                        /**
+                         * Format: date-time
+                         * @description of the event
+                         */
+                        timestamp: string;
+                        /** @enum {string} */
+                        type: "conversation.handed_over";
                     };
                 };
             };
@@ -4214,8 +4451,11 @@ export interface webhooks {
                         data: {
                             /** @description who did it; absent when the system did, and on messages, which have from */
                             actor?: components["schemas"]["Who"];
-                            /** @enum {string} */
-                            by: "agent" | "customer";
+                            /**
+                             * @description timer: the customer has not answered the bot
+                             * @enum {string}
+                             */
+                            by: "agent" | "customer" | "bot" | "timer";
                             /** Format: int64 */
                             close_at: number;
                             conv: string;
@@ -5489,6 +5729,29 @@ export interface components {
             bans: components["schemas"]["Ban"][];
             more: boolean;
         };
+        Bot: {
+            /** @description it gets no conversations, and its commands are refused */
+            disabled?: boolean;
+            /** @description bot_…; left out: a new bot */
+            id?: string;
+            /** @description customers and agents see it beside the bot's messages */
+            name: string;
+            /**
+             * Format: int64
+             * @description a conversation goes to the queue if the bot does not answer a message in this time; 1 s to 5 min, default 15 s
+             */
+            timeout_ms?: number;
+            /** @description gets the events of the bot's conversations */
+            url?: string;
+        };
+        BotAssignedBody: {
+            bot: components["schemas"]["Named"];
+            /** @description an agent has returned the conversation to the bot */
+            returned?: boolean;
+        };
+        BotsOK: {
+            bots: components["schemas"]["Bot"][];
+        };
         ByHand: {
             /** @description who did it; left out: the cluster's operator */
             by?: components["schemas"]["Named"];
@@ -5632,6 +5895,11 @@ export interface components {
             /** @description at most 500 characters; of present: false for the opposite */
             value?: string;
         };
+        ConfigBot: {
+            disabled?: boolean;
+            id: string;
+            name: string;
+        };
         ConfigChange: {
             /** @description as for that command */
             body: unknown;
@@ -5641,6 +5909,7 @@ export interface components {
         ConfigOK: {
             agents: components["schemas"]["AgentConfig"][];
             attributes: components["schemas"]["Attribute"][];
+            bots?: components["schemas"]["ConfigBot"][];
             /** @description by inbox with an identity key: secret or keys. The key itself cannot be read */
             identities?: {
                 [key: string]: string;
@@ -5727,6 +5996,8 @@ export interface components {
         Conv: {
             /** @description who has the conversation, or had it when it ended */
             agent?: components["schemas"]["Named"];
+            /** @description the bot that has the conversation, or had it when it ended; request_agent asks for a person */
+            bot?: components["schemas"]["Named"];
             conv: string;
             /**
              * Format: int64
@@ -6251,6 +6522,36 @@ export interface components {
             conv: string;
             /** @enum {string} */
             ev: "unassigned";
+            /** Format: int64 */
+            seq: number;
+            /** @description live events only: the fields of the row that changed */
+            set?: {
+                [key: string]: unknown;
+            };
+        } | {
+            /** Format: int64 */
+            at: number;
+            body: components["schemas"]["BotAssignedBody"];
+            /** @description who did it; absent when the system did, and on messages, which have from */
+            by?: components["schemas"]["Who"];
+            conv: string;
+            /** @enum {string} */
+            ev: "bot_assigned";
+            /** Format: int64 */
+            seq: number;
+            /** @description live events only: the fields of the row that changed */
+            set?: {
+                [key: string]: unknown;
+            };
+        } | {
+            /** Format: int64 */
+            at: number;
+            body: components["schemas"]["HandedOverBody"];
+            /** @description who did it; absent when the system did, and on messages, which have from */
+            by?: components["schemas"]["Who"];
+            conv: string;
+            /** @enum {string} */
+            ev: "handed_over";
             /** Format: int64 */
             seq: number;
             /** @description live events only: the fields of the row that changed */
@@ -7068,6 +7369,21 @@ export interface components {
         GiveEmail: {
             email: string;
         };
+        HandedOverBody: {
+            bot: components["schemas"]["Named"];
+            /**
+             * @description to agents: who has asked for it, or what was wrong with the bot
+             * @enum {string}
+             */
+            why?: "bot" | "customer" | "timeout" | "failed" | "disabled" | "agent" | "rule";
+        };
+        Handover: {
+            conv: string;
+            /** @description left out: the queue of the conversation */
+            queue?: string;
+            /** @description becomes a note, and the offer shows its beginning */
+            summary?: string;
+        };
         Hello: {
             /** @description with identity: the secret of the anonymous visitor, who joins the customer */
             former?: string;
@@ -7205,6 +7521,8 @@ export interface components {
             anonymous: boolean;
             /** @description suggest is asked before the first message is sent */
             articles?: boolean;
+            /** @description answers new conversations first */
+            bot?: components["schemas"]["Named"];
             /** @description colour, #rrggbb */
             brand?: string;
             centre: string;
@@ -7249,6 +7567,8 @@ export interface components {
             articles?: boolean;
             /** @description Customers who gave none are asked for it once, after their first message. A change without this field leaves it as it is. */
             ask_email?: boolean;
+            /** @description Answers new conversations first, and hands them over to the queue. It gets no tickets. Default: none. A change without this field leaves it as it is. */
+            bot?: string;
             /** @description Colour of the chat, #rrggbb. White or dark text on it is chosen by contrast. Up to 7 characters. Default: parley’s own. */
             brand?: string;
             /**
@@ -7519,14 +7839,14 @@ export interface components {
         Line: {
             /** Format: int64 */
             at: number;
-            /** @description to agents: the agent who wrote it */
+            /** @description to agents: the agent or the bot that wrote it */
             by?: components["schemas"]["Named"];
             /** @description the message was deleted, and its text is empty */
             deleted?: boolean;
             /** @description name of its first file */
             file?: string;
             /** @enum {string} */
-            from: "customer" | "agent" | "system";
+            from: "customer" | "agent" | "bot" | "system";
             note?: boolean;
             /** @description the API key, if a program wrote it; from is then system */
             program?: components["schemas"]["Named"];
@@ -8470,8 +8790,11 @@ export interface components {
             score: "bad" | "fine" | "good";
         };
         PublicResolved: {
-            /** @enum {string} */
-            by: "agent" | "customer";
+            /**
+             * @description timer: the customer has not answered the bot
+             * @enum {string}
+             */
+            by: "agent" | "customer" | "bot" | "timer";
             /** Format: int64 */
             close_at: number;
             /** @description the API key, if a program resolved it; the name of the centre without an id, if a rule did */
@@ -8713,6 +9036,8 @@ export interface components {
             articles?: boolean;
             /** @description Customers who gave none are asked for it once, after their first message. A change without this field leaves it as it is. */
             ask_email?: boolean;
+            /** @description Answers new conversations first, and hands them over to the queue. It gets no tickets. Default: none. A change without this field leaves it as it is. */
+            bot?: string;
             /** @description Colour of the chat, #rrggbb. White or dark text on it is chosen by contrast. Up to 7 characters. Default: parley’s own. */
             brand?: string;
             /**
@@ -9635,10 +9960,10 @@ export interface components {
             /** @description of durations and service_level: only the time within the present business hours of the queue counts */
             business_hours?: boolean;
             /**
-             * @description one row for each; hour is that of the day. volume has no agent, deflected only queue and hour, and occupancy only these and agent
+             * @description one row for each; hour is that of the day, and only bot_resolved and bot_handovers have a reason. volume has no agent, deflected only queue and hour, and occupancy only these and agent
              * @enum {string}
              */
-            by?: "queue" | "agent" | "topic" | "label" | "style" | "hour";
+            by?: "queue" | "agent" | "topic" | "label" | "style" | "hour" | "reason";
             /**
              * Format: int64
              * @description 0 to 50: name so many of the counted conversations too
@@ -9652,7 +9977,7 @@ export interface components {
             /** @description with by: only this group; empty: what belongs to none */
             key?: string;
             /** @enum {string} */
-            metric: "volume" | "waiting" | "service_level" | "abandoned" | "first_response" | "handling" | "resolution" | "messages" | "reopened" | "transfers" | "overflow_out" | "overflow_in" | "satisfaction" | "deflected" | "program_replies" | "first_reply_target" | "next_reply_target" | "resolution_target" | "rule_runs" | "occupancy";
+            metric: "volume" | "waiting" | "service_level" | "abandoned" | "first_response" | "handling" | "resolution" | "messages" | "reopened" | "transfers" | "overflow_out" | "overflow_in" | "satisfaction" | "deflected" | "program_replies" | "bot_resolved" | "bot_handovers" | "bot_satisfaction" | "first_reply_target" | "next_reply_target" | "resolution_target" | "rule_runs" | "occupancy";
             /** @description of service_level and satisfaction: name the conversations that are in of and not in count instead */
             missed?: boolean;
             /** @description left out: all queues whose conversations one sees */
@@ -9839,6 +10164,8 @@ export interface components {
             attributes?: {
                 [key: string]: unknown;
             };
+            /** @description the bot that has the conversation, or had it last */
+            bot?: components["schemas"]["Named"];
             /**
              * @description where it began; left out if that was before cluster version 4
              * @enum {string}
@@ -9866,6 +10193,11 @@ export interface components {
             email_failed?: boolean;
             /** Format: int64 */
             ended_at?: number;
+            /**
+             * @description why that bot has lost it, as in the event handed_over
+             * @enum {string}
+             */
+            handover?: "bot" | "customer" | "timeout" | "failed" | "disabled" | "agent" | "rule";
             inbox: string;
             /** @description agents who have not answered yet */
             invited?: components["schemas"]["Invitation"][];
@@ -9971,6 +10303,8 @@ export interface components {
             status: "bot" | "new" | "open" | "pending" | "on_hold" | "snoozed" | "resolved" | "closed";
             /** @description of a ticket */
             subject?: string;
+            /** @description the first 500 characters of the bot's summary */
+            summary?: string;
             /** @description chosen by the customer before the chat */
             topic?: string;
             /**
@@ -10171,6 +10505,11 @@ export interface components {
             files?: components["schemas"]["File"][];
             /**
              * Format: int64
+             * @description bots: the seq of the message that this one answers or follows. It is refused with overtaken if the customer or the bot has written since
+             */
+            reply_to_seq?: number;
+            /**
+             * Format: int64
              * @description after_ms for an action that resolves, as in resolve
              */
             resolve_after_ms?: number;
@@ -10284,7 +10623,7 @@ export interface components {
         SetStatus: {
             conv: string;
             /** @enum {string} */
-            status: "open" | "pending" | "on_hold" | "snoozed" | "resolved";
+            status: "open" | "pending" | "on_hold" | "snoozed" | "resolved" | "bot";
             /** @description of snoozed, see Statuses; left out: until the customer writes */
             until?: string;
         };
@@ -10876,7 +11215,7 @@ export interface components {
         Who: {
             id: string;
             /** @enum {string} */
-            kind: "customer" | "agent" | "system";
+            kind: "customer" | "agent" | "bot" | "system";
             name: string;
             /** @description the API key, if a program acts; the kind is then system */
             program?: components["schemas"]["Named"];
@@ -11330,6 +11669,39 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["BansOK"];
+                };
+            };
+            /** @description An error with a code of the one table. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    bots: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["Empty"];
+            };
+        };
+        responses: {
+            /** @description Done. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["BotsOK"];
                 };
             };
             /** @description An error with a code of the one table. */
@@ -12374,6 +12746,42 @@ export interface operations {
         requestBody: {
             content: {
                 "application/json": components["schemas"]["GiveEmail"];
+            };
+        };
+        responses: {
+            /** @description Done. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Empty"];
+                };
+            };
+            /** @description An error with a code of the one table. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    handover: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Any text of up to 255 characters that is used for this command only */
+                "Idempotency-Key"?: string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["Handover"];
             };
         };
         responses: {
@@ -13537,6 +13945,42 @@ export interface operations {
             };
         };
     };
+    put_bot: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Any text of up to 255 characters that is used for this command only */
+                "Idempotency-Key"?: string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["Bot"];
+            };
+        };
+        responses: {
+            /** @description Done. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Credentials"];
+                };
+            };
+            /** @description An error with a code of the one table. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     put_channel: {
         parameters: {
             query?: never;
@@ -14294,6 +14738,42 @@ export interface operations {
         requestBody: {
             content: {
                 "application/json": components["schemas"]["ReportDelivery"];
+            };
+        };
+        responses: {
+            /** @description Done. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Empty"];
+                };
+            };
+            /** @description An error with a code of the one table. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    request_agent: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Any text of up to 255 characters that is used for this command only */
+                "Idempotency-Key"?: string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["OfConv"];
             };
         };
         responses: {

@@ -1,0 +1,148 @@
+package conversation
+
+import (
+	"slices"
+	"strings"
+
+	"parley/engine/centre"
+	"parley/engine/entity"
+	"parley/engine/event"
+	"parley/engine/id"
+	"parley/engine/msg/conv"
+)
+
+// maxSummary is how many code points of a bot's summary the offer shows. The note has all of it.
+const maxSummary = 500
+
+// handOverByStaff hands the conversation over at the request of its bot, an agent, a program or a rule (T6).
+//
+// Errors: entity.ErrInvalid for a queue that does not exist, what CheckPost returns for the summary.
+func (d *draft) handOverByStaff(c *conv.HandOver) error {
+	queue := idOf(c.Queue)
+	if !queue.IsZero() && d.env.Config.Queue(queue) == nil {
+		return entity.Invalid("queue")
+	}
+	why := conv.Handover_HANDOVER_AGENT
+	note := &conv.Post{Text: c.Summary, Note: true}
+	switch {
+	case d.in.By.IsBot(): // its summary may quote the customer
+		why, note.Text = conv.Handover_HANDOVER_BOT, clip(withoutMentions(c.Summary), MaxText)
+	case d.in.By.IsRule():
+		why = conv.Handover_HANDOVER_RULE
+	}
+	if c.Summary != "" {
+		if err := CheckPost(&conv.Post{Text: c.Summary}); err != nil {
+			return err
+		}
+		d.emit(posted(note))
+	}
+	d.handOver(why, d.env.Config.Serving(queue)) // if nobody serves that queue, the customer waits in the own one
+	return nil
+}
+
+// handOverByHand is handOverByStaff for agents and programs. A conversation that no bot has stays as it is.
+//
+// Errors: ErrEnded, ErrNotMember, those of handOverByStaff.
+func (d *draft) handOverByHand(who *centre.Agent, c *conv.HandOver) error {
+	switch {
+	case d.ended():
+		return ErrEnded
+	case !d.mayHandle(who):
+		return ErrNotMember
+	case !d.withBot():
+		return nil
+	}
+	return d.handOverByStaff(c)
+}
+
+// requestAgent hands the conversation over because its customer asks for a person. It reopens one that has ended with the bot, which could
+// otherwise keep its customer from agents by resolving it. A conversation that agents have stays as it is.
+//
+// Errors: ErrEnded.
+func (d *draft) requestAgent() error {
+	switch {
+	case d.status == conv.Status_RESOLVED && d.endedWithBot() && !d.muted:
+		d.emit(&conv.Event{Body: &conv.Event_Reopened{Reopened: &conv.Reopened{ByCustomer: true, Resolved: true}}})
+	case d.ended():
+		return ErrEnded
+	case !d.withBot():
+		return nil
+	}
+	d.handOver(conv.Handover_HANDOVER_CUSTOMER, id.ID{})
+	return nil
+}
+
+// agentWords ask for a person in the languages of the widget, if one of them is a whole message.
+var agentWords = []string{"agent", "human", "person", "mensch", "mitarbeiter", "agente", "humano", "persona", "conseiller", "humain", "konsultant", "człowiek", "موظف"}
+
+// asksForAgent reports whether a message stands for the button that asks for a person, which a messaging channel does not have.
+func (d *draft) asksForAgent(p *conv.Post) bool {
+	return d.messaging != nil && slices.Contains(agentWords, strings.ToLower(strings.Trim(p.Text, " \n.!?")))
+}
+
+// botFailed hands the conversation over because its bot does not answer.
+func (d *draft) botFailed(why conv.Handover) {
+	if d.env.Config.ActiveBot(idOf(d.bot.Id)) == nil {
+		why = conv.Handover_HANDOVER_DISABLED
+	}
+	actor := d.actor
+	d.actor = event.System
+	d.handOver(why, id.ID{})
+	d.actor = actor
+}
+
+// handOver takes the conversation from its bot and adds it to the end of a queue; zero = the one that serves it.
+func (d *draft) handOver(why conv.Handover, queue id.ID) {
+	d.leaveBot(why, event.Author{})
+	d.restartSkills()
+	if !queue.IsZero() && queue != d.queue {
+		d.endSeek("transferred")
+	}
+	d.enqueue(enqueueOptions{queue: queue, prefer: d.search.agent, lastAgent: idOf(d.bot.LastAgent)})
+	if d.customerGone() {
+		d.askToAbandon()
+	}
+}
+
+// leaveBot records the handover. by is zero for the actor of the draft.
+func (d *draft) leaveBot(why conv.Handover, by event.Author) {
+	d.emitAs(&conv.Event{Body: &conv.Event_HandedOver{HandedOver: &conv.HandedOver{Bot: d.bot.Id, Why: why}}}, by, id.ID{})
+}
+
+// takeFromBot records the handover of a conversation that is being assigned by hand (T19, T29). by is the agent, program or rule.
+func (d *draft) takeFromBot(by id.ID) {
+	who, why := d.env.Config.Author(by), conv.Handover_HANDOVER_AGENT
+	if who.IsRule() {
+		why = conv.Handover_HANDOVER_RULE
+	}
+	d.leaveBot(why, who)
+}
+
+// restartSkills lets the skills that are required for a time count from now, because the wait for an agent begins only now.
+func (d *draft) restartSkills() {
+	if !slices.ContainsFunc(d.rank.Skills, func(r *centre.Requirement) bool { return r.ForMs > 0 }) {
+		return
+	}
+	var required []*centre.Requirement
+	for _, r := range d.rank.Skills {
+		if r = event.Clone(r); r.ForMs > 0 {
+			r.Until = d.now() + r.ForMs
+		}
+		required = append(required, r)
+	}
+	d.emitAs(&conv.Event{Body: &conv.Event_SkillsSet{SkillsSet: &conv.Skills{Required: required}}}, event.System, id.ID{})
+}
+
+// dropSummary forgets the bot's summary, if there is one.
+func (c *core) dropSummary() {
+	if c.bot.GetSummarySeq() != 0 {
+		c.changeBot(func(s *conv.BotState) { s.Summary, s.SummarySeq = "", 0 })
+	}
+}
+
+// applyHandedOver begins the wait for an agent and for the agent's reply, whoever has written last.
+func (c *core) applyHandedOver(b *conv.HandedOver, at int64) {
+	c.changeBot(func(s *conv.BotState) { s.Handover, s.HandedOverAt = b.Why, at })
+	c.status, c.unansweredSince, c.awaiting = conv.Status_NEW, at, []int64{at}
+	c.rank = c.reranked(func(r *conv.Rank) { r.SinceMs, r.AheadMs, r.Head = at, 0, false })
+}

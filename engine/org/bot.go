@@ -1,0 +1,17 @@
+package org
+
+import (
+	"parley/engine/centre"
+	"parley/engine/entity"
+)
+
+// validBot checks an integration that is a bot. Errors: entity.ErrInvalid with the field.
+func validBot(i *centre.Integration) error {
+	switch ms := i.GetBot().TimeoutMs; {
+	case i.Url == "":
+		return entity.Invalid("url")
+	case ms != 0 && (ms < centre.MinBotTimeout.Milliseconds() || ms > centre.MaxBotTimeout.Milliseconds()):
+		return entity.Invalid("timeout_ms")
+	}
+	return nil
+}

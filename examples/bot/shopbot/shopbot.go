@@ -1,0 +1,80 @@
+// Package shopbot is a bot that answers two questions with buttons, and hands the rest to agents. It needs only the standard library.
+package shopbot
+
+import (
+	"bytes"
+	"crypto/hmac"
+	"crypto/sha256"
+	"encoding/base64"
+	"encoding/json"
+	"io"
+	"net/http"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+)
+
+// Bot has the address of parley, and the secret and the token that put_bot has returned.
+type Bot struct {
+	Parley, Secret, Token string
+	Client                *http.Client
+}
+
+var (
+	menu    = []map[string]string{{"label": "Delivery", "value": "delivery"}, {"label": "Returns", "value": "returns"}, {"label": "Something else", "value": "other"}, {"label": "That is all", "value": "done"}}
+	answers = map[string]string{"": "Hello! What can I help you with?", "delivery": "Orders arrive within three working days.", "returns": "Returns are free for 30 days."}
+)
+
+// ServeHTTP takes an event. After any status but 2xx, parley sends it again.
+func (b *Bot) ServeHTTP(w http.ResponseWriter, r *http.Request) {
+	var e struct {
+		Data struct {
+			Conv, Text, Value string
+			Seq               uint64
+			Returned          bool
+			From              struct{ Kind string }
+		}
+	}
+	body, err := io.ReadAll(io.LimitReader(r.Body, 1<<20))
+	if err != nil || !b.signed(r.Header, body) || json.Unmarshal(body, &e) != nil {
+		http.Error(w, "not an event of parley", http.StatusUnauthorized)
+		return
+	}
+	d, ok := e.Data, true
+	switch {
+	case d.From.Kind != "customer" && !d.Returned: // neither a message of the customer, nor a conversation that an agent has returned
+	case d.Value == "done":
+		ok = b.call("resolve", map[string]any{"conv": d.Conv})
+	case answers[d.Value] == "":
+		ok = b.call("handover", map[string]any{"conv": d.Conv, "summary": "The question is not about delivery or returns."})
+	default: // reply_to_seq makes parley refuse a second answer to the same event, and one that comes too late
+		ok = b.call("send", map[string]any{"conv": d.Conv, "text": answers[d.Value], "choices": menu, "reply_to_seq": d.Seq})
+	}
+	if !ok {
+		http.Error(w, "parley has not taken the answer", http.StatusBadGateway)
+	}
+}
+
+// signed verifies a request as Standard Webhooks prescribes.
+func (b *Bot) signed(h http.Header, body []byte) bool {
+	key, _ := base64.StdEncoding.DecodeString(strings.TrimPrefix(b.Secret, "whsec_"))
+	mac := hmac.New(sha256.New, key)
+	mac.Write([]byte(h.Get("webhook-id") + "." + h.Get("webhook-timestamp") + "." + string(body)))
+	want := "v1," + base64.StdEncoding.EncodeToString(mac.Sum(nil))
+	sent, _ := strconv.ParseInt(h.Get("webhook-timestamp"), 10, 64)
+	return len(key) > 0 && time.Since(time.Unix(sent, 0)).Abs() < 5*time.Minute &&
+		slices.ContainsFunc(strings.Fields(h.Get("webhook-signature")), func(s string) bool { return hmac.Equal([]byte(s), []byte(want)) })
+}
+
+// call runs a command. The status 409 means that the conversation has moved on, so there is nothing left to do.
+func (b *Bot) call(command string, body any) bool {
+	data, _ := json.Marshal(body)
+	req, err := http.NewRequest(http.MethodPost, b.Parley+"/api/v1/"+command, bytes.NewReader(data))
+	if err != nil {
+		return false
+	}
+	req.Header = http.Header{"Authorization": {"Bearer " + b.Token}, "Content-Type": {"application/json"}}
+	resp, err := b.Client.Do(req)
+	return err == nil && resp.Body.Close() == nil && (resp.StatusCode == http.StatusOK || resp.StatusCode == http.StatusConflict)
+}

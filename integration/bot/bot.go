@@ -1,0 +1,116 @@
+// Package bot delivers the events of a conversation to its bot. The conversation decides which events those are, and hands itself over
+// when a delivery is refused or the bot stays silent (engine/conversation/bot.go).
+package bot
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"time"
+
+	"parley/actors"
+	"parley/engine/centre"
+	"parley/engine/conversation"
+	"parley/engine/entity"
+	"parley/engine/event"
+	"parley/engine/id"
+	"parley/engine/msg/conv"
+	"parley/engine/msg/hook"
+	"parley/gateway/protocol"
+	"parley/integration/webhook"
+	"parley/service/wire"
+)
+
+// firstRetry is the wait after the first failed request. It doubles with each further one.
+const firstRetry = 100 * time.Millisecond
+
+// ErrFailed ends a delivery, and makes the conversation leave its bot.
+var ErrFailed = entity.Refuse("bot_failed", "the bot has not accepted an event")
+
+// Bots executes the effects of conversations on bots.
+type Bots struct {
+	Hooks *webhook.Sender
+	// BuiltIn is called in place of the requests for a bot without a URL, while that bot has the conversation. seqs are the new events.
+	// Calls for one conversation do not overlap. After ErrFailed the conversation is handed over, and after any other error the call is
+	// repeated. nil: such bots fail.
+	BuiltIn func(ctx context.Context, bot *centre.Integration, v *conv.View, seqs []uint64) error
+}
+
+// Handler returns the handler of the effects. Its policy applies only to events that cannot be read: post has its own schedule.
+func (b *Bots) Handler() actors.Handler {
+	return actors.Handler{
+		Kind: id.Bot, Command: func() event.Message { return &hook.Delivery{} }, Do: b.deliver,
+		Retry:    actors.RetryPolicy{Timeout: centre.MaxBotTimeout, First: firstRetry, Most: 5 * time.Second, Deadline: 24 * time.Hour},
+		Parallel: 1024,
+	}
+}
+
+// deliver sends the events of an effect one after the other, as long as the bot has the conversation. It notes its progress in the
+// effect's body, so that a failure repeats no earlier event.
+func (b *Bots) deliver(ctx context.Context, source id.Ref, _ uint64, e entity.Send) (event.Message, error) {
+	for d := e.Body.(*hook.Delivery); ; d.Seqs, d.Failures = d.Seqs[1:], 0 {
+		config := b.Hooks.Backend.Config()
+		switch i := config.Integrations[e.Target.ID]; {
+		case i == nil: // this node's copy of the configuration is older than that of the last leader
+			return nil, actors.ErrBusy
+		case !i.Active():
+			return nil, ErrFailed
+		}
+		view, err := b.Hooks.Backend.View(ctx, source)
+		if err != nil {
+			return nil, err
+		}
+		bot, v := config.ActiveBot(e.Target.ID), view.(*conv.View)
+		switch {
+		case !conversation.BotGets(v, e.Target.ID, slices.Max(d.Seqs)):
+			return nil, nil
+		case bot.Url == "":
+			return nil, b.runBuiltIn(ctx, bot, v, d.Seqs)
+		}
+		if err := b.post(ctx, bot, v, d); err != nil || len(d.Seqs) == 1 { // the verdict needs the last seq
+			return nil, err
+		}
+	}
+}
+
+func (b *Bots) runBuiltIn(ctx context.Context, bot *centre.Integration, v *conv.View, seqs []uint64) error {
+	switch {
+	case !conversation.HasBot(v, bot.Ref().ID):
+		return nil
+	case b.BuiltIn == nil:
+		return ErrFailed
+	}
+	return b.BuiltIn(ctx, bot, v, seqs)
+}
+
+// post sends the first event of a delivery. A request that fails is repeated for half of the bot's timeout, so that a bot which is back
+// by then has time to answer.
+//
+// Errors: ErrFailed, *actors.RetryError, and those of the backend.
+func (b *Bots) post(ctx context.Context, bot *centre.Integration, v *conv.View, d *hook.Delivery) error {
+	source, config := id.Ref{Kind: id.Conversation, ID: id.FromBytes(v.Id)}, b.Hooks.Backend.Config()
+	events, err := b.Hooks.Backend.History(ctx, actors.History{Target: source, After: d.Seqs[0] - 1, Limit: 1})
+	if err != nil {
+		return err
+	}
+	if len(events) == 0 {
+		return fmt.Errorf("bot: %s has no event %d", source, d.Seqs[0])
+	}
+	h := wire.Hook(source, &events[0], v, config)
+	if h == nil || config.Settings.GetPause().Withholds(events[0].At.UnixMilli()) {
+		return nil
+	}
+	if row := h.Data.(protocol.ConvData).Row; row != nil && !conversation.HasBot(v, bot.Ref().ID) { // agents may have written by now
+		row.Last, row.Invited = nil, nil
+	}
+	_, err = b.Hooks.Post(ctx, bot, source, h)
+	if _, failed := errors.AsType[*webhook.Failure](err); !failed || ctx.Err() != nil {
+		return err
+	}
+	wait := firstRetry << d.Failures
+	if d.Failures++; 2*wait-firstRetry > bot.GetBot().Timeout()/2 { // the sum of all waits
+		return ErrFailed
+	}
+	return &actors.RetryError{Err: err, After: wait}
+}

@@ -1,0 +1,169 @@
+package bot_test
+
+import (
+	"bytes"
+	"encoding/json"
+	"io"
+	"net/http"
+	"net/http/httptest"
+	"slices"
+	"sync"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"parley/actors"
+	"parley/engine/id"
+	"parley/gateway"
+	"parley/gateway/gatewaytest"
+	"parley/gateway/protocol"
+	"parley/integration/bot"
+	"parley/integration/webhook"
+	"parley/internal/outgoing/outgoingtest"
+	"parley/internal/randtest"
+)
+
+var inbox = id.Format(id.Inbox, gatewaytest.Inbox)
+
+// rig is a node with a gateway, and an inbox whose bot is the rig itself, in a bubble.
+type rig struct {
+	*gatewaytest.Node
+	t       *testing.T
+	gateway *gateway.Gateway
+	bot     protocol.Credentials
+
+	// Values of the header Authorization.
+	admin, ana, robin, customer string
+
+	mu       sync.Mutex
+	requests []request
+	endpoint http.Handler // nil: it answers with 200
+}
+
+// request is what the bot has got.
+type request struct {
+	ID, Type string
+	Data     struct {
+		Text, Why string
+		Seq       uint64
+		Row       protocol.Row
+	}
+	at time.Time
+}
+
+func inRig(t *testing.T, play func(r *rig)) {
+	t.Helper()
+	synctest.Test(t, func(t *testing.T) {
+		r := &rig{t: t, customer: "Visitor " + inbox + ":" + gatewaytest.Secret(1)}
+		client := outgoingtest.Client(t, r)
+		hooks := webhook.New(webhook.Options{Client: client, Now: time.Now})
+		r.Node = gatewaytest.Start(t, gatewaytest.Options{Handlers: []actors.Handler{(&bot.Bots{Hooks: hooks}).Handler()}, Lists: true})
+		hooks.Backend = r.Node
+		r.gateway = gateway.New(gateway.Options{Backend: r.Node, UI: http.NotFoundHandler(), Now: time.Now, Rand: randtest.New(5), Outgoing: client, Hooks: hooks})
+		defer r.gateway.Close(t.Context())
+		r.admin, r.ana = "Bearer "+r.Token(gatewaytest.Adam, 0, time.Hour), "Bearer "+r.Token(gatewaytest.Ana, 0, time.Hour)
+		r.bot = done[protocol.Credentials](r, r.admin, "put_bot", protocol.Bot{Name: "Robin", URL: "http://bot.test/"})
+		r.robin = "Bearer " + r.bot.Token
+		shop := r.inbox()
+		shop.Bot = &r.bot.ID
+		done[any](r, r.admin, "put_inbox", shop)
+		play(r)
+	})
+}
+
+func (r *rig) inbox() protocol.InboxConfig {
+	all := done[protocol.ConfigOK](r, r.admin, "config", nil).Inboxes
+	return all[slices.IndexFunc(all, func(i protocol.InboxConfig) bool { return i.ID == inbox })]
+}
+
+func (r *rig) ServeHTTP(w http.ResponseWriter, req *http.Request) {
+	got := request{at: time.Now()}
+	body, _ := io.ReadAll(req.Body)
+	if err := json.Unmarshal(body, &got); err != nil {
+		r.t.Errorf("%v: %s", err, body)
+	}
+	r.mu.Lock()
+	r.requests = append(r.requests, got)
+	endpoint := r.endpoint
+	r.mu.Unlock()
+	if req.Body = io.NopCloser(bytes.NewReader(body)); endpoint != nil {
+		endpoint.ServeHTTP(w, req)
+	}
+}
+
+func (r *rig) serves(endpoint http.HandlerFunc) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	r.endpoint = endpoint
+}
+
+// RoundTrip lets a bot reach the gateway.
+func (r *rig) RoundTrip(req *http.Request) (*http.Response, error) {
+	w := httptest.NewRecorder()
+	r.gateway.ServeHTTP(w, req)
+	return w.Result(), nil
+}
+
+// after lets time pass, and returns the requests since the last call.
+func (r *rig) after(d time.Duration) []request {
+	time.Sleep(d)
+	synctest.Wait()
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	got := r.requests
+	r.requests = nil
+	return got
+}
+
+// expect checks the requests of the next 100 ms, each as its text or its type.
+func (r *rig) expect(want ...string) []request {
+	r.t.Helper()
+	got, lines := r.after(100*time.Millisecond), []string(nil)
+	for _, q := range got {
+		if lines = append(lines, q.Type); q.Data.Text != "" {
+			lines[len(lines)-1] = q.Data.Text
+		}
+	}
+	if !slices.Equal(lines, want) {
+		r.t.Fatalf("the bot got %q, want %q", lines, want)
+	}
+	return got
+}
+
+func (r *rig) call(who, cmd string, body any) *httptest.ResponseRecorder {
+	data, _ := json.Marshal(body)
+	req := httptest.NewRequestWithContext(r.t.Context(), http.MethodPost, "/api/v1/"+cmd, bytes.NewReader(bytes.TrimPrefix(data, []byte("null"))))
+	req.Header = http.Header{"Authorization": {who}, "Content-Type": {"application/json"}}
+	w := httptest.NewRecorder()
+	r.gateway.ServeHTTP(w, req)
+	return w
+}
+
+func done[T any](r *rig, who, cmd string, body any) (ok T) {
+	r.t.Helper()
+	if w := r.call(who, cmd, body); w.Code != http.StatusOK || json.Unmarshal(w.Body.Bytes(), &ok) != nil {
+		r.t.Fatalf("%s: %d %s", cmd, w.Code, w.Body)
+	}
+	return ok
+}
+
+func (r *rig) refused(who, cmd string, body any, code string) {
+	r.t.Helper()
+	if w := r.call(who, cmd, body); !bytes.Contains(w.Body.Bytes(), []byte(`"code":"`+code+`"`)) {
+		r.t.Errorf("%s %+v: %d %s, want %s", cmd, body, w.Code, w.Body, code)
+	}
+}
+
+// begin starts a conversation of the n-th customer, who is r.customer from then on.
+func (r *rig) begin(n byte) string {
+	r.customer = "Visitor " + inbox + ":" + gatewaytest.Secret(n)
+	return done[protocol.StartOK](r, r.customer, "start", protocol.Start{Text: "Hello"}).Conv
+}
+
+func (r *rig) row(conv string) protocol.Row {
+	return done[protocol.RowOK](r, r.admin, "view", protocol.OfConv{Conv: conv}).Row
+}
+
+func (r *rig) history(who, conv string) string {
+	return string(done[json.RawMessage](r, who, "history", protocol.History{Conv: conv}))
+}
