@@ -82,6 +82,7 @@ type ListRow struct {
 	Kind            string   `json:"kind" required:"false" enum:"live,ticket"`
 	Subject         string   `json:"subject,omitempty" doc:"of a ticket"`
 	DeletedAt       int64    `json:"deleted_at,omitempty"`
+	ChannelName     string   `json:"channel_name,omitempty" doc:"of its messaging channel"`
 	MailNext        int64    `json:"mail_next,omitempty" doc:"as in Row"`
 	MailFailedAt    int64    `json:"mail_failed_at,omitempty" doc:"as in Row"`
 	Cursor          string   `json:"cursor" doc:"send it as after to get the rows that follow"`

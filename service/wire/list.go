@@ -23,6 +23,9 @@ func ListRow(r *listing.Row, c *centre.Config) protocol.ListRow {
 	}
 	reply, resolution := conversation.Clocks(v, c, zone.OrUTC)
 	row.ReplyWarn, row.ReplyDue, row.ResolveDue, row.Policy = reply.Near, reply.Due, resolution.Due, policyName(v, c)
+	if v.Messaging != nil {
+		row.ChannelName = c.Integrations[id.FromBytes(v.Messaging.Customer.GetChannel())].GetName()
+	}
 	if v.Route == conv.Route_OFFERED {
 		row.OfferedTo = s.agentOrNone(v.OfferedTo)
 	}

@@ -27,6 +27,7 @@ export type Namespace =
   | 'supervise'
   | 'privacy'
   | 'mail'
+  | 'channels'
   | 'files'
   | 'integrations'
   | 'webhooks'

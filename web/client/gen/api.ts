@@ -7969,6 +7969,8 @@ export interface components {
              * @description last message of either side
              */
             active_at: number;
+            /** @description of its messaging channel */
+            channel_name?: string;
             /** @description of the rating, shortened to 200 characters */
             comment?: string;
             contact: string;

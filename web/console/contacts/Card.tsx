@@ -4,7 +4,7 @@ import { Link, useNavigate } from 'react-router';
 import { people } from '../conversation/people';
 import { Chips } from '../conversation/properties/Labels';
 import { PropertyList } from '../conversation/properties/PropertyList';
-import { nameOf, rated } from '../conversation/rows';
+import { nameOf, onlineGlyph, rated } from '../conversation/rows';
 import { SendNow } from '../conversation/SendNow';
 import { StatusMark } from '../conversation/StatusMark';
 import { Timeline } from '../conversation/timeline/Timeline';
@@ -148,12 +148,7 @@ export const Card = memo(function Card({
     <div className="cust" role="region" aria-label={t('customerCard')} tabIndex={0}>
       <section>
         <div className="idn">
-          <Avatar
-            id={row.contact}
-            name={row.name}
-            size={40}
-            glyph={row.kind === 'ticket' ? undefined : row.customer_online ? 'on' : 'off'}
-          />
+          <Avatar id={row.contact} name={row.name} size={40} glyph={onlineGlyph(row)} />
           <div className="row">
             <div className="grow">
               <h2 dir="auto" style={{ overflowWrap: 'anywhere' }}>
@@ -181,7 +176,21 @@ export const Card = memo(function Card({
               <SendNow what={{ conv: row.conv }} />
             </dd>
           )}
-          {row.kind !== 'ticket' && (
+          {row.messaging && (
+            <>
+              <dt>{t('messagingChannel')}</dt>
+              <dd dir="auto">{row.messaging.channel.name}</dd>
+              {[row.messaging.external_id, row.messaging.alias].filter(Boolean).map((id) => (
+                <dd key={id} className="under">
+                  <bdi>{id}</bdi>
+                </dd>
+              ))}
+              {row.messaging.undelivered && (
+                <dd className="under t-bad">{t('repliesUndelivered', { n: row.messaging.undelivered })}</dd>
+              )}
+            </>
+          )}
+          {row.kind !== 'ticket' && !row.messaging && (
             <>
               <dt>{t('now')}</dt>
               <dd>{row.customer_online ? t('onThePage') : t('awayNow')}</dd>

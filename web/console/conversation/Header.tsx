@@ -163,6 +163,12 @@ export function Header({
               {row.subject ? t('ticketNamed', { subject: row.subject }) : t('ticket')}
             </span>
           )}
+          {row.messaging && (
+            <>
+              <span aria-hidden="true">·</span>
+              <bdi className="cut">{row.messaging.channel.name}</bdi>
+            </>
+          )}
           {row.muted && <span>{t('muted')}</span>}
           {row.snoozed_until !== undefined && (
             <time className="cut opt" dateTime={new Date(row.snoozed_until).toISOString()}>

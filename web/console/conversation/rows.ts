@@ -36,3 +36,14 @@ export function firstName(name: string): string {
     .map((part) => part.split(' ').filter((word) => word && !word.endsWith('.')));
   return (first.length === 1 && second.length === 1 ? second[0] : first[0]) ?? name;
 }
+
+/** Whether the customer is on the page; undefined for tickets and messaging channels, where that does not count. */
+export function online(row: Pick<Row, 'kind' | 'messaging' | 'customer_online'> | undefined): boolean | undefined {
+  return !row || row.kind === 'ticket' || row.messaging ? undefined : row.customer_online;
+}
+
+/** The mark on the customer's picture. */
+export function onlineGlyph(row: Parameters<typeof online>[0]): 'on' | 'off' | undefined {
+  const there = online(row);
+  return there === undefined ? undefined : there ? 'on' : 'off';
+}

@@ -201,10 +201,10 @@ function Line({
           <bdi>{nameOf(row)}</bdi>
         </b>{' '}
         <span className="meta num">#{row.number}</span>
-        {row.kind === 'ticket' && (
+        {(row.kind === 'ticket' || row.channel_name) && (
           <>
             {' '}
-            <span className="chip">{main('ticket')}</span>
+            <span className="chip">{row.channel_name ?? main('ticket')}</span>
           </>
         )}
       </span>

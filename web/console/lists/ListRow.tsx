@@ -1,9 +1,10 @@
 import type { Event, Item, Row } from '@parley/client';
 import { memo, type MouseEvent, type PointerEvent, Suspense, useRef, useState } from 'react';
+import { deliveries, PENDING } from '../channels/delivery';
 import { reopenRow, resolveRow } from '../conversation/actions';
 import { typeAhead } from '../conversation/composer/typeAhead';
 import { Chips } from '../conversation/properties/lazyProperties';
-import { byCustomer, nameOf, writer } from '../conversation/rows';
+import { byCustomer, nameOf, online, onlineGlyph, writer } from '../conversation/rows';
 import { RatingMark, StatusMark } from '../conversation/StatusMark';
 import { clock, moment } from '../format/clock';
 import { oneLine } from '../format/text';
@@ -77,11 +78,7 @@ export const ListRow = memo(function ListRow({ row, current, group, filter, pick
         style={swipe.dx > 0 ? { transform: `translateX(${swipe.dx}px)` } : undefined}
       >
         {picked === undefined ? (
-          <Avatar
-            id={row.contact}
-            name={row.name}
-            glyph={row.status === 'closed' || row.kind === 'ticket' ? undefined : row.customer_online ? 'on' : 'off'}
-          />
+          <Avatar id={row.contact} name={row.name} glyph={row.status === 'closed' ? undefined : onlineGlyph(row)} />
         ) : (
           <span className="ckslot" />
         )}
@@ -96,6 +93,12 @@ export const ListRow = memo(function ListRow({ row, current, group, filter, pick
               <Icon name="note" className="sm" />
               <span className="vh">{t('ticket')} </span>
             </>
+          )}
+          {row.messaging && (
+            <span title={row.messaging.channel.name}>
+              <Icon name="chat" className="sm" />
+              <span className="vh">{row.messaging.channel.name}</span>{' '}
+            </span>
           )}
           {name}
           {row.labels && (
@@ -391,7 +394,7 @@ function Sign({ row, unread, peek, group }: { row: Row; unread: number; peek: bo
     return <span className="rt">{row.score && <RatingMark score={row.score} />}</span>;
   }
   const { events } = live.thread(row.conv);
-  const away = row.customer_online || row.kind === 'ticket' ? 0 : awaySince(events);
+  const away = online(row) === false ? awaySince(events) : 0;
   if (group === 'customer' && away > 0)
     return (
       <span className="rt">
@@ -400,8 +403,11 @@ function Sign({ row, unread, peek, group }: { row: Row; unread: number; peek: bo
     );
   if (!row.last || row.last.note || byCustomer(row.last)) return null;
   const own = lastOwn(events);
-  const seen = own > 0 && (row.seen ?? 0) >= own;
-  const delivered = own > 0 && (row.delivered ?? 0) >= own;
+  const status = row.messaging && (deliveries(events).get(own) ?? PENDING).status;
+  if (status === 'failed') return <span className="rt why t-bad">{t('notSent')}</span>;
+  if (status === 'pending' || status === 'unknown') return null;
+  const seen = status === 'read' || (own > 0 && (row.seen ?? 0) >= own);
+  const delivered = seen || status === 'delivered' || (own > 0 && (row.delivered ?? 0) >= own);
   return (
     <span className="rt">
       <Icon name={delivered ? 'checks' : 'check'} className={seen ? 's-open' : ''} />

@@ -4,7 +4,7 @@ import { useNavigate } from 'react-router';
 import { Assignees } from '../conversation/Assignees';
 import { assignRefusal } from '../conversation/assignRefusal';
 import { typeAhead } from '../conversation/composer/typeAhead';
-import { byCustomer, nameOf, writer } from '../conversation/rows';
+import { byCustomer, nameOf, online, onlineGlyph, writer } from '../conversation/rows';
 import { clock } from '../format/clock';
 import { oneLine } from '../format/text';
 import type { Question } from '../offers/subjects';
@@ -130,7 +130,7 @@ function Waiter({ listed, place, queue, plain, gone, current, look }: WaiterProp
   // A returning customer's conversation is kept for their agent for a while and has not entered the queue yet.
   const waited = clock(now - (listed.queued_at ?? listed.unanswered_since ?? listed.started_at));
   const where = [
-    listed.kind === 'ticket' ? t('ticket') : row && !row.customer_online && t('away'),
+    listed.kind === 'ticket' ? t('ticket') : (listed.channel_name ?? (online(row) === false && t('away'))),
     queue,
     listed.offered_to && t('offeredToShort', { name: listed.offered_to.name }),
   ]
@@ -140,11 +140,7 @@ function Waiter({ listed, place, queue, plain, gone, current, look }: WaiterProp
   return (
     <div className="qrow" aria-current={current || undefined} onClick={press}>
       {!plain && <span className="pos">{place}</span>}
-      <Avatar
-        id={listed.contact}
-        name={listed.name}
-        glyph={row && row.kind !== 'ticket' ? (row.customer_online ? 'on' : 'off') : undefined}
-      />
+      <Avatar id={listed.contact} name={listed.name} glyph={onlineGlyph(row)} />
       <div style={{ minWidth: 0 }}>
         <div className="cut" dir="auto" style={{ fontWeight: 500 }}>
           {nameOf(listed)}

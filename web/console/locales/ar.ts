@@ -217,6 +217,7 @@ export const words = {
   justNow: 'الآن',
   ago: 'قبل {time}',
   mostFiles: 'تتسع الرسالة لـ {n} ملفات كحد أقصى',
+  noFilesInChannel: 'خدمة المراسلة هذه لا تقبل الملفات',
   largerThan: 'أكبر من {size}',
   emptyFile: 'هذا الملف فارغ',
   attachAgain: 'لم يعد مرفقًا. أرفقه مرة أخرى',

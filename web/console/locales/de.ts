@@ -58,7 +58,8 @@ export const words = {
     contact_verified: 'Beide Kunden sind von der Website bestätigt, also verschiedene Personen',
     merge_over: 'Das lässt sich nur 30 Tage lang rückgängig machen',
     too_many_bans: 'Es ist kein Platz für weitere Sperren. Heben Sie einige auf',
-    reply_window_closed: 'Das Antwortfenster dieses Messengers ist geschlossen. Es öffnet sich, wenn der Kunde wieder schreibt',
+    reply_window_closed:
+      'Das Antwortfenster dieses Messengers ist geschlossen. Es öffnet sich, wenn der Kunde wieder schreibt',
     channel_gone: 'Der Messenger dieses Gesprächs wurde entfernt. Es kann keine Antwort gesendet werden',
     not_failed: 'Nur eine Antwort, die fehlgeschlagen oder deren Zustellung unbekannt ist, kann erneut gesendet werden',
     mail_off: 'Dieser Kanal sendet keine E-Mails. Ein Administrator kann das E-Mail-Konto einrichten',
@@ -224,6 +225,7 @@ export const words = {
   justNow: 'gerade eben',
   ago: 'vor {time}',
   mostFiles: 'Eine Nachricht fasst bis zu {n} Dateien',
+  noFilesInChannel: 'Dieser Messenger nimmt keine Dateien an',
   largerThan: 'Größer als {size}',
   emptyFile: 'Diese Datei ist leer',
   attachAgain: 'Nicht mehr angehängt. Hängen Sie die Datei erneut an',

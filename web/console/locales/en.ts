@@ -141,6 +141,7 @@ export const words = {
   justNow: 'just now',
   ago: '{time} ago',
   mostFiles: 'Up to {n} files fit into one message',
+  noFilesInChannel: 'This channel takes no files',
   largerThan: 'Larger than {size}',
   emptyFile: 'This file is empty',
   attachAgain: 'No longer attached. Attach it again',

@@ -56,7 +56,8 @@ export const words = {
     contact_verified: 'El sitio ha confirmado a ambos clientes: son personas distintas',
     merge_over: 'Una combinación solo se puede deshacer durante 30 días',
     too_many_bans: 'No hay sitio para más bloqueos. Levanta algunos',
-    reply_window_closed: 'El plazo de respuesta de este servicio de mensajería ha terminado. Se abre cuando el cliente vuelve a escribir',
+    reply_window_closed:
+      'El plazo de respuesta de este servicio de mensajería ha terminado. Se abre cuando el cliente vuelve a escribir',
     channel_gone: 'El servicio de mensajería de esta conversación se eliminó. No se puede enviar ninguna respuesta',
     not_failed: 'Solo se puede reenviar una respuesta que haya fallado o cuya entrega se desconozca',
     mail_off: 'Este canal no envía correos. Un administrador puede configurar su cuenta de correo',
@@ -218,6 +219,7 @@ export const words = {
   justNow: 'ahora mismo',
   ago: 'hace {time}',
   mostFiles: 'Un mensaje admite hasta {n} archivos',
+  noFilesInChannel: 'Este servicio no admite archivos',
   largerThan: 'Supera {size}',
   emptyFile: 'Este archivo está vacío',
   attachAgain: 'Ya no está adjunto. Adjúntalo de nuevo',

@@ -57,7 +57,8 @@ export const words = {
     contact_verified: 'Le site a confirmé les deux clients : ce sont des personnes différentes',
     merge_over: 'Une fusion ne peut être annulée que pendant 30 jours',
     too_many_bans: 'Il n’y a plus de place pour un blocage. Levez-en quelques-uns',
-    reply_window_closed: 'Le délai de réponse de cette messagerie est écoulé. Il recommence quand le client écrit à nouveau',
+    reply_window_closed:
+      'Le délai de réponse de cette messagerie est écoulé. Il recommence quand le client écrit à nouveau',
     channel_gone: 'La messagerie de cette conversation a été supprimée. Aucune réponse ne peut être envoyée',
     not_failed: 'Seule une réponse qui a échoué, ou dont la remise est inconnue, peut être renvoyée',
     mail_off: 'Ce canal n’envoie pas d’e-mails. Un administrateur peut configurer son compte e-mail',
@@ -222,6 +223,7 @@ export const words = {
   justNow: 'à l’instant',
   ago: 'il y a {time}',
   mostFiles: 'Un message accepte jusqu’à {n} fichiers',
+  noFilesInChannel: 'Cette messagerie n’accepte pas de fichiers',
   largerThan: 'Plus de {size}',
   emptyFile: 'Ce fichier est vide',
   attachAgain: 'Ce fichier n’est plus joint. Joignez-le à nouveau',

@@ -219,6 +219,7 @@ export const words = {
   justNow: 'przed chwilą',
   ago: '{time} temu',
   mostFiles: 'W jednej wiadomości zmieści się do {n} plików',
+  noFilesInChannel: 'Ten komunikator nie przyjmuje plików',
   largerThan: 'Większy niż {size}',
   emptyFile: 'Ten plik jest pusty',
   attachAgain: 'Plik nie jest już załączony. Załącz go ponownie',

@@ -2,7 +2,7 @@ import type { Named } from '@parley/client';
 import { Suspense, useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { Link } from 'react-router';
 import { Chips } from '../conversation/properties/lazyProperties';
-import { nameOf } from '../conversation/rows';
+import { nameOf, online } from '../conversation/rows';
 import { clock } from '../format/clock';
 import { oneLine } from '../format/text';
 import { count, t, tag } from '../i18n';
@@ -265,9 +265,13 @@ function Whole({ card, settled, answer, keys }: OfferProps & { keys: boolean }) 
             <Icon name="note" className="sm" />
             {row.subject ? t('ticketNamed', { subject: row.subject }) : t('ticket')}
           </span>
+        ) : row?.messaging ? (
+          <span className="cut" dir="auto">
+            <Icon name="chat" className="sm" />
+            {row.messaging.channel.name}
+          </span>
         ) : (
-          row &&
-          !row.customer_online && (
+          online(row) === false && (
             <span className="t-warn">
               <span className="pz off" />
               {t('away')}
@@ -368,7 +372,7 @@ function Short({ card, settled, answer }: OfferProps) {
         <span className="meta">
           {[
             row?.topic,
-            row?.kind === 'ticket' ? t('ticket') : row && !row.customer_online && t('away'),
+            row?.kind === 'ticket' ? t('ticket') : online(row) === false ? t('away') : row?.messaging?.channel.name,
             oneLine(asks.text) || asks.file,
           ]
             .filter(Boolean)

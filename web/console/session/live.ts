@@ -133,7 +133,11 @@ export class Live {
     };
     this.trays = new Trays(
       (conv, file, abort, progress) => upload(this.access, conv, file.name, file, abort, progress),
-      () => this.store.state.limits,
+      (conv, mode) => {
+        const { limits, rows } = this.store.state;
+        const most = mode === 'reply' ? rows.get(conv)?.messaging?.capabilities.max_file_bytes : undefined;
+        return { ...limits, file_bytes: Math.min(limits.file_bytes, most ?? Infinity) };
+      },
       local('sessionStorage'),
       session.agent.id,
     );

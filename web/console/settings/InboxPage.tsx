@@ -1,6 +1,7 @@
 import { useEffect } from 'react';
 import { Link, useNavigate, useParams } from 'react-router';
-import { locale } from '../i18n';
+import { loadNamespace, locale } from '../i18n';
+import { lazyPage } from '../ui/lazyComponent';
 import { rich } from '../ui/rich';
 import { BrandField } from './BrandField';
 import { Changes } from './Changes';
@@ -17,6 +18,12 @@ import { previewText } from './model/versions';
 import { Gone, Page } from './Page';
 import { RULE_PAGES, type Tab, TABS } from './paths';
 import { Preview } from './Preview';
+
+const ChannelPart = lazyPage(
+  'channels',
+  () => loadNamespace('integrations', import('../channels/ChannelPart')),
+  (m) => m.ChannelPart,
+);
 
 /** The settings of one inbox in tabs, with a preview of the chat that is updated while somebody types. */
 export function InboxPage() {
@@ -188,6 +195,8 @@ function Parts({ of: key, tab, inbox, fresh }: { of: string; tab: Tab; inbox: In
       );
     case 'mail':
       return <MailPart of={key} inbox={inbox} fresh={fresh} />;
+    case 'channel':
+      return fresh ? <p className="hint">{t('saveInboxFirst')}</p> : <ChannelPart key={inbox.id} inbox={inbox.id} />;
     case 'install':
       return <Install id={inbox.id} fresh={fresh} origins={inbox.origins ?? []} proactive={proactive} />;
     default:

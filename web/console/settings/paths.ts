@@ -50,7 +50,7 @@ export const OF_SUPERVISORS: readonly string[] = [
   RULE_PAGES.policy,
 ];
 
-export type Tab = 'look' | 'proactive' | 'form' | 'work' | 'privacy' | 'mail' | 'install';
+export type Tab = 'look' | 'proactive' | 'form' | 'work' | 'privacy' | 'mail' | 'channel' | 'install';
 
 const tab = (name: Tab, title: Text) => ({
   tab: name,
@@ -65,6 +65,7 @@ export const TABS: readonly { tab: Tab; name: Text; fields: readonly string[] }[
   tab('work', 'workGroup'),
   tab('privacy', 'tabPrivacy'),
   tab('mail', 'tabMail'),
+  tab('channel', 'tabChannel'),
   tab('install', 'install'),
 ];
 

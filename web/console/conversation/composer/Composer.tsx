@@ -14,6 +14,8 @@ import {
 import { useLocation, useNavigationType } from 'react-router';
 import { blank } from '../../../kit/blank';
 import { composes } from '../../../kit/composition';
+import { ReplyBlocked, TimeLeft } from '../../channels/lazyChannel';
+import { useReplyBlocked } from '../../channels/useReplyBlocked';
 import { clock } from '../../format/clock';
 import { length } from '../../format/text';
 import { number, t } from '../../i18n';
@@ -166,8 +168,12 @@ export function Composer({ row, own, ref }: Props) {
   useGrow(box, draft.text);
 
   const count = length(draft.text);
-  const over = count > limits.text;
-  const ready = (own || note) && (!blank(draft.text) || tray.files.length > 0) && !over && !tray.busy;
+  const channel = note ? undefined : row.messaging;
+  const blocked = useReplyBlocked(channel);
+  const most = Math.min(limits.text, channel?.capabilities.max_length ?? Infinity);
+  const noFiles = channel?.capabilities.max_file_bytes === 0;
+  const over = count > most;
+  const ready = (own || note) && !blocked && (!blank(draft.text) || tray.files.length > 0) && !over && !tray.busy;
   const other = useConcurrentReply(row.conv, note ? 0 : draft.since);
   // Supervisors can write to the agent of the conversation only. The note stays for that agent if another one gets the
   // conversation.
@@ -284,6 +290,11 @@ export function Composer({ row, own, ref }: Props) {
           <ReadOnly row={row} />
         ))}
       {!own && draft.reply.trim() !== '' && <Unsent text={draft.reply} drop={draft.drop} />}
+      {blocked && (
+        <Suspense>
+          <ReplyBlocked row={row} />
+        </Suspense>
+      )}
       {other && <RivalStrip name={other.name} at={other.at} />}
       {whispered && whispered.seq > heard && <Whisper of={whispered} close={() => setHeard(whispered.seq)} />}
       <div className={`comp ${note ? 'is-note' : ''}`}>
@@ -332,9 +343,14 @@ export function Composer({ row, own, ref }: Props) {
               {t(row.mail ? 'alsoByMail' : 'onlyInChat')}
             </span>
           )}
-          {count > limits.text - SHOW_COUNT && (
+          {channel?.window_until !== undefined && !blocked && (
+            <Suspense>
+              <TimeLeft until={channel.window_until} />
+            </Suspense>
+          )}
+          {count > most - SHOW_COUNT && (
             <span className={`meta cnt ${over ? 'over' : ''}`} role="status">
-              {t('ofMost', { n: number(count), most: number(limits.text) })}
+              {t('ofMost', { n: number(count), most: number(most) })}
             </span>
           )}
         </div>
@@ -391,7 +407,8 @@ export function Composer({ row, own, ref }: Props) {
               type="button"
               className="ib sm"
               aria-label={t('attachFile')}
-              title={tip('attach', t('attachFile'))}
+              title={noFiles ? t('noFilesInChannel') : tip('attach', t('attachFile'))}
+              disabled={noFiles}
               onClick={() => files.current?.click()}
             >
               <Icon name="clip" />

@@ -33,6 +33,14 @@ type Stored = Pick<Entry, 'mode' | 'name' | 'size' | 'file' | 'at'>;
 
 const lost = (e: Entry): Entry => ({ ...e, state: 'failed', file: undefined, words: t('attachAgain'), final: true });
 
+/** Why a file cannot be uploaded; '' = it can. */
+function problemOf(source: File, room: number, max: Limits): string {
+  if (max.file_bytes === 0) return t('noFilesInChannel');
+  if (room < 1) return t('mostFiles', { n: max.files });
+  if (source.size > max.file_bytes) return t('largerThan', { size: size(max.file_bytes) });
+  return source.size === 0 ? t('emptyFile') : '';
+}
+
 const NONE: readonly Entry[] = [];
 
 /**
@@ -44,13 +52,13 @@ export class Trays {
   #all = new Map<string, readonly Entry[]>();
   #listeners = new Set<() => void>();
   #send: Send;
-  #limits: () => Limits;
+  #limits: (conv: string, mode: Mode) => Limits;
   #store: Store;
   #prefix: string;
   #ids = 0;
 
   /** store is that of one tab, because another tab would not learn that a file was sent. */
-  constructor(send: Send, limits: () => Limits, store: Store, agent: string) {
+  constructor(send: Send, limits: (conv: string, mode: Mode) => Limits, store: Store, agent: string) {
     this.#send = send;
     this.#limits = limits;
     this.#store = store;
@@ -79,6 +87,7 @@ export class Trays {
   }
 
   add(conv: string, mode: Mode, files: readonly File[]): void {
+    const max = this.#limits(conv, mode);
     let room = this.#room(conv, mode);
     const fresh = files.map((source): Entry => {
       const entry: Entry = {
@@ -90,8 +99,8 @@ export class Trays {
         state: 'going',
         abort: new AbortController(),
       };
-      const problem = this.#problem(source, room);
-      if (problem !== '') return { ...entry, state: 'failed', words: problem, final: this.#problem(source, 1) !== '' };
+      const problem = problemOf(source, room, max);
+      if (problem !== '') return { ...entry, state: 'failed', words: problem, final: problemOf(source, 1, max) !== '' };
       room--;
       return entry;
     });
@@ -102,7 +111,7 @@ export class Trays {
   again(conv: string, id: number): void {
     const entry = this.of(conv).find((e) => e.id === id && e.state === 'failed');
     if (!entry?.source) return;
-    const problem = this.#problem(entry.source, this.#room(conv, entry.mode));
+    const problem = problemOf(entry.source, this.#room(conv, entry.mode), this.#limits(conv, entry.mode));
     if (problem !== '') return this.#change(conv, id, { words: problem });
     this.#change(conv, id, { state: 'going', words: undefined });
     void this.#go(conv, entry);
@@ -147,15 +156,7 @@ export class Trays {
 
   /** How many more files the message can have. */
   #room(conv: string, mode: Mode): number {
-    return this.#limits().files - this.of(conv).filter((e) => e.mode === mode && e.state !== 'failed').length;
-  }
-
-  /** Why a file cannot be uploaded; '' = it can. */
-  #problem(source: File, room: number): string {
-    const max = this.#limits();
-    if (room < 1) return t('mostFiles', { n: max.files });
-    if (source.size > max.file_bytes) return t('largerThan', { size: size(max.file_bytes) });
-    return source.size === 0 ? t('emptyFile') : '';
+    return this.#limits(conv, mode).files - this.of(conv).filter((e) => e.mode === mode && e.state !== 'failed').length;
   }
 
   async #go(conv: string, { id, source, abort }: Entry): Promise<void> {

@@ -14,6 +14,7 @@ import type { Streamed } from '../../../client/streamed';
 import { copyText } from '../../../kit/copy';
 import { onlyEmoji } from '../../../kit/emoji';
 import { markup } from '../../../kit/markup';
+import { DeliveryState } from '../../channels/lazyChannel';
 import { isAutomatic } from '../../format/author';
 import { day, time } from '../../format/clock';
 import { count, t } from '../../i18n';
@@ -301,7 +302,7 @@ function Bubble({ line, conv, customer, newest }: { line: Line; conv: string; cu
   const name = out ? line.who.name : inCopy?.from_name || inCopy?.from || customer;
   const large = line.text !== '' && line.files.length === 0 && onlyEmoji(line.text);
   const face = line.tail && (!out || colleague);
-  const foot = line.tail || line.state === 'failed' || line.state === 'sending';
+  const foot = line.tail || line.delivery !== undefined || line.state === 'failed' || line.state === 'sending';
   const [near, hands] = useNear();
   return (
     <div
@@ -347,7 +348,7 @@ function Bubble({ line, conv, customer, newest }: { line: Line; conv: string; cu
         )}
       </div>
       {colleague && (face ? <Author who={line.who} /> : <span />)}
-      {foot && <Foot line={line} newest={newest} colleague={colleague} />}
+      {foot && <Foot line={line} conv={conv} newest={newest} colleague={colleague} />}
     </div>
   );
 }
@@ -362,7 +363,7 @@ function Author({ who }: { who: Line['who'] }) {
   );
 }
 
-function Foot({ line, newest, colleague }: { line: Line; newest: boolean; colleague: boolean }) {
+function Foot({ line, conv, newest, colleague }: { line: Line; conv: string; newest: boolean; colleague: boolean }) {
   if (line.state === 'failed') return <Failed line={line} />;
   return (
     <div className="ft">
@@ -391,7 +392,13 @@ function Foot({ line, newest, colleague }: { line: Line; newest: boolean; collea
         </>
       )}
       <Time at={line.at} />
-      {line.side === 'out' && (newest || line.state === 'sending') && <State state={line.state} />}
+      {line.delivery ? (
+        <Suspense>
+          <DeliveryState conv={conv} seq={line.seq} delivery={line.delivery} deleted={line.deleted === true} />
+        </Suspense>
+      ) : (
+        line.side === 'out' && (newest || line.state === 'sending') && <State state={line.state} />
+      )}
     </div>
   );
 }

@@ -181,3 +181,14 @@ test('the quote and the recipients of a deleted e-mail are left for supervisors 
   expect(lines(timeline(deleted, look))[0]).toMatchObject({ quoted: undefined, people: undefined });
   expect(lines(timeline(deleted, { ...look, leads: true }))[0]).toMatchObject(more);
 });
+
+test('a reply in a messaging channel has its latest state, which is no line of its own', () => {
+  const [first, second] = [answers('One'), answers('Two')];
+  const state = (status: string) => event('delivery', { message_seq: first.seq, status });
+  const items = timeline([first, second, state('failed'), state('pending'), state('read')], {
+    ...look,
+    row: { messaging: {} } as Look['row'],
+  });
+  expect(lines(items).map((line) => line.delivery?.status)).toEqual(['read', 'pending']);
+  expect(items.filter((item) => item.kind === 'act')).toEqual([]);
+});

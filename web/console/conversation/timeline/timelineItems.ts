@@ -8,6 +8,7 @@ import {
   type Row,
   type Who,
 } from '@parley/client';
+import { deliveries, type Delivery, PENDING } from '../../channels/delivery';
 import { authorName } from '../../format/author';
 import { type Day, dayOf } from '../../format/clock';
 import { refusal } from '../../session/errorText';
@@ -49,6 +50,8 @@ export interface Line {
   tail: boolean;
   /** Only for own messages, and only if it is worth showing. */
   state?: SendState;
+  /** Of a stored reply in a messaging channel; it replaces `state`. */
+  delivery?: Delivery;
   /** Why it failed. */
   error?: string;
   /** It is not sent yet, and has actions. */
@@ -117,7 +120,7 @@ export function timeline(events: readonly Event[], look: Look): TimelineItem[] {
   if (still) items.push(still);
   items.push(...waiting(look, keys));
   group(items);
-  states(items, look.row);
+  states(items, look.row, events);
   return fold(items);
 }
 
@@ -241,10 +244,12 @@ function group(items: TimelineItem[]): void {
 }
 
 /** Adds the state to each own message; the view has the texts. */
-function states(items: TimelineItem[], row: Row | undefined): void {
+function states(items: TimelineItem[], row: Row | undefined, events: readonly Event[]): void {
+  const inChannel = row?.messaging && deliveries(events);
   for (const item of items) {
     if (item.kind !== 'line' || item.side !== 'out' || item.state) continue;
-    if (item.seq <= (row?.seen ?? 0)) item.state = 'seen';
+    if (inChannel) item.delivery = inChannel.get(item.seq) ?? PENDING;
+    else if (item.seq <= (row?.seen ?? 0)) item.state = 'seen';
     else if (item.seq <= (row?.delivered ?? 0)) item.state = 'delivered';
     else item.state = 'stored';
   }

@@ -350,6 +350,8 @@ export const words = {
   emailCameBack: 'عادت الرسالة الأخيرة.',
   mailNotSentYet: 'لم تُرسل رسالة بعد. المحاولة التالية: {time}',
   repliesNotMailed: 'تعذّر إرسال الردود بالبريد.',
+  messagingChannel: 'خدمة المراسلة',
+  repliesUndelivered: 'ردود ربما لم تصل: {n}',
   onThePage: 'في الصفحة',
   awayNow: 'غائب',
   knownSince: 'عميل منذ',

@@ -347,6 +347,8 @@ export const words = {
   emailCameBack: 'Die letzte E-Mail kam zurück.',
   mailNotSentYet: 'Eine E-Mail ist noch nicht gesendet. Nächster Versuch: {time}',
   repliesNotMailed: 'Antworten konnten nicht per E-Mail gesendet werden.',
+  messagingChannel: 'Messenger',
+  repliesUndelivered: 'Antworten, die vielleicht nicht angekommen sind: {n}',
   onThePage: 'Auf der Seite',
   awayNow: 'Nicht auf der Seite',
   knownSince: 'Kunde seit',

@@ -345,6 +345,8 @@ export const words = {
   emailCameBack: 'The last e-mail came back.',
   mailNotSentYet: 'An e-mail is not sent yet. Next attempt: {time}',
   repliesNotMailed: 'Replies could not be sent by e-mail.',
+  messagingChannel: 'Channel',
+  repliesUndelivered: 'Replies that may not have arrived: {n}',
   onThePage: 'On the page',
   awayNow: 'Away',
   knownSince: 'Known since',

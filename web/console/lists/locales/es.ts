@@ -346,6 +346,8 @@ export const words = {
   emailCameBack: 'El último correo fue devuelto.',
   mailNotSentYet: 'Un correo aún no se ha enviado. Próximo intento: {time}',
   repliesNotMailed: 'No se pudieron enviar respuestas por correo.',
+  messagingChannel: 'Mensajería',
+  repliesUndelivered: 'Respuestas que quizá no llegaron: {n}',
   onThePage: 'En la página',
   awayNow: 'Ausente',
   knownSince: 'Cliente desde',

@@ -348,6 +348,8 @@ export const words = {
   emailCameBack: 'Le dernier e-mail est revenu.',
   mailNotSentYet: 'Un e-mail n’est pas encore envoyé. Prochain essai : {time}',
   repliesNotMailed: 'Des réponses n’ont pas pu être envoyées par e-mail.',
+  messagingChannel: 'Messagerie',
+  repliesUndelivered: 'Réponses qui ne sont peut-être pas arrivées : {n}',
   onThePage: 'Sur la page',
   awayNow: 'Absent',
   knownSince: 'Client depuis',

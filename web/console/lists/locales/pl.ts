@@ -350,6 +350,8 @@ export const words = {
   emailCameBack: 'Ostatni e-mail wrócił.',
   mailNotSentYet: 'E-mail nie został jeszcze wysłany. Następna próba: {time}',
   repliesNotMailed: 'Nie udało się wysłać odpowiedzi e-mailem.',
+  messagingChannel: 'Komunikator',
+  repliesUndelivered: 'Odpowiedzi, które mogły nie dotrzeć: {n}',
   onThePage: 'Na stronie',
   awayNow: 'Poza stroną',
   knownSince: 'Klient od',

@@ -151,6 +151,7 @@ export const words = {
     absent: 'بلا قيمة',
   },
   ruleValues: {
+    'channel.api': 'برنامج ربط',
     'channel.web': 'الدردشة',
     'channel.email': 'البريد الإلكتروني',
     'priority.urgent': 'عاجلة',

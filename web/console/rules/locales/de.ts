@@ -157,6 +157,7 @@ export const words = {
     absent: 'fehlt',
   },
   ruleValues: {
+    'channel.api': 'ein Verbindungsprogramm',
     'channel.web': 'der Chat',
     'channel.email': 'eine E-Mail',
     'priority.urgent': 'Dringend',

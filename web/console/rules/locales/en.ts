@@ -152,6 +152,7 @@ export const words = {
     absent: 'is missing',
   } as Record<string, string>,
   ruleValues: {
+    'channel.api': 'a connector program',
     'channel.web': 'the chat',
     'channel.email': 'an e-mail',
     'priority.urgent': 'Urgent',

@@ -156,6 +156,7 @@ export const words = {
     absent: 'falta',
   },
   ruleValues: {
+    'channel.api': 'un programa conector',
     'channel.web': 'el chat',
     'channel.email': 'un correo',
     'priority.urgent': 'Urgente',

@@ -156,6 +156,7 @@ export const words = {
     absent: 'manque',
   },
   ruleValues: {
+    'channel.api': 'un programme connecteur',
     'channel.web': 'le chat',
     'channel.email': 'un e-mail',
     'priority.urgent': 'Urgente',

@@ -152,6 +152,7 @@ export const words = {
     absent: 'nie istnieje',
   },
   ruleValues: {
+    'channel.api': 'program łączący',
     'channel.web': 'czat',
     'channel.email': 'e-mail',
     'priority.urgent': 'Pilny',

@@ -662,6 +662,7 @@ export const words = {
   typingTitle: 'الكتابة',
   typingMeans: 'ما يراه الموظفون قبل الإرسال',
   sites: 'المواقع',
+  tabChannel: 'خدمة المراسلة',
   tabMail: 'البريد الإلكتروني',
   mailSending: 'إرسال البريد',
   mailSendingMeans: 'الحساب الذي تُرسل به الردود والمحادثات.',

@@ -696,6 +696,7 @@ export const words = {
   typingTitle: 'Tippen',
   typingMeans: 'Was Agenten sehen, bevor es gesendet wird',
   sites: 'Websites',
+  tabChannel: 'Messenger',
   tabMail: 'E-Mail',
   mailSending: 'E-Mails senden',
   mailSendingMeans: 'Das Konto, über das Antworten und Gespräche gesendet werden.',

@@ -229,6 +229,7 @@ export const words = {
   typingTitle: 'Typing',
   typingMeans: 'What agents see before it is sent',
   sites: 'Sites',
+  tabChannel: 'Channel',
   tabMail: 'E-mail',
   mailSending: 'Sending e-mail',
   mailSendingMeans: 'The account by which replies and conversations are sent.',

@@ -466,7 +466,8 @@ export const words = {
       'Crear y modificar agentes, sus contraseñas y sus enlaces de acceso. Esto da acceso a cualquier cuenta.',
     'config.read': 'Leer la configuración.',
     'config.edit': 'Modificar ajustes, grupos, canales, cuentas de correo, etiquetas y atributos.',
-    'channel.use': 'Entregar los mensajes de los clientes en los canales de API e informar de la entrega de las respuestas.',
+    'channel.use':
+      'Entregar los mensajes de los clientes en los canales de API e informar de la entrega de las respuestas.',
     'audit.read': 'Leer el registro de auditoría.',
     'integration.manage': 'Configurar webhooks, bots, canales y paneles. Esto da acceso a todas las conversaciones.',
     'api_key.manage': 'Crear, listar y revocar claves de API.',
@@ -697,6 +698,7 @@ export const words = {
   typingTitle: 'Escritura',
   typingMeans: 'Lo que ven los agentes antes del envío',
   sites: 'Sitios',
+  tabChannel: 'Mensajería',
   tabMail: 'Correo',
   mailSending: 'Enviar correo',
   mailSendingMeans: 'La cuenta con la que se envían respuestas y conversaciones.',

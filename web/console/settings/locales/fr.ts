@@ -715,6 +715,7 @@ export const words = {
   typingTitle: 'Saisie',
   typingMeans: 'Ce que voient les conseillers avant l’envoi',
   sites: 'Sites',
+  tabChannel: 'Messagerie',
   tabMail: 'E-mail',
   mailSending: 'Envoi d’e-mails',
   mailSendingMeans: 'Le compte par lequel les réponses et les conversations sont envoyées.',

@@ -683,6 +683,7 @@ export const words = {
   typingTitle: 'Pisanie',
   typingMeans: 'Co konsultanci widzą przed wysłaniem',
   sites: 'Witryny',
+  tabChannel: 'Komunikator',
   tabMail: 'E-mail',
   mailSending: 'Wysyłanie e-maili',
   mailSendingMeans: 'Konto, z którego są wysyłane odpowiedzi i rozmowy.',
