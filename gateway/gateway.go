@@ -62,6 +62,7 @@ type Options struct {
 	Outgoing        *outgoing.Client          // nil: one that allows public addresses only
 	Hooks           service.Hooks             // nil: webhooks cannot be tested
 	PausedMail      func(context.Context) int // as in service.Env
+	NextChange      func() <-chan struct{}    // as in service.Env
 	Format          func(string) string       // returns the HTML of a message, for articles; nil: they are shown as they were typed
 	Upgrading       func() bool               // whether nodes of the previous release may be in the cluster; nil: no
 }
@@ -82,7 +83,8 @@ type Gateway struct {
 	hub      *hub.Hub
 	sessions *session.Server
 	service  *service.Env
-	notifier *webpush.Notifier // nil: there are no notifications
+	endWaits context.CancelFunc // closes service.Env.Closing
+	notifier *webpush.Notifier  // nil: there are no notifications
 	proxies  *proxies
 }
 
@@ -116,6 +118,8 @@ func New(o Options) *Gateway {
 	env.Starts.Rate, env.Starts.Burst = float64(l.StartsHour)/3600, max(1, l.StartsHour/2)
 	env.InboxStarts.Rate, env.InboxStarts.Burst = 1, 1 // only inboxes with a limit of their own are counted
 	env.Attach = store.Attach
+	closing, stop := context.WithCancel(context.Background())
+	env.NextChange, env.Closing, g.endWaits = o.NextChange, closing.Done(), stop
 	g.service = env
 	g.notify(env)
 	starts := session.StartsAMinute(l.StartsMinute)
@@ -169,6 +173,7 @@ func (g *Gateway) Resume() { g.sessions.Resume() }
 
 // Close drains, waits for the sessions to end until the context is done, and stops. The backend must be stopped after it.
 func (g *Gateway) Close(ctx context.Context) {
+	g.endWaits()
 	if g.notifier != nil {
 		g.notifier.Close()
 	}

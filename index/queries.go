@@ -6,6 +6,7 @@ import (
 
 	"parley/engine/audit"
 	"parley/engine/listing"
+	"parley/engine/msg/stm"
 	"parley/engine/report"
 )
 
@@ -56,6 +57,14 @@ var States = &Query[*audit.StatesQuery, *audit.States]{
 		}
 		return all
 	},
+}
+
+// Stream reads the events that programs get from the feeds. It is answered by index/eventstream.
+var Stream = &Query[*stm.Query, *stm.Answer]{
+	name: "stream", kind: 1130, firstShard: 1, within: 2 * time.Second,
+	empty: empty[stm.Query, stm.Answer],
+	valid: func(q *stm.Query) bool { return len(q.After) == 0 || q.Limit >= 1 },
+	merge: stm.Merge,
 }
 
 func empty[Q, A any]() (*Q, *A) { return new(Q), new(A) }

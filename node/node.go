@@ -131,7 +131,8 @@ func (n *Node) start(ctx context.Context, m *discovery) error {
 		return err
 	}
 	n.gateway = gateway.New(changed(gateway.Options{
-		Backend: n.actors, UI: web.Handler(), Now: o.Now, Rand: o.Rand, Limits: limits(n.conf), Logger: n.log, Registerer: registry, Version: o.Version,
+		NextChange: n.core.Feed.NextChange,
+		Backend:    n.actors, UI: web.Handler(), Now: o.Now, Rand: o.Rand, Limits: limits(n.conf), Logger: n.log, Registerer: registry, Version: o.Version,
 		OtherGateways: n.otherGateways(), ClusterGateways: n.clusterGateways(), Push: gateway.Push{Subscribed: n.subscribed, Services: webpush.ParseServices(n.conf.PushServices)},
 		Proxies: proxies, Outgoing: n.outgoing, Hooks: n.hooks, Mail: mail.Accounts(n.sender, o.Rand), Format: text.HTML, PausedMail: n.pausedEffects, Upgrading: func() bool { return n.clusterVersion() < uint32(o.NewestVersion) },
 	}, o.Gateway))

@@ -41,6 +41,10 @@ type Env struct {
 	Exporter Exporter
 	// Uses counts how often canned responses are used.
 	Uses *Uses
+	// NextChange returns a channel that is closed when the log on this node gets further events; nil: readers that wait only poll.
+	NextChange func() <-chan struct{}
+	// Closing is closed when the gateway stops. It ends the commands that wait for events.
+	Closing <-chan struct{}
 	// Bans returns the customers, browsers and addresses that are refused.
 	Bans func() *bans.State
 	// Starts limits how many conversations a browser begins.

@@ -197,7 +197,7 @@ func (c *panelCall) send(ctx context.Context, request id.ID) (*protocol.PanelOK,
 	if config.Paused() {
 		return nil, panelPaused()
 	}
-	body := protocol.PanelRequest{Type: protocol.PanelRequested, Timestamp: now.UTC().Format("2006-01-02T15:04:05.000Z"), Data: c.data}
+	body := protocol.PanelRequest{Type: protocol.PanelRequested, Timestamp: wire.HookTime(now), Data: c.data}
 	body.Data.Panel = c.panel.Ref().String()
 	body.Data.Agent = protocol.PanelAgent{Named: wire.Named(x.Caller.ID, config), Login: config.Agent(x.Caller.ID).GetLogin(), Role: x.Caller.Role.String()}
 	if c.data.Button != nil {

@@ -53,6 +53,7 @@ var (
 	articleRead         = permission(Permission{Name: "article.read", Role: Agent, Summary: "Search the knowledge base."})
 	articleEdit         = permission(Permission{Name: "article.edit", Role: Supervisor, Summary: "Create, change and delete articles."})
 	reportRead          = permission(Permission{Name: "report.read", Role: Supervisor, Summary: "Read reports, the states of agents, rules and policies, and why a conversation was routed as it was."})
+	eventRead           = permission(Permission{Name: "event.read", Role: Supervisor, Summary: "Read the stream of events, with the messages and customers of one's queues."})
 	queueManage         = permission(Permission{Name: "queue.manage", Role: Supervisor, Summary: "Change queues and their members, and see the state of their mailboxes."})
 	agentSupervise      = permission(Permission{Name: "agent.supervise", Role: Supervisor, Summary: "Set the presence of agents, report their calls, and sign them out."})
 	agentManage         = permission(Permission{Name: "agent.manage", Role: Administrator, Summary: "Create and change agents, their passwords and sign-in links. This gives access to any account."})

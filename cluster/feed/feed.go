@@ -28,6 +28,7 @@ type Log interface {
 	View(shard uint16) (*journal.View, error)
 	Events(shard uint16, e id.Ref, fromSeq uint64, limit int) ([]journal.Event, error)
 	OnChange(func(shard uint16))
+	FeedKeptUntil(shard uint16) (time.Time, error)
 
 	Term(shard uint16) uint64
 	Propose(journal.Proposal) error
@@ -47,6 +48,8 @@ type Options struct {
 	// Lag returns the number of entries that are missing on the replica that is furthest behind, for a shard that this node leads;
 	// nil: none.
 	Lag func(shard uint16) uint64
+	// HasReaders reports whether all shards keep their changes for ReadersFor, also without a call of Keep; nil: they do not.
+	HasReaders func() bool
 }
 
 // Version is the cluster version from which shards have a feed.
@@ -67,6 +70,9 @@ type Feed struct {
 	trimmer trimmer
 	cancel  context.CancelFunc
 	done    sync.WaitGroup
+
+	keptUntil [id.MaxShards]atomic.Int64    // at most Log.FeedKeptUntil, in unix ms
+	next      atomic.Pointer[chan struct{}] // of NextChange; nil while nobody waits
 }
 
 // needsNothing is the position of an index in a shard that it has not started to follow.
@@ -174,6 +180,7 @@ func (f *Feed) changed(shard uint16) {
 	if f.opts.Log.Feed(shard).Floor == 0 {
 		f.trimmer.shards.add(shard)
 	}
+	f.wakeReaders()
 }
 
 // release lets the log drop the changes of a shard from memory that all indexes have processed. It does not wait for an index that

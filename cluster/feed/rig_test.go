@@ -28,7 +28,10 @@ type rig struct {
 	f        *Feed
 	version  atomic.Uint32
 	versions map[id.Ref]uint64
+	skipped  atomic.Int64 // the time by which the clock of the feed is ahead of the bubble
 }
+
+func (r *rig) now() time.Time { return time.Now().Add(time.Duration(r.skipped.Load())) }
 
 // bubble runs a test with a node and the consumers that add registers.
 func bubble(t *testing.T, add func(*rig), test func(*rig)) {
@@ -49,7 +52,7 @@ func (r *rig) open(add func(*rig)) {
 		r.t.Fatal(err)
 	}
 	r.h = h
-	r.f, err = New(Options{Log: h, Now: time.Now, HeadSeq: func([]journal.Row) uint64 { return 0 }, ClusterVersion: r.version.Load})
+	r.f, err = New(Options{Log: h, Now: r.now, HeadSeq: func([]journal.Row) uint64 { return 0 }, ClusterVersion: r.version.Load})
 	if err != nil {
 		r.t.Fatal(err)
 	}
@@ -82,7 +85,7 @@ func (r *rig) settle() {
 func (r *rig) write(shard uint16, e id.Ref, text string) {
 	r.t.Helper()
 	v := r.versions[e]
-	data, err := (&event.Envelope{Seq: v + 1, Key: []byte(text)}).MarshalVT()
+	data, err := (&event.Envelope{Seq: v + 1, At: r.now().UnixMilli(), Key: []byte(text)}).MarshalVT()
 	if err != nil {
 		r.t.Fatal(err)
 	}

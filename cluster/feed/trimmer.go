@@ -94,7 +94,11 @@ func (t *trimmer) raiseFloor(shard uint16) {
 	}
 	floor := uint64(1)
 	if feed.Floor > 0 {
-		if floor = t.floor(shard, feed); floor < feed.Floor+trimAtLeast {
+		floor = t.floor(shard, feed)
+		if floor >= feed.Floor+trimAtLeast && t.f.hasReaders(shard) {
+			floor = min(floor, t.readersFloor(shard, feed))
+		}
+		if floor < feed.Floor+trimAtLeast {
 			return
 		}
 	}
@@ -113,4 +117,18 @@ func (t *trimmer) floor(shard uint16, feed journal.Feed) uint64 {
 		floor = min(floor, at)
 	}
 	return max(least, floor)
+}
+
+// readersFloor returns an index up to which the changes are older than ReadersFor. The times of the events decide, because the history in
+// memory does not last over a restart.
+func (t *trimmer) readersFloor(shard uint16, feed journal.Feed) uint64 {
+	oldest := t.f.opts.Now().Add(-ReadersFor)
+	if worthwhile, err := t.f.followedByOlder(shard, feed.Floor+trimAtLeast, oldest); err != nil || !worthwhile {
+		return 0
+	}
+	floor, err := t.f.IndexBefore(shard, oldest)
+	if err != nil {
+		return 0
+	}
+	return floor
 }

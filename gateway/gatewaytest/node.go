@@ -15,6 +15,7 @@ import (
 
 	"parley/actors"
 	"parley/actors/actornode"
+	"parley/cluster/feed"
 	"parley/cluster/journal"
 	"parley/cluster/journal/journaltest"
 	"parley/engine/entities"
@@ -40,6 +41,7 @@ type Node struct {
 	Backend
 	t        testing.TB
 	Texts    *search.Index // nil without lists
+	Feed     *feed.Feed    // nil without lists
 	Eraser   *privacy.Eraser
 	stop     func()
 	contacts sync.Map // of the conversations that Write was called for
@@ -104,7 +106,7 @@ func start(o Options) (*Node, error) {
 	if err != nil {
 		return nil, err
 	}
-	n := &Node{Backend: Backend{Node: c.Actors}, Texts: c.Search, Eraser: c.Eraser}
+	n := &Node{Backend: Backend{Node: c.Actors}, Texts: c.Search, Feed: c.Feed, Eraser: c.Eraser}
 	n.stop = sync.OnceFunc(func() {
 		ctx, cancel := context.WithTimeout(context.Background(), 3*time.Second)
 		defer cancel()

@@ -83,7 +83,8 @@ const (
 	IdentityRequired = "identity_required"
 	IdentityInvalid  = "identity_invalid"
 
-	PanelFailed = "panel_failed"
+	PanelFailed   = "panel_failed"
+	CursorExpired = "cursor_expired"
 
 	Banned     = "banned"
 	OwnAddress = "own_address"
@@ -216,6 +217,7 @@ var Codes = []Code{
 	{"too_many_replies", http.StatusConflict, Stop, "Rules have replied too often since an agent last wrote."},
 	{"no_reply_address", http.StatusConflict, Stop, "Rules do not reply to an address such as no-reply@."},
 	{"too_many_api_keys", http.StatusConflict, Stop, "The centre has 200 API keys. Revoke one of them first."},
+	{CursorExpired, http.StatusGone, Stop, "The events after this cursor are no longer kept, or it is from another cluster or from before a restore. Start again without a cursor."},
 	{PanelFailed, http.StatusFailedDependency, Stop, "The system behind this panel has not given a usable answer."},
 	{"too_many_integrations", http.StatusConflict, Stop, "The centre has as many integrations of this kind as it may have. Delete one of them first."},
 	{"login_taken", http.StatusConflict, Fix, "Another agent has this login name."},

@@ -9,6 +9,7 @@ import (
 	"parley/actors/actornode"
 	"parley/cluster/feed"
 	"parley/cluster/journal"
+	"parley/engine/id"
 	"parley/engine/msg/era"
 	"parley/index/list"
 	"parley/index/search"
@@ -19,6 +20,8 @@ import (
 type Host interface {
 	actornode.Journal
 	feed.Log
+	ClusterID() id.ID
+	Lineage() journal.Lineage
 	Start() error
 	Close() error
 }

@@ -3,6 +3,8 @@ package core
 import (
 	"context"
 	"errors"
+	"fmt"
+	"hash/fnv"
 	"path/filepath"
 
 	"github.com/cockroachdb/pebble/v2/vfs"
@@ -15,8 +17,10 @@ import (
 	"parley/cluster/journal"
 	"parley/engine/centre"
 	"parley/engine/id"
+	"parley/engine/msg/stm"
 	"parley/index"
 	"parley/index/audit"
+	"parley/index/eventstream"
 	"parley/index/list"
 	"parley/index/report"
 	"parley/index/search"
@@ -88,14 +92,31 @@ func (c *Core) openIndexes(o *Indexes, a *actornode.Options) (err error) {
 		return err
 	}
 	add(auditLog, index.Audit.Handler(auditLog.Audit), index.States.Handler(auditLog.States))
+
+	a.Queries = append(a.Queries, index.Stream.Handler(func(ctx context.Context, q *stm.Query) (*stm.Answer, error) {
+		return (&eventstream.Source{Log: c.host, Feed: c.Feed, Origin: c.origin()}).Answer(ctx, q)
+	}))
 	return nil
+}
+
+// origin is eventstream.Source.Origin. The pause tells apart two restores that have used the same keys.
+func (c *Core) origin() uint64 {
+	h := fnv.New64a()
+	_, _ = fmt.Fprint(h, c.host.ClusterID(), c.host.Lineage(), c.Actors.Config().Settings.GetPause().GetSince()) // a hash has no errors
+	return h.Sum64()
+}
+
+// hasWebhooks reports whether events may have to be sent again. That is assumed while the configuration is not known.
+func (c *Core) hasWebhooks() bool {
+	config := c.Actors.Config()
+	return config.Version == 0 || len(config.IntegrationsOf(id.Webhook)) > 0
 }
 
 // openFeed opens the event feed with all its consumers. It follows the log from its first entry.
 func (c *Core) openFeed(o *Indexes, a *actornode.Options) (err error) {
 	c.Feed, err = feed.New(feed.Options{
 		Log: c.host, HeadSeq: entityactor.HeadSeq, Now: a.Now, Logger: a.Logger, Registerer: a.Registerer,
-		ClusterVersion: a.ClusterVersion, Lag: o.Lag,
+		ClusterVersion: a.ClusterVersion, Lag: o.Lag, HasReaders: c.hasWebhooks,
 	})
 	if err != nil {
 		return err

@@ -125,9 +125,7 @@ func addAction(out *protocol.AuditEntry, d *agt.AuditAction, c *centre.Config) {
 	case *agt.AuditAction_ErasedContact:
 		out.Did, out.Contact = "erased", id.Format(id.Contact, id.FromBytes(b.ErasedContact))
 	case *agt.AuditAction_PanelButton_:
-		panel := id.FromBytes(b.PanelButton.Panel)
-		out.Object = &protocol.AuditObject{Kind: id.Panel.String(), ID: id.Format(id.Panel, panel), Name: c.Integrations[panel].GetName()}
-		out.Button, of = b.PanelButton.Button, b.PanelButton.Conversation
+		out.Object, out.Button, of = integrationObject(b.PanelButton.Panel, c), b.PanelButton.Button, b.PanelButton.Conversation
 	case *agt.AuditAction_DisplayMade:
 		out.Did, out.Team = "made", b.DisplayMade
 	case *agt.AuditAction_DisplayEnded:

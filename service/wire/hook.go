@@ -4,7 +4,10 @@ import (
 	"strconv"
 	"time"
 
+	"google.golang.org/protobuf/proto"
+
 	"parley/engine/centre"
+	"parley/engine/conversation"
 	"parley/engine/event"
 	"parley/engine/id"
 	"parley/engine/msg/agt"
@@ -53,6 +56,12 @@ func Hook(source id.Ref, e *event.Event, view event.Message, c *centre.Config) *
 }
 
 func convData(e *event.Event, v *conv.View, c *centre.Config) protocol.ConvData {
+	if body, ok := e.Body.(*conv.Event); ok && v.DeletedAt != 0 { // programs get no text of a deleted conversation
+		redacted := *e
+		redacted.Body = proto.CloneOf(body)
+		conversation.Type().Redact(redacted.Body)
+		e = &redacted
+	}
 	ev := Event(ScopeOf(v, c), e)
 	data := protocol.ConvData{Conv: ev.Conv, Seq: e.Seq, Actor: ev.By, Body: ev.Body}
 	switch body := ev.Body.(type) {
@@ -63,6 +72,12 @@ func convData(e *event.Event, v *conv.View, c *centre.Config) protocol.ConvData 
 	}
 	if v.ErasedAt == 0 {
 		data.Row = new(RowOf(v, c))
+		for n := range data.Row.Invited { // a row goes to those too who have not asked for notes
+			data.Row.Invited[n].Note = ""
+		}
+		if v.DeletedAt != 0 {
+			data.Row.Last, data.Row.Subject, data.Row.Comment = nil, "", ""
+		}
 	}
 	return data
 }

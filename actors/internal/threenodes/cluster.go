@@ -29,6 +29,8 @@ type Options struct {
 	Shape  memnet.Shape // of every connection; zero: 0.2 to 0.5 ms
 	// Placed gives each shard the three voters of cluster/placement, and each node a rebalancer, which moves leaders and replicas.
 	Placed bool
+	// Indexes gives each node the feed and the indexes, which are rebuilt at each start.
+	Indexes bool
 	// Pushes may wrap the links that a node's pushes use; nil: they use the network directly.
 	Pushes func(n *Node, l pushes.Links) pushes.Links
 	// Before may change a node's options before the node starts. It is called at each start, in the order of the nodes.

@@ -115,7 +115,11 @@ func (n *Node) assemble(store *journal.Store, random io.Reader) (err error) {
 	if n.opts.Before != nil {
 		n.opts.Before(n, &o)
 	}
-	n.core, err = core.New(core.Options{Actors: o, NewHost: func(w journal.Watcher) (_ core.Host, err error) {
+	var indexes *core.Indexes
+	if n.opts.Indexes {
+		indexes = &core.Indexes{Dir: "index", FS: vfs.NewMem()}
+	}
+	n.core, err = core.New(core.Options{Actors: o, Indexes: indexes, NewHost: func(w journal.Watcher) (_ core.Host, err error) {
 		lead := w.Lead
 		w.Lead = func(l journal.Leadership) {
 			lead(l)

@@ -741,6 +741,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/events": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Return the events that webhooks get, after a cursor. It can wait for the next one.
+         * @description Who: supervisor (event.read).
+         */
+        post: operations["events"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/export_contact": {
         parameters: {
             query?: never;
@@ -7234,6 +7254,16 @@ export interface components {
                 [key: string]: unknown;
             };
         };
+        EventsOK: {
+            /** @description send it as after, also if there are no events */
+            cursor: string;
+            /** @description as the bodies of webhooks, in order for each conversation */
+            events: components["schemas"]["Hook"][];
+            /** @description further events may be ready, also if this page is not full */
+            more: boolean;
+            /** @description a part of the cluster did not answer; its events follow later */
+            partial?: boolean;
+        };
         Exclusion: {
             /** Format: int64 */
             count: number;
@@ -7471,6 +7501,17 @@ export interface components {
             /** @description left out: closed */
             hours?: string[];
             name?: string;
+        };
+        Hook: {
+            data: unknown;
+            /** @description evt_…, the same as the header webhook-id, and in every attempt */
+            id: string;
+            /**
+             * Format: date-time
+             * @description of the event
+             */
+            timestamp: string;
+            type: string;
         };
         Hours: {
             /** @description dates with other hours, up to 1000 */
@@ -9867,6 +9908,24 @@ export interface components {
             conv: string;
             /** @enum {string} */
             score: "bad" | "fine" | "good";
+        };
+        ReadEvents: {
+            /** @description the cursor of the last answer, or now to leave out the past; left out: the oldest events that are kept */
+            after?: string;
+            /**
+             * Format: int64
+             * @description default 100, at most 1,000
+             */
+            limit?: number;
+            /** @description return internal notes too */
+            notes?: boolean;
+            /** @description such as message.created; left out: all. Erasures are always returned */
+            types?: string[];
+            /**
+             * Format: int64
+             * @description how long to wait for an event if there is none, at most 60,000
+             */
+            wait_ms?: number;
         };
         Receive: {
             /**
@@ -12547,6 +12606,39 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["ErasuresOK"];
+                };
+            };
+            /** @description An error with a code of the one table. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    events: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ReadEvents"];
+            };
+        };
+        responses: {
+            /** @description Done. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["EventsOK"];
                 };
             };
             /** @description An error with a code of the one table. */

@@ -122,6 +122,7 @@ export const words = {
       'Es sind höchstens 1.000 Regeln und Richtlinien möglich, 100 davon mit Verzögerung. Löschen Sie zuerst eine',
     too_many_replies: 'Regeln haben zu oft geantwortet, seit ein Agent geschrieben hat',
     no_reply_address: 'Regeln antworten nicht an Adressen wie no-reply@',
+    cursor_expired: 'Die Ereignisse nach dieser Position werden nicht mehr aufbewahrt',
     panel_failed: 'Das System hinter diesem Panel hat keine verwendbare Antwort gegeben',
     too_many_integrations: 'Von dieser Art sind keine weiteren Integrationen möglich. Löschen Sie zuerst eine',
     too_many_api_keys: 'Es gibt bereits 200 API-Schlüssel. Widerrufen Sie zuerst einen davon',

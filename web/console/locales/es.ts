@@ -119,6 +119,7 @@ export const words = {
     too_many_rules: 'Un centro puede tener 1000 reglas y políticas, 100 de ellas con demora. Elimina primero una',
     too_many_replies: 'Las reglas han respondido demasiadas veces desde el último mensaje de un agente',
     no_reply_address: 'Las reglas no responden a direcciones como no-reply@',
+    cursor_expired: 'Los eventos posteriores a esta posición ya no se conservan',
     panel_failed: 'El sistema de este panel no ha dado una respuesta válida',
     too_many_integrations: 'No caben más integraciones de este tipo. Elimina primero una',
     too_many_api_keys: 'El centro ya tiene 200 claves de API. Revoca primero una de ellas',

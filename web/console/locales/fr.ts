@@ -120,6 +120,7 @@ export const words = {
     too_many_rules: 'Un centre peut avoir 1 000 règles et politiques, dont 100 avec un délai. Supprimez-en d’abord une',
     too_many_replies: 'Les règles ont répondu trop souvent depuis le dernier message d’un agent',
     no_reply_address: 'Les règles ne répondent pas aux adresses comme no-reply@',
+    cursor_expired: 'Les événements qui suivent cette position ne sont plus conservés',
     panel_failed: 'Le système de ce panneau n’a pas donné de réponse utilisable',
     too_many_integrations: 'Le nombre maximal d’intégrations de ce type est atteint. Supprimez-en d’abord une',
     too_many_api_keys: 'Le centre a déjà 200 clés API. Révoquez-en d’abord une',

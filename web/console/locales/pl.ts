@@ -118,6 +118,7 @@ export const words = {
     too_many_rules: 'Centrum może mieć 1000 reguł i zasad, w tym 100 z opóźnieniem. Najpierw usuń jedną z nich',
     too_many_replies: 'Reguły odpowiadały zbyt często od ostatniej wiadomości konsultanta',
     no_reply_address: 'Reguły nie odpowiadają na adresy takie jak no-reply@',
+    cursor_expired: 'Zdarzenia po tej pozycji nie są już przechowywane',
     panel_failed: 'System obsługujący ten panel nie zwrócił poprawnej odpowiedzi',
     too_many_integrations: 'Nie można dodać więcej integracji tego rodzaju. Najpierw usuń jedną z nich',
     too_many_api_keys: 'Centrum ma już 200 kluczy API. Najpierw unieważnij jeden z nich',

@@ -458,6 +458,7 @@ export const words = {
     'article.read': 'Die Wissensdatenbank durchsuchen.',
     'article.edit': 'Artikel erstellen, ändern und löschen.',
     'report.read': 'Berichte, den Status der Agenten und die Gründe für die Verteilung eines Gesprächs lesen.',
+    'event.read': 'Den Strom der Ereignisse lesen, mit den Nachrichten und Kunden der eigenen Warteschlangen.',
     'queue.manage': 'Warteschlangen und ihre Mitglieder ändern sowie den Zustand ihrer Postfächer sehen.',
     'agent.supervise': 'Den Status von Agenten setzen, ihre Telefonate melden und sie abmelden.',
     'agent.manage': 'Agenten, ihre Passwörter und Anmeldelinks anlegen und ändern. Das gibt Zugriff auf jedes Konto.',

@@ -460,6 +460,7 @@ export const words = {
     'article.read': 'Buscar en la base de conocimiento.',
     'article.edit': 'Crear, modificar y eliminar artículos.',
     'report.read': 'Consultar los informes, los estados de los agentes y los motivos del reparto de una conversación.',
+    'event.read': 'Leer el flujo de eventos, con los mensajes y los clientes de las colas propias.',
     'queue.manage': 'Modificar las colas y sus miembros, y ver el estado de sus buzones.',
     'agent.supervise': 'Establecer el estado de los agentes, notificar sus llamadas y cerrar sus sesiones.',
     'agent.manage':

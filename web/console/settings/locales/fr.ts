@@ -472,6 +472,7 @@ export const words = {
     'article.edit': 'Créer, modifier et supprimer des articles.',
     'report.read':
       'Consulter les rapports, les statuts des conseillers et les raisons de l’attribution d’une conversation.',
+    'event.read': 'Lire le flux des événements, avec les messages et les clients de ses files.',
     'queue.manage': 'Modifier les files d’attente et leurs membres, et voir l’état de leurs boîtes e-mail.',
     'agent.supervise': 'Définir le statut des conseillers, signaler leurs appels et les déconnecter.',
     'agent.manage':

@@ -450,6 +450,7 @@ export const words = {
     'article.read': 'Przeszukiwanie bazy wiedzy.',
     'article.edit': 'Tworzenie, zmienianie i usuwanie artykułów.',
     'report.read': 'Odczyt raportów, statusów konsultantów i powodów przydziału rozmowy.',
+    'event.read': 'Odczyt strumienia zdarzeń z wiadomościami i klientami własnych kolejek.',
     'queue.manage': 'Zmienianie kolejek i ich członków oraz podgląd stanu ich skrzynek pocztowych.',
     'agent.supervise':
       'Ustawianie statusu konsultantów, informowanie o ich połączeniach telefonicznych i wylogowywanie ich.',

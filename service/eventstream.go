@@ -1,0 +1,268 @@
+package service
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"errors"
+	"slices"
+	"sync"
+	"time"
+
+	"parley/engine/centre"
+	"parley/engine/conversation"
+	"parley/engine/entity"
+	"parley/engine/event"
+	"parley/engine/id"
+	"parley/engine/msg/conv"
+	"parley/engine/msg/ctc"
+	"parley/engine/webhook"
+	"parley/gateway/protocol"
+	"parley/index/eventstream"
+	"parley/service/backend"
+	"parley/service/wire"
+)
+
+// eventStream has the command of programs that cannot receive webhooks.
+var eventStream = []*Command{
+	read[protocol.ReadEvents, protocol.EventsOK](Command{Name: "events", Needs: eventRead, Within: maxEventsWait + queryWithin, Waits: true,
+		Summary: "Return the events that webhooks get, after a cursor. It can wait for the next one."}, readEvents),
+}
+
+const (
+	defaultEvents = 100
+	maxEvents     = 1000
+	maxEventsWait = time.Minute
+	// restPageBytes bounds a page of events over REST, where no buffer of a session limits it.
+	restPageBytes = 2 << 20
+	// A reader without a cursor starts so much after the oldest events that are kept, which could be deleted before it has read them.
+	startMargin = 12 * time.Hour
+	// A waiting reader looks at most every pollSoonest. It looks every pollLatest without a change, because this node may not hold all shards.
+	pollSoonest = 25 * time.Millisecond
+	pollLatest  = time.Second
+	// viewsAtOnce is how many entities of a page are read at the same time.
+	viewsAtOnce = 16
+)
+
+func readEvents(ctx context.Context, x *Exec, b *protocol.ReadEvents) (*protocol.EventsOK, *protocol.Error) {
+	types, err := readHookTypes("types", b.Types)
+	switch {
+	case err != nil:
+		return nil, err
+	case b.Limit < 0 || b.Limit > maxEvents:
+		return nil, invalid("limit").Say("The limit is between 1 and %d.", maxEvents)
+	case b.WaitMs < 0 || b.WaitMs > maxEventsWait.Milliseconds():
+		return nil, invalid("wait_ms").Say("The wait is between 0 and %d ms.", maxEventsWait.Milliseconds())
+	case x.Backend.ClusterVersion() < centre.Integrations.Since:
+		return nil, Fault(entity.ErrClusterVersion)
+	case len(types) == 0:
+		types = []string{webhook.All}
+	}
+	r := &eventReader{Exec: x, filter: &centre.Webhook{Events: types, Notes: b.Notes}, limit: cmp.Or(b.Limit, defaultEvents), room: restPageBytes}
+	if !x.Caller.Session.IsZero() {
+		r.limit, r.room = min(r.limit, defaultEvents), pageBytes
+	}
+	if err := r.start(ctx, b.After); err != nil {
+		return nil, err
+	}
+	waiting, cancel := context.WithTimeout(ctx, time.Duration(b.WaitMs)*time.Millisecond)
+	defer cancel()
+	for {
+		var changed <-chan struct{}
+		if x.NextChange != nil && b.WaitMs > 0 {
+			changed = x.NextChange()
+		}
+		ok, err := r.page(ctx)
+		if err != nil || len(ok.Events) > 0 || ok.More || !x.await(waiting, changed) {
+			return ok, err
+		}
+		if x.Backend.Config().Staff(x.Caller.Author()) == nil { // the key was revoked meanwhile
+			return nil, protocol.NewError(protocol.NotSignedIn)
+		}
+	}
+}
+
+// await waits until there may be new events. It returns false if the reader has to be answered now.
+func (e *Env) await(ctx context.Context, changed <-chan struct{}) bool {
+	soonest, latest := time.NewTimer(pollSoonest), time.NewTimer(pollLatest)
+	defer soonest.Stop()
+	defer latest.Stop()
+	for woken := (<-chan struct{})(nil); ctx.Err() == nil; {
+		select {
+		case <-soonest.C:
+			woken = changed
+		case <-woken:
+			return true
+		case <-latest.C:
+			return true
+		case <-e.Closing:
+			return false
+		case <-ctx.Done():
+		}
+	}
+	return false
+}
+
+// eventReader reads the stream for one command.
+type eventReader struct {
+	*Exec
+	filter *centre.Webhook
+	limit  int // events of a page
+	room   int // bytes of a page
+	cursor eventstream.Cursor
+}
+
+func (r *eventReader) start(ctx context.Context, after string) *protocol.Error {
+	var err error
+	switch after {
+	case "":
+		r.cursor, _, err = eventstream.Start(ctx, r.Backend, r.Now().Add(startMargin-eventstream.KeptFor))
+	case protocol.AfterNow:
+		r.cursor, _, err = eventstream.Start(ctx, r.Backend, time.Time{})
+	default:
+		r.cursor, err = eventstream.ParseCursor(after)
+	}
+	return streamFault(err)
+}
+
+// streamFault converts an error of the package eventstream, or nil.
+func streamFault(err error) *protocol.Error {
+	switch {
+	case err == nil:
+		return nil
+	case errors.Is(err, eventstream.ErrNoCursor):
+		return invalid("after").Say("This is not a cursor. Send the one of the last answer unchanged.")
+	case errors.Is(err, eventstream.ErrExpired):
+		return protocol.NewError(protocol.CursorExpired)
+	case errors.Is(err, eventstream.ErrPartial):
+		return protocol.NewError(protocol.Busy).After(retryAfter).Say("A part of the cluster does not answer at the moment.")
+	}
+	return Fault(err)
+}
+
+// page reads the next events and moves the cursor. It ends before an event whose entity cannot be read.
+func (r *eventReader) page(ctx context.Context) (*protocol.EventsOK, *protocol.Error) {
+	page, err := eventstream.Read(ctx, r.Backend, r.cursor, r.limit, func(e *event.Event) bool { return webhook.Wants(r.filter, e) || eventstream.IsErasure(e) })
+	if err != nil {
+		return nil, streamFault(err)
+	}
+	ok, sources := &protocol.EventsOK{Events: []protocol.Hook{}, Partial: page.Partial}, r.sources(ctx, page.Events)
+	taken, size := 0, 0
+	for ; taken < len(page.Events); taken++ {
+		e := &page.Events[taken]
+		source := sources[e.Source]
+		if source.err != nil && taken == 0 {
+			return nil, source.err
+		}
+		if source.err != nil {
+			break
+		}
+		h := source.hook(e, r.Backend.Config())
+		if h == nil {
+			continue
+		}
+		raw, err := json.Marshal(h)
+		if err != nil {
+			return nil, Fault(err)
+		}
+		if size += len(raw); size > r.room && len(ok.Events) > 0 {
+			break
+		}
+		ok.Events = append(ok.Events, *h)
+	}
+	r.cursor = page.Cursor(taken)
+	ok.Cursor, ok.More = r.cursor.String(), page.More || taken < len(page.Events)
+	return ok, nil
+}
+
+// eventSource is an entity that has events in a page.
+type eventSource struct {
+	view    event.Message // nil for an agent
+	removes bool          // one of these events is a removal
+	seen    bool          // the caller gets its events
+	known   bool          // the caller may have got events of it before, and so gets its removals
+	err     *protocol.Error
+}
+
+// isRemoval reports whether an event asks readers to remove their copies of something.
+func isRemoval(e *event.Event) bool {
+	body, _ := e.Body.(*conv.Event)
+	return eventstream.IsErasure(e) || body.GetDeleted() != nil || body.GetMessageDeleted() != nil
+}
+
+// sources reads the entities of events. They are read after the events, so they tell of everything that was deleted or erased since.
+func (x *Exec) sources(ctx context.Context, events []eventstream.Event) map[id.Ref]*eventSource {
+	all := map[id.Ref]*eventSource{}
+	for n, e := range events {
+		if all[e.Source] == nil {
+			all[e.Source] = &eventSource{}
+		}
+		all[e.Source].removes = all[e.Source].removes || isRemoval(&events[n].Event)
+	}
+	slots := make(chan struct{}, viewsAtOnce)
+	var reading sync.WaitGroup
+	for ref, s := range all {
+		slots <- struct{}{}
+		reading.Go(func() {
+			s.err = s.read(ctx, x, ref)
+			<-slots
+		})
+	}
+	reading.Wait()
+	return all
+}
+
+// read gets the view of the entity, and decides what the caller learns of it.
+func (s *eventSource) read(ctx context.Context, x *Exec, ref id.Ref) *protocol.Error {
+	config, who := x.Backend.Config(), x.Caller.ID
+	s.seen = config.Principal(who).SeesAll()
+	if ref.Kind == id.Agent {
+		s.seen = s.seen || config.Supervises(who, ref.ID)
+		return nil
+	}
+	var err error
+	if s.view, err = x.Backend.View(ctx, ref); err != nil {
+		return Fault(err)
+	}
+	if s.seen {
+		return nil
+	}
+	if v, ok := s.view.(*conv.View); ok {
+		if s.seen = conversation.LedBy(v, config, who); !s.seen && s.removes {
+			return s.findQueue(ctx, x, ref.ID)
+		}
+		return nil
+	}
+	refusal := x.mayReadOf(ctx, s.view.(*ctc.View))
+	s.seen, s.known = refusal == nil, true // nothing tells in which queues an erased customer has been
+	return passing(refusal)
+}
+
+// findQueue sets known if a conversation has ever been in a queue that the caller sees.
+func (s *eventSource) findQueue(ctx context.Context, x *Exec, c id.ID) *protocol.Error {
+	sees := func(queue []byte) bool {
+		return len(queue) > 0 && x.Backend.Config().Sees(x.Caller.ID, id.FromBytes(queue))
+	}
+	if err := backend.EachEvent(ctx, x.Backend, c, false, func(e *event.Event) bool {
+		b, _ := e.Body.(*conv.Event)
+		s.known = slices.ContainsFunc([][]byte{b.GetStarted().GetQueue(), b.GetQueued().GetQueue(), b.GetAssigned().GetQueue(), b.GetTransferred().GetQueue()}, sees)
+		return !s.known
+	}); err != nil {
+		return Fault(err)
+	}
+	return nil
+}
+
+// hook returns an event as the caller gets it, or nil.
+func (s *eventSource) hook(e *eventstream.Event, config *centre.Config) *protocol.Hook {
+	if !s.seen && (!s.known || !isRemoval(&e.Event)) {
+		return nil
+	}
+	h := wire.Hook(e.Source, &e.Event, s.view, config)
+	if h != nil && !s.seen {
+		if data, ok := h.Data.(protocol.ConvData); ok {
+			h.Data = protocol.ConvData{Conv: data.Conv, Seq: data.Seq, Body: data.Body}
+		}
+	}
+	return h
+}
