@@ -27,7 +27,7 @@ var allowed = map[string]string{
 	"label": "casd", "set_attributes": "casd", "put_label": "d", "put_attribute": "d", "put_identity_key": "d", "put_mail": "d", "test_mail": "d", "authorize_mail": "d", "connect_mail": "d", "preview_mail": "d", "transcript": "casd", "send_mail": "asd", "mailboxes": "sd", "test_identity": "d",
 	"contacts": "asd", "edit_contact": "asd", "merge_contacts": "asd", "separate_contacts": "asd", "export_contact": "sd",
 	"put_rule": "d", "delete_rule": "d", "try_rule": "d", "rules": "sd", "put_policy": "d", "delete_policy": "d", "policies": "sd",
-	"put_panel": "d", "panels": "d", "test_panel": "d", "panel": "asd", "press_panel_button": "asd", "events": "sd",
+	"put_panel": "d", "panels": "d", "test_panel": "d", "panel": "asd", "press_panel_button": "asd", "events": "sd", "resend_webhook": "d", "cancel_webhook_resend": "d",
 	"create_api_key": "d", "api_keys": "d", "revoke_api_key": "d",
 	"put_webhook": "d", "webhooks": "d", "test_webhook": "d", "attempts": "d",
 	"rotate_secret": "d", "rotate_token": "d", "delete_integration": "d",
@@ -103,6 +103,8 @@ func bodyOf(cmd, conv, contact string) any {
 		return protocol.OfRule{ID: id.Format(id.Policy, id.ID{1: 1})}
 	case "events":
 		return protocol.ReadEvents{Limit: -1} // the rig has no feed
+	case "resend_webhook", "cancel_webhook_resend":
+		return protocol.OfIntegration{ID: id.Format(id.Webhook, id.ID{1: 1})}
 	case "put_panel":
 		return protocol.Panel{Name: "Shop"}
 	case "panels":

@@ -15,6 +15,7 @@ func (n *Node) handlers() []actors.Handler {
 	all := []actors.Handler{
 		n.sender.Handler(),
 		n.hooks.Handler(),
+		n.hooks.ResendHandler(),
 		n.replies.Handler(),
 		(&bot.Bots{Hooks: n.hooks}).Handler(),
 	}

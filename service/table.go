@@ -11,7 +11,7 @@ var Table = slices.Concat(customers, agents, banning, contacts, exports, describ
 	channels,
 	panels, eventStream,
 	integrations,
-	webhooks,
+	webhooks, webhookResends,
 	bots,
 )
 

@@ -75,11 +75,12 @@ func putWebhook(ctx context.Context, x *Exec, b *protocol.PutWebhook) (plan, *pr
 func listWebhooks(ctx context.Context, x *Exec, _ *protocol.Empty) (*protocol.WebhooksOK, *protocol.Error) {
 	all := x.Backend.Config().IntegrationsOf(id.Webhook)
 	ok := &protocol.WebhooksOK{Webhooks: make([]protocol.Webhook, len(all)), Types: hookTypes()}
+	resends := x.resends(ctx, all)
 	for n, deliveries := range x.deliveries(ctx, all) {
 		i, w := all[n], all[n].GetWebhook()
 		ok.Webhooks[n] = protocol.Webhook{
 			PutWebhook: protocol.PutWebhook{ID: i.Ref().String(), Name: i.Name, URL: i.Url, Events: w.Events, Notes: w.Notes, Disabled: i.Disabled},
-			StoppedAt:  w.StoppedAt, StoppedWhy: w.StoppedWhy, Deliveries: deliveries,
+			StoppedAt:  w.StoppedAt, StoppedWhy: w.StoppedWhy, Deliveries: deliveries, Resend: resends[n],
 		}
 	}
 	return ok, nil

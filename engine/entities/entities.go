@@ -14,10 +14,13 @@ import (
 	"parley/engine/mailbox"
 	"parley/engine/org"
 	"parley/engine/queue"
+	"parley/engine/resending"
 	"parley/engine/setaside"
 )
 
 // Types returns the type of each kind.
 func Types() []entity.Type {
-	return []entity.Type{org.Type(), queue.Type(), agent.Type(), contact.Type(), identity.Type(), conversation.Type(), answers.Type(), bans.Type(), mailbox.Type(), articles.Type(), erasures.Type(), setaside.Type()}
+	return []entity.Type{org.Type(), queue.Type(), agent.Type(), contact.Type(), identity.Type(), conversation.Type(), answers.Type(), bans.Type(), mailbox.Type(), articles.Type(), erasures.Type(), setaside.Type(),
+		resending.Type(),
+	}
 }

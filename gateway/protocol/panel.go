@@ -109,7 +109,9 @@ type PanelCustomer struct {
 	SiteID        string `json:"site_id,omitempty"` // only if Verified
 	Name          string `json:"name,omitempty"`
 	Email         string `json:"email,omitempty"`
-	EmailVerified bool   `json:"email_verified"` // the site has also signed this address
+	EmailVerified bool   `json:"email_verified"`        // the site has also signed this address
+	ExternalID    string `json:"external_id,omitempty"` // in the messaging channel of this conversation, as the channel reports it
+	ExternalAlias string `json:"external_alias,omitempty"`
 	Attributes    Values `json:"attributes,omitempty"`
 }
 

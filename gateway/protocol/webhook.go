@@ -16,6 +16,7 @@ type Webhook struct {
 	StoppedAt  int64  `json:"stopped_at,omitempty" doc:"when parley has disabled it"`
 	StoppedWhy string `json:"stopped_why,omitempty" enum:"gone,backlog" doc:"it answered 410, or too many events waited for it"`
 	Deliveries
+	Resend *WebhookResend `json:"resend,omitempty" doc:"the latest resend_webhook"`
 }
 
 // Deliveries is the state of the requests to an integration, as the running nodes know it.

@@ -58,7 +58,7 @@ func inRig(t *testing.T, o webhook.Options, play func(r *rig)) {
 		r := &rig{t: t}
 		o.Client, o.Now = outgoingtest.Client(t, r), time.Now
 		s := webhook.New(o)
-		r.Node = gatewaytest.Start(t, gatewaytest.Options{Handlers: []actors.Handler{s.Handler()}, Lists: true})
+		r.Node = gatewaytest.Start(t, gatewaytest.Options{Handlers: []actors.Handler{s.Handler(), s.ResendHandler()}, Lists: true})
 		s.Backend = r.Node
 		r.gateway = gateway.New(gateway.Options{Backend: r.Node, UI: http.NotFoundHandler(), Now: time.Now, Rand: randtest.New(5), Outgoing: o.Client, Hooks: s})
 		defer r.gateway.Close(t.Context())

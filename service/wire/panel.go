@@ -35,6 +35,7 @@ func shownPanels(c *centre.Config) (shown []protocol.ShownPanel) {
 func PanelCustomer(v *conv.View, card *ctc.View) protocol.PanelCustomer {
 	c := protocol.PanelCustomer{
 		ID: id.Format(id.Contact, id.FromBytes(card.Id)), Name: cmp.Or(card.Name, v.Name), Email: cmp.Or(card.Email, v.Email), Attributes: Values(card.Attributes),
+		ExternalID: v.Messaging.GetCustomer().GetId(), ExternalAlias: v.Messaging.GetCustomer().GetAlias(),
 	}
 	if card.Verified && bytes.Equal(card.Id, v.Contact) {
 		c.Verified, c.SiteID, c.EmailVerified = true, card.SiteId, card.EmailProven && card.Email != ""

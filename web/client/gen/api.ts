@@ -264,6 +264,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/cancel_webhook_resend": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Stop sending them again.
+         * @description Who: administrator (integration.manage).
+         */
+        post: operations["cancel_webhook_resend"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/card": {
         parameters: {
             query?: never;
@@ -2040,6 +2060,26 @@ export interface paths {
          * @description Who: agent (conversation.reply).
          */
         post: operations["resend"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/resend_webhook": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Begin to send the events of a webhook again since a time, in place of a resending that is running. The command webhooks has the progress.
+         * @description Who: administrator (integration.manage).
+         */
+        post: operations["resend_webhook"];
         delete?: never;
         options?: never;
         head?: never;
@@ -4979,6 +5019,80 @@ export interface webhooks {
                         timestamp: string;
                         /** @enum {string} */
                         type: "conversation.unassigned";
+                    };
+                };
+            };
+            responses: {
+                /** @description The webhook is disabled. */
+                410: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content?: never;
+                };
+                /** @description The event is taken. After any other answer it is sent again. */
+                "2XX": {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content?: never;
+                };
+            };
+        };
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "conversation.unread": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** The customer of a chat has not seen a reply: at once if they are not connected, otherwise after 20 s. It is recorded only while a webhook asks for it. */
+        post: {
+            parameters: {
+                query?: never;
+                header: {
+                    /** @description The same in every attempt */
+                    "webhook-id": string;
+                    /** @description Of the attempt, in Unix seconds */
+                    "webhook-timestamp": string;
+                    /** @description As Standard Webhooks prescribes */
+                    "webhook-signature": string;
+                };
+                path?: never;
+                cookie?: never;
+            };
+            requestBody: {
+                content: {
+                    "application/json": {
+                        data: {
+                            /** @description who did it; absent when the system did, and on messages, which have from */
+                            actor?: components["schemas"]["Who"];
+                            conv: string;
+                            /** @description the conversation at the time of delivery; absent once it is erased */
+                            row?: components["schemas"]["Row"];
+                            /**
+                             * Format: int64
+                             * @description ascends in a conversation, with gaps
+                             */
+                            seq: number;
+                        };
+                        /** @description evt_…, the same as the header webhook-id, and in every attempt */
+                        id: string;
+                        /**
+                         * Format: date-time
+                         * @description of the event
+                         */
+                        timestamp: string;
+                        /** @enum {string} */
+                        type: "conversation.unread";
                     };
                 };
             };
@@ -10173,6 +10287,15 @@ export interface components {
              */
             until?: number;
         };
+        ResendWebhook: {
+            /** @description whk_… */
+            id: string;
+            /**
+             * Format: int64
+             * @description the events from this time until now are sent again, unix ms
+             */
+            since: number;
+        };
         Resolve: {
             /**
              * Format: int64
@@ -11216,6 +11339,8 @@ export interface components {
             name?: string;
             /** @description it gets internal notes too */
             notes?: boolean;
+            /** @description the latest resend_webhook */
+            resend?: components["schemas"]["WebhookResend"];
             /**
              * Format: int64
              * @description when parley has disabled it
@@ -11232,6 +11357,37 @@ export interface components {
              * @description deliveries that are not done; one has the events of one decision
              */
             waiting: number;
+        };
+        WebhookResend: {
+            /** @description of the latest requests */
+            error?: string;
+            /**
+             * Format: int64
+             * @description when these are repeated
+             */
+            next_at?: number;
+            /**
+             * Format: int64
+             * @description about the time of the events that are being sent
+             */
+            reached: number;
+            /**
+             * Format: int64
+             * @description events that the receiver has accepted
+             */
+            sent: number;
+            /** Format: int64 */
+            since: number;
+            /**
+             * @description cancelled: also by disabling the webhook; expired: the remaining events are no longer kept; failed: nothing was accepted for 24 hours
+             * @enum {string}
+             */
+            status: "running" | "done" | "cancelled" | "expired" | "failed";
+            /**
+             * Format: int64
+             * @description when it was requested
+             */
+            until: number;
         };
         WebhooksOK: {
             /** @description all that a webhook can ask for */
@@ -11763,6 +11919,42 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["BotsOK"];
+                };
+            };
+            /** @description An error with a code of the one table. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    cancel_webhook_resend: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Any text of up to 255 characters that is used for this command only */
+                "Idempotency-Key"?: string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["OfIntegration"];
+            };
+        };
+        responses: {
+            /** @description Done. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Empty"];
                 };
             };
             /** @description An error with a code of the one table. */
@@ -14904,6 +15096,42 @@ export interface operations {
         requestBody: {
             content: {
                 "application/json": components["schemas"]["OfMessage"];
+            };
+        };
+        responses: {
+            /** @description Done. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Empty"];
+                };
+            };
+            /** @description An error with a code of the one table. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    resend_webhook: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Any text of up to 255 characters that is used for this command only */
+                "Idempotency-Key"?: string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ResendWebhook"];
             };
         };
         responses: {
