@@ -15,7 +15,7 @@ import (
 // adminCmd is `parley admin`.
 type adminCmd struct {
 	Link   adminLinkCmd   `cmd:"" help:"Print a one-time sign-in link, for an administrator who is locked out."`
-	Resume adminResumeCmd `cmd:"" help:"End the pause of e-mail and Web Push in a centre that was restored from a backup."`
+	Resume adminResumeCmd `cmd:"" help:"End the pause of e-mail, integrations and Web Push in a centre that was restored from a backup."`
 }
 
 // folderClient reaches the node that runs on a data folder, and proves that it can read the folder.
@@ -75,7 +75,7 @@ func (c *adminResumeCmd) Run(ctx context.Context, s streams) error {
 		_, err := fmt.Fprintln(s.Out, "This centre is not paused.")
 		return err
 	case status.Waiting > 0 && !c.Send && !c.Withhold:
-		return fmt.Errorf(`nothing was resumed. E-mails that wait to be sent: %d
+		return fmt.Errorf(`nothing was resumed. E-mails and requests to integrations that wait to be sent: %d
 The original centre may have sent those from the backup after %s, or an agent may have deleted their replies.
 Make sure that the original centre is stopped, and run the command again with
   --send      to send them all

@@ -118,7 +118,7 @@ Start the node with:
   parley serve --data %s --name %s%s
 `, r.Data, r.Cluster, r.As.Format(time.RFC3339), r.From, r.Data, name, with)
 	if r.Paused {
-		fmt.Fprintf(s.Out, "E-mail and Web Push are paused, so this copy reaches no customer. If it replaces the original centre, stop that one, and then run:\n  parley admin resume --data %s\nThat also sends the e-mails that were waiting in the backup, unless you add --withhold.\n", r.Data)
+		fmt.Fprintf(s.Out, "E-mail and Web Push are paused, as are webhooks, bots and channels, so this copy reaches no customer. If it replaces the original centre, stop that one, and then run:\n  parley admin resume --data %s\nThat also sends the e-mails that were waiting in the backup, unless you add --withhold.\n", r.Data)
 	} else {
 		fmt.Fprintln(s.Out, "The node sends the e-mails that were waiting in the backup, and reads the mailboxes. Stop the original centre before you start it.")
 	}

@@ -69,6 +69,13 @@ groups:
         annotations:
           summary: "{{ $value }} effects on {{ $labels.instance }} were given up"
           description: For example an agent's slot that was not released. `parley entity retry` sends them again; see docs/repair.md.
+      - alert: ParleyWebhooksBehind
+        expr: parley_webhook_deliveries_waiting > 10000
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $value }} deliveries on {{ $labels.instance }} wait for their receiver"
+          description: At 200,000 a webhook is disabled. Its settings page shows the latest answers; see docs/webhooks.md.
       - alert: ParleyListsBehind
         expr: max by (instance, consumer) (parley_feed_lag_entries) > 100000
         for: 15m

@@ -4,7 +4,7 @@ package protocol
 type PauseOK struct {
 	Paused   bool  `json:"paused" doc:"no e-mail is sent or fetched, and no Web Push is sent"`
 	BackupAt int64 `json:"backup_at,omitempty" doc:"when the backup was made"`
-	Waiting  int   `json:"waiting,omitempty" doc:"e-mails that wait to be sent, from the backup or written since"`
+	Waiting  int   `json:"waiting,omitempty" doc:"e-mails and requests to integrations that wait to be sent, from the backup or written since"`
 }
 
 // ResumeOutbound ends the pause.

@@ -30,6 +30,7 @@ func newMetrics(r prometheus.Registerer) *metrics {
 			Name: "parley_webhook_events_given_up_total", Help: "Events that a webhook has not accepted within three days.",
 		}),
 	}
+	m.waiting.WithLabelValues(id.Webhook.String()) // the alert needs it from the start
 	if r != nil {
 		r.MustRegister(m.requests, m.seconds, m.waiting, m.givenUp)
 	}

@@ -96,14 +96,14 @@ export const words = {
     on_without_backup: 'an, ohne die E-Mails aus der Sicherung',
   },
   paused:
-    'Dieses Contact Center wurde aus einer Sicherung wiederhergestellt. Es sendet keine E-Mails, ruft keine ab und sendet keine Push-Mitteilungen.',
+    'Dieses Contact Center wurde aus einer Sicherung wiederhergestellt. Es sendet keine E-Mails, ruft keine ab und sendet keine Push-Mitteilungen. Webhooks, Bots und Kanäle erhalten keine Anfragen.',
   pausedAsk: 'Ein Administrator kann beides fortsetzen.',
   resume: 'Fortsetzen',
   resumeAsk: 'E-Mails und Push-Mitteilungen fortsetzen?',
   resumeMeans:
     'Setzen Sie nur fort, wenn dieses Contact Center das Original ersetzt und das Original gestoppt ist. Sonst lesen beide dieselben Postfächer und schreiben denselben Kunden.',
   resumeWaiting:
-    'E-Mails, die zum Senden anstehen: {n}. Stand der Sicherung: {time}. Seitdem kann das Original die E-Mails aus der Sicherung gesendet oder ein Agent die Antworten darin gelöscht haben.',
+    'E-Mails und Anfragen, die zum Senden anstehen: {n}. Stand der Sicherung: {time}. Seitdem kann das Original die E-Mails aus der Sicherung gesendet oder ein Agent die Antworten darin gelöscht haben.',
   resumeSend: 'Alle senden. Kunden erhalten manche vielleicht doppelt.',
   resumeWithhold:
     'Nur senden, was seit der Wiederherstellung geschrieben wurde. Die anderen erscheinen als nicht gesendet, und Agenten können sie einzeln senden.',

@@ -96,14 +96,15 @@ export const words = {
     paused: 'paused after a restore',
     on_without_backup: 'on, without the e-mails from the backup',
   } as Record<string, string>,
-  paused: 'This centre was restored from a backup. It sends and fetches no e-mail, and sends no push notifications.',
+  paused:
+    'This centre was restored from a backup. It sends and fetches no e-mail, and sends no push notifications. Webhooks, bots and channels get no requests.',
   pausedAsk: 'An administrator can resume them.',
   resume: 'Resume',
   resumeAsk: 'Resume e-mail and push notifications?',
   resumeMeans:
     'Resume only if this centre replaces the original, and the original is stopped. Otherwise both read the same mailboxes and write to the same customers.',
   resumeWaiting:
-    'E-mails that are due to be sent: {n}. The backup was made on {time}. Since then, the original may have sent the e-mails from the backup, or an agent may have deleted their replies.',
+    'E-mails and requests that are due to be sent: {n}. The backup was made on {time}. Since then, the original may have sent the e-mails from the backup, or an agent may have deleted their replies.',
   resumeSend: 'Send them all. Customers may get some twice.',
   resumeWithhold:
     'Send only what was written since the restore. The others are shown as not sent, and agents can send each one.',

@@ -96,14 +96,14 @@ export const words = {
     on_without_backup: 'activados, sin los correos de la copia de seguridad',
   },
   paused:
-    'Este centro se restauró desde una copia de seguridad. No envía ni recoge correos, ni envía notificaciones push.',
+    'Este centro se restauró desde una copia de seguridad. No envía ni recoge correos, ni envía notificaciones push. Los webhooks, bots y canales no reciben solicitudes.',
   pausedAsk: 'Un administrador puede reanudarlos.',
   resume: 'Reanudar',
   resumeAsk: '¿Reanudar el correo y las notificaciones push?',
   resumeMeans:
     'Reanuda solo si este centro sustituye al original y el original está detenido. Si no, ambos leerán los mismos buzones y escribirán a los mismos clientes.',
   resumeWaiting:
-    'Correos pendientes de envío: {n}. Fecha de la copia de seguridad: {time}. Desde entonces, el original puede haber enviado los correos de la copia, o un agente puede haber eliminado las respuestas que contienen.',
+    'Correos y solicitudes pendientes de envío: {n}. Fecha de la copia de seguridad: {time}. Desde entonces, el original puede haber enviado los correos de la copia, o un agente puede haber eliminado las respuestas que contienen.',
   resumeSend: 'Enviarlos todos. Los clientes pueden recibir algunos dos veces.',
   resumeWithhold:
     'Enviar solo lo escrito desde la restauración. Los demás aparecen como no enviados y los agentes pueden enviarlos uno a uno.',

@@ -97,14 +97,14 @@ export const words = {
     on_without_backup: 'activés, sans les e-mails de la sauvegarde',
   },
   paused:
-    'Ce centre a été restauré à partir d’une sauvegarde. Il n’envoie ni ne relève aucun e-mail, et n’envoie aucune notification push.',
+    'Ce centre a été restauré à partir d’une sauvegarde. Il n’envoie ni ne relève aucun e-mail, et n’envoie aucune notification push. Les webhooks, bots et canaux ne reçoivent aucune requête.',
   pausedAsk: 'Un administrateur peut les réactiver.',
   resume: 'Réactiver',
   resumeAsk: 'Réactiver les e-mails et les notifications push ?',
   resumeMeans:
     'Ne réactivez que si ce centre remplace l’original et que l’original est arrêté. Sinon, les deux lisent les mêmes boîtes et écrivent aux mêmes clients.',
   resumeWaiting:
-    'E-mails à envoyer : {n}. Date de la sauvegarde : {time}. Depuis, l’original a pu envoyer les e-mails de la sauvegarde, ou un conseiller a pu supprimer les réponses qu’ils contiennent.',
+    'E-mails et requêtes à envoyer : {n}. Date de la sauvegarde : {time}. Depuis, l’original a pu envoyer les e-mails de la sauvegarde, ou un conseiller a pu supprimer les réponses qu’ils contiennent.',
   resumeSend: 'Tout envoyer. Les clients peuvent en recevoir certains deux fois.',
   resumeWithhold:
     'N’envoyer que ce qui a été écrit depuis la restauration. Les autres apparaissent comme non envoyés, et les conseillers peuvent les envoyer un par un.',

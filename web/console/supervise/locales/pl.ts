@@ -95,14 +95,15 @@ export const words = {
     paused: 'wstrzymane po przywróceniu',
     on_without_backup: 'włączone, bez e-maili z kopii zapasowej',
   },
-  paused: 'To centrum przywrócono z kopii zapasowej. Nie wysyła ani nie pobiera e-maili i nie wysyła powiadomień push.',
+  paused:
+    'To centrum przywrócono z kopii zapasowej. Nie wysyła ani nie pobiera e-maili i nie wysyła powiadomień push. Webhooki, boty i kanały nie dostają żądań.',
   pausedAsk: 'Administrator może je wznowić.',
   resume: 'Wznów',
   resumeAsk: 'Wznowić e-maile i powiadomienia push?',
   resumeMeans:
     'Wznów tylko wtedy, gdy to centrum zastępuje oryginał, a oryginał jest zatrzymany. Inaczej oba będą czytać te same skrzynki i pisać do tych samych klientów.',
   resumeWaiting:
-    'E-maile czekające na wysłanie: {n}. Data kopii zapasowej: {time}. Od tego czasu oryginał mógł wysłać e-maile z kopii albo konsultant mógł usunąć zawarte w nich odpowiedzi.',
+    'E-maile i żądania czekające na wysłanie: {n}. Data kopii zapasowej: {time}. Od tego czasu oryginał mógł wysłać e-maile z kopii albo konsultant mógł usunąć zawarte w nich odpowiedzi.',
   resumeSend: 'Wyślij wszystkie. Klienci mogą dostać niektóre dwa razy.',
   resumeWithhold:
     'Wyślij tylko to, co napisano po przywróceniu. Pozostałe będą oznaczone jako niewysłane, a konsultanci mogą wysłać każdy z osobna.',
