@@ -61,6 +61,7 @@ type Options struct {
 	Mail            service.Mail              // zero: e-mail accounts cannot be tested
 	Outgoing        *outgoing.Client          // nil: one that allows public addresses only
 	Hooks           service.Hooks             // nil: webhooks cannot be tested
+	WhatsApp        service.WhatsApp          // required if a channel of that kind is used
 	PausedMail      func(context.Context) int // as in service.Env
 	NextChange      func() <-chan struct{}    // as in service.Env
 	Format          func(string) string       // returns the HTML of a message, for articles; nil: they are shown as they were typed
@@ -117,7 +118,7 @@ func New(o Options) *Gateway {
 		Exporter: export.Exporter{Backend: o.Backend}, Uses: &service.Uses{Backend: o.Backend}, Logger: o.Logger, Mail: o.Mail, Outgoing: o.Outgoing, Hooks: o.Hooks, PausedMail: o.PausedMail, Bans: func() *bans.State { return g.hub.Bans() }}
 	env.Starts.Rate, env.Starts.Burst = float64(l.StartsHour)/3600, max(1, l.StartsHour/2)
 	env.InboxStarts.Rate, env.InboxStarts.Burst = 1, 1 // only inboxes with a limit of their own are counted
-	env.Attach = store.Attach
+	env.Attach, env.WhatsApp = store.Attach, o.WhatsApp
 	closing, stop := context.WithCancel(context.Background())
 	env.NextChange, env.Closing, g.endWaits = o.NextChange, closing.Done(), stop
 	g.service = env

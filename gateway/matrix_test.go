@@ -33,6 +33,7 @@ var allowed = map[string]string{
 	"rotate_secret": "d", "rotate_token": "d", "delete_integration": "d",
 	"put_channel": "d", "channels": "d", "receive": "d", "report_delivery": "d", "resend": "asd",
 	"original_mail": "asd", "set_aside_mails": "sd", "set_aside_original": "sd", "accept_mail": "sd", "erase_set_aside_mails": "sd", "accepted_senders": "sd", "remove_accepted_senders": "sd",
+	"test_channel": "d", "templates": "asd", "send_template": "asd",
 	"pause_status": "d", "resume_outbound": "d",
 	"stream":  "asd",
 	"put_bot": "d", "bots": "d", "handover": "asd", "request_agent": "c",
@@ -119,6 +120,10 @@ func bodyOf(cmd, conv, contact string) any {
 		return protocol.Empty{}
 	case "set_skills":
 		return protocol.SetSkills{Conv: conv, Skills: []protocol.Requirement{}}
+	case "test_channel":
+		return protocol.TestChannel{}
+	case "send_template":
+		return protocol.SendTemplate{Conv: conv}
 	case "set_priority":
 		return protocol.SetPriority{Conv: conv, Priority: "high"}
 	case "put_channel":

@@ -29,6 +29,8 @@ func (n *Node) handlers() []actors.Handler {
 func (n *Node) channelKinds() map[string]messaging.Kind {
 	return map[string]messaging.Kind{
 		channel.API.Via: messaging.API{Hooks: n.hooks},
+
+		channel.WhatsApp.Via: n.whatsapp,
 	}
 }
 

@@ -20,10 +20,12 @@ import (
 	"parley/channel/mail/send"
 	"parley/channel/mail/text"
 	"parley/channel/messaging"
+	"parley/channel/whatsapp"
 	"parley/cluster/journal"
 	"parley/cluster/replica"
 	"parley/config"
 	"parley/gateway"
+	"parley/gateway/protocol"
 	"parley/gateway/webpush"
 	"parley/integration/webhook"
 	"parley/internal/outgoing"
@@ -52,6 +54,7 @@ type Node struct {
 	outgoing  *outgoing.Client
 	hooks     *webhook.Sender
 	replies   *messaging.Sender
+	whatsapp  *whatsapp.Channel
 	checks    ops.Checks
 	server    *http.Server
 	stopOps   func() error
@@ -134,7 +137,8 @@ func (n *Node) start(ctx context.Context, m *discovery) error {
 		NextChange: n.core.Feed.NextChange,
 		Backend:    n.actors, UI: web.Handler(), Now: o.Now, Rand: o.Rand, Limits: limits(n.conf), Logger: n.log, Registerer: registry, Version: o.Version,
 		OtherGateways: n.otherGateways(), ClusterGateways: n.clusterGateways(), Push: gateway.Push{Subscribed: n.subscribed, Services: webpush.ParseServices(n.conf.PushServices)},
-		Proxies: proxies, Outgoing: n.outgoing, Hooks: n.hooks, Mail: mail.Accounts(n.sender, o.Rand), Format: text.HTML, PausedMail: n.pausedEffects, Upgrading: func() bool { return n.clusterVersion() < uint32(o.NewestVersion) },
+		WhatsApp: n.whatsapp,
+		Proxies:  proxies, Outgoing: n.outgoing, Hooks: n.hooks, Mail: mail.Accounts(n.sender, o.Rand), Format: text.HTML, PausedMail: n.pausedEffects, Upgrading: func() bool { return n.clusterVersion() < uint32(o.NewestVersion) },
 	}, o.Gateway))
 	n.serveOps(registry)
 	n.server = &http.Server{
@@ -155,6 +159,7 @@ func (n *Node) start(ctx context.Context, m *discovery) error {
 	mux := http.NewServeMux()
 	mux.Handle("/", n.gateway)
 	mux.Handle("POST /mail/{inbox}", n.startMail(registry))
+	mux.Handle(protocol.WhatsAppCallback, n.whatsapp.Webhook(n.gateway.Service()))
 	n.server.Handler = mux
 	if o.Middleware != nil {
 		n.server.Handler = o.Middleware(mux)
@@ -222,6 +227,7 @@ func (n *Node) openCore(store *journal.Store, registry prometheus.Registerer) (e
 	o := &n.opts
 	n.sender = send.New(changed(send.Options{Now: o.Now, Zone: zone.OrUTC, ChatURL: n.conf.PublicURL, Clustered: o.Clustered, Logger: n.log}, o.Mail))
 	n.hooks = webhook.New(webhook.Options{Client: n.outgoing, Now: o.Now, Logger: n.log, Registerer: registry, AskOthers: n.askAttempts})
+	n.whatsapp = whatsapp.New(whatsapp.Options{Client: n.outgoing, FileBytes: int64(n.conf.Limits.Upload), Paused: n.Paused, Now: o.Now, Rand: o.Rand, Logger: n.log, Registerer: registry})
 	n.replies = &messaging.Sender{Now: o.Now, Kinds: n.channelKinds()}
 	a := actornode.Options{
 		Handlers: n.handlers(),
@@ -255,6 +261,7 @@ func (n *Node) openCore(store *journal.Store, registry prometheus.Registerer) (e
 	n.actors, n.sender.Backend = n.core.Actors, n.core.Actors
 	n.hooks.Backend = n.core.Actors
 	n.replies.Backend = n.core.Actors
+	n.whatsapp.Backend = n.core.Actors
 	n.purges.Log = n.replicas
 	return nil
 }

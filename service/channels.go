@@ -49,15 +49,23 @@ func putChannel(ctx context.Context, x *Exec, b *protocol.PutChannel) (plan, *pr
 	if old == nil || old.Ref().ID == x.derive("integration") { // the command that has created it is repeated
 		given = ""
 	}
-	return x.putIntegration(ctx, given, &centre.Integration{
+	i := &centre.Integration{
 		Name: cmp.Or(b.Name, config.Inbox(inbox).Name), Url: b.URL, Kind: &centre.Integration_Connector{Connector: c},
-	})
+	}
+	if b.Kind == channel.WhatsApp.Via || b.WhatsApp != nil {
+		if err := x.setWhatsApp(ctx, i, old, b); err != nil {
+			return plan{}, err
+		}
+	}
+	return x.putIntegration(ctx, given, i)
 }
 
 func listChannels(_ context.Context, x *Exec, _ *protocol.Empty) (*protocol.ChannelsOK, *protocol.Error) {
 	ok := &protocol.ChannelsOK{Channels: []protocol.Channel{}}
 	for _, i := range x.Backend.Config().IntegrationsOf(id.Channel) {
-		ok.Channels = append(ok.Channels, wire.Channel(i))
+		c := wire.Channel(i)
+		c.WhatsApp = x.whatsAppOf(i)
+		ok.Channels = append(ok.Channels, c)
 	}
 	return ok, nil
 }

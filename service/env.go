@@ -55,6 +55,8 @@ type Env struct {
 	Outgoing *outgoing.Client
 	// Hooks sends signed requests; nil: there are none.
 	Hooks Hooks
+	// WhatsApp calls the Cloud API. It is nil only in tests that have no such channel.
+	WhatsApp WhatsApp
 	// Intake reads received e-mails. It is set before the first one is stored.
 	Intake Intake
 	// PausedMail returns how many e-mails of the cluster wait for the end of the pause. It may block; nil: none.

@@ -37,6 +37,9 @@ type Incoming struct {
 	Value       string // of the choice that the customer has pressed; Text is its label
 	Files       []IncomingFile
 	At          time.Time // when the customer sent it; zero = now
+	// Notice is set if the channel has written it, such as about a new identifier. It does not open the reply window, and without an open
+	// conversation only its identifiers are stored.
+	Notice bool
 }
 
 // IncomingFile is a file of an incoming message.
@@ -62,7 +65,7 @@ func (e *Env) Receive(ctx context.Context, channel *centre.Integration, m *Incom
 	}
 	x := &Exec{Env: e, Caller: &Caller{Role: Customer, ID: records[0], Inbox: id.FromBytes(start.Inbox)}}
 	open, err := x.admit(ctx, records)
-	if err != nil {
+	if err != nil || m.Notice && open.IsZero() {
 		return id.ID{}, err
 	}
 	receive := &ctc.Receive{Start: start}
@@ -107,6 +110,9 @@ func (m *Incoming) start(channel *centre.Integration) (*ctc.Start, *protocol.Err
 	}
 	if !m.At.IsZero() {
 		p.SentAt = m.At.UnixMilli()
+	}
+	if m.Notice {
+		p.SentAt = 1
 	}
 	name := []rune(strings.Join(strings.FieldsFunc(m.Name, unicode.IsControl), " "))
 	return &ctc.Start{
@@ -207,6 +213,21 @@ func (e *Env) ReportDelivery(ctx context.Context, channel id.ID, replyID string,
 		return protocol.NewError(protocol.NotFound).Say("There is no reply with this id.")
 	}
 	d.State, d.Detail = state, reason
+	return e.report(ctx, channel, c, d)
+}
+
+// ReportIncomplete records that one of several messages has failed in which a reply was sent. The reply stays failed when the others arrive.
+// It is otherwise like ReportDelivery.
+func (e *Env) ReportIncomplete(ctx context.Context, channel id.ID, replyID, reason string) *protocol.Error {
+	c, d := conversation.ParseReplyID(replyID)
+	if d == nil {
+		return protocol.NewError(protocol.NotFound)
+	}
+	d.State, d.Detail, d.Incomplete = conv.DeliveryState_DELIVERY_FAILED, reason, true
+	return e.report(ctx, channel, c, d)
+}
+
+func (e *Env) report(ctx context.Context, channel, c id.ID, d *conv.Delivery) *protocol.Error {
 	report := &conv.DeliveryReport{Channel: channel.Bytes(), Delivery: d}
 	_, err := e.askAsSystem(ctx, id.Ref{Kind: id.Conversation, ID: c}, id.ID{}, &conv.Command{Body: &conv.Command_ReportDelivery{ReportDelivery: report}})
 	return err

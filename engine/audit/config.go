@@ -97,6 +97,9 @@ func secretsOf(e *cfg.Event) map[string]*string {
 	}
 	if i := e.GetIntegrationPut(); i != nil {
 		all["url"] = &i.Url // it may contain a token
+		if w := i.GetConnector().GetWhatsapp(); w != nil {
+			all["connector.whatsapp.access_token"], all["connector.whatsapp.app_secret"] = &w.AccessToken, &w.AppSecret
+		}
 	}
 	m := e.GetMailboxPut()
 	server := func(name string, s *centre.MailServer) {

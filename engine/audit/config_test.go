@@ -16,16 +16,19 @@ import (
 	"parley/engine/msg/cfg"
 )
 
-var secret = regexp.MustCompile(`password|secret|refresh_token|_key$|^keys$`)
+var secret = regexp.MustCompile(`password|secret|(refresh|access)_token|_key$|^keys$`)
 
-// fill sets everything that is called a secret, also in the messages inside, and returns how much that is.
-func fill(m protoreflect.Message, value string) (n int) {
+var integrationKinds = (&centre.Integration{}).ProtoReflect().Descriptor().Oneofs().ByName("kind")
+
+// fill sets everything that is called a secret, also in the messages inside, and returns how much that is. Of an integration's kinds it
+// sets only the named one, because each replaces the other.
+func fill(m protoreflect.Message, kind protoreflect.Name, value string) (n int) {
 	fields := m.Descriptor().Fields()
 	for i := range fields.Len() {
 		switch f := fields.Get(i); {
-		case f.IsList():
+		case f.IsList(), f.ContainingOneof() == integrationKinds && f.Name() != kind:
 		case f.Kind() == protoreflect.MessageKind:
-			n += fill(m.Mutable(f).Message(), value)
+			n += fill(m.Mutable(f).Message(), kind, value)
 		case f.Kind() == protoreflect.StringKind && secret.MatchString(string(f.Name())):
 			m.Set(f, protoreflect.ValueOfString(value))
 			n++
@@ -38,14 +41,15 @@ func fill(m protoreflect.Message, value string) (n int) {
 func TestSecretsAreNamedAndNeverKept(t *testing.T) {
 	bodies := (&cfg.Event{}).ProtoReflect().Descriptor().Fields()
 	all := 0
-	for i := range bodies.Len() {
-		body, before := bodies.Get(i), (*cfg.Event)(nil)
+	kinds := integrationKinds.Fields()
+	for i := range bodies.Len() * kinds.Len() {
+		body, kind, before := bodies.Get(i/kinds.Len()), kinds.Get(i%kinds.Len()).Name(), (*cfg.Event)(nil)
 		for _, c := range []struct {
 			value   string
 			changed bool
 		}{{"first canary", true}, {"second canary", true}, {"second canary", false}, {"", true}} {
 			e := &cfg.Event{}
-			want := fill(e.ProtoReflect().Mutable(body).Message(), c.value)
+			want := fill(e.ProtoReflect().Mutable(body).Message(), kind, c.value)
 			all += want
 			if !c.changed {
 				want = 0
@@ -89,7 +93,7 @@ func TestRights(t *testing.T) {
 // An entry names secrets in alphabetical order, also those that went with a part of the object.
 func TestRemovedSecretsAreSorted(t *testing.T) {
 	full, empty := &centre.Mailbox{}, &cfg.Event{Body: &cfg.Event_MailboxPut{MailboxPut: &centre.Mailbox{}}}
-	all := fill(full.ProtoReflect(), "x")
+	all := fill(full.ProtoReflect(), "", "x")
 	_, now := audit.Configured(&event.Event{Body: &cfg.Event{Body: &cfg.Event_MailboxPut{MailboxPut: full}}}, nil)
 	entry, _ := audit.Configured(&event.Event{Body: empty}, now)
 	if len(entry.Secrets) != all || !slices.IsSorted(entry.Secrets) {

@@ -16,3 +16,13 @@ func (c *Config) ChannelOf(inbox id.ID) *Integration {
 func (c *Config) Channel(channel []byte) *Integration {
 	return c.Integration(id.Ref{Kind: id.Channel, ID: id.FromBytes(channel)})
 }
+
+// WhatsAppChannel returns the channel of a business phone number, or nil. The copy must be indexed.
+func (c *Config) WhatsAppChannel(phoneNumberID string) *Integration {
+	for _, i := range c.IntegrationsOf(id.Channel) {
+		if w := i.GetConnector().Whatsapp; w != nil && w.PhoneNumberId == phoneNumberID {
+			return i
+		}
+	}
+	return nil
+}

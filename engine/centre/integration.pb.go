@@ -365,6 +365,7 @@ type Connector struct {
 	Inbox         []byte                 `protobuf:"bytes,1,opt,name=inbox,proto3" json:"inbox,omitempty"`
 	Kind          string                 `protobuf:"bytes,2,opt,name=kind,proto3" json:"kind,omitempty"` // the Via of a messaging channel in engine/channel, such as api
 	Capabilities  *Capabilities          `protobuf:"bytes,3,opt,name=capabilities,proto3" json:"capabilities,omitempty"`
+	Whatsapp      *WhatsApp              `protobuf:"bytes,1110,opt,name=whatsapp,proto3" json:"whatsapp,omitempty"` // of the kind whatsapp. The URL of the integration is that of the Graph API; empty = Meta's
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -420,6 +421,82 @@ func (x *Connector) GetCapabilities() *Capabilities {
 	return nil
 }
 
+func (x *Connector) GetWhatsapp() *WhatsApp {
+	if x != nil {
+		return x.Whatsapp
+	}
+	return nil
+}
+
+// WhatsApp is a business phone number in Meta's Cloud API.
+type WhatsApp struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	AccountId     string                 `protobuf:"bytes,1,opt,name=account_id,json=accountId,proto3" json:"account_id,omitempty"` // of the WhatsApp Business Account
+	PhoneNumberId string                 `protobuf:"bytes,2,opt,name=phone_number_id,json=phoneNumberId,proto3" json:"phone_number_id,omitempty"`
+	AccessToken   string                 `protobuf:"bytes,3,opt,name=access_token,json=accessToken,proto3" json:"access_token,omitempty"`
+	AppSecret     string                 `protobuf:"bytes,4,opt,name=app_secret,json=appSecret,proto3" json:"app_secret,omitempty"` // Meta signs webhooks with it
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *WhatsApp) Reset() {
+	*x = WhatsApp{}
+	mi := &file_engine_centre_integration_proto_msgTypes[5]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *WhatsApp) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*WhatsApp) ProtoMessage() {}
+
+func (x *WhatsApp) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_centre_integration_proto_msgTypes[5]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use WhatsApp.ProtoReflect.Descriptor instead.
+func (*WhatsApp) Descriptor() ([]byte, []int) {
+	return file_engine_centre_integration_proto_rawDescGZIP(), []int{5}
+}
+
+func (x *WhatsApp) GetAccountId() string {
+	if x != nil {
+		return x.AccountId
+	}
+	return ""
+}
+
+func (x *WhatsApp) GetPhoneNumberId() string {
+	if x != nil {
+		return x.PhoneNumberId
+	}
+	return ""
+}
+
+func (x *WhatsApp) GetAccessToken() string {
+	if x != nil {
+		return x.AccessToken
+	}
+	return ""
+}
+
+func (x *WhatsApp) GetAppSecret() string {
+	if x != nil {
+		return x.AppSecret
+	}
+	return ""
+}
+
 // Capabilities are the limits of the replies in a messaging channel. An absent limit means that only those of parley apply.
 type Capabilities struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -433,7 +510,7 @@ type Capabilities struct {
 
 func (x *Capabilities) Reset() {
 	*x = Capabilities{}
-	mi := &file_engine_centre_integration_proto_msgTypes[5]
+	mi := &file_engine_centre_integration_proto_msgTypes[6]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -445,7 +522,7 @@ func (x *Capabilities) String() string {
 func (*Capabilities) ProtoMessage() {}
 
 func (x *Capabilities) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_centre_integration_proto_msgTypes[5]
+	mi := &file_engine_centre_integration_proto_msgTypes[6]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -458,7 +535,7 @@ func (x *Capabilities) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Capabilities.ProtoReflect.Descriptor instead.
 func (*Capabilities) Descriptor() ([]byte, []int) {
-	return file_engine_centre_integration_proto_rawDescGZIP(), []int{5}
+	return file_engine_centre_integration_proto_rawDescGZIP(), []int{6}
 }
 
 func (x *Capabilities) GetMaxLength() uint32 {
@@ -499,7 +576,7 @@ type Panel struct {
 
 func (x *Panel) Reset() {
 	*x = Panel{}
-	mi := &file_engine_centre_integration_proto_msgTypes[6]
+	mi := &file_engine_centre_integration_proto_msgTypes[7]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -511,7 +588,7 @@ func (x *Panel) String() string {
 func (*Panel) ProtoMessage() {}
 
 func (x *Panel) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_centre_integration_proto_msgTypes[6]
+	mi := &file_engine_centre_integration_proto_msgTypes[7]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -524,7 +601,7 @@ func (x *Panel) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Panel.ProtoReflect.Descriptor instead.
 func (*Panel) Descriptor() ([]byte, []int) {
-	return file_engine_centre_integration_proto_rawDescGZIP(), []int{6}
+	return file_engine_centre_integration_proto_rawDescGZIP(), []int{7}
 }
 
 func (x *Panel) GetInboxes() [][]byte {
@@ -565,11 +642,19 @@ const file_engine_centre_integration_proto_rawDesc = "" +
 	"stoppedWhy\"$\n" +
 	"\x03Bot\x12\x1d\n" +
 	"\n" +
-	"timeout_ms\x18\x01 \x01(\x03R\ttimeoutMs\"v\n" +
+	"timeout_ms\x18\x01 \x01(\x03R\ttimeoutMs\"\xac\x01\n" +
 	"\tConnector\x12\x14\n" +
 	"\x05inbox\x18\x01 \x01(\fR\x05inbox\x12\x12\n" +
 	"\x04kind\x18\x02 \x01(\tR\x04kind\x12?\n" +
-	"\fcapabilities\x18\x03 \x01(\v2\x1b.parley.centre.CapabilitiesR\fcapabilities\"\xd2\x01\n" +
+	"\fcapabilities\x18\x03 \x01(\v2\x1b.parley.centre.CapabilitiesR\fcapabilities\x124\n" +
+	"\bwhatsapp\x18\xd6\b \x01(\v2\x17.parley.centre.WhatsAppR\bwhatsapp\"\x93\x01\n" +
+	"\bWhatsApp\x12\x1d\n" +
+	"\n" +
+	"account_id\x18\x01 \x01(\tR\taccountId\x12&\n" +
+	"\x0fphone_number_id\x18\x02 \x01(\tR\rphoneNumberId\x12!\n" +
+	"\faccess_token\x18\x03 \x01(\tR\vaccessToken\x12\x1d\n" +
+	"\n" +
+	"app_secret\x18\x04 \x01(\tR\tappSecret\"\xd2\x01\n" +
 	"\fCapabilities\x12\"\n" +
 	"\n" +
 	"max_length\x18\x01 \x01(\rH\x00R\tmaxLength\x88\x01\x01\x12)\n" +
@@ -595,28 +680,30 @@ func file_engine_centre_integration_proto_rawDescGZIP() []byte {
 	return file_engine_centre_integration_proto_rawDescData
 }
 
-var file_engine_centre_integration_proto_msgTypes = make([]protoimpl.MessageInfo, 7)
+var file_engine_centre_integration_proto_msgTypes = make([]protoimpl.MessageInfo, 8)
 var file_engine_centre_integration_proto_goTypes = []any{
 	(*Integration)(nil),  // 0: parley.centre.Integration
 	(*Salts)(nil),        // 1: parley.centre.Salts
 	(*Webhook)(nil),      // 2: parley.centre.Webhook
 	(*Bot)(nil),          // 3: parley.centre.Bot
 	(*Connector)(nil),    // 4: parley.centre.Connector
-	(*Capabilities)(nil), // 5: parley.centre.Capabilities
-	(*Panel)(nil),        // 6: parley.centre.Panel
+	(*WhatsApp)(nil),     // 5: parley.centre.WhatsApp
+	(*Capabilities)(nil), // 6: parley.centre.Capabilities
+	(*Panel)(nil),        // 7: parley.centre.Panel
 }
 var file_engine_centre_integration_proto_depIdxs = []int32{
 	1, // 0: parley.centre.Integration.salts:type_name -> parley.centre.Salts
 	2, // 1: parley.centre.Integration.webhook:type_name -> parley.centre.Webhook
 	3, // 2: parley.centre.Integration.bot:type_name -> parley.centre.Bot
 	4, // 3: parley.centre.Integration.connector:type_name -> parley.centre.Connector
-	6, // 4: parley.centre.Integration.panel:type_name -> parley.centre.Panel
-	5, // 5: parley.centre.Connector.capabilities:type_name -> parley.centre.Capabilities
-	6, // [6:6] is the sub-list for method output_type
-	6, // [6:6] is the sub-list for method input_type
-	6, // [6:6] is the sub-list for extension type_name
-	6, // [6:6] is the sub-list for extension extendee
-	0, // [0:6] is the sub-list for field type_name
+	7, // 4: parley.centre.Integration.panel:type_name -> parley.centre.Panel
+	6, // 5: parley.centre.Connector.capabilities:type_name -> parley.centre.Capabilities
+	5, // 6: parley.centre.Connector.whatsapp:type_name -> parley.centre.WhatsApp
+	7, // [7:7] is the sub-list for method output_type
+	7, // [7:7] is the sub-list for method input_type
+	7, // [7:7] is the sub-list for extension type_name
+	7, // [7:7] is the sub-list for extension extendee
+	0, // [0:7] is the sub-list for field type_name
 }
 
 func init() { file_engine_centre_integration_proto_init() }
@@ -630,14 +717,14 @@ func file_engine_centre_integration_proto_init() {
 		(*Integration_Connector)(nil),
 		(*Integration_Panel)(nil),
 	}
-	file_engine_centre_integration_proto_msgTypes[5].OneofWrappers = []any{}
+	file_engine_centre_integration_proto_msgTypes[6].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_engine_centre_integration_proto_rawDesc), len(file_engine_centre_integration_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   7,
+			NumMessages:   8,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

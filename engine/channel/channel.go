@@ -33,9 +33,11 @@ var (
 	Web   = &Channel{ID: conv.Channel_WEB, Live: true, Form: true, SignIn: true}
 	Email = &Channel{ID: conv.Channel_EMAIL, Via: "email", Parallel: true, ProvesAddress: true}
 	API   = &Channel{ID: conv.Channel_API, Via: "api", Live: true, Messaging: true}
+
+	WhatsApp = &Channel{ID: conv.Channel_WHATSAPP, Via: "whatsapp", Live: true, Messaging: true}
 )
 
-var all = []*Channel{Web, Email, API}
+var all = []*Channel{Web, Email, API, WhatsApp}
 
 // Of returns the channel of a message by its field Via.
 func Of(via string) *Channel {

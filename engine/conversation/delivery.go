@@ -84,10 +84,10 @@ func findDelivery(all []*conv.Delivery, seq uint64) (int, bool) {
 
 // advanceDelivery records what has become of a reply, unless more is known already. Of an earlier attempt only the arrival counts.
 func (d *draft) advanceDelivery(known, news *conv.Delivery) {
-	if news.State <= known.State || news.Attempt != known.Attempt && news.State < conv.DeliveryState_DELIVERY_DELIVERED {
+	if known.Incomplete || news.State <= known.State && !news.Incomplete || news.Attempt != known.Attempt && news.State < conv.DeliveryState_DELIVERY_DELIVERED {
 		return
 	}
-	to := &conv.Delivery{Seq: known.Seq, Attempt: known.Attempt, State: news.State}
+	to := &conv.Delivery{Seq: known.Seq, Attempt: known.Attempt, State: news.State, Template: known.Template, Claim: known.Claim, Incomplete: news.Incomplete}
 	if to.State == conv.DeliveryState_DELIVERY_FAILED {
 		to.Code, to.Detail = cmp.Or(news.Code, DeliveryRefused), clip(strings.ToValidUTF8(news.Detail, ""), maxDeliveryDetail)
 	}
@@ -119,7 +119,24 @@ func (d *draft) reportDelivery(c *conv.DeliveryReport) error {
 		return entity.ErrUnknownEntity
 	}
 	if known := d.delivery(c.Delivery.GetSeq()); known != nil {
+		if c.Delivery.Claim != 0 {
+			return d.claimDelivery(known, c.Delivery)
+		}
 		d.advanceDelivery(known, c.Delivery)
+	}
+	return nil
+}
+
+// claimDelivery lets one sender hand a reply to a channel that cannot recognise a repetition. A sender that executes the effect again after
+// a crash or a change of the leader is refused.
+//
+// Errors: entity.ErrForbidden.
+func (d *draft) claimDelivery(known, c *conv.Delivery) error {
+	switch {
+	case c.Attempt != known.Attempt || known.Claim != 0 && known.Claim != c.Claim || known.State > conv.DeliveryState_DELIVERY_LATE:
+		return entity.ErrForbidden
+	case known.Claim == 0:
+		d.emitDelivery(&conv.Delivery{Seq: known.Seq, Attempt: known.Attempt, State: known.State, At: known.At, Template: known.Template, Claim: c.Claim})
 	}
 	return nil
 }
@@ -137,10 +154,10 @@ func (d *draft) resend(who *centre.Agent, c *conv.Resend) error {
 	case d.reason == conv.CloseReason_BANNED:
 		return ErrEnded
 	}
-	if _, refusal := d.channelLimits(); refusal != nil {
+	if _, refusal := d.channelLimits(known.Template); refusal != nil {
 		return refusal
 	}
-	again := &conv.Delivery{Seq: c.Seq, Attempt: known.Attempt + 1, At: d.now()}
+	again := &conv.Delivery{Seq: c.Seq, Attempt: known.Attempt + 1, At: d.now(), Template: known.Template}
 	d.emit(&conv.Event{Body: &conv.Event_Delivery{Delivery: again}})
 	d.send(id.Channel, idOf(d.messaging.Customer.Channel), again)
 	return nil
@@ -172,7 +189,7 @@ func (d *draft) deliveriesLate() {
 
 // applyDelivery stores the state of a reply. Beyond maxDeliveries it forgets the oldest one that was sent, or else the oldest one.
 func (c *core) applyDelivery(b *conv.Delivery) {
-	all, kept := slices.Clone(c.messaging.GetDeliveries()), &conv.Delivery{Seq: b.Seq, Attempt: b.Attempt, State: b.State, At: b.At}
+	all, kept := slices.Clone(c.messaging.GetDeliveries()), &conv.Delivery{Seq: b.Seq, Attempt: b.Attempt, State: b.State, At: b.At, Template: b.Template, Claim: b.Claim, Incomplete: b.Incomplete}
 	if i, ok := findDelivery(all, b.Seq); ok {
 		all[i] = kept
 	} else {

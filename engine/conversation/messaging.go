@@ -50,7 +50,7 @@ func (d *draft) addOrigin(e *conv.Posted, p *conv.Post) {
 // applyMessaging applies a public message of a conversation in a messaging channel.
 func (c *core) applyMessaging(b *conv.Posted, e *event.Event, at int64) {
 	if !c.byCustomer(e.By) {
-		c.applyDelivery(&conv.Delivery{Seq: e.Seq, At: at})
+		c.applyDelivery(&conv.Delivery{Seq: e.Seq, At: at, Template: b.Template != ""})
 		return
 	}
 	if b.SentAt != 0 {
@@ -71,16 +71,16 @@ func WindowEnd(m *conv.Messaging, limits *centre.Capabilities) int64 {
 	return m.GetCustomerWroteAt() + limits.WindowMs
 }
 
-// channelLimits returns the capabilities of the conversation's messaging channel, if it takes replies now.
+// channelLimits returns the capabilities of the conversation's messaging channel, if it takes replies now. It takes a template at any time.
 //
 // Errors: ErrChannelGone, ErrWindowClosed.
-func (d *draft) channelLimits() (*centre.Capabilities, *entity.Refusal) {
+func (d *draft) channelLimits(template bool) (*centre.Capabilities, *entity.Refusal) {
 	channel := d.env.Config.Channel(d.messaging.Customer.GetChannel())
 	limits := channel.GetConnector().GetCapabilities()
 	switch end := WindowEnd(d.messaging, limits); {
 	case !channel.Active():
 		return nil, ErrChannelGone
-	case end != 0 && d.now() >= end:
+	case end != 0 && d.now() >= end && !template:
 		return nil, ErrWindowClosed
 	}
 	return limits, nil
@@ -106,7 +106,7 @@ func (d *draft) checkReply(p *conv.Posted) *entity.Refusal {
 	if d.messaging == nil || p.Note {
 		return nil
 	}
-	limits, refusal := d.channelLimits()
+	limits, refusal := d.channelLimits(p.Template != "")
 	if limits == nil {
 		return refusal
 	}

@@ -104,7 +104,7 @@ func (d *draft) agentPost(who *centre.Agent, p *conv.Post) error {
 		return err
 	}
 	e := posted(p)
-	e.GetPosted().People, e.GetPosted().Choices = copies, p.Choices
+	e.GetPosted().People, e.GetPosted().Choices, e.GetPosted().Template = copies, p.Choices, p.Template
 	if d.env.ClusterVersion >= 3 {
 		e.GetPosted().Answer = idOf(p.Answer).Bytes()
 		e.GetPosted().Mailed = !p.Note && d.expectsMail()

@@ -28,6 +28,10 @@ func (m *Machine) validConnector(i *centre.Integration) error {
 		return entity.Invalid("kind")
 	case c.Kind == channel.API.Via && i.Url == "":
 		return entity.Invalid("url")
+	case (c.Kind == channel.WhatsApp.Via) != (c.Whatsapp != nil):
+		return entity.Invalid("whatsapp")
+	case c.Whatsapp != nil && config.WhatsAppChannel(c.Whatsapp.PhoneNumberId) != nil && config.WhatsAppChannel(c.Whatsapp.PhoneNumberId) != present:
+		return entity.Invalid("phone_number_id")
 	case limits == nil:
 	case limits.MaxLength != nil && *limits.MaxLength == 0:
 		return entity.Invalid("max_length")

@@ -59,7 +59,7 @@ var Fields = [...]FieldInfo{
 	Text:      {Name: "text", Ops: textOps, Transient: true},
 	Subject:   {Name: "subject", Ops: textOps},
 	Inbox:     {Name: "inbox", Ops: equalityOps, Refers: id.Inbox},
-	Channel:   {Name: "channel", Ops: equalityOps, Values: []string{"web", "email", "api"}},
+	Channel:   {Name: "channel", Ops: equalityOps, Values: []string{"web", "email", "api", "whatsapp"}},
 	Queue:     {Name: "queue", Ops: equalityOps, Refers: id.Queue},
 	Topic:     {Name: "topic", Ops: textOps},
 	Status:    {Name: "status", Ops: equalityOps, Values: []string{"bot", "new", "open", "pending", "on_hold", "snoozed", "resolved", "closed"}, Transient: true},

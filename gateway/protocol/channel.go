@@ -11,20 +11,24 @@ type Capabilities struct {
 // PutChannel is the body of put_channel. It replaces the channel that the inbox has, which keeps its secret and token.
 type PutChannel struct {
 	Inbox        string        `json:"inbox"`
-	Kind         string        `json:"kind" enum:"api" doc:"it cannot be changed"`
+	Kind         string        `json:"kind" enum:"api,whatsapp" doc:"it cannot be changed"`
 	Name         string        `json:"name,omitempty" doc:"what agents see, such as Telegram; the default is the name of the inbox"`
 	URL          string        `json:"url,omitempty" doc:"of the kind api: where the connector takes replies"`
 	Capabilities *Capabilities `json:"capabilities,omitempty" doc:"of the kind api"`
+
+	WhatsApp *PutWhatsApp `json:"whatsapp,omitempty" doc:"of the kind whatsapp"`
 }
 
 // Channel is the messaging channel of an inbox.
 type Channel struct {
 	ID           string       `json:"id"`
 	Inbox        string       `json:"inbox"`
-	Kind         string       `json:"kind" enum:"api"`
+	Kind         string       `json:"kind" enum:"api,whatsapp"`
 	Name         string       `json:"name"`
 	URL          string       `json:"url,omitempty"`
 	Capabilities Capabilities `json:"capabilities"`
+
+	WhatsApp *WhatsApp `json:"whatsapp,omitempty" doc:"of the kind whatsapp"`
 }
 
 // ChannelsOK is the answer to channels.
@@ -97,13 +101,14 @@ type Messaging struct {
 	Alias        string       `json:"alias,omitempty"`
 	Capabilities Capabilities `json:"capabilities"`
 	WindowUntil  int64        `json:"window_until,omitempty" doc:"end of the reply window; left out: the channel has none"`
+	Templates    bool         `json:"templates,omitempty" doc:"the channel has templates, which send_template sends at any time"`
 	Undelivered  int          `json:"undelivered,omitempty" doc:"replies that have failed, or whose fate is unknown"`
 }
 
 // DeliveryBody reports what has become of a reply in a messaging channel.
 type DeliveryBody struct {
 	MessageSeq uint64 `json:"message_seq" doc:"seq of the reply"`
-	Status     string `json:"status" enum:"pending,unknown,sent,failed,delivered,read" doc:"pending: an agent has sent it again"`
+	Status     string `json:"status" enum:"pending,unknown,sent,failed,delivered,read" doc:"pending: it is being sent, or an agent has sent it again"`
 	Retrying   bool   `json:"retrying,omitempty" doc:"of unknown: the channel is still being asked"`
 	Code       string `json:"code,omitempty" doc:"of failed: refused, unreachable, deleted, or the error that send would have returned"`
 	Reason     string `json:"reason,omitempty" doc:"of failed: what the channel said"`

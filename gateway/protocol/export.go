@@ -102,7 +102,7 @@ type DataMessage struct {
 	Name    string `json:"name,omitempty" doc:"of the agent, or the address of somebody in copy who has written in place of the customer"`
 	Text    string `json:"text"`
 	Quoted  string `json:"quoted,omitempty" doc:"what an e-mail repeats: its signature and earlier messages"`
-	Via     string `json:"via,omitempty" enum:"email,api"`
+	Via     string `json:"via,omitempty" enum:"email,api,whatsapp"`
 	Note    bool   `json:"note,omitempty"`
 	Deleted bool   `json:"deleted,omitempty"`
 	Files   []File `json:"files,omitempty"`

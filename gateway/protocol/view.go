@@ -9,7 +9,7 @@ type Line struct {
 	Note    bool   `json:"note,omitempty"`
 	Deleted bool   `json:"deleted,omitempty" doc:"the message was deleted, and its text is empty"`
 	By      *Named `json:"by,omitempty" doc:"to agents: the agent or the bot that wrote it"`
-	Via     string `json:"via,omitempty" enum:"email,api" doc:"to agents: how the customer has written, if not in the chat"`
+	Via     string `json:"via,omitempty" enum:"email,api,whatsapp" doc:"to agents: how the customer has written, if not in the chat"`
 	Program *Named `json:"program,omitempty" doc:"the API key, if a program wrote it; from is then system"`
 }
 
@@ -84,7 +84,7 @@ type Row struct {
 	MySeen          uint64 `json:"my_seen"`
 	Peek            bool   `json:"peek" doc:"whether the inbox allows agents to see text while it is typed"`
 
-	Channel string   `json:"channel,omitempty" enum:"web,email,api" doc:"where it began; left out if that was before cluster version 4"`
+	Channel string   `json:"channel,omitempty" enum:"web,email,api,whatsapp" doc:"where it began; left out if that was before cluster version 4"`
 	Kind    string   `json:"kind" required:"false" enum:"live,ticket" doc:"a ticket is answered later, by e-mail"`
 	Subject string   `json:"subject,omitempty" doc:"of a ticket"`
 	Copies  []string `json:"copies,omitempty" doc:"the other people of the last e-mail: cc of a reply to all"`

@@ -39,6 +39,7 @@ func messaging(v *conv.View, c *centre.Config) *protocol.Messaging {
 	m := &protocol.Messaging{
 		Channel: protocol.Named{ID: id.Format(id.Channel, self), Name: channel.GetName()}, Deleted: !channel.Active(),
 		ExternalID: customer.GetId(), Alias: customer.GetAlias(), Capabilities: capabilities(limits), WindowUntil: conversation.WindowEnd(v.Messaging, limits),
+		Templates: channel.GetConnector().GetWhatsapp() != nil,
 	}
 	for _, d := range v.Messaging.Deliveries {
 		if conversation.Undelivered(d) && !slices.Contains(v.Deleted, d.Seq) {

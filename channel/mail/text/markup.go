@@ -37,7 +37,10 @@ var (
 )
 
 // out writes formatted text: as HTML or as plain text.
-type out struct{ html bool }
+type out struct {
+	html  bool
+	marks map[string]string // in plain text: what stands before and after the content of each element
+}
 
 func (o out) text(s string) string {
 	if o.html {
@@ -50,7 +53,7 @@ func (o out) element(tag, content string) string {
 	if o.html {
 		return "<" + tag + ">" + content + "</" + tag + ">"
 	}
-	return content
+	return o.marks[tag] + content + o.marks[tag]
 }
 
 func (o out) link(href, content string) string {
@@ -69,6 +72,11 @@ func HTML(s string) string { return out{html: true}.blocks(s) }
 // Plain returns a message without marks. Links show their address.
 func Plain(s string) string { return out{}.blocks(s) }
 
+// WhatsApp returns a message with the marks that WhatsApp reads. Links show their address.
+func WhatsApp(s string) string {
+	return out{marks: map[string]string{"strong": "*", "em": "_", "del": "~", "code": "`", "pre": "```"}}.blocks(s)
+}
+
 type block struct {
 	tag   string
 	lines []string
@@ -83,6 +91,8 @@ func (o out) blocks(s string) string {
 			switch {
 			case b.tag == "pre":
 				lines[i] = o.text(l)
+			case b.tag == "blockquote" && o.marks != nil:
+				lines[i] = "> " + o.inline(l)
 			case b.tag == "ul" && !o.html:
 				lines[i] = "- " + o.inline(l)
 			case b.tag == "ol" && !o.html:
@@ -95,7 +105,7 @@ func (o out) blocks(s string) string {
 		}
 		switch {
 		case !o.html:
-			all = append(all, strings.Join(lines, "\n"))
+			all = append(all, o.element(b.tag, strings.Join(lines, "\n")))
 		case b.tag == "":
 			all = append(all, strings.Join(lines, "<br>\n"))
 		case b.tag == "ol":

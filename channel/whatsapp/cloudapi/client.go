@@ -3,7 +3,9 @@ package cloudapi
 
 import (
 	"bytes"
+	"cmp"
 	"context"
+	"encoding/hex"
 	"encoding/json"
 	"io"
 	"net/http"
@@ -74,17 +76,29 @@ func (c *Client) get(ctx context.Context, path string, out any) error {
 
 // PhoneNumber describes a business phone number.
 type PhoneNumber struct {
-	ID     string `json:"id"`
-	Number string `json:"display_phone_number"`
-	Name   string `json:"verified_name"`
+	Number      string
+	Name        string
+	CallbackURL string // to which Meta sends its webhooks; empty: the token's app has none
 }
 
 // PhoneNumber returns the client's phone number.
-func (c *Client) PhoneNumber(ctx context.Context) (n PhoneNumber, err error) {
-	if err = c.get(ctx, c.PhoneNumberID, &n); err == nil && n.Number == "" {
-		err = failed("The phone number ID belongs to something that is not a phone number.")
+func (c *Client) PhoneNumber(ctx context.Context) (PhoneNumber, error) {
+	var n struct {
+		Number   string `json:"display_phone_number"`
+		Name     string `json:"verified_name"`
+		Webhooks struct {
+			Number  string `json:"phone_number"`
+			Account string `json:"whatsapp_business_account"`
+			App     string `json:"application"`
+		} `json:"webhook_configuration"`
 	}
-	return n, err
+	err := c.get(ctx, c.PhoneNumberID+"?fields=display_phone_number,verified_name,webhook_configuration", &n)
+	return PhoneNumber{Number: n.Number, Name: n.Name, CallbackURL: cmp.Or(n.Webhooks.Number, n.Webhooks.Account, n.Webhooks.App)}, err
+}
+
+// CheckAppSecret returns an error if Meta does not accept the secret as that of the access token's app.
+func (c *Client) CheckAppSecret(ctx context.Context, appSecret string) error {
+	return c.get(ctx, c.PhoneNumberID+"?appsecret_proof="+hex.EncodeToString(sign([]byte(c.AccessToken), appSecret)), &struct{}{})
 }
 
 // Subscribed reports whether any app gets the webhooks of the account.

@@ -30,9 +30,9 @@ func sendAll(t *testing.T, to string, contents ...Content) []meta.Sent {
 	t.Helper()
 	server := meta.New(t)
 	c := clientOf(t, server)
-	for i, content := range contents {
-		if id, err := c.Send(t.Context(), to, content, "ref"); err != nil || id != server.Sent()[i].ID {
-			t.Fatal(id, err)
+	for _, content := range contents {
+		if err := c.Send(t.Context(), to, content, "ref"); err != nil {
+			t.Fatal(err)
 		}
 	}
 	return server.Sent()
@@ -119,7 +119,7 @@ func TestOutcomes(t *testing.T) {
 			server.Script(tt.answer)
 			ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 			defer cancel()
-			_, err := clientOf(t, server).Send(ctx, "491", Text("Hello")[0], "ref")
+			err := clientOf(t, server).Send(ctx, "491", Text("Hello")[0], "ref")
 			if err == nil || OutcomeOf(err) != tt.want || !strings.Contains(err.Error(), tt.reason) || len(server.Sent()) > 0 {
 				t.Errorf("%s: outcome %d: %v", tt.name, OutcomeOf(err), err)
 			}
@@ -132,7 +132,7 @@ func TestAMessageThatDidNotLeaveIsRepeated(t *testing.T) {
 	c.HTTP = outgoing.New(outgoing.Options{Transport: &http.Transport{DialContext: func(context.Context, string, string) (net.Conn, error) {
 		return nil, errors.New("connection refused")
 	}}})
-	if _, err := c.Send(t.Context(), "491", Text("Hello")[0], "ref"); err == nil || OutcomeOf(err) != Retry {
+	if err := c.Send(t.Context(), "491", Text("Hello")[0], "ref"); err == nil || OutcomeOf(err) != Retry {
 		t.Error(err)
 	}
 }
@@ -156,10 +156,8 @@ func TestUpload(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if tt.file.TakesCaption("Look") {
-			content.Caption("Look")
-		}
-		if _, err := c.Send(t.Context(), "491", content, "ref"); err != nil {
+		content.Caption("Look")
+		if err := c.Send(t.Context(), "491", content, "ref"); err != nil {
 			t.Fatal(err)
 		}
 		if got := server.Sent()[i]; got.Type != tt.want || got.File.Name != tt.file.Name || got.File.Data != string(tt.file.Data) || strings.Contains(got.Content, "Look") != tt.caption {
@@ -207,16 +205,13 @@ func TestWhoGetsTheToken(t *testing.T) {
 
 func TestTemplates(t *testing.T) {
 	c := clientOf(t, meta.New(t))
-	all, err := c.Templates(t.Context(), "")
+	all, err := c.Templates(t.Context())
 	var listed []string
 	for _, one := range all {
 		listed = append(listed, fmt.Sprint(one.Name, " ", one.Language, one.Parameters))
 	}
 	if want := []string{"follow_up en_US[1 2]", "follow_up de[2 1]", "follow_up_plain en_US[]", "parcel en_US[header.image day button.1]"}; err != nil || !reflect.DeepEqual(listed, want) {
 		t.Fatal(listed, err)
-	}
-	if named, err := c.Templates(t.Context(), "follow_up"); err != nil || len(named) != 2 {
-		t.Errorf("by name: %v, %v", named, err)
 	}
 	tests := []struct {
 		template      Template
@@ -233,8 +228,9 @@ func TestTemplates(t *testing.T) {
 				`{"index":"1","parameters":[{"text":"A-7","type":"text"}],"sub_type":"url","type":"button"}],"language":{"code":"en_US","policy":"deterministic"},"name":"parcel"}`},
 	}
 	for _, tt := range tests {
-		content, text, err := tt.template.Fill(tt.values)
-		if err != nil || text != tt.text {
+		encoded, text, err := tt.template.Fill(tt.values)
+		content, bad := Filled(encoded)
+		if err != nil || bad != nil || text != tt.text {
 			t.Fatalf("%q, %v", text, err)
 		}
 		if got := sendAll(t, "491", content)[0].Content; got != tt.content {

@@ -20,10 +20,9 @@ const (
 	Unknown                // the message may have been sent. The API has no idempotency key, so a repetition could double it
 )
 
-// Error is the error of a request, or the reason of a failed delivery.
+// Error is the error of a request.
 type Error struct {
 	Outcome Outcome
-	Code    int    // Meta's error code; 0: there is none
 	Reason  string // whole sentences for agents and administrators
 }
 
@@ -36,9 +35,6 @@ func OutcomeOf(err error) Outcome {
 	}
 	return Retry
 }
-
-// CodeWindowClosed is the error code of a message outside the 24-hour window.
-const CodeWindowClosed = 131047
 
 var (
 	errNotGraph       = &Error{Outcome: Unknown, Reason: "The answer is not one of the Graph API."}
@@ -53,7 +49,7 @@ func repeatable(e *Error) error {
 	case e == nil:
 		return nil
 	case e.Outcome == Unknown:
-		return &Error{Outcome: Retry, Code: e.Code, Reason: e.Reason}
+		return &Error{Outcome: Retry, Reason: e.Reason}
 	}
 	return e
 }
@@ -110,7 +106,7 @@ func (g graphError) explain() *Error {
 	if !ok {
 		k.reason = fmt.Sprintf("WhatsApp reports: %.300s", strings.TrimRight(cmp.Or(g.Data.Details, g.Message, g.Title, "no reason"), "."))
 	}
-	return &Error{Outcome: k.outcome, Code: g.Code, Reason: fmt.Sprintf("%s (error %d).", k.reason, g.Code)}
+	return &Error{Outcome: k.outcome, Reason: fmt.Sprintf("%s (error %d).", k.reason, g.Code)}
 }
 
 var known = map[int]struct {
@@ -135,8 +131,7 @@ var known = map[int]struct {
 	133010: {Failed, "The business phone number is not registered for the Cloud API"},
 	131048: {Failed, "Meta limits the phone number because too many of its messages were reported as spam"},
 
-	CodeWindowClosed: {Failed, "More than 24 hours have passed since the customer's last message, so only a template can be sent"},
-
+	131047: {Failed, "More than 24 hours have passed since the customer's last message, so only a template can be sent"},
 	131026: {Failed, "The customer cannot receive this message: the number may not use WhatsApp, or the app may be too old"},
 	131030: {Failed, "A test number can only write to the recipients that are listed in the Meta app"},
 	130497: {Failed, "The business account may not write to customers in this country"},

@@ -16,7 +16,7 @@ import (
 const (
 	maxImage    = 5 << 20
 	maxAudio    = 16 << 20 // and video
-	MaxDocument = 100 << 20
+	maxDocument = 100 << 20
 )
 
 // File is a file to send.
@@ -61,8 +61,8 @@ var documentTypes = map[string]string{
 
 // Upload stores a file at Meta, and returns the content of a message that shows it.
 func (c *Client) Upload(ctx context.Context, f File) (Content, error) {
-	if len(f.Data) > MaxDocument {
-		return Content{}, failed("The file is larger than WhatsApp's limit of %d MB.", MaxDocument>>20)
+	if len(f.Data) > maxDocument {
+		return Content{}, failed("The file is larger than WhatsApp's limit of %d MB.", maxDocument>>20)
 	}
 	kind, mediaType := f.kind()
 	body := bytes.NewBuffer(make([]byte, 0, len(f.Data)+1024))

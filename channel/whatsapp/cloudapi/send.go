@@ -12,9 +12,7 @@ import (
 
 // Limits of messages. Lengths are in characters.
 const (
-	MaxText    = 4096
-	MaxChoices = 10 // rows of a list
-
+	maxText        = 4096
 	maxBody        = 1024 // of a caption, and of the text above buttons
 	maxButtons     = 3
 	maxButtonTitle = 20
@@ -34,7 +32,7 @@ type Content struct {
 func Text(text string) []Content {
 	var all []Content
 	for text = strings.TrimSpace(text); text != ""; {
-		part := cut(text, MaxText)
+		part := cut(text, maxText)
 		if at := strings.LastIndexAny(part, " \n"); len(part) < len(text) && at > len(part)/2 {
 			part = part[:at]
 		}
@@ -44,13 +42,13 @@ func Text(text string) []Content {
 	return all
 }
 
-// Caption puts a text below a file that Upload has returned.
-func (c Content) Caption(text string) { c.fields["caption"] = text }
-
-// TakesCaption reports whether the text can be sent in one message with the file.
-func (f File) TakesCaption(text string) bool {
-	kind, _ := f.kind()
-	return kind != "audio" && text != "" && length(text) <= maxBody
+// Caption puts a text below a file that Upload has returned, and reports whether WhatsApp allows that.
+func (c Content) Caption(text string) bool {
+	ok := c.kind != "audio" && strings.TrimSpace(text) != "" && length(text) <= maxBody
+	if ok {
+		c.fields["caption"] = text
+	}
+	return ok
 }
 
 // Choice is an answer that the customer can tap.
@@ -59,7 +57,7 @@ type Choice struct {
 	Label string
 }
 
-// Choices returns the messages for a text with up to MaxChoices choices. Up to three short ones are buttons. Others are the rows of a list,
+// Choices returns the messages for a text with up to ten choices. Up to three short ones are buttons. Others are the rows of a list,
 // which opens by a button with the label menu.
 func Choices(text string, choices []Choice, menu string) []Content {
 	var before []Content
@@ -77,7 +75,7 @@ func Choices(text string, choices []Choice, menu string) []Content {
 func buttons(choices []Choice) object {
 	var all []object
 	for i, c := range choices {
-		if i == maxButtons || length(c.Label) > maxButtonTitle || slices.ContainsFunc(choices[:i], func(d Choice) bool { return d.Label == c.Label }) {
+		if i == maxButtons || length(c.Label) > maxButtonTitle || strings.TrimSpace(c.ID) != c.ID || slices.ContainsFunc(choices[:i], func(d Choice) bool { return d.Label == c.Label }) {
 			return nil
 		}
 		all = append(all, object{"type": "reply", "reply": object{"id": c.ID, "title": c.Label}})
@@ -109,32 +107,22 @@ func shorten(s string, n int) string {
 	return cut(s, n-1) + "…"
 }
 
-// Send sends one message to a phone number or a user id, and returns Meta's id for it. Each status of the message has the reference, which
+// Send sends one message to a phone number or a user id. Each status of the message has the reference, which
 // may have 512 characters. Only this method has errors with the outcome Unknown.
-func (c *Client) Send(ctx context.Context, to string, content Content, reference string) (string, error) {
-	m := object{"recipient_type": "individual", "type": content.kind, content.kind: content.fields, "biz_opaque_callback_data": reference}
+func (c *Client) Send(ctx context.Context, to string, content Content, reference string) error {
+	m := object{"messaging_product": "whatsapp", "recipient_type": "individual", "type": content.kind, content.kind: content.fields, "biz_opaque_callback_data": reference}
 	if strings.Contains(to, ".") { // a user id, such as DE.1349120865
 		m["recipient"] = to
 	} else {
 		m["to"] = to
 	}
 	var accepted struct{ Messages []struct{ ID string } }
-	if err := c.postMessage(ctx, m, &accepted); err != nil {
-		return "", err
+	body, _ := json.Marshal(m) // it has only strings, flags, maps and slices
+	if err := c.call(ctx, http.MethodPost, c.PhoneNumberID+"/messages", "application/json", body, &accepted); err != nil {
+		return err
 	}
 	if len(accepted.Messages) == 0 {
-		return "", errNotGraph
+		return errNotGraph
 	}
-	return accepted.Messages[0].ID, nil
-}
-
-// MarkRead shows the customer that a message and all before it have been read.
-func (c *Client) MarkRead(ctx context.Context, messageID string) error {
-	return repeatable(c.postMessage(ctx, object{"status": "read", "message_id": messageID}, &struct{}{}))
-}
-
-func (c *Client) postMessage(ctx context.Context, m object, out any) *Error {
-	m["messaging_product"] = "whatsapp"
-	body, _ := json.Marshal(m) // it has only strings, flags, maps and slices
-	return c.call(ctx, http.MethodPost, c.PhoneNumberID+"/messages", "application/json", body, out)
+	return nil
 }

@@ -2,6 +2,7 @@ package cloudapi
 
 import (
 	"context"
+	"encoding/json"
 	"fmt"
 	"net/url"
 	"regexp"
@@ -49,12 +50,9 @@ const (
 	maxTemplatePages = 30
 )
 
-// Templates returns the approved templates that can be filled with texts and links. With a name, it returns the languages of that template.
-func (c *Client) Templates(ctx context.Context, name string) ([]Template, error) {
+// Templates returns the approved templates that can be filled with texts and links.
+func (c *Client) Templates(ctx context.Context) ([]Template, error) {
 	query := url.Values{"status": {"APPROVED"}, "fields": {"name,language,category,status,components"}, "limit": {strconv.Itoa(templatesPerPage)}}
-	if name != "" {
-		query.Set("name", name) // also finds longer names
-	}
 	var all []Template
 	for range maxTemplatePages {
 		var page struct {
@@ -68,7 +66,7 @@ func (c *Client) Templates(ctx context.Context, name string) ([]Template, error)
 			return nil, err
 		}
 		for _, d := range page.Data {
-			if t, ok := d.template(); ok && (name == "" || name == t.Name) {
+			if t, ok := d.template(); ok {
 				all = append(all, t)
 			}
 		}
@@ -140,11 +138,18 @@ func position(name string) int {
 	return n
 }
 
-// Fill returns the message for the values of the parameters, and the text that the customer will read.
-func (t Template) Fill(values map[string]string) (Content, string, error) {
+// Filled returns the message that Template.Fill has encoded.
+func Filled(encoded string) (Content, error) {
+	c := Content{kind: "template"}
+	err := json.Unmarshal([]byte(encoded), &c.fields)
+	return c, err
+}
+
+// Fill returns the message for the values of the parameters in a form that can be stored, and the text that the customer will read.
+func (t Template) Fill(values map[string]string) (encoded, text string, _ error) {
 	for name := range values {
 		if !slices.Contains(t.Parameters, name) {
-			return Content{}, "", failed("The template has no parameter %.40q.", name)
+			return "", "", failed("The template has no parameter %.40q.", name)
 		}
 	}
 	fields := object{"name": t.Name, "language": object{"policy": "deterministic", "code": t.Language}}
@@ -154,7 +159,7 @@ func (t Template) Fill(values map[string]string) (Content, string, error) {
 		for _, name := range c.names {
 			p, err := c.parameter(name, values[c.prefix+name])
 			if err != nil {
-				return Content{}, "", err
+				return "", "", err
 			}
 			parameters = append(parameters, p)
 		}
@@ -165,8 +170,9 @@ func (t Template) Fill(values map[string]string) (Content, string, error) {
 		components = append(components, filled)
 		fields["components"] = components
 	}
-	text := placeholder.ReplaceAllStringFunc(t.Text, func(p string) string { return values[strings.Trim(p, "{}")] })
-	return Content{"template", fields}, text, nil
+	text = placeholder.ReplaceAllStringFunc(t.Text, func(p string) string { return values[strings.Trim(p, "{}")] })
+	raw, _ := json.Marshal(fields) // it has only strings, maps and slices
+	return string(raw), text, nil
 }
 
 func (c component) parameter(name, value string) (object, error) {

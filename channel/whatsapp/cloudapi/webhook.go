@@ -29,9 +29,13 @@ func Challenge(query url.Values, verifyToken string) (string, bool) {
 func Signed(body []byte, signature, appSecret string) bool {
 	digits, ok := strings.CutPrefix(signature, "sha256=")
 	given, err := hex.DecodeString(digits)
+	return ok && err == nil && appSecret != "" && hmac.Equal(given, sign(body, appSecret))
+}
+
+func sign(data []byte, appSecret string) []byte {
 	mac := hmac.New(sha256.New, []byte(appSecret))
-	mac.Write(body)
-	return ok && err == nil && appSecret != "" && hmac.Equal(given, mac.Sum(nil))
+	mac.Write(data)
+	return mac.Sum(nil)
 }
 
 // Notification is what a webhook tells about one business phone number.
@@ -46,7 +50,7 @@ type Notification struct {
 type Status struct {
 	Reference string // given to Client.Send; empty or foreign for the messages of other programs
 	State     string // sent, delivered, read or failed
-	Error     *Error // of failed
+	Reason    string // of failed, in whole sentences
 }
 
 // timestamp is a time in Unix seconds, with or without quotes.
@@ -134,9 +138,9 @@ func (n *Notification) add(v value) {
 		case "played":
 			status.State = "read"
 		case "failed":
-			status.Error = failed("WhatsApp did not deliver the message, and gave no reason.")
+			status.Reason = "WhatsApp did not deliver the message, and gave no reason."
 			if len(s.Errors) > 0 {
-				status.Error = s.Errors[0].explain()
+				status.Reason = s.Errors[0].explain().Reason
 			}
 		default:
 			continue

@@ -124,7 +124,7 @@ func TestEveryElementIsRead(t *testing.T) {
 	if want := []cloudapi.Customer{{Phone: "5213", Name: "Cy"}, {UserID: "DE.2", Name: "bo"}, {Phone: "491", UserID: "DE.1", Name: "Ana"}}; !reflect.DeepEqual(from, want) {
 		t.Errorf("senders: %+v", from)
 	}
-	if s := all[0].Statuses; len(s) != 3 || s[0] != (cloudapi.Status{Reference: "m1", State: "read"}) || !strings.Contains(s[1].Error.Reason, "only a template") || s[2].Error == nil {
+	if s := all[0].Statuses; len(s) != 3 || s[0] != (cloudapi.Status{Reference: "m1", State: "read"}) || !strings.Contains(s[1].Reason, "only a template") || s[2].Reason == "" {
 		t.Errorf("statuses: %+v", s)
 	}
 	if len(all[0].Problems) != 1 || !reflect.DeepEqual(all[1].Problems, []string{"WhatsApp reports: Something went wrong (error 131000)."}) {

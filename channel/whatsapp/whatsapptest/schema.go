@@ -99,11 +99,10 @@ func byType(types map[string]fields) schema {
 }
 
 var (
-	digits      = pattern(`\d+`)
-	link        = object(fields{"link": pattern(`https?://\S+`)})
-	body        = object(fields{"text": text(1024)})
-	readReceipt = object(fields{"messaging_product": pattern("whatsapp"), "status": pattern("read"), "message_id": pattern(`wamid\..+`)})
-	parameters  = array(100, byType(map[string]fields{
+	digits     = pattern(`\d+`)
+	link       = object(fields{"link": pattern(`https?://\S+`)})
+	body       = object(fields{"text": text(1024)})
+	parameters = array(100, byType(map[string]fields{
 		"text":  {"text": pattern(`[^\n\t]+`), "parameter_name?": pattern(`[a-z_][a-z_0-9]*`)},
 		"image": {"image": link}, "video": {"video": link}, "document": {"document": link}, "coupon_code": {"coupon_code": text(20)},
 	}))

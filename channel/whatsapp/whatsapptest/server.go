@@ -22,6 +22,7 @@ const (
 	PhoneNumber   = "+49 30 5550100"
 	AccessToken   = "EAAtest-access-token"
 	AppSecret     = "test-app-secret"
+	CallbackURL   = "https://chat.example/whatsapp/webhook"
 )
 
 // Server is the Graph API, below the path /v25.0. A request that Meta's description does not allow fails the test.
@@ -31,7 +32,6 @@ type Server struct {
 	mu  struct {
 		sync.Mutex
 		sent   []Sent
-		read   []string
 		files  map[string]File
 		script []http.HandlerFunc
 	}
@@ -57,9 +57,7 @@ func New(t testing.TB) *Server {
 	base := "/" + Version + "/"
 	s.mux.HandleFunc("POST "+base+PhoneNumberID+"/messages", s.message)
 	s.mux.HandleFunc("POST "+base+PhoneNumberID+"/media", s.upload)
-	s.mux.HandleFunc("GET "+base+PhoneNumberID, func(w http.ResponseWriter, _ *http.Request) {
-		answer(w, Object{"id": PhoneNumberID, "display_phone_number": PhoneNumber, "verified_name": "Example Shop", "quality_rating": "GREEN"})
-	})
+	s.mux.HandleFunc("GET "+base+PhoneNumberID, phoneNumber)
 	s.mux.HandleFunc("GET "+base+AccountID+"/subscribed_apps", func(w http.ResponseWriter, _ *http.Request) {
 		answer(w, Object{"data": []Object{{"whatsapp_business_api_data": Object{"id": "7001", "name": "Support"}}}})
 	})
@@ -77,7 +75,17 @@ func (s *Server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		Error(http.StatusUnauthorized, 190, "Malformed access token "+strings.TrimPrefix(given, "Bearer "))(w, r)
 		return
 	}
+	if proof := r.URL.Query().Get("appsecret_proof"); proof != "" && proof != sign([]byte(AccessToken), AppSecret) {
+		Error(http.StatusBadRequest, 100, "Invalid appsecret_proof provided in the API argument")(w, r)
+		return
+	}
 	s.mux.ServeHTTP(w, r)
+}
+
+func phoneNumber(w http.ResponseWriter, _ *http.Request) {
+	answer(w, Object{
+		"id": PhoneNumberID, "display_phone_number": PhoneNumber, "verified_name": "Example Shop", "webhook_configuration": Object{"application": CallbackURL},
+	})
 }
 
 // Error returns a handler that answers with an error of the Graph API.
@@ -114,22 +122,11 @@ func (s *Server) Sent() []Sent {
 	return slices.Clone(s.mu.sent)
 }
 
-// Read returns the ids of the messages that were marked as read.
-func (s *Server) Read() []string {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	return slices.Clone(s.mu.read)
-}
-
 func (s *Server) message(w http.ResponseWriter, r *http.Request) {
 	var m Object
 	body, _ := io.ReadAll(r.Body) // an incomplete body is no JSON
 	if err := json.Unmarshal(body, &m); err != nil || r.Header.Get("Content-Type") != "application/json" {
 		s.refuse(w, r, fmt.Errorf("the request is not JSON: %.100s", body))
-		return
-	}
-	if m["status"] != nil {
-		s.markRead(w, r, m)
 		return
 	}
 	sent, err := s.check(m)
@@ -157,17 +154,6 @@ func (s *Server) message(w http.ResponseWriter, r *http.Request) {
 
 // Reference returns the biz_opaque_callback_data of the message that a handler of Script answers.
 func Reference(r *http.Request) string { return r.Header.Get("Reference") }
-
-func (s *Server) markRead(w http.ResponseWriter, r *http.Request, m Object) {
-	if err := readReceipt(m); err != nil {
-		s.refuse(w, r, err)
-		return
-	}
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	s.mu.read = append(s.mu.read, m["message_id"].(string))
-	answer(w, Object{"success": true})
-}
 
 // Store keeps a file, and returns its media id.
 func (s *Server) Store(f File) string {

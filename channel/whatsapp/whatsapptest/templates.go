@@ -3,7 +3,6 @@ package whatsapptest
 import (
 	"net/http"
 	"strconv"
-	"strings"
 )
 
 // definitions are the templates of the account.
@@ -28,17 +27,11 @@ func template(name, language, status string, components ...Object) Object {
 
 // templates lists three templates on each page, whatever their status.
 func templates(w http.ResponseWriter, r *http.Request) {
-	var found []Object
-	for _, d := range definitions {
-		if strings.Contains(d["name"].(string), r.FormValue("name")) {
-			found = append(found, d)
-		}
-	}
 	from, _ := strconv.Atoi(r.FormValue("after"))
-	to := min(from+3, len(found))
+	to := min(from+3, len(definitions))
 	paging := Object{"cursors": Object{"after": strconv.Itoa(to)}}
-	if to < len(found) {
+	if to < len(definitions) {
 		paging["next"] = "http://" + r.Host + "/next"
 	}
-	answer(w, Object{"data": found[from:to], "paging": paging})
+	answer(w, Object{"data": definitions[from:to], "paging": paging})
 }

@@ -4,8 +4,8 @@ import (
 	"bytes"
 	"crypto/hmac"
 	"crypto/sha256"
+	"encoding/hex"
 	"encoding/json"
-	"fmt"
 	"net/http"
 	"strconv"
 	"time"
@@ -76,9 +76,13 @@ func Webhook(callbackURL, appSecret string, body []byte) *http.Request {
 	if err != nil {
 		panic(err)
 	}
-	mac := hmac.New(sha256.New, []byte(appSecret))
-	mac.Write(body)
 	req.Header.Set("Content-Type", "application/json")
-	req.Header.Set("X-Hub-Signature-256", fmt.Sprintf("sha256=%x", mac.Sum(nil)))
+	req.Header.Set("X-Hub-Signature-256", "sha256="+sign(body, appSecret))
 	return req
+}
+
+func sign(data []byte, appSecret string) string {
+	mac := hmac.New(sha256.New, []byte(appSecret))
+	mac.Write(data)
+	return hex.EncodeToString(mac.Sum(nil))
 }

@@ -320,6 +320,7 @@ const (
 	Channel_WEB           Channel = 1
 	Channel_EMAIL         Channel = 2
 	Channel_API           Channel = 3
+	Channel_WHATSAPP      Channel = 4
 )
 
 // Enum value maps for Channel.
@@ -329,12 +330,14 @@ var (
 		1: "WEB",
 		2: "EMAIL",
 		3: "API",
+		4: "WHATSAPP",
 	}
 	Channel_value = map[string]int32{
 		"CHANNEL_UNSET": 0,
 		"WEB":           1,
 		"EMAIL":         2,
 		"API":           3,
+		"WHATSAPP":      4,
 	}
 )
 
@@ -2911,6 +2914,7 @@ type Post struct {
 	From          *ExternalAddress       `protobuf:"bytes,1080,opt,name=from,proto3" json:"from,omitempty"`                                  // of a customer's message in a messaging channel
 	SentAt        int64                  `protobuf:"varint,1081,opt,name=sent_at,json=sentAt,proto3" json:"sent_at,omitempty"`               // with from: when the customer sent it; 0 = now
 	StoredWith    []byte                 `protobuf:"bytes,1082,opt,name=stored_with,json=storedWith,proto3" json:"stored_with,omitempty"`    // with from: the conversation that has the files, if it is not the one that gets the message
+	Template      string                 `protobuf:"bytes,1110,opt,name=template,proto3" json:"template,omitempty"`                          // of a reply that its channel takes outside the reply window: what the channel sends in place of text
 	People        *MailPeople            `protobuf:"bytes,720,opt,name=people,proto3" json:"people,omitempty"`                               // of an e-mail; an agent's message has only cc
 	Forward       *Forward               `protobuf:"bytes,721,opt,name=forward,proto3" json:"forward,omitempty"`                             // of a customer's e-mail that an agent has forwarded
 	unknownFields protoimpl.UnknownFields
@@ -3057,6 +3061,13 @@ func (x *Post) GetStoredWith() []byte {
 		return x.StoredWith
 	}
 	return nil
+}
+
+func (x *Post) GetTemplate() string {
+	if x != nil {
+		return x.Template
+	}
+	return ""
 }
 
 func (x *Post) GetPeople() *MailPeople {
@@ -3255,9 +3266,12 @@ type Delivery struct {
 	Seq           uint64                 `protobuf:"varint,1,opt,name=seq,proto3" json:"seq,omitempty"`         // of the message
 	Attempt       uint32                 `protobuf:"varint,2,opt,name=attempt,proto3" json:"attempt,omitempty"` // how often an agent has sent it again
 	State         DeliveryState          `protobuf:"varint,3,opt,name=state,proto3,enum=parley.conv.DeliveryState" json:"state,omitempty"`
-	At            int64                  `protobuf:"varint,4,opt,name=at,proto3" json:"at,omitempty"`        // of a pending one: when the attempt began
-	Code          string                 `protobuf:"bytes,5,opt,name=code,proto3" json:"code,omitempty"`     // of a failure, see engine/conversation/delivery.go
-	Detail        string                 `protobuf:"bytes,6,opt,name=detail,proto3" json:"detail,omitempty"` // of a failure: what the channel said
+	At            int64                  `protobuf:"varint,4,opt,name=at,proto3" json:"at,omitempty"`                    // of a pending one: when the attempt began
+	Code          string                 `protobuf:"bytes,5,opt,name=code,proto3" json:"code,omitempty"`                 // of a failure, see engine/conversation/delivery.go
+	Detail        string                 `protobuf:"bytes,6,opt,name=detail,proto3" json:"detail,omitempty"`             // of a failure: what the channel said
+	Template      bool                   `protobuf:"varint,1110,opt,name=template,proto3" json:"template,omitempty"`     // the message is one, see Post
+	Claim         uint64                 `protobuf:"varint,1111,opt,name=claim,proto3" json:"claim,omitempty"`           // a random number of the only sender that may hand this attempt to the channel; 0 = none has asked for that
+	Incomplete    bool                   `protobuf:"varint,1112,opt,name=incomplete,proto3" json:"incomplete,omitempty"` // it was sent in several parts and one has failed, so the arrival of another one does not count
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -3332,6 +3346,27 @@ func (x *Delivery) GetDetail() string {
 		return x.Detail
 	}
 	return ""
+}
+
+func (x *Delivery) GetTemplate() bool {
+	if x != nil {
+		return x.Template
+	}
+	return false
+}
+
+func (x *Delivery) GetClaim() uint64 {
+	if x != nil {
+		return x.Claim
+	}
+	return 0
+}
+
+func (x *Delivery) GetIncomplete() bool {
+	if x != nil {
+		return x.Incomplete
+	}
+	return false
 }
 
 type DeliveryReport struct {
@@ -7513,6 +7548,7 @@ type Posted struct {
 	From          *ExternalAddress       `protobuf:"bytes,1080,opt,name=from,proto3" json:"from,omitempty"`                                  // as in Post, if it is new. Since cluster version 4
 	SentAt        int64                  `protobuf:"varint,1081,opt,name=sent_at,json=sentAt,proto3" json:"sent_at,omitempty"`               // as in Post
 	UnreadAt      int64                  `protobuf:"varint,1000,opt,name=unread_at,json=unreadAt,proto3" json:"unread_at,omitempty"`         // of a reply: when it is reported if the customer has not seen it; 0 = never. Since cluster version 4
+	Template      string                 `protobuf:"bytes,1110,opt,name=template,proto3" json:"template,omitempty"`                          // as in Post
 	People        *MailPeople            `protobuf:"bytes,720,opt,name=people,proto3" json:"people,omitempty"`                               // since cluster version 4
 	SilentUntil   int64                  `protobuf:"varint,821,opt,name=silent_until,json=silentUntil,proto3" json:"silent_until,omitempty"` // when the customer is reminded or the conversation is parked (T23); 0 = unchanged. Since cluster version 4
 	unknownFields protoimpl.UnknownFields
@@ -7680,6 +7716,13 @@ func (x *Posted) GetUnreadAt() int64 {
 		return x.UnreadAt
 	}
 	return 0
+}
+
+func (x *Posted) GetTemplate() string {
+	if x != nil {
+		return x.Template
+	}
+	return ""
 }
 
 func (x *Posted) GetPeople() *MailPeople {
@@ -11334,7 +11377,7 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x06Record\x12\x18\n" +
 	"\acontact\x18\x01 \x01(\fR\acontact\x12\x12\n" +
 	"\x04name\x18\x02 \x01(\tR\x04name\x12\x14\n" +
-	"\x05email\x18\x03 \x01(\tR\x05email\"\xc3\x04\n" +
+	"\x05email\x18\x03 \x01(\tR\x05email\"\xe0\x04\n" +
 	"\x04Post\x12\x12\n" +
 	"\x04text\x18\x01 \x01(\tR\x04text\x129\n" +
 	"\vattachments\x18\x02 \x03(\v2\x17.parley.conv.AttachmentR\vattachments\x12\x12\n" +
@@ -11353,7 +11396,8 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x04from\x18\xb8\b \x01(\v2\x1c.parley.conv.ExternalAddressR\x04from\x12\x18\n" +
 	"\asent_at\x18\xb9\b \x01(\x03R\x06sentAt\x12 \n" +
 	"\vstored_with\x18\xba\b \x01(\fR\n" +
-	"storedWith\x120\n" +
+	"storedWith\x12\x1b\n" +
+	"\btemplate\x18\xd6\b \x01(\tR\btemplate\x120\n" +
 	"\x06people\x18\xd0\x05 \x01(\v2\x17.parley.conv.MailPeopleR\x06people\x12/\n" +
 	"\aforward\x18\xd1\x05 \x01(\v2\x14.parley.conv.ForwardR\aforward\"4\n" +
 	"\x06Choice\x12\x14\n" +
@@ -11366,14 +11410,19 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\aReceive\x12+\n" +
 	"\amessage\x18\x01 \x01(\v2\x11.parley.conv.PostR\amessage\x12\x10\n" +
 	"\x03key\x18\x02 \x01(\fR\x03key\x12\x14\n" +
-	"\x05inbox\x18\x03 \x01(\fR\x05inbox\"\xa4\x01\n" +
+	"\x05inbox\x18\x03 \x01(\fR\x05inbox\"\xf9\x01\n" +
 	"\bDelivery\x12\x10\n" +
 	"\x03seq\x18\x01 \x01(\x04R\x03seq\x12\x18\n" +
 	"\aattempt\x18\x02 \x01(\rR\aattempt\x120\n" +
 	"\x05state\x18\x03 \x01(\x0e2\x1a.parley.conv.DeliveryStateR\x05state\x12\x0e\n" +
 	"\x02at\x18\x04 \x01(\x03R\x02at\x12\x12\n" +
 	"\x04code\x18\x05 \x01(\tR\x04code\x12\x16\n" +
-	"\x06detail\x18\x06 \x01(\tR\x06detail\"]\n" +
+	"\x06detail\x18\x06 \x01(\tR\x06detail\x12\x1b\n" +
+	"\btemplate\x18\xd6\b \x01(\bR\btemplate\x12\x15\n" +
+	"\x05claim\x18\xd7\b \x01(\x04R\x05claim\x12\x1f\n" +
+	"\n" +
+	"incomplete\x18\xd8\b \x01(\bR\n" +
+	"incomplete\"]\n" +
 	"\x0eDeliveryReport\x12\x18\n" +
 	"\achannel\x18\x01 \x01(\fR\achannel\x121\n" +
 	"\bdelivery\x18\x02 \x01(\v2\x15.parley.conv.DeliveryR\bdelivery\"\x1a\n" +
@@ -11687,7 +11736,7 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\rUnreadChecked\x12\x16\n" +
 	"\x06unread\x18\x01 \x01(\bR\x06unread\"$\n" +
 	"\fSilenceTimed\x12\x14\n" +
-	"\x05until\x18\x01 \x01(\x03R\x05until\"\xf6\x04\n" +
+	"\x05until\x18\x01 \x01(\x03R\x05until\"\x93\x05\n" +
 	"\x06Posted\x12\x12\n" +
 	"\x04text\x18\x01 \x01(\tR\x04text\x129\n" +
 	"\vattachments\x18\x02 \x03(\v2\x17.parley.conv.AttachmentR\vattachments\x12\x12\n" +
@@ -11708,7 +11757,8 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x02to\x18\x86\x03 \x01(\fR\x02to\x121\n" +
 	"\x04from\x18\xb8\b \x01(\v2\x1c.parley.conv.ExternalAddressR\x04from\x12\x18\n" +
 	"\asent_at\x18\xb9\b \x01(\x03R\x06sentAt\x12\x1c\n" +
-	"\tunread_at\x18\xe8\a \x01(\x03R\bunreadAt\x120\n" +
+	"\tunread_at\x18\xe8\a \x01(\x03R\bunreadAt\x12\x1b\n" +
+	"\btemplate\x18\xd6\b \x01(\tR\btemplate\x120\n" +
 	"\x06people\x18\xd0\x05 \x01(\v2\x17.parley.conv.MailPeopleR\x06people\x12\"\n" +
 	"\fsilent_until\x18\xb5\x06 \x01(\x03R\vsilentUntil\"\x84\x02\n" +
 	"\x06Queued\x12\f\n" +
@@ -12093,12 +12143,13 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x06BY_BOT\x10\xf2\a*&\n" +
 	"\x04Kind\x12\r\n" +
 	"\tKIND_LIVE\x10\x00\x12\x0f\n" +
-	"\vKIND_TICKET\x10\x01*9\n" +
+	"\vKIND_TICKET\x10\x01*G\n" +
 	"\aChannel\x12\x11\n" +
 	"\rCHANNEL_UNSET\x10\x00\x12\a\n" +
 	"\x03WEB\x10\x01\x12\t\n" +
 	"\x05EMAIL\x10\x02\x12\a\n" +
-	"\x03API\x10\x03*\x8d\x01\n" +
+	"\x03API\x10\x03\x12\f\n" +
+	"\bWHATSAPP\x10\x04*\x8d\x01\n" +
 	"\bOfferEnd\x12\x13\n" +
 	"\x0fOFFER_END_UNSET\x10\x00\x12\f\n" +
 	"\bDECLINED\x10\x01\x12\n" +

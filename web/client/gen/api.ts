@@ -2286,6 +2286,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/send_template": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Send a template in a conversation on WhatsApp, also outside the reply window. The message has its text with the parameters.
+         * @description Who: agent (conversation.reply).
+         */
+        post: operations["send_template"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/separate_contacts": {
         parameters: {
             query?: never;
@@ -2640,6 +2660,46 @@ export interface paths {
          * @description Who: customer, agent (article.read).
          */
         post: operations["suggest"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/templates": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * List the approved templates for a conversation on WhatsApp.
+         * @description Who: agent (conversation.reply).
+         */
+        post: operations["templates"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/test_channel": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Check the settings of an inbox's WhatsApp channel with Meta. It sends no message.
+         * @description Who: administrator (integration.manage).
+         */
+        post: operations["test_channel"];
         delete?: never;
         options?: never;
         head?: never;
@@ -5187,7 +5247,7 @@ export interface webhooks {
                              * @description how the customer has written, if not in the chat
                              * @enum {string}
                              */
-                            via?: "email" | "api";
+                            via?: "email" | "api" | "whatsapp";
                         };
                         /** @description evt_…, the same as the header webhook-id, and in every attempt */
                         id: string;
@@ -5353,7 +5413,7 @@ export interface webhooks {
                              */
                             seq: number;
                             /**
-                             * @description pending: an agent has sent it again
+                             * @description pending: it is being sent, or an agent has sent it again
                              * @enum {string}
                              */
                             status: "pending" | "unknown" | "sent" | "failed" | "delivered" | "read";
@@ -5979,9 +6039,18 @@ export interface components {
             id: string;
             inbox: string;
             /** @enum {string} */
-            kind: "api";
+            kind: "api" | "whatsapp";
             name: string;
             url?: string;
+            /** @description of the kind whatsapp */
+            whatsapp?: components["schemas"]["WhatsApp"];
+        };
+        ChannelFinding: {
+            /** @enum {string} */
+            check: "phone_number" | "app_secret" | "templates" | "subscription" | "callback";
+            /** @description the error, or what was found: the number with its name, how many templates, the callback URL */
+            detail?: string;
+            ok: boolean;
         };
         ChannelsOK: {
             /** @description by name */
@@ -6334,7 +6403,7 @@ export interface components {
             /** @description of the choice that the customer has pressed */
             value?: string;
             /** @enum {string} */
-            via?: "email" | "api";
+            via?: "email" | "api" | "whatsapp";
         };
         DataRating: {
             /** Format: int64 */
@@ -6439,7 +6508,7 @@ export interface components {
             /** @description of unknown: the channel is still being asked */
             retrying?: boolean;
             /**
-             * @description pending: an agent has sent it again
+             * @description pending: it is being sent, or an agent has sent it again
              * @enum {string}
              */
             status: "pending" | "unknown" | "sent" | "failed" | "delivered" | "read";
@@ -8011,7 +8080,7 @@ export interface components {
              * @description to agents: how the customer has written, if not in the chat
              * @enum {string}
              */
-            via?: "email" | "api";
+            via?: "email" | "api" | "whatsapp";
         };
         Link: {
             text: string;
@@ -8525,7 +8594,7 @@ export interface components {
              * @description how the customer has written, if not in the chat
              * @enum {string}
              */
-            via?: "email" | "api";
+            via?: "email" | "api" | "whatsapp";
         };
         Messaging: {
             alias?: string;
@@ -8535,6 +8604,8 @@ export interface components {
             deleted?: boolean;
             /** @description of the customer in the channel */
             external_id?: string;
+            /** @description the channel has templates, which send_template sends at any time */
+            templates?: boolean;
             /**
              * Format: int64
              * @description replies that have failed, or whose fate is unknown
@@ -9163,11 +9234,13 @@ export interface components {
              * @description it cannot be changed
              * @enum {string}
              */
-            kind: "api";
+            kind: "api" | "whatsapp";
             /** @description what agents see, such as Telegram; the default is the name of the inbox */
             name?: string;
             /** @description of the kind api: where the connector takes replies */
             url?: string;
+            /** @description of the kind whatsapp */
+            whatsapp?: components["schemas"]["PutWhatsApp"];
         };
         PutIdentityKey: {
             /**
@@ -9719,6 +9792,18 @@ export interface components {
             /** @description it gets internal notes too */
             notes?: boolean;
             url: string;
+        };
+        PutWhatsApp: {
+            /** @description no command returns it. It must be given again when graph_url changes */
+            access_token?: string;
+            /** @description of the WhatsApp Business Account */
+            account_id?: string;
+            /** @description of the Meta app, which signs webhooks with it. No command returns it */
+            app_secret?: string;
+            /** @description address of the Graph API with its version; empty: Meta's */
+            graph_url?: string;
+            /** @description Meta's id of the business phone number */
+            phone_number_id?: string;
         };
         Queue: {
             /**
@@ -10354,7 +10439,7 @@ export interface components {
              * @description where it began; left out if that was before cluster version 4
              * @enum {string}
              */
-            channel?: "web" | "email" | "api";
+            channel?: "web" | "email" | "api" | "whatsapp";
             close_reason?: string;
             comment?: string;
             contact: string;
@@ -10709,6 +10794,15 @@ export interface components {
             moved?: components["schemas"]["Moved"];
             /** Format: int64 */
             seq: number;
+        };
+        SendTemplate: {
+            conv: string;
+            language: string;
+            name: string;
+            /** @description one line of text for each parameter of the template; for a file in the header its public URL */
+            parameters?: {
+                [key: string]: string;
+            };
         };
         SeparateContacts: {
             contact: string;
@@ -11100,6 +11194,28 @@ export interface components {
             name: string;
             queues: string[];
         };
+        Template: {
+            /** @description such as utility or marketing, which determines the price */
+            category: string;
+            /** @description such as en_US */
+            language: string;
+            name: string;
+            /** @description their names, such as 1, order_id, header.image or button.0 */
+            parameters?: string[];
+            /** @description header, body, footer and buttons, with each parameter as its name in double braces */
+            text: string;
+        };
+        TemplatesOK: {
+            /** @description by name and language; up to a minute old */
+            templates: components["schemas"]["Template"][];
+        };
+        TestChannel: {
+            inbox: string;
+        };
+        TestChannelOK: {
+            /** @description only the first one if Meta refuses the access token or the phone number */
+            findings: components["schemas"]["ChannelFinding"][];
+        };
         TestIdentity: {
             inbox: string;
             token: string;
@@ -11428,6 +11544,16 @@ export interface components {
              * @description end of the replayed time
              */
             until: number;
+        };
+        WhatsApp: {
+            account_id: string;
+            /** @description the callback URL for the Meta app is the public address of the server with this path */
+            callback_path: string;
+            /** @description left out: Meta's */
+            graph_url?: string;
+            phone_number_id: string;
+            /** @description for the Meta app; all channels have the same */
+            verify_token: string;
         };
         Who: {
             id: string;
@@ -15509,6 +15635,42 @@ export interface operations {
             };
         };
     };
+    send_template: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Any text of up to 255 characters that is used for this command only */
+                "Idempotency-Key"?: string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["SendTemplate"];
+            };
+        };
+        responses: {
+            /** @description Done. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SendOK"];
+                };
+            };
+            /** @description An error with a code of the one table. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     separate_contacts: {
         parameters: {
             query?: never;
@@ -16124,6 +16286,72 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["SuggestOK"];
+                };
+            };
+            /** @description An error with a code of the one table. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    templates: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["OfConv"];
+            };
+        };
+        responses: {
+            /** @description Done. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["TemplatesOK"];
+                };
+            };
+            /** @description An error with a code of the one table. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    test_channel: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["TestChannel"];
+            };
+        };
+        responses: {
+            /** @description Done. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["TestChannelOK"];
                 };
             };
             /** @description An error with a code of the one table. */
