@@ -28,6 +28,7 @@ export type Namespace =
   | 'privacy'
   | 'mail'
   | 'channels'
+  | 'whatsapp'
   | 'files'
   | 'integrations'
   | 'webhooks'

@@ -9,6 +9,7 @@ import { useLive } from '../session/context';
 import { useEditorState } from '../settings/editorContext';
 import { Copy } from '../ui/Copy';
 import { Skeleton } from '../ui/Placeholders';
+import { WhatsAppForm } from '../whatsapp/WhatsAppForm';
 import { ApiChannelForm, type ChannelFormProps } from './ApiChannelForm';
 import { type Key, t } from './locales';
 
@@ -16,6 +17,7 @@ type Kind = components['schemas']['Channel']['kind'];
 
 /** The kinds of channel, in the order in which they are offered. */
 const KINDS: Record<Kind, { name: Key; Form: ComponentType<ChannelFormProps> }> = {
+  whatsapp: { name: 'kindWhatsApp', Form: WhatsAppForm },
   api: { name: 'kindApi', Form: ApiChannelForm },
 };
 

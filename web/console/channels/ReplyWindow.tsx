@@ -1,8 +1,16 @@
 import type { Row } from '@parley/client';
+import { Suspense } from 'react';
 import { clock, full } from '../format/clock';
 import { useNow } from '../session/context';
 import { Icon } from '../ui/Icon';
+import { lazyComponent } from '../ui/lazyComponent';
 import { t } from './locales';
+
+const TemplateButton = lazyComponent(
+  'whatsapp',
+  () => import('../whatsapp/TemplateSheet'),
+  (m) => m.TemplateButton,
+);
 
 /** The time that is left is a warning below this. */
 const SOON_MS = 3_600_000;
@@ -21,13 +29,18 @@ export function TimeLeft({ until }: { until: number }) {
   );
 }
 
-/** Says why the messaging channel takes no reply. What a channel offers instead, such as a template, belongs here. */
+/** Says why the messaging channel takes no reply, and offers a template if the channel has them. */
 export function ReplyBlocked({ row }: { row: Row }) {
-  const { channel, deleted } = row.messaging!;
+  const { channel, deleted, templates } = row.messaging!;
   return (
     <div className="bar warn ro" role="status" style={{ marginBottom: 8 }}>
       <Icon name={deleted ? 'ban' : 'clock'} className="sm" />
       <span className="grow">{t(deleted ? 'channelDeleted' : 'windowClosed', { name: channel.name })}</span>
+      {templates && (
+        <Suspense>
+          <TemplateButton row={row} />
+        </Suspense>
+      )}
     </div>
   );
 }

@@ -21,7 +21,7 @@ import { Preview } from './Preview';
 
 const ChannelPart = lazyPage(
   'channels',
-  () => loadNamespace('integrations', import('../channels/ChannelPart')),
+  () => loadNamespace('integrations', loadNamespace('whatsapp', import('../channels/ChannelPart'))),
   (m) => m.ChannelPart,
 );
 

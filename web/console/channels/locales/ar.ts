@@ -16,6 +16,7 @@ export const words = {
   channelGuide: 'الدليل',
   channelKind: 'نوع خدمة المراسلة',
   noChannel: 'لا شيء',
+  kindWhatsApp: 'WhatsApp',
   kindApi: 'برنامج ربط، مثل برنامج لـ Telegram',
   channelName: 'اسم خدمة المراسلة',
   channelNameHint: 'يراه الموظفون بجانب كل محادثة.',

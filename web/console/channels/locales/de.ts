@@ -16,6 +16,7 @@ export const words = {
   channelGuide: 'Anleitung',
   channelKind: 'Art des Messengers',
   noChannel: 'Keiner',
+  kindWhatsApp: 'WhatsApp',
   kindApi: 'Ein Verbindungsprogramm, etwa für Telegram',
   channelName: 'Name des Messengers',
   channelNameHint: 'Das Team sieht ihn bei jedem Gespräch.',

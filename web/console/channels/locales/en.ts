@@ -17,6 +17,7 @@ export const words = {
   channelGuide: 'Guide',
   channelKind: 'Kind of channel',
   noChannel: 'None',
+  kindWhatsApp: 'WhatsApp',
   kindApi: 'A connector program, such as for Telegram',
   channelName: 'Name of the channel',
   channelNameHint: 'Agents see it beside each conversation.',

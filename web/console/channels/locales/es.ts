@@ -17,6 +17,7 @@ export const words = {
   channelGuide: 'Guía',
   channelKind: 'Tipo de mensajería',
   noChannel: 'Ninguno',
+  kindWhatsApp: 'WhatsApp',
   kindApi: 'Un programa conector, por ejemplo para Telegram',
   channelName: 'Nombre del servicio',
   channelNameHint: 'Los agentes lo ven junto a cada conversación.',

@@ -17,6 +17,7 @@ export const words = {
   channelGuide: 'Guide',
   channelKind: 'Type de messagerie',
   noChannel: 'Aucune',
+  kindWhatsApp: 'WhatsApp',
   kindApi: 'Un programme connecteur, par exemple pour Telegram',
   channelName: 'Nom de la messagerie',
   channelNameHint: 'Les conseillers le voient à côté de chaque conversation.',

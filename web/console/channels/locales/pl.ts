@@ -16,6 +16,7 @@ export const words = {
   channelGuide: 'Przewodnik',
   channelKind: 'Rodzaj komunikatora',
   noChannel: 'Brak',
+  kindWhatsApp: 'WhatsApp',
   kindApi: 'Program łączący, na przykład z Telegramem',
   channelName: 'Nazwa komunikatora',
   channelNameHint: 'Konsultanci widzą ją przy każdej rozmowie.',

@@ -152,6 +152,7 @@ export const words = {
   },
   ruleValues: {
     'channel.api': 'برنامج ربط',
+    'channel.whatsapp': 'WhatsApp',
     'channel.web': 'الدردشة',
     'channel.email': 'البريد الإلكتروني',
     'priority.urgent': 'عاجلة',

@@ -158,6 +158,7 @@ export const words = {
   },
   ruleValues: {
     'channel.api': 'ein Verbindungsprogramm',
+    'channel.whatsapp': 'WhatsApp',
     'channel.web': 'der Chat',
     'channel.email': 'eine E-Mail',
     'priority.urgent': 'Dringend',

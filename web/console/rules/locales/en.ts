@@ -153,6 +153,7 @@ export const words = {
   } as Record<string, string>,
   ruleValues: {
     'channel.api': 'a connector program',
+    'channel.whatsapp': 'WhatsApp',
     'channel.web': 'the chat',
     'channel.email': 'an e-mail',
     'priority.urgent': 'Urgent',

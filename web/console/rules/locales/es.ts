@@ -157,6 +157,7 @@ export const words = {
   },
   ruleValues: {
     'channel.api': 'un programa conector',
+    'channel.whatsapp': 'WhatsApp',
     'channel.web': 'el chat',
     'channel.email': 'un correo',
     'priority.urgent': 'Urgente',

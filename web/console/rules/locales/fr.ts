@@ -157,6 +157,7 @@ export const words = {
   },
   ruleValues: {
     'channel.api': 'un programme connecteur',
+    'channel.whatsapp': 'WhatsApp',
     'channel.web': 'le chat',
     'channel.email': 'un e-mail',
     'priority.urgent': 'Urgente',

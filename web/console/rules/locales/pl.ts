@@ -153,6 +153,7 @@ export const words = {
   },
   ruleValues: {
     'channel.api': 'program łączący',
+    'channel.whatsapp': 'WhatsApp',
     'channel.web': 'czat',
     'channel.email': 'e-mail',
     'priority.urgent': 'Pilny',
