@@ -8897,7 +8897,7 @@ export interface components {
             paused: boolean;
             /**
              * Format: int64
-             * @description e-mails that wait to be sent, from the backup or written since
+             * @description e-mails and requests to integrations that wait to be sent, from the backup or written since
              */
             waiting?: number;
         };
