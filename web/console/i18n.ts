@@ -32,6 +32,7 @@ export type Namespace =
   | 'files'
   | 'integrations'
   | 'webhooks'
+  | 'bots'
   | 'planning'
   | 'rules'
   | 'skills';

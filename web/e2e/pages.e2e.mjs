@@ -47,6 +47,7 @@ async function examples(one) {
     '/settings/agents/:id': [`/settings/agents/${centre.agents.Marta.id}`],
     '/settings/rules/:id': ['/settings/rules/new?template=out_of_hours'],
     '/settings/service-levels/:id': ['/settings/service-levels/new'],
+    '/settings/bots/:id': ['/settings/bots/new'],
     '/settings/webhooks/:id': ['/settings/webhooks/new'],
     '/settings/labels/:id': [`/settings/labels/${label.id}`, `/settings/labels/${attribute.id}`],
   };

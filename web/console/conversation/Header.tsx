@@ -19,7 +19,7 @@ import { PopItem, PopLine, PopMenu } from '../ui/PopMenu';
 import { rich } from '../ui/rich';
 import { Action, Sheet } from '../ui/Sheet';
 import { When } from '../ui/When';
-import { leaveRow, muteRow, pickRow, reopenRow, resolveRow, setStatus, unassignRow } from './actions';
+import { leaveRow, muteRow, pickRow, reopenRow, resolveRow, returnToBot, setStatus, unassignRow } from './actions';
 import { typeAhead } from './composer/typeAhead';
 import { ConvLabels, loadLabels } from './properties/lazyProperties';
 import { nameOf } from './rows';
@@ -53,7 +53,7 @@ const IN_MORE = new Set([
   'sendMail',
   'erase',
 ]);
-const STATUSES = new Set(['pending', 'hold', 'snooze']);
+const STATUSES = new Set(['pending', 'hold', 'snooze', 'toBot']);
 
 /** What the statuses mean, which differ only in whom the agent waits for. */
 const MEANS: Partial<Record<string, Key>> = { pending: 'pendingMeans', hold: 'onHoldMeans', snooze: 'snoozeMeans' };
@@ -248,7 +248,7 @@ export function Header({
           )}
           {act.pick && (
             <button type="button" className="btn pri" disabled={act.busy} onClick={act.pick}>
-              {t('pick')}
+              {t(row.status === 'bot' ? 'openFromBot' : 'pick')}
             </button>
           )}
         </>
@@ -452,6 +452,7 @@ function useActs(row: Row, own: boolean, write: () => void) {
   const partakes = takesPart(row, live.session.agent.id);
   const parks = own || (leads && held && may);
   const handles = !row.deleted_at && (own || leads || may);
+  const ownerless = row.status === 'new' || row.status === 'bot';
   const acts = {
     resolve: own ? run(resolveRow) : null,
     reopen:
@@ -462,8 +463,9 @@ function useActs(row: Row, own: boolean, write: () => void) {
     pending: parks && row.status !== 'pending' ? run(() => setStatus(live, row, 'pending')) : null,
     hold: parks && row.status !== 'on_hold' ? run(() => setStatus(live, row, 'on_hold')) : null,
     snooze: parks ? () => setSheet('snooze') : null,
+    toBot: parks && row.bot && row.kind !== 'ticket' ? run(returnToBot) : null,
     label: handles ? () => setSheet('label') : null,
-    take: row.status === 'new' && may ? take(pickRow) : null,
+    take: ownerless && may ? take(pickRow) : null,
     assign:
       row.status !== 'closed' && !heldByOther(row, live.session.agent) && (leads || kept || may)
         ? () => choose(true)
@@ -473,12 +475,12 @@ function useActs(row: Row, own: boolean, write: () => void) {
     leave: partakes ? run(leaveRow) : null,
     ticket: handles ? () => setSheet('ticket') : null,
     // It has no keyboard shortcut, so that somebody who is only reading cannot trigger it by accident.
-    resolveFor: leads && !own && (held || row.status === 'new') ? run(resolveRow) : null,
+    resolveFor: leads && !own && (held || ownerless) ? run(resolveRow) : null,
     takeOver:
       leads && !own && held && may
         ? () => void loaded().then((p) => p.assignTo(live, row, live.session.agent, write))
         : null,
-    unassign: own || (leads && held) ? run(unassignRow) : null,
+    unassign: own || (leads && held) || (row.status === 'bot' && may) ? run(unassignRow) : null,
     mute: (leads || kept) && !row.muted && row.status !== 'closed' ? () => setSheet('mute') : null,
     unmute: (leads || kept) && row.muted ? run(muteRow) : null,
     ban: leads || kept ? () => setSheet('ban') : null,

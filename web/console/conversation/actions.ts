@@ -90,6 +90,11 @@ export async function setStatus(
     });
 }
 
+export async function returnToBot(live: Live, row: Row): Promise<void> {
+  if (await act(live, row, 'set_status', returnToBot, { status: 'bot' }))
+    live.toast(`${conversationLabel(row)}: ${t('statusBot')}`);
+}
+
 export async function reopenRow(live: Live, row: Row): Promise<boolean> {
   return (await act(live, row, 'reopen', reopenRow)) !== false;
 }

@@ -19,6 +19,7 @@ export function byCustomer(last: LastLine | undefined): boolean {
 /** The author, as shown before the text in a list; empty for the customer. */
 export function writer(last: LastLine, self: string): string {
   if (last.note) return `${t('noteSays')} `;
+  if (last.from === 'bot') return last.by ? `${t('nameSays', { name: t('botNamed', { name: last.by.name }) })} ` : '';
   if (last.program) return `${t('nameSays', { name: last.program.name })} `;
   if (byCustomer(last) || !last.by) return '';
   return last.by.id === self ? `${t('youSay')} ` : `${t('nameSays', { name: firstName(last.by.name) })} `;

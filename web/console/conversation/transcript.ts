@@ -1,6 +1,7 @@
 import type { Event, Row } from '@parley/client';
 import { messages } from '../../kit/files';
 import { unmarked } from '../../kit/markup';
+import { authorName } from '../format/author';
 import { full } from '../format/clock';
 import { nameOf } from './rows';
 
@@ -18,7 +19,14 @@ export function transcript(
   const said = messages(events)
     .filter((e) => !e.body.note)
     .map(({ at, body: { from, text, files = [], choices = [] } }) => {
-      const who = from.kind === 'customer' ? nameOf(customer) : from.rule ? centre : from.name;
+      const who =
+        from.kind === 'customer'
+          ? nameOf(customer)
+          : from.rule
+            ? centre
+            : from.kind === 'bot'
+              ? authorName(from)
+              : from.name;
       const words = [unmarked(text), ...files.map((f) => `[${f.name}]`)].filter(Boolean).join(' ');
       return [full(at), `${who}: ${words}`, ...choices.map((c) => `• ${c.label}`)].join('\n');
     });

@@ -42,6 +42,7 @@ export const COMMANDS: readonly Command[] = [
   { id: 'pending', name: 'statusPending', group: 'conversation', key: 'P', icon: 'stPending', quiet: true },
   { id: 'hold', name: 'statusOnHold', group: 'conversation', key: 'Shift+H', icon: 'stHold', quiet: true },
   { id: 'snooze', name: 'cmdSnooze', group: 'conversation', key: 'H', icon: 'stSnoozed', quiet: true },
+  { id: 'toBot', name: 'backToBot', group: 'conversation', key: '', icon: 'bot' },
   { id: 'label', name: 'cmdLabel', group: 'conversation', key: 'L', icon: 'tag' },
   { id: 'take', name: 'cmdPick', group: 'conversation', key: '', icon: 'check' },
   { id: 'assign', name: 'cmdAssign', group: 'conversation', key: 'T', icon: 'swap', quiet: true },

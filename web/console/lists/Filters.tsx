@@ -23,6 +23,7 @@ const DELETED = 'deleted';
 const STATUSES: readonly (readonly [string, Key])[] = [
   ['active', 'statusActive'],
   ['ended', 'statusEnded'],
+  ['bot', 'statusBot'],
   ['new', 'statusWaiting'],
   ['open', 'statusOpen'],
   ['pending', 'statusPending'],

@@ -50,7 +50,7 @@ export function questionWords({ transfer, unattended }: NonNullable<Row['invited
 export function takes(queues: readonly QueueView[] | null, { queue, status }: Pick<Row, 'queue' | 'status'>): boolean {
   const found = queues?.find((q) => q.id === queue.id);
   // What has ended may be in a queue that others serve instead.
-  return queues === null || (found ? !found.read_only : status !== 'new');
+  return queues === null || (found ? !found.read_only : status !== 'new' && status !== 'bot');
 }
 
 /** Whether an agent serves no queue: nothing will be offered, and there is nothing to pick. */

@@ -18,6 +18,7 @@ export function reason(row: Pick<Row, 'status' | 'owner' | 'resolve_at'> | undef
   if (!row) return t('goneNow');
   if (row.status === 'closed') return t('closedNow');
   if (resolved(row)) return t('resolvedNow');
+  if (row.status === 'bot') return t('statusBot');
   if (row.owner && row.owner.id !== self) return t('withName', { name: row.owner.name });
   return LIVE.has(row.status) && row.owner ? t('elsewhere') : t('backInQueueNow');
 }

@@ -242,6 +242,11 @@ function Whole({ card, settled, answer, keys }: OfferProps & { keys: boolean }) 
           {invitation.note}
         </p>
       )}
+      {row?.summary && !invitation && (
+        <p className="bot-summary" dir="auto" title={row.summary}>
+          <Icon name="bot" className="sm" /> {row.summary}
+        </p>
+      )}
       {asks.text !== '' && <q dir="auto">{oneLine(asks.text)}</q>}
       <div className="facts">
         {row?.priority && (

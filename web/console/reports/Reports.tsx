@@ -24,6 +24,7 @@ import {
   choiceOf,
   CLOSED,
   filtersByAgent,
+  ofBots,
   heightOf,
   INTERVALS,
   LIMITS,
@@ -138,7 +139,9 @@ function whyNot(error: unknown): string {
 }
 
 const groupNames = ({ metric }: Choice) =>
-  metric === 'rule_runs' ? { ...list('groupNames'), agent: t('byRule') } : list('groupNames');
+  metric === 'rule_runs' || ofBots(metric)
+    ? { ...list('groupNames'), agent: t(ofBots(metric) ? 'byBot' : 'byRule') }
+    : list('groupNames');
 
 function Choose({ choice, set }: { choice: Choice; set: ReturnType<typeof useChange> }) {
   const centre = useLiveState((s) => s.centre);
@@ -273,6 +276,8 @@ function nameOf(row: ReportRow, { by }: Choice, zone: string): string {
       return time({ month: 'long', year: 'numeric' });
     case 'hours':
       return `${row.key}:00`;
+    case 'reason':
+      return list('reasonNames')[row.key ?? ''] ?? t('noGroup');
     case 'style':
       return list('styleNames')[row.key ?? ''] ?? t('noGroup');
     default:
@@ -291,6 +296,7 @@ const LEAST_SCALE = { count: 0, messages: 0, share: 1, duration: 1_000 } as cons
 const TARGETS: Partial<Record<Choice['metric'], { count: string; missed: string }>> = {
   service_level: { count: 'inTime', missed: 'notInTime' },
   satisfaction: { count: 'good', missed: 'notGood' },
+  bot_satisfaction: { count: 'good', missed: 'notGood' },
   first_reply_target: { count: 'targetMet', missed: 'targetMissed' },
   next_reply_target: { count: 'targetMet', missed: 'targetMissed' },
   resolution_target: { count: 'targetMet', missed: 'targetMissed' },

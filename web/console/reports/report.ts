@@ -28,6 +28,9 @@ export const METRICS = [
   'overflow_in',
   'satisfaction',
   'deflected',
+  'bot_resolved',
+  'bot_handovers',
+  'bot_satisfaction',
   'program_replies',
   'occupancy',
   'first_reply_target',
@@ -57,7 +60,7 @@ export const shortOf = (metric: Metric): readonly number[] =>
 
 export type Metric = (typeof METRICS)[number];
 export type Period = (typeof PERIODS)[number];
-export type Shown = (typeof INTERVALS)[number] | (typeof GROUPS)[number];
+export type Shown = (typeof INTERVALS)[number] | (typeof GROUPS)[number] | 'reason';
 
 /** What the address of the page says. */
 export interface Choice {
@@ -148,23 +151,28 @@ export function daysAsked(search: URLSearchParams, zone: string): { since?: numb
 
 const WITHOUT_AGENT = GROUPS.filter((by) => by !== 'agent');
 
-/** A conversation begins without an agent, a question that an article has solved has only a queue, and occupancy is a figure of agents. */
-const FEWER_GROUPS: Partial<Record<Metric, Shown[]>> = {
+/** A conversation begins without an agent, a question that an article has solved has only a queue, occupancy is a figure of agents, and only bots have reasons. */
+const OTHER_GROUPS: Partial<Record<Metric, Shown[]>> = {
   overview: [],
   volume: WITHOUT_AGENT,
   overflow_out: WITHOUT_AGENT,
   overflow_in: WITHOUT_AGENT,
   deflected: ['hours', 'queue'],
+  bot_resolved: ['reason', ...GROUPS],
+  bot_handovers: ['reason', ...GROUPS],
   occupancy: ['hours', 'queue', 'agent'],
 };
 
 /** What a figure can be shown by. */
 export function shownOf(metric: Metric): Shown[] {
-  return [...INTERVALS, ...(FEWER_GROUPS[metric] ?? GROUPS)];
+  return [...INTERVALS, ...(OTHER_GROUPS[metric] ?? GROUPS)];
 }
 
-/** The runs of rules have the rule in the place of the agent, so no agent has any. */
-export const filtersByAgent = (metric: Metric): boolean => metric !== 'rule_runs' && shownOf(metric).includes('agent');
+export const ofBots = (metric: Metric): boolean => metric.startsWith('bot_');
+
+/** The figures of rules and bots have these in the place of the agent, so no agent has any. */
+export const filtersByAgent = (metric: Metric): boolean =>
+  metric !== 'rule_runs' && !ofBots(metric) && shownOf(metric).includes('agent');
 
 /** Returns the figure of an address. One that has only a grouping shows the volume. */
 export const metricOf = (search: URLSearchParams): Metric =>

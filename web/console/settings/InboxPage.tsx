@@ -151,6 +151,17 @@ function Parts({ of: key, tab, inbox, fresh }: { of: string; tab: Tab; inbox: In
           <Section id="to" title={t('queue')} means={t('queueMeans')}>
             <SelectField of={key} name="queue" options={config?.queues ?? []} none={t('pickQueue')} />
             <SwitchField of={key} name="pull_only" />
+            <SelectField
+              of={key}
+              name="bot"
+              options={[
+                { id: '', name: t('noBot') },
+                ...(config?.bots ?? []).map(({ id, name, disabled }) => ({
+                  id,
+                  name: disabled ? t('disabledBot', { name }) : name,
+                })),
+              ]}
+            />
           </Section>
           <Section id="style" title={t('style')} means={t('styleMeans')}>
             <CardsField of={key} name="style" />

@@ -37,6 +37,11 @@ const GridPage = lazyPage(
   () => import('./GridPage'),
   (m) => m.GridPage,
 );
+const BotsPage = lazyPage(
+  'bots',
+  () => loadNamespace('integrations', import('../bots/BotsPage')),
+  (m) => m.BotsPage,
+);
 const WebhooksPage = lazyPage(
   'webhooks',
   () => loadNamespace('integrations', import('../webhooks/WebhooksPage')),
@@ -101,6 +106,8 @@ export function Settings() {
         <Route path="agents" element={<AgentsPage />} />
         <Route path="agents/:id" element={<AgentsPage />} />
         <Route path="api-keys" element={<ApiKeysPage />} />
+        <Route path="bots" element={<BotsPage />} />
+        <Route path="bots/:id" element={<BotsPage />} />
         <Route path="webhooks" element={<WebhooksPage />} />
         <Route path="webhooks/:id" element={<WebhooksPage />} />
         <Route path="audit" element={<AuditPage />} />

@@ -36,6 +36,7 @@ export const PLACES = [
     group: 'integrationsGroup',
     pages: [
       { path: '/settings/api-keys', name: 'apiKeys', kinds: [] as Kind[] },
+      { path: '/settings/bots', name: 'botsPage', kinds: [] as Kind[] },
       { path: '/settings/webhooks', name: 'webhooksPage', kinds: [] as Kind[] },
     ],
   },

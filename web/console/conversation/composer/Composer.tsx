@@ -482,10 +482,11 @@ function ReadOnly({ row }: { row: Row }) {
   const { id, role } = useLive().session.agent;
   const awaited = useAwaited(row);
   const may = useLiveState((s) => takes(s.queues, row));
+  const ownerless = row.status === 'new' || row.status === 'bot';
   const words =
     row.status === 'closed'
       ? t('closedMeans')
-      : !may && (row.status === 'new' || resolved(row))
+      : !may && (ownerless || resolved(row))
         ? t('readOnlyNot', { queue: row.queue.name })
         : resolved(row)
           ? heldByOther(row, { id, role })
@@ -493,8 +494,8 @@ function ReadOnly({ row }: { row: Row }) {
             : t('resolvedMeans')
           : awaited !== undefined
             ? t(awaited === id ? 'returnsToYouMeans' : 'returnsMeans')
-            : row.status === 'new'
-              ? t('newMeans')
+            : ownerless
+              ? t(row.status === 'bot' ? 'botMeans' : 'newMeans')
               : row.owner
                 ? rich(t('readOnlyHas'), { name: <bdi>{row.owner.name}</bdi> })
                 : t('readOnly');
@@ -510,9 +511,9 @@ function ReadOnly({ row }: { row: Row }) {
           {t('takeOver')}
         </button>
       )}
-      {phone && row.status === 'new' && may && (
+      {phone && ownerless && may && (
         <button type="button" className="btn sm pri" onClick={() => perform('take')}>
-          {t('pick')}
+          {t(row.status === 'bot' ? 'openFromBot' : 'pick')}
         </button>
       )}
       {phone && resolved(row) && may && (

@@ -353,9 +353,9 @@ function Bubble({ line, conv, customer, newest }: { line: Line; conv: string; cu
   );
 }
 
-/** The picture of an agent, a program or the sender of an automatic message. */
+/** The picture of an agent, a program, a bot or the sender of an automatic message. */
 function Author({ who }: { who: Line['who'] }) {
-  if (!isAutomatic(who)) return <Avatar id={who.id} name={(who.program ?? who).name} size={28} />;
+  if (!isAutomatic(who) && who.kind !== 'bot') return <Avatar id={who.id} name={(who.program ?? who).name} size={28} />;
   return (
     <span className="av a28 bot" aria-hidden="true">
       <Icon name="bot" />

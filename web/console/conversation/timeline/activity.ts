@@ -111,6 +111,8 @@ export class Routing {
       if (body.why !== 'superseded') this.#wait.ended.push(body);
     } else if (ev === 'resolved' || ev === 'closed') {
       this.#wait = null;
+    } else if (ev === 'bot_assigned') {
+      this.owner = undefined;
     } else if (ev === 'assigned') {
       return this.#assigned(event);
     }
@@ -187,6 +189,15 @@ const MISSED = {
   resolution: 'resolutionMissed',
 } as const;
 
+/** Why a bot has lost a conversation, unless somebody took it. */
+const HANDED_OVER: Record<string, Key> = {
+  bot: 'botHandedOver',
+  customer: 'botPersonAsked',
+  timeout: 'botTimedOut',
+  failed: 'botFailed',
+  disabled: 'botWasDisabled',
+};
+
 /** The customer's actions in a timeline. */
 export const CUSTOMER: Named = { id: 'customer', name: '' };
 
@@ -212,6 +223,16 @@ export function activity(event: Event, self: string, owner: Named | undefined): 
           together([did(owner, self, 'youRemoved', 'nameRemoved'), said('backInItsQueue')]),
         );
       return act('swap', by, by ? did(by, self, 'youGaveBack', 'nameGaveBack') : said('backInItsQueue'));
+    case 'bot_assigned':
+      return body.returned
+        ? act('bot', by, did(by, self, 'youGaveToBot', 'nameGaveToBot'))
+        : act('bot', undefined, said('botAnswers', { bot: body.bot.name }));
+    case 'handed_over': {
+      const why = HANDED_OVER[body.why ?? ''];
+      return why
+        ? act('bot', undefined, said(why, { bot: body.bot.name }))
+        : act('bot', by, did(by, self, 'youTookFromBot', 'nameTookFromBot'));
+    }
     case 'invited':
       if (body.unattended) return act('clock', body.unattended, late(body.unattended, body.agent, self));
       return act('user', by, did(by, self, ...(body.transfer ? ASKED : INVITED), { agent: body.agent.name }));
@@ -230,6 +251,7 @@ export function activity(event: Event, self: string, owner: Named | undefined): 
       return act('user', body.agent, did(body.agent, self, 'youLeft', 'nameLeft'));
     case 'resolved': {
       if (body.by === 'customer') return act('stResolved', CUSTOMER, said('customerEnded'));
+      if (body.by === 'timer') return act('stResolved', undefined, said('botUnanswered'));
       const done = by ? did(by, self, 'youResolved', 'nameResolved') : said('resolvedPlain');
       return act('stResolved', by, body.survey ? together([done, said('ratingAsked')]) : done);
     }

@@ -102,9 +102,9 @@ export function timeline(events: readonly Event[], look: Look): TimelineItem[] {
   let fresh = 0;
   for (const event of events) if (isCustomers(event) && event.seq > look.divider) fresh++;
   let divided = fresh === 0;
-  for (const event of events) {
+  for (const [i, event] of events.entries()) {
     if (event.ev === 'original_kept') markOriginal(items, event.body.messages);
-    const made = itemOf(event, look, routing, keys);
+    const made = itemOf(event, events[i + 1], look, routing, keys);
     if (made.length === 0) continue;
     if (!day || event.at < day.from || event.at >= day.to) {
       day = dayOf(event.at);
@@ -142,7 +142,13 @@ function isCustomers(event: Event): boolean {
   return event.ev === 'message' && event.body.from.kind === 'customer';
 }
 
-function itemOf(event: Event, look: Look, routing: Routing, keys: Set<string>): TimelineItem[] {
+function itemOf(
+  event: Event,
+  next: Event | undefined,
+  look: Look,
+  routing: Routing,
+  keys: Set<string>,
+): TimelineItem[] {
   const { ev, seq, at, body } = event;
   if (ev === 'message') {
     const { from, files, choices, note, to, deleted, via, quoted, doubt, people } = body;
@@ -160,7 +166,7 @@ function itemOf(event: Event, look: Look, routing: Routing, keys: Set<string>): 
         seq,
         at,
         side,
-        who: from.kind === 'system' ? { ...from, name: authorName(from) } : from,
+        who: from.kind === 'system' || from.kind === 'bot' ? { ...from, name: authorName(from) } : from,
         own,
         text,
         files: files ?? [],
@@ -182,8 +188,11 @@ function itemOf(event: Event, look: Look, routing: Routing, keys: Set<string>): 
       { kind: 'started', key: `e${seq}`, at, number, page, name, email, greeting, previous, proactive, topic, consent },
     ];
   }
-  if (ev === 'unassigned' && routing.moving) return [];
-  const named = event.by?.kind === 'system' ? { ...event, by: { ...event.by, name: authorName(event.by) } } : event;
+  if (ev === 'unassigned' && (routing.moving || next?.ev === 'bot_assigned')) return [];
+  const named =
+    event.by?.kind === 'system' || event.by?.kind === 'bot'
+      ? { ...event, by: { ...event.by, name: authorName(event.by) } }
+      : event;
   const act = routing.take(named) ?? activity(named, look.self, routing.owner);
   return act ? [act] : [];
 }

@@ -209,7 +209,7 @@ function Filters({ text, set }: { text: string; set: (text: string) => void }) {
     from: names(centre?.agents),
     queue: names(centre?.queues),
     label: names(labels),
-    status: ['waiting', 'open', 'pending', 'on_hold', 'snoozed', 'resolved', 'closed'],
+    status: ['bot', 'waiting', 'open', 'pending', 'on_hold', 'snoozed', 'resolved', 'closed'],
     is: ['ticket', 'live'],
     before: days,
     after: days,

@@ -70,6 +70,9 @@ export const words = {
     first_reply_target: 'Ziel für erste Antwort',
     next_reply_target: 'Ziel für weitere Antworten',
     resolution_target: 'Ziel für Lösung',
+    bot_resolved: 'Von Bots gelöst',
+    bot_handovers: 'Übergaben von Bots',
+    bot_satisfaction: 'Zufriedenheit mit Bots',
     rule_runs: 'Ausführungen von Regeln',
     program_replies: 'Antworten von Programmen',
     states: 'Status der Agenten',
@@ -87,7 +90,7 @@ export const words = {
     handling:
       'Wie lange ein Agent ein Gespräch hatte, bis es endete, geparkt oder weitergeleitet wurde oder in die Warteschlange zurückging. Jedes Mal zählt für sich.',
     resolution:
-      'Zeit vom Beginn eines Gesprächs oder seiner letzten Wiederöffnung bis zum Ende. Gespräche, die kein Agent hatte, zählen nicht.',
+      'Zeit vom Beginn eines Gesprächs oder seiner letzten Wiederöffnung bis zum Ende. Gespräche, die kein Agent hatte, zählen nicht. Auch die Zeit beim Bot zählt nicht.',
     messages:
       'Nachrichten des Kunden und der Agenten vom Beginn eines Gesprächs bis zum Ende, und nach einer Wiederöffnung von Neuem. Notizen zählen nicht, ebenso wenig Gespräche, die kein Agent hatte.',
     reopened:
@@ -108,6 +111,11 @@ export const words = {
       'Weitere Antworten innerhalb ihres Ziels, als Anteil an diesen und den verfehlten Zielen. Das wird gemessen, solange es eine Service-Level-Richtlinie gibt.',
     resolution_target:
       'Lösungen innerhalb ihres Ziels, als Anteil an diesen und den verfehlten Zielen. Das wird gemessen, solange es eine Service-Level-Richtlinie gibt.',
+    bot_resolved:
+      'Gespräche, die beim Bot endeten, als Anteil an diesen und den Übergaben. Ein wieder geöffnetes zählt erneut.',
+    bot_handovers: 'Wie oft Gespräche von einem Bot an eine Warteschlange oder einen Agenten gingen.',
+    bot_satisfaction:
+      'Gute Bewertungen als Anteil an allen, für Gespräche, die beim Bot endeten und in denen kein Agent schrieb. Sie zählen in keiner anderen Kennzahl.',
     rule_runs: 'Wie oft Regeln ausgeführt wurden.',
     program_replies:
       'Nachrichten, die Programme mit einem API-Schlüssel an Kunden gesendet haben. Sie zählen für keinen Agenten. Nach Agent: das Programm, das sie gesendet hat.',
@@ -122,6 +130,7 @@ export const words = {
     year: 'Letzte 12 Monate',
     days: 'Gewählte Tage',
   },
+  byBot: 'Bot',
   byRule: 'Regel',
   groupNames: {
     '15m': '15 Minuten',
@@ -129,12 +138,23 @@ export const words = {
     day: 'Tag',
     week: 'Woche',
     month: 'Monat',
+    reason: 'Grund',
     hours: 'Uhrzeit',
     queue: 'Warteschlange',
     agent: 'Agent',
     topic: 'Thema',
     label: 'Label',
     style: 'Art',
+  },
+  reasonNames: {
+    bot: 'Vom Bot entschieden',
+    customer: 'Vom Kunden entschieden',
+    timer: 'Der Kunde antwortete nicht',
+    timeout: 'Der Bot antwortete nicht',
+    failed: 'Der Bot fiel aus',
+    disabled: 'Der Bot war deaktiviert',
+    agent: 'Von einem Agenten übernommen',
+    rule: 'Von einer Regel übernommen',
   },
   styleNames: {
     live: 'Live',

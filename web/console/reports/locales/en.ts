@@ -69,6 +69,9 @@ export const words = {
     first_reply_target: 'First reply target',
     next_reply_target: 'Next reply target',
     resolution_target: 'Resolution target',
+    bot_resolved: 'Resolved by bots',
+    bot_handovers: 'Handovers from bots',
+    bot_satisfaction: 'Satisfaction with bots',
     rule_runs: 'Runs of rules',
     program_replies: 'Replies of programs',
     states: 'Agent states',
@@ -86,7 +89,7 @@ export const words = {
     handling:
       'How long an agent had a conversation, until it ended, was parked, was transferred or went back to the queue. Each time counts by itself.',
     resolution:
-      'Time from the start of a conversation, or its last reopening, to its end. Conversations that no agent had do not count.',
+      'Time from the start of a conversation, or its last reopening, to its end. Conversations that no agent had do not count. Nor does the time with a bot.',
     messages:
       'Messages of the customer and the agents from the start of a conversation to its end, and again if it is reopened. Notes do not count, nor do conversations that no agent had.',
     reopened: 'Conversations that were reopened after their end, compared with those that ended in the same time.',
@@ -106,6 +109,11 @@ export const words = {
       'Further replies within their target, as a share of these and the targets that were missed. It is measured while the centre has a service level policy.',
     resolution_target:
       'Resolutions within their target, as a share of these and the targets that were missed. It is measured while the centre has a service level policy.',
+    bot_resolved:
+      'Conversations that ended with a bot, as a share of these and the handovers. One that is reopened counts again.',
+    bot_handovers: 'How often conversations went from a bot to a queue or an agent.',
+    bot_satisfaction:
+      'Good ratings as a share of all, of conversations that ended with a bot and in which no agent wrote. They count in no other figure.',
     rule_runs: 'How often rules have acted.',
     program_replies:
       'Messages that programs sent to customers with an API key. They count for no agent. By agent: the program that sent them.',
@@ -120,6 +128,7 @@ export const words = {
     year: 'Last 12 months',
     days: 'Chosen days',
   } as Record<string, string>,
+  byBot: 'Bot',
   byRule: 'Rule',
   groupNames: {
     '15m': '15 minutes',
@@ -127,12 +136,23 @@ export const words = {
     day: 'Day',
     week: 'Week',
     month: 'Month',
+    reason: 'Reason',
     hours: 'Hour of the day',
     queue: 'Queue',
     agent: 'Agent',
     topic: 'Topic',
     label: 'Label',
     style: 'Style',
+  } as Record<string, string>,
+  reasonNames: {
+    bot: 'Decided by the bot',
+    customer: 'Decided by the customer',
+    timer: 'The customer did not answer',
+    timeout: 'The bot did not answer',
+    failed: 'The bot failed',
+    disabled: 'The bot was disabled',
+    agent: 'Taken by an agent',
+    rule: 'Taken by a rule',
   } as Record<string, string>,
   styleNames: {
     live: 'Live',

@@ -70,6 +70,9 @@ export const words = {
     first_reply_target: 'Objetivo de primera respuesta',
     next_reply_target: 'Objetivo de respuestas siguientes',
     resolution_target: 'Objetivo de resolución',
+    bot_resolved: 'Resueltas por bots',
+    bot_handovers: 'Traspasos de bots',
+    bot_satisfaction: 'Satisfacción con los bots',
     rule_runs: 'Ejecuciones de reglas',
     program_replies: 'Respuestas de programas',
     states: 'Estados de los agentes',
@@ -87,7 +90,7 @@ export const words = {
     handling:
       'Cuánto tiempo tuvo un agente una conversación, hasta que terminó, se aparcó, se transfirió o volvió a la cola. Cada vez cuenta por separado.',
     resolution:
-      'Tiempo desde el inicio de una conversación, o su última reapertura, hasta su fin. Las conversaciones que no tuvo ningún agente no cuentan.',
+      'Tiempo desde el inicio de una conversación, o su última reapertura, hasta su fin. Las conversaciones que no tuvo ningún agente no cuentan. Tampoco cuenta el tiempo con un bot.',
     messages:
       'Mensajes del cliente y de los agentes desde el inicio de una conversación hasta su fin, y de nuevo si se reabre. No cuentan las notas ni las conversaciones que no tuvo ningún agente.',
     reopened: 'Conversaciones reabiertas después de su fin, comparadas con las que terminaron en el mismo tiempo.',
@@ -107,6 +110,11 @@ export const words = {
       'Respuestas siguientes dentro de su objetivo, como proporción de estas y de los objetivos incumplidos. Se mide mientras el centro tenga una política de nivel de servicio.',
     resolution_target:
       'Resoluciones dentro de su objetivo, como proporción de estas y de los objetivos incumplidos. Se mide mientras el centro tenga una política de nivel de servicio.',
+    bot_resolved:
+      'Conversaciones que terminaron con un bot, como parte de estas y de los traspasos. Una que se reabre cuenta de nuevo.',
+    bot_handovers: 'Cuántas veces pasaron conversaciones de un bot a una cola o a un agente.',
+    bot_satisfaction:
+      'Valoraciones buenas como parte de todas, en conversaciones que terminaron con un bot y en las que no escribió ningún agente. No cuentan en ninguna otra cifra.',
     rule_runs: 'Cuántas veces han actuado las reglas.',
     program_replies:
       'Mensajes que los programas enviaron a los clientes con una clave de API. No cuentan para ningún agente. Por agente: el programa que los envió.',
@@ -121,6 +129,7 @@ export const words = {
     year: 'Últimos 12 meses',
     days: 'Días elegidos',
   },
+  byBot: 'Bot',
   byRule: 'Regla',
   groupNames: {
     '15m': '15 minutos',
@@ -128,12 +137,23 @@ export const words = {
     day: 'Día',
     week: 'Semana',
     month: 'Mes',
+    reason: 'Motivo',
     hours: 'Hora del día',
     queue: 'Cola',
     agent: 'Agente',
     topic: 'Tema',
     label: 'Etiqueta',
     style: 'Tipo',
+  },
+  reasonNames: {
+    bot: 'Decisión del bot',
+    customer: 'Decisión del cliente',
+    timer: 'El cliente no respondió',
+    timeout: 'El bot no respondió',
+    failed: 'El bot falló',
+    disabled: 'El bot estaba desactivado',
+    agent: 'Retirada por un agente',
+    rule: 'Retirada por una regla',
   },
   styleNames: {
     live: 'En vivo',

@@ -70,6 +70,9 @@ export const words = {
     first_reply_target: 'Objectif de première réponse',
     next_reply_target: 'Objectif des réponses suivantes',
     resolution_target: 'Objectif de résolution',
+    bot_resolved: 'Résolues par les bots',
+    bot_handovers: 'Relais des bots',
+    bot_satisfaction: 'Satisfaction avec les bots',
     rule_runs: 'Exécutions de règles',
     program_replies: 'Réponses des programmes',
     states: 'Statuts des conseillers',
@@ -87,7 +90,7 @@ export const words = {
     handling:
       'Temps pendant lequel un conseiller a eu une conversation, jusqu’à sa fin, sa mise de côté, son transfert ou son retour en file. Chaque fois compte séparément.',
     resolution:
-      'Temps entre le début d’une conversation, ou sa dernière réouverture, et sa fin. Les conversations qu’aucun conseiller n’a eues ne comptent pas.',
+      'Temps entre le début d’une conversation, ou sa dernière réouverture, et sa fin. Les conversations qu’aucun conseiller n’a eues ne comptent pas. Le temps passé avec un bot ne compte pas non plus.',
     messages:
       'Messages du client et des conseillers du début d’une conversation à sa fin, puis de nouveau si elle est rouverte. Les notes ne comptent pas, ni les conversations qu’aucun conseiller n’a eues.',
     reopened: 'Conversations rouvertes après leur fin, comparées à celles qui se sont terminées pendant le même temps.',
@@ -107,6 +110,11 @@ export const words = {
       'Réponses suivantes dans leur délai, en proportion de celles-ci et des objectifs manqués. La mesure a lieu tant que le centre a une politique de niveau de service.',
     resolution_target:
       'Résolutions dans leur délai, en proportion de celles-ci et des objectifs manqués. La mesure a lieu tant que le centre a une politique de niveau de service.',
+    bot_resolved:
+      'Conversations terminées avec un bot, en part de celles-ci et des passages de relais. Une conversation rouverte compte à nouveau.',
+    bot_handovers: 'Combien de fois des conversations sont passées d’un bot à une file ou à un agent.',
+    bot_satisfaction:
+      'Part des bonnes évaluations, pour les conversations terminées avec un bot où aucun agent n’a écrit. Elles ne comptent dans aucun autre indicateur.',
     rule_runs: 'Combien de fois des règles ont agi.',
     program_replies:
       'Messages que des programmes ont envoyés aux clients avec une clé API. Ils ne comptent pour aucun conseiller. Par conseiller : le programme qui les a envoyés.',
@@ -121,6 +129,7 @@ export const words = {
     year: '12 derniers mois',
     days: 'Jours choisis',
   },
+  byBot: 'Bot',
   byRule: 'Règle',
   groupNames: {
     '15m': '15 minutes',
@@ -128,12 +137,23 @@ export const words = {
     day: 'Jour',
     week: 'Semaine',
     month: 'Mois',
+    reason: 'Motif',
     hours: 'Heure de la journée',
     queue: 'File',
     agent: 'Conseiller',
     topic: 'Sujet',
     label: 'Étiquette',
     style: 'Type',
+  },
+  reasonNames: {
+    bot: 'Décision du bot',
+    customer: 'Décision du client',
+    timer: 'Le client n’a pas répondu',
+    timeout: 'Le bot n’a pas répondu',
+    failed: 'Le bot a échoué',
+    disabled: 'Le bot était désactivé',
+    agent: 'Reprise par un agent',
+    rule: 'Reprise par une règle',
   },
   styleNames: {
     live: 'En direct',

@@ -69,6 +69,9 @@ export const words = {
     first_reply_target: 'Cel pierwszej odpowiedzi',
     next_reply_target: 'Cel kolejnych odpowiedzi',
     resolution_target: 'Cel rozwiązania',
+    bot_resolved: 'Rozwiązane przez boty',
+    bot_handovers: 'Przekazania od botów',
+    bot_satisfaction: 'Zadowolenie z botów',
     rule_runs: 'Uruchomienia reguł',
     program_replies: 'Odpowiedzi programów',
     states: 'Statusy konsultantów',
@@ -86,7 +89,7 @@ export const words = {
     handling:
       'Jak długo konsultant miał rozmowę, zanim się skończyła, została odłożona, przekazana albo wróciła do kolejki. Każdy raz liczy się osobno.',
     resolution:
-      'Czas od początku rozmowy albo jej ostatniego ponownego otwarcia do końca. Rozmowy, których nie miał żaden konsultant, się nie liczą.',
+      'Czas od początku rozmowy albo jej ostatniego ponownego otwarcia do końca. Rozmowy, których nie miał żaden konsultant, się nie liczą. Nie liczy się też czas u bota.',
     messages:
       'Wiadomości klienta i konsultantów od początku rozmowy do jej końca, a po ponownym otwarciu od nowa. Nie liczą się notatki ani rozmowy, których nie miał żaden konsultant.',
     reopened: 'Rozmowy otwarte ponownie po zakończeniu w porównaniu z tymi, które skończyły się w tym samym czasie.',
@@ -105,6 +108,11 @@ export const words = {
       'Kolejne odpowiedzi w terminie, jako udział w sumie ich oraz niedotrzymanych celów. Pomiar trwa, dopóki centrum ma zasadę poziomu obsługi.',
     resolution_target:
       'Rozwiązania w terminie, jako udział w sumie ich oraz niedotrzymanych celów. Pomiar trwa, dopóki centrum ma zasadę poziomu obsługi.',
+    bot_resolved:
+      'Rozmowy zakończone u bota jako odsetek tych rozmów i przekazań. Rozmowa otwarta ponownie liczy się jeszcze raz.',
+    bot_handovers: 'Ile razy rozmowy przeszły od bota do kolejki lub konsultanta.',
+    bot_satisfaction:
+      'Odsetek dobrych ocen rozmów zakończonych u bota, w których nie pisał żaden konsultant. Nie liczą się w żadnym innym wskaźniku.',
     rule_runs: 'Ile razy zadziałały reguły.',
     program_replies:
       'Wiadomości, które programy wysłały do klientów za pomocą klucza API. Nie liczą się żadnemu konsultantowi. Według konsultanta: program, który je wysłał.',
@@ -119,6 +127,7 @@ export const words = {
     year: 'Ostatnie 12 miesięcy',
     days: 'Wybrane dni',
   },
+  byBot: 'Bot',
   byRule: 'Reguła',
   groupNames: {
     '15m': '15 minut',
@@ -126,12 +135,23 @@ export const words = {
     day: 'Dzień',
     week: 'Tydzień',
     month: 'Miesiąc',
+    reason: 'Powód',
     hours: 'Pora dnia',
     queue: 'Kolejka',
     agent: 'Konsultant',
     topic: 'Temat',
     label: 'Etykieta',
     style: 'Rodzaj',
+  },
+  reasonNames: {
+    bot: 'Decyzja bota',
+    customer: 'Decyzja klienta',
+    timer: 'Klient nie odpowiedział',
+    timeout: 'Bot nie odpowiedział',
+    failed: 'Bot nie zadziałał',
+    disabled: 'Bot był wyłączony',
+    agent: 'Odebrana przez konsultanta',
+    rule: 'Odebrana przez regułę',
   },
   styleNames: {
     live: 'Na żywo',

@@ -190,6 +190,9 @@ export const words = {
       'Geschlossene Gespräche werden so lange nach ihrem Ende endgültig gelöscht, und ein Kunde mit dem letzten davon. Berichte behalten ihre Zahlen.',
     'inbox.inbox_starts': 'Neue Gespräche aller Kunden',
     'inbox.inbox_starts.doc': 'Wie viele Gespräche in diesem Kanal auf jedem Server des Clusters beginnen können.',
+    'inbox.bot': 'Bot',
+    'inbox.bot.doc':
+      'Beantwortet neue Gespräche zuerst und übergibt sie an die Warteschlange. Er erhält keine Tickets.',
     'inbox.pull_only': 'Nur Übernehmen von Hand',
     'inbox.pull_only.doc':
       'Gespräche dieses Kanals werden niemandem angeboten: Sie warten ohne Agent, bis jemand sie übernimmt.',
@@ -1106,6 +1109,9 @@ export const words = {
   limitEmptyMeans: 'Leer: wie im Contact Center ({limit}). 0: keine Gespräche.',
   limitsDiffer: 'Die Agenten haben verschiedene Limits.',
   integrationsGroup: 'Integrationen',
+  botsPage: 'Bots',
+  noBot: 'Kein Bot',
+  disabledBot: '{name} (deaktiviert)',
   webhooksPage: 'Webhooks',
   entryGroup: 'Zugang',
   workGroup: 'Arbeit',

@@ -187,6 +187,8 @@ export const words = {
       'Las conversaciones cerradas se borran para siempre pasado este tiempo desde su fin, y un cliente con la última de ellas. Los informes conservan sus cifras.',
     'inbox.inbox_starts': 'Conversaciones nuevas de todos los clientes',
     'inbox.inbox_starts.doc': 'Cuántas conversaciones pueden empezar en esta bandeja en cada servidor del clúster.',
+    'inbox.bot': 'Bot',
+    'inbox.bot.doc': 'Responde primero a las conversaciones nuevas y las pasa a la cola. No recibe tickets.',
     'inbox.pull_only': 'Solo atención manual',
     'inbox.pull_only.doc':
       'Las conversaciones de este canal no se ofrecen a nadie: esperan sin asignar a que un agente las atienda.',
@@ -1098,6 +1100,9 @@ export const words = {
   limitEmptyMeans: 'Vacío: el límite del centro ({limit}). 0: ninguna conversación.',
   limitsDiffer: 'Los agentes tienen límites distintos.',
   integrationsGroup: 'Integraciones',
+  botsPage: 'Bots',
+  noBot: 'Sin bot',
+  disabledBot: '{name} (desactivado)',
   webhooksPage: 'Webhooks',
   entryGroup: 'Entrada',
   workGroup: 'Trabajo',

@@ -194,6 +194,9 @@ export const words = {
     'inbox.inbox_starts': 'Nouvelles conversations de tous les clients',
     'inbox.inbox_starts.doc':
       'Combien de conversations peuvent commencer dans cette boîte sur chaque serveur du cluster.',
+    'inbox.bot': 'Bot',
+    'inbox.bot.doc':
+      'Répond d’abord aux nouvelles conversations, puis les passe à la file. Il ne reçoit pas de tickets.',
     'inbox.pull_only': 'Prise en charge manuelle uniquement',
     'inbox.pull_only.doc':
       'Les conversations de ce canal ne sont proposées à personne : elles attendent, non attribuées, qu’un conseiller les prenne.',
@@ -1117,6 +1120,9 @@ export const words = {
   limitEmptyMeans: 'Vide : la limite du centre ({limit}). 0 : aucune conversation.',
   limitsDiffer: 'Les conseillers ont des limites différentes.',
   integrationsGroup: 'Intégrations',
+  botsPage: 'Bots',
+  noBot: 'Aucun bot',
+  disabledBot: '{name} (désactivé)',
   webhooksPage: 'Webhooks',
   entryGroup: 'Entrée',
   workGroup: 'Travail',

@@ -187,6 +187,8 @@ export const words = {
       'Zamknięte rozmowy są trwale usuwane po tym czasie od zakończenia, a klient razem z ostatnią z nich. Liczby w raportach pozostają.',
     'inbox.inbox_starts': 'Nowe rozmowy wszystkich klientów',
     'inbox.inbox_starts.doc': 'Ile rozmów może się zacząć w tej skrzynce na każdym serwerze klastra.',
+    'inbox.bot': 'Bot',
+    'inbox.bot.doc': 'Jako pierwszy odpowiada w nowych rozmowach i przekazuje je do kolejki. Nie dostaje zgłoszeń.',
     'inbox.pull_only': 'Tylko ręczne podejmowanie',
     'inbox.pull_only.doc':
       'Rozmowy z tego kanału nie są nikomu proponowane: czekają nieprzypisane, aż podejmie je konsultant.',
@@ -1078,6 +1080,9 @@ export const words = {
   limitEmptyMeans: 'Puste: limit centrum ({limit}). 0: żadnych rozmów.',
   limitsDiffer: 'Konsultanci mają różne limity.',
   integrationsGroup: 'Integracje',
+  botsPage: 'Boty',
+  noBot: 'Bez bota',
+  disabledBot: '{name} (wyłączony)',
   webhooksPage: 'Webhooki',
   entryGroup: 'Wejście',
   workGroup: 'Praca',

@@ -1,0 +1,70 @@
+import { Link } from 'react-router';
+import type { components } from '../../client/gen/api';
+import { Attempts } from '../integrations/Attempts';
+import { IntegrationsPage } from '../integrations/IntegrationsPage';
+import { Manage } from '../integrations/Manage';
+import { useLive } from '../session/context';
+import { useEditorState } from '../settings/editorContext';
+import { t as settingsText } from '../settings/locales';
+import { BotForm } from './BotForm';
+import { t } from './locales';
+
+type Bot = components['schemas']['Bot'];
+
+/** The bots, and for each its settings, its inboxes, its latest requests and its credentials. */
+export function BotsPage() {
+  const { connection } = useLive();
+  return (
+    <IntegrationsPage
+      path="/settings/bots"
+      help="bots"
+      texts={{ title: settingsText('botsPage'), hint: t('botsHint'), create: t('newBot'), none: t('noBots') }}
+      load={() => connection.call('bots', {})}
+      entries={(list) => list.bots}
+      summary={(bot) => <Summary bot={bot} />}
+      form={({ entry, saved }) => <BotForm bot={entry} saved={saved} />}
+      details={({ id, name }, deleted) => (
+        <>
+          <Inboxes bot={id} />
+          <Manage id={id} name={name} token deleted={deleted} />
+          <Attempts id={id} testable />
+        </>
+      )}
+    />
+  );
+}
+
+const useInboxes = (bot: string | undefined) =>
+  useEditorState().config?.inboxes.filter((inbox) => inbox.bot === bot) ?? [];
+
+function Summary({ bot }: { bot: Bot }) {
+  const names = useInboxes(bot.id).map((inbox) => inbox.name);
+  return (
+    <>
+      <bdi className="meta">{bot.url}</bdi>
+      <bdi className="meta">{names.join(', ') || t('botWithoutInbox')}</bdi>
+      {bot.disabled && <span className="chip">{t('botDisabled')}</span>}
+    </>
+  );
+}
+
+/** The inboxes in which a bot answers. It is chosen in their settings. */
+function Inboxes({ bot }: { bot: string }) {
+  const inboxes = useInboxes(bot);
+  return (
+    <section className="integration-part" aria-label={t('botInboxes')}>
+      <h2>{t('botInboxes')}</h2>
+      {inboxes.length === 0 && <p className="hint">{t('botWithoutInbox')}</p>}
+      <div className="row" style={{ flexWrap: 'wrap' }}>
+        {inboxes.map(({ id, name }) => (
+          <Link key={id} className="btn sm" to={`/settings/inboxes/${id}/work`} dir="auto">
+            {name}
+          </Link>
+        ))}
+        <Link className="btn sm ghost" to="/settings/inboxes">
+          {t('chooseBotInbox')}
+        </Link>
+      </div>
+    </section>
+  );
+}
