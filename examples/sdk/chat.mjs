@@ -2,7 +2,7 @@
 import { readFile, rename, writeFile } from 'node:fs/promises';
 import { createInterface } from 'node:readline';
 import { Client } from '@parley/client';
-import WebSocket from 'ws';
+import { WebSocket } from 'ws';
 
 const [url, inbox] = process.argv.slice(2);
 
@@ -33,11 +33,12 @@ client.on('message', ({ conversation, message }) => {
   conversation.markSeen();
 });
 
-console.log('Write a message, the number of a choice, or /end.');
+console.log('Write a message, the number of a choice, /person or /end.');
 for await (const text of createInterface({ input: process.stdin })) {
   const choice = chat?.choices[Number(text) - 1];
   try {
     if (!chat) chat = await client.start({ text, name: 'Anna', email: 'anna@example.org' });
+    else if (text === '/person') await chat.requestAgent();
     else if (text === '/end') await chat.end();
     else chat = await (choice ? chat.choose(choice) : chat.send(text));
   } catch (error) {

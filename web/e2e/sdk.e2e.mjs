@@ -10,7 +10,8 @@ import { join } from 'node:path';
 import { after, before, test } from 'node:test';
 import { setImmediate } from 'node:timers/promises';
 import { fileURLToPath, pathToFileURL } from 'node:url';
-import WebSocket from 'ws';
+import { WebSocket } from 'ws';
+import { scriptedBot } from './lib/bot.mjs';
 import { launch } from './lib/browser.mjs';
 import { until } from './lib/listen.mjs';
 import { startProxy } from './lib/proxy.mjs';
@@ -158,6 +159,20 @@ test('a signed-in customer has the conversation on another device, until they si
   await first.signOut();
   await first.connect();
   assert.deepEqual([first.conversations, second.conversations], [[], []]);
+});
+
+test('a bot is named as one, and the customer gets a person on request', async (t) => {
+  const bot = await scriptedBot(demo, boss, 'Nordlicht advice');
+  t.after(bot.close);
+  const client = app(phone(), { inbox: bot.inbox });
+  await client.connect();
+  const chat = await client.start({ text: 'Hello' });
+  await bot.call('send', { conv: chat.id, text: 'What for?', choices: CHOICES });
+  await until(() => chat.choices.length === 2, 'the answer');
+  assert.deepEqual([chat.status, chat.bot.name, chat.messages[1].from.kind, chat.queue], ['bot', 'Nora', 'bot', null]);
+  await chat.requestAgent();
+  await until(() => chat.status === 'new' && chat.queue, 'the queue');
+  assert.deepEqual([chat.bot, chat.choices], [null, []]);
 });
 
 test('wrong options and a broken storage get a clear error', async () => {

@@ -3,6 +3,7 @@ import { type Conv, ended, NEW } from '@parley/client';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { save } from '../kit/save';
 import { useEffectEvent } from '../kit/useEffectEvent';
+import { AskPerson } from './askperson';
 import { Composer } from './composer';
 import { when } from './format';
 import { Head } from './head';
@@ -14,6 +15,7 @@ import { Log } from './log';
 import { Menu } from './menu';
 import type { Session } from './session';
 import { Strip } from './strip';
+import { waitsForAgent } from './waiting';
 
 // Both are one script, because the first message leads from one to the other.
 export { Direct } from './direct';
@@ -43,7 +45,7 @@ export function ConversationView({ session, back }: { session: Session; back?: (
   const [sound, setSound] = useState(session.tick.on);
   const [mailing, setMailing] = useState(false);
   const mail = over && inbox?.mail ? () => setMailing(true) : undefined;
-  const waiting = !conv || conv.status === 'new' || conv.status === 'bot';
+  const waiting = waitsForAgent(session);
   const ratable =
     over && conv.survey === true && inbox?.rating !== false && session.connection.now() - endOf(conv) < RATABLE_MS;
   const asks = ratable && !reading;
@@ -69,10 +71,14 @@ export function ConversationView({ session, back }: { session: Session; back?: (
   });
   useEffect(() => restoreFocus(), [ending, asks]);
 
+  function focusLog(): void {
+    below.current?.querySelector<HTMLElement>('.wb')?.focus();
+  }
+
   /** Removes the report on the e-mail, so that another one can be requested. */
   function closeMailing(): void {
     setMailing(false);
-    below.current?.querySelector<HTMLElement>('.wb')?.focus();
+    focusLog();
   }
 
   async function end(): Promise<void> {
@@ -110,9 +116,9 @@ export function ConversationView({ session, back }: { session: Session; back?: (
   return (
     <>
       <Head
-        title={conv?.agent?.name ?? title}
+        title={conv?.bot ? t('botName', { ...conv.bot }) : (conv?.agent?.name ?? title)}
         sub={sub}
-        person={conv?.agent}
+        person={conv?.bot ? undefined : conv?.agent}
         picture={inbox?.logo}
         close={session.host.shut}
         back={back}
@@ -186,6 +192,9 @@ export function ConversationView({ session, back }: { session: Session; back?: (
       {mailing && <Mailing session={session} close={closeMailing} />}
       <div ref={below} class="below">
         <Log key={session.current === NEW ? 'new' : 'log'} session={session} />
+        {conv?.bot && conv.status !== 'closed' && (
+          <AskPerson key={conv.conv} session={session} conv={conv.conv} pressed={focusLog} />
+        )}
         {asks ? (
           <Rating
             key={conv.conv}

@@ -219,6 +219,7 @@ export function Form({ session }: { session: Session }) {
           : availabilityWords(open, inbox?.mail === true) || (wasOnly.current && t('availableNow'))}
       </p>
       {ticket && !only && other(t('chatInstead'))}
+      {inbox?.bot && !ticket && <p class="meta">{t('botFirst')}</p>}
       {said && (
         <div class="wm">
           <span class="nm">

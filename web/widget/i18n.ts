@@ -49,6 +49,11 @@ export function count(key: Counted, n: number, values?: Values): string {
   return fill(forms[rule] ?? forms.other, i18n.locale, { n: number(n), ...values });
 }
 
+/** Returns the name of an author. That of a bot always says that it is one. */
+export function authorName({ kind, name }: { kind: string; name: string }): string {
+  return kind === 'bot' ? t('botName', { name }) : name;
+}
+
 export function number(n: number): string {
   return new Intl.NumberFormat(i18n.locale).format(n);
 }

@@ -152,7 +152,11 @@ export function lines({
       here = event.body.agent.id;
       agent = event.body.agent;
     }
-    if (event.ev === 'unassigned') agent = undefined; // an agent who resolves a waiting conversation is not named
+    if (event.ev === 'bot_assigned') {
+      here = '';
+      agent = { ...event.body.bot, name: t('botName', { ...event.body.bot }) };
+    }
+    if (event.ev === 'unassigned' || event.ev === 'handed_over') agent = undefined; // an agent who resolves a waiting conversation is not named
     for (const text of said(event, agent, former)) {
       date(event.at);
       // A greeting is shown without a time; other notes include it.
@@ -251,6 +255,10 @@ function said({ ev, body }: Event, agent: Named | undefined, former: Named | und
       const back = body.how === 'returned' || (body.how === 'reopened' && body.agent.id === former?.id);
       return [t(back ? 'backWithYou' : 'talkingTo', { name })];
     }
+    case 'bot_assigned':
+      return [t('talkingTo', { name })];
+    case 'handed_over':
+      return [t('handedOver')];
     case 'joined':
     case 'left':
       return [t(ev, { name: body.agent.name })];
@@ -259,6 +267,7 @@ function said({ ev, body }: Event, agent: Named | undefined, former: Named | und
     case 'kind_set':
       return [t(body.kind === 'live' ? 'becameChat' : 'becameMessage')];
     case 'resolved':
+      if (body.by === 'timer') return [t('hasEnded')];
       return [body.by === 'customer' ? t('youEnded') : t('markedSolved', body.program ?? { name })];
     case 'closed':
       return [t(CLOSED[body.reason] ?? 'closed')];

@@ -1,8 +1,9 @@
-import { ended } from '@parley/client';
+import type { Who } from '@parley/client';
 import { h } from 'preact';
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { takesChoice } from '../client/choices';
 import { onlyEmoji } from '../kit/emoji';
-import { check, checks, clock, down, oct } from '../kit/icons';
+import { bot, check, checks, clock, down, oct } from '../kit/icons';
 import { markup } from '../kit/markup';
 import { Ask } from './ask';
 import { Attachment } from './attachment';
@@ -13,9 +14,9 @@ import { later } from './later';
 import { useCalm, useClock } from './hooks';
 import { type Line, type Note, type Progress, lines, unanswered } from './lines';
 import type { Session } from './session';
-import { count as counted, t } from './i18n';
+import { authorName, count as counted, t } from './i18n';
 import { useStream } from './useStream';
-import { Waiting } from './waiting';
+import { Waiting, waitsForAgent } from './waiting';
 
 const Instead = later(() => import('./instead').then((m) => m.Instead));
 const Chat = later(() => import('./instead').then((m) => m.Chat));
@@ -53,7 +54,7 @@ export function Log({ session }: { session: Session }) {
     stream,
     now: session.connection.now(),
   });
-  const waiting = !conv || conv.status === 'new' || conv.status === 'bot';
+  const waiting = waitsForAgent(session);
   // Nobody is available, so the question for the e-mail address is asked once more, below the reason (F34).
   const again = useRef('');
   if (conv && waiting && session.place?.unstaffed && !session.identity.email) again.current = conv.conv;
@@ -70,7 +71,8 @@ export function Log({ session }: { session: Session }) {
   useEffect(() => setInstead(false), [waiting, conv?.conv]);
   const messages = shown.filter((s): s is Line => s.kind === 'line' && !s.streamed);
   const count = messages.length;
-  const offering = conv && !ended(conv) && !stream ? messages.at(-1) : undefined;
+  const latest = messages.at(-1);
+  const offering = conv && latest?.from && !stream && takesChoice(conv, latest.from) ? latest : undefined;
 
   // oxlint-disable-next-line react/exhaustive-deps -- any render can change the height; state changes only with count
   useLayoutEffect(() => {
@@ -218,10 +220,10 @@ function Bubble({ line, session, offers }: { line: Line; session: Session; offer
     <div class={line.first ? 'wm' : 'wm c'}>
       {line.first && (
         <span class="nm">
-          <bdi>{from?.name}</bdi>
+          <bdi>{from && authorName(from)}</bdi>
         </span>
       )}
-      {line.last ? <Avatar id={from?.id ?? ''} name={from?.name ?? '?'} size={28} /> : <span />}
+      {line.last ? <Face from={from} /> : <span />}
       <div class="body" aria-busy={line.streamed}>
         {content}
       </div>
@@ -232,6 +234,15 @@ function Bubble({ line, session, offers }: { line: Line; session: Session; offer
         </div>
       )}
     </div>
+  );
+}
+
+function Face({ from }: { from: Who | null }) {
+  if (from?.kind !== 'bot') return <Avatar id={from?.id ?? ''} name={from?.name ?? '?'} size={28} />;
+  return (
+    <span class="av a28 bot" aria-hidden="true">
+      <Icon of={bot} small />
+    </span>
   );
 }
 

@@ -36,7 +36,7 @@ import { originOf } from '../kit/gateway';
 import type { CustomerStatus, User } from '../loader/messages';
 import type { Describer } from './describer';
 import type { Host, Proactive } from './host';
-import { count, t } from './i18n';
+import { authorName, count, t } from './i18n';
 import { Tick } from './tick';
 import { answerWords, formerAgent, type Place, ticketWords, waitWords } from './wait';
 
@@ -883,8 +883,9 @@ export class Session extends Emitter<{ change: null; say: string }> {
     if (event.ev === 'message') {
       const { from, text, files, choices = [] } = event.body;
       const said = [text || count('files', files?.length ?? 0), ...choices.map((c) => c.label)].join('\n');
-      if (from.kind !== 'customer') this.emit('say', `${from.name}: ${said}`);
+      if (from.kind !== 'customer') this.emit('say', `${authorName(from)}: ${said}`);
     } else if (event.ev === 'kind_set') this.emit('say', this.wait.title);
+    else if (event.ev === 'handed_over') this.emit('say', t('handedOver'));
     else if (event.ev === 'assigned' && !ended(conv)) this.emit('say', t('isHere', { name: event.body.agent.name }));
     else if (event.ev === 'resolved' || event.ev === 'closed') this.emit('say', t('hasEnded'));
   }
@@ -967,5 +968,5 @@ function fresh(event: Event): Conv {
 function statusOf(conv: Conv | undefined): CustomerStatus {
   if (!conv) return 'browsing';
   if (ended(conv)) return 'ended';
-  return conv.status === 'new' || conv.status === 'bot' ? 'queued' : 'chatting';
+  return conv.status === 'new' ? 'queued' : 'chatting';
 }

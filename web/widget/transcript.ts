@@ -1,7 +1,7 @@
 import { unmarked } from '../kit/markup';
 import type { Line, Note, Question } from './lines';
 import { stamp } from './format';
-import { t } from './i18n';
+import { authorName, t } from './i18n';
 
 /**
  * Returns a conversation as text: one paragraph for each message, with its time and author. Files are listed by name.
@@ -14,7 +14,7 @@ export function transcript(title: string, shown: readonly (Line | Note | Questio
       if (one.at > 0) out.push(`${stamp(one.at)}\n${one.text}`);
       continue;
     }
-    const who = one.mine ? t('youSay') : `${one.from?.name ?? ''}:`;
+    const who = one.mine ? t('youSay') : `${one.from ? authorName(one.from) : ''}:`;
     const files = one.files.map((f) => `[${f.name}]`);
     const choices = one.offer?.choices.map((c) => `• ${c.label}`) ?? [];
     const said = `${who} ${[unmarked(one.text), ...files].filter(Boolean).join(' ')}`;

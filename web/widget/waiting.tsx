@@ -2,10 +2,20 @@ import type { ComponentChildren } from 'preact';
 import { estimate } from './amounts';
 import { inLine } from './format';
 import { number, t } from './i18n';
+import type { Session } from './session';
 import type { Place } from './wait';
 
 /** Number of cells in the bar. */
 const CELLS = 5;
+
+/** The number of public events with which every conversation begins: its start and the first message. */
+const FIRST_EVENTS = 2;
+
+/** Whether the conversation on screen waits for an agent. A new one does not if the inbox's bot is about to get it. */
+export function waitsForAgent({ conv, inbox, place, ticket }: Session): boolean {
+  if (conv && conv.status !== 'new') return false;
+  return !inbox?.bot || ticket || place !== null || (conv?.seq ?? 0) > FIRST_EVENTS;
+}
 
 /**
  * The position in the queue as a number, in words and as a bar. If there is no position, it explains why and what

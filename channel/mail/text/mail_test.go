@@ -35,11 +35,11 @@ func TestOnlyWhatTheCustomerSees(t *testing.T) {
 	}
 }
 
-func TestChoicesAreListed(t *testing.T) {
-	e := posted(1, 1, event.Agent(id.ID{1}), "What for?", false)
+func TestABotIsLabelledAndItsChoicesAreListed(t *testing.T) {
+	e := posted(1, 1, event.Bot(id.ID{1}), "What for?", false)
 	e.Body.(*conv.Event).GetPosted().Choices = []*conv.Choice{{Label: "A <b>refund", Value: "r-4711"}}
 	_, plain, html := (&text.Mail{Kind: text.Transcript, Messages: text.Messages([]event.Event{e}, &conv.View{}, &centre.Config{})}).Content()
-	if !strings.Contains(plain, "What for?\n• A <b>refund") || !strings.Contains(html, "• A &lt;b&gt;refund") || strings.Contains(plain+html, "r-4711") {
+	if !strings.Contains(plain, "(bot), ") || !strings.Contains(plain, "What for?\n• A <b>refund") || !strings.Contains(html, "• A &lt;b&gt;refund") || strings.Contains(plain+html, "r-4711") {
 		t.Errorf("%s\n%s", plain, html)
 	}
 }

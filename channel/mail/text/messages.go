@@ -51,6 +51,9 @@ func Messages(events []event.Event, v *conv.View, c *centre.Config) []Message {
 		if e.By.IsStaff() || m.Automatic {
 			m.Author, m.Customer = cmp.Or(c.Principal(e.By.ID).GetName(), inbox), false
 			m.Cc = p.People.GetCc()
+			if e.By.IsBot() {
+				m.Author += " (bot)"
+			}
 		} else if p.People.GetInCopy() {
 			m.InCopy = p.People.From
 		}

@@ -1,3 +1,4 @@
+import { takesChoice } from '../choices';
 import type { Connection } from '../connection';
 import { Refusal } from '../errors';
 import { type FileAccess, upload } from '../files';
@@ -92,6 +93,11 @@ export class Conversation {
     return this.#view.agent ?? null;
   }
 
+  /** The bot that has the conversation, or had it when it ended. An app must then offer `requestAgent`. */
+  get bot(): Named | null {
+    return this.#view.bot ?? null;
+  }
+
   /** Unix milliseconds. */
   get startedAt(): number {
     return this.#view.started_at;
@@ -132,7 +138,8 @@ export class Conversation {
 
   /** The buttons to show: those of the latest message. */
   get choices(): readonly Choice[] {
-    return (!this.ended && this.messages.at(-1)?.choices) || [];
+    const latest = this.messages.at(-1);
+    return latest && takesChoice(this.#view, latest.from) ? latest.choices : [];
   }
 
   /** The number of loaded messages of others that are not marked as seen. */
@@ -188,6 +195,11 @@ export class Conversation {
     this.#read = seq;
     this.#context.lane.mark(this.id, seq, seq);
     this.changed();
+  }
+
+  /** Asks for a person in place of the bot, which cannot prevent it. Errors: Refusal. */
+  async requestAgent(): Promise<void> {
+    await this.#context.connection.call('request_agent', { conv: this.id });
   }
 
   /** Errors: Refusal. */
