@@ -90,7 +90,7 @@ func (c *collector) own(name, email string) (ownName, ownEmail string) {
 func (c *collector) message(b *protocol.MessageBody, at int64) protocol.DataMessage {
 	m := protocol.DataMessage{At: at, From: b.From.Kind, Text: b.Text, Quoted: b.Quoted, Via: b.Via, Note: b.Note, Deleted: b.Deleted, Files: b.Files,
 		Choices: b.Choices, Value: b.Value}
-	if m.From == "agent" {
+	if m.From == "agent" || m.From == "bot" {
 		m.Name = b.From.Name
 	} else if b.People != nil && b.People.InCopy {
 		m.Name = b.People.From

@@ -6393,8 +6393,8 @@ export interface components {
             deleted?: boolean;
             files?: components["schemas"]["File"][];
             /** @enum {string} */
-            from: "customer" | "agent" | "system";
-            /** @description of the agent, or the address of somebody in copy who has written in place of the customer */
+            from: "customer" | "agent" | "bot" | "system";
+            /** @description of the agent or the bot, or the address of somebody in copy who has written in place of the customer */
             name?: string;
             note?: boolean;
             /** @description what an e-mail repeats: its signature and earlier messages */
