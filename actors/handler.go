@@ -33,11 +33,15 @@ type Handler struct {
 	Paused func() bool
 
 	// Parallel gives each target slots of its own, so that a slow one delays no other. It is how many effects on one target a node executes
-	// at once while they are slow. 0 = the effects on all targets of this kind share 64 slots.
+	// at once. 0 = the effects on all targets of this kind share 64 slots.
 	Parallel int
 
 	// Detached is set if sources get no verdicts. A refusal then ends the effect as success does.
 	Detached bool
+
+	// Merge adds the work of an effect to the one before it, which has not begun. A target that is down for days then takes memory for each
+	// source, not for each effect. It needs Detached. nil = effects are not merged.
+	Merge func(earlier, later event.Message)
 
 	// Waiting is told by how much the number of a target's effects changes that this node has to finish. It must not block. nil = not called.
 	Waiting func(target id.Ref, by int)

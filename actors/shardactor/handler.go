@@ -7,20 +7,14 @@ import (
 	"fmt"
 	"runtime/debug"
 	"sync"
-	"time"
 
 	"parley/actors"
 	"parley/engine/entity"
 	"parley/engine/id"
 )
 
-const (
-	// maxHandled is the number of effects of one pool that a node executes at the same time. Further effects wait.
-	maxHandled = 64
-	// slowAfter is when an effect stops counting towards maxHandled, as far as its handler's Parallel allows. A fast receiver thus gets few
-	// connections, and calls that hang do not hold up the others.
-	slowAfter = 250 * time.Millisecond
-)
+// maxHandled is the number of effects of one kind that a node executes at the same time, unless their handler has Parallel. Further effects wait.
+const maxHandled = 64
 
 // handlers executes effects outside the engine. Each effect in progress has its own goroutine.
 type handlers struct {
@@ -35,8 +29,8 @@ type handlers struct {
 
 // pool has the effects that share slots.
 type pool struct {
-	waiting       []job
-	running, slow int
+	waiting []job
+	running int
 }
 
 // job is one attempt of an effect.
@@ -84,7 +78,7 @@ func (h *handlers) do(lease context.Context, to *actors.Handler, x *effect, answ
 
 // start starts the waiting effects for which there are slots. It needs the lock.
 func (h *handlers) start(p *pool) {
-	for len(p.waiting) > 0 && p.running-p.slow < maxHandled && p.running < cmp.Or(p.waiting[0].to.Parallel, maxHandled) {
+	for len(p.waiting) > 0 && p.running < cmp.Or(p.waiting[0].to.Parallel, maxHandled) {
 		j := p.waiting[0]
 		p.waiting[0], p.waiting = job{}, p.waiting[1:]
 		if j.lease.Err() == nil {
@@ -95,25 +89,15 @@ func (h *handlers) start(p *pool) {
 }
 
 func (h *handlers) run(p *pool, j job) {
-	slow, ended := 0, false
-	timer := time.AfterFunc(slowAfter, func() {
-		h.mu.Lock()
-		defer h.mu.Unlock()
-		if !ended {
-			slow, p.slow = 1, p.slow+1
-			h.start(p)
-		}
-	})
 	ctx, cancel := context.WithTimeout(j.lease, j.to.Retry.Timeout)
 	a := execute(ctx, j.to, j.effect)
 	cancel()
-	timer.Stop()
 	if j.lease.Err() == nil {
 		j.answer(a)
 	}
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	ended, p.running, p.slow = true, p.running-1, p.slow-slow
+	p.running--
 	h.start(p)
 }
 

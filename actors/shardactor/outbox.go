@@ -17,6 +17,7 @@ import (
 const (
 	gatherFor   = 100 * time.Millisecond // time for which the mark of a verdict without events waits for a batch of an entity
 	pausedEvery = time.Second            // how often paused effects are checked
+	mergeFrom   = 2                      // effects of a lane, of which the last takes over further ones if their handler allows it
 	maxGathered = 1000                   // maximum number of marks in one batch
 )
 
@@ -32,6 +33,7 @@ type outbox struct {
 	effects   map[journal.EffectRef]*effect
 	lanes     map[lane][]*effect              // the first effect of each lane is in flight
 	gathered  map[journal.EffectRef]time.Time // finished effects that are not marked yet, and since when
+	hurriable map[lane][]*effect              // those whose handler has Hurried, by source and target
 	gathering bool                            // a flush is scheduled or in progress
 	paused    []*effect                       // wait until their handler is not paused; a check is scheduled while there are any
 }
@@ -41,12 +43,15 @@ type lane struct {
 	subject        id.ID
 }
 
+func (l lane) anySubject() lane { return lane{source: l.source, target: l.target} }
+
 // effect is one effect in the outbox.
 type effect struct {
 	ref      journal.EffectRef
 	send     entity.Send
 	err      error // the effect cannot be decoded; it is parked immediately
 	lane     lane
+	merged   []uint64 // seqs of later effects of the lane, whose work it has taken over
 	tries    int
 	waits    bool      // for the time of its next attempt
 	due      time.Time // time of the next scheduled attempt; zero = none is scheduled
@@ -60,6 +65,7 @@ type effect struct {
 
 func (o *outbox) init(s *shardActor) {
 	o.s, o.effects, o.lanes, o.gathered = s, map[journal.EffectRef]*effect{}, map[lane][]*effect{}, map[journal.EffectRef]time.Time{}
+	o.hurriable = map[lane][]*effect{}
 }
 
 // open sends the effects that were not finished when the shard was last open.
@@ -77,7 +83,9 @@ func (o *outbox) follow(b *journal.Batch) {
 	for _, x := range b.Effects {
 		ref := journal.EffectRef{Entity: b.Entity, Seq: x.Seq}
 		o.add(ref, x.Data)
-		o.hurry(o.effects[ref])
+		if fresh := o.effects[ref]; fresh != nil {
+			o.hurry(fresh)
+		}
 	}
 }
 
@@ -97,8 +105,8 @@ func (o *outbox) hurry(fresh *effect) {
 	if h == nil || h.Hurried == nil {
 		return
 	}
-	for _, x := range o.effects {
-		if x.waits && x.lane.source == fresh.lane.source && x.lane.target == fresh.lane.target {
+	for _, x := range o.hurriable[fresh.lane.anySubject()] {
+		if x.waits {
 			h.Hurried(x.send)
 			o.send(x)
 		}
@@ -112,6 +120,16 @@ func (o *outbox) add(ref journal.EffectRef, data []byte) {
 	x := &effect{ref: ref}
 	x.send, x.err = o.s.lease.host.decodeEffect(data)
 	x.lane = lane{source: ref.Entity, target: x.send.Target, subject: x.send.Subject}
+	h := o.handler(x)
+	if q := o.lanes[x.lane]; len(q) >= mergeFrom && h != nil && h.Merge != nil && x.err == nil && q[len(q)-1].err == nil {
+		last := q[len(q)-1]
+		h.Merge(last.send.Body, x.send.Body)
+		last.merged = append(last.merged, ref.Seq)
+		return
+	}
+	if h != nil && h.Hurried != nil {
+		o.hurriable[x.lane.anySubject()] = append(o.hurriable[x.lane.anySubject()], x)
+	}
 	o.effects[ref] = x
 	o.count(x, 1)
 	o.lanes[x.lane] = append(o.lanes[x.lane], x)
@@ -331,11 +349,7 @@ func (o *outbox) next(x *effect) {
 		if y != x {
 			continue
 		}
-		if i == 0 { // without a copy, because a lane grows long while its target is down
-			q[0], q = nil, q[1:]
-		} else {
-			q = slices.Delete(q, i, i+1)
-		}
+		q = slices.Delete(q, i, i+1)
 		if len(q) == 0 {
 			delete(o.lanes, x.lane)
 		} else {
@@ -378,6 +392,9 @@ func (o *outbox) told(x *effect, c *entityactor.Call, a actors.Answer, tries int
 // finish has a later batch of the shard mark an effect whose verdict has led to nothing.
 func (o *outbox) finish(x *effect, now time.Time) {
 	o.gathered[x.ref] = now
+	for _, seq := range x.merged {
+		o.gathered[journal.EffectRef{Entity: x.ref.Entity, Seq: seq}] = now
+	}
 	o.s.lease.MarkWithNext(x.ref)
 	o.gather(gatherFor)
 }
@@ -424,6 +441,11 @@ func (o *outbox) remove(ref journal.EffectRef) {
 		return
 	}
 	delete(o.effects, ref)
+	if key := x.lane.anySubject(); o.hurriable[key] != nil {
+		if o.hurriable[key] = slices.DeleteFunc(o.hurriable[key], func(y *effect) bool { return y == x }); len(o.hurriable[key]) == 0 {
+			delete(o.hurriable, key)
+		}
+	}
 	if x.parked {
 		o.s.lease.host.Metrics.parked.Dec()
 	}

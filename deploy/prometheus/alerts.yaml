@@ -75,7 +75,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $value }} deliveries on {{ $labels.instance }} wait for their receiver"
-          description: At 200,000 a webhook is disabled. Its settings page shows the latest answers; see docs/webhooks.md.
+          description: At 500,000 a webhook is disabled. Its settings page shows the latest answers; see docs/webhooks.md.
       - alert: ParleyListsBehind
         expr: max by (instance, consumer) (parley_feed_lag_entries) > 100000
         for: 15m

@@ -14,13 +14,18 @@ const unreadAfter = 20 * time.Second
 
 // timeUnread sets when a reply counts as unread, if a webhook asks for that. A company then notifies the customer's phone (F3).
 func (d *draft) timeUnread(p *conv.Posted, by event.Author) {
-	if p == nil || p.Note || d.byCustomer(by) || !webhook.Wanted(d.env.Config, webhook.ConversationUnread) || d.channel != channel.Web.ID {
+	if p == nil || p.Note || d.byCustomer(by) || !webhook.Wanted(d.env.Config, webhook.ConversationUnread) || !d.inChat() {
 		return
 	}
 	p.UnreadAt = d.after(unreadAfter)
 	if d.unreadAt != 0 && d.readTo < d.unreadPub { // further replies do not put off the report of the first
 		p.UnreadAt = d.unreadAt
 	}
+}
+
+// inChat reports whether the conversation began in the chat. Those from before cluster version 4 have no channel.
+func (c *core) inChat() bool {
+	return c.channel == channel.Web.ID || c.channel == conv.Channel_CHANNEL_UNSET && !c.ticket()
 }
 
 // settleUnread does not wait for a customer who is not connected, or cannot come back. It runs after each decision.

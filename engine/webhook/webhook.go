@@ -112,12 +112,17 @@ func contactType(e *ctc.Event) string {
 		if b.Starting.Name != "" || b.Starting.Email != "" {
 			return "contact.updated"
 		}
-	case *ctc.Event_Updated, *ctc.Event_Labelled, *ctc.Event_AttributesSet, *ctc.Event_SignedIn, *ctc.Event_Merged, *ctc.Event_Separated:
+	case *ctc.Event_Updated, *ctc.Event_Labelled, *ctc.Event_AttributesSet, *ctc.Event_SignedIn, *ctc.Event_TakenOver, *ctc.Event_Merged, *ctc.Event_Separated:
 		return "contact.updated"
 	case *ctc.Event_Erased:
 		return ContactErased
 	}
 	return ""
+}
+
+// IsErasure reports whether events of a type tell of an erasure.
+func IsErasure(eventType string) bool {
+	return eventType == ConversationErased || eventType == ContactErased
 }
 
 // IsNote reports whether an event is an internal note, or the deletion of one.
@@ -153,7 +158,7 @@ func Effects(c *centre.Config, events []event.Event) (effects []entity.Send) {
 			}
 		}
 		if seqs != nil {
-			effects = append(effects, entity.Send{Target: w.Ref(), Body: &hook.Delivery{Seqs: seqs}})
+			effects = append(effects, entity.Send{Target: w.Ref(), Body: &hook.Delivery{Seqs: seqs, Config: c.Version}})
 		}
 	}
 	return effects

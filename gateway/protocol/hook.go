@@ -49,9 +49,9 @@ var Hooks = []HookType{
 	{"conversation.deleted", ConvData{Body: Empty{}}, "A supervisor has deleted it, and can restore it."},
 	{"conversation.restored", ConvData{Body: Empty{}}, "The deleted conversation was restored."},
 	{"conversation.erased", ConvData{Body: Empty{}}, "It was erased for good. Erase your copies."},
-	{"contact.updated", ContactData{}, "The name, address, labels or attributes of a customer were set."},
+	{"contact.updated", ContactData{}, "The name, address, labels or attributes of a customer were set, possibly to what they were."},
 	{"contact.erased", ContactData{}, "A customer was erased for good. Erase your copies."},
-	{"agent.presence", PresenceData{}, "An agent's state has changed."},
+	{"agent.presence", PresenceData{}, "An agent's state was set, possibly to what it was."},
 }
 
 // ConvData is the data of a conversation's event. In JSON the fields of Body stand beside the others.
@@ -59,7 +59,7 @@ type ConvData struct {
 	Conv  string `json:"conv"`
 	Seq   uint64 `json:"seq" doc:"ascends in a conversation, with gaps"`
 	Actor *Who   `json:"actor,omitempty" doc:"who did it; absent when the system did, and on messages, which have from"`
-	Row   *Row   `json:"row,omitempty" doc:"the conversation at the time of delivery; absent once it is erased"`
+	Row   *Row   `json:"row,omitempty" doc:"the conversation at the time of delivery, without notes and marks; absent once it is erased"`
 	Body  any    `json:"-"`
 }
 

@@ -21,7 +21,7 @@ type Webhook struct {
 
 // Deliveries is the state of the requests to an integration, as the running nodes know it.
 type Deliveries struct {
-	Waiting int      `json:"waiting" doc:"deliveries that are not done; one has the events of one decision"`
+	Waiting int      `json:"waiting" doc:"deliveries that are not done; one has the events of one decision, or those of a conversation that have piled up"`
 	Last    *Attempt `json:"last,omitempty"`
 }
 

@@ -26,6 +26,8 @@ type receiver struct {
 	succeeded, failed []protocol.Attempt // the oldest first
 	waiting           int
 	stoppedAt         time.Time
+	limitedUntil      time.Time // it has asked for a pause
+	limitedURL        string    // at this address
 }
 
 // receiver needs the lock.
@@ -43,6 +45,24 @@ func (r *recent) waiting(i id.ID) int {
 	r.Lock()
 	defer r.Unlock()
 	return r.receiver(i).waiting
+}
+
+// limit notes that a receiver wants no requests until a time.
+func (r *recent) limit(i *centre.Integration, until time.Time) {
+	r.Lock()
+	defer r.Unlock()
+	to := r.receiver(i.Ref().ID)
+	to.limitedUntil, to.limitedURL = until, i.Url
+}
+
+// limited returns how much of that time is left.
+func (r *recent) limited(i *centre.Integration, now time.Time) time.Duration {
+	r.Lock()
+	defer r.Unlock()
+	if to := r.receiver(i.Ref().ID); to.limitedURL == i.Url {
+		return min(to.limitedUntil.Sub(now), limitedFor)
+	}
+	return 0
 }
 
 // mayStop lets one of the failures of a second disable a webhook.

@@ -2,6 +2,7 @@ package webhook
 
 import (
 	"context"
+	"errors"
 	"hash/crc32"
 	"net/http"
 	"time"
@@ -14,13 +15,15 @@ import (
 	"parley/engine/msg/cfg"
 	"parley/engine/msg/hook"
 	"parley/engine/org"
+	hooks "parley/engine/webhook"
 )
 
 // The schedule of an event that fails.
 const (
 	firstRetry  = 2 * time.Second
 	longestWait = 15 * time.Minute
-	askedWait   = time.Hour // the longest that Retry-After can ask for
+	askedWait   = time.Hour   // the longest that Retry-After can ask for
+	limitedFor  = time.Minute // the longest that an answer 429 holds up the other conversations
 	retryFor    = 72 * time.Hour
 )
 
@@ -30,14 +33,21 @@ const (
 	stoppedBacklog = "backlog"
 )
 
+var errLimited = errors.New("the receiver has asked for a pause")
+
 // Handler returns the handler of the effects on webhooks. Its policy applies only to events that cannot be read: deliver has its own schedule
 // for those that the receiver does not take.
 func (s *Sender) Handler() actors.Handler {
 	return actors.Handler{
 		Kind: id.Webhook, Command: func() event.Message { return &hook.Delivery{} }, Do: s.deliver,
 		Retry:    actors.RetryPolicy{Timeout: 10 * time.Minute, First: 100 * time.Millisecond, Most: time.Minute, Deadline: retryFor},
-		Detached: true, Parallel: 1024, Waiting: s.CountWaiting,
+		Detached: true, Parallel: 1024, Merge: merge, Waiting: s.CountWaiting,
 	}
+}
+
+func merge(earlier, later event.Message) {
+	a, b := earlier.(*hook.Delivery), later.(*hook.Delivery)
+	a.Seqs, a.Config = append(a.Seqs, b.Seqs...), max(a.Config, b.Config)
 }
 
 // deliver sends the events of an effect one after the other. It notes its progress in the effect's body, which lasts while this node leads
@@ -48,18 +58,21 @@ func (s *Sender) deliver(ctx context.Context, source id.Ref, _ uint64, e entity.
 		config := s.Backend.Config()
 		to := config.Integration(e.Target)
 		switch {
-		case config.Integrations[e.Target.ID] == nil: // this node's copy of the configuration is older than that of the last leader
+		case config.Version < d.Config: // this node's copy of the configuration is older than that of the last leader
 			return nil, actors.ErrBusy
 		case !to.Active():
 			return nil, nil
 		case s.recent.waiting(e.Target.ID) > s.opts.MaxWaiting:
 			s.stop(to, stoppedBacklog)
 		}
-		h, at, err := s.read(ctx, source, d.Seqs[0])
+		if wait := s.recent.limited(to, s.opts.Now()); wait > 0 {
+			return nil, &actors.RetryError{Err: errLimited, After: wait}
+		}
+		h, at, err := s.read(ctx, to, source, d.Seqs[0])
 		if err != nil {
 			return nil, err
 		}
-		if h == nil || config.Settings.GetPause().Withholds(at.UnixMilli()) {
+		if h == nil || config.Settings.GetPause().Withholds(at.UnixMilli()) && !hooks.IsErasure(h.Type) {
 			continue
 		}
 		_, attempt, err := s.post(ctx, to, source, h)
@@ -89,6 +102,9 @@ func (s *Sender) retry(to *centre.Integration, f *Failure, at time.Time, failure
 	case s.opts.Now().Sub(at) >= retryFor:
 		s.metrics.givenUp.Inc()
 		return 0
+	}
+	if f.Attempt.Status == http.StatusTooManyRequests && f.RetryAfter > 0 {
+		s.recent.limit(to, s.opts.Now().Add(min(f.RetryAfter, limitedFor)))
 	}
 	wait := min(longestWait, firstRetry<<min(failures-1, 20))
 	// Conversations that have failed together must not come back together.

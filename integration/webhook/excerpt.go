@@ -10,7 +10,7 @@ import (
 const maxExcerpt = 200
 
 var (
-	words   = regexp.MustCompile(`(?:\\u[0-9a-fA-F]{4}|[\pL\pN\pM])+`)
+	words   = regexp.MustCompile(`[\p{Han}\p{Hiragana}\p{Katakana}\p{Thai}]|(?:\\u[0-9a-fA-F]{4}|[^\P{L}\p{Han}\p{Hiragana}\p{Katakana}\p{Thai}]|[\pN\pM])+`) // some scripts have no spaces
 	omitted = regexp.MustCompile(`…(?:[^\pL\pN…"]{0,3}…)+`)
 )
 
@@ -18,11 +18,15 @@ var (
 // and an erasure could not reach such a copy.
 func excerpt(answer, request []byte) string {
 	text := strings.Join(strings.Fields(strings.ToValidUTF8(string(answer[:min(len(answer), maxExcerpt)]), "")), " ")
-	if request == nil {
+	if len(answer) > maxExcerpt {
+		text += "…"
+	}
+	if request == nil || text == "" {
 		return text
 	}
+	request = bytes.ToLower(request)
 	text = words.ReplaceAllStringFunc(text, func(word string) string {
-		if repeats(word, request) {
+		if repeats(strings.ToLower(word), request) {
 			return "…"
 		}
 		return word

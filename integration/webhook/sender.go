@@ -16,6 +16,7 @@ import (
 	"parley/engine/centre"
 	"parley/engine/event"
 	"parley/engine/id"
+	hooks "parley/engine/webhook"
 	"parley/gateway/protocol"
 	"parley/internal/outgoing"
 	"parley/service/backend"
@@ -36,7 +37,7 @@ type Options struct {
 	Registerer prometheus.Registerer // nil: metrics are kept and not published
 	// AskOthers returns the answers of the other nodes to a question, which they give with Sender.Answer; nil: there are none.
 	AskOthers  func(ctx context.Context, question []byte) [][]byte
-	MaxWaiting int // deliveries of one webhook on this node, beyond which it is disabled; 0 = 200,000
+	MaxWaiting int // deliveries of one webhook on this node, beyond which it is disabled; 0 = 500,000
 }
 
 // Sender sends the signed requests of one node, and remembers the latest ones. It is safe for use from any goroutine.
@@ -55,7 +56,7 @@ func New(o Options) *Sender {
 		o.Logger = slog.New(slog.DiscardHandler)
 	}
 	if o.MaxWaiting == 0 {
-		o.MaxWaiting = 200_000
+		o.MaxWaiting = 500_000
 	}
 	return &Sender{opts: o, metrics: newMetrics(o.Registerer)}
 }
@@ -81,7 +82,7 @@ func (f *Failure) Unwrap() error { return f.Err }
 //
 // Errors: *Failure, and those of the backend.
 func (s *Sender) Send(ctx context.Context, to *centre.Integration, source id.Ref, seq uint64) error {
-	h, _, err := s.read(ctx, source, seq)
+	h, _, err := s.read(ctx, to, source, seq)
 	if err != nil || h == nil {
 		return err
 	}
@@ -90,13 +91,16 @@ func (s *Sender) Send(ctx context.Context, to *centre.Integration, source id.Ref
 }
 
 // read returns an event in the form in which it is sent, or nil if it is not sent, and its time.
-func (s *Sender) read(ctx context.Context, source id.Ref, seq uint64) (*protocol.Hook, time.Time, error) {
+func (s *Sender) read(ctx context.Context, to *centre.Integration, source id.Ref, seq uint64) (*protocol.Hook, time.Time, error) {
 	events, err := s.Backend.History(ctx, actors.History{Target: source, After: seq - 1, Limit: 1})
 	if err != nil {
 		return nil, time.Time{}, err
 	}
 	if len(events) == 0 {
 		return nil, time.Time{}, fmt.Errorf("webhook: %s has no event %d", source, seq)
+	}
+	if w := to.GetWebhook(); w != nil && !hooks.Wants(w, &events[0]) { // it was changed while the event waited
+		return nil, time.Time{}, nil
 	}
 	var view event.Message
 	if source.Kind != id.Agent { // after the event, so that it tells of every erasure that has begun since

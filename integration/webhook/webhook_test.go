@@ -99,10 +99,13 @@ func TestAFailureRepeatsNoEarlierEventAndObeysRetryAfter(t *testing.T) {
 		r.Write(c, "two")
 		r.expect("conversation.started", "one")
 		r.answers(nil)
+		r.begin(2, "other")
 		if got := r.after(28500 * time.Millisecond); got != nil {
 			t.Fatalf("too early: %q", summary(got))
 		}
-		r.expect("one", "two")
+		if got := summary(r.after(time.Second)); len(got) != 4 || slices.Index(got, "one") > slices.Index(got, "two") {
+			t.Errorf("after the pause: %q", got)
+		}
 	})
 }
 
@@ -144,8 +147,8 @@ func TestAWebhookIsDisabled(t *testing.T) {
 			hook := r.subscribe("message.created")
 			r.fails(status)
 			c, _ := r.begin(1, "lost")
-			for range map[string]int{"gone": 4, "backlog": 5}[why] {
-				r.Write(c, "lost")
+			for n := range map[string]int{"gone": 4, "backlog": 5}[why] {
+				r.begin(10+n, "lost")
 			}
 			r.after(5 * time.Second)
 			r.Write(c, "unheard")
@@ -229,7 +232,7 @@ func TestAttemptsHaveAnswersWithoutText(t *testing.T) {
 		r.answers(func(w http.ResponseWriter, _ *http.Request, got *request) {
 			if strings.HasPrefix(got.Data.Text, "My card") {
 				w.WriteHeader(http.StatusUnprocessableEntity)
-				_, _ = fmt.Fprintf(w, `{"problem": "Forbidden digits", "text": %+q}`, got.Data.Text)
+				_, _ = fmt.Fprintf(w, `{"problem": "Forbidden digits", "text": %+q, "de": "错误山田"}`, strings.ToUpper(got.Data.Text))
 			}
 		})
 		_, name := r.begin(1, "My card is 4111 1111,\nGrüße 山田")
@@ -240,7 +243,7 @@ func TestAttemptsHaveAnswersWithoutText(t *testing.T) {
 		r.after(time.Millisecond)
 		all := done[protocol.AttemptsOK](r, "attempts", protocol.OfIntegration{ID: hook.ID}).Attempts
 		failed := slices.DeleteFunc(slices.Clone(all), func(a protocol.Attempt) bool { return a.OK })
-		if want := `{"problem": "Forbidden digits", "text": "My … is …"}`; len(all) != 51 || len(failed) != 1 || failed[0].Of != name || failed[0].Answer != want {
+		if want := `{"problem": "Forbidden digits", "text": "MY … IS …", "de": "错误…"}`; len(all) != 51 || len(failed) != 1 || failed[0].Of != name || failed[0].Answer != want {
 			t.Errorf("%d attempts, failed: %+v", len(all), failed)
 		}
 	})
@@ -329,6 +332,35 @@ func TestUnreadRepliesAreReported(t *testing.T) {
 		r.Answer(gatewaytest.Ana, c, "Nor this")
 		if got := connected(30); len(got) != 1 || got[0].at.Sub(began) != 20*time.Second {
 			t.Errorf("two replies in the background: %+v", got)
+		}
+	})
+}
+
+func TestWhatPilesUpIsMergedAndFollowsChanges(t *testing.T) {
+	inRig(t, webhook.Options{}, func(r *rig) {
+		put := protocol.PutWebhook{URL: "http://crm.test/hook", Events: []string{"message.created"}, Notes: true}
+		put.ID = done[protocol.Credentials](r, "put_webhook", put).ID
+		r.fails(http.StatusBadGateway)
+		c, _ := r.begin(1, "0")
+		want := []string{"0"}
+		for n := 1; n < 100; n++ {
+			want = append(want, fmt.Sprint(n))
+			r.Write(c, want[n])
+			r.Note(gatewaytest.Sofia, c, "for the first receiver")
+		}
+		if r.after(time.Second); r.webhook().Waiting != 2 {
+			t.Errorf("%d deliveries wait", r.webhook().Waiting)
+		}
+		r.answers(nil)
+		put.URL, put.Notes = "http://other.test/hook", false
+		done[protocol.Credentials](r, "put_webhook", put)
+		r.expect(want...)
+		stored, err := r.Stored(id.Ref{Kind: id.Conversation, ID: c})
+		if err != nil {
+			t.Fatal(err)
+		}
+		if state, err := stored.Load(); err != nil || len(state.Effects) > 0 {
+			t.Errorf("%d effects are left in the log: %v", len(state.Effects), err)
 		}
 	})
 }

@@ -67,12 +67,16 @@ func convData(e *event.Event, v *conv.View, c *centre.Config) protocol.ConvData 
 	switch body := ev.Body.(type) {
 	case protocol.PublicDeleted:
 		data.Body = protocol.DeletedMessage{MessageSeq: body.Seq}
+	case protocol.PublicClosed: // customers are told another reason for abandoning
+		body.Reason = closeReasons[e.Body.(*conv.Event).GetClosed().Reason]
+		data.Body = body
 	case protocol.PublicNothing: // it is of no use to the console
 		data.Body, data.Actor = protocol.Empty{}, nil
 	}
 	if v.ErasedAt == 0 {
 		data.Row = new(RowOf(v, c))
-		for n := range data.Row.Invited { // a row goes to those too who have not asked for notes
+		data.Row.Summary = "" // a row goes to those too who have not asked for notes
+		for n := range data.Row.Invited {
 			data.Row.Invited[n].Note = ""
 		}
 		if v.DeletedAt != 0 {

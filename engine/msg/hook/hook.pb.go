@@ -26,6 +26,7 @@ type Delivery struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Seqs          []uint64               `protobuf:"varint,1,rep,packed,name=seqs,proto3" json:"seqs,omitempty"`  // ascending
 	Failures      uint32                 `protobuf:"varint,2,opt,name=failures,proto3" json:"failures,omitempty"` // of the first of them; counted in memory only
+	Config        uint64                 `protobuf:"varint,3,opt,name=config,proto3" json:"config,omitempty"`     // version of the configuration in which its receiver wanted it
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -74,14 +75,22 @@ func (x *Delivery) GetFailures() uint32 {
 	return 0
 }
 
+func (x *Delivery) GetConfig() uint64 {
+	if x != nil {
+		return x.Config
+	}
+	return 0
+}
+
 var File_engine_msg_hook_hook_proto protoreflect.FileDescriptor
 
 const file_engine_msg_hook_hook_proto_rawDesc = "" +
 	"\n" +
-	"\x1aengine/msg/hook/hook.proto\x12\vparley.hook\":\n" +
+	"\x1aengine/msg/hook/hook.proto\x12\vparley.hook\"R\n" +
 	"\bDelivery\x12\x12\n" +
 	"\x04seqs\x18\x01 \x03(\x04R\x04seqs\x12\x1a\n" +
-	"\bfailures\x18\x02 \x01(\rR\bfailuresB\x18Z\x16parley/engine/msg/hookb\x06proto3"
+	"\bfailures\x18\x02 \x01(\rR\bfailures\x12\x16\n" +
+	"\x06config\x18\x03 \x01(\x04R\x06configB\x18Z\x16parley/engine/msg/hookb\x06proto3"
 
 var (
 	file_engine_msg_hook_hook_proto_rawDescOnce sync.Once

@@ -48,6 +48,11 @@ func (m *Delivery) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 		i -= len(m.unknownFields)
 		copy(dAtA[i:], m.unknownFields)
 	}
+	if m.Config != 0 {
+		i = protohelpers.EncodeVarint(dAtA, i, uint64(m.Config))
+		i--
+		dAtA[i] = 0x18
+	}
 	if m.Failures != 0 {
 		i = protohelpers.EncodeVarint(dAtA, i, uint64(m.Failures))
 		i--
@@ -91,6 +96,9 @@ func (m *Delivery) SizeVT() (n int) {
 	}
 	if m.Failures != 0 {
 		n += 1 + protohelpers.SizeOfVarint(uint64(m.Failures))
+	}
+	if m.Config != 0 {
+		n += 1 + protohelpers.SizeOfVarint(uint64(m.Config))
 	}
 	n += len(m.unknownFields)
 	return n
@@ -216,6 +224,25 @@ func (m *Delivery) UnmarshalVT(dAtA []byte) error {
 				b := dAtA[iNdEx]
 				iNdEx++
 				m.Failures |= uint32(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+		case 3:
+			if wireType != 0 {
+				return fmt.Errorf("proto: wrong wireType = %d for field Config", wireType)
+			}
+			m.Config = 0
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				m.Config |= uint64(b&0x7F) << shift
 				if b < 0x80 {
 					break
 				}
