@@ -3117,7 +3117,7 @@ export interface webhooks {
         };
         get?: never;
         put?: never;
-        /** An agent's state has changed. */
+        /** An agent's state was set, possibly to what it was. */
         post: {
             parameters: {
                 query?: never;
@@ -3243,7 +3243,7 @@ export interface webhooks {
         };
         get?: never;
         put?: never;
-        /** The name, address, labels or attributes of a customer were set. */
+        /** The name, address, labels or attributes of a customer were set, possibly to what they were. */
         post: {
             parameters: {
                 query?: never;
@@ -3335,7 +3335,7 @@ export interface webhooks {
                             conv: string;
                             /** @enum {string} */
                             how: "accepted" | "picked" | "by_hand" | "returned" | "reopened" | "relieved";
-                            /** @description the conversation at the time of delivery; absent once it is erased */
+                            /** @description the conversation at the time of delivery, without notes and marks; absent once it is erased */
                             row?: components["schemas"]["Row"];
                             /**
                              * Format: int64
@@ -3411,7 +3411,7 @@ export interface webhooks {
                             conv: string;
                             /** @description the customer's answers in a form, in its order: attributes, and built-in fields that the inbox has relabelled */
                             form?: components["schemas"]["FormAnswer"][];
-                            /** @description the conversation at the time of delivery; absent once it is erased */
+                            /** @description the conversation at the time of delivery, without notes and marks; absent once it is erased */
                             row?: components["schemas"]["Row"];
                             /**
                              * Format: int64
@@ -3491,7 +3491,7 @@ export interface webhooks {
                             conv: string;
                             lifted?: boolean;
                             reason: string;
-                            /** @description the conversation at the time of delivery; absent once it is erased */
+                            /** @description the conversation at the time of delivery, without notes and marks; absent once it is erased */
                             row?: components["schemas"]["Row"];
                             /**
                              * Format: int64
@@ -3573,7 +3573,7 @@ export interface webhooks {
                             conv: string;
                             /** @description an agent has returned the conversation to the bot */
                             returned?: boolean;
-                            /** @description the conversation at the time of delivery; absent once it is erased */
+                            /** @description the conversation at the time of delivery, without notes and marks; absent once it is erased */
                             row?: components["schemas"]["Row"];
                             /**
                              * Format: int64
@@ -3649,7 +3649,7 @@ export interface webhooks {
                             conv: string;
                             /** @enum {string} */
                             reason: "agent" | "customer" | "timer" | "abandoned" | "max_wait" | "banned";
-                            /** @description the conversation at the time of delivery; absent once it is erased */
+                            /** @description the conversation at the time of delivery, without notes and marks; absent once it is erased */
                             row?: components["schemas"]["Row"];
                             /**
                              * Format: int64
@@ -3728,7 +3728,7 @@ export interface webhooks {
                             /** @description left out: as before */
                             email?: string;
                             name?: string;
-                            /** @description the conversation at the time of delivery; absent once it is erased */
+                            /** @description the conversation at the time of delivery, without notes and marks; absent once it is erased */
                             row?: components["schemas"]["Row"];
                             /**
                              * Format: int64
@@ -3804,7 +3804,7 @@ export interface webhooks {
                             /** @description who did it; absent when the system did, and on messages, which have from */
                             actor?: components["schemas"]["Who"];
                             conv: string;
-                            /** @description the conversation at the time of delivery; absent once it is erased */
+                            /** @description the conversation at the time of delivery, without notes and marks; absent once it is erased */
                             row?: components["schemas"]["Row"];
                             /**
                              * Format: int64
@@ -3878,7 +3878,7 @@ export interface webhooks {
                             /** @description who did it; absent when the system did, and on messages, which have from */
                             actor?: components["schemas"]["Who"];
                             conv: string;
-                            /** @description the conversation at the time of delivery; absent once it is erased */
+                            /** @description the conversation at the time of delivery, without notes and marks; absent once it is erased */
                             row?: components["schemas"]["Row"];
                             /**
                              * Format: int64
@@ -3953,7 +3953,7 @@ export interface webhooks {
                             actor?: components["schemas"]["Who"];
                             bot: components["schemas"]["Named"];
                             conv: string;
-                            /** @description the conversation at the time of delivery; absent once it is erased */
+                            /** @description the conversation at the time of delivery, without notes and marks; absent once it is erased */
                             row?: components["schemas"]["Row"];
                             /**
                              * Format: int64
@@ -4033,7 +4033,7 @@ export interface webhooks {
                             actor?: components["schemas"]["Who"];
                             agent: components["schemas"]["Named"];
                             conv: string;
-                            /** @description the conversation at the time of delivery; absent once it is erased */
+                            /** @description the conversation at the time of delivery, without notes and marks; absent once it is erased */
                             row?: components["schemas"]["Row"];
                             /**
                              * Format: int64
@@ -4109,7 +4109,7 @@ export interface webhooks {
                             conv: string;
                             /** @enum {string} */
                             kind: "live" | "ticket";
-                            /** @description the conversation at the time of delivery; absent once it is erased */
+                            /** @description the conversation at the time of delivery, without notes and marks; absent once it is erased */
                             row?: components["schemas"]["Row"];
                             /**
                              * Format: int64
@@ -4186,7 +4186,7 @@ export interface webhooks {
                             added?: string[];
                             conv: string;
                             removed?: string[];
-                            /** @description the conversation at the time of delivery; absent once it is erased */
+                            /** @description the conversation at the time of delivery, without notes and marks; absent once it is erased */
                             row?: components["schemas"]["Row"];
                             /**
                              * Format: int64
@@ -4261,7 +4261,7 @@ export interface webhooks {
                             actor?: components["schemas"]["Who"];
                             agent: components["schemas"]["Named"];
                             conv: string;
-                            /** @description the conversation at the time of delivery; absent once it is erased */
+                            /** @description the conversation at the time of delivery, without notes and marks; absent once it is erased */
                             row?: components["schemas"]["Row"];
                             /**
                              * Format: int64
@@ -4345,7 +4345,7 @@ export interface webhooks {
                              * @enum {string}
                              */
                             priority?: "urgent" | "high" | "low";
-                            /** @description the conversation at the time of delivery; absent once it is erased */
+                            /** @description the conversation at the time of delivery, without notes and marks; absent once it is erased */
                             row?: components["schemas"]["Row"];
                             /**
                              * Format: int64
@@ -4420,7 +4420,7 @@ export interface webhooks {
                             actor?: components["schemas"]["Who"];
                             comment?: string;
                             conv: string;
-                            /** @description the conversation at the time of delivery; absent once it is erased */
+                            /** @description the conversation at the time of delivery, without notes and marks; absent once it is erased */
                             row?: components["schemas"]["Row"];
                             /** @enum {string} */
                             score: "bad" | "fine" | "good";
@@ -4497,7 +4497,7 @@ export interface webhooks {
                             actor?: components["schemas"]["Who"];
                             by_customer: boolean;
                             conv: string;
-                            /** @description the conversation at the time of delivery; absent once it is erased */
+                            /** @description the conversation at the time of delivery, without notes and marks; absent once it is erased */
                             row?: components["schemas"]["Row"];
                             /**
                              * Format: int64
@@ -4581,7 +4581,7 @@ export interface webhooks {
                             conv: string;
                             /** @description the API key, if a program resolved it; the name of the centre without an id, if a rule did */
                             program?: components["schemas"]["Named"];
-                            /** @description the conversation at the time of delivery; absent once it is erased */
+                            /** @description the conversation at the time of delivery, without notes and marks; absent once it is erased */
                             row?: components["schemas"]["Row"];
                             /**
                              * Format: int64
@@ -4656,7 +4656,7 @@ export interface webhooks {
                             /** @description who did it; absent when the system did, and on messages, which have from */
                             actor?: components["schemas"]["Who"];
                             conv: string;
-                            /** @description the conversation at the time of delivery; absent once it is erased */
+                            /** @description the conversation at the time of delivery, without notes and marks; absent once it is erased */
                             row?: components["schemas"]["Row"];
                             /**
                              * Format: int64
@@ -4750,7 +4750,7 @@ export interface webhooks {
                             proactive?: string;
                             proactive_agent?: components["schemas"]["Named"];
                             queue: components["schemas"]["Named"];
-                            /** @description the conversation at the time of delivery; absent once it is erased */
+                            /** @description the conversation at the time of delivery, without notes and marks; absent once it is erased */
                             row?: components["schemas"]["Row"];
                             /**
                              * Format: int64
@@ -4827,7 +4827,7 @@ export interface webhooks {
                             conv: string;
                             /** @description the customer was silent for inactive_ms of the queue */
                             inactive?: boolean;
-                            /** @description the conversation at the time of delivery; absent once it is erased */
+                            /** @description the conversation at the time of delivery, without notes and marks; absent once it is erased */
                             row?: components["schemas"]["Row"];
                             /**
                              * Format: int64
@@ -4911,7 +4911,7 @@ export interface webhooks {
                             /** @description left out: those of the queue apply */
                             policy?: components["schemas"]["Named"];
                             results?: components["schemas"]["TargetResult"][];
-                            /** @description the conversation at the time of delivery; absent once it is erased */
+                            /** @description the conversation at the time of delivery, without notes and marks; absent once it is erased */
                             row?: components["schemas"]["Row"];
                             /**
                              * Format: int64
@@ -4986,7 +4986,7 @@ export interface webhooks {
                             actor?: components["schemas"]["Who"];
                             conv: string;
                             queue: components["schemas"]["Named"];
-                            /** @description the conversation at the time of delivery; absent once it is erased */
+                            /** @description the conversation at the time of delivery, without notes and marks; absent once it is erased */
                             row?: components["schemas"]["Row"];
                             /**
                              * Format: int64
@@ -5060,7 +5060,7 @@ export interface webhooks {
                             /** @description who did it; absent when the system did, and on messages, which have from */
                             actor?: components["schemas"]["Who"];
                             conv: string;
-                            /** @description the conversation at the time of delivery; absent once it is erased */
+                            /** @description the conversation at the time of delivery, without notes and marks; absent once it is erased */
                             row?: components["schemas"]["Row"];
                             /**
                              * Format: int64
@@ -5136,7 +5136,7 @@ export interface webhooks {
                             /** @description who did it; absent when the system did, and on messages, which have from */
                             actor?: components["schemas"]["Who"];
                             conv: string;
-                            /** @description the conversation at the time of delivery; absent once it is erased */
+                            /** @description the conversation at the time of delivery, without notes and marks; absent once it is erased */
                             row?: components["schemas"]["Row"];
                             /**
                              * Format: int64
@@ -5231,7 +5231,7 @@ export interface webhooks {
                             people?: components["schemas"]["MailPeople"];
                             /** @description what the e-mail repeats: its signature and earlier messages */
                             quoted?: string;
-                            /** @description the conversation at the time of delivery; absent once it is erased */
+                            /** @description the conversation at the time of delivery, without notes and marks; absent once it is erased */
                             row?: components["schemas"]["Row"];
                             /**
                              * Format: int64
@@ -5320,7 +5320,7 @@ export interface webhooks {
                              * @description the seq of its event message.created
                              */
                             message_seq: number;
-                            /** @description the conversation at the time of delivery; absent once it is erased */
+                            /** @description the conversation at the time of delivery, without notes and marks; absent once it is erased */
                             row?: components["schemas"]["Row"];
                             /**
                              * Format: int64
@@ -5405,7 +5405,7 @@ export interface webhooks {
                             reason?: string;
                             /** @description of unknown: the channel is still being asked */
                             retrying?: boolean;
-                            /** @description the conversation at the time of delivery; absent once it is erased */
+                            /** @description the conversation at the time of delivery, without notes and marks; absent once it is erased */
                             row?: components["schemas"]["Row"];
                             /**
                              * Format: int64
@@ -6245,7 +6245,7 @@ export interface components {
             /** @description who did it; absent when the system did, and on messages, which have from */
             actor?: components["schemas"]["Who"];
             conv: string;
-            /** @description the conversation at the time of delivery; absent once it is erased */
+            /** @description the conversation at the time of delivery, without notes and marks; absent once it is erased */
             row?: components["schemas"]["Row"];
             /**
              * Format: int64
@@ -11470,7 +11470,7 @@ export interface components {
             url: string;
             /**
              * Format: int64
-             * @description deliveries that are not done; one has the events of one decision
+             * @description deliveries that are not done; one has the events of one decision, or those of a conversation that have piled up
              */
             waiting: number;
         };
