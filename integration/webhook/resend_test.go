@@ -11,6 +11,8 @@ import (
 	"testing"
 	"time"
 
+	"parley/engine/msg/agt"
+	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
 	"parley/integration/webhook"
 )
@@ -114,5 +116,29 @@ func TestResendWaitsForItsReceiverAndCanBeEnded(t *testing.T) {
 				r.t.Errorf("since %d: %s", since, w.Body)
 			}
 		}
+	})
+}
+
+func TestEventsAreKeptOnlyForThoseWhoNeedThem(t *testing.T) {
+	inRig(t, webhook.Options{}, func(r *rig) {
+		fill := func(entries int) { // of one shard, and waits until the feed is trimmed
+			for range entries {
+				r.Agent(gatewaytest.Ana, &agt.Command{Body: &agt.Command_NoteDeed{NoteDeed: &agt.AuditAction{Body: &agt.AuditAction_KeyUsed{KeyUsed: true}}}})
+			}
+			r.after(11 * time.Minute)
+		}
+		again := protocol.ResendWebhook{Since: time.Now().UnixMilli()}
+		r.after(time.Second)
+		kept := time.Now().UnixMilli()
+		fill(11_100)
+		again.ID = r.subscribe("message.created").ID
+		fill(10_100)
+		var refusal protocol.Error
+		w := r.call(r.admin, "resend_webhook", again)
+		if err := json.Unmarshal(w.Body.Bytes(), &refusal); err != nil || refusal.Code != protocol.Invalid || refusal.Details["oldest"] != float64(kept) {
+			r.t.Fatalf("want the oldest time %d: %s", kept, w.Body)
+		}
+		again.Since = kept
+		done[protocol.Empty](r, "resend_webhook", again)
 	})
 }

@@ -34,6 +34,7 @@ export type Namespace =
   | 'webhooks'
   | 'bots'
   | 'planning'
+  | 'panels'
   | 'rules'
   | 'skills';
 

@@ -1,4 +1,4 @@
-// An administrator sets up a webhook, sees its requests fail and succeed, replaces its secret and deletes it.
+// An administrator sets up a webhook, sees its requests fail and succeed, replaces its secret, sends events again and deletes it.
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { createServer } from 'node:http';
@@ -59,6 +59,19 @@ test('a webhook is created, tested, given a new secret and deleted', async () =>
       ['webhook.test', 2],
     ],
   );
+
+  await button('Send again since…').click();
+  await page.getByLabel('Since', { exact: true }).fill('2999-01-01T00:00');
+  await button('Send again').click();
+  await page.getByText('Choose a time in the past.').waitFor();
+  await shot(page, 'webhook-resend');
+  await page.getByLabel('Since', { exact: true }).fill('2020-01-01T00:00');
+  await button('Send again').click();
+  await page.getByText('were sent again.').waitFor();
+  const resent = requests.filter((r) => r.type === 'message.created').length;
+  assert.ok(resent > 0, 'the messages of the scene');
+  await page.getByText(`Accepted: ${resent}`).waitFor();
+  await shot(page, 'webhook-resent');
   await page.emulateMedia({ colorScheme: 'dark' });
   await page.locator('.attempts').scrollIntoViewIfNeeded();
   await shot(page, 'webhook-attempts');

@@ -48,6 +48,7 @@ async function examples(one) {
     '/settings/rules/:id': ['/settings/rules/new?template=out_of_hours'],
     '/settings/service-levels/:id': ['/settings/service-levels/new'],
     '/settings/bots/:id': ['/settings/bots/new'],
+    '/settings/panels/:id': ['/settings/panels/new'],
     '/settings/webhooks/:id': ['/settings/webhooks/new'],
     '/settings/labels/:id': [`/settings/labels/${label.id}`, `/settings/labels/${attribute.id}`],
   };

@@ -28,6 +28,12 @@ export const MergeButton = lazyComponent(
   (m) => m.MergeButton,
 );
 
+const Panel = lazyComponent(
+  'panels',
+  () => import('../panels/Panel'),
+  (m) => m.Panel,
+);
+
 /** Number of earlier conversations shown in the card; the customer's page lists more. */
 const FEW = 6;
 
@@ -59,7 +65,18 @@ export const Card = memo(function Card({
   const alike = titles.size < (visits?.length ?? 0); // then the addresses tell the pages apart
   const leads = useLive().session.agent.role !== 'agent';
   const [explained, setExplained] = useState(''); // the conversation whose routing is shown
+  const panels = useLiveState((s) => s.properties?.panels) ?? [];
   const parts: Part[] = [
+    ...panels.map(({ id, name: heading, inboxes }) => ({
+      id,
+      name: heading,
+      there: !deleted && (inboxes?.includes(row.inbox) ?? true),
+      body: (
+        <Suspense>
+          <Panel key={[row.conv, row.contact, row.email, row.verified].join()} id={id} name={heading} conv={row.conv} />
+        </Suspense>
+      ),
+    })),
     {
       id: 'visits',
       name: t('lastPages'),

@@ -14,13 +14,15 @@ export interface Properties {
   seeAll: readonly string[];
   /** Names of the skills that agents have. */
   skills: readonly string[];
+  /** The panels of the company's own systems (F88). */
+  panels?: Config['panels'];
 }
 
 /**
  * The names in a configuration: those that hello contains (service/wire/agent.go), deactivated agents, labels and
  * attributes.
  */
-export function namesOf({ settings, queues, agents, labels, attributes }: Config): {
+export function namesOf({ settings, queues, agents, labels, attributes, panels }: Config): {
   centre: Centre;
   former: Named[];
   properties: Properties;
@@ -42,7 +44,7 @@ export function namesOf({ settings, queues, agents, labels, attributes }: Config
   return {
     centre,
     former: agents.filter((a) => a.deactivated).map(({ id, name }) => ({ id, name })),
-    properties: { labels, attributes, required, members, seeAll, skills: skillNames(agents) },
+    properties: { labels, attributes, required, members, seeAll, skills: skillNames(agents), panels },
   };
 }
 

@@ -42,6 +42,11 @@ const BotsPage = lazyPage(
   () => loadNamespace('integrations', import('../bots/BotsPage')),
   (m) => m.BotsPage,
 );
+const PanelsPage = lazyPage(
+  'panels',
+  () => loadNamespace('integrations', import('../panels/PanelsPage')),
+  (m) => m.PanelsPage,
+);
 const WebhooksPage = lazyPage(
   'webhooks',
   () => loadNamespace('integrations', import('../webhooks/WebhooksPage')),
@@ -108,6 +113,8 @@ export function Settings() {
         <Route path="api-keys" element={<ApiKeysPage />} />
         <Route path="bots" element={<BotsPage />} />
         <Route path="bots/:id" element={<BotsPage />} />
+        <Route path="panels" element={<PanelsPage />} />
+        <Route path="panels/:id" element={<PanelsPage />} />
         <Route path="webhooks" element={<WebhooksPage />} />
         <Route path="webhooks/:id" element={<WebhooksPage />} />
         <Route path="audit" element={<AuditPage />} />

@@ -37,6 +37,7 @@ export const PLACES = [
     pages: [
       { path: '/settings/api-keys', name: 'apiKeys', kinds: [] as Kind[] },
       { path: '/settings/bots', name: 'botsPage', kinds: [] as Kind[] },
+      { path: '/settings/panels', name: 'panelsPage', kinds: [] as Kind[] },
       { path: '/settings/webhooks', name: 'webhooksPage', kinds: [] as Kind[] },
     ],
   },

@@ -8,6 +8,7 @@ import { useLive } from '../session/context';
 import { t as settingsText } from '../settings/locales';
 import { When } from '../ui/When';
 import { t } from './locales';
+import { Resend } from './Resend';
 import { WebhookForm } from './WebhookForm';
 
 type Webhook = components['schemas']['Webhook'];
@@ -34,9 +35,10 @@ export function WebhooksPage() {
           <WebhookForm key={entry?.stopped_at} webhook={entry} types={list.types} saved={saved} />
         </>
       )}
-      details={({ id, name = '' }, deleted) => (
+      details={({ id, name = '', disabled = false }, deleted) => (
         <>
           <Manage id={id} name={name} deleted={deleted} />
+          <Resend id={id} disabled={disabled} />
           <Attempts id={id} testable />
         </>
       )}

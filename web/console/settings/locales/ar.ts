@@ -1043,6 +1043,7 @@ export const words = {
   limitOfSome: 'الحد: {agents}',
   limitEmptyMeans: 'فارغ: حد المركز ({limit}). 0: بلا محادثات.',
   limitsDiffer: 'للموظفين حدود مختلفة.',
+  panelsPage: 'اللوحات',
   integrationsGroup: 'عمليات التكامل',
   botsPage: 'الروبوتات',
   noBot: 'بلا روبوت',

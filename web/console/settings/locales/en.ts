@@ -623,6 +623,7 @@ export const words = {
   limitOfSome: 'Limit of {agents}',
   limitEmptyMeans: 'Empty: the centre’s limit ({limit}). 0: no conversations.',
   limitsDiffer: 'The agents have different limits.',
+  panelsPage: 'Panels',
   integrationsGroup: 'Integrations',
   botsPage: 'Bots',
   noBot: 'No bot',

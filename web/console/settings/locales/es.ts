@@ -1099,6 +1099,7 @@ export const words = {
   limitOfSome: 'Límite: {agents}',
   limitEmptyMeans: 'Vacío: el límite del centro ({limit}). 0: ninguna conversación.',
   limitsDiffer: 'Los agentes tienen límites distintos.',
+  panelsPage: 'Paneles',
   integrationsGroup: 'Integraciones',
   botsPage: 'Bots',
   noBot: 'Sin bot',

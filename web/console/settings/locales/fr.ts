@@ -1119,6 +1119,7 @@ export const words = {
   limitOfSome: 'Limite : {agents}',
   limitEmptyMeans: 'Vide : la limite du centre ({limit}). 0 : aucune conversation.',
   limitsDiffer: 'Les conseillers ont des limites différentes.',
+  panelsPage: 'Panneaux',
   integrationsGroup: 'Intégrations',
   botsPage: 'Bots',
   noBot: 'Aucun bot',

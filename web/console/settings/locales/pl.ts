@@ -1079,6 +1079,7 @@ export const words = {
   limitOfSome: 'Limit: {agents}',
   limitEmptyMeans: 'Puste: limit centrum ({limit}). 0: żadnych rozmów.',
   limitsDiffer: 'Konsultanci mają różne limity.',
+  panelsPage: 'Panele',
   integrationsGroup: 'Integracje',
   botsPage: 'Boty',
   noBot: 'Bez bota',

@@ -55,7 +55,7 @@ export const words = {
     ban: 'Sperren',
   } as Record<string, string>,
   auditState: 'Status',
-  auditPanelButton: '{button} im Panel {name} gedrückt, in Unterhaltung {number}',
+  auditPanelButton: '{button} im Panel {name} gedrückt, in Gespräch {number}',
   auditExport: 'Datei gespeichert: {file}',
   auditObserved: 'Gespräch {number} von {name} geöffnet',
   auditResolved: 'Gespräch {number} gelöst',

@@ -1,0 +1,50 @@
+import { useState } from 'react';
+import { TextField } from '../integrations/IntegrationForm';
+import { useLive } from '../session/context';
+import { failureText } from './failure';
+import { t } from './locales';
+import { type Content, PanelContent } from './PanelContent';
+
+/** Requests a saved panel for a sample customer, and shows the answer as agents would see it. */
+export function PanelTest({ id }: { id: string }) {
+  const { connection } = useLive();
+  const [email, setEmail] = useState('');
+  const [siteId, setSiteId] = useState('');
+  const [{ content, error, busy }, set] = useState<{ content?: Content; error?: string; busy?: boolean }>({});
+  const send = () => {
+    if (busy) return;
+    set({ busy: true });
+    connection.call('test_panel', { id, email, site_id: siteId }).then(
+      (answer) => set({ content: answer }),
+      (refusal: unknown) => set({ error: failureText(refusal) }),
+    );
+  };
+  return (
+    <section className="integration-part" aria-labelledby="panel-test-title">
+      <h2 id="panel-test-title">{t('panelPreview')}</h2>
+      <TextField type="email" label={t('panelTestEmail')} maxLength={254} value={email} change={setEmail} />
+      <TextField
+        label={t('panelTestId')}
+        hint={t('panelTestIdHint')}
+        maxLength={255}
+        value={siteId}
+        change={setSiteId}
+      />
+      <div className="row">
+        <button type="button" className="btn sm" aria-disabled={busy} onClick={send}>
+          {t('panelTest')}
+        </button>
+      </div>
+      <div role="status">
+        {busy && t('panelWaiting')}
+        {error && <span className="t-bad">{error}</span>}
+        {content && (
+          <div className="company-panel panel-preview">
+            <p dir="auto">{content.message}</p>
+            <PanelContent content={content} />
+          </div>
+        )}
+      </div>
+    </section>
+  );
+}

@@ -1,0 +1,22 @@
+export const words = {
+  panelEmpty: 'Zu diesem Kunden gibt es nichts.',
+  panelFailed: 'Das Panel ist fehlgeschlagen: {reason}.',
+  panelReload: 'Neu laden',
+  panelWaiting: 'Warten auf die Antwort…',
+  panelPressUnknown: 'Die Schaltfläche kann gewirkt haben. Prüfen Sie das, bevor Sie sie erneut drücken.',
+  panelsHint:
+    'Ein Panel zeigt Daten Ihres eigenen Systems in der Kundenkarte, etwa Bestellungen, mit Links und Schaltflächen.',
+  newPanel: 'Neues Panel',
+  noPanels: 'Es gibt noch keine Panels',
+  panelName: 'Überschrift',
+  panelUrl: 'Adresse Ihres Systems',
+  panelInboxes: 'Nur in diesen Kanälen',
+  panelInboxesHint: 'Ohne Auswahl erscheint es in allen.',
+  panelShown: 'Den Agenten anzeigen',
+  panelHidden: 'Ausgeblendet',
+  panelPreview: 'Vorschau',
+  panelTestEmail: 'E-Mail-Adresse eines Beispielkunden',
+  panelTestId: 'Kennung des Kunden auf Ihrer Website',
+  panelTestIdHint: 'Mit einer Kennung gilt der Kunde als bestätigt. Die Schaltflächen der Vorschau tun nichts.',
+  panelTest: 'Test senden',
+};

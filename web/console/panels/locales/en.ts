@@ -1,0 +1,22 @@
+/** Panels in the customer card, and their settings. */
+export const words = {
+  panelEmpty: 'There is nothing about this customer.',
+  panelFailed: 'The panel has failed: {reason}.',
+  panelReload: 'Load again',
+  panelWaiting: 'Waiting for the answer…',
+  panelPressUnknown: 'The button may have taken effect. Check before you press it again.',
+  panelsHint: 'A panel shows data of your own system in the customer card, such as orders, with links and buttons.',
+  newPanel: 'New panel',
+  noPanels: 'There are no panels yet',
+  panelName: 'Heading',
+  panelUrl: 'Address of your system',
+  panelInboxes: 'Only in these inboxes',
+  panelInboxesHint: 'Without a choice, it is shown in all.',
+  panelShown: 'Show it to agents',
+  panelHidden: 'Hidden',
+  panelPreview: 'Preview',
+  panelTestEmail: 'E-mail address of a sample customer',
+  panelTestId: 'The customer’s id on your site',
+  panelTestIdHint: 'With an id, the customer counts as verified. The buttons of the preview do nothing.',
+  panelTest: 'Send a test',
+};

@@ -1,0 +1,22 @@
+export const words = {
+  panelEmpty: 'Brak informacji o tym kliencie.',
+  panelFailed: 'Błąd panelu: {reason}.',
+  panelReload: 'Wczytaj ponownie',
+  panelWaiting: 'Czekam na odpowiedź…',
+  panelPressUnknown: 'Przycisk mógł zadziałać. Sprawdź to, zanim naciśniesz go ponownie.',
+  panelsHint:
+    'Panel pokazuje na karcie klienta dane z Twojego systemu, na przykład zamówienia, z linkami i przyciskami.',
+  newPanel: 'Nowy panel',
+  noPanels: 'Nie ma jeszcze paneli',
+  panelName: 'Nagłówek',
+  panelUrl: 'Adres Twojego systemu',
+  panelInboxes: 'Tylko w tych kanałach',
+  panelInboxesHint: 'Bez wyboru jest widoczny we wszystkich.',
+  panelShown: 'Pokazuj konsultantom',
+  panelHidden: 'Ukryty',
+  panelPreview: 'Podgląd',
+  panelTestEmail: 'Adres e-mail przykładowego klienta',
+  panelTestId: 'Identyfikator klienta w Twojej witrynie',
+  panelTestIdHint: 'Z identyfikatorem klient jest uznawany za potwierdzonego. Przyciski w podglądzie nie działają.',
+  panelTest: 'Wyślij test',
+};
