@@ -44,3 +44,4 @@ node -e 'const [a, b] = process.versions.node.split(".").map(Number); process.ex
   die "Node $(node --version) is too old, 20.19 is needed; README.md says where it comes from"
 npm_packages tools
 npm_packages web
+npm_packages examples/telegram
