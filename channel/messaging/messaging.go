@@ -73,9 +73,13 @@ func (s *Sender) Handler() actors.Handler {
 
 func (s *Sender) do(ctx context.Context, source id.Ref, _ uint64, e entity.Send) (event.Message, error) {
 	d := e.Body.(*conv.Delivery)
-	channel := s.Backend.Config().Integration(e.Target)
-	if !channel.Active() {
+	config := s.Backend.Config()
+	channel := config.Integration(e.Target)
+	switch {
+	case !channel.Active():
 		return failed(conversation.DeliveryChannelGone, ""), nil
+	case config.Settings.GetPause().Withholds(d.At): // it may have left after the backup was made
+		return &conv.Delivery{State: conv.DeliveryState_DELIVERY_UNKNOWN}, nil
 	}
 	kind := s.Kinds[channel.GetConnector().GetKind()]
 	if kind == nil {

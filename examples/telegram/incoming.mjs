@@ -34,7 +34,11 @@ async function passOn(connector, { update_id, message, callback_query: press }) 
   const chat = (message ?? press?.message)?.chat;
   if (chat?.type !== 'private') return;
   const { first_name, last_name, language_code } = (message ?? press).from;
-  const from = { id: String(chat.id), name: [first_name, last_name].filter(Boolean).join(' '), language: language_code };
+  const from = {
+    id: String(chat.id),
+    name: [first_name, last_name].filter(Boolean).join(' '),
+    language: language_code,
+  };
   try {
     if (message) return await passOnMessage(connector, { inbox, from }, message);
     const choice = buttons.pressed(press);
@@ -58,7 +62,10 @@ async function passOnMessage({ telegram, parley }, sender, message) {
     await parley.receive({ ...known, text, files: [{ name: file.file_name, data }] });
   } catch (error) {
     if (!error.final) throw error;
-    await parley.receive({ ...known, text: `${text}\n[A file is left out, because it is too large or not allowed.]`.trim() });
+    await parley.receive({
+      ...known,
+      text: `${text}\n[A file is left out, because it is too large or not allowed.]`.trim(),
+    });
   }
 }
 

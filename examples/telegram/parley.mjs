@@ -55,6 +55,8 @@ export class Parley {
     const mac = createHmac('sha256', this.#key).update(`${id}.${at}.`).update(body).digest('base64');
     const want = Buffer.from(`v1,${mac}`);
     const matches = (got) => got.length === want.length && timingSafeEqual(got, want);
-    return Math.abs(Date.now() / 1000 - at) <= TOLERANCE_S && signatures.split(' ').some((s) => matches(Buffer.from(s)));
+    return (
+      Math.abs(Date.now() / 1000 - at) <= TOLERANCE_S && signatures.split(' ').some((s) => matches(Buffer.from(s)))
+    );
   }
 }

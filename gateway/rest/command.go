@@ -149,8 +149,8 @@ func (a *API) checkRate(c *service.Command, caller *service.Caller, key id.ID, r
 	}
 	now := a.Env.Now()
 	buckets := &a.commands
-	if c.Streams() {
-		buckets = &a.chunks
+	if c.Streams() || caller.IsChannel() {
+		buckets = &a.frequent
 	}
 	wait, ok := buckets.Take(caller.ID, now)
 	if ok && c.Starts() && caller.Role == service.Customer {

@@ -50,7 +50,12 @@ let log = '';
 async function start(token) {
   if (connector?.kill()) await once(connector, 'exit');
   const env = { TELEGRAM_URL: emulator.config.apiURL, TELEGRAM_TOKEN: BOT, PORT: '0' };
-  Object.assign(env, { PARLEY_URL: demo.base, PARLEY_INBOX: inbox, PARLEY_TOKEN: token, PARLEY_SECRET: channel.secret });
+  Object.assign(env, {
+    PARLEY_URL: demo.base,
+    PARLEY_INBOX: inbox,
+    PARLEY_TOKEN: token,
+    PARLEY_SECRET: channel.secret,
+  });
   connector = spawn(process.execPath, [main], { env });
   connector.stderr.on('data', (chunk) => (log += chunk));
   connector.url = /http\S+/.exec(await once(connector.stdout, 'data'))[0];
@@ -63,7 +68,12 @@ before(async () => {
   demo = await startDemo();
   const person = await administrator(demo);
   const { queues } = await person.call('config');
-  ({ id: inbox } = await person.call('put_inbox', { name: 'Telegram', queue: queues[0].id, style: 'messaging', pull_only: true }));
+  ({ id: inbox } = await person.call('put_inbox', {
+    name: 'Telegram',
+    queue: queues[0].id,
+    style: 'messaging',
+    pull_only: true,
+  }));
   channel = await person.call('put_channel', { inbox, kind: 'api', url: emulator.config.apiURL });
   const { token } = await person.call('create_api_key', { name: 'Test', role: 'administrator' });
   const post = async (path, body) => {
@@ -110,7 +120,9 @@ test('a customer on Telegram has a conversation with texts, files and buttons', 
     messages.map((m) => m.text),
     ['Where is my parcel?', 'My receipt', '[A file is left out, because it is too large or not allowed.]'],
   );
-  const stored = await fetch(`${demo.base}/api/v1/files/${conv}/${messages[1].files[0].hash}`, { headers: admin.headers });
+  const stored = await fetch(`${demo.base}/api/v1/files/${conv}/${messages[1].files[0].hash}`, {
+    headers: admin.headers,
+  });
   assert.equal(await stored.text(), 'Paid');
 
   // The text of this reply has to wait, and its file is not sent again.
@@ -122,7 +134,11 @@ test('a customer on Telegram has a conversation with texts, files and buttons', 
     { label: 'Yes', value: 'yes' },
     { label: 'No', value: 'n'.repeat(200) },
   ];
-  telegram.errors.sendMessage.push({ error_code: 429, description: 'Too Many Requests', parameters: { retry_after: 2 } });
+  telegram.errors.sendMessage.push({
+    error_code: 429,
+    description: 'Too Many Requests',
+    parameters: { retry_after: 2 },
+  });
   await admin.call('send', { conv, text: 'Is this right?', files: [file], choices });
   await admin.call('send', { conv, text: 'Take your time.' });
   assert.equal((await nth(conv, 'delivery', 1)).status, 'sent');
