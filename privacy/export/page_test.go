@@ -20,7 +20,7 @@ func TestAPageShowsEverything(t *testing.T) {
 	data := &protocol.CustomerData{
 		Centre: v("centre"), Zone: "Europe/Berlin", LeftOut: 2, Erased: 1,
 		Customer: protocol.DataRecord{
-			Contact: "ctc_1", Name: v("name"), Email: v("email"), SiteID: v("site id"), Since: 1, Labels: []string{v("label")}, Attributes: values("attribute"),
+			Contact: "ctc_1", Name: v("name"), Email: v("email"), ExternalIDs: []string{"4917"}, SiteID: v("site id"), Since: 1, Labels: []string{v("label")}, Attributes: values("attribute"),
 			EarlierNames: []string{v("earlier name")}, EarlierEmails: []string{v("earlier email")}, EarlierAttributes: values("earlier attribute"),
 		},
 		Records:  []protocol.DataRecord{{Relation: "merged", Name: v("merged")}, {Relation: "signed_in", Name: v("signed in")}},
