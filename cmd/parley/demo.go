@@ -79,7 +79,7 @@ func (c *demoCmd) Run(ctx context.Context, s streams) (err error) {
 func (c *demoCmd) configure() (conf config.Config, remove func() error, err error) {
 	conf, remove = config.Default(), func() error { return nil }
 	conf.Log.Level, conf.Data = c.LogLevel, c.Data
-	conf.Outgoing.Allow = "127.0.0.0/8 ::1"
+	conf.Outgoing.Allow = loopback
 	if c.Port != nil {
 		conf.Port = *c.Port
 	}
@@ -93,6 +93,9 @@ func (c *demoCmd) configure() (conf config.Config, remove func() error, err erro
 	}
 	return conf, remove, err
 }
+
+// loopback is what the nodes of a demo may send requests to.
+const loopback = "127.0.0.0/8 ::1"
 
 // printPeople prints the links of the centre's agents.
 func printPeople(w io.Writer, at demoOutput) {

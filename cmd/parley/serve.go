@@ -44,6 +44,9 @@ func (c *serveCmd) Run(ctx context.Context, s streams) error {
 		heap.KeepHeadroom()
 	}
 	conf := loaded.Config
+	if c.Demo {
+		conf.Outgoing.Allow += " " + loopback
+	}
 	if err := c.mayStart(conf.Data); err != nil {
 		return err
 	}

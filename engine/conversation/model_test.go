@@ -249,11 +249,15 @@ func (m *model) comesBack() {
 	} else {
 		m.reopened()
 	}
-	if m.at == "resolved" && m.last.IsZero() {
-		m.inQueue = support // that of its inbox
-	}
+	moves := m.at == "resolved" && m.last.IsZero() && m.inQueue != support
 	m.drop()
 	m.at, m.waited = "away", false
+	if moves { // to the queue of its inbox, also while an agent is being asked
+		m.inQueue = support
+		m.backToQueue()
+		m.head = m.served
+		return
+	}
 	m.look()
 }
 
