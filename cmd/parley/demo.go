@@ -100,6 +100,9 @@ const loopback = "127.0.0.0/8 ::1"
 // printPeople prints the links of the centre's agents.
 func printPeople(w io.Writer, at demoOutput) {
 	fmt.Fprintf(w, "  Shop with the chat    %s\n", at.ShopURL)
+	if at.BotURL != "" {
+		fmt.Fprintf(w, "  Shop with a bot       %s\n", at.BotURL)
+	}
 	for _, a := range at.Agents {
 		fmt.Fprintf(w, "  %-20s  %s\n", a.Name, a.URL)
 	}

@@ -51,6 +51,7 @@ func (s *Site) Open(ctx context.Context, n *node.Node, o SiteOptions) (Links, er
 			return Links{}, err
 		}
 	}
+	s.connectBot(ctx, n)
 	crowd, err := crowdOf(o.Customers, s.log)
 	if err != nil {
 		return Links{}, err
@@ -90,6 +91,10 @@ func (s *Site) Middleware(gateway http.Handler) http.Handler {
 		writeJSON(w, state)
 	}))
 	mux.HandleFunc("GET /demo/now", s.localOnly(func(w http.ResponseWriter, _ *http.Request, page *startPage) { writeJSON(w, page.now()) }))
+	mux.HandleFunc("POST "+demo.BotPath, s.localOnly(serveBot))
+	mux.HandleFunc("GET "+demo.BotPath, s.localOnly(func(w http.ResponseWriter, r *http.Request, _ *startPage) {
+		http.Redirect(w, r, "/"+botShop, http.StatusFound)
+	}))
 	mux.HandleFunc("POST /demo/customers", s.localOnly(func(w http.ResponseWriter, r *http.Request, page *startPage) {
 		// A form of a foreign page cannot send this type without a preflight request, which is not answered.
 		if !strings.HasPrefix(r.Header.Get("Content-Type"), "application/json") {

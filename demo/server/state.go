@@ -15,6 +15,7 @@ import (
 // Links are the addresses of a demo. Those of people are one-time links.
 type Links struct {
 	ShopURL       string      `json:"shop_url"`
+	BotURL        string      `json:"bot_url,omitempty"` // the shop with the inbox of the example bot
 	Agents        []AgentLink `json:"agents"`
 	SupervisorURL string      `json:"supervisor_url"`
 	AdminURL      string      `json:"admin_url"`
@@ -31,6 +32,9 @@ type AgentLink struct {
 
 func linksOf(ctx context.Context, n *node.Node) (Links, error) {
 	at := Links{ShopURL: n.Addresses().URL + "/shop/", DemoURL: n.Addresses().URL + "/demo/", OpsURL: n.Addresses().OpsURL, Data: n.Addresses().Data}
+	if n.Core().Actors.Config().Inbox(demo.BotInbox) != nil {
+		at.BotURL = n.Addresses().URL + "/" + botShop
+	}
 	for _, p := range activePeople(n) {
 		url, err := n.SignInLink(ctx, p.ID)
 		if err != nil {
