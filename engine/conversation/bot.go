@@ -36,7 +36,7 @@ func BotOf(v *conv.View) id.ID {
 	if v.GetBot() == nil {
 		return id.ID{}
 	}
-	c := core{fields: fields{status: v.Status, bot: v.Bot, lastAgent: idOf(v.LastAgent)}}
+	c := core{fields: fields{status: v.Status, bot: v.Bot, reopenedAt: v.ReopenedAt, lastAgent: idOf(v.LastAgent)}}
 	if c.withBot() || c.endedWithBot() {
 		return idOf(c.bot.Id)
 	}
@@ -53,9 +53,9 @@ func (c *core) withBot() bool { return c.status == conv.Status_BOT }
 // lastByBot reports whether the last message is the bot's.
 func (c *core) lastByBot() bool { return c.bot != nil && c.last.by == idOf(c.bot.Id) }
 
-// endedWithBot reports whether the conversation has ended while a bot had it, and was not assigned to an agent afterwards.
+// endedWithBot reports whether the conversation has ended while a bot had it, and was neither reopened nor assigned afterwards.
 func (c *core) endedWithBot() bool {
-	return c.bot != nil && c.ended() && c.bot.Handover == conv.Handover_HANDOVER_UNSET && c.lastAgent.IsZero()
+	return c.bot != nil && c.ended() && c.bot.Handover == conv.Handover_HANDOVER_UNSET && c.reopenedAt <= c.bot.Since && c.lastAgent.IsZero()
 }
 
 // inboxBot returns the bot that could get the conversation now, or nil. Tickets get none, because their customers do not wait, and

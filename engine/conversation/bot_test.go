@@ -100,9 +100,6 @@ func TestT1WhatTheBotDoesNotGet(t *testing.T) {
 	for name, change := range map[string]func(*talk, *conv.Start){
 		"a ticket":       func(_ *talk, s *conv.Start) { s.Kind = conv.Kind_KIND_TICKET },
 		"it is disabled": func(k *talk, _ *conv.Start) { k.cfg.Integrations[robin.ID].Disabled = true },
-		"the answer to an agent's proactive message": func(k *talk, s *conv.Start) {
-			s.Proactive, k.cfg.Inboxes[inbox].Proactive, k.cfg.Inboxes[inbox].ProactiveAgent = "Hi", "Hi", ana.Bytes()
-		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			k, begin := withBot(newTalk(t)), start(centre.Style_LIVE)
@@ -111,6 +108,16 @@ func TestT1WhatTheBotDoesNotGet(t *testing.T) {
 			k.expect(t, []string{"Started", "Posted", "Queued"}, []string{"queue.Enqueue 1"})
 			k.fails(robin, say("Hello"), entity.ErrUnknownEntity)
 		})
+	}
+}
+
+func TestT5TheAnswerToAnAgentPassesTheBot(t *testing.T) {
+	for author, want := range map[id.ID]conv.Status{ana: conv.Status_NEW, {}: conv.Status_BOT} {
+		k, begin := withBot(newTalk(t)), start(centre.Style_LIVE)
+		begin.GetStart().Proactive, k.cfg.Inboxes[inbox].Proactive, k.cfg.Inboxes[inbox].ProactiveAgent = "Hi", "Hi", author.Bytes()
+		if k.do(fromContact, begin); k.s.View().Status != want {
+			t.Errorf("by %q: %v", author, k.s.View())
+		}
 	}
 }
 
@@ -297,6 +304,42 @@ func TestEndsWithTheBot(t *testing.T) {
 			k.do(customer, requestAgent)
 			k.is(t, conv.Status_NEW, conv.Route_QUEUED, id.ID{})
 		})
+	}
+}
+
+func TestAReturnToADisabledBotWaitsInTheQueue(t *testing.T) {
+	k := atBot(t, centre.Style_LIVE_RETURN)
+	k.do(robin, resolve)
+	k.cfg.Integrations[robin.ID].Disabled = true
+	k.advance(time.Minute)
+	k.do(customer, say("Hello again"))
+	k.is(t, conv.Status_NEW, conv.Route_QUEUED, id.ID{})
+	if k.do(customer, end); !listing.Abandoned(k.s.View()) {
+		t.Errorf("%v", k.s.View())
+	}
+}
+
+// A messaging channel has no button for a person, so a word stands for it.
+func TestABotInAMessagingChannel(t *testing.T) {
+	k, begin, pigeon := withBot(newTalk(t)), start(centre.Style_LIVE), name("pigeon")
+	k.cfg.Integrations[pigeon] = &centre.Integration{Id: pigeon.Bytes(), Kind: &centre.Integration_Connector{Connector: &centre.Connector{}}}
+	post := func(text string) *conv.Post {
+		return &conv.Post{Text: text, Via: "api", From: &conv.ExternalAddress{Channel: pigeon.Bytes(), Id: "4917"}}
+	}
+	begin.GetStart().Message = post("Hello")
+	k.do(fromContact, begin)
+	k.botGets(1, 2, 3)
+	if k.do(robin, replyTo(2)); len(k.last) != 1 || k.last[0].Target.Kind != id.Channel {
+		t.Errorf("the reply goes to %v", k.last)
+	}
+	for _, c := range []struct {
+		text string
+		want conv.Status
+	}{{"My travel agent has booked it", conv.Status_BOT}, {"Agent!", conv.Status_NEW}} {
+		r := k.do(fromContact, &conv.Command{Body: &conv.Command_Receive{Receive: &conv.Receive{Message: post(c.text)}}})
+		if got := k.s.View().Status; got != c.want || r.Seq != k.shown[0].Seq {
+			t.Errorf("%q: %v, answered with %v", c.text, got, r)
+		}
 	}
 }
 

@@ -26,7 +26,7 @@ func (d *draft) wake() {
 }
 
 // renewDeadlines corrects deadlines that were set while the clock was ahead (see entity.Env.TooFar): questions to agents end
-// and are sent again, and a wait starts now. Unread replies are planned again by planMail. Only a resolved conversation still closes late.
+// and are sent again, and a wait starts now. Unread replies are planned again by planMail. Only the ends of resolved conversations, and of those that wait for an answer to a bot, are still late.
 func (d *draft) renewDeadlines() {
 	c, q := d.env.Config, d.env.Config.Queue(d.queue)
 	if d.env.TooFar(d.graceUntil, c.CustomerGrace()) {
@@ -53,7 +53,7 @@ func (d *draft) renewDeadlines() {
 	if d.env.TooFar(d.silentUntil, q.InactiveAfter()) {
 		d.retimeSilence()
 	}
-	if d.withBot() && d.env.TooFar(d.botDeadline(), d.botWait()) {
+	if d.withBot() && d.bot.Owes && d.env.TooFar(d.botDeadline(), d.botWait()) {
 		d.botWaitOver()
 	}
 	d.renewRuleTimers()

@@ -94,7 +94,7 @@ type Row struct {
 
 	Bot      *Named `json:"bot,omitempty" doc:"the bot that has the conversation, or had it last"`
 	Handover string `json:"handover,omitempty" enum:"bot,customer,timeout,failed,disabled,agent,rule" doc:"why that bot has lost it, as in the event handed_over"`
-	Summary  string `json:"summary,omitempty" doc:"the first 500 characters of the bot's summary"`
+	Summary  string `json:"summary,omitempty" doc:"the first 500 characters of the bot's summary; left out in webhooks, because it is a note"`
 
 	Topic      string   `json:"topic,omitempty" doc:"chosen by the customer before the chat"`
 	Labels     []string `json:"labels,omitempty"`

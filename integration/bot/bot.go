@@ -102,7 +102,7 @@ func (b *Bots) post(ctx context.Context, bot *centre.Integration, v *conv.View, 
 		return nil
 	}
 	if row := h.Data.(protocol.ConvData).Row; row != nil && !conversation.HasBot(v, bot.Ref().ID) { // agents may have written by now
-		row.Last, row.Invited = nil, nil
+		row.Last = nil
 	}
 	_, err = b.Hooks.Post(ctx, bot, source, h)
 	if _, failed := errors.AsType[*webhook.Failure](err); !failed || ctx.Err() != nil {

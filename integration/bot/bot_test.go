@@ -40,8 +40,8 @@ func TestFromTheBotToAnAgentAndBack(t *testing.T) {
 		r.expect()
 
 		done[any](r, r.robin, "handover", protocol.Handover{Conv: conv, Summary: "Wants a refund"})
-		r.expect("conversation.handed_over")
-		if row := r.row(conv); row.Status != "new" || row.Summary != "Wants a refund" || row.Handover != "bot" {
+		told := r.expect("conversation.handed_over")[0].Data.Row
+		if row := r.row(conv); row.Status != "new" || told.Summary != "" || row.Summary != "Wants a refund" || row.Handover != "bot" {
 			t.Errorf("%+v", row)
 		}
 		if got := r.history(r.customer, conv); strings.Contains(got, "refund") || strings.Contains(got, "why") {

@@ -47,7 +47,7 @@ func Messages(events []event.Event, v *conv.View, c *centre.Config) []Message {
 		if p == nil || p.Note || slices.Contains(v.Deleted, e.Seq) {
 			continue
 		}
-		m := Message{Pub: e.Pub, At: e.At, Author: v.Name, Customer: true, Automatic: e.By.IsAutomatic(), Text: p.Text, Choices: p.Choices, Files: p.Attachments}
+		m := Message{Pub: e.Pub, At: e.At, Author: v.Name, Customer: true, Automatic: e.By.IsAutomatic() || e.By.IsBot(), Text: p.Text, Choices: p.Choices, Files: p.Attachments}
 		if e.By.IsStaff() || m.Automatic {
 			m.Author, m.Customer = cmp.Or(c.Principal(e.By.ID).GetName(), inbox), false
 			m.Cc = p.People.GetCc()

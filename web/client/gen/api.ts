@@ -10572,7 +10572,7 @@ export interface components {
             status: "bot" | "new" | "open" | "pending" | "on_hold" | "snoozed" | "resolved" | "closed";
             /** @description of a ticket */
             subject?: string;
-            /** @description the first 500 characters of the bot's summary */
+            /** @description the first 500 characters of the bot's summary; left out in webhooks, because it is a note */
             summary?: string;
             /** @description chosen by the customer before the chat */
             topic?: string;
