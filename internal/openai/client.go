@@ -1,0 +1,197 @@
+// Package openai is a client for the chat completions API of OpenAI, which most hosted and local model servers offer too.
+// service/assistant/DESIGN.md says why it is not the official library.
+package openai
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"encoding/json"
+	"errors"
+	"net/http"
+	"net/url"
+	"strings"
+	"sync"
+	"time"
+
+	"parley/internal/outgoing"
+)
+
+// Model is a model at a server.
+type Model struct {
+	URL  string // the base, such as https://api.openai.com/v1, or the whole address of the endpoint
+	Name string
+	Key  string // empty: the server needs none
+}
+
+// The roles of messages.
+const (
+	System    = "system"
+	User      = "user"
+	Assistant = "assistant"
+)
+
+// Message is one message of a prompt.
+type Message struct {
+	Role    string `json:"role"`
+	Content string `json:"content"`
+}
+
+// Request asks for the next message of the assistant.
+type Request struct {
+	Messages  []Message
+	MaxTokens int // of the answer, with the model's reasoning
+
+	Now func() time.Time
+	// IdleTimeout is how long the model may write nothing: before its first token, with all retries, and between two tokens.
+	IdleTimeout time.Duration
+	// Progress is called with the text so far whenever the model has written or reasoned. It may be nil.
+	Progress func(text string)
+}
+
+// Completion is what a model has written.
+type Completion struct {
+	Text   string // without reasoning; empty after an error
+	Tokens int    // of prompt and answer; an estimate if the server has reported none
+}
+
+// Client is safe for use from any goroutine. Its zero value is ready.
+type Client struct {
+	dialects sync.Map // by Model without its key
+}
+
+// dialect has the parameters that a model has refused.
+type dialect struct{ noMaxTokens, noStreamOptions bool }
+
+// Limits of a request.
+const (
+	maxRetries   = 2
+	firstBackoff = 500 * time.Millisecond
+	maxBody      = 16 << 20 // bytes; each token comes in a chunk of some hundred
+)
+
+// Complete asks a model and reads its answer. It repeats a request twice after the status 429, a fault of the server or of the network,
+// unless the model has begun to write. The completion has the tokens that were used also after an error.
+//
+// Errors: *Error, and that of the context if it was cancelled.
+func (c *Client) Complete(ctx context.Context, out *outgoing.Client, m Model, r Request) (Completion, error) {
+	ctx, cancel := context.WithCancelCause(ctx)
+	defer cancel(nil)
+	idle := time.AfterFunc(r.IdleTimeout, func() { cancel(context.DeadlineExceeded) })
+	defer idle.Stop()
+	giveUp := r.Now().Add(r.IdleTimeout)
+	name := Model{URL: m.URL, Name: m.Name}
+	known, _ := c.dialects.Load(name)
+	d, _ := known.(dialect)
+
+	for retries := 0; ; {
+		s := stream{progress: func(text string) {
+			idle.Reset(r.IdleTimeout)
+			if r.Progress != nil {
+				r.Progress(text)
+			}
+		}}
+		err := s.request(ctx, out, m, d.body(m.Name, &r), r.Now)
+		if err == nil {
+			return Completion{Text: strings.TrimSpace(s.text()), Tokens: s.tokens(r.Messages)}, nil
+		}
+		failed := explain(cmp.Or(context.Cause(ctx), err), m.Key)
+		if next := d.after(failed); next != d {
+			d = next
+			c.dialects.Store(name, d)
+			continue
+		}
+		wait := max(failed.retryAfter, firstBackoff<<retries)
+		if retries++; failed.temporary && s.written == 0 && retries <= maxRetries && wait < giveUp.Sub(r.Now()) && sleep(ctx, wait) {
+			continue
+		}
+		var used Completion
+		if s.written > 0 || s.usage > 0 {
+			used.Tokens = s.tokens(r.Messages)
+		}
+		if errors.Is(context.Cause(ctx), context.Canceled) {
+			return used, context.Canceled
+		}
+		return used, failed
+	}
+}
+
+func sleep(ctx context.Context, d time.Duration) bool {
+	select {
+	case <-time.After(d):
+		return true
+	case <-ctx.Done():
+		return false
+	}
+}
+
+// body encodes a request. It has no temperature, because reasoning models refuse all but their default.
+func (d dialect) body(model string, r *Request) []byte {
+	body := map[string]any{"model": model, "messages": r.Messages, "stream": true}
+	if d.noMaxTokens {
+		body["max_completion_tokens"] = r.MaxTokens
+	} else {
+		body["max_tokens"] = r.MaxTokens // some local servers ignore the newer name, and would have no limit
+	}
+	if !d.noStreamOptions {
+		body["stream_options"] = map[string]bool{"include_usage": true}
+	}
+	encoded, _ := json.Marshal(body) // these types always encode
+	return encoded
+}
+
+// after returns the dialect without the parameter that an error refuses.
+func (d dialect) after(e *Error) dialect {
+	if e.Status == http.StatusBadRequest || e.Status == http.StatusUnprocessableEntity {
+		d.noMaxTokens = d.noMaxTokens || strings.Contains(e.Detail, "max_tokens") && strings.Contains(e.Detail, "max_completion_tokens")
+		d.noStreamOptions = d.noStreamOptions || strings.Contains(e.Detail, "stream_options")
+	}
+	return d
+}
+
+// endpoint returns the address of chat completions at a server.
+func endpoint(base string) (string, error) {
+	u, err := url.Parse(base)
+	if err != nil {
+		return "", errors.New("the address is not a URL")
+	}
+	u.Path = cmp.Or(strings.TrimRight(u.Path, "/"), "/v1")
+	u.Path = strings.TrimSuffix(u.Path, "/chat/completions") + "/chat/completions"
+	return u.String(), nil
+}
+
+// request makes one attempt.
+func (s *stream) request(ctx context.Context, out *outgoing.Client, m Model, body []byte, now func() time.Time) error {
+	to, err := endpoint(m.URL)
+	if err != nil {
+		return err
+	}
+	req, err := http.NewRequestWithContext(ctx, http.MethodPost, to, bytes.NewReader(body))
+	if err != nil {
+		return err
+	}
+	req.Header.Set("Content-Type", "application/json")
+	if m.Key != "" {
+		req.Header.Set("Authorization", "Bearer "+m.Key)
+	}
+	resp, err := out.Do(req, maxBody)
+	if err != nil {
+		return err
+	}
+	defer resp.Body.Close()
+	if resp.StatusCode != http.StatusOK {
+		return refusal(resp, now())
+	}
+	return s.read(resp.Body)
+}
+
+// bytesPerToken is too low for English and about right for other languages.
+const bytesPerToken = 3
+
+// Estimate returns about how many tokens a prompt has.
+func Estimate(prompt []Message) (tokens int) {
+	for _, m := range prompt {
+		tokens += 4 + len(m.Content)/bytesPerToken
+	}
+	return tokens
+}

@@ -1,0 +1,73 @@
+package openai
+
+import (
+	"bufio"
+	"cmp"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"net/http"
+	"strings"
+	"time"
+
+	"parley/internal/outgoing"
+)
+
+// Error says why there is no completion.
+type Error struct {
+	Status int    // of an answer other than 200; 0 otherwise
+	Reason string // in our words
+	Detail string // in the server's words, without the key. It may quote the prompt, so it must not be logged or stored
+
+	temporary  bool
+	retryAfter time.Duration
+}
+
+// Error returns the reason.
+func (e *Error) Error() string { return e.Reason }
+
+// maxErrorBody is how many bytes of a refusal are read.
+const maxErrorBody = 16 << 10
+
+// refusal reads an answer with another status than 200.
+func refusal(resp *http.Response, now time.Time) *Error {
+	body, _ := io.ReadAll(io.LimitReader(resp.Body, maxErrorBody)) // the status is enough
+	var c chunk
+	_ = json.Unmarshal(body, &c) // a proxy answers with HTML
+	e := &Error{Status: resp.StatusCode, Reason: fmt.Sprintf("the server answered with the status %d", resp.StatusCode), Detail: string(body)}
+	if c.failed() {
+		e.Detail = c.errorText()
+	}
+	e.retryAfter = outgoing.RetryAfter(resp.Header, now)
+	e.temporary = e.Status >= 500 || e.Status == http.StatusTooManyRequests && !strings.Contains(string(body), "insufficient_quota")
+	return e
+}
+
+// failed reports whether a chunk has an error.
+func (c *chunk) failed() bool { return len(c.Error) > 0 && string(c.Error) != "null" }
+
+// errorText returns the message of an error, which is an object or, at some servers, a string.
+func (c *chunk) errorText() string {
+	var object struct{ Message string }
+	var text string
+	_, _ = json.Unmarshal(c.Error, &object), json.Unmarshal(c.Error, &text) // at most one of them fits
+	return cmp.Or(object.Message, text, string(c.Error))
+}
+
+// explain converts any failure of an attempt.
+func explain(err error, key string) *Error {
+	if e, ok := errors.AsType[*Error](err); ok {
+		if key != "" {
+			e.Detail = strings.ReplaceAll(e.Detail, key, "[key]")
+		}
+		e.Detail = fmt.Sprintf("%.500s", strings.TrimSpace(e.Detail))
+		return e
+	}
+	if errors.Is(err, bufio.ErrTooLong) {
+		err = outgoing.ErrTooLarge
+	}
+	_, refused := errors.AsType[*outgoing.RefusedError](err)
+	return &Error{Reason: outgoing.Describe(err), temporary: !refused && !errors.Is(err, outgoing.ErrTooLarge) && !errors.Is(err, context.DeadlineExceeded)}
+}

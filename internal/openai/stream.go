@@ -1,0 +1,156 @@
+package openai
+
+import (
+	"bufio"
+	"bytes"
+	"cmp"
+	"encoding/json"
+	"io"
+	"strings"
+	"unicode"
+
+	"parley/internal/outgoing"
+)
+
+// Limits of an answer, in bytes.
+const (
+	maxLine = 1 << 20
+	maxText = 128 << 10
+)
+
+// maxUsage is the most tokens that one request can have. A higher number is a fault of the server.
+const maxUsage = 10_000_000
+
+// chunk is an event of a stream, or the whole answer of a server that does not stream.
+type chunk struct {
+	Choices []struct {
+		Delta        delta  `json:"delta"`
+		Message      delta  `json:"message"`
+		FinishReason string `json:"finish_reason"`
+	} `json:"choices"`
+	Usage struct {
+		Prompt     int `json:"prompt_tokens"`
+		Completion int `json:"completion_tokens"`
+		Total      int `json:"total_tokens"`
+	} `json:"usage"`
+	Error json.RawMessage `json:"error"`
+}
+
+type delta struct {
+	Content          string `json:"content"`
+	ReasoningContent string `json:"reasoning_content"` // llama.cpp, DeepSeek
+	Reasoning        string `json:"reasoning"`         // Ollama, OpenRouter
+}
+
+// stream is the answer to one attempt.
+type stream struct {
+	progress func(text string)
+
+	content strings.Builder
+	written int // bytes of content and reasoning
+	finish  string
+	usage   int
+}
+
+func malformed() *Error { return &Error{Reason: "the answer is not in the format of chat completions"} }
+
+// read reads an answer with the status 200. Its first byte tells a stream from a whole answer, because not all servers set the media type.
+func (s *stream) read(body io.Reader) error {
+	r := bufio.NewReader(body)
+	var err error
+	if first, _ := r.Peek(1); string(first) == "{" { // the next read repeats an error
+		var whole []byte
+		if whole, err = io.ReadAll(r); err == nil {
+			err = s.add(whole)
+		}
+	} else {
+		err = s.readEvents(r)
+	}
+	switch {
+	case s.finish == "length":
+		return &Error{Reason: "the model reached its limit of tokens before the answer was complete"}
+	case s.finish == "content_filter":
+		return &Error{Reason: "the content filter of the server stopped the answer"}
+	case s.finish == "":
+		return cmp.Or(err, io.ErrUnexpectedEOF)
+	case s.finish != "stop" && s.finish != "eos":
+		return &Error{Reason: "the model stopped before the answer was complete", Detail: s.finish}
+	case strings.TrimSpace(s.text()) == "":
+		return &Error{Reason: "the model wrote no text"}
+	}
+	return nil // a failure after the finish reason loses only the usage
+}
+
+// readEvents reads server-sent events until [DONE] or the end of the body.
+func (s *stream) readEvents(r io.Reader) error {
+	lines := bufio.NewScanner(r)
+	lines.Buffer(nil, maxLine)
+	for lines.Scan() {
+		field, value, _ := bytes.Cut(lines.Bytes(), []byte(":"))
+		value = bytes.TrimSpace(value)
+		switch {
+		case bytes.HasPrefix(field, []byte("<")):
+			return malformed()
+		case string(field) == "error": // older releases of llama.cpp
+			return reported(&chunk{Error: value})
+		case string(field) != "data" || len(value) == 0:
+		case string(value) == "[DONE]":
+			return nil
+		default:
+			if err := s.add(value); err != nil {
+				return cmp.Or(lines.Err(), err) // the last line of a broken connection is incomplete
+			}
+		}
+	}
+	return lines.Err()
+}
+
+func reported(c *chunk) *Error {
+	return &Error{Reason: "the server reported an error", Detail: c.errorText(), temporary: true}
+}
+
+// add applies a chunk.
+func (s *stream) add(data []byte) error {
+	var c chunk
+	if json.Unmarshal(data, &c) != nil {
+		return malformed()
+	}
+	if c.failed() {
+		return reported(&c)
+	}
+	if n := max(c.Usage.Total, c.Usage.Prompt+c.Usage.Completion); n > 0 && n <= maxUsage {
+		s.usage = n
+	}
+	if len(c.Choices) == 0 {
+		return nil
+	}
+	d := cmp.Or(c.Choices[0].Delta, c.Choices[0].Message)
+	if s.content.Len()+len(d.Content) > maxText {
+		return outgoing.ErrTooLarge
+	}
+	s.finish = cmp.Or(s.finish, c.Choices[0].FinishReason)
+	if d != (delta{}) {
+		s.content.WriteString(d.Content)
+		s.written += len(d.Content) + len(cmp.Or(d.ReasoningContent, d.Reasoning))
+		s.progress(s.text())
+	}
+	return nil
+}
+
+// text returns the content without the reasoning that some servers leave at its beginning.
+func (s *stream) text() string {
+	const open, end = "<think>", "</think>"
+	text := strings.TrimLeftFunc(s.content.String(), unicode.IsSpace)
+	if _, answer, found := strings.Cut(text, end); found { // the opening tag may be part of the server's prompt
+		return strings.TrimLeftFunc(answer, unicode.IsSpace)
+	}
+	if strings.HasPrefix(text, open) || strings.HasPrefix(open, text) {
+		return ""
+	}
+	return text
+}
+
+// tokens returns the reported usage, or an estimate.
+func (s *stream) tokens(prompt []Message) int {
+	return cmp.Or(s.usage, Estimate(prompt)+s.written/bytesPerToken)
+}
