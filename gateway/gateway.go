@@ -53,6 +53,7 @@ type Options struct {
 	Logger          *slog.Logger          // nil: discarded
 	Registerer      prometheus.Registerer // nil: metrics are kept and not published
 	Version         string
+	PublicURL       string                    // as in service.Env
 	OtherGateways   func() []string           // public URLs of the cluster's other gateways that are running; nil: there are none
 	ClusterGateways func() []string           // public URLs of gateways whose pages are ours, also of those that are gone; nil: OtherGateways
 	Faults          hub.Faults                // planted faults of tests
@@ -121,6 +122,7 @@ func New(o Options) *Gateway {
 	env.Attach, env.WhatsApp = store.Attach, o.WhatsApp
 	closing, stop := context.WithCancel(context.Background())
 	env.NextChange, env.Closing, g.endWaits = o.NextChange, closing.Done(), stop
+	env.PublicURL = o.PublicURL
 	g.service = env
 	g.notify(env)
 	starts := session.StartsAMinute(l.StartsMinute)

@@ -24,6 +24,7 @@ var allowed = map[string]string{
 	"answers": "asd", "put_answer": "asd", "import_answers": "asd", "delete_answer": "asd",
 	"views": "asd", "put_view": "asd", "delete_view": "asd", "set_columns": "asd",
 	"articles": "asd", "put_article": "sd", "delete_article": "sd", "suggest": "casd", "solved": "c",
+	"draft_reply": "asd", "summarize": "asd", "translate": "asd", "test_assistant": "d", "assistant_usage": "d",
 	"label": "casd", "set_attributes": "casd", "put_label": "d", "put_attribute": "d", "put_identity_key": "d", "put_mail": "d", "test_mail": "d", "authorize_mail": "d", "connect_mail": "d", "preview_mail": "d", "transcript": "casd", "send_mail": "asd", "mailboxes": "sd", "test_identity": "d",
 	"contacts": "asd", "edit_contact": "asd", "merge_contacts": "asd", "separate_contacts": "asd", "export_contact": "sd",
 	"put_rule": "d", "delete_rule": "d", "try_rule": "d", "rules": "sd", "put_policy": "d", "delete_policy": "d", "policies": "sd",
@@ -56,6 +57,12 @@ func bodyOf(cmd, conv, contact string) any {
 		return protocol.Send{Conv: conv, Text: "Hello"}
 	case "stream":
 		return protocol.Stream{Conv: conv, Text: "Hel"}
+	case "translate":
+		return protocol.Translate{Conv: conv, Seq: 2}
+	case "test_assistant":
+		return protocol.TestAssistant{ID: id.Format(id.Bot, id.ID{1: 1}), Inbox: inbox, Text: "Hello"}
+	case "assistant_usage":
+		return protocol.OfIntegration{ID: id.Format(id.Bot, id.ID{1: 1})}
 	case "give_email":
 		return protocol.GiveEmail{Email: "cy@example.org"}
 	case "rate":

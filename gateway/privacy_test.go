@@ -462,7 +462,7 @@ var walkSteps = map[string]func(w *walk, c, a *walker){
 		}
 		text := c.text()
 		a.tell("typing", protocol.Typing{Conv: c.conv, On: true})
-		c.sent(text, a, a.ask("send", protocol.Send{Conv: c.conv, Text: text, Answer: id.Format(id.Answers, id.ID{0xfe, 0xed, 0xfa, 0xce, 15: 9})}))
+		c.sent(text, a, a.ask("send", protocol.Send{Conv: c.conv, Text: text, OriginalText: private + "original", Answer: id.Format(id.Answers, id.ID{0xfe, 0xed, 0xfa, 0xce, 15: 9})}))
 	},
 	"agent looks": func(w *walk, c, a *walker) {
 		a.tell("open", protocol.OfConv{Conv: c.conv})

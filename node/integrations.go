@@ -17,7 +17,7 @@ func (n *Node) handlers() []actors.Handler {
 		n.hooks.Handler(),
 		n.hooks.ResendHandler(),
 		n.replies.Handler(),
-		(&bot.Bots{Hooks: n.hooks}).Handler(),
+		(&bot.Bots{Hooks: n.hooks, BuiltIn: n.assistants.Answer}).Handler(),
 	}
 	for i := range all {
 		all[i].Paused = n.Paused

@@ -27,6 +27,7 @@ import (
 	"parley/gateway"
 	"parley/gateway/protocol"
 	"parley/gateway/webpush"
+	"parley/integration/bot"
 	"parley/integration/webhook"
 	"parley/internal/outgoing"
 	"parley/internal/zone"
@@ -41,18 +42,21 @@ import (
 
 // Node is a running server: log, actors, indexes, gateway, e-mail and the two listeners.
 type Node struct {
-	opts      Options
-	conf      config.Config
-	log       *slog.Logger
-	core      *core.Core
-	replicas  *replica.Host
-	actors    *actornode.Node
-	peers     *peers // nil: this node is alone
-	gateway   *gateway.Gateway
-	admin     *admin.Server
-	sender    *send.Sender
-	outgoing  *outgoing.Client
-	hooks     *webhook.Sender
+	opts     Options
+	conf     config.Config
+	log      *slog.Logger
+	core     *core.Core
+	replicas *replica.Host
+	actors   *actornode.Node
+	peers    *peers // nil: this node is alone
+	gateway  *gateway.Gateway
+	admin    *admin.Server
+	sender   *send.Sender
+	outgoing *outgoing.Client
+	hooks    *webhook.Sender
+
+	assistants bot.Assistants
+
 	replies   *messaging.Sender
 	whatsapp  *whatsapp.Channel
 	checks    ops.Checks
@@ -134,12 +138,13 @@ func (n *Node) start(ctx context.Context, m *discovery) error {
 		return err
 	}
 	n.gateway = gateway.New(changed(gateway.Options{
-		NextChange: n.core.Feed.NextChange,
-		Backend:    n.actors, UI: web.Handler(), Now: o.Now, Rand: o.Rand, Limits: limits(n.conf), Logger: n.log, Registerer: registry, Version: o.Version,
+		NextChange: n.core.Feed.NextChange, PublicURL: n.url(),
+		Backend: n.actors, UI: web.Handler(), Now: o.Now, Rand: o.Rand, Limits: limits(n.conf), Logger: n.log, Registerer: registry, Version: o.Version,
 		OtherGateways: n.otherGateways(), ClusterGateways: n.clusterGateways(), Push: gateway.Push{Subscribed: n.subscribed, Services: webpush.ParseServices(n.conf.PushServices)},
 		WhatsApp: n.whatsapp,
 		Proxies:  proxies, Outgoing: n.outgoing, Hooks: n.hooks, Mail: mail.Accounts(n.sender, o.Rand), Format: text.HTML, PausedMail: n.pausedEffects, Upgrading: func() bool { return n.clusterVersion() < uint32(o.NewestVersion) },
 	}, o.Gateway))
+	n.assistants.Start(n.gateway.Service())
 	n.serveOps(registry)
 	n.server = &http.Server{
 		ReadHeaderTimeout: time.Duration(n.conf.Limits.Hello), ReadTimeout: readWithin, IdleTimeout: idleWithin, MaxHeaderBytes: 16 << 10,

@@ -24,7 +24,11 @@ var bots = []*Command{
 var botCommands = []string{"send", "stream", "history", "view", "label", "set_attributes", "resolve", "handover"}
 
 func putBot(ctx context.Context, x *Exec, b *protocol.Bot) (plan, *protocol.Error) {
-	bot := &centre.Bot{TimeoutMs: b.TimeoutMS}
+	assistant, err := x.readAssistant(ctx, b)
+	if err != nil {
+		return plan{}, err
+	}
+	bot := &centre.Bot{TimeoutMs: b.TimeoutMS, Assistant: assistant}
 	return x.putIntegration(ctx, b.ID, &centre.Integration{Name: b.Name, Url: b.URL, Disabled: b.Disabled, Kind: &centre.Integration_Bot{Bot: bot}})
 }
 

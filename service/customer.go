@@ -161,6 +161,9 @@ func post(ctx context.Context, x *Exec, b *protocol.Send, note bool) (plan, *pro
 	if p.ReplyToSeq = b.ReplyToSeq; p.ReplyToSeq != 0 && !x.Caller.Key.OfBot() {
 		r.fail("reply_to_seq")
 	}
+	if p.OriginalText = r.limitText("original_text", b.OriginalText, x.TextLimit); p.OriginalText != "" && (note || x.Caller.Role == Customer) {
+		r.fail("original_text")
+	}
 	if len(b.Cc) > 0 {
 		p.People = &conv.MailPeople{Cc: b.Cc}
 		if x.Caller.Role == Customer || len(b.Cc) > conversation.MaxRecipients {

@@ -12,6 +12,7 @@ import (
 	"parley/engine/id"
 	"parley/engine/msg/conv"
 	"parley/gateway/protocol"
+	"parley/internal/openai"
 	"parley/internal/outgoing"
 	"parley/service/backend"
 	"parley/service/limit"
@@ -21,7 +22,8 @@ import (
 type Env struct {
 	Backend   backend.Backend
 	Now       func() time.Time
-	TextLimit int // code points of a message
+	TextLimit int    // code points of a message
+	PublicURL string // under which customers reach the node, for links
 	// Files checks the files that a message names and determines their properties. It reads files and may block.
 	Files func(ctx context.Context, who event.Author, v *conv.View, named []protocol.File) ([]*conv.Attachment, *protocol.Error)
 	// Attach stores a file that a channel has received. It returns nil for one that no message can have. It may block.
@@ -76,6 +78,7 @@ type Env struct {
 	keyUses   keyUses
 	uniques   atomic.Uint64 // counts the calls of unique
 	simulator simulator
+	models    openai.Client
 }
 
 // Mail is what commands need of the part that sends e-mail.

@@ -52,6 +52,7 @@ var (
 	responseEdit        = permission(Permission{Name: "canned_response.edit", Role: Agent, Summary: "Change one's own canned responses; with a higher role, shared ones."})
 	articleRead         = permission(Permission{Name: "article.read", Role: Agent, Summary: "Search the knowledge base."})
 	articleEdit         = permission(Permission{Name: "article.edit", Role: Supervisor, Summary: "Create, change and delete articles."})
+	assistantUse        = permission(Permission{Name: "assistant.use", Role: Agent, Summary: "Let the assistant draft, summarize and translate. This sends messages to its model, and gives access to what they say."})
 	reportRead          = permission(Permission{Name: "report.read", Role: Supervisor, Summary: "Read reports, the states of agents, rules and policies, and why a conversation was routed as it was."})
 	eventRead           = permission(Permission{Name: "event.read", Role: Supervisor, Summary: "Read the stream of events, with the messages and customers of one's queues."})
 	queueManage         = permission(Permission{Name: "queue.manage", Role: Supervisor, Summary: "Change queues and their members, and see the state of their mailboxes."})

@@ -10,6 +10,7 @@ import (
 var Table = slices.Concat(customers, agents, banning, contacts, exports, describing, readers, simulations, originals, settingAside, canned, knowledge, saved, views, volatiles, configuration, automation, displays, accounts, apiKeys,
 	channels, whatsAppCommands,
 	panels, eventStream,
+	assistance, assistants,
 	integrations,
 	webhooks, webhookResends,
 	bots,

@@ -55,10 +55,10 @@ const (
 // wordsOf returns the words of an article with their weights.
 func wordsOf(a *art.Article) map[string]weight {
 	words := map[string]weight{}
-	for _, w := range split(a.Text) {
+	for _, w := range Words(a.Text) {
 		words[w] = inText
 	}
-	for _, w := range split(a.Title) {
+	for _, w := range Words(a.Title) {
 		words[w] = inTitle
 	}
 	return words
@@ -67,8 +67,8 @@ func wordsOf(a *art.Article) map[string]weight {
 // shortest is the length of a word that says something.
 const shortest = 3
 
-// split returns the folded words of a text. Scripts without spaces give pairs of characters.
-func split(text string) (words []string) {
+// Words returns the folded words of a text. Scripts without spaces give pairs of characters.
+func Words(text string) (words []string) {
 	for _, w := range strings.FieldsFunc(spelling.Search(text), func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) }) {
 		runes := []rune(w)
 		switch {
@@ -138,7 +138,7 @@ func alike(a, b string) (n int) {
 // title more than those of a text. A single common word is no reason to suggest an article.
 func (s *State) suggest(c *art.Suggest) *art.Reply {
 	x, scores := s.index(), map[*article]float64{}
-	asked := split(c.Text)
+	asked := Words(c.Text)
 	slices.Sort(asked)
 	for _, word := range slices.Compact(asked) {
 		best := map[*article]weight{}
@@ -152,9 +152,13 @@ func (s *State) suggest(c *art.Suggest) *art.Reply {
 			scores[a] += rarity * float64(w)
 		}
 	}
+	least := enough
+	if c.Broad {
+		least = enoughForModel
+	}
 	var found []*article
 	for a, score := range scores {
-		if score >= enough*math.Log(1+float64(len(s.all))) && a.serves(c) {
+		if score >= least*math.Log(1+float64(len(s.all))) && a.serves(c) {
 			found = append(found, a)
 		}
 	}
@@ -172,6 +176,9 @@ func (s *State) suggest(c *art.Suggest) *art.Reply {
 
 // enough is the score of an article that is suggested, as a multiple of a word that stands in the text of one article alone.
 const enough = 1.9
+
+// enoughForModel also admits a word that is in the titles of several articles.
+const enoughForModel = 1.2
 
 // serves reports whether an article is for the customers of an inbox who read a language.
 func (a *article) serves(c *art.Suggest) bool {

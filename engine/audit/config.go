@@ -101,6 +101,9 @@ func secretsOf(e *cfg.Event) map[string]*string {
 			all["connector.whatsapp.access_token"], all["connector.whatsapp.app_secret"] = &w.AccessToken, &w.AppSecret
 		}
 	}
+	if a := e.GetIntegrationPut().GetBot().GetAssistant(); a != nil {
+		all["model.url"], all["model.key"] = &a.Url, &a.Key
+	}
 	m := e.GetMailboxPut()
 	server := func(name string, s *centre.MailServer) {
 		if s == nil {

@@ -29,7 +29,7 @@ func fill(m protoreflect.Message, kind protoreflect.Name, value string) (n int) 
 		case f.IsList(), f.ContainingOneof() == integrationKinds && f.Name() != kind:
 		case f.Kind() == protoreflect.MessageKind:
 			n += fill(m.Mutable(f).Message(), kind, value)
-		case f.Kind() == protoreflect.StringKind && secret.MatchString(string(f.Name())):
+		case f.Kind() == protoreflect.StringKind && (secret.MatchString(string(f.Name())) || f.FullName() == "parley.centre.Assistant.key"):
 			m.Set(f, protoreflect.ValueOfString(value))
 			n++
 		}

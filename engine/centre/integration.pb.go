@@ -318,6 +318,7 @@ func (x *Webhook) GetStoppedWhy() string {
 type Bot struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	TimeoutMs     int64                  `protobuf:"varint,1,opt,name=timeout_ms,json=timeoutMs,proto3" json:"timeout_ms,omitempty"` // in which it has to answer a message; 0 = default
+	Assistant     *Assistant             `protobuf:"bytes,1060,opt,name=assistant,proto3" json:"assistant,omitempty"`                // none = the bot is a program at the integration's URL
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -359,6 +360,106 @@ func (x *Bot) GetTimeoutMs() int64 {
 	return 0
 }
 
+func (x *Bot) GetAssistant() *Assistant {
+	if x != nil {
+		return x.Assistant
+	}
+	return nil
+}
+
+// Assistant is the built-in bot, which asks a language model.
+type Assistant struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Url           string                 `protobuf:"bytes,1,opt,name=url,proto3" json:"url,omitempty"` // of the model's server
+	Model         string                 `protobuf:"bytes,2,opt,name=model,proto3" json:"model,omitempty"`
+	Key           string                 `protobuf:"bytes,3,opt,name=key,proto3" json:"key,omitempty"` // secret
+	Instructions  string                 `protobuf:"bytes,4,opt,name=instructions,proto3" json:"instructions,omitempty"`
+	MaxTurns      int32                  `protobuf:"varint,5,opt,name=max_turns,json=maxTurns,proto3" json:"max_turns,omitempty"`          // 0 = default
+	DailyTokens   int64                  `protobuf:"varint,6,opt,name=daily_tokens,json=dailyTokens,proto3" json:"daily_tokens,omitempty"` // 0 = default
+	HelpsAgents   bool                   `protobuf:"varint,7,opt,name=helps_agents,json=helpsAgents,proto3" json:"helps_agents,omitempty"` // set in one assistant at most
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Assistant) Reset() {
+	*x = Assistant{}
+	mi := &file_engine_centre_integration_proto_msgTypes[4]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Assistant) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Assistant) ProtoMessage() {}
+
+func (x *Assistant) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_centre_integration_proto_msgTypes[4]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Assistant.ProtoReflect.Descriptor instead.
+func (*Assistant) Descriptor() ([]byte, []int) {
+	return file_engine_centre_integration_proto_rawDescGZIP(), []int{4}
+}
+
+func (x *Assistant) GetUrl() string {
+	if x != nil {
+		return x.Url
+	}
+	return ""
+}
+
+func (x *Assistant) GetModel() string {
+	if x != nil {
+		return x.Model
+	}
+	return ""
+}
+
+func (x *Assistant) GetKey() string {
+	if x != nil {
+		return x.Key
+	}
+	return ""
+}
+
+func (x *Assistant) GetInstructions() string {
+	if x != nil {
+		return x.Instructions
+	}
+	return ""
+}
+
+func (x *Assistant) GetMaxTurns() int32 {
+	if x != nil {
+		return x.MaxTurns
+	}
+	return 0
+}
+
+func (x *Assistant) GetDailyTokens() int64 {
+	if x != nil {
+		return x.DailyTokens
+	}
+	return 0
+}
+
+func (x *Assistant) GetHelpsAgents() bool {
+	if x != nil {
+		return x.HelpsAgents
+	}
+	return false
+}
+
 // Connector links an inbox to a messaging channel.
 type Connector struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -372,7 +473,7 @@ type Connector struct {
 
 func (x *Connector) Reset() {
 	*x = Connector{}
-	mi := &file_engine_centre_integration_proto_msgTypes[4]
+	mi := &file_engine_centre_integration_proto_msgTypes[5]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -384,7 +485,7 @@ func (x *Connector) String() string {
 func (*Connector) ProtoMessage() {}
 
 func (x *Connector) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_centre_integration_proto_msgTypes[4]
+	mi := &file_engine_centre_integration_proto_msgTypes[5]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -397,7 +498,7 @@ func (x *Connector) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Connector.ProtoReflect.Descriptor instead.
 func (*Connector) Descriptor() ([]byte, []int) {
-	return file_engine_centre_integration_proto_rawDescGZIP(), []int{4}
+	return file_engine_centre_integration_proto_rawDescGZIP(), []int{5}
 }
 
 func (x *Connector) GetInbox() []byte {
@@ -441,7 +542,7 @@ type WhatsApp struct {
 
 func (x *WhatsApp) Reset() {
 	*x = WhatsApp{}
-	mi := &file_engine_centre_integration_proto_msgTypes[5]
+	mi := &file_engine_centre_integration_proto_msgTypes[6]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -453,7 +554,7 @@ func (x *WhatsApp) String() string {
 func (*WhatsApp) ProtoMessage() {}
 
 func (x *WhatsApp) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_centre_integration_proto_msgTypes[5]
+	mi := &file_engine_centre_integration_proto_msgTypes[6]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -466,7 +567,7 @@ func (x *WhatsApp) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WhatsApp.ProtoReflect.Descriptor instead.
 func (*WhatsApp) Descriptor() ([]byte, []int) {
-	return file_engine_centre_integration_proto_rawDescGZIP(), []int{5}
+	return file_engine_centre_integration_proto_rawDescGZIP(), []int{6}
 }
 
 func (x *WhatsApp) GetAccountId() string {
@@ -510,7 +611,7 @@ type Capabilities struct {
 
 func (x *Capabilities) Reset() {
 	*x = Capabilities{}
-	mi := &file_engine_centre_integration_proto_msgTypes[6]
+	mi := &file_engine_centre_integration_proto_msgTypes[7]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -522,7 +623,7 @@ func (x *Capabilities) String() string {
 func (*Capabilities) ProtoMessage() {}
 
 func (x *Capabilities) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_centre_integration_proto_msgTypes[6]
+	mi := &file_engine_centre_integration_proto_msgTypes[7]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -535,7 +636,7 @@ func (x *Capabilities) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Capabilities.ProtoReflect.Descriptor instead.
 func (*Capabilities) Descriptor() ([]byte, []int) {
-	return file_engine_centre_integration_proto_rawDescGZIP(), []int{6}
+	return file_engine_centre_integration_proto_rawDescGZIP(), []int{7}
 }
 
 func (x *Capabilities) GetMaxLength() uint32 {
@@ -576,7 +677,7 @@ type Panel struct {
 
 func (x *Panel) Reset() {
 	*x = Panel{}
-	mi := &file_engine_centre_integration_proto_msgTypes[7]
+	mi := &file_engine_centre_integration_proto_msgTypes[8]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -588,7 +689,7 @@ func (x *Panel) String() string {
 func (*Panel) ProtoMessage() {}
 
 func (x *Panel) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_centre_integration_proto_msgTypes[7]
+	mi := &file_engine_centre_integration_proto_msgTypes[8]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -601,7 +702,7 @@ func (x *Panel) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Panel.ProtoReflect.Descriptor instead.
 func (*Panel) Descriptor() ([]byte, []int) {
-	return file_engine_centre_integration_proto_rawDescGZIP(), []int{7}
+	return file_engine_centre_integration_proto_rawDescGZIP(), []int{8}
 }
 
 func (x *Panel) GetInboxes() [][]byte {
@@ -639,10 +740,19 @@ const file_engine_centre_integration_proto_rawDesc = "" +
 	"\n" +
 	"stopped_at\x18\x03 \x01(\x03R\tstoppedAt\x12\x1f\n" +
 	"\vstopped_why\x18\x04 \x01(\tR\n" +
-	"stoppedWhy\"$\n" +
+	"stoppedWhy\"]\n" +
 	"\x03Bot\x12\x1d\n" +
 	"\n" +
-	"timeout_ms\x18\x01 \x01(\x03R\ttimeoutMs\"\xac\x01\n" +
+	"timeout_ms\x18\x01 \x01(\x03R\ttimeoutMs\x127\n" +
+	"\tassistant\x18\xa4\b \x01(\v2\x18.parley.centre.AssistantR\tassistant\"\xcc\x01\n" +
+	"\tAssistant\x12\x10\n" +
+	"\x03url\x18\x01 \x01(\tR\x03url\x12\x14\n" +
+	"\x05model\x18\x02 \x01(\tR\x05model\x12\x10\n" +
+	"\x03key\x18\x03 \x01(\tR\x03key\x12\"\n" +
+	"\finstructions\x18\x04 \x01(\tR\finstructions\x12\x1b\n" +
+	"\tmax_turns\x18\x05 \x01(\x05R\bmaxTurns\x12!\n" +
+	"\fdaily_tokens\x18\x06 \x01(\x03R\vdailyTokens\x12!\n" +
+	"\fhelps_agents\x18\a \x01(\bR\vhelpsAgents\"\xac\x01\n" +
 	"\tConnector\x12\x14\n" +
 	"\x05inbox\x18\x01 \x01(\fR\x05inbox\x12\x12\n" +
 	"\x04kind\x18\x02 \x01(\tR\x04kind\x12?\n" +
@@ -680,30 +790,32 @@ func file_engine_centre_integration_proto_rawDescGZIP() []byte {
 	return file_engine_centre_integration_proto_rawDescData
 }
 
-var file_engine_centre_integration_proto_msgTypes = make([]protoimpl.MessageInfo, 8)
+var file_engine_centre_integration_proto_msgTypes = make([]protoimpl.MessageInfo, 9)
 var file_engine_centre_integration_proto_goTypes = []any{
 	(*Integration)(nil),  // 0: parley.centre.Integration
 	(*Salts)(nil),        // 1: parley.centre.Salts
 	(*Webhook)(nil),      // 2: parley.centre.Webhook
 	(*Bot)(nil),          // 3: parley.centre.Bot
-	(*Connector)(nil),    // 4: parley.centre.Connector
-	(*WhatsApp)(nil),     // 5: parley.centre.WhatsApp
-	(*Capabilities)(nil), // 6: parley.centre.Capabilities
-	(*Panel)(nil),        // 7: parley.centre.Panel
+	(*Assistant)(nil),    // 4: parley.centre.Assistant
+	(*Connector)(nil),    // 5: parley.centre.Connector
+	(*WhatsApp)(nil),     // 6: parley.centre.WhatsApp
+	(*Capabilities)(nil), // 7: parley.centre.Capabilities
+	(*Panel)(nil),        // 8: parley.centre.Panel
 }
 var file_engine_centre_integration_proto_depIdxs = []int32{
 	1, // 0: parley.centre.Integration.salts:type_name -> parley.centre.Salts
 	2, // 1: parley.centre.Integration.webhook:type_name -> parley.centre.Webhook
 	3, // 2: parley.centre.Integration.bot:type_name -> parley.centre.Bot
-	4, // 3: parley.centre.Integration.connector:type_name -> parley.centre.Connector
-	7, // 4: parley.centre.Integration.panel:type_name -> parley.centre.Panel
-	6, // 5: parley.centre.Connector.capabilities:type_name -> parley.centre.Capabilities
-	5, // 6: parley.centre.Connector.whatsapp:type_name -> parley.centre.WhatsApp
-	7, // [7:7] is the sub-list for method output_type
-	7, // [7:7] is the sub-list for method input_type
-	7, // [7:7] is the sub-list for extension type_name
-	7, // [7:7] is the sub-list for extension extendee
-	0, // [0:7] is the sub-list for field type_name
+	5, // 3: parley.centre.Integration.connector:type_name -> parley.centre.Connector
+	8, // 4: parley.centre.Integration.panel:type_name -> parley.centre.Panel
+	4, // 5: parley.centre.Bot.assistant:type_name -> parley.centre.Assistant
+	7, // 6: parley.centre.Connector.capabilities:type_name -> parley.centre.Capabilities
+	6, // 7: parley.centre.Connector.whatsapp:type_name -> parley.centre.WhatsApp
+	8, // [8:8] is the sub-list for method output_type
+	8, // [8:8] is the sub-list for method input_type
+	8, // [8:8] is the sub-list for extension type_name
+	8, // [8:8] is the sub-list for extension extendee
+	0, // [0:8] is the sub-list for field type_name
 }
 
 func init() { file_engine_centre_integration_proto_init() }
@@ -717,14 +829,14 @@ func file_engine_centre_integration_proto_init() {
 		(*Integration_Connector)(nil),
 		(*Integration_Panel)(nil),
 	}
-	file_engine_centre_integration_proto_msgTypes[6].OneofWrappers = []any{}
+	file_engine_centre_integration_proto_msgTypes[7].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_engine_centre_integration_proto_rawDesc), len(file_engine_centre_integration_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   8,
+			NumMessages:   9,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

@@ -69,7 +69,7 @@ func (d *draft) inboxBot() *centre.Integration {
 
 // giveToBot records that a bot has the conversation. a has all but the bot's own fields.
 func (d *draft) giveToBot(bot *centre.Integration, a *conv.BotAssigned) {
-	a.Bot, a.TimeoutMs = bot.Id, bot.GetBot().Timeout().Milliseconds()
+	a.Bot, a.TimeoutMs = bot.Id, bot.GetBot().AnswerWithin().Milliseconds()
 	by := event.System
 	if a.Returned {
 		by = event.Author{}

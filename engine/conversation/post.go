@@ -109,6 +109,9 @@ func (d *draft) agentPost(who *centre.Agent, p *conv.Post) error {
 		e.GetPosted().Answer = idOf(p.Answer).Bytes()
 		e.GetPosted().Mailed = !p.Note && d.expectsMail()
 	}
+	if d.env.ClusterVersion >= 4 {
+		e.GetPosted().OriginalText = p.OriginalText
+	}
 	if !p.Note && !program {
 		e.GetPosted().SilentUntil = d.silentBy()
 	}

@@ -16,11 +16,12 @@ import (
 	"parley/engine/queue"
 	"parley/engine/resending"
 	"parley/engine/setaside"
+	"parley/engine/usage"
 )
 
 // Types returns the type of each kind.
 func Types() []entity.Type {
 	return []entity.Type{org.Type(), queue.Type(), agent.Type(), contact.Type(), identity.Type(), conversation.Type(), answers.Type(), bans.Type(), mailbox.Type(), articles.Type(), erasures.Type(), setaside.Type(),
-		resending.Type(),
+		resending.Type(), usage.Type(),
 	}
 }

@@ -35,6 +35,7 @@ const (
 	APIKey       Kind = 32
 	Rule         Kind = 33
 	Policy       Kind = 34
+	Usage        Kind = 55
 	SetAside     Kind = 40
 	Sender       Kind = 41
 	Webhook      Kind = 50
@@ -70,6 +71,7 @@ var kinds = map[Kind]struct{ name, prefix string }{
 	APIKey:       {"api_key", "key"},
 	Rule:         {"rule", "rul"},
 	Policy:       {"policy", "sla"},
+	Usage:        {"usage", "usg"},
 	SetAside:     {"set_aside", "asd"},
 	Sender:       {"sender", "snd"},
 	Webhook:      {"webhook", "whk"},

@@ -54,6 +54,7 @@ func (m *Machine) Decide(in entity.Input, env *entity.Env) (entity.Outcome, erro
 	}
 	if i, ok := c.object.(*centre.Integration); ok && err == nil {
 		m.putKeyOf(&out, i, cmd.TokenHash, in.By, env)
+		m.replaceAgentAssistant(&out, i)
 	}
 	return out, err
 }

@@ -97,6 +97,8 @@ type Send struct {
 
 	Cc []string `json:"cc,omitempty" doc:"agents: who gets a copy of the reply to a ticket. Only addresses that have been in copy of its e-mails, such as copies of the row"`
 
+	OriginalText string `json:"original_text,omitempty" doc:"agents: what the agent has written, if text is its translation. The customer does not get it"`
+
 	Actions        []Action `json:"actions,omitempty" doc:"agents: at most 10 actions that follow the message. If the sender may not run one, nothing is sent, and the error names it as action. Any other refusal is the event action_refused"`
 	ResolveAfterMS int64    `json:"resolve_after_ms,omitempty" doc:"after_ms for an action that resolves, as in resolve"`
 }

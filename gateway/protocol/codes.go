@@ -71,6 +71,8 @@ const (
 	Unstaffed      = "queue_unstaffed"
 	QueueClosed    = "queue_closed"
 	QueueFull      = "queue_full"
+	NoAssistant    = "no_assistant"
+	ModelFailed    = "model_failed"
 	OnlySocket     = "only_socket"
 	HelloFirst     = "hello_first"
 	TextEmpty      = "text_empty"
@@ -217,6 +219,9 @@ var Codes = []Code{
 	{"too_many_bot_messages", http.StatusTooManyRequests, Stop, "A bot can send 20 messages until the customer writes again."},
 	{"too_many_replies", http.StatusConflict, Stop, "Rules have replied too often since an agent last wrote."},
 	{"no_reply_address", http.StatusConflict, Stop, "Rules do not reply to an address such as no-reply@."},
+	{NoAssistant, http.StatusConflict, Stop, "No assistant helps agents. An administrator can choose one."},
+	{"token_limit", http.StatusTooManyRequests, Stop, "The assistant has used its tokens for today. An administrator can raise the limit."},
+	{ModelFailed, http.StatusBadGateway, Stop, "The model has not answered."},
 	{"too_many_api_keys", http.StatusConflict, Stop, "The centre has 200 API keys. Revoke one of them first."},
 	{CursorExpired, http.StatusGone, Stop, "The events after this cursor are no longer kept, or it is from another cluster or from before a restore. Start again without a cursor."},
 	{PanelFailed, http.StatusFailedDependency, Stop, "The system behind this panel has not given a usable answer."},

@@ -253,6 +253,8 @@ type ConfigOK struct {
 
 	Panels []ShownPanel `json:"panels,omitempty" doc:"the panels that are shown beside conversations, by name"`
 
+	Assistant bool `json:"assistant,omitempty" doc:"an assistant helps agents"`
+
 	Identities map[string]string `json:"identities,omitempty" doc:"by inbox with an identity key: secret or keys. The key itself cannot be read"`
 
 	Mail map[string]Mail `json:"mail,omitempty" doc:"by inbox with an e-mail account; only administrators are told more than the address"`

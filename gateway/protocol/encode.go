@@ -147,6 +147,7 @@ func (w *writer) body(body any, set []byte) {
 		if m.People != nil {
 			w.value(`,"people":`, m.People)
 		}
+		w.optional(`,"original_text":`, m.OriginalText)
 		w.raw("}")
 	default:
 		w.value(`,"body":`, body)

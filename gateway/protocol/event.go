@@ -113,6 +113,8 @@ type MessageBody struct {
 	Doubt    string  `json:"doubt,omitempty" enum:"other_sender,forged" doc:"why the e-mail is not part of the conversation to whose address it went"`
 
 	People *MailPeople `json:"people,omitempty" doc:"of an e-mail, and of a reply with copies"`
+
+	OriginalText string `json:"original_text,omitempty" doc:"what the agent has written, if text is its translation"`
 }
 
 // MailPeople has the addresses of an e-mail.

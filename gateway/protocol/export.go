@@ -107,6 +107,8 @@ type DataMessage struct {
 	Deleted bool   `json:"deleted,omitempty"`
 	Files   []File `json:"files,omitempty"`
 
+	OriginalText string `json:"original_text,omitempty" doc:"with notes: what the agent has written, if text is its translation"`
+
 	Choices []Choice `json:"choices,omitempty"`
 	Value   string   `json:"value,omitempty" doc:"of the choice that the customer has pressed"`
 }

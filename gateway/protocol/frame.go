@@ -94,6 +94,7 @@ type Centre struct {
 	Agents       []Person `json:"agents"`
 	BreakReasons []Named  `json:"break_reasons" doc:"id is what presence takes as reason"`
 	Zone         string   `json:"zone" required:"false" doc:"IANA time zone of the centre"`
+	Assistant    bool     `json:"assistant,omitempty" doc:"an assistant helps agents: draft_reply, summarize and translate can be used"`
 }
 
 // Resumed is the position from which a conversation continues: the client's cursor, or its current end if the cursor is too

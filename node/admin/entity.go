@@ -38,7 +38,7 @@ var (
 )
 
 // named are the kinds of entities that a command may name.
-var named = []id.Kind{id.Conversation, id.Agent, id.Queue, id.Contact, id.Identity, id.Org, id.Answers, id.Articles, id.Bans, id.Mailbox, id.Erasures, id.SetAside, id.Resend}
+var named = []id.Kind{id.Conversation, id.Agent, id.Queue, id.Contact, id.Identity, id.Org, id.Answers, id.Articles, id.Bans, id.Mailbox, id.Erasures, id.SetAside, id.Resend, id.Usage}
 
 // EntityRequest is the body of POST /entity and of the pages below it.
 type EntityRequest struct {

@@ -95,6 +95,9 @@ func (c *collector) message(b *protocol.MessageBody, at int64) protocol.DataMess
 	} else if b.People != nil && b.People.InCopy {
 		m.Name = b.People.From
 	}
+	if c.Notes {
+		m.OriginalText = b.OriginalText
+	}
 	if m.Deleted && m.From != "customer" && !c.Notes {
 		m.Text, m.Quoted, m.Choices = "", "", nil
 	}

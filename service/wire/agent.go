@@ -135,6 +135,7 @@ func Centre(c *centre.Config) *protocol.Centre {
 		}
 	}
 	slices.SortFunc(out.Agents, func(a, b protocol.Person) int { return cmp.Or(cmp.Compare(a.Name, b.Name), cmp.Compare(a.ID, b.ID)) })
+	out.Assistant = c.AgentAssistant() != nil
 	for _, r := range c.Settings.GetBreakReasons() {
 		out.BreakReasons = append(out.BreakReasons, protocol.Named{ID: r, Name: r})
 	}

@@ -14,7 +14,19 @@ var handovers = map[conv.Handover]string{
 
 // Bot returns a bot for an administrator.
 func Bot(i *centre.Integration) protocol.Bot {
-	return protocol.Bot{ID: i.Ref().String(), Name: i.Name, URL: i.Url, TimeoutMS: i.GetBot().Timeout().Milliseconds(), Disabled: i.Disabled}
+	return protocol.Bot{ID: i.Ref().String(), Name: i.Name, URL: i.Url, TimeoutMS: i.GetBot().Timeout().Milliseconds(), Disabled: i.Disabled,
+		AssistantSettings: assistantSettings(i.GetBot().GetAssistant())}
+}
+
+// assistantSettings returns the settings of an assistant without its key, and none for nil.
+func assistantSettings(a *centre.Assistant) protocol.AssistantSettings {
+	if a == nil {
+		return protocol.AssistantSettings{}
+	}
+	return protocol.AssistantSettings{
+		Model: &protocol.Model{URL: a.Url, Name: a.Model, HasKey: a.Key != ""}, Instructions: a.Instructions,
+		MaxTurns: int32(a.TurnLimit()), DailyTokens: a.TokenLimit(), HelpsAgents: a.HelpsAgents,
+	}
 }
 
 func botNamed(bot []byte, c *centre.Config) protocol.Named {

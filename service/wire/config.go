@@ -27,6 +27,7 @@ func Config(c *centre.Config) protocol.ConfigOK {
 		Attributes: objectsOut(&centre.Attributes, c.Attributes, func(a protocol.Attribute) (name, id string) { return a.Name, a.ID }),
 		Panels:     shownPanels(c),
 		Identities: identities(c),
+		Assistant:  c.AgentAssistant() != nil,
 		Mail:       mailboxes(c),
 	}
 	addBots(&ok, c)

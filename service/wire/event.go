@@ -159,6 +159,7 @@ func messageBody(s *Scope, e *event.Event, p *conv.Posted) protocol.MessageBody 
 	switch {
 	case !m.Deleted || s.Original:
 		m.Mentions, m.Quoted, m.People = mentions(s, p), p.Quoted, mailPeople(p.People)
+		m.OriginalText = p.OriginalText
 	case p.People.GetInCopy(): // otherwise the customer would seem to be its author
 		m.People = &protocol.MailPeople{From: p.People.From, FromName: p.People.FromName, InCopy: true}
 	}

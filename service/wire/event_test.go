@@ -46,11 +46,11 @@ func TestEventsAreInTheTable(t *testing.T) {
 
 func TestADeletedEmailKeepsItsQuoteAndRecipientsFromAgents(t *testing.T) {
 	e := &event.Event{Seq: 2, Body: &conv.Event{Body: &conv.Event_Posted{Posted: &conv.Posted{
-		Text: "secret", Quoted: "secret", People: &conv.MailPeople{
+		Text: "secret", Quoted: "secret", OriginalText: "secret", People: &conv.MailPeople{
 			From: "ben@example.org", InCopy: true, To: []string{"secret"}, Cc: []string{"secret"}, ReplyTo: "secret",
 		},
 	}}}}
-	for supervisor, want := range map[bool]int{false: 0, true: 5} {
+	for supervisor, want := range map[bool]int{false: 0, true: 6} {
 		got, _ := json.Marshal(wire.Event(&wire.Scope{Config: &centre.Config{}, View: &conv.View{Deleted: []uint64{2}}, Original: supervisor}, e).Body)
 		if strings.Count(string(got), "secret") != want || !strings.Contains(string(got), "ben@") {
 			t.Errorf("supervisor = %v: %s", supervisor, got)

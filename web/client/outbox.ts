@@ -19,6 +19,8 @@ export interface Draft {
   to?: Named;
   /** Of a reply to a ticket: who gets a copy. */
   cc?: string[];
+  /** Of a translated reply: what the agent has written. */
+  original?: string;
   /** The answers of the form; only the first message of a new conversation has them. That of a ticket has a subject. */
   start?: Omit<Start, 'text' | 'files'> | (Omit<Ticket, 'text'> & { subject: string });
 }
@@ -191,12 +193,23 @@ export class Outbox extends Emitter<Heard> {
     this.#busy.add(lane);
     this.#put(item, { state: 'sending', tried: true });
     // The message may have got its conversation while it waited.
-    const { key, text, files, choice, answer, actions, undoMs, to, cc, start } = item;
+    const { key, text, files, choice, answer, actions, undoMs, to, cc, original, start } = item;
     const fresh = item.conv === NEW;
     const first = start && 'subject' in start ? 'ticket' : 'start';
     const body = fresh
       ? { ...start, text, files }
-      : { conv: item.conv, text, files, choice, answer, actions, resolve_after_ms: undoMs, to: to?.id, cc };
+      : {
+          conv: item.conv,
+          text,
+          files,
+          choice,
+          answer,
+          actions,
+          resolve_after_ms: undoMs,
+          to: to?.id,
+          cc,
+          original_text: original,
+        };
     let pause = 0;
     try {
       const ok = await this.#connection.request(fresh ? first : 'send', body, key);
@@ -263,8 +276,8 @@ export class Outbox extends Emitter<Heard> {
 }
 
 /** What the author wrote, without the state of the attempts to send it. */
-function draftOf({ text, files, choice, answer, actions, undoMs, to, cc, start }: Item): Draft {
-  return { text, files, choice, answer, actions, undoMs, to, cc, start };
+function draftOf({ text, files, choice, answer, actions, undoMs, to, cc, original, start }: Item): Draft {
+  return { text, files, choice, answer, actions, undoMs, to, cc, original, start };
 }
 
 /** The messages that an earlier page has left, in the order of writing, because UUIDv7 keys sort by time. */

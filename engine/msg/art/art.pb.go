@@ -642,6 +642,7 @@ type Suggest struct {
 	Text          string                 `protobuf:"bytes,1,opt,name=text,proto3" json:"text,omitempty"`
 	Inbox         []byte                 `protobuf:"bytes,2,opt,name=inbox,proto3" json:"inbox,omitempty"`
 	Language      string                 `protobuf:"bytes,3,opt,name=language,proto3" json:"language,omitempty"` // of the customer
+	Broad         bool                   `protobuf:"varint,1060,opt,name=broad,proto3" json:"broad,omitempty"`   // for a model, which judges the articles itself: weaker matches count too
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -695,6 +696,13 @@ func (x *Suggest) GetLanguage() string {
 		return x.Language
 	}
 	return ""
+}
+
+func (x *Suggest) GetBroad() bool {
+	if x != nil {
+		return x.Broad
+	}
+	return false
 }
 
 type Get struct {
@@ -1203,11 +1211,12 @@ const file_engine_msg_art_art_proto_rawDesc = "" +
 	"\x04Find\x12\x14\n" +
 	"\x05query\x18\x01 \x01(\tR\x05query\x12\x14\n" +
 	"\x05after\x18\x02 \x01(\fR\x05after\x12\x14\n" +
-	"\x05limit\x18\x03 \x01(\rR\x05limit\"O\n" +
+	"\x05limit\x18\x03 \x01(\rR\x05limit\"f\n" +
 	"\aSuggest\x12\x12\n" +
 	"\x04text\x18\x01 \x01(\tR\x04text\x12\x14\n" +
 	"\x05inbox\x18\x02 \x01(\fR\x05inbox\x12\x1a\n" +
-	"\blanguage\x18\x03 \x01(\tR\blanguage\"\x15\n" +
+	"\blanguage\x18\x03 \x01(\tR\blanguage\x12\x15\n" +
+	"\x05broad\x18\xa4\b \x01(\bR\x05broad\"\x15\n" +
 	"\x03Get\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\fR\x02id\"T\n" +
 	"\x05Reply\x12\x0e\n" +

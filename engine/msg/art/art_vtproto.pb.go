@@ -664,6 +664,18 @@ func (m *Suggest) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 		i -= len(m.unknownFields)
 		copy(dAtA[i:], m.unknownFields)
 	}
+	if m.Broad {
+		i--
+		if m.Broad {
+			dAtA[i] = 1
+		} else {
+			dAtA[i] = 0
+		}
+		i--
+		dAtA[i] = 0x42
+		i--
+		dAtA[i] = 0xa0
+	}
 	if len(m.Language) > 0 {
 		i -= len(m.Language)
 		copy(dAtA[i:], m.Language)
@@ -1444,6 +1456,9 @@ func (m *Suggest) SizeVT() (n int) {
 	l = len(m.Language)
 	if l > 0 {
 		n += 1 + l + protohelpers.SizeOfVarint(uint64(l))
+	}
+	if m.Broad {
+		n += 3
 	}
 	n += len(m.unknownFields)
 	return n
@@ -3122,6 +3137,26 @@ func (m *Suggest) UnmarshalVT(dAtA []byte) error {
 			}
 			m.Language = string(dAtA[iNdEx:postIndex])
 			iNdEx = postIndex
+		case 1060:
+			if wireType != 0 {
+				return fmt.Errorf("proto: wrong wireType = %d for field Broad", wireType)
+			}
+			var v int
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				v |= int(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+			m.Broad = bool(v != 0)
 		default:
 			iNdEx = preIndex
 			skippy, err := protohelpers.Skip(dAtA[iNdEx:])

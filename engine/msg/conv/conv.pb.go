@@ -2898,25 +2898,26 @@ func (x *Record) GetEmail() string {
 
 type Post struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
-	Text          string                 `protobuf:"bytes,1,opt,name=text,proto3" json:"text,omitempty"`                                     // 1 to 10,000 code points unless there are attachments
-	Attachments   []*Attachment          `protobuf:"bytes,2,rep,name=attachments,proto3" json:"attachments,omitempty"`                       // at most 10
-	Note          bool                   `protobuf:"varint,3,opt,name=note,proto3" json:"note,omitempty"`                                    // visible to agents only (F43)
-	Beside        [][]byte               `protobuf:"bytes,4,rep,name=beside,proto3" json:"beside,omitempty"`                                 // to a closed conversation: resolved ones that do not keep a new one from beginning
-	Answer        []byte                 `protobuf:"bytes,5,opt,name=answer,proto3" json:"answer,omitempty"`                                 // the canned response that an agent's text came from
-	Choices       []*Choice              `protobuf:"bytes,1040,rep,name=choices,proto3" json:"choices,omitempty"`                            // of a message to the customer: at most 10 buttons (F87)
-	Value         string                 `protobuf:"bytes,1041,opt,name=value,proto3" json:"value,omitempty"`                                // of a customer's message: the value of the choice that was pressed; text is its label
-	ReplyToSeq    uint64                 `protobuf:"varint,1010,opt,name=reply_to_seq,json=replyToSeq,proto3" json:"reply_to_seq,omitempty"` // of a bot: the last message that it knows; 0 = no condition
-	Via           string                 `protobuf:"bytes,130,opt,name=via,proto3" json:"via,omitempty"`                                     // the channel of a customer's message (channel.Channel.Via); empty = the chat
-	Quoted        string                 `protobuf:"bytes,131,opt,name=quoted,proto3" json:"quoted,omitempty"`                               // what the e-mail repeats: signature and earlier messages
-	Doubt         string                 `protobuf:"bytes,132,opt,name=doubt,proto3" json:"doubt,omitempty"`                                 // why an e-mail begins a conversation of its own: other_sender or forged
-	MailId        string                 `protobuf:"bytes,520,opt,name=mail_id,json=mailId,proto3" json:"mail_id,omitempty"`                 // Message-ID of the e-mail, to which the answer refers
-	To            []byte                 `protobuf:"bytes,390,opt,name=to,proto3" json:"to,omitempty"`                                       // of a supervisor's note: the only agent who reads it (F72)
-	From          *ExternalAddress       `protobuf:"bytes,1080,opt,name=from,proto3" json:"from,omitempty"`                                  // of a customer's message in a messaging channel
-	SentAt        int64                  `protobuf:"varint,1081,opt,name=sent_at,json=sentAt,proto3" json:"sent_at,omitempty"`               // with from: when the customer sent it; 0 = now
-	StoredWith    []byte                 `protobuf:"bytes,1082,opt,name=stored_with,json=storedWith,proto3" json:"stored_with,omitempty"`    // with from: the conversation that has the files, if it is not the one that gets the message
-	Template      string                 `protobuf:"bytes,1110,opt,name=template,proto3" json:"template,omitempty"`                          // of a reply that its channel takes outside the reply window: what the channel sends in place of text
-	People        *MailPeople            `protobuf:"bytes,720,opt,name=people,proto3" json:"people,omitempty"`                               // of an e-mail; an agent's message has only cc
-	Forward       *Forward               `protobuf:"bytes,721,opt,name=forward,proto3" json:"forward,omitempty"`                             // of a customer's e-mail that an agent has forwarded
+	Text          string                 `protobuf:"bytes,1,opt,name=text,proto3" json:"text,omitempty"`                                        // 1 to 10,000 code points unless there are attachments
+	Attachments   []*Attachment          `protobuf:"bytes,2,rep,name=attachments,proto3" json:"attachments,omitempty"`                          // at most 10
+	Note          bool                   `protobuf:"varint,3,opt,name=note,proto3" json:"note,omitempty"`                                       // visible to agents only (F43)
+	Beside        [][]byte               `protobuf:"bytes,4,rep,name=beside,proto3" json:"beside,omitempty"`                                    // to a closed conversation: resolved ones that do not keep a new one from beginning
+	Answer        []byte                 `protobuf:"bytes,5,opt,name=answer,proto3" json:"answer,omitempty"`                                    // the canned response that an agent's text came from
+	Choices       []*Choice              `protobuf:"bytes,1040,rep,name=choices,proto3" json:"choices,omitempty"`                               // of a message to the customer: at most 10 buttons (F87)
+	Value         string                 `protobuf:"bytes,1041,opt,name=value,proto3" json:"value,omitempty"`                                   // of a customer's message: the value of the choice that was pressed; text is its label
+	ReplyToSeq    uint64                 `protobuf:"varint,1010,opt,name=reply_to_seq,json=replyToSeq,proto3" json:"reply_to_seq,omitempty"`    // of a bot: the last message that it knows; 0 = no condition
+	Via           string                 `protobuf:"bytes,130,opt,name=via,proto3" json:"via,omitempty"`                                        // the channel of a customer's message (channel.Channel.Via); empty = the chat
+	Quoted        string                 `protobuf:"bytes,131,opt,name=quoted,proto3" json:"quoted,omitempty"`                                  // what the e-mail repeats: signature and earlier messages
+	OriginalText  string                 `protobuf:"bytes,1060,opt,name=original_text,json=originalText,proto3" json:"original_text,omitempty"` // of an agent's message: what the agent has written before it was translated
+	Doubt         string                 `protobuf:"bytes,132,opt,name=doubt,proto3" json:"doubt,omitempty"`                                    // why an e-mail begins a conversation of its own: other_sender or forged
+	MailId        string                 `protobuf:"bytes,520,opt,name=mail_id,json=mailId,proto3" json:"mail_id,omitempty"`                    // Message-ID of the e-mail, to which the answer refers
+	To            []byte                 `protobuf:"bytes,390,opt,name=to,proto3" json:"to,omitempty"`                                          // of a supervisor's note: the only agent who reads it (F72)
+	From          *ExternalAddress       `protobuf:"bytes,1080,opt,name=from,proto3" json:"from,omitempty"`                                     // of a customer's message in a messaging channel
+	SentAt        int64                  `protobuf:"varint,1081,opt,name=sent_at,json=sentAt,proto3" json:"sent_at,omitempty"`                  // with from: when the customer sent it; 0 = now
+	StoredWith    []byte                 `protobuf:"bytes,1082,opt,name=stored_with,json=storedWith,proto3" json:"stored_with,omitempty"`       // with from: the conversation that has the files, if it is not the one that gets the message
+	Template      string                 `protobuf:"bytes,1110,opt,name=template,proto3" json:"template,omitempty"`                             // of a reply that its channel takes outside the reply window: what the channel sends in place of text
+	People        *MailPeople            `protobuf:"bytes,720,opt,name=people,proto3" json:"people,omitempty"`                                  // of an e-mail; an agent's message has only cc
+	Forward       *Forward               `protobuf:"bytes,721,opt,name=forward,proto3" json:"forward,omitempty"`                                // of a customer's e-mail that an agent has forwarded
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -3017,6 +3018,13 @@ func (x *Post) GetVia() string {
 func (x *Post) GetQuoted() string {
 	if x != nil {
 		return x.Quoted
+	}
+	return ""
+}
+
+func (x *Post) GetOriginalText() string {
+	if x != nil {
+		return x.OriginalText
 	}
 	return ""
 }
@@ -7539,6 +7547,7 @@ type Posted struct {
 	Via           string                 `protobuf:"bytes,130,opt,name=via,proto3" json:"via,omitempty"`          // as in Post; customers get none of the four
 	Quoted        string                 `protobuf:"bytes,131,opt,name=quoted,proto3" json:"quoted,omitempty"`
 	Doubt         string                 `protobuf:"bytes,132,opt,name=doubt,proto3" json:"doubt,omitempty"`
+	OriginalText  string                 `protobuf:"bytes,1060,opt,name=original_text,json=originalText,proto3" json:"original_text,omitempty"` // as in Post; customers never get it. Since cluster version 4
 	MailId        string                 `protobuf:"bytes,520,opt,name=mail_id,json=mailId,proto3" json:"mail_id,omitempty"`
 	Deleted       bool                   `protobuf:"varint,90,opt,name=deleted,proto3" json:"deleted,omitempty"`                             // last line of a state or view only
 	Mailed        bool                   `protobuf:"varint,120,opt,name=mailed,proto3" json:"mailed,omitempty"`                              // sent by e-mail if a customer who has left does not read it
@@ -7651,6 +7660,13 @@ func (x *Posted) GetQuoted() string {
 func (x *Posted) GetDoubt() string {
 	if x != nil {
 		return x.Doubt
+	}
+	return ""
+}
+
+func (x *Posted) GetOriginalText() string {
+	if x != nil {
+		return x.OriginalText
 	}
 	return ""
 }
@@ -11377,7 +11393,7 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x06Record\x12\x18\n" +
 	"\acontact\x18\x01 \x01(\fR\acontact\x12\x12\n" +
 	"\x04name\x18\x02 \x01(\tR\x04name\x12\x14\n" +
-	"\x05email\x18\x03 \x01(\tR\x05email\"\xe0\x04\n" +
+	"\x05email\x18\x03 \x01(\tR\x05email\"\x86\x05\n" +
 	"\x04Post\x12\x12\n" +
 	"\x04text\x18\x01 \x01(\tR\x04text\x129\n" +
 	"\vattachments\x18\x02 \x03(\v2\x17.parley.conv.AttachmentR\vattachments\x12\x12\n" +
@@ -11389,7 +11405,8 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\freply_to_seq\x18\xf2\a \x01(\x04R\n" +
 	"replyToSeq\x12\x11\n" +
 	"\x03via\x18\x82\x01 \x01(\tR\x03via\x12\x17\n" +
-	"\x06quoted\x18\x83\x01 \x01(\tR\x06quoted\x12\x15\n" +
+	"\x06quoted\x18\x83\x01 \x01(\tR\x06quoted\x12$\n" +
+	"\roriginal_text\x18\xa4\b \x01(\tR\foriginalText\x12\x15\n" +
 	"\x05doubt\x18\x84\x01 \x01(\tR\x05doubt\x12\x18\n" +
 	"\amail_id\x18\x88\x04 \x01(\tR\x06mailId\x12\x0f\n" +
 	"\x02to\x18\x86\x03 \x01(\fR\x02to\x121\n" +
@@ -11736,7 +11753,7 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\rUnreadChecked\x12\x16\n" +
 	"\x06unread\x18\x01 \x01(\bR\x06unread\"$\n" +
 	"\fSilenceTimed\x12\x14\n" +
-	"\x05until\x18\x01 \x01(\x03R\x05until\"\x93\x05\n" +
+	"\x05until\x18\x01 \x01(\x03R\x05until\"\xb9\x05\n" +
 	"\x06Posted\x12\x12\n" +
 	"\x04text\x18\x01 \x01(\tR\x04text\x129\n" +
 	"\vattachments\x18\x02 \x03(\v2\x17.parley.conv.AttachmentR\vattachments\x12\x12\n" +
@@ -11747,7 +11764,8 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x05value\x18\x91\b \x01(\tR\x05value\x12\x11\n" +
 	"\x03via\x18\x82\x01 \x01(\tR\x03via\x12\x17\n" +
 	"\x06quoted\x18\x83\x01 \x01(\tR\x06quoted\x12\x15\n" +
-	"\x05doubt\x18\x84\x01 \x01(\tR\x05doubt\x12\x18\n" +
+	"\x05doubt\x18\x84\x01 \x01(\tR\x05doubt\x12$\n" +
+	"\roriginal_text\x18\xa4\b \x01(\tR\foriginalText\x12\x18\n" +
 	"\amail_id\x18\x88\x04 \x01(\tR\x06mailId\x12\x18\n" +
 	"\adeleted\x18Z \x01(\bR\adeleted\x12\x16\n" +
 	"\x06mailed\x18x \x01(\bR\x06mailed\x12 \n" +

@@ -2609,6 +2609,15 @@ func (m *Post) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 		i--
 		dAtA[i] = 0xc2
 	}
+	if len(m.OriginalText) > 0 {
+		i -= len(m.OriginalText)
+		copy(dAtA[i:], m.OriginalText)
+		i = protohelpers.EncodeVarint(dAtA, i, uint64(len(m.OriginalText)))
+		i--
+		dAtA[i] = 0x42
+		i--
+		dAtA[i] = 0xa2
+	}
 	if len(m.Value) > 0 {
 		i -= len(m.Value)
 		copy(dAtA[i:], m.Value)
@@ -7541,6 +7550,15 @@ func (m *Posted) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 		dAtA[i] = 0x43
 		i--
 		dAtA[i] = 0xc2
+	}
+	if len(m.OriginalText) > 0 {
+		i -= len(m.OriginalText)
+		copy(dAtA[i:], m.OriginalText)
+		i = protohelpers.EncodeVarint(dAtA, i, uint64(len(m.OriginalText)))
+		i--
+		dAtA[i] = 0x42
+		i--
+		dAtA[i] = 0xa2
 	}
 	if len(m.Value) > 0 {
 		i -= len(m.Value)
@@ -12486,6 +12504,10 @@ func (m *Post) SizeVT() (n int) {
 	if l > 0 {
 		n += 2 + l + protohelpers.SizeOfVarint(uint64(l))
 	}
+	l = len(m.OriginalText)
+	if l > 0 {
+		n += 2 + l + protohelpers.SizeOfVarint(uint64(l))
+	}
 	if m.From != nil {
 		l = m.From.SizeVT()
 		n += 2 + l + protohelpers.SizeOfVarint(uint64(l))
@@ -14626,6 +14648,10 @@ func (m *Posted) SizeVT() (n int) {
 		}
 	}
 	l = len(m.Value)
+	if l > 0 {
+		n += 2 + l + protohelpers.SizeOfVarint(uint64(l))
+	}
+	l = len(m.OriginalText)
 	if l > 0 {
 		n += 2 + l + protohelpers.SizeOfVarint(uint64(l))
 	}
@@ -21814,6 +21840,38 @@ func (m *Post) UnmarshalVT(dAtA []byte) error {
 				return io.ErrUnexpectedEOF
 			}
 			m.Value = string(dAtA[iNdEx:postIndex])
+			iNdEx = postIndex
+		case 1060:
+			if wireType != 2 {
+				return fmt.Errorf("proto: wrong wireType = %d for field OriginalText", wireType)
+			}
+			var stringLen uint64
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				stringLen |= uint64(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+			intStringLen := int(stringLen)
+			if intStringLen < 0 {
+				return protohelpers.ErrInvalidLength
+			}
+			postIndex := iNdEx + intStringLen
+			if postIndex < 0 {
+				return protohelpers.ErrInvalidLength
+			}
+			if postIndex > l {
+				return io.ErrUnexpectedEOF
+			}
+			m.OriginalText = string(dAtA[iNdEx:postIndex])
 			iNdEx = postIndex
 		case 1080:
 			if wireType != 2 {
@@ -32696,6 +32754,38 @@ func (m *Posted) UnmarshalVT(dAtA []byte) error {
 				return io.ErrUnexpectedEOF
 			}
 			m.Value = string(dAtA[iNdEx:postIndex])
+			iNdEx = postIndex
+		case 1060:
+			if wireType != 2 {
+				return fmt.Errorf("proto: wrong wireType = %d for field OriginalText", wireType)
+			}
+			var stringLen uint64
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				stringLen |= uint64(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+			intStringLen := int(stringLen)
+			if intStringLen < 0 {
+				return protohelpers.ErrInvalidLength
+			}
+			postIndex := iNdEx + intStringLen
+			if postIndex < 0 {
+				return protohelpers.ErrInvalidLength
+			}
+			if postIndex > l {
+				return io.ErrUnexpectedEOF
+			}
+			m.OriginalText = string(dAtA[iNdEx:postIndex])
 			iNdEx = postIndex
 		case 1080:
 			if wireType != 2 {

@@ -144,6 +144,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/assistant_usage": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Return how many tokens an assistant has used today.
+         * @description Who: administrator (integration.manage).
+         */
+        post: operations["assistant_usage"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/attempts": {
         parameters: {
             query?: never;
@@ -615,6 +635,26 @@ export interface paths {
          * @description Who: supervisor (display.manage).
          */
         post: operations["displays"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/draft_reply": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Let the assistant write a reply from the conversation and the knowledge base. It is not sent.
+         * @description Who: agent (assistant.use).
+         */
+        post: operations["draft_reply"];
         delete?: never;
         options?: never;
         head?: never;
@@ -2666,6 +2706,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/summarize": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Let the assistant summarize a conversation without its notes, such as for a transfer.
+         * @description Who: agent (assistant.use).
+         */
+        post: operations["summarize"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/templates": {
         parameters: {
             query?: never;
@@ -2680,6 +2740,26 @@ export interface paths {
          * @description Who: agent (conversation.reply).
          */
         post: operations["templates"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/test_assistant": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Ask an assistant a question as a customer would, and return its answer with the articles that it got.
+         * @description Who: administrator (integration.manage).
+         */
+        post: operations["test_assistant"];
         delete?: never;
         options?: never;
         head?: never;
@@ -2840,6 +2920,26 @@ export interface paths {
          * @description Who: agent (conversation.assign).
          */
         post: operations["transfer"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/translate": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Let the assistant translate a message, or a text that is to be sent.
+         * @description Who: agent (assistant.use).
+         */
+        post: operations["translate"];
         delete?: never;
         options?: never;
         head?: never;
@@ -5227,6 +5327,8 @@ export interface webhooks {
                             /** @description agents whom the note mentions: its text has @ and their id */
                             mentions?: components["schemas"]["Named"][];
                             note?: boolean;
+                            /** @description what the agent has written, if text is its translation */
+                            original_text?: string;
                             /** @description of an e-mail, and of a reply with copies */
                             people?: components["schemas"]["MailPeople"];
                             /** @description what the e-mail repeats: its signature and earlier messages */
@@ -5665,6 +5767,15 @@ export interface components {
             /** @enum {string} */
             how: "accepted" | "picked" | "by_hand" | "returned" | "reopened" | "relieved";
         };
+        AssistantUsageOK: {
+            /** Format: int64 */
+            limit: number;
+            /**
+             * Format: int64
+             * @description today, in the centre's time zone
+             */
+            tokens: number;
+        };
         Attempt: {
             /** @description the beginning of its body, without the words that it repeats from the request */
             answer?: string;
@@ -5924,10 +6035,26 @@ export interface components {
             more: boolean;
         };
         Bot: {
+            /**
+             * Format: int64
+             * @description of an assistant: the tokens of a day, for all its uses; default 1,000,000
+             */
+            daily_tokens?: number;
             /** @description it gets no conversations, and its commands are refused */
             disabled?: boolean;
+            /** @description of an assistant: it drafts, summarizes and translates for agents, in place of the one that did so before */
+            helps_agents?: boolean;
             /** @description bot_…; left out: a new bot */
             id?: string;
+            /** @description of an assistant: at most 4,000 characters. Customers may get the model to repeat them */
+            instructions?: string;
+            /**
+             * Format: int32
+             * @description of an assistant: its answers in a conversation before it hands over; default 10, at most 50
+             */
+            max_turns?: number;
+            /** @description makes the bot an assistant, which has no url of its own */
+            model?: components["schemas"]["Model"];
             /** @description customers and agents see it beside the bot's messages */
             name: string;
             /**
@@ -5935,7 +6062,7 @@ export interface components {
              * @description a conversation goes to the queue if the bot does not answer a message in this time; 1 s to 5 min, default 15 s
              */
             timeout_ms?: number;
-            /** @description gets the events of the bot's conversations */
+            /** @description gets the events of the bot's conversations; not with model */
             url?: string;
         };
         BotAssignedBody: {
@@ -6027,6 +6154,8 @@ export interface components {
         };
         Centre: {
             agents: components["schemas"]["Person"][];
+            /** @description an assistant helps agents: draft_reply, summarize and translate can be used */
+            assistant?: boolean;
             /** @description id is what presence takes as reason */
             break_reasons: components["schemas"]["Named"][];
             name: string;
@@ -6111,6 +6240,8 @@ export interface components {
         };
         ConfigOK: {
             agents: components["schemas"]["AgentConfig"][];
+            /** @description an assistant helps agents */
+            assistant?: boolean;
             attributes: components["schemas"]["Attribute"][];
             bots?: components["schemas"]["ConfigBot"][];
             /** @description by inbox with an identity key: secret or keys. The key itself cannot be read */
@@ -6397,6 +6528,8 @@ export interface components {
             /** @description of the agent or the bot, or the address of somebody in copy who has written in place of the customer */
             name?: string;
             note?: boolean;
+            /** @description with notes: what the agent has written, if text is its translation */
+            original_text?: string;
             /** @description what an e-mail repeats: its signature and earlier messages */
             quoted?: string;
             text: string;
@@ -6576,6 +6709,16 @@ export interface components {
             /** Format: int64 */
             at: number;
             conv: string;
+        };
+        DraftReply: {
+            conv: string;
+            /** @description what the agent wants to say, such as a few keywords */
+            text?: string;
+        };
+        DraftReplyOK: {
+            sources: components["schemas"]["Source"][];
+            /** @description ends with the links to its sources */
+            text: string;
         };
         EditContact: {
             contact: string;
@@ -8581,6 +8724,8 @@ export interface components {
             /** @description agents whom the note mentions: its text has @ and their id */
             mentions?: components["schemas"]["Named"][];
             note?: boolean;
+            /** @description what the agent has written, if text is its translation */
+            original_text?: string;
             /** @description of an e-mail, and of a reply with copies */
             people?: components["schemas"]["MailPeople"];
             /** @description what the e-mail repeats: its signature and earlier messages */
@@ -8616,6 +8761,16 @@ export interface components {
              * @description end of the reply window; left out: the channel has none
              */
             window_until?: number;
+        };
+        Model: {
+            /** @description in answers: a key is stored */
+            has_key?: boolean;
+            /** @description can be set and never read. Without the field the key stays, unless scheme, host or port of url change. An empty text removes it */
+            key?: string;
+            /** @description as the server calls the model */
+            name: string;
+            /** @description such as https://api.openai.com/v1 */
+            url: string;
         };
         Moved: {
             conv: string;
@@ -10772,6 +10927,8 @@ export interface components {
             choices?: components["schemas"]["Choice"][];
             conv: string;
             files?: components["schemas"]["File"][];
+            /** @description agents: what the agent has written, if text is its translation. The customer does not get it */
+            original_text?: string;
             /**
              * Format: int64
              * @description bots: the seq of the message that this one answers or follows. It is refused with overtaken if the customer or the bot has written since
@@ -10994,6 +11151,14 @@ export interface components {
         SkillsSetBody: {
             skills?: components["schemas"]["Requirement"][];
         };
+        Source: {
+            article: string;
+            title: string;
+            /** @description of its public page */
+            url: string;
+            /** @description the text links it */
+            used: boolean;
+        };
         Staffing: {
             queue: string;
             /**
@@ -11179,6 +11344,14 @@ export interface components {
             text: string;
             title: string;
         };
+        Summarize: {
+            conv: string;
+            /** @description BCP 47; default that of the conversation */
+            language?: string;
+        };
+        SummarizeOK: {
+            text: string;
+        };
         TargetResult: {
             /** @enum {string} */
             result: "near" | "met" | "missed";
@@ -11208,6 +11381,22 @@ export interface components {
         TemplatesOK: {
             /** @description by name and language; up to a minute old */
             templates: components["schemas"]["Template"][];
+        };
+        TestAssistant: {
+            /** @description bot_… */
+            id: string;
+            /** @description whose articles it uses */
+            inbox: string;
+            text: string;
+        };
+        TestAssistantOK: {
+            /** @enum {string} */
+            outcome: "answer" | "handover" | "failed";
+            sources: components["schemas"]["Source"][];
+            /** @description the answer, the summary of a handover, or why the model has failed */
+            text: string;
+            /** Format: int64 */
+            tokens: number;
         };
         TestChannel: {
             inbox: string;
@@ -11340,6 +11529,23 @@ export interface components {
         };
         TransferredBody: {
             queue: components["schemas"]["Named"];
+        };
+        Translate: {
+            conv: string;
+            /** @description BCP 47; default that in which the customer writes */
+            language?: string;
+            /**
+             * Format: int64
+             * @description of a message that is no note
+             */
+            seq?: number;
+            /** @description instead of seq */
+            text?: string;
+        };
+        TranslateOK: {
+            /** @description of the translation */
+            language: string;
+            text: string;
         };
         TryRuleOK: {
             /** @description the newest 20 of those; empty without the permission conversation.read */
@@ -11844,6 +12050,39 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Empty"];
+                };
+            };
+            /** @description An error with a code of the one table. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    assistant_usage: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["OfIntegration"];
+            };
+        };
+        responses: {
+            /** @description Done. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["AssistantUsageOK"];
                 };
             };
             /** @description An error with a code of the one table. */
@@ -12675,6 +12914,39 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["DisplaysOK"];
+                };
+            };
+            /** @description An error with a code of the one table. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    draft_reply: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["DraftReply"];
+            };
+        };
+        responses: {
+            /** @description Done. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DraftReplyOK"];
                 };
             };
             /** @description An error with a code of the one table. */
@@ -16299,6 +16571,39 @@ export interface operations {
             };
         };
     };
+    summarize: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["Summarize"];
+            };
+        };
+        responses: {
+            /** @description Done. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SummarizeOK"];
+                };
+            };
+            /** @description An error with a code of the one table. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     templates: {
         parameters: {
             query?: never;
@@ -16319,6 +16624,39 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["TemplatesOK"];
+                };
+            };
+            /** @description An error with a code of the one table. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    test_assistant: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["TestAssistant"];
+            };
+        };
+        responses: {
+            /** @description Done. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["TestAssistantOK"];
                 };
             };
             /** @description An error with a code of the one table. */
@@ -16592,6 +16930,39 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Empty"];
+                };
+            };
+            /** @description An error with a code of the one table. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    translate: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["Translate"];
+            };
+        };
+        responses: {
+            /** @description Done. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["TranslateOK"];
                 };
             };
             /** @description An error with a code of the one table. */

@@ -1,5 +1,7 @@
 import { Link } from 'react-router';
 import type { components } from '../../client/gen/api';
+import { AssistantTrial } from '../assistant/AssistantTrial';
+import { t as assistantText } from '../assistant/locales';
 import { Attempts } from '../integrations/Attempts';
 import { IntegrationsPage } from '../integrations/IntegrationsPage';
 import { Manage } from '../integrations/Manage';
@@ -23,11 +25,12 @@ export function BotsPage() {
       entries={(list) => list.bots}
       summary={(bot) => <Summary bot={bot} />}
       form={({ entry, saved }) => <BotForm bot={entry} saved={saved} />}
-      details={({ id, name }, deleted) => (
+      details={({ id, name, model }, deleted) => (
         <>
+          {model && <AssistantTrial id={id} />}
           <Inboxes bot={id} />
-          <Manage id={id} name={name} token deleted={deleted} />
-          <Attempts id={id} testable />
+          <Manage id={id} name={name} secret={!model} token={!model} deleted={deleted} />
+          {!model && <Attempts id={id} testable />}
         </>
       )}
     />
@@ -41,8 +44,9 @@ function Summary({ bot }: { bot: Bot }) {
   const names = useInboxes(bot.id).map((inbox) => inbox.name);
   return (
     <>
-      <bdi className="meta">{bot.url}</bdi>
+      <bdi className="meta">{bot.model ? `${assistantText('assistant')}: ${bot.model.name}` : bot.url}</bdi>
       <bdi className="meta">{names.join(', ') || t('botWithoutInbox')}</bdi>
+      {bot.helps_agents && <span className="chip">{assistantText('helpsAgents')}</span>}
       {bot.disabled && <span className="chip">{t('botDisabled')}</span>}
     </>
   );

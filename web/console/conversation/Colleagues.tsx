@@ -1,6 +1,7 @@
 import type { Named, Refusal, Row } from '@parley/client';
-import { type KeyboardEvent, type ReactNode, useEffect, useRef, useState } from 'react';
+import { type KeyboardEvent, type ReactNode, Suspense, useEffect, useRef, useState } from 'react';
 import { composes } from '../../kit/composition';
+import { SummaryButton, useAssisted } from '../assistant/lazyAssistant';
 import { fold } from '../format/text';
 import { ANYWAY, asRead } from '../lists/bulk/bulk';
 import { asked, questionWords } from '../lists/groups';
@@ -39,6 +40,7 @@ function Choose({ row, close, invites }: Props & { invites: boolean }) {
   const live = useLive();
   const agents = useLiveState((s) => s.agents);
   const centre = useLiveState((s) => s.centre);
+  const assisted = useAssisted();
   const [search, setSearch] = useState('');
   const [note, setNote] = useState('');
   const noteBox = useRef<HTMLTextAreaElement>(null);
@@ -125,7 +127,7 @@ function Choose({ row, close, invites }: Props & { invites: boolean }) {
           <textarea
             ref={noteBox}
             className="in"
-            rows={2}
+            rows={note.length > 100 ? 5 : 2}
             dir="auto"
             style={{ width: '100%' }}
             aria-label={t('noteForThem')}
@@ -137,6 +139,11 @@ function Choose({ row, close, invites }: Props & { invites: boolean }) {
             onBlur={mention.close}
           />
         </div>
+        {assisted && (
+          <Suspense>
+            <SummaryButton conv={row.conv} add={(summary) => setNote((old) => `${old.trim()}\n\n${summary}`.trim())} />
+          </Suspense>
+        )}
         {chosen?.kind === 'agent' && <NewReaders row={row} agents={[chosen]} invited />}
         <NewReaders row={row} agents={mentioned(note, centre?.agents ?? [])} />
         {error && (

@@ -65,6 +65,8 @@ export const COMMANDS: readonly Command[] = [
   { id: 'oldest', name: 'cmdOldest', group: 'conversation', key: 'Home', icon: 'up' },
   { id: 'newest', name: 'cmdNewest', group: 'conversation', key: 'End', icon: 'down' },
   { id: 'attach', name: 'attachFile', group: 'write', key: 'Mod+U', icon: 'clip', always: true },
+  { id: 'draftReply', name: 'cmdDraftReply', group: 'write', key: '', icon: 'bot', always: true },
+  { id: 'translateReply', name: 'cmdTranslateReply', group: 'write', key: '', icon: 'globe', always: true },
   { id: 'bold', name: 'bold', group: 'write', key: 'Mod+B', icon: 'note', always: true, keyOnly: true },
   { id: 'italic', name: 'italic', group: 'write', key: 'Mod+I', icon: 'note', always: true, keyOnly: true },
   {

@@ -22,7 +22,7 @@ export interface Properties {
  * The names in a configuration: those that hello contains (service/wire/agent.go), deactivated agents, labels and
  * attributes.
  */
-export function namesOf({ settings, queues, agents, labels, attributes, panels }: Config): {
+export function namesOf({ settings, queues, agents, labels, attributes, panels, assistant }: Config): {
   centre: Centre;
   former: Named[];
   properties: Properties;
@@ -33,6 +33,7 @@ export function namesOf({ settings, queues, agents, labels, attributes, panels }
     queues: queues.map(({ id, name }) => ({ id, name })),
     agents: agents.filter((a) => !a.deactivated).map(({ id, name, role }) => ({ id, name, role })),
     break_reasons: (settings.break_reasons ?? []).map((name) => ({ id: name, name })),
+    ...(assistant && { assistant }),
   };
   const required = Object.fromEntries(queues.map((q) => [q.id, q.required_attributes ?? []]));
   const members = Object.fromEntries(

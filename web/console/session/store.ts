@@ -98,6 +98,8 @@ export interface State {
   } | null;
   /** The message that is deleted once the agent has confirmed it. */
   deleting: { conv: string; line: Line } | null;
+  /** By conversation: the seq from which messages are shown with a translation. */
+  translating: Readonly<Record<string, number | undefined>>;
   /** The transfer that is declined once the agent has been asked for a reason, and who requested it. */
   declining: { offer: string; by: Named } | null;
   /** The open conversation in the main pane. */
@@ -145,6 +147,7 @@ export function empty(): State {
     toast: null,
     refused: null,
     deleting: null,
+    translating: {},
     declining: null,
     current: null,
     stale: false,

@@ -39,7 +39,7 @@ const GridPage = lazyPage(
 );
 const BotsPage = lazyPage(
   'bots',
-  () => loadNamespace('integrations', import('../bots/BotsPage')),
+  () => loadNamespace('integrations', loadNamespace('assistant', import('../bots/BotsPage'))),
   (m) => m.BotsPage,
 );
 const PanelsPage = lazyPage(

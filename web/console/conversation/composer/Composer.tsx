@@ -14,6 +14,7 @@ import {
 import { useLocation, useNavigationType } from 'react-router';
 import { blank } from '../../../kit/blank';
 import { composes } from '../../../kit/composition';
+import { ComposerTools, useAssisted } from '../../assistant/lazyAssistant';
 import { ReplyBlocked, TimeLeft } from '../../channels/lazyChannel';
 import { useReplyBlocked } from '../../channels/useReplyBlocked';
 import { clock } from '../../format/clock';
@@ -95,6 +96,7 @@ export function Composer({ row, own, ref }: Props) {
   const phone = usePhone();
   const prefs = usePrefs();
   const tip = useTip();
+  const assisted = useAssisted();
   const [wanted, setMode] = useState<Mode>(() => live.drafts.mode(row.conv));
   const box = useRef<HTMLTextAreaElement>(null);
   // A colleague may get the conversation in the middle of a sentence. What is typed on stays in the reply, which is not
@@ -355,6 +357,11 @@ export function Composer({ row, own, ref }: Props) {
           )}
         </div>
         {copies && <ReplyToAll copies={copies} on={toAll} set={(on) => setChosen(on ? `${row.conv} ${copies}` : '')} />}
+        {assisted && own && !note && (
+          <Suspense>
+            <ComposerTools conv={row.conv} draft={draft} box={box} />
+          </Suspense>
+        )}
         {!phone && text}
         {tray.entries.length > 0 && (
           <Suspense>

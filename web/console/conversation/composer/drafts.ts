@@ -4,9 +4,10 @@ export type Mode = 'reply' | 'note';
 
 /**
  * A draft of a ticket is its form as JSON. `only` is the agent for whom alone the note is, and `actions` are those that
- * are sent with a text, both as JSON. `answer` is the canned response that a text comes from.
+ * are sent with a text, both as JSON. `answer` is the canned response that a text comes from. `original` is what the
+ * reply was before it was translated.
  */
-type Kind = Mode | 'ticket' | 'only' | `${Mode}.${'actions' | 'answer'}`;
+type Kind = Mode | 'ticket' | 'only' | 'original' | `${Mode}.${'actions' | 'answer'}`;
 
 /** Drafts of one agent, per conversation and kind, in a store that survives a reload. */
 export class Drafts {
@@ -35,6 +36,7 @@ export class Drafts {
     if (text.trim() !== '' && !this.#erased.has(conv)) return this.#store.set(name, text);
     this.#store.remove(name);
     if (kind === 'reply' || kind === 'note') this.setCanned(conv, kind, [], undefined);
+    if (kind === 'reply') this.set(conv, 'original', '');
     return true;
   }
 
@@ -111,6 +113,7 @@ export class Drafts {
       const text = this.get(from, kind);
       if (text !== '' && this.get(to, kind) === '') {
         this.set(to, kind, text);
+        if (kind === 'reply') this.set(to, 'original', this.get(from, 'original'));
         if (kind !== 'only') this.setCanned(to, kind, this.actions(from, kind), this.answer(from, kind));
       }
       this.set(from, kind, '');

@@ -68,11 +68,13 @@ export function useSubmit(
     const box = mode === 'note' ? live.notes : live.outbox;
     const files = tray.files;
     const { actions } = draft;
+    const original = mode === 'reply' ? live.drafts.get(conv, 'original') : '';
     box.post(conv, {
       text: blank(draft.text) ? '' : trimmed(draft.text),
       answer: draft.answer(),
       ...(actions.length > 0 && { actions, undoMs: UNDO_MS }),
       ...(now.to && { to: now.to }),
+      ...(original && { original }),
       ...(now.cc && { cc: now.cc }),
       ...(files.length > 0 ? { files } : {}),
     });

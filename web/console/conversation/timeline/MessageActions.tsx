@@ -1,17 +1,20 @@
+import { Suspense } from 'react';
+import { TranslateButton, useAssisted } from '../../assistant/lazyAssistant';
 import { t } from '../../lists/locales';
 import { useLive } from '../../session/context';
 import { errorText } from '../../session/errorText';
 import { Confirm } from '../../ui/Confirm';
 import { Copy } from '../../ui/Copy';
 import { Icon } from '../../ui/Icon';
-import type { Line } from './timelineItems';
+import { type Line, translatable } from './timelineItems';
 
 /** How long authors can delete their messages (docs/rules.md, F45). */
 const DELETE_MS = 15 * 60_000;
 
-/** What can be done with one message: copy its text, and delete it. */
+/** What can be done with one message: copy its text, translate it, and delete it. */
 export function MessageActions({ line, conv }: { line: Line; conv: string }) {
   const live = useLive();
+  const assisted = useAssisted();
   const may =
     line.seq > 0 &&
     !line.deleted &&
@@ -19,6 +22,11 @@ export function MessageActions({ line, conv }: { line: Line; conv: string }) {
   return (
     <span className="lacts">
       {line.text !== '' && <Copy text={line.text} what={t('theMessage')} />}
+      {assisted && translatable(line) && (
+        <Suspense>
+          <TranslateButton conv={conv} seq={line.seq} />
+        </Suspense>
+      )}
       {may && (
         <button
           type="button"

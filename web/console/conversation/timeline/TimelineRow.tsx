@@ -14,6 +14,7 @@ import type { Streamed } from '../../../client/streamed';
 import { copyText } from '../../../kit/copy';
 import { onlyEmoji } from '../../../kit/emoji';
 import { markup } from '../../../kit/markup';
+import { Translation } from '../../assistant/lazyAssistant';
 import { DeliveryState } from '../../channels/lazyChannel';
 import { isAutomatic } from '../../format/author';
 import { day, time } from '../../format/clock';
@@ -30,7 +31,7 @@ import { type ActivityItem, CUSTOMER, type Part } from './activity';
 import { Files } from './Files';
 import { MailPeople } from './MailPeople';
 import { ShowOriginal } from './ShowOriginal';
-import type { Line, TimelineItem } from './timelineItems';
+import { type Line, type TimelineItem, translatable } from './timelineItems';
 
 const LineActs = lazyComponent(
   'lists',
@@ -302,6 +303,8 @@ function Bubble({ line, conv, customer, newest }: { line: Line; conv: string; cu
   const name = out ? line.who.name : inCopy?.from_name || inCopy?.from || customer;
   const large = line.text !== '' && line.files.length === 0 && onlyEmoji(line.text);
   const face = line.tail && (!out || colleague);
+  const translating = useLiveState((s) => s.centre?.assistant && line.seq >= (s.translating[conv] ?? Infinity));
+  const translated = translating && translatable(line) && !large;
   const foot = line.tail || line.delivery !== undefined || line.state === 'failed' || line.state === 'sending';
   const [near, hands] = useNear();
   return (
@@ -321,6 +324,19 @@ function Bubble({ line, conv, customer, newest }: { line: Line; conv: string; cu
           <div className={`b ${large ? 'emoji' : ''}`} dir="auto">
             {line.deleted && <Deleted />}
             {line.text !== '' && <Text text={line.text} />}
+            {line.originalText && (
+              <div className="other-language">
+                <span className="meta">{t('beforeTranslation')}</span>
+                <div dir="auto">
+                  <Text text={line.originalText} />
+                </div>
+              </div>
+            )}
+            {translated && (
+              <Suspense>
+                <Translation conv={conv} seq={line.seq} />
+              </Suspense>
+            )}
             {line.files.length > 0 && <Files conv={conv} files={line.files} />}
             {line.quoted && <Quoted text={line.quoted} />}
           </div>

@@ -36,6 +36,8 @@ export interface Line {
   to?: Named;
   /** How the customer has written, if not in the chat. */
   via?: 'email';
+  /** What an agent has written before it was translated. */
+  originalText?: string;
   /** What the e-mail repeats. */
   quoted?: string;
   /** Why the e-mail is not part of the conversation to whose address it went. */
@@ -57,6 +59,10 @@ export interface Line {
   /** It is not sent yet, and has actions. */
   hasActions?: boolean;
 }
+
+/** Whether the assistant can translate a message for the agent. A model gets no notes. */
+export const translatable = (line: Line) =>
+  line.side !== 'note' && !line.own && !line.deleted && line.text !== '' && !line.originalText;
 
 export type TimelineItem =
   | Line
@@ -174,6 +180,7 @@ function itemOf(
         deleted,
         to,
         via: via === 'email' ? via : undefined,
+        originalText: hidden ? undefined : body.original_text,
         quoted: hidden ? undefined : quoted,
         doubt,
         people: hidden && !people?.in_copy ? undefined : people,
@@ -205,7 +212,7 @@ function waiting(look: Look, keys: Set<string>): Line[] {
     [look.outbox, 'out'],
     [look.notes, 'note'],
   ] as const) {
-    for (const { key, at, text, files, to, cc, actions, state, error } of list) {
+    for (const { key, at, text, files, to, cc, original, actions, state, error } of list) {
       if (keys.has(key)) continue;
       lines.push({
         kind: 'line',
@@ -222,6 +229,7 @@ function waiting(look: Look, keys: Set<string>): Line[] {
         tail: true,
         state: state === 'failed' ? 'failed' : 'sending',
         error: error && refusal(new Refusal(error)).said,
+        ...(original && { originalText: original }),
         ...(cc && { people: { cc } }),
         ...(actions && { hasActions: true }),
       });

@@ -460,6 +460,8 @@ export const words = {
     'canned_response.edit': 'Eigene Textbausteine ändern; mit einer höheren Rolle auch geteilte.',
     'article.read': 'Die Wissensdatenbank durchsuchen.',
     'article.edit': 'Artikel erstellen, ändern und löschen.',
+    'assistant.use':
+      'Den Assistenten entwerfen, zusammenfassen und übersetzen lassen. Dabei gehen Nachrichten an sein Modell, und ihr Inhalt wird lesbar.',
     'report.read': 'Berichte, den Status der Agenten und die Gründe für die Verteilung eines Gesprächs lesen.',
     'event.read': 'Den Strom der Ereignisse lesen, mit den Nachrichten und Kunden der eigenen Warteschlangen.',
     'queue.manage': 'Warteschlangen und ihre Mitglieder ändern sowie den Zustand ihrer Postfächer sehen.',

@@ -461,6 +461,8 @@ export const words = {
       'Modificar las respuestas predefinidas propias; con un rol superior, también las compartidas.',
     'article.read': 'Buscar en la base de conocimiento.',
     'article.edit': 'Crear, modificar y eliminar artículos.',
+    'assistant.use':
+      'Pedir al asistente borradores, resúmenes y traducciones. Esto envía mensajes a su modelo y da acceso a su contenido.',
     'report.read': 'Consultar los informes, los estados de los agentes y los motivos del reparto de una conversación.',
     'event.read': 'Leer el flujo de eventos, con los mensajes y los clientes de las colas propias.',
     'queue.manage': 'Modificar las colas y sus miembros, y ver el estado de sus buzones.',

@@ -473,6 +473,8 @@ export const words = {
       'Modifier ses propres réponses types ; avec un rôle supérieur, celles qui sont partagées aussi.',
     'article.read': 'Rechercher dans la base de connaissances.',
     'article.edit': 'Créer, modifier et supprimer des articles.',
+    'assistant.use':
+      'Faire rédiger, résumer et traduire par l’assistant. Des messages sont alors envoyés à son modèle, et leur contenu devient lisible.',
     'report.read':
       'Consulter les rapports, les statuts des conseillers et les raisons de l’attribution d’une conversation.',
     'event.read': 'Lire le flux des événements, avec les messages et les clients de ses files.',

@@ -451,6 +451,8 @@ export const words = {
     'canned_response.edit': 'Zmienianie własnych gotowych odpowiedzi, a z wyższą rolą także wspólnych.',
     'article.read': 'Przeszukiwanie bazy wiedzy.',
     'article.edit': 'Tworzenie, zmienianie i usuwanie artykułów.',
+    'assistant.use':
+      'Zlecanie asystentowi propozycji odpowiedzi, podsumowań i tłumaczeń. Wiadomości trafiają wtedy do jego modelu, a ich treść staje się dostępna.',
     'report.read': 'Odczyt raportów, statusów konsultantów i powodów przydziału rozmowy.',
     'event.read': 'Odczyt strumienia zdarzeń z wiadomościami i klientami własnych kolejek.',
     'queue.manage': 'Zmienianie kolejek i ich członków oraz podgląd stanu ich skrzynek pocztowych.',

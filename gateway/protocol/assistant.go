@@ -1,0 +1,84 @@
+package protocol
+
+// Model is a language model at a server that offers the chat completions API of OpenAI.
+type Model struct {
+	URL    string  `json:"url" doc:"such as https://api.openai.com/v1"`
+	Name   string  `json:"name" doc:"as the server calls the model"`
+	Key    *string `json:"key,omitempty" doc:"can be set and never read. Without the field the key stays, unless scheme, host or port of url change. An empty text removes it"`
+	HasKey bool    `json:"has_key,omitempty" doc:"in answers: a key is stored"`
+}
+
+// AssistantSettings are the fields of a bot that is an assistant.
+type AssistantSettings struct {
+	Model        *Model `json:"model,omitempty" doc:"makes the bot an assistant, which has no url of its own"`
+	Instructions string `json:"instructions,omitempty" doc:"of an assistant: at most 4,000 characters. Customers may get the model to repeat them"`
+	MaxTurns     int32  `json:"max_turns,omitempty" doc:"of an assistant: its answers in a conversation before it hands over; default 10, at most 50"`
+	DailyTokens  int64  `json:"daily_tokens,omitempty" doc:"of an assistant: the tokens of a day, for all its uses; default 1,000,000"`
+	HelpsAgents  bool   `json:"helps_agents,omitempty" doc:"of an assistant: it drafts, summarizes and translates for agents, in place of the one that did so before"`
+}
+
+// Source is an article that the model has got.
+type Source struct {
+	Article string `json:"article"`
+	Title   string `json:"title"`
+	URL     string `json:"url" doc:"of its public page"`
+	Used    bool   `json:"used" doc:"the text links it"`
+}
+
+// DraftReply asks for a reply that the agent may send.
+type DraftReply struct {
+	Conv string `json:"conv"`
+	Text string `json:"text,omitempty" doc:"what the agent wants to say, such as a few keywords"`
+}
+
+// DraftReplyOK is a reply that was not sent.
+type DraftReplyOK struct {
+	Text    string   `json:"text" doc:"ends with the links to its sources"`
+	Sources []Source `json:"sources"`
+}
+
+// Summarize asks for a summary of a conversation.
+type Summarize struct {
+	Conv     string `json:"conv"`
+	Language string `json:"language,omitempty" doc:"BCP 47; default that of the conversation"`
+}
+
+// SummarizeOK is a summary that was not stored.
+type SummarizeOK struct {
+	Text string `json:"text"`
+}
+
+// Translate asks for the translation of a message, or of a text that the agent may send.
+type Translate struct {
+	Conv     string `json:"conv"`
+	Seq      uint64 `json:"seq,omitempty" doc:"of a message that is no note"`
+	Text     string `json:"text,omitempty" doc:"instead of seq"`
+	Language string `json:"language,omitempty" doc:"BCP 47; default that in which the customer writes"`
+}
+
+// TranslateOK is a translation that was not stored.
+type TranslateOK struct {
+	Text     string `json:"text"`
+	Language string `json:"language" doc:"of the translation"`
+}
+
+// TestAssistant asks an assistant a question as a customer would.
+type TestAssistant struct {
+	ID    string `json:"id" doc:"bot_…"`
+	Inbox string `json:"inbox" doc:"whose articles it uses"`
+	Text  string `json:"text"`
+}
+
+// TestAssistantOK is what an assistant would do.
+type TestAssistantOK struct {
+	Outcome string   `json:"outcome" enum:"answer,handover,failed"`
+	Text    string   `json:"text" doc:"the answer, the summary of a handover, or why the model has failed"`
+	Sources []Source `json:"sources"`
+	Tokens  int      `json:"tokens"`
+}
+
+// AssistantUsageOK is how much an assistant has used its model.
+type AssistantUsageOK struct {
+	Tokens int64 `json:"tokens" doc:"today, in the centre's time zone"`
+	Limit  int64 `json:"limit"`
+}

@@ -1,0 +1,140 @@
+// Package assistant has the prompts of the built-in assistant, and reads what the model answers to them.
+package assistant
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"strings"
+	"unicode/utf8"
+
+	"parley/internal/openai"
+)
+
+// Assistant is one assistant at work for the customers of one inbox.
+type Assistant struct {
+	Name         string
+	Instructions string // of the administrator
+
+	// Complete asks the model. The methods of Assistant return its errors and those of Search.
+	Complete func(context.Context, openai.Request) (string, error)
+	// Search returns the articles that may answer a question, the best one first.
+	Search func(ctx context.Context, question string) ([]Article, error)
+}
+
+// Outcome is what the assistant does with a customer's turn.
+type Outcome string
+
+// The outcomes.
+const (
+	Answered   Outcome = "answer"
+	Resolved   Outcome = "resolve"  // the customer needs nothing more, and the text says goodbye
+	HandedOver Outcome = "handover" // the text is a summary for agents, and may be empty
+)
+
+// Reply is the result of a turn or of a draft.
+type Reply struct {
+	Outcome  Outcome
+	Text     string    // with the links to its sources
+	Articles []Article // which the model got
+	Sources  []Article // those of them that the text links
+}
+
+// Limits of what a model writes.
+const (
+	maxTokens    = 2048 // much more than an answer needs, because reasoning counts too
+	maxSmallTalk = 300  // code points
+	maxSummary   = 1000 // code points
+)
+
+// Answer decides about the newest messages of a customer. progress gets the text that the customer may see so far, whenever the model is
+// active; that text may be empty.
+func (a *Assistant) Answer(ctx context.Context, lines []Line, progress func(text string)) (Reply, error) {
+	lines = recent(lines)
+	articles, err := a.retrieve(ctx, lines)
+	if err != nil {
+		return Reply{}, err
+	}
+	raw, err := a.Complete(ctx, openai.Request{Messages: dialogue(a.answerPrompt(articles), lines), MaxTokens: maxTokens, Progress: func(raw string) {
+		if len(articles) == 0 { // only the whole text shows whether the customer may read it
+			raw = ""
+		}
+		progress(partial(raw))
+	}})
+	if err != nil {
+		return Reply{Articles: articles}, err
+	}
+	out, reply := parse(raw), Reply{Outcome: Answered, Articles: articles}
+	smallTalk := (out.chat || out.done) && utf8.RuneCountInString(out.text) <= maxSmallTalk
+	if out.handover || out.text == "" || len(articles) == 0 && !smallTalk {
+		reply.Outcome = HandedOver
+		if reply.Text = shorten(out.text, maxSummary); !out.handover || out.text == "" {
+			reply.Text, _ = a.Summarize(ctx, lines, "", func() { progress("") }) // a handover needs no summary
+		}
+		return reply, nil
+	}
+	reply.Sources = out.sources(articles)
+	switch {
+	case len(reply.Sources) > 0:
+	case !smallTalk: // small models often forget to cite
+		reply.Sources = articles[:1]
+	case out.done && slices.ContainsFunc(lines[firstOfCustomer(lines):], func(l Line) bool { return !l.Customer }):
+		reply.Outcome = Resolved
+	}
+	reply.Text = withLinks(out.text, reply.Sources)
+	return reply, nil
+}
+
+// Draft writes a reply for an agent. hint is what the agent has typed, and may be empty.
+func (a *Assistant) Draft(ctx context.Context, lines []Line, hint string) (Reply, error) {
+	lines = recent(lines)
+	articles, err := a.retrieve(ctx, lines)
+	if err != nil {
+		return Reply{}, err
+	}
+	task := transcript(lines)
+	if hint != "" {
+		task += "\n\nThe agent wants to say this. Turn it into the reply:\n" + hint
+	}
+	raw, err := a.Complete(ctx, openai.Request{Messages: prompt(a.draftPrompt(articles), task), MaxTokens: maxTokens + len(hint)/2})
+	out := parse(raw)
+	sources := out.sources(articles)
+	return Reply{Outcome: Answered, Text: withLinks(out.text, sources), Articles: articles, Sources: sources}, err
+}
+
+// Summarize describes a conversation for the agent who takes it over. language is an English name such as German; empty = that of the
+// conversation. active is called whenever the model writes, and may be nil.
+func (a *Assistant) Summarize(ctx context.Context, lines []Line, language string, active func()) (string, error) {
+	r := openai.Request{Messages: prompt(summaryPrompt(cmp.Or(language, "the language of the conversation")), transcript(recent(lines))), MaxTokens: maxTokens}
+	if active != nil {
+		r.Progress = func(string) { active() }
+	}
+	raw, err := a.Complete(ctx, r)
+	return shorten(parse(raw).text, maxSummary), err
+}
+
+// Translate translates a text into a language with an English name such as German.
+func (a *Assistant) Translate(ctx context.Context, text, language string) (string, error) {
+	return a.Complete(ctx, openai.Request{Messages: prompt(translationPrompt(language), text), MaxTokens: maxTokens + len(text)/2})
+}
+
+// maxSample is how many code points of a customer's messages show their language.
+const maxSample = 500
+
+// Language returns the tag of the language in which a customer writes, as the model has given it. It is empty if the customer has not written.
+func (a *Assistant) Language(ctx context.Context, lines []Line) (string, error) {
+	sample := shorten(questions(lines, 3), maxSample)
+	if sample == "" {
+		return "", nil
+	}
+	raw, err := a.Complete(ctx, openai.Request{Messages: prompt(languagePrompt, sample), MaxTokens: maxTokens})
+	return strings.Trim(raw, " \n.`*\"'"), err
+}
+
+// shorten cuts a text to a number of code points.
+func shorten(text string, most int) string {
+	if utf8.RuneCountInString(text) <= most {
+		return text
+	}
+	return string([]rune(text)[:most-1]) + "…"
+}

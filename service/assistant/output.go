@@ -1,0 +1,62 @@
+package assistant
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+)
+
+// The markers of prompts.go, also in the forms in which models copy them badly.
+var (
+	handoverMarker = regexp.MustCompile(`\**(?:(?i:\[ ?hand[ _-]?over ?\])|\[?\bHANDOVER\b\]?)\**:?`)
+	chatMarker     = regexp.MustCompile(`\**(?i:\[ ?chat ?\])\**:?`)
+	doneMarker     = regexp.MustCompile(`\**(?i:\[ ?done ?\])\**:?`)
+	// citation also matches an address that the model has added, because that is invented.
+	citation = regexp.MustCompile(` ?[\[【]\^?(?i:(?:article|source) )?([1-9](?:, ?[1-9])*)[\]】](?:\([^\s)]*\))?`)
+	// unfinished matches the end of a text that may become a marker or a citation.
+	unfinished = regexp.MustCompile(`[ *]*(?:[\[【][^\]】\n]{0,24}(?:[\]】](?:\*+|\([^\s)]*)?)?|\b[A-Z]{1,8})?$`)
+)
+
+// output is the text of a model, taken apart.
+type output struct {
+	text                 string // without markers and citations
+	cited                []int  // indexes of articles, in the order of their first citation
+	handover, chat, done bool
+}
+
+func parse(raw string) output {
+	o := output{handover: handoverMarker.MatchString(raw), chat: chatMarker.MatchString(raw), done: doneMarker.MatchString(raw)}
+	if parts := handoverMarker.Split(raw, 2); o.handover { // what precedes the marker was meant for the customer
+		raw = parts[1]
+	}
+	for _, match := range citation.FindAllStringSubmatch(raw, -1) {
+		for _, digit := range match[1] {
+			if i := int(digit - '1'); i >= 0 && !slices.Contains(o.cited, i) { // the comma and the space come before the digits
+				o.cited = append(o.cited, i)
+			}
+		}
+	}
+	for _, marker := range []*regexp.Regexp{handoverMarker, chatMarker, doneMarker, citation} {
+		raw = marker.ReplaceAllString(raw, "")
+	}
+	o.text = strings.TrimSpace(raw)
+	return o
+}
+
+// sources returns the cited articles. Other numbers are ignored.
+func (o *output) sources(articles []Article) (cited []Article) {
+	for _, i := range o.cited {
+		if i < len(articles) {
+			cited = append(cited, articles[i])
+		}
+	}
+	return cited
+}
+
+// partial returns what a customer may see of an incomplete text.
+func partial(raw string) string {
+	if o := parse(raw[:unfinished.FindStringIndex(raw)[0]]); !o.handover {
+		return o.text
+	}
+	return ""
+}

@@ -1,0 +1,131 @@
+package service
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"time"
+
+	"parley/actors"
+	"parley/engine/centre"
+	"parley/engine/event"
+	"parley/engine/id"
+	"parley/engine/msg/art"
+	"parley/engine/msg/conv"
+	"parley/engine/msg/usg"
+	"parley/engine/usage"
+	"parley/gateway/protocol"
+	"parley/internal/openai"
+	"parley/service/assistant"
+	"parley/service/wire"
+)
+
+// modelRun is one use of an assistant. It connects the prompts to the model, the count of tokens and the knowledge base.
+type modelRun struct {
+	assistant.Assistant
+
+	env      *Env
+	bot      *centre.Integration
+	inbox    id.ID
+	language string // of the customer; may be empty
+	tokens   int    // used so far
+}
+
+func (e *Env) runAssistant(bot *centre.Integration, inbox id.ID, language string) *modelRun {
+	r := &modelRun{env: e, bot: bot, inbox: inbox, language: language}
+	r.Assistant = assistant.Assistant{Name: bot.Name, Instructions: bot.GetBot().GetAssistant().GetInstructions(), Complete: r.complete, Search: r.search}
+	return r
+}
+
+// correctWithin is how long a request waits until its tokens are counted. The estimate stays if that fails.
+const correctWithin = 2 * time.Second
+
+// complete asks the model within the limit of tokens. Errors: *protocol.Error, and those of openai.Client.Complete.
+func (r *modelRun) complete(ctx context.Context, req openai.Request) (string, error) {
+	e, a, counter := r.env, r.bot.GetBot().GetAssistant(), usage.Of(r.bot.Ref().ID)
+	if e.Backend.Config().Paused() {
+		return "", protocol.NewError(protocol.NoAssistant).Say("The centre was restored from a backup, and contacts no other system until an administrator ends the pause.")
+	}
+	estimate := int64(openai.Estimate(req.Messages))
+	reserved, refused := e.askAsSystem(ctx, counter, id.ID{}, &usg.Command{Body: &usg.Command_Reserve{Reserve: estimate}})
+	if refused != nil {
+		return "", refused
+	}
+	req.Now, req.IdleTimeout = e.Now, r.bot.GetBot().Timeout()
+	got, err := e.models.Complete(ctx, e.Outgoing, openai.Model{URL: a.Url, Name: a.Model, Key: a.Key}, req)
+	r.tokens += got.Tokens
+
+	day, _ := reserved.(*usg.Day)
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), correctWithin)
+	defer cancel()
+	_, _ = e.askAsSystem(ctx, counter, id.ID{}, &usg.Command{Body: &usg.Command_Correct{Correct: &usg.Day{Date: day.GetDate(), Tokens: int64(got.Tokens) - estimate}}})
+	return got.Text, err
+}
+
+// search finds articles that the customers of the inbox may read. The language of a customer is that of the browser, and the question may
+// be in another one. Errors: *protocol.Error.
+func (r *modelRun) search(ctx context.Context, question string) (found []assistant.Article, _ error) {
+	for _, language := range slices.Compact([]string{r.language, ""}) {
+		reply, err := asSystem(ctx, r.env.Backend, &art.Command{Body: &art.Command_Suggest{Suggest: &art.Suggest{Text: question, Inbox: r.inbox.Bytes(), Language: language, Broad: true}}})
+		if err != nil {
+			return nil, err
+		}
+		for _, f := range reply.GetFound() {
+			name := id.Format(id.Articles, id.FromBytes(f.Article.Id))
+			found = append(found, assistant.Article{ID: name, Title: f.Article.Title, Text: f.Article.Text, URL: r.env.PublicURL + "/articles/" + id.Format(id.Inbox, r.inbox) + "/" + name})
+		}
+		if len(found) > 0 {
+			break
+		}
+	}
+	return found, nil
+}
+
+// modelError converts an error of an assistant's method. It leaves out what the model's server has said.
+func modelError(err error) *protocol.Error {
+	if own, ok := errors.AsType[*protocol.Error](err); ok || err == nil {
+		return own
+	}
+	return protocol.NewError(protocol.ModelFailed).Say("The model has not answered: %s.", err)
+}
+
+// maxPublicEvents is how many of the newest events of a conversation an assistant reads.
+const maxPublicEvents = 200
+
+// publicEvents returns the newest events that the customer can read. Nothing else of a conversation's log reaches a model.
+func (e *Env) publicEvents(ctx context.Context, v *conv.View) ([]event.Event, *protocol.Error) {
+	h := actors.History{Target: id.Ref{Kind: id.Conversation, ID: id.FromBytes(v.Id)}, Public: true, Before: v.Pub + 1, Limit: maxPublicEvents}
+	events, err := e.Backend.History(ctx, h)
+	if err != nil {
+		return nil, Fault(err)
+	}
+	return events, nil
+}
+
+// linesOf returns the messages among events as the customer sees them, without names and files. The subject of a ticket comes first.
+func (e *Env) linesOf(v *conv.View, events []event.Event) (lines []assistant.Line) {
+	if v.Subject != "" {
+		lines = append(lines, assistant.Line{Customer: true, Text: v.Subject})
+	}
+	scope := wire.ScopeOf(v, e.Backend.Config())
+	for i := range events {
+		text, ok := publicText(v, &events[i])
+		if ok {
+			lines = append(lines, assistant.Line{Customer: wire.Author(scope, events[i].By).Kind == "customer", Text: text})
+		}
+	}
+	return lines
+}
+
+// publicText returns the text of a message that is neither a note nor deleted.
+func publicText(v *conv.View, e *event.Event) (string, bool) {
+	body, _ := e.Body.(*conv.Event)
+	switch p := body.GetPosted(); {
+	case p == nil || p.Note || slices.Contains(v.Deleted, e.Seq):
+		return "", false
+	case p.Text == "":
+		return "(a file)", true
+	default:
+		return p.Text, true
+	}
+}
