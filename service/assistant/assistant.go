@@ -55,11 +55,14 @@ func (a *Assistant) Answer(ctx context.Context, lines []Line, progress func(text
 	if err != nil {
 		return Reply{}, err
 	}
+	var visible string
+	var parsed int // bytes
 	raw, err := a.Complete(ctx, openai.Request{Messages: dialogue(a.answerPrompt(articles), lines), MaxTokens: maxTokens, Progress: func(raw string) {
-		if len(articles) == 0 { // only the whole text shows whether the customer may read it
-			raw = ""
+		// Without an article, only the whole text shows whether the customer may read it. Parsing a long text for each token would take seconds.
+		if len(articles) > 0 && (len(raw) < parsed || len(raw) > parsed+parsed/50) {
+			visible, parsed = partial(raw), len(raw)
 		}
-		progress(partial(raw))
+		progress(visible)
 	}})
 	if err != nil {
 		return Reply{Articles: articles}, err
