@@ -170,3 +170,19 @@ func TestAvailabilityOfTopicsNamesTheNextOpening(t *testing.T) {
 		}
 	})
 }
+
+func TestABotIsAvailableWhileAgentsAreNot(t *testing.T) {
+	inCentre(t, func(h *testCentre) {
+		admin := h.agent(3)
+		bot := done[protocol.Credentials](admin, "put_bot", protocol.Bot{Name: "Robin", URL: "http://bot.test/"})
+		for _, inbox := range done[protocol.ConfigOK](admin, "config", protocol.Empty{}).Inboxes {
+			inbox.Bot = &bot.ID
+			done[protocol.VersionOK](admin, "put_inbox", protocol.PutInbox{InboxConfig: inbox})
+		}
+		h.pass(10 * time.Second)
+		_, hello := h.visitor(demo.OpenInbox, 77)
+		if got := hello.Availability; got.State != "chat" || got.Agents == nil || got.Agents.State != "wait" {
+			t.Errorf("hello says %+v", got)
+		}
+	})
+}

@@ -60,7 +60,7 @@ func (e *Env) mayRead(ctx context.Context, who *Caller, v *conv.View, serving fu
 		return nil
 	}
 	sees := conversation.SeenBy(v, e.Backend.Config(), who.ID)
-	if who.Key.OfBot() {
+	if who.IsBot() {
 		sees = conversation.HasBot(v, who.ID) && e.Backend.Config().ActiveBot(who.ID) != nil
 	}
 	if v.DeletedAt != 0 && (!sees || e.Now().Sub(time.UnixMilli(v.DeletedAt)) >= conversation.RestoreWithin) {
@@ -161,7 +161,7 @@ const hiddenWithin = 5 * time.Second
 // refuse ends a command that its entity refused. A caller who may not read the conversation gets not_found, because any other
 // refusal would reveal that it exists. This check may block, so it has its own goroutine.
 func (x *Exec) refuse(target id.Ref, a *actors.Answer, done Done) {
-	if target.Kind != id.Conversation || x.Caller.Role == Customer || x.Caller.Key.OfBot() { // the conversation itself refuses other customers and bots
+	if target.Kind != id.Conversation || x.Caller.Role == Customer || x.Caller.IsBot() { // the conversation itself refuses other customers and bots
 		done(nil, x.refused(a))
 		return
 	}

@@ -110,12 +110,15 @@ func unassign(ctx context.Context, x *Exec, b *protocol.Unassign) (plan, *protoc
 	return plain(c)(ctx, x, &protocol.OfConv{Conv: b.Conv})
 }
 
-func resolve(_ context.Context, _ *Exec, b *protocol.Resolve) (plan, *protocol.Error) {
+func resolve(_ context.Context, x *Exec, b *protocol.Resolve) (plan, *protocol.Error) {
 	var r reader
 	if b.AfterMS < 0 || b.AfterMS > conversation.MaxUndo.Milliseconds() {
 		r.fail("after_ms")
 	}
-	c := &conv.Command{Body: &conv.Command_Resolve{Resolve: &conv.Resolve{AfterMs: b.AfterMS}}, ExpectOwner: r.expectedOwner(b.OwnerCondition)}
+	if b.ReplyToSeq != 0 && !x.Caller.IsBot() {
+		r.fail("reply_to_seq")
+	}
+	c := &conv.Command{Body: &conv.Command_Resolve{Resolve: &conv.Resolve{AfterMs: b.AfterMS, ReplyToSeq: b.ReplyToSeq}}, ExpectOwner: r.expectedOwner(b.OwnerCondition)}
 	return plan{target: r.conv(b.Conv), body: c, ok: func(reply event.Message) any {
 		a, _ := reply.(*conv.Reply)
 		return &protocol.ResolveOK{ResolveAt: a.GetResolveAt()}

@@ -23,6 +23,9 @@ var bots = []*Command{
 // botCommands are the only commands that a bot may use. Each of them names a conversation, which the bot must have at that moment.
 var botCommands = []string{"send", "stream", "history", "view", "label", "set_attributes", "resolve", "handover"}
 
+// IsBot reports whether the caller is a bot. The caller's id is then that of the bot.
+func (c *Caller) IsBot() bool { return c.Key.OfBot() }
+
 func putBot(ctx context.Context, x *Exec, b *protocol.Bot) (plan, *protocol.Error) {
 	assistant, err := x.readAssistant(ctx, b)
 	if err != nil {

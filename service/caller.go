@@ -52,7 +52,7 @@ func (c *Caller) Author() event.Author {
 	switch {
 	case c.Role == Customer:
 		return event.Customer(c.ID)
-	case c.Key.OfBot():
+	case c.IsBot():
 		return event.Bot(c.ID)
 	case c.Key != nil:
 		return event.Program(c.ID)

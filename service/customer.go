@@ -158,7 +158,7 @@ func post(ctx context.Context, x *Exec, b *protocol.Send, note bool) (plan, *pro
 			r.fail("to")
 		}
 	}
-	if p.ReplyToSeq = b.ReplyToSeq; p.ReplyToSeq != 0 && !x.Caller.Key.OfBot() {
+	if p.ReplyToSeq = b.ReplyToSeq; p.ReplyToSeq != 0 && !x.Caller.IsBot() {
 		r.fail("reply_to_seq")
 	}
 	if p.OriginalText = r.limitText("original_text", b.OriginalText, x.TextLimit); p.OriginalText != "" && (note || x.Caller.Role == Customer) {

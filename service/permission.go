@@ -133,7 +133,7 @@ func (c *Caller) MayUpload() *protocol.Error {
 // Check returns the refusal of a caller who may not use the command at all.
 func (c *Command) Check(who *Caller) *protocol.Error {
 	switch {
-	case who.Key.OfBot() && !slices.Contains(botCommands, c.Name):
+	case who.IsBot() && !slices.Contains(botCommands, c.Name):
 		return protocol.NewError(protocol.Forbidden).Say("A bot can use only these commands: %s.", strings.Join(botCommands, ", "))
 	case who.Role == Customer && c.Customers, who.can(c.Needs), who.can(c.Or):
 		return nil

@@ -116,27 +116,28 @@ func (t *turn) progress(ctx context.Context, text string) {
 	}
 	if text != "" || t.streamed != "" {
 		t.streamed = text
-		_ = t.run(ctx, "stream", &protocol.Stream{Conv: t.conv, Text: text}) // the next chunk or the message replaces a lost one
+		_, _ = t.run(ctx, "stream", &protocol.Stream{Conv: t.conv, Text: text}) // the next chunk or the message replaces a lost one
 	}
 }
 
 // withdraw removes the incomplete text from the pages.
 func (t *turn) withdraw(ctx context.Context) {
 	if t.streamed != "" {
-		_ = t.run(ctx, "stream", &protocol.Stream{Conv: t.conv}) // pages also drop it by themselves
+		_, _ = t.run(ctx, "stream", &protocol.Stream{Conv: t.conv}) // pages also drop it by themselves
 	}
 }
 
 // act carries out a reply.
 func (t *turn) act(ctx context.Context, reply *assistant.Reply) error {
+	var ok any
 	var err *protocol.Error
 	if reply.Outcome == assistant.HandedOver {
-		err = t.run(ctx, "handover", &protocol.Handover{Conv: t.conv, Summary: reply.Text})
+		_, err = t.run(ctx, "handover", &protocol.Handover{Conv: t.conv, Summary: reply.Text})
 	} else {
-		err = t.run(ctx, "send", &protocol.Send{Conv: t.conv, Text: reply.Text, ReplyToSeq: t.view.Bot.Latest})
+		ok, err = t.run(ctx, "send", &protocol.Send{Conv: t.conv, Text: reply.Text, ReplyToSeq: t.view.Bot.Latest})
 	}
 	if err == nil && reply.Outcome == assistant.Resolved {
-		err = t.run(ctx, "resolve", &protocol.Resolve{Conv: t.conv})
+		_, err = t.run(ctx, "resolve", &protocol.Resolve{Conv: t.conv, ReplyToSeq: ok.(*protocol.SendOK).Seq})
 	}
 	switch {
 	case err == nil:
@@ -151,7 +152,6 @@ func (t *turn) act(ctx context.Context, reply *assistant.Reply) error {
 }
 
 // run executes a command as the bot. It needs no key: the conversation refuses a second answer and a second handover.
-func (t *turn) run(ctx context.Context, command string, body any) *protocol.Error {
-	_, err := t.env.AsBot(ctx, t.bot.Ref().ID, command, id.ID{}, body)
-	return err
+func (t *turn) run(ctx context.Context, command string, body any) (any, *protocol.Error) {
+	return t.env.AsBot(ctx, t.bot.Ref().ID, command, id.ID{}, body)
 }

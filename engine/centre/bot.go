@@ -23,8 +23,8 @@ func (c *Config) ActiveBot(bot id.ID) *Integration {
 	return nil
 }
 
-// BotOf returns the bot that gets the new conversations of an inbox, or nil.
-func (c *Config) BotOf(inbox *Inbox) *Integration {
+// InboxBot returns the bot that gets the new conversations of an inbox, or nil.
+func (c *Config) InboxBot(inbox *Inbox) *Integration {
 	if len(inbox.GetBot()) == 0 {
 		return nil
 	}

@@ -132,8 +132,8 @@ func (d *draft) decideAction(who *centre.Agent, a *act.Action, undoMs int64) err
 		if d.starting != nil && d.status != conv.Status_CLOSED {
 			return d.startIn(idOf(a.Id))
 		}
-		if d.in.By.IsRule() && !d.withBot() && d.env.Config.Serving(idOf(a.Id)) == d.queue {
-			return nil // otherwise each run of the rule would take the conversation from its agent
+		if d.in.By.IsRule() && d.env.Config.Serving(idOf(a.Id)) == d.queue {
+			return nil // otherwise each run of the rule would take the conversation from its agent or its bot
 		}
 		return d.transfer(who, &conv.Transfer{Queue: a.Id})
 	}

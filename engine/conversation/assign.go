@@ -116,7 +116,7 @@ func (d *draft) reopen(who *centre.Agent) error {
 		d.answer()
 		return nil
 	case program && d.withBot():
-		return d.handOverByStaff(&conv.HandOver{})
+		return d.handOverWithSummary(&conv.HandOver{})
 	case program:
 		if d.status == conv.Status_RESOLVED || d.parked() {
 			d.comeBack(&conv.Reopened{})
@@ -163,7 +163,7 @@ func (d *draft) unassign(who *centre.Agent) error {
 	case d.status == conv.Status_NEW:
 		return nil // it is in the queue, or is being added to it
 	case d.withBot():
-		return d.handOverByStaff(&conv.HandOver{})
+		return d.handOverWithSummary(&conv.HandOver{})
 	case !owner.IsZero() && owner != d.in.By.ID && !d.leads(who):
 		return ErrNotOwner.With(&conv.Reply{Agent: owner.Bytes()})
 	}
@@ -220,7 +220,7 @@ func (d *draft) transfer(who *centre.Agent, c *conv.Transfer) error {
 	case queue.IsZero():
 		return entity.Invalid("queue")
 	case d.withBot():
-		return d.handOverByStaff(&conv.HandOver{Summary: c.Note, Queue: c.Queue})
+		return d.handOverWithSummary(&conv.HandOver{Summary: c.Note, Queue: c.Queue})
 	case !c.Anyway && queue != d.queue && contains(d.transfers, queue):
 		return ErrLoop
 	}

@@ -20,6 +20,15 @@ import (
 // maxBotMessages is how many messages a bot can send until the customer writes again.
 const maxBotMessages = 20
 
+// maxBotTotal is after how many messages of a bot the customer's next one goes to agents. It ends an exchange with another automatic sender.
+const maxBotTotal = 200
+
+// maxBotTimeouts is how many timeouts a bot has at most for an answer, if its customer keeps writing.
+const maxBotTimeouts = 3
+
+// botResolvedFor is how long a conversation that its bot has resolved is not closed, so that the customer can still ask for a person.
+const botResolvedFor = 5 * time.Minute
+
 // How long a conversation stays with its bot while the customer does not answer. Then it is resolved.
 const (
 	botIdleLive      = 30 * time.Minute
@@ -43,8 +52,8 @@ func BotOf(v *conv.View) id.ID {
 	return id.ID{}
 }
 
-// BotGets reports whether an event is still of use to a bot: it has had the conversation since then, or has lost it with that event.
-func BotGets(v *conv.View, bot id.ID, seq uint64) bool {
+// BotNeedsEvent reports whether an event is still of use to a bot: it has had the conversation since then, or has lost it with that event.
+func BotNeedsEvent(v *conv.View, bot id.ID, seq uint64) bool {
 	return HasBot(v, bot) && seq >= v.Bot.From || seq == v.GetBot().GetUntil()
 }
 
@@ -58,13 +67,18 @@ func (c *core) endedWithBot() bool {
 	return c.bot != nil && c.ended() && c.bot.Handover == conv.Handover_HANDOVER_UNSET && c.reopenedAt <= c.bot.Since && c.lastAgent.IsZero()
 }
 
+// justResolvedByBot reports whether the conversation has to stay resolved for now, see botResolvedFor.
+func (d *draft) justResolvedByBot() bool {
+	return d.reason == conv.CloseReason_BY_BOT && d.now() < d.endedAt+botResolvedFor.Milliseconds()
+}
+
 // inboxBot returns the bot that could get the conversation now, or nil. Tickets get none, because their customers do not wait, and
 // an automatic answer to an e-mail may cause another one.
 func (d *draft) inboxBot() *centre.Integration {
 	if d.ticket() {
 		return nil
 	}
-	return d.env.Config.BotOf(d.env.Config.Inbox(d.inbox))
+	return d.env.Config.InboxBot(d.env.Config.Inbox(d.inbox))
 }
 
 // giveToBot records that a bot has the conversation. a has all but the bot's own fields.
@@ -127,25 +141,40 @@ func (d *draft) botCommand(cmd *conv.Command) error {
 	case *conv.Command_SetAttributes:
 		return d.setAttributes(c.SetAttributes)
 	case *conv.Command_HandOver:
-		return d.handOverByStaff(c.HandOver)
+		return d.handOverWithSummary(c.HandOver)
 	case *conv.Command_Resolve: // at once, and without the attributes that the queue requires of agents
+		if err := d.checkReplyTo(c.Resolve.GetReplyToSeq()); err != nil {
+			return err
+		}
 		d.finish(conv.CloseReason_BY_BOT, event.Author{})
 		return nil
 	}
 	return entity.ErrForbidden
 }
 
-// botPost handles a bot's message. Its own messages overtake an answer as the customer's do, so a bot that gets an event twice answers once.
+// checkReplyTo checks the seq to which a bot reacts; 0 = it names none. Its own messages overtake an answer as the customer's do, so a bot
+// that gets an event twice answers once.
 //
-// Errors: entity.ErrForbidden for a note, entity.ErrInvalid, ErrOvertaken, ErrBotFloods, those of agentPost.
+// Errors: entity.ErrInvalid, ErrOvertaken.
+func (c *core) checkReplyTo(seq uint64) error {
+	switch {
+	case seq > c.seq:
+		return entity.Invalid("reply_to_seq")
+	case seq != 0 && seq < c.bot.Latest:
+		return ErrOvertaken
+	}
+	return nil
+}
+
+// botPost handles a bot's message.
+//
+// Errors: entity.ErrForbidden for a note, ErrBotFloods, those of checkReplyTo and agentPost.
 func (d *draft) botPost(who *centre.Agent, p *conv.Post) error {
-	switch seq := p.GetReplyToSeq(); {
+	switch err := d.checkReplyTo(p.GetReplyToSeq()); {
 	case p.GetNote():
 		return entity.ErrForbidden
-	case seq > d.seq:
-		return entity.Invalid("reply_to_seq")
-	case seq != 0 && seq < d.bot.Latest:
-		return ErrOvertaken
+	case err != nil:
+		return err
 	case d.bot.InARow >= maxBotMessages:
 		return ErrBotFloods
 	}
@@ -180,9 +209,13 @@ func (d *draft) botWaitOver() {
 	d.finish(conv.CloseReason_BY_TIMER, event.System)
 }
 
-// botVerdict hands the conversation over if its bot has not accepted an event that it needs.
+// botVerdict hands the conversation over if its bot has not accepted an event that it needs. A bot that has answered since has got the event,
+// even if the request has failed.
 func (d *draft) botVerdict(a *entity.Answered, sent *hook.Delivery) {
-	if a.Code != "" && d.withBot() && a.Effect.Target.ID == idOf(d.bot.Id) && slices.Max(sent.Seqs) >= d.bot.From {
+	if a.Code == "" || !d.withBot() || a.Effect.Target.ID != idOf(d.bot.Id) {
+		return
+	}
+	if seq := slices.Max(sent.Seqs); seq >= d.bot.From && (d.bot.Owes || seq >= d.bot.Latest) {
 		d.botFailed(conv.Handover_HANDOVER_FAILED)
 	}
 }
@@ -216,27 +249,33 @@ func (c *core) changeBot(change func(*conv.BotState)) {
 
 func (c *core) applyBotAssigned(b *conv.BotAssigned, at int64) {
 	c.stop()
+	messages := c.bot.GetMessages() // a bot that resolves after each answer has the same limit
+	if b.Returned {
+		messages = 0
+	}
 	c.bot = &conv.BotState{
-		Id: b.Bot, TimeoutMs: b.TimeoutMs, LastAgent: b.LastAgent, From: b.From, Until: c.bot.GetUntil(), Latest: b.From, Since: at, Owes: c.lastByCustomer,
+		Id: b.Bot, TimeoutMs: b.TimeoutMs, LastAgent: b.LastAgent, From: b.From, Until: c.bot.GetUntil(), Latest: b.From,
+		Since: at, Owes: c.lastByCustomer, OwedSince: at, Messages: messages,
 	}
 	c.status, c.unansweredSince = conv.Status_BOT, 0
 }
 
-// applyBotStatus applies a message or a note in the status bot. No agent owes a reply meanwhile.
-func (c *core) applyBotStatus(b *conv.Posted, e *event.Event, at int64) {
+// applyPostedWithBot applies a message or a note in the status bot. No agent owes a reply meanwhile.
+func (c *core) applyPostedWithBot(b *conv.Posted, e *event.Event, at int64) {
 	c.unansweredSince = 0
 	switch {
 	case b.Note && e.By.IsBot():
 		c.changeBot(func(s *conv.BotState) { s.Summary, s.SummarySeq = clip(b.Text, maxSummary), e.Seq })
 	case e.By.IsBot():
 		c.changeBot(func(s *conv.BotState) {
-			s.Latest, s.Since, s.Owes, s.InARow, s.Wrote = e.Seq, at, false, s.InARow+1, true
+			s.Latest, s.Since, s.Owes, s.InARow, s.Messages, s.Wrote = e.Seq, at, false, s.InARow+1, s.Messages+1, true
 		})
 	case !b.Note && c.byCustomer(e.By):
 		c.changeBot(func(s *conv.BotState) {
-			if !s.Owes { // further messages give the bot no more time
-				s.Since = at
+			if !s.Owes {
+				s.OwedSince = at
 			}
+			s.Since = min(at, s.OwedSince+(maxBotTimeouts-1)*s.TimeoutMs) // the message overtakes the answer on which the bot is working
 			s.Latest, s.Owes, s.InARow = e.Seq, true, 0
 		})
 	}

@@ -24,6 +24,7 @@ var (
 	robin        = event.Bot(name("robin"))
 	requestAgent = handOver("", id.ID{})
 	backToBot    = setStatus(conv.Status_BOT, "")
+	replyByMail  = &conv.Command{Body: &conv.Command_Post{Post: &conv.Post{Text: "It has not come.", Via: "email"}}}
 )
 
 func handOver(summary string, queue id.ID) *conv.Command {
@@ -32,6 +33,10 @@ func handOver(summary string, queue id.ID) *conv.Command {
 
 func replyTo(seq uint64) *conv.Command {
 	return &conv.Command{Body: &conv.Command_Post{Post: &conv.Post{Text: "It ships today.", ReplyToSeq: seq}}}
+}
+
+func resolveAfterSeq(seq uint64) *conv.Command {
+	return &conv.Command{Body: &conv.Command_Resolve{Resolve: &conv.Resolve{ReplyToSeq: seq}}}
 }
 
 // withBot gives the inbox the bot robin.
@@ -138,6 +143,86 @@ func TestABotAnswersEachMessageOnce(t *testing.T) {
 	k.do(robin, replyTo(returned))
 }
 
+func TestANewerMessageOvertakesAResolution(t *testing.T) {
+	k := atBot(t, centre.Style_LIVE)
+	asked := k.do(customer, say("Wait, I was charged twice")).Seq
+	k.fails(robin, resolveAfterSeq(2), conversation.ErrOvertaken)
+	k.do(robin, resolveAfterSeq(k.do(robin, replyTo(asked)).Seq))
+	k.is(t, conv.Status_RESOLVED, conv.Route_IDLE, id.ID{})
+}
+
+func TestABotThatHasAnsweredKeepsTheConversationIfItsRequestFails(t *testing.T) {
+	k := atBot(t, centre.Style_LIVE)
+	e, _ := k.delivery()
+	k.do(robin, replyTo(2))
+	_, _ = k.answered(e, "bot_failed", nil)
+	k.is(t, conv.Status_BOT, conv.Route_IDLE, id.ID{})
+}
+
+func TestABotAndAnAutomaticSenderComeToAnEnd(t *testing.T) {
+	for _, resolves := range []bool{false, true} {
+		k := atBot(t, centre.Style_MESSAGING)
+		for range 200 {
+			if k.do(robin, say("How can I help?")); resolves {
+				k.do(robin, resolve)
+			}
+			k.do(customer, say("I am out of office."))
+		}
+		if v := k.s.View(); v.Route != conv.Route_QUEUED || v.Bot.Handover != conv.Handover_HANDOVER_LIMIT {
+			t.Fatalf("%v", v)
+		}
+		k.takes(ana)
+		k.do(event.Agent(ana), backToBot)
+		k.do(customer, say("I am back."))
+		k.is(t, conv.Status_BOT, conv.Route_IDLE, id.ID{})
+	}
+}
+
+func TestABotCannotCloseTheWayToAPerson(t *testing.T) {
+	closeAtOnce := on(rules.Trigger_STATUS, when("status is resolved"), &act.Action{Do: act.Do_SET_STATUS, Status: "closed"})
+	for _, all := range [][]*rules.Rule{nil, {closeAtOnce}} {
+		for _, ask := range []*conv.Command{requestAgent, replyByMail} {
+			k := atBot(t, centre.Style_LIVE, all...)
+			k.do(robin, resolve)
+			k.advance(4 * time.Minute)
+			k.do(customer, ask)
+			k.is(t, conv.Status_NEW, conv.Route_QUEUED, id.ID{})
+		}
+		k := atBot(t, centre.Style_LIVE, all...)
+		k.do(robin, resolve)
+		k.advance(5 * time.Minute)
+		k.is(t, conv.Status_CLOSED, conv.Route_IDLE, id.ID{})
+	}
+}
+
+func TestARuleThatTransfersToTheSameQueueLeavesTheBot(t *testing.T) {
+	k := atBot(t, centre.Style_LIVE, on(rules.Trigger_CUSTOMER_MESSAGE, nil, &act.Action{Do: act.Do_TRANSFER, Id: sales.Bytes()}))
+	k.do(customer, say("My invoice"))
+	k.is(t, conv.Status_BOT, conv.Route_IDLE, id.ID{})
+}
+
+func TestTheFirstChangeOfTheStatusIsTheHandover(t *testing.T) {
+	k := atBot(t, centre.Style_LIVE, on(rules.Trigger_STATUS, nil, doing(act.Do_NOTE, "Changed")))
+	k.expect(t, []string{"Started", "Posted", "BotAssigned"}, []string{"Delivery"})
+	k.advance(15 * time.Second)
+	var log []event.Event
+	for _, e := range k.log {
+		log = append(log, *e)
+	}
+	if got := conversation.Try(name("1"), log, nil, *k.env()); !slices.Contains(k.wrote(), "RuleActed") || !got.Equal(k.now) {
+		t.Errorf("%v; the trial says %v", k.wrote(), got)
+	}
+}
+
+func TestAfterAHandoverTheCustomerCountsAsTheLastWriter(t *testing.T) {
+	k := atBot(t, centre.Style_LIVE, on(rules.Trigger_ASSIGNED, when("last_from is customer"), doing(act.Do_NOTE, "Waits")))
+	k.do(robin, say("I will get a colleague."))
+	k.do(robin, handOver("", id.ID{}))
+	if k.takes(ana); !slices.Contains(k.wrote(), "RuleActed") {
+		t.Errorf("%v", k.wrote())
+	}
+}
+
 func TestWhatABotMayNotDo(t *testing.T) {
 	k := atBot(t, centre.Style_LIVE)
 	for _, cmd := range []*conv.Command{note("x"), assign(ana), reopen, mute, remove, setPriority(1), acting(say("x"), assignTo(ana))} {
@@ -166,14 +251,16 @@ func TestT6Handovers(t *testing.T) {
 		"an agent unassigns it":        {func(k *talk) { k.do(event.Agent(ana), unassign) }, conv.Handover_HANDOVER_AGENT},
 		"an agent transfers it":        {func(k *talk) { k.do(event.Agent(ana), transfer(sales, "")) }, conv.Handover_HANDOVER_AGENT},
 		"a rule transfers it": {func(k *talk) {
-			k.rules(on(rules.Trigger_CUSTOMER_MESSAGE, nil, &act.Action{Do: act.Do_TRANSFER, Id: support.Bytes()})).do(customer, say("Lawyer"))
+			k.rules(on(rules.Trigger_CUSTOMER_MESSAGE, nil, &act.Action{Do: act.Do_TRANSFER, Id: sales.Bytes()})).do(customer, say("Lawyer"))
 		}, conv.Handover_HANDOVER_RULE},
-		"the bot is silent, whatever the customer adds": {func(k *talk) {
-			k.do(customer, say("Hello?"))
-			k.advance(14 * time.Second)
-			k.do(customer, say("Hello!"))
+		"the bot is silent for three timeouts while the customer writes": {func(k *talk) {
+			for range 4 {
+				k.do(customer, say("Hello?"))
+				k.advance(11 * time.Second)
+			}
 			k.advance(time.Second)
 		}, conv.Handover_HANDOVER_TIMEOUT},
+		"the customer answers by e-mail": {func(k *talk) { k.do(customer, replyByMail) }, conv.Handover_HANDOVER_CUSTOMER},
 		"its endpoint fails": {func(k *talk) {
 			k.do(customer, say("Hello?"))
 			e, _ := k.delivery()
@@ -221,6 +308,12 @@ func TestTheSummaryIsANote(t *testing.T) {
 	k.do(event.Agent(sue), erase)
 	if s := k.s.View().Bot.Summary; s != "" {
 		t.Errorf("after the erasure: %q", s)
+	}
+
+	k = atBot(t, centre.Style_LIVE)
+	k.do(robin, handOver("Lives in Bonn", id.ID{}))
+	if k.takes(ana); k.s.View().Bot.Summary != "" {
+		t.Errorf("an agent whom Ana invites would read %q", k.s.View().Bot.Summary)
 	}
 }
 
@@ -321,22 +414,28 @@ func TestAReturnToADisabledBotWaitsInTheQueue(t *testing.T) {
 
 // A messaging channel has no button for a person, so a word stands for it.
 func TestABotInAMessagingChannel(t *testing.T) {
-	k, begin, pigeon := withBot(newTalk(t)), start(centre.Style_LIVE), name("pigeon")
-	k.cfg.Integrations[pigeon] = &centre.Integration{Id: pigeon.Bytes(), Kind: &centre.Integration_Connector{Connector: &centre.Connector{}}}
-	post := func(text string) *conv.Post {
-		return &conv.Post{Text: text, Via: "api", From: &conv.ExternalAddress{Channel: pigeon.Bytes(), Id: "4917"}}
+	pigeon := name("pigeon")
+	post := func(text, value string) *conv.Post {
+		return &conv.Post{Text: text, Value: value, Via: "api", From: &conv.ExternalAddress{Channel: pigeon.Bytes(), Id: "4917"}}
 	}
-	begin.GetStart().Message = post("Hello")
-	k.do(fromContact, begin)
+	beginWith := func(text string) *talk {
+		k, begin := withBot(newTalk(t)), start(centre.Style_LIVE)
+		k.cfg.Integrations[pigeon] = &centre.Integration{Id: pigeon.Bytes(), Kind: &centre.Integration_Connector{Connector: &centre.Connector{}}}
+		begin.GetStart().Message = post(text, "")
+		k.do(fromContact, begin)
+		return k
+	}
+	beginWith("Agent").is(t, conv.Status_NEW, conv.Route_QUEUED, id.ID{})
+	k := beginWith("Hello")
 	k.botGets(1, 2, 3)
 	if k.do(robin, replyTo(2)); len(k.last) != 1 || k.last[0].Target.Kind != id.Channel {
 		t.Errorf("the reply goes to %v", k.last)
 	}
 	for _, c := range []struct {
-		text string
-		want conv.Status
-	}{{"My travel agent has booked it", conv.Status_BOT}, {"Agent!", conv.Status_NEW}} {
-		r := k.do(fromContact, &conv.Command{Body: &conv.Command_Receive{Receive: &conv.Receive{Message: post(c.text)}}})
+		text, value string
+		want        conv.Status
+	}{{"My travel agent has booked it", "", conv.Status_BOT}, {"Person", "private", conv.Status_BOT}, {"Agent!", "", conv.Status_NEW}} {
+		r := k.do(fromContact, &conv.Command{Body: &conv.Command_Receive{Receive: &conv.Receive{Message: post(c.text, c.value)}}})
 		if got := k.s.View().Status; got != c.want || r.Seq != k.shown[0].Seq {
 			t.Errorf("%q: %v, answered with %v", c.text, got, r)
 		}

@@ -77,7 +77,7 @@ func (d *draft) customer(cmd *conv.Command) error {
 	case *conv.Command_End:
 		return d.end()
 	case *conv.Command_HandOver:
-		return d.requestAgent()
+		return d.handOverForCustomer(conv.Handover_HANDOVER_CUSTOMER)
 	case *conv.Command_Live:
 		return d.becomeLive(c.Live)
 	case *conv.Command_Rate:
@@ -134,7 +134,7 @@ func (d *draft) agent(cmd *conv.Command) error {
 	case *conv.Command_Transfer:
 		return d.transfer(who, c.Transfer)
 	case *conv.Command_HandOver:
-		return d.handOverByHand(who, c.HandOver)
+		return d.handOverByAgent(who, c.HandOver)
 	case *conv.Command_Invite:
 		return d.invite(who, c.Invite)
 	case *conv.Command_Leave:

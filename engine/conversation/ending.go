@@ -83,6 +83,9 @@ func (d *draft) finish(by conv.CloseReason, who event.Author) {
 	}
 	d.endSeek("ended")
 	after := d.closeAfter()
+	if by == conv.CloseReason_BY_BOT {
+		after = max(after, botResolvedFor)
+	}
 	survey := d.asksSurvey()
 	resolved := &conv.Resolved{By: by, Survey: survey, R: r.Bytes(), Late: d.overdue}
 	if after > 0 && !d.muted {

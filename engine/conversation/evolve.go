@@ -47,7 +47,7 @@ func (c *core) apply(e *event.Event) {
 	case *conv.Event_Posted:
 		c.applyPosted(b.Posted, e, at)
 		if withBot {
-			c.applyBotStatus(b.Posted, e, at)
+			c.applyPostedWithBot(b.Posted, e, at)
 		}
 	case *conv.Event_BotAssigned:
 		c.applyBotAssigned(b.BotAssigned, at)
@@ -91,6 +91,9 @@ func (c *core) apply(e *event.Event) {
 	}
 	if withBot && !c.withBot() {
 		c.changeBot(func(s *conv.BotState) { s.Until = e.Seq })
+	}
+	if body.GetAssigned() != nil { // the row also goes to agents who are only invited, and may read no notes
+		c.dropSummary()
 	}
 	if c.status != conv.Status_OPEN || c.unansweredSince != 0 || body.GetAssigned() != nil { // an agent has to write next
 		c.silentUntil, c.reminded = 0, false

@@ -120,7 +120,7 @@ func (d *draft) facts(why cause, keys []string) rules.Facts {
 	if why.text != nil {
 		f.Values[rules.Text] = *why.text
 	}
-	if d.lastByCustomer {
+	if d.lastByCustomer || d.lastByBot() && d.unansweredSince != 0 { // after a handover the customer waits for an answer
 		f.Values[rules.LastFrom] = "customer"
 	}
 	for _, key := range keys {

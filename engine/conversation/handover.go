@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"parley/engine/centre"
+	"parley/engine/channel"
 	"parley/engine/entity"
 	"parley/engine/event"
 	"parley/engine/id"
@@ -14,10 +15,10 @@ import (
 // maxSummary is how many code points of a bot's summary the offer shows. The note has all of it.
 const maxSummary = 500
 
-// handOverByStaff hands the conversation over at the request of its bot, an agent, a program or a rule (T6).
+// handOverWithSummary hands the conversation over at the request of its bot, an agent, a program or a rule (T6).
 //
 // Errors: entity.ErrInvalid for a queue that does not exist, what CheckPost returns for the summary.
-func (d *draft) handOverByStaff(c *conv.HandOver) error {
+func (d *draft) handOverWithSummary(c *conv.HandOver) error {
 	queue := idOf(c.Queue)
 	if !queue.IsZero() && d.env.Config.Queue(queue) == nil {
 		return entity.Invalid("queue")
@@ -40,10 +41,10 @@ func (d *draft) handOverByStaff(c *conv.HandOver) error {
 	return nil
 }
 
-// handOverByHand is handOverByStaff for agents and programs. A conversation that no bot has stays as it is.
+// handOverByAgent handles the command handover of an agent or a program. A conversation that no bot has stays as it is.
 //
-// Errors: ErrEnded, ErrNotMember, those of handOverByStaff.
-func (d *draft) handOverByHand(who *centre.Agent, c *conv.HandOver) error {
+// Errors: ErrEnded, ErrNotMember, those of handOverWithSummary.
+func (d *draft) handOverByAgent(who *centre.Agent, c *conv.HandOver) error {
 	switch {
 	case d.ended():
 		return ErrEnded
@@ -52,14 +53,14 @@ func (d *draft) handOverByHand(who *centre.Agent, c *conv.HandOver) error {
 	case !d.withBot():
 		return nil
 	}
-	return d.handOverByStaff(c)
+	return d.handOverWithSummary(c)
 }
 
-// requestAgent hands the conversation over because its customer asks for a person. It reopens one that has ended with the bot, which could
-// otherwise keep its customer from agents by resolving it. A conversation that agents have stays as it is.
+// handOverForCustomer hands the conversation over because of a request or a message of its customer. It reopens one that has ended with the
+// bot, which could otherwise keep its customer from agents by resolving it. A conversation that agents have stays as it is.
 //
 // Errors: ErrEnded.
-func (d *draft) requestAgent() error {
+func (d *draft) handOverForCustomer(why conv.Handover) error {
 	switch {
 	case d.status == conv.Status_RESOLVED && d.endedWithBot() && !d.muted:
 		d.emit(&conv.Event{Body: &conv.Event_Reopened{Reopened: &conv.Reopened{ByCustomer: true, Resolved: true}}})
@@ -68,16 +69,20 @@ func (d *draft) requestAgent() error {
 	case !d.withBot():
 		return nil
 	}
-	d.handOver(conv.Handover_HANDOVER_CUSTOMER, id.ID{})
+	d.handOver(why, id.ID{})
 	return nil
 }
 
 // agentWords ask for a person in the languages of the widget, if one of them is a whole message.
 var agentWords = []string{"agent", "human", "person", "mensch", "mitarbeiter", "agente", "humano", "persona", "conseiller", "humain", "konsultant", "człowiek", "موظف"}
 
-// asksForAgent reports whether a message stands for the button that asks for a person, which a messaging channel does not have.
+// asksForAgent reports whether a message stands for the button that asks for a person, which only the chat has: a typed word in a messaging
+// channel, or any e-mail.
 func (d *draft) asksForAgent(p *conv.Post) bool {
-	return d.messaging != nil && slices.Contains(agentWords, strings.ToLower(strings.Trim(p.Text, " \n.!?")))
+	if !channel.Of(p.Via).Live {
+		return true
+	}
+	return d.messaging != nil && p.Value == "" && slices.Contains(agentWords, strings.ToLower(strings.Trim(p.Text, " \n.!?")))
 }
 
 // botFailed hands the conversation over because its bot does not answer.

@@ -40,7 +40,9 @@ func (d *draft) customerPost(p *conv.Post) error {
 	switch {
 	case d.muted:
 	case (d.withBot() || d.endedWithBot()) && d.asksForAgent(p):
-		return d.requestAgent()
+		return d.handOverForCustomer(conv.Handover_HANDOVER_CUSTOMER)
+	case (d.withBot() || d.endedWithBot()) && d.bot.Messages >= maxBotTotal:
+		return d.handOverForCustomer(conv.Handover_HANDOVER_LIMIT)
 	case d.withBot() && d.env.Config.ActiveBot(idOf(d.bot.Id)) == nil:
 		d.botFailed(conv.Handover_HANDOVER_DISABLED)
 	case d.status == conv.Status_RESOLVED || d.parked():

@@ -142,7 +142,7 @@ func (d *draft) endByRule(status conv.Status) {
 	if !d.ended() {
 		d.finish(conv.CloseReason_BY_AGENT, event.Author{})
 	}
-	if status == conv.Status_CLOSED && d.status != conv.Status_CLOSED {
+	if status == conv.Status_CLOSED && d.status != conv.Status_CLOSED && !d.justResolvedByBot() {
 		d.shut(conv.CloseReason_BY_TRIGGER, d.survey)
 	}
 }

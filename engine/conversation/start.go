@@ -64,8 +64,10 @@ func (d *draft) start(c *conv.Start) error {
 	}
 	d.emitAs(&conv.Event{Body: &conv.Event_Started{Started: started}}, by, id.ID{})
 	d.emitAs(d.fromCustomer(c.Message), by, key)
-	if bot := d.inboxBot(); bot != nil && len(started.ProactiveAgent) == 0 { // a customer who answers an agent expects a person (T5)
+	// A customer who answers an agent expects a person (T5).
+	if bot := d.inboxBot(); bot != nil && len(started.ProactiveAgent) == 0 && !d.asksForAgent(c.Message) {
 		d.giveToBot(bot, &conv.BotAssigned{From: d.seq, LastAgent: c.LastAgent})
+		d.examinedStatus = d.status // the first status is no change
 	}
 	d.noteForward(c.Message)
 	d.recordForm(c.Attributes, c.Form, by)

@@ -41,6 +41,9 @@ func Try(rule id.ID, events []event.Event, customer []*centre.Value, env entity.
 		if p := body.GetPosted(); e.Seq == 2 && p != nil {
 			causes = append(causes, cause{on: rules.Trigger_STARTED, text: &p.Text})
 		}
+		if body.GetBotAssigned().GetFrom() == 2 { // the first status is no change
+			d.examinedStatus = d.status
+		}
 		d.causesOf(body, e.By, func(why cause) { causes = append(causes, why) })
 		// Rules run at the end of a decision, and before a resolved conversation is closed.
 		if i+1 < len(events) && events[i+1].At.Equal(e.At) && body.GetResolved() == nil && !beginsDecision(&events[i+1]) {

@@ -8,7 +8,7 @@ var reasons = map[Kind]map[int64]string{
 	Kind_BOT_HANDED_OVER: {
 		int64(conv.Handover_HANDOVER_BOT): "bot", int64(conv.Handover_HANDOVER_CUSTOMER): "customer", int64(conv.Handover_HANDOVER_TIMEOUT): "timeout",
 		int64(conv.Handover_HANDOVER_FAILED): "failed", int64(conv.Handover_HANDOVER_DISABLED): "disabled", int64(conv.Handover_HANDOVER_AGENT): "agent",
-		int64(conv.Handover_HANDOVER_RULE): "rule",
+		int64(conv.Handover_HANDOVER_RULE): "rule", int64(conv.Handover_HANDOVER_LIMIT): "limit",
 	},
 }
 

@@ -112,9 +112,6 @@ func availabilityFrame(now protocol.Availability) []byte {
 
 // of returns the availability of an inbox. If the inbox has topics, it is the best of them. A bot answers at once, at any time.
 func (a *availability) of(c *centre.Config, inbox id.ID, now time.Time) protocol.Availability {
-	if c.BotOf(c.Inbox(inbox)) != nil {
-		return protocol.Availability{State: availabilities[queue.Chat]}
-	}
 	var out protocol.Availability
 	best := queue.Availability(-1)
 	for _, t := range c.Inbox(inbox).GetTopics() {
@@ -127,6 +124,10 @@ func (a *availability) of(c *centre.Config, inbox id.ID, now time.Time) protocol
 	}
 	if out.Topics == nil {
 		out, _ = a.ofQueue(c, c.Entry(inbox, ""), now)
+	}
+	if c.InboxBot(c.Inbox(inbox)) != nil {
+		agents := &protocol.AgentAvailability{State: out.State, OpensAt: out.OpensAt, Ticket: out.Ticket, Topics: out.Topics}
+		return protocol.Availability{State: availabilities[queue.Chat], Agents: agents}
 	}
 	return out
 }

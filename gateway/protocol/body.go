@@ -146,8 +146,9 @@ type Transcript struct {
 
 // Resolve resolves a conversation.
 type Resolve struct {
-	Conv    string `json:"conv"`
-	AfterMS int64  `json:"after_ms,omitempty" doc:"delay until it takes effect, at most 60,000; until then reopen or a message of the customer cancels it"`
+	Conv       string `json:"conv"`
+	AfterMS    int64  `json:"after_ms,omitempty" doc:"delay until it takes effect, at most 60,000; until then reopen or a message of the customer cancels it"`
+	ReplyToSeq uint64 `json:"reply_to_seq,omitempty" doc:"bots: as in send, so that a conversation is not resolved over a newer message"`
 	OwnerCondition
 }
 

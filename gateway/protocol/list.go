@@ -16,7 +16,7 @@ type List struct {
 	Since      int64  `json:"since,omitempty" doc:"started at that time or later"`
 	Until      int64  `json:"until,omitempty" doc:"started before that time"`
 	Mine       bool   `json:"mine,omitempty" doc:"open ones that one has or takes part in, and ended ones in which one took part"`
-	Unassigned bool   `json:"unassigned,omitempty" doc:"open ones that nobody has"`
+	Unassigned bool   `json:"unassigned,omitempty" doc:"open ones that no agent and no bot has"`
 	Ended      *bool  `json:"ended,omitempty" doc:"true: resolved or closed; false: all others"`
 	Deleted    bool   `json:"deleted,omitempty" doc:"only those that were deleted in the last 30 days, which are in no other list; for supervisors"`
 	Style      string `json:"style,omitempty" enum:"live,live_return,messaging"`

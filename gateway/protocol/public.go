@@ -94,7 +94,7 @@ type PublicReopened struct {
 
 // PublicClosed reports that the conversation was closed.
 type PublicClosed struct {
-	Reason string `json:"reason" enum:"agent,customer,timer,abandoned,max_wait,banned"`
+	Reason string `json:"reason" enum:"agent,customer,timer,abandoned,max_wait,banned,trigger,bot"`
 	Survey bool   `json:"survey"`
 }
 

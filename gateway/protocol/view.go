@@ -93,8 +93,8 @@ type Row struct {
 	Messaging *Messaging `json:"messaging,omitempty" doc:"only in a messaging channel"`
 
 	Bot      *Named `json:"bot,omitempty" doc:"the bot that has the conversation, or had it last"`
-	Handover string `json:"handover,omitempty" enum:"bot,customer,timeout,failed,disabled,agent,rule" doc:"why that bot has lost it, as in the event handed_over"`
-	Summary  string `json:"summary,omitempty" doc:"the first 500 characters of the bot's summary; left out in webhooks, because it is a note"`
+	Handover string `json:"handover,omitempty" enum:"bot,customer,timeout,failed,disabled,limit,agent,rule" doc:"why that bot has lost it, as in the event handed_over"`
+	Summary  string `json:"summary,omitempty" doc:"the first 500 characters of the bot's summary, until an agent gets the conversation; left out in webhooks, because it is a note"`
 
 	Topic      string   `json:"topic,omitempty" doc:"chosen by the customer before the chat"`
 	Labels     []string `json:"labels,omitempty"`
@@ -222,6 +222,15 @@ type Availability struct {
 	State   string              `json:"state" enum:"chat,wait,message"`
 	OpensAt int64               `json:"opens_at,omitempty" doc:"time at which the queue opens; left out if it is open or never opens"`
 	Ticket  bool                `json:"ticket,omitempty" doc:"the customer should leave a ticket; otherwise a message in the chat is kept until an agent answers"`
+	Topics  []TopicAvailability `json:"topics,omitempty"`
+	Agents  *AgentAvailability  `json:"agents,omitempty" doc:"only while a bot answers first, and state is therefore chat: the availability without the bot, which applies to tickets and to answers to an agent's proactive message"`
+}
+
+// AgentAvailability is the availability that an inbox would have without its bot.
+type AgentAvailability struct {
+	State   string              `json:"state" enum:"chat,wait,message"`
+	OpensAt int64               `json:"opens_at,omitempty"`
+	Ticket  bool                `json:"ticket,omitempty"`
 	Topics  []TopicAvailability `json:"topics,omitempty"`
 }
 

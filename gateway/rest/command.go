@@ -149,8 +149,11 @@ func (a *API) checkRate(c *service.Command, caller *service.Caller, key id.ID, r
 	}
 	now := a.Env.Now()
 	buckets := &a.commands
-	if c.Streams() || caller.IsChannel() {
+	switch {
+	case c.Streams() || caller.IsChannel():
 		buckets = &a.frequent
+	case caller.IsBot():
+		buckets = &a.bots
 	}
 	wait, ok := buckets.Take(caller.ID, now)
 	if ok && c.Starts() && caller.Role == service.Customer {

@@ -127,7 +127,7 @@ func (m *model) list(q *listing.Query) []*listing.Row {
 		}) {
 			continue
 		}
-		if q.Mine && !mine || q.Unassigned && (ended || owner != nil) {
+		if q.Mine && !mine || q.Unassigned && (ended || owner != nil || v.Status == conv.Status_BOT) {
 			continue
 		}
 		row := &listing.Row{View: v, Owner: owner, Rank: listing.TimesOf(v).Rank(q.Sort, 0)}

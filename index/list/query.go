@@ -159,7 +159,7 @@ func (f *filter) selects(e *entry, text []byte) bool {
 	if (f.deletedFor != 0 || !mine && !took) && !f.sees(e) {
 		return false // of deleted conversations only the queue counts
 	}
-	unassigned := !ended && e.owner == 0
+	unassigned := !ended && e.owner == 0 && conv.Status(e.status) != conv.Status_BOT
 	f.all++
 	if mine {
 		f.mine++

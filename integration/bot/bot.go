@@ -63,7 +63,7 @@ func (b *Bots) deliver(ctx context.Context, source id.Ref, _ uint64, e entity.Se
 		}
 		bot, v := config.ActiveBot(e.Target.ID), view.(*conv.View)
 		switch {
-		case !conversation.BotGets(v, e.Target.ID, slices.Max(d.Seqs)):
+		case !conversation.BotNeedsEvent(v, e.Target.ID, slices.Max(d.Seqs)):
 			return nil, nil
 		case bot.Url == "":
 			return nil, b.runBuiltIn(ctx, bot, v, d.Seqs)
@@ -84,8 +84,8 @@ func (b *Bots) runBuiltIn(ctx context.Context, bot *centre.Integration, v *conv.
 	return b.BuiltIn(ctx, bot, v, seqs)
 }
 
-// post sends the first event of a delivery. A request that fails is repeated for half of the bot's timeout, so that a bot which is back
-// by then has time to answer.
+// post sends the first event of a delivery. A request that fails is repeated until the event is half as old as the bot's timeout, so that a
+// bot which is back by then has time to answer. The event with which the bot has lost the conversation is sent once.
 //
 // Errors: ErrFailed, *actors.RetryError, and those of the backend.
 func (b *Bots) post(ctx context.Context, bot *centre.Integration, v *conv.View, d *hook.Delivery) error {
@@ -101,15 +101,19 @@ func (b *Bots) post(ctx context.Context, bot *centre.Integration, v *conv.View, 
 	if h == nil || config.Settings.GetPause().Withholds(events[0].At.UnixMilli()) {
 		return nil
 	}
-	if row := h.Data.(protocol.ConvData).Row; row != nil && !conversation.HasBot(v, bot.Ref().ID) { // agents may have written by now
+	lost, timeout := !conversation.HasBot(v, bot.Ref().ID), bot.GetBot().Timeout()
+	if row := h.Data.(protocol.ConvData).Row; row != nil && lost { // agents may have written by now
 		row.Last = nil
 	}
-	_, err = b.Hooks.Post(ctx, bot, source, h)
-	if _, failed := errors.AsType[*webhook.Failure](err); !failed || ctx.Err() != nil {
+	request, cancel := context.WithTimeout(ctx, timeout/3) // so that one that hangs can be repeated in time
+	defer cancel()
+	_, err = b.Hooks.Post(request, bot, source, h)
+	failure, failed := errors.AsType[*webhook.Failure](err)
+	if !failed || ctx.Err() != nil {
 		return err
 	}
-	wait := firstRetry << d.Failures
-	if d.Failures++; 2*wait-firstRetry > bot.GetBot().Timeout()/2 { // the sum of all waits
+	age, wait := time.UnixMilli(failure.Attempt.At+failure.Attempt.TookMs).Sub(events[0].At), firstRetry<<d.Failures
+	if d.Failures++; lost || max(age, wait-firstRetry)+wait > timeout/2 { // the earlier waits are the least age, whatever the clocks say
 		return ErrFailed
 	}
 	return &actors.RetryError{Err: err, After: wait}

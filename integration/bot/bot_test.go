@@ -120,7 +120,7 @@ func TestABrokenBotLosesItsConversations(t *testing.T) {
 		why      string
 	}{
 		{"it is silent", func(http.ResponseWriter, *http.Request) {}, 15 * time.Second, "timeout"},
-		{"it never answers", func(_ http.ResponseWriter, r *http.Request) { <-r.Context().Done() }, 15 * time.Second, "timeout"},
+		{"it never answers", func(_ http.ResponseWriter, r *http.Request) { <-r.Context().Done() }, 10100 * time.Millisecond, "failed"},
 		{"it fails", func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(http.StatusGone) }, 6300 * time.Millisecond, "failed"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
@@ -131,18 +131,83 @@ func TestABrokenBotLosesItsConversations(t *testing.T) {
 				if r.after(c.after - 50*time.Millisecond); r.row(conv).Status != "bot" {
 					t.Fatalf("too early: %+v", r.row(conv))
 				}
-				r.after(100 * time.Millisecond)
+				later := r.after(100 * time.Millisecond)
 				if row := r.row(conv); row.Status != "new" || row.Handover != c.why {
 					t.Errorf("%+v", row)
 				}
-				for _, q := range r.after(5 * time.Minute) {
-					if q.Type != "conversation.handed_over" {
-						t.Errorf("after the handover the bot got %+v", q)
-					}
+				later = append(later, r.after(5*time.Minute)...)
+				if i := slices.IndexFunc(later, func(q request) bool { return q.Type == "conversation.handed_over" }); i < 0 || i != len(later)-1 {
+					t.Errorf("the bot got %+v, want one handover at the end", later)
 				}
 			})
 		})
 	}
+}
+
+func TestARequestThatHangsIsRepeatedInTime(t *testing.T) {
+	inRig(t, func(r *rig) {
+		var requests atomic.Int32
+		r.serves(func(_ http.ResponseWriter, req *http.Request) {
+			if requests.Add(1) == 1 {
+				<-req.Context().Done()
+			}
+		})
+		r.begin(1)
+		r.after(5050 * time.Millisecond)
+		r.expect("conversation.started", "Hello", "conversation.bot_assigned")
+	})
+}
+
+func TestABotHasTheRateLimitOfManyAgents(t *testing.T) {
+	inRig(t, func(r *rig) {
+		conv := r.begin(1)
+		for range 1001 { // uses up the limit of chunks
+			r.call(r.robin, "stream", protocol.Stream{Conv: conv, Text: "One mo"})
+		}
+		for range 150 {
+			done[any](r, r.robin, "view", protocol.OfConv{Conv: conv})
+		}
+	})
+}
+
+func TestAnOutdatedResolveIsRefused(t *testing.T) {
+	inRig(t, func(r *rig) {
+		conv := r.begin(1)
+		done[any](r, r.customer, "send", protocol.Send{Conv: conv, Text: "Wait"})
+		r.refused(r.robin, "resolve", protocol.Resolve{Conv: conv, ReplyToSeq: 2}, "overtaken")
+		r.refused(r.admin, "resolve", protocol.Resolve{Conv: conv, ReplyToSeq: 2}, protocol.Invalid)
+	})
+}
+
+func TestAConversationOfABotIsNotListedAsUnassigned(t *testing.T) {
+	inRig(t, func(r *rig) {
+		r.begin(1)
+		waits := r.begin(2)
+		done[any](r, r.customer, "request_agent", protocol.OfConv{Conv: waits})
+		r.after(2 * time.Second)
+		if got := done[protocol.ListOK](r, r.admin, "list", map[string]any{"unassigned": true}); got.Counts.Unassigned != 1 || got.Counts.All != 2 {
+			t.Errorf("%+v", got)
+		}
+	})
+}
+
+func TestTheExampleReadsTypedText(t *testing.T) {
+	inRig(t, func(r *rig) {
+		r.serves((&shopbot.Bot{Parley: "http://parley.test", Secret: r.bot.Secret, Token: r.bot.Token, Client: &http.Client{Transport: r}}).ServeHTTP)
+		conv := r.begin(1)
+		write := func(text string) protocol.Row {
+			r.after(time.Second)
+			done[any](r, r.customer, "send", protocol.Send{Conv: conv, Text: text})
+			r.after(time.Second)
+			return r.row(conv)
+		}
+		if row := write("delivery"); row.Last.Text != "Orders arrive within three working days." {
+			t.Errorf("%+v", row.Last)
+		}
+		if row := write("Where is order 4711?"); row.Handover != "bot" {
+			t.Errorf("%+v", row)
+		}
+	})
 }
 
 func TestADeletedBot(t *testing.T) {

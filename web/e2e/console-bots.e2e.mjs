@@ -30,7 +30,7 @@ test('everyday: a conversation goes from the bot to an agent and back', async ()
 
   await page.getByRole('button', { name: 'Set status' }).click();
   await page.getByRole('menuitem', { name: 'Back to the bot' }).click();
-  await marta.line('Hello! What can I help you with?').nth(1).waitFor();
+  await marta.line('Hello! What can I help you with? To reach a person, write “agent”.').nth(1).waitFor();
   await log.getByText('3 changes').click();
   await log.getByText('You gave it back to the bot.').waitFor();
   await shot(page, 'bot-returned');

@@ -731,6 +731,7 @@ const (
 	Handover_HANDOVER_DISABLED Handover = 5 // or deleted
 	Handover_HANDOVER_AGENT    Handover = 6 // or a program
 	Handover_HANDOVER_RULE     Handover = 7
+	Handover_HANDOVER_LIMIT    Handover = 8 // the bot has written too many messages
 )
 
 // Enum value maps for Handover.
@@ -744,6 +745,7 @@ var (
 		5: "HANDOVER_DISABLED",
 		6: "HANDOVER_AGENT",
 		7: "HANDOVER_RULE",
+		8: "HANDOVER_LIMIT",
 	}
 	Handover_value = map[string]int32{
 		"HANDOVER_UNSET":    0,
@@ -754,6 +756,7 @@ var (
 		"HANDOVER_DISABLED": 5,
 		"HANDOVER_AGENT":    6,
 		"HANDOVER_RULE":     7,
+		"HANDOVER_LIMIT":    8,
 	}
 )
 
@@ -4168,7 +4171,8 @@ func (*Reroute) Descriptor() ([]byte, []int) {
 
 type Resolve struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
-	AfterMs       int64                  `protobuf:"varint,1,opt,name=after_ms,json=afterMs,proto3" json:"after_ms,omitempty"` // it can be undone for so long (Reopen, or a message of the customer); 0 = at once
+	AfterMs       int64                  `protobuf:"varint,1,opt,name=after_ms,json=afterMs,proto3" json:"after_ms,omitempty"`               // it can be undone for so long (Reopen, or a message of the customer); 0 = at once
+	ReplyToSeq    uint64                 `protobuf:"varint,1170,opt,name=reply_to_seq,json=replyToSeq,proto3" json:"reply_to_seq,omitempty"` // of a bot, as in Post
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -4206,6 +4210,13 @@ func (*Resolve) Descriptor() ([]byte, []int) {
 func (x *Resolve) GetAfterMs() int64 {
 	if x != nil {
 		return x.AfterMs
+	}
+	return 0
+}
+
+func (x *Resolve) GetReplyToSeq() uint64 {
+	if x != nil {
+		return x.ReplyToSeq
 	}
 	return 0
 }
@@ -6572,8 +6583,10 @@ type BotState struct {
 	Wrote         bool                   `protobuf:"varint,10,opt,name=wrote,proto3" json:"wrote,omitempty"`                                 // the bot has written to the customer
 	Handover      Handover               `protobuf:"varint,11,opt,name=handover,proto3,enum=parley.conv.Handover" json:"handover,omitempty"` // unset while the bot has the conversation, and if it has ended so
 	HandedOverAt  int64                  `protobuf:"varint,12,opt,name=handed_over_at,json=handedOverAt,proto3" json:"handed_over_at,omitempty"`
-	Summary       string                 `protobuf:"bytes,13,opt,name=summary,proto3" json:"summary,omitempty"` // shortened
+	Summary       string                 `protobuf:"bytes,13,opt,name=summary,proto3" json:"summary,omitempty"` // shortened; until an agent gets the conversation
 	SummarySeq    uint64                 `protobuf:"varint,14,opt,name=summary_seq,json=summarySeq,proto3" json:"summary_seq,omitempty"`
+	OwedSince     int64                  `protobuf:"varint,15,opt,name=owed_since,json=owedSince,proto3" json:"owed_since,omitempty"` // with owes: when the first message that the bot has not answered came
+	Messages      uint32                 `protobuf:"varint,16,opt,name=messages,proto3" json:"messages,omitempty"`                    // of the bot, since the start or since an agent returned the conversation
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -6702,6 +6715,20 @@ func (x *BotState) GetSummary() string {
 func (x *BotState) GetSummarySeq() uint64 {
 	if x != nil {
 		return x.SummarySeq
+	}
+	return 0
+}
+
+func (x *BotState) GetOwedSince() int64 {
+	if x != nil {
+		return x.OwedSince
+	}
+	return 0
+}
+
+func (x *BotState) GetMessages() uint32 {
+	if x != nil {
+		return x.Messages
 	}
 	return 0
 }
@@ -11492,9 +11519,11 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\bfor_good\x18\x04 \x01(\bR\aforGood\"!\n" +
 	"\tOwnerBack\x12\x14\n" +
 	"\x05agent\x18\x01 \x01(\fR\x05agent\"\t\n" +
-	"\aReroute\"$\n" +
+	"\aReroute\"G\n" +
 	"\aResolve\x12\x19\n" +
-	"\bafter_ms\x18\x01 \x01(\x03R\aafterMs\"\b\n" +
+	"\bafter_ms\x18\x01 \x01(\x03R\aafterMs\x12!\n" +
+	"\freply_to_seq\x18\x92\t \x01(\x04R\n" +
+	"replyToSeq\"\b\n" +
 	"\x06Reopen\"\x05\n" +
 	"\x03End\"\b\n" +
 	"\x06Delete\"\t\n" +
@@ -11664,7 +11693,7 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\n" +
 	"HandedOver\x12\x10\n" +
 	"\x03bot\x18\x01 \x01(\fR\x03bot\x12'\n" +
-	"\x03why\x18\x02 \x01(\x0e2\x15.parley.conv.HandoverR\x03why\"\x88\x03\n" +
+	"\x03why\x18\x02 \x01(\x0e2\x15.parley.conv.HandoverR\x03why\"\xc3\x03\n" +
 	"\bBotState\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\fR\x02id\x12\x1d\n" +
 	"\n" +
@@ -11683,7 +11712,10 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x0ehanded_over_at\x18\f \x01(\x03R\fhandedOverAt\x12\x18\n" +
 	"\asummary\x18\r \x01(\tR\asummary\x12\x1f\n" +
 	"\vsummary_seq\x18\x0e \x01(\x04R\n" +
-	"summarySeq\"Q\n" +
+	"summarySeq\x12\x1d\n" +
+	"\n" +
+	"owed_since\x18\x0f \x01(\x03R\towedSince\x12\x1a\n" +
+	"\bmessages\x18\x10 \x01(\rR\bmessages\"Q\n" +
 	"\tRuleTimer\x12\x12\n" +
 	"\x04rule\x18\x01 \x01(\fR\x04rule\x12\x0e\n" +
 	"\x02at\x18\x02 \x01(\x03R\x02at\x12 \n" +
@@ -12216,7 +12248,7 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\tMAIL_SENT\x10\x01\x12\x0f\n" +
 	"\vMAIL_FAILED\x10\x02\x12\x11\n" +
 	"\rMAIL_NEEDLESS\x10\x03\x12\x11\n" +
-	"\fMAIL_DELAYED\x10\xc8\x01*\xb0\x01\n" +
+	"\fMAIL_DELAYED\x10\xc8\x01*\xc4\x01\n" +
 	"\bHandover\x12\x12\n" +
 	"\x0eHANDOVER_UNSET\x10\x00\x12\x10\n" +
 	"\fHANDOVER_BOT\x10\x01\x12\x15\n" +
@@ -12225,7 +12257,8 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x0fHANDOVER_FAILED\x10\x04\x12\x15\n" +
 	"\x11HANDOVER_DISABLED\x10\x05\x12\x12\n" +
 	"\x0eHANDOVER_AGENT\x10\x06\x12\x11\n" +
-	"\rHANDOVER_RULE\x10\a*K\n" +
+	"\rHANDOVER_RULE\x10\a\x12\x12\n" +
+	"\x0eHANDOVER_LIMIT\x10\b*K\n" +
 	"\x06Target\x12\x10\n" +
 	"\fTARGET_UNSET\x10\x00\x12\x0f\n" +
 	"\vFIRST_REPLY\x10\x01\x12\x0e\n" +

@@ -3799,6 +3799,13 @@ func (m *Resolve) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 		i -= len(m.unknownFields)
 		copy(dAtA[i:], m.unknownFields)
 	}
+	if m.ReplyToSeq != 0 {
+		i = protohelpers.EncodeVarint(dAtA, i, uint64(m.ReplyToSeq))
+		i--
+		dAtA[i] = 0x49
+		i--
+		dAtA[i] = 0x90
+	}
 	if m.AfterMs != 0 {
 		i = protohelpers.EncodeVarint(dAtA, i, uint64(m.AfterMs))
 		i--
@@ -6611,6 +6618,18 @@ func (m *BotState) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 	if m.unknownFields != nil {
 		i -= len(m.unknownFields)
 		copy(dAtA[i:], m.unknownFields)
+	}
+	if m.Messages != 0 {
+		i = protohelpers.EncodeVarint(dAtA, i, uint64(m.Messages))
+		i--
+		dAtA[i] = 0x1
+		i--
+		dAtA[i] = 0x80
+	}
+	if m.OwedSince != 0 {
+		i = protohelpers.EncodeVarint(dAtA, i, uint64(m.OwedSince))
+		i--
+		dAtA[i] = 0x78
 	}
 	if m.SummarySeq != 0 {
 		i = protohelpers.EncodeVarint(dAtA, i, uint64(m.SummarySeq))
@@ -12927,6 +12946,9 @@ func (m *Resolve) SizeVT() (n int) {
 	if m.AfterMs != 0 {
 		n += 1 + protohelpers.SizeOfVarint(uint64(m.AfterMs))
 	}
+	if m.ReplyToSeq != 0 {
+		n += 2 + protohelpers.SizeOfVarint(uint64(m.ReplyToSeq))
+	}
 	n += len(m.unknownFields)
 	return n
 }
@@ -14250,6 +14272,12 @@ func (m *BotState) SizeVT() (n int) {
 	}
 	if m.SummarySeq != 0 {
 		n += 1 + protohelpers.SizeOfVarint(uint64(m.SummarySeq))
+	}
+	if m.OwedSince != 0 {
+		n += 1 + protohelpers.SizeOfVarint(uint64(m.OwedSince))
+	}
+	if m.Messages != 0 {
+		n += 2 + protohelpers.SizeOfVarint(uint64(m.Messages))
 	}
 	n += len(m.unknownFields)
 	return n
@@ -24518,6 +24546,25 @@ func (m *Resolve) UnmarshalVT(dAtA []byte) error {
 					break
 				}
 			}
+		case 1170:
+			if wireType != 0 {
+				return fmt.Errorf("proto: wrong wireType = %d for field ReplyToSeq", wireType)
+			}
+			m.ReplyToSeq = 0
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				m.ReplyToSeq |= uint64(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
 		default:
 			iNdEx = preIndex
 			skippy, err := protohelpers.Skip(dAtA[iNdEx:])
@@ -30095,6 +30142,44 @@ func (m *BotState) UnmarshalVT(dAtA []byte) error {
 				b := dAtA[iNdEx]
 				iNdEx++
 				m.SummarySeq |= uint64(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+		case 15:
+			if wireType != 0 {
+				return fmt.Errorf("proto: wrong wireType = %d for field OwedSince", wireType)
+			}
+			m.OwedSince = 0
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				m.OwedSince |= int64(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+		case 16:
+			if wireType != 0 {
+				return fmt.Errorf("proto: wrong wireType = %d for field Messages", wireType)
+			}
+			m.Messages = 0
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				m.Messages |= uint32(b&0x7F) << shift
 				if b < 0x80 {
 					break
 				}

@@ -3,6 +3,7 @@ package shopbot
 
 import (
 	"bytes"
+	"cmp"
 	"crypto/hmac"
 	"crypto/sha256"
 	"encoding/base64"
@@ -23,7 +24,7 @@ type Bot struct {
 
 var (
 	menu    = []map[string]string{{"label": "Delivery", "value": "delivery"}, {"label": "Returns", "value": "returns"}, {"label": "Something else", "value": "other"}, {"label": "That is all", "value": "done"}}
-	answers = map[string]string{"": "Hello! What can I help you with?", "delivery": "Orders arrive within three working days.", "returns": "Returns are free for 30 days."}
+	answers = map[string]string{"delivery": "Orders arrive within three working days.", "returns": "Returns are free for 30 days."}
 )
 
 // ServeHTTP takes an event. After any status but 2xx, parley sends it again.
@@ -42,14 +43,17 @@ func (b *Bot) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	d, ok := e.Data, true
-	switch {
+	topic := cmp.Or(d.Value, strings.ToLower(strings.TrimSpace(d.Text))) // in a channel with few buttons the customer types a label
+	switch {                                                             // reply_to_seq makes parley refuse a second reaction to the same event, and one that a newer message has overtaken.
 	case d.From.Kind != "customer" && !d.Returned: // neither a message of the customer, nor a conversation that an agent has returned
-	case d.Value == "done":
-		ok = b.call("resolve", map[string]any{"conv": d.Conv})
-	case answers[d.Value] == "":
+	case d.Seq == 2 || d.Returned: // the first message has the seq 2; a messaging channel has no button for a person, so the greeting names the word
+		ok = b.call("send", map[string]any{"conv": d.Conv, "text": "Hello! What can I help you with? To reach a person, write “agent”.", "choices": menu, "reply_to_seq": d.Seq})
+	case topic == "done" || topic == "that is all":
+		ok = b.call("resolve", map[string]any{"conv": d.Conv, "reply_to_seq": d.Seq})
+	case answers[topic] == "":
 		ok = b.call("handover", map[string]any{"conv": d.Conv, "summary": "The question is not about delivery or returns."})
-	default: // reply_to_seq makes parley refuse a second answer to the same event, and one that comes too late
-		ok = b.call("send", map[string]any{"conv": d.Conv, "text": answers[d.Value], "choices": menu, "reply_to_seq": d.Seq})
+	default:
+		ok = b.call("send", map[string]any{"conv": d.Conv, "text": answers[topic], "choices": menu, "reply_to_seq": d.Seq})
 	}
 	if !ok {
 		http.Error(w, "parley has not taken the answer", http.StatusBadGateway)

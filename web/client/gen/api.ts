@@ -3748,7 +3748,7 @@ export interface webhooks {
                             actor?: components["schemas"]["Who"];
                             conv: string;
                             /** @enum {string} */
-                            reason: "agent" | "customer" | "timer" | "abandoned" | "max_wait" | "banned";
+                            reason: "agent" | "customer" | "timer" | "abandoned" | "max_wait" | "banned" | "trigger" | "bot";
                             /** @description the conversation at the time of delivery, without notes and marks; absent once it is erased */
                             row?: components["schemas"]["Row"];
                             /**
@@ -4064,7 +4064,7 @@ export interface webhooks {
                              * @description to agents: who has asked for it, or what was wrong with the bot
                              * @enum {string}
                              */
-                            why?: "bot" | "customer" | "timeout" | "failed" | "disabled" | "agent" | "rule";
+                            why?: "bot" | "customer" | "timeout" | "failed" | "disabled" | "limit" | "agent" | "rule";
                         };
                         /** @description evt_…, the same as the header webhook-id, and in every attempt */
                         id: string;
@@ -5629,6 +5629,14 @@ export interface components {
             /** @description the label, the agent, the status (pending, on_hold, snoozed or resolved), the queue, or the priority (urgent, high, normal or low). In rules also the status closed; the name of the skill; the style; KEY=VALUE of the attribute; the text; the agent to notify, or assignee or supervisors */
             value: string;
         };
+        AgentAvailability: {
+            /** Format: int64 */
+            opens_at?: number;
+            /** @enum {string} */
+            state: "chat" | "wait" | "message";
+            ticket?: boolean;
+            topics?: components["schemas"]["TopicAvailability"][];
+        };
         AgentConfig: {
             /**
              * @description Which conversations a supervisor or an administrator sees. Agents see those of their own queues, whatever is set here. Default: all_queues. A change without this field leaves it as it is.
@@ -5983,6 +5991,8 @@ export interface components {
             url: string;
         };
         Availability: {
+            /** @description only while a bot answers first, and state is therefore chat: the availability without the bot, which applies to tickets and to answers to an agent's proactive message */
+            agents?: components["schemas"]["AgentAvailability"];
             /**
              * Format: int64
              * @description time at which the queue opens; left out if it is open or never opens
@@ -7731,7 +7741,7 @@ export interface components {
              * @description to agents: who has asked for it, or what was wrong with the bot
              * @enum {string}
              */
-            why?: "bot" | "customer" | "timeout" | "failed" | "disabled" | "agent" | "rule";
+            why?: "bot" | "customer" | "timeout" | "failed" | "disabled" | "limit" | "agent" | "rule";
         };
         Handover: {
             conv: string;
@@ -8308,7 +8318,7 @@ export interface components {
             style?: "live" | "live_return" | "messaging";
             /** @description each word occurs in the name, e-mail address, number, subject or last message; at most 200 characters */
             text?: string;
-            /** @description open ones that nobody has */
+            /** @description open ones that no agent and no bot has */
             unassigned?: boolean;
             /** @description only those with an e-mail that is late, or with replies whose e-mail has failed in the last 7 days */
             unsent?: boolean;
@@ -9151,7 +9161,7 @@ export interface components {
         };
         PublicClosed: {
             /** @enum {string} */
-            reason: "agent" | "customer" | "timer" | "abandoned" | "max_wait" | "banned";
+            reason: "agent" | "customer" | "timer" | "abandoned" | "max_wait" | "banned" | "trigger" | "bot";
             survey: boolean;
         };
         PublicDeleted: {
@@ -10545,6 +10555,11 @@ export interface components {
             conv: string;
             /** @description an agent, or none; the command is refused with owner_changed if any other agent has the conversation; left out: do not check */
             expect_owner?: string;
+            /**
+             * Format: int64
+             * @description bots: as in send, so that a conversation is not resolved over a newer message
+             */
+            reply_to_seq?: number;
         };
         ResolveOK: {
             /**
@@ -10621,7 +10636,7 @@ export interface components {
              * @description why that bot has lost it, as in the event handed_over
              * @enum {string}
              */
-            handover?: "bot" | "customer" | "timeout" | "failed" | "disabled" | "agent" | "rule";
+            handover?: "bot" | "customer" | "timeout" | "failed" | "disabled" | "limit" | "agent" | "rule";
             inbox: string;
             /** @description agents who have not answered yet */
             invited?: components["schemas"]["Invitation"][];
@@ -10727,7 +10742,7 @@ export interface components {
             status: "bot" | "new" | "open" | "pending" | "on_hold" | "snoozed" | "resolved" | "closed";
             /** @description of a ticket */
             subject?: string;
-            /** @description the first 500 characters of the bot's summary; left out in webhooks, because it is a note */
+            /** @description the first 500 characters of the bot's summary, until an agent gets the conversation; left out in webhooks, because it is a note */
             summary?: string;
             /** @description chosen by the customer before the chat */
             topic?: string;
