@@ -60,7 +60,8 @@ func (e *Env) resends(ctx context.Context, webhooks []*centre.Integration) []*pr
 		reading.Go(func() {
 			if r, _ := viewOf[*rsd.Run](ctx, e, resending.Of(w.Ref().ID)); r.GetStatus() != rsd.Status_NONE {
 				all[n] = &protocol.WebhookResend{
-					Status: resendStatuses[r.Status], Since: r.Since, Until: r.Until, Reached: max(r.Since, r.Progress.GetReached()), Sent: r.Sent, Error: r.Error, NextAt: r.NextAt,
+					Status: resendStatuses[r.Status], Since: r.Since, Until: r.Until, Reached: max(r.Since, r.Progress.GetReached()),
+					Sent: r.Sent, GivenUp: r.GivenUp, Error: r.Error, NextAt: r.NextAt,
 				}
 			}
 		})

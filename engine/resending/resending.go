@@ -85,7 +85,7 @@ func (s *State) Decide(in entity.Input, env *entity.Env) (entity.Outcome, error)
 	return out, nil
 }
 
-// advance adds the result of a step to a run. The next step follows at once, unless this one has failed and sent nothing.
+// advance adds the result of a step to a run. The next step follows at once, unless this one has failed and the receiver has accepted nothing.
 func advance(run *rsd.Run, a *entity.Answered, now int64) {
 	var step rsd.Step
 	if a.Code != "" || step.UnmarshalVT(a.Reply) != nil {
@@ -94,9 +94,10 @@ func advance(run *rsd.Run, a *entity.Answered, now int64) {
 	}
 	run.Status, run.Progress, run.Error = step.Status, step.Progress, step.Error
 	run.Sent += uint64(step.Sent)
+	run.GivenUp += uint64(step.GivenUp)
 	wait := min(step.WaitMs, askedWait.Milliseconds())
 	switch {
-	case step.Sent > 0 || step.Error == "" || step.Status != rsd.Status_RUNNING:
+	case step.Sent > 0 || step.Refused > 0 || step.Error == "" || step.Status != rsd.Status_RUNNING:
 		run.Failures, run.ChangedAt = 0, now
 	case now-run.ChangedAt >= GiveUpAfter.Milliseconds():
 		run.Status, run.ChangedAt = rsd.Status_FAILED, now

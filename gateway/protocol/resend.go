@@ -13,6 +13,7 @@ type WebhookResend struct {
 	Until   int64  `json:"until" doc:"when it was requested"`
 	Reached int64  `json:"reached" doc:"about the time of the events that are being sent"`
 	Sent    uint64 `json:"sent" doc:"events that the receiver has accepted"`
+	GivenUp uint64 `json:"given_up" doc:"events that the receiver has refused five times while it accepted others"`
 	Error   string `json:"error,omitempty" doc:"of the latest requests"`
 	NextAt  int64  `json:"next_at,omitempty" doc:"when these are repeated"`
 }

@@ -55,7 +55,10 @@ func (s *Sender) resendStep(ctx context.Context, _ id.Ref, _ uint64, e entity.Se
 	case err != nil && len(step.Progress.Unsent) == 0:
 		return nil, err
 	}
-	s.sendUnsent(ctx, to, step)
+	refused, accepted := s.sendUnsent(ctx, to, step)
+	if len(refused) > 0 && (accepted || s.probe(ctx, run, to, step.Progress)) {
+		countRefusals(step, refused)
+	}
 	if step.Progress.AllRead && len(step.Progress.Unsent) == 0 {
 		step.Status = rsd.Status_DONE
 	}
@@ -77,14 +80,12 @@ func (s *Sender) readUnsent(ctx context.Context, run *rsd.Run, w *centre.Webhook
 	if err != nil {
 		return err
 	}
-	page, err := eventstream.Read(ctx, s.Backend, cursor, stepEvents-len(p.Unsent), func(e *event.Event) bool {
-		return e.At.UnixMilli() >= run.Since && e.At.UnixMilli() <= run.Until && hooks.Wants(w, e)
-	})
+	page, err := eventstream.Read(ctx, s.Backend, cursor, stepEvents-len(p.Unsent), func(e *event.Event) bool { return inRun(run, w, e) })
 	if err != nil {
 		return err
 	}
 	for _, e := range page.Events {
-		p.Unsent = append(p.Unsent, &rsd.Unsent{Kind: uint32(e.Source.Kind), Id: e.Source.ID.Bytes(), Seq: e.Seq})
+		p.Unsent = append(p.Unsent, unsentOf(&e))
 		p.Reached = max(p.Reached, e.At.UnixMilli())
 	}
 	p.Cursor, p.AllRead = page.Cursor(len(page.Events)).String(), !page.More && !page.Partial
@@ -94,17 +95,39 @@ func (s *Sender) readUnsent(ctx context.Context, run *rsd.Run, w *centre.Webhook
 	return nil
 }
 
-// sendUnsent sends the events of a step, those of one entity in order. Entities that have failed come last in the next step.
-func (s *Sender) sendUnsent(ctx context.Context, to *centre.Integration, step *rsd.Step) {
+// inRun reports whether a run sends an event.
+func inRun(run *rsd.Run, w *centre.Webhook, e *event.Event) bool {
+	return e.At.UnixMilli() >= run.Since && e.At.UnixMilli() <= run.Until && hooks.Wants(w, e)
+}
+
+func unsentOf(e *eventstream.Event) *rsd.Unsent {
+	return &rsd.Unsent{Kind: uint32(e.Source.Kind), Id: e.Source.ID.Bytes(), Seq: e.Seq}
+}
+
+func sourceOf(u *rsd.Unsent) id.Ref { return id.Ref{Kind: id.Kind(u.Kind), ID: id.FromBytes(u.Id)} }
+
+// resend is like Send, and also reports whether the receiver has accepted a request.
+func (s *Sender) resend(ctx context.Context, to *centre.Integration, u *rsd.Unsent) (accepted bool, _ error) {
+	h, _, err := s.read(ctx, to, sourceOf(u), u.Seq)
+	if err != nil || h == nil {
+		return false, err
+	}
+	_, err = s.Post(ctx, to, sourceOf(u), h)
+	return err == nil, err
+}
+
+// sendUnsent sends the events of a step, those of one entity in order. Entities that have failed come last in the next step. It returns
+// the events that the receiver has refused, and whether it has accepted any.
+func (s *Sender) sendUnsent(ctx context.Context, to *centre.Integration, step *rsd.Step) (refused []*rsd.Unsent, accepted bool) {
 	var sources []id.Ref
 	unsent := map[id.Ref][]*rsd.Unsent{}
 	for _, u := range step.Progress.Unsent {
-		source := id.Ref{Kind: id.Kind(u.Kind), ID: id.FromBytes(u.Id)}
+		source := sourceOf(u)
 		if unsent[source] = append(unsent[source], u); len(unsent[source]) == 1 {
 			sources = append(sources, source)
 		}
 	}
-	sent, errs := make([]int, len(sources)), make([]error, len(sources))
+	sent, errs, last := make([]int, len(sources)), make([]error, len(sources)), make([]*rsd.Unsent, len(sources))
 	slots, end := make(chan struct{}, stepRequests), s.opts.Now().Add(stepFor)
 	var sending sync.WaitGroup
 	for n, source := range sources {
@@ -112,8 +135,12 @@ func (s *Sender) sendUnsent(ctx context.Context, to *centre.Integration, step *r
 		sending.Go(func() {
 			defer func() { <-slots }()
 			for events := unsent[source]; sent[n] < len(events) && s.opts.Now().Before(end); sent[n]++ {
-				if errs[n] = s.Send(ctx, to, source, events[sent[n]].Seq); errs[n] != nil {
+				var ok bool
+				if ok, errs[n] = s.resend(ctx, to, events[sent[n]]); errs[n] != nil {
 					return
+				}
+				if ok {
+					last[n] = events[sent[n]]
 				}
 			}
 		})
@@ -122,16 +149,23 @@ func (s *Sender) sendUnsent(ctx context.Context, to *centre.Integration, step *r
 	var untried, failed []*rsd.Unsent
 	for n, source := range sources {
 		step.Sent += uint32(sent[n])
+		if last[n] != nil {
+			step.Progress.Accepted, accepted = last[n], true
+		}
 		if errs[n] == nil {
 			untried = append(untried, unsent[source][sent[n]:]...)
 			continue
 		}
 		failed, step.Error = append(failed, unsent[source][sent[n]:]...), errs[n].Error()
 		if f := failureOf(errs[n]); f != nil {
+			if isRefusal(f.Attempt.Status) {
+				refused = append(refused, unsent[source][sent[n]])
+			}
 			if step.WaitMs = max(step.WaitMs, f.RetryAfter.Milliseconds()); f.Attempt.Status == http.StatusGone {
 				s.stop(to, stoppedGone)
 			}
 		}
 	}
 	step.Progress.Unsent = append(untried, failed...)
+	return refused, accepted
 }

@@ -11,6 +11,7 @@ import (
 	"testing"
 	"time"
 
+	"parley/engine/id"
 	"parley/engine/msg/agt"
 	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
@@ -74,6 +75,43 @@ func TestResendSendsEachEventAgainInOrder(t *testing.T) {
 		}
 		if s := r.webhook().Resend; s.Status != "done" || s.Sent != 320 || s.Error != "" {
 			r.t.Errorf("%+v", s)
+		}
+	})
+}
+
+func TestResendGivesUpOnlyWhatAWorkingReceiverRefuses(t *testing.T) {
+	inRig(t, webhook.Options{}, func(r *rig) {
+		hook := r.subscribe("message.created", "conversation.deleted")
+		r.after(time.Second)
+		since := time.Now().UnixMilli()
+		var c id.ID
+		for n := range 20 { // more events than a step takes, before the first one that is accepted
+			c, _ = r.begin(n, "refused")
+			for range 12 {
+				r.Write(c, "refused")
+			}
+		}
+		r.after(time.Second)
+		_, deleted := r.begin(20, "refused")
+		done[protocol.Empty](r, "delete", protocol.OfConv{Conv: deleted})
+		r.after(time.Second)
+		r.Write(c, "refused") // nothing is accepted after it
+		r.after(time.Second)
+
+		r.fails(http.StatusBadRequest)
+		done[protocol.Empty](r, "resend_webhook", protocol.ResendWebhook{ID: hook.ID, Since: since})
+		r.after(40 * time.Second)
+		if s := r.webhook().Resend; s.Status != "running" || s.GivenUp != 0 {
+			r.t.Errorf("while everything is refused: %+v", s)
+		}
+		r.answers(func(w http.ResponseWriter, _ *http.Request, got *request) {
+			if got.Type == "message.created" {
+				w.WriteHeader(http.StatusBadRequest)
+			}
+		})
+		r.after(time.Minute)
+		if s := r.webhook().Resend; s.Status != "done" || s.GivenUp != 262 || s.Sent != 1 {
+			r.t.Errorf("while one type is refused: %+v", s)
 		}
 	})
 }

@@ -276,6 +276,7 @@ type Run struct {
 	Error         string                 `protobuf:"bytes,8,opt,name=error,proto3" json:"error,omitempty"`                           // of the last step
 	Failures      uint32                 `protobuf:"varint,9,opt,name=failures,proto3" json:"failures,omitempty"`                    // steps in a row without progress
 	NextAt        int64                  `protobuf:"varint,10,opt,name=next_at,json=nextAt,proto3" json:"next_at,omitempty"`         // of the next step; 0 = a step is under way, or the run has ended
+	GivenUp       uint64                 `protobuf:"varint,11,opt,name=given_up,json=givenUp,proto3" json:"given_up,omitempty"`      // events that the receiver has refused while it accepted others
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -380,13 +381,21 @@ func (x *Run) GetNextAt() int64 {
 	return 0
 }
 
+func (x *Run) GetGivenUp() uint64 {
+	if x != nil {
+		return x.GivenUp
+	}
+	return 0
+}
+
 // Progress is how far the events are read and sent.
 type Progress struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Cursor        string                 `protobuf:"bytes,1,opt,name=cursor,proto3" json:"cursor,omitempty"` // empty = the first step finds it
 	AllRead       bool                   `protobuf:"varint,2,opt,name=all_read,json=allRead,proto3" json:"all_read,omitempty"`
-	Unsent        []*Unsent              `protobuf:"bytes,3,rep,name=unsent,proto3" json:"unsent,omitempty"`    // before the cursor, in order for each entity
-	Reached       int64                  `protobuf:"varint,4,opt,name=reached,proto3" json:"reached,omitempty"` // the time of the last event that was read
+	Unsent        []*Unsent              `protobuf:"bytes,3,rep,name=unsent,proto3" json:"unsent,omitempty"`     // before the cursor, in order for each entity
+	Reached       int64                  `protobuf:"varint,4,opt,name=reached,proto3" json:"reached,omitempty"`  // the time of the last event that was read
+	Accepted      *Unsent                `protobuf:"bytes,5,opt,name=accepted,proto3" json:"accepted,omitempty"` // an event that the receiver has accepted lately
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -449,11 +458,19 @@ func (x *Progress) GetReached() int64 {
 	return 0
 }
 
+func (x *Progress) GetAccepted() *Unsent {
+	if x != nil {
+		return x.Accepted
+	}
+	return nil
+}
+
 type Unsent struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Kind          uint32                 `protobuf:"varint,1,opt,name=kind,proto3" json:"kind,omitempty"` // of its entity
 	Id            []byte                 `protobuf:"bytes,2,opt,name=id,proto3" json:"id,omitempty"`
 	Seq           uint64                 `protobuf:"varint,3,opt,name=seq,proto3" json:"seq,omitempty"`
+	Refusals      uint32                 `protobuf:"varint,4,opt,name=refusals,proto3" json:"refusals,omitempty"` // steps in which the receiver has refused it and accepted another event
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -509,14 +526,23 @@ func (x *Unsent) GetSeq() uint64 {
 	return 0
 }
 
+func (x *Unsent) GetRefusals() uint32 {
+	if x != nil {
+		return x.Refusals
+	}
+	return 0
+}
+
 // Step is the result of one step.
 type Step struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Status        Status                 `protobuf:"varint,1,opt,name=status,proto3,enum=parley.rsd.Status" json:"status,omitempty"`
 	Progress      *Progress              `protobuf:"bytes,2,opt,name=progress,proto3" json:"progress,omitempty"`
 	Sent          uint32                 `protobuf:"varint,3,opt,name=sent,proto3" json:"sent,omitempty"`
-	Error         string                 `protobuf:"bytes,4,opt,name=error,proto3" json:"error,omitempty"`                  // why something is left that it has tried
-	WaitMs        int64                  `protobuf:"varint,5,opt,name=wait_ms,json=waitMs,proto3" json:"wait_ms,omitempty"` // that the receiver has asked for
+	Error         string                 `protobuf:"bytes,4,opt,name=error,proto3" json:"error,omitempty"`                     // why something is left that it has tried
+	WaitMs        int64                  `protobuf:"varint,5,opt,name=wait_ms,json=waitMs,proto3" json:"wait_ms,omitempty"`    // that the receiver has asked for
+	Refused       uint32                 `protobuf:"varint,6,opt,name=refused,proto3" json:"refused,omitempty"`                // events whose refusals have grown
+	GivenUp       uint32                 `protobuf:"varint,7,opt,name=given_up,json=givenUp,proto3" json:"given_up,omitempty"` // those of them that are not sent again
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -586,6 +612,20 @@ func (x *Step) GetWaitMs() int64 {
 	return 0
 }
 
+func (x *Step) GetRefused() uint32 {
+	if x != nil {
+		return x.Refused
+	}
+	return 0
+}
+
+func (x *Step) GetGivenUp() uint32 {
+	if x != nil {
+		return x.GivenUp
+	}
+	return 0
+}
+
 var File_engine_msg_rsd_rsd_proto protoreflect.FileDescriptor
 
 const file_engine_msg_rsd_rsd_proto_rawDesc = "" +
@@ -599,7 +639,7 @@ const file_engine_msg_rsd_rsd_proto_rawDesc = "" +
 	"\x05Reply\"<\n" +
 	"\x05Event\x12+\n" +
 	"\achanged\x18\x01 \x01(\v2\x0f.parley.rsd.RunH\x00R\achangedB\x06\n" +
-	"\x04body\"\x9d\x02\n" +
+	"\x04body\"\xb8\x02\n" +
 	"\x03Run\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\fR\x02id\x12*\n" +
 	"\x06status\x18\x02 \x01(\x0e2\x12.parley.rsd.StatusR\x06status\x12\x14\n" +
@@ -612,22 +652,27 @@ const file_engine_msg_rsd_rsd_proto_rawDesc = "" +
 	"\x05error\x18\b \x01(\tR\x05error\x12\x1a\n" +
 	"\bfailures\x18\t \x01(\rR\bfailures\x12\x17\n" +
 	"\anext_at\x18\n" +
-	" \x01(\x03R\x06nextAt\"\x83\x01\n" +
+	" \x01(\x03R\x06nextAt\x12\x19\n" +
+	"\bgiven_up\x18\v \x01(\x04R\agivenUp\"\xb3\x01\n" +
 	"\bProgress\x12\x16\n" +
 	"\x06cursor\x18\x01 \x01(\tR\x06cursor\x12\x19\n" +
 	"\ball_read\x18\x02 \x01(\bR\aallRead\x12*\n" +
 	"\x06unsent\x18\x03 \x03(\v2\x12.parley.rsd.UnsentR\x06unsent\x12\x18\n" +
-	"\areached\x18\x04 \x01(\x03R\areached\">\n" +
+	"\areached\x18\x04 \x01(\x03R\areached\x12.\n" +
+	"\baccepted\x18\x05 \x01(\v2\x12.parley.rsd.UnsentR\baccepted\"Z\n" +
 	"\x06Unsent\x12\x12\n" +
 	"\x04kind\x18\x01 \x01(\rR\x04kind\x12\x0e\n" +
 	"\x02id\x18\x02 \x01(\fR\x02id\x12\x10\n" +
-	"\x03seq\x18\x03 \x01(\x04R\x03seq\"\xa7\x01\n" +
+	"\x03seq\x18\x03 \x01(\x04R\x03seq\x12\x1a\n" +
+	"\brefusals\x18\x04 \x01(\rR\brefusals\"\xdc\x01\n" +
 	"\x04Step\x12*\n" +
 	"\x06status\x18\x01 \x01(\x0e2\x12.parley.rsd.StatusR\x06status\x120\n" +
 	"\bprogress\x18\x02 \x01(\v2\x14.parley.rsd.ProgressR\bprogress\x12\x12\n" +
 	"\x04sent\x18\x03 \x01(\rR\x04sent\x12\x14\n" +
 	"\x05error\x18\x04 \x01(\tR\x05error\x12\x17\n" +
-	"\await_ms\x18\x05 \x01(\x03R\x06waitMs*Q\n" +
+	"\await_ms\x18\x05 \x01(\x03R\x06waitMs\x12\x18\n" +
+	"\arefused\x18\x06 \x01(\rR\arefused\x12\x19\n" +
+	"\bgiven_up\x18\a \x01(\rR\agivenUp*Q\n" +
 	"\x06Status\x12\b\n" +
 	"\x04NONE\x10\x00\x12\v\n" +
 	"\aRUNNING\x10\x01\x12\b\n" +
@@ -666,13 +711,14 @@ var file_engine_msg_rsd_rsd_proto_depIdxs = []int32{
 	0, // 1: parley.rsd.Run.status:type_name -> parley.rsd.Status
 	5, // 2: parley.rsd.Run.progress:type_name -> parley.rsd.Progress
 	6, // 3: parley.rsd.Progress.unsent:type_name -> parley.rsd.Unsent
-	0, // 4: parley.rsd.Step.status:type_name -> parley.rsd.Status
-	5, // 5: parley.rsd.Step.progress:type_name -> parley.rsd.Progress
-	6, // [6:6] is the sub-list for method output_type
-	6, // [6:6] is the sub-list for method input_type
-	6, // [6:6] is the sub-list for extension type_name
-	6, // [6:6] is the sub-list for extension extendee
-	0, // [0:6] is the sub-list for field type_name
+	6, // 4: parley.rsd.Progress.accepted:type_name -> parley.rsd.Unsent
+	0, // 5: parley.rsd.Step.status:type_name -> parley.rsd.Status
+	5, // 6: parley.rsd.Step.progress:type_name -> parley.rsd.Progress
+	7, // [7:7] is the sub-list for method output_type
+	7, // [7:7] is the sub-list for method input_type
+	7, // [7:7] is the sub-list for extension type_name
+	7, // [7:7] is the sub-list for extension extendee
+	0, // [0:7] is the sub-list for field type_name
 }
 
 func init() { file_engine_msg_rsd_rsd_proto_init() }

@@ -59,7 +59,7 @@ export function Resend({ id, disabled }: { id: string; disabled: boolean }) {
   );
 }
 
-function Progress({ run: { status, since, until, reached, sent, error } }: { run: Run }) {
+function Progress({ run: { status, since, until, reached, sent, given_up: givenUp, error } }: { run: Run }) {
   return (
     <>
       {status === 'running' && <progress aria-label={t('resendTitle')} max={until - since} value={reached - since} />}
@@ -69,6 +69,7 @@ function Progress({ run: { status, since, until, reached, sent, error } }: { run
         </span>{' '}
         {t('resendCount', { n: number(sent) })}
       </p>
+      {givenUp > 0 && <p className="t-bad">{t('resendGivenUp', { n: number(givenUp) })}</p>}
       {error && status !== 'cancelled' && <p className="t-bad">{t('resendError', { reason: error })}</p>}
     </>
   );

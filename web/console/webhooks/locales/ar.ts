@@ -25,6 +25,7 @@ export const words = {
   resendExpired: 'لم يُعَد إرسال كل الأحداث منذ {time} لأن بعضها لم يعد محفوظًا.',
   resendFailed: 'لم يُعَد إرسال كل الأحداث منذ {time} لأن المستقبِل لم يقبل أيًا منها طوال 24 ساعة.',
   resendCount: 'المقبول: {n}',
+  resendGivenUp: 'المتروك بعد تكرار الرفض: {n}',
   resendError: 'آخر إخفاق: {reason}',
   stoppedGone: 'عُطِّل في {time} لأن المستقبِل ردّ بـ 410 Gone.',
   stoppedBacklog: 'عُطِّل في {time} لكثرة عمليات التسليم المنتظرة. فعِّله ثم أعد إرسال الأحداث.',

@@ -27,6 +27,7 @@ export const words = {
   resendFailed:
     'Nicht alle Ereignisse seit {time} wurden erneut gesendet, weil der Empfänger 24 Stunden lang keines angenommen hat.',
   resendCount: 'Angenommen: {n}',
+  resendGivenUp: 'Nach wiederholter Ablehnung aufgegeben: {n}',
   resendError: 'Letzter Fehler: {reason}',
   stoppedGone: 'Am {time} deaktiviert, weil der Empfänger mit 410 Gone geantwortet hat.',
   stoppedBacklog:

@@ -27,6 +27,7 @@ export const words = {
   resendExpired: 'Not all events since {time} were sent again, because some are no longer kept.',
   resendFailed: 'Not all events since {time} were sent again, because the receiver accepted none for 24 hours.',
   resendCount: 'Accepted: {n}',
+  resendGivenUp: 'Given up after repeated refusals: {n}',
   resendError: 'Last failure: {reason}',
   stoppedGone: 'Disabled on {time}, because the receiver answered 410 Gone.',
   stoppedBacklog: 'Disabled on {time}, because too many deliveries were waiting. Enable it, and send the events again.',

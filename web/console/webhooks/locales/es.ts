@@ -27,6 +27,7 @@ export const words = {
   resendFailed:
     'No se han reenviado todos los eventos desde el {time}, porque el receptor no aceptó ninguno durante 24 horas.',
   resendCount: 'Aceptados: {n}',
+  resendGivenUp: 'Descartados tras varios rechazos: {n}',
   resendError: 'Último fallo: {reason}',
   stoppedGone: 'Desactivado el {time} porque el receptor respondió 410 Gone.',
   stoppedBacklog:

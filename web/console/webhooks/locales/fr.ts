@@ -27,6 +27,7 @@ export const words = {
   resendFailed:
     'Les événements depuis le {time} n’ont pas tous été renvoyés, car le destinataire n’en a accepté aucun pendant 24 heures.',
   resendCount: 'Acceptés : {n}',
+  resendGivenUp: 'Abandonnés après plusieurs refus : {n}',
   resendError: 'Dernier échec : {reason}',
   stoppedGone: 'Désactivé le {time}, car le destinataire a répondu 410 Gone.',
   stoppedBacklog:

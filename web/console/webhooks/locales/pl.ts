@@ -26,6 +26,7 @@ export const words = {
   resendExpired: 'Nie wysłano ponownie wszystkich zdarzeń od {time}, bo część nie jest już przechowywana.',
   resendFailed: 'Nie wysłano ponownie wszystkich zdarzeń od {time}, bo odbiorca nie przyjął żadnego przez 24 godziny.',
   resendCount: 'Przyjęte: {n}',
+  resendGivenUp: 'Pominięte po wielokrotnym odrzuceniu: {n}',
   resendError: 'Ostatni błąd: {reason}',
   stoppedGone: 'Wyłączony {time}, ponieważ odbiorca odpowiedział 410 Gone.',
   stoppedBacklog: 'Wyłączony {time}, ponieważ czekało zbyt wiele dostarczeń. Włącz go i wyślij zdarzenia ponownie.',
