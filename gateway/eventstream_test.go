@@ -2,14 +2,18 @@ package gateway_test
 
 import (
 	"bytes"
+	"context"
 	"encoding/json"
+	"fmt"
 	"net/http"
 	"net/http/httptest"
 	"slices"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"time"
 
+	"parley/actors"
 	"parley/demo"
 	"parley/engine/event"
 	"parley/engine/id"
@@ -19,6 +23,7 @@ import (
 	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
 	"parley/internal/randtest"
+	"parley/service/backend"
 )
 
 // streamReader is a program that reads the event stream.
@@ -26,13 +31,15 @@ type streamReader struct {
 	h    *testCentre
 	key  protocol.CreateAPIKeyOK
 	body protocol.ReadEvents
-	raw  string // the answers of the last call of all
+	at   *gateway.Gateway // nil: that of the centre
+	raw  string           // the answers of the last call of all
 }
 
 type streamPage struct {
-	Cursor string
-	More   bool
-	Events []struct {
+	Cursor  string
+	More    bool
+	Partial bool
+	Events  []struct {
 		ID, Type string
 		Data     struct {
 			Conv, Text string
@@ -47,7 +54,60 @@ func (h *testCentre) streamReader(admin *wsClient, queues ...string) *streamRead
 	return &streamReader{h: h, key: done[protocol.CreateAPIKeyOK](admin, "create_api_key", key)}
 }
 
-func (r *streamReader) ask() answer { return r.h.rest("events", r.body, "", "Bearer "+r.key.Token) }
+// through gives the reader a gateway of its own, which the caller has to close.
+func (r *streamReader) through(b backend.Backend, now func() time.Time) *gateway.Gateway {
+	r.at = gateway.New(gateway.Options{Backend: b, UI: http.NotFoundHandler(), Now: now, Rand: randtest.New(6), NextChange: r.h.node.Feed.NextChange})
+	return r.at
+}
+
+func (r *streamReader) ask() answer {
+	if r.at == nil {
+		return r.h.rest("events", r.body, "", "Bearer "+r.key.Token)
+	}
+	raw, _ := json.Marshal(r.body)
+	req, w := httptest.NewRequest(http.MethodPost, "/api/v1/events", bytes.NewReader(raw)), httptest.NewRecorder()
+	req.Header.Set("Authorization", "Bearer "+r.key.Token)
+	r.at.ServeHTTP(w, req)
+	return answer{w.Code, w.Header(), w.Body.Bytes()}
+}
+
+// askDuring returns the answer to a request that waits while a function runs, and the time that it took.
+func (r *streamReader) askDuring(meanwhile func()) (a answer, _ time.Duration) {
+	began, took := time.Now(), make(chan time.Duration, 1)
+	go func() {
+		a = r.ask()
+		took <- time.Since(began)
+	}()
+	meanwhile()
+	d := <-took
+	return a, d
+}
+
+// begin starts the conversation of a new customer.
+func (r *streamReader) begin(text string) id.ID {
+	c, err := id.Parse(id.Conversation, done[protocol.StartOK](r.h.customer(), "start", protocol.Start{Text: text}).Conv)
+	r.h.ok(err)
+	return c
+}
+
+// streamBackend counts queries, and has one entity in quarantine.
+type streamBackend struct {
+	backend.Backend
+	queries     atomic.Int32
+	quarantined string
+}
+
+func (b *streamBackend) Query(ctx context.Context, q actors.Query) []event.Message {
+	b.queries.Add(1)
+	return b.Backend.Query(ctx, q)
+}
+
+func (b *streamBackend) View(ctx context.Context, ref id.Ref) (event.Message, error) {
+	if ref.String() == b.quarantined {
+		return nil, actors.ErrQuarantined
+	}
+	return b.Backend.View(ctx, ref)
+}
 
 // all reads to the end, and returns the text or the type of each event of a conversation, or with an empty conv of all events.
 func (r *streamReader) all(conv string) (lines []string) {
@@ -137,20 +197,12 @@ func TestTheStreamWaitsForEvents(t *testing.T) {
 		r := h.streamReader(admin)
 		r.all("")
 		r.body.WaitMs, r.body.Types = 30_000, []string{"message.created"}
-		g := gateway.New(gateway.Options{Backend: h.node, UI: http.NotFoundHandler(), Now: time.Now, Rand: randtest.New(6), NextChange: h.node.Feed.NextChange})
+		g := r.through(h.node, time.Now)
 		wait := func(meanwhile func()) (answer, time.Duration) {
-			raw, _ := json.Marshal(r.body)
-			req := httptest.NewRequest(http.MethodPost, "/api/v1/events", bytes.NewReader(raw))
-			req.Header.Set("Authorization", "Bearer "+r.key.Token)
-			began, took, w := time.Now(), make(chan time.Duration, 1), httptest.NewRecorder()
-			go func() {
-				g.ServeHTTP(w, req)
-				took <- time.Since(began)
-			}()
-			h.pass(2500 * time.Millisecond)
-			meanwhile()
-			d := <-took
-			return answer{w.Code, w.Header(), w.Body.Bytes()}, d
+			return r.askDuring(func() {
+				h.pass(2500 * time.Millisecond)
+				meanwhile()
+			})
 		}
 		wait(func() {}) // this gateway notes the use of the key
 		entries := len(h.entries())
@@ -171,6 +223,81 @@ func TestTheStreamWaitsForEvents(t *testing.T) {
 		if a, took = wait(func() { g.Close(h.t.Context()) }); a.status != http.StatusOK || took > 3*time.Second {
 			t.Errorf("at the end of the gateway, after %v: %s", took, a.body)
 		}
+	})
+}
+
+func TestAReaderThatIsWokenInVainBacksOff(t *testing.T) {
+	inCentreWith(t, true, func(h *testCentre) {
+		admin := h.agent(3)
+		_, conv := h.talk()
+		c, _ := id.Parse(id.Conversation, conv)
+		r, b := h.streamReader(admin), &streamBackend{Backend: h.node}
+		defer r.through(b, time.Now).Close(h.t.Context())
+		r.body.Types = []string{"conversation.started"}
+		for _, quiet := range []struct{ before, latency time.Duration }{{0, 500 * time.Millisecond}, {900 * time.Millisecond, 50 * time.Millisecond}} {
+			r.body.WaitMs = 0
+			r.all("")
+			r.body.WaitMs = 30_000
+			b.queries.Store(0)
+			a, took := r.askDuring(func() {
+				for range 150 {
+					h.node.Write(c, "Anybody?")
+					h.pass(20 * time.Millisecond)
+				}
+				if n := b.queries.Load(); n > 20 {
+					t.Errorf("%d queries in 3 s", n)
+				}
+				h.pass(quiet.before)
+				h.talk()
+			})
+			if latency := took - 3*time.Second - quiet.before; len(must[streamPage](t, a).Events) != 1 || latency > quiet.latency {
+				t.Errorf("%v after a quiet time of %v: %s", latency, quiet.before, a.body)
+			}
+		}
+	})
+}
+
+func TestAQuarantineHoldsBackOnlyItsShard(t *testing.T) {
+	inCentreWith(t, true, func(h *testCentre) {
+		r := h.streamReader(h.agent(3))
+		r.body = protocol.ReadEvents{Types: []string{"message.created"}, Limit: 2}
+		shardOf := func(c id.ID) uint16 { return id.ShardOf(id.Conversation, c, h.node.Shards()) }
+		broken := r.begin("held")
+		held, others := []string{"held"}, []string(nil)
+		for range 4 { // more than a page, and older than all others
+			h.node.Write(broken, "held")
+			held = append(held, "held")
+		}
+		for n := range 20 { // some share its shard
+			h.pass(time.Millisecond)
+			if text := fmt.Sprint(n); shardOf(r.begin(text)) == shardOf(broken) {
+				held = append(held, text)
+			} else {
+				others = append(others, text)
+			}
+		}
+		b := &streamBackend{Backend: h.node, quarantined: id.Format(id.Conversation, broken)}
+		defer r.through(b, time.Now).Close(h.t.Context())
+		r.expect("", others...)
+		if page := must[streamPage](t, r.ask()); !page.Partial || page.More || len(page.Events) > 0 {
+			t.Errorf("during the quarantine: %+v", page)
+		}
+		b.quarantined = ""
+		if r.expect("", held...); strings.Contains(r.raw, "partial") {
+			t.Errorf("after the quarantine: %s", r.raw)
+		}
+	})
+}
+
+func TestWithoutACursorTheStreamHasSixAndAHalfDays(t *testing.T) {
+	inCentreWith(t, true, func(h *testCentre) {
+		r := h.streamReader(h.agent(3))
+		r.begin("older")
+		h.pass(4 * time.Minute)
+		r.begin("newer")
+		defer r.through(h.node, func() time.Time { return time.Now().Add(156*time.Hour - time.Second) }).Close(h.t.Context())
+		r.body.Types = []string{"message.created"}
+		r.expect("", "newer")
 	})
 }
 

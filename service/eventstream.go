@@ -37,9 +37,13 @@ const (
 	restPageBytes = 2 << 20
 	// A reader without a cursor starts so much after the oldest events that are kept, which could be deleted before it has read them.
 	startMargin = 12 * time.Hour
-	// A waiting reader looks at most every pollSoonest. It looks every pollLatest without a change, because this node may not hold all shards.
-	pollSoonest = 25 * time.Millisecond
-	pollLatest  = time.Second
+	// A waiting reader pauses between two looks, at first for shortestPause. While changes follow each other and have nothing for it, the
+	// pause doubles up to longestPause. It is short again when the log has not changed for quietFor.
+	shortestPause = 25 * time.Millisecond
+	longestPause  = 500 * time.Millisecond
+	quietFor      = 250 * time.Millisecond
+	// A waiting reader also looks without a change, because this node may not hold all shards.
+	pollEvery = time.Second
 	// viewsAtOnce is how many entities of a page are read at the same time.
 	viewsAtOnce = 16
 )
@@ -58,7 +62,7 @@ func readEvents(ctx context.Context, x *Exec, b *protocol.ReadEvents) (*protocol
 	case len(types) == 0:
 		types = []string{webhook.All}
 	}
-	r := &eventReader{Exec: x, filter: &centre.Webhook{Events: types, Notes: b.Notes}, limit: cmp.Or(b.Limit, defaultEvents), room: restPageBytes}
+	r := &eventReader{Exec: x, filter: &centre.Webhook{Events: types, Notes: b.Notes}, limit: cmp.Or(b.Limit, defaultEvents), room: restPageBytes, pause: shortestPause}
 	if !x.Caller.Session.IsZero() {
 		r.limit, r.room = min(r.limit, defaultEvents), pageBytes
 	}
@@ -73,7 +77,7 @@ func readEvents(ctx context.Context, x *Exec, b *protocol.ReadEvents) (*protocol
 			changed = x.NextChange()
 		}
 		ok, err := r.page(ctx)
-		if err != nil || len(ok.Events) > 0 || ok.More || !x.await(waiting, changed) {
+		if err != nil || len(ok.Events) > 0 || ok.More || !r.await(waiting, changed) {
 			return ok, err
 		}
 		if x.Backend.Config().Staff(x.Caller.Author()) == nil { // the key was revoked meanwhile
@@ -83,19 +87,25 @@ func readEvents(ctx context.Context, x *Exec, b *protocol.ReadEvents) (*protocol
 }
 
 // await waits until there may be new events. It returns false if the reader has to be answered now.
-func (e *Env) await(ctx context.Context, changed <-chan struct{}) bool {
-	soonest, latest := time.NewTimer(pollSoonest), time.NewTimer(pollLatest)
-	defer soonest.Stop()
-	defer latest.Stop()
-	for woken := (<-chan struct{})(nil); ctx.Err() == nil; {
+func (r *eventReader) await(ctx context.Context, changed <-chan struct{}) bool {
+	began, next := r.Now(), time.NewTimer(pollEvery)
+	defer next.Stop()
+	pause := r.pause
+	for r.pause = shortestPause; ctx.Err() == nil; {
 		select {
-		case <-soonest.C:
-			woken = changed
-		case <-woken:
+		case <-changed:
+			waited := r.Now().Sub(began)
+			if waited < quietFor {
+				r.pause = min(2*pause, longestPause)
+			}
+			if waited >= min(pause, quietFor) {
+				return true
+			}
+			changed = nil
+			next.Reset(pause - max(0, waited))
+		case <-next.C:
 			return true
-		case <-latest.C:
-			return true
-		case <-e.Closing:
+		case <-r.Closing:
 			return false
 		case <-ctx.Done():
 		}
@@ -110,6 +120,7 @@ type eventReader struct {
 	limit  int // events of a page
 	room   int // bytes of a page
 	cursor eventstream.Cursor
+	pause  time.Duration // before the next look, if a change comes at once
 }
 
 func (r *eventReader) start(ctx context.Context, after string) *protocol.Error {
@@ -140,39 +151,41 @@ func streamFault(err error) *protocol.Error {
 	return Fault(err)
 }
 
-// page reads the next events and moves the cursor. It ends before an event whose entity cannot be read.
+// page reads the next events and moves the cursor. A shard is held back before an event whose entity cannot be read. Its events may have
+// taken the room of others, so the rest of the page is then read without it.
 func (r *eventReader) page(ctx context.Context) (*protocol.EventsOK, *protocol.Error) {
-	page, err := eventstream.Read(ctx, r.Backend, r.cursor, r.limit, func(e *event.Event) bool { return webhook.Wants(r.filter, e) || eventstream.IsErasure(e) })
-	if err != nil {
-		return nil, streamFault(err)
-	}
-	ok, sources := &protocol.EventsOK{Events: []protocol.Hook{}, Partial: page.Partial}, r.sources(ctx, page.Events)
-	taken, size := 0, 0
-	for ; taken < len(page.Events); taken++ {
-		e := &page.Events[taken]
-		source := sources[e.Source]
-		if source.err != nil && taken == 0 {
-			return nil, source.err
-		}
-		if source.err != nil {
-			break
-		}
-		h := source.hook(e, r.Backend.Config())
-		if h == nil {
-			continue
-		}
-		raw, err := json.Marshal(h)
+	ok, size := &protocol.EventsOK{Events: []protocol.Hook{}}, 0
+	wanted := func(e *event.Event) bool { return webhook.Wants(r.filter, e) || eventstream.IsErasure(e) }
+	for without := []uint32(nil); ; {
+		page, err := eventstream.Read(ctx, r.Backend, r.cursor, r.limit-len(ok.Events), wanted, without...)
 		if err != nil {
-			return nil, Fault(err)
+			return nil, streamFault(err)
 		}
-		if size += len(raw); size > r.room && len(ok.Events) > 0 {
-			break
+		sources := r.sources(ctx, page.Events)
+		held := page.HoldBack(func(e *eventstream.Event) bool { return sources[e.Source].err != nil })
+		taken := 0
+		for ; taken < len(page.Events); taken++ {
+			e := &page.Events[taken]
+			h := sources[e.Source].hook(e, r.Backend.Config())
+			if h == nil {
+				continue
+			}
+			raw, err := json.Marshal(h)
+			if err != nil {
+				return nil, Fault(err)
+			}
+			if size += len(raw); size > r.room && len(ok.Events) > 0 {
+				break
+			}
+			ok.Events = append(ok.Events, *h)
 		}
-		ok.Events = append(ok.Events, *h)
+		full := taken < len(page.Events)
+		r.cursor, without = page.Cursor(taken), append(without, held...)
+		if len(held) == 0 || full || !page.More {
+			ok.Cursor, ok.More, ok.Partial = r.cursor.String(), page.More || full, page.Partial || len(held) > 0
+			return ok, nil
+		}
 	}
-	r.cursor = page.Cursor(taken)
-	ok.Cursor, ok.More = r.cursor.String(), page.More || taken < len(page.Events)
-	return ok, nil
 }
 
 // eventSource is an entity that has events in a page.

@@ -65,7 +65,7 @@ type Event struct {
 type Page struct {
 	Events  []Event
 	More    bool // further events may be ready
-	Partial bool // some shards have not answered; the cursor stays before their events
+	Partial bool // some shards have not answered or were left out; the cursor stays before their events
 
 	end Cursor
 }
@@ -79,17 +79,34 @@ func (p *Page) Cursor(n int) Cursor {
 	return c
 }
 
+// HoldBack removes the events that the reader cannot take at the moment, and those after them in the same shards. The page's cursor stays
+// before all of them. It returns these shards.
+func (p *Page) HoldBack(blocked func(*Event) bool) (shards []uint32) {
+	kept := p.Events[:0]
+	for _, e := range p.Events {
+		switch {
+		case slices.Contains(shards, e.shard):
+		case blocked(&e):
+			shards, p.end.at[e.shard] = append(shards, e.shard), e.before
+		default:
+			kept = append(kept, e)
+		}
+	}
+	p.Events = kept
+	return shards
+}
+
 // Read returns at most limit events after a cursor for which want is true. Those of one entity are in order, and those of different shards
-// are merged by time. It may block.
+// are merged by time. The shards in without are not read. It may block.
 //
 // Errors: ErrExpired, event.ErrBroken.
-func Read(ctx context.Context, cluster index.Cluster, after Cursor, limit int, want func(*event.Event) bool) (*Page, error) {
+func Read(ctx context.Context, cluster index.Cluster, after Cursor, limit int, want func(*event.Event) bool, without ...uint32) (*Page, error) {
 	if len(after.at) != int(cluster.Shards()) {
 		return nil, ErrExpired
 	}
-	m := merger{page: &Page{end: after.clone()}, ready: make([][]Event, len(after.at)), more: make([]bool, len(after.at))}
+	m := merger{page: &Page{Partial: len(without) > 0, end: after.clone()}, ready: make([][]Event, len(after.at)), more: make([]bool, len(after.at))}
 	for shard := 1; shard < len(m.more); shard++ {
-		m.more[shard] = true
+		m.more[shard] = !slices.Contains(without, uint32(shard))
 	}
 	for queries := 0; len(m.page.Events) < limit; {
 		if dry := m.dry(); len(dry) > 0 {

@@ -6,6 +6,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"log/slog"
 	"slices"
 	"time"
 
@@ -30,8 +31,9 @@ type Log interface {
 
 // Source answers index.Stream on one node.
 type Source struct {
-	Log  Log
-	Feed *feed.Feed
+	Log    Log
+	Feed   *feed.Feed
+	Logger *slog.Logger
 	// Origin identifies the log. It is the same on all nodes of a cluster, and changes with a restore or a recovery, after which the same
 	// indexes are used for other entries.
 	Origin uint64
@@ -64,7 +66,7 @@ func (s *Source) Answer(ctx context.Context, q *stm.Query) (*stm.Answer, error) 
 			continue
 		}
 		if errors.Is(err, event.ErrBroken) {
-			return nil, err
+			s.Logger.Error("the event stream is held up by a damaged event", "shard", shard, "err", err)
 		}
 		if err == nil {
 			part.Origin = s.Origin
@@ -115,8 +117,11 @@ func (s *Source) read(ctx context.Context, after *stm.Position, limit int, room 
 				return part, nil
 			}
 			items, err := itemsOf(c, after)
+			if err != nil && part.End.Index > after.Index { // the next query begins with this entry, and fails
+				return part, nil
+			}
 			if err != nil {
-				return nil, fmt.Errorf("eventstream: entry %d of shard %d: %w", c.Index, shard, err)
+				return nil, fmt.Errorf("eventstream: entry %d, of %s: %w", c.Index, c.Entity, err)
 			}
 			for _, i := range items {
 				*room -= len(i.Event)

@@ -1,10 +1,12 @@
 package core
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"hash/fnv"
+	"log/slog"
 	"path/filepath"
 
 	"github.com/cockroachdb/pebble/v2/vfs"
@@ -93,8 +95,9 @@ func (c *Core) openIndexes(o *Indexes, a *actornode.Options) (err error) {
 	}
 	add(auditLog, index.Audit.Handler(auditLog.Audit), index.States.Handler(auditLog.States))
 
+	logger := cmp.Or(a.Logger, slog.New(slog.DiscardHandler))
 	a.Queries = append(a.Queries, index.Stream.Handler(func(ctx context.Context, q *stm.Query) (*stm.Answer, error) {
-		return (&eventstream.Source{Log: c.host, Feed: c.Feed, Origin: c.origin()}).Answer(ctx, q)
+		return (&eventstream.Source{Log: c.host, Feed: c.Feed, Logger: logger, Origin: c.origin()}).Answer(ctx, q)
 	}))
 	return nil
 }
