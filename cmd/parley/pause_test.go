@@ -95,7 +95,8 @@ func (c *mailCentre) until(what string, is func() bool) {
 	}
 }
 
-// The backup has a reply whose e-mail is not sent yet, a mailbox that gets more e-mail afterwards, and a browser with Web Push.
+// The backup has a reply whose e-mail is not sent yet, a mailbox that gets more e-mail afterwards, a browser with Web Push, and a reader
+// of the event stream.
 func TestRestoredCentreIsPaused(t *testing.T) {
 	testlevel.Slow(t)
 	server, err := mailtest.Start()
@@ -131,6 +132,15 @@ func TestRestoredCentreIsPaused(t *testing.T) {
 	do(t, page.conn.Do(t.Context(), "presence", protocol.SetPresence{State: "not_accepting"}, nil))
 	original.call("pick", ticket)
 	original.call("send", protocol.Send{Conv: ticket.Conv, Text: "A reply that is deleted in time"})
+	var stream struct{ Cursor string }
+	do(t, json.Unmarshal([]byte(original.call("events", protocol.ReadEvents{After: protocol.AfterNow})), &stream))
+	expired := func(c *mailCentre) { // the restored log has this position too, but other entries after it
+		t.Helper()
+		c.await("events", protocol.ReadEvents{}, "A reply that is deleted in time")
+		if err := client.REST(t.Context(), c.LocalURL(), c.token, "events", protocol.ReadEvents{After: stream.Cursor}, &struct{}{}); err == nil || !strings.Contains(err.Error(), protocol.CursorExpired) {
+			t.Errorf("a cursor of the original centre: %v", err)
+		}
+	}
 	runProgram(t, "parley", "backup", "create", "--ops", original.Addresses().OpsURL, "--data", original.Addresses().Data, "--to", backups)
 	original.stop()
 	deliver("Chair")
@@ -145,6 +155,7 @@ func TestRestoredCentreIsPaused(t *testing.T) {
 	startMailCentre(t, data, server, time.Minute).stop() // the pause outlasts a restart
 	c := startMailCentre(t, data, server, time.Minute)
 	c.await("pause_status", protocol.Empty{}, `"waiting":1`)
+	expired(c)
 	if err := run(t.Context(), []string{"admin", "resume", "--data", data}, io.Discard, io.Discard); err == nil || !strings.Contains(err.Error(), "wait to be sent: 1") {
 		t.Errorf("resumed without a choice: %v", err)
 	}
@@ -170,4 +181,5 @@ func TestRestoredCentreIsPaused(t *testing.T) {
 
 	c = startMailCentre(t, restore("replacement", "--resume"), server, time.Minute)
 	c.until("the waiting e-mail is sent without a pause", sent(3))
+	expired(c)
 }
