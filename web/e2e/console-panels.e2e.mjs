@@ -10,18 +10,24 @@ import { desk, talk } from './lib/consoleFixture.mjs';
 let place;
 let status = 200;
 const presses = [];
+let refunding; // a press is answered when this promise is fulfilled
+let refunded = false;
 const shop = createServer((request, response) => {
-  void json(request).then(({ data: { customer, button } }) => {
-    if (button) presses.push(button);
+  void json(request).then(async ({ data: { customer, button } }) => {
+    if (button) {
+ presses.push(button);
+ await refunding;
+ refunded = true;
+ }
     const refund = { id: 'refund', value: 7731, label: 'Refund', confirm: 'Refund 49 € for order 7731?' };
     const answer = {
-      message: button ? 'The order is refunded.' : undefined,
+      message: refunded ? 'The order is refunded.' : undefined,
       fields: [
         { label: 'Account', value: customer.site_id ?? 'not verified' },
         { label: 'Remark', value: `<b>Gold</b> ${'w'.repeat(60)}` },
       ],
       links: [{ label: 'Open in the CRM', url: 'https://crm.example/1' }],
-      sections: [{ title: 'Order 7731', fields: [{ label: 'Total', value: 49 }], buttons: button ? [] : [refund] }],
+      sections: [{ title: 'Order 7731', fields: [{ label: 'Total', value: 49 }], buttons: refunded ? [] : [refund] }],
     };
     response.writeHead(status).end(JSON.stringify(answer));
   });
@@ -73,5 +79,22 @@ test('a panel is previewed, shown beside a conversation, loaded again and presse
   await button('Refund', dialog).click();
   await panel.getByRole('status').getByText('The order is refunded.').waitFor();
   assert.deepEqual(presses, [{ id: 'refund', value: '7731' }]);
+  assert.equal(await button('Refund', panel).count(), 0);
+
+  // A panel that is folded and unfolded during a press does not offer the button again.
+  refunded = false;
+  await button('Load again', panel).click();
+  let finish;
+  refunding = new Promise((resolve) => (finish = resolve));
+  await button('Refund', panel).click();
+  await button('Refund', dialog).click();
+  await page.clock.install();
+  await button('Shop').click();
+  await button('Shop').click();
+  await panel.waitFor();
+  await page.clock.runFor(1000);
+  await accessible(one, 'a panel that waits for a press');
+  finish();
+  await panel.getByRole('status').getByText('The order is refunded.').waitFor();
   assert.equal(await button('Refund', panel).count(), 0);
 });

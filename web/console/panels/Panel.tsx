@@ -10,6 +10,12 @@ import { type Button, type Content, PanelContent } from './PanelContent';
 /** Somebody who pages through conversations with the keyboard causes no requests for those in between. */
 const SETTLE_MS = 150;
 
+/**
+ * The presses without an answer, by panel and conversation. A panel that is shown again meanwhile loads after the answer,
+ * because the company's system would still offer the button.
+ */
+const pressing = new Map<string, Promise<unknown>>();
+
 interface State {
   content?: Content | undefined;
   busy?: 'loading' | 'pressing';
@@ -25,11 +31,14 @@ export function Panel({ id, name, conv }: { id: string; name: string; conv: stri
   const box = useRef<HTMLDivElement>(null);
   useEffect(() => {
     let current = true;
-    const load = () =>
-      live.connection.call('panel', { id, conv }).then(
+    const load = async () => {
+      await pressing.get(id + conv);
+      if (!current) return;
+      await live.connection.call('panel', { id, conv }).then(
         (answer) => current && set({ content: answer }),
         (refusal: unknown) => current && set({ error: failureText(refusal) }),
       );
+    };
     const timer = setTimeout(() => void load(), SETTLE_MS);
     return () => ((current = false), clearTimeout(timer));
   }, [live, id, conv, round]);
@@ -44,7 +53,7 @@ export function Panel({ id, name, conv }: { id: string; name: string; conv: stri
     // The agent may have gone on to another conversation, and must still learn what has become of the press.
     const tell = (text: string | undefined, bad: boolean) =>
       box.current || !text || live.toast(`${name}: ${text}`, { bad });
-    live.connection.call('press_panel_button', { id, conv, button, value, token }).then(
+    const answered = live.connection.call('press_panel_button', { id, conv, button, value, token }).then(
       (answer) => {
         const doubt = answer.repeated ? t('panelPressUnknown') : undefined;
         set({ content: answer, ...(doubt && { error: doubt }) });
@@ -56,6 +65,7 @@ export function Panel({ id, name, conv }: { id: string; name: string; conv: stri
         tell(text, true);
       },
     );
+    pressing.set(id + conv, answered.finally(() => pressing.delete(id + conv)));
   };
   return (
     <div ref={box} className="company-panel" role="group" aria-label={name} aria-busy={Boolean(busy)} tabIndex={-1}>
