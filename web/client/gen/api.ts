@@ -7597,7 +7597,7 @@ export interface components {
             events: components["schemas"]["Hook"][];
             /** @description further events may be ready, also if this page is not full */
             more: boolean;
-            /** @description a part of the cluster did not answer; its events follow later */
+            /** @description some events are held back and follow later, because a part of the cluster did not answer or a conversation or customer cannot be read */
             partial?: boolean;
         };
         Exclusion: {
@@ -10274,7 +10274,7 @@ export interface components {
             score: "bad" | "fine" | "good";
         };
         ReadEvents: {
-            /** @description the cursor of the last answer, or now to leave out the past; left out: the oldest events that are kept */
+            /** @description the cursor of the last answer, or now to leave out the past; left out: the kept events of the last six and a half days */
             after?: string;
             /**
              * Format: int64
@@ -11698,6 +11698,11 @@ export interface components {
         WebhookResend: {
             /** @description of the latest requests */
             error?: string;
+            /**
+             * Format: int64
+             * @description events that the receiver has refused five times while it accepted others
+             */
+            given_up: number;
             /**
              * Format: int64
              * @description when these are repeated
