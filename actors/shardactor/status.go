@@ -44,9 +44,14 @@ func (l *Shard) stored(r id.Ref, t *actors.EntityStatus) error {
 	}
 	t.Version, t.Wake, t.Rows, t.Keys = loaded.Version, loaded.Wake, len(loaded.Rows), len(loaded.Keys)
 	for _, e := range loaded.Effects {
-		if !slices.ContainsFunc(t.Effects, func(p actors.PendingEffect) bool { return p.Seq == e.Seq }) { // applied, and on its way to the outbox
-			send, _ := h.decodeEffect(e.Data)
-			t.Effects = append(t.Effects, actors.PendingEffect{Seq: e.Seq, Target: send.Target.String(), State: "waiting"})
+		send, err := h.decodeEffect(e.Data)
+		i := slices.IndexFunc(t.Effects, func(p actors.PendingEffect) bool { return p.Seq == e.Seq })
+		if i < 0 { // on its way to the outbox, or merged into an earlier one
+			i, t.Effects = len(t.Effects), append(t.Effects, actors.PendingEffect{Seq: e.Seq, Target: send.Target.String(), State: "waiting"})
+		}
+		if err == nil {
+			body, _ := send.Body.MarshalVT()
+			t.Effects[i].Kind = kindNames(send.Body)(event.KindOf(body))
 		}
 	}
 	if b, barred := h.Quarantine.Why(r); barred {
@@ -92,18 +97,13 @@ func kindNames(m event.Message) func(uint32) string {
 	}
 }
 
-// pending returns the unfinished effects of an entity.
+// pending returns the unfinished effects of an entity. It does not read their bodies, which a running handler may change.
 func (o *outbox) pending(r id.Ref) (all []actors.PendingEffect) {
 	for ref, x := range o.effects {
 		if ref.Entity != r {
 			continue
 		}
 		p := actors.PendingEffect{Seq: ref.Seq, Target: x.send.Target.String(), Tries: x.tries, State: "sent", Why: x.why}
-		if x.send.Body != nil {
-			if body, err := x.send.Body.MarshalVT(); err == nil {
-				p.Kind = kindNames(x.send.Body)(event.KindOf(body))
-			}
-		}
 		switch {
 		case x.parked:
 			p.State = "parked"
