@@ -269,7 +269,7 @@ func TestAQuarantineHoldsBackOnlyItsShard(t *testing.T) {
 			held = append(held, "held")
 		}
 		for n := range 20 { // some share its shard
-			h.pass(time.Millisecond)
+			h.pass(10 * time.Second)
 			if text := fmt.Sprint(n); shardOf(r.begin(text)) == shardOf(broken) {
 				held = append(held, text)
 			} else {

@@ -51,7 +51,7 @@ func TestInvalidConditions(t *testing.T) {
 		`text matches (?=a)`: "invalid or unsupported Perl syntax",
 		"text matches " + strings.Repeat("a", 10_000): "at most 500 characters",
 		"text matches (ab|c){1000}":                   "repeats too much",
-		"status is done":                              "one of new, open",
+		"status is done":                              "one of bot, new, open",
 		"queue is Sales":                              "begins with que_",
 		"email present maybe":                         "true or false",
 	} {
