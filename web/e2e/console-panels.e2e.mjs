@@ -15,10 +15,10 @@ let refunded = false;
 const shop = createServer((request, response) => {
   void json(request).then(async ({ data: { customer, button } }) => {
     if (button) {
- presses.push(button);
- await refunding;
- refunded = true;
- }
+      presses.push(button);
+      await refunding;
+      refunded = true;
+    }
     const refund = { id: 'refund', value: 7731, label: 'Refund', confirm: 'Refund 49 € for order 7731?' };
     const answer = {
       message: refunded ? 'The order is refunded.' : undefined,

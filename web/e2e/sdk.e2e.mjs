@@ -51,6 +51,7 @@ after(async () => {
 function phone() {
   const items = new Map();
   return {
+    size: () => items.size,
     getItem: (key) => setImmediate().then(() => items.get(key) ?? null),
     setItem: (key, value) => setImmediate().then(() => items.set(key, value)),
   };
@@ -105,6 +106,8 @@ test('a conversation lasts over a reconnect and a restart of the app', async () 
   await sent;
   await until(() => heard.length === 2, 'the missed message');
   await assert.rejects(chat.send('x'.repeat(10_001)), { code: 'text_too_long' });
+  await program('send', { conv, text: 'Anything else?', choices: CHOICES });
+  await until(() => chat.choices.length === 2, 'the choices in spite of a failed message');
 
   proxy.cut();
   await until(() => client.state.kind !== 'online', 'the second outage');
@@ -125,16 +128,27 @@ test('a conversation lasts over a reconnect and a restart of the app', async () 
     'A refund',
     'Missed',
     'Written offline',
+    'Anything else?',
     'While the app was closed',
     'Written before the restart',
   ];
   assert.deepEqual([texts(again), (await stored(conv)).map((e) => e.body.text)], [all, all]);
-  assert.deepEqual([heard, again.unread], [['What for?', 'Missed'], 2]);
+  assert.deepEqual([heard, again.unread], [['What for?', 'Missed', 'Anything else?'], 3]);
 
   await program('resolve', { conv });
   await until(() => again.ratable, 'the end');
   await again.rate('good', 'Quick');
   await until(() => again.score === 'good', 'the rating');
+});
+
+test('a first message that was written offline has its conversation when the next connect returns', async () => {
+  const storage = phone();
+  const offline = app(storage);
+  void offline.start({ ...ANNA, text: 'Hello' });
+  await until(async () => (await offline.disconnect(), storage.size() > 0), 'the saved message');
+  const restarted = app(storage);
+  await restarted.connect();
+  assert.equal(restarted.conversations.length, 1);
 });
 
 test('a signed-in customer has the conversation on another device, until they sign out', async () => {

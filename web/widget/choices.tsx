@@ -15,7 +15,7 @@ export function Choices({ session, question, seq, choices }: Props) {
   function press(e: MouseEvent, { label, value = label }: Choice): void {
     const conv = session.current!;
     // The second click of a double click may hit a button of the next message, because a bot answers at once.
-    if (e.detail > 1 || session.outbox.of(conv).length > 0) return;
+    if (e.detail > 1 || session.outbox.of(conv).some((item) => item.state !== 'failed')) return;
     // From the log, Tab leads to the next buttons. The text field would open the keyboard of a phone.
     (e.currentTarget as HTMLElement).closest<HTMLElement>('.wb')!.focus({ preventScroll: true });
     session.outbox.post(conv, { text: label, choice: { seq, value } });

@@ -71,7 +71,7 @@ export function Log({ session }: { session: Session }) {
   useEffect(() => setInstead(false), [waiting, conv?.conv]);
   const messages = shown.filter((s): s is Line => s.kind === 'line' && !s.streamed);
   const count = messages.length;
-  const latest = messages.at(-1);
+  const latest = messages.filter((m) => m.progress !== 'failed').at(-1);
   const offering = conv && latest?.from && !stream && takesChoice(conv, latest.from) ? latest : undefined;
 
   // oxlint-disable-next-line react/exhaustive-deps -- any render can change the height; state changes only with count

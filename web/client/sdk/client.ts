@@ -134,6 +134,7 @@ export class Client extends Emitter<ClientEvents> {
     this.#connection.probe();
     this.#connection.start();
     await this.#online();
+    await this.#firstMessage();
     await this.#resuming;
   }
 
@@ -146,7 +147,8 @@ export class Client extends Emitter<ClientEvents> {
 
   /**
    * Connects as the customer whom a token of the company's server names. The anonymous visitor's conversations become the
-   * customer's, and the device stays signed in. Errors: as connect. After a refused token the client is who it was.
+   * customer's, and the device stays signed in. Errors: as connect. After a refused token the client is who it was,
+   * except that the token of another customer signs the former one out first.
    */
   async signIn(token: string): Promise<void> {
     if (!subjectOf(token)) throw new Refusal({ code: 'identity_invalid', message: 'This token has no claim sub.' });
@@ -208,6 +210,14 @@ export class Client extends Emitter<ClientEvents> {
         else if (state.kind === 'stopped') end(new Refusal(state.error));
         else if (state.kind === 'idle') end(offline());
       });
+    });
+  }
+
+  /** Waits for the answer to a first message of an earlier run. Without its conversation, the app would start another one. */
+  #firstMessage(): Promise<void> {
+    return new Promise((resolve, reject) => {
+      const cancel = this.#connection.env.after(PATIENCE_MS, () => reject(offline()));
+      void this.#outbox.settled(NEW).then(cancel).then(resolve);
     });
   }
 

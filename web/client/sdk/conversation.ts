@@ -136,9 +136,13 @@ export class Conversation {
     return this.#thread.more;
   }
 
+  get #latest(): Message | undefined {
+    return this.messages.filter((m) => m.state !== 'failed').at(-1);
+  }
+
   /** The buttons to show: those of the latest message. */
   get choices(): readonly Choice[] {
-    const latest = this.messages.at(-1);
+    const latest = this.#latest;
     return latest && takesChoice(this.#view, latest.from) ? latest.choices : [];
   }
 
@@ -164,7 +168,7 @@ export class Conversation {
   async choose({ label, value = label }: Choice): Promise<Conversation> {
     if (!this.choices.some((c) => c.value === value))
       throw new Refusal({ code: 'invalid', message: 'The latest message has no such choice.' });
-    return this.#context.post(this.id, { text: label, choice: { seq: this.messages.at(-1)!.seq!, value } });
+    return this.#context.post(this.id, { text: label, choice: { seq: this.#latest!.seq!, value } });
   }
 
   /** Sends a message again that has failed. */

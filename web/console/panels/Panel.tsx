@@ -65,7 +65,10 @@ export function Panel({ id, name, conv }: { id: string; name: string; conv: stri
         tell(text, true);
       },
     );
-    pressing.set(id + conv, answered.finally(() => pressing.delete(id + conv)));
+    pressing.set(
+      id + conv,
+      answered.finally(() => pressing.delete(id + conv)),
+    );
   };
   return (
     <div ref={box} className="company-panel" role="group" aria-label={name} aria-busy={Boolean(busy)} tabIndex={-1}>
