@@ -73,6 +73,7 @@ const (
 	QueueFull      = "queue_full"
 	NoAssistant    = "no_assistant"
 	ModelFailed    = "model_failed"
+	ChannelFailed  = "channel_failed"
 	OnlySocket     = "only_socket"
 	HelloFirst     = "hello_first"
 	TextEmpty      = "text_empty"

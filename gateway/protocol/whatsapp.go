@@ -3,9 +3,6 @@ package protocol
 // WhatsAppCallback is the path at which every node takes Meta's webhooks for all WhatsApp channels.
 const WhatsAppCallback = "/whatsapp/webhook"
 
-// ChannelFailed is the error code of a command for which Meta gives no usable answer.
-const ChannelFailed = "channel_failed"
-
 // PutWhatsApp are the settings of a WhatsApp channel. A new channel needs all but graph_url; later, those that are left out stay.
 type PutWhatsApp struct {
 	AccountID     string  `json:"account_id,omitempty" doc:"of the WhatsApp Business Account"`

@@ -60,6 +60,7 @@ export const words = {
     too_many_bans: 'Es ist kein Platz für weitere Sperren. Heben Sie einige auf',
     reply_window_closed:
       'Das Antwortfenster dieses Messengers ist geschlossen. Es öffnet sich, wenn der Kunde wieder schreibt',
+    channel_failed: 'Der Messenger hat nicht geantwortet oder die Anfrage abgelehnt',
     channel_gone: 'Der Messenger dieses Gesprächs wurde entfernt. Es kann keine Antwort gesendet werden',
     not_failed: 'Nur eine Antwort, die fehlgeschlagen oder deren Zustellung unbekannt ist, kann erneut gesendet werden',
     mail_off: 'Dieser Kanal sendet keine E-Mails. Ein Administrator kann das E-Mail-Konto einrichten',

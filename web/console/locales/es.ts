@@ -58,6 +58,7 @@ export const words = {
     too_many_bans: 'No hay sitio para más bloqueos. Levanta algunos',
     reply_window_closed:
       'El plazo de respuesta de este servicio de mensajería ha terminado. Se abre cuando el cliente vuelve a escribir',
+    channel_failed: 'El servicio de mensajería no ha respondido o ha rechazado la solicitud',
     channel_gone: 'El servicio de mensajería de esta conversación se eliminó. No se puede enviar ninguna respuesta',
     not_failed: 'Solo se puede reenviar una respuesta que haya fallado o cuya entrega se desconozca',
     mail_off: 'Este canal no envía correos. Un administrador puede configurar su cuenta de correo',

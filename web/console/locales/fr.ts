@@ -59,6 +59,7 @@ export const words = {
     too_many_bans: 'Il n’y a plus de place pour un blocage. Levez-en quelques-uns',
     reply_window_closed:
       'Le délai de réponse de cette messagerie est écoulé. Il recommence quand le client écrit à nouveau',
+    channel_failed: 'La messagerie n’a pas répondu ou a refusé la demande',
     channel_gone: 'La messagerie de cette conversation a été supprimée. Aucune réponse ne peut être envoyée',
     not_failed: 'Seule une réponse qui a échoué, ou dont la remise est inconnue, peut être renvoyée',
     mail_off: 'Ce canal n’envoie pas d’e-mails. Un administrateur peut configurer son compte e-mail',

@@ -57,6 +57,7 @@ export const words = {
     merge_over: 'Scalenie można cofnąć tylko przez 30 dni',
     too_many_bans: 'Nie ma miejsca na kolejne blokady. Zdejmij niektóre',
     reply_window_closed: 'Okno odpowiedzi tego komunikatora jest zamknięte. Otworzy się, gdy klient znów napisze',
+    channel_failed: 'Komunikator nie odpowiedział lub odrzucił żądanie',
     channel_gone: 'Komunikator tej rozmowy został usunięty. Nie można wysłać odpowiedzi',
     not_failed: 'Ponownie można wysłać tylko odpowiedź, która się nie powiodła lub której doręczenie jest nieznane',
     mail_off: 'Ten kanał nie wysyła e-maili. Administrator może skonfigurować konto e-mail',
