@@ -233,7 +233,7 @@ func (n *Node) openCore(store *journal.Store, registry prometheus.Registerer) (e
 	n.sender = send.New(changed(send.Options{Now: o.Now, Zone: zone.OrUTC, ChatURL: n.conf.PublicURL, Clustered: o.Clustered, Logger: n.log}, o.Mail))
 	n.hooks = webhook.New(webhook.Options{Client: n.outgoing, Now: o.Now, Logger: n.log, Registerer: registry, AskOthers: n.askAttempts})
 	n.whatsapp = whatsapp.New(whatsapp.Options{Client: n.outgoing, FileBytes: int64(n.conf.Limits.Upload), Paused: n.Paused, Now: o.Now, Rand: o.Rand, Logger: n.log, Registerer: registry})
-	n.replies = &messaging.Sender{Now: o.Now, Kinds: n.channelKinds()}
+	n.replies = &messaging.Sender{Now: o.Now, Kinds: n.channelKinds(), Registerer: registry}
 	a := actornode.Options{
 		Handlers: n.handlers(),
 		Types:    o.Types, Newest: uint32(o.NewestVersion), ClusterVersion: n.clusterVersion,

@@ -102,14 +102,15 @@ func receive(ctx context.Context, x *Exec, b *protocol.Receive) (*protocol.Recei
 	return &protocol.ReceiveOK{Conv: id.Format(id.Conversation, c)}, err
 }
 
-var reportedStates = map[string]conv.DeliveryState{
+// ReportedStates are the states of a reply that a channel can report, by name.
+var ReportedStates = map[string]conv.DeliveryState{
 	"sent": conv.DeliveryState_DELIVERY_SENT, "delivered": conv.DeliveryState_DELIVERY_DELIVERED, "read": conv.DeliveryState_DELIVERY_READ,
 	"failed": conv.DeliveryState_DELIVERY_FAILED,
 }
 
 func reportDelivery(ctx context.Context, x *Exec, b *protocol.ReportDelivery) (*protocol.Empty, *protocol.Error) {
 	var r reader
-	state := word(&r, "status", b.Status, reportedStates)
+	state := word(&r, "status", b.Status, ReportedStates)
 	c, d := conversation.ParseReplyID(b.ID)
 	if d == nil {
 		r.fail("id")
@@ -125,7 +126,10 @@ func reportDelivery(ctx context.Context, x *Exec, b *protocol.ReportDelivery) (*
 		}
 		of = id.FromBytes(v.Messaging.GetCustomer().GetChannel())
 	}
-	return &protocol.Empty{}, x.ReportDelivery(ctx, of, b.ID, state, b.Reason)
+	if x.Backend.Config().Integrations[of].GetConnector().GetKind() != channel.API.Via {
+		return nil, protocol.NewError(protocol.NotFound).Say("This conversation is in no channel of the kind api.")
+	}
+	return &protocol.Empty{}, x.ReportDelivery(ctx, of, b.ID, &conv.Delivery{State: state, Detail: b.Reason})
 }
 
 func resend(_ context.Context, _ *Exec, b *protocol.OfMessage) (plan, *protocol.Error) {

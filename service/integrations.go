@@ -104,6 +104,9 @@ func rotateSecret(_ context.Context, x *Exec, b *protocol.RotateSecret) (plan, *
 
 func rotateToken(_ context.Context, x *Exec, b *protocol.OfIntegration) (plan, *protocol.Error) {
 	i, err := x.integration(b.ID, id.Bot, id.Channel)
+	if err == nil && i.KeyUse() == centre.KeyUse_PROGRAM {
+		err = invalid("id").Say("This kind of channel has no token.")
+	}
 	token, cmd := x.newToken(i.Ref().ID), changeIntegration(&cfg.ChangeIntegration{Id: i.GetId()})
 	cmd.TokenHash = tokenHash(token)
 	return plan{target: org.Self, key: hashedKey(x.Key[:]), body: cmd, ok: func(event.Message) any { return &protocol.RotateTokenOK{Token: token} }}, err

@@ -31,15 +31,19 @@ type Incoming struct {
 	// From and Alias identify the customer in the channel, and one of them may be empty. A message with either of them belongs to the same
 	// customer once a message has had both.
 	From, Alias string
-	Name        string // it is shortened and cleaned
-	Language    string // such as de-AT; empty = unknown
-	Text        string
-	Value       string // of the choice that the customer has pressed; Text is its label
-	Files       []IncomingFile
-	At          time.Time // when the customer sent it; zero = now
-	// Notice is set if the channel has written it, such as about a new identifier. It does not open the reply window, and without an open
-	// conversation only its identifiers are stored.
+	// AliasMayPass is set if the alias can be given to another person, as a phone number can. It is then ignored if its customer has another From.
+	AliasMayPass bool
+	Name         string // it is shortened and cleaned
+	Language     string // such as de-AT; empty = unknown
+	Text         string
+	Value        string // of the choice that the customer has pressed; Text is its label
+	Files        []IncomingFile
+	At           time.Time // when the customer sent it; zero = now
+	// Notice is set if it asks for no answer, such as the news of another identifier. It opens neither the reply window nor a resolved
+	// conversation, and without a conversation only its identifiers are stored.
 	Notice bool
+	// Reaction is set if it is a notice unless a conversation is still going on.
+	Reaction bool
 }
 
 // IncomingFile is a file of an incoming message.
@@ -59,13 +63,13 @@ func (e *Env) Receive(ctx context.Context, channel *centre.Integration, m *Incom
 		return id.ID{}, err
 	}
 	start.Key = hashedKey(e.Backend.Derive("message in a channel", slices.Concat(channel.Id, []byte(m.ID))).Bytes()).Bytes()
-	records, err := e.contactsOf(ctx, start.Message.From)
+	records, err := e.contactsOf(ctx, start.Message.From, m.AliasMayPass)
 	if err != nil {
 		return id.ID{}, err
 	}
 	x := &Exec{Env: e, Caller: &Caller{Role: Customer, ID: records[0], Inbox: id.FromBytes(start.Inbox)}}
 	open, err := x.admit(ctx, records)
-	if err != nil || m.Notice && open.IsZero() {
+	if err != nil || start.Message.BeginsNothing() && open.IsZero() {
 		return id.ID{}, err
 	}
 	receive := &ctc.Receive{Start: start}
@@ -104,15 +108,12 @@ func (m *Incoming) start(channel *centre.Integration) (*ctc.Start, *protocol.Err
 	}
 	r.limitText("id", m.ID, maxExternalID)
 	p := &conv.Post{
-		Via:  channel.GetConnector().GetKind(),
+		Via: channel.GetConnector().GetKind(), Notice: m.Notice, Reaction: m.Reaction,
 		From: &conv.ExternalAddress{Channel: channel.Id, Id: r.limitText("from", m.From, maxExternalID), Alias: r.limitText("from", m.Alias, maxExternalID)},
 		Text: r.text(m.Text, len(m.Files), conversation.MaxText), Value: r.limitText("value", m.Value, conversation.MaxChoiceValue),
 	}
 	if !m.At.IsZero() {
 		p.SentAt = m.At.UnixMilli()
-	}
-	if m.Notice {
-		p.SentAt = 1
 	}
 	name := []rune(strings.Join(strings.FieldsFunc(m.Name, unicode.IsControl), " "))
 	return &ctc.Start{
@@ -122,9 +123,9 @@ func (m *Incoming) start(channel *centre.Integration) (*ctc.Start, *protocol.Err
 
 // contactsOf returns the contacts of an address, and assigns the identifiers that are new. The message belongs to the first contact. There
 // is a second one if each identifier has come alone before.
-func (e *Env) contactsOf(ctx context.Context, from *conv.ExternalAddress) (records []id.ID, _ *protocol.Error) {
+func (e *Env) contactsOf(ctx context.Context, from *conv.ExternalAddress, aliasMayPass bool) (records []id.ID, _ *protocol.Error) {
 	var unassigned []id.Ref
-	var derived id.ID
+	var derived, ofAlias id.ID
 	// The alias is assigned first. Then simultaneous messages get the same contact, whichever of the two identifiers each one has.
 	for _, external := range []string{from.Alias, from.Id} {
 		if external == "" {
@@ -138,6 +139,17 @@ func (e *Env) contactsOf(ctx context.Context, from *conv.ExternalAddress) (recor
 		}
 		if records = append(id.ListFromBytes(v.GetContacts()), records...); len(v.GetContacts()) == 0 {
 			unassigned = append(unassigned, identity)
+		} else if external == from.Alias {
+			ofAlias = records[0]
+		}
+	}
+	if aliasMayPass && !ofAlias.IsZero() && (len(unassigned) > 0 || records[0] != ofAlias) {
+		card, err := viewOf[*ctc.View](ctx, e, id.Ref{Kind: id.Contact, ID: ofAlias})
+		if err != nil {
+			return nil, err
+		}
+		if holder := card.GetExternal().GetId(); holder != "" && holder != from.Alias && holder != from.Id {
+			records = records[:len(records)-1]
 		}
 	}
 	if len(records) == 0 {
@@ -203,31 +215,16 @@ func (x *Exec) storeFiles(receive *ctc.Receive, with id.ID, files []IncomingFile
 	return nil
 }
 
-// ReportDelivery records what has become of a reply. replyID is messaging.Reply.ID, and reason is a sentence for the agent if it has failed.
-// Reports may come in any order, repeatedly, and before the reply counts as sent. It may block.
+// ReportDelivery records what has become of a reply. replyID is messaging.Reply.ID. Of news it uses State, Detail (a sentence for the agent
+// if the reply has failed) and Incomplete. Reports may come in any order, repeatedly, and before the reply counts as sent. It may block.
 //
 // Errors: not_found if the channel has no such reply, and those of the backend.
-func (e *Env) ReportDelivery(ctx context.Context, channel id.ID, replyID string, state conv.DeliveryState, reason string) *protocol.Error {
+func (e *Env) ReportDelivery(ctx context.Context, channel id.ID, replyID string, news *conv.Delivery) *protocol.Error {
 	c, d := conversation.ParseReplyID(replyID)
 	if d == nil {
 		return protocol.NewError(protocol.NotFound).Say("There is no reply with this id.")
 	}
-	d.State, d.Detail = state, reason
-	return e.report(ctx, channel, c, d)
-}
-
-// ReportIncomplete records that one of several messages has failed in which a reply was sent. The reply stays failed when the others arrive.
-// It is otherwise like ReportDelivery.
-func (e *Env) ReportIncomplete(ctx context.Context, channel id.ID, replyID, reason string) *protocol.Error {
-	c, d := conversation.ParseReplyID(replyID)
-	if d == nil {
-		return protocol.NewError(protocol.NotFound)
-	}
-	d.State, d.Detail, d.Incomplete = conv.DeliveryState_DELIVERY_FAILED, reason, true
-	return e.report(ctx, channel, c, d)
-}
-
-func (e *Env) report(ctx context.Context, channel, c id.ID, d *conv.Delivery) *protocol.Error {
+	d.State, d.Detail, d.Incomplete = news.State, news.Detail, news.Incomplete
 	report := &conv.DeliveryReport{Channel: channel.Bytes(), Delivery: d}
 	_, err := e.askAsSystem(ctx, id.Ref{Kind: id.Conversation, ID: c}, id.ID{}, &conv.Command{Body: &conv.Command_ReportDelivery{ReportDelivery: report}})
 	return err

@@ -30,9 +30,7 @@ func (a API) Send(ctx context.Context, r *Reply) error {
 	}
 	switch answer.Status {
 	case http.StatusBadRequest, http.StatusGone, http.StatusRequestEntityTooLarge, http.StatusUnprocessableEntity:
-		var said struct {
-			Reason string `json:"reason"`
-		}
+		var said protocol.ChannelRefusal
 		if json.Unmarshal(answer.Body, &said) != nil || said.Reason == "" {
 			said.Reason = fmt.Sprintf("HTTP %d", answer.Status)
 		}

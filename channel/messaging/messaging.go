@@ -9,6 +9,9 @@ import (
 	"slices"
 	"time"
 
+	"github.com/prometheus/client_golang/prometheus"
+	"github.com/prometheus/client_golang/prometheus/promauto"
+
 	"parley/actors"
 	"parley/engine/centre"
 	"parley/engine/conversation"
@@ -61,12 +64,23 @@ type Sender struct {
 	Backend backend.Backend
 	Now     func() time.Time
 	Kinds   map[string]Kind // by centre.Connector.Kind
+
+	Registerer prometheus.Registerer // optional; it is used by Handler
+	results    *prometheus.CounterVec
 }
 
-// Handler returns the handler of the effects on channels. A new reply makes those before it be tried at once.
+// Handler returns the handler of the effects on channels.
 func (s *Sender) Handler() actors.Handler {
+	s.results = promauto.With(s.Registerer).NewCounterVec(prometheus.CounterOpts{
+		Name: "parley_channel_replies_total", Help: "Attempts to send a reply in a messaging channel, by kind of channel and result: sent, failed, unknown or deferred.",
+	}, []string{"kind", "result"})
+	for kind := range s.Kinds {
+		for _, result := range []string{"sent", "failed", "unknown", "deferred"} {
+			s.results.WithLabelValues(kind, result) // so that an alert sees the first one as an increase
+		}
+	}
 	return actors.Handler{
-		Kind: id.Channel, Command: func() event.Message { return &conv.Delivery{} }, Do: s.do, Hurried: func(entity.Send) {}, Parallel: parallel,
+		Kind: id.Channel, Command: func() event.Message { return &conv.Delivery{} }, Do: s.do, Parallel: parallel,
 		Retry: actors.RetryPolicy{Timeout: 2 * time.Minute, First: time.Second, Most: time.Minute, Deadline: 2 * giveUpAfter},
 	}
 }
@@ -76,59 +90,84 @@ func (s *Sender) do(ctx context.Context, source id.Ref, _ uint64, e entity.Send)
 	config := s.Backend.Config()
 	channel := config.Integration(e.Target)
 	switch {
+	case config.Integrations[e.Target.ID] == nil: // a deleted one stays in the configuration
+		return nil, errors.New("messaging: this node does not know the channel yet")
 	case !channel.Active():
 		return failed(conversation.DeliveryChannelGone, ""), nil
 	case config.Settings.GetPause().Withholds(d.At): // it may have left after the backup was made
 		return &conv.Delivery{State: conv.DeliveryState_DELIVERY_UNKNOWN}, nil
 	}
-	kind := s.Kinds[channel.GetConnector().GetKind()]
-	if kind == nil {
-		return nil, fmt.Errorf("messaging: this release has no channel of the kind %s", channel.GetConnector().GetKind())
+	kind := channel.GetConnector().GetKind()
+	if s.Kinds[kind] == nil {
+		return nil, fmt.Errorf("messaging: this release has no channel of the kind %s", kind)
 	}
-	r, err := s.read(ctx, channel, source, d)
-	switch {
-	case err != nil:
-		return nil, fmt.Errorf("messaging: read the reply: %v", err) // a refusal would end the effect
-	case r == nil:
-		return failed(conversation.DeliveryDeleted, ""), nil
+	view, err := s.Backend.View(ctx, source)
+	if err != nil {
+		return nil, fmt.Errorf("messaging: read the conversation: %v", err) // a refusal would end the effect
 	}
-	err = kind.Send(ctx, r)
+	v := view.(*conv.View)
+	if verdict := obsolete(v, d); verdict != nil {
+		return verdict, nil
+	}
+	r, err := s.read(ctx, channel, source, v, d)
+	if err != nil {
+		return nil, fmt.Errorf("messaging: read the reply: %v", err)
+	}
+	err = s.Kinds[kind].Send(ctx, r)
+	result, verdict := s.judge(d, err)
+	s.results.WithLabelValues(kind, result).Inc()
+	if verdict == nil {
+		return nil, err
+	}
+	return verdict, nil
+}
+
+// obsolete returns the verdict on an attempt that must not be sent any more, or nil.
+func obsolete(v *conv.View, d *conv.Delivery) *conv.Delivery {
+	switch known := conversation.DeliveryOf(v.Messaging, d.Seq); {
+	case known.GetAttempt() > d.Attempt || known.GetState() > conv.DeliveryState_DELIVERY_LATE: // the channel has reported what became of it
+		return &conv.Delivery{}
+	case v.DeletedAt != 0 || slices.Contains(v.Deleted, d.Seq):
+		return failed(conversation.DeliveryDeleted, "")
+	case v.CloseReason == conv.CloseReason_BANNED:
+		return failed(conversation.DeliveryBanned, "")
+	}
+	return nil
+}
+
+// judge returns the label of the metric and the verdict for the error of Kind.Send. The verdict is nil if the reply is to be repeated.
+func (s *Sender) judge(d *conv.Delivery, err error) (result string, verdict *conv.Delivery) {
 	switch failure, final := errors.AsType[*Failure](err); {
 	case err == nil:
-		return &conv.Delivery{State: conv.DeliveryState_DELIVERY_SENT}, nil
+		return "sent", &conv.Delivery{State: conv.DeliveryState_DELIVERY_SENT}
 	case final:
-		return failed(conversation.DeliveryRefused, failure.Reason), nil
+		return "failed", failed(conversation.DeliveryRefused, failure.Reason)
 	case errors.Is(err, ErrUnknown):
-		return &conv.Delivery{State: conv.DeliveryState_DELIVERY_UNKNOWN}, nil
+		return "unknown", &conv.Delivery{State: conv.DeliveryState_DELIVERY_UNKNOWN}
 	case s.Now().Sub(time.UnixMilli(d.At)) >= giveUpAfter:
-		return failed(conversation.DeliveryUnreachable, err.Error()), nil
+		return "failed", failed(conversation.DeliveryUnreachable, err.Error())
 	}
-	return nil, err
+	return "deferred", nil
 }
 
 func failed(code, detail string) *conv.Delivery {
 	return &conv.Delivery{State: conv.DeliveryState_DELIVERY_FAILED, Code: code, Detail: detail}
 }
 
-// read returns the reply, or nil if it was deleted.
-func (s *Sender) read(ctx context.Context, channel *centre.Integration, source id.Ref, d *conv.Delivery) (*Reply, error) {
+// read reads a reply from the log.
+func (s *Sender) read(ctx context.Context, channel *centre.Integration, source id.Ref, v *conv.View, d *conv.Delivery) (*Reply, error) {
 	events, err := s.Backend.History(ctx, actors.History{Target: source, Before: d.Seq + 1, Limit: 1})
 	if err != nil {
 		return nil, err
-	}
-	view, err := s.Backend.View(ctx, source)
-	if err != nil {
-		return nil, err
-	}
-	v := view.(*conv.View)
-	if v.DeletedAt != 0 || slices.Contains(v.Deleted, d.Seq) {
-		return nil, nil
 	}
 	if len(events) != 1 || events[0].Seq != d.Seq {
 		return nil, fmt.Errorf("the log lacks event %d", d.Seq)
 	}
 	e := events[0]
 	body, _ := e.Body.(*conv.Event)
+	if p := body.GetPosted(); p.GetText() == "" && len(p.GetAttachments()) == 0 { // the next attempt finds out why
+		return nil, fmt.Errorf("event %d was deleted or erased just now", d.Seq)
+	}
 	p := conversation.ForChannel(body.GetPosted(), channel.GetConnector().Capabilities)
 	e.Body = &conv.Event{Body: &conv.Event_Posted{Posted: p}}
 	return &Reply{ID: conversation.ReplyID(source.ID, d), Channel: channel, To: v.Messaging.GetCustomer(), Message: p, Event: &e, View: v}, nil

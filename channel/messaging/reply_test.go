@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"context"
 	"io"
+	"maps"
 	"mime/multipart"
 	"net/http"
 	"net/http/httptest"
@@ -11,9 +12,12 @@ import (
 	"testing"
 	"time"
 
+	"github.com/prometheus/client_golang/prometheus"
 	standardwebhooks "github.com/standard-webhooks/standard-webhooks/libraries/go"
 
 	"parley/channel/messaging"
+	"parley/engine/conversation"
+	"parley/engine/entity"
 	"parley/engine/id"
 	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
@@ -103,10 +107,10 @@ func TestStatusesInAnyOrder(t *testing.T) {
 			r.expectStates(conv, seq, want...)
 		}
 		other := done[protocol.Credentials](r, "put_channel", protocol.PutChannel{Inbox: id.Format(id.Inbox, gatewaytest.Other), Kind: "api", URL: "http://other.test/"})
-		r.refused(r.call(other.Token, "report_delivery", protocol.ReportDelivery{ID: conv + "-4-0", Status: "read"}), protocol.NotFound)
-		r.refused(r.call(r.channel.Token, "report_delivery", protocol.ReportDelivery{ID: conv + "-999-0", Status: "read"}), protocol.NotFound)
+		r.refused(r.call(other.Token, "report_delivery", protocol.ReportDelivery{ID: conv + "-4-1-0", Status: "read"}), protocol.NotFound)
+		r.refused(r.call(r.channel.Token, "report_delivery", protocol.ReportDelivery{ID: conv + "-999-1-0", Status: "read"}), protocol.NotFound)
 		r.refused(r.call(r.channel.Token, "report_delivery", protocol.ReportDelivery{ID: "7", Status: "read"}), protocol.Invalid)
-		r.refused(r.call(r.channel.Token, "report_delivery", protocol.ReportDelivery{ID: conv + "-4-0", Status: "lost"}), protocol.Invalid)
+		r.refused(r.call(r.channel.Token, "report_delivery", protocol.ReportDelivery{ID: conv + "-4-1-0", Status: "lost"}), protocol.Invalid)
 	})
 }
 
@@ -119,6 +123,13 @@ func TestAFailedReplyIsSentAgain(t *testing.T) {
 		if n := r.row(conv).Messaging.Undelivered; n != 1 {
 			t.Errorf("%d replies are undelivered", n)
 		}
+		unsent := func() []protocol.ListRow {
+			r.after(time.Minute)
+			return done[struct{ Rows []protocol.ListRow }](r, "list", protocol.List{Unsent: true}).Rows
+		}
+		if rows := unsent(); len(rows) != 1 || rows[0].Undelivered != 1 {
+			t.Errorf("the unsent conversations are %+v", rows)
+		}
 		r.answers(nil)
 		done[any](r, "resend", of)
 		if second := r.expect(time.Second, "Hi")[0].Data.ID; second == first {
@@ -127,6 +138,72 @@ func TestAFailedReplyIsSentAgain(t *testing.T) {
 		r.report(first, "failed")
 		r.refused(r.call(r.admin, "resend", of), "not_failed")
 		r.expectStates(conv, of.Seq, "failed The customer has blocked us.", "pending", "sent")
+		if rows := unsent(); len(rows) != 0 {
+			t.Errorf("the unsent conversations are still %+v", rows)
+		}
+		families, err := r.sender.Registerer.(*prometheus.Registry).Gather()
+		if err != nil {
+			t.Fatal(err)
+		}
+		got := map[string]float64{}
+		for _, m := range families[0].Metric {
+			got[m.Label[1].GetValue()] = m.Counter.GetValue()
+		}
+		if !maps.Equal(got, map[string]float64{"sent": 1, "failed": 1, "unknown": 0, "deferred": 0}) {
+			t.Errorf("the attempts are counted as %v", got)
+		}
+	})
+}
+
+// A restored backup uses the seqs again that the original had used after it.
+func TestAnIDNamesTheTimeOfItsMessage(t *testing.T) {
+	inRig(t, unlimited, func(r *rig) {
+		conv := r.receive(message("Hello"))
+		seq := r.reply(conv, "Hi")
+		c, original := conversation.ParseReplyID(r.expect(time.Second, "Hi")[0].Data.ID)
+		if want := time.Now().Add(-time.Second).UnixMilli(); original.PostedAt != want {
+			t.Errorf("the id has the time %d, want %d", original.PostedAt, want)
+		}
+		original.PostedAt--
+		r.report(conversation.ReplyID(c, original), "read")
+		r.expectStates(conv, seq, "sent")
+	})
+}
+
+func TestWhenRepetitionsEnd(t *testing.T) {
+	inRig(t, unlimited, func(r *rig) {
+		conv := r.receive(message("Hello"))
+		wait := func(w http.ResponseWriter, _ *http.Request, _ *protocol.ChannelReply) {
+			w.Header().Set("Retry-After", "20")
+			w.WriteHeader(http.StatusTooManyRequests)
+		}
+		r.answers(wait)
+		of := protocol.OfMessage{Conv: conv, Seq: r.reply(conv, "first")}
+		first := r.expect(time.Second, "first")[0].Data.ID
+		r.answers(nil)
+		r.reply(conv, "second")
+		r.report(first, "failed")
+		done[any](r, "resend", of)
+		r.expect(15 * time.Second)
+		if again := r.expect(time.Minute, "second", "first")[1].Data.ID; again == first {
+			t.Error("the attempt that has failed is repeated")
+		}
+
+		r.answers(wait)
+		seq := r.reply(conv, "third")
+		r.expect(time.Second, "third")
+		done[any](r, "ban", protocol.PutBan{Contact: r.row(conv).Contact, Reason: "spam"})
+		r.expect(time.Hour)
+		r.expectStates(conv, seq, "failed banned")
+	})
+}
+
+func TestAReplyWaitsForANodeThatDoesNotKnowItsChannel(t *testing.T) {
+	inRig(t, unlimited, func(r *rig) {
+		h := (&messaging.Sender{Backend: r.Node}).Handler()
+		if verdict, err := h.Do(r.t.Context(), id.Ref{}, 1, entity.Send{Target: id.Ref{Kind: id.Channel, ID: id.ID{1}}, Body: h.Command()}); err == nil {
+			t.Errorf("the verdict is %v", verdict)
+		}
 	})
 }
 

@@ -15,6 +15,8 @@ import (
 	"testing/synctest"
 	"time"
 
+	"github.com/prometheus/client_golang/prometheus"
+
 	"parley/actors"
 	"parley/channel/messaging"
 	"parley/engine/id"
@@ -58,7 +60,7 @@ func inRig(t *testing.T, limits protocol.Capabilities, play func(r *rig)) {
 		r := &rig{t: t}
 		client := outgoingtest.Client(t, r)
 		hooks := webhook.New(webhook.Options{Client: client, Now: time.Now})
-		r.sender = &messaging.Sender{Now: time.Now, Kinds: map[string]messaging.Kind{"api": messaging.API{Hooks: hooks}}}
+		r.sender = &messaging.Sender{Now: time.Now, Registerer: prometheus.NewRegistry(), Kinds: map[string]messaging.Kind{"api": messaging.API{Hooks: hooks}}}
 		r.Node = gatewaytest.Start(t, gatewaytest.Options{Handlers: []actors.Handler{r.sender.Handler(), (&bot.Bots{Hooks: hooks}).Handler()}, Lists: true})
 		r.sender.Backend, hooks.Backend = r.Node, r.Node
 		o := gateway.Options{Backend: r.Node, UI: http.NotFoundHandler(), Now: time.Now, Rand: randtest.New(5), Outgoing: client, Hooks: hooks, Limits: gateway.DefaultLimits()}

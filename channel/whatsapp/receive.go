@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io"
 	"net/http"
+	"slices"
 	"strings"
 	"time"
 
@@ -20,9 +21,10 @@ import (
 )
 
 const (
-	storeWithin    = 2 * time.Minute  // for all of one webhook
-	downloadWithin = time.Minute      // for one file
-	waitForFile    = 15 * time.Minute // after this time a message is stored without a file that cannot be fetched
+	storeWithin    = 2 * time.Minute // for all of one webhook
+	downloadWithin = time.Minute     // for one file
+	waitForFile    = 6 * time.Hour   // after this time a message is stored without a file that cannot be fetched
+	waitForChannel = time.Hour       // after this time a message to a phone number that no channel has is dropped
 )
 
 // Webhook returns the handler of the callback URL. It answers 200 only when everything is stored, because Meta repeats any other request.
@@ -88,10 +90,15 @@ func (h receiver) post(w http.ResponseWriter, r *http.Request) (result string, s
 	// A large file may take longer than Meta waits. Its next request then finds the message stored.
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(r.Context()), storeWithin)
 	defer cancel()
+	result = "stored"
 	for _, n := range all {
 		switch channel := config.WhatsAppChannel(n.PhoneNumberID); {
 		case channel == nil:
 			h.Logger.Warn("a webhook of WhatsApp is for a phone number that no channel has", "phone_number_id", n.PhoneNumberID)
+			// The channel may be about to be created, or this node may not know it yet.
+			if result = "unknown_number"; slices.ContainsFunc(n.Messages, func(m cloudapi.Message) bool { return h.Now().Sub(m.At) < waitForChannel }) {
+				err = errNoChannel
+			}
 		case channel.GetConnector().Whatsapp.AppSecret != signedWith:
 			return "wrong_signature", http.StatusUnauthorized, "The signature does not match the app secret."
 		default:
@@ -102,8 +109,10 @@ func (h receiver) post(w http.ResponseWriter, r *http.Request) (result string, s
 		h.Logger.Warn("a webhook of WhatsApp was not stored completely, and Meta will repeat it", "err", err)
 		return "deferred", http.StatusServiceUnavailable, "Not everything was stored. Send it again."
 	}
-	return "stored", http.StatusOK, ""
+	return result, http.StatusOK, ""
 }
+
+var errNoChannel = errors.New("no channel has the phone number")
 
 // store stores as much as it can. After an error, only the later messages of the same customer wait.
 func (h receiver) store(ctx context.Context, channel *centre.Integration, n cloudapi.Notification) (last error) {
@@ -126,19 +135,16 @@ func (h receiver) store(ctx context.Context, channel *centre.Integration, n clou
 	return last
 }
 
-var states = map[string]conv.DeliveryState{
-	"sent": conv.DeliveryState_DELIVERY_SENT, "delivered": conv.DeliveryState_DELIVERY_DELIVERED, "read": conv.DeliveryState_DELIVERY_READ,
-	"failed": conv.DeliveryState_DELIVERY_FAILED,
-}
-
 func (h receiver) status(ctx context.Context, channel *centre.Integration, s cloudapi.Status) *protocol.Error {
-	switch reply, part := strings.CutSuffix(s.Reference, partSuffix); {
-	case !part:
-		return h.env.ReportDelivery(ctx, channel.Ref().ID, reply, states[s.State], s.Reason)
-	case s.State == "failed":
-		return h.env.ReportIncomplete(ctx, channel.Ref().ID, reply, "A part of it did not arrive. "+s.Reason)
+	news := &conv.Delivery{State: service.ReportedStates[s.State], Detail: s.Reason}
+	reply, part := strings.CutSuffix(s.Reference, partSuffix)
+	if part {
+		if news.State != conv.DeliveryState_DELIVERY_FAILED {
+			return nil
+		}
+		news.Detail, news.Incomplete = "A part of it did not arrive. "+s.Reason, true
 	}
-	return nil
+	return h.env.ReportDelivery(ctx, channel.Ref().ID, reply, news)
 }
 
 // message stores a message. It returns an error if Meta should send it again.
@@ -161,9 +167,9 @@ func (h receiver) message(ctx context.Context, channel *centre.Integration, m cl
 		}
 	}
 	_, err := h.env.Receive(ctx, channel, in)
-	if err != nil && (err.Code == protocol.FileRefused || err.Code == protocol.TextEmpty) {
+	if err != nil && (err.Code == protocol.FileRefused || err.Code == protocol.TooLarge || err.Code == protocol.TextEmpty) {
 		if in.Files, in.Text = nil, "[The customer sent an empty message]"; m.Media != nil {
-			in.Text = withoutFile(m, "It is empty, or cannot be stored.")
+			in.Text = withoutFile(m, "It is empty, too large or not allowed.")
 		}
 		_, err = h.env.Receive(ctx, channel, in)
 	}
@@ -180,11 +186,11 @@ func (h receiver) message(ctx context.Context, channel *centre.Integration, m cl
 // incoming returns a message without its file. The user id is preferred to the phone number, because every customer has one.
 func incoming(m cloudapi.Message) *service.Incoming {
 	in := &service.Incoming{
-		ID: m.ID, From: cmp.Or(m.From.UserID, m.From.Phone), Alias: m.From.Phone, Name: m.From.Name, At: m.At, Notice: m.System,
+		ID: m.ID, From: cmp.Or(m.From.UserID, m.From.Phone), Alias: m.From.Phone, Name: m.From.Name, At: m.At, Notice: m.Notice, Reaction: m.Reaction, AliasMayPass: true,
 		Text: fmt.Sprintf("%.*s", conversation.MaxText, m.Text), Value: fmt.Sprintf("%.*s", conversation.MaxChoiceValue, m.Choice),
 	}
 	if moved := cmp.Or(m.Moved.UserID, m.Moved.Phone); moved != "" {
-		in.From, in.Alias = moved, in.From
+		in.From, in.Alias, in.AliasMayPass = moved, in.From, false
 	}
 	if in.Alias == in.From {
 		in.Alias = ""

@@ -42,6 +42,8 @@ func TestOnlyMetaIsHeard(t *testing.T) {
 		}
 		foreign := mia.Text("wamid.2", "To another number")
 		foreign["metadata"] = meta.Object{"phone_number_id": "3"}
+		r.post(http.StatusServiceUnavailable, foreign) // its channel may be about to be created
+		time.Sleep(time.Hour)
 		r.post(http.StatusOK, foreign, meta.Status("of another program", "read"))
 		if rows := r.rows(); len(rows) > 0 {
 			t.Fatalf("%+v", rows)
@@ -103,17 +105,110 @@ func TestIncomingFiles(t *testing.T) {
 		r.paused.Store(false)
 		r.post(http.StatusOK, first...)
 		r.post(http.StatusOK, document("large", large), document("empty", r.meta.Store(meta.File{Type: "text/plain"})))
+		// The header of a GIF of 8,000 by 6,000 pixels.
+		r.post(http.StatusOK, document("pixels", r.meta.Store(meta.File{Type: "image/gif", Data: "GIF89a\x40\x1f\x70\x17\x00\x00\x00;"})))
+
 		late := document("late", small)
-		time.Sleep(15 * time.Minute)
+		done[any](r, "put_channel", settings(protocol.PutWhatsApp{AccessToken: "expired"}))
+		time.Sleep(5 * time.Hour)
+		r.post(http.StatusServiceUnavailable, late)
+		time.Sleep(time.Hour)
 		r.down.Store(true)
 		r.post(http.StatusOK, late)
 
 		const missing = "\n[The customer sent the file a.txt, which is missing. "
+		const unfit = "It is empty, too large or not allowed.]"
 		conv := r.only().Conv
 		files := r.expectMessages(conv, "small", "after", "large"+missing+"The file is larger than the limit for attachments.]",
-			"empty"+missing+"It is empty, or cannot be stored.]", "late"+missing+"WhatsApp is temporarily unavailable (error 131016).]")[0].Files
+			"empty"+missing+unfit, "pixels"+missing+unfit, "late"+missing+"WhatsApp is temporarily unavailable (error 131016).]")[0].Files
 		if w := r.serve(httptest.NewRequest(http.MethodGet, "/api/v1/files/"+conv+"/"+files[0].Hash, nil)); files[0].Name != "a.txt" || w.Body.String() != "content" {
 			t.Errorf("%+v: %s", files, w.Body)
 		}
+	})
+}
+
+func TestARecycledNumberIsAnotherCustomer(t *testing.T) {
+	inRig(t, func(r *rig) {
+		conv, bo := r.begin(mia), meta.Customer{Phone: mia.Phone, UserID: "DE.9", Name: "Bo"}
+		r.post(http.StatusOK, mia.Message("wamid.2", "system", `{"body":"New number","wa_id":"4915155502","user_id":"DE.1002"}`))
+		r.post(http.StatusOK, bo.Text("wamid.3", "I am Bo"))
+		r.reply(protocol.Send{Conv: conv, Text: "To Mia"})
+		r.expectMessages(conv, "Hello", "[WhatsApp] New number", "To Mia")
+		if to := r.expectSent("To Mia")[0].To; to != "DE.1002" {
+			t.Errorf("the reply went to %s", to)
+		}
+		r.post(http.StatusOK, bo.Text("wamid.4", "Still Bo"))
+		for _, row := range r.rows() {
+			if row.Conv != conv {
+				r.expectMessages(row.Conv, "I am Bo", "Still Bo")
+				return
+			}
+		}
+		t.Error("Bo has no conversation")
+	})
+}
+
+func TestNoticesAskForNoAnswer(t *testing.T) {
+	inRig(t, func(r *rig) {
+		thumb := func(id string) meta.Object { return mia.Message(id, "reaction", `{"emoji":"👍"}`) }
+		r.post(http.StatusOK, thumb("before any conversation"))
+		conv := r.begin(mia)
+		r.post(http.StatusOK, thumb("an answer"))
+		done[any](r, "resolve", protocol.OfConv{Conv: conv})
+		done[any](r, "put_rule", protocol.Rule{Name: "Thank", On: "customer_message", Actions: []protocol.Action{{Do: "reply", Value: "Thanks"}}})
+		before := r.only()
+		r.post(http.StatusOK, thumb("a farewell"), mia.Message("removed", "reaction", `{}`), mia.Message("moved", "system", `{"body":"New number","user_id":"DE.1002"}`))
+		all := r.expectMessages(conv, "Hello", "[Reaction] 👍", "[Reaction] 👍", "[The customer removed a reaction]", "[WhatsApp] New number")
+		if all[1].Notice || !all[2].Notice {
+			t.Errorf("%+v", all)
+		}
+		if row := r.only(); row.Status != "resolved" || row.UnansweredSince != before.UnansweredSince || row.Messaging.WindowUntil != before.Messaging.WindowUntil {
+			t.Errorf("%+v", row)
+		}
+		time.Sleep(5 * 24 * time.Hour)
+		r.post(http.StatusOK, thumb("after the close"))
+		if row := r.only(); row.Status != "closed" {
+			t.Errorf("%+v", row)
+		}
+	})
+}
+
+func TestALateQuote(t *testing.T) {
+	inRig(t, func(r *rig) {
+		at := time.Now().Add(-time.Hour).Truncate(time.Second)
+		m := mia.MessageAt(at, "wamid.1", "text", `{"body":"This one"}`)
+		m["messages"].([]meta.Object)[0]["context"] = meta.Object{"id": "wamid.out1"}
+		r.post(http.StatusOK, m)
+		if got := r.expectMessages(r.only().Conv, "[In reply to an earlier message]\nThis one")[0].SentAt; got != at.UnixMilli() {
+			t.Errorf("it was sent at %d", got)
+		}
+	})
+}
+
+func TestACustomerIsFoundByPhoneNumber(t *testing.T) {
+	inRig(t, func(r *rig) {
+		r.begin(mia)
+		for text, want := range map[string]int{mia.Phone: 1, mia.UserID: 1, "4915155509": 0} {
+			if got := done[struct{ Rows []protocol.Row }](r, "list", protocol.List{Text: text}).Rows; len(got) != want {
+				t.Errorf("%s lists %d", text, len(got))
+			}
+			if got := done[protocol.SearchOK](r, "search", protocol.Search{Query: text}).Hits; len(got) != want {
+				t.Errorf("%s finds %d", text, len(got))
+			}
+		}
+	})
+}
+
+func TestNoProgramActsForWhatsApp(t *testing.T) {
+	inRig(t, func(r *rig) {
+		channel := done[protocol.Credentials](r, "put_channel", protocol.PutChannel{Inbox: r.otherInbox(), Kind: "whatsapp", WhatsApp: &protocol.PutWhatsApp{
+			AccountID: "1", PhoneNumberID: "2", AccessToken: "other", AppSecret: "other", GraphURL: new("http://graph.test/"),
+		}})
+		if channel.Token != "" {
+			t.Error("the channel has a token")
+		}
+		r.refused("rotate_token", protocol.OfIntegration{ID: channel.ID}, "invalid", "no token")
+		r.reply(protocol.Send{Conv: r.begin(mia), Text: "Hi"})
+		r.refused("report_delivery", protocol.ReportDelivery{ID: r.expectSent("Hi")[0].Reference, Status: "read"}, "not_found", "kind api")
 	})
 }

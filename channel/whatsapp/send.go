@@ -8,7 +8,6 @@ import (
 	"fmt"
 	"io"
 	"maps"
-	"strings"
 	"time"
 
 	"parley/actors"
@@ -25,17 +24,23 @@ const (
 	sendWithin  = 25 * time.Second // for one message
 	forgetAfter = time.Hour        // since the last attempt, for the progress of a reply that this node no longer sends
 
+	// releaseFor is for how long after the first attempt a sender releases its claim while it waits. Each release costs two events.
+	releaseFor = 15 * time.Minute
+
+	// menuLabel is on the button that opens a list. It is no word, because WhatsApp does not tell the customer's language.
+	menuLabel = "☰"
+
 	// partSuffix ends the reference of each message of a reply but the last. Only the failure of such a message is recorded.
 	partSuffix = "/part"
 )
 
 // progress is how far the sending of a reply has come on this node.
 type progress struct {
-	claim uint64
-	parts []cloudapi.Content
-	ready bool // parts is complete; before that it has the files that are uploaded
-	sent  int  // parts
-	at    time.Time
+	claim     uint64
+	parts     []cloudapi.Content
+	ready     bool      // parts is complete; before that it has the files that are uploaded
+	sent      int       // parts
+	began, at time.Time // the first and the last attempt
 }
 
 // Send implements messaging.Kind. It sends each message at most once.
@@ -55,6 +60,9 @@ func (c *Channel) Send(ctx context.Context, r *messaging.Reply) error {
 	case cloudapi.OutcomeOf(err) == cloudapi.Failed:
 		return &messaging.Failure{Reason: err.Error()}
 	}
+	if p.sent == 0 && c.Now().Sub(p.began) < releaseFor {
+		_ = c.claim(ctx, r, p.claim, true) // if the claim stays, only this node can repeat the reply
+	}
 	c.suspend(r.ID, p)
 	return err
 }
@@ -69,7 +77,7 @@ func (c *Channel) resume(reply string) (*progress, error) {
 	}
 	var random [8]byte
 	_, err := io.ReadFull(c.Rand, random[:])
-	return &progress{claim: binary.BigEndian.Uint64(random[:]) | 1}, err
+	return &progress{claim: binary.BigEndian.Uint64(random[:]) | 1, began: c.Now()}, err
 }
 
 func (c *Channel) suspend(reply string, p *progress) {
@@ -91,7 +99,7 @@ func (c *Channel) send(ctx context.Context, r *messaging.Reply, p *progress) err
 		}
 		p.ready = true
 	}
-	if err := c.claim(ctx, r, p.claim); err != nil {
+	if err := c.claim(ctx, r, p.claim, false); err != nil {
 		return err
 	}
 	for ; p.sent < len(p.parts); p.sent++ {
@@ -109,14 +117,16 @@ func (c *Channel) send(ctx context.Context, r *messaging.Reply, p *progress) err
 	return nil
 }
 
-// claim records in the conversation that this node sends the reply. Errors: messaging.ErrUnknown if an earlier sender has done so.
-func (c *Channel) claim(ctx context.Context, r *messaging.Reply, claim uint64) error {
+// claim records in the conversation that this node sends the reply, or with release that it has sent nothing of it.
+//
+// Errors: messaging.ErrUnknown if another sender has the claim.
+func (c *Channel) claim(ctx context.Context, r *messaging.Reply, claim uint64, release bool) error {
 	source, d := conversation.ParseReplyID(r.ID)
 	d.Claim = claim
 	answer := make(chan actors.Answer, 1)
 	c.Backend.Ask(actors.Ask{
 		Target: id.Ref{Kind: id.Conversation, ID: source}, By: event.System, Done: func(a actors.Answer) { answer <- a },
-		Body: &conv.Command{Body: &conv.Command_ReportDelivery{ReportDelivery: &conv.DeliveryReport{Channel: r.Channel.Id, Delivery: d}}},
+		Body: &conv.Command{Body: &conv.Command_ReportDelivery{ReportDelivery: &conv.DeliveryReport{Channel: r.Channel.Id, Delivery: d, Release: release}}},
 	})
 	select {
 	case a := <-answer:
@@ -151,16 +161,12 @@ func (c *Channel) prepare(ctx context.Context, api *cloudapi.Client, r *messagin
 		for _, choice := range m.Choices {
 			choices = append(choices, cloudapi.Choice{ID: choice.Value, Label: choice.Label})
 		}
-		language, _, _ := strings.Cut(r.View.Language, "-")
-		p.parts = append(p.parts, cloudapi.Choices(body, choices, cmp.Or(menuLabels[language], "☰"))...)
+		p.parts = append(p.parts, cloudapi.Choices(body, choices, menuLabel)...)
 	case len(p.parts) == 0 || !p.parts[len(p.parts)-1].Caption(body):
 		p.parts = append(p.parts, cloudapi.Text(body)...)
 	}
 	return nil
 }
-
-// menuLabels are the labels of the button that opens a list, by language.
-var menuLabels = map[string]string{"en": "Choose", "de": "Auswählen", "pl": "Wybierz", "fr": "Choisir", "es": "Elegir", "ar": "اختر"}
 
 func (c *Channel) upload(ctx context.Context, api *cloudapi.Client, source id.ID, a *conv.Attachment) (cloudapi.Content, error) {
 	select {

@@ -6,11 +6,16 @@ import (
 	"mime/multipart"
 	"net/http"
 	"net/http/httptest"
+	"slices"
 	"strings"
 	"testing"
 	"time"
 
+	"parley/actors"
 	meta "parley/channel/whatsapp/whatsapptest"
+	"parley/engine/event"
+	"parley/engine/id"
+	"parley/engine/webhook"
 	"parley/gateway/protocol"
 )
 
@@ -62,15 +67,33 @@ func TestNothingIsSentTwice(t *testing.T) {
 		r.post(http.StatusOK, meta.Status(<-reference, "delivered"))
 		r.expectState(conv, seq, "delivered", "")
 
-		r.meta.Script(tooFast) // the next sender cannot know that this attempt had no effect
-		seq = r.reply(protocol.Send{Conv: conv, Text: "Taken over"})
+		r.meta.Script(nil, tooFast) // the next sender cannot know how many parts have left
+		seq = r.reply(protocol.Send{Conv: conv, Text: "Taken over", Files: []protocol.File{r.upload(conv, "a.txt", "a"), r.upload(conv, "b.txt", "b")}})
 		r.restart()
 		time.Sleep(10 * time.Minute)
 		r.expectState(conv, seq, "unknown", "")
-		r.expectSent()
+		r.expectSent("a.txt")
 		done[any](r, "resend", protocol.OfMessage{Conv: conv, Seq: seq})
+		r.expectSent("a.txt", "a.txt", "Taken over")
+		r.expectState(conv, seq, "sent", "")
+	})
+}
+
+func TestTheNextLeaderSendsWhatHasNotLeft(t *testing.T) {
+	inRig(t, func(r *rig) {
+		conv := r.begin(mia)
+		r.meta.Script(tooFast)
+		seq := r.reply(protocol.Send{Conv: conv, Text: "Taken over"})
+		r.restart()
+		time.Sleep(time.Minute)
 		r.expectSent("Taken over")
 		r.expectState(conv, seq, "sent", "")
+
+		c, _ := id.Parse(id.Conversation, conv)
+		events, err := r.History(r.t.Context(), actors.History{Target: id.Ref{Kind: id.Conversation, ID: c}, Limit: 100})
+		if events = slices.DeleteFunc(events, func(e event.Event) bool { return webhook.TypeOf(&e) != "message.delivery" }); err != nil || len(events) != 1 {
+			t.Errorf("webhooks get the claims: %v, %v", events, err)
+		}
 	})
 }
 
@@ -102,6 +125,13 @@ func TestAReplyInSeveralParts(t *testing.T) {
 		r.expectState(conv, seq, "sent", "")
 		r.post(http.StatusOK, meta.Status(sent[1].Reference, "delivered"), meta.Status(sent[0].Reference, "failed", 131053), meta.Status(sent[1].Reference, "read"))
 		r.expectState(conv, seq, "failed", "A part of it did not arrive.")
+
+		r.meta.Script(tooFast)
+		done[any](r, "resend", protocol.OfMessage{Conv: conv, Seq: seq})
+		r.post(http.StatusOK, meta.Status(sent[1].Reference, "read")) // of the incomplete attempt
+		time.Sleep(time.Minute)
+		r.expectSent("a.txt", "b.txt", "a.txt", "b.txt")
+		r.expectState(conv, seq, "sent", "")
 
 		r.meta.Script(nil, meta.Error(http.StatusUnauthorized, 190, "Expired"))
 		r.expectState(conv, r.reply(reply), "failed", "Only 1 of its 2 parts were sent. The access token is wrong")

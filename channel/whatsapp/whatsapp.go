@@ -53,7 +53,7 @@ type Channel struct {
 func New(o Options) *Channel {
 	c := &Channel{Options: o, uploads: make(chan struct{}, parallelFiles), downloads: make(chan struct{}, parallelFiles)}
 	c.received = promauto.With(o.Registerer).NewCounterVec(prometheus.CounterOpts{
-		Name: "parley_whatsapp_webhooks_total", Help: "Webhooks from Meta, by result: stored, deferred, wrong_signature or invalid.",
+		Name: "parley_whatsapp_webhooks_total", Help: "Webhooks from Meta, by result: stored, deferred, unknown_number, wrong_signature or invalid.",
 	}, []string{"result"})
 	c.mu.unfinished, c.mu.templates = map[string]*progress{}, map[id.ID]*templateList{}
 	return c

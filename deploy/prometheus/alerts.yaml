@@ -76,6 +76,13 @@ groups:
         annotations:
           summary: "{{ $value }} deliveries on {{ $labels.instance }} wait for their receiver"
           description: At 500,000 a webhook is disabled. Its settings page shows the latest answers; see docs/webhooks.md.
+      - alert: ParleyChannelRepliesFail
+        expr: sum by (kind) (increase(parley_channel_replies_total{result!="sent"}[15m])) > 2 + sum by (kind) (increase(parley_channel_replies_total{result="sent"}[15m]))
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "Most attempts to send a reply in channels of the kind {{ $labels.kind }} fail"
+          description: For example, a connector is down or an access token has expired. The reason is shown below each reply; see docs/channels.md.
       - alert: ParleyListsBehind
         expr: max by (instance, consumer) (parley_feed_lag_entries) > 100000
         for: 15m

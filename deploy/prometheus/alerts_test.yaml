@@ -55,3 +55,19 @@ tests:
             exp_annotations:
               summary: One of 100 commands on a takes 1.85s
               description: Compare the time of a synced commit in the dashboard. If that is high too, the disk is the cause.
+  - name: replies fail in one kind of channel, and only now and then in the other
+    interval: 1m
+    input_series:
+      - {series: 'parley_channel_replies_total{kind="whatsapp", result="sent"}', values: "7x30"}
+      - {series: 'parley_channel_replies_total{kind="whatsapp", result="failed"}', values: "0+1x30"}
+      - {series: 'parley_channel_replies_total{kind="api", result="sent"}', values: "0+20x30"}
+      - {series: 'parley_channel_replies_total{kind="api", result="failed"}', values: "0+1x30"}
+    alert_rule_test:
+      - {eval_time: 2m, alertname: ParleyChannelRepliesFail}
+      - eval_time: 20m
+        alertname: ParleyChannelRepliesFail
+        exp_alerts:
+          - exp_labels: {severity: warning, kind: whatsapp}
+            exp_annotations:
+              summary: Most attempts to send a reply in channels of the kind whatsapp fail
+              description: For example, a connector is down or an access token has expired. The reason is shown below each reply; see docs/channels.md.

@@ -36,6 +36,9 @@ func (i *Integration) Active() bool { return i != nil && !i.Deleted && !i.Disabl
 
 // KeyUse returns the use of the API key that an integration has under its own id, or KeyUse_PROGRAM if it has none.
 func (i *Integration) KeyUse() KeyUse {
+	if i.GetConnector().GetWhatsapp() != nil { // it is built in, so no program needs a token
+		return KeyUse_PROGRAM
+	}
 	return map[id.Kind]KeyUse{id.Bot: KeyUse_OF_BOT, id.Channel: KeyUse_OF_CHANNEL}[i.IDKind()]
 }
 

@@ -109,6 +109,7 @@ func (s *State) applyErased(at int64) {
 	for _, l := range s.conversations {
 		s.touch(id.FromBytes(l.Conversation))
 	}
+	s.trimReceived(at)
 	*s = State{since: s.since, erasedAt: at, verified: s.verified, browsers: s.browsers, joined: s.joined, received: s.received, dirty: s.dirty, dirtyReceived: s.dirtyReceived}
 }
 

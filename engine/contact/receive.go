@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"time"
 
 	"google.golang.org/protobuf/proto"
 
@@ -20,8 +21,11 @@ import (
 // This file contains the messages of a customer in a messaging channel (F3). All of them pass through the contact, which therefore knows
 // whether one is repeated, and whether a conversation is open.
 
-// maxReceived is how many of the customer's newest messages are recognised when they come again.
-const maxReceived = 1000
+// The customer's newest messages are recognised when they come again. Services repeat a message for up to a week.
+const (
+	maxReceived  = 1000
+	keepReceived = 30 * 24 * time.Hour
+)
 
 // rowReceived is the first byte of the key of a received message's row.
 const rowReceived = 'r'
@@ -68,6 +72,8 @@ func (s *State) forward(c *ctc.Start, fresh, ended id.ID, env *entity.Env) (out 
 	if last != nil && !last.Ended && to != ended {
 		out.Effects = []entity.Send{toConversation(to, &conv.Command{Body: &conv.Command_Receive{Receive: &conv.Receive{Message: p, Key: c.Key, Inbox: c.Inbox}}})}
 		out.Await = env.NextEffect
+	} else if p.BeginsNothing() {
+		return entity.Outcome{Reply: &ctc.Reply{}}, nil
 	} else {
 		f := s.fill(c, inbox, true, env.Config)
 		if err := f.refusal(); err != nil {
@@ -134,15 +140,20 @@ func (s *State) findReceived(key []byte) *ctc.Received {
 	return nil
 }
 
-func (s *State) applyReceived(b *ctc.Received, seq uint64) {
+func (s *State) applyReceived(b *ctc.Received, seq uint64, at int64) {
 	s.forgetReceived(b.Key)
 	if len(b.Conversation) == 0 {
 		return
 	}
 	s.external, s.receiving = cmp.Or(b.From, s.external), id.FromBytes(b.Conversation)
-	s.received = append(s.received, &ctc.Received{Key: b.Key, Conversation: b.Conversation, Seq: seq})
+	s.received = append(s.received, &ctc.Received{Key: b.Key, Conversation: b.Conversation, Seq: seq, At: at})
 	s.dirtyReceived = append(s.dirtyReceived, id.FromBytes(b.Key))
-	if len(s.received) > maxReceived {
+	s.trimReceived(at)
+}
+
+// trimReceived forgets the messages that are too many or too old.
+func (s *State) trimReceived(now int64) {
+	for len(s.received) > maxReceived || len(s.received) > 0 && now-s.received[0].At > keepReceived.Milliseconds() {
 		s.forgetReceived(s.received[0].Key)
 	}
 }

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"testing"
+	"time"
 
 	"parley/engine/conversation"
 	"parley/engine/entity"
@@ -81,5 +82,20 @@ func TestOnlyTheNewestMessagesAreRemembered(t *testing.T) {
 	k.check()
 	if k.received("1"); len(k.wrote) != 0 || len(k.rows) != 1+1000 {
 		t.Errorf("a repetition writes %v, and there are %d rows", k.wrote, len(k.rows))
+	}
+}
+
+func TestOldMessagesAreForgotten(t *testing.T) {
+	k := newCard(t)
+	for _, text := range []string{"one", "two", "three"} {
+		k.now = k.now.Add(20 * 24 * time.Hour)
+		k.received(text)
+	}
+	if k.received("two"); len(k.wrote) != 0 || len(k.rows) != 1+2 {
+		t.Errorf("a repetition writes %v, and there are %d rows", k.wrote, len(k.rows))
+	}
+	k.now = k.now.Add(20 * 24 * time.Hour)
+	if k.do(event.System, &ctc.Command{Body: &ctc.Command_Erase{Erase: &ctc.Erase{At: k.now.UnixMilli()}}}); len(k.rows) != 1 {
+		t.Errorf("after the erasure there are %d rows", len(k.rows))
 	}
 }

@@ -113,7 +113,7 @@ func (s *State) Evolve(e *event.Event) {
 		s.forgetReceived(s.find(id.FromBytes(b.StartRefused.Conversation)).GetKey())
 		s.drop(id.FromBytes(b.StartRefused.Conversation))
 	case *ctc.Event_Received:
-		s.applyReceived(b.Received, e.Seq)
+		s.applyReceived(b.Received, e.Seq, e.At.UnixMilli())
 	case *ctc.Event_ConversationEnded:
 		if old := s.find(id.FromBytes(b.ConversationEnded.Conversation)); old != nil {
 			s.put(&ctc.Line{Conversation: old.Conversation, Inbox: old.Inbox, At: old.At, Key: old.Key, Ended: true})

@@ -29,25 +29,29 @@ const (
 	DeliveryRefused     = "refused"     // the channel has refused it, or has reported that it did not arrive
 	DeliveryUnreachable = "unreachable" // the channel could not be used for a day
 	DeliveryDeleted     = "deleted"     // it was deleted before it was sent
+	DeliveryBanned      = "banned"      // the customer was banned before it was sent
 	DeliveryChannelGone = "channel_gone"
 )
 
 // ReplyID returns the text that identifies an attempt to send a reply outside of parley. It has no dot.
 func ReplyID(conversation id.ID, d *conv.Delivery) string {
-	return fmt.Sprintf("%s-%d-%d", id.Format(id.Conversation, conversation), d.Seq, d.Attempt)
+	return fmt.Sprintf("%s-%d-%d-%d", id.Format(id.Conversation, conversation), d.Seq, d.PostedAt, d.Attempt)
 }
 
 // ParseReplyID reads what ReplyID has returned. The delivery is nil for any other text.
 func ParseReplyID(text string) (id.ID, *conv.Delivery) {
-	name, rest, _ := strings.Cut(text, "-")
-	first, second, _ := strings.Cut(rest, "-")
-	conversation, badName := id.Parse(id.Conversation, name)
-	seq, badSeq := strconv.ParseUint(first, 10, 64)
-	attempt, badAttempt := strconv.ParseUint(second, 10, 32)
-	if cmp.Or(badName, badSeq, badAttempt) != nil {
+	parts := strings.SplitN(text, "-", 4)
+	if len(parts) != 4 {
 		return id.ID{}, nil
 	}
-	return conversation, &conv.Delivery{Seq: seq, Attempt: uint32(attempt)}
+	conversation, badName := id.Parse(id.Conversation, parts[0])
+	seq, badSeq := strconv.ParseUint(parts[1], 10, 64)
+	postedAt, badTime := strconv.ParseInt(parts[2], 10, 64)
+	attempt, badAttempt := strconv.ParseUint(parts[3], 10, 32)
+	if cmp.Or(badName, badSeq, badTime, badAttempt) != nil {
+		return id.ID{}, nil
+	}
+	return conversation, &conv.Delivery{Seq: seq, PostedAt: postedAt, Attempt: uint32(attempt)}
 }
 
 // sendReplies hands the replies of this decision to the channel. before is the seq of the last event before it. Those of rules and
@@ -58,7 +62,7 @@ func (d *draft) sendReplies(before uint64) {
 			continue
 		}
 		if refusal := d.checkReply(d.out.Events[pending.Seq-before-1].Body.(*conv.Event).GetPosted()); refusal != nil {
-			d.emitDelivery(&conv.Delivery{Seq: pending.Seq, State: conv.DeliveryState_DELIVERY_FAILED, Code: string(refusal.Code)})
+			d.advanceDelivery(pending, &conv.Delivery{State: conv.DeliveryState_DELIVERY_FAILED, Code: string(refusal.Code)})
 		} else {
 			d.send(id.Channel, idOf(d.messaging.Customer.Channel), pending)
 		}
@@ -70,8 +74,11 @@ func (d *draft) emitDelivery(to *conv.Delivery) {
 }
 
 // delivery returns the state of a reply, or nil.
-func (c *core) delivery(seq uint64) *conv.Delivery {
-	all := c.messaging.GetDeliveries()
+func (c *core) delivery(seq uint64) *conv.Delivery { return DeliveryOf(c.messaging, seq) }
+
+// DeliveryOf returns the state of a reply, or nil if it is not kept any more.
+func DeliveryOf(m *conv.Messaging, seq uint64) *conv.Delivery {
+	all := m.GetDeliveries()
 	if i, ok := findDelivery(all, seq); ok {
 		return all[i]
 	}
@@ -82,12 +89,17 @@ func findDelivery(all []*conv.Delivery, seq uint64) (int, bool) {
 	return slices.BinarySearchFunc(all, seq, func(d *conv.Delivery, seq uint64) int { return cmp.Compare(d.Seq, seq) })
 }
 
-// advanceDelivery records what has become of a reply, unless more is known already. Of an earlier attempt only the arrival counts.
+// advanceDelivery records what has become of a reply, unless more is known already. Of an earlier attempt only the arrival counts, and only
+// if that attempt was complete.
 func (d *draft) advanceDelivery(known, news *conv.Delivery) {
-	if known.Incomplete || news.State <= known.State && !news.Incomplete || news.Attempt != known.Attempt && news.State < conv.DeliveryState_DELIVERY_DELIVERED {
+	switch {
+	case known.Incomplete, news.State <= known.State && !news.Incomplete:
+		return
+	case news.Attempt < known.FirstAttempt, news.Attempt != known.Attempt && news.State < conv.DeliveryState_DELIVERY_DELIVERED:
 		return
 	}
-	to := &conv.Delivery{Seq: known.Seq, Attempt: known.Attempt, State: news.State, Template: known.Template, Claim: known.Claim, Incomplete: news.Incomplete}
+	to := event.Clone(known)
+	to.State, to.At, to.Incomplete = news.State, 0, news.Incomplete
 	if to.State == conv.DeliveryState_DELIVERY_FAILED {
 		to.Code, to.Detail = cmp.Or(news.Code, DeliveryRefused), clip(strings.ToValidUTF8(news.Detail, ""), maxDeliveryDetail)
 	}
@@ -106,7 +118,8 @@ func (d *draft) deliveryVerdict(a *entity.Answered, sent *conv.Delivery) {
 	}
 }
 
-// reportDelivery handles a status that the channel reports. One of a reply that is not kept any more changes nothing.
+// reportDelivery handles a status that the channel reports. One of a reply that is not kept any more, or that a restored backup does not
+// have, changes nothing.
 //
 // Errors: entity.ErrUnknownEntity for the conversation of another channel, entity.ErrForbidden.
 func (d *draft) reportDelivery(c *conv.DeliveryReport) error {
@@ -118,25 +131,30 @@ func (d *draft) reportDelivery(c *conv.DeliveryReport) error {
 	case d.messaging == nil || idOf(c.Channel) != idOf(d.messaging.Customer.GetChannel()) || c.Delivery.GetSeq() > d.seq:
 		return entity.ErrUnknownEntity
 	}
-	if known := d.delivery(c.Delivery.GetSeq()); known != nil {
-		if c.Delivery.Claim != 0 {
-			return d.claimDelivery(known, c.Delivery)
-		}
+	switch known := d.delivery(c.Delivery.GetSeq()); {
+	case known == nil || known.PostedAt != c.Delivery.PostedAt:
+	case c.Delivery.Claim != 0:
+		return d.claimDelivery(known, c.Delivery, c.Release)
+	default:
 		d.advanceDelivery(known, c.Delivery)
 	}
 	return nil
 }
 
 // claimDelivery lets one sender hand a reply to a channel that cannot recognise a repetition. A sender that executes the effect again after
-// a crash or a change of the leader is refused.
+// a crash or a change of the leader is refused, unless the first one has released its claim.
 //
 // Errors: entity.ErrForbidden.
-func (d *draft) claimDelivery(known, c *conv.Delivery) error {
-	switch {
-	case c.Attempt != known.Attempt || known.Claim != 0 && known.Claim != c.Claim || known.State > conv.DeliveryState_DELIVERY_LATE:
+func (d *draft) claimDelivery(known, c *conv.Delivery, release bool) error {
+	if c.Attempt != known.Attempt || known.Claim != 0 && known.Claim != c.Claim || known.State > conv.DeliveryState_DELIVERY_LATE {
 		return entity.ErrForbidden
-	case known.Claim == 0:
-		d.emitDelivery(&conv.Delivery{Seq: known.Seq, Attempt: known.Attempt, State: known.State, At: known.At, Template: known.Template, Claim: c.Claim})
+	}
+	to := event.Clone(known)
+	if to.Claim, to.OnlyClaim = c.Claim, true; release {
+		to.Claim = 0
+	}
+	if to.Claim != known.Claim {
+		d.emitDelivery(to)
 	}
 	return nil
 }
@@ -157,7 +175,10 @@ func (d *draft) resend(who *centre.Agent, c *conv.Resend) error {
 	if _, refusal := d.channelLimits(known.Template); refusal != nil {
 		return refusal
 	}
-	again := &conv.Delivery{Seq: c.Seq, Attempt: known.Attempt + 1, At: d.now(), Template: known.Template}
+	again := &conv.Delivery{Seq: c.Seq, Attempt: known.Attempt + 1, At: d.now(), Template: known.Template, PostedAt: known.PostedAt, FirstAttempt: known.FirstAttempt}
+	if known.Incomplete {
+		again.FirstAttempt = again.Attempt
+	}
 	d.emit(&conv.Event{Body: &conv.Event_Delivery{Delivery: again}})
 	d.send(id.Channel, idOf(d.messaging.Customer.Channel), again)
 	return nil
@@ -166,6 +187,16 @@ func (d *draft) resend(who *centre.Agent, c *conv.Resend) error {
 // Undelivered reports whether a reply reaches the customer for certain only if an agent sends it again.
 func Undelivered(d *conv.Delivery) bool {
 	return d.GetState() == conv.DeliveryState_DELIVERY_FAILED || d.GetState() == conv.DeliveryState_DELIVERY_UNKNOWN
+}
+
+// UndeliveredReplies returns the replies that an agent should look at, the oldest first.
+func UndeliveredReplies(v *conv.View) (all []*conv.Delivery) {
+	for _, d := range v.Messaging.GetDeliveries() {
+		if Undelivered(d) && !slices.Contains(v.Deleted, d.Seq) && v.CloseReason != conv.CloseReason_BANNED {
+			all = append(all, d)
+		}
+	}
+	return all
 }
 
 // deliveryDeadline is when the first pending reply is late.
@@ -189,7 +220,8 @@ func (d *draft) deliveriesLate() {
 
 // applyDelivery stores the state of a reply. Beyond maxDeliveries it forgets the oldest one that was sent, or else the oldest one.
 func (c *core) applyDelivery(b *conv.Delivery) {
-	all, kept := slices.Clone(c.messaging.GetDeliveries()), &conv.Delivery{Seq: b.Seq, Attempt: b.Attempt, State: b.State, At: b.At, Template: b.Template, Claim: b.Claim, Incomplete: b.Incomplete}
+	all, kept := slices.Clone(c.messaging.GetDeliveries()), event.Clone(b)
+	kept.Code, kept.Detail, kept.OnlyClaim = "", "", false
 	if i, ok := findDelivery(all, b.Seq); ok {
 		all[i] = kept
 	} else {

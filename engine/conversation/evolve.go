@@ -46,7 +46,7 @@ func (c *core) apply(e *event.Event) {
 		c.applyStarted(b.Started, at)
 	case *conv.Event_Posted:
 		c.applyPosted(b.Posted, e, at)
-		if withBot {
+		if withBot && !b.Posted.Notice {
 			c.applyPostedWithBot(b.Posted, e, at)
 		}
 	case *conv.Event_BotAssigned:
@@ -249,6 +249,9 @@ func (c *core) applyPosted(b *conv.Posted, e *event.Event, at int64) {
 	c.messages++
 	if c.messaging != nil || b.From != nil {
 		c.applyMessaging(b, e, at)
+	}
+	if b.Notice {
+		return
 	}
 	c.applyUnreadTime(b, e)
 	if b.Mailed {

@@ -29,7 +29,7 @@ type cause struct {
 func (d *draft) causesOf(body *conv.Event, by event.Author, add func(cause)) {
 	switch b := body.GetBody().(type) {
 	case *conv.Event_Posted:
-		if !b.Posted.Note && d.byCustomer(by) {
+		if !b.Posted.Note && !b.Posted.Notice && d.byCustomer(by) {
 			add(cause{on: rules.Trigger_CUSTOMER_MESSAGE, text: &b.Posted.Text})
 		} else if !b.Posted.Note && by.IsAgent() {
 			add(cause{on: rules.Trigger_AGENT_MESSAGE, text: &b.Posted.Text})

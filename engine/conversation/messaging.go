@@ -26,12 +26,32 @@ func (d *draft) receive(c *conv.Receive) error {
 		return nil
 	case d.reason == conv.CloseReason_BANNED:
 		return ErrBanned
+	case d.status == conv.Status_CLOSED && c.Message.BeginsNothing():
+		return nil
 	case d.status == conv.Status_CLOSED:
 		return ErrEnded
 	}
 	customer := event.Customer(d.contact)
 	d.in.By, d.sender, d.actor = customer, customer, customer
+	if c.Message.Notice || c.Message.Reaction && d.ended() {
+		return d.postNotice(c.Message)
+	}
 	return d.customerPost(c.Message)
+}
+
+// postNotice adds a message that asks for no answer.
+//
+// Errors: what CheckPost returns.
+func (d *draft) postNotice(p *conv.Post) error {
+	if err := CheckPost(p); err != nil {
+		return err
+	}
+	e := posted(p)
+	e.GetPosted().Notice = true
+	d.addOrigin(e.GetPosted(), p)
+	d.emit(e)
+	d.answer()
+	return nil
 }
 
 // addOrigin adds to a customer's message what its messaging channel has told about it.
@@ -50,10 +70,12 @@ func (d *draft) addOrigin(e *conv.Posted, p *conv.Post) {
 // applyMessaging applies a public message of a conversation in a messaging channel.
 func (c *core) applyMessaging(b *conv.Posted, e *event.Event, at int64) {
 	if !c.byCustomer(e.By) {
-		c.applyDelivery(&conv.Delivery{Seq: e.Seq, At: at, Template: b.Template != ""})
+		c.applyDelivery(&conv.Delivery{Seq: e.Seq, At: at, PostedAt: at, Template: b.Template != ""})
 		return
 	}
-	if b.SentAt != 0 {
+	if b.Notice { // it does not open the reply window
+		at = 0
+	} else if b.SentAt != 0 {
 		at = b.SentAt
 	}
 	m := &conv.Messaging{Customer: c.messaging.GetCustomer(), CustomerWroteAt: max(at, c.messaging.GetCustomerWroteAt()), Deliveries: c.messaging.GetDeliveries()}

@@ -158,7 +158,7 @@ func (c *core) noteCause(body *conv.Event, by event.Author) {
 	switch b := body.GetBody().(type) {
 	case *conv.Event_Posted, *conv.Event_Assigned, *conv.Event_Labelled, *conv.Event_AttributesSet, *conv.Event_Rated, *conv.Event_StatusSet,
 		*conv.Event_Resolved, *conv.Event_Unassigned, *conv.Event_Transferred, *conv.Event_Seeking:
-		isNew = by.IsAgent() || by.IsProgram() || by.IsCustomer()
+		isNew = by.IsAgent() || by.IsProgram() || by.IsCustomer() && !body.GetPosted().GetNotice()
 	case *conv.Event_CustomerAttributesSet, *conv.Event_Reopened:
 		isNew = true
 	case *conv.Event_TargetsSet:

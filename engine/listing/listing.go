@@ -44,16 +44,20 @@ func (x *Query) Understood(p *Page) bool {
 	return true
 }
 
-// unsentFor is how long a conversation whose replies could not be sent by e-mail is listed as unsent.
+// unsentFor is how long a conversation whose replies could not be sent by e-mail or in its messaging channel is listed as unsent.
 const unsentFor = 7 * 24 * time.Hour
 
 // UnsentUntil returns until when a conversation is listed as unsent, in unix seconds; 0 = it is not.
 func UnsentUntil(v *conv.View) uint32 {
+	failedAt := v.MailFailedAt
+	for _, d := range conversation.UndeliveredReplies(v) {
+		failedAt = max(failedAt, d.PostedAt)
+	}
 	switch {
 	case v.MailNext != 0:
 		return math.MaxUint32
-	case v.MailFailedAt != 0:
-		return uint32(time.UnixMilli(v.MailFailedAt).Add(unsentFor).Unix())
+	case failedAt != 0:
+		return uint32(time.UnixMilli(failedAt).Add(unsentFor).Unix())
 	}
 	return 0
 }

@@ -49,7 +49,9 @@ func conversationType(e *conv.Event) string {
 	case *conv.Event_MessageDeleted:
 		return "message.deleted"
 	case *conv.Event_Delivery:
-		return "message.delivery"
+		if !b.Delivery.GetOnlyClaim() {
+			return "message.delivery"
+		}
 	case *conv.Event_UnreadChecked:
 		if b.UnreadChecked.Unread {
 			return ConversationUnread

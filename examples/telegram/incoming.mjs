@@ -1,6 +1,8 @@
 // From Telegram to parley.
 import { setTimeout as sleep } from 'node:timers/promises';
 
+const DOWNLOADS = 3;
+
 /**
  * Passes on updates for ever. Telegram keeps an update until a higher offset confirms it, and the offset rises only when
  * parley has the message. So nothing is lost in a crash, and parley recognises what comes twice.
@@ -52,20 +54,34 @@ async function passOn(connector, { update_id, message, callback_query: press }) 
 }
 
 async function passOnMessage({ telegram, parley }, sender, message) {
-  const known = { ...sender, id: String(message.message_id), at: message.date * 1000 };
+  // Another bot counts the messages of the same chat anew.
+  const known = { ...sender, id: `${telegram.botId}-${message.message_id}`, at: message.date * 1000 };
   const text = message.text ?? message.caption ?? '';
   const { photo, document, video, audio, voice, video_note, sticker } = message;
   const file = photo?.at(-1) ?? document ?? video ?? audio ?? voice ?? video_note ?? sticker;
   if (!file) return parley.receive({ ...known, text: text || describe(message) });
   try {
-    const data = (await telegram.download(file.file_id)).toString('base64');
+    const data = (await download(telegram, file.file_id)).toString('base64');
     await parley.receive({ ...known, text, files: [{ name: file.file_name, data }] });
   } catch (error) {
     if (!error.final) throw error;
     await parley.receive({
       ...known,
-      text: `${text}\n[A file is left out, because it is too large or not allowed.]`.trim(),
+      text: `${text}\n[A file is left out, because it is too large, not allowed or not available.]`.trim(),
     });
+  }
+}
+
+/** Gives up after a few attempts, because the messages of all customers wait meanwhile. */
+async function download(telegram, fileId) {
+  for (let attempt = 1; ; attempt++) {
+    try {
+      return await telegram.download(fileId);
+    } catch (error) {
+      if (error.final) throw error;
+      if (attempt === DOWNLOADS) throw Object.assign(new Error('the file is not available'), { final: true });
+      await sleep(1000 * (error.retryAfter || attempt));
+    }
   }
 }
 

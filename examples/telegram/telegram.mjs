@@ -17,20 +17,19 @@ const WITHIN_MS = 120_000;
 export class Telegram {
   #url;
   #token;
-  /** Until when Telegram has asked to send nothing, by chat. */
-  #pauses = new Map();
 
   constructor(url, token) {
     this.#url = url;
     this.#token = token;
   }
 
+  /** The number of the bot, which is no secret. */
+  get botId() {
+    return this.#token.split(':')[0];
+  }
+
   /** Calls a method, and returns its result. If a value is a File, the request is a form. */
   async call(method, params) {
-    const chat = params.chat_id;
-    const left = Math.ceil(((this.#pauses.get(chat) ?? 0) - Date.now()) / 1000);
-    if (left > 0) throw new TelegramError(429, 'Telegram has asked to wait', left);
-    this.#pauses.delete(chat);
     const response = await fetch(`${this.#url}/bot${this.#token}/${method}`, {
       method: 'POST',
       signal: AbortSignal.timeout(WITHIN_MS),
@@ -39,7 +38,6 @@ export class Telegram {
     const answer = await response.json().catch(() => ({}));
     if (answer.ok) return answer.result;
     const wait = answer.parameters?.retry_after ?? 0;
-    if (wait > 0) this.#pauses.set(chat, Date.now() + wait * 1000);
     throw new TelegramError(response.status, answer.description ?? `Telegram has answered ${response.status}`, wait);
   }
 

@@ -93,6 +93,11 @@ type ChannelFile struct {
 	Path string `json:"path" doc:"from which any node serves it to the channel's token"`
 }
 
+// ChannelRefusal is the optional body of the answer with which a connector refuses a reply.
+type ChannelRefusal struct {
+	Reason string `json:"reason,omitempty" doc:"a sentence for the agent, of which 300 characters are kept"`
+}
+
 // Messaging describes the messaging channel of a conversation.
 type Messaging struct {
 	Channel      Named        `json:"channel"`
@@ -110,6 +115,6 @@ type DeliveryBody struct {
 	MessageSeq uint64 `json:"message_seq" doc:"seq of the reply"`
 	Status     string `json:"status" enum:"pending,unknown,sent,failed,delivered,read" doc:"pending: it is being sent, or an agent has sent it again"`
 	Retrying   bool   `json:"retrying,omitempty" doc:"of unknown: the channel is still being asked"`
-	Code       string `json:"code,omitempty" doc:"of failed: refused, unreachable, deleted, or the error that send would have returned"`
+	Code       string `json:"code,omitempty" doc:"of failed: refused, unreachable, deleted, banned, or the error that send would have returned"`
 	Reason     string `json:"reason,omitempty" doc:"of failed: what the channel said"`
 }

@@ -144,6 +144,10 @@ func (w *writer) body(body any, set []byte) {
 		w.optional(`,"via":`, m.Via)
 		w.optional(`,"quoted":`, m.Quoted)
 		w.optional(`,"doubt":`, m.Doubt)
+		if m.SentAt != 0 {
+			w.int(`,"sent_at":`, m.SentAt)
+		}
+		w.flag(`,"notice":`, m.Notice)
 		if m.People != nil {
 			w.value(`,"people":`, m.People)
 		}

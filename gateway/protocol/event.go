@@ -111,6 +111,8 @@ type MessageBody struct {
 	Via      string  `json:"via,omitempty" enum:"email,api,whatsapp" doc:"how the customer has written, if not in the chat"`
 	Quoted   string  `json:"quoted,omitempty" doc:"what the e-mail repeats: its signature and earlier messages"`
 	Doubt    string  `json:"doubt,omitempty" enum:"other_sender,forged" doc:"why the e-mail is not part of the conversation to whose address it went"`
+	SentAt   int64   `json:"sent_at,omitempty" doc:"when the customer sent it in a messaging channel, if that was before it arrived"`
+	Notice   bool    `json:"notice,omitempty" doc:"it asks for no answer, such as the news of another phone number"`
 
 	People *MailPeople `json:"people,omitempty" doc:"of an e-mail, and of a reply with copies"`
 

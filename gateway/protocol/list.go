@@ -7,7 +7,7 @@ type List struct {
 	Status     string `json:"status,omitempty" enum:"bot,new,open,pending,on_hold,snoozed,resolved,closed"`
 	Contact    string `json:"contact,omitempty"`
 	Inbox      string `json:"inbox,omitempty"`
-	Unsent     bool   `json:"unsent,omitempty" doc:"only those with an e-mail that is late, or with replies whose e-mail has failed in the last 7 days"`
+	Unsent     bool   `json:"unsent,omitempty" doc:"only those with an e-mail that is late, or with replies that have failed by e-mail or in a messaging channel in the last 7 days"`
 	Kind       string `json:"kind,omitempty" enum:"live,ticket"`
 	Abandoned  bool   `json:"abandoned,omitempty" doc:"only conversations that ended before an agent had them"`
 	Figure     string `json:"figure,omitempty" enum:"answered,late,abandoned" doc:"only conversations that this figure of the queues counts; queue is then the one that counted them, also if they have moved on"`
@@ -83,6 +83,7 @@ type ListRow struct {
 	Subject         string   `json:"subject,omitempty" doc:"of a ticket"`
 	DeletedAt       int64    `json:"deleted_at,omitempty"`
 	ChannelName     string   `json:"channel_name,omitempty" doc:"of its messaging channel"`
+	Undelivered     int      `json:"undelivered,omitempty" doc:"replies in that channel that have failed, or whose fate is unknown"`
 	MailNext        int64    `json:"mail_next,omitempty" doc:"as in Row"`
 	MailFailedAt    int64    `json:"mail_failed_at,omitempty" doc:"as in Row"`
 	Cursor          string   `json:"cursor" doc:"send it as after to get the rows that follow"`

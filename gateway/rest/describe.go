@@ -45,7 +45,7 @@ func (a *API) describe() {
 	a.webhooks()
 }
 
-// webhooks describes the requests that webhooks get.
+// webhooks describes the requests that webhooks and connectors get.
 func (a *API) webhooks() {
 	doc := a.doc.OpenAPI()
 	doc.Webhooks = map[string]*huma.PathItem{}
@@ -71,6 +71,17 @@ func (a *API) webhooks() {
 			Responses:   map[string]*huma.Response{"2XX": {Description: "The event is taken. After any other answer it is sent again."}, "410": {Description: "The webhook is disabled."}},
 		}}
 	}
+	reply := huma.SchemaFromType(doc.Components.Schemas, reflect.TypeFor[protocol.Hook]())
+	reply.Properties["type"], reply.Properties["data"] = &huma.Schema{Type: "string", Enum: []any{"message.created"}}, a.schema(reflect.TypeFor[protocol.ChannelReply]())
+	refusal := &huma.Response{Description: "The reply has failed.", Content: a.content(reflect.TypeFor[protocol.ChannelRefusal]())}
+	doc.Webhooks["channel.reply"] = &huma.PathItem{Post: &huma.Operation{
+		Summary: "The connector of a messaging channel gets a reply for its customer. Webhooks cannot ask for this request.", Parameters: headers,
+		RequestBody: &huma.RequestBody{Required: true, Content: map[string]*huma.MediaType{"application/json": {Schema: reply}}},
+		Responses: map[string]*huma.Response{
+			"2XX": {Description: "The reply is sent."}, "400": refusal, "410": refusal, "413": refusal, "422": refusal,
+			"default": {Description: "The reply comes again with the same id, after Retry-After if the answer has that header."},
+		},
+	}}
 }
 
 // frames are types that are only sent over the WebSocket. They are included in the document because the TypeScript types are

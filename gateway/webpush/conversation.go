@@ -152,7 +152,7 @@ func (c *heldConversation) readBefore() bool {
 func (c *heldConversation) posted(e *event.Event) {
 	m, _ := e.Body.(*conv.Event)
 	switch p := m.GetPosted(); {
-	case p == nil || p.Note:
+	case p == nil || p.Note || p.Notice:
 	case e.By.IsCustomer():
 		c.mu.unread = append(c.mu.unread, message{seq: e.Seq, at: e.At})
 		c.mu.unread = c.mu.unread[max(0, len(c.mu.unread)-maxUnread):]

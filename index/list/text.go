@@ -28,6 +28,9 @@ func textOf(v *conv.View) []byte {
 	for _, part := range [...]string{customer.Name, customer.Email, "#" + strconv.FormatUint(v.Number, 10), v.Subject, v.Last.GetText()} {
 		b = append(append(b, strings.Map(printable, spelling.Search(part))...), endOfPart)
 	}
+	if to := v.Messaging.GetCustomer(); to != nil {
+		b = append(append(b, strings.Map(printable, spelling.Search(to.Id+" "+to.Alias))...), endOfPart)
+	}
 	for _, a := range v.Attributes {
 		b = append(b, attributeText(a)...)
 	}

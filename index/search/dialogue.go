@@ -142,7 +142,11 @@ func (d *dialogue) hideNotes(config *centre.Config, agent id.ID) bool {
 // names returns what the customer is called.
 func (d *dialogue) names() []string {
 	v := d.view
-	return []string{v.Name, v.Email, v.GetRecord().GetName(), v.GetRecord().GetEmail()}
+	all := []string{v.Name, v.Email, v.GetRecord().GetName(), v.GetRecord().GetEmail()}
+	if to := v.Messaging.GetCustomer(); to != nil {
+		all = append(all, to.Id, to.Alias)
+	}
+	return all
 }
 
 // details returns the texts beside messages and names by which the conversation is found.

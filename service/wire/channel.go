@@ -2,7 +2,6 @@ package wire
 
 import (
 	"cmp"
-	"slices"
 
 	"parley/engine/centre"
 	"parley/engine/conversation"
@@ -36,17 +35,11 @@ func messaging(v *conv.View, c *centre.Config) *protocol.Messaging {
 	self := id.FromBytes(customer.GetChannel())
 	channel := c.Integrations[self]
 	limits := channel.GetConnector().GetCapabilities()
-	m := &protocol.Messaging{
+	return &protocol.Messaging{
 		Channel: protocol.Named{ID: id.Format(id.Channel, self), Name: channel.GetName()}, Deleted: !channel.Active(),
 		ExternalID: customer.GetId(), Alias: customer.GetAlias(), Capabilities: capabilities(limits), WindowUntil: conversation.WindowEnd(v.Messaging, limits),
-		Templates: channel.GetConnector().GetWhatsapp() != nil,
+		Templates: channel.GetConnector().GetWhatsapp() != nil, Undelivered: len(conversation.UndeliveredReplies(v)),
 	}
-	for _, d := range v.Messaging.Deliveries {
-		if conversation.Undelivered(d) && !slices.Contains(v.Deleted, d.Seq) {
-			m.Undelivered++
-		}
-	}
-	return m
 }
 
 var deliveryStates = map[conv.DeliveryState]string{

@@ -25,6 +25,7 @@ func ListRow(r *listing.Row, c *centre.Config) protocol.ListRow {
 	row.ReplyWarn, row.ReplyDue, row.ResolveDue, row.Policy = reply.Near, reply.Due, resolution.Due, policyName(v, c)
 	if v.Messaging != nil {
 		row.ChannelName = c.Integrations[id.FromBytes(v.Messaging.Customer.GetChannel())].GetName()
+		row.Undelivered = len(conversation.UndeliveredReplies(v))
 	}
 	if v.Route == conv.Route_OFFERED {
 		row.OfferedTo = s.agentOrNone(v.OfferedTo)

@@ -24,7 +24,13 @@ before(async () => {
 });
 after(() => (connector.close(), connector.closeAllConnections(), place.close()));
 
-const shot = (page, name) => process.env.SHOTS && page.screenshot({ path: `${process.env.SHOTS}/${name}.png` });
+async function shot(page, name) {
+  if (!process.env.SHOTS) return;
+  for (const colorScheme of ['dark', 'light']) {
+    await page.emulateMedia({ colorScheme });
+    await page.screenshot({ path: `${process.env.SHOTS}/${name}-${colorScheme}.png`, animations: 'disabled' });
+  }
+}
 
 test('a channel is set up, and replies follow its limits and show their state', async () => {
   const one = await place.open((s) => `/settings/inboxes/${s.ids.shop}/channel`, { self: 'Lindiwe', calm: true });
@@ -62,6 +68,10 @@ test('a channel is set up, and replies follow its limits and show their state', 
   await box.fill('Hello Mia');
   const send = page.locator('.comp .btn.pri').first();
   assert.equal(await send.isDisabled(), true);
+  await page
+    .locator('.m:not(.out)')
+    .getByText(/^Written /)
+    .waitFor();
   await shot(page, 'channel-closed');
 
   await receive('2');
@@ -86,6 +96,11 @@ test('a channel is set up, and replies follow its limits and show their state', 
   await page.setViewportSize(PHONE);
   await narrow(one, 'a failed reply');
   await shot(page, 'channel-failed-narrow');
+  const here = page.url();
+  await page.goto(`${one.url}/wall`);
+  await page.getByText('have not arrived, or may not have').scrollIntoViewIfNeeded();
+  await shot(page, 'channel-wall-narrow');
+  await page.goto(here);
   refusing = false;
   await button('Send again').click();
   await line('on its way').getByText('Sent', { exact: true }).waitFor();
@@ -93,4 +108,13 @@ test('a channel is set up, and replies follow its limits and show their state', 
     replies.map((r) => `${r.to}: ${r.text}`),
     ['4917: Hello Mia', '4917: It is on its way', '4917: It is on its way'],
   );
+
+  await page.setViewportSize({ width: 1440, height: 900 });
+  await line('on its way').hover();
+  await line('on its way').locator('[data-delete]').click();
+  await page.getByText('It stays in the customer’s app').waitFor();
+  await shot(page, 'channel-delete');
+  await page.setViewportSize(PHONE);
+  await narrow(one, 'the question before a deletion');
+  await shot(page, 'channel-delete-narrow');
 });

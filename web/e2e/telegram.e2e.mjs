@@ -21,8 +21,9 @@ const telegram = { confirmed: 0, documents: [], errors: { getUpdates: [], sendMe
 const front = createServer(async (request, response) => {
   const answer = (status, body) => void response.writeHead(status).end(JSON.stringify(body));
   if (request.url === `/file/bot${BOT}/receipt`) return void response.end('Paid');
+  if (request.url === `/file/bot${BOT}/lost`) return answer(404, {});
   const content = new Response(await buffer(request), { headers: { 'Content-Type': request.headers['content-type'] } });
-  const method = request.url.replace(`/bot${BOT}/`, '');
+  const method = request.url.replace(/^\/bot[^/]+\//, '');
   telegram.calls.push({ method, at: Date.now() });
   if (method === 'sendDocument') {
     const file = (await content.formData()).get('document');
@@ -47,9 +48,9 @@ let demo, admin, inbox, channel, connector;
 let log = '';
 
 /** Starts the connector in place of the one that runs, and tells parley its address. */
-async function start(token) {
+async function start(token, bot = BOT) {
   if (connector?.kill()) await once(connector, 'exit');
-  const env = { TELEGRAM_URL: emulator.config.apiURL, TELEGRAM_TOKEN: BOT, PORT: '0' };
+  const env = { TELEGRAM_URL: emulator.config.apiURL, TELEGRAM_TOKEN: bot, PORT: '0' };
   Object.assign(env, {
     PARLEY_URL: demo.base,
     PARLEY_INBOX: inbox,
@@ -118,7 +119,11 @@ test('a customer on Telegram has a conversation with texts, files and buttons', 
   const messages = await events(conv, 'message');
   assert.deepEqual(
     messages.map((m) => m.text),
-    ['Where is my parcel?', 'My receipt', '[A file is left out, because it is too large or not allowed.]'],
+    [
+      'Where is my parcel?',
+      'My receipt',
+      '[A file is left out, because it is too large, not allowed or not available.]',
+    ],
   );
   const stored = await fetch(`${demo.base}/api/v1/files/${conv}/${messages[1].files[0].hash}`, {
     headers: admin.headers,
@@ -148,7 +153,7 @@ test('a customer on Telegram has a conversation with texts, files and buttons', 
   );
   assert.deepEqual(telegram.documents, ['label.txt: To Mia']);
   const [refused, repeated] = telegram.calls.filter((call) => call.method === 'sendMessage');
-  assert.ok(repeated.at - refused.at >= 2000, 'retry_after is obeyed');
+  assert.ok(repeated.at - refused.at >= 2000, `retry_after is not obeyed: ${repeated.at - refused.at} ms`);
 
   const { reply_markup } = got()[0];
   for (const [i, [button]] of reply_markup.inline_keyboard.entries()) {
@@ -163,6 +168,17 @@ test('a customer on Telegram has a conversation with texts, files and buttons', 
   await admin.call('send', { conv, text: 'Anything else?' });
   const { status, reason } = await nth(conv, 'delivery', 2);
   assert.deepEqual([status, reason], ['failed', description]);
+
+  // A file that never comes holds up nobody for long.
+  await says(undefined, { caption: 'Lost', document: { file_id: 'lost' } });
+  assert.match((await nth(conv, 'message', 8)).text, /^Lost\n\[A file is left out/);
+
+  // Another bot gives the messages of the same chat the same numbers.
+  const other = emulator.getClient('654321:another', { chatId: 4917, firstName: 'Mia' });
+  emulator.messageId = emulator.storage.userMessages[0].messageId;
+  await other.sendMessage(other.makeMessage('Hello again'));
+  await start(channel.token, other.botToken);
+  assert.equal((await nth(conv, 'message', 9)).text, 'Hello again');
 
   const unsigned = { type: 'message.created', data: { id: '1', to: '4917', text: 'Not from parley' } };
   assert.equal((await fetch(connector.url, { method: 'POST', body: JSON.stringify(unsigned) })).status, 401);

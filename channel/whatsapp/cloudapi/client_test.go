@@ -66,6 +66,7 @@ func TestChoices(t *testing.T) {
 		{"Well?", []string{"A", "A"}, []string{`"type":"list"`}},
 		{"Well?", []string{long}, []string{`{"description":"` + long + `","id":"0","title":"I would like to return …"}`}},
 		{strings.Repeat("a", 1025), []string{"Yes"}, []string{`"body":"aaa`, `"body":{"text":"Choose"}`}},
+		{strings.Repeat("a", 1025) + "\n\nWell?", []string{"Yes"}, []string{`aaa"`, `"body":{"text":"Well?"}`}},
 		{"", []string{"Yes"}, []string{`"body":{"text":"Choose"}`}},
 	}
 	for _, tt := range tests {
@@ -139,15 +140,18 @@ func TestAMessageThatDidNotLeaveIsRepeated(t *testing.T) {
 
 func TestUpload(t *testing.T) {
 	tests := []struct {
-		file    File
-		want    string
-		caption bool
+		file       File
+		want       string
+		caption    bool
+		uploadedAs string
 	}{
-		{File{"a.png", "image/png", []byte("picture")}, "image", true},
-		{File{"a.png", "image/png", make([]byte, maxImage+1)}, "document", true},
-		{File{"a.gif", "image/gif", []byte("picture")}, "document", true},
-		{File{"a.mp3", "audio/mpeg", []byte("sound")}, "audio", false},
-		{File{`Größe "1".pdf`, "", []byte("text")}, "document", true},
+		{File{"a.png", "image/png", []byte("picture")}, "image", true, "image/png"},
+		{File{"a.png", "image/png", make([]byte, maxImage+1)}, "document", true, "image/png"},
+		{File{"a.gif", "image/gif", []byte("picture")}, "document", true, "application/octet-stream"},
+		{File{"a.webp", "image/webp", []byte("picture")}, "document", true, "image/webp"},
+		{File{"a.mp3", "audio/mpeg", []byte("sound")}, "audio", false, "audio/mpeg"},
+		{File{"a.m4a", "audio/x-m4a", []byte("sound")}, "audio", false, "audio/mp4"},
+		{File{`Größe "1".pdf`, "", []byte("text")}, "document", true, "application/pdf"},
 	}
 	server := meta.New(t)
 	c := clientOf(t, server)
@@ -160,7 +164,7 @@ func TestUpload(t *testing.T) {
 		if err := c.Send(t.Context(), "491", content, "ref"); err != nil {
 			t.Fatal(err)
 		}
-		if got := server.Sent()[i]; got.Type != tt.want || got.File.Name != tt.file.Name || got.File.Data != string(tt.file.Data) || strings.Contains(got.Content, "Look") != tt.caption {
+		if got := server.Sent()[i]; got.Type != tt.want || got.File.Type != tt.uploadedAs || got.File.Name != tt.file.Name || got.File.Data != string(tt.file.Data) || strings.Contains(got.Content, "Look") != tt.caption {
 			t.Errorf("%s: %s %s", tt.file.Name, got.Type, got.Content)
 		}
 	}

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"net/http"
+	"slices"
 	"strings"
 
 	"parley/internal/outgoing"
@@ -24,6 +25,7 @@ const (
 type Error struct {
 	Outcome Outcome
 	Reason  string // whole sentences for agents and administrators
+	code    int    // of the Graph API; 0 = none
 }
 
 func (e *Error) Error() string { return e.Reason }
@@ -52,6 +54,14 @@ func repeatable(e *Error) error {
 		return &Error{Outcome: Retry, Reason: e.Reason}
 	}
 	return e
+}
+
+// untilTokenWorks returns an error of the access token as one to repeat, because an administrator can replace the token.
+func untilTokenWorks(err error) error {
+	if e, ok := errors.AsType[*Error](err); ok && slices.Contains([]int{190, 10, 200, 131005}, e.code) {
+		return &Error{Outcome: Retry, Reason: e.Reason}
+	}
+	return err
 }
 
 func networkError(err error, connected bool) *Error {
@@ -106,7 +116,7 @@ func (g graphError) explain() *Error {
 	if !ok {
 		k.reason = fmt.Sprintf("WhatsApp reports: %.300s", strings.TrimRight(cmp.Or(g.Data.Details, g.Message, g.Title, "no reason"), "."))
 	}
-	return &Error{Outcome: k.outcome, Reason: fmt.Sprintf("%s (error %d).", k.reason, g.Code)}
+	return &Error{Outcome: k.outcome, Reason: fmt.Sprintf("%s (error %d).", k.reason, g.Code), code: g.Code}
 }
 
 var known = map[int]struct {

@@ -24,8 +24,9 @@ type Message struct {
 	Media  *Media
 	Choice string // Choice.ID of the button or row that the customer has tapped
 
-	System bool     // WhatsApp has written it, so it does not open the 24-hour window
-	Moved  Customer // the new ids of a customer who has changed the phone number
+	Notice   bool     // it asks for no answer: WhatsApp has written it, or the customer has taken back a message or a reaction
+	Reaction bool     // it is an emoji on an earlier message
+	Moved    Customer // the new ids of a customer who has changed the phone number
 }
 
 // Media is a file that Client.Download fetches.
@@ -40,6 +41,7 @@ type incoming struct {
 	FromUserID     string `json:"from_user_id"`
 	Timestamp      timestamp
 	Errors         []graphError
+	Context        struct{ ID string } // of the message that it quotes, or whose button was tapped
 
 	Text                                   struct{ Body string }
 	Image, Video, Audio, Document, Sticker struct {
@@ -92,8 +94,13 @@ type incoming struct {
 
 func (in *incoming) message(from Customer) Message {
 	m := Message{ID: in.ID, At: in.Timestamp.Time, From: from, Choice: cmp.Or(in.Interactive.Button.ID, in.Interactive.Row.ID)}
-	if in.Type == "system" {
-		m.System, m.Moved = true, Customer{Phone: cmp.Or(in.System.Phone, in.System.NewPhone), UserID: in.System.UserID}
+	switch in.Type {
+	case "system":
+		m.Notice, m.Moved = true, Customer{Phone: cmp.Or(in.System.Phone, in.System.NewPhone), UserID: in.System.UserID}
+	case "revoke":
+		m.Notice = true
+	case "reaction":
+		m.Notice, m.Reaction = in.Reaction.Emoji == "", in.Reaction.Emoji != ""
 	}
 	if file := cmp.Or(in.Image, in.Video, in.Audio, in.Document, in.Sticker); file.ID != "" {
 		mediaType, _, _ := strings.Cut(file.Type, ";")
@@ -104,6 +111,9 @@ func (in *incoming) message(from Customer) Message {
 		if len(in.Errors) > 0 && in.Errors[0].Code != codeUnsupported {
 			m.Text = lines(m.Text, in.Errors[0].explain().Reason)
 		}
+	}
+	if in.Context.ID != "" && in.Type != "button" && in.Type != "interactive" && !m.Notice && !m.Reaction {
+		m.Text = lines("[In reply to an earlier message]", m.Text)
 	}
 	if ad := in.Referral; ad.URL != "" {
 		m.Text = lines(m.Text, "[From an advertisement or a post]", ad.Headline, ad.URL)

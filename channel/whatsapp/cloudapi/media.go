@@ -30,19 +30,25 @@ type File struct {
 // or that is too large for that, is a document.
 func (f File) kind() (kind, mediaType string) {
 	mediaType, _, _ = strings.Cut(f.Type, ";")
+	if mediaType == "audio/x-m4a" {
+		mediaType = "audio/mp4"
+	}
+	var limit int
 	switch mediaType {
 	case "image/jpeg", "image/png":
-		if len(f.Data) <= maxImage {
-			return "image", mediaType
-		}
+		kind, limit = "image", maxImage
 	case "video/mp4", "video/3gpp":
-		if len(f.Data) <= maxAudio {
-			return "video", mediaType
-		}
+		kind, limit = "video", maxAudio
 	case "audio/aac", "audio/amr", "audio/mpeg", "audio/mp4", "audio/ogg":
-		if len(f.Data) <= maxAudio {
-			return "audio", mediaType
-		}
+		kind, limit = "audio", maxAudio
+	case "image/webp": // WhatsApp shows it only as a sticker
+		return "document", mediaType
+	}
+	switch {
+	case kind != "" && len(f.Data) <= limit:
+		return kind, mediaType
+	case kind != "":
+		return "document", mediaType
 	}
 	if t, ok := documentTypes[strings.ToLower(path.Ext(f.Name))]; ok {
 		return "document", t
@@ -92,7 +98,7 @@ func (c *Client) Download(ctx context.Context, mediaID string, limit int64) ([]b
 		Size json.Number `json:"file_size"` // a string in Meta's description, and a number in its answers
 	}
 	if err := c.get(ctx, url.PathEscape(mediaID)+"?phone_number_id="+c.PhoneNumberID, &found); err != nil {
-		return nil, err
+		return nil, untilTokenWorks(err)
 	}
 	if size, _ := found.Size.Int64(); size > limit {
 		return nil, errTooLarge
@@ -104,7 +110,7 @@ func (c *Client) Download(ctx context.Context, mediaID string, limit int64) ([]b
 	if err == errAnswerTooLarge {
 		return nil, errTooLarge
 	}
-	return data, repeatable(err)
+	return data, untilTokenWorks(repeatable(err))
 }
 
 var errTooLarge = failed("The file is larger than the limit for attachments.")

@@ -58,11 +58,16 @@ type Choice struct {
 }
 
 // Choices returns the messages for a text with up to ten choices. Up to three short ones are buttons. Others are the rows of a list,
-// which opens by a button with the label menu.
+// which opens by a button with the label menu. Of a text that is too long for their message, only the last line stays with them.
 func Choices(text string, choices []Choice, menu string) []Content {
 	var before []Content
 	if text = strings.TrimSpace(text); text == "" || length(text) > maxBody {
-		before, text = Text(text), menu
+		at := strings.LastIndexByte(text, '\n')
+		if at >= 0 && length(text[at+1:]) <= maxBody {
+			before, text = Text(text[:at]), text[at+1:]
+		} else {
+			before, text = Text(text), menu
+		}
 	}
 	kind, action := "button", buttons(choices)
 	if action == nil {

@@ -72,10 +72,10 @@ func TestEveryKindOfMessageIsShown(t *testing.T) {
 		{"contacts", `[{"name":{"formatted_name":"Bo"},"phones":[{"phone":"+1 555"}]},{"name":{"formatted_name":"Cy"},"emails":[{"email":"cy@example.org"}]}]`,
 			message{Text: "[Contact] Bo\n+1 555\n[Contact] Cy\ncy@example.org"}},
 		{"order", `{"product_items":[{"product_retailer_id":"MUG","quantity":2,"item_price":7.5,"currency":"EUR"}]}`, message{Text: "[Order]\n2 × MUG, 7.50 EUR each"}},
-		{"reaction", `{"message_id":"wamid.0","emoji":"👍"}`, message{Text: "[Reaction] 👍"}},
-		{"reaction", `{"message_id":"wamid.0"}`, message{Text: "[The customer removed a reaction]"}},
+		{"reaction", `{"message_id":"wamid.0","emoji":"👍"}`, message{Text: "[Reaction] 👍", Reaction: true}},
+		{"reaction", `{"message_id":"wamid.0"}`, message{Text: "[The customer removed a reaction]", Notice: true}},
 		{"edit", `{"original_message_id":"wamid.0","message":{"type":"text","text":{"body":"Tuesday"}}}`, message{Text: "[Edited] Tuesday"}},
-		{"revoke", `{"original_message_id":"wamid.0"}`, message{Text: "[The customer deleted a message]"}},
+		{"revoke", `{"original_message_id":"wamid.0"}`, message{Text: "[The customer deleted a message]", Notice: true}},
 		{"unsupported", `{"type":"poll"}`, message{Text: cannot + "poll]"}},
 		{"hologram", `{"depth":3}`, message{Text: cannot + "hologram]"}},
 		{"text", `["of another shape"]`, message{Text: cannot + "text]"}},
@@ -91,7 +91,7 @@ func TestEveryKindOfMessageIsShown(t *testing.T) {
 
 func TestANewNumber(t *testing.T) {
 	m := parse(t, ana.Message("wamid.1", "system", `{"type":"user_changed_user_id","body":"Ana has a new number","wa_id":"4915155502","user_id":"DE.1002"}`)).Messages[0]
-	if !m.System || m.From.UserID != ana.UserID || m.Moved != (cloudapi.Customer{Phone: "4915155502", UserID: "DE.1002"}) || m.Text != "[WhatsApp] Ana has a new number" {
+	if !m.Notice || m.From.UserID != ana.UserID || m.Moved != (cloudapi.Customer{Phone: "4915155502", UserID: "DE.1002"}) || m.Text != "[WhatsApp] Ana has a new number" {
 		t.Errorf("%+v", m)
 	}
 }

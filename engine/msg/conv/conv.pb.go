@@ -2918,6 +2918,8 @@ type Post struct {
 	From          *ExternalAddress       `protobuf:"bytes,1080,opt,name=from,proto3" json:"from,omitempty"`                                     // of a customer's message in a messaging channel
 	SentAt        int64                  `protobuf:"varint,1081,opt,name=sent_at,json=sentAt,proto3" json:"sent_at,omitempty"`                  // with from: when the customer sent it; 0 = now
 	StoredWith    []byte                 `protobuf:"bytes,1082,opt,name=stored_with,json=storedWith,proto3" json:"stored_with,omitempty"`       // with from: the conversation that has the files, if it is not the one that gets the message
+	Notice        bool                   `protobuf:"varint,1150,opt,name=notice,proto3" json:"notice,omitempty"`                                // with from: it asks for no answer, such as the news of another phone number. It changes no clock, status or list
+	Reaction      bool                   `protobuf:"varint,1151,opt,name=reaction,proto3" json:"reaction,omitempty"`                            // with from: it is a notice unless the conversation is still going on
 	Template      string                 `protobuf:"bytes,1110,opt,name=template,proto3" json:"template,omitempty"`                             // of a reply that its channel takes outside the reply window: what the channel sends in place of text
 	People        *MailPeople            `protobuf:"bytes,720,opt,name=people,proto3" json:"people,omitempty"`                                  // of an e-mail; an agent's message has only cc
 	Forward       *Forward               `protobuf:"bytes,721,opt,name=forward,proto3" json:"forward,omitempty"`                                // of a customer's e-mail that an agent has forwarded
@@ -3072,6 +3074,20 @@ func (x *Post) GetStoredWith() []byte {
 		return x.StoredWith
 	}
 	return nil
+}
+
+func (x *Post) GetNotice() bool {
+	if x != nil {
+		return x.Notice
+	}
+	return false
+}
+
+func (x *Post) GetReaction() bool {
+	if x != nil {
+		return x.Reaction
+	}
+	return false
 }
 
 func (x *Post) GetTemplate() string {
@@ -3277,12 +3293,15 @@ type Delivery struct {
 	Seq           uint64                 `protobuf:"varint,1,opt,name=seq,proto3" json:"seq,omitempty"`         // of the message
 	Attempt       uint32                 `protobuf:"varint,2,opt,name=attempt,proto3" json:"attempt,omitempty"` // how often an agent has sent it again
 	State         DeliveryState          `protobuf:"varint,3,opt,name=state,proto3,enum=parley.conv.DeliveryState" json:"state,omitempty"`
-	At            int64                  `protobuf:"varint,4,opt,name=at,proto3" json:"at,omitempty"`                    // of a pending one: when the attempt began
-	Code          string                 `protobuf:"bytes,5,opt,name=code,proto3" json:"code,omitempty"`                 // of a failure, see engine/conversation/delivery.go
-	Detail        string                 `protobuf:"bytes,6,opt,name=detail,proto3" json:"detail,omitempty"`             // of a failure: what the channel said
-	Template      bool                   `protobuf:"varint,1110,opt,name=template,proto3" json:"template,omitempty"`     // the message is one, see Post
-	Claim         uint64                 `protobuf:"varint,1111,opt,name=claim,proto3" json:"claim,omitempty"`           // a random number of the only sender that may hand this attempt to the channel; 0 = none has asked for that
-	Incomplete    bool                   `protobuf:"varint,1112,opt,name=incomplete,proto3" json:"incomplete,omitempty"` // it was sent in several parts and one has failed, so the arrival of another one does not count
+	At            int64                  `protobuf:"varint,4,opt,name=at,proto3" json:"at,omitempty"`                                            // of a pending one: when the attempt began
+	Code          string                 `protobuf:"bytes,5,opt,name=code,proto3" json:"code,omitempty"`                                         // of a failure, see engine/conversation/delivery.go
+	Detail        string                 `protobuf:"bytes,6,opt,name=detail,proto3" json:"detail,omitempty"`                                     // of a failure: what the channel said
+	Template      bool                   `protobuf:"varint,1110,opt,name=template,proto3" json:"template,omitempty"`                             // the message is one, see Post
+	Claim         uint64                 `protobuf:"varint,1111,opt,name=claim,proto3" json:"claim,omitempty"`                                   // a random number of the only sender that may hand this attempt to the channel; 0 = none has asked for that
+	Incomplete    bool                   `protobuf:"varint,1112,opt,name=incomplete,proto3" json:"incomplete,omitempty"`                         // it was sent in several parts and one has failed, so the arrival of another one does not count
+	PostedAt      int64                  `protobuf:"varint,1150,opt,name=posted_at,json=postedAt,proto3" json:"posted_at,omitempty"`             // time of the message. It tells the message from the one that had its seq before a backup was restored
+	FirstAttempt  uint32                 `protobuf:"varint,1151,opt,name=first_attempt,json=firstAttempt,proto3" json:"first_attempt,omitempty"` // the arrival of an attempt before this one does not count, because that was incomplete
+	OnlyClaim     bool                   `protobuf:"varint,1152,opt,name=only_claim,json=onlyClaim,proto3" json:"only_claim,omitempty"`          // of an event: nothing but the claim has changed
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -3380,10 +3399,32 @@ func (x *Delivery) GetIncomplete() bool {
 	return false
 }
 
+func (x *Delivery) GetPostedAt() int64 {
+	if x != nil {
+		return x.PostedAt
+	}
+	return 0
+}
+
+func (x *Delivery) GetFirstAttempt() uint32 {
+	if x != nil {
+		return x.FirstAttempt
+	}
+	return 0
+}
+
+func (x *Delivery) GetOnlyClaim() bool {
+	if x != nil {
+		return x.OnlyClaim
+	}
+	return false
+}
+
 type DeliveryReport struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Channel       []byte                 `protobuf:"bytes,1,opt,name=channel,proto3" json:"channel,omitempty"`
 	Delivery      *Delivery              `protobuf:"bytes,2,opt,name=delivery,proto3" json:"delivery,omitempty"`
+	Release       bool                   `protobuf:"varint,1150,opt,name=release,proto3" json:"release,omitempty"` // the sender gives up the claim of the delivery, because nothing has left
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -3430,6 +3471,13 @@ func (x *DeliveryReport) GetDelivery() *Delivery {
 		return x.Delivery
 	}
 	return nil
+}
+
+func (x *DeliveryReport) GetRelease() bool {
+	if x != nil {
+		return x.Release
+	}
+	return false
 }
 
 type Resend struct {
@@ -7583,6 +7631,7 @@ type Posted struct {
 	To            []byte                 `protobuf:"bytes,390,opt,name=to,proto3" json:"to,omitempty"`                                       // as in Post, since cluster version 3
 	From          *ExternalAddress       `protobuf:"bytes,1080,opt,name=from,proto3" json:"from,omitempty"`                                  // as in Post, if it is new. Since cluster version 4
 	SentAt        int64                  `protobuf:"varint,1081,opt,name=sent_at,json=sentAt,proto3" json:"sent_at,omitempty"`               // as in Post
+	Notice        bool                   `protobuf:"varint,1150,opt,name=notice,proto3" json:"notice,omitempty"`                             // as in Post
 	UnreadAt      int64                  `protobuf:"varint,1000,opt,name=unread_at,json=unreadAt,proto3" json:"unread_at,omitempty"`         // of a reply: when it is reported if the customer has not seen it; 0 = never. Since cluster version 4
 	Template      string                 `protobuf:"bytes,1110,opt,name=template,proto3" json:"template,omitempty"`                          // as in Post
 	People        *MailPeople            `protobuf:"bytes,720,opt,name=people,proto3" json:"people,omitempty"`                               // since cluster version 4
@@ -7752,6 +7801,13 @@ func (x *Posted) GetSentAt() int64 {
 		return x.SentAt
 	}
 	return 0
+}
+
+func (x *Posted) GetNotice() bool {
+	if x != nil {
+		return x.Notice
+	}
+	return false
 }
 
 func (x *Posted) GetUnreadAt() int64 {
@@ -11420,7 +11476,7 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x06Record\x12\x18\n" +
 	"\acontact\x18\x01 \x01(\fR\acontact\x12\x12\n" +
 	"\x04name\x18\x02 \x01(\tR\x04name\x12\x14\n" +
-	"\x05email\x18\x03 \x01(\tR\x05email\"\x86\x05\n" +
+	"\x05email\x18\x03 \x01(\tR\x05email\"\xbc\x05\n" +
 	"\x04Post\x12\x12\n" +
 	"\x04text\x18\x01 \x01(\tR\x04text\x129\n" +
 	"\vattachments\x18\x02 \x03(\v2\x17.parley.conv.AttachmentR\vattachments\x12\x12\n" +
@@ -11440,7 +11496,9 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x04from\x18\xb8\b \x01(\v2\x1c.parley.conv.ExternalAddressR\x04from\x12\x18\n" +
 	"\asent_at\x18\xb9\b \x01(\x03R\x06sentAt\x12 \n" +
 	"\vstored_with\x18\xba\b \x01(\fR\n" +
-	"storedWith\x12\x1b\n" +
+	"storedWith\x12\x17\n" +
+	"\x06notice\x18\xfe\b \x01(\bR\x06notice\x12\x1b\n" +
+	"\breaction\x18\xff\b \x01(\bR\breaction\x12\x1b\n" +
 	"\btemplate\x18\xd6\b \x01(\tR\btemplate\x120\n" +
 	"\x06people\x18\xd0\x05 \x01(\v2\x17.parley.conv.MailPeopleR\x06people\x12/\n" +
 	"\aforward\x18\xd1\x05 \x01(\v2\x14.parley.conv.ForwardR\aforward\"4\n" +
@@ -11454,7 +11512,7 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\aReceive\x12+\n" +
 	"\amessage\x18\x01 \x01(\v2\x11.parley.conv.PostR\amessage\x12\x10\n" +
 	"\x03key\x18\x02 \x01(\fR\x03key\x12\x14\n" +
-	"\x05inbox\x18\x03 \x01(\fR\x05inbox\"\xf9\x01\n" +
+	"\x05inbox\x18\x03 \x01(\fR\x05inbox\"\xdd\x02\n" +
 	"\bDelivery\x12\x10\n" +
 	"\x03seq\x18\x01 \x01(\x04R\x03seq\x12\x18\n" +
 	"\aattempt\x18\x02 \x01(\rR\aattempt\x120\n" +
@@ -11466,10 +11524,15 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x05claim\x18\xd7\b \x01(\x04R\x05claim\x12\x1f\n" +
 	"\n" +
 	"incomplete\x18\xd8\b \x01(\bR\n" +
-	"incomplete\"]\n" +
+	"incomplete\x12\x1c\n" +
+	"\tposted_at\x18\xfe\b \x01(\x03R\bpostedAt\x12$\n" +
+	"\rfirst_attempt\x18\xff\b \x01(\rR\ffirstAttempt\x12\x1e\n" +
+	"\n" +
+	"only_claim\x18\x80\t \x01(\bR\tonlyClaim\"x\n" +
 	"\x0eDeliveryReport\x12\x18\n" +
 	"\achannel\x18\x01 \x01(\fR\achannel\x121\n" +
-	"\bdelivery\x18\x02 \x01(\v2\x15.parley.conv.DeliveryR\bdelivery\"\x1a\n" +
+	"\bdelivery\x18\x02 \x01(\v2\x15.parley.conv.DeliveryR\bdelivery\x12\x19\n" +
+	"\arelease\x18\xfe\b \x01(\bR\arelease\"\x1a\n" +
 	"\x06Resend\x12\x10\n" +
 	"\x03seq\x18\x01 \x01(\x04R\x03seq\"\xa8\x01\n" +
 	"\tMessaging\x128\n" +
@@ -11785,7 +11848,7 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\rUnreadChecked\x12\x16\n" +
 	"\x06unread\x18\x01 \x01(\bR\x06unread\"$\n" +
 	"\fSilenceTimed\x12\x14\n" +
-	"\x05until\x18\x01 \x01(\x03R\x05until\"\xb9\x05\n" +
+	"\x05until\x18\x01 \x01(\x03R\x05until\"\xd2\x05\n" +
 	"\x06Posted\x12\x12\n" +
 	"\x04text\x18\x01 \x01(\tR\x04text\x129\n" +
 	"\vattachments\x18\x02 \x03(\v2\x17.parley.conv.AttachmentR\vattachments\x12\x12\n" +
@@ -11806,7 +11869,8 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x06awaits\x18\xb5\x01 \x01(\bR\x06awaits\x12\x0f\n" +
 	"\x02to\x18\x86\x03 \x01(\fR\x02to\x121\n" +
 	"\x04from\x18\xb8\b \x01(\v2\x1c.parley.conv.ExternalAddressR\x04from\x12\x18\n" +
-	"\asent_at\x18\xb9\b \x01(\x03R\x06sentAt\x12\x1c\n" +
+	"\asent_at\x18\xb9\b \x01(\x03R\x06sentAt\x12\x17\n" +
+	"\x06notice\x18\xfe\b \x01(\bR\x06notice\x12\x1c\n" +
 	"\tunread_at\x18\xe8\a \x01(\x03R\bunreadAt\x12\x1b\n" +
 	"\btemplate\x18\xd6\b \x01(\tR\btemplate\x120\n" +
 	"\x06people\x18\xd0\x05 \x01(\v2\x17.parley.conv.MailPeopleR\x06people\x12\"\n" +

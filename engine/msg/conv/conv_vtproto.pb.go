@@ -2572,6 +2572,30 @@ func (m *Post) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 		i -= len(m.unknownFields)
 		copy(dAtA[i:], m.unknownFields)
 	}
+	if m.Reaction {
+		i--
+		if m.Reaction {
+			dAtA[i] = 1
+		} else {
+			dAtA[i] = 0
+		}
+		i--
+		dAtA[i] = 0x47
+		i--
+		dAtA[i] = 0xf8
+	}
+	if m.Notice {
+		i--
+		if m.Notice {
+			dAtA[i] = 1
+		} else {
+			dAtA[i] = 0
+		}
+		i--
+		dAtA[i] = 0x47
+		i--
+		dAtA[i] = 0xf0
+	}
 	if len(m.Template) > 0 {
 		i -= len(m.Template)
 		copy(dAtA[i:], m.Template)
@@ -2953,6 +2977,32 @@ func (m *Delivery) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 		i -= len(m.unknownFields)
 		copy(dAtA[i:], m.unknownFields)
 	}
+	if m.OnlyClaim {
+		i--
+		if m.OnlyClaim {
+			dAtA[i] = 1
+		} else {
+			dAtA[i] = 0
+		}
+		i--
+		dAtA[i] = 0x48
+		i--
+		dAtA[i] = 0x80
+	}
+	if m.FirstAttempt != 0 {
+		i = protohelpers.EncodeVarint(dAtA, i, uint64(m.FirstAttempt))
+		i--
+		dAtA[i] = 0x47
+		i--
+		dAtA[i] = 0xf8
+	}
+	if m.PostedAt != 0 {
+		i = protohelpers.EncodeVarint(dAtA, i, uint64(m.PostedAt))
+		i--
+		dAtA[i] = 0x47
+		i--
+		dAtA[i] = 0xf0
+	}
 	if m.Incomplete {
 		i--
 		if m.Incomplete {
@@ -3050,6 +3100,18 @@ func (m *DeliveryReport) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 	if m.unknownFields != nil {
 		i -= len(m.unknownFields)
 		copy(dAtA[i:], m.unknownFields)
+	}
+	if m.Release {
+		i--
+		if m.Release {
+			dAtA[i] = 1
+		} else {
+			dAtA[i] = 0
+		}
+		i--
+		dAtA[i] = 0x47
+		i--
+		dAtA[i] = 0xf0
 	}
 	if m.Delivery != nil {
 		size, err := m.Delivery.MarshalToSizedBufferVT(dAtA[:i])
@@ -7541,6 +7603,18 @@ func (m *Posted) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 	if m.unknownFields != nil {
 		i -= len(m.unknownFields)
 		copy(dAtA[i:], m.unknownFields)
+	}
+	if m.Notice {
+		i--
+		if m.Notice {
+			dAtA[i] = 1
+		} else {
+			dAtA[i] = 0
+		}
+		i--
+		dAtA[i] = 0x47
+		i--
+		dAtA[i] = 0xf0
 	}
 	if len(m.Template) > 0 {
 		i -= len(m.Template)
@@ -12542,6 +12616,12 @@ func (m *Post) SizeVT() (n int) {
 	if l > 0 {
 		n += 2 + l + protohelpers.SizeOfVarint(uint64(l))
 	}
+	if m.Notice {
+		n += 3
+	}
+	if m.Reaction {
+		n += 3
+	}
 	n += len(m.unknownFields)
 	return n
 }
@@ -12643,6 +12723,15 @@ func (m *Delivery) SizeVT() (n int) {
 	if m.Incomplete {
 		n += 3
 	}
+	if m.PostedAt != 0 {
+		n += 2 + protohelpers.SizeOfVarint(uint64(m.PostedAt))
+	}
+	if m.FirstAttempt != 0 {
+		n += 2 + protohelpers.SizeOfVarint(uint64(m.FirstAttempt))
+	}
+	if m.OnlyClaim {
+		n += 3
+	}
 	n += len(m.unknownFields)
 	return n
 }
@@ -12660,6 +12749,9 @@ func (m *DeliveryReport) SizeVT() (n int) {
 	if m.Delivery != nil {
 		l = m.Delivery.SizeVT()
 		n += 1 + l + protohelpers.SizeOfVarint(uint64(l))
+	}
+	if m.Release {
+		n += 3
 	}
 	n += len(m.unknownFields)
 	return n
@@ -14693,6 +14785,9 @@ func (m *Posted) SizeVT() (n int) {
 	l = len(m.Template)
 	if l > 0 {
 		n += 2 + l + protohelpers.SizeOfVarint(uint64(l))
+	}
+	if m.Notice {
+		n += 3
 	}
 	n += len(m.unknownFields)
 	return n
@@ -22022,6 +22117,46 @@ func (m *Post) UnmarshalVT(dAtA []byte) error {
 			}
 			m.Template = string(dAtA[iNdEx:postIndex])
 			iNdEx = postIndex
+		case 1150:
+			if wireType != 0 {
+				return fmt.Errorf("proto: wrong wireType = %d for field Notice", wireType)
+			}
+			var v int
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				v |= int(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+			m.Notice = bool(v != 0)
+		case 1151:
+			if wireType != 0 {
+				return fmt.Errorf("proto: wrong wireType = %d for field Reaction", wireType)
+			}
+			var v int
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				v |= int(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+			m.Reaction = bool(v != 0)
 		default:
 			iNdEx = preIndex
 			skippy, err := protohelpers.Skip(dAtA[iNdEx:])
@@ -22691,6 +22826,64 @@ func (m *Delivery) UnmarshalVT(dAtA []byte) error {
 				}
 			}
 			m.Incomplete = bool(v != 0)
+		case 1150:
+			if wireType != 0 {
+				return fmt.Errorf("proto: wrong wireType = %d for field PostedAt", wireType)
+			}
+			m.PostedAt = 0
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				m.PostedAt |= int64(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+		case 1151:
+			if wireType != 0 {
+				return fmt.Errorf("proto: wrong wireType = %d for field FirstAttempt", wireType)
+			}
+			m.FirstAttempt = 0
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				m.FirstAttempt |= uint32(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+		case 1152:
+			if wireType != 0 {
+				return fmt.Errorf("proto: wrong wireType = %d for field OnlyClaim", wireType)
+			}
+			var v int
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				v |= int(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+			m.OnlyClaim = bool(v != 0)
 		default:
 			iNdEx = preIndex
 			skippy, err := protohelpers.Skip(dAtA[iNdEx:])
@@ -22812,6 +23005,26 @@ func (m *DeliveryReport) UnmarshalVT(dAtA []byte) error {
 				return err
 			}
 			iNdEx = postIndex
+		case 1150:
+			if wireType != 0 {
+				return fmt.Errorf("proto: wrong wireType = %d for field Release", wireType)
+			}
+			var v int
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				v |= int(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+			m.Release = bool(v != 0)
 		default:
 			iNdEx = preIndex
 			skippy, err := protohelpers.Skip(dAtA[iNdEx:])
@@ -32959,6 +33172,26 @@ func (m *Posted) UnmarshalVT(dAtA []byte) error {
 			}
 			m.Template = string(dAtA[iNdEx:postIndex])
 			iNdEx = postIndex
+		case 1150:
+			if wireType != 0 {
+				return fmt.Errorf("proto: wrong wireType = %d for field Notice", wireType)
+			}
+			var v int
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				v |= int(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+			m.Notice = bool(v != 0)
 		default:
 			iNdEx = preIndex
 			skippy, err := protohelpers.Skip(dAtA[iNdEx:])

@@ -503,6 +503,7 @@ type Received struct {
 	Conversation  []byte                 `protobuf:"bytes,2,opt,name=conversation,proto3" json:"conversation,omitempty"` // empty = the message was refused, and may come again
 	From          *conv.ExternalAddress  `protobuf:"bytes,3,opt,name=from,proto3" json:"from,omitempty"`                 // of the event, if it is new
 	Seq           uint64                 `protobuf:"varint,4,opt,name=seq,proto3" json:"seq,omitempty"`                  // of the row: that of the event
+	At            int64                  `protobuf:"varint,1150,opt,name=at,proto3" json:"at,omitempty"`                 // of the row: the time of the event
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -561,6 +562,13 @@ func (x *Received) GetFrom() *conv.ExternalAddress {
 func (x *Received) GetSeq() uint64 {
 	if x != nil {
 		return x.Seq
+	}
+	return 0
+}
+
+func (x *Received) GetAt() int64 {
+	if x != nil {
+		return x.At
 	}
 	return 0
 }
@@ -3027,12 +3035,13 @@ const file_engine_msg_ctc_ctc_proto_rawDesc = "" +
 	"\acontact\x18\x02 \x01(\fR\acontact\"V\n" +
 	"\aReceive\x12'\n" +
 	"\x05start\x18\x01 \x01(\v2\x11.parley.ctc.StartR\x05start\x12\"\n" +
-	"\fconversation\x18\x02 \x01(\fR\fconversation\"\x84\x01\n" +
+	"\fconversation\x18\x02 \x01(\fR\fconversation\"\x95\x01\n" +
 	"\bReceived\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\fR\x03key\x12\"\n" +
 	"\fconversation\x18\x02 \x01(\fR\fconversation\x120\n" +
 	"\x04from\x18\x03 \x01(\v2\x1c.parley.conv.ExternalAddressR\x04from\x12\x10\n" +
-	"\x03seq\x18\x04 \x01(\x04R\x03seq\"k\n" +
+	"\x03seq\x18\x04 \x01(\x04R\x03seq\x12\x0f\n" +
+	"\x02at\x18\xfe\b \x01(\x03R\x02at\"k\n" +
 	"\fCreateTicket\x121\n" +
 	"\x06ticket\x18\x01 \x01(\v2\x19.parley.conv.CreateTicketR\x06ticket\x12\x14\n" +
 	"\x05inbox\x18\x02 \x01(\fR\x05inbox\x12\x12\n" +

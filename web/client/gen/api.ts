@@ -3271,6 +3271,105 @@ export interface webhooks {
         patch?: never;
         trace?: never;
     };
+    "channel.reply": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** The connector of a messaging channel gets a reply for its customer. Webhooks cannot ask for this request. */
+        post: {
+            parameters: {
+                query?: never;
+                header: {
+                    /** @description The same in every attempt */
+                    "webhook-id": string;
+                    /** @description Of the attempt, in Unix seconds */
+                    "webhook-timestamp": string;
+                    /** @description As Standard Webhooks prescribes */
+                    "webhook-signature": string;
+                };
+                path?: never;
+                cookie?: never;
+            };
+            requestBody: {
+                content: {
+                    "application/json": {
+                        data: components["schemas"]["ChannelReply"];
+                        /** @description evt_…, the same as the header webhook-id, and in every attempt */
+                        id: string;
+                        /**
+                         * Format: date-time
+                         * @description of the event
+                         */
+                        timestamp: string;
+                        /** @enum {string} */
+                        type: "message.created";
+                    };
+                };
+            };
+            responses: {
+                /** @description The reply has failed. */
+                400: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["ChannelRefusal"];
+                    };
+                };
+                /** @description The reply has failed. */
+                410: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["ChannelRefusal"];
+                    };
+                };
+                /** @description The reply has failed. */
+                413: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["ChannelRefusal"];
+                    };
+                };
+                /** @description The reply has failed. */
+                422: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["ChannelRefusal"];
+                    };
+                };
+                /** @description The reply is sent. */
+                "2XX": {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content?: never;
+                };
+                /** @description The reply comes again with the same id, after Retry-After if the answer has that header. */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content?: never;
+                };
+            };
+        };
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "contact.erased": {
         parameters: {
             query?: never;
@@ -5327,6 +5426,8 @@ export interface webhooks {
                             /** @description agents whom the note mentions: its text has @ and their id */
                             mentions?: components["schemas"]["Named"][];
                             note?: boolean;
+                            /** @description it asks for no answer, such as the news of another phone number */
+                            notice?: boolean;
                             /** @description what the agent has written, if text is its translation */
                             original_text?: string;
                             /** @description of an e-mail, and of a reply with copies */
@@ -5335,6 +5436,11 @@ export interface webhooks {
                             quoted?: string;
                             /** @description the conversation at the time of delivery, without notes and marks; absent once it is erased */
                             row?: components["schemas"]["Row"];
+                            /**
+                             * Format: int64
+                             * @description when the customer sent it in a messaging channel, if that was before it arrived
+                             */
+                            sent_at?: number;
                             /**
                              * Format: int64
                              * @description ascends in a conversation, with gaps
@@ -5474,7 +5580,7 @@ export interface webhooks {
         };
         get?: never;
         put?: never;
-        /** A reply in a messaging channel was sent, delivered or read, or has failed. */
+        /** A reply in a messaging channel is sent, delivered, read, failed or unknown, or pending because an agent has sent it again. */
         post: {
             parameters: {
                 query?: never;
@@ -5495,7 +5601,7 @@ export interface webhooks {
                         data: {
                             /** @description who did it; absent when the system did, and on messages, which have from */
                             actor?: components["schemas"]["Who"];
-                            /** @description of failed: refused, unreachable, deleted, or the error that send would have returned */
+                            /** @description of failed: refused, unreachable, deleted, banned, or the error that send would have returned */
                             code?: string;
                             conv: string;
                             /**
@@ -6184,12 +6290,47 @@ export interface components {
             /** @description of the kind whatsapp */
             whatsapp?: components["schemas"]["WhatsApp"];
         };
+        ChannelFile: {
+            /** @description 64 hex digits */
+            hash: string;
+            /** Format: int32 */
+            height?: number;
+            name: string;
+            /** @description from which any node serves it to the channel's token */
+            path: string;
+            /** Format: int64 */
+            size: number;
+            /** @description media type, found by the server */
+            type: string;
+            /** Format: int32 */
+            width?: number;
+        };
         ChannelFinding: {
             /** @enum {string} */
             check: "phone_number" | "app_secret" | "templates" | "subscription" | "callback";
             /** @description the error, or what was found: the number with its name, how many templates, the callback URL */
             detail?: string;
             ok: boolean;
+        };
+        ChannelRefusal: {
+            /** @description a sentence for the agent, of which 300 characters are kept */
+            reason?: string;
+        };
+        ChannelReply: {
+            alias?: string;
+            /** @description buttons below the message */
+            choices?: components["schemas"]["Choice"][];
+            conv: string;
+            files?: components["schemas"]["ChannelFile"][];
+            from: components["schemas"]["Who"];
+            /** @description for report_delivery; it is also the header webhook-id */
+            id: string;
+            inbox: string;
+            /** Format: int64 */
+            seq: number;
+            text: string;
+            /** @description the customer's id in the channel */
+            to: string;
         };
         ChannelsOK: {
             /** @description by name */
@@ -6639,7 +6780,7 @@ export interface components {
             expect_owner?: string;
         };
         DeliveryBody: {
-            /** @description of failed: refused, unreachable, deleted, or the error that send would have returned */
+            /** @description of failed: refused, unreachable, deleted, banned, or the error that send would have returned */
             code?: string;
             /**
              * Format: int64
@@ -8320,7 +8461,7 @@ export interface components {
             text?: string;
             /** @description open ones that no agent and no bot has */
             unassigned?: boolean;
-            /** @description only those with an e-mail that is late, or with replies whose e-mail has failed in the last 7 days */
+            /** @description only those with an e-mail that is late, or with replies that have failed by e-mail or in a messaging channel in the last 7 days */
             unsent?: boolean;
             /**
              * Format: int64
@@ -8434,6 +8575,11 @@ export interface components {
             subject?: string;
             /** Format: int64 */
             unanswered_since?: number;
+            /**
+             * Format: int64
+             * @description replies in that channel that have failed, or whose fate is unknown
+             */
+            undelivered?: number;
         };
         ListedPolicy: {
             /** @description as in a rule, without text, status, last_from and open_hours */
@@ -8734,12 +8880,19 @@ export interface components {
             /** @description agents whom the note mentions: its text has @ and their id */
             mentions?: components["schemas"]["Named"][];
             note?: boolean;
+            /** @description it asks for no answer, such as the news of another phone number */
+            notice?: boolean;
             /** @description what the agent has written, if text is its translation */
             original_text?: string;
             /** @description of an e-mail, and of a reply with copies */
             people?: components["schemas"]["MailPeople"];
             /** @description what the e-mail repeats: its signature and earlier messages */
             quoted?: string;
+            /**
+             * Format: int64
+             * @description when the customer sent it in a messaging channel, if that was before it arrived
+             */
+            sent_at?: number;
             text: string;
             /** @description of a note that only this agent and supervisors read; all others get the event as other, without its author */
             to?: components["schemas"]["Named"];

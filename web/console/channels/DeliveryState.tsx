@@ -9,6 +9,7 @@ const WHY_FAILED: Record<string, Key> = {
   refused: 'replyRefused',
   unreachable: 'replyUnreachable',
   deleted: 'replyDeleted',
+  banned: 'replyBanned',
   channel_gone: 'replyChannelGone',
   reply_window_closed: 'replyOutsideWindow',
   text_too_long: 'replyTooLong',

@@ -9,3 +9,6 @@ export const DeliveryState = lazyComponent(
   () => import('./DeliveryState'),
   (m) => m.DeliveryState,
 );
+const remarks = () => import('./messageRemarks');
+export const WrittenAt = lazyComponent('channels', remarks, (m) => m.WrittenAt);
+export const DeleteQuestion = lazyComponent('channels', remarks, (m) => m.DeleteQuestion);

@@ -31,9 +31,13 @@ export interface Scope {
 
 type UnsentRow = ListRow & { inbox: string };
 
+/** Whether an unsent conversation has e-mails to send, and not only failed replies in a messaging channel. */
+export const hasUnsentMail = (row: Pick<ListRow, 'undelivered' | 'mail_next' | 'mail_failed_at'>): boolean =>
+  !row.undelivered || (row.mail_next ?? row.mail_failed_at) !== undefined;
+
 /**
  * What is wrong with e-mail: conversations with e-mails that are late or have failed, the oldest first, and the
- * mailboxes.
+ * mailboxes. Conversations with failed replies in a messaging channel are among them.
  */
 export interface MailState {
   unsent: readonly UnsentRow[];
@@ -121,7 +125,7 @@ export async function sendNow(live: Live, what: { conv: string } | Scope): Promi
     let after: string | undefined;
     do {
       const page = await unsent(live, scope, after);
-      for (const { conv } of page.rows) await send(conv);
+      for (const { conv } of page.rows.filter(hasUnsentMail)) await send(conv);
       after = page.next;
       partial ||= page.partial;
     } while (after);

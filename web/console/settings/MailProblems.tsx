@@ -1,4 +1,5 @@
 import { Link } from 'react-router';
+import { hasUnsentMail } from '../conversation/mailState';
 import { SendNow, useMailState } from '../conversation/SendNow';
 import { moment, time } from '../format/clock';
 import { convPath } from '../lists/buckets';
@@ -13,7 +14,7 @@ const UNSENT_MOST = 10;
 /** The e-mails of an inbox that were not sent or not taken, and why its account cannot send or be read. */
 export function MailProblems({ inbox }: { inbox: string }) {
   const [state, sent] = useMailState({ inbox });
-  const unsent = state?.unsent ?? [];
+  const unsent = state?.unsent.filter(hasUnsentMail) ?? [];
   const { failing_since: since, why, held = [], left_out: leftOut = [] } = state?.mailboxes[0] ?? {};
   const { not_sending_since: paused, not_sending_why: whyPaused } = state?.mailboxes[0] ?? {};
   const none =

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import { Link } from 'react-router';
-import type { MailState } from '../conversation/mailState';
+import { hasUnsentMail, type MailState } from '../conversation/mailState';
 import { SendNow } from '../conversation/SendNow';
 import { time } from '../format/clock';
 import { convPath } from '../lists/buckets';
@@ -21,7 +21,7 @@ const UNSENT_MOST = 5;
 const name = '{name}';
 
 /**
- * Accounts that cannot send, cannot be read or hold messages, then conversations whose e-mails are not sent. sent:
+ * Accounts that cannot send, cannot be read or hold messages, then conversations whose replies are not sent. sent:
  * called after "Send now".
  */
 export function mailAlerts(
@@ -61,7 +61,8 @@ export function mailAlerts(
         since: held[0]!.at,
       });
   }
-  for (const { conv, number, mail_next: next, mail_failed_at: since, ...row } of state.unsent.slice(0, UNSENT_MOST)) {
+  for (const row of state.unsent.slice(0, UNSENT_MOST)) {
+    const { conv, number, mail_next: next, mail_failed_at: since } = row;
     const about = row.name || row.email || `#${number}`;
     const unsent = {
       key: `unsent-${conv}`,
@@ -70,6 +71,10 @@ export function mailAlerts(
       to: convPath(number, undefined, undefined, conv),
       act: <SendNow what={{ conv }} about={about} sent={sent} />,
     };
+    if (!hasUnsentMail(row)) {
+      out.push({ ...unsent, icon: 'oct', act: undefined, tone: 'bad', words: t('needReplyFailed', { name }) });
+      continue;
+    }
     out.push(
       next === undefined
         ? { ...unsent, tone: 'bad', words: t('needMailFailed', { name }), since }
@@ -83,7 +88,7 @@ export function mailAlerts(
       icon: 'mail',
       about: '',
       words: t('moreUnsent'),
-      act: <SendNow what={{ queues: team?.queues }} sent={sent} />,
+      act: state.unsent.some(hasUnsentMail) && <SendNow what={{ queues: team?.queues }} sent={sent} />,
     });
   }
   if (state.partial) out.push({ key: 'mail-partial', tone: 'warn', icon: 'mail', about: '', words: t('mailPartial') });

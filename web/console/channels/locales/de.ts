@@ -8,6 +8,10 @@ export const words = {
   replyRefused: 'der Messenger hat sie abgelehnt',
   replyUnreachable: 'der Messenger war einen Tag lang nicht erreichbar',
   replyDeleted: 'sie wurde vorher gelöscht',
+  deleteInChannelAsk:
+    'Diese Nachricht hier löschen? In der App des Kunden bleibt sie, außer sie wurde noch nicht gesendet. Das lässt sich nicht rückgängig machen.',
+  writtenAt: 'Geschrieben {time}',
+  replyBanned: 'der Kunde wurde vorher gesperrt',
   replyChannelGone: 'der Messenger wurde entfernt',
   replyOutsideWindow: 'das Antwortfenster war geschlossen',
   replyTooLong: 'sie ist zu lang für den Messenger',

@@ -9,6 +9,10 @@ export const words = {
   replyRefused: 'the channel has refused it',
   replyUnreachable: 'the channel could not be reached for a day',
   replyDeleted: 'it was deleted first',
+  deleteInChannelAsk:
+    'Delete this message here? It stays in the customer’s app, unless it has not been sent yet. This cannot be undone.',
+  writtenAt: 'Written {time}',
+  replyBanned: 'the customer was banned first',
   replyChannelGone: 'the channel was deleted',
   replyOutsideWindow: 'the reply window was closed',
   replyTooLong: 'it is too long for the channel',

@@ -8,6 +8,10 @@ export const words = {
   replyRefused: 'el servicio de mensajería la rechazó',
   replyUnreachable: 'el servicio de mensajería no respondió durante un día',
   replyDeleted: 'se eliminó antes',
+  deleteInChannelAsk:
+    '¿Eliminar este mensaje aquí? Seguirá en la aplicación del cliente, salvo que aún no se haya enviado. No se puede deshacer.',
+  writtenAt: 'Escrito {time}',
+  replyBanned: 'el cliente fue bloqueado antes',
   replyChannelGone: 'el servicio de mensajería se eliminó',
   replyOutsideWindow: 'el plazo de respuesta había terminado',
   replyTooLong: 'es demasiado larga para el servicio de mensajería',

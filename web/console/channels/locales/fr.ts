@@ -8,6 +8,10 @@ export const words = {
   replyRefused: 'la messagerie l’a refusée',
   replyUnreachable: 'la messagerie est restée injoignable pendant un jour',
   replyDeleted: 'elle a été supprimée avant',
+  deleteInChannelAsk:
+    'Supprimer ce message ici ? Il reste dans l’application du client, sauf s’il n’a pas encore été envoyé. C’est irréversible.',
+  writtenAt: 'Écrit {time}',
+  replyBanned: 'le client a été banni avant',
   replyChannelGone: 'la messagerie a été supprimée',
   replyOutsideWindow: 'le délai de réponse était écoulé',
   replyTooLong: 'elle est trop longue pour la messagerie',

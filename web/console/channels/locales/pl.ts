@@ -8,6 +8,10 @@ export const words = {
   replyRefused: 'komunikator ją odrzucił',
   replyUnreachable: 'komunikator był niedostępny przez dobę',
   replyDeleted: 'została wcześniej usunięta',
+  deleteInChannelAsk:
+    'Usunąć tę wiadomość tutaj? Pozostanie w aplikacji klienta, chyba że nie została jeszcze wysłana. Tego nie można cofnąć.',
+  writtenAt: 'Napisano {time}',
+  replyBanned: 'klient został wcześniej zablokowany',
   replyChannelGone: 'komunikator został usunięty',
   replyOutsideWindow: 'okno odpowiedzi było zamknięte',
   replyTooLong: 'jest za długa dla komunikatora',

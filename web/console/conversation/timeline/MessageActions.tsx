@@ -1,5 +1,6 @@
 import { Suspense } from 'react';
 import { TranslateButton, useAssisted } from '../../assistant/lazyAssistant';
+import { DeleteQuestion } from '../../channels/lazyChannel';
 import { t } from '../../lists/locales';
 import { useLive } from '../../session/context';
 import { errorText } from '../../session/errorText';
@@ -71,7 +72,13 @@ export function DeleteSheet({ conv, line }: { conv: string; line: Line }) {
       >
         {line.text || line.files.map((f) => f.name).join(', ')}
       </blockquote>
-      <p>{t('deleteMessageAsk')}</p>
+      {line.inChannel ? (
+        <Suspense>
+          <DeleteQuestion />
+        </Suspense>
+      ) : (
+        <p>{t('deleteMessageAsk')}</p>
+      )}
     </Confirm>
   );
 }

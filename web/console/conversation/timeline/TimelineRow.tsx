@@ -15,7 +15,7 @@ import { copyText } from '../../../kit/copy';
 import { onlyEmoji } from '../../../kit/emoji';
 import { markup } from '../../../kit/markup';
 import { Translation } from '../../assistant/lazyAssistant';
-import { DeliveryState } from '../../channels/lazyChannel';
+import { DeliveryState, WrittenAt } from '../../channels/lazyChannel';
 import { isAutomatic } from '../../format/author';
 import { day, time } from '../../format/clock';
 import { count, t } from '../../i18n';
@@ -406,6 +406,11 @@ function Foot({ line, conv, newest, colleague }: { line: Line; conv: string; new
           <span>{t('byEmail')}</span>
           <span aria-hidden="true">·</span>
         </>
+      )}
+      {line.writtenAt !== undefined && (
+        <Suspense>
+          <WrittenAt at={line.writtenAt} />
+        </Suspense>
       )}
       <Time at={line.at} />
       {line.delivery ? (

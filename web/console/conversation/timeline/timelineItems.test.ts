@@ -192,3 +192,15 @@ test('a reply in a messaging channel has its latest state, which is no line of i
   expect(lines(items).map((line) => line.delivery?.status)).toEqual(['read', 'pending']);
   expect(items.filter((item) => item.kind === 'act')).toEqual([]);
 });
+
+test('a message that arrived late has the time at which it was written, and its own foot', () => {
+  const after = (ms: number) => {
+    const e = event('message', { from: customer, text: 'Text' });
+    return { ...e, body: { ...e.body, sent_at: e.at - ms } } as typeof e;
+  };
+  const late = after(61_000);
+  expect(lines(timeline([late, after(2_000)], look)).map((line) => [line.writtenAt, line.tail])).toEqual([
+    [late.at - 61_000, true],
+    [undefined, true],
+  ]);
+});

@@ -54,6 +54,10 @@ export interface Line {
   state?: SendState;
   /** Of a stored reply in a messaging channel; it replaces `state`. */
   delivery?: Delivery;
+  /** It is in a messaging channel, whose customer keeps it when it is deleted. */
+  inChannel?: boolean;
+  /** When the customer has written it, if it arrived much later. */
+  writtenAt?: number;
   /** Why it failed. */
   error?: string;
   /** It is not sent yet, and has actions. */
@@ -98,6 +102,8 @@ export interface Look {
 }
 
 const GROUP_MS = 120_000;
+/** A message that took longer to arrive shows when it was written. */
+const LATE_MS = 60_000;
 
 /** The items of a timeline for events in the order of seq and messages that are being sent. */
 export function timeline(events: readonly Event[], look: Look): TimelineItem[] {
@@ -184,6 +190,8 @@ function itemOf(
         quoted: hidden ? undefined : quoted,
         doubt,
         people: hidden && !people?.in_copy ? undefined : people,
+        ...(look.row?.messaging && !note && { inChannel: true }),
+        ...(body.sent_at !== undefined && at - body.sent_at > LATE_MS && { writtenAt: body.sent_at }),
         cont: false,
         tail: true,
       },
@@ -251,6 +259,7 @@ function group(items: TimelineItem[]): void {
       before.who.id === item.who.id &&
       before.people?.from === item.people?.from &&
       item.at - before.at < GROUP_MS &&
+      before.writtenAt === undefined &&
       before.state !== 'failed'
     ) {
       item.cont = true;

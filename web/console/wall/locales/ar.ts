@@ -114,6 +114,7 @@ export const words = {
   needTicket: 'ينتظر {name} ردًا على تذكرة في {queue}.',
   needMailLate: 'لم تُرسل بعد رسالة من المحادثة مع {name}. المحاولة التالية: {time}',
   needMailFailed: 'تعذّر إرسال الردود إلى {name} بالبريد.',
+  needReplyFailed: 'ردود إلى {name} لم تصل أو ربما لم تصل.',
   moreUnsent: 'هناك محادثات أخرى فيها رسائل لم تُرسل.',
   needMailbox: 'تتعذر قراءة صندوق بريد {name}. لا تصل الرسائل الجديدة.',
   needSending: 'يرفض خادم البريد حساب {name}. ستُرسل رسائله لاحقًا.',
