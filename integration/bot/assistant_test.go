@@ -155,7 +155,7 @@ func TestAnAssistantHandsOver(t *testing.T) {
 		r.shows(r.ask(2, question, ot.Text("They take")), "new")
 		r.shows(r.ask(3, question, ot.Steps(ot.Text("They take"), ot.Fault)), "new")
 		r.shows(r.ask(4, question, ot.RateLimited(60)), "new")
-		r.shows(r.ask(5, question, ot.Say(strings.Repeat("long ", 2001))), "new")
+		r.shows(r.ask(5, question, ot.Say(strings.Repeat(strings.Repeat("o", 499)+" ", 21))), "new")
 
 		c := r.ask(6, question, ot.Hang)
 		r.after(13 * time.Second)

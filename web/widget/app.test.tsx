@@ -157,3 +157,25 @@ test('in a chat without a form, the key after the first Enter reaches the text f
   for (let n = 0; n < 10; n++) await Promise.resolve(); // renders, but does not paint
   expect([session.outbox.items.length, box()!.value, document.activeElement === box()]).toEqual([1, '', true]);
 });
+
+test.each([
+  ['Marta', true],
+  ['Shop', false],
+])('the answer to a proactive message of %s at night: the ticket form is shown: %s', async (from, ticket) => {
+  const world = new World();
+  const host = new Host(window);
+  const session = new Session({ key: 'inb_1', origin: 'http://x', host, store: memory(), env: world });
+  session.proactive = { text: 'Can I help?', from };
+  render(<App session={session} host={host} />, document.body);
+  session.start();
+  const bot = { id: 'bot_1', name: 'Robin' };
+  await world.connect({
+    inbox: { id: 'inb_1', name: 'Shop', anonymous: true, centre: 'Shop', peek: false, rating: true, bot },
+    availability: { state: 'chat', agents: { state: 'message', ticket: true } },
+  });
+  await vi.advanceTimersByTimeAsync(100);
+  await vi.dynamicImportSettled();
+  await vi.advanceTimersByTimeAsync(100);
+  expect(document.body.textContent).toContain('Can I help?');
+  expect(document.body.textContent.includes('Nobody is available')).toBe(ticket);
+});

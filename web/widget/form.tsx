@@ -46,7 +46,9 @@ export function Form({ session }: { session: Session }) {
   useEffect(() => {
     if (inbox?.articles) void Articles.early();
   }, [inbox?.articles]);
-  const open = session.availabilityFor(String(typed[TOPIC] ?? ''));
+  // The answer to an agent passes the bot. A proactive message without an agent has the name of the centre.
+  const toAgent = session.proactive !== null && session.proactive.from !== (inbox?.centre || inbox?.name);
+  const open = session.availabilityFor(String(typed[TOPIC] ?? ''), toAgent);
   const only = open?.state === 'message' && open.ticket === true;
   const ticket = session.byMail || only;
   const askedFor = ticket
@@ -219,7 +221,7 @@ export function Form({ session }: { session: Session }) {
           : availabilityWords(open, inbox?.mail === true) || (wasOnly.current && t('availableNow'))}
       </p>
       {ticket && !only && other(t('chatInstead'))}
-      {inbox?.bot && !ticket && <p class="meta">{t('botFirst')}</p>}
+      {inbox?.bot && !ticket && !toAgent && <p class="meta">{t('botFirst')}</p>}
       {said && (
         <div class="wm">
           <span class="nm">

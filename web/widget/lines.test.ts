@@ -121,3 +121,10 @@ test.each([
   ];
   expect(lines({ ...given, events }).at(-1)).toMatchObject({ text });
 });
+
+test('a customer whom an agent gives back to the bot is not told to wait', () => {
+  const back = event(6, 'bot_assigned', { bot: { id: 'bot_1', name: 'Robin' }, returned: true });
+  const notes = (...events: Event[]) => lines({ ...given, events }).flatMap((l) => (l.kind === 'note' ? l.key : []));
+  expect(notes(event(5, 'unassigned', {}))).toContain('note 5');
+  expect(notes(event(5, 'unassigned', {}), back)).not.toContain('note 5');
+});

@@ -157,6 +157,7 @@ export function lines({
       agent = { ...event.body.bot, name: t('botName', { ...event.body.bot }) };
     }
     if (event.ev === 'unassigned' || event.ev === 'handed_over') agent = undefined; // an agent who resolves a waiting conversation is not named
+    if (event.ev === 'unassigned' && events[events.indexOf(event) + 1]?.ev === 'bot_assigned') continue; // the customer does not wait
     for (const text of said(event, agent, former)) {
       date(event.at);
       // A greeting is shown without a time; other notes include it.

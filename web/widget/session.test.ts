@@ -573,6 +573,15 @@ test('who answers is known before the first message, by topic; a change is told 
   ]);
 });
 
+test('a ticket has the availability of the agents, not that of the bot', async () => {
+  const { world, session } = visitor();
+  const agents = { state: 'message' as const, opens_at: 1 };
+  await world.connect({ inbox: INBOX, availability: { state: 'chat', agents } });
+  expect(session.availabilityFor()?.state).toBe('chat');
+  session.begin({ name: '', email: 'anna@posteo.example' }, 'The poles are missing', { subject: 'Tent' });
+  expect(session.availabilityFor()).toEqual(agents);
+});
+
 test('a form with a subject begins a ticket; the number is there when the server has it', async () => {
   const { world, session } = visitor();
   const peer = await world.connect({ inbox: { ...INBOX, mail: true } });

@@ -217,9 +217,13 @@ export class Session extends Emitter<{ change: null; say: string }> {
     return (this.current && this.#places.get(this.current)) || null;
   }
 
-  /** Whether somebody answers a new conversation about a topic; without one, about the topic that is answered first. */
-  availabilityFor(topic = ''): Omit<Availability, 'topics'> | null {
-    return this.availability?.topics?.find((one) => one.topic === topic) ?? this.availability;
+  /**
+   * Whether somebody answers a new conversation about a topic; without one, about the topic that is answered first.
+   * withoutBot: the bot of the inbox does not get the conversation.
+   */
+  availabilityFor(topic = '', withoutBot = this.ticket): Omit<Availability, 'topics'> | null {
+    const all = (withoutBot && this.availability?.agents) || this.availability;
+    return all?.topics?.find((one) => one.topic === topic) ?? all;
   }
 
   /** Whether the conversation on screen is answered by e-mail. */

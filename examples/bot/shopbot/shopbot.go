@@ -44,7 +44,7 @@ func (b *Bot) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	}
 	d, ok := e.Data, true
 	topic := cmp.Or(d.Value, strings.ToLower(strings.TrimSpace(d.Text))) // in a channel with few buttons the customer types a label
-	switch {                                                             // reply_to_seq makes parley refuse a second reaction to the same event, and one that a newer message has overtaken.
+	switch {
 	case d.From.Kind != "customer" && !d.Returned: // neither a message of the customer, nor a conversation that an agent has returned
 	case d.Seq == 2 || d.Returned: // the first message has the seq 2; a messaging channel has no button for a person, so the greeting names the word
 		ok = b.call("send", map[string]any{"conv": d.Conv, "text": "Hello! What can I help you with? To reach a person, write “agent”.", "choices": menu, "reply_to_seq": d.Seq})
@@ -52,7 +52,7 @@ func (b *Bot) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		ok = b.call("resolve", map[string]any{"conv": d.Conv, "reply_to_seq": d.Seq})
 	case answers[topic] == "":
 		ok = b.call("handover", map[string]any{"conv": d.Conv, "summary": "The question is not about delivery or returns."})
-	default:
+	default: // reply_to_seq makes parley refuse a second reaction to the same event, and one that comes too late
 		ok = b.call("send", map[string]any{"conv": d.Conv, "text": answers[topic], "choices": menu, "reply_to_seq": d.Seq})
 	}
 	if !ok {

@@ -452,6 +452,8 @@ function useActs(row: Row, own: boolean, write: () => void) {
   const partakes = takesPart(row, live.session.agent.id);
   const parks = own || (leads && held && may);
   const handles = !row.deleted_at && (own || leads || may);
+  useEffect(() => void live.refresh().catch(() => {}), [live]);
+  const hasBot = useLiveState((s) => s.properties?.botInboxes?.includes(row.inbox));
   const ownerless = row.status === 'new' || row.status === 'bot';
   const acts = {
     resolve: own ? run(resolveRow) : null,
@@ -463,7 +465,7 @@ function useActs(row: Row, own: boolean, write: () => void) {
     pending: parks && row.status !== 'pending' ? run(() => setStatus(live, row, 'pending')) : null,
     hold: parks && row.status !== 'on_hold' ? run(() => setStatus(live, row, 'on_hold')) : null,
     snooze: parks ? () => setSheet('snooze') : null,
-    toBot: parks && row.bot && row.kind !== 'ticket' ? run(returnToBot) : null,
+    toBot: parks && hasBot && row.kind !== 'ticket' ? run(returnToBot) : null,
     label: handles ? () => setSheet('label') : null,
     take: ownerless && may ? take(pickRow) : null,
     assign:

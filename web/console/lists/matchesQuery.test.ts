@@ -23,6 +23,7 @@ test.each<[ListQuery, Partial<Became>]>([
   [{ score: 'bad' }, { score: 'good' }],
   [{ status: 'open' }, { status: 'snoozed' }],
   [{ unassigned: true }, {}],
+  [{ unassigned: true }, { owner: undefined, status: 'bot' }],
 ])('a conversation that left the list %j', (query, change) => {
   expect(matchesQuery(query, { ...row, ...change }, 'me')).toBe(false);
 });

@@ -501,6 +501,7 @@ export const words = {
   botTimedOut: 'لم يجب الروبوت {bot} في الوقت المحدد.',
   botFailed: 'تعطّل الروبوت {bot}.',
   botWasDisabled: 'أُوقف الروبوت {bot}.',
+  botReachedLimit: 'بلغ الروبوت {bot} حدّ الرسائل.',
   youTookFromBot: 'أخذتها من الروبوت.',
   nameTookFromBot: '{name}: أُخذت من الروبوت.',
   youGaveToBot: 'أعدتها إلى الروبوت.',

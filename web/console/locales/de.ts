@@ -501,6 +501,7 @@ export const words = {
   botTimedOut: 'Der Bot {bot} hat nicht rechtzeitig geantwortet.',
   botFailed: 'Der Bot {bot} ist ausgefallen.',
   botWasDisabled: 'Der Bot {bot} wurde deaktiviert.',
+  botReachedLimit: 'Der Bot {bot} hat sein Nachrichtenlimit erreicht.',
   youTookFromBot: 'Sie haben es vom Bot übernommen.',
   nameTookFromBot: '{name} hat es vom Bot übernommen.',
   youGaveToBot: 'Sie haben es dem Bot zurückgegeben.',

@@ -406,6 +406,7 @@ export const words = {
   botTimedOut: 'The bot {bot} did not answer in time.',
   botFailed: 'The bot {bot} failed.',
   botWasDisabled: 'The bot {bot} was disabled.',
+  botReachedLimit: 'The bot {bot} reached its limit of messages.',
   youTookFromBot: 'You took it from the bot.',
   nameTookFromBot: '{name} took it from the bot.',
   youGaveToBot: 'You gave it back to the bot.',

@@ -494,6 +494,7 @@ export const words = {
   botTimedOut: 'El bot {bot} no respondió a tiempo.',
   botFailed: 'El bot {bot} falló.',
   botWasDisabled: 'El bot {bot} se desactivó.',
+  botReachedLimit: 'El bot {bot} alcanzó su límite de mensajes.',
   youTookFromBot: 'Se la retiraste al bot.',
   nameTookFromBot: '{name} se la retiró al bot.',
   youGaveToBot: 'Se la devolviste al bot.',

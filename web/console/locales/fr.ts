@@ -499,6 +499,7 @@ export const words = {
   botTimedOut: 'Le bot {bot} n’a pas répondu à temps.',
   botFailed: 'Le bot {bot} a échoué.',
   botWasDisabled: 'Le bot {bot} a été désactivé.',
+  botReachedLimit: 'Le bot {bot} a atteint sa limite de messages.',
   youTookFromBot: 'Vous l’avez reprise au bot.',
   nameTookFromBot: '{name} l’a reprise au bot.',
   youGaveToBot: 'Vous l’avez rendue au bot.',

@@ -497,6 +497,7 @@ export const words = {
   botTimedOut: 'Bot {bot} nie odpowiedział na czas.',
   botFailed: 'Bot {bot} nie zadziałał.',
   botWasDisabled: 'Bot {bot} został wyłączony.',
+  botReachedLimit: 'Bot {bot} osiągnął limit wiadomości.',
   youTookFromBot: 'Odbierasz ją botowi.',
   nameTookFromBot: '{name} odbiera ją botowi.',
   youGaveToBot: 'Oddajesz ją botowi.',

@@ -25,7 +25,12 @@ export function templates(): Map<string, Rule> {
     },
     out_of_hours: {
       on: 'started',
-      all: [is('open_hours', 'false')],
+      all: [is('open_hours', 'false'), { field: 'status', op: 'is_not', value: 'bot' }],
+      actions: [{ do: 'reply', value: t('templateClosedText') }],
+    },
+    handover_out_of_hours: {
+      on: 'status',
+      all: [is('open_hours', 'false'), is('status', 'new')],
       actions: [{ do: 'reply', value: t('templateClosedText') }],
     },
     proactive_page: {

@@ -16,13 +16,15 @@ export interface Properties {
   skills: readonly string[];
   /** The panels of the company's own systems (F88). */
   panels?: Config['panels'];
+  /** Ids of the inboxes that have an active bot. */
+  botInboxes?: readonly string[];
 }
 
 /**
  * The names in a configuration: those that hello contains (service/wire/agent.go), deactivated agents, labels and
  * attributes.
  */
-export function namesOf({ settings, queues, agents, labels, attributes, panels, assistant }: Config): {
+export function namesOf({ settings, queues, agents, labels, attributes, panels, assistant, inboxes, bots }: Config): {
   centre: Centre;
   former: Named[];
   properties: Properties;
@@ -42,10 +44,11 @@ export function namesOf({ settings, queues, agents, labels, attributes, panels, 
   const seeAll = agents
     .filter((a) => settings.open_conversations || (a.role !== 'agent' && a.access !== 'own_queues'))
     .map((a) => a.id);
+  const botInboxes = bots && inboxes.filter((i) => bots.some((b) => b.id === i.bot && !b.disabled)).map((i) => i.id!);
   return {
     centre,
     former: agents.filter((a) => a.deactivated).map(({ id, name }) => ({ id, name })),
-    properties: { labels, attributes, required, members, seeAll, skills: skillNames(agents), panels },
+    properties: { labels, attributes, required, members, seeAll, skills: skillNames(agents), panels, botInboxes },
   };
 }
 

@@ -196,6 +196,7 @@ const HANDED_OVER: Record<string, Key> = {
   timeout: 'botTimedOut',
   failed: 'botFailed',
   disabled: 'botWasDisabled',
+  limit: 'botReachedLimit',
 };
 
 /** The customer's actions in a timeline. */

@@ -153,6 +153,7 @@ export const words = {
     timeout: 'Der Bot antwortete nicht',
     failed: 'Der Bot fiel aus',
     disabled: 'Der Bot war deaktiviert',
+    limit: 'Der Bot hat sein Nachrichtenlimit erreicht',
     agent: 'Von einem Agenten übernommen',
     rule: 'Von einer Regel übernommen',
   },

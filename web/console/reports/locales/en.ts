@@ -151,6 +151,7 @@ export const words = {
     timeout: 'The bot did not answer',
     failed: 'The bot failed',
     disabled: 'The bot was disabled',
+    limit: 'The bot reached its limit of messages',
     agent: 'Taken by an agent',
     rule: 'Taken by a rule',
   } as Record<string, string>,

@@ -152,6 +152,7 @@ export const words = {
     timeout: 'El bot no respondió',
     failed: 'El bot falló',
     disabled: 'El bot estaba desactivado',
+    limit: 'El bot alcanzó su límite de mensajes',
     agent: 'Retirada por un agente',
     rule: 'Retirada por una regla',
   },

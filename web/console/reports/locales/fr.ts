@@ -152,6 +152,7 @@ export const words = {
     timeout: 'Le bot n’a pas répondu',
     failed: 'Le bot a échoué',
     disabled: 'Le bot était désactivé',
+    limit: 'Le bot a atteint sa limite de messages',
     agent: 'Reprise par un agent',
     rule: 'Reprise par une règle',
   },

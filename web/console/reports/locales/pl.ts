@@ -150,6 +150,7 @@ export const words = {
     timeout: 'Bot nie odpowiedział',
     failed: 'Bot nie zadziałał',
     disabled: 'Bot był wyłączony',
+    limit: 'Bot osiągnął limit wiadomości',
     agent: 'Odebrana przez konsultanta',
     rule: 'Odebrana przez regułę',
   },

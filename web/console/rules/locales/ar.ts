@@ -202,6 +202,7 @@ export const words = {
     close_after_days: 'مراسلة: الإغلاق بعد 4 أيام',
     keyword: 'وسم حسب كلمة مفتاحية',
     out_of_hours: 'الرد خارج ساعات العمل',
+    handover_out_of_hours: 'الرد بعد تحويل الروبوت خارج ساعات العمل',
     proactive_page: 'رسالة استباقية في صفحة',
     proactive_closed: 'رسالة استباقية خارج ساعات العمل',
     language: 'التوجيه حسب اللغة',

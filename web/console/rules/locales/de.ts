@@ -208,6 +208,7 @@ export const words = {
     close_after_days: 'Messaging: nach 4 Tagen schließen',
     keyword: 'Label nach Stichwort',
     out_of_hours: 'Außerhalb der Geschäftszeiten antworten',
+    handover_out_of_hours: 'Nach der Übergabe durch den Bot außerhalb der Geschäftszeiten antworten',
     proactive_page: 'Proaktive Nachricht auf einer Seite',
     proactive_closed: 'Proaktive Nachricht außerhalb der Geschäftszeiten',
     language: 'Nach Sprache verteilen',

@@ -203,6 +203,7 @@ export const words = {
     close_after_days: 'Messaging: close after 4 days',
     keyword: 'Label by keyword',
     out_of_hours: 'Reply outside business hours',
+    handover_out_of_hours: 'Reply after a bot’s handover outside business hours',
     proactive_page: 'Proactive message on a page',
     proactive_closed: 'Proactive message outside business hours',
     language: 'Route by language',

@@ -207,6 +207,7 @@ export const words = {
     close_after_days: 'Mensajería: cerrar tras 4 días',
     keyword: 'Etiquetar por palabra clave',
     out_of_hours: 'Responder fuera del horario de atención',
+    handover_out_of_hours: 'Responder tras el traspaso del bot fuera del horario de atención',
     proactive_page: 'Mensaje proactivo en una página',
     proactive_closed: 'Mensaje proactivo fuera del horario',
     language: 'Distribuir por idioma',

@@ -207,6 +207,7 @@ export const words = {
     close_after_days: 'Messagerie : fermer après 4 jours',
     keyword: 'Étiqueter par mot-clé',
     out_of_hours: 'Répondre hors des horaires d’ouverture',
+    handover_out_of_hours: 'Répondre après le transfert du bot hors des horaires d’ouverture',
     proactive_page: 'Message proactif sur une page',
     proactive_closed: 'Message proactif hors des heures d’ouverture',
     language: 'Router selon la langue',

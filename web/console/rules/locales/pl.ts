@@ -203,6 +203,7 @@ export const words = {
     close_after_days: 'Wiadomości: zamknij po 4 dniach',
     keyword: 'Etykieta według słowa kluczowego',
     out_of_hours: 'Odpowiedź poza godzinami pracy',
+    handover_out_of_hours: 'Odpowiedź po przekazaniu przez bota poza godzinami pracy',
     proactive_page: 'Wiadomość proaktywna na stronie',
     proactive_closed: 'Wiadomość proaktywna poza godzinami pracy',
     language: 'Kierowanie według języka',
