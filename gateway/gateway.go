@@ -122,7 +122,7 @@ func New(o Options) *Gateway {
 	env.Attach, env.WhatsApp = store.Attach, o.WhatsApp
 	closing, stop := context.WithCancel(context.Background())
 	env.NextChange, env.Closing, g.endWaits = o.NextChange, closing.Done(), stop
-	env.PublicURL = o.PublicURL
+	env.PublicURL, env.ModelUsed = o.PublicURL, modelMetrics(o.Registerer)
 	g.service = env
 	g.notify(env)
 	starts := session.StartsAMinute(l.StartsMinute)

@@ -59,6 +59,8 @@ type Env struct {
 	Hooks Hooks
 	// WhatsApp calls the Cloud API. It is nil only in tests that have no such channel.
 	WhatsApp WhatsApp
+	// ModelUsed counts a request to a model; nil: they are not counted.
+	ModelUsed func(result string, tokens int)
 	// Intake reads received e-mails. It is set before the first one is stored.
 	Intake Intake
 	// PausedMail returns how many e-mails of the cluster wait for the end of the pause. It may block; nil: none.

@@ -27,13 +27,20 @@ type modelRun struct {
 	env      *Env
 	bot      *centre.Integration
 	inbox    id.ID
-	language string // of the customer; may be empty
-	tokens   int    // used so far
+	language string        // of the customer; may be empty
+	silence  time.Duration // how long the model may write nothing
+	tokens   int           // used so far
 }
 
-func (e *Env) runAssistant(bot *centre.Integration, inbox id.ID, language string) *modelRun {
-	r := &modelRun{env: e, bot: bot, inbox: inbox, language: language}
-	r.Assistant = assistant.Assistant{Name: bot.Name, Instructions: bot.GetBot().GetAssistant().GetInstructions(), Complete: r.complete, Search: r.search}
+func (e *Env) runAssistant(bot *centre.Integration, v *conv.View) *modelRun {
+	r := &modelRun{env: e, bot: bot, inbox: id.FromBytes(v.Inbox), language: v.Language, silence: bot.GetBot().Timeout()}
+	r.Assistant = assistant.Assistant{
+		Name: bot.Name, Instructions: bot.GetBot().GetAssistant().GetInstructions(), MaxLength: e.MessageLimit(), Messaging: v.Messaging != nil,
+		Complete: r.complete, Search: r.search,
+	}
+	if most := e.Backend.Config().Channel(v.Messaging.GetCustomer().GetChannel()).GetConnector().GetCapabilities().GetMaxLength(); most > 0 {
+		r.MaxLength = min(r.MaxLength, int(most))
+	}
 	return r
 }
 
@@ -46,19 +53,29 @@ func (r *modelRun) complete(ctx context.Context, req openai.Request) (string, er
 	if e.Backend.Config().Paused() {
 		return "", protocol.NewError(protocol.NoAssistant).Say("The centre was restored from a backup, and contacts no other system until an administrator ends the pause.")
 	}
-	estimate := int64(openai.Estimate(req.Messages))
+	estimate := int64(openai.Estimate(req.Messages) + req.MaxTokens)
 	reserved, refused := e.askAsSystem(ctx, counter, id.ID{}, &usg.Command{Body: &usg.Command_Reserve{Reserve: estimate}})
 	if refused != nil {
 		return "", refused
 	}
-	req.Now, req.IdleTimeout = e.Now, r.bot.GetBot().Timeout()
+	req.Now, req.IdleTimeout = e.Now, r.silence
 	got, err := e.models.Complete(ctx, e.Outgoing, openai.Model{URL: a.Url, Name: a.Model, Key: a.Key}, req)
 	r.tokens += got.Tokens
 
 	day, _ := reserved.(*usg.Day)
+	correction := &usg.Day{Date: day.GetDate(), Tokens: int64(got.Tokens) - estimate}
+	result := "ok"
+	if failed, is := errors.AsType[*openai.Error](err); is {
+		result, correction.Failure, correction.FailedAt = "failed", failed.Reason, e.Now().UnixMilli()
+	} else if err != nil {
+		result = "cancelled"
+	}
+	if e.ModelUsed != nil {
+		e.ModelUsed(result, got.Tokens)
+	}
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), correctWithin)
 	defer cancel()
-	_, _ = e.askAsSystem(ctx, counter, id.ID{}, &usg.Command{Body: &usg.Command_Correct{Correct: &usg.Day{Date: day.GetDate(), Tokens: int64(got.Tokens) - estimate}}})
+	_, _ = e.askAsSystem(ctx, counter, id.ID{}, &usg.Command{Body: &usg.Command_Correct{Correct: correction}})
 	return got.Text, err
 }
 
@@ -81,10 +98,13 @@ func (r *modelRun) search(ctx context.Context, question string) (found []assista
 	return found, nil
 }
 
-// modelError converts an error of an assistant's method. It leaves out what the model's server has said.
+// modelError converts an error of an assistant's method. It leaves out the address of the model's server, and what that has said.
 func modelError(err error) *protocol.Error {
 	if own, ok := errors.AsType[*protocol.Error](err); ok || err == nil {
 		return own
+	}
+	if failed, _ := errors.AsType[*openai.Error](err); failed != nil && failed.OfNetwork {
+		return protocol.NewError(protocol.ModelFailed).Say("The model's server cannot be reached, or has not answered in time.")
 	}
 	return protocol.NewError(protocol.ModelFailed).Say("The model has not answered: %s.", err)
 }
@@ -102,17 +122,18 @@ func (e *Env) publicEvents(ctx context.Context, v *conv.View) ([]event.Event, *p
 	return events, nil
 }
 
-// linesOf returns the messages among events as the customer sees them, without names and files. The subject of a ticket comes first.
+// linesOf returns the messages among events as the customer sees them, without names and files. The subject of a ticket comes first, as a line of
+// whoever has written the first message.
 func (e *Env) linesOf(v *conv.View, events []event.Event) (lines []assistant.Line) {
-	if v.Subject != "" {
-		lines = append(lines, assistant.Line{Customer: true, Text: v.Subject})
-	}
 	scope := wire.ScopeOf(v, e.Backend.Config())
 	for i := range events {
 		text, ok := publicText(v, &events[i])
 		if ok {
 			lines = append(lines, assistant.Line{Customer: wire.Author(scope, events[i].By).Kind == "customer", Text: text})
 		}
+	}
+	if v.Subject != "" && len(lines) > 0 {
+		lines = slices.Insert(lines, 0, assistant.Line{Customer: lines[0].Customer, Text: v.Subject})
 	}
 	return lines
 }
@@ -124,7 +145,7 @@ func publicText(v *conv.View, e *event.Event) (string, bool) {
 	case p == nil || p.Note || slices.Contains(v.Deleted, e.Seq):
 		return "", false
 	case p.Text == "":
-		return "(a file)", true
+		return assistant.File, true
 	default:
 		return p.Text, true
 	}

@@ -10,7 +10,7 @@ import (
 var Table = slices.Concat(customers, agents, banning, contacts, exports, describing, readers, simulations, originals, settingAside, canned, knowledge, saved, views, volatiles, configuration, automation, displays, accounts, apiKeys,
 	channels, whatsAppCommands,
 	panels, eventStream,
-	assistance, assistants,
+	agentHelp, assistantChecks,
 	integrations,
 	webhooks, webhookResends,
 	bots,

@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"slices"
 	"time"
-	"unicode/utf8"
 
 	"parley/engine/centre"
 	"parley/engine/conversation"
@@ -54,7 +53,7 @@ func (e *Env) AnswerTurn(ctx context.Context, bot *centre.Integration, v *conv.V
 	if bad != nil {
 		return bad
 	}
-	t := &turn{modelRun: e.runAssistant(bot, id.FromBytes(v.Inbox), v.Language), view: v, conv: id.Format(id.Conversation, id.FromBytes(v.Id))}
+	t := &turn{modelRun: e.runAssistant(bot, v), view: v, conv: id.Format(id.Conversation, id.FromBytes(v.Id))}
 	reply, err := t.decide(ctx, events)
 	own, _ := errors.AsType[*protocol.Error](err)
 	switch {
@@ -69,8 +68,6 @@ func (e *Env) AnswerTurn(ctx context.Context, bot *centre.Integration, v *conv.V
 		return ctx.Err()
 	case err != nil:
 		return fmt.Errorf("%w: %w", ErrNoAnswer, err)
-	case utf8.RuneCountInString(reply.Text) > e.MessageLimit():
-		return fmt.Errorf("%w: the model's text is too long for a message", ErrNoAnswer)
 	}
 	return t.act(ctx, &reply)
 }
@@ -80,26 +77,49 @@ func (t *turn) decide(ctx context.Context, events []event.Event) (assistant.Repl
 	writing, cancel := context.WithTimeout(ctx, centre.MaxModelTime)
 	defer cancel()
 	t.abandon = cancel
-	lines := t.env.linesOf(t.view, events)
-	if t.answers(events) < t.bot.GetBot().GetAssistant().TurnLimit() {
-		return t.Answer(writing, lines, func(text string) { t.progress(writing, text) })
+	own, complete := sinceAssigned(events)
+	if complete && !t.overLimit(own) {
+		// What agents have dealt with is left out: the model would take their replies for its own, and obey an old request for a person.
+		lines := t.env.linesOf(t.view, events[:len(events)-len(own)])
+		for i, l := range slices.Backward(lines) {
+			if !l.Customer {
+				lines = lines[i+1:]
+				break
+			}
+		}
+		if lines = append(lines, t.env.linesOf(t.view, own)...); slices.ContainsFunc(lines, func(l assistant.Line) bool { return l.Customer }) {
+			return t.Answer(writing, lines, func(text string) { t.progress(writing, text) })
+		}
 	}
-	summary, _ := t.Summarize(writing, lines, "", nil) // a handover needs no summary
+	summary, _ := t.Summarize(writing, t.env.linesOf(t.view, events), "", nil) // a handover needs no summary
 	return assistant.Reply{Outcome: assistant.HandedOver, Text: summary}, nil
 }
 
-// answers counts the messages of the bot since it has got the conversation. If that was before the events, it has had the conversation for too long.
-func (t *turn) answers(events []event.Event) (n int) {
-	for _, e := range slices.Backward(events) {
-		body, _ := e.Body.(*conv.Event)
-		switch {
-		case e.Pub == 1 || body.GetBotAssigned().GetReturned():
-			return n
-		case e.By.IsBot() && body.GetPosted() != nil:
-			n++
+// sinceAssigned returns the events since the bot has got the conversation. If that was before the first one, it has had it for too long.
+func sinceAssigned(events []event.Event) (own []event.Event, complete bool) {
+	for i, e := range slices.Backward(events) {
+		if body, _ := e.Body.(*conv.Event); e.Pub == 1 || body.GetBotAssigned().GetReturned() {
+			return events[i:], true
 		}
 	}
-	return centre.MaxTurns
+	return nil, false
+}
+
+// messagesPerTurn limits the messages of a customer, because one that overtakes an answer costs a request too.
+const messagesPerTurn = 4
+
+// overLimit reports whether the assistant has used the turns of a conversation.
+func (t *turn) overLimit(events []event.Event) bool {
+	var answers, others int
+	for _, e := range events {
+		if body, _ := e.Body.(*conv.Event); body.GetPosted() != nil && e.By.IsBot() {
+			answers++
+		} else if body.GetPosted() != nil {
+			others++
+		}
+	}
+	limit := t.bot.GetBot().GetAssistant().TurnLimit()
+	return answers >= limit || others > messagesPerTurn*limit
 }
 
 // progress streams the text so far. It stops the model if the answer is of no use any more.
@@ -132,6 +152,9 @@ func (t *turn) act(ctx context.Context, reply *assistant.Reply) error {
 	var ok any
 	var err *protocol.Error
 	if reply.Outcome == assistant.HandedOver {
+		if reply.Farewell != "" {
+			_, _ = t.run(ctx, "send", &protocol.Send{Conv: t.conv, Text: reply.Farewell, ReplyToSeq: t.view.Bot.Latest}) // a handover needs none
+		}
 		_, err = t.run(ctx, "handover", &protocol.Handover{Conv: t.conv, Summary: reply.Text})
 	} else {
 		ok, err = t.run(ctx, "send", &protocol.Send{Conv: t.conv, Text: reply.Text, ReplyToSeq: t.view.Bot.Latest})

@@ -37,13 +37,24 @@ func Type() entity.Type {
 	}
 }
 
-// State is the last day on which tokens were counted. It implements entity.Machine.
+// State is the last day on which tokens were counted, and the last failure. It implements entity.Machine.
 type State struct {
-	date   string
-	tokens int64
+	date     string
+	tokens   int64
+	failure  string
+	failedAt int64
 }
 
-func (s *State) day() *usg.Day { return &usg.Day{Date: s.date, Tokens: s.tokens} }
+func (s *State) day() *usg.Day {
+	return &usg.Day{Date: s.date, Tokens: s.tokens, Failure: s.failure, FailedAt: s.failedAt}
+}
+
+func (s *State) apply(day *usg.Day) {
+	s.date, s.tokens = day.GetDate(), day.GetTokens()
+	if day.GetFailure() != "" {
+		s.failure, s.failedAt = day.Failure, day.FailedAt
+	}
+}
 
 // On returns the tokens of a view on the day of a local time.
 func On(view *usg.Day, local time.Time) int64 {
@@ -70,25 +81,24 @@ func (s *State) Decide(in entity.Input, env *entity.Env) (entity.Outcome, error)
 		if used >= env.Config.Assistant(env.Self.ID).TokenLimit() {
 			return entity.Outcome{}, ErrTokenLimit
 		}
-		return counted(env.LocalTime().Format(time.DateOnly), used+c.Reserve), nil
+		return counted(&usg.Day{Date: env.LocalTime().Format(time.DateOnly), Tokens: used + c.Reserve}), nil
 	case *usg.Command_Correct:
 		if c.Correct.GetDate() != s.date {
 			return entity.Outcome{}, nil
 		}
-		return counted(s.date, s.tokens+c.Correct.GetTokens()), nil
+		return counted(&usg.Day{Date: s.date, Tokens: max(0, s.tokens+c.Correct.GetTokens()), Failure: c.Correct.GetFailure(), FailedAt: c.Correct.GetFailedAt()}), nil
 	}
 	return entity.Outcome{}, entity.ErrUnknownCommand
 }
 
-func counted(date string, tokens int64) entity.Outcome {
-	day := &usg.Day{Date: date, Tokens: max(0, tokens)}
+func counted(day *usg.Day) entity.Outcome {
 	return entity.Outcome{Events: []entity.New{{Body: &usg.Event{Body: &usg.Event_Counted{Counted: day}}}}, Reply: day}
 }
 
 // Evolve applies one event.
 func (s *State) Evolve(e *event.Event) {
 	body, _ := e.Body.(*usg.Event)
-	s.date, s.tokens = body.GetCounted().GetDate(), body.GetCounted().GetTokens()
+	s.apply(body.GetCounted())
 }
 
 // Wake returns zero: the entity has no deadlines.
@@ -104,7 +114,7 @@ func (s *State) Head() []byte { return entity.EncodeRow(s.day()) }
 func (s *State) LoadHead(head []byte) error {
 	var day usg.Day
 	err := day.UnmarshalVT(head)
-	s.date, s.tokens = day.Date, day.Tokens
+	s.apply(&day)
 	return err
 }
 

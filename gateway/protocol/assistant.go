@@ -79,6 +79,8 @@ type TestAssistantOK struct {
 
 // AssistantUsageOK is how much an assistant has used its model.
 type AssistantUsageOK struct {
-	Tokens int64 `json:"tokens" doc:"today, in the centre's time zone"`
-	Limit  int64 `json:"limit"`
+	Tokens   int64  `json:"tokens" doc:"today, in the centre's time zone"`
+	Limit    int64  `json:"limit"`
+	Failure  string `json:"failure,omitempty" doc:"why the last request that failed has done so"`
+	FailedAt int64  `json:"failed_at,omitempty"`
 }

@@ -155,7 +155,10 @@ func TestAnAssistantHandsOver(t *testing.T) {
 		r.shows(r.ask(2, question, ot.Text("They take")), "new")
 		r.shows(r.ask(3, question, ot.Steps(ot.Text("They take"), ot.Fault)), "new")
 		r.shows(r.ask(4, question, ot.RateLimited(60)), "new")
-		r.shows(r.ask(5, question, ot.Say(strings.Repeat(strings.Repeat("o", 499)+" ", 21))), "new")
+		r.shows(r.ask(5, question, ot.Say(strings.Repeat(strings.Repeat("o", 499)+" ", 21)), ot.Say("Asks about refunds.")), "new", "note: Asks about refunds.")
+		if got := done[protocol.AssistantUsageOK](r.rig, r.admin, "assistant_usage", protocol.OfIntegration{ID: r.bot.ID}); !strings.Contains(got.Failure, "429") || got.FailedAt == 0 {
+			t.Errorf("the usage is %+v", got)
+		}
 
 		c := r.ask(6, question, ot.Hang)
 		r.after(13 * time.Second)
@@ -191,8 +194,40 @@ func TestTheLimitsOfAnAssistant(t *testing.T) {
 	})
 }
 
+func TestOvertakenTurnsCountToo(t *testing.T) {
+	withAssistant(t, func(r *assistantRig) {
+		r.put(func(b *protocol.Bot) { b.MaxTurns = 1 })
+		slow := ot.Steps(ot.Pause(1500*time.Millisecond), ot.Reasoning("Hm"), ot.Hang)
+		r.model.Script(slow, slow, slow)
+		c := r.ask(1, question)
+		for range 4 {
+			r.write(c, question)
+		}
+		r.after(time.Second)
+		if r.shows(c, "new"); r.tokens() < 300 {
+			t.Errorf("%d tokens were counted", r.tokens())
+		}
+	})
+}
+
+func TestAnAssistantDoesNotReadWhatAgentsHaveDealtWith(t *testing.T) {
+	withAssistant(t, func(r *assistantRig) {
+		c := r.ask(1, "I want a person.", ot.Say("[HANDOVER] Wants a person."))
+		r.Connect(gatewaytest.Ana)
+		done[any](r.rig, r.ana, "pick", protocol.OfConv{Conv: c})
+		done[any](r.rig, r.ana, "send", protocol.Send{Conv: c, Text: "Here I am."})
+		r.write(c, question, ot.Say("Soon."))
+		done[any](r.rig, r.ana, "set_status", protocol.SetStatus{Conv: c, Status: "bot"})
+		r.after(time.Second)
+		if got := r.model.Requests()[1].Messages; len(got) != 2 || got[1].Content != question {
+			t.Errorf("the model got %q", got[1:])
+		}
+	})
+}
+
 func TestAnAssistantAnswersATurnOnce(t *testing.T) {
 	withAssistant(t, func(r *assistantRig) {
+		r.ask(2, "Hello", ot.Say("[CHAT] Hello.")) // the first answer of a model is not streamed
 		c := r.ask(1, question, ot.Endless(ot.Steps(ot.Text("old "), ot.Pause(time.Second))))
 		streamed := r.watch(c)
 		r.write(c, "By card, I mean.", ot.Steps(ot.Pause(5*time.Second), ot.Say("New.")))

@@ -45,7 +45,7 @@ type Request struct {
 	Now func() time.Time
 	// IdleTimeout is how long the model may write nothing: before its first token, with all retries, and between two tokens.
 	IdleTimeout time.Duration
-	// Progress is called with the text so far whenever the model has written or reasoned. It may be nil.
+	// Progress is called whenever the model has written or reasoned, with the text so far that is known to be no reasoning. It may be nil.
 	Progress func(text string)
 }
 
@@ -60,8 +60,12 @@ type Client struct {
 	dialects sync.Map // by Model without its key
 }
 
-// dialect has the parameters that a model has refused.
-type dialect struct{ noMaxTokens, noStreamOptions bool }
+// dialect is what a client has learnt about a model.
+type dialect struct {
+	noMaxTokens, noStreamOptions bool // it has refused the parameter
+	answered                     bool
+	thinks                       bool // an answer has begun with reasoning that only its closing tag marks
+}
 
 // Limits of a request.
 const (
@@ -85,7 +89,7 @@ func (c *Client) Complete(ctx context.Context, out *outgoing.Client, m Model, r 
 	d, _ := known.(dialect)
 
 	for retries := 0; ; {
-		s := stream{progress: func(text string) {
+		s := stream{mayThink: d.thinks || !d.answered, progress: func(text string) {
 			idle.Reset(r.IdleTimeout)
 			if r.Progress != nil {
 				r.Progress(text)
@@ -93,8 +97,13 @@ func (c *Client) Complete(ctx context.Context, out *outgoing.Client, m Model, r 
 		}}
 		err := s.request(ctx, out, m, d.body(m.Name, &r), r.Now)
 		if err == nil {
+			if thinks := s.thoughtUnmarked(); !d.answered || thinks && !d.thinks {
+				d.answered, d.thinks = true, thinks
+				c.dialects.Store(name, d)
+			}
 			return Completion{Text: strings.TrimSpace(s.text()), Tokens: s.tokens(r.Messages)}, nil
 		}
+		cutOff := ctx.Err() != nil // the server has the prompt, and may reason without showing it
 		failed := explain(cmp.Or(context.Cause(ctx), err), m.Key)
 		if next := d.after(failed); next != d {
 			d = next
@@ -106,7 +115,7 @@ func (c *Client) Complete(ctx context.Context, out *outgoing.Client, m Model, r 
 			continue
 		}
 		var used Completion
-		if s.written > 0 || s.usage > 0 {
+		if s.written > 0 || s.usage > 0 || cutOff {
 			used.Tokens = s.tokens(r.Messages)
 		}
 		if errors.Is(context.Cause(ctx), context.Canceled) {

@@ -42,6 +42,9 @@ func TestComplete(t *testing.T) {
 		{name: "reasoning keeps it alive", tokens: ot.Tokens, took: 16 * time.Second, want: "Hello!",
 			script: script{ot.Steps(ot.Pause(8*time.Second), ot.Reasoning("secret"), ot.Pause(8*time.Second), ot.Say("Hello!"))}},
 		{name: "reasoning in the content", script: script{ot.Say("\n<think>secret</think>\n\nHello!")}, tokens: ot.Tokens, want: "Hello!"},
+		{name: "reasoning without its opening tag", script: script{ot.Say("secret</think>Hello!")}, tokens: ot.Tokens, want: "Hello!"},
+		{name: "content in parts", tokens: estimate + 1, want: "Hello!", script: script{ot.Steps(ot.Raw(`data: {"choices":[{"delta":{"content":[`+
+			`{"type":"thinking","thinking":[{"type":"text","text":"secret"}]},{"type":"text","text":"Hello!"}]}}]}`+"\n\n"), stop)}},
 		{name: "429 with Retry-After", script: script{ot.RateLimited(3), ot.Say("Hello!")}, tokens: ot.Tokens, took: 3 * time.Second, want: "Hello!"},
 		{name: "503 and a broken connection", script: script{ot.JSON(503, "busy"), ot.Cut, ot.Say("Hello!")}, tokens: ot.Tokens, took: 1500 * time.Millisecond, want: "Hello!"},
 
@@ -60,9 +63,9 @@ func TestComplete(t *testing.T) {
 		{name: "tool call", script: script{ot.Steps(hello, ot.Finish("tool_calls"), ot.Done)}, tokens: estimate, want: "tool_calls", failed: true},
 		{name: "only reasoning", script: script{ot.Steps(ot.Reasoning("secret"), stop, ot.Done)}, tokens: estimate, want: "no text", failed: true},
 		{name: "a web page", script: script{ot.Raw("<!doctype html>\n")}, want: "not in the format", failed: true},
-		{name: "never answers", script: script{ot.Hang}, took: 10 * time.Second, want: "in time", failed: true},
+		{name: "never answers", script: script{ot.Hang}, tokens: 8, took: 10 * time.Second, want: "in time", failed: true},
 		{name: "stalls", script: script{ot.Steps(ot.Pause(time.Second), hello, ot.Hang)}, tokens: estimate, took: 11 * time.Second, want: "in time", failed: true},
-		{name: "only pings", script: script{ot.Endless(ot.Steps(ot.Raw(":\n\n"), ot.Pause(3*time.Second)))}, took: 10 * time.Second, want: "in time", failed: true},
+		{name: "only pings", script: script{ot.Endless(ot.Steps(ot.Raw(":\n\n"), ot.Pause(3*time.Second)))}, tokens: 8, took: 10 * time.Second, want: "in time", failed: true},
 		{name: "an endless line", script: script{ot.Endless(ot.Raw(strings.Repeat("x", 1<<16)))}, want: "too large", failed: true},
 		{name: "endless comments", script: script{ot.Endless(ot.Raw(":" + strings.Repeat("x", 1<<16) + "\n"))}, want: "too large", failed: true},
 		{name: "endless text", tokens: 8 + 120_000/3, want: "too large", failed: true,
@@ -108,6 +111,26 @@ func TestRefusedParametersAreNotSentAgain(t *testing.T) {
 		}
 		if last := all[3]; len(all) != 5 || last.MaxTokens != 0 || last.MaxCompletionTokens != 50 || strings.Contains(last.Raw, "stream_options") {
 			t.Errorf("the fourth of %d requests is %s", len(all), last.Raw)
+		}
+	})
+}
+
+func TestOnlyTextThatCannotBeReasoningIsStreamed(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		var server ot.Server
+		var client openai.Client
+		out := outgoingtest.Client(t, &server)
+		for _, c := range []struct{ model, text, streamed string }{
+			{"plain", "Hello", ""}, {"plain", "Hello", "HelHello"}, {"plain", "<think>a</think>Hi", "Hi"}, {"plain", "Hello", "HelHello"},
+			{"thinks", "a secret</think>Hi", "Hi"}, {"thinks", "a secret</think>Hi", "Hi"}, {"thinks", "Hello", ""}, {"thinks", "a secret</think>Hi", "Hi"},
+		} {
+			var streamed string
+			r := request
+			r.Progress = func(text string) { streamed += text }
+			server.Script(ot.Say(c.text))
+			if _, err := client.Complete(t.Context(), out, openai.Model{URL: model.URL, Name: c.model}, r); err != nil || streamed != c.streamed {
+				t.Errorf("%+v: got %q and %v", c, streamed, err)
+			}
 		}
 	})
 }

@@ -20,6 +20,8 @@ type Error struct {
 	Status int    // of an answer other than 200; 0 otherwise
 	Reason string // in our words
 	Detail string // in the server's words, without the key. It may quote the prompt, so it must not be logged or stored
+	// OfNetwork is set if the reason may name the server's address.
+	OfNetwork bool
 
 	temporary  bool
 	retryAfter time.Duration
@@ -69,5 +71,5 @@ func explain(err error, key string) *Error {
 		err = outgoing.ErrTooLarge
 	}
 	_, refused := errors.AsType[*outgoing.RefusedError](err)
-	return &Error{Reason: outgoing.Describe(err), temporary: !refused && !errors.Is(err, outgoing.ErrTooLarge) && !errors.Is(err, context.DeadlineExceeded)}
+	return &Error{Reason: outgoing.Describe(err), OfNetwork: true, temporary: !refused && !errors.Is(err, outgoing.ErrTooLarge) && !errors.Is(err, context.DeadlineExceeded)}
 }

@@ -37,14 +37,38 @@ type chunk struct {
 }
 
 type delta struct {
-	Content          string `json:"content"`
-	ReasoningContent string `json:"reasoning_content"` // llama.cpp, DeepSeek
-	Reasoning        string `json:"reasoning"`         // Ollama, OpenRouter
+	Content          content `json:"content"`
+	ReasoningContent string  `json:"reasoning_content"` // llama.cpp, DeepSeek
+	Reasoning        string  `json:"reasoning"`         // Ollama, OpenRouter
+}
+
+// content is a string or, at Mistral, a list of parts.
+type content struct {
+	text  string
+	other int // bytes of parts that are no text, such as reasoning
+}
+
+// UnmarshalJSON implements json.Unmarshaler.
+func (c *content) UnmarshalJSON(data []byte) error {
+	if data[0] != '[' {
+		return json.Unmarshal(data, &c.text)
+	}
+	var parts []struct{ Type, Text string }
+	err := json.Unmarshal(data, &parts)
+	for _, p := range parts {
+		if p.Type == "text" {
+			c.text += p.Text
+		} else {
+			c.other += bytesPerToken
+		}
+	}
+	return err
 }
 
 // stream is the answer to one attempt.
 type stream struct {
 	progress func(text string)
+	mayThink bool // the text may be reasoning until a closing tag comes
 
 	content strings.Builder
 	written int // bytes of content and reasoning
@@ -125,26 +149,37 @@ func (s *stream) add(data []byte) error {
 		return nil
 	}
 	d := cmp.Or(c.Choices[0].Delta, c.Choices[0].Message)
-	if s.content.Len()+len(d.Content) > maxText {
+	if s.content.Len()+len(d.Content.text) > maxText {
 		return outgoing.ErrTooLarge
 	}
 	s.finish = cmp.Or(s.finish, c.Choices[0].FinishReason)
 	if d != (delta{}) {
-		s.content.WriteString(d.Content)
-		s.written += len(d.Content) + len(cmp.Or(d.ReasoningContent, d.Reasoning))
-		s.progress(s.text())
+		s.content.WriteString(d.Content.text)
+		s.written += len(d.Content.text) + d.Content.other + len(cmp.Or(d.ReasoningContent, d.Reasoning))
+		if s.mayThink && !strings.Contains(s.content.String(), thinkEnd) {
+			s.progress("")
+		} else {
+			s.progress(s.text())
+		}
 	}
 	return nil
 }
 
+// The tags around reasoning.
+const thinkBegin, thinkEnd = "<think>", "</think>"
+
+// thoughtUnmarked reports whether the content has reasoning whose opening tag was part of the server's prompt.
+func (s *stream) thoughtUnmarked() bool {
+	return strings.Contains(s.content.String(), thinkEnd) && !strings.Contains(s.content.String(), thinkBegin)
+}
+
 // text returns the content without the reasoning that some servers leave at its beginning.
 func (s *stream) text() string {
-	const open, end = "<think>", "</think>"
 	text := strings.TrimLeftFunc(s.content.String(), unicode.IsSpace)
-	if _, answer, found := strings.Cut(text, end); found { // the opening tag may be part of the server's prompt
+	if _, answer, found := strings.Cut(text, thinkEnd); found {
 		return strings.TrimLeftFunc(answer, unicode.IsSpace)
 	}
-	if strings.HasPrefix(text, open) || strings.HasPrefix(open, text) {
+	if strings.HasPrefix(text, thinkBegin) || strings.HasPrefix(thinkBegin, text) {
 		return ""
 	}
 	return text

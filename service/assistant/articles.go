@@ -3,7 +3,6 @@ package assistant
 import (
 	"cmp"
 	"context"
-	"regexp"
 	"slices"
 	"strings"
 	"unicode/utf8"
@@ -23,12 +22,15 @@ const (
 	maxKnowledge = 9000 // code points of their texts together
 )
 
-// retrieve returns the articles for the customer's last turn. A question such as "and how long does that take?" has no words to search for, so
-// those for the last three turns follow.
-func (a *Assistant) retrieve(ctx context.Context, lines []Line) ([]Article, error) {
+// retrieve returns the articles for an agent's hint, which may be empty, and for the customer's last turn. A question such as "and how long does
+// that take?" has no words to search for, so those for the last three turns follow.
+func (a *Assistant) retrieve(ctx context.Context, hint string, lines []Line) ([]Article, error) {
 	var found []Article
 	asked := questions(lines, 3)
-	for _, question := range slices.Compact([]string{questions(lines, 1), asked}) {
+	for _, question := range slices.Compact([]string{keywords(hint), keywords(questions(lines, 1)), keywords(asked)}) {
+		if question == "" {
+			continue
+		}
 		more, err := a.Search(ctx, question)
 		if err != nil {
 			return nil, err
@@ -40,7 +42,7 @@ func (a *Assistant) retrieve(ctx context.Context, lines []Line) ([]Article, erro
 		}
 	}
 	for i := range found {
-		found[i].Text = excerpt(found[i].Text, asked, maxKnowledge/len(found))
+		found[i].Text = excerpt(found[i].Text, keywords(hint+" "+asked), maxKnowledge/len(found))
 	}
 	return found, nil
 }
@@ -83,20 +85,4 @@ func excerpt(text, question string, room int) string {
 		b.WriteString(p.text)
 	}
 	return b.String()
-}
-
-// sourceLink matches a line that withLinks has added.
-var sourceLink = regexp.MustCompile(`(?m)^\[[^\]]*\]\(\S*/articles/\S+\)$`)
-
-var plainTitle = strings.NewReplacer("[", "(", "]", ")", "\n", " ")
-
-// withLinks adds a line for each source. The lines have no heading, which would have to be in the customer's language.
-func withLinks(text string, sources []Article) string {
-	if len(sources) > 0 {
-		text += "\n"
-	}
-	for _, s := range sources {
-		text += "\n[" + plainTitle.Replace(s.Title) + "](" + s.URL + ")"
-	}
-	return text
 }

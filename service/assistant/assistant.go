@@ -15,6 +15,8 @@ import (
 type Assistant struct {
 	Name         string
 	Instructions string // of the administrator
+	MaxLength    int    // of a message, in code points
+	Messaging    bool   // the customer writes in a messaging channel
 
 	// Complete asks the model. The methods of Assistant return its errors and those of Search.
 	Complete func(context.Context, openai.Request) (string, error)
@@ -36,6 +38,7 @@ const (
 type Reply struct {
 	Outcome  Outcome
 	Text     string    // with the links to its sources
+	Farewell string    // of a handover: for the customer in a messaging channel; may be empty
 	Articles []Article // which the model got
 	Sources  []Article // those of them that the text links
 }
@@ -51,26 +54,30 @@ const (
 // active; that text may be empty.
 func (a *Assistant) Answer(ctx context.Context, lines []Line, progress func(text string)) (Reply, error) {
 	lines = recent(lines)
-	articles, err := a.retrieve(ctx, lines)
+	articles, err := a.retrieve(ctx, "", lines)
 	if err != nil {
 		return Reply{}, err
 	}
+	known := addressesIn(a.knowledge(articles))
 	var visible string
 	var parsed int // bytes
 	raw, err := a.Complete(ctx, openai.Request{Messages: dialogue(a.answerPrompt(articles), lines), MaxTokens: maxTokens, Progress: func(raw string) {
 		// Without an article, only the whole text shows whether the customer may read it. Parsing a long text for each token would take seconds.
-		if len(articles) > 0 && (len(raw) < parsed || len(raw) > parsed+parsed/50) {
-			visible, parsed = partial(raw), len(raw)
+		if len(articles) > 0 && !a.Messaging && (len(raw) < parsed || len(raw) > parsed+parsed/50) {
+			visible, parsed = partial(raw, known), len(raw)
 		}
 		progress(visible)
 	}})
 	if err != nil {
 		return Reply{Articles: articles}, err
 	}
-	out, reply := parse(raw), Reply{Outcome: Answered, Articles: articles}
+	out, reply := parse(raw, known), Reply{Outcome: Answered, Articles: articles}
 	smallTalk := (out.chat || out.done) && utf8.RuneCountInString(out.text) <= maxSmallTalk
-	if out.handover || out.text == "" || len(articles) == 0 && !smallTalk {
+	if out.handover || out.text == "" || len(articles) == 0 && !smallTalk || utf8.RuneCountInString(out.text) > a.MaxLength {
 		reply.Outcome = HandedOver
+		if a.Messaging && utf8.RuneCountInString(out.farewell) <= min(maxSmallTalk, a.MaxLength) {
+			reply.Farewell = out.farewell
+		}
 		if reply.Text = shorten(out.text, maxSummary); !out.handover || out.text == "" {
 			reply.Text, _ = a.Summarize(ctx, lines, "", func() { progress("") }) // a handover needs no summary
 		}
@@ -84,14 +91,14 @@ func (a *Assistant) Answer(ctx context.Context, lines []Line, progress func(text
 	case out.done && slices.ContainsFunc(lines[firstOfCustomer(lines):], func(l Line) bool { return !l.Customer }):
 		reply.Outcome = Resolved
 	}
-	reply.Text = withLinks(out.text, reply.Sources)
+	reply.Text, reply.Sources = a.withLinks(out.text, reply.Sources)
 	return reply, nil
 }
 
 // Draft writes a reply for an agent. hint is what the agent has typed, and may be empty.
 func (a *Assistant) Draft(ctx context.Context, lines []Line, hint string) (Reply, error) {
 	lines = recent(lines)
-	articles, err := a.retrieve(ctx, lines)
+	articles, err := a.retrieve(ctx, hint, lines)
 	if err != nil {
 		return Reply{}, err
 	}
@@ -100,20 +107,20 @@ func (a *Assistant) Draft(ctx context.Context, lines []Line, hint string) (Reply
 		task += "\n\nThe agent wants to say this. Turn it into the reply:\n" + hint
 	}
 	raw, err := a.Complete(ctx, openai.Request{Messages: prompt(a.draftPrompt(articles), task), MaxTokens: maxTokens + len(hint)/2})
-	out := parse(raw)
-	sources := out.sources(articles)
-	return Reply{Outcome: Answered, Text: withLinks(out.text, sources), Articles: articles, Sources: sources}, err
+	out := parse(raw, addressesIn(a.knowledge(articles)+" "+hint))
+	text, sources := a.withLinks(out.text, out.sources(articles))
+	return Reply{Outcome: Answered, Text: text, Articles: articles, Sources: sources}, err
 }
 
 // Summarize describes a conversation for the agent who takes it over. language is an English name such as German; empty = that of the
 // conversation. active is called whenever the model writes, and may be nil.
 func (a *Assistant) Summarize(ctx context.Context, lines []Line, language string, active func()) (string, error) {
-	r := openai.Request{Messages: prompt(summaryPrompt(cmp.Or(language, "the language of the conversation")), transcript(recent(lines))), MaxTokens: maxTokens}
+	r := openai.Request{Messages: prompt(summaryPrompt(cmp.Or(language, "the language of the conversation")), transcript(withOpening(lines))), MaxTokens: maxTokens}
 	if active != nil {
 		r.Progress = func(string) { active() }
 	}
 	raw, err := a.Complete(ctx, r)
-	return shorten(parse(raw).text, maxSummary), err
+	return shorten(parse(raw, nil).text, maxSummary), err
 }
 
 // Translate translates a text into a language with an English name such as German.

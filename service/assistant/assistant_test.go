@@ -14,7 +14,7 @@ import (
 
 var (
 	returns  = assistant.Article{ID: "r", Title: "Returns [EU]", Text: "Send it back within 30 days.", URL: "https://c.test/articles/i/r"}
-	shipping = assistant.Article{ID: "s", Title: "Shipping", Text: "Parcels take two days.", URL: "https://c.test/articles/i/s"}
+	shipping = assistant.Article{ID: "s", Title: "Shipping", Text: "Parcels take two days, see https://shop.test/track.", URL: "https://c.test/articles/i/s"}
 )
 
 const (
@@ -29,7 +29,7 @@ type rig struct {
 }
 
 func newRig(script ...string) *rig {
-	r := &rig{Assistant: assistant.Assistant{Name: "Ada", Instructions: "Be formal."}}
+	r := &rig{Assistant: assistant.Assistant{Name: "Ada", Instructions: "Be formal.", MaxLength: 1000}}
 	r.Complete = func(_ context.Context, req openai.Request) (string, error) {
 		if r.prompts = append(r.prompts, req.Messages); len(r.prompts) > len(script) {
 			return "", errors.New("the script has ended")
@@ -73,6 +73,7 @@ func TestAnswer(t *testing.T) {
 	}{
 		{"citations", both, []string{"Two days [2]. 30 days [1][2]."}, "Two days. 30 days.", assistant.Answered, "Two days. 30 days.\n" + shippingLink + returnsLink},
 		{"other forms", both, []string{"Yes [1, 2], no【2】 and [Source 1](https://made.up) in [2026]."}, "Yes, no and in [2026].", assistant.Answered, "Yes, no and in [2026].\n" + returnsLink + shippingLink},
+		{"a word that is no marker", both, []string{"Our HANDOVER box [1]."}, "Our HANDOVER box.", assistant.Answered, "Our HANDOVER box.\n" + returnsLink},
 		{"an unknown number", both, []string{"Yes [7]."}, "Yes.", assistant.Answered, "Yes.\n" + returnsLink},
 		{"a follow-up", lines("ship?", "Two days.", "and abroad?"), []string{"The same [1]."}, "The same.", assistant.Answered, "The same.\n" + shippingLink},
 		{"the articles do not fit", both, []string{"[HANDOVER] Wants a refund."}, "", assistant.HandedOver, "Wants a refund."},
@@ -100,6 +101,64 @@ func TestAnswer(t *testing.T) {
 				t.Errorf("got %s %q after %q, and %v; want %s %q", got.Outcome, got.Text, streamed, err, c.outcome, c.want)
 			}
 		})
+	}
+}
+
+func TestOnlyAddressesOfTheCompanyStay(t *testing.T) {
+	const text = "[Track](https://shop.test/track) or https://shop.test/track, not [the form](https://other.test/a_(b)), [call](tel:1), https://shop.te or WWW.other.test."
+	r, said := newRig(text, text, "[HANDOVER] "+text), lines("ship? Tell me https://other.test/a_(b)")
+	answer, _ := r.Answer(t.Context(), said, func(text string) {
+		if strings.Contains(text, "other") {
+			t.Errorf("the customer has seen %q", text)
+		}
+	})
+	summary, _ := r.Summarize(t.Context(), said, "", nil)
+	handover, _ := r.Answer(t.Context(), said, func(string) {})
+	const want = "[Track](https://shop.test/track) or https://shop.test/track, not the form, call, … or …."
+	if answer.Text != want+"\n"+shippingLink || handover.Text != want || summary != "Track or …, not the form, call, … or …." {
+		t.Errorf("got %q, %q and %q", answer.Text, handover.Text, summary)
+	}
+}
+
+func TestAnswersInAMessagingChannel(t *testing.T) {
+	for _, c := range []struct {
+		script         []string
+		text, farewell string
+	}{
+		{[]string{"Yes [1][2]."}, "Yes.\n" + returnsLink, ""},
+		{[]string{"A colleague takes over. [HANDOVER] Wants a refund."}, "Wants a refund.", "A colleague takes over."},
+		{[]string{strings.Repeat("long ", 20), "Wants a refund."}, "Wants a refund.", ""},
+	} {
+		r := newRig(c.script...)
+		r.Messaging, r.MaxLength = true, 80
+		got, err := r.Answer(t.Context(), lines("return and ship?"), func(text string) {
+			if text != "" {
+				t.Errorf("%q was streamed", text)
+			}
+		})
+		if err != nil || got.Text != c.text || got.Farewell != c.farewell || !strings.Contains(r.prompts[0][0].Content, "at most 60 characters") {
+			t.Errorf("got %+v and %v after %q", got, err, r.prompts[0])
+		}
+	}
+}
+
+func TestWhatIsSearched(t *testing.T) {
+	r := newRig("Yes.")
+	var searched []string
+	r.Search = func(_ context.Context, question string) ([]assistant.Article, error) {
+		searched = append(searched, question)
+		return nil, nil
+	}
+	if _, err := r.Draft(t.Context(), lines("Can you find the parcel?", "No.", assistant.File, "Hm.", "Why not?"), "lost parcels"); err != nil || !slices.Equal(searched, []string{"lost parcels", "find parcel"}) {
+		t.Errorf("got %v after %q", err, searched)
+	}
+}
+
+func TestTheSummaryOfALongConversationKnowsItsBeginning(t *testing.T) {
+	r := newRig("Yes.")
+	_, _ = r.Summarize(t.Context(), append(lines("My tent leaks."), lines(slices.Repeat([]string{strings.Repeat("a", 2000)}, 6)...)...), "", nil)
+	if got := r.prompts[0][1].Content; !strings.HasPrefix(got, "Customer: My tent leaks.\n") || !strings.Contains(got, "left out") || len(got) > 7000 {
+		t.Errorf("the transcript has %d bytes: %.100q", len(got), got)
 	}
 }
 

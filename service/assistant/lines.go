@@ -14,11 +14,15 @@ type Line struct {
 	Text     string
 }
 
+// File is the text of a line for a message that has only files.
+const File = "(a file)"
+
 // Limits of the part of a conversation that a model gets.
 const (
-	MaxLines    = 30
+	maxLines    = 30
 	maxLine     = 2000 // code points
 	maxDialogue = 6000 // code points
+	maxOpening  = 500  // code points
 )
 
 // recent returns the newest lines that fit into a prompt. The links to sources are left out, because a model would imitate them.
@@ -30,13 +34,26 @@ func recent(lines []Line) []Line {
 			l.Text = strings.TrimSpace(sourceLink.ReplaceAllString(l.Text, ""))
 		}
 		l.Text = shorten(l.Text, maxLine)
-		if room -= utf8.RuneCountInString(l.Text); room < 0 || len(kept) == MaxLines {
+		if room -= utf8.RuneCountInString(l.Text); room < 0 || len(kept) == maxLines {
 			break
 		}
 		kept = append(kept, l)
 	}
 	slices.Reverse(kept)
 	return kept
+}
+
+// withOpening is like recent, and keeps the beginning of the first two lines, which have the subject and the request.
+func withOpening(lines []Line) []Line {
+	kept := recent(lines)
+	var opening []Line
+	for _, l := range lines[:min(2, len(lines)-len(kept))] {
+		opening = append(opening, Line{l.Customer, shorten(l.Text, maxOpening)})
+	}
+	if len(opening)+len(kept) < len(lines) {
+		opening[len(opening)-1].Text += "\n(Some messages after this one are left out.)"
+	}
+	return append(opening, kept...)
 }
 
 // firstOfCustomer returns the index of the customer's first line, or the length.
@@ -87,7 +104,9 @@ func questions(lines []Line, turns int) string {
 		if !l.Customer {
 			continue
 		}
-		asked = append(asked, l.Text)
+		if l.Text != File {
+			asked = append(asked, l.Text)
+		}
 		if i > 0 && !lines[i-1].Customer {
 			if turns--; turns == 0 {
 				break

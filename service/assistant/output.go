@@ -8,7 +8,7 @@ import (
 
 // The markers of prompts.go, also in the forms in which models copy them badly.
 var (
-	handoverMarker = regexp.MustCompile(`\**(?:(?i:\[ ?hand[ _-]?over ?\])|\[?\bHANDOVER\b\]?)\**:?`)
+	handoverMarker = regexp.MustCompile(`\**(?i:\[ ?hand[ _-]?over ?\])\**:?|^\s*\**\[?HANDOVER\b\]?\**:?`)
 	chatMarker     = regexp.MustCompile(`\**(?i:\[ ?chat ?\])\**:?`)
 	doneMarker     = regexp.MustCompile(`\**(?i:\[ ?done ?\])\**:?`)
 	// citation also matches an address that the model has added, because that is invented.
@@ -19,15 +19,16 @@ var (
 
 // output is the text of a model, taken apart.
 type output struct {
-	text                 string // without markers and citations
+	text                 string // without markers, citations and unknown links
+	farewell             string // the same for what precedes the marker of a handover
 	cited                []int  // indexes of articles, in the order of their first citation
 	handover, chat, done bool
 }
 
-func parse(raw string) output {
+func parse(raw string, known addresses) output {
 	o := output{handover: handoverMarker.MatchString(raw), chat: chatMarker.MatchString(raw), done: doneMarker.MatchString(raw)}
-	if parts := handoverMarker.Split(raw, 2); o.handover { // what precedes the marker was meant for the customer
-		raw = parts[1]
+	if parts := handoverMarker.Split(raw, 2); o.handover {
+		o.farewell, raw = plain(parts[0], known), parts[1]
 	}
 	for _, match := range citation.FindAllStringSubmatch(raw, -1) {
 		for _, digit := range match[1] {
@@ -36,11 +37,15 @@ func parse(raw string) output {
 			}
 		}
 	}
+	o.text = plain(raw, known)
+	return o
+}
+
+func plain(raw string, known addresses) string {
 	for _, marker := range []*regexp.Regexp{handoverMarker, chatMarker, doneMarker, citation} {
 		raw = marker.ReplaceAllString(raw, "")
 	}
-	o.text = strings.TrimSpace(raw)
-	return o
+	return strings.TrimSpace(known.only(raw))
 }
 
 // sources returns the cited articles. Other numbers are ignored.
@@ -54,8 +59,8 @@ func (o *output) sources(articles []Article) (cited []Article) {
 }
 
 // partial returns what a customer may see of an incomplete text.
-func partial(raw string) string {
-	if o := parse(raw[:unfinished.FindStringIndex(raw)[0]]); !o.handover {
+func partial(raw string, known addresses) string {
+	if o := parse(raw[:unfinished.FindStringIndex(raw)[0]], known); !o.handover {
 		return o.text
 	}
 	return ""

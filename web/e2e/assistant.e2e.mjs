@@ -4,6 +4,7 @@ import { createServer } from 'node:http';
 import { after, before, test } from 'node:test';
 import { accessible, narrow } from './lib/axe.mjs';
 import { centre } from './lib/centre.mjs';
+import { until } from './lib/listen.mjs';
 import { administrator } from './lib/rest.mjs';
 import { ANNA } from './lib/visitor.mjs';
 
@@ -11,10 +12,11 @@ let place;
 /** What the model writes, in this order. */
 const script = [];
 const model = createServer((request, response) => {
-  request.resume().on('end', () => {
+  request.resume().on('end', async () => {
+    const content = await script.shift();
     const chunk = (delta, finish_reason) => `data: ${JSON.stringify({ choices: [{ delta, finish_reason }] })}\n\n`;
     response.writeHead(200, { 'Content-Type': 'text/event-stream' });
-    response.write(chunk({ content: script.shift() }, null) + chunk({}, 'stop'));
+    response.write(chunk({ content }, null) + chunk({}, 'stop'));
     response.end('data: {"choices":[],"usage":{"total_tokens":120}}\n\ndata: [DONE]\n\n');
   });
 });
@@ -81,7 +83,9 @@ test('the assistant is set up, answers from an article, and helps the agent', as
   ({ page } = marta);
   const field = page.locator('.comp textarea');
   const holds = (text) => page.waitForFunction((t) => document.querySelector('.comp textarea').value === t, text);
-  script.push('Where is my order 7?', 'It has left today.', 'es', 'Ha salido hoy.', 'Order 7 has left.');
+  let finish;
+  const slow = new Promise((resolve) => (finish = resolve));
+  script.push('Where is my order 7?', slow, 'es', 'Ha salido hoy.', 'ES_mx', 'Gracias', 'Order 7 has left.');
   const asked = page.locator('.m', { hasText: '¿Dónde está mi pedido 7?' });
   await anna.with('Marta Kowalczyk');
   await field.fill('left today');
@@ -89,6 +93,11 @@ test('the assistant is set up, answers from an article, and helps the agent', as
   await asked.getByRole('button', { name: 'Translate this and later messages' }).press('Enter');
   await asked.getByText('Where is my order 7?').waitFor();
   await page.getByRole('button', { name: 'Draft a reply' }).click();
+  // The draft is written while the agent does something else.
+  await until(() => !script.includes(slow), 'the request');
+  await page.getByRole('tab', { name: /^Note/ }).click();
+  finish('It has left today.');
+  await page.getByRole('tab', { name: /^Reply/ }).click();
   await holds('It has left today.');
   await page.getByRole('button', { name: 'Translate', exact: true }).click();
   await holds('Ha salido hoy.');
@@ -99,6 +108,11 @@ test('the assistant is set up, answers from an article, and helps the agent', as
   await page.locator('.m.out', { hasText: 'Ha salido hoy.' }).getByText('It has left today.').waitFor();
   assert.equal(await anna.frame.getByText(/left today|order 7/).count(), 0);
   await look(marta, 'sent');
+  await field.fill('Thanks');
+  await page.getByRole('button', { name: 'Translate', exact: true }).click();
+  await page.getByText('Translated by AI: Mexican Spanish').waitFor();
+  await field.fill('Another reply');
+  await page.locator('.assist .other-language').waitFor({ state: 'detached' });
 
   await page.keyboard.press('Control+k');
   await page.getByRole('combobox', { name: /^Find a command/ }).fill('Transfer');

@@ -174,6 +174,8 @@ type Day struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Date          string                 `protobuf:"bytes,1,opt,name=date,proto3" json:"date,omitempty"` // in the centre's time zone: 2026-12-31
 	Tokens        int64                  `protobuf:"varint,2,opt,name=tokens,proto3" json:"tokens,omitempty"`
+	Failure       string                 `protobuf:"bytes,3,opt,name=failure,proto3" json:"failure,omitempty"`                    // why the last request that failed has done so, on any day; never in the server's words
+	FailedAt      int64                  `protobuf:"varint,4,opt,name=failed_at,json=failedAt,proto3" json:"failed_at,omitempty"` // unix milliseconds
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -222,6 +224,20 @@ func (x *Day) GetTokens() int64 {
 	return 0
 }
 
+func (x *Day) GetFailure() string {
+	if x != nil {
+		return x.Failure
+	}
+	return ""
+}
+
+func (x *Day) GetFailedAt() int64 {
+	if x != nil {
+		return x.FailedAt
+	}
+	return 0
+}
+
 var File_engine_msg_usg_usg_proto protoreflect.FileDescriptor
 
 const file_engine_msg_usg_usg_proto_rawDesc = "" +
@@ -234,10 +250,12 @@ const file_engine_msg_usg_usg_proto_rawDesc = "" +
 	"\x04body\"<\n" +
 	"\x05Event\x12+\n" +
 	"\acounted\x18\x01 \x01(\v2\x0f.parley.usg.DayH\x00R\acountedB\x06\n" +
-	"\x04body\"1\n" +
+	"\x04body\"h\n" +
 	"\x03Day\x12\x12\n" +
 	"\x04date\x18\x01 \x01(\tR\x04date\x12\x16\n" +
-	"\x06tokens\x18\x02 \x01(\x03R\x06tokensB\x17Z\x15parley/engine/msg/usgb\x06proto3"
+	"\x06tokens\x18\x02 \x01(\x03R\x06tokens\x12\x18\n" +
+	"\afailure\x18\x03 \x01(\tR\afailure\x12\x1b\n" +
+	"\tfailed_at\x18\x04 \x01(\x03R\bfailedAtB\x17Z\x15parley/engine/msg/usgb\x06proto3"
 
 var (
 	file_engine_msg_usg_usg_proto_rawDescOnce sync.Once

@@ -154,7 +154,7 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Return how many tokens an assistant has used today.
+         * Return how many tokens an assistant has used today, and its last failure.
          * @description Who: administrator (integration.manage).
          */
         post: operations["assistant_usage"];
@@ -5882,6 +5882,10 @@ export interface components {
             how: "accepted" | "picked" | "by_hand" | "returned" | "reopened" | "relieved";
         };
         AssistantUsageOK: {
+            /** Format: int64 */
+            failed_at?: number;
+            /** @description why the last request that failed has done so */
+            failure?: string;
             /** Format: int64 */
             limit: number;
             /**

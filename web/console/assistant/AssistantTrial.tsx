@@ -3,7 +3,7 @@ import { createElement, Fragment, type ReactElement, useId, useState } from 'rea
 import { blank } from '../../kit/blank';
 import { composes } from '../../kit/composition';
 import { markup } from '../../kit/markup';
-import { number } from '../i18n';
+import { number, tag } from '../i18n';
 import { TextField } from '../integrations/IntegrationForm';
 import { useLoaded } from '../integrations/useLoaded';
 import { useLive } from '../session/context';
@@ -69,6 +69,17 @@ export function AssistantTrial({ id }: { id: string }) {
       {usage.value && (
         <p className={usage.value.tokens >= usage.value.limit ? 't-bad' : 'meta'}>
           {t('tokensToday', { used: number(usage.value.tokens), limit: number(usage.value.limit) })}
+        </p>
+      )}
+      {usage.value?.failure && (
+        <p className="meta">
+          {t('lastModelFailure', {
+            time: new Date(usage.value.failed_at ?? 0).toLocaleString(tag(), {
+              dateStyle: 'short',
+              timeStyle: 'medium',
+            }),
+            reason: usage.value.failure,
+          })}
         </p>
       )}
     </section>

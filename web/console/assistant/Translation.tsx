@@ -16,8 +16,8 @@ interface Props {
 
 /** Translations by the event of their message, so that they leave the memory with it. */
 const translated = new WeakMap<object, string>();
-/** Messages are translated one after the other, because a browser has few connections to a server. */
-let queue: Promise<unknown> = Promise.resolve();
+/** The messages of a conversation are translated one after the other, because a browser has few connections to a server. */
+const queues = new Map<string, Promise<unknown>>();
 
 /** Translates the messages of a conversation from a seq on; undefined ends that. */
 function translateFrom(live: Live, conv: string, seq: number | undefined): void {
@@ -49,14 +49,16 @@ export function Translation({ conv, seq }: Props) {
   useEffect(() => {
     if (!event || text !== undefined || error) return;
     let shown = true;
-    queue = queue
+    const queue = (queues.get(conv) ?? Promise.resolve())
       .then(async () => {
         // A request that has begun is finished, so that scrolling does not make the model repeat it.
         if (shown && !translated.has(event))
           translated.set(event, (await askModel(live, 'translate', { conv, seq, language: locale() })).text);
         if (shown) setText(translated.get(event));
       })
-      .catch((e: unknown) => shown && setError(refusal(e).said));
+      .catch((e: unknown) => shown && setError(refusal(e).said))
+      .then((): unknown => queues.get(conv) === queue && queues.delete(conv));
+    queues.set(conv, queue);
     return () => void (shown = false);
   }, [live, conv, seq, event, text, error]);
   return (

@@ -13,8 +13,17 @@ export async function askModel<C extends Name>(live: Live, command: C, body: Bod
   return (await answer.json()) as AnswerOf<C>;
 }
 
-/** One request to the model at a time. It is cancelled by the next one, and when the component goes. */
-export function useModel() {
+/** A request to the model that has begun. */
+export interface Request<T> {
+  controller: AbortController;
+  answer: Promise<T>;
+}
+
+/**
+ * One request to the model at a time. It is cancelled by the next one, and when the component goes, unless it outlives
+ * that: another component can then follow it.
+ */
+export function useModel(outlives = false) {
   const live = useLive();
   const [state, setState] = useState({ busy: false, error: '' });
   const running = useRef<AbortController>(null);
@@ -22,15 +31,31 @@ export function useModel() {
     running.current?.abort();
     setState((old) => (old.busy || old.error ? { busy: false, error: '' } : old));
   }, []);
-  useEffect(() => () => running.current?.abort(), []);
-  const ask = <C extends Name>(command: C, body: BodyOf<C>, done: (answer: AnswerOf<C>) => void) => {
+  useEffect(
+    () => () => {
+      if (!outlives) running.current?.abort();
+      running.current = null;
+    },
+    [outlives],
+  );
+  const follow = <T>({ controller, answer }: Request<T>, done: (answer: T) => void) => {
     running.current?.abort();
-    const { signal } = (running.current = new AbortController());
+    running.current = controller;
     setState({ busy: true, error: '' });
-    askModel(live, command, body, signal).then(
-      (answer) => signal.aborted || (setState({ busy: false, error: '' }), done(answer)),
-      (error) => signal.aborted || setState({ busy: false, error: errorText(error) }),
+    const end = (error: string) => {
+      if (running.current !== controller || controller.signal.aborted) return false;
+      controller.abort(); // nobody else is to follow it
+      setState({ busy: false, error });
+      return true;
+    };
+    answer.then(
+      (ok) => end('') && done(ok),
+      (error) => end(errorText(error)),
     );
   };
-  return { ...state, ask, cancel };
+  const ask = <C extends Name>(command: C, body: BodyOf<C>, done: (answer: AnswerOf<C>) => void) => {
+    const controller = new AbortController();
+    follow({ controller, answer: askModel(live, command, body, controller.signal) }, done);
+  };
+  return { ...state, ask, follow, cancel };
 }

@@ -43,6 +43,7 @@ export const words = {
   sourceUnused: 'غير مستخدمة',
   trialTokens: 'الرموز: {n}',
   tokensToday: 'الرموز المستخدمة اليوم: {used} من {limit}',
+  lastModelFailure: 'آخر فشل، {time}: {reason}',
   botKind: 'نوع البوت',
   kindProgram: 'برنامجك الخاص',
   kindAssistant: 'مساعد: نموذج لغوي يجيب من مقالاتك',

@@ -46,6 +46,7 @@ export const words = {
   sourceUnused: 'nicht verwendet',
   trialTokens: 'Tokens: {n}',
   tokensToday: 'Heute verbrauchte Tokens: {used} von {limit}',
+  lastModelFailure: 'Letzter Fehler, {time}: {reason}',
   botKind: 'Art des Bots',
   kindProgram: 'Ihr eigenes Programm',
   kindAssistant: 'Assistent: Ein Sprachmodell antwortet aus Ihren Artikeln',

@@ -45,6 +45,7 @@ export const words = {
   sourceUnused: 'not used',
   trialTokens: 'Tokens: {n}',
   tokensToday: 'Tokens used today: {used} of {limit}',
+  lastModelFailure: 'Last failure, {time}: {reason}',
   botKind: 'Kind of bot',
   kindProgram: 'Your own program',
   kindAssistant: 'Assistant: a language model answers from your articles',

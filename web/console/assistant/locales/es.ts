@@ -44,6 +44,7 @@ export const words = {
   sourceUnused: 'no usado',
   trialTokens: 'Tokens: {n}',
   tokensToday: 'Tokens usados hoy: {used} de {limit}',
+  lastModelFailure: 'Último fallo, {time}: {reason}',
   botKind: 'Tipo de bot',
   kindProgram: 'Tu propio programa',
   kindAssistant: 'Asistente: un modelo de lenguaje responde a partir de tus artículos',

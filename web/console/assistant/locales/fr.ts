@@ -45,6 +45,7 @@ export const words = {
   sourceUnused: 'non utilisé',
   trialTokens: 'Jetons : {n}',
   tokensToday: 'Jetons utilisés aujourd’hui : {used} sur {limit}',
+  lastModelFailure: 'Dernier échec, {time} : {reason}',
   botKind: 'Type de bot',
   kindProgram: 'Votre propre programme',
   kindAssistant: 'Assistant : un modèle de langage répond à partir de vos articles',

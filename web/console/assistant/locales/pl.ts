@@ -44,6 +44,7 @@ export const words = {
   sourceUnused: 'nieużyty',
   trialTokens: 'Tokeny: {n}',
   tokensToday: 'Tokeny wykorzystane dzisiaj: {used} z {limit}',
+  lastModelFailure: 'Ostatni błąd, {time}: {reason}',
   botKind: 'Rodzaj bota',
   kindProgram: 'Własny program',
   kindAssistant: 'Asystent: model językowy odpowiada na podstawie Twoich artykułów',

@@ -15,13 +15,13 @@ import (
 	"parley/service/assistant"
 )
 
-// assistance are the commands with which an assistant helps agents. They send nothing and store nothing.
-var assistance = []*Command{
-	read[protocol.DraftReply, protocol.DraftReplyOK](Command{Name: "draft_reply", Needs: assistantUse, Within: centre.MaxModelTime,
+// agentHelp has the commands with which an assistant helps agents. They send nothing and store nothing.
+var agentHelp = []*Command{
+	read[protocol.DraftReply, protocol.DraftReplyOK](Command{Name: "draft_reply", Needs: assistantUse, Within: centre.MaxModelTime, Waits: true,
 		Summary: "Let the assistant write a reply from the conversation and the knowledge base. It is not sent."}, draftReply),
-	read[protocol.Summarize, protocol.SummarizeOK](Command{Name: "summarize", Needs: assistantUse, Within: centre.MaxModelTime,
+	read[protocol.Summarize, protocol.SummarizeOK](Command{Name: "summarize", Needs: assistantUse, Within: centre.MaxModelTime, Waits: true,
 		Summary: "Let the assistant summarize a conversation without its notes, such as for a transfer."}, summarize),
-	read[protocol.Translate, protocol.TranslateOK](Command{Name: "translate", Needs: assistantUse, Within: centre.MaxModelTime,
+	read[protocol.Translate, protocol.TranslateOK](Command{Name: "translate", Needs: assistantUse, Within: centre.MaxModelTime, Waits: true,
 		Summary: "Let the assistant translate a message, or a text that is to be sent."}, translate),
 }
 
@@ -49,13 +49,22 @@ func (x *Exec) assist(ctx context.Context, r *reader, name string) (*assisted, *
 		return nil, protocol.NewError(protocol.NoAssistant)
 	}
 	events, err := x.publicEvents(ctx, v)
-	return &assisted{x.runAssistant(bot, id.FromBytes(v.Inbox), v.Language), v, x.linesOf(v, events)}, err
+	run := x.runAssistant(bot, v)
+	run.silence = centre.MaxModelTime // the agent decides how long to wait
+	return &assisted{run, v, x.linesOf(v, events)}, err
+}
+
+func noMessages() *protocol.Error {
+	return invalid("conv").Say("This conversation has no message that the customer can read. Notes are never sent to a model.")
 }
 
 func draftReply(ctx context.Context, x *Exec, b *protocol.DraftReply) (*protocol.DraftReplyOK, *protocol.Error) {
 	var r reader
 	r.text(b.Text, 1, x.TextLimit)
 	a, bad := x.assist(ctx, &r, b.Conv)
+	if bad == nil && len(a.lines) == 0 && b.Text == "" {
+		bad = noMessages()
+	}
 	if bad != nil {
 		return nil, bad
 	}
@@ -75,6 +84,9 @@ func summarize(ctx context.Context, x *Exec, b *protocol.Summarize) (*protocol.S
 	var r reader
 	r.language(b.Language)
 	a, bad := x.assist(ctx, &r, b.Conv)
+	if bad == nil && len(a.lines) == 0 {
+		bad = noMessages()
+	}
 	if bad != nil {
 		return nil, bad
 	}
@@ -124,7 +136,7 @@ func (a *assisted) customerLanguage(ctx context.Context) (string, *protocol.Erro
 	tag, err := a.Language(ctx, a.lines)
 	switch {
 	case err != nil || languageName(tag) != "":
-		return tag, modelError(err)
+		return language.Make(tag).String(), modelError(err)
 	case languageName(a.view.Language) != "":
 		return a.view.Language, nil
 	}

@@ -8,6 +8,7 @@ import (
 
 	"parley/engine/centre"
 	"parley/engine/id"
+	"parley/engine/msg/conv"
 	"parley/engine/msg/usg"
 	"parley/engine/usage"
 	"parley/gateway/protocol"
@@ -16,12 +17,12 @@ import (
 	"parley/service/assistant"
 )
 
-// assistants are the commands with which administrators check an assistant. put_bot stores one.
-var assistants = []*Command{
-	read[protocol.TestAssistant, protocol.TestAssistantOK](Command{Name: "test_assistant", Needs: integrationManage, Within: centre.MaxModelTime,
+// assistantChecks are the commands with which administrators check an assistant. put_bot stores one.
+var assistantChecks = []*Command{
+	read[protocol.TestAssistant, protocol.TestAssistantOK](Command{Name: "test_assistant", Needs: integrationManage, Within: centre.MaxModelTime, Waits: true,
 		Summary: "Ask an assistant a question as a customer would, and return its answer with the articles that it got."}, testAssistant),
 	read[protocol.OfIntegration, protocol.AssistantUsageOK](Command{Name: "assistant_usage", Needs: integrationManage,
-		Summary: "Return how many tokens an assistant has used today."}, assistantUsage),
+		Summary: "Return how many tokens an assistant has used today, and its last failure."}, assistantUsage),
 }
 
 // readAssistant returns the settings of an assistant, or nil for another bot. It may block.
@@ -73,7 +74,7 @@ func testAssistant(ctx context.Context, x *Exec, b *protocol.TestAssistant) (*pr
 	if bad != nil {
 		return nil, bad
 	}
-	run := x.runAssistant(bot, inbox, "")
+	run := x.runAssistant(bot, &conv.View{Inbox: inbox.Bytes()})
 	reply, err := run.Answer(ctx, []assistant.Line{{Customer: true, Text: question}}, func(string) {})
 	ok := &protocol.TestAssistantOK{Outcome: string(reply.Outcome), Text: reply.Text, Sources: sourcesOf(&reply), Tokens: run.tokens}
 	if failed, is := errors.AsType[*openai.Error](err); is {
@@ -90,5 +91,5 @@ func assistantUsage(ctx context.Context, x *Exec, b *protocol.OfIntegration) (*p
 	}
 	day, err := viewOf[*usg.Day](ctx, x.Env, usage.Of(bot.Ref().ID))
 	now := x.Now().In(zone.OrUTC(x.Backend.Config().Settings.GetZone()))
-	return &protocol.AssistantUsageOK{Tokens: usage.On(day, now), Limit: bot.GetBot().GetAssistant().TokenLimit()}, err
+	return &protocol.AssistantUsageOK{Tokens: usage.On(day, now), Limit: bot.GetBot().GetAssistant().TokenLimit(), Failure: day.GetFailure(), FailedAt: day.GetFailedAt()}, err
 }

@@ -1,0 +1,18 @@
+package gateway
+
+import "github.com/prometheus/client_golang/prometheus"
+
+// modelMetrics returns service.Env.ModelUsed. r may be nil.
+func modelMetrics(r prometheus.Registerer) func(result string, tokens int) {
+	requests := prometheus.NewCounterVec(prometheus.CounterOpts{
+		Name: "parley_model_requests_total", Help: "Requests of assistants to their models, by result: ok, failed or cancelled.",
+	}, []string{"result"})
+	used := prometheus.NewCounter(prometheus.CounterOpts{Name: "parley_model_tokens_total", Help: "Tokens that these requests have used."})
+	if r != nil {
+		r.MustRegister(requests, used)
+	}
+	return func(result string, tokens int) {
+		requests.WithLabelValues(result).Inc()
+		used.Add(float64(tokens))
+	}
+}
