@@ -63,8 +63,14 @@ const centreName = "Nordlicht Outdoor"
 // Seed creates the centre with the commands that an administrator uses. Repeating it changes only what it has created.
 func Seed(ctx context.Context, to Asker) error { return seed(ctx, to, false) }
 
-// SeedForHistory is Seed for a centre with a history, which also has the Colleagues and a third queue.
-func SeedForHistory(ctx context.Context, to Asker) error { return seed(ctx, to, true) }
+// SeedForHistory is Seed for a centre with a history, which also has the Colleagues, a third queue and articles. It is not repeated
+// once the centre is Seeded.
+func SeedForHistory(ctx context.Context, to Asker) error {
+	if err := seed(ctx, to, true); err != nil {
+		return err
+	}
+	return seedArticles(ctx, to)
+}
 
 func seed(ctx context.Context, to Asker, history bool) error {
 	for _, c := range seedCommands(history) {
@@ -128,8 +134,12 @@ var operator = event.Author{Kind: event.Actor_OPERATOR}
 
 // ask sends one command and waits for the result.
 func ask(ctx context.Context, to Asker, target id.Ref, body event.Message) error {
+	return askAs(ctx, to, operator, target, body)
+}
+
+func askAs(ctx context.Context, to Asker, by event.Author, target id.Ref, body event.Message) error {
 	done := make(chan actors.Answer, 1)
-	to.Ask(actors.Ask{Target: target, By: operator, Body: body, Deadline: 10 * time.Second, Done: func(a actors.Answer) { done <- a }})
+	to.Ask(actors.Ask{Target: target, By: by, Body: body, Deadline: 10 * time.Second, Done: func(a actors.Answer) { done <- a }})
 	select {
 	case a := <-done:
 		if a.Refusal != nil {

@@ -500,7 +500,7 @@ func TestErrorsNameTheMistakesOfScripts(t *testing.T) {
 		conv := `{"conv":"` + must[protocol.StartOK](t, r.call(visitor(1), "start", protocol.Start{Text: "Hello"})).Conv + `",`
 		for _, test := range []struct{ method, authorization, cmd, body, says string }{
 			{"POST", bot, "send", conv + `"txt":"Hi"}`, `the field \"txt\"`},
-			{"POST", bot, "send", conv + `"text":5}`, "text has the wrong type"},
+			{"POST", bot, "send", conv + `"text":5}`, "text has the wrong type. It must be a string."},
 			{"POST", bot, "label", conv + `"add":["vip"]}`, "put_label"},
 			{"POST", bot, "set_status", conv + `"status":"pending"}`, "Assign it to an agent first"},
 			{"POST", bot, "create_api_key", `{"name":"Other","role":"admin"}`, "agent | supervisor | administrator"},

@@ -73,6 +73,9 @@ func listChannels(_ context.Context, x *Exec, _ *protocol.Empty) (*protocol.Chan
 // IsChannel reports whether the caller is the connector of a messaging channel. The caller's id is then that of the channel.
 func (c *Caller) IsChannel() bool { return c.Key.GetUse() == centre.KeyUse_OF_CHANNEL }
 
+// earliestAt is a time in 1973, in Unix milliseconds. Every time in seconds is below it, and would close the reply window at once.
+const earliestAt = 100_000_000_000
+
 func receive(ctx context.Context, x *Exec, b *protocol.Receive) (*protocol.ReceiveOK, *protocol.Error) {
 	var r reader
 	to := x.Backend.Config().ChannelOf(r.id(id.Inbox, "inbox", b.Inbox))
@@ -93,6 +96,8 @@ func receive(ctx context.Context, x *Exec, b *protocol.Receive) (*protocol.Recei
 	switch {
 	case r.err != nil:
 		return nil, r.err
+	case b.At != 0 && b.At < earliestAt:
+		return nil, invalid("at").Say("The field at needs a time in Unix milliseconds, not in seconds.")
 	case x.Caller.IsChannel() && to.Ref().ID != x.Caller.ID:
 		return nil, protocol.NewError(protocol.Forbidden).Say("This token belongs to the channel of another inbox.")
 	case !to.Active() || to.GetConnector().Kind != channel.API.Via:
@@ -113,7 +118,7 @@ func reportDelivery(ctx context.Context, x *Exec, b *protocol.ReportDelivery) (*
 	state := word(&r, "status", b.Status, ReportedStates)
 	c, d := conversation.ParseReplyID(b.ID)
 	if d == nil {
-		r.fail("id")
+		return nil, invalid("id").Say("The field id needs the id of a reply, exactly as the connector got it.")
 	}
 	if r.err != nil {
 		return nil, r.err

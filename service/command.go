@@ -92,10 +92,31 @@ func Unreadable(err error) *protocol.Error {
 		field := fmt.Sprintf("%.60s", string(unknown))
 		return protocol.NewError(protocol.UnknownField).With("field", field).Say("The request has the field %q, which this server does not know.", field)
 	case errors.As(err, &mistyped) && mistyped.Field != "":
-		return protocol.NewError(protocol.BadJSON).With("field", mistyped.Field).Say("The value of %s has the wrong type.", mistyped.Field)
+		return protocol.NewError(protocol.BadJSON).With("field", mistyped.Field).Say("The value of %s has the wrong type. It must be %s.", mistyped.Field, jsonType(mistyped.Type))
 	default:
 		return protocol.NewError(protocol.BadJSON)
 	}
+}
+
+// jsonType describes the JSON values that fit a type.
+func jsonType(t reflect.Type) string {
+	switch v := reflect.Zero(t); {
+	case t.Kind() == reflect.Pointer:
+		return jsonType(t.Elem())
+	case t.Kind() == reflect.String, t == reflect.TypeFor[[]byte]():
+		return "a string"
+	case t.Kind() == reflect.Bool:
+		return "true or false"
+	case t.Kind() == reflect.Slice:
+		return "an array"
+	case v.CanInt():
+		return fmt.Sprintf("an integer of %d bits", t.Bits())
+	case v.CanUint():
+		return fmt.Sprintf("an unsigned integer of %d bits", t.Bits())
+	case v.CanFloat():
+		return "a number"
+	}
+	return "an object"
 }
 
 // Blocks reports whether Run may wait for disk, other nodes or a computation, and therefore needs its own goroutine.

@@ -60,7 +60,7 @@ func (x *Exec) putIntegration(ctx context.Context, given string, i *centre.Integ
 // checkURL refuses an address to which no request can be sent. It may block.
 func (e *Env) checkURL(ctx context.Context, field, url string) *protocol.Error {
 	if err := e.Outgoing.Check(ctx, url); err != nil {
-		return invalid(field).Say("The URL cannot be used: %s.", err)
+		return invalid(field).Say("The address cannot be used: %s.", err)
 	}
 	return nil
 }

@@ -61,9 +61,9 @@ func putWebhook(ctx context.Context, x *Exec, b *protocol.PutWebhook) (plan, *pr
 	case err != nil:
 		return plan{}, err
 	case len(events) == 0:
-		return plan{}, invalid("events").Say("Name the types of events that the webhook gets, or \"*\" for all.")
+		return plan{}, invalid("events").Say("Choose at least one type of event, or all events.")
 	case strings.TrimSpace(b.URL) == "":
-		return plan{}, invalid("url").Say("The URL is missing.")
+		return plan{}, invalid("url").Say("The address is missing.")
 	}
 	i := &centre.Integration{Name: strings.TrimSpace(b.Name), Url: b.URL, Disabled: b.Disabled, Kind: &centre.Integration_Webhook{Webhook: &centre.Webhook{Events: events, Notes: b.Notes}}}
 	if u, err := url.Parse(strings.TrimSpace(b.URL)); err == nil && i.Name == "" {

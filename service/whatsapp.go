@@ -58,12 +58,12 @@ func (x *Exec) setWhatsApp(ctx context.Context, i, old *centre.Integration, b *p
 		return invalid("whatsapp").Say("Only a channel of the kind whatsapp has these settings.")
 	case b.URL != "" || b.Capabilities != nil:
 		return invalid("kind").Say("A WhatsApp channel takes neither url nor capabilities.")
-	case !metaID.MatchString(w.AccountId):
-		return invalid("account_id").Say("The ID of the WhatsApp Business Account consists of digits.")
 	case !metaID.MatchString(w.PhoneNumberId):
 		return invalid("phone_number_id").Say("The phone number ID consists of digits. It is not the phone number itself.")
 	case other != nil && other.Ref() != old.Ref():
 		return invalid("phone_number_id").Say("The channel %s has this phone number already.", other.Name)
+	case !metaID.MatchString(w.AccountId):
+		return invalid("account_id").Say("The ID of the WhatsApp Business Account consists of digits.")
 	case !metaSecret.MatchString(w.AccessToken):
 		return invalid("access_token").Say("The access token is missing, or contains spaces.")
 	case !metaSecret.MatchString(w.AppSecret):

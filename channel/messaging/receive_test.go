@@ -180,6 +180,7 @@ func TestBadMessagesAreRefused(t *testing.T) {
 			{"no id", func(m *protocol.Receive) { m.ID = "" }, protocol.Invalid},
 			{"no sender", func(m *protocol.Receive) { m.From.ID = "" }, protocol.Invalid},
 			{"long sender", func(m *protocol.Receive) { m.From.ID = strings.Repeat("7", 256) }, protocol.Invalid},
+			{"time in seconds", func(m *protocol.Receive) { m.At = 1_798_400_000 }, protocol.Invalid},
 			{"no text", func(m *protocol.Receive) { m.Text = " " }, protocol.TextEmpty},
 			{"long text", func(m *protocol.Receive) { m.Text = strings.Repeat("a", 10_001) }, protocol.TextTooLong},
 			{"no Base64", func(m *protocol.Receive) { m.Files = []protocol.InlineFile{{Data: "?"}} }, protocol.Invalid},

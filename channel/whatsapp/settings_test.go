@@ -21,7 +21,7 @@ func TestSettingsAreChecked(t *testing.T) {
 			r.refused("put_channel", settings(w), "invalid", `"`+field+`"`)
 		}
 		other := protocol.PutChannel{Inbox: r.otherInbox(), Kind: "whatsapp"}
-		r.refused("put_channel", other, "invalid", "account_id")
+		r.refused("put_channel", other, "invalid", "phone_number_id")
 		other.WhatsApp = &protocol.PutWhatsApp{AccountID: "1", PhoneNumberID: meta.PhoneNumberID, AccessToken: "x", AppSecret: "y"}
 		r.refused("put_channel", other, "invalid", "has this phone number already")
 		r.refused("test_channel", protocol.TestChannel{Inbox: other.Inbox}, "not_found", "")

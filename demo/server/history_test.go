@@ -73,6 +73,11 @@ func TestACentreGoesOnFromItsHistory(t *testing.T) {
 	if len(found.Hits) == 0 {
 		t.Fatal("the search finds nothing")
 	}
+	var suggested protocol.SuggestOK
+	must(client.REST(ctx, url, ines, "suggest", map[string]any{"text": "my tent pole broke"}, &suggested))
+	if len(suggested.Articles) == 0 || suggested.Articles[0].Title != "Repairs and spare parts" {
+		t.Errorf("suggested articles: %+v", suggested)
+	}
 	var old struct{ Row protocol.Row }
 	must(client.REST(ctx, url, ines, "find", map[string]any{"number": found.Hits[0].Number}, &old))
 	var why protocol.WhyOK

@@ -260,7 +260,7 @@ func TestTheExampleAndTheReports(t *testing.T) {
 			r.after(time.Second)
 		}
 		conv := r.begin(1)
-		if press(conv, "returns"); r.row(conv).Last.Text != "Returns are free for 30 days." {
+		if press(conv, "returns"); r.row(conv).Last.Text != "Returns are free for 60 days." {
 			t.Errorf("%+v", r.row(conv).Last)
 		}
 		press(conv, "done")

@@ -254,9 +254,9 @@ func TestInvalidWebhooksAreRefused(t *testing.T) {
 		all := []string{"*"}
 		for says, b := range map[string]protocol.PutWebhook{
 			"is missing":                  {Events: all},
-			"not an address":              {URL: "ftp://crm.test", Events: all},
+			"must begin with":             {URL: "ftp://crm.test", Events: all},
 			"outgoing.allow":              {URL: "http://127.0.0.1/hook", Events: all},
-			"Name the types":              {URL: "http://crm.test"},
+			"at least one type":           {URL: "http://crm.test"},
 			"message.created, message.de": {URL: "http://crm.test", Events: []string{"message_created"}},
 			"no such webhook":             {ID: id.Format(id.Webhook, id.ID{1: 1}), URL: "http://crm.test", Events: all},
 		} {

@@ -9,6 +9,7 @@ import (
 	"net/url"
 	"slices"
 	"strconv"
+	"strings"
 	"syscall"
 	"time"
 
@@ -56,8 +57,11 @@ const lookUpWithin = 2 * time.Second
 // Check returns why requests to a URL cannot succeed, for whoever enters it. It connects to nothing. A host that is not found passes,
 // because it may be set up later. It may block.
 func (c *Client) Check(ctx context.Context, raw string) error {
+	if lower := strings.ToLower(raw); !strings.HasPrefix(lower, "https://") && !strings.HasPrefix(lower, "http://") {
+		return errors.New("it must begin with https:// or http://")
+	}
 	u, err := url.Parse(raw)
-	if err != nil || u.Scheme != "http" && u.Scheme != "https" || u.Hostname() == "" {
+	if err != nil || u.Hostname() == "" {
 		return errors.New("it is not an address such as https://example.org/path")
 	}
 	if port, err := strconv.ParseUint(u.Port(), 10, 16); u.Port() != "" && (err != nil || port == 0) {

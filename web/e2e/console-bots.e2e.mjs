@@ -30,11 +30,10 @@ test('everyday: a conversation goes from the bot to an agent and back', async ()
 
   await page.getByRole('button', { name: 'Set status' }).click();
   await page.getByRole('menuitem', { name: 'Back to the bot' }).click();
-  await marta.line('Hello! What can I help you with? To reach a person, write “agent”.').nth(1).waitFor();
-  await log.getByText('3 changes').click();
+  await marta.line('Hello! I can help with delivery and returns. To reach a person, write “agent”.').nth(1).waitFor();
   await log.getByText('You gave it back to the bot.').waitFor();
   await shot(page, 'bot-returned');
-  await page.getByRole('button', { name: 'Open', exact: true }).click();
+  await page.getByRole('button', { name: 'Open and take over' }).click();
   await log.getByText('You took it from the bot.').waitFor();
   await anna.with('Marta Kowalczyk');
 });

@@ -57,7 +57,9 @@ test('a panel is previewed, shown beside a conversation, loaded again and presse
   status = 503;
   await page.goto(`${one.url}${talk('anna')(one)}&card=1`);
   const panel = page.getByRole('group', { name: 'Shop' });
-  await panel.getByRole('alert').getByText('the answer has the status 503').waitFor();
+  await panel.getByRole('alert').getByText('The other system has given no usable answer.').waitFor();
+  await panel.getByText('Technical details').click();
+  await panel.getByText('the answer has the status 503').waitFor();
   await shot(page, 'panel-failed');
   status = 200;
   await button('Load again', panel).click();

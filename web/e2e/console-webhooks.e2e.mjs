@@ -32,7 +32,8 @@ test('a webhook is created, tested, given a new secret and deleted', async () =>
   await page.getByRole('link', { name: 'New webhook' }).click();
   await page.getByLabel('Address of the receiver').fill('crm.example/hook');
   await page.keyboard.press('Enter');
-  await page.getByRole('alert').getByText('it is not an address such as').waitFor();
+  await page.locator('[name=url][aria-invalid] + [role=alert]').getByText('it must begin with https://').waitFor();
+  await shot(page, 'webhook-fault');
   await page.getByLabel('Address of the receiver').fill(`http://127.0.0.1:${receiver.address().port}/hook`);
   await page.getByLabel('Name', { exact: true }).fill('CRM');
   await page.getByLabel('All events').uncheck();
@@ -44,12 +45,18 @@ test('a webhook is created, tested, given a new secret and deleted', async () =>
   await button('Send a test').click();
   await page.locator('.attempts').getByText('<b>Back</b> after maintenance').waitFor();
   await accessible(one, 'a new webhook');
-  await button('Done').click();
 
   status = 204;
   await button('Replace the secret').click();
-  await button('Replace').click();
-  assert.notEqual(await secret.inputValue(), first);
+  await page.evaluate(() => document.addEventListener('click', (e) => (window.clicks = e.detail)));
+  await button('Replace').dblclick({ delay: 80 });
+  assert.equal(await page.evaluate(() => window.clicks), 1, 'the second click does not reach the page');
+  await page.waitForFunction(
+    (old) => document.activeElement.value?.startsWith('whsec_') && document.activeElement.value !== old,
+    first,
+  );
+  assert.equal(await secret.count(), 1, 'the old secret is gone');
+  await button('Done').click();
   await button('Send a test').click();
   await page.locator('.attempts').getByText('Accepted with 204').waitFor();
   assert.deepEqual(
@@ -78,7 +85,39 @@ test('a webhook is created, tested, given a new secret and deleted', async () =>
   await narrow(one, 'a webhook');
   await page.locator('.attempts').scrollIntoViewIfNeeded();
   await shot(page, 'webhook-narrow');
+  await page.getByLabel('Name', { exact: true }).fill('Unsaved');
   await button('Delete').click();
   await page.getByRole('dialog').getByRole('button', { name: 'Delete' }).click();
   await page.getByText('There are no webhooks yet').waitFor();
+});
+
+test('saving keeps the change of another tab, and leaving or disabling asks first', async () => {
+  const { page } = await place.open('/settings/webhooks/new', { self: 'Lindiwe' });
+  const button = (name, within = page) => within.getByRole('button', { name, exact: true });
+  const list = page.getByRole('navigation', { name: 'Settings' }).getByRole('link', { name: 'Webhooks' });
+  const host = `127.0.0.1:${receiver.address().port}`;
+  await page.getByLabel('Address of the receiver').fill(`http://${host}/old`);
+  await list.click();
+  await button('Save and leave').click();
+  await button('Done').click(); // the page stays for the secret
+
+  const other = await page.context().newPage();
+  await other.goto(page.url());
+  await other.getByLabel('Address of the receiver').fill(`http://user:hunter2@${host}/new`);
+  await button('Save', other).click();
+  await other.getByText('Saved', { exact: true }).waitFor();
+  await page.getByLabel('Name', { exact: true }).fill('Renamed');
+  await list.click();
+  await shot(page, 'webhook-leave');
+  await button('Save and leave').click();
+  const row = page.getByRole('listitem').filter({ hasText: 'Renamed' });
+  await row.getByText(`http://…@${host}/new`).waitFor();
+
+  await row.getByRole('link').click();
+  await page.getByLabel('Enabled').uncheck();
+  await button('Save').click();
+  await button('Save', page.getByRole('dialog', { name: 'Disable this webhook?' })).click();
+  await page.locator('button:disabled', { hasText: 'Send again since' }).waitFor();
+  await list.click();
+  await row.getByText('Disabled').waitFor();
 });

@@ -24,7 +24,7 @@ type Bot struct {
 
 var (
 	menu    = []map[string]string{{"label": "Delivery", "value": "delivery"}, {"label": "Returns", "value": "returns"}, {"label": "Something else", "value": "other"}, {"label": "That is all", "value": "done"}}
-	answers = map[string]string{"delivery": "Orders arrive within three working days.", "returns": "Returns are free for 30 days."}
+	answers = map[string]string{"delivery": "Orders arrive within three working days.", "returns": "Returns are free for 60 days."}
 )
 
 // ServeHTTP takes an event. After any status but 2xx, parley sends it again.
@@ -47,7 +47,7 @@ func (b *Bot) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	switch {
 	case d.From.Kind != "customer" && !d.Returned: // neither a message of the customer, nor a conversation that an agent has returned
 	case d.Seq == 2 || d.Returned: // the first message has the seq 2; a messaging channel has no button for a person, so the greeting names the word
-		ok = b.call("send", map[string]any{"conv": d.Conv, "text": "Hello! What can I help you with? To reach a person, write “agent”.", "choices": menu, "reply_to_seq": d.Seq})
+		ok = b.call("send", map[string]any{"conv": d.Conv, "text": "Hello! I can help with delivery and returns. To reach a person, write “agent”.", "choices": menu, "reply_to_seq": d.Seq})
 	case topic == "done" || topic == "that is all":
 		ok = b.call("resolve", map[string]any{"conv": d.Conv, "reply_to_seq": d.Seq})
 	case answers[topic] == "":

@@ -1,7 +1,7 @@
-import { useState } from 'react';
 import type { components } from '../../client/gen/api';
 import { assistantBody, AssistantFields, assistantFields, BotKind } from '../assistant/AssistantFields';
 import { IntegrationForm, TextField, Tick } from '../integrations/IntegrationForm';
+import { useDraft } from '../integrations/useDraft';
 import { useLive } from '../session/context';
 import { t } from './locales';
 
@@ -11,50 +11,73 @@ interface Props {
   saved: (credentials: components['schemas']['Credentials']) => void;
 }
 
+const fieldsOf = (bot: Props['bot']) => ({
+  name: bot?.name ?? '',
+  programUrl: bot?.url ?? '',
+  seconds: String((bot?.timeout_ms ?? 15_000) / 1000),
+  enabled: !bot?.disabled,
+  isAssistant: bot?.model !== undefined,
+  ...assistantFields(bot),
+});
+
 export function BotForm({ bot, saved }: Props) {
   const live = useLive();
-  const [name, setName] = useState(bot?.name ?? '');
-  const [url, setUrl] = useState(bot?.url ?? '');
-  const [seconds, setSeconds] = useState(String((bot?.timeout_ms ?? 15_000) / 1000));
-  const [enabled, setEnabled] = useState(!bot?.disabled);
-  const [isAssistant, setIsAssistant] = useState(bot?.model !== undefined);
-  const [assistant, setAssistant] = useState(() => assistantFields(bot));
-  const save = async () => {
-    const common = { id: bot?.id, name, timeout_ms: Math.round(Number(seconds) * 1000), disabled: !enabled };
-    if (!isAssistant) return saved(await live.connection.call('put_bot', { ...common, url }));
-    const { id } = await live.connection.call('put_bot', { ...common, ...assistantBody(assistant) });
-    setAssistant((typed) => ({ ...typed, key: '', removeKey: false }));
+  const draft = useDraft(bot, fieldsOf, async () =>
+    (await live.connection.call('bots', {})).bots.find((one) => one.id === bot?.id),
+  );
+  const {
+    fields: { name, programUrl, seconds, enabled, isAssistant },
+    set,
+  } = draft;
+  const put = async (f: typeof draft.fields) => {
+    const common = {
+      id: bot?.id,
+      name: f.name,
+      timeout_ms: Math.round(Number(f.seconds) * 1000),
+      disabled: !f.enabled,
+    };
+    if (!f.isAssistant) return saved(await live.connection.call('put_bot', { ...common, url: f.programUrl }));
+    const { id } = await live.connection.call('put_bot', { ...common, ...assistantBody(f) });
     saved({ id, secret: '' }); // an assistant needs no credentials
     void live.refresh(0).catch(() => {}); // this console shows or hides its help at once
   };
   return (
-    <IntegrationForm isNew={!bot} save={save}>
-      {!bot && <BotKind isAssistant={isAssistant} change={setIsAssistant} />}
+    <IntegrationForm isNew={!bot} draft={draft} put={put}>
+      {!bot && <BotKind isAssistant={isAssistant} change={set('isAssistant')} />}
       <TextField
+        name="name"
         label={t('botName')}
         hint={t('botNameHint')}
         autoFocus={!bot}
         maxLength={100}
         value={name}
-        change={setName}
+        change={set('name')}
       />
       {isAssistant ? (
-        <AssistantFields fields={assistant} change={setAssistant} hasKey={bot?.model?.has_key ?? false} />
+        <AssistantFields fields={draft.fields} change={draft.change} hasKey={bot?.model?.has_key ?? false} />
       ) : (
-        <TextField type="url" label={t('botUrl')} maxLength={2000} value={url} change={setUrl} />
+        <TextField
+          type="url"
+          name="url"
+          label={t('botUrl')}
+          maxLength={2000}
+          value={programUrl}
+          change={set('programUrl')}
+        />
       )}
       <TextField
         type="number"
+        name="timeout_ms"
         label={t('botTimeout')}
         hint={t('botTimeoutHint')}
         min={1}
         max={300}
         value={seconds}
-        change={setSeconds}
+        change={set('seconds')}
       />
       {bot && (
         <div>
-          <Tick checked={enabled} change={setEnabled}>
+          <Tick checked={enabled} change={set('enabled')}>
             {t('botEnabled')}
           </Tick>
           <p className="hint">{t('botEnabledHint')}</p>

@@ -5,6 +5,7 @@ import { t as assistantText } from '../assistant/locales';
 import { Attempts } from '../integrations/Attempts';
 import { IntegrationsPage } from '../integrations/IntegrationsPage';
 import { Manage } from '../integrations/Manage';
+import { withoutPassword } from '../integrations/withoutPassword';
 import { useLive } from '../session/context';
 import { useEditorState } from '../settings/editorContext';
 import { t as settingsText } from '../settings/locales';
@@ -25,11 +26,11 @@ export function BotsPage() {
       entries={(list) => list.bots}
       summary={(bot) => <Summary bot={bot} />}
       form={({ entry, saved }) => <BotForm bot={entry} saved={saved} />}
-      details={({ id, name, model }, deleted) => (
+      details={({ id, name, model }, events) => (
         <>
           {model && <AssistantTrial id={id} />}
           <Inboxes bot={id} />
-          <Manage id={id} name={name} secret={!model} token={!model} deleted={deleted} />
+          <Manage id={id} name={name} secret={!model} token={!model} {...events} />
           {!model && <Attempts id={id} testable />}
         </>
       )}
@@ -44,7 +45,9 @@ function Summary({ bot }: { bot: Bot }) {
   const names = useInboxes(bot.id).map((inbox) => inbox.name);
   return (
     <>
-      <bdi className="meta">{bot.model ? `${assistantText('assistant')}: ${bot.model.name}` : bot.url}</bdi>
+      <bdi className="meta">
+        {bot.model ? `${assistantText('assistant')}: ${bot.model.name}` : withoutPassword(bot.url)}
+      </bdi>
       <bdi className="meta">{names.join(', ') || t('botWithoutInbox')}</bdi>
       {bot.helps_agents && <span className="chip">{assistantText('helpsAgents')}</span>}
       {bot.disabled && <span className="chip">{t('botDisabled')}</span>}

@@ -1,6 +1,6 @@
-import { useState } from 'react';
 import type { components } from '../../client/gen/api';
 import { IntegrationForm, TextField } from '../integrations/IntegrationForm';
+import { useDraft } from '../integrations/useDraft';
 import { useLive } from '../session/context';
 import { t } from './locales';
 
@@ -9,6 +9,8 @@ export interface ChannelFormProps {
   inbox: string;
   /** Undefined for a new one. */
   channel: components['schemas']['Channel'] | undefined;
+  /** Loads the channel of the inbox again. */
+  reread: () => Promise<ChannelFormProps['channel']>;
   saved: (credentials: components['schemas']['Credentials']) => void;
 }
 
@@ -19,17 +21,21 @@ const HOUR_MS = 3_600_000;
 const shown = (n: number | undefined, unit = 1) => (n === undefined ? '' : String(n / unit));
 const stored = (text: string, unit = 1) => (text === '' ? undefined : Math.round(Number(text) * unit));
 
+const fieldsOf = (channel: ChannelFormProps['channel']) => ({
+  name: channel?.name ?? '',
+  url: channel?.url ?? '',
+  max_length: shown(channel?.capabilities?.max_length),
+  max_file_bytes: shown(channel?.capabilities?.max_file_bytes, MB),
+  max_buttons: shown(channel?.capabilities?.max_buttons),
+  window_ms: shown(channel?.capabilities?.window_ms, HOUR_MS),
+});
+
 /** The address and the capabilities of a connector. */
-export function ApiChannelForm({ inbox, channel, saved }: ChannelFormProps) {
+export function ApiChannelForm({ inbox, channel, reread, saved }: ChannelFormProps) {
   const { connection } = useLive();
-  const limits = channel?.capabilities;
-  const [name, setName] = useState(channel?.name ?? '');
-  const [url, setUrl] = useState(channel?.url ?? '');
-  const [length, setLength] = useState(shown(limits?.max_length));
-  const [fileSize, setFileSize] = useState(shown(limits?.max_file_bytes, MB));
-  const [buttons, setButtons] = useState(shown(limits?.max_buttons));
-  const [hours, setHours] = useState(shown(limits?.window_ms, HOUR_MS));
-  const save = () =>
+  const draft = useDraft(channel, fieldsOf, reread);
+  const field = (name: keyof typeof draft.fields) => ({ name, value: draft.fields[name], change: draft.set(name) });
+  const put = ({ name, url, ...limits }: typeof draft.fields) =>
     connection
       .call('put_channel', {
         inbox,
@@ -37,24 +43,24 @@ export function ApiChannelForm({ inbox, channel, saved }: ChannelFormProps) {
         name,
         url,
         capabilities: {
-          max_length: stored(length),
-          max_file_bytes: stored(fileSize, MB),
-          max_buttons: stored(buttons),
-          window_ms: stored(hours, HOUR_MS),
+          max_length: stored(limits.max_length),
+          max_file_bytes: stored(limits.max_file_bytes, MB),
+          max_buttons: stored(limits.max_buttons),
+          window_ms: stored(limits.window_ms, HOUR_MS),
         },
       })
       .then(saved);
   const limit = { type: 'number', min: 0, placeholder: t('noChannelLimit') };
   return (
-    <IntegrationForm isNew={!channel} save={save}>
-      <TextField label={t('channelName')} hint={t('channelNameHint')} maxLength={100} value={name} change={setName} />
-      <TextField type="url" label={t('connectorUrl')} maxLength={2000} value={url} change={setUrl} />
+    <IntegrationForm isNew={!channel} draft={draft} put={put}>
+      <TextField label={t('channelName')} hint={t('channelNameHint')} maxLength={100} {...field('name')} />
+      <TextField type="url" label={t('connectorUrl')} maxLength={2000} {...field('url')} />
       <fieldset className="f2">
         <legend className="vh">{t('channelLimits')}</legend>
-        <TextField {...limit} min={1} label={t('limitLength')} value={length} change={setLength} />
-        <TextField {...limit} step="any" label={t('limitFile')} value={fileSize} change={setFileSize} />
-        <TextField {...limit} label={t('limitButtons')} value={buttons} change={setButtons} />
-        <TextField {...limit} step="any" label={t('limitWindow')} value={hours} change={setHours} />
+        <TextField {...limit} min={1} label={t('limitLength')} {...field('max_length')} />
+        <TextField {...limit} step="any" label={t('limitFile')} {...field('max_file_bytes')} />
+        <TextField {...limit} label={t('limitButtons')} {...field('max_buttons')} />
+        <TextField {...limit} step="any" label={t('limitWindow')} {...field('window_ms')} />
       </fieldset>
       <p className="hint">{t('channelLimitsHint')}</p>
     </IntegrationForm>

@@ -21,18 +21,20 @@ const KINDS: Record<Kind, { name: Key; Form: ComponentType<ChannelFormProps> }> 
   api: { name: 'kindApi', Form: ApiChannelForm },
 };
 
-/** The tab "Channel" of a saved inbox. Changes take effect at once, without the save bar. */
+/** The tab "Channel" of a saved inbox. Its form has its own button in place of the save bar. */
 export function ChannelPart({ inbox }: { inbox: string }) {
   const { connection } = useLive();
-  const { value, error, reload } = useLoaded(() => connection.call('channels', {}), useEditorState().config?.version);
+  const load = () => connection.call('channels', {});
+  const { value, error, reload } = useLoaded(load, useEditorState().config?.version);
   const [chosen, setChosen] = useState<Kind | ''>('');
   const [created, setCreated] = useState<Secrets | null>(null);
   const kindId = useId();
   const channel = value?.channels.find((one) => one.inbox === inbox);
+  const reread = async () => (await load()).channels.find((one) => one.inbox === inbox);
   const kind = channel?.kind ?? chosen;
   const Form = kind && KINDS[kind].Form;
   const saved = (credentials: Secrets) => {
-    if (!channel && kind === 'api') setCreated(credentials);
+    if (credentials.token) setCreated(credentials);
     reload();
   };
   return (
@@ -72,7 +74,7 @@ export function ChannelPart({ inbox }: { inbox: string }) {
         </div>
       )}
       {created && <Credentials secrets={created} close={() => setCreated(null)} />}
-      {Form && <Form key={channel?.id} inbox={inbox} channel={channel} saved={saved} />}
+      {Form && <Form key={channel?.id} inbox={inbox} channel={channel} reread={reread} saved={saved} />}
       {channel?.kind === 'api' && (
         <>
           <div>
@@ -93,6 +95,7 @@ export function ChannelPart({ inbox }: { inbox: string }) {
           name={channel.name}
           secret={channel.kind === 'api'}
           token={channel.kind === 'api'}
+          replaced={(secrets) => setCreated({ ...created, ...secrets })}
           deleted={() => (setChosen(''), setCreated(null), reload())}
         />
       )}

@@ -67,16 +67,6 @@ export const Card = memo(function Card({
   const [explained, setExplained] = useState(''); // the conversation whose routing is shown
   const panels = useLiveState((s) => s.properties?.panels) ?? [];
   const parts: Part[] = [
-    ...panels.map(({ id, name: heading, inboxes }) => ({
-      id,
-      name: heading,
-      there: !deleted && (inboxes?.includes(row.inbox) ?? true),
-      body: (
-        <Suspense>
-          <Panel key={[row.conv, row.contact, row.email, row.verified].join()} id={id} name={heading} conv={row.conv} />
-        </Suspense>
-      ),
-    })),
     {
       id: 'visits',
       name: t('lastPages'),
@@ -109,6 +99,16 @@ export const Card = memo(function Card({
         />
       ),
     },
+    ...panels.map(({ id, name: heading, inboxes }) => ({
+      id,
+      name: heading,
+      there: !deleted && (inboxes?.includes(row.inbox) ?? true),
+      body: (
+        <Suspense>
+          <Panel key={[row.conv, row.contact, row.email, row.verified].join()} id={id} name={heading} conv={row.conv} />
+        </Suspense>
+      ),
+    })),
     {
       id: 'why',
       name: t('whyHere'),

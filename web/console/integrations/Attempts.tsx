@@ -1,11 +1,11 @@
-import { type ReactNode, useState } from 'react';
+import { type ReactNode, useEffect, useState } from 'react';
 import type { components } from '../../client/gen/api';
 import { number, tag } from '../i18n';
-import { useLive } from '../session/context';
+import { useLive, useNow } from '../session/context';
 import { errorText } from '../session/errorText';
 import { Icon } from '../ui/Icon';
 import { Skeleton } from '../ui/Placeholders';
-import { fullDateTooltip, When } from '../ui/When';
+import { fullDateTooltip } from '../ui/When';
 import { count, t } from './locales';
 import { useLoaded } from './useLoaded';
 import './integrations.css';
@@ -14,12 +14,23 @@ type Attempt = components['schemas']['Attempt'];
 
 const REFRESH_MS = 5000;
 
+/** For so long the result of a test stands above the list, which has it too. */
+const TEST_SHOWN_MS = 20_000;
+
 /** The latest requests to an integration. `testable` adds the button that sends a test, and `actions` stand beside it. */
 export function Attempts({ id, testable = false, actions }: { id: string; testable?: boolean; actions?: ReactNode }) {
   const { connection } = useLive();
   const { value, error, reload } = useLoaded(() => connection.call('attempts', { id }), id, REFRESH_MS);
   const [failedOnly, setFailedOnly] = useState(false);
   const [test, setTest] = useState<Attempt | 'sending' | { refused: string } | null>(null);
+  useEffect(() => {
+    if (!test || test === 'sending') return;
+    const timer = setTimeout(() => setTest(null), TEST_SHOWN_MS);
+    return () => clearTimeout(timer);
+  }, [test]);
+  const now = useNow(REFRESH_MS);
+  const awaitsNext = (a: Attempt) =>
+    (a.next_at ?? 0) > now && !value?.attempts.some((other) => other.id === a.id && other.at > a.at);
   const send = () => {
     if (test === 'sending') return;
     setTest('sending');
@@ -63,7 +74,7 @@ export function Attempts({ id, testable = false, actions }: { id: string; testab
       ) : (
         <ol className="attempts">
           {shown.map((a, i) => (
-            <AttemptRow key={`${a.id} ${a.at} ${i}`} attempt={a} />
+            <AttemptRow key={`${a.id} ${a.at} ${i}`} attempt={a} nextAt={awaitsNext(a) ? a.next_at : undefined} />
           ))}
         </ol>
       )}
@@ -72,21 +83,28 @@ export function Attempts({ id, testable = false, actions }: { id: string; testab
   );
 }
 
-function AttemptRow({ attempt: a }: { attempt: Attempt }) {
+const withSeconds = (at: number) => new Date(at).toLocaleString(tag(), { dateStyle: 'short', timeStyle: 'medium' });
+
+function AttemptRow({ attempt: a, nextAt }: { attempt: Attempt; nextAt: number | undefined }) {
   return (
     <li>
       <time className="num meta" dateTime={new Date(a.at).toISOString()} onPointerEnter={fullDateTooltip(a.at)}>
-        {new Date(a.at).toLocaleString(tag(), { dateStyle: 'short', timeStyle: 'medium' })}
+        {withSeconds(a.at)}
       </time>
-      <code dir="ltr" title={[a.id, a.of].filter(Boolean).join('\n')}>
+      <code dir="ltr" title={a.id}>
         {a.type}
       </code>
       <span>
         <Result attempt={a} />
-        {a.next_at && (
+        {nextAt && (
           <span className="meta">
             {' · '}
-            {t('nextAttempt')} <When at={a.next_at} />
+            {t('nextAttempt')} {withSeconds(nextAt)}
+          </span>
+        )}
+        {a.of && (
+          <span className="meta attempt-of">
+            <bdi>{a.of}</bdi>
           </span>
         )}
         {a.answer && (

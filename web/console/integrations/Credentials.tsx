@@ -8,11 +8,16 @@ export interface Secrets {
   token?: string | undefined;
 }
 
-/** A new secret or token, to be copied. */
+/** A new secret or token, to be copied. It takes the focus, also when it replaces another one. */
 export function Credentials({ secrets, close }: { secrets: Secrets; close: () => void }) {
   useHold(t('whenSecretCopied'));
   return (
-    <div role="group" className="integration-secrets" aria-label={t('credentials')}>
+    <div
+      key={`${secrets.secret} ${secrets.token}`}
+      role="group"
+      className="integration-secrets"
+      aria-label={t('credentials')}
+    >
       {secrets.secret && <Shown name={t('signingSecret')} text={secrets.secret} hint={t('signingSecretHint')} first />}
       {secrets.token && (
         <Shown

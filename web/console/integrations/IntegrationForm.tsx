@@ -1,49 +1,101 @@
-import { type InputHTMLAttributes, type KeyboardEvent, type ReactNode, useId, useState } from 'react';
+import {
+  createContext,
+  type InputHTMLAttributes,
+  type KeyboardEvent,
+  type ReactNode,
+  useContext,
+  useId,
+  useRef,
+  useState,
+} from 'react';
 import { Refusal } from '@parley/client';
 import { useLive } from '../session/context';
 import { errorText } from '../session/errorText';
+import { Unsaved } from '../settings/ConfirmLeave';
+import { t as settingsText } from '../settings/locales';
+import { useHold } from '../shell/Upgrade';
+import { Confirm } from '../ui/Confirm';
 import { t } from './locales';
+import type { Draft } from './useDraft';
 import './integrations.css';
 
-/** The fields of an integration with the button that saves them. A refusal of `save` is shown above it. */
-export function IntegrationForm({
-  isNew,
-  save,
-  children,
-}: {
+/** A refusal. `field` is the name of the input that it is about, if the form has one. */
+type Fault = { text: string; field?: string | undefined };
+
+const FaultContext = createContext<Fault | null>(null);
+
+interface Props<F> {
   isNew: boolean;
-  save: () => Promise<unknown>;
+  draft: Draft<F>;
+  put: (fields: F) => Promise<unknown>;
+  /** What has to be confirmed before the draft is saved. */
+  question?: { title: string; text: string } | undefined;
   children: ReactNode;
-}) {
+}
+
+/** The fields of an integration with the button that saves them. It asks before unsaved changes are lost. */
+export function IntegrationForm<F>({ isNew, draft, put, question, children }: Props<F>) {
   const live = useLive();
-  const [error, setError] = useState('');
+  const box = useRef<HTMLDivElement>(null);
+  const [fault, setFault] = useState<Fault | null>(null);
   const [busy, setBusy] = useState(false);
-  const submit = () => {
-    if (busy) return;
+  const [asking, setAsking] = useState(false);
+  useHold(draft.changes > 0 ? settingsText('whenSavedOrDiscarded') : '');
+  const refused = (refusal: unknown) => {
+    const field = refusal instanceof Refusal ? refusal.details?.['field'] : undefined;
+    const input = [...(box.current?.querySelectorAll('input') ?? [])].find(({ name }) => name === field);
+    setFault({ text: refusalText(refusal), field: input?.name });
+    input?.focus();
+    return false;
+  };
+  const save = () => {
     setBusy(true);
-    void save()
-      .then(
-        () => live.toast(t('integrationSaved')),
-        (refusal: unknown) => setError(refusalText(refusal)),
-      )
+    setFault(null);
+    return draft
+      .save(put)
+      .then(() => (live.toast(t('integrationSaved')), true), refused)
       .finally(() => setBusy(false));
   };
+  /** Returns whether the draft is saved. */
+  const submit = async () => {
+    if (busy) return false;
+    if (question) setAsking(true);
+    return !question && save();
+  };
   const onKeyDown = (e: KeyboardEvent) => {
-    if (e.key === 'Enter' && !e.nativeEvent.isComposing && e.target instanceof HTMLInputElement) submit();
+    if (e.key === 'Enter' && !e.nativeEvent.isComposing && e.target instanceof HTMLInputElement) void submit();
   };
   return (
-    <div role="presentation" className="integration-form" onChange={() => setError('')} onKeyDown={onKeyDown}>
-      {children}
-      {error && (
+    <div
+      ref={box}
+      role="presentation"
+      className="integration-form"
+      onChange={() => setFault(null)}
+      onKeyDown={onKeyDown}
+    >
+      <FaultContext value={fault}>{children}</FaultContext>
+      {fault && !fault.field && (
         <p className="fault" role="alert">
-          {error}
+          {fault.text}
         </p>
       )}
       <div className="row">
-        <button type="button" className="btn pri" aria-disabled={busy} onClick={submit}>
+        <button type="button" className="btn pri" aria-disabled={busy} onClick={() => void submit()}>
           {t(isNew ? 'createIntegration' : 'saveIntegration')}
         </button>
       </div>
+      {asking && question && (
+        <Confirm
+          title={question.title}
+          action={t('saveIntegration')}
+          run={() => void save()}
+          close={() => setAsking(false)}
+        >
+          <p>{question.text}</p>
+        </Confirm>
+      )}
+      {/* Creating goes on to the page of the new integration and stays there, because its token is shown only once. */}
+      <Unsaved changes={draft.changes} save={async () => (await submit()) && !isNew} stops={() => !(isNew && busy)} />
     </div>
   );
 }
@@ -54,9 +106,11 @@ const refusalText = (refusal: unknown): string =>
 
 type TextProps = { label: string; hint?: string; value: string; change: (value: string) => void };
 
-/** One line of text with its label. */
+/** One line of text with its label. It shows a refusal of the command's field `name`. */
 export function TextField({ label, hint, change, ...input }: TextProps & InputHTMLAttributes<HTMLInputElement>) {
   const id = useId();
+  const fault = useContext(FaultContext);
+  const error = input.name && fault?.field === input.name ? fault.text : '';
   return (
     <div>
       <label className="lbl" htmlFor={id}>
@@ -67,10 +121,16 @@ export function TextField({ label, hint, change, ...input }: TextProps & InputHT
         className="in"
         dir={input.type === 'url' ? 'ltr' : 'auto'}
         autoComplete="off"
-        aria-describedby={hint && `${id}-hint`}
+        aria-invalid={error ? true : undefined}
+        aria-describedby={error ? `${id}-fault` : hint && `${id}-hint`}
         onChange={(e) => change(e.target.value)}
         {...input}
       />
+      {error && (
+        <p id={`${id}-fault`} className="fault" role="alert">
+          {error}
+        </p>
+      )}
       {hint && (
         <p id={`${id}-hint`} className="hint">
           {hint}

@@ -1,5 +1,5 @@
 import { type ReactNode, useState } from 'react';
-import { Link, useNavigate, useParams } from 'react-router';
+import { Link, Navigate, useNavigate, useParams } from 'react-router';
 import { address } from '../root';
 import { useEditorState } from '../settings/editorContext';
 import { t as settingsText } from '../settings/locales';
@@ -8,6 +8,7 @@ import { Icon } from '../ui/Icon';
 import { Empty, Skeleton } from '../ui/Placeholders';
 import { Credentials, type Secrets } from './Credentials';
 import { t } from './locales';
+import type { ManageEvents } from './Manage';
 import { useLoaded } from './useLoaded';
 import './integrations.css';
 
@@ -35,18 +36,19 @@ interface Props<T, L> {
   summary: (entry: T) => ReactNode;
   form: (props: FormProps<T, L>) => ReactNode;
   /** What the page of a saved entry shows below its form, such as `Attempts` and `Manage`. */
-  details: (entry: T & { id: string }, deleted: () => void) => ReactNode;
+  details: (entry: T & { id: string }, events: ManageEvents) => ReactNode;
 }
 
 const REFRESH_MS = 10_000;
 
-/** The list of one kind of integrations, and the page of each. Changes take effect at once, without the save bar. */
+/** The list of one kind of integrations, and the page of each. A form has its own button in place of the save bar. */
 export function IntegrationsPage<T extends Entry, L>(props: Props<T, L>) {
   const { path, texts } = props;
   const { id } = useParams();
   const navigate = useNavigate();
   const { value: list, error, reload } = useLoaded(props.load, useEditorState().config?.version, REFRESH_MS);
   const [created, setCreated] = useState<(Secrets & { id: string }) | null>(null);
+  const [deletedId, setDeletedId] = useState('');
   const entries = list === undefined ? undefined : props.entries(list);
   const entry = entries?.find((one) => one.id === id);
   const home = [settingsText('settings'), '/settings'] as const;
@@ -98,6 +100,8 @@ export function IntegrationsPage<T extends Entry, L>(props: Props<T, L>) {
       </Page>
     );
   }
+  // The form is removed first, so that it does not ask about its unsaved changes.
+  if (id === deletedId) return <Navigate to={path} replace />;
   const fresh = created?.id === id ? created : null;
   if (entries && !entry && id !== 'new' && !fresh) return <Gone what={t('anIntegration')} to={path} icon="link" />;
   const saved: FormProps<T, L>['saved'] = (credentials) => {
@@ -106,14 +110,17 @@ export function IntegrationsPage<T extends Entry, L>(props: Props<T, L>) {
     setCreated(credentials);
     void navigate(`${path}/${credentials.id}`, { replace: true });
   };
-  const deleted = () => (reload(), void navigate(path));
+  const events: ManageEvents = {
+    replaced: (secrets) => setCreated({ ...fresh, ...secrets, id }),
+    deleted: () => (reload(), setDeletedId(id)),
+  };
   return (
     <Page crumbs={[home, [texts.title, path]]} title={id === 'new' ? texts.create : (entry?.name ?? texts.title)} full>
       <div className="integration" key={id}>
         {fault}
         {fresh && (fresh.secret || fresh.token) && <Credentials secrets={fresh} close={() => setCreated({ id })} />}
         {list === undefined || (!entry && id !== 'new') ? loading : props.form({ entry, list, saved })}
-        {entry && props.details({ ...entry, id }, deleted)}
+        {entry && props.details({ ...entry, id }, events)}
       </div>
     </Page>
   );

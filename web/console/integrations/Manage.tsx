@@ -2,29 +2,32 @@ import { useState } from 'react';
 import { useLive } from '../session/context';
 import { errorText } from '../session/errorText';
 import { Confirm } from '../ui/Confirm';
-import { Credentials, type Secrets } from './Credentials';
+import type { Secrets } from './Credentials';
 import { t } from './locales';
 
-interface Props {
+export interface ManageEvents {
+  /** Gets a new secret or token. The page shows it in place of the previous one. */
+  replaced: (secrets: Secrets) => void;
+  deleted: () => void;
+}
+
+interface Props extends ManageEvents {
   id: string;
   name: string;
   /** Whether requests to it are signed, and whether it has a token. */
   secret?: boolean;
   token?: boolean;
-  deleted: () => void;
 }
 
 /** Replaces the secret and the token of an integration, and deletes it. Each asks first. */
-export function Manage({ id, name, secret = true, token = false, deleted }: Props) {
+export function Manage({ id, name, secret = true, token = false, replaced, deleted }: Props) {
   const live = useLive();
   const [asking, setAsking] = useState<'secret' | 'token' | 'delete' | null>(null);
   const [leaked, setLeaked] = useState(false);
-  const [fresh, setFresh] = useState<Secrets | null>(null);
   const failed = (refusal: unknown) => live.toast(errorText(refusal), { bad: true });
   const close = () => setAsking(null);
   return (
     <section className="integration-part" aria-label={t('credentials')}>
-      {fresh && <Credentials secrets={fresh} close={() => setFresh(null)} />}
       <div className="row">
         {secret && (
           <button type="button" className="btn sm" onClick={() => (setLeaked(false), setAsking('secret'))}>
@@ -47,7 +50,7 @@ export function Manage({ id, name, secret = true, token = false, deleted }: Prop
           action={t('replaceIt')}
           close={close}
           run={() =>
-            void live.connection.call('rotate_secret', leaked ? { id, overlap_ms: 0 } : { id }).then(setFresh, failed)
+            void live.connection.call('rotate_secret', leaked ? { id, overlap_ms: 0 } : { id }).then(replaced, failed)
           }
         >
           <p>{t('rotateSecretHint')}</p>
@@ -61,7 +64,7 @@ export function Manage({ id, name, secret = true, token = false, deleted }: Prop
           title={t('rotateToken')}
           action={t('replaceIt')}
           close={close}
-          run={() => void live.connection.call('rotate_token', { id }).then(setFresh, failed)}
+          run={() => void live.connection.call('rotate_token', { id }).then(replaced, failed)}
         >
           <p>{t('rotateTokenHint')}</p>
         </Confirm>

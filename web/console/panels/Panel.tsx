@@ -3,7 +3,7 @@ import { useLive } from '../session/context';
 import { Confirm } from '../ui/Confirm';
 import { Icon } from '../ui/Icon';
 import { Skeleton } from '../ui/Placeholders';
-import { failureText } from './failure';
+import { failure } from './failure';
 import { t } from './locales';
 import { type Button, type Content, PanelContent } from './PanelContent';
 
@@ -20,12 +20,13 @@ interface State {
   content?: Content | undefined;
   busy?: 'loading' | 'pressing';
   error?: string;
+  reason?: string;
 }
 
 /** A panel beside a conversation (F88). It needs a key that changes with the conversation and its customer. */
 export function Panel({ id, name, conv }: { id: string; name: string; conv: string }) {
   const live = useLive();
-  const [{ content, busy, error }, set] = useState<State>({ busy: 'loading' });
+  const [{ content, busy, error, reason }, set] = useState<State>({ busy: 'loading' });
   const [round, setRound] = useState(0);
   const [asking, setAsking] = useState<Button | null>(null);
   const box = useRef<HTMLDivElement>(null);
@@ -36,7 +37,7 @@ export function Panel({ id, name, conv }: { id: string; name: string; conv: stri
       if (!current) return;
       await live.connection.call('panel', { id, conv }).then(
         (answer) => current && set({ content: answer }),
-        (refusal: unknown) => current && set({ error: failureText(refusal) }),
+        (refusal: unknown) => current && set(failure(refusal)),
       );
     };
     const timer = setTimeout(() => void load(), SETTLE_MS);
@@ -60,8 +61,9 @@ export function Panel({ id, name, conv }: { id: string; name: string; conv: stri
         tell(doubt ?? answer.message, doubt !== undefined);
       },
       (refusal: unknown) => {
-        const text = `${failureText(refusal)} ${t('panelPressUnknown')}`;
-        set({ error: text });
+        const failed = failure(refusal);
+        const text = `${failed.error} ${t('panelPressUnknown')}`;
+        set({ ...failed, error: text });
         tell(text, true);
       },
     );
@@ -76,6 +78,12 @@ export function Panel({ id, name, conv }: { id: string; name: string; conv: stri
         <p className="meta t-bad" role="alert">
           {error}
         </p>
+      )}
+      {reason && (
+        <details className="meta">
+          <summary>{t('panelDetails')}</summary>
+          {reason}
+        </details>
       )}
       <p role="status" dir="auto">
         {busy === 'pressing' ? t('panelWaiting') : content?.message}

@@ -11,6 +11,9 @@ interface Props {
   press?: ((button: Button) => void) | undefined;
 }
 
+/** The server passes a boolean on as its text in JSON. */
+const shown = (value: string) => (value === 'true' ? t('panelYes') : value === 'false' ? t('panelNo') : value);
+
 /** The fields, links and buttons of a panel. All of it is text, and the server has checked the links. */
 export function PanelContent({ content, press }: Props) {
   if (content.sections.length === 0 && !content.message) return <p className="meta">{t('panelEmpty')}</p>;
@@ -23,7 +26,9 @@ export function PanelContent({ content, press }: Props) {
             <dt key={`label ${i}`}>
               <bdi>{label}</bdi>
             </dt>,
-            <dd key={`value ${i}`}>{url ? <Outside url={url} label={value || url} /> : <bdi>{value}</bdi>}</dd>,
+            <dd key={`value ${i}`}>
+              {url ? <Outside url={url} label={shown(value) || url} /> : <bdi>{shown(value)}</bdi>}
+            </dd>,
           ])}
         </dl>
       )}

@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { TextField } from '../integrations/IntegrationForm';
 import { useLive } from '../session/context';
-import { failureText } from './failure';
+import { failure } from './failure';
 import { t } from './locales';
 import { type Content, PanelContent } from './PanelContent';
 
@@ -10,13 +10,18 @@ export function PanelTest({ id }: { id: string }) {
   const { connection } = useLive();
   const [email, setEmail] = useState('');
   const [siteId, setSiteId] = useState('');
-  const [{ content, error, busy }, set] = useState<{ content?: Content; error?: string; busy?: boolean }>({});
+  const [{ content, error, reason, busy }, set] = useState<{
+    content?: Content;
+    error?: string;
+    reason?: string;
+    busy?: boolean;
+  }>({});
   const send = () => {
     if (busy) return;
     set({ busy: true });
     connection.call('test_panel', { id, email, site_id: siteId }).then(
       (answer) => set({ content: answer }),
-      (refusal: unknown) => set({ error: failureText(refusal) }),
+      (refusal: unknown) => set(failure(refusal)),
     );
   };
   return (
@@ -37,7 +42,7 @@ export function PanelTest({ id }: { id: string }) {
       </div>
       <div role="status">
         {busy && t('panelWaiting')}
-        {error && <span className="t-bad">{error}</span>}
+        {error && <span className="t-bad">{reason ?? error}</span>}
         {content && (
           <div className="company-panel panel-preview">
             <p dir="auto">{content.message}</p>

@@ -1,8 +1,9 @@
-import { useState } from 'react';
 import type { components } from '../../client/gen/api';
 import { IntegrationForm, TextField, Tick } from '../integrations/IntegrationForm';
 import { IntegrationsPage } from '../integrations/IntegrationsPage';
 import { Manage } from '../integrations/Manage';
+import { useDraft } from '../integrations/useDraft';
+import { withoutPassword } from '../integrations/withoutPassword';
 import { useLive } from '../session/context';
 import { useEditorState } from '../settings/editorContext';
 import { t as settingsText } from '../settings/locales';
@@ -25,15 +26,15 @@ export function PanelsPage() {
       entries={(list) => list.panels}
       summary={({ url, disabled }) => (
         <>
-          <bdi className="meta">{url}</bdi>
+          <bdi className="meta">{withoutPassword(url)}</bdi>
           {disabled && <span className="chip">{t('panelHidden')}</span>}
         </>
       )}
       form={({ entry, saved }) => <PanelForm panel={entry} saved={(credentials) => (changed(), saved(credentials))} />}
-      details={({ id, name }, deleted) => (
+      details={({ id, name }, { replaced, deleted }) => (
         <>
           <PanelTest id={id} />
-          <Manage id={id} name={name} deleted={() => (changed(), deleted())} />
+          <Manage id={id} name={name} replaced={replaced} deleted={() => (changed(), deleted())} />
         </>
       )}
     />
@@ -46,18 +47,35 @@ interface FormProps {
   saved: (credentials: components['schemas']['Credentials']) => void;
 }
 
+const fieldsOf = (panel: Panel | undefined) => ({
+  name: panel?.name ?? '',
+  url: panel?.url ?? '',
+  inboxes: panel?.inboxes ?? [],
+  disabled: panel?.disabled ?? false,
+});
+
 function PanelForm({ panel, saved }: FormProps) {
   const { connection } = useLive();
   const all = useEditorState().config?.inboxes ?? [];
-  const [name, setName] = useState(panel?.name ?? '');
-  const [url, setUrl] = useState(panel?.url ?? '');
-  const [inboxes, setInboxes] = useState(panel?.inboxes ?? []);
-  const [shown, setShown] = useState(!panel?.disabled);
-  const save = () => connection.call('put_panel', { id: panel?.id, name, url, inboxes, disabled: !shown }).then(saved);
+  const draft = useDraft(panel, fieldsOf, async () =>
+    (await connection.call('panels', {})).panels.find((one) => one.id === panel?.id),
+  );
+  const {
+    fields: { name, url, inboxes, disabled },
+    set,
+  } = draft;
+  const put = (fields: typeof draft.fields) => connection.call('put_panel', { id: panel?.id, ...fields }).then(saved);
   return (
-    <IntegrationForm isNew={!panel} save={save}>
-      <TextField label={t('panelName')} autoFocus={!panel} maxLength={100} value={name} change={setName} />
-      <TextField type="url" label={t('panelUrl')} maxLength={2000} value={url} change={setUrl} />
+    <IntegrationForm isNew={!panel} draft={draft} put={put}>
+      <TextField
+        name="name"
+        label={t('panelName')}
+        autoFocus={!panel}
+        maxLength={100}
+        value={name}
+        change={set('name')}
+      />
+      <TextField type="url" name="url" label={t('panelUrl')} maxLength={2000} value={url} change={set('url')} />
       {all.length > 1 && (
         <fieldset>
           <legend className="lbl">{t('panelInboxes')}</legend>
@@ -65,7 +83,9 @@ function PanelForm({ panel, saved }: FormProps) {
             <Tick
               key={inbox.id}
               checked={inboxes.includes(inbox.id)}
-              change={(on) => setInboxes(on ? [...inboxes, inbox.id] : inboxes.filter((other) => other !== inbox.id))}
+              change={(on) =>
+                set('inboxes')(on ? [...inboxes, inbox.id].toSorted() : inboxes.filter((other) => other !== inbox.id))
+              }
             >
               <bdi>{inbox.name}</bdi>
             </Tick>
@@ -73,7 +93,7 @@ function PanelForm({ panel, saved }: FormProps) {
           <p className="hint">{t('panelInboxesHint')}</p>
         </fieldset>
       )}
-      <Tick checked={shown} change={setShown}>
+      <Tick checked={!disabled} change={(shown) => set('disabled')(!shown)}>
         {t('panelShown')}
       </Tick>
     </IntegrationForm>

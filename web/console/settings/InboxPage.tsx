@@ -32,11 +32,13 @@ export function InboxPage() {
   const editor = useEditor();
   const navigate = useNavigate();
   const key = keyOf('inbox', id);
-  // On a phone there is no room for all tabs.
-  useEffect(
-    () => void document.querySelector('.sjump [aria-current]')?.scrollIntoView({ block: 'nearest', inline: 'center' }),
-    [tab],
-  );
+  // On a phone there is no room for all tabs. The observer reports at once, and again when the phone is turned.
+  useEffect(() => {
+    const current = document.querySelector('.sjump [aria-current]');
+    const width = new ResizeObserver(() => current?.scrollIntoView({ block: 'nearest', inline: 'center' }));
+    if (current) width.observe(current.parentElement!);
+    return () => width.disconnect();
+  }, [tab]);
   const inbox = config && (edits.of(config, key) as unknown as Inbox | undefined);
   if (config && !inbox) return <Gone what={t('anInbox')} to="/settings/inboxes" icon="inbox" />;
   const fresh = edits.fresh.has(key);
@@ -82,7 +84,8 @@ export function InboxPage() {
       }
       effectName={t('previewAndEffect')}
       effect={
-        inbox && (
+        inbox &&
+        tab !== 'channel' && (
           <>
             <Preview
               inbox={inbox}

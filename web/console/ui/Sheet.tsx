@@ -9,6 +9,13 @@ const FAR = 80;
 
 const TEXT = 'textarea, input:is([type=text], [type=email], :not([type]))';
 
+/** The second half of a double click that has closed a sheet must not reach the page behind it. */
+function ignoreSecondClick(e: MouseEvent) {
+  if (e.detail < 2) return;
+  e.preventDefault();
+  e.stopPropagation();
+}
+
 /** What stood in the text fields of a sheet when they got the focus. */
 function useTyped() {
   const first = useRef(new Map<HTMLInputElement | HTMLTextAreaElement, string>());
@@ -73,6 +80,7 @@ export function Sheet({
       // A dialog that is removed from the page without being closed does not restore the focus.
       if (document.activeElement === null || document.activeElement === document.body) before?.focus();
       restoreFocus();
+      document.addEventListener('click', ignoreSecondClick, { capture: true, once: true });
     };
   }, []);
   return (

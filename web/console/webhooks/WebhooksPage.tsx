@@ -4,6 +4,7 @@ import { Attempts, Result } from '../integrations/Attempts';
 import { IntegrationsPage } from '../integrations/IntegrationsPage';
 import { count } from '../integrations/locales';
 import { Manage } from '../integrations/Manage';
+import { withoutPassword } from '../integrations/withoutPassword';
 import { useLive } from '../session/context';
 import { t as settingsText } from '../settings/locales';
 import { When } from '../ui/When';
@@ -32,12 +33,12 @@ export function WebhooksPage() {
       form={({ entry, list, saved }) => (
         <>
           {entry && <Stopped webhook={entry} />}
-          <WebhookForm key={entry?.stopped_at} webhook={entry} types={list.types} saved={saved} />
+          <WebhookForm webhook={entry} types={list.types} saved={saved} />
         </>
       )}
-      details={({ id, name = '', disabled = false }, deleted) => (
+      details={({ id, name = '', disabled = false }, events) => (
         <>
-          <Manage id={id} name={name} deleted={deleted} />
+          <Manage id={id} name={name} {...events} />
           <Resend id={id} disabled={disabled} />
           <Attempts id={id} testable />
         </>
@@ -49,7 +50,7 @@ export function WebhooksPage() {
 function Summary({ webhook: w }: { webhook: Webhook }) {
   return (
     <>
-      <bdi className="meta">{w.url}</bdi>
+      <bdi className="meta">{withoutPassword(w.url)}</bdi>
       <bdi className="meta">{w.events.includes('*') ? t('allEvents') : w.events.join(', ')}</bdi>
       {w.stopped_at ? (
         <Stopped webhook={w} />

@@ -2,38 +2,41 @@ import { useState } from 'react';
 import type { ChannelFormProps } from '../channels/ApiChannelForm';
 import { t as channels } from '../channels/locales';
 import { IntegrationForm, TextField } from '../integrations/IntegrationForm';
+import { useDraft } from '../integrations/useDraft';
 import { address } from '../root';
 import { useLive } from '../session/context';
 import { Connection } from './Connection';
 import { t } from './locales';
 
+const fieldsOf = (channel: ChannelFormProps['channel']) => ({
+  name: channel?.name ?? 'WhatsApp',
+  phone_number_id: channel?.whatsapp?.phone_number_id ?? '',
+  account_id: channel?.whatsapp?.account_id ?? '',
+  access_token: '',
+  app_secret: '',
+  graph_url: channel?.whatsapp?.graph_url ?? '',
+});
+
 /** The settings of a business phone number. The server never returns its two secrets, so an empty field keeps them. */
-export function WhatsAppForm({ inbox, channel, saved }: ChannelFormProps) {
+export function WhatsAppForm({ inbox, channel, reread, saved }: ChannelFormProps) {
   const { connection } = useLive();
   const stored = channel?.whatsapp;
-  const [name, setName] = useState(channel?.name ?? 'WhatsApp');
-  const [form, setForm] = useState({
-    phone_number_id: stored?.phone_number_id ?? '',
-    account_id: stored?.account_id ?? '',
-    access_token: '',
-    app_secret: '',
-    graph_url: stored?.graph_url ?? '',
-  });
+  const draft = useDraft(channel, fieldsOf, reread);
   const [saves, setSaves] = useState(0);
-  const field = (key: keyof typeof form) => ({
+  const field = (name: keyof typeof draft.fields) => ({
+    name,
     dir: 'ltr',
-    value: form[key],
-    change: (value: string) => setForm((old) => ({ ...old, [key]: value })),
+    value: draft.fields[name],
+    change: draft.set(name),
   });
   const secret = { type: 'password', autoComplete: 'new-password', placeholder: stored && t('metaSecretKept') };
-  const save = async () => {
-    saved(await connection.call('put_channel', { inbox, kind: 'whatsapp', name, whatsapp: form }));
-    setForm((old) => ({ ...old, access_token: '', app_secret: '' }));
+  const put = async ({ name, ...whatsapp }: typeof draft.fields) => {
+    saved(await connection.call('put_channel', { inbox, kind: 'whatsapp', name, whatsapp }));
     setSaves((n) => n + 1);
   };
   return (
     <>
-      <IntegrationForm isNew={!channel} save={save}>
+      <IntegrationForm isNew={!channel} draft={draft} put={put}>
         <p className="hint">
           {t('whatsAppMeans')}{' '}
           <a href={`${address()}/help/whatsapp`} target="_blank" rel="noopener">
@@ -44,8 +47,8 @@ export function WhatsAppForm({ inbox, channel, saved }: ChannelFormProps) {
           label={channels('channelName')}
           hint={channels('channelNameHint')}
           maxLength={100}
-          value={name}
-          change={setName}
+          {...field('name')}
+          dir="auto"
         />
         <div className="f2">
           <TextField label={t('phoneNumberId')} inputMode="numeric" {...field('phone_number_id')} />

@@ -15,7 +15,7 @@ export const words = {
   replyOutsideWindow: 'كانت مهلة الرد منتهية',
   replyTooLong: 'إنه أطول مما تقبله خدمة المراسلة',
   sendReplyAgain: 'إعادة الإرسال',
-  channelMeans: 'يكتب العملاء في خدمة مراسلة ويرد الموظفون هنا. تسري التغييرات فورًا.',
+  channelMeans: 'يكتب العملاء في خدمة مراسلة ويرد الموظفون هنا.',
   channelGuide: 'الدليل',
   channelKind: 'نوع خدمة المراسلة',
   noChannel: 'لا شيء',

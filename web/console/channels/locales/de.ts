@@ -16,7 +16,7 @@ export const words = {
   replyOutsideWindow: 'das Antwortfenster war geschlossen',
   replyTooLong: 'sie ist zu lang für den Messenger',
   sendReplyAgain: 'Erneut senden',
-  channelMeans: 'Kunden schreiben in einem Messenger, und das Team antwortet hier. Änderungen gelten sofort.',
+  channelMeans: 'Kunden schreiben in einem Messenger, und das Team antwortet hier.',
   channelGuide: 'Anleitung',
   channelKind: 'Art des Messengers',
   noChannel: 'Keiner',

@@ -17,7 +17,7 @@ export const words = {
   replyOutsideWindow: 'the reply window was closed',
   replyTooLong: 'it is too long for the channel',
   sendReplyAgain: 'Send again',
-  channelMeans: 'Customers write in a messenger, and agents answer here. Changes take effect at once.',
+  channelMeans: 'Customers write in a messenger, and agents answer here.',
   channelGuide: 'Guide',
   channelKind: 'Kind of channel',
   noChannel: 'None',

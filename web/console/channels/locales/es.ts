@@ -16,8 +16,7 @@ export const words = {
   replyOutsideWindow: 'el plazo de respuesta había terminado',
   replyTooLong: 'es demasiado larga para el servicio de mensajería',
   sendReplyAgain: 'Reenviar',
-  channelMeans:
-    'Los clientes escriben en un servicio de mensajería y los agentes responden aquí. Los cambios se aplican de inmediato.',
+  channelMeans: 'Los clientes escriben en un servicio de mensajería y los agentes responden aquí.',
   channelGuide: 'Guía',
   channelKind: 'Tipo de mensajería',
   noChannel: 'Ninguno',

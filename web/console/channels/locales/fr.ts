@@ -16,8 +16,7 @@ export const words = {
   replyOutsideWindow: 'le délai de réponse était écoulé',
   replyTooLong: 'elle est trop longue pour la messagerie',
   sendReplyAgain: 'Renvoyer',
-  channelMeans:
-    'Les clients écrivent dans une messagerie, et les conseillers répondent ici. Les modifications s’appliquent aussitôt.',
+  channelMeans: 'Les clients écrivent dans une messagerie, et les conseillers répondent ici.',
   channelGuide: 'Guide',
   channelKind: 'Type de messagerie',
   noChannel: 'Aucune',

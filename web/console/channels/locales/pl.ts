@@ -16,7 +16,7 @@ export const words = {
   replyOutsideWindow: 'okno odpowiedzi było zamknięte',
   replyTooLong: 'jest za długa dla komunikatora',
   sendReplyAgain: 'Wyślij ponownie',
-  channelMeans: 'Klienci piszą w komunikatorze, a konsultanci odpowiadają tutaj. Zmiany działają od razu.',
+  channelMeans: 'Klienci piszą w komunikatorze, a konsultanci odpowiadają tutaj.',
   channelGuide: 'Przewodnik',
   channelKind: 'Rodzaj komunikatora',
   noChannel: 'Brak',

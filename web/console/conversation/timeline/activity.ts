@@ -13,6 +13,8 @@ export interface ActivityItem {
   hand?: Named;
   parts: Part[];
   tone?: 'bad';
+  /** The line is never folded, because it explains why a bot speaks or is silent. */
+  apart?: true;
   /** The view describes it with the names of labels, attributes and actions, instead of parts. */
   event?: EventOf<'labelled' | 'attributes_set' | 'priority_set' | 'skills_set' | 'action_refused'>;
 }
@@ -226,13 +228,13 @@ export function activity(event: Event, self: string, owner: Named | undefined): 
       return act('swap', by, by ? did(by, self, 'youGaveBack', 'nameGaveBack') : said('backInItsQueue'));
     case 'bot_assigned':
       return body.returned
-        ? act('bot', by, did(by, self, 'youGaveToBot', 'nameGaveToBot'))
+        ? { ...act('bot', by, did(by, self, 'youGaveToBot', 'nameGaveToBot')), apart: true }
         : act('bot', undefined, said('botAnswers', { bot: body.bot.name }));
     case 'handed_over': {
       const why = HANDED_OVER[body.why ?? ''];
       return why
         ? act('bot', undefined, said(why, { bot: body.bot.name }))
-        : act('bot', by, did(by, self, 'youTookFromBot', 'nameTookFromBot'));
+        : { ...act('bot', by, did(by, self, 'youTookFromBot', 'nameTookFromBot')), apart: true };
     }
     case 'invited':
       if (body.unattended) return act('clock', body.unattended, late(body.unattended, body.agent, self));

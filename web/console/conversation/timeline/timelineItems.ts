@@ -291,7 +291,7 @@ function fold(items: TimelineItem[]): TimelineItem[] {
     run = [];
   };
   for (const item of items) {
-    if (item.kind === 'act' && item.icon !== 'rated' && !item.tone) run.push(item);
+    if (item.kind === 'act' && item.icon !== 'rated' && !item.tone && !item.apart) run.push(item);
     else {
       flush();
       out.push(item);

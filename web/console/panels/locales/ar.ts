@@ -1,6 +1,10 @@
 export const words = {
   panelEmpty: 'لا توجد معلومات عن هذا العميل.',
+  panelYes: 'نعم',
+  panelNo: 'لا',
   panelFailed: 'تعذّر عمل اللوحة: {reason}.',
+  panelUnavailable: 'لم يقدّم النظام الآخر ردًا صالحًا.',
+  panelDetails: 'التفاصيل التقنية',
   panelReload: 'إعادة التحميل',
   panelWaiting: 'في انتظار الرد…',
   panelPressUnknown: 'ربما نُفِّذ إجراء الزر. تحقق قبل الضغط عليه مرة أخرى.',

@@ -1,6 +1,10 @@
 export const words = {
   panelEmpty: 'Zu diesem Kunden gibt es nichts.',
+  panelYes: 'Ja',
+  panelNo: 'Nein',
   panelFailed: 'Das Panel ist fehlgeschlagen: {reason}.',
+  panelUnavailable: 'Das andere System hat keine brauchbare Antwort gegeben.',
+  panelDetails: 'Technische Details',
   panelReload: 'Neu laden',
   panelWaiting: 'Warten auf die Antwort…',
   panelPressUnknown: 'Die Schaltfläche kann gewirkt haben. Prüfen Sie das, bevor Sie sie erneut drücken.',

@@ -1,7 +1,11 @@
 /** Panels in the customer card, and their settings. */
 export const words = {
   panelEmpty: 'There is nothing about this customer.',
+  panelYes: 'Yes',
+  panelNo: 'No',
   panelFailed: 'The panel has failed: {reason}.',
+  panelUnavailable: 'The other system has given no usable answer.',
+  panelDetails: 'Technical details',
   panelReload: 'Load again',
   panelWaiting: 'Waiting for the answer…',
   panelPressUnknown: 'The button may have taken effect. Check before you press it again.',

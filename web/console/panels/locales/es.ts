@@ -1,6 +1,10 @@
 export const words = {
   panelEmpty: 'No hay nada sobre este cliente.',
+  panelYes: 'Sí',
+  panelNo: 'No',
   panelFailed: 'El panel ha fallado: {reason}.',
+  panelUnavailable: 'El otro sistema no ha dado una respuesta válida.',
+  panelDetails: 'Detalles técnicos',
   panelReload: 'Volver a cargar',
   panelWaiting: 'Esperando la respuesta…',
   panelPressUnknown: 'Puede que el botón haya surtido efecto. Compruébalo antes de volver a pulsarlo.',

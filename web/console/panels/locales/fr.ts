@@ -1,6 +1,10 @@
 export const words = {
   panelEmpty: 'Aucune information sur ce client.',
+  panelYes: 'Oui',
+  panelNo: 'Non',
   panelFailed: 'Le panneau a échoué : {reason}.',
+  panelUnavailable: 'L’autre système n’a pas donné de réponse exploitable.',
+  panelDetails: 'Détails techniques',
   panelReload: 'Recharger',
   panelWaiting: 'En attente de la réponse…',
   panelPressUnknown: 'Le bouton a peut-être agi. Vérifiez avant d’appuyer de nouveau.',

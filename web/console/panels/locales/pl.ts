@@ -1,6 +1,10 @@
 export const words = {
   panelEmpty: 'Brak informacji o tym kliencie.',
+  panelYes: 'Tak',
+  panelNo: 'Nie',
   panelFailed: 'Błąd panelu: {reason}.',
+  panelUnavailable: 'Drugi system nie zwrócił poprawnej odpowiedzi.',
+  panelDetails: 'Szczegóły techniczne',
   panelReload: 'Wczytaj ponownie',
   panelWaiting: 'Czekam na odpowiedź…',
   panelPressUnknown: 'Przycisk mógł zadziałać. Sprawdź to, zanim naciśniesz go ponownie.',

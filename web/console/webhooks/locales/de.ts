@@ -12,10 +12,12 @@ export const words = {
   webhookEnabled: 'Aktiviert',
   webhookEnabledHint: 'Ein deaktivierter Webhook erhält nichts, und wartende Zustellungen entfallen.',
   webhookDisabled: 'Deaktiviert',
+  disableWebhook: 'Diesen Webhook deaktivieren?',
   resendTitle: 'Ereignisse erneut senden',
   resendSince: 'Erneut senden seit…',
   resendFrom: 'Seit',
-  resendHint: 'Ereignisse werden sieben Tage aufbewahrt. Sie werden mit ihren ursprünglichen Kennungen gesendet.',
+  resendHint:
+    'Alle gewählten Ereignisse seitdem, die noch aufbewahrt sind, werden mit ihren ursprünglichen IDs gesendet, auch solche aus der Zeit vor diesem Webhook. Das können viele Tausend sein. Ereignisse werden mindestens sieben Tage aufbewahrt.',
   resendStart: 'Erneut senden',
   resendStop: 'Senden beenden',
   resendNotPast: 'Wählen Sie einen Zeitpunkt in der Vergangenheit.',

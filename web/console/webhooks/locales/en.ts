@@ -13,10 +13,12 @@ export const words = {
   webhookEnabled: 'Enabled',
   webhookEnabledHint: 'A disabled webhook gets nothing, and deliveries that wait are dropped.',
   webhookDisabled: 'Disabled',
+  disableWebhook: 'Disable this webhook?',
   resendTitle: 'Send events again',
   resendSince: 'Send again since…',
   resendFrom: 'Since',
-  resendHint: 'Events are kept for seven days. They are sent with their original ids.',
+  resendHint:
+    'All chosen events since then that are still kept are sent with their original ids, also those from before this webhook was added. That can be many thousands. Events are kept for at least seven days.',
   resendStart: 'Send again',
   resendStop: 'Stop sending',
   resendNotPast: 'Choose a time in the past.',

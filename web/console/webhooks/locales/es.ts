@@ -12,10 +12,12 @@ export const words = {
   webhookEnabled: 'Activado',
   webhookEnabledHint: 'Un webhook desactivado no recibe nada y se descartan las entregas pendientes.',
   webhookDisabled: 'Desactivado',
+  disableWebhook: '¿Desactivar este webhook?',
   resendTitle: 'Reenviar eventos',
   resendSince: 'Reenviar desde…',
   resendFrom: 'Desde',
-  resendHint: 'Los eventos se conservan siete días. Se envían con sus identificadores originales.',
+  resendHint:
+    'Se envían con sus identificadores originales todos los eventos elegidos que se conserven desde entonces, también los anteriores a este webhook. Pueden ser muchos miles. Los eventos se conservan al menos siete días.',
   resendStart: 'Reenviar',
   resendStop: 'Detener el envío',
   resendNotPast: 'Elige un momento del pasado.',

@@ -12,10 +12,12 @@ export const words = {
   webhookEnabled: 'Activé',
   webhookEnabledHint: 'Un webhook désactivé ne reçoit rien, et les envois en attente sont abandonnés.',
   webhookDisabled: 'Désactivé',
+  disableWebhook: 'Désactiver ce webhook ?',
   resendTitle: 'Renvoyer les événements',
   resendSince: 'Renvoyer depuis…',
   resendFrom: 'Depuis',
-  resendHint: 'Les événements sont conservés sept jours. Ils sont envoyés avec leurs identifiants d’origine.',
+  resendHint:
+    'Tous les événements choisis encore conservés depuis ce moment sont envoyés avec leurs identifiants d’origine, y compris ceux antérieurs à ce webhook. Il peut y en avoir des milliers. Les événements sont conservés au moins sept jours.',
   resendStart: 'Renvoyer',
   resendStop: 'Arrêter l’envoi',
   resendNotPast: 'Choisissez un moment dans le passé.',

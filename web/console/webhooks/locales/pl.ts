@@ -12,10 +12,12 @@ export const words = {
   webhookEnabled: 'Włączony',
   webhookEnabledHint: 'Wyłączony webhook niczego nie dostaje, a oczekujące dostarczenia przepadają.',
   webhookDisabled: 'Wyłączony',
+  disableWebhook: 'Wyłączyć ten webhook?',
   resendTitle: 'Wyślij zdarzenia ponownie',
   resendSince: 'Wyślij ponownie od…',
   resendFrom: 'Od',
-  resendHint: 'Zdarzenia są przechowywane przez siedem dni. Zostaną wysłane z pierwotnymi identyfikatorami.',
+  resendHint:
+    'Wszystkie wybrane zdarzenia od tej chwili, które są jeszcze przechowywane, zostaną wysłane z pierwotnymi identyfikatorami, także te sprzed dodania tego webhooka. Może ich być wiele tysięcy. Zdarzenia są przechowywane co najmniej siedem dni.',
   resendStart: 'Wyślij ponownie',
   resendStop: 'Zatrzymaj wysyłanie',
   resendNotPast: 'Wybierz czas z przeszłości.',

@@ -1,0 +1,46 @@
+import { useState } from 'react';
+
+export interface Draft<F> {
+  fields: F;
+  change: (fields: Partial<F>) => void;
+  /** Returns the function that changes one field. */
+  set: <K extends keyof F>(name: K) => (value: F[K]) => void;
+  /** How many fields are not saved. */
+  changes: number;
+  /** Calls `put` with the changed fields, and with the others as they are stored at this moment. */
+  save: (put: (fields: F) => Promise<unknown>) => Promise<void>;
+}
+
+/** Returns the fields whose values are not those of `base`. */
+const differing = <F extends object>(fields: Partial<F>, base: Partial<F>) =>
+  Object.fromEntries(
+    Object.entries(fields).filter(([name, value]) => JSON.stringify(value) !== JSON.stringify(base[name as keyof F])),
+  ) as Partial<F>;
+
+/**
+ * The form of an integration. It keeps only the changed fields, as the other settings do, so that saving does not undo
+ * what somebody else has changed meanwhile. `entry` is undefined for a new one, and `reread` loads it from the server.
+ */
+export function useDraft<T, F extends object>(
+  entry: T | undefined,
+  fieldsOf: (entry: T | undefined) => F,
+  reread: () => Promise<T | undefined>,
+): Draft<F> {
+  const [edits, setEdits] = useState<Partial<F>>({});
+  // The saved fields are shown until the page has loaded the entry again.
+  const [saved, setSaved] = useState<{ over: T | undefined; fields: F }>();
+  const base = saved && saved.over === entry ? saved.fields : fieldsOf(entry);
+  const change = (fields: Partial<F>) => setEdits((old) => differing({ ...old, ...fields }, base));
+  return {
+    fields: { ...base, ...edits },
+    change,
+    set: (name) => (value) => change({ [name]: value } as unknown as Partial<F>),
+    changes: Object.keys(differing(edits, base)).length,
+    save: async (put) => {
+      const fields = { ...fieldsOf((await reread()) ?? entry), ...edits };
+      await put(fields);
+      setSaved({ over: entry, fields });
+      setEdits((typed) => differing(typed, edits));
+    },
+  };
+}
