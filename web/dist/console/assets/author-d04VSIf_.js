@@ -1,1 +1,0 @@
-import{h as e}from"./i18n-CHTKkpS-.js";function t({name:t=``,program:n,rule:r}){return r?e(`ruleNamed`,{name:r.name}):n?e(`programNamed`,{name:n.name}):t}var n=({kind:e,program:t})=>e===`system`&&!t;export{n,t};

@@ -1,1 +1,0 @@
-import{Y as e}from"./index-Bluaf4UG.js";function t(t){let n=e(t);return n.current=t,()=>n.current()}export{t};
