@@ -46,7 +46,10 @@ func listBots(_ context.Context, x *Exec, _ *protocol.Empty) (*protocol.BotsOK, 
 // handover takes a queue that is closed or full, unlike transfer, because the customer needs a person in any case.
 func handover(_ context.Context, x *Exec, b *protocol.Handover) (plan, *protocol.Error) {
 	var r reader
-	target, c := r.conv(b.Conv), &conv.HandOver{Summary: r.limitText("summary", b.Summary, x.MessageLimit())}
+	target, c := r.conv(b.Conv), &conv.HandOver{Summary: r.limitText("summary", b.Summary, x.MessageLimit()), Text: r.limitText("text", b.Text, x.MessageLimit())}
+	if b.Text != "" && !x.Caller.IsBot() {
+		return plan{}, invalid("text").Say("Only a bot can hand over with a text. Use send instead.")
+	}
 	if b.Queue != "" {
 		c.Queue = r.idBytes(id.Queue, "queue", b.Queue)
 	}

@@ -152,10 +152,10 @@ func (t *turn) act(ctx context.Context, reply *assistant.Reply) error {
 	var ok any
 	var err *protocol.Error
 	if reply.Outcome == assistant.HandedOver {
-		if reply.Farewell != "" {
-			_, _ = t.run(ctx, "send", &protocol.Send{Conv: t.conv, Text: reply.Farewell, ReplyToSeq: t.view.Bot.Latest}) // a handover needs none
+		_, err = t.run(ctx, "handover", &protocol.Handover{Conv: t.conv, Summary: reply.Text, Text: reply.Farewell})
+		if err != nil && reply.Farewell != "" && err.Row().Do != protocol.Retry { // a handover needs no farewell
+			_, err = t.run(ctx, "handover", &protocol.Handover{Conv: t.conv, Summary: reply.Text})
 		}
-		_, err = t.run(ctx, "handover", &protocol.Handover{Conv: t.conv, Summary: reply.Text})
 	} else {
 		ok, err = t.run(ctx, "send", &protocol.Send{Conv: t.conv, Text: reply.Text, ReplyToSeq: t.view.Bot.Latest})
 	}

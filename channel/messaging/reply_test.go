@@ -114,6 +114,22 @@ func TestStatusesInAnyOrder(t *testing.T) {
 	})
 }
 
+func TestALaterReplySettlesAFailedOne(t *testing.T) {
+	inRig(t, unlimited, func(r *rig) {
+		conv := r.receive(message("Hello"))
+		r.fails(http.StatusUnprocessableEntity, `{"reason": "The text is refused."}`)
+		r.reply(conv, "Hi")
+		r.expect(time.Second, "Hi")
+		r.answers(nil)
+		for _, want := range []int{1, 0} { // the author of the first one may not have seen the failure
+			r.reply(conv, "Again")
+			if r.expect(time.Minute, "Again"); r.row(conv).Messaging.Undelivered != want {
+				t.Errorf("%d replies are undelivered, want %d", r.row(conv).Messaging.Undelivered, want)
+			}
+		}
+	})
+}
+
 func TestAFailedReplyIsSentAgain(t *testing.T) {
 	inRig(t, unlimited, func(r *rig) {
 		conv := r.receive(message("Hello"))

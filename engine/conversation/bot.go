@@ -141,6 +141,11 @@ func (d *draft) botCommand(cmd *conv.Command) error {
 	case *conv.Command_SetAttributes:
 		return d.setAttributes(c.SetAttributes)
 	case *conv.Command_HandOver:
+		if text := c.HandOver.GetText(); text != "" { // in the same decision, so that it cannot announce a handover that does not follow
+			if err := d.botPost(who, &conv.Post{Text: text}); err != nil {
+				return err
+			}
+		}
 		return d.handOverWithSummary(c.HandOver)
 	case *conv.Command_Resolve: // at once, and without the attributes that the queue requires of agents
 		if err := d.checkReplyTo(c.Resolve.GetReplyToSeq()); err != nil {

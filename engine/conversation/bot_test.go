@@ -361,6 +361,18 @@ func TestT19AndT12BetweenBotAndAgent(t *testing.T) {
 	k.fails(event.Agent(ana), backToBot, conversation.ErrNoBot)
 }
 
+func TestABotHandsOverWithALastMessage(t *testing.T) {
+	k := atBot(t, centre.Style_LIVE)
+	bye := handOver("Wants a refund.", id.ID{})
+	bye.GetHandOver().Text = "A colleague takes over."
+	k.do(robin, bye)
+	if got := k.wrote(); !slices.Equal(got[:3], []string{"Posted", "Posted", "HandedOver"}) {
+		t.Errorf("%v", got)
+	}
+	k.is(t, conv.Status_NEW, conv.Route_QUEUED, id.ID{})
+	k.fails(robin, bye, conversation.ErrBotDone)
+}
+
 func TestEndsWithTheBot(t *testing.T) {
 	for name, c := range map[string]struct {
 		style centre.Style
@@ -434,7 +446,7 @@ func TestABotInAMessagingChannel(t *testing.T) {
 	for _, c := range []struct {
 		text, value string
 		want        conv.Status
-	}{{"My travel agent has booked it", "", conv.Status_BOT}, {"Person", "private", conv.Status_BOT}, {"Agent!", "", conv.Status_NEW}} {
+	}{{"My travel agent has booked it", "", conv.Status_BOT}, {"Person", "private", conv.Status_BOT}, {"[In reply to an earlier message]\nAgent!", "", conv.Status_NEW}} {
 		r := k.do(fromContact, &conv.Command{Body: &conv.Command_Receive{Receive: &conv.Receive{Message: post(c.text, c.value)}}})
 		if got := k.s.View().Status; got != c.want || r.Seq != k.shown[0].Seq {
 			t.Errorf("%q: %v, answered with %v", c.text, got, r)

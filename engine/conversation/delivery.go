@@ -189,10 +189,16 @@ func Undelivered(d *conv.Delivery) bool {
 	return d.GetState() == conv.DeliveryState_DELIVERY_FAILED || d.GetState() == conv.DeliveryState_DELIVERY_UNKNOWN
 }
 
-// UndeliveredReplies returns the replies that an agent should look at, the oldest first.
+// failureSeenAfter is how much later a reply must be written for its author to know that an earlier one has failed.
+const failureSeenAfter = 10 * time.Second
+
+// UndeliveredReplies returns the replies that an agent should look at, the oldest first. A later reply that the channel has taken settles them.
 func UndeliveredReplies(v *conv.View) (all []*conv.Delivery) {
 	for _, d := range v.Messaging.GetDeliveries() {
-		if Undelivered(d) && !slices.Contains(v.Deleted, d.Seq) && v.CloseReason != conv.CloseReason_BANNED {
+		switch {
+		case d.State == conv.DeliveryState_DELIVERY_SENT, d.State == conv.DeliveryState_DELIVERY_DELIVERED, d.State == conv.DeliveryState_DELIVERY_READ:
+			all = slices.DeleteFunc(all, func(failed *conv.Delivery) bool { return d.PostedAt-failed.PostedAt >= failureSeenAfter.Milliseconds() })
+		case Undelivered(d) && !slices.Contains(v.Deleted, d.Seq) && v.CloseReason != conv.CloseReason_BANNED:
 			all = append(all, d)
 		}
 	}

@@ -73,7 +73,7 @@ func (d *draft) handOverForCustomer(why conv.Handover) error {
 	return nil
 }
 
-// agentWords ask for a person in the languages of the widget, if one of them is a whole message.
+// agentWords ask for a person in the languages of the widget, if one of them is the last line of a message.
 var agentWords = []string{"agent", "human", "person", "mensch", "mitarbeiter", "agente", "humano", "persona", "conseiller", "humain", "konsultant", "człowiek", "موظف"}
 
 // asksForAgent reports whether a message stands for the button that asks for a person, which only the chat has: a typed word in a messaging
@@ -82,7 +82,9 @@ func (d *draft) asksForAgent(p *conv.Post) bool {
 	if !channel.Of(p.Via).Live {
 		return true
 	}
-	return d.messaging != nil && p.Value == "" && slices.Contains(agentWords, strings.ToLower(strings.Trim(p.Text, " \n.!?")))
+	text := strings.Trim(p.Text, " \n.!?")
+	last := text[strings.LastIndexByte(text, '\n')+1:] // a channel puts a line before a reply that quotes a message
+	return d.messaging != nil && p.Value == "" && slices.Contains(agentWords, strings.ToLower(last))
 }
 
 // botFailed hands the conversation over because its bot does not answer.

@@ -27,6 +27,7 @@ type Handover struct {
 	Conv    string `json:"conv"`
 	Summary string `json:"summary,omitempty" doc:"becomes a note, and the offer shows its beginning"`
 	Queue   string `json:"queue,omitempty" doc:"left out: the queue of the conversation"`
+	Text    string `json:"text,omitempty" doc:"of a bot: its last message to the customer"`
 }
 
 // BotAssignedBody reports that a bot has the conversation.

@@ -16,6 +16,8 @@ import (
 const (
 	// maxRefusals is how often a receiver that accepts other events may refuse one before a resending gives it up.
 	maxRefusals = 5
+	// refusalEvery is the least time between two refusals that count, so that an event outlasts a short lock at the receiver.
+	refusalEvery = 30 * time.Second
 	// searchAfter is the number of steps without progress after which a probe may send events out of their order.
 	searchAfter = 3
 	// searchLimit is the limit of the probe's read, which bounds how far it looks.
@@ -28,9 +30,9 @@ func isRefusal(status int) bool {
 }
 
 // countRefusals adds a refusal to some unsent events of a step, and gives up those that have too many.
-func countRefusals(step *rsd.Step, refused []*rsd.Unsent) {
+func countRefusals(step *rsd.Step, refused []*rsd.Unsent, now time.Time) {
 	for _, u := range refused {
-		u.Refusals++
+		u.Refusals, u.RefusedAt = u.Refusals+1, now.UnixMilli()
 	}
 	p, before := step.Progress, len(step.Progress.Unsent)
 	p.Unsent = slices.DeleteFunc(p.Unsent, func(u *rsd.Unsent) bool { return u.Refusals >= maxRefusals })

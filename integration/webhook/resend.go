@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"net/http"
+	"slices"
 	"sync"
 	"time"
 
@@ -56,8 +57,10 @@ func (s *Sender) resendStep(ctx context.Context, _ id.Ref, _ uint64, e entity.Se
 		return nil, err
 	}
 	refused, accepted := s.sendUnsent(ctx, to, step)
+	now := s.opts.Now()
+	refused = slices.DeleteFunc(refused, func(u *rsd.Unsent) bool { return now.Sub(time.UnixMilli(u.RefusedAt)).Abs() < refusalEvery })
 	if len(refused) > 0 && (accepted || s.probe(ctx, run, to, step.Progress)) {
-		countRefusals(step, refused)
+		countRefusals(step, refused, now)
 	}
 	if step.Progress.AllRead && len(step.Progress.Unsent) == 0 {
 		step.Status = rsd.Status_DONE
@@ -106,7 +109,10 @@ func unsentOf(e *eventstream.Event) *rsd.Unsent {
 
 func sourceOf(u *rsd.Unsent) id.Ref { return id.Ref{Kind: id.Kind(u.Kind), ID: id.FromBytes(u.Id)} }
 
-// resend is like Send, and also reports whether the receiver has accepted a request.
+// resend posts one event, and reports whether the receiver has accepted a request. An event that programs do not get, such as one that was
+// erased, succeeds without one.
+//
+// Errors: *Failure, and those of the backend.
 func (s *Sender) resend(ctx context.Context, to *centre.Integration, u *rsd.Unsent) (accepted bool, _ error) {
 	h, _, err := s.read(ctx, to, sourceOf(u), u.Seq)
 	if err != nil || h == nil {

@@ -109,7 +109,10 @@ func TestResendGivesUpOnlyWhatAWorkingReceiverRefuses(t *testing.T) {
 				w.WriteHeader(http.StatusBadRequest)
 			}
 		})
-		r.after(time.Minute)
+		if r.after(90 * time.Second); r.webhook().Resend.GivenUp != 0 {
+			r.t.Error("a short refusal has lost an event")
+		}
+		r.after(time.Hour)
 		if s := r.webhook().Resend; s.Status != "done" || s.GivenUp != 262 || s.Sent != 1 {
 			r.t.Errorf("while one type is refused: %+v", s)
 		}

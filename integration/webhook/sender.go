@@ -77,19 +77,6 @@ func (f *Failure) Error() string {
 
 func (f *Failure) Unwrap() error { return f.Err }
 
-// Send posts one event of an entity to an integration. An event that programs do not get, such as one that was erased, succeeds without a
-// request.
-//
-// Errors: *Failure, and those of the backend.
-func (s *Sender) Send(ctx context.Context, to *centre.Integration, source id.Ref, seq uint64) error {
-	h, _, err := s.read(ctx, to, source, seq)
-	if err != nil || h == nil {
-		return err
-	}
-	_, err = s.Post(ctx, to, source, h)
-	return err
-}
-
 // read returns an event in the form in which it is sent, or nil if it is not sent, and its time.
 func (s *Sender) read(ctx context.Context, to *centre.Integration, source id.Ref, seq uint64) (*protocol.Hook, time.Time, error) {
 	events, err := s.Backend.History(ctx, actors.History{Target: source, After: seq - 1, Limit: 1})

@@ -284,6 +284,7 @@ func TestTheAuditLogHasChangesAndNoSecrets(t *testing.T) {
 		done[protocol.Credentials](r, "put_webhook", protocol.PutWebhook{ID: hook.ID, URL: "http://crm.test/token123", Events: []string{"contact.erased"}})
 		done[protocol.RotateSecretOK](r, "rotate_secret", protocol.RotateSecret{ID: hook.ID})
 		done[protocol.Empty](r, "delete_integration", protocol.OfIntegration{ID: hook.ID})
+		r.after(time.Minute) // the index follows the log
 		var got []string
 		for _, e := range done[protocol.AuditOK](r, "audit", protocol.Audit{}).Entries {
 			if e.Object != nil && *e.Object == (protocol.AuditObject{Kind: "webhook", ID: hook.ID, Name: "crm.test"}) {

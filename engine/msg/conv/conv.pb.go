@@ -4620,6 +4620,7 @@ type HandOver struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Summary       string                 `protobuf:"bytes,1,opt,name=summary,proto3" json:"summary,omitempty"` // becomes a note
 	Queue         []byte                 `protobuf:"bytes,2,opt,name=queue,proto3" json:"queue,omitempty"`     // empty = that of the conversation
+	Text          string                 `protobuf:"bytes,3,opt,name=text,proto3" json:"text,omitempty"`       // of a bot: its last message to the customer
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -4666,6 +4667,13 @@ func (x *HandOver) GetQueue() []byte {
 		return x.Queue
 	}
 	return nil
+}
+
+func (x *HandOver) GetText() string {
+	if x != nil {
+		return x.Text
+	}
+	return ""
 }
 
 type Invite struct {
@@ -11602,10 +11610,11 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x05queue\x18\x01 \x01(\fR\x05queue\x12\x12\n" +
 	"\x04note\x18\x02 \x01(\tR\x04note\x12\x14\n" +
 	"\x05agent\x18\x03 \x01(\fR\x05agent\x12\x16\n" +
-	"\x06anyway\x18\x04 \x01(\bR\x06anyway\":\n" +
+	"\x06anyway\x18\x04 \x01(\bR\x06anyway\"N\n" +
 	"\bHandOver\x12\x18\n" +
 	"\asummary\x18\x01 \x01(\tR\asummary\x12\x14\n" +
-	"\x05queue\x18\x02 \x01(\fR\x05queue\"2\n" +
+	"\x05queue\x18\x02 \x01(\fR\x05queue\x12\x12\n" +
+	"\x04text\x18\x03 \x01(\tR\x04text\"2\n" +
 	"\x06Invite\x12\x14\n" +
 	"\x05agent\x18\x01 \x01(\fR\x05agent\x12\x12\n" +
 	"\x04note\x18\x02 \x01(\tR\x04note\"\x1d\n" +

@@ -470,7 +470,8 @@ type Unsent struct {
 	Kind          uint32                 `protobuf:"varint,1,opt,name=kind,proto3" json:"kind,omitempty"` // of its entity
 	Id            []byte                 `protobuf:"bytes,2,opt,name=id,proto3" json:"id,omitempty"`
 	Seq           uint64                 `protobuf:"varint,3,opt,name=seq,proto3" json:"seq,omitempty"`
-	Refusals      uint32                 `protobuf:"varint,4,opt,name=refusals,proto3" json:"refusals,omitempty"` // steps in which the receiver has refused it and accepted another event
+	Refusals      uint32                 `protobuf:"varint,4,opt,name=refusals,proto3" json:"refusals,omitempty"`                    // steps in which the receiver has refused it and accepted another event
+	RefusedAt     int64                  `protobuf:"varint,5,opt,name=refused_at,json=refusedAt,proto3" json:"refused_at,omitempty"` // of the last of them
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -529,6 +530,13 @@ func (x *Unsent) GetSeq() uint64 {
 func (x *Unsent) GetRefusals() uint32 {
 	if x != nil {
 		return x.Refusals
+	}
+	return 0
+}
+
+func (x *Unsent) GetRefusedAt() int64 {
+	if x != nil {
+		return x.RefusedAt
 	}
 	return 0
 }
@@ -659,12 +667,14 @@ const file_engine_msg_rsd_rsd_proto_rawDesc = "" +
 	"\ball_read\x18\x02 \x01(\bR\aallRead\x12*\n" +
 	"\x06unsent\x18\x03 \x03(\v2\x12.parley.rsd.UnsentR\x06unsent\x12\x18\n" +
 	"\areached\x18\x04 \x01(\x03R\areached\x12.\n" +
-	"\baccepted\x18\x05 \x01(\v2\x12.parley.rsd.UnsentR\baccepted\"Z\n" +
+	"\baccepted\x18\x05 \x01(\v2\x12.parley.rsd.UnsentR\baccepted\"y\n" +
 	"\x06Unsent\x12\x12\n" +
 	"\x04kind\x18\x01 \x01(\rR\x04kind\x12\x0e\n" +
 	"\x02id\x18\x02 \x01(\fR\x02id\x12\x10\n" +
 	"\x03seq\x18\x03 \x01(\x04R\x03seq\x12\x1a\n" +
-	"\brefusals\x18\x04 \x01(\rR\brefusals\"\xdc\x01\n" +
+	"\brefusals\x18\x04 \x01(\rR\brefusals\x12\x1d\n" +
+	"\n" +
+	"refused_at\x18\x05 \x01(\x03R\trefusedAt\"\xdc\x01\n" +
 	"\x04Step\x12*\n" +
 	"\x06status\x18\x01 \x01(\x0e2\x12.parley.rsd.StatusR\x06status\x120\n" +
 	"\bprogress\x18\x02 \x01(\v2\x14.parley.rsd.ProgressR\bprogress\x12\x12\n" +

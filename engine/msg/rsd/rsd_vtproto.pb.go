@@ -391,6 +391,11 @@ func (m *Unsent) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 		i -= len(m.unknownFields)
 		copy(dAtA[i:], m.unknownFields)
 	}
+	if m.RefusedAt != 0 {
+		i = protohelpers.EncodeVarint(dAtA, i, uint64(m.RefusedAt))
+		i--
+		dAtA[i] = 0x28
+	}
 	if m.Refusals != 0 {
 		i = protohelpers.EncodeVarint(dAtA, i, uint64(m.Refusals))
 		i--
@@ -653,6 +658,9 @@ func (m *Unsent) SizeVT() (n int) {
 	}
 	if m.Refusals != 0 {
 		n += 1 + protohelpers.SizeOfVarint(uint64(m.Refusals))
+	}
+	if m.RefusedAt != 0 {
+		n += 1 + protohelpers.SizeOfVarint(uint64(m.RefusedAt))
 	}
 	n += len(m.unknownFields)
 	return n
@@ -1539,6 +1547,25 @@ func (m *Unsent) UnmarshalVT(dAtA []byte) error {
 				b := dAtA[iNdEx]
 				iNdEx++
 				m.Refusals |= uint32(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+		case 5:
+			if wireType != 0 {
+				return fmt.Errorf("proto: wrong wireType = %d for field RefusedAt", wireType)
+			}
+			m.RefusedAt = 0
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				m.RefusedAt |= int64(b&0x7F) << shift
 				if b < 0x80 {
 					break
 				}

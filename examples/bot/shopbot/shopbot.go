@@ -33,7 +33,7 @@ func (b *Bot) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		Data struct {
 			Conv, Text, Value string
 			Seq               uint64
-			Returned          bool
+			Returned, Notice  bool
 			From              struct{ Kind string }
 		}
 	}
@@ -45,7 +45,7 @@ func (b *Bot) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	d, ok := e.Data, true
 	topic := cmp.Or(d.Value, strings.ToLower(strings.TrimSpace(d.Text))) // in a channel with few buttons the customer types a label
 	switch {
-	case d.From.Kind != "customer" && !d.Returned: // neither a message of the customer, nor a conversation that an agent has returned
+	case d.Notice, d.From.Kind != "customer" && !d.Returned: // neither a message of the customer, nor a conversation that an agent has returned
 	case d.Seq == 2 || d.Returned: // the first message has the seq 2; a messaging channel has no button for a person, so the greeting names the word
 		ok = b.call("send", map[string]any{"conv": d.Conv, "text": "Hello! I can help with delivery and returns. To reach a person, write “agent”.", "choices": menu, "reply_to_seq": d.Seq})
 	case topic == "done" || topic == "that is all":

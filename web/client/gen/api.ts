@@ -7894,6 +7894,8 @@ export interface components {
             queue?: string;
             /** @description becomes a note, and the offer shows its beginning */
             summary?: string;
+            /** @description of a bot: its last message to the customer */
+            text?: string;
         };
         Hello: {
             /** @description with identity: the secret of the anonymous visitor, who joins the customer */

@@ -14,7 +14,7 @@ export function unread(row: Row | undefined, events: readonly Event[], seen: num
   for (let i = events.length - 1; i >= 0 && n < ENOUGH; i--) {
     const event = events[i]!;
     if (event.seq <= seen) break;
-    if (event.ev === 'message' && event.body.from.kind === 'customer') n++;
+    if (event.ev === 'message' && event.body.from.kind === 'customer' && !event.body.notice) n++;
   }
   if (n === 0 && events.length === 0 && row && row.seq > seen && byCustomer(row.last)) return 1;
   return n;

@@ -475,12 +475,12 @@ export class Live {
     });
   }
 
-  #message({ conv, body: { from, text, files, note } }: EventOf<'message'>): void {
+  #message({ conv, body: { from, text, files, note, notice } }: EventOf<'message'>): void {
     if (from.kind === 'customer') {
       this.store.put('peek', conv, undefined);
       this.store.put('typing', conv, undefined);
       const row = this.store.state.rows.get(conv);
-      if (row && (mine(row, this.session.agent.id) || takesPart(row, this.session.agent.id)))
+      if (row && !notice && (mine(row, this.session.agent.id) || takesPart(row, this.session.agent.id)))
         this.notifier.message(row, note ? t('note') : lineText(text, files), this.now());
     }
   }

@@ -61,7 +61,9 @@ export function mailAlerts(
         since: held[0]!.at,
       });
   }
-  for (const row of state.unsent.slice(0, UNSENT_MOST)) {
+  // E-mails come first, because somebody can still send them.
+  const rows = state.unsent.toSorted((a, b) => Number(hasUnsentMail(b)) - Number(hasUnsentMail(a)));
+  for (const row of rows.slice(0, UNSENT_MOST)) {
     const { conv, number, mail_next: next, mail_failed_at: since } = row;
     const about = row.name || row.email || `#${number}`;
     const unsent = {
