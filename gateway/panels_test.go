@@ -144,6 +144,7 @@ func TestF88APressIsSentOnceAndRecorded(t *testing.T) {
 		if got := strings.Join(types, " "); got != "panel.button_pressed panel.requested panel.button_pressed" {
 			t.Errorf("requests: %s", got)
 		}
+		time.Sleep(time.Second) // the index follows the log
 		log := done[protocol.AuditOK](admin, "audit", protocol.Audit{Kind: "panel"}).Entries
 		if len(log) != 2 || log[0].Button != "refund" || log[0].Conv != conv || log[0].Object.Name != "shop" || log[0].By.Name != demo.People[0].Name {
 			t.Errorf("audit log: %+v", log)
