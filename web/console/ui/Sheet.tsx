@@ -9,7 +9,7 @@ const FAR = 80;
 
 const TEXT = 'textarea, input:is([type=text], [type=email], :not([type]))';
 
-/** The second half of a double click that has closed a sheet must not reach the page behind it. */
+/** The second half of a double click that has closed a sheet must neither reach the page behind it nor move the focus. */
 function ignoreSecondClick(e: MouseEvent) {
   if (e.detail < 2) return;
   e.preventDefault();
@@ -80,7 +80,8 @@ export function Sheet({
       // A dialog that is removed from the page without being closed does not restore the focus.
       if (document.activeElement === null || document.activeElement === document.body) before?.focus();
       restoreFocus();
-      document.addEventListener('click', ignoreSecondClick, { capture: true, once: true });
+      for (const type of ['mousedown', 'click'] as const)
+        document.addEventListener(type, ignoreSecondClick, { capture: true, once: true });
     };
   }, []);
   return (
