@@ -56,7 +56,7 @@ test('a channel is set up, and replies follow its limits and show their state', 
   const call = async (command, body) => (await ask(one.url, command, body, `Bearer ${token}`)).body;
   const receive = (id, more) =>
     call('receive', { inbox: one.ids.shop, id, from: { id: '4917', name: 'Mia' }, text: `Message ${id}`, ...more });
-  const { conv } = await receive('1', { at: 1 });
+  const { conv } = await receive('1', { at: Date.UTC(2020, 0) });
   const { row } = await one.centre.agents.Ines.call('view', { conv });
   await one.centre.agents.Ines.call('put_member', { queue: row.queue.id, agent: one.me.id, rank: 1 });
   await page.goto(`${one.url}/all`);
