@@ -79,20 +79,23 @@ func (t *turn) decide(ctx context.Context, events []event.Event) (assistant.Repl
 	t.abandon = cancel
 	own, complete := sinceAssigned(events)
 	if complete && !t.overLimit(own) {
-		// What agents have dealt with is left out: the model would take their replies for its own, and obey an old request for a person.
-		lines := t.env.linesOf(t.view, events[:len(events)-len(own)])
-		for i, l := range slices.Backward(lines) {
-			if !l.Customer {
-				lines = lines[i+1:]
-				break
-			}
-		}
-		if lines = append(lines, t.env.linesOf(t.view, own)...); slices.ContainsFunc(lines, func(l assistant.Line) bool { return l.Customer }) {
+		if lines := t.dialogue(events[:len(events)-len(own)], own); slices.ContainsFunc(lines, func(l assistant.Line) bool { return l.Customer }) {
 			return t.Answer(writing, lines, func(text string) { t.progress(writing, text) })
 		}
 	}
 	summary, _ := t.Summarize(writing, t.env.linesOf(t.view, events), "", nil) // a handover needs no summary
 	return assistant.Reply{Outcome: assistant.HandedOver, Text: summary}, nil
+}
+
+// dialogue returns the lines since the last reply that precedes the bot's own events. What agents have dealt with is left out: the model would
+// take their replies for its own, and obey an old request for a person.
+func (t *turn) dialogue(earlier, own []event.Event) []assistant.Line {
+	lines := t.env.linesOf(t.view, earlier)
+	unanswered := len(lines)
+	for unanswered > 0 && lines[unanswered-1].Customer {
+		unanswered--
+	}
+	return append(lines[unanswered:], t.env.linesOf(t.view, own)...)
 }
 
 // sinceAssigned returns the events since the bot has got the conversation. If that was before the first one, it has had it for too long.
