@@ -3,7 +3,8 @@ import { createElement, Fragment, type ReactElement, useId, useState } from 'rea
 import { blank } from '../../kit/blank';
 import { composes } from '../../kit/composition';
 import { markup } from '../../kit/markup';
-import { number, tag } from '../i18n';
+import { withSeconds } from '../format/clock';
+import { number } from '../i18n';
 import { TextField } from '../integrations/IntegrationForm';
 import { useLoaded } from '../integrations/useLoaded';
 import { useLive } from '../session/context';
@@ -74,10 +75,7 @@ export function AssistantTrial({ id }: { id: string }) {
       {usage.value?.failure && (
         <p className="meta">
           {t('lastModelFailure', {
-            time: new Date(usage.value.failed_at ?? 0).toLocaleString(tag(), {
-              dateStyle: 'short',
-              timeStyle: 'medium',
-            }),
+            time: withSeconds(usage.value.failed_at ?? 0),
             reason: usage.value.failure,
           })}
         </p>

@@ -8,7 +8,7 @@ import { Icon } from '../ui/Icon';
 import { touch } from '../ui/mediaQuery';
 import { t } from './locales';
 import { ModelStatus } from './ModelStatus';
-import { askModel, type Request, useModel } from './useModel';
+import { askModel, type ModelRequest, useModel } from './useModel';
 
 interface Props {
   conv: string;
@@ -25,7 +25,7 @@ interface Result {
 }
 
 /** Requests by conversation, with the text that they replace. They go on while the agent looks at another one. */
-const begun = new Map<string, Request<Result> & { replaces: string }>();
+const begun = new Map<string, ModelRequest<Result> & { replaces: string }>();
 
 /** Whether one change has replaced most of a text, as typing or pasting over a selection does. */
 function replacesMost(before: string, after: string): boolean {

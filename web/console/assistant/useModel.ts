@@ -14,7 +14,7 @@ export async function askModel<C extends Name>(live: Live, command: C, body: Bod
 }
 
 /** A request to the model that has begun. */
-export interface Request<T> {
+export interface ModelRequest<T> {
   controller: AbortController;
   answer: Promise<T>;
 }
@@ -38,7 +38,7 @@ export function useModel(outlives = false) {
     },
     [outlives],
   );
-  const follow = <T>({ controller, answer }: Request<T>, done: (answer: T) => void) => {
+  const follow = <T>({ controller, answer }: ModelRequest<T>, done: (answer: T) => void) => {
     running.current?.abort();
     running.current = controller;
     setState({ busy: true, error: '' });

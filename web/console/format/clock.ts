@@ -89,3 +89,7 @@ export function size(bytes: number): string {
   if (bytes < 1000 * 1024) return `${number(Math.round(bytes / 1024))} ${kb}`;
   return `${number(Math.round((bytes / 2 ** 20) * 10) / 10)} ${mb}`;
 }
+
+/** A short date, and the time with its seconds. */
+export const withSeconds = (at: number): string =>
+  new Date(at).toLocaleString(tag(), { dateStyle: 'short', timeStyle: 'medium' });

@@ -1,6 +1,7 @@
 import { type ReactNode, useEffect, useState } from 'react';
 import type { components } from '../../client/gen/api';
-import { number, tag } from '../i18n';
+import { withSeconds } from '../format/clock';
+import { number } from '../i18n';
 import { useLive, useNow } from '../session/context';
 import { errorText } from '../session/errorText';
 import { Icon } from '../ui/Icon';
@@ -82,8 +83,6 @@ export function Attempts({ id, testable = false, actions }: { id: string; testab
     </section>
   );
 }
-
-const withSeconds = (at: number) => new Date(at).toLocaleString(tag(), { dateStyle: 'short', timeStyle: 'medium' });
 
 function AttemptRow({ attempt: a, nextAt }: { attempt: Attempt; nextAt: number | undefined }) {
   return (
