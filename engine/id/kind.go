@@ -1,5 +1,7 @@
 package id
 
+import "cmp"
+
 // Kind is a kind of entity. The numbers are stored in keys and log and never change.
 type Kind uint8
 
@@ -46,7 +48,8 @@ const (
 	ResendStep   Kind = 60
 )
 
-var kinds = map[Kind]struct{ name, prefix string }{
+// kinds is no map, because each message needs several prefixes.
+var kinds = [256]struct{ name, prefix string }{
 	Conversation: {"conversation", "cnv"},
 	Agent:        {"agent", "agt"},
 	Queue:        {"queue", "que"},
@@ -83,12 +86,7 @@ var kinds = map[Kind]struct{ name, prefix string }{
 }
 
 // String returns the name that places an entity and labels a metric.
-func (k Kind) String() string {
-	if n, ok := kinds[k]; ok {
-		return n.name
-	}
-	return "unknown"
-}
+func (k Kind) String() string { return cmp.Or(kinds[k].name, "unknown") }
 
 // Prefix returns the three letters before a client's identifier.
 func (k Kind) Prefix() string { return kinds[k].prefix }

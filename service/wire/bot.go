@@ -7,7 +7,7 @@ import (
 	"parley/gateway/protocol"
 )
 
-var handovers = map[conv.Handover]string{
+var handovers = words[conv.Handover]{
 	conv.Handover_HANDOVER_BOT: "bot", conv.Handover_HANDOVER_CUSTOMER: "customer", conv.Handover_HANDOVER_TIMEOUT: "timeout", conv.Handover_HANDOVER_FAILED: "failed",
 	conv.Handover_HANDOVER_DISABLED: "disabled", conv.Handover_HANDOVER_AGENT: "agent", conv.Handover_HANDOVER_RULE: "rule", conv.Handover_HANDOVER_LIMIT: "limit",
 }

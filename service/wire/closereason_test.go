@@ -12,12 +12,12 @@ import (
 
 func TestTheProtocolListsEveryReason(t *testing.T) {
 	lists := func(body reflect.Type, field, word string) {
-		if f, _ := body.FieldByName(field); !slices.Contains(strings.Split(f.Tag.Get("enum"), ","), word) {
+		if f, _ := body.FieldByName(field); word != "" && !slices.Contains(strings.Split(f.Tag.Get("enum"), ","), word) {
 			t.Errorf("%s.%s lacks %q", body, field, word)
 		}
 	}
 	for reason, word := range closeReasons {
-		if reason != conv.CloseReason_TICKET { // no event has it
+		if conv.CloseReason(reason) != conv.CloseReason_TICKET { // no event has it
 			lists(reflect.TypeFor[protocol.PublicClosed](), "Reason", word)
 		}
 	}

@@ -62,7 +62,7 @@ func body(s *Scope, e *event.Event) (string, any) {
 	case *conv.Event_BotAssigned:
 		return "bot_assigned", protocol.BotAssignedBody{PublicBot: protocol.PublicBot{Bot: botNamed(b.BotAssigned.Bot, s.Config)}, Returned: b.BotAssigned.Returned}
 	case *conv.Event_HandedOver:
-		return "handed_over", protocol.HandedOverBody{PublicBot: protocol.PublicBot{Bot: botNamed(b.HandedOver.Bot, s.Config)}, Why: handovers[b.HandedOver.Why]}
+		return "handed_over", protocol.HandedOverBody{PublicBot: protocol.PublicBot{Bot: botNamed(b.HandedOver.Bot, s.Config)}, Why: handovers.at(b.HandedOver.Why)}
 	case *conv.Event_Queued, *conv.Event_Offered, *conv.Event_OfferEnded, *conv.Event_Seeking, *conv.Event_SeekEnded:
 		return routingEvent(s, m)
 	case *conv.Event_CustomerConnected:
@@ -96,7 +96,7 @@ func body(s *Scope, e *event.Event) (string, any) {
 	case *conv.Event_SkillsSet:
 		return "skills_set", protocol.SkillsSetBody{Skills: Requirements(b.SkillsSet.Required)}
 	case *conv.Event_PrioritySet:
-		return "priority_set", protocol.PrioritySetBody{Priority: priorities[b.PrioritySet.Priority]}
+		return "priority_set", protocol.PrioritySetBody{Priority: priorities.at(b.PrioritySet.Priority)}
 	case *conv.Event_ActionRefused:
 		r := b.ActionRefused
 		return "action_refused", protocol.ActionRefusedBody{Action: Action(r.Action), Code: r.Code, Message: protocol.NewError(r.Code).Message}

@@ -10,7 +10,7 @@ import (
 )
 
 func topicOut(t *centre.Topic) protocol.Topic {
-	out := protocol.Topic{Name: t.Name, Queue: id.Format(id.Queue, id.FromBytes(t.Queue)), Priority: priorities[t.Priority], Skills: Requirements(t.Skills)}
+	out := protocol.Topic{Name: t.Name, Queue: id.Format(id.Queue, id.FromBytes(t.Queue)), Priority: priorities.at(t.Priority), Skills: Requirements(t.Skills)}
 	if t.Style != centre.Style_STYLE_UNSET {
 		out.Style = protocol.Word(t.Style.String())
 	}

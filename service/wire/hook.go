@@ -68,7 +68,7 @@ func convData(e *event.Event, v *conv.View, c *centre.Config) protocol.ConvData 
 	case protocol.PublicDeleted:
 		data.Body = protocol.DeletedMessage{MessageSeq: body.Seq}
 	case protocol.PublicClosed: // customers are told another reason for abandoning
-		body.Reason = closeReasons[e.Body.(*conv.Event).GetClosed().Reason]
+		body.Reason = closeReasons.at(e.Body.(*conv.Event).GetClosed().Reason)
 		data.Body = body
 	case protocol.PublicNothing: // it is of no use to the console
 		data.Body, data.Actor = protocol.Empty{}, nil

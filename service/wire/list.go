@@ -18,8 +18,8 @@ func ListRow(r *listing.Row, c *centre.Config) protocol.ListRow {
 		Conv: id.Format(id.Conversation, s.Conv), Number: v.Number, Status: Status(v.Status), Route: routes.of(v.Route), Contact: id.Format(id.Contact, id.FromBytes(customer.Contact)),
 		Inbox: id.Format(id.Inbox, id.FromBytes(v.Inbox)), Queue: s.queue(v.Queue), Name: customer.Name, Email: customer.Email, Owner: s.agentOrNone(listing.Owner(v)),
 		StartedAt: times.Started, ActiveAt: times.Active, QueuedAt: v.QueuedAt, EndedAt: v.EndedAt, UnansweredSince: times.Unanswered,
-		Last: last(new(protocol.Line), v, c), Score: scores[v.Score], RatedAt: v.RatedAt, Comment: v.Comment, SnoozedUntil: v.SnoozedUntil, SnoozeEndedAt: v.SnoozeEndedAt, Priority: priorities[v.Rank.GetPriority()],
-		Labels: Labels(v.Labels), Kind: kinds[v.Kind], Subject: v.Subject, DeletedAt: v.DeletedAt, MailNext: v.MailNext, MailFailedAt: v.MailFailedAt,
+		Last: last(new(protocol.Line), v, c), Score: scores.at(v.Score), RatedAt: v.RatedAt, Comment: v.Comment, SnoozedUntil: v.SnoozedUntil, SnoozeEndedAt: v.SnoozeEndedAt, Priority: priorities.at(v.Rank.GetPriority()),
+		Labels: Labels(v.Labels), Kind: kinds.at(v.Kind), Subject: v.Subject, DeletedAt: v.DeletedAt, MailNext: v.MailNext, MailFailedAt: v.MailFailedAt,
 	}
 	reply, resolution := conversation.Clocks(v, c, zone.OrUTC)
 	row.ReplyWarn, row.ReplyDue, row.ResolveDue, row.Policy = reply.Near, reply.Due, resolution.Due, policyName(v, c)
@@ -46,7 +46,7 @@ func Hit(h *listing.Hit, c *centre.Config) protocol.Hit {
 	customer := conversation.Customer(v)
 	return protocol.Hit{
 		Conv: id.Format(id.Conversation, s.Conv), Number: v.Number, Seq: h.Seq, At: h.At, Note: h.Note, Snippet: h.Snippet, Marks: marks,
-		Contact: id.Format(id.Contact, id.FromBytes(customer.Contact)), Name: customer.Name, Queue: s.queue(v.Queue), Status: Status(v.Status), Kind: kinds[v.Kind],
+		Contact: id.Format(id.Contact, id.FromBytes(customer.Contact)), Name: customer.Name, Queue: s.queue(v.Queue), Status: Status(v.Status), Kind: kinds.at(v.Kind),
 	}
 }
 

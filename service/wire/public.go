@@ -44,7 +44,7 @@ func publicBody(s *Scope, e *event.Event) (string, protocol.PublicBody) {
 		return "handed_over", protocol.PublicBot{Bot: botNamed(b.HandedOver.Bot, s.Config)}
 	case *conv.Event_Resolved:
 		r := b.Resolved
-		body := protocol.PublicResolved{By: closeReasons[r.By], Survey: r.Survey, CloseAt: r.CloseAt, Program: Author(s, e.By).Program}
+		body := protocol.PublicResolved{By: closeReasons.at(r.By), Survey: r.Survey, CloseAt: r.CloseAt, Program: Author(s, e.By).Program}
 		if e.By.IsRule() {
 			body.Program = &protocol.Named{Name: s.Config.Settings.GetName()}
 		}
@@ -54,11 +54,11 @@ func publicBody(s *Scope, e *event.Event) (string, protocol.PublicBody) {
 	case *conv.Event_Closed:
 		return "closed", protocol.PublicClosed{Reason: closeReason(e, b.Closed), Survey: b.Closed.Survey}
 	case *conv.Event_Rated:
-		return "rated", protocol.PublicRated{Score: scores[b.Rated.Score], Comment: b.Rated.Comment}
+		return "rated", protocol.PublicRated{Score: scores.at(b.Rated.Score), Comment: b.Rated.Comment}
 	case *conv.Event_Joined:
 		return "joined", protocol.PublicJoined{Agent: s.agent(b.Joined.Agent)}
 	case *conv.Event_KindSet:
-		return "kind_set", protocol.PublicKindSet{Kind: kinds[b.KindSet.Kind], Subject: b.KindSet.Subject}
+		return "kind_set", protocol.PublicKindSet{Kind: kinds.at(b.KindSet.Kind), Subject: b.KindSet.Subject}
 	case *conv.Event_Left:
 		return "left", protocol.PublicLeft{Agent: s.agent(b.Left.Agent)}
 	case *conv.Event_Mail:
@@ -86,9 +86,9 @@ func mail(m *conv.Mail) protocol.PublicMail {
 // abandoned, but the customer is not told so.
 func closeReason(e *event.Event, b *conv.Closed) string {
 	if b.Reason == conv.CloseReason_ABANDONED && e.By.IsCustomer() {
-		return closeReasons[conv.CloseReason_BY_CUSTOMER]
+		return closeReasons.at(conv.CloseReason_BY_CUSTOMER)
 	}
-	return closeReasons[b.Reason]
+	return closeReasons.at(b.Reason)
 }
 
 func started(s *Scope, b *conv.Started) protocol.PublicStarted {

@@ -44,10 +44,10 @@ func RowOf(v *conv.View, c *centre.Config) protocol.Row {
 func fillRow(r *protocol.Row, line *protocol.Line, v *conv.View, c *centre.Config) {
 	customer := conversation.Customer(v)
 	*r = protocol.Row{
-		Status: Status(v.Status), Route: routes.of(v.Route), Activity: activities.of(v.Activity), CloseReason: closeReasons[v.CloseReason],
-		Kind: kinds[v.Kind], Channel: channel.Name(v.Channel), Priority: priorities[v.Rank.GetPriority()], Score: scores[v.Score],
+		Status: Status(v.Status), Route: routes.of(v.Route), Activity: activities.of(v.Activity), CloseReason: closeReasons.at(v.CloseReason),
+		Kind: kinds.at(v.Kind), Channel: channel.Name(v.Channel), Priority: priorities.at(v.Rank.GetPriority()), Score: scores.at(v.Score),
 		Name: customer.Name, Email: customer.Email, CustomerOnline: v.CustomerConnected, Last: last(line, v, c), Transfers: len(v.Transfers),
-		Peek: c.Inbox(id.FromBytes(v.Inbox)).GetPeek(), Handover: handovers[v.Bot.GetHandover()], Summary: v.Bot.GetSummary(),
+		Peek: c.Inbox(id.FromBytes(v.Inbox)).GetPeek(), Handover: handovers.at(v.Bot.GetHandover()), Summary: v.Bot.GetSummary(),
 	}
 	copyToRow(r, v)
 	r.Messaging = messaging(v, c)
@@ -95,7 +95,7 @@ func nameRow(r *protocol.Row, v *conv.View, c *centre.Config) {
 }
 
 func linked(l *conv.Link) protocol.Linked {
-	return protocol.Linked{Conv: id.Format(id.Conversation, id.FromBytes(l.Conversation)), Number: l.Number, Kind: kinds[l.Kind], Status: Status(l.Status)}
+	return protocol.Linked{Conv: id.Format(id.Conversation, id.FromBytes(l.Conversation)), Number: l.Number, Kind: kinds.at(l.Kind), Status: Status(l.Status)}
 }
 
 // CustomerMark is the customer's key among the marks of a conversation. The keys of agents are their identifiers.
@@ -130,7 +130,7 @@ func nameConv(out *protocol.Conv, v *conv.View, c *centre.Config) {
 func fillConv(out *protocol.Conv, line *protocol.Line, v *conv.View, c *centre.Config, own *conv.Mark) {
 	*out = protocol.Conv{
 		Number: v.Number, Status: Status(conversation.PublicStatus(v)), Seq: v.Pub, StartedAt: v.StartedAt,
-		EndedAt: v.EndedAt, Survey: v.Survey, Score: scores[v.Score], Last: last(line, v, c), Kind: kinds[v.Kind], Subject: v.Subject,
+		EndedAt: v.EndedAt, Survey: v.Survey, Score: scores.at(v.Score), Last: last(line, v, c), Kind: kinds.at(v.Kind), Subject: v.Subject,
 	}
 	if own != nil {
 		out.Unread = v.Pub - min(v.Pub, own.Seen)

@@ -1,6 +1,10 @@
 package wire
 
 import (
+	"maps"
+	"slices"
+	"strconv"
+
 	"parley/engine/centre"
 	"parley/engine/msg/agt"
 	"parley/engine/msg/conv"
@@ -10,28 +14,39 @@ import (
 // The names of the states of a conversation in the protocol.
 var statuses, routes, activities = wordsOf[conv.Status](conv.Status_name), wordsOf[conv.Route](conv.Route_name), wordsOf[conv.Activity](conv.Activity_name)
 
-// words contains the names of the values of an enum.
-type words[E enum] map[E]string
+// words contains the names of the values of an enum. It is no map, because each message needs dozens of them.
+type words[E ~int32] []string
 
-type enum interface {
-	~int32
-	String() string
-}
-
-func wordsOf[E enum](generated map[int32]string) words[E] {
-	all := words[E]{}
+func wordsOf[E ~int32](generated map[int32]string) words[E] {
+	all := make(words[E], slices.Max(slices.Collect(maps.Keys(generated)))+1)
 	for n, name := range generated {
-		all[E(n)] = protocol.Word(name)
+		all[n] = protocol.Word(name)
 	}
 	return all
 }
 
 // of returns the name of a value, or the number of one that only a newer release knows.
 func (w words[E]) of(e E) string {
-	if word, ok := w[e]; ok {
+	if word := w.at(e); word != "" {
 		return word
 	}
-	return e.String()
+	return strconv.Itoa(int(e))
+}
+
+// at returns the name of a value, or "" if it has none.
+func (w words[E]) at(e E) string {
+	if e < 0 || int(e) >= len(w) {
+		return ""
+	}
+	return w[e]
+}
+
+// parse returns the value of a name.
+func (w words[E]) parse(word string) (E, bool) {
+	if n := slices.Index(w, word); n >= 0 && word != "" {
+		return E(n), true
+	}
+	return 0, false
 }
 
 // presences contains the names of presences in the protocol.
@@ -50,48 +65,30 @@ func PresenceOf(word string) (agt.Presence, bool) {
 	return 0, false
 }
 
-var closeReasons = map[conv.CloseReason]string{
+var closeReasons = words[conv.CloseReason]{
 	conv.CloseReason_BY_AGENT: "agent", conv.CloseReason_BY_CUSTOMER: "customer", conv.CloseReason_BY_TRIGGER: "trigger",
 	conv.CloseReason_BY_TIMER: "timer", conv.CloseReason_ABANDONED: "abandoned", conv.CloseReason_BANNED: "banned",
 	conv.CloseReason_TICKET: "ticket", conv.CloseReason_MAX_WAIT: "max_wait", conv.CloseReason_BY_BOT: "bot",
 }
 
-var kinds = map[conv.Kind]string{conv.Kind_KIND_LIVE: "live", conv.Kind_KIND_TICKET: "ticket"}
+var kinds = words[conv.Kind]{conv.Kind_KIND_LIVE: "live", conv.Kind_KIND_TICKET: "ticket"}
 
 // KindOf parses a kind.
-func KindOf(word string) (conv.Kind, bool) {
-	for k, w := range kinds {
-		if w == word {
-			return k, true
-		}
-	}
-	return 0, false
-}
+func KindOf(word string) (conv.Kind, bool) { return kinds.parse(word) }
 
-var scores = map[int32]string{1: "bad", 2: "fine", 3: "good"}
+var scores = words[int32]{1: "bad", 2: "fine", 3: "good"}
 
 // priorities contains the names of priorities. The normal priority has no name.
-var priorities = map[int32]string{1: "urgent", 2: "high", 4: "low"}
+var priorities = words[int32]{1: "urgent", 2: "high", 4: "low"}
 
 // PriorityOf parses a priority.
 func PriorityOf(word string) (int32, bool) {
-	for p, w := range priorities {
-		if w == word {
-			return p, true
-		}
-	}
-	return 0, word == "normal"
+	p, ok := priorities.parse(word)
+	return p, ok || word == "normal"
 }
 
 // ScoreOf parses a score.
-func ScoreOf(word string) (int32, bool) {
-	for s, w := range scores {
-		if w == word {
-			return s, true
-		}
-	}
-	return 0, false
-}
+func ScoreOf(word string) (int32, bool) { return scores.parse(word) }
 
 func offerEnd(why conv.OfferEnd) string {
 	if why == conv.OfferEnd_CONVERSATION_ENDED {
