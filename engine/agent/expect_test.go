@@ -178,6 +178,18 @@ func TestT15AReturnTakesThePlaceOfAnOfferThatJustCame(t *testing.T) {
 	}
 }
 
+func TestT15AReturnDoesNotCountOnAnOfferThatIsAcceptedAutomatically(t *testing.T) {
+	s := ready(t)
+	s.Config.Agents[ana].Limit = 1
+	s.Config.Queues[care].AutoAccept = true
+	must(t, s, event.System, res(reserve(1, 50, care)))
+	c := reserve(2, 100, care)
+	c.Returning, c.WithinLimits = true, true
+	if _, err := s.Command(talk, res(c)); !errors.Is(err, agent.ErrFull) {
+		t.Fatalf("a second conversation at a limit of 1: %v", err)
+	}
+}
+
 func TestLapsesNobodySawAreNoMisses(t *testing.T) {
 	s := ready(t)
 	for r := uint64(1); r <= 3; r++ {

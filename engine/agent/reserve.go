@@ -118,14 +118,16 @@ func (m *Machine) fits(c *agt.Reserve, queue, ended id.ID, env *entity.Env) bool
 
 // yieldingOffer returns an offer of the distributor that is withdrawn in favour of a customer who returns to this agent (T15), or
 // nil if there is none or it is not needed. The distributor learns that the agent has capacity at the same time as the customer's
-// conversation, and usually asks first. An offer that the agent has had time to read stays.
+// conversation, and usually asks first. An offer that the agent has had time to read stays. So does one that is accepted
+// automatically, because it would be an assignment before the withdrawal arrives.
 func (m *Machine) yieldingOffer(c *agt.Reserve, queue id.ID, env *entity.Env) *agt.Reservation {
 	if c.Forced || !c.Returning || !c.WithinLimits || m.fits(c, queue, id.ID{}, env) {
 		return nil
 	}
 	for _, r := range sortedKeys(m.reservations) {
 		row := m.reservations[r]
-		if !row.Confirmed && !row.ByName && env.Now.UnixMilli()-row.Since < yieldsWithin.Milliseconds() && m.fits(c, queue, r, env) {
+		unread := !row.Confirmed && !row.ByName && env.Now.UnixMilli()-row.Since < yieldsWithin.Milliseconds()
+		if unread && !env.Config.Queue(id.FromBytes(row.Queue)).GetAutoAccept() && m.fits(c, queue, r, env) {
 			return row
 		}
 	}

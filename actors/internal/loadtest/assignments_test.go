@@ -39,6 +39,8 @@ const (
 // shift is a round in which customers keep coming, and agents and nodes keep failing.
 type shift struct {
 	*loadRound
+	absentOneIn int // steps of an agent
+
 	paused   atomic.Bool // no conversation begins or ends, and agents accept every offer
 	closing  atomic.Bool // no conversation begins
 	resolves atomic.Int64
@@ -51,7 +53,7 @@ type shift struct {
 }
 
 // TestAssignmentsUnderFaults checks that no capacity is exceeded, no slot leaks, and no conversation waits while an agent is free. The rounds
-// differ in auto-accept and wrap-up, and are short because all disks are in memory.
+// differ in auto-accept, wrap-up and how often agents are absent, and are short because all disks are in memory.
 func TestAssignmentsUnderFaults(t *testing.T) {
 	testlevel.Slow(t)
 	each, total, seen := testlevel.Size(300, 2_500), 0, map[string]int{}
@@ -60,6 +62,7 @@ func TestAssignmentsUnderFaults(t *testing.T) {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 			threenodes.Run(t, threenodes.Options{Seed: seed}, func(c *threenodes.Cluster) {
 				s := &shift{loadRound: &loadRound{Cluster: c, dice: rand.New(rand.NewPCG(seed, 7)), gate: make(chan struct{}, 1), over: make(chan struct{}), seen: seen}}
+				s.absentOneIn = []int{200, 20}[seed/4%2]
 				total += s.run(&centre.Queue{AutoAccept: seed%2 == 1, WrapUpMs: int64((seed+1)/2%2) * 1_000}, each)
 			})
 		})
@@ -103,7 +106,7 @@ func (s *shift) run(q *centre.Queue, assignments int) int {
 	s.closing.Store(true)
 	arrivals.Wait()
 	s.await(func(waiting, held, _ int) bool { return waiting+held == 0 })
-	return s.checkCapacity()
+	return s.checkCapacity(q.AutoAccept)
 }
 
 // arrive begins conversations so that some always wait.
@@ -154,14 +157,14 @@ func (s *shift) work(a *simulatedAgent) {
 		}
 		fails := func(oneIn int) bool { return !s.paused.Load() && a.dice.IntN(oneIn) == 0 }
 		switch {
-		case fails(200):
+		case fails(s.absentOneIn):
 			a.insist(a.self, &agt.Command{Body: &agt.Command_SetPresence{SetPresence: &agt.SetPresence{Presence: agt.Presence_NOT_ACCEPTING}}})
-		case fails(200):
+		case fails(s.absentOneIn):
 			a.insist(a.self, &agt.Command{Body: &agt.Command_SignOut{SignOut: &agt.SignOut{All: true}}})
-		case fails(200):
+		case fails(s.absentOneIn):
 			a.insist(a.self, &agt.Command{Body: &agt.Command_Disconnected{Disconnected: &agt.Disconnected{Session: session.Bytes()}}})
 			s.wait(time.Duration(a.dice.IntN(10_000)) * time.Millisecond)
-		case fails(200):
+		case fails(s.absentOneIn):
 			s.wait(6 * time.Second) // an offer lapses
 		}
 		for _, r := range v.Reservations {
@@ -197,7 +200,7 @@ func (s *shift) pause() {
 	s.paused.Store(true)
 	defer s.paused.Store(false)
 	s.Settle()
-	s.await(func(waiting, _, free int) bool { return waiting == 0 || free == 0 })
+	s.await(func(waiting, _, free int) bool { return waiting == 0 || free <= 0 })
 }
 
 // await waits until each agent's workload is the number of conversations that name the agent as their owner, and a condition holds.
@@ -237,8 +240,9 @@ func (s *shift) await(want func(waiting, held, free int) bool) {
 }
 
 // checkCapacity counts what each agent had at the same time, from the logs of the conversations and the wrap-ups in the agent's log. It
-// returns the number of assignments. All nodes have the same clock.
-func (s *shift) checkCapacity() (assignments int) {
+// returns the number of assignments. All nodes have the same clock. Without auto-accept a return does not count, because the agent may
+// accept the offer that yields to it (T15).
+func (s *shift) checkCapacity(autoAccept bool) (assignments int) {
 	type change struct {
 		at time.Time
 		by int
@@ -254,7 +258,7 @@ func (s *shift) checkCapacity() (assignments int) {
 			if !owner.IsZero() && (b.GetAssigned() != nil || b.GetUnassigned() != nil || b.GetResolved() != nil) {
 				changes[owner], owner = append(changes[owner], change{e.At, -1}), id.ID{}
 			}
-			if a := b.GetAssigned(); a != nil {
+			if a := b.GetAssigned(); a != nil && (autoAccept || a.How != conv.How_RETURNED) {
 				owner = id.FromBytes(a.Agent)
 				changes[owner] = append(changes[owner], change{e.At, +1})
 				assignments++
