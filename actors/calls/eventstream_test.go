@@ -64,13 +64,15 @@ func TestStreamOfAllNodes(t *testing.T) {
 		}
 		leadOn(c, talks[0], z)
 		write()
+		c.Net.Freeze(y.ID) // otherwise x and y may elect new leaders while the page waits
 		z.Kill()
 		if !read(x).Partial {
 			c.T.Error("a page without the shards of a dead node does not say so")
 		}
-		if _, _, err := eventstream.Start(c.T.Context(), x.Actors, time.Time{}); c.LeaderOf(talks[0]) == nil && !errors.Is(err, eventstream.ErrPartial) {
+		if _, _, err := eventstream.Start(c.T.Context(), x.Actors, time.Time{}); !errors.Is(err, eventstream.ErrPartial) {
 			c.T.Errorf("a start without a leader: %v", err)
 		}
+		c.Net.Thaw(y.ID)
 		read(y)
 		c.Settle()
 		write()
@@ -85,9 +87,10 @@ func TestStreamOfAllNodes(t *testing.T) {
 			c.T.Errorf("got %q\nwant %q", got, want)
 		}
 		for shard := uint16(1); shard < c.Shards(); shard++ {
-			if until, err := z.Host.FeedKeptUntil(shard); err != nil || time.Until(until) < eventstream.KeptFor {
-				c.T.Errorf("as a leader of shard %d the restarted node would keep events until %v, %v", shard, until, err)
-			}
+			c.Eventually(fmt.Sprint("the restarted node would keep the events of shard ", shard), 5*time.Second, func() bool {
+				until, err := z.Host.FeedKeptUntil(shard)
+				return err == nil && time.Until(until) >= eventstream.KeptFor
+			})
 		}
 	})
 }
