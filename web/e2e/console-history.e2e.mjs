@@ -65,8 +65,9 @@ test('a reader at the very top keeps the place, page after page, up to the first
     });
   let moved = 0;
   await top();
-  for (let n = 0; n < 12 && !(await page.locator('.born').isVisible()); n++) {
-    await until(() => pages.length > 0, 'the page before being asked for');
+  for (let n = 0; n < 12; n++) {
+    await until(() => pages.length > 0 || page.locator('.born').isVisible(), 'the page before, or the first line');
+    if (pages.length === 0) break;
     await top();
     const was = await reading(page);
     assert.ok(was.at < 200, 'the rows at the top are drawn');
@@ -78,7 +79,7 @@ test('a reader at the very top keeps the place, page after page, up to the first
     await top();
   }
   await page.locator('.born').waitFor();
-  // Less than a line: the one on top may have joined the lines of the same hand above it, and is that much lower.
-  assert.ok(moved < 45, `moved by ${moved} px`);
+  // The row with the date is replaced by an older row, which may be higher. A lost place would be a whole page away.
+  assert.ok(moved < 80, `moved by ${moved} px`);
   await one.leave();
 });
