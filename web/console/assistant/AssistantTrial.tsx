@@ -9,6 +9,7 @@ import { TextField } from '../integrations/IntegrationForm';
 import { useLoaded } from '../integrations/useLoaded';
 import { useLive } from '../session/context';
 import { useEditorState } from '../settings/editorContext';
+import { useScrollIntoView } from '../ui/useScrollIntoView';
 import { t } from './locales';
 import { ModelStatus } from './ModelStatus';
 import { useModel } from './useModel';
@@ -29,6 +30,7 @@ export function AssistantTrial({ id }: { id: string }) {
   const [chosen, setChosen] = useState<string>();
   const [text, setText] = useState('');
   const [result, setResult] = useState<Result>();
+  const outcome = useScrollIntoView<HTMLDivElement>(result);
   const inbox = chosen ?? (inboxes.find((one) => one.bot === id) ?? inboxes[0])?.id;
   const ready = inbox !== undefined && !blank(text) && !model.busy;
   const ask = () => {
@@ -66,7 +68,9 @@ export function AssistantTrial({ id }: { id: string }) {
         </button>
         <ModelStatus of={model} />
       </div>
-      <div aria-live="polite">{result && <Outcome result={result} />}</div>
+      <div ref={outcome} aria-live="polite">
+        {result && <Outcome result={result} />}
+      </div>
       {usage.value && (
         <p className={usage.value.tokens >= usage.value.limit ? 't-bad' : 'meta'}>
           {t('tokensToday', { used: number(usage.value.tokens), limit: number(usage.value.limit) })}

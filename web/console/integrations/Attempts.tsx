@@ -7,6 +7,7 @@ import { errorText } from '../session/errorText';
 import { Icon } from '../ui/Icon';
 import { Skeleton } from '../ui/Placeholders';
 import { fullDateTooltip } from '../ui/When';
+import { useScrollIntoView } from '../ui/useScrollIntoView';
 import { count, t } from './locales';
 import { useLoaded } from './useLoaded';
 import './integrations.css';
@@ -29,6 +30,7 @@ export function Attempts({ id, testable = false, actions }: { id: string; testab
     const timer = setTimeout(() => setTest(null), TEST_SHOWN_MS);
     return () => clearTimeout(timer);
   }, [test]);
+  const status = useScrollIntoView<HTMLParagraphElement>(test);
   const now = useNow(REFRESH_MS);
   const awaitsNext = (a: Attempt) =>
     (a.next_at ?? 0) > now && !value?.attempts.some((other) => other.id === a.id && other.at > a.at);
@@ -58,7 +60,7 @@ export function Attempts({ id, testable = false, actions }: { id: string; testab
         )}
         {actions}
       </div>
-      <p role="status" className="integration-test">
+      <p ref={status} role="status" className="integration-test">
         {test === 'sending'
           ? t('testSending')
           : test && ('refused' in test ? <span className="t-bad">{test.refused}</span> : <Result attempt={test} />)}

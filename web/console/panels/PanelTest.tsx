@@ -1,6 +1,7 @@
 import { useState } from 'react';
 import { TextField } from '../integrations/IntegrationForm';
 import { useLive } from '../session/context';
+import { useScrollIntoView } from '../ui/useScrollIntoView';
 import { failure } from './failure';
 import { t } from './locales';
 import { type Content, PanelContent } from './PanelContent';
@@ -16,6 +17,7 @@ export function PanelTest({ id }: { id: string }) {
     reason?: string;
     busy?: boolean;
   }>({});
+  const status = useScrollIntoView<HTMLDivElement>(error ?? content);
   const send = () => {
     if (busy) return;
     set({ busy: true });
@@ -40,7 +42,7 @@ export function PanelTest({ id }: { id: string }) {
           {t('panelTest')}
         </button>
       </div>
-      <div role="status">
+      <div ref={status} role="status">
         {busy && t('panelWaiting')}
         {error && <span className="t-bad">{reason ?? error}</span>}
         {content && (

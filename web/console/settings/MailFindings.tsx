@@ -1,5 +1,6 @@
 import { useEffect, useState } from 'react';
 import { useLive } from '../session/context';
+import { useScrollIntoView } from '../ui/useScrollIntoView';
 import { type Key as Text, t } from './locales';
 import type { MailFinding } from './model/config';
 
@@ -45,8 +46,9 @@ const LOOK_MS = 3_000;
 
 /** The results of the test of an account. */
 export function MailFindings({ inbox, found }: { inbox: string; found: readonly MailFinding[] }) {
+  const status = useScrollIntoView<HTMLDivElement>(found[0]);
   return (
-    <div className="wide" role="status">
+    <div ref={status} className="wide" role="status">
       {found.length > 0 && (
         <ul className="mailfound">
           {found.map((f) =>

@@ -5,6 +5,7 @@ import { useLive } from '../session/context';
 import { errorText } from '../session/errorText';
 import { Copy } from '../ui/Copy';
 import { Icon } from '../ui/Icon';
+import { useScrollIntoView } from '../ui/useScrollIntoView';
 import { type Key, t } from './locales';
 import './whatsapp.css';
 
@@ -25,6 +26,7 @@ export function Connection({ inbox, settings }: { inbox: string; settings: compo
   const [findings, setFindings] = useState<Finding[]>([]);
   const [error, setError] = useState('');
   const [busy, setBusy] = useState(false);
+  const status = useScrollIntoView<HTMLDivElement>(error || findings[0]);
   const callback = address() + settings.callback_path;
   const test = () => {
     if (busy) return;
@@ -51,7 +53,7 @@ export function Connection({ inbox, settings }: { inbox: string; settings: compo
           {t(busy ? 'askingMeta' : 'testWhatsApp')}
         </button>
       </div>
-      <div role="status">
+      <div ref={status} role="status">
         {error && <p className="fault">{error}</p>}
         {findings.length > 0 && (
           <ul className="channel-findings">
