@@ -1,4 +1,4 @@
-import { type RefObject, useEffect, useRef, useState } from 'react';
+import { type RefObject, useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { blank } from '../../kit/blank';
 import type { Draft } from '../conversation/composer/useDraft';
 import { tag } from '../i18n';
@@ -47,10 +47,15 @@ export function ComposerTools({ conv, draft, box }: Props) {
   const [hint, setHint] = useState<string>();
   const [language, setLanguage] = useState('');
   const known = useRef(text);
-  // Without the focus, the text comes from another tab, which has stored its original too.
-  if (text !== known.current && document.hasFocus() && replacesMost(known.current, text))
-    drafts.set(conv, 'original', '');
-  known.current = text;
+  const [, redraw] = useState({});
+  useLayoutEffect(() => {
+    // Without the focus, the text comes from another tab, which has stored its original too.
+    if (drafts.get(conv, 'original') && document.hasFocus() && replacesMost(known.current, text)) {
+      drafts.set(conv, 'original', '');
+      redraw({});
+    }
+    known.current = text;
+  }, [text, conv, drafts]);
   const original = text === '' ? '' : drafts.get(conv, 'original');
   // Typing and sending cancel a request, so that its result replaces nothing that the model has not seen.
   useEffect(() => {
