@@ -211,3 +211,24 @@ func TestLongTextsAreShortened(t *testing.T) {
 		t.Errorf("the prompt has %d tokens: %.200q", n, p)
 	}
 }
+
+func TestGeneratedLinesDoNotShowTheLanguage(t *testing.T) {
+	for _, c := range []struct {
+		said []assistant.Line
+		want string // empty = the model is not asked
+	}{
+		{lines("Hallo", "a", "[Reaction] 👍", "b", "[Order]\n2 × bell, 3.00 EUR each", "c", "[The customer deleted a message]"), "Hallo"},
+		{lines("[In reply to an earlier message]\nJa [bitte]\n[From an advertisement or a post]\nSale"), "Ja [bitte]"},
+		{lines("[Reaction] 👍"), ""},
+	} {
+		r, got := newRig("de"), ""
+		r.Messaging = true
+		_, err := r.Language(t.Context(), c.said)
+		if len(r.prompts) > 0 {
+			got = r.prompts[0][1].Content
+		}
+		if err != nil || got != c.want {
+			t.Errorf("the model got %q, want %q; %v", got, c.want, err)
+		}
+	}
+}

@@ -8,7 +8,8 @@ import (
 )
 
 // stopWords say nothing about the subject of a question. In a small knowledge base they are as rare as any other word, so that each question
-// would find an article.
+// would find an article. The lists of bleve do not fit: they lack greetings and many question words, and together they have subjects such as
+// "estado", "hat" and "down".
 var stopWords = articles.Words(`
 	about and any are been but can could did does for from get had has have hello how into its just need not our please should than thank thanks that the
 	their them then there they this want was were what when where which who why will with would you your

@@ -1,6 +1,7 @@
 package assistant
 
 import (
+	"regexp"
 	"slices"
 	"strings"
 	"unicode/utf8"
@@ -114,4 +115,18 @@ func questions(lines []Line, turns int) string {
 		}
 	}
 	return strings.Join(asked, "\n")
+}
+
+// generated matches what a channel adds to a customer's message in English: the line before a quoting reply, and everything from any other label
+// in brackets on, such as "[Reaction]" or "[Order]".
+var generated = regexp.MustCompile(`(?ms)\A\[In reply to an earlier message\]$|^\[[^\]\n]+\](?:\s.*|\z)`)
+
+// withoutGenerated returns the lines with only the text that their authors have typed.
+func withoutGenerated(lines []Line) (typed []Line) {
+	for _, l := range lines {
+		if l.Text = strings.TrimSpace(generated.ReplaceAllString(l.Text, "")); l.Text != "" {
+			typed = append(typed, l)
+		}
+	}
+	return typed
 }

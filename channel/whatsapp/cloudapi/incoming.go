@@ -16,6 +16,7 @@ type Customer struct {
 }
 
 // Message is an incoming message. It has a text or a file: what is neither, such as a location, is described in the text.
+// A description begins with a label in brackets, by which service/assistant tells it from the customer's words.
 type Message struct {
 	ID     string
 	At     time.Time // zero: unknown
