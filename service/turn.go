@@ -88,9 +88,9 @@ func (t *turn) decide(ctx context.Context, events []event.Event) (assistant.Repl
 }
 
 // dialogue returns the lines since the last reply that precedes the bot's own events. What agents have dealt with is left out: the model would
-// take their replies for its own, and obey an old request for a person.
+// take their replies for its own, and obey an old request for a person. An automatic message, such as that of a handover, is no reply.
 func (t *turn) dialogue(earlier, own []event.Event) []assistant.Line {
-	lines := t.env.linesOf(t.view, earlier)
+	lines := t.env.linesOf(t.view, slices.DeleteFunc(slices.Clone(earlier), func(e event.Event) bool { return e.By.IsAutomatic() }))
 	unanswered := len(lines)
 	for unanswered > 0 && lines[unanswered-1].Customer {
 		unanswered--

@@ -346,6 +346,7 @@ type Inbox struct {
 	CloseLiveMs       int64                  `protobuf:"varint,746,opt,name=close_live_ms,json=closeLiveMs,proto3" json:"close_live_ms,omitempty"`
 	CloseLiveReturnMs int64                  `protobuf:"varint,747,opt,name=close_live_return_ms,json=closeLiveReturnMs,proto3" json:"close_live_return_ms,omitempty"`
 	CloseMessagingMs  int64                  `protobuf:"varint,748,opt,name=close_messaging_ms,json=closeMessagingMs,proto3" json:"close_messaging_ms,omitempty"`
+	HandoverText      string                 `protobuf:"bytes,1171,opt,name=handover_text,json=handoverText,proto3" json:"handover_text,omitempty"` // empty = the built-in sentence
 	unknownFields     protoimpl.UnknownFields
 	sizeCache         protoimpl.SizeCache
 }
@@ -763,6 +764,13 @@ func (x *Inbox) GetCloseMessagingMs() int64 {
 		return x.CloseMessagingMs
 	}
 	return 0
+}
+
+func (x *Inbox) GetHandoverText() string {
+	if x != nil {
+		return x.HandoverText
+	}
+	return ""
 }
 
 // IdentityKey checks the signed tokens by which a site says who its visitor is (F10). It never leaves the server.
@@ -3130,7 +3138,7 @@ var File_engine_centre_centre_proto protoreflect.FileDescriptor
 
 const file_engine_centre_centre_proto_rawDesc = "" +
 	"\n" +
-	"\x1aengine/centre/centre.proto\x12\rparley.centre\"\xed\r\n" +
+	"\x1aengine/centre/centre.proto\x12\rparley.centre\"\x93\x0e\n" +
 	"\x05Inbox\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\fR\x02id\x12\x12\n" +
 	"\x04name\x18\x02 \x01(\tR\x04name\x12*\n" +
@@ -3192,7 +3200,8 @@ const file_engine_centre_centre_proto_rawDesc = "" +
 	"text_label\x18\xe9\x05 \x01(\tR\ttextLabel\x12#\n" +
 	"\rclose_live_ms\x18\xea\x05 \x01(\x03R\vcloseLiveMs\x120\n" +
 	"\x14close_live_return_ms\x18\xeb\x05 \x01(\x03R\x11closeLiveReturnMs\x12-\n" +
-	"\x12close_messaging_ms\x18\xec\x05 \x01(\x03R\x10closeMessagingMs\"I\n" +
+	"\x12close_messaging_ms\x18\xec\x05 \x01(\x03R\x10closeMessagingMs\x12$\n" +
+	"\rhandover_text\x18\x93\t \x01(\tR\fhandoverText\"I\n" +
 	"\vIdentityKey\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\fR\x02id\x12\x16\n" +
 	"\x06secret\x18\x02 \x01(\tR\x06secret\x12\x12\n" +

@@ -50,6 +50,15 @@ func (m *Inbox) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 		i -= len(m.unknownFields)
 		copy(dAtA[i:], m.unknownFields)
 	}
+	if len(m.HandoverText) > 0 {
+		i -= len(m.HandoverText)
+		copy(dAtA[i:], m.HandoverText)
+		i = protohelpers.EncodeVarint(dAtA, i, uint64(len(m.HandoverText)))
+		i--
+		dAtA[i] = 0x49
+		i--
+		dAtA[i] = 0x9a
+	}
 	if len(m.Bot) > 0 {
 		i -= len(m.Bot)
 		copy(dAtA[i:], m.Bot)
@@ -2931,6 +2940,10 @@ func (m *Inbox) SizeVT() (n int) {
 	if l > 0 {
 		n += 2 + l + protohelpers.SizeOfVarint(uint64(l))
 	}
+	l = len(m.HandoverText)
+	if l > 0 {
+		n += 2 + l + protohelpers.SizeOfVarint(uint64(l))
+	}
 	n += len(m.unknownFields)
 	return n
 }
@@ -5341,6 +5354,38 @@ func (m *Inbox) UnmarshalVT(dAtA []byte) error {
 			if m.Bot == nil {
 				m.Bot = []byte{}
 			}
+			iNdEx = postIndex
+		case 1171:
+			if wireType != 2 {
+				return fmt.Errorf("proto: wrong wireType = %d for field HandoverText", wireType)
+			}
+			var stringLen uint64
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				stringLen |= uint64(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+			intStringLen := int(stringLen)
+			if intStringLen < 0 {
+				return protohelpers.ErrInvalidLength
+			}
+			postIndex := iNdEx + intStringLen
+			if postIndex < 0 {
+				return protohelpers.ErrInvalidLength
+			}
+			if postIndex > l {
+				return io.ErrUnexpectedEOF
+			}
+			m.HandoverText = string(dAtA[iNdEx:postIndex])
 			iNdEx = postIndex
 		default:
 			iNdEx = preIndex

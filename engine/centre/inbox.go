@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"parley/engine/id"
+	"parley/engine/template"
 )
 
 // maxClose is the longest time that a resolved conversation stays open (F23).
@@ -34,6 +35,8 @@ var Inboxes = Object{Kind: "inbox", ID: id.Inbox, Type: "InboxConfig", Doc: "Inb
 	{Name: "queue", Type: Reference, Refers: id.Queue, Must: true, Section: "work", Label: "Queue", Doc: "Queue in which the conversations of this inbox wait.", TakesEffect: nextConversation},
 	{Name: "bot", Type: Reference, Since: 4, Refers: id.Bot, None: "none",
 		Section: "work", Label: "Bot", Doc: "Answers new conversations first, and hands them over to the queue. It gets no tickets.", TakesEffect: nextConversation},
+	{Name: "handover_text", Type: Text, Since: 4, Max: maxGreeting, None: "built-in sentence", Valid: func(s string) bool { return notBlank(s) && template.Unknown(s) == "" },
+		Section: "work", Label: "Handover message", Doc: "Tells a customer in a messaging channel that a person takes over from the bot. It can have variables and a version for each language. The built-in sentence is English if the channel does not name the customer’s language, as with WhatsApp.", TakesEffect: atOnce},
 	{Name: "pull_only", Type: Flag, Since: 3,
 		Section: "work", Label: "Only picking by hand", Doc: "Conversations of this inbox are offered to nobody: they wait unassigned until an agent picks them.", TakesEffect: nextConversation},
 	{Name: "anonymous", Type: Flag,

@@ -281,6 +281,11 @@ func TestT6Handovers(t *testing.T) {
 			if v.Bot.Handover != c.why || v.QueuedAt != now || v.UnansweredSince != now || k.log[v.Bot.Until-1].Body.(*conv.Event).GetHandedOver() == nil {
 				t.Errorf("%v", v)
 			}
+			for _, e := range k.log[v.Bot.Until:] {
+				if e.By == event.System && e.Body.(*conv.Event).GetPosted() != nil {
+					t.Errorf("the chat shows the handover, and also %v", e.Body)
+				}
+			}
 			k.botGets(v.Bot.Until)
 			k.do(customer, say("Anybody?"))
 			k.botGets()

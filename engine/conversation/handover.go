@@ -1,6 +1,7 @@
 package conversation
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -101,6 +102,9 @@ func (d *draft) botFailed(why conv.Handover) {
 // handOver takes the conversation from its bot and adds it to the end of a queue; zero = the one that serves it.
 func (d *draft) handOver(why conv.Handover, queue id.ID) {
 	d.leaveBot(why, event.Author{})
+	if why != conv.Handover_HANDOVER_BOT || !d.lastByBot() { // otherwise the bot has said it in its own words
+		d.announceHandover()
+	}
 	d.restartSkills()
 	if !queue.IsZero() && queue != d.queue {
 		d.endSeek("transferred")
@@ -108,6 +112,31 @@ func (d *draft) handOver(why conv.Handover, queue id.ID) {
 	d.enqueue(enqueueOptions{queue: queue, prefer: d.search.agent, lastAgent: idOf(d.bot.LastAgent)})
 	if d.customerGone() {
 		d.askToAbandon()
+	}
+}
+
+// handoverText is the automatic text of an inbox that has no handover message of its own, in the languages of the widget.
+const handoverText = `A person will take over and answer you here.
+[de]
+Ein Mensch übernimmt und antwortet Ihnen hier.
+[es]
+Una persona le atenderá y le responderá aquí.
+[fr]
+Une personne va prendre le relais et vous répondra ici.
+[pl]
+Rozmowę przejmie człowiek i odpowie tutaj.
+[ar]
+سيتابع معك شخص ويرد عليك هنا.`
+
+// announceHandover tells the customer of a messaging channel that a person takes over. The chat shows the event instead. A text that the
+// channel would refuse is left out, because agents would be alerted to its failure.
+func (d *draft) announceHandover() {
+	if d.messaging == nil || d.muted {
+		return
+	}
+	p := &conv.Post{Text: d.render(cmp.Or(d.env.Config.Inbox(d.inbox).GetHandoverText(), handoverText))}
+	if e := posted(p); CheckPost(p) == nil && d.checkReply(e.GetPosted()) == nil {
+		d.emitAs(e, event.System, id.ID{})
 	}
 }
 

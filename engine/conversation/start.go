@@ -89,6 +89,9 @@ func (d *draft) start(c *conv.Start) error {
 		d.endSeek("taken")
 		d.leaveWith(assignee, by)
 	default:
+		if messaging && d.inboxBot() != nil && d.asksForAgent(c.Message) { // the first message has passed the bot
+			d.announceHandover()
+		}
 		d.keepArrival(c.Arrived)
 		// Nobody is asked before the agent whom a rule has chosen.
 		d.enqueue(enqueueOptions{prefer: d.search.agent, lastAgent: idOf(c.LastAgent)})

@@ -71,6 +71,7 @@ type InboxConfig struct {
 	Style             string    `json:"style" doc:"How long a conversation lives once it is resolved." enum:"live,live_return,messaging"`
 	Queue             string    `json:"queue" doc:"Queue in which the conversations of this inbox wait."`
 	Bot               *string   `json:"bot,omitempty" doc:"Answers new conversations first, and hands them over to the queue. It gets no tickets. Default: none. A change without this field leaves it as it is."`
+	HandoverText      *string   `json:"handover_text,omitempty" doc:"Tells a customer in a messaging channel that a person takes over from the bot. It can have variables and a version for each language. The built-in sentence is English if the channel does not name the customer’s language, as with WhatsApp. Up to 10000 characters. Default: built-in sentence. A change without this field leaves it as it is."`
 	PullOnly          *bool     `json:"pull_only,omitempty" doc:"Conversations of this inbox are offered to nobody: they wait unassigned until an agent picks them. A change without this field leaves it as it is."`
 	Anonymous         bool      `json:"anonymous,omitempty" doc:"Customers may begin without giving their name and e-mail address. Otherwise both are asked for, so that an answer can reach them."`
 	VerifiedOnly      *bool     `json:"verified_only,omitempty" doc:"Only customers whom the site has signed in with a token can use the chat. Everybody else is refused. A change without this field leaves it as it is."`

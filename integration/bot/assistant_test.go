@@ -225,6 +225,20 @@ func TestAnAssistantDoesNotReadWhatAgentsHaveDealtWith(t *testing.T) {
 	})
 }
 
+func TestTheHandoverMessageIsNoReplyToAnAssistant(t *testing.T) {
+	withAssistant(t, func(r *assistantRig) {
+		channel := done[protocol.Credentials](r.rig, r.admin, "put_channel", protocol.PutChannel{Inbox: inbox, Kind: "api", Name: "Pigeon", URL: "http://connector.test/"})
+		r.model.Script(ot.Say("[HANDOVER] Asks about refunds."), ot.Say("Soon."))
+		c := done[protocol.ReceiveOK](r.rig, "Bearer "+channel.Token, "receive", protocol.Receive{Inbox: inbox, ID: "1", From: protocol.ExternalSender{ID: "42"}, Text: question}).Conv
+		r.after(time.Second)
+		r.Connect(gatewaytest.Ana)
+		done[any](r.rig, r.ana, "pick", protocol.OfConv{Conv: c})
+		done[any](r.rig, r.ana, "set_status", protocol.SetStatus{Conv: c, Status: "bot"})
+		r.after(time.Second)
+		r.shows(c, "bot", "note: Asks about refunds.", "Soon."+r.link)
+	})
+}
+
 func TestAnAssistantAnswersATurnOnce(t *testing.T) {
 	withAssistant(t, func(r *assistantRig) {
 		r.ask(2, "Hello", ot.Say("[CHAT] Hello.")) // the first answer of a model is not streamed

@@ -55,6 +55,7 @@ test('an administrator creates a bot, gives it an inbox, and reads the handovers
   await page.getByRole('link', { name: 'Nordlicht advice' }).click();
   await page.locator('.sjump a[href$="/work"]').click();
   await page.getByRole('combobox', { name: /^Bot/ }).selectOption({ label: 'Kim' });
+  await page.getByRole('textbox', { name: /^Handover message/ }).fill('A colleague will answer.');
   await shot(page, 'bot-inbox');
   await page.getByRole('button', { name: /^Save/ }).click();
   await page.getByRole('link', { name: 'Bots', exact: true }).click();

@@ -14,6 +14,7 @@ import { t } from './locales';
 import { LogoField } from './LogoField';
 import { MailPart } from './MailPart';
 import { type Inbox, keyOf } from './model/config';
+import { field } from './model/fields';
 import { previewText } from './model/versions';
 import { Gone, Page } from './Page';
 import { RULE_PAGES, type Tab, TABS } from './paths';
@@ -165,6 +166,9 @@ function Parts({ of: key, tab, inbox, fresh }: { of: string; tab: Tab; inbox: In
                 })),
               ]}
             />
+            {inbox.bot && (
+              <AutomaticTextField of={key} name="handover_text" placeholder={field('inbox', 'handover_text').none} />
+            )}
           </Section>
           <Section id="style" title={t('style')} means={t('styleMeans')}>
             <CardsField of={key} name="style" />

@@ -247,13 +247,18 @@ func (s *systems) check(customer int, conv string) (events, answers int) {
 	defer s.mu.Unlock()
 	var seqs []uint64
 	var written, answered []string
-	handovers := 0
+	handovers, announced := 0, false
 	for _, e := range history.Events {
 		switch {
 		case e.Ev == "handed_over":
 			handovers++
 		case e.Ev == "message" && e.Body.From.Kind == "customer":
 			written = append(written, e.Body.Text)
+		case e.Ev == "message" && e.Body.From.Kind == "system":
+			if handovers == 0 || announced || !s.replies[fmt.Sprint(conv, " ", e.Seq)] {
+				s.t.Errorf("customer %d: the handover message comes too early or twice, or has not reached the connector", customer)
+			}
+			announced = true
 		case e.Ev == "message":
 			if handovers > 0 || slices.Contains(answered, e.Body.Text) || !s.replies[fmt.Sprint(conv, " ", e.Seq)] {
 				s.t.Errorf("customer %d: %q comes after %d handovers and %q, or has not reached the connector", customer, e.Body.Text, handovers, answered)

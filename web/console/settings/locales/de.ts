@@ -193,6 +193,9 @@ export const words = {
     'inbox.bot': 'Bot',
     'inbox.bot.doc':
       'Beantwortet neue Gespräche zuerst und übergibt sie an die Warteschlange. Er erhält keine Tickets.',
+    'inbox.handover_text': 'Nachricht bei der Übergabe',
+    'inbox.handover_text.doc':
+      'Sagt Kunden in einem Messaging-Kanal, dass ein Mensch vom Bot übernimmt. Sie kann Variablen und eine Fassung je Sprache haben. Der eingebaute Satz ist englisch, wenn der Kanal die Sprache des Kunden nicht nennt, wie bei WhatsApp.',
     'inbox.pull_only': 'Nur Übernehmen von Hand',
     'inbox.pull_only.doc':
       'Gespräche dieses Kanals werden niemandem angeboten: Sie warten ohne Agent, bis jemand sie übernimmt.',
@@ -399,6 +402,7 @@ export const words = {
     'no limit': 'kein Limit',
     'always open': 'immer geöffnet',
     none: 'keine',
+    'built-in sentence': 'eingebauter Satz',
     'any site': 'jede Website',
     'email, subject and text': 'E-Mail, Betreff und Text',
     'name and email': 'Name und E-Mail',

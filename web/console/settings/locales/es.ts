@@ -189,6 +189,9 @@ export const words = {
     'inbox.inbox_starts.doc': 'Cuántas conversaciones pueden empezar en esta bandeja en cada servidor del clúster.',
     'inbox.bot': 'Bot',
     'inbox.bot.doc': 'Responde primero a las conversaciones nuevas y las pasa a la cola. No recibe tickets.',
+    'inbox.handover_text': 'Mensaje de traspaso',
+    'inbox.handover_text.doc':
+      'Avisa al cliente de un canal de mensajería de que una persona releva al bot. Puede tener variables y una versión por idioma. La frase predeterminada está en inglés si el canal no indica el idioma del cliente, como en WhatsApp.',
     'inbox.pull_only': 'Solo atención manual',
     'inbox.pull_only.doc':
       'Las conversaciones de este canal no se ofrecen a nadie: esperan sin asignar a que un agente las atienda.',
@@ -398,6 +401,7 @@ export const words = {
     'no limit': 'sin límite',
     'always open': 'siempre abierta',
     none: 'ninguno',
+    'built-in sentence': 'frase predeterminada',
     'any site': 'cualquier sitio',
     'email, subject and text': 'correo, asunto y texto',
     'name and email': 'nombre y correo',

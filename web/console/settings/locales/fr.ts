@@ -197,6 +197,9 @@ export const words = {
     'inbox.bot': 'Bot',
     'inbox.bot.doc':
       'Répond d’abord aux nouvelles conversations, puis les passe à la file. Il ne reçoit pas de tickets.',
+    'inbox.handover_text': 'Message de passage de relais',
+    'inbox.handover_text.doc':
+      'Indique au client d’un canal de messagerie qu’une personne prend le relais du bot. Il peut avoir des variables et une version par langue. La phrase intégrée est en anglais si le canal n’indique pas la langue du client, comme avec WhatsApp.',
     'inbox.pull_only': 'Prise en charge manuelle uniquement',
     'inbox.pull_only.doc':
       'Les conversations de ce canal ne sont proposées à personne : elles attendent, non attribuées, qu’un conseiller les prenne.',
@@ -410,6 +413,7 @@ export const words = {
     'no limit': 'aucune limite',
     'always open': 'toujours ouverte',
     none: 'aucun',
+    'built-in sentence': 'phrase intégrée',
     'any site': 'tous les sites',
     'email, subject and text': 'e-mail, objet et texte',
     'name and email': 'nom et e-mail',

@@ -189,6 +189,9 @@ export const words = {
     'inbox.inbox_starts.doc': 'Ile rozmów może się zacząć w tej skrzynce na każdym serwerze klastra.',
     'inbox.bot': 'Bot',
     'inbox.bot.doc': 'Jako pierwszy odpowiada w nowych rozmowach i przekazuje je do kolejki. Nie dostaje zgłoszeń.',
+    'inbox.handover_text': 'Wiadomość o przekazaniu',
+    'inbox.handover_text.doc':
+      'Informuje klienta w komunikatorze, że rozmowę od bota przejmuje człowiek. Może mieć zmienne i wersję dla każdego języka. Wbudowane zdanie jest po angielsku, jeśli kanał nie podaje języka klienta, tak jak WhatsApp.',
     'inbox.pull_only': 'Tylko ręczne podejmowanie',
     'inbox.pull_only.doc':
       'Rozmowy z tego kanału nie są nikomu proponowane: czekają nieprzypisane, aż podejmie je konsultant.',
@@ -390,6 +393,7 @@ export const words = {
     'no limit': 'bez limitu',
     'always open': 'zawsze otwarta',
     none: 'brak',
+    'built-in sentence': 'wbudowane zdanie',
     'any site': 'każda witryna',
     'email, subject and text': 'e-mail, temat i tekst',
     'name and email': 'imię i e-mail',

@@ -137,6 +137,7 @@ test.each([
   ['inbox', 'greeting'],
   ['queue', 'greeting'],
   ['queue', 'reminder'],
+  ['inbox', 'handover_text'],
 ] as const)('the %s’s %s has known variables, and a text for each language', (kind, name) => {
   const { fault } = field(kind, name);
   expect(fault('Hello {{customer.nam}}!')).toBe('There is no variable customer.nam');

@@ -319,6 +319,7 @@ const CHECKS: Record<string, (text: string) => string> = {
   'inbox greeting': automaticTextFault,
   'queue greeting': automaticTextFault,
   'queue reminder': automaticTextFault,
+  'inbox handover_text': automaticTextFault,
   'attribute key': (typed) => (/^[a-z][a-z0-9_]*$/.test(typed) ? '' : t('keyLetters')),
   'agent email': (typed) => (/^[^\s@]+@[^\s@]+$/.test(typed.trim()) ? '' : t('anAddress')),
   'agent login': (typed) => (typed === typed.trim().toLowerCase() ? '' : t('smallLetters')),
