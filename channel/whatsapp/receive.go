@@ -11,6 +11,7 @@ import (
 	"strings"
 	"time"
 
+	"parley/channel/mail/text"
 	"parley/channel/whatsapp/cloudapi"
 	"parley/engine/centre"
 	"parley/engine/conversation"
@@ -149,6 +150,7 @@ func (h receiver) status(ctx context.Context, channel *centre.Integration, s clo
 
 // message stores a message. It returns an error if Meta should send it again.
 func (h receiver) message(ctx context.Context, channel *centre.Integration, m cloudapi.Message) error {
+	m.Text = text.FromWhatsApp(m.Text)
 	in := incoming(m)
 	if m.Media != nil {
 		select {

@@ -55,6 +55,16 @@ func TestOnlyMetaIsHeard(t *testing.T) {
 	})
 }
 
+func TestFormattingIsThatOfThePhone(t *testing.T) {
+	inRig(t, func(r *rig) {
+		r.post(http.StatusOK, mia.Text("wamid.1", "My *parcel* is 2*3*4"))
+		conv := r.only().Conv
+		done[any](r, "send_template", protocol.SendTemplate{Conv: conv, Name: "follow_up", Language: "en_US", Parameters: map[string]string{"1": "Mia", "2": "*A-7*"}})
+		r.expectSent(`"text":"*A-7*"`)
+		r.expectMessages(conv, "My **parcel** is 2*3*4", "Hello Mia, we have news about your order **A-7**.")
+	})
+}
+
 func TestMessagesCountOnce(t *testing.T) {
 	inRig(t, func(r *rig) {
 		for range 2 {

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"parley/channel/mail/text"
 	"parley/channel/whatsapp/cloudapi"
 	"parley/engine/centre"
 	"parley/engine/msg/conv"
@@ -61,7 +62,7 @@ func (c *Channel) Templates(ctx context.Context, channel *centre.Integration) ([
 	all, err := c.templates(ctx, channel)
 	listed := make([]protocol.Template, len(all))
 	for i, t := range all {
-		listed[i] = protocol.Template{Name: t.Name, Language: t.Language, Category: t.Category, Text: t.Text, Parameters: t.Parameters}
+		listed[i] = protocol.Template{Name: t.Name, Language: t.Language, Category: t.Category, Text: t.Text, Parameters: t.Parameters, Examples: t.Examples}
 	}
 	return listed, err
 }
@@ -76,9 +77,9 @@ func (c *Channel) Fill(ctx context.Context, channel *centre.Integration, b *prot
 	if i < 0 {
 		return nil, protocol.NewError(protocol.Invalid).With("field", "name").Say("There is no approved template with this name in this language.")
 	}
-	encoded, text, err := all[i].Fill(b.Parameters)
+	encoded, shown, err := all[i].Fill(b.Parameters)
 	if err != nil {
 		return nil, protocol.NewError(protocol.Invalid).With("field", "parameters").Say("%v", err)
 	}
-	return &conv.Post{Text: text, Template: encoded}, nil
+	return &conv.Post{Text: text.FromWhatsApp(shown), Template: encoded}, nil
 }

@@ -15,7 +15,7 @@ const template = (name, text) => ({
   language: 'en_US',
   category: 'UTILITY',
   status: 'APPROVED',
-  components: [{ type: 'BODY', text }],
+  components: [{ type: 'BODY', text, example: { body_text: [['Anna', 'A-7']] } }],
 });
 const GRAPH = {
   '/100': { display_phone_number: '+49 30 5550100', verified_name: 'Example Shop' },
@@ -66,9 +66,15 @@ test('WhatsApp is set up and tested, and a late reply is a template', async () =
   await page.getByLabel('Access token').fill('right');
   await page.getByLabel('Access token').press('Enter');
   await page.getByText('The access token is wrong or has expired').waitFor({ state: 'detached' });
+  await page.setViewportSize({ width: 1280, height: 600 });
+  await button('Test the saved settings').evaluate((element) => element.scrollIntoView({ block: 'end' }));
   await button('Test the saved settings').click();
   await page.getByText('Example Shop +49 30 5550100').waitFor();
-  await page.getByText('another callback URL, or none').scrollIntoViewIfNeeded();
+  await page.waitForFunction(
+    () => document.querySelector('.channel-findings').getBoundingClientRect().bottom <= innerHeight + 1,
+  );
+  await shot(page, 'whatsapp-tested');
+  await page.setViewportSize(DESK);
   await look('whatsapp-settings');
 
   const callback = await page.getByRole('textbox', { name: 'Callback URL' }).inputValue();
@@ -102,6 +108,8 @@ test('WhatsApp is set up and tested, and a late reply is a template', async () =
   await button('Send a template').click();
   const sheet = page.getByRole('dialog', { name: 'Send a template' });
   await sheet.getByRole('combobox').selectOption('1');
+  assert.equal(await sheet.getByLabel('Text for {{2}}').getAttribute('placeholder'), 'For example: A-7');
+  await shot(page, 'whatsapp-examples');
   await sheet.getByLabel('Text for {{1}}').fill('Mia');
   await sheet.getByText('Hello Mia, {{2}} has left.').waitFor();
   await sheet.getByLabel('Text for {{2}}').fill('your parcel');

@@ -19,7 +19,9 @@ var (
 	scheme  = regexp.MustCompile(`^(?i:https?://|mailto:|tel:)[+\w]`)
 	address = regexp.MustCompile(`[\pL\d]\.\pL{2}|//|@`)
 	marks   = regexp.MustCompile(`\*+|_+|~+`)
-	tags    = map[string]string{"**": "strong", "*": "em", "_": "em", "~~": "del"}
+
+	chatTags     = map[string]string{"**": "strong", "*": "em", "_": "em", "~~": "del"}
+	whatsAppTags = map[string]string{"*": "strong", "_": "em", "~": "del"}
 
 	before   = regexp.MustCompile(`[\s\p{Ps}\p{Pi}\p{Pf}\p{Pd}"'*_~:¿¡\x{3000}-\x{10ffff}]`)
 	after    = regexp.MustCompile(`[\s\p{Pe}\p{Pi}\p{Pf}\p{Pd}"'*_~:.,;!?…\x{3000}-\x{10ffff}]`)
@@ -40,6 +42,8 @@ var (
 type out struct {
 	html  bool
 	marks map[string]string // in plain text: what stands before and after the content of each element
+
+	fromWhatsApp bool // the source has WhatsApp's marks, and its code and links stay as they are
 }
 
 func (o out) text(s string) string {
@@ -75,6 +79,20 @@ func Plain(s string) string { return out{}.blocks(s) }
 // WhatsApp returns a message with the marks that WhatsApp reads. Links show their address.
 func WhatsApp(s string) string {
 	return out{marks: map[string]string{"strong": "*", "em": "_", "del": "~", "code": "`", "pre": "```"}}.blocks(s)
+}
+
+// FromWhatsApp returns a text of WhatsApp with the marks of the chat. It doubles those of bold and strikethrough, and changes nothing else.
+func FromWhatsApp(s string) string {
+	o := out{marks: map[string]string{"strong": "**", "em": "_", "del": "~~"}, fromWhatsApp: true}
+	lines, inCode := strings.Split(s, "\n"), false
+	for i, l := range lines {
+		if strings.Count(l, "```")%2 == 1 {
+			inCode = !inCode
+		} else if !inCode {
+			lines[i] = o.inline(l)
+		}
+	}
+	return strings.Join(lines, "\n")
 }
 
 type block struct {
@@ -211,6 +229,10 @@ type span struct {
 
 // inline returns one line. Marks without a counterpart on it are text.
 func (o out) inline(line string) string {
+	tags := chatTags
+	if o.fromWhatsApp {
+		tags = whatsAppTags
+	}
 	open := []*span{{}}
 	put := func(s string) { open[len(open)-1].out.WriteString(s) }
 	end := func(tag string) {
@@ -266,14 +288,18 @@ func (o out) inline(line string) string {
 				code = line[m[2*g]:m[2*g+1]]
 			}
 		}
-		if code == "" {
+		switch {
+		case o.fromWhatsApp:
+			text(at, m[0])
+			put(line[m[0]:m[1]])
+		case code == "":
 			shown, href := line[m[8]:m[9]], line[m[10]:m[11]]
 			if !scheme.MatchString(href) || address.MatchString(shown) || m[0] > 0 && line[m[0]-1] == '!' {
 				continue
 			}
 			text(at, m[0])
 			put(o.link(href, o.inline(shown)))
-		} else {
+		default:
 			text(at, m[0])
 			put(o.element("code", o.text(code)))
 		}

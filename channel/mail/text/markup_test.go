@@ -77,3 +77,24 @@ func TestScriptsStayText(t *testing.T) {
 		}
 	}
 }
+
+func TestFromWhatsApp(t *testing.T) {
+	for in, want := range map[string]string{
+		"My *parcel* is _late_, ~not~ lost.": "My **parcel** is _late_, ~~not~~ lost.",
+		"*_both_*\n\n* ~*one*~\n* two":       "**_both_**\n\n* ~~**one**~~\n* two",
+		"*see https://shop.test/a_b_c*":      "**see https://shop.test/a_b_c**",
+		"```a\n*b*\nc```\n*d*":               "```a\n*b*\nc```\n**d**",
+	} {
+		if got := text.FromWhatsApp(in); got != want {
+			t.Errorf("%q became %q, want %q", in, got, want)
+		}
+	}
+	for _, in := range []string{
+		"2*3*4", "2 * 3 * 4", "~5 to ~10 kg", "snake_case_name", "*one\ntwo*", "**bold** ~~gone~~", "`*a*` ```~b~```", "> quote\n\n\n1. a\n2. b\n",
+		"https://shop.test/_a_/~b~/*c*/d www.shop.test/_a_ _mia_@shop.test", "[form](https://shop.test/*a*)",
+	} {
+		if got := text.FromWhatsApp(in); got != in {
+			t.Errorf("%q became %q", in, got)
+		}
+	}
+}

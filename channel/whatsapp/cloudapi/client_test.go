@@ -212,9 +212,12 @@ func TestTemplates(t *testing.T) {
 	all, err := c.Templates(t.Context())
 	var listed []string
 	for _, one := range all {
-		listed = append(listed, fmt.Sprint(one.Name, " ", one.Language, one.Parameters))
+		listed = append(listed, fmt.Sprint(one.Name, " ", one.Language, one.Parameters, one.Examples))
 	}
-	if want := []string{"follow_up en_US[1 2]", "follow_up de[2 1]", "follow_up_plain en_US[]", "parcel en_US[header.image day button.1]"}; err != nil || !reflect.DeepEqual(listed, want) {
+	if want := []string{
+		"follow_up en_US[1 2] map[1:Mia 2:A-7]", "follow_up de[2 1] map[]", "follow_up_plain en_US[] map[]",
+		"parcel en_US[header.image day button.1] map[button.1:A-7 day:Monday]",
+	}; err != nil || !reflect.DeepEqual(listed, want) {
 		t.Fatal(listed, err)
 	}
 	tests := []struct {

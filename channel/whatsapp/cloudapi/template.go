@@ -20,19 +20,21 @@ type Template struct {
 	// Text has header, body, footer and buttons, with each parameter as {{name}}. Those of the body have Meta's names, such as 1 or
 	// order_id. The others are header.1, header.image and button.0.
 	Text       string
-	Parameters []string // their names, in the order of the text
+	Parameters []string          // their names, in the order of the text
+	Examples   map[string]string // by name, for those parameters that have one
 
 	components []component
 }
 
 // component is a part of a template that takes parameters.
 type component struct {
-	kind    string // header, body or button
-	subType string // of a button
-	index   int    // of a button
-	format  string // the type of its parameters: text, image, video, document or coupon_code
-	prefix  string // of the parameters' names in Template.Text
-	names   []string
+	kind     string // header, body or button
+	subType  string // of a button
+	index    int    // of a button
+	format   string // the type of its parameters: text, image, video, document or coupon_code
+	prefix   string // of the parameters' names in Template.Text
+	names    []string
+	examples map[string]string // by name, without the prefix
 }
 
 // definition is a template as the Graph API lists it.
@@ -40,7 +42,11 @@ type definition struct {
 	Name, Language, Category, Status string
 	Components                       []struct {
 		Type, Format, Text string
-		Buttons            []struct{ Type, Text, URL string }
+		Example            json.RawMessage
+		Buttons            []struct {
+			Type, Text, URL string
+			Example         json.RawMessage
+		}
 	}
 }
 
@@ -82,18 +88,19 @@ var placeholder = regexp.MustCompile(`\{\{\s*([\w.]+)\s*\}\}`)
 
 // template returns false for a template that is not approved, or that needs more than texts and links, such as a carousel.
 func (d definition) template() (Template, bool) {
-	t := Template{Name: d.Name, Language: d.Language, Category: strings.ToLower(d.Category)}
+	t := Template{Name: d.Name, Language: d.Language, Category: strings.ToLower(d.Category), Examples: map[string]string{}}
 	for _, c := range d.Components {
 		switch format := strings.ToLower(c.Format); {
 		case c.Type == "HEADER" && format == "text":
-			t.add(c.Text, component{kind: "header", format: format, prefix: "header."})
+			t.add(c.Text, component{kind: "header", format: format, prefix: "header.", examples: textExamples(c.Example)})
 		case c.Type == "HEADER" && (format == "image" || format == "video" || format == "document"):
 			t.add("{{"+format+"}}", component{kind: "header", format: format, prefix: "header."})
 		case c.Type == "BODY" || c.Type == "FOOTER":
-			t.add(c.Text, component{kind: "body", format: "text"})
+			t.add(c.Text, component{kind: "body", format: "text", examples: textExamples(c.Example)})
 		case c.Type == "BUTTONS":
 			for i, b := range c.Buttons {
 				button, value := component{kind: "button", index: i, prefix: "button."}, fmt.Sprintf("{{%d}}", i)
+				button.examples = map[string]string{strconv.Itoa(i): buttonExample(b.Example, b.URL)}
 				switch b.Type {
 				case "URL":
 					button.subType, button.format = "url", "text"
@@ -123,6 +130,9 @@ func (t *Template) add(text string, c component) {
 		name := placeholder.FindStringSubmatch(p)[1]
 		if !slices.Contains(c.names, name) {
 			c.names, t.Parameters = append(c.names, name), append(t.Parameters, c.prefix+name)
+		}
+		if example := c.examples[name]; example != "" {
+			t.Examples[c.prefix+name] = example
 		}
 		return "{{" + c.prefix + name + "}}"
 	})

@@ -7,17 +7,19 @@ import (
 
 // definitions are the templates of the account.
 var definitions = []Object{
-	template("follow_up", "en_US", "APPROVED", Object{"type": "BODY", "text": "Hello {{1}}, we have news about your order {{2}}."}),
-	template("follow_up", "de", "APPROVED", Object{"type": "BODY", "text": "Zur Bestellung {{2}} gibt es Neues, {{1}}."}),
+	template("follow_up", "en_US", "APPROVED", Object{"type": "BODY", "text": "Hello {{1}}, we have news about your order {{2}}.",
+		"example": Object{"body_text": [][]string{{"Mia", "A-7"}}}}),
+	template("follow_up", "de", "APPROVED", Object{"type": "BODY", "text": "Zur Bestellung {{2}} gibt es Neues, {{1}}.", "example": "of an unknown shape"}),
 	template("follow_up_paused", "en_US", "PAUSED", Object{"type": "BODY", "text": "Are you still there?"}),
 	template("follow_up_plain", "en_US", "APPROVED", Object{"type": "BODY", "text": "May we write to you?"}),
 	template("offers", "en_US", "APPROVED", Object{"type": "BODY", "text": "Our offers"}, Object{"type": "CAROUSEL", "cards": []Object{}}),
 	template("parcel", "en_US", "APPROVED",
 		Object{"type": "HEADER", "format": "IMAGE"},
-		Object{"type": "BODY", "text": "Your parcel arrives on {{day}}."},
+		Object{"type": "BODY", "text": "Your parcel arrives on {{day}}.", "example": Object{"body_text_named_params": []Object{{"param_name": "day", "example": "Monday"}}}},
 		Object{"type": "FOOTER", "text": "Example Shop"},
 		Object{"type": "BUTTONS", "buttons": []Object{
-			{"type": "QUICK_REPLY", "text": "Change the day"}, {"type": "URL", "text": "Track", "url": "https://shop.example/track/{{1}}"},
+			{"type": "QUICK_REPLY", "text": "Change the day"},
+			{"type": "URL", "text": "Track", "url": "https://shop.example/track/{{1}}", "example": []string{"https://shop.example/track/A-7"}},
 		}}),
 }
 

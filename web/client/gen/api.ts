@@ -8139,6 +8139,8 @@ export interface components {
             gap_side?: number;
             /** @description Sent once, as soon as the conversation begins, unless the queue has a greeting. It can have variables and a version for each language. Up to 10000 characters. Default: none. */
             greeting?: string;
+            /** @description Tells a customer in a messaging channel that a person takes over from the bot. It can have variables and a version for each language. The built-in sentence is English if the channel does not name the customer’s language, as with WhatsApp. Up to 10000 characters. Default: built-in sentence. A change without this field leaves it as it is. */
+            handover_text?: string;
             /** @description inb_… */
             id: string;
             /**
@@ -9643,6 +9645,8 @@ export interface components {
             gap_side?: number;
             /** @description Sent once, as soon as the conversation begins, unless the queue has a greeting. It can have variables and a version for each language. Up to 10000 characters. Default: none. */
             greeting?: string;
+            /** @description Tells a customer in a messaging channel that a person takes over from the bot. It can have variables and a version for each language. The built-in sentence is English if the channel does not name the customer’s language, as with WhatsApp. Up to 10000 characters. Default: built-in sentence. A change without this field leaves it as it is. */
+            handover_text?: string;
             /** @description inb_… */
             id: string;
             /**
@@ -11544,6 +11548,10 @@ export interface components {
         Template: {
             /** @description such as utility or marketing, which determines the price */
             category: string;
+            /** @description the sample values with which the template was approved, by the name of the parameter */
+            examples?: {
+                [key: string]: string;
+            };
             /** @description such as en_US */
             language: string;
             name: string;

@@ -56,7 +56,7 @@ function TemplateForm({ conv, templates, close }: { conv: string; templates: Tem
   const [values, setValues] = useState<Record<string, string>>({});
   const [error, setError] = useState('');
   const [busy, setBusy] = useState(false);
-  const { name, language, text, parameters = [] } = templates[chosen]!;
+  const { name, language, text, parameters = [], examples } = templates[chosen]!;
   const send = () => {
     if (busy) return;
     setBusy(true);
@@ -89,6 +89,7 @@ function TemplateForm({ conv, templates, close }: { conv: string; templates: Tem
               className="in"
               type={file ? 'url' : 'text'}
               dir={file ? 'ltr' : 'auto'}
+              placeholder={examples?.[parameter] && t('templateExample', { example: examples[parameter] })}
               required
               maxLength={1024}
               value={values[parameter] ?? ''}

@@ -28,6 +28,7 @@ export const words = {
   sendTemplate: 'إرسال قالب',
   whatsAppTemplate: 'القالب',
   templateParameter: 'النص لـ {name}',
+  templateExample: 'مثال: {example}',
   templateFile: 'العنوان العام للملف في الترويسة',
   templatePreview: 'ما سيصل إلى العميل',
   noTemplates: 'لا يوجد قالب معتمد. يمكن للمسؤول إضافة قالب في مدير WhatsApp من Meta.',

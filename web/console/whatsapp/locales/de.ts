@@ -31,6 +31,7 @@ export const words = {
   sendTemplate: 'Vorlage senden',
   whatsAppTemplate: 'Vorlage',
   templateParameter: 'Text für {name}',
+  templateExample: 'Zum Beispiel: {example}',
   templateFile: 'Öffentliche Adresse der Datei in der Kopfzeile',
   templatePreview: 'Das erhält der Kunde',
   noTemplates: 'Es gibt keine genehmigte Vorlage. Die Administration kann im WhatsApp Manager von Meta eine anlegen.',

@@ -29,6 +29,7 @@ export const words = {
   sendTemplate: 'Send a template',
   whatsAppTemplate: 'Template',
   templateParameter: 'Text for {name}',
+  templateExample: 'For example: {example}',
   templateFile: 'Public address of the file in the header',
   templatePreview: 'What the customer gets',
   noTemplates: 'There is no approved template. An administrator can add one in Meta’s WhatsApp Manager.',

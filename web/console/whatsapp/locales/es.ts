@@ -31,6 +31,7 @@ export const words = {
   sendTemplate: 'Enviar una plantilla',
   whatsAppTemplate: 'Plantilla',
   templateParameter: 'Texto para {name}',
+  templateExample: 'Por ejemplo: {example}',
   templateFile: 'Dirección pública del archivo del encabezado',
   templatePreview: 'Lo que recibe el cliente',
   noTemplates:

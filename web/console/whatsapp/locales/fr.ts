@@ -31,6 +31,7 @@ export const words = {
   sendTemplate: 'Envoyer un modèle',
   whatsAppTemplate: 'Modèle',
   templateParameter: 'Texte pour {name}',
+  templateExample: 'Par exemple : {example}',
   templateFile: 'Adresse publique du fichier de l’en-tête',
   templatePreview: 'Ce que reçoit le client',
   noTemplates:

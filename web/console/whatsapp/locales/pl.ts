@@ -28,6 +28,7 @@ export const words = {
   sendTemplate: 'Wyślij szablon',
   whatsAppTemplate: 'Szablon',
   templateParameter: 'Tekst dla {name}',
+  templateExample: 'Na przykład: {example}',
   templateFile: 'Publiczny adres pliku w nagłówku',
   templatePreview: 'To otrzyma klient',
   noTemplates: 'Nie ma zatwierdzonego szablonu. Administrator może go dodać w Menedżerze WhatsApp.',
