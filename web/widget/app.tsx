@@ -1,11 +1,10 @@
 import { NEW } from '@parley/client';
-import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { useEffect, useLayoutEffect, useState } from 'preact/hooks';
 import { bright } from '../kit/contrast';
 import { Head } from './head';
 import type { Host } from './host';
 import { useChanges } from './hooks';
 import { later } from './later';
-import { inLine } from './format';
 import { t } from './i18n';
 import type { Session } from './session';
 import { Strip } from './strip';
@@ -14,13 +13,12 @@ const Form = later(() => import('./form').then((m) => m.Form));
 const List = later(() => import('./list').then((m) => m.List));
 const Refused = later(() => import('./refused').then((m) => m.Refused));
 const ConversationView = later(() => import('./conversation').then((m) => m.ConversationView));
+const Spoken = later(() => import('./conversation').then((m) => m.Spoken));
 
 /** Nothing is rendered for this long, so that a fast connection shows no skeleton. */
 const PATIENCE_MS = 150;
 /** Value of --b-brand in kit/tokens.css. */
 const OWN = '#0b6c80';
-/** The position in the queue is announced at most this often. */
-const SPOKEN_MS = 15_000;
 
 interface Props {
   session: Session;
@@ -145,29 +143,6 @@ const Skeleton = ({ late }: { late: boolean }) => (
     {late && [1, 2, 3].map((n) => <i key={n} />)}
   </div>
 );
-
-/**
- * Announces new messages from others, changes of the conversation and, at long intervals,
- * the position in the queue.
- */
-function Spoken({ session }: { session: Session }) {
-  const [words, setWords] = useState('');
-  const last = useRef({ position: 0, at: 0 });
-  useEffect(() => session.on('say', setWords), [session]);
-  const position = session.place?.shown ?? 0;
-  // oxlint-disable-next-line react/exhaustive-deps -- a position that is not due yet is announced after a later render
-  useEffect(() => {
-    const due = Date.now() - last.current.at >= SPOKEN_MS;
-    if (position === 0 || position === last.current.position || !due) return;
-    last.current = { position, at: Date.now() };
-    setWords(inLine(position));
-  });
-  return (
-    <p class="vh" role="status">
-      {words}
-    </p>
-  );
-}
 
 /** Applies the colour scheme of the page or the device, and the brand colour of the inbox. */
 function useTheme(session: Session, host: Host): void {

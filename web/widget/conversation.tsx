@@ -19,6 +19,8 @@ import { waitsForAgent } from './waiting';
 
 // Both are one script, because the first message leads from one to the other.
 export { Direct } from './direct';
+// It reads the marks of messages, whose parser is not in the first script.
+export { Spoken } from './spoken';
 
 const Rating = later(() => import('./rating').then((m) => m.Rating));
 const Mailing = later(() => import('./mailing').then((m) => m.Mailing));
