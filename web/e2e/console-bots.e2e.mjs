@@ -33,7 +33,11 @@ test('everyday: a conversation goes from the bot to an agent and back', async ()
   await marta.line('Hello! I can help with delivery and returns. To reach a person, write “agent”.').nth(1).waitFor();
   await log.getByText('You gave it back to the bot.').waitFor();
   await shot(page, 'bot-returned');
+  const since = Date.now();
   await page.getByRole('button', { name: 'Open and take over' }).click();
+  // Resolve appears at the same place, and does not take a second click at first.
+  await page.getByRole('button', { name: 'Resolve', exact: true }).click({ trial: true });
+  assert.ok(Date.now() - since >= 1000);
   await log.getByText('You took it from the bot.').waitFor();
   await anna.with('Marta Kowalczyk');
 });

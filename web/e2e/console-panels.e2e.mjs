@@ -6,6 +6,7 @@ import { json } from 'node:stream/consumers';
 import { after, before, test } from 'node:test';
 import { accessible, narrow } from './lib/axe.mjs';
 import { desk, talk } from './lib/consoleFixture.mjs';
+import { until } from './lib/listen.mjs';
 
 let place;
 let status = 200;
@@ -26,6 +27,7 @@ const shop = createServer((request, response) => {
         { label: 'Account', value: customer.site_id ?? 'not verified' },
         { label: 'Remark', value: `<b>Gold</b> ${'w'.repeat(60)}` },
       ],
+      buttons: [{ id: 'voucher', label: 'Send a voucher' }],
       links: [{ label: 'Open in the CRM', url: 'https://crm.example/1' }],
       sections: [{ title: 'Order 7731', fields: [{ label: 'Total', value: 49 }], buttons: refunded ? [] : [refund] }],
     };
@@ -70,7 +72,7 @@ test('a panel is previewed, shown beside a conversation, loaded again and presse
 
   await page.emulateMedia({ colorScheme: 'dark' });
   await page.setViewportSize({ width: 360, height: 740 });
-  await button('Refund', panel).click();
+  await button('Refund', panel).dblclick({ delay: 50 });
   const dialog = page.getByRole('dialog', { name: 'Shop' });
   await shot(page, 'panel-confirm');
   await button('Cancel', dialog).click();
@@ -82,6 +84,14 @@ test('a panel is previewed, shown beside a conversation, loaded again and presse
   await panel.getByRole('status').getByText('The order is refunded.').waitFor();
   assert.deepEqual(presses, [{ id: 'refund', value: '7731' }]);
   assert.equal(await button('Refund', panel).count(), 0);
+
+  // The second click of a double click is no press, even if the answer has come between the two.
+  const voucher = button('Send a voucher', panel);
+  await voucher.click();
+  await until(() => presses.length === 2, 'the press');
+  await panel.and(page.locator('[aria-busy=false]')).waitFor();
+  await voucher.dispatchEvent('click', { detail: 2 });
+  assert.equal(await panel.getAttribute('aria-busy'), 'false');
 
   // A panel that is folded and unfolded during a press does not offer the button again.
   refunded = false;

@@ -105,7 +105,13 @@ export const Card = memo(function Card({
       there: !deleted && (inboxes?.includes(row.inbox) ?? true),
       body: (
         <Suspense>
-          <Panel key={[row.conv, row.contact, row.email, row.verified].join()} id={id} name={heading} conv={row.conv} />
+          <Panel
+            key={[row.conv, row.contact, row.email, row.verified].join()}
+            id={id}
+            name={heading}
+            conv={row.conv}
+            number={row.number}
+          />
         </Suspense>
       ),
     })),

@@ -53,6 +53,8 @@ const IN_MORE = new Set([
   'sendMail',
   'erase',
 ]);
+/** Resolve appears where the button for taking a conversation was. An impatient second click must not hit it. */
+const JUST_TAKEN_MS = 1_000;
 const STATUSES = new Set(['pending', 'hold', 'snooze', 'toBot']);
 
 /** What the statuses mean, which differ only in whom the agent waits for. */
@@ -227,7 +229,7 @@ export function Header({
               className={act.reopen ? 'ib' : 'btn'}
               aria-label={t('resolve')}
               title={tip('resolve', t('resolve'))}
-              disabled={act.busy}
+              disabled={act.busy || act.justTaken}
               onClick={act.resolve}
             >
               <Icon name="check" className={act.reopen ? '' : 'sm'} />
@@ -421,6 +423,7 @@ function PhoneActions({ row, acts, assign }: { row: Row; acts: string[]; assign:
 function useActs(row: Row, own: boolean, write: () => void) {
   const live = useLive();
   const [busy, setBusy] = useState(false);
+  const [justTaken, setJustTaken] = useState(false);
   const [open, setOpen] = useState<People | null>(null);
   const choose = (on: boolean) => void (on ? loaded().then(setOpen) : setOpen(null));
   useEffect(() => void loadLabels(), []);
@@ -435,6 +438,8 @@ function useActs(row: Row, own: boolean, write: () => void) {
     run(async () => {
       const ahead = what === pickRow ? typeAhead(live, row.conv) : undefined;
       if (!(await what(live, row))) return ahead?.fails();
+      setJustTaken(true);
+      setTimeout(() => setJustTaken(false), JUST_TAKEN_MS);
       ahead?.opens();
       write();
     });
@@ -502,6 +507,7 @@ function useActs(row: Row, own: boolean, write: () => void) {
     .map(([id]) => id);
   return {
     busy,
+    justTaken,
     list,
     assign: { people: open, set: choose },
     sheet,

@@ -24,7 +24,7 @@ interface State {
 }
 
 /** A panel beside a conversation (F88). It needs a key that changes with the conversation and its customer. */
-export function Panel({ id, name, conv }: { id: string; name: string; conv: string }) {
+export function Panel({ id, name, conv, number }: { id: string; name: string; conv: string; number: number }) {
   const live = useLive();
   const [{ content, busy, error, reason }, set] = useState<State>({ busy: 'loading' });
   const [round, setRound] = useState(0);
@@ -53,7 +53,7 @@ export function Panel({ id, name, conv }: { id: string; name: string; conv: stri
     box.current?.focus({ preventScroll: true }); // the answer replaces the button
     // The agent may have gone on to another conversation, and must still learn what has become of the press.
     const tell = (text: string | undefined, bad: boolean) =>
-      box.current || !text || live.toast(`${name}: ${text}`, { bad });
+      box.current || !text || live.toast(`#${number}, ${name}: ${text}`, { bad });
     const answered = live.connection.call('press_panel_button', { id, conv, button, value, token }).then(
       (answer) => {
         const doubt = answer.repeated ? t('panelPressUnknown') : undefined;

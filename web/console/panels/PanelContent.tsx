@@ -38,7 +38,13 @@ export function PanelContent({ content, press }: Props) {
       {buttons && (
         <div className="row">
           {buttons.map((button, i) => (
-            <button key={i} type="button" className="btn sm" aria-disabled={!press} onClick={() => press?.(button)}>
+            <button
+              key={i}
+              type="button"
+              className="btn sm"
+              aria-disabled={!press}
+              onClick={(e) => e.detail < 2 && press?.(button)}
+            >
               <bdi className="cut" title={button.label}>
                 {button.label}
               </bdi>

@@ -92,8 +92,8 @@ export function Sheet({
       onClose={close}
       onFocus={typed.look}
       onCancel={(e) => e.target === box.current && (e.preventDefault(), leave())}
-      // The target of a click on the backdrop is the dialog itself.
-      onClick={(e) => e.target === box.current && leave()}
+      // The target of a click on the backdrop is the dialog itself. So is that of a double click that has opened it.
+      onClick={(e) => e.target === box.current && e.detail < 2 && leave()}
       onTouchStart={begin}
       onTouchMove={(e) => (box.current!.style.translate = `0 ${drawn(e)}px`)}
       onTouchCancel={() => (box.current!.style.translate = '')}
