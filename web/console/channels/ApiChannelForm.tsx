@@ -17,7 +17,7 @@ export interface ChannelFormProps {
 const MB = 2 ** 20;
 const HOUR_MS = 3_600_000;
 
-/** An empty field stands for no limit. */
+/** An empty field stands for the default. */
 const shown = (n: number | undefined, unit = 1) => (n === undefined ? '' : String(n / unit));
 const stored = (text: string, unit = 1) => (text === '' ? undefined : Math.round(Number(text) * unit));
 
@@ -50,17 +50,23 @@ export function ApiChannelForm({ inbox, channel, reread, saved }: ChannelFormPro
         },
       })
       .then(saved);
-  const limit = { type: 'number', min: 0, placeholder: t('noChannelLimit') };
+  const limit = { type: 'number', min: 0 };
   return (
     <IntegrationForm isNew={!channel} draft={draft} put={put}>
       <TextField label={t('channelName')} hint={t('channelNameHint')} maxLength={100} {...field('name')} />
       <TextField type="url" label={t('connectorUrl')} maxLength={2000} {...field('url')} />
       <fieldset className="f2">
         <legend className="vh">{t('channelLimits')}</legend>
-        <TextField {...limit} min={1} label={t('limitLength')} {...field('max_length')} />
+        <TextField {...limit} min={1} placeholder="10000" label={t('limitLength')} {...field('max_length')} />
         <TextField {...limit} step="any" label={t('limitFile')} {...field('max_file_bytes')} />
-        <TextField {...limit} label={t('limitButtons')} {...field('max_buttons')} />
-        <TextField {...limit} step="any" label={t('limitWindow')} {...field('window_ms')} />
+        <TextField {...limit} placeholder="10" label={t('limitButtons')} {...field('max_buttons')} />
+        <TextField
+          {...limit}
+          step="any"
+          placeholder={t('noChannelLimit')}
+          label={t('limitWindow')}
+          {...field('window_ms')}
+        />
       </fieldset>
       <p className="hint">{t('channelLimitsHint')}</p>
     </IntegrationForm>

@@ -27,7 +27,7 @@ export function Manage({ id, name, secret = true, token = false, replaced, delet
   const failed = (refusal: unknown) => live.toast(errorText(refusal), { bad: true });
   const close = () => setAsking(null);
   return (
-    <section className="integration-part" aria-label={t('credentials')}>
+    <section className="integration-part" aria-label={secret || token ? t('credentials') : undefined}>
       <div className="row">
         {secret && (
           <button type="button" className="btn sm" onClick={() => (setLeaked(false), setAsking('secret'))}>
