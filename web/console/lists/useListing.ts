@@ -39,16 +39,17 @@ export function useListed(query: ListQuery): [Listing, Listed] {
 }
 
 /**
- * Returns a list of conversations, which is read again when the counters of a queue change, or with `slow` only every
- * OLD_MS.
+ * Returns a list of conversations, which is read again when the counters of a queue or the agent's own work change,
+ * or with `slow` only every OLD_MS.
  */
 export function useListing(query: ListQuery, slow = false): [Listing, Listed] {
   const live = useLive();
   const [listing, state] = useListed(query);
   const online = useLiveState((s) => s.net.kind === 'online');
   const queues = useLiveState((s) => (slow ? null : s.queues));
+  const me = useLiveState((s) => (slow ? null : s.me)); // taking a conversation from a bot changes no counter
   const now = useNow(OLD_MS);
   useEffect(() => live.watch('queues'), [live]);
-  useEffect(() => listing.refresh(), [listing, online, queues, now]);
+  useEffect(() => listing.refresh(), [listing, online, queues, me, now]);
   return [listing, state];
 }
