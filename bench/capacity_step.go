@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"runtime"
 	"strings"
+
+	"parley/gateway/protocol"
 )
 
 // Step is the measurement of one load.
@@ -70,7 +72,7 @@ func barrierOf(fault string) Resource {
 		return openFiles
 	case strings.Contains(fault, "assign requested address"):
 		return ports
-	case strings.Contains(fault, "429 Too Many Requests"):
+	case strings.Contains(fault, "429 Too Many Requests"), strings.Contains(fault, protocol.TooManyConns):
 		return connectionLimits
 	}
 	return ""

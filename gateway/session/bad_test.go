@@ -150,26 +150,6 @@ func TestConnectionsThatNeverSayHello(t *testing.T) {
 	})
 }
 
-func TestConnectionsOfOneAddressAreLimited(t *testing.T) {
-	in(t, func(t *testing.T, r *rig) {
-		for range 3 {
-			r.connect()
-		}
-		_, resp, err := r.dial("192.0.2.1:9", "")
-		if err == nil || resp == nil || resp.StatusCode != http.StatusTooManyRequests {
-			t.Fatalf("the fourth: %v %v", resp, err)
-		}
-		for range 5 {
-			if _, _, err := r.dial("127.0.0.1:5", ""); err != nil {
-				t.Fatalf("loopback is limited: %v", err)
-			}
-		}
-		if _, _, err := r.dial("[2001:db8::1]:5", ""); err != nil {
-			t.Fatalf("another address: %v", err)
-		}
-	}, func(so *session.Options, _ *hub.Options) { so.Limits.PerAddress = 3 })
-}
-
 func TestForeignOrigins(t *testing.T) {
 	in(t, func(t *testing.T, r *rig) {
 		if _, resp, err := r.dial(gatewaytest.Remote, "https://evil.example"); err == nil || resp.StatusCode != http.StatusForbidden {

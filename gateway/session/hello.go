@@ -114,6 +114,7 @@ func decodeBody(raw json.RawMessage, v any) *protocol.Error {
 func (s *Session) begin(c service.Caller, role string) {
 	c.Session = s.id
 	s.caller.Store(&c)
+	s.endHandshake()
 	s.server.metrics.sessions.WithLabelValues("new").Dec()
 	s.server.metrics.sessions.WithLabelValues(role).Inc()
 }
@@ -129,6 +130,9 @@ func (s *Session) helloOK(self protocol.Self) *protocol.HelloOK {
 
 // customer signs in a customer and follows all of its conversations.
 func (s *Session) customer(ctx context.Context, re uint64, h *protocol.Hello) *protocol.Error {
+	if err := s.countCustomer(); err != nil { // before a token of the site is used up
+		return err
+	}
 	caller, err := s.visitor(ctx, h)
 	if err != nil {
 		return err

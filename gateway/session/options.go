@@ -29,7 +29,7 @@ type Limits struct {
 	Ping        time.Duration // silence after which a connection is pinged
 	Dead        time.Duration // silence after which a connection is considered dead
 	Connections int           // connections of this node
-	PerAddress  int           // connections of one address
+	PerAddress  int           // connections of customers from one address, and as many whose hello is not accepted yet
 	Commands    int           // commands of one session per second, with a burst of twice as many
 	Messages    float64       // messages of one customer per second
 	Burst       int           // messages that a customer may send at once

@@ -14,9 +14,11 @@ import (
 	"strconv"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/gorilla/websocket"
+	"golang.org/x/time/rate"
 
 	"parley/actors"
 	"parley/engine/centre"
@@ -42,7 +44,10 @@ type Server struct {
 	wheel       *wheel
 	metrics     *metrics
 	seed        maphash.Seed
-	addrs       addresses
+	customers   addresses
+	handshakes  handshakes
+	refusals    atomic.Int64 // connections that limits have refused since the last log line
+	refusalLog  rate.Sometimes
 	hellos      chan struct{} // one element for each client that is being signed in
 	heartbeat   sync.WaitGroup
 	unsubscribe func() // ends the subscription to the configuration
@@ -82,6 +87,7 @@ func New(o Options) *Server {
 	}
 	s := &Server{Options: o, lanes: newLanes(o.Lanes), wheel: newWheel(o.Env.Now), metrics: newMetrics(o.Registerer), seed: maphash.MakeSeed()}
 	s.flushers = newFlushers(runtime.GOMAXPROCS(0))
+	s.refusalLog.Interval = logRefusalEvery
 	s.hellos = make(chan struct{}, o.Hellos)
 	s.ctx, s.cancel = context.WithCancel(context.Background())
 	s.mu.sessions = map[*Session]struct{}{}
@@ -112,6 +118,7 @@ func (s *Server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	addr, loopback := AddressOf(r.RemoteAddr)
 	session := &Session{server: s, addr: addr, loopback: loopback, origin: r.Header.Get("Origin"), ready: make(chan struct{})}
 	if code := s.admit(session, r); code != "" {
+		session.endHandshake()
 		s.metrics.refused.WithLabelValues(code).Inc()
 		refuse(w, protocol.NewError(code))
 		return
@@ -192,14 +199,27 @@ func (s *Server) admit(n *Session, r *http.Request) string {
 	if n.origin != "" && s.ownPage(n.origin, r.Host) {
 		n.origin = ownOrigin
 	}
+	if !n.loopback {
+		if n.handshake = s.handshakes.acquire(r.Context(), n.addr, &s.Limits); n.handshake == nil {
+			s.logRefusal("limits.per_address", n.addr)
+			return protocol.TooManyConns
+		}
+	}
+	code := s.count()
+	if code == protocol.TooManyConns {
+		s.logRefusal("limits.connections", n.addr)
+	}
+	return code
+}
+
+// count counts a connection among those of the node, or returns the code of the reason why it is refused.
+func (s *Server) count() string {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	switch {
 	case s.mu.draining:
 		return protocol.Draining
 	case s.mu.n >= s.Limits.Connections:
-		return protocol.TooManyConns
-	case !n.loopback && !s.addrs.acquire(n.addr, s.Limits.PerAddress):
 		return protocol.TooManyConns
 	}
 	s.mu.n++
@@ -282,8 +302,9 @@ func (s *Server) forget(n *Session) {
 		}
 	}
 	s.metrics.sessions.WithLabelValues(role).Dec()
-	if !n.loopback {
-		s.addrs.release(n.addr)
+	n.endHandshake()
+	if n.counted {
+		s.customers.release(n.addr)
 	}
 	s.mu.Lock()
 	delete(s.mu.sessions, n)

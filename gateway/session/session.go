@@ -29,6 +29,8 @@ type Session struct {
 	taken         int64 // bytes that the socket had accepted at the last tick
 	addr          netip.Addr
 	loopback      bool
+	counted       bool   // among the customers of its address
+	handshake     func() // frees its slot among the handshakes of its address; nil: it has none
 	origin        string // as sent by the browser; empty if the client is not a browser
 	ws            *websocket.Conn
 	ready         chan struct{} // closed when hello has been answered
