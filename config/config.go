@@ -9,8 +9,8 @@ import "time"
 // Config is the whole configuration of a node. A zero Config is not usable: start from Default.
 //
 // Tags: yaml names the key in the file, doc is the line of the reference page, range gives the least and the
-// greatest value (both allowed) and oneof the allowed words; path marks folders, which may begin with ~, and empty what an
-// empty variable of the environment sets. The environment variable is PARLEY_ and the key in
+// greatest value (both allowed) and oneof the allowed words; path marks folders, which may begin with ~, empty what an
+// empty variable of the environment sets, and secret what is not printed. The environment variable is PARLEY_ and the key in
 // capitals, limits.ping being PARLEY_LIMITS_PING.
 type Config struct {
 	Data         string   `yaml:"data" path:"" doc:"Data folder of this node. It is created if it does not exist."`
@@ -18,8 +18,9 @@ type Config struct {
 	Bind         string   `yaml:"bind" doc:"Address that serves browsers: pages, API and WebSocket. An IP address or a host name of this machine."`
 	Port         int      `yaml:"port" range:"0..65535" doc:"Port for browsers; 0 takes any free one."`
 	PublicURL    string   `yaml:"public_url" doc:"Address under which browsers reach this node, such as https://chat.example.org or https://shop.example/support; used in links, and by pages that connect to another node. Empty: derived from bind and port."`
-	OpsBind      string   `yaml:"ops_bind" doc:"Address of metrics, health and profiles. It needs no sign-in: keep it on loopback or behind a firewall."`
+	OpsBind      string   `yaml:"ops_bind" doc:"Address of the operations port: metrics, health, profiles and the commands of operators. Keep it on loopback or behind a firewall."`
 	OpsPort      int      `yaml:"ops_port" range:"0..65535" doc:"Port of metrics, health and profiles; 0 takes any free one."`
+	OpsToken     string   `yaml:"ops_token" secret:"" doc:"Token that the operations port requires for everything except metrics and health, at least 16 characters. The commands of parley send it. Empty: none is required."`
 	PushServices string   `yaml:"push_services" empty:"" doc:"Push services that this node may use to notify agents while their pages are closed, as host names separated by spaces; empty: none."`
 	Proxies      string   `yaml:"proxies" doc:"Reverse proxies in front of this node, as addresses or networks separated by spaces, such as 127.0.0.1 10.0.0.0/8. Limits per address then count the client in their X-Forwarded-For; empty: they count the proxy."`
 	Shards       int      `yaml:"shards" range:"0..128" doc:"Number of shards of a new cluster, at least 2; it cannot be changed later. 0: 10 for a new cluster, otherwise the number that the cluster has."`
@@ -60,7 +61,7 @@ type Limits struct {
 	Ping         Duration `yaml:"ping" range:"1s..5m" doc:"How often an idle connection is pinged."`
 	Dead         Duration `yaml:"dead" range:"2s..10m" doc:"A connection that has been silent for this long is closed. Must be more than ping."`
 	Connections  int      `yaml:"connections" range:"1..10000000" doc:"Connections to this node from all addresses together."`
-	PerAddress   int      `yaml:"per_address" range:"1..1000000" doc:"Connections from one address; loopback is not counted."`
+	PerAddress   int      `yaml:"per_address" range:"1..1000000" doc:"Connections of customers from one address. Signed-in agents, programs and loopback are not counted."`
 	StartsMinute int      `yaml:"starts_minute" range:"1..1000000" doc:"Conversations one address may start in a minute; loopback is not counted."`
 	Commands     int      `yaml:"commands" range:"1..1000000" doc:"Commands of one session in a second, with a burst of twice as many."`
 	Passwords    int      `yaml:"passwords" range:"1..64" doc:"Passwords checked at the same time; each takes 19 MiB of memory."`

@@ -18,6 +18,7 @@ type Field struct {
 
 	path       bool // a leading ~ is the home folder
 	mayBeEmpty bool // an empty environment variable is a value
+	secret     bool
 }
 
 // Text returns the value as it is written in the file.
@@ -25,6 +26,15 @@ func (f Field) Text() string { return fmt.Sprint(f.Value.Interface()) }
 
 // Fields returns every setting of c in the order of the struct. Setting a value changes c.
 func Fields(c *Config) []Field { return walk(reflect.ValueOf(c).Elem(), "") }
+
+// HideSecrets replaces the secrets that are set, so that the configuration can be printed.
+func (c *Config) HideSecrets() {
+	for _, f := range Fields(c) {
+		if f.secret && f.Text() != "" {
+			f.Value.SetString("(hidden)")
+		}
+	}
+}
 
 func walk(v reflect.Value, prefix string) []Field {
 	var out []Field
@@ -42,7 +52,8 @@ func walk(v reflect.Value, prefix string) []Field {
 		env := "PARLEY_" + strings.ToUpper(strings.ReplaceAll(key, ".", "_"))
 		_, path := tag.Lookup("path")
 		_, mayBeEmpty := tag.Lookup("empty")
-		out = append(out, Field{Key: key, Env: env, Doc: tag.Get("doc"), Range: allowed, Value: value, path: path, mayBeEmpty: mayBeEmpty})
+		_, secret := tag.Lookup("secret")
+		out = append(out, Field{Key: key, Env: env, Doc: tag.Get("doc"), Range: allowed, Value: value, path: path, mayBeEmpty: mayBeEmpty, secret: secret})
 	}
 	return out
 }

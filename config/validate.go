@@ -56,6 +56,9 @@ func (c Config) Validate() error {
 			add(b.key, "%q is neither an IP address nor a host name", b.host)
 		}
 	}
+	if c.OpsToken != "" && !tokens.MatchString(c.OpsToken) {
+		add("ops_token", "needs at least 16 ASCII characters without spaces: create one with openssl rand -hex 32")
+	}
 	if problem := publicFault(c.PublicURL); problem != "" {
 		add("public_url", "%s", problem)
 	}
@@ -136,6 +139,9 @@ func publicFault(s string) string {
 
 // hosts matches a host, or all hosts below a domain, with an optional port.
 var hosts = regexp.MustCompile(`^(\*\.)?[A-Za-z0-9.-]{1,253}(:[0-9]{1,5})?$`)
+
+// tokens matches what is long enough for a token, and can be sent in an HTTP header.
+var tokens = regexp.MustCompile(`^[!-~]{16,}$`)
 
 // isName reports whether s may be a host or node name.
 func isName(s string) bool {

@@ -313,7 +313,7 @@ func (n *Node) serveOps(registry *prometheus.Registry) {
 	if n.opts.Ops == nil {
 		return
 	}
-	server := &ops.Server{Metrics: registry, Checks: &n.checks, Log: n.log, Version: n.opts.Version, More: n.admin.Pages()}
+	server := &ops.Server{Metrics: registry, Checks: &n.checks, Log: n.log, Version: n.opts.Version, Token: n.conf.OpsToken, More: n.admin.Pages()}
 	ctx, cancel := context.WithCancel(context.Background())
 	ended := make(chan error, 1)
 	go func() { ended <- server.Serve(ctx, n.opts.Ops) }()

@@ -15,12 +15,13 @@ import (
 	"github.com/prometheus/client_golang/prometheus/promhttp"
 )
 
-// Server serves /metrics, /livez, /readyz and /debug/pprof/. It has no sign-in and should listen on loopback.
+// Server serves /metrics, /livez, /readyz and /debug/pprof/. It has no TLS and should listen on loopback or a private network.
 type Server struct {
 	Metrics prometheus.Gatherer
 	Checks  *Checks
 	Log     *slog.Logger
 	Version string                      // shown on the first page
+	Token   string                      // required for all pages except metrics and health; empty: none
 	More    map[string]http.HandlerFunc // further pages by their pattern
 }
 
@@ -70,6 +71,9 @@ func (s *Server) Handler() http.Handler {
 	mux.HandleFunc("GET /{$}", func(w http.ResponseWriter, _ *http.Request) {
 		fmt.Fprintf(w, "parley %s\n/metrics\n/livez\n/readyz?verbose\n/debug/pprof/\n", s.Version)
 	})
+	if s.Token != "" {
+		return requireToken(s.Token, mux)
+	}
 	return mux
 }
 

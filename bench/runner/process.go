@@ -58,7 +58,7 @@ func (r Runner) startSelf(name string, env, args []string) (*child, error) {
 	}
 	c := &child{remove: func() error { return nil }}
 	p := exec.Command(self, args...)
-	p.Stderr, p.Env = r.Stderr, append(os.Environ(), env...)
+	p.Stderr, p.Env = r.Stderr, append(append(os.Environ(), "PARLEY_OPS_TOKEN="), env...) // the token of another cluster would lock the benchmark out
 	out, err := p.StdoutPipe()
 	if err == nil {
 		c.Child, err = bench.StartChild(name, p)

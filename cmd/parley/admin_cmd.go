@@ -35,7 +35,7 @@ func (c folderClient) call(ctx context.Context, path string, r admin.OperatorReq
 		return err
 	}
 	r.Key = node.Key
-	return admin.Client{Addr: cmp.Or(c.Ops, node.Ops)}.Call(ctx, http.MethodPost, path, r, out)
+	return admin.Client{Addr: cmp.Or(c.Ops, node.Ops), Token: loaded.OpsToken}.Call(ctx, http.MethodPost, path, r, out)
 }
 
 // adminLinkCmd is `parley admin link`.

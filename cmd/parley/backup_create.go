@@ -18,11 +18,10 @@ import (
 // backupCreateCmd is `parley backup create`.
 type backupCreateCmd struct {
 	opsClient
-	To     string  `help:"Folder in which to create the backup. Each backup is a new folder there." required:"" placeholder:"DIR"`
-	Config string  `help:"Configuration file of the node; it says where the keys are." placeholder:"FILE" env:"PARLEY_CONFIG"`
-	Data   *string `help:"Data folder of the node, which contains the keys." placeholder:"DIR"`
-	Keys   *string `help:"Folder of the cluster's keys, if they are not in the data folder." placeholder:"DIR"`
-	JSON   bool    `name:"json" help:"Print one JSON object."`
+	To   string  `help:"Folder in which to create the backup. Each backup is a new folder there." required:"" placeholder:"DIR"`
+	Data *string `help:"Data folder of the node, which contains the keys." placeholder:"DIR"`
+	Keys *string `help:"Folder of the cluster's keys, if they are not in the data folder." placeholder:"DIR"`
+	JSON bool    `name:"json" help:"Print one JSON object."`
 }
 
 func (c *backupCreateCmd) Run(ctx context.Context, s streams) error {

@@ -4,18 +4,33 @@ import (
 	"context"
 	"fmt"
 	"net/http"
+	"strings"
 	"time"
 
 	"parley/cluster/rebalancer"
+	"parley/config"
 	"parley/node/admin"
 )
 
 // opsClient sends requests to a running node.
 type opsClient struct {
-	Ops string `help:"Operations address of any node of the cluster." default:"127.0.0.1:9090" placeholder:"HOST:PORT"`
+	Ops    string `help:"Operations address of any node of the cluster." default:"127.0.0.1:9090" placeholder:"HOST:PORT"`
+	Config string `help:"Configuration file of the node. Its ops_token is used unless PARLEY_OPS_TOKEN is set." placeholder:"FILE" env:"PARLEY_CONFIG"`
+
+	token string
 }
 
-func (a opsClient) client() admin.Client { return admin.Client{Addr: a.Ops} }
+// AfterApply finds the token. kong calls it before the command runs.
+func (a *opsClient) AfterApply() error {
+	if a.token = strings.TrimSpace(environ()["PARLEY_OPS_TOKEN"]); a.token != "" || a.Config == "" {
+		return nil
+	}
+	loaded, err := loadConfig(a.Config, config.Flags{})
+	a.token = loaded.OpsToken
+	return err
+}
+
+func (a opsClient) client() admin.Client { return admin.Client{Addr: a.Ops, Token: a.token} }
 
 // call sends a request and decodes the answer into out, unless that is nil.
 func (a opsClient) call(ctx context.Context, method, path string, body, out any) error {

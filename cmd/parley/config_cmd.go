@@ -85,6 +85,7 @@ func (c *configShowCmd) Run(s streams) error {
 	if err != nil {
 		return err
 	}
+	l.HideSecrets()
 	if !c.JSON {
 		return config.WriteShow(s.Out, l, c.Origin)
 	}

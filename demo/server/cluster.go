@@ -162,6 +162,7 @@ func (c *Cluster) start(ctx context.Context, n *process) error {
 		args = append(args, "--keys", filepath.Join(c.dir, c.nodes[0].name, keystore.Folder))
 	}
 	cmd := exec.Command(program, args...)
+	cmd.Env = append(cmd.Environ(), "PARLEY_OPS_TOKEN=") // the token of another cluster would lock the demo out
 	cmd.Stderr = c.stderr
 	out, err := cmd.StdoutPipe()
 	if err != nil {

@@ -177,7 +177,7 @@ func (d *backupDownload) fetchOnce(ctx context.Context, path string, take func(i
 	if err != nil {
 		return err
 	}
-	resp, err := http.DefaultClient.Do(req)
+	resp, err := d.do(req)
 	if err != nil {
 		return fmt.Errorf("%w: %w", errBroken, err)
 	}
@@ -204,12 +204,16 @@ func (c Client) Erasures(ctx context.Context) ([]*era.Erasure, error) {
 	if err != nil {
 		return nil, fmt.Errorf("--ops %s: %w", c.Addr, err)
 	}
-	resp, err := http.DefaultClient.Do(req)
+	resp, err := c.do(req)
 	if err != nil {
 		return nil, fmt.Errorf("no node answers at %s: give the operations address of a running node with --ops: %w", c.Addr, err)
 	}
 	defer resp.Body.Close()
 	if resp.StatusCode != http.StatusOK {
+		if resp.StatusCode == http.StatusUnauthorized {
+			text, _ := io.ReadAll(resp.Body)
+			return nil, errors.New(string(text))
+		}
 		return nil, fmt.Errorf("the node at %s does not send its erasures (%s): check the cluster with parley cluster status", c.Addr, resp.Status)
 	}
 	return backup.DecodeErasures(resp.Body)

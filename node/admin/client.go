@@ -14,7 +14,23 @@ import (
 
 // Client sends requests to a running node.
 type Client struct {
-	Addr string // operations address of the node: HOST:PORT, with or without http://
+	Addr  string // operations address of the node: HOST:PORT, with or without http://
+	Token string // the node's ops_token; empty: none is sent
+}
+
+// do sends a request with the token. If the node refuses the token, the response has an explanation for the operator as its body.
+func (c Client) do(req *http.Request) (*http.Response, error) {
+	problem := "requires a token: set PARLEY_OPS_TOKEN to its ops_token, or give its configuration file with --config"
+	if c.Token != "" {
+		problem = "refuses the token: PARLEY_OPS_TOKEN, or ops_token in the file of --config, must be the node's ops_token"
+		req.Header.Set("Authorization", "Bearer "+c.Token)
+	}
+	resp, err := http.DefaultClient.Do(req)
+	if err == nil && resp.StatusCode == http.StatusUnauthorized {
+		_ = resp.Body.Close()
+		resp.Body = io.NopCloser(strings.NewReader("the node at " + c.Addr + " " + problem))
+	}
+	return resp, err
 }
 
 // Call sends a request and decodes the answer into out, unless that is nil.
@@ -40,7 +56,7 @@ func (c Client) callWithin(ctx context.Context, most time.Duration, method, path
 		return fmt.Errorf("--ops %s: %w", c.Addr, err)
 	}
 	req.Header.Set("Content-Type", "application/json")
-	resp, err := http.DefaultClient.Do(req)
+	resp, err := c.do(req)
 	if err != nil {
 		return fmt.Errorf("no node answers at %s: give the operations address of a running node with --ops: %w", c.Addr, err)
 	}
