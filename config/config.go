@@ -4,7 +4,10 @@
 // nodes. See DESIGN.md.
 package config
 
-import "time"
+import (
+	"cmp"
+	"time"
+)
 
 // Config is the whole configuration of a node. A zero Config is not usable: start from Default.
 //
@@ -34,11 +37,15 @@ type Config struct {
 // others can join it.
 type Peers struct {
 	Bind       string   `yaml:"bind" doc:"Address for connections from other nodes: an IP address or a host name of this machine. Any address that is not loopback needs keys."`
+	Advertise  string   `yaml:"advertise" doc:"Address at which other nodes reach this one, if it is not peers.bind, which may then be 0.0.0.0: an IP address, or a host name that is looked up at each start. The ports stay the same."`
 	GossipPort int      `yaml:"gossip_port" range:"0..65535" doc:"Port, TCP and UDP, with which nodes find each other; 0 takes any free one."`
 	LinkPort   int      `yaml:"link_port" range:"0..65535" doc:"Port, TCP, for all other traffic between nodes; 0 takes any free one."`
 	Keys       string   `yaml:"keys" path:"" doc:"Folder with this node's certificate and the cluster's keys; empty: the folder keys in the data folder, where the first node on loopback creates them."`
 	ReplaceIn  Duration `yaml:"replace_in" range:"5s..24h" doc:"How long a node may be unreachable before its replicas are created on other nodes."`
 }
+
+// Advertised returns the address at which other nodes reach this one.
+func (p Peers) Advertised() string { return cmp.Or(p.Advertise, p.Bind) }
 
 // Outgoing configures the requests to webhooks, bots, models, channels and panels.
 type Outgoing struct {

@@ -10,6 +10,7 @@ type Flags struct {
 	OpsBind    *string `help:"Address of metrics and health." placeholder:"ADDRESS"`
 	OpsPort    *int    `help:"Port of metrics and health; 0 takes any free one."`
 	PeerBind   *string `help:"Address for connections from other nodes." placeholder:"ADDRESS"`
+	Advertise  *string `help:"Address at which other nodes reach this one, if it is not that of --peer-bind." placeholder:"ADDRESS"`
 	GossipPort *int    `help:"Port with which nodes find each other; 0 takes any free one."`
 	LinkPort   *int    `help:"Port for all other traffic between nodes; 0 takes any free one."`
 	Keys       *string `help:"Folder with this node's certificate and the cluster's keys." placeholder:"DIR"`
@@ -28,6 +29,7 @@ func (f Flags) apply(l *Loaded) {
 	set(l, "ops_bind", "--ops-bind", &l.OpsBind, f.OpsBind)
 	set(l, "ops_port", "--ops-port", &l.OpsPort, f.OpsPort)
 	set(l, "peers.bind", "--peer-bind", &l.Peers.Bind, f.PeerBind)
+	set(l, "peers.advertise", "--advertise", &l.Peers.Advertise, f.Advertise)
 	set(l, "peers.gossip_port", "--gossip-port", &l.Peers.GossipPort, f.GossipPort)
 	set(l, "peers.link_port", "--link-port", &l.Peers.LinkPort, f.LinkPort)
 	set(l, "peers.keys", "--keys", &l.Peers.Keys, f.Keys)

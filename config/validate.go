@@ -76,8 +76,13 @@ func (c Config) Validate() error {
 	if c.Port != 0 && c.Port == c.OpsPort && (c.Bind == c.OpsBind || anyAddress(c.Bind) || anyAddress(c.OpsBind)) {
 		add("ops_port", "%d is the same as port", c.OpsPort)
 	}
-	if anyAddress(c.Peers.Bind) {
-		add("peers.bind", "%q means every address of the machine: give the one that the other nodes use", c.Peers.Bind)
+	switch _, err := netip.ParseAddr(c.Peers.Advertise); {
+	case c.Peers.Advertise == "" && anyAddress(c.Peers.Bind):
+		add("peers.bind", "%q means every address of the machine: give the one that the other nodes use, here or as peers.advertise", c.Peers.Bind)
+	case anyAddress(c.Peers.Advertise):
+		add("peers.advertise", "%q means every address of the machine: give the one that the other nodes use", c.Peers.Advertise)
+	case c.Peers.Advertise != "" && err != nil && !hostNames.MatchString(c.Peers.Advertise):
+		add("peers.advertise", "%q is neither an IP address nor a host name; the ports are those of peers.gossip_port and peers.link_port", c.Peers.Advertise)
 	}
 	if c.Peers.LinkPort != 0 && c.Peers.LinkPort == c.Peers.GossipPort {
 		add("peers.link_port", "%d is the same as peers.gossip_port", c.Peers.LinkPort)
@@ -139,6 +144,9 @@ func publicFault(s string) string {
 
 // hosts matches a host, or all hosts below a domain, with an optional port.
 var hosts = regexp.MustCompile(`^(\*\.)?[A-Za-z0-9.-]{1,253}(:[0-9]{1,5})?$`)
+
+// hostNames matches a full host name, which may be longer than the name of a node.
+var hostNames = regexp.MustCompile(`^[A-Za-z0-9.-]{1,254}$`)
 
 // tokens matches what is long enough for a token, and can be sent in an HTTP header.
 var tokens = regexp.MustCompile(`^[!-~]{16,}$`)

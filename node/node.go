@@ -60,6 +60,7 @@ type Node struct {
 	replies   *messaging.Sender
 	whatsapp  *whatsapp.Channel
 	checks    ops.Checks
+	probes    *ops.Probes
 	server    *http.Server
 	stopOps   func() error
 	stopSweep context.CancelFunc
@@ -81,7 +82,7 @@ const (
 )
 
 // Start starts a node and returns when it serves. Each part starts after those that it needs: the listeners come first, then the log, the actors
-// that read it, and the gateway. Clients are accepted last. ctx bounds only the start.
+// that read it, and the gateway. Clients are served last. ctx bounds only the start.
 func Start(ctx context.Context, o Options) (*Node, error) {
 	o.ensureDefaults()
 	n := &Node{opts: o, conf: o.Config, log: o.Logger, stopMail: func() {}, stopOps: func() error { return nil }}
@@ -92,9 +93,11 @@ func Start(ctx context.Context, o Options) (*Node, error) {
 			return nil, errors.Join(err, closeListeners(o.Clients, o.Ops))
 		}
 	}
+	n.serveClients()
 	if err = n.start(ctx, m); err == nil {
 		return n, nil
 	}
+	err = errors.Join(err, n.server.Close())
 	if m != nil {
 		err = errors.Join(err, closeListeners(m.listener))
 	}
@@ -146,10 +149,6 @@ func (n *Node) start(ctx context.Context, m *discovery) error {
 	}, o.Gateway))
 	n.assistants.Start(n.gateway.Service())
 	n.serveOps(registry)
-	n.server = &http.Server{
-		ReadHeaderTimeout: time.Duration(n.conf.Limits.Hello), ReadTimeout: readWithin, IdleTimeout: idleWithin, MaxHeaderBytes: 16 << 10,
-		ErrorLog: slog.NewLogLogger(n.log.Handler(), slog.LevelDebug),
-	}
 	if err := n.pauseRestored(ctx, restored); err != nil {
 		return errors.Join(fmt.Errorf("pause the restored centre: %w", err), n.Stop())
 	}
@@ -165,16 +164,27 @@ func (n *Node) start(ctx context.Context, m *discovery) error {
 	mux.Handle("/", n.gateway)
 	mux.Handle("POST /mail/{inbox}", n.startMail(registry))
 	mux.Handle(protocol.WhatsAppCallback, n.whatsapp.Webhook(n.gateway.Service()))
-	n.server.Handler = mux
+	var handler http.Handler = mux
 	if o.Middleware != nil {
-		n.server.Handler = o.Middleware(mux)
+		handler = o.Middleware(mux)
+	}
+	n.probes.Started(handler)
+	return nil
+}
+
+// serveClients answers the probes on the port for clients. All other requests wait until the node has started.
+func (n *Node) serveClients() {
+	n.probes = ops.NewProbes(&n.checks, n.opts.Now)
+	n.server = &http.Server{
+		Handler:           n.probes,
+		ReadHeaderTimeout: time.Duration(n.conf.Limits.Hello), ReadTimeout: readWithin, IdleTimeout: idleWithin, MaxHeaderBytes: 16 << 10,
+		ErrorLog: slog.NewLogLogger(n.log.Handler(), slog.LevelDebug),
 	}
 	go func() {
-		if err := n.server.Serve(o.Clients); !errors.Is(err, http.ErrServerClosed) {
+		if err := n.server.Serve(n.opts.Clients); !errors.Is(err, http.ErrServerClosed) {
 			n.log.Error("the server for clients has stopped", "err", err)
 		}
 	}()
-	return nil
 }
 
 // startCore opens the data folder and waits until every shard has a leader, here or on another node, and the configuration
@@ -206,12 +216,10 @@ func (n *Node) startCore(ctx context.Context, registry prometheus.Registerer, m 
 			return errors.Join(err, n.stopCore())
 		}
 	}
-	opening, cancel := context.WithTimeout(ctx, readyWithin)
-	defer cancel()
-	if err := n.actors.Ready(opening); err != nil {
+	if err := n.awaitShards(ctx); err != nil {
 		return errors.Join(fmt.Errorf("open the shards: %w", err), n.stopCore())
 	}
-	n.awaitVersion(opening)
+	n.awaitVersion(ctx)
 	if v := n.clusterVersion(); v < uint32(n.opts.NewestVersion) {
 		n.log.Info("the upgrade is not complete: features of the new release wait for parley cluster raise-version", "cluster_version", v, "newest", n.opts.NewestVersion)
 	}
@@ -226,6 +234,20 @@ func (n *Node) startCore(ctx context.Context, registry prometheus.Registerer, m 
 
 // readyWithin is how long a node waits until all shards have a leader.
 const readyWithin = 30 * time.Second
+
+// awaitShards waits until all shards have a leader. With Options.Expect it does not give up: nodes that are restarted after growing
+// pauses, as Kubernetes does, might never run at the same time.
+func (n *Node) awaitShards(ctx context.Context) error {
+	for {
+		opening, cancel := context.WithTimeout(ctx, readyWithin)
+		err := n.actors.Ready(opening)
+		cancel()
+		if err == nil || ctx.Err() != nil || !n.opts.Expect {
+			return err
+		}
+		n.log.Warn("some shards have no leader: this node waits for the other nodes")
+	}
+}
 
 // openCore creates actors, replicas and indexes on a store. The indexes are stored beside the log that they are derived from.
 func (n *Node) openCore(store *journal.Store, registry prometheus.Registerer) (err error) {

@@ -87,7 +87,8 @@ func (n *Node) renew(m *discovery) (bool, error) {
 	return after, err
 }
 
-// joinCluster connects to the cluster first, because a new folder contains the cluster's key.
+// joinCluster connects to the cluster first, because a new folder contains the cluster's key. With Options.Expect, this node may
+// turn out to be the one that creates the cluster.
 func (n *Node) joinCluster(ctx context.Context, registry prometheus.Registerer, m *discovery, o journal.Options) (*journal.Store, error) {
 	k, err := keystore.Find(n.conf, id.ID{}, true, n.opts.Now())
 	if err != nil {
@@ -97,19 +98,22 @@ func (n *Node) joinCluster(ctx context.Context, registry prometheus.Registerer, 
 	if _, err := io.ReadFull(n.opts.Rand, o.Node[:]); err != nil {
 		return nil, err
 	}
+	if n.opts.Expect {
+		m.must, m.named = false, false // Await contacts the others
+	}
 	if n.peers, err = openPeers(ctx, &n.opts, *m, k, o.Node, member.Secret{}, registry); err != nil {
 		return nil, err
 	}
-	ctx, cancel := context.WithTimeout(ctx, joinWithin)
-	defer cancel()
-	secret, err := n.peers.members.Load().FetchKey(ctx, n.peers.requests)
-	if err != nil {
+	switch secret, err := n.fetchSecret(ctx, m); {
+	case err != nil:
 		return nil, errors.Join(err, n.closePeers())
-	}
-	if o.Shards != 0 && o.Shards != secret.Shards {
+	case secret == member.Secret{}:
+		n.log.Info("all expected nodes are without data: this node creates the cluster")
+	case o.Shards != 0 && o.Shards != secret.Shards:
 		return nil, errors.Join(fmt.Errorf("the cluster has %d shards, not %d. A joining node gets the number from the cluster: leave out --shards and the setting shards", secret.Shards, o.Shards), n.closePeers())
+	default:
+		o.Key, o.Shards, o.Lineage = secret.Key, secret.Shards, journal.Lineage{Count: secret.Recovered, Mark: secret.Mark}
 	}
-	o.Key, o.Shards, o.Lineage = secret.Key, secret.Shards, journal.Lineage{Count: secret.Recovered, Mark: secret.Mark}
 	store, err := journal.OpenStore(o)
 	if err != nil {
 		return nil, errors.Join(err, n.closePeers())
@@ -118,6 +122,17 @@ func (n *Node) joinCluster(ctx context.Context, registry prometheus.Registerer, 
 		return nil, errors.Join(err, store.Close(), n.closePeers())
 	}
 	return store, nil
+}
+
+// fetchSecret returns the secret of the cluster, or the zero one if this node has to create the cluster.
+func (n *Node) fetchSecret(ctx context.Context, m *discovery) (member.Secret, error) {
+	members := n.peers.members.Load()
+	if n.opts.Expect {
+		return members.Await(ctx, n.peers.requests, member.Expected{Seeds: n.opts.Join, WasMember: m.known})
+	}
+	ctx, cancel := context.WithTimeout(ctx, joinWithin)
+	defer cancel()
+	return members.FetchKey(ctx, n.peers.requests)
 }
 
 // clusterLog is what is needed of a node's log to describe its cluster: journal.Store.

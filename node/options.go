@@ -26,9 +26,12 @@ type Options struct {
 	Clients, Ops net.Listener
 
 	// Clustered makes the node part of a cluster, which may have only this node. It then needs keys, and opens the ports of Config.Peers, whose Bind
-	// must be an IP address. Join contains gossip addresses of the cluster; without any, an empty data folder creates a new cluster.
+	// and Advertise must be IP addresses. Join contains gossip addresses of the cluster; without any, an empty data folder creates a new cluster.
 	Clustered bool
 	Join      []string
+	// Expect reports that Join names each of the first nodes of the cluster, which create it when all of them are without data. The node then waits for
+	// the others as long as it takes.
+	Expect bool
 
 	Version       string        // of the program
 	NewestVersion int           // the newest cluster version that the program supports; 0: entity.Version

@@ -50,6 +50,7 @@ type discovery struct {
 	seeds    []string     // addresses of --join and of the nodes known before
 	must     bool         // a node that joins for the first time must find another one
 	named    bool         // the seeds come from --join
+	known    bool         // the data folder has the addresses of other nodes
 	client   string       // URL of its gateway
 	version  int          // the cluster's version in this node's log; 0: unknown
 }
@@ -71,7 +72,7 @@ func (n *Node) listenForPeers() (*discovery, error) {
 		return nil, errors.Join(err, l.Close())
 	}
 	joins := len(n.opts.Join) > 0
-	return &discovery{listener: l, client: n.url(), seeds: slices.Concat(n.opts.Join, known), must: joins, named: joins}, nil
+	return &discovery{listener: l, client: n.url(), seeds: slices.Concat(n.opts.Join, known), must: joins, named: joins, known: len(known) > 0}, nil
 }
 
 // openPeers accepts the other nodes and looks for them. secret is zero for a node without a log.
@@ -106,14 +107,19 @@ func (p *peers) join(ctx context.Context, m discovery, secret member.Secret) err
 	if secret == (member.Secret{}) {
 		state, birth = member.Joining, 0
 	}
+	conf := p.opts.Config.Peers
+	_, port, err := net.SplitHostPort(m.listener.Addr().String())
+	if err != nil {
+		return err
+	}
 	joining, cancel := context.WithTimeout(ctx, joinWithin)
 	defer cancel()
 	members, err := member.Join(joining, member.Options{
 		Self: member.Info{
-			ID: p.node, Name: p.keys.Identity.Name(), Link: m.listener.Addr().String(), Client: m.client, Oldest: oldestVersion, Newest: p.opts.NewestVersion, Version: m.version,
+			ID: p.node, Name: p.keys.Identity.Name(), Link: net.JoinHostPort(conf.Advertised(), port), Client: m.client, Oldest: oldestVersion, Newest: p.opts.NewestVersion, Version: m.version,
 			Run: binary.BigEndian.Uint64(run[:]) | 1, Birth: birth, State: state, Recovered: secret.Recovered,
 		},
-		Cluster: p.keys.Identity.Cluster(), Key: p.keys.Gossip, Bind: p.opts.Config.Peers.Bind, Port: p.opts.Config.Peers.GossipPort,
+		Cluster: p.keys.Identity.Cluster(), Key: p.keys.Gossip, Bind: conf.Bind, Port: conf.GossipPort, Advertise: conf.Advertise,
 		Seeds: m.seeds, Must: m.must, Named: m.named, Older: p.leave, Now: p.opts.Now, Logger: p.log, Abandoned: p.abandoned,
 	})
 	if err != nil {

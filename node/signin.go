@@ -12,6 +12,7 @@ import (
 	"parley/engine/event"
 	"parley/engine/id"
 	"parley/engine/msg/cfg"
+	"parley/engine/org"
 )
 
 // linkLife is how long a one-time link is valid.
@@ -38,6 +39,9 @@ func (n *Node) FirstAdministrator(ctx context.Context) (string, error) {
 		return "", nil
 	}
 	who, err := n.createAdministrator(ctx)
+	if errors.Is(err, org.ErrLoginTaken) { // another node has started at the same moment, and prints the link
+		return "", nil
+	}
 	if errors.Is(err, actors.ErrDiskFull) {
 		return "", fmt.Errorf("%s: this disk has less free space than limits.disk_reserve (%s). Free disk space, or lower limits.disk_reserve", n.conf.Data, n.conf.Limits.DiskReserve)
 	}

@@ -31,12 +31,18 @@ const (
 // snapshot of index 10 had been installed. If a crash occurs before the folder is marked as ready, this is repeated, because
 // nothing else can have been written.
 func (s *Store) create() error {
-	if _, closer, err := s.db.Get(nodeKey(nameFormat)); err == nil {
-		closer.Close()
-		return s.markReady()
-	}
 	b := s.db.NewBatch()
 	defer b.Close()
+	if _, closer, err := s.db.Get(nodeKey(nameFormat)); err == nil {
+		closer.Close()
+		if s.opts.Node.IsZero() {
+			return s.markReady()
+		}
+		// The node has told the others its new id, and may be joining where the interrupted attempt created a cluster.
+		if err := b.DeleteRange([]byte{0}, []byte{0xff}, nil); err != nil {
+			return fmt.Errorf("journal: create: %w", err)
+		}
+	}
 	shards := s.newShards()
 	if err := s.identities(b, shards); err != nil {
 		return err

@@ -52,3 +52,19 @@ func TestAFolderKeepsItsNumberOfShards(t *testing.T) {
 		}
 	}
 }
+
+func TestAnInterruptedCreationDoesNotDecideTheIdentity(t *testing.T) {
+	fs := vfs.NewMem()
+	journaltest.OpenOn(t, fs, nil).Close()
+	write(t, fs, "/parley/PARLEY", "parley data folder\nformat 2\nstate creating\n")
+	o := journaltest.Options(fs)
+	o.Cluster, o.Node, o.Key = id.ID{1}, id.ID{2}, [32]byte{3}
+	s, err := journal.OpenStore(o)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer s.Close()
+	if s.NodeID() != o.Node || s.ClusterKey() != o.Key || s.Group(0).State == journal.Held {
+		t.Errorf("the joining node is %s, and its shard 0 is %v", s.NodeID(), s.Group(0).State)
+	}
+}

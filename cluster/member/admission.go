@@ -80,14 +80,9 @@ func (c *Cluster) FetchKey(ctx context.Context, a *PeerRequests) (secret Secret,
 			if !m.Alive || m.Birth == 0 || m.ID == c.opts.Self.ID {
 				continue
 			}
-			once, cancel := context.WithTimeout(ctx, leaveWithin)
-			var b []byte
-			b, err = a.Ask(once, m.ID, questionKey, nil)
-			cancel()
-			if got, ok := decodeSecret(b); err == nil && ok && got.Fingerprint() == m.Birth {
-				return got, nil
+			if secret, err = keyFrom(ctx, a, m); err == nil {
+				return secret, nil
 			}
-			err = fmt.Errorf("the cluster's key from %s: %w", m.Name, errors.Join(err, ErrNoKey))
 		}
 		t := time.NewTimer(retryEvery)
 		select {
@@ -99,4 +94,15 @@ func (c *Cluster) FetchKey(ctx context.Context, a *PeerRequests) (secret Secret,
 		}
 		t.Stop()
 	}
+}
+
+// keyFrom requests the secret from one node.
+func keyFrom(ctx context.Context, a *PeerRequests, m Member) (Secret, error) {
+	ctx, cancel := context.WithTimeout(ctx, leaveWithin)
+	defer cancel()
+	b, err := a.Ask(ctx, m.ID, questionKey, nil)
+	if got, ok := decodeSecret(b); err == nil && ok && got.Fingerprint() == m.Birth {
+		return got, nil
+	}
+	return Secret{}, fmt.Errorf("the cluster's key from %s: %w", m.Name, errors.Join(err, ErrNoKey))
 }

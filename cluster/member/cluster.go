@@ -120,13 +120,18 @@ func (c *Cluster) joinFirst(ctx context.Context) error {
 
 // ask joins the nodes that answer at the given addresses.
 func (c *Cluster) ask(addrs []string) error {
+	var full []string
+	var unresolved error
+	for _, a := range addrs {
+		found, err := c.resolve(a)
+		full, unresolved = append(full, found...), errors.Join(unresolved, err)
+	}
+	if len(full) == 0 {
+		return unresolved
+	}
 	c.register.mu.Lock()
 	c.register.mu.trouble = nil
 	c.register.mu.Unlock()
-	full := make([]string, len(addrs))
-	for i, a := range addrs {
-		full[i] = c.withPort(a)
-	}
 	_, err := c.list.Join(full)
 	c.register.mu.Lock()
 	trouble := c.register.mu.trouble

@@ -1,9 +1,12 @@
 package member
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"log/slog"
+	"net"
+	"net/netip"
 	"time"
 
 	"github.com/hashicorp/memberlist"
@@ -43,7 +46,9 @@ type Options struct {
 	Now    func() time.Time
 	Logger *slog.Logger // nil: messages are discarded
 
-	transport memberlist.Transport // used by tests
+	// Tests replace these.
+	transport memberlist.Transport
+	lookup    func(ctx context.Context, network, host string) ([]netip.Addr, error)
 }
 
 // EnsureDefaults sets the defaults. It is called by Join.
@@ -53,6 +58,9 @@ func (o *Options) EnsureDefaults() {
 	}
 	if o.Bind == "" {
 		o.Bind = "0.0.0.0"
+	}
+	if o.lookup == nil {
+		o.lookup = net.DefaultResolver.LookupNetIP
 	}
 	if o.Logger == nil {
 		o.Logger = slog.New(slog.DiscardHandler)

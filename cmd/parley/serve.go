@@ -5,7 +5,10 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"log/slog"
+	"slices"
 	"strings"
+	"time"
 
 	"parley/config"
 	"parley/demo/server"
@@ -20,6 +23,7 @@ type serveCmd struct {
 	config.Flags
 	Config string  `help:"Configuration file." placeholder:"FILE" env:"PARLEY_CONFIG"`
 	Join   *string `help:"Required once, for an empty data folder: \"\" creates a new cluster, the address of a node (or several, separated by commas) joins its cluster." placeholder:"HOST" env:"PARLEY_JOIN"`
+	Expect int     `help:"Number of the first nodes of a cluster that all start with the same arguments. --join names each of them. They create the cluster when all are running without data; otherwise a node without data joins it." placeholder:"N" env:"PARLEY_EXPECT"`
 	Demo   bool    `hidden:"" help:"Seed the demo's contact centre, and print sign-in links; for parley demo --nodes."`
 	JSON   bool    `name:"json" help:"Print the addresses as one JSON object."`
 }
@@ -47,6 +51,9 @@ func (c *serveCmd) Run(ctx context.Context, s streams) error {
 	if c.Demo {
 		conf.Outgoing.Allow += " " + loopback
 	}
+	if err := c.checkExpect(); err != nil {
+		return usageError{err}
+	}
 	if err := c.mayStart(conf.Data); err != nil {
 		return err
 	}
@@ -57,9 +64,10 @@ func (c *serveCmd) Run(ctx context.Context, s streams) error {
 	if err != nil {
 		return err
 	}
-	if o.Clustered = true; c.Join != nil && *c.Join != "" {
-		o.Join = strings.Split(*c.Join, ",")
+	if o.Config.Peers.Advertise, err = resolveAdvertised(ctx, conf.Peers.Advertise, o.Logger); err != nil {
+		return err
 	}
+	o.Clustered, o.Join, o.Expect = true, c.seeds(), c.Expect > 0
 	// Without --demo the site stays closed and answers 404, where the gateway would send the page of the console.
 	site := server.NewSite(o.Logger)
 	o.Middleware = site.Middleware
@@ -67,6 +75,9 @@ func (c *serveCmd) Run(ctx context.Context, s streams) error {
 		return err
 	}
 	n, err := node.Start(ctx, o)
+	if ctx.Err() != nil && errors.Is(err, context.Canceled) { // it was stopped while it waited for other nodes
+		return nil
+	}
 	if err != nil {
 		return err
 	}
@@ -93,6 +104,54 @@ func (c *serveCmd) serve(ctx context.Context, s streams, n *node.Node, site *ser
 	}
 	<-ctx.Done()
 	return nil
+}
+
+// seeds returns the addresses of --join.
+func (c *serveCmd) seeds() []string {
+	if c.Join == nil {
+		return nil
+	}
+	return strings.Fields(strings.ReplaceAll(*c.Join, ",", " "))
+}
+
+// checkExpect checks that --join names each of the expected nodes. Counting any nodes without data would not do: one that has lost
+// its disk and two that are being added would create a second cluster.
+func (c *serveCmd) checkExpect() error {
+	different := len(slices.Compact(slices.Sorted(slices.Values(c.seeds()))))
+	switch {
+	case c.Expect < 0:
+		return fmt.Errorf("--expect %d: give the number of the first nodes, such as 3", c.Expect)
+	case c.Expect > 0 && (different != c.Expect || len(c.seeds()) != c.Expect):
+		return fmt.Errorf("--expect %d needs --join with the address of each of these nodes once, including this one and separated by commas; it has %d different ones. Nodes that are added later get the same arguments", c.Expect, different)
+	}
+	return nil
+}
+
+// advertisedWithin is how long a node waits until its advertised name exists. The name of a pod is published after it has started.
+const advertisedWithin = time.Minute
+
+// resolveAdvertised returns the address of peers.advertise, which may be empty.
+func resolveAdvertised(ctx context.Context, host string, log *slog.Logger) (string, error) {
+	if host == "" {
+		return "", nil
+	}
+	late := time.After(advertisedWithin)
+	for first := true; ; first = false {
+		address, err := listen.Resolve(ctx, "peers.advertise", host)
+		if err == nil {
+			return address, nil
+		}
+		if first {
+			log.Warn("the advertised name has no address yet; the node waits a minute for it", "err", err)
+		}
+		select {
+		case <-ctx.Done():
+			return "", err
+		case <-late:
+			return "", err
+		case <-time.After(500 * time.Millisecond):
+		}
+	}
 }
 
 // mayStart refuses an empty folder without --join. A node that should join, or whose folder was mistyped, must not silently

@@ -254,6 +254,9 @@ func examinePublic(ctx context.Context, c config.Config) Finding {
 	if err == nil {
 		c.Peers.Bind, err = listen.Resolve(ctx, "peers.bind", c.Peers.Bind)
 	}
+	if err == nil && c.Peers.Advertise != "" {
+		c.Peers.Advertise, err = listen.Resolve(ctx, "peers.advertise", c.Peers.Advertise)
+	}
 	if err != nil {
 		return Finding{Name: "public", Status: Fail, Detail: err.Error()}
 	}

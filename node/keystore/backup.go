@@ -36,7 +36,8 @@ func Copy(dir string, write func(name string, data []byte) error) error {
 		return fmt.Errorf("keys: %w", err)
 	}
 	for _, e := range entries {
-		if !e.Type().IsRegular() {
+		// The files of a Kubernetes secret are symbolic links.
+		if info, err := os.Stat(filepath.Join(dir, e.Name())); err != nil || !info.Mode().IsRegular() {
 			continue
 		}
 		data, err := os.ReadFile(filepath.Join(dir, e.Name()))

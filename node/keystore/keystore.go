@@ -83,7 +83,7 @@ func Find(conf config.Config, cluster id.ID, joins bool, now time.Time) (Keys, e
 	case exists(own): // the node's name has changed
 		return issueKeys(own, own, name, now)
 	case joins:
-		return Keys{}, errors.New("no keys of the cluster to join: give them with --keys; on the same computer, use the folder keys in the first node's data folder")
+		return Keys{}, errors.New("no keys of the cluster to join: give them with --keys; on the same computer, use the folder keys in the first node's data folder. For nodes that start with --expect, create them with parley cluster init-keys")
 	}
 	return New(own, name, cluster, now)
 }

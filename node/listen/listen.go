@@ -99,7 +99,7 @@ func PublicURL(conf config.Config, listens net.Addr) string {
 		return conf.PublicURL
 	}
 	tcp, ok := listens.(*net.TCPAddr)
-	if peers, err := netip.ParseAddr(conf.Peers.Bind); ok && tcp.IP.IsUnspecified() && err == nil && !peers.IsLoopback() {
+	if peers, err := netip.ParseAddr(conf.Peers.Advertised()); ok && tcp.IP.IsUnspecified() && err == nil && !peers.IsLoopback() {
 		return "http://" + netip.AddrPortFrom(peers, uint16(tcp.Port)).String()
 	}
 	return URL(listens)
