@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Sees to it that what the tests need is there: a C compiler for the race detector, Node 20.19 or newer, a Chromium, Firefox and
-# WebKit, the npm packages of the lock files. As root on Debian it installs what is missing; elsewhere it says the line that does.
+# WebKit, Helm, the npm packages of the lock files. As root on Debian it installs what is missing; elsewhere it says the line that does.
 # Ends with 1 when something is missing that cannot be done without; a browser can.
 set -euo pipefail
 cd "$(dirname "$0")/.."
@@ -34,6 +34,16 @@ if [ ${#missing[@]} -gt 0 ]; then
     echo "setup: missing; this installs it:  sudo apt-get install -y ${missing[*]}"
   else
     echo "setup: missing (Debian's names): ${missing[*]}; install them, or set CHROMIUM to the browser's path"
+  fi
+fi
+
+# Debian has no Helm, and building it takes minutes. Without it, the tests of the chart are skipped.
+helm_version=4.2.0
+if ! command -v helm >/dev/null && [ ! -x bin/helm-env/bin/helm ]; then
+  if command -v micromamba >/dev/null && micromamba create -q -y -p "$PWD/bin/helm-env" -c conda-forge "kubernetes-helm=$helm_version" >/dev/null; then
+    echo "setup: helm $helm_version from conda-forge"
+  else
+    echo "setup: no helm, so the chart is not tested; this installs it:  GOBIN=$PWD/bin/helm-env/bin go install helm.sh/helm/v4/cmd/helm@v$helm_version"
   fi
 fi
 

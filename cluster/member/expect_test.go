@@ -16,6 +16,7 @@ import (
 	"parley/cluster/link"
 	"parley/cluster/memnet"
 	"parley/engine/id"
+	"parley/internal/testlevel"
 )
 
 // pods are nodes that start with the same arguments, get another address at each start, and are found by their names.
@@ -171,7 +172,7 @@ func (p *pods) failure(name string) (err error) {
 }
 
 func TestExpectedNodesFormOneCluster(t *testing.T) {
-	for seed := range uint64(20) {
+	for seed := range uint64(testlevel.Size(5, 200)) {
 		withPods(t, func(p *pods) {
 			random := rand.New(rand.NewPCG(seed, 0))
 			for range 12 {

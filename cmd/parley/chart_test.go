@@ -1,0 +1,192 @@
+package main
+
+import (
+	"bytes"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"testing"
+
+	"github.com/goccy/go-yaml"
+
+	"parley/config"
+	"parley/internal/testlevel"
+)
+
+const chart = "../../deploy/helm/parley"
+
+// helm runs the helm that tools/setup.sh has installed, or that of the machine.
+func helm(t *testing.T, args ...string) (stdout []byte, err error) {
+	t.Helper()
+	testlevel.Slow(t)
+	program, err := exec.LookPath("../../bin/helm-env/bin/helm")
+	if err != nil {
+		if program, err = exec.LookPath("helm"); err != nil {
+			t.Skip("helm is not installed: tools/setup.sh says how to get it")
+		}
+	}
+	files, _ := filepath.Glob(chart + "/templates/*")
+	top, _ := filepath.Glob(chart + "/*.*")
+	for _, name := range append(files, top...) { // the test cache knows only of files that this process reads
+		_, err := os.ReadFile(name)
+		do(t, err)
+	}
+	var stderr bytes.Buffer
+	cmd := exec.CommandContext(t.Context(), program, append(args, "--kube-version", "1.30.0")...)
+	cmd.Stderr = &stderr
+	if stdout, err = cmd.Output(); err != nil {
+		err = fmt.Errorf("helm %q: %w\n%s%s", args, err, stdout, &stderr)
+	}
+	return stdout, err
+}
+
+// rendered contains the YAML of the objects of a release, by kind and name: "Service/parley".
+type rendered map[string][]byte
+
+func render(t *testing.T, release string, args ...string) rendered {
+	t.Helper()
+	out, err := helm(t, append([]string{"template", release, chart, "--namespace", "support"}, args...)...)
+	do(t, err)
+	objects := rendered{}
+	for d := yaml.NewDecoder(bytes.NewReader(out)); ; { // the decoder refuses duplicate keys
+		var o map[string]any
+		err := d.Decode(&o)
+		if errors.Is(err, io.EOF) {
+			return objects
+		}
+		do(t, err)
+		name := fmt.Sprint(o["kind"], "/", o["metadata"].(map[string]any)["name"])
+		objects[name], err = yaml.Marshal(o)
+		do(t, err)
+	}
+}
+
+// read decodes a part of an object.
+func (r rendered) read(t *testing.T, object, path string, into any) {
+	t.Helper()
+	p, err := yaml.PathString("$." + path)
+	do(t, err)
+	if err := p.Read(bytes.NewReader(r[object]), into); err != nil {
+		t.Fatalf("%s, %s: %v", object, path, err)
+	}
+}
+
+func (r rendered) text(t *testing.T, object, path string) string {
+	t.Helper()
+	var v any
+	r.read(t, object, path, &v)
+	return fmt.Sprint(v)
+}
+
+// kubernetesExample returns the indented block of docs/kubernetes.md after the line that begins with intro.
+func kubernetesExample(t *testing.T, intro string) string {
+	t.Helper()
+	page, err := os.ReadFile("../../docs/kubernetes.md")
+	do(t, err)
+	block := regexp.MustCompile(`(?m)^` + regexp.QuoteMeta(intro) + `.*\n\n((?:    .*\n)+)`).FindSubmatch(page)
+	if block == nil {
+		t.Fatalf("docs/kubernetes.md has no example after %q", intro)
+	}
+	return regexp.MustCompile(`(?m)^    `).ReplaceAllString(string(block[1]), "")
+}
+
+// documentedValues returns a file with the values of docs/kubernetes.md.
+func documentedValues(t *testing.T) string {
+	t.Helper()
+	file := filepath.Join(t.TempDir(), "values.yaml")
+	do(t, os.WriteFile(file, []byte(kubernetesExample(t, "Write your values")), 0o600))
+	return file
+}
+
+const (
+	statefulSet = "StatefulSet/parley"
+	podSpec     = "spec.template.spec."
+	container   = podSpec + "containers[0]."
+)
+
+func TestChartObjects(t *testing.T) {
+	t.Parallel()
+	values := documentedValues(t)
+	_, err := helm(t, "lint", "--strict", chart, "-f", values)
+	do(t, err)
+	plain := render(t, "parley")
+	full := render(t, "parley", "-f", values, "--set", "replicas=5,existingSecret=mine,config.limits.connections=1000000,nodeSelector.disk=ssd",
+		"--set", "extraEnv[0].name=GOGC,extraEnv[0].value=off,podLabels.team=sre,affinity.nodeAffinity.x=y,priorityClassName=high")
+	if len(plain) != 5 || len(full) != 7 {
+		t.Errorf("%d objects by default and %d with Ingress and ServiceMonitor, want 5 and 7", len(plain), len(full))
+	}
+	selector := "map[app.kubernetes.io/instance:parley app.kubernetes.io/name:parley]"
+	for _, tt := range []struct {
+		in                 rendered
+		object, path, want string
+	}{
+		{plain, statefulSet, "spec.podManagementPolicy", "Parallel"},
+		{plain, statefulSet, "spec.serviceName", "parley-headless"},
+		{plain, statefulSet, "spec.selector.matchLabels", selector},
+		{plain, statefulSet, "spec.template.metadata.labels", selector},
+		{plain, statefulSet, podSpec + "enableServiceLinks", "false"},
+		{plain, statefulSet, podSpec + "securityContext.runAsNonRoot", "true"},
+		{plain, statefulSet, container + "securityContext.readOnlyRootFilesystem", "true"},
+		{plain, statefulSet, container + "image", "parley:" + strings.TrimSuffix(version, "-dev")},
+		{plain, statefulSet, container + "ports[*].name", "[http gossip gossip-udp link]"},
+		{plain, statefulSet, container + "env[9]", "map[name:PARLEY_OPS_BIND value:127.0.0.1]"},
+		{plain, "Service/parley-headless", "spec.clusterIP", "None"},
+		{plain, "Service/parley-headless", "spec.publishNotReadyAddresses", "true"},
+		{plain, "Service/parley-headless", "spec.selector", selector},
+		{plain, "Service/parley", "spec.selector", selector},
+		{plain, "PodDisruptionBudget/parley", "spec", "map[maxUnavailable:1 selector:map[matchLabels:" + selector + "]]"},
+
+		{full, statefulSet, container + "args", plain.text(t, statefulSet, container+"args")},
+		{full, statefulSet, container + "env[6]", "map[name:PARLEY_PUBLIC_URL value:https://chat.example.org]"},
+		{full, statefulSet, container + "env[14]", "map[name:GOGC value:off]"},
+		{full, statefulSet, podSpec + "volumes[0].secret.secretName", "mine"},
+		{full, statefulSet, podSpec + "nodeSelector", "map[disk:ssd]"},
+		{full, statefulSet, podSpec + "priorityClassName", "high"},
+		{full, statefulSet, podSpec + "affinity", "map[nodeAffinity:map[x:y]]"},
+		{full, statefulSet, "spec.template.metadata.labels.team", "sre"},
+		{full, "Service/parley", "spec.ports[*].targetPort", "[http]"},
+		{full, "Service/parley-headless", "spec.ports[*].targetPort", full.text(t, "Service/parley-headless", "spec.ports[*].name")},
+		{full, "Service/parley-headless", "spec.ports[3].name", full.text(t, "ServiceMonitor/parley", "spec.endpoints[0].port")},
+		{full, "Ingress/parley", "spec.tls", "[map[hosts:[chat.example.org] secretName:chat-tls]]"},
+		{full, "Ingress/parley", "spec.rules[0].http.paths[0].backend.service", "map[name:parley port:map[name:http]]"},
+
+		{render(t, "chat", "--set", "replicas=1"), "StatefulSet/chat-parley", container + "args",
+			"[serve --expect=1 --join=chat-parley-0.chat-parley-headless.support.svc.cluster.local]"},
+	} {
+		if got := tt.in.text(t, tt.object, tt.path); got != tt.want {
+			t.Errorf("%s, %s: %s, want %s", tt.object, tt.path, got, tt.want)
+		}
+	}
+
+	var files map[string]string
+	full.read(t, "ConfigMap/parley", "data", &files)
+	loaded, err := config.Load(config.Sources{FileName: "parley.yaml", File: []byte(files["parley.yaml"])})
+	do(t, err)
+	if loaded.Limits.Connections != 1_000_000 || loaded.Proxies != "10.244.0.0/16" || loaded.Peers.ReplaceIn <= config.Default().Peers.ReplaceIn {
+		t.Errorf("the configuration is\n%s", files["parley.yaml"])
+	}
+	if path := "spec.template.metadata.annotations"; plain.text(t, statefulSet, path) == full.text(t, statefulSet, path) {
+		t.Error("another configuration does not restart the pods")
+	}
+}
+
+func TestChartRefusesWrongValues(t *testing.T) {
+	t.Parallel()
+	for value, want := range map[string]string{
+		"replicaCount=3":             "replicaCount",
+		"publicURL=chat.example.org": "publicURL",
+		"config.ops_token=secret":    "remove ops_token from config",
+		"config.peers.bind=0.0.0.0":  "remove peers.bind from config",
+		"ingress.enabled=true":       "ingress.host is needed",
+	} {
+		_, err := helm(t, "template", "parley", chart, "--set", value)
+		if _, reason, _ := strings.Cut(fmt.Sprint(err), "\n"); !strings.Contains(reason, want) {
+			t.Errorf("%s: %v", value, err)
+		}
+	}
+}

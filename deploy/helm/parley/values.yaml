@@ -1,0 +1,104 @@
+# docs/kubernetes.md describes how to install, upgrade and scale.
+
+# Number of nodes. Three tolerate the loss of one.
+replicas: 3
+
+# The image of a release is in no registry: push it to your own.
+image:
+  repository: parley
+  tag: "" # empty: the chart's appVersion
+  pullPolicy: IfNotPresent
+imagePullSecrets: []
+
+# Name of the StatefulSet. The pods are called NAME-0, NAME-1 and so on, and need certificates for these names.
+# Empty: the name of the release, followed by -parley unless it contains that word.
+fullnameOverride: ""
+
+# Secret with ca.crt, gossip.key, ops-token, and POD.crt and POD.key of each pod. It must not contain ca.key.
+# Empty: NAME-keys.
+existingSecret: ""
+
+# Address under which browsers reach parley. Empty: that of the Ingress, or without one that of kubectl port-forward.
+publicURL: ""
+
+# Settings of the nodes, as in docs/configuration.md. The chart sets name, folders, addresses and ports itself.
+config:
+  # Network of the Ingress controller's pods, such as 10.244.0.0/16. Without it, all customers share the limits of one address.
+  proxies: ""
+  peers:
+    # Moving a pod and its volume to another machine takes minutes, and should not copy its replicas.
+    replace_in: 15m
+
+# Further variables of the container, and their sources, in the form of Kubernetes.
+extraEnv: []
+extraEnvFrom: []
+extraVolumes: []
+extraVolumeMounts: []
+
+# Kubernetes cannot change these after the installation.
+persistence:
+  size: 20Gi
+  storageClass: "" # empty: the default class
+
+resources:
+  requests:
+    cpu: 500m
+    memory: 1Gi
+
+ports:
+  http: 8080
+  ops: 9090
+  gossip: 7946
+  link: 7947
+
+service:
+  type: ClusterIP
+  port: 80
+  annotations: {}
+
+ingress:
+  enabled: false
+  className: ""
+  host: ""
+  tlsSecret: "" # empty: TLS ends before the Ingress, or its controller has a default certificate
+  annotations:
+    nginx.ingress.kubernetes.io/proxy-read-timeout: "3600"
+    nginx.ingress.kubernetes.io/proxy-send-timeout: "3600"
+    nginx.ingress.kubernetes.io/proxy-body-size: 37m
+
+metrics:
+  # Lets other pods reach the operations port. Only its metrics and health need no token.
+  enabled: false
+  serviceMonitor:
+    enabled: false # implies metrics.enabled
+    interval: 30s
+    labels: {}
+
+podDisruptionBudget:
+  enabled: true
+
+podAnnotations: {}
+podLabels: {}
+serviceAccountName: ""
+priorityClassName: ""
+nodeSelector: {}
+tolerations: []
+topologySpreadConstraints: []
+affinity: {} # empty: the pods prefer different machines
+
+podSecurityContext:
+  runAsNonRoot: true
+  runAsUser: 65532
+  runAsGroup: 65532
+  fsGroup: 65532
+  fsGroupChangePolicy: OnRootMismatch
+  seccompProfile:
+    type: RuntimeDefault
+
+securityContext:
+  readOnlyRootFilesystem: true
+  allowPrivilegeEscalation: false
+  capabilities:
+    drop: [ALL]
+
+clusterDomain: cluster.local
