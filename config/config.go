@@ -29,6 +29,8 @@ type Config struct {
 	Shards       int      `yaml:"shards" range:"0..128" doc:"Number of shards of a new cluster, at least 2; it cannot be changed later. 0: 10 for a new cluster, otherwise the number that the cluster has."`
 	Peers        Peers    `yaml:"peers"`
 	Outgoing     Outgoing `yaml:"outgoing"`
+	S3           S3       `yaml:"s3"`
+	Backup       Backup   `yaml:"backup"`
 	Log          Log      `yaml:"log"`
 	Limits       Limits   `yaml:"limits"`
 }
@@ -88,6 +90,8 @@ func Default() Config {
 		OpsPort:      9090,
 		PushServices: "fcm.googleapis.com jmt17.google.com updates.push.services.mozilla.com *.notify.windows.com *.push.apple.com",
 		Peers:        Peers{Bind: "127.0.0.1", GossipPort: 7946, LinkPort: 7947, ReplaceIn: Duration(time.Minute)},
+		S3:           S3{PathStyle: "auto", Credentials: "keys", Timeout: Duration(30 * time.Second)},
+		Backup:       Backup{Every: Duration(24 * time.Hour), At: "00:00"},
 		Log:          Log{Level: "info", Format: "auto"},
 		Limits: Limits{
 			Frame:        64 * KiB,

@@ -89,6 +89,14 @@ func (f Field) set(text string) error {
 		f.Value.SetString(text)
 		return nil
 	}
+	if f.Value.Kind() == reflect.Bool {
+		on, err := strconv.ParseBool(text)
+		if err != nil {
+			return fmt.Errorf("%q is neither true nor false", text)
+		}
+		f.Value.SetBool(on)
+		return nil
+	}
 	n, err := strconv.Atoi(text)
 	if err != nil {
 		return fmt.Errorf("%q is not a whole number", text)

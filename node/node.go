@@ -68,6 +68,8 @@ type Node struct {
 	purges    *privacy.Purges
 	retention sync.WaitGroup
 
+	stopBackups func()
+
 	pauseVersion atomic.Uint64 // the node counts as paused while its configuration is older
 	operatorKey  string        // proves access to the data folder; empty: operators cannot use the node's commands that need that
 }
@@ -85,7 +87,7 @@ const (
 // that read it, and the gateway. Clients are served last. ctx bounds only the start.
 func Start(ctx context.Context, o Options) (*Node, error) {
 	o.ensureDefaults()
-	n := &Node{opts: o, conf: o.Config, log: o.Logger, stopMail: func() {}, stopOps: func() error { return nil }}
+	n := &Node{opts: o, conf: o.Config, log: o.Logger, stopMail: func() {}, stopBackups: func() {}, stopOps: func() error { return nil }}
 	var m *discovery
 	var err error
 	if o.Clustered {
@@ -148,6 +150,7 @@ func (n *Node) start(ctx context.Context, m *discovery) error {
 		Proxies:  proxies, Outgoing: n.outgoing, Hooks: n.hooks, Mail: mail.Accounts(n.sender, o.Rand), Format: text.HTML, PausedMail: n.pausedEffects, Upgrading: func() bool { return n.clusterVersion() < uint32(o.NewestVersion) },
 	}, o.Gateway))
 	n.assistants.Start(n.gateway.Service())
+	n.registerBackupMetrics(registry)
 	n.serveOps(registry)
 	if err := n.pauseRestored(ctx, restored); err != nil {
 		return errors.Join(fmt.Errorf("pause the restored centre: %w", err), n.Stop())
@@ -159,6 +162,9 @@ func (n *Node) start(ctx context.Context, m *discovery) error {
 	n.publishOperatorKey()
 	if err := n.repeatErasures(ctx); err != nil { // operators can release an entity meanwhile; no client and no e-mail comes before
 		return errors.Join(fmt.Errorf("repeat the erasures since the backup: %w", err), n.Stop())
+	}
+	if err := n.startBackups(); err != nil {
+		return errors.Join(err, n.Stop())
 	}
 	mux := http.NewServeMux()
 	mux.Handle("/", n.gateway)
@@ -380,6 +386,7 @@ func (n *Node) Replicas() *replica.Host { return n.replicas }
 // new commands, waits for those under way, and closes the log last, so that everything acknowledged is on disk.
 func (n *Node) Stop() error {
 	n.checks.Drain("the node is stopping")
+	n.stopBackups()
 	n.admin.Close()
 	n.withdrawOperatorKey()
 	ctx, cancel := context.WithTimeout(context.Background(), stopWithin)

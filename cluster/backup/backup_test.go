@@ -96,7 +96,7 @@ func TestDamage(t *testing.T) {
 		{"no sum", gone("MANIFEST.sha256"), backup.ErrDamaged, "MANIFEST.sha256 is missing", backup.Damaged},
 		{"no manifest", gone("MANIFEST.json"), backup.ErrForeign, "parley backup list", ""},
 		{"a file too much", func(t *testing.T, fs vfs.FS, dir string) { put(t, fs, dir+"/shards/128", []byte("x")) }, backup.ErrDamaged, "shards/128 does not belong", backup.Whole},
-		{"a newer format", remake(func(m map[string]any) { m["format"] = 4 }), backup.ErrNewer, "format 4, but this program knows only 3", backup.Newer},
+		{"a newer format", remake(func(m map[string]any) { m["format"] = 5 }), backup.ErrNewer, "format 5, but this program knows only 4", backup.Newer},
 		{"a field nobody knows", remake(func(m map[string]any) { m["extra"] = 1 }), backup.ErrDamaged, "extra", backup.Damaged},
 		{"a path out of the folder", remake(named(keyFile, "path", "keys/../../../etc/passwd")), backup.ErrDamaged, "path", backup.Damaged},
 		{"an absolute path", remake(named(keyFile, "path", "/etc/passwd")), backup.ErrDamaged, "path", backup.Damaged},
@@ -141,13 +141,13 @@ func TestDamage(t *testing.T) {
 			if _, err := backup.Verify(mem, good, nil); !errors.Is(err, c.want) || !strings.Contains(err.Error(), c.text) {
 				t.Errorf("verify: %v", err)
 			}
-			if _, err := backup.Restore(mem, good, target(mem)); !errors.Is(err, c.want) {
+			if _, err := restore(t, mem, good, target(mem)); !errors.Is(err, c.want) {
 				t.Errorf("restore: %v", err)
 			}
 			if names, err := mem.List("data"); err == nil {
 				t.Errorf("restore has written %v", names)
 			}
-			listed, err := backup.List(mem, parent)
+			listed, err := backup.List(t.Context(), backup.Folder{FS: mem, Dir: parent})
 			switch {
 			case err != nil:
 				t.Error(err)
@@ -163,7 +163,7 @@ func TestPart(t *testing.T) {
 	fs := vfs.NewMem()
 	s := origin(t)
 	w, m := write(t, fs, s)
-	all, err := backup.List(fs, parent)
+	all, err := backup.List(t.Context(), backup.Folder{FS: fs, Dir: parent})
 	if err != nil || len(all) != 1 || all[0].State != backup.Part {
 		t.Errorf("%+v, %v", all, err)
 	}
@@ -183,7 +183,7 @@ func TestPart(t *testing.T) {
 	if err := fs.Rename(w.Dir(), part); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := backup.Restore(fs, part, target(fs)); !errors.Is(err, backup.ErrPart) {
+	if _, err := restore(t, fs, part, target(fs)); !errors.Is(err, backup.ErrPart) {
 		t.Errorf("restored from a part: %v", err)
 	}
 }
@@ -217,7 +217,7 @@ func TestWriterRefuses(t *testing.T) {
 	if err := w.Abort(); err != nil {
 		t.Fatal(err)
 	}
-	if all, err := backup.List(fs, parent); err != nil || len(all) != 0 {
+	if all, err := backup.List(t.Context(), backup.Folder{FS: fs, Dir: parent}); err != nil || len(all) != 0 {
 		t.Errorf("left after Abort: %+v, %v", all, err)
 	}
 }
@@ -228,13 +228,13 @@ func TestRestoreRefuses(t *testing.T) {
 	dir, s := whole(t, fs)
 	to := target(fs)
 	to.Cluster = s.ClusterID()
-	if _, err := backup.Restore(fs, dir, to); !errors.Is(err, backup.ErrSameCluster) || !strings.Contains(err.Error(), "init-keys") {
+	if _, err := restore(t, fs, dir, to); !errors.Is(err, backup.ErrSameCluster) || !strings.Contains(err.Error(), "init-keys") {
 		t.Errorf("as the same cluster: %v", err)
 	}
 	for _, left := range []string{"PARLEY", "db/x", "restoring/PARLEY"} {
 		mem := vfs.NewMem()
 		put(t, mem, "data/"+left, []byte("x"))
-		if _, err := backup.Restore(fs, dir, target(mem)); !errors.Is(err, backup.ErrNotEmpty) {
+		if _, err := restore(t, fs, dir, target(mem)); !errors.Is(err, backup.ErrNotEmpty) {
 			t.Errorf("over %s: %v", left, err)
 		}
 		if string(get(t, mem, "data/"+left)) != "x" {

@@ -3,6 +3,7 @@ package backup
 import (
 	"bufio"
 	"bytes"
+	"context"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -124,27 +125,28 @@ func ReadErasures(fs vfs.FS, name string) ([]*era.Erasure, error) {
 	return all, nil
 }
 
-// AddErasures adds erasures to the list in a folder, and returns how many it has then. What the list has stays: it may come from a cluster
-// that was lost. An interruption leaves the old list.
-func AddErasures(fs vfs.FS, dir string, more []*era.Erasure) (int, error) {
-	name := fs.PathJoin(dir, ErasuresName)
-	all, err := ReadErasures(fs, name)
+// ErasuresIn reads the list of a destination. Errors: fs.ErrNotExist if it has none, those of the destination and of DecodeErasures.
+func ErasuresIn(ctx context.Context, d Destination) ([]*era.Erasure, error) {
+	text, err := d.Get(ctx, ErasuresName)
+	if err != nil {
+		return nil, err
+	}
+	all, err := DecodeErasures(bytes.NewReader(text))
+	if err != nil {
+		return nil, fmt.Errorf("%s: %w", Location(d, ErasuresName), err)
+	}
+	return all, nil
+}
+
+// AddErasures adds erasures to the list of a destination, and returns how many it has then. What the list has stays: it may come from a
+// cluster that was lost. An interruption leaves the old list.
+func AddErasures(ctx context.Context, d Destination, more []*era.Erasure) (int, error) {
+	all, err := ErasuresIn(ctx, d)
 	if err != nil && !oserror.IsNotExist(err) {
 		return 0, err
 	}
 	text := EncodeErasures(append(all, more...))
-	f, err := fs.Create(name+partSuffix, vfs.WriteCategoryUnspecified)
-	if err != nil {
-		return 0, fmt.Errorf("backup: %w", err)
-	}
-	_, err = f.Write(slices.Clone(text)) // a vfs.File may change what it writes
-	if err = errors.Join(err, f.Sync(), f.Close()); err == nil {
-		err = fs.Rename(name+partSuffix, name)
-	}
-	if err != nil {
-		return 0, fmt.Errorf("backup: write %s: %w", name, err)
-	}
-	return bytes.Count(text, []byte("\n")), syncDir(fs, dir)
+	return bytes.Count(text, []byte("\n")), d.Put(ctx, ErasuresName, text)
 }
 
 // clockSlack is how far the clocks of the nodes and of the computer that made a backup may differ.

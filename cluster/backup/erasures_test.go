@@ -22,7 +22,7 @@ func TestTheListOfErasuresOnlyGrows(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, more := range [][]*era.Erasure{want, {{Contacts: [][]byte{one}, At: 9}}, nil} {
-		if n, err := backup.AddErasures(fs, "backups", more); n != 2 || err != nil {
+		if n, err := backup.AddErasures(t.Context(), backup.Folder{FS: fs, Dir: "backups"}, more); n != 2 || err != nil {
 			t.Fatalf("%d erasures: %v", n, err)
 		}
 	}

@@ -1,13 +1,14 @@
 package backup
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"slices"
 	"strings"
+	"sync"
 
-	"github.com/cockroachdb/errors/oserror"
-	"github.com/cockroachdb/pebble/v2/vfs"
+	"parley/internal/objectstore"
 )
 
 // State is the state of a backup in a list.
@@ -29,55 +30,109 @@ type Entry struct {
 	Manifest *Manifest // nil when it cannot be read
 }
 
-// List returns the backups in a folder, by name. Other folders are left out. Errors: those of the file system.
-func List(fs vfs.FS, parent string) ([]Entry, error) {
-	names, err := fs.List(parent)
+// List returns the backups in a destination, by name. Other folders are left out. Errors: those of the destination.
+func List(ctx context.Context, d Destination) ([]Entry, error) {
+	all, err := readAll(ctx, d)
 	if err != nil {
-		return nil, fmt.Errorf("backup: list %s: %w", parent, err)
+		return nil, err
 	}
-	slices.Sort(names)
-	var all []Entry
-	for _, n := range names {
-		dir := fs.PathJoin(parent, n)
-		if info, err := fs.Stat(dir); err != nil || !info.IsDir() {
-			continue
-		}
-		e := Entry{Name: n, State: Whole}
-		e.Manifest, err = Read(fs, dir)
-		if err == nil {
-			err = complete(fs, dir, e.Manifest)
-		}
+	shared := sync.OnceValues(func() (chunkList, error) {
+		stored, _, err := storedChunks(ctx, d, chunksName)
+		return stored, err
+	})
+	for i, e := range all {
 		switch {
-		case err == nil:
-		case errors.Is(err, ErrForeign):
+		case e.Manifest == nil:
 			continue
-		case errors.Is(err, ErrPart):
-			e.State = Part
-		case errors.Is(err, ErrNewer):
-			e.State = Newer
+		case e.Manifest.Chunked == nil:
+			err = hasFiles(ctx, d, e)
 		default:
-			e.State = Damaged
+			err = hasChunks(ctx, d, e, shared)
 		}
-		if err != nil {
-			e.Why = strings.TrimPrefix(err.Error(), "backup: ")
+		if err := all[i].setState(d, err); err != nil {
+			return nil, err
 		}
-		all = append(all, e)
 	}
 	return all, nil
 }
 
-// complete checks that every file exists with its length.
-func complete(fs vfs.FS, dir string, m *Manifest) error {
-	at := folder{fs, dir}
-	for _, f := range m.Files {
-		switch info, err := fs.Stat(at.path(f.Path)); {
-		case oserror.IsNotExist(err):
-			return damaged(dir, f.Path+" is missing")
-		case err != nil:
-			return fmt.Errorf("backup: %w", err)
-		case info.Size() != f.Size:
-			return damaged(dir, fmt.Sprintf("%s has %d bytes, not %d", f.Path, info.Size(), f.Size))
+// readAll returns the backups in a destination, with the states that follow from their manifests alone.
+func readAll(ctx context.Context, d Destination) (all []Entry, err error) {
+	names, err := d.Folders(ctx)
+	if err != nil {
+		return nil, err
+	}
+	slices.Sort(names)
+	for _, n := range names {
+		if n == "lost+found" { // only root can read it, and an unreadable backup stops pruning
+			continue
+		}
+		e := Entry{Name: n}
+		if e.Manifest, err = ReadIn(ctx, d, n); errors.Is(err, ErrForeign) {
+			continue
+		}
+		if err := e.setState(d, err); err != nil {
+			return nil, err
+		}
+		all = append(all, e)
+	}
+	return all, ctx.Err()
+}
+
+// setState records the result of a check. It returns the failure of a store, which says nothing about the backup.
+func (e *Entry) setState(d Destination, err error) error {
+	switch _, folder := d.(Folder); {
+	case err == nil:
+		e.State = Whole
+		return nil
+	case errors.Is(err, ErrPart):
+		e.State = Part
+	case errors.Is(err, ErrNewer):
+		e.State = Newer
+	case errors.Is(err, ErrDamaged), folder:
+		e.State = Damaged
+	default:
+		return err
+	}
+	e.Why = strings.TrimPrefix(err.Error(), "backup: ")
+	return nil
+}
+
+// hasFiles checks that every file exists with its length.
+func hasFiles(ctx context.Context, d Destination, e Entry) error {
+	sizes := map[string]int64{}
+	if err := d.Walk(ctx, e.Name, func(o objectstore.Object) { sizes[o.Key] = o.Size }); err != nil {
+		return err
+	}
+	for _, f := range e.Manifest.Files {
+		switch size, ok := sizes[e.Name+"/"+f.Path]; {
+		case !ok:
+			return damaged(Location(d, e.Name), f.Path+" is missing")
+		case size != f.Size:
+			return damaged(Location(d, e.Name), fmt.Sprintf("%s has %d bytes, not %d", f.Path, size, f.Size))
 		}
 	}
 	return nil
+}
+
+// hasChunks checks that every chunk exists with its length.
+func hasChunks(ctx context.Context, d Destination, e Entry, shared func() (chunkList, error)) error {
+	c := e.Manifest.Chunked
+	if _, err := readChecked(ctx, d, e.Name, contentsName, c.Contents); err != nil {
+		return err
+	}
+	needed, err := readList(ctx, d, e.Name, e.Manifest)
+	if err != nil {
+		return err
+	}
+	var stored chunkList
+	if c.Incremental {
+		stored, err = shared()
+	} else {
+		stored, _, err = storedChunks(ctx, d, c.folder(e.Name))
+	}
+	if err != nil {
+		return err
+	}
+	return checkStored(d, e.Name, e.Manifest, needed, stored)
 }

@@ -2,6 +2,7 @@ package backup
 
 import (
 	"bytes"
+	"context"
 	"crypto/sha256"
 	"encoding/hex"
 	"encoding/json"
@@ -19,10 +20,10 @@ import (
 	"parley/engine/id"
 )
 
-// Format is the number of the backup format. A program reads its own and older ones. Format 2 adds missing attachments, and
-// format 3 fewer shards than id.MaxShards. A backup is written in the oldest format that can describe it, so that older programs
-// can restore it.
-const Format = 3
+// Format is the number of the backup format. A program reads its own and older ones. Format 2 adds missing attachments,
+// format 3 fewer shards than id.MaxShards, and format 4 has chunks in place of plain files. A backup is written in the oldest format
+// that can describe it, so that older programs can restore it.
+const Format = 4
 
 // Files in the folder of a backup. The manifest lists all others; its own checksum is in a file beside it.
 const (
@@ -60,6 +61,9 @@ type Manifest struct {
 	Files   []File    `json:"files"`             // by path
 	Gone    []string  `json:"gone,omitempty"`    // paths of attachments that were erased while it was made
 	Missing []string  `json:"missing,omitempty"` // paths of attachments that messages name and that no node had, or only damaged
+
+	// Chunked is set in format 4. Files, Gone and Missing are then empty in the stored manifest.
+	Chunked *Chunked `json:"chunked,omitempty"`
 }
 
 // Shard is the position of a shard, and the node on which it was read.
@@ -79,6 +83,9 @@ type File struct {
 
 // Size returns the size of all files in bytes.
 func (m *Manifest) Size() (n int64) {
+	if m.Chunked != nil {
+		return m.Chunked.Size
+	}
 	for _, f := range m.Files {
 		n += f.Size
 	}
@@ -87,6 +94,9 @@ func (m *Manifest) Size() (n int64) {
 
 // Attachments returns the number of attachments.
 func (m *Manifest) Attachments() (n int) {
+	if m.Chunked != nil {
+		return m.Chunked.Attachments
+	}
 	for _, f := range m.Files {
 		if strings.HasPrefix(f.Path, filesName+"/") {
 			n++
@@ -97,6 +107,9 @@ func (m *Manifest) Attachments() (n int) {
 
 // HasAuthority reports whether the backup contains the key that signs certificates of new nodes.
 func (m *Manifest) HasAuthority() bool {
+	if m.Chunked != nil {
+		return m.Chunked.Authority
+	}
 	return slices.ContainsFunc(m.Files, func(f File) bool { return f.Path == "keys/ca.key" })
 }
 
@@ -110,7 +123,21 @@ func filePath(shard uint16, conv id.ID, hash [32]byte) string {
 //
 // Errors: ErrPart, ErrForeign (not the folder of a backup), ErrNewer, ErrDamaged.
 func Read(fs vfs.FS, dir string) (*Manifest, error) {
-	text, err := readSmall(fs, fs.PathJoin(dir, manifestName), maxManifest)
+	return readManifest(dir, func(name string) ([]byte, error) { return readSmall(fs, fs.PathJoin(dir, name), maxManifest) })
+}
+
+// ReadIn is Read for a backup in a destination.
+func ReadIn(ctx context.Context, d Destination, name string) (*Manifest, error) {
+	return readManifest(Location(d, name), func(file string) ([]byte, error) { return d.Get(ctx, name+"/"+file) })
+}
+
+func readManifest(dir string, get func(name string) ([]byte, error)) (*Manifest, error) {
+	text, err := get(manifestName)
+	if oserror.IsNotExist(err) {
+		if _, err := get(startedName); err == nil {
+			return nil, fmt.Errorf("%w: %s is being written or removed, or was interrupted. The next backup of its cluster removes it", ErrPart, dir)
+		}
+	}
 	switch {
 	case oserror.IsNotExist(err) && strings.HasSuffix(dir, partSuffix):
 		return nil, fmt.Errorf("%w: %s. Remove it and create another one", ErrPart, dir)
@@ -119,14 +146,14 @@ func Read(fs vfs.FS, dir string) (*Manifest, error) {
 	case err != nil:
 		return nil, fmt.Errorf("%s: %w", dir, err)
 	}
-	sum, err := readSmall(fs, fs.PathJoin(dir, sumName), 65)
+	sum, err := get(sumName)
 	if oserror.IsNotExist(err) {
 		return nil, damaged(dir, sumName+" is missing")
 	}
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", dir, err)
 	}
-	if want := sha256.Sum256(text); string(sum) != hex.EncodeToString(want[:])+"\n" {
+	if string(sum) != checksum(text)+"\n" {
 		return nil, damaged(dir, manifestName+" is not what "+sumName+" says")
 	}
 	var format struct {
@@ -157,6 +184,14 @@ func damaged(dir, what string) error {
 	return fmt.Errorf("%w: %s: %s. Use another backup, and check this disk", ErrDamaged, dir, what)
 }
 
+// encode checks the manifest and returns its text.
+func (m *Manifest) encode() ([]byte, error) {
+	if err := m.check(); err != nil {
+		return nil, fmt.Errorf("backup: %w", err)
+	}
+	return json.MarshalIndent(m, "", " ")
+}
+
 // check checks the contents of the manifest. A path outside of the folder, or a repeated one, is an error.
 func (m *Manifest) check() error {
 	if n := len(m.Shards); n < id.MinShards || n > id.MaxShards || m.Format < 3 && n != id.MaxShards {
@@ -169,6 +204,12 @@ func (m *Manifest) check() error {
 	}
 	if c, err := hex.DecodeString(m.Cluster); err != nil || len(c) != len(id.ID{}) {
 		return fmt.Errorf("cluster %q", m.Cluster)
+	}
+	if (m.Chunked != nil) != (m.Format == chunkedFormat) {
+		return fmt.Errorf("the contents do not match format %d", m.Format)
+	}
+	if m.Chunked != nil {
+		return nil
 	}
 	seen := map[string]bool{}
 	for _, f := range m.Files {

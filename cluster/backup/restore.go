@@ -1,6 +1,7 @@
 package backup
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"io"
@@ -50,7 +51,7 @@ type Restored struct {
 // node can open the folder only when everything is on disk.
 //
 // Errors: ErrNotEmpty, ErrSameCluster, those of Verify, and those of the file system.
-func Restore(fs vfs.FS, from string, t Target) (*Restored, error) {
+func (b *Backup) Restore(ctx context.Context, t Target) (*Restored, error) {
 	if err := t.empty(); err != nil {
 		return nil, err
 	}
@@ -59,21 +60,18 @@ func Restore(fs vfs.FS, from string, t Target) (*Restored, error) {
 			return nil, fmt.Errorf("backup: random bytes: %w", err)
 		}
 	}
-	m, err := Read(fs, from)
-	if err != nil {
-		return nil, err
-	}
+	m := b.Manifest
 	if m.Cluster == t.Cluster.String() {
 		return nil, fmt.Errorf("%w, %s: a restored cluster needs its own keys, so that the nodes of the two clusters never mix. Create new ones with parley cluster init-keys", ErrSameCluster, m.Cluster)
 	}
-	v, err := Verify(fs, from, t.Read)
+	v, err := b.Verify(ctx, t.Read)
 	if err != nil {
 		return nil, err
 	}
 	next := t.FS.PathJoin(t.Dir, restoringName)
 	node, err := t.build(next, v)
 	if err == nil && len(t.Erasures) > 0 {
-		_, err = AddErasures(t.FS, next, t.Erasures)
+		_, err = AddErasures(ctx, Folder{t.FS, next}, t.Erasures)
 	}
 	if err == nil {
 		err = writeNote(t.FS, next, Note{BackupAt: m.Began, Resume: t.Resume})
@@ -118,7 +116,7 @@ func (t *Target) build(dir string, v *Verified) (node id.ID, err error) {
 		return node, err
 	}
 	for shard := range s.Shards() {
-		if err = t.shard(s, shard, v); err != nil {
+		if err = v.install(s, shard); err != nil {
 			break
 		}
 	}
@@ -141,29 +139,25 @@ func forgetNodes(s *journal.Store) error {
 	return s.Recover(journal.Recovery{Lineage: s.Lineage(), Rows: rows})
 }
 
-func (t *Target) shard(s *journal.Store, shard uint16, v *Verified) error {
-	if err := t.read(v, shardPath(shard), func(r io.Reader) error { return s.RestoreShard(shard, r) }); err != nil {
+func (v *verifier) installShard(s *journal.Store, shard uint16) error {
+	if err := v.readAgain(shardPath(shard), func(r io.Reader) error { return s.RestoreShard(shard, r) }); err != nil {
 		return err
 	}
 	for _, f := range v.Named[shard] {
-		if err := t.read(v, filePath(shard, f.Conv, f.Hash), func(r io.Reader) error { return s.KeepFile(shard, f, r) }); err != nil {
+		if err := v.readAgain(filePath(shard, f.Conv, f.Hash), func(r io.Reader) error { return s.KeepFile(shard, f, r) }); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-func (t *Target) read(v *Verified, path string, use func(io.Reader) error) error {
-	f, err := v.folder.fs.Open(v.folder.path(path))
+func (v *verifier) readAgain(path string, use func(io.Reader) error) error {
+	f, err := v.folder.FS.Open(v.folder.path(path))
 	if err != nil {
 		return fmt.Errorf("backup: %w", err)
 	}
 	defer f.Close()
-	var r io.Reader = f
-	if t.Read != nil {
-		r = io.TeeReader(f, progress(t.Read))
-	}
-	return use(r)
+	return use(io.TeeReader(f, progress(v.read)))
 }
 
 // move moves the finished files to their place, the one that makes it a node's folder last.

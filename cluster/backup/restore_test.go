@@ -11,7 +11,6 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
-	"parley/cluster/backup"
 	"parley/cluster/journal"
 	"parley/engine/id"
 )
@@ -25,7 +24,7 @@ func TestARestoredClusterHasTheShardsOfItsBackup(t *testing.T) {
 		if err := w.Finish(m); err != nil {
 			t.Fatal(err)
 		}
-		r, err := backup.Restore(fs, w.Dir(), target(fs))
+		r, err := restore(t, fs, w.Dir(), target(fs))
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -48,7 +47,7 @@ func TestRestored(t *testing.T) {
 	var read int64
 	to := target(fs)
 	to.Read = func(n int64) { read += n }
-	r, err := backup.Restore(fs, dir, to)
+	r, err := restore(t, fs, dir, to)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -183,3 +183,11 @@ func put(t *testing.T, fs vfs.FS, name string, b []byte) {
 func target(fs vfs.FS) backup.Target {
 	return backup.Target{FS: fs, Dir: "data", Now: func() time.Time { return made }, Rand: rand.Reader}
 }
+
+func restore(t *testing.T, fs vfs.FS, dir string, to backup.Target) (*backup.Restored, error) {
+	b, err := backup.Open(t.Context(), backup.Folder{FS: fs, Dir: fs.PathDir(dir)}, fs.PathBase(dir), nil)
+	if err != nil {
+		return nil, err
+	}
+	return b.Restore(t.Context(), to)
+}

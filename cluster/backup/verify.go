@@ -21,22 +21,13 @@ const mostFaults = 20
 // Verified is a backup that was read completely and has no faults.
 type Verified struct {
 	*Manifest
-	Key    [32]byte                        // of the cluster, for derived identifiers
-	Named  [id.MaxShards][]journal.FileRef // the attachments in it, by shard
-	folder folder
+	Key   [32]byte                        // of the cluster, for derived identifiers
+	Named [id.MaxShards][]journal.FileRef // the attachments in it, by shard
+
+	install func(s *journal.Store, shard uint16) error // reads a shard and its attachments again, into a store
 }
 
-// folder is the folder of a backup.
-type folder struct {
-	fs  vfs.FS
-	dir string
-}
-
-func (f folder) path(p string) string {
-	return f.fs.PathJoin(append([]string{f.dir}, strings.Split(p, "/")...)...)
-}
-
-// Verify reads every byte of a backup. It checks that each file has the checksum in the manifest, that no file is missing or
+// Verify reads every byte of a backup of plain files. It checks that each file has the checksum in the manifest, that no file is missing or
 // unknown, that each shard is a snapshot at the position in the manifest that this program can install, and that every
 // attachment of a row has the right content or is listed in Manifest.Missing. read is called with the number of bytes read
 // since the last call; nil: nothing is called.
@@ -47,10 +38,13 @@ func Verify(fs vfs.FS, dir string, read func(n int64)) (*Verified, error) {
 	if err != nil {
 		return nil, err
 	}
+	if m.Chunked != nil {
+		return nil, fmt.Errorf("backup: %s consists of chunks, which only Open reads", dir)
+	}
 	if read == nil {
 		read = func(int64) {}
 	}
-	v := &verifier{Verified: Verified{Manifest: m, folder: folder{fs, dir}}, read: read, known: map[string]File{}, gone: map[string]bool{}, named: map[string]bool{}}
+	v := &verifier{Verified: Verified{Manifest: m}, folder: Folder{fs, dir}, read: read, known: map[string]File{}, gone: map[string]bool{}, named: map[string]bool{}}
 	for _, p := range slices.Concat(m.Gone, m.Missing) {
 		v.gone[p] = true
 	}
@@ -74,11 +68,13 @@ func Verify(fs vfs.FS, dir string, read func(n int64)) (*Verified, error) {
 	if len(v.faults) > 0 {
 		return nil, damaged(dir, strings.Join(v.faults, "; "))
 	}
+	v.install = v.installShard
 	return &v.Verified, nil
 }
 
 type verifier struct {
 	Verified
+	folder Folder
 	read   func(int64)
 	known  map[string]File
 	gone   map[string]bool // attachments that the manifest lists as not in the backup
@@ -97,7 +93,7 @@ func (v *verifier) fault(format string, args ...any) {
 
 // findUnknownFiles returns the files that do not belong to the backup.
 func (v *verifier) findUnknownFiles(below string) error {
-	names, err := v.folder.fs.List(v.folder.path(below))
+	names, err := v.folder.FS.List(v.folder.path(below))
 	if err != nil {
 		return err
 	}
@@ -107,7 +103,7 @@ func (v *verifier) findUnknownFiles(below string) error {
 		if _, ok := v.known[p]; ok || p == manifestName || p == sumName {
 			continue
 		}
-		info, err := v.folder.fs.Stat(v.folder.path(p))
+		info, err := v.folder.FS.Stat(v.folder.path(p))
 		if err != nil {
 			return err
 		}
@@ -124,7 +120,7 @@ func (v *verifier) findUnknownFiles(below string) error {
 
 // content reads one file; use gets its content too, unless it is nil.
 func (v *verifier) content(f File, use func(io.Reader) error) bool {
-	file, err := v.folder.fs.Open(v.folder.path(f.Path))
+	file, err := v.folder.FS.Open(v.folder.path(f.Path))
 	if err != nil {
 		v.fault("%s: %v", f.Path, err)
 		return false

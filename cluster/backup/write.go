@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"crypto/sha256"
 	"encoding/hex"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
@@ -79,6 +78,9 @@ func (w *Writer) Attachment(shard uint16, ref journal.FileRef, r io.Reader) erro
 	})
 }
 
+// Reuse returns false, because a backup of plain files shares nothing with others.
+func (w *Writer) Reuse(journal.FileRef) bool { return false }
+
 // Gone records an attachment of a row that was erased before it could be read.
 func (w *Writer) Gone(shard uint16, ref journal.FileRef) {
 	w.gone = append(w.gone, filePath(shard, ref.Conv, ref.Hash))
@@ -143,15 +145,11 @@ func (w *Writer) Finish(m Manifest) error {
 	slices.SortFunc(m.Files, func(a, b File) int { return strings.Compare(a.Path, b.Path) })
 	slices.Sort(m.Gone)
 	slices.Sort(m.Missing)
-	if err := m.check(); err != nil {
-		return fmt.Errorf("backup: %w", err)
-	}
-	text, err := json.MarshalIndent(m, "", " ")
+	text, err := m.encode()
 	if err != nil {
-		return fmt.Errorf("backup: %w", err)
+		return err
 	}
-	sum := sha256.Sum256(text)
-	if err := w.writeText(sumName, hex.EncodeToString(sum[:])+"\n"); err != nil {
+	if err := w.writeText(sumName, checksum(text)+"\n"); err != nil {
 		return err
 	}
 	for dir := range w.made {

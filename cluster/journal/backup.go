@@ -10,6 +10,7 @@ import (
 // SnapshotSummary describes the contents of a snapshot that was read by CheckSnapshot.
 type SnapshotSummary struct {
 	Index, Term uint64
+	Hash        uint64 // the rolling hash of the applied entries
 	Rows        uint64
 	Files       []FileRef // attachments that its rows reference, in key order
 	Key         [32]byte  // the cluster's key, which is stored in shard 0; zero for other shards
@@ -20,19 +21,27 @@ type SnapshotSummary struct {
 //
 // Errors: ErrBadSnapshot, ErrCorrupt for a value with another format, and the errors of r.
 func CheckSnapshot(shard uint16, r io.Reader) (SnapshotSummary, error) {
+	return ReadSnapshot(shard, r, func(_, _ []byte) error { return nil })
+}
+
+// ReadSnapshot is CheckSnapshot, and calls row for each row. The key is not empty; it and the value are valid during the call.
+func ReadSnapshot(shard uint16, r io.Reader, row func(key, value []byte) error) (SnapshotSummary, error) {
 	in := &Incoming{Shard: shard}
 	var c SnapshotSummary
 	f := newFrameReader(r)
 	err := f.head(in)
 	if err == nil {
-		c.Index, c.Term = in.Index, in.Term
+		c.Index, c.Term, c.Hash = in.Index, in.Term, in.Hash
 		var last []byte
 		err = f.rows(func(rest, value []byte) error {
 			if c.Rows++; bytes.Compare(rest, last) <= 0 {
 				return fmt.Errorf("%w: rows out of order", ErrBadSnapshot)
 			}
 			last = append(last[:0], rest...)
-			return c.row(shard, rest, value)
+			if err := c.row(shard, rest, value); err != nil {
+				return err
+			}
+			return row(rest, value)
 		})
 	}
 	if err == nil {
@@ -44,6 +53,19 @@ func CheckSnapshot(shard uint16, r io.Reader) (SnapshotSummary, error) {
 		return SnapshotSummary{}, fmt.Errorf("journal: snapshot of shard %d: %w", shard, err)
 	}
 	return c, nil
+}
+
+// WriteSnapshot writes a snapshot for RestoreShard from the position and the rows that ReadSnapshot has returned. Its head has no
+// members. rows calls its argument for each row.
+func WriteSnapshot(w io.Writer, shard uint16, at SnapshotSummary, rows func(row func(key, value []byte) error) error) error {
+	f := newFrameWriter(w)
+	if err := f.head(&Snapshot{Shard: shard, Index: at.Index, Term: at.Term, Hash: at.Hash}); err != nil {
+		return err
+	}
+	if err := rows(f.row); err != nil {
+		return err
+	}
+	return f.end()
 }
 
 // row checks one row. Each value starts with the number of its format.

@@ -5,12 +5,10 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"path/filepath"
+	"slices"
 	"strings"
 	"text/tabwriter"
 	"time"
-
-	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"parley/bench"
 	"parley/cluster/backup"
@@ -21,14 +19,16 @@ import (
 type backupCmd struct {
 	Create   backupCreateCmd   `cmd:"" help:"Back up a running cluster: all acknowledged data, attachments and keys."`
 	Verify   backupVerifyCmd   `cmd:"" help:"Check that a backup is complete and undamaged."`
-	List     backupListCmd     `cmd:"" help:"List the backups in a folder with their date, cluster, size and state."`
+	List     backupListCmd     `cmd:"" help:"List the backups in a folder or a bucket with their date, cluster, size and state."`
 	Erasures backupErasuresCmd `cmd:"" help:"Update the list of erasures beside the backups. A restore repeats them."`
+	Keys     backupKeysCmd     `cmd:"" help:"Write the cluster's keys from a backup of chunks to a folder."`
 	Forget   backupForgetCmd   `cmd:"" help:"Report backups as destroyed, so that receipts of erasures do not list them."`
 }
 
 // backupVerifyCmd is `parley backup verify`.
 type backupVerifyCmd struct {
-	Backup string `arg:"" help:"Folder of the backup." placeholder:"BACKUP"`
+	backupSource
+	Config string `help:"Configuration file with the settings of the S3 store." placeholder:"FILE" env:"PARLEY_CONFIG"`
 	JSON   bool   `name:"json" help:"Print one JSON object."`
 }
 
@@ -47,6 +47,10 @@ type backupOutput struct {
 	Version     string       `json:"version,omitempty"`
 	Format      int          `json:"format,omitempty"`
 	Authority   bool         `json:"authority,omitempty"` // its keys include the one that signs certificates of new nodes
+	Encrypted   bool         `json:"encrypted,omitempty"`
+	Incremental bool         `json:"incremental,omitempty"`
+	Written     *int64       `json:"written,omitempty"` // the part of Size that no earlier backup had written
+	Removed     []string     `json:"removed,omitempty"` // backups that create has pruned
 }
 
 func showBackup(name string, state backup.State, why string, m *backup.Manifest) backupOutput {
@@ -55,17 +59,34 @@ func showBackup(name string, state backup.State, why string, m *backup.Manifest)
 		s.Began, s.Cluster, s.Node, s.Version, s.Format = m.Began, m.Cluster, m.Node, m.Version, m.Format
 		s.Shards, s.Attachments, s.Size = len(m.Shards), m.Attachments(), m.Size()
 		s.Missing, s.Authority = m.Missing, m.HasAuthority()
+		if c := m.Chunked; c != nil {
+			s.Encrypted, s.Incremental, s.Written = c.Encrypted, c.Incremental, &c.Written
+		}
 	}
 	return s
 }
 
+// kind returns the last cell of the backup's row in a list, with its tab, or nothing.
+func (b backupOutput) kind() string {
+	switch {
+	case b.Encrypted && b.Incremental:
+		return "\tencrypted, incremental"
+	case b.Encrypted:
+		return "\tencrypted"
+	case b.Incremental:
+		return "\tincremental"
+	}
+	return ""
+}
+
 func (c *backupVerifyCmd) Run(ctx context.Context, s streams) error {
-	dir := filepath.Clean(c.Backup)
-	m, err := backup.Read(vfs.Default, dir)
+	b, err := c.open(ctx, c.Config)
 	if err != nil {
 		return err
 	}
-	v, err := backup.Verify(backup.WithContext(ctx, vfs.Default), dir, readBar(s, c.JSON, "verify", m.Size()))
+	defer b.in.Close()
+	m := b.Manifest
+	v, err := b.Verify(ctx, readBar(s, c.JSON, "verify", m.Size()))
 	switch {
 	case err != nil && ctx.Err() != nil:
 		return errInterrupted // do not report damage, because not everything was read
@@ -73,7 +94,7 @@ func (c *backupVerifyCmd) Run(ctx context.Context, s streams) error {
 		return err
 	}
 	if c.JSON {
-		return writeJSON(s.Out, showBackup(filepath.Base(dir), backup.Whole, "", v.Manifest))
+		return writeJSON(s.Out, showBackup(b.name, backup.Whole, "", v.Manifest))
 	}
 	_, err = fmt.Fprintf(s.Out, "whole: %d shards, %d attachments, %s, made %s of cluster %s\n",
 		len(m.Shards), m.Attachments(), sizeText(m.Size()), m.Began.Format(time.RFC3339), m.Cluster)
@@ -131,12 +152,18 @@ func sizeText(n int64) string {
 
 // backupListCmd is `parley backup list`.
 type backupListCmd struct {
-	Dir  string `arg:"" help:"Folder that contains the backups." placeholder:"DIR"`
-	JSON bool   `name:"json" help:"Print one JSON object."`
+	Dir    string `arg:"" help:"Folder or s3://BUCKET/PREFIX that contains the backups." placeholder:"DEST"`
+	Config string `help:"Configuration file with the settings of the S3 store." placeholder:"FILE" env:"PARLEY_CONFIG"`
+	JSON   bool   `name:"json" help:"Print one JSON object."`
 }
 
-func (c *backupListCmd) Run(s streams) error {
-	all, err := backup.List(vfs.Default, filepath.Clean(c.Dir))
+func (c *backupListCmd) Run(ctx context.Context, s streams) error {
+	d, err := openDestination(c.Dir, c.Config)
+	if err != nil {
+		return err
+	}
+	defer d.Close()
+	all, err := backup.List(ctx, d)
 	if err != nil {
 		return err
 	}
@@ -152,13 +179,17 @@ func (c *backupListCmd) Run(s streams) error {
 		return err
 	}
 	w := tabwriter.NewWriter(s.Out, 0, 0, 2, ' ', 0)
-	fmt.Fprintln(w, "NAME\tSTATE\tMADE\tCLUSTER\tNODE\tSHARDS\tATTACHMENTS\tSIZE\tVERSION")
+	head := "NAME\tSTATE\tMADE\tCLUSTER\tNODE\tSHARDS\tATTACHMENTS\tSIZE\tVERSION"
+	if slices.ContainsFunc(shown, func(b backupOutput) bool { return b.kind() != "" }) {
+		head += "\tKIND"
+	}
+	fmt.Fprintln(w, head)
 	for _, b := range shown {
 		if b.Began.IsZero() {
 			fmt.Fprintf(w, "%s\t%s\n", b.Name, b.State)
 			continue
 		}
-		fmt.Fprintf(w, "%s\t%s\t%s\t%s\t%s\t%d\t%d\t%s\t%s\n", b.Name, b.State, b.Began.Format(time.RFC3339), b.Cluster[:8], b.Node, b.Shards, b.Attachments, sizeText(b.Size), b.Version)
+		fmt.Fprintf(w, "%s\t%s\t%s\t%s\t%s\t%d\t%d\t%s\t%s%s\n", b.Name, b.State, b.Began.Format(time.RFC3339), b.Cluster[:8], b.Node, b.Shards, b.Attachments, sizeText(b.Size), b.Version, b.kind())
 	}
 	if err := w.Flush(); err != nil {
 		return err

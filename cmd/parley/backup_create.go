@@ -2,10 +2,12 @@ package main
 
 import (
 	"context"
+	"crypto/rand"
 	"errors"
 	"fmt"
+	"io"
 	"os"
-	"path/filepath"
+	"strings"
 	"time"
 
 	"github.com/cockroachdb/pebble/v2/vfs"
@@ -18,10 +20,13 @@ import (
 // backupCreateCmd is `parley backup create`.
 type backupCreateCmd struct {
 	opsClient
-	To   string  `help:"Folder in which to create the backup. Each backup is a new folder there." required:"" placeholder:"DIR"`
-	Data *string `help:"Data folder of the node, which contains the keys." placeholder:"DIR"`
-	Keys *string `help:"Folder of the cluster's keys, if they are not in the data folder." placeholder:"DIR"`
-	JSON bool    `name:"json" help:"Print one JSON object."`
+	To          string   `help:"Folder or s3://BUCKET/PREFIX in which to create the backup. Each backup is a new folder there." required:"" placeholder:"DEST"`
+	Recipient   []string `help:"Encrypt the backup to this public key of age (age1…). May be repeated." sep:"none" placeholder:"KEY"`
+	Incremental bool     `help:"Write only what earlier incremental backups in the destination do not have."`
+	Keep        *int     `help:"Then remove all but the newest N backups of this cluster from the destination, and report them as destroyed." placeholder:"N"`
+	Data        *string  `help:"Data folder of the node, which contains the keys." placeholder:"DIR"`
+	Keys        *string  `help:"Folder of the cluster's keys, if they are not in the data folder." placeholder:"DIR"`
+	JSON        bool     `name:"json" help:"Print one JSON object."`
 }
 
 func (c *backupCreateCmd) Run(ctx context.Context, s streams) error {
@@ -29,33 +34,72 @@ func (c *backupCreateCmd) Run(ctx context.Context, s streams) error {
 	if err != nil {
 		return err
 	}
-	o := admin.BackupOptions{Config: loaded.Config, FS: privateFS{vfs.Default}, To: filepath.Clean(c.To), Now: wallClock}
+	to, err := admin.OpenDestination(c.To, loaded.S3, privateFS{vfs.Default})
+	if err != nil {
+		return err
+	}
+	defer to.Close()
+	o := admin.BackupOptions{Config: loaded.Config, To: to, Now: wallClock}
 	if !c.JSON {
 		o.Progress = progressOn(s.Err)
 	}
-	made, err := c.client().CreateBackup(ctx, o)
+	made, err := c.create(ctx, o)
 	if err != nil {
 		return err
 	}
 	if made.RecordErr != nil {
 		fmt.Fprintf(s.Err, "The backup is whole, but receipts of erasures may not list it, and the list of erasures may be old: %v\n", made.RecordErr)
 	}
-	return c.tell(s, made.Dir)
+	if made.Warning != nil {
+		fmt.Fprintf(s.Err, "Warning: %v\n", made.Warning)
+	}
+	if err := c.tell(ctx, s, to, made); err != nil || made.PruneErr == nil {
+		return err
+	}
+	return fmt.Errorf("the backup is whole, but older data was not removed: %w", made.PruneErr)
 }
 
-func (c *backupCreateCmd) tell(s streams, dir string) error {
-	m, err := backup.Read(vfs.Default, dir)
+// create writes plain files, unless an option needs chunks.
+func (c *backupCreateCmd) create(ctx context.Context, o admin.BackupOptions) (made admin.CreatedBackup, err error) {
+	if _, folder := o.To.(backup.Folder); folder && c.Recipient == nil && !c.Incremental && c.Keep == nil {
+		return c.client().CreateBackup(ctx, o)
+	}
+	chunked := admin.ChunkedOptions{BackupOptions: o, Rand: rand.Reader, Incremental: c.Incremental}
+	if c.Keep != nil {
+		if chunked.Keep = *c.Keep; chunked.Keep < 1 {
+			return made, errors.New("--keep must be at least 1, because the new backup counts")
+		}
+	}
+	if c.Recipient != nil && strings.Trim(strings.Join(c.Recipient, ""), " ,\t\r\n") == "" { // for example from a variable that is not set
+		return made, errors.New("--recipient is empty: give a public key of age")
+	}
+	if chunked.Recipients, err = backup.ParseRecipients(c.Recipient...); err != nil {
+		return made, fmt.Errorf("--recipient: %w", err)
+	}
+	return c.client().CreateChunkedBackup(ctx, chunked)
+}
+
+func (c *backupCreateCmd) tell(ctx context.Context, s streams, to backup.Destination, made admin.CreatedBackup) error {
+	m, err := backup.ReadIn(ctx, to, made.Name)
 	if err != nil {
 		return err
 	}
-	if c.JSON {
-		return writeJSON(s.Out, showBackup(dir, backup.Whole, "", m))
+	m.Missing = append(m.Missing, made.Missing...)
+	shown := showBackup(backup.Location(to, made.Name), backup.Whole, "", m)
+	if shown.Removed = made.Removed; c.JSON {
+		return writeJSON(s.Out, shown)
 	}
-	_, err = fmt.Fprintf(s.Out, "%s\n%d shards, %d attachments, %s; cluster %s as of %s\n", dir, len(m.Shards), m.Attachments(), sizeText(m.Size()), m.Cluster, m.Began.Format(time.RFC3339))
-	if err == nil {
+	text := fmt.Sprintf("%s\n%d shards, %d attachments, %s; cluster %s as of %s\n", shown.Name, len(m.Shards), m.Attachments(), sizeText(m.Size()), m.Cluster, m.Began.Format(time.RFC3339))
+	if shown.Incremental {
+		text += fmt.Sprintf("%s were new; the rest is shared with earlier backups\n", sizeText(m.Chunked.Written))
+	}
+	for _, name := range made.Removed {
+		text += "removed " + name + "\n"
+	}
+	if _, err = io.WriteString(s.Out, text); err == nil {
 		err = tellMissing(s.Out, m)
 	}
-	if err == nil && m.HasAuthority() {
+	if err == nil && m.HasAuthority() && !shown.Encrypted {
 		_, err = fmt.Fprintln(s.Out, "The backup contains ca.key, which signs certificates of new nodes: keep it where only operators can read it.")
 	}
 	return err

@@ -3,34 +3,37 @@ package main
 import (
 	"context"
 	"fmt"
-	"net/http"
 	"path/filepath"
 	"text/tabwriter"
 	"time"
 
-	"github.com/cockroachdb/pebble/v2/vfs"
-
 	"parley/cluster/backup"
-	"parley/node/admin"
 )
 
 // backupErasuresCmd is `parley backup erasures`.
 type backupErasuresCmd struct {
 	opsClient
-	To string `help:"Folder that contains the backups." required:"" placeholder:"DIR"`
+	To string `help:"Folder or s3://BUCKET/PREFIX that contains the backups." required:"" placeholder:"DEST"`
 }
 
 func (c *backupErasuresCmd) Run(ctx context.Context, s streams) error {
-	dir := filepath.Clean(c.To)
 	all, err := c.client().Erasures(ctx)
 	if err != nil {
 		return err
 	}
-	listed, err := backup.AddErasures(privateFS{vfs.Default}, dir, all)
+	to, err := openDestination(c.To, c.Config)
 	if err != nil {
 		return err
 	}
-	_, err = fmt.Fprintf(s.Out, "erasures in %s: %d\n", filepath.Join(dir, backup.ErasuresName), listed)
+	defer to.Close()
+	if _, err := to.Folders(ctx); err != nil { // a mistyped folder must not be created
+		return err
+	}
+	listed, err := backup.AddErasures(ctx, to, all)
+	if err != nil {
+		return err
+	}
+	_, err = fmt.Fprintf(s.Out, "erasures in %s: %d\n", backup.Location(to, backup.ErasuresName), listed)
 	return err
 }
 
@@ -43,7 +46,7 @@ type backupForgetCmd struct {
 func (c *backupForgetCmd) Run(ctx context.Context, s streams) error {
 	for _, name := range c.Names {
 		name = filepath.Base(name)
-		if err := c.call(ctx, http.MethodPost, "/backups/forget", admin.BackupRecord{Name: name}, nil); err != nil {
+		if err := c.client().Forget(ctx, name); err != nil {
 			return err
 		}
 		fmt.Fprintf(s.Out, "receipts of erasures do not list %s any more\n", name)
@@ -51,8 +54,8 @@ func (c *backupForgetCmd) Run(ctx context.Context, s streams) error {
 	if len(c.Names) > 0 {
 		return nil
 	}
-	var known []admin.BackupRecord
-	if err := c.call(ctx, http.MethodGet, "/backups", nil, &known); err != nil {
+	known, err := c.client().Backups(ctx)
+	if err != nil {
 		return err
 	}
 	w := tabwriter.NewWriter(s.Out, 0, 0, 2, ' ', 0)

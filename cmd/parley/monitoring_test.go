@@ -43,7 +43,7 @@ func TestMonitoring(t *testing.T) {
 	do(t, os.WriteFile(recorded, recordingRules(expressions), 0o600))
 	for _, args := range [][]string{
 		{"check", "rules", alertRules},
-		{"test", "rules", "../../deploy/prometheus/alerts_test.yaml"},
+		{"test", "rules", "../../deploy/prometheus/alerts_test.yaml", "../../deploy/prometheus/alerts_backup_test.yaml"},
 		{"check", "rules", recorded},
 	} {
 		if out, err := exec.Command(promtool, args...).CombinedOutput(); err != nil {

@@ -19,7 +19,7 @@ import (
 
 // restoreCmd is `parley restore`.
 type restoreCmd struct {
-	Backup   string  `arg:"" help:"Folder of the backup." placeholder:"BACKUP"`
+	backupSource
 	Config   string  `help:"Configuration file of the new node." placeholder:"FILE" env:"PARLEY_CONFIG"`
 	Data     *string `help:"Data folder of the new node: missing or empty." placeholder:"DIR"`
 	Name     *string `help:"Name of the new node; the host name when not given."`
@@ -52,14 +52,16 @@ func (c *restoreCmd) Run(ctx context.Context, s streams) error {
 	if err != nil {
 		return err
 	}
-	from, data := filepath.Clean(c.Backup), filepath.Clean(conf.Data)
-	m, err := backup.Read(vfs.Default, from)
+	data := filepath.Clean(conf.Data)
+	from, err := c.open(ctx, c.Config)
 	if err != nil {
 		return err
 	}
+	defer from.in.Close()
+	m := from.Manifest
 	t := backup.Target{FS: vfs.Default, Dir: data, Resume: c.Resume, Now: wallClock, Rand: rand.Reader, Read: readBar(s, c.JSON, "restore", 2*m.Size())}
 	var list string
-	if t.Erasures, list, err = c.erasuresSince(from, m); err != nil {
+	if t.Erasures, list, err = c.erasuresSince(ctx, from); err != nil {
 		return err
 	}
 	if conf.Peers.Keys != "" {
@@ -67,7 +69,7 @@ func (c *restoreCmd) Run(ctx context.Context, s streams) error {
 			return err
 		}
 	}
-	made, err := backup.Restore(backup.WithContext(ctx, vfs.Default), from, t)
+	made, err := from.Restore(ctx, t)
 	switch {
 	case err != nil && ctx.Err() != nil:
 		return fmt.Errorf("%w: %s is not a data folder of a node", errInterrupted, data)
@@ -90,18 +92,18 @@ func (c *restoreCmd) Run(ctx context.Context, s streams) error {
 }
 
 // erasuresSince returns the erasures whose data a backup may contain, and the name of their list, which is empty if there is none.
-func (c *restoreCmd) erasuresSince(from string, m *backup.Manifest) (all []*era.Erasure, name string, err error) {
-	name = filepath.Join(from, "..", backup.ErasuresName)
-	if c.Erasures != nil {
-		if name = *c.Erasures; name == "" {
+func (c *restoreCmd) erasuresSince(ctx context.Context, from openedBackup) (all []*era.Erasure, name string, err error) {
+	switch {
+	case c.Erasures == nil:
+		name = backup.Location(from.in, backup.ErasuresName)
+		if all, err = backup.ErasuresIn(ctx, from.in); errors.Is(err, fs.ErrNotExist) {
 			return nil, "", nil
 		}
+	case *c.Erasures != "":
+		name = *c.Erasures
+		all, err = backup.ReadErasures(vfs.Default, name)
 	}
-	all, err = backup.ReadErasures(vfs.Default, name)
-	if errors.Is(err, fs.ErrNotExist) && c.Erasures == nil {
-		return nil, "", nil
-	}
-	return m.ErasuresSince(all), name, err
+	return from.ErasuresSince(all), name, err
 }
 
 func (c *restoreCmd) tell(s streams, conf config.Config, name string, r restoreOutput) error {

@@ -60,7 +60,8 @@ func TestUpgrade(t *testing.T) {
 
 var upgrade = flag.Bool("upgrade", testlevel.Proofs, "run the scripts that upgrade whole clusters")
 
-func scripts(t *testing.T, dir string) {
+// scripts runs the scripts of a folder, with further variables of the form NAME=VALUE.
+func scripts(t *testing.T, dir string, env ...string) {
 	testlevel.Slow(t)
 	testscript.Run(t, testscript.Params{
 		Dir:                 filepath.Join("testdata", dir),
@@ -70,6 +71,7 @@ func scripts(t *testing.T, dir string) {
 		Setup: func(e *testscript.Env) error {
 			e.Setenv("PARLEY_PEERS_GOSSIP_PORT", "0") // scripts run in parallel
 			e.Setenv("PARLEY_PEERS_LINK_PORT", "0")
+			e.Vars = append(e.Vars, env...)
 			return setupCast(e)
 		},
 	})

@@ -90,6 +90,16 @@ groups:
         annotations:
           summary: "{{ $labels.consumer }} on {{ $labels.instance }} is {{ $value }} log entries behind"
           description: Lists, search and reports are incomplete until it has caught up.
+      - alert: ParleyBackupTooOld
+        # Two intervals of the schedule. Without one, two days, if a backup was ever made.
+        expr: >-
+          time() - max(parley_backup_last_success_timestamp_seconds)
+          > 2 * (max(parley_backup_interval_seconds > 0) or 86400 * sgn(max(parley_backup_last_success_timestamp_seconds > 0)))
+        for: 1h
+        labels: {severity: warning}
+        annotations:
+          summary: The last good backup is too old, or there is none
+          description: The log of the node that leads shard 0 says why scheduled backups fail. See "On a schedule" in docs/backup.md.
       - alert: ParleyCertificateEnds
         expr: parley_link_certificate_ends_seconds - time() < 14 * 86400
         labels: {severity: warning}

@@ -64,6 +64,7 @@ var owners = map[string][]string{
 	"github.com/HdrHistogram/hdrhistogram":  {"bench"},
 	"github.com/yuin/goldmark":              {"web/help"},
 	"google.golang.org/grpc":                {"cluster/link"},
+	"github.com/minio/minio-go":             {"internal/objectstore"},
 	"github.com/jhillyerd/enmime":           {"channel/mail/receive"},
 	"github.com/microcosm-cc/bluemonday":    {"channel/mail/receive"},
 	"github.com/emersion":                   {"channel/mail"},

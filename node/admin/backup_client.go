@@ -6,12 +6,8 @@ import (
 	"fmt"
 	"io"
 	"net/http"
-	"os"
-	"path/filepath"
 	"strings"
 	"time"
-
-	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"parley/cluster/backup"
 	"parley/cluster/journal"
@@ -23,17 +19,22 @@ import (
 
 // BackupOptions configures CreateBackup. All fields but Progress are required.
 type BackupOptions struct {
-	Config   config.Config // of a node on this machine; it says where the cluster's keys are
-	FS       vfs.FS
-	To       string // the backup is a new folder in this one
+	Config   config.Config      // of a node on this machine; it says where the cluster's keys are
+	To       backup.Destination // the backup is a new folder in it
 	Now      func() time.Time
 	Progress func(stage string, done, of int)
 }
 
 // CreatedBackup is a complete backup.
 type CreatedBackup struct {
-	Dir       string
+	Name      string
 	RecordErr error // why it was not entered in the register of erasures, or the list of erasures beside it was not updated
+
+	// The other fields are set for a chunked backup.
+	Missing  []string // as in backup.Manifest
+	Removed  []string // names of the backups that were pruned
+	PruneErr error
+	Warning  error // about the destination
 }
 
 // backupDownload is a backup that is being read from a node.
@@ -42,14 +43,23 @@ type backupDownload struct {
 	BackupOptions
 }
 
-// CreateBackup backs up the cluster of the node. After an error, no part of the backup remains.
+// backupWriter is a backup.Writer or a backup.ChunkWriter.
+type backupWriter interface {
+	Shard(shard uint16, r io.Reader) (journal.SnapshotSummary, error)
+	Reuse(ref journal.FileRef) bool
+	Attachment(shard uint16, ref journal.FileRef, r io.Reader) error
+	Gone(shard uint16, ref journal.FileRef)
+	Missing(shard uint16, ref journal.FileRef)
+	Key(name string, text []byte) error
+	Finish(m backup.Manifest) error
+}
+
+// CreateBackup backs up the cluster of the node as plain files. o.To must be a backup.Folder. After an error, no part of the backup
+// remains.
 func (c Client) CreateBackup(ctx context.Context, o BackupOptions) (made CreatedBackup, err error) {
 	keysDir, gossip, err := keystore.FindGossip(o.Config)
 	if err != nil {
 		return made, err
-	}
-	if o.Progress == nil {
-		o.Progress = func(string, int, int) {}
 	}
 	d := &backupDownload{c, o}
 	began := o.Now().Truncate(time.Second)
@@ -57,32 +67,34 @@ func (c Client) CreateBackup(ctx context.Context, o BackupOptions) (made Created
 	if err != nil {
 		return made, err
 	}
-	defer func() {
-		ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), 5*time.Second)
-		defer cancel()
-		_ = c.Call(ctx, http.MethodDelete, "/backup/"+name, nil, nil) // otherwise it ends by itself after ten minutes
-	}()
-	w, err := backup.Create(o.FS, o.To, backupName(began, at.Cluster))
+	defer d.end(ctx, name)
+	made.Name = backup.Name(began, at.Cluster)
+	to := o.To.(backup.Folder)
+	w, err := backup.Create(to.FS, to.Dir, made.Name)
 	if err != nil {
 		return made, err
 	}
-	m := backup.Manifest{Began: began, Cluster: at.Cluster, Node: at.Node, NodeID: at.NodeID, Version: at.Version, Shards: at.Shards}
-	if err := d.fill(ctx, w, name, keysDir, &m); err != nil {
+	if err := d.fill(ctx, w, name, keysDir, at.manifest(began)); err != nil {
 		return made, errors.Join(err, w.Abort())
 	}
-	made.Dir = w.Dir()
 	if !at.At.IsZero() { // otherwise the node has a version without erasures
-		made.RecordErr = c.recordBackup(ctx, o.FS, made.Dir, at.At)
+		made.RecordErr = errors.Join(c.SaveErasures(ctx, to), c.record(ctx, newRecord(to, made.Name, at.At)))
 	}
 	return made, nil
+}
+
+func (at backupPoint) manifest(began time.Time) *backup.Manifest {
+	return &backup.Manifest{Began: began, Cluster: at.Cluster, Node: at.Node, NodeID: at.NodeID, Version: at.Version, Shards: at.Shards}
 }
 
 // tryFetch is how often a shard or an attachment is requested when its stream is interrupted.
 const tryFetch = 3
 
-// backupName returns a name that sorts by time and contains the cluster.
-func backupName(began time.Time, cluster string) string {
-	return "parley-" + began.UTC().Format("20060102T150405Z") + "-" + cluster[:min(8, len(cluster))]
+// end releases the pins of a backup, also after ctx has ended.
+func (d *backupDownload) end(ctx context.Context, name string) {
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), 5*time.Second)
+	defer cancel()
+	_ = d.Call(ctx, http.MethodDelete, "/backup/"+name, nil, nil) // otherwise it ends by itself after ten minutes
 }
 
 // begin answers the node's challenge and starts the backup.
@@ -100,7 +112,10 @@ func (d *backupDownload) begin(ctx context.Context, gossip []byte) (string, back
 }
 
 // fill fetches all files of the backup.
-func (d *backupDownload) fill(ctx context.Context, w *backup.Writer, name, keysDir string, m *backup.Manifest) error {
+func (d *backupDownload) fill(ctx context.Context, w backupWriter, name, keysDir string, m *backup.Manifest) error {
+	if d.Progress == nil {
+		d.Progress = func(string, int, int) {}
+	}
 	var named [id.MaxShards][]journal.FileRef
 	files := 0
 	for i, s := range m.Shards {
@@ -137,7 +152,10 @@ func (d *backupDownload) fill(ctx context.Context, w *backup.Writer, name, keysD
 	return w.Finish(*m)
 }
 
-func (d *backupDownload) attachment(ctx context.Context, w *backup.Writer, name string, shard uint16, ref journal.FileRef) error {
+func (d *backupDownload) attachment(ctx context.Context, w backupWriter, name string, shard uint16, ref journal.FileRef) error {
+	if w.Reuse(ref) {
+		return nil
+	}
 	err := d.fetch(ctx, fmt.Sprintf("/backup/%s/files/%d/%s/%x", name, shard, ref.Conv, ref.Hash), func(r io.Reader) error {
 		return w.Attachment(shard, ref, r)
 	})
@@ -217,19 +235,4 @@ func (c Client) Erasures(ctx context.Context) ([]*era.Erasure, error) {
 		return nil, fmt.Errorf("the node at %s does not send its erasures (%s): check the cluster with parley cluster status", c.Addr, resp.Status)
 	}
 	return backup.DecodeErasures(resp.Body)
-}
-
-// recordBackup enters a backup in the register, so that receipts of erasures name it, and saves the list of erasures beside it. Until something
-// is erased there is no such file, because scripts may expect only backups in that folder.
-func (c Client) recordBackup(ctx context.Context, fs vfs.FS, dir string, at time.Time) error {
-	host, _ := os.Hostname()
-	path, err := filepath.Abs(dir)
-	if err != nil {
-		return err
-	}
-	all, err := c.Erasures(ctx)
-	if err == nil && len(all) > 0 {
-		_, err = backup.AddErasures(fs, filepath.Dir(dir), all)
-	}
-	return errors.Join(err, c.Call(ctx, http.MethodPost, "/backups", BackupRecord{Name: filepath.Base(dir), At: at, Path: host + ":" + path}, nil))
 }

@@ -1,0 +1,160 @@
+package backup
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"path"
+	"strings"
+	"sync/atomic"
+
+	"github.com/cockroachdb/errors/oserror"
+	"github.com/cockroachdb/pebble/v2/vfs"
+
+	"parley/internal/objectstore"
+)
+
+// Destination is a place that holds backups: a Folder, or an objectstore.Bucket, which documents the methods. Keys have slashes.
+type Destination interface {
+	fmt.Stringer
+	Put(ctx context.Context, key string, data []byte) error
+	Get(ctx context.Context, key string) ([]byte, error)
+	Remove(ctx context.Context, key string) error
+	Walk(ctx context.Context, folder string, visit func(objectstore.Object)) error
+	Folders(ctx context.Context) ([]string, error)
+	Close()
+}
+
+// Location returns the place of a key, as an operator would write it.
+func Location(d Destination, key string) string {
+	if f, ok := d.(Folder); ok {
+		return f.path(key)
+	}
+	return d.String() + "/" + key
+}
+
+// Folder is a folder as a Destination. It is created with its first file.
+type Folder struct {
+	FS  vfs.FS
+	Dir string
+}
+
+func (f Folder) String() string { return f.Dir }
+
+// Close does nothing.
+func (Folder) Close() {}
+
+func (f Folder) path(key string) string {
+	return f.FS.PathJoin(append([]string{f.Dir}, strings.Split(key, "/")...)...)
+}
+
+// temporaries numbers the temporary files of this process.
+var temporaries atomic.Uint64
+
+// Put writes and syncs a file under a name that ends in .part, and then renames it.
+func (f Folder) Put(ctx context.Context, key string, data []byte) error {
+	if err := ctx.Err(); err != nil {
+		return err
+	}
+	name := f.path(key)
+	if err := f.makeDir(f.FS.PathDir(name)); err != nil {
+		return err
+	}
+	part := fmt.Sprintf("%s.%d-%d%s", name, os.Getpid(), temporaries.Add(1), partSuffix)
+	file, err := f.FS.Create(part, vfs.WriteCategoryUnspecified)
+	if err != nil {
+		return fmt.Errorf("backup: %w", err)
+	}
+	_, err = (&copyingFile{w: file}).Write(data)
+	if err = errors.Join(err, file.Sync(), file.Close()); err == nil {
+		err = f.FS.Rename(part, name)
+	}
+	if err != nil {
+		return errors.Join(fmt.Errorf("backup: write %s: %w", name, err), f.FS.Remove(part))
+	}
+	return syncDir(f.FS, f.FS.PathDir(name))
+}
+
+// makeDir creates a folder and its parents, and syncs their names.
+func (f Folder) makeDir(dir string) error {
+	parent := f.FS.PathDir(dir)
+	if _, err := f.FS.Stat(dir); !oserror.IsNotExist(err) || parent == dir {
+		return nil // another error is returned when the folder is used
+	}
+	if err := f.makeDir(parent); err != nil {
+		return err
+	}
+	if err := f.FS.MkdirAll(dir, 0o700); err != nil {
+		return fmt.Errorf("backup: %w", err)
+	}
+	return syncDir(f.FS, parent)
+}
+
+// Get returns the content of a file.
+func (f Folder) Get(ctx context.Context, key string) ([]byte, error) {
+	if err := ctx.Err(); err != nil {
+		return nil, err
+	}
+	return readSmall(f.FS, f.path(key), maxObject)
+}
+
+// Remove removes a file, if it exists, and the folders that it leaves empty. The folder of locks stays, because others may be
+// about to write there.
+func (f Folder) Remove(ctx context.Context, key string) error {
+	if err := ctx.Err(); err != nil {
+		return err
+	}
+	if err := f.FS.Remove(f.path(key)); err != nil && !oserror.IsNotExist(err) {
+		return fmt.Errorf("backup: %w", err)
+	}
+	dir := path.Dir(key)
+	for dir != "." && dir != locksName && f.FS.Remove(f.path(dir)) == nil {
+		dir = path.Dir(dir)
+	}
+	if err := syncDir(f.FS, f.path(dir)); !oserror.IsNotExist(err) { // a concurrent call may have removed the folder
+		return err
+	}
+	return nil
+}
+
+// Walk calls visit for every file below a folder.
+func (f Folder) Walk(ctx context.Context, folder string, visit func(objectstore.Object)) error {
+	names, err := f.FS.List(f.path(folder))
+	if err != nil && !oserror.IsNotExist(err) {
+		return fmt.Errorf("backup: %w", err)
+	}
+	for _, n := range names {
+		key := folder + "/" + n
+		switch info, err := f.FS.Stat(f.path(key)); {
+		case oserror.IsNotExist(err):
+		case err != nil:
+			return fmt.Errorf("backup: %w", err)
+		case info.IsDir():
+			if err := f.Walk(ctx, key, visit); err != nil {
+				return err
+			}
+		default:
+			visit(objectstore.Object{Key: key, Size: info.Size(), Modified: info.ModTime()})
+		}
+	}
+	return ctx.Err()
+}
+
+// Folders returns the names of the folders in this one.
+func (f Folder) Folders(context.Context) (folders []string, err error) {
+	names, err := f.FS.List(f.Dir)
+	if err != nil {
+		return nil, fmt.Errorf("backup: list %s: %w", f.Dir, err)
+	}
+	for _, n := range names {
+		switch info, err := f.FS.Stat(f.path(n)); {
+		case oserror.IsNotExist(err):
+		case err != nil:
+			return nil, fmt.Errorf("backup: list %s: %w", f.Dir, err)
+		case info.IsDir():
+			folders = append(folders, n)
+		}
+	}
+	return folders, nil
+}

@@ -1,0 +1,82 @@
+package backup
+
+import (
+	"bytes"
+	"errors"
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+
+	"filippo.io/age"
+)
+
+// Errors of opening an encrypted backup.
+var (
+	ErrNoKey    = errors.New("backup: encrypted")
+	ErrWrongKey = errors.New("backup: wrong key")
+)
+
+// Recipients are the public keys to which a backup is encrypted. With the zero value it is not encrypted.
+type Recipients struct {
+	texts []string // sorted
+	keys  []age.Recipient
+}
+
+// ParseRecipients parses public keys of age. Each text may have several, separated by spaces or commas.
+func ParseRecipients(texts ...string) (Recipients, error) {
+	all := strings.Fields(strings.ReplaceAll(strings.Join(texts, " "), ",", " "))
+	slices.Sort(all)
+	r := Recipients{texts: slices.Compact(all)}
+	for _, text := range r.texts {
+		keys, err := age.ParseRecipients(strings.NewReader(text))
+		if err != nil { // the text is not shown, because it may be a private key
+			return Recipients{}, errors.New("a recipient is not a public key of age: give the age1… that age-keygen prints, and not the private key or its file")
+		}
+		r.keys = append(r.keys, keys...)
+	}
+	if _, err := r.encrypt(nil); err != nil {
+		return Recipients{}, fmt.Errorf("the recipients cannot be used together: %w", err)
+	}
+	return r, nil
+}
+
+func (r Recipients) encrypt(plain []byte) ([]byte, error) {
+	if len(r.keys) == 0 {
+		return plain, nil
+	}
+	out := bytes.NewBuffer(make([]byte, 0, len(plain)+len(plain)>>11+2048*len(r.keys)))
+	w, err := age.Encrypt(out, r.keys...)
+	if err != nil {
+		return nil, err
+	}
+	_, err = w.Write(plain)
+	err = errors.Join(err, w.Close())
+	return out.Bytes(), err
+}
+
+// Identities are private keys.
+type Identities []age.Identity
+
+// ParseIdentities parses a file that age-keygen has written.
+func ParseIdentities(file []byte) (Identities, error) {
+	keys, err := age.ParseIdentities(bytes.NewReader(bytes.TrimPrefix(file, []byte("\ufeff"))))
+	if err != nil {
+		return nil, errors.New("not an identity file of age: it needs a line that begins with AGE-SECRET-KEY-, and must not be encrypted itself")
+	}
+	return keys, nil
+}
+
+// decrypt returns ErrWrongKey if the data was encrypted to other keys.
+func (keys Identities) decrypt(data []byte) ([]byte, error) {
+	r, err := age.Decrypt(bytes.NewReader(data), keys...)
+	if _, ok := errors.AsType[*age.NoIdentityMatchError](err); ok {
+		return nil, ErrWrongKey
+	}
+	if err != nil {
+		return nil, err
+	}
+	plain := bytes.NewBuffer(make([]byte, 0, len(data)+bytes.MinRead))
+	_, err = io.Copy(plain, r)
+	return plain.Bytes(), err
+}

@@ -1,0 +1,130 @@
+package backup
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+
+	"parley/internal/objectstore"
+)
+
+// Retention says which backups of a destination stay.
+type Retention struct {
+	Cluster string // backups of other clusters stay, and so do those that were renamed
+	Keep    int    // the number of finished backups that stay; 0: all
+	Newest  string // the backup that was just made, which stays also if a clock was set back; may be empty
+
+	// Forget is called for a backup when none of its data is left that other backups do not need.
+	Forget func(name string) error
+}
+
+// Prune removes the oldest backups, the unfinished ones, and the shared chunks that no backup needs. It returns the names of the
+// removed backups. A backup loses its manifest first and its file STARTED last, so the next call completes an interrupted one.
+func (l *Lock) Prune(ctx context.Context, r Retention) (removed []string, err error) {
+	all, err := readAll(ctx, l.d)
+	if err != nil {
+		return nil, err
+	}
+	var kept []Entry
+	var doomed []string
+	older := r.Keep // the number of further backups that stay
+	if r.Newest != "" {
+		older--
+	}
+	for _, e := range slices.Backward(all) {
+		switch {
+		case !isNameOf(e.Name, r.Cluster) || e.Name == r.Newest || e.State == Damaged || e.State == Newer:
+			kept = append(kept, e)
+		case e.State == Part:
+			doomed = append(doomed, e.Name)
+		case r.Keep == 0 || older > 0:
+			kept = append(kept, e)
+			older--
+		default:
+			doomed = append(doomed, e.Name)
+		}
+	}
+	for _, name := range doomed {
+		if err := l.empty(ctx, name); err != nil {
+			return nil, err
+		}
+	}
+	if err := l.sweep(ctx, kept); err != nil {
+		return nil, err
+	}
+	for _, name := range slices.Backward(doomed) {
+		if err := r.Forget(name); err != nil {
+			return removed, err
+		}
+		if err := l.remove(ctx, name+"/"+startedName); err != nil {
+			return removed, err
+		}
+		removed = append(removed, name)
+	}
+	return removed, nil
+}
+
+func (l *Lock) remove(ctx context.Context, key string) error {
+	if err := l.held(); err != nil {
+		return err
+	}
+	return l.d.Remove(ctx, key)
+}
+
+// empty removes everything in the folder of a backup but its file STARTED, which a backup of plain files gets only now.
+func (l *Lock) empty(ctx context.Context, name string) error {
+	if err := markStarted(ctx, l.d, name); err != nil {
+		return err
+	}
+	if err := l.remove(ctx, name+"/"+manifestName); err != nil {
+		return err
+	}
+	var keys []string
+	err := l.d.Walk(ctx, name, func(o objectstore.Object) {
+		if o.Key != name+"/"+startedName {
+			keys = append(keys, o.Key)
+		}
+	})
+	if err != nil {
+		return err
+	}
+	return each(ctx, len(keys), func(ctx context.Context, i int) error { return l.remove(ctx, keys[i]) })
+}
+
+// sweep removes the shared chunks that none of the backups needs. It removes nothing if it cannot tell what one of them needs.
+func (l *Lock) sweep(ctx context.Context, kept []Entry) error {
+	stored, temporary, err := storedChunks(ctx, l.d, chunksName)
+	if err != nil || len(stored)+len(temporary) == 0 {
+		return err
+	}
+	needed := make([]bool, len(stored))
+	for _, e := range kept {
+		var list chunkList
+		switch {
+		case e.State == Part:
+		case e.Manifest == nil:
+			err = errors.New(e.Why)
+		case e.Manifest.Chunked != nil && e.Manifest.Chunked.Incremental:
+			list, err = readList(ctx, l.d, e.Name, e.Manifest)
+		}
+		if err != nil {
+			return fmt.Errorf("backup: no shared chunk is removed until %s is readable or removed: %w", e.Name, err)
+		}
+		for _, c := range list {
+			if i, ok := slices.BinarySearchFunc(stored, c, compareChunks); ok {
+				needed[i] = true
+			}
+		}
+	}
+	unused := stored[:0]
+	for i, c := range stored {
+		if !needed[i] {
+			unused = append(unused, c)
+		}
+	}
+	if err := each(ctx, len(temporary), func(ctx context.Context, i int) error { return l.remove(ctx, temporary[i]) }); err != nil {
+		return err
+	}
+	return each(ctx, len(unused), func(ctx context.Context, i int) error { return l.remove(ctx, unused[i].key(chunksName)) })
+}

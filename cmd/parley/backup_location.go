@@ -1,0 +1,105 @@
+package main
+
+import (
+	"context"
+	"fmt"
+	"os"
+	"path/filepath"
+	"strings"
+
+	"github.com/cockroachdb/pebble/v2/vfs"
+
+	"parley/cluster/backup"
+	"parley/config"
+	"parley/internal/objectstore"
+	"parley/node/admin"
+)
+
+// openDestination opens a folder, or a bucket with the settings s3.* of the configuration file and the environment.
+func openDestination(location, configFile string) (backup.Destination, error) {
+	var loaded config.Loaded
+	if objectstore.IsLocation(location) {
+		var err error
+		if loaded, err = loadConfig(configFile, config.Flags{}); err != nil {
+			return nil, err
+		}
+	}
+	return admin.OpenDestination(location, loaded.S3, privateFS{vfs.Default})
+}
+
+// splitBackup returns the location of the destination that contains a backup, and the backup's name there.
+func splitBackup(location string) (parent, name string, err error) {
+	if strings.Contains(location, "://") {
+		location = strings.TrimRight(location, "/")
+		i := strings.LastIndexByte(location, '/')
+		if strings.Count(location, "/") < 3 {
+			return "", "", fmt.Errorf("%s is not a backup: write s3://BUCKET/PREFIX/NAME; parley backup list shows the names", location)
+		}
+		return location[:i], location[i+1:], nil
+	}
+	location = filepath.Clean(location)
+	if name := filepath.Base(location); name == "." || name == ".." {
+		location, err = filepath.Abs(location)
+	}
+	return filepath.Dir(location), filepath.Base(location), err
+}
+
+// backupSource names a backup that is to be read.
+type backupSource struct {
+	Backup   string `arg:"" help:"The backup: its folder, or s3://BUCKET/PREFIX/NAME." placeholder:"BACKUP"`
+	Identity string `help:"File with the private key of age, for an encrypted backup." placeholder:"FILE"`
+}
+
+// openedBackup is a backup with its place. The caller closes the destination.
+type openedBackup struct {
+	*backup.Backup
+	in   backup.Destination
+	name string
+}
+
+func (c backupSource) open(ctx context.Context, configFile string) (b openedBackup, err error) {
+	var keys backup.Identities
+	if c.Identity != "" {
+		text, err := os.ReadFile(c.Identity)
+		if err == nil {
+			keys, err = backup.ParseIdentities(text)
+		}
+		if err != nil {
+			return b, fmt.Errorf("--identity: %w", err)
+		}
+	}
+	var parent string
+	if parent, b.name, err = splitBackup(c.Backup); err != nil {
+		return b, err
+	}
+	if b.in, err = openDestination(parent, configFile); err != nil {
+		return b, err
+	}
+	if b.Backup, err = backup.Open(ctx, b.in, b.name, keys); err != nil {
+		b.in.Close()
+	}
+	return b, err
+}
+
+// backupKeysCmd is `parley backup keys`.
+type backupKeysCmd struct {
+	backupSource
+	To     string `help:"Folder to which the keys are written: missing or empty." required:"" placeholder:"DIR"`
+	Config string `help:"Configuration file with the settings of the S3 store." placeholder:"FILE" env:"PARLEY_CONFIG"`
+}
+
+func (c *backupKeysCmd) Run(ctx context.Context, s streams) error {
+	if files, _ := os.ReadDir(c.To); len(files) > 0 {
+		return fmt.Errorf("%s is not empty: give a new folder", c.To)
+	}
+	b, err := c.open(ctx, c.Config)
+	if err != nil {
+		return err
+	}
+	defer b.in.Close()
+	if err := b.SaveKeys(ctx, backup.Folder{FS: privateFS{vfs.Default}, Dir: filepath.Clean(c.To)}); err != nil {
+		return err
+	}
+	_, err = fmt.Fprintf(s.Out, "%s has the keys of cluster %s\n", c.To, b.Cluster)
+	return err
+}

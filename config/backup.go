@@ -1,0 +1,68 @@
+package config
+
+import (
+	"net/url"
+	"path/filepath"
+	"strings"
+	"time"
+
+	"filippo.io/age"
+)
+
+// S3 configures the access to an S3-compatible store.
+type S3 struct {
+	Endpoint    string   `yaml:"endpoint" doc:"Address of the S3-compatible store, such as https://s3.example.org; empty: AWS_ENDPOINT_URL, or else Amazon S3."`
+	Region      string   `yaml:"region" doc:"Region of the bucket; empty: AWS_REGION, or else the store is asked."`
+	PathStyle   string   `yaml:"path_style" oneof:"auto true false" doc:"true: the bucket is named in the path of a request. false: in the host name. auto: in the host name for Amazon, Google and Alibaba, otherwise in the path."`
+	Credentials string   `yaml:"credentials" oneof:"keys role" doc:"keys: the access key and the secret key. role: the AWS role of the instance, the container or the pod's web identity, for which a metadata service is asked."`
+	AccessKey   string   `yaml:"access_key" doc:"Access key of the store; empty: AWS_ACCESS_KEY_ID."`
+	SecretKey   string   `yaml:"secret_key" secret:"" doc:"Secret key of the store; empty: AWS_SECRET_ACCESS_KEY."`
+	Timeout     Duration `yaml:"timeout" range:"1s..10m" doc:"How long a request to the store may make no progress. It is tried three times."`
+}
+
+// Backup configures the backups that the cluster makes by itself. All nodes need the same values.
+type Backup struct {
+	To          string   `yaml:"to" path:"" doc:"Destination of scheduled backups: s3://BUCKET/PREFIX, or the full path of a folder that all nodes share; empty: none are made."`
+	Every       Duration `yaml:"every" range:"5m..720h" doc:"Time between two scheduled backups."`
+	At          string   `yaml:"at" doc:"Time of day in UTC from which backup.every is counted, such as 03:30."`
+	Keep        int      `yaml:"keep" range:"0..365" doc:"Number of this cluster's backups that stay in the destination; older ones are removed. 0: none is removed."`
+	Recipients  string   `yaml:"recipients" doc:"Public keys of age (age1…) to which scheduled backups are encrypted, separated by spaces; empty: they are not encrypted."`
+	Incremental bool     `yaml:"incremental" doc:"true: a scheduled backup writes only what the destination does not have yet."`
+}
+
+// timeOfDay is the layout of Backup.At.
+const timeOfDay = "15:04"
+
+// LastDue returns the latest time, not after now, at which a backup was due. b must be valid.
+func (b Backup) LastDue(now time.Time) time.Time {
+	at, _ := time.Parse(timeOfDay, b.At)
+	offset := time.Duration(at.Hour())*time.Hour + time.Duration(at.Minute())*time.Minute
+	return now.Add(-offset).Truncate(time.Duration(b.Every)).Add(offset)
+}
+
+func (s S3) validate(add func(key, format string, args ...any)) {
+	u, err := url.Parse(s.Endpoint)
+	if s.Endpoint != "" && (err != nil || u.Host == "" || u.Scheme != "http" && u.Scheme != "https" || strings.Trim(u.Path, "/") != "") {
+		add("s3.endpoint", "%q is not an address such as https://s3.example.org, without the bucket", s.Endpoint)
+	}
+	if s.AccessKey == "" && s.SecretKey != "" {
+		add("s3.access_key", "is empty, but s3.secret_key is set")
+	}
+	if s.AccessKey != "" && s.SecretKey == "" {
+		add("s3.secret_key", "is empty, but s3.access_key is set")
+	}
+}
+
+func (b Backup) validate(add func(key, format string, args ...any)) {
+	if b.To != "" && !strings.HasPrefix(b.To, "s3://") && !filepath.IsAbs(b.To) {
+		add("backup.to", "%q is neither s3://BUCKET/PREFIX nor the full path of a folder", b.To)
+	}
+	if _, err := time.Parse(timeOfDay, b.At); err != nil {
+		add("backup.at", "%q is not a time of day such as 03:30", b.At)
+	}
+	if keys := strings.Fields(strings.ReplaceAll(b.Recipients, ",", " ")); len(keys) > 0 {
+		if _, err := age.ParseRecipients(strings.NewReader(strings.Join(keys, "\n"))); err != nil { // the value may be a private key
+			add("backup.recipients", "has something that is not a public key of age: give the age1… that age-keygen prints")
+		}
+	}
+}

@@ -1,0 +1,48 @@
+package objectstore
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io/fs"
+	"net"
+	"net/http"
+
+	"github.com/minio/minio-go/v7"
+)
+
+// Errors of a store. The returned errors include the remedy.
+var (
+	ErrNoCredentials = errors.New("no credentials: set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or s3.access_key and s3.secret_key, or s3.credentials: role")
+	ErrUnreachable   = errors.New("the store cannot be reached")
+	ErrSlow          = errors.New("the store is too slow")
+	ErrNoBucket      = errors.New("the bucket does not exist")
+	ErrDenied        = errors.New("the store refuses the credentials")
+)
+
+// explain returns the error of a request in an operator's terms, and nil for nil. The client's error is not wrapped, so that
+// callers cannot take it for a failure of another connection.
+func (b *Bucket) explain(ctx context.Context, action, key string, err error) error {
+	if err == nil {
+		return nil
+	}
+	var answer minio.ErrorResponse
+	var network net.Error
+	switch {
+	case ctx.Err() != nil:
+		err = ctx.Err()
+	case errors.As(err, &network) && network.Timeout():
+		err = fmt.Errorf("%w: %s has not answered for %s. Check the store and the network, or raise s3.timeout", ErrSlow, b.client.EndpointURL(), b.timeout)
+	case !errors.As(err, &answer):
+		err = fmt.Errorf("%w at %s: check s3.endpoint and s3.path_style: %s", ErrUnreachable, b.client.EndpointURL(), err.Error())
+	case answer.Code == minio.NoSuchKey:
+		err = fs.ErrNotExist
+	case answer.Code == minio.NoSuchBucket:
+		err = fmt.Errorf("%w at %s: create %s, or correct its name", ErrNoBucket, b.client.EndpointURL(), b.name)
+	case answer.StatusCode == http.StatusForbidden, answer.StatusCode == http.StatusUnauthorized:
+		err = fmt.Errorf("%w (%s): check the access key, the secret key, their permissions, s3.region and the clock", ErrDenied, answer.Code)
+	default:
+		err = fmt.Errorf("the store at %s answers %d %s: %.200s", b.client.EndpointURL(), answer.StatusCode, answer.Code, answer.Message)
+	}
+	return fmt.Errorf("%s %s/%s: %w", action, b, key, err)
+}

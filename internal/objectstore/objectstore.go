@@ -1,0 +1,178 @@
+// Package objectstore reads and writes objects in an S3-compatible store.
+//
+// An object is written with one request from memory. So a request can be repeated, and an interruption leaves no multipart upload,
+// whose data no listing would show and no erasure would reach.
+package objectstore
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"net/http"
+	"net/url"
+	"os"
+	"strings"
+	"time"
+
+	"github.com/minio/minio-go/v7"
+	"github.com/minio/minio-go/v7/pkg/credentials"
+	"github.com/minio/minio-go/v7/pkg/s3utils"
+)
+
+// Options are the settings s3.* of a node. Empty ones are taken from the environment variables of AWS's tools.
+type Options struct {
+	Endpoint             string // http(s)://HOST[:PORT]; empty: Amazon S3
+	Region               string // empty: the store is asked
+	PathStyle            string // "true": the bucket is part of the path; "false": of the host name; otherwise it depends on the endpoint
+	AccessKey, SecretKey string
+	Role                 bool          // the credentials are those of the machine or the pod. Only then is a metadata service asked
+	Timeout              time.Duration // how long a connection may make no progress; 0: 30 s
+}
+
+// attempts is how often a request is sent before it fails.
+const attempts = 3
+
+// scheme begins the location of a bucket.
+const scheme = "s3://"
+
+// IsLocation reports whether the text names a place in a store, and not a folder.
+func IsLocation(text string) bool { return strings.HasPrefix(strings.ToLower(text), scheme) }
+
+// Object describes a stored object.
+type Object struct {
+	Key      string
+	Size     int64
+	Modified time.Time // by the clock of the store
+}
+
+// Bucket is the part of a bucket below a prefix. Keys are relative to the prefix. Methods are safe for concurrent use, and their
+// errors are those of errors.go.
+type Bucket struct {
+	client    *minio.Client
+	transport *http.Transport
+	name      string
+	prefix    string // empty, or with a slash at its end
+	timeout   time.Duration
+}
+
+// Open returns the bucket at s3://BUCKET[/PREFIX]. It sends no request.
+func Open(location string, o Options) (*Bucket, error) {
+	if !IsLocation(location) {
+		return nil, fmt.Errorf("%s does not begin with %s", location, scheme)
+	}
+	b := &Bucket{timeout: cmp.Or(o.Timeout, 30*time.Second)}
+	b.name, b.prefix, _ = strings.Cut(location[len(scheme):], "/")
+	if err := s3utils.CheckValidBucketName(b.name); err != nil {
+		return nil, fmt.Errorf("%s: write s3://BUCKET/PREFIX: %w", location, err)
+	}
+	if b.prefix = strings.Trim(b.prefix, "/"); b.prefix != "" {
+		b.prefix += "/"
+	}
+	creds, err := o.credentials()
+	if err != nil {
+		return nil, fmt.Errorf("%s: %w", location, err)
+	}
+	endpoint := cmp.Or(o.Endpoint, os.Getenv("AWS_ENDPOINT_URL_S3"), os.Getenv("AWS_ENDPOINT_URL"), "https://s3.amazonaws.com")
+	u, err := url.Parse(endpoint)
+	if err != nil || u.Host == "" || u.Scheme != "http" && u.Scheme != "https" || strings.Trim(u.Path, "/") != "" {
+		return nil, fmt.Errorf("s3.endpoint: %q is not an address such as https://s3.example.org", endpoint)
+	}
+	b.transport = newTransport(b.timeout)
+	b.client, err = minio.New(u.Host, &minio.Options{
+		Creds: creds, Secure: u.Scheme == "https", Transport: b.transport, MaxRetries: attempts,
+		Region:       cmp.Or(o.Region, os.Getenv("AWS_REGION"), os.Getenv("AWS_DEFAULT_REGION")),
+		BucketLookup: map[string]minio.BucketLookupType{"true": minio.BucketLookupPath, "false": minio.BucketLookupDNS}[o.PathStyle],
+	})
+	if err != nil {
+		return nil, fmt.Errorf("s3.endpoint: %w", err)
+	}
+	return b, nil
+}
+
+func (o Options) credentials() (*credentials.Credentials, error) {
+	if o.Role {
+		return credentials.NewIAM(""), nil
+	}
+	access, secret, token := o.AccessKey, o.SecretKey, ""
+	if access == "" && secret == "" {
+		access, secret, token = os.Getenv("AWS_ACCESS_KEY_ID"), os.Getenv("AWS_SECRET_ACCESS_KEY"), os.Getenv("AWS_SESSION_TOKEN")
+	}
+	if access == "" || secret == "" {
+		return nil, ErrNoCredentials
+	}
+	return credentials.NewStaticV4(access, secret, token), nil
+}
+
+// String returns the location, without a slash at its end.
+func (b *Bucket) String() string { return strings.TrimSuffix(scheme+b.name+"/"+b.prefix, "/") }
+
+// Close closes the connections that are not in use.
+func (b *Bucket) Close() { b.transport.CloseIdleConnections() }
+
+// Put stores an object, completely or not at all.
+func (b *Bucket) Put(ctx context.Context, key string, data []byte) error {
+	// The MD5 takes the place of a signature for each part of the body, which some stores do not know.
+	o := minio.PutObjectOptions{DisableMultipart: true, SendContentMd5: true, DisableContentSha256: true}
+	_, err := b.client.PutObject(ctx, b.name, b.prefix+key, bytes.NewReader(data), int64(len(data)), o)
+	return b.explain(ctx, "write", key, err)
+}
+
+// Get returns the content of an object. For a missing one the error is fs.ErrNotExist.
+func (b *Bucket) Get(ctx context.Context, key string) ([]byte, error) {
+	for attempt := 1; ; attempt++ { // the client repeats a request only until the answer begins
+		body, info, _, err := minio.Core{Client: b.client}.GetObject(ctx, b.name, b.prefix+key, minio.GetObjectOptions{})
+		if err != nil {
+			return nil, b.explain(ctx, "read", key, err)
+		}
+		data := bytes.NewBuffer(make([]byte, 0, min(max(info.Size, 0), 64<<20)+bytes.MinRead))
+		_, err = data.ReadFrom(body)
+		if err = errors.Join(err, body.Close()); err == nil {
+			return data.Bytes(), nil
+		}
+		if attempt == attempts {
+			return nil, b.explain(ctx, "read", key, err)
+		}
+	}
+}
+
+// Remove removes an object, if it exists.
+func (b *Bucket) Remove(ctx context.Context, key string) error {
+	return b.explain(ctx, "remove", key, b.client.RemoveObject(ctx, b.name, b.prefix+key, minio.RemoveObjectOptions{}))
+}
+
+// Walk calls visit for every object whose key begins with the folder and a slash.
+func (b *Bucket) Walk(ctx context.Context, folder string, visit func(Object)) error {
+	return b.list(ctx, folder+"/", true, func(o Object) {
+		if !strings.HasSuffix(o.Key, "/") {
+			visit(o)
+		}
+	})
+}
+
+// Folders returns the distinct first parts of the keys that have a slash.
+func (b *Bucket) Folders(ctx context.Context) (names []string, err error) {
+	err = b.list(ctx, "", false, func(o Object) {
+		if name, ok := strings.CutSuffix(o.Key, "/"); ok {
+			names = append(names, name)
+		}
+	})
+	return names, err
+}
+
+func (b *Bucket) list(ctx context.Context, prefix string, recursive bool, visit func(Object)) error {
+	for o := range b.client.ListObjectsIter(ctx, b.name, minio.ListObjectsOptions{Prefix: b.prefix + prefix, Recursive: recursive}) {
+		if o.Err != nil {
+			return b.explain(ctx, "list", prefix, o.Err)
+		}
+		visit(Object{strings.TrimPrefix(o.Key, b.prefix), o.Size, o.LastModified})
+	}
+	return ctx.Err() // the iterator ends silently with its context
+}
+
+// Versioned reports whether the bucket keeps objects that were removed. One whose versioning is suspended still has the old versions.
+func (b *Bucket) Versioned(ctx context.Context) (bool, error) {
+	v, err := b.client.GetBucketVersioning(ctx, b.name)
+	return v.Enabled() || v.Suspended(), b.explain(ctx, "read the versioning of", "", err)
+}

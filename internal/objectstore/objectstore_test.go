@@ -1,0 +1,156 @@
+package objectstore_test
+
+import (
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"net/http"
+	"net/http/httptest"
+	"slices"
+	"strings"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"github.com/johannesboyne/gofakes3"
+	"github.com/johannesboyne/gofakes3/backend/s3mem"
+
+	"parley/internal/objectstore"
+)
+
+func must(t *testing.T, err error) {
+	t.Helper()
+	if err != nil {
+		t.Fatal(err)
+	}
+}
+
+// store returns a store with the bucket "bucket".
+func store(t *testing.T) (*s3mem.Backend, http.Handler) {
+	backend := s3mem.New()
+	must(t, backend.CreateBucket("bucket"))
+	return backend, gofakes3.New(backend).Server()
+}
+
+func serve(t *testing.T, h http.Handler) objectstore.Options {
+	server := httptest.NewServer(h)
+	t.Cleanup(server.Close)
+	return objectstore.Options{Endpoint: server.URL, Region: "us-east-1", AccessKey: "access", SecretKey: "secret"}
+}
+
+func open(t *testing.T, location string, o objectstore.Options) *objectstore.Bucket {
+	t.Helper()
+	b, err := objectstore.Open(location, o)
+	must(t, err)
+	t.Cleanup(b.Close)
+	return b
+}
+
+func TestObjects(t *testing.T) {
+	_, h := store(t)
+	o, ctx := serve(t, h), t.Context()
+	b := open(t, "s3://bucket/pre/fix/", o)
+	must(t, open(t, "s3://bucket/pre/fixed", o).Put(ctx, "a/other", []byte("of another prefix")))
+	for _, key := range []string{"a/1", "a/b/2", "ab/3", "top"} {
+		must(t, b.Put(ctx, key, []byte(key)))
+	}
+	if data, err := b.Get(ctx, "a/b/2"); string(data) != "a/b/2" || err != nil {
+		t.Errorf("read %q, %v", data, err)
+	}
+	if names, err := b.Folders(ctx); !slices.Equal(names, []string{"a", "ab"}) || err != nil {
+		t.Errorf("folders %v, %v", names, err)
+	}
+	must(t, b.Remove(ctx, "a/1"))
+	must(t, b.Remove(ctx, "a/1"))
+	if _, err := b.Get(ctx, "a/1"); !errors.Is(err, fs.ErrNotExist) {
+		t.Errorf("a removed object: %v", err)
+	}
+	var all []objectstore.Object
+	must(t, b.Walk(ctx, "a", func(o objectstore.Object) { all = append(all, o) }))
+	if len(all) != 1 || all[0].Key != "a/b/2" || all[0].Size != 5 || all[0].Modified.IsZero() {
+		t.Errorf("listed %v", all)
+	}
+}
+
+func TestVersioning(t *testing.T) {
+	backend, h := store(t)
+	b := open(t, "s3://bucket", serve(t, h))
+	for _, want := range []bool{false, true} {
+		if got, err := b.Versioned(t.Context()); got != want || err != nil {
+			t.Errorf("versioned: %v, %v", got, err)
+		}
+		must(t, backend.SetVersioningConfiguration("bucket", gofakes3.VersioningConfiguration{Status: gofakes3.VersioningEnabled}))
+	}
+}
+
+func TestAnswerThatBreaksOffIsRequestedAgain(t *testing.T) {
+	_, h := store(t)
+	var broken atomic.Bool
+	b := open(t, "s3://bucket", serve(t, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if r.Method != http.MethodGet || broken.Swap(true) {
+			h.ServeHTTP(w, r)
+			return
+		}
+		w.Header().Set("Last-Modified", "Mon, 28 Dec 2026 04:00:00 GMT")
+		w.Header().Set("Content-Length", "5")
+		fmt.Fprint(w, "wh")
+	})))
+	must(t, b.Put(t.Context(), "key", []byte("whole")))
+	if data, err := b.Get(t.Context(), "key"); string(data) != "whole" || err != nil {
+		t.Errorf("read %q, %v", data, err)
+	}
+}
+
+func TestErrors(t *testing.T) {
+	_, working := store(t)
+	for _, c := range []struct {
+		name    string
+		handler http.HandlerFunc
+		timeout time.Duration
+		want    error
+	}{
+		{"no bucket", working.ServeHTTP, 0, objectstore.ErrNoBucket},
+		{"wrong credentials", func(w http.ResponseWriter, _ *http.Request) {
+			w.WriteHeader(http.StatusForbidden)
+			fmt.Fprint(w, "<Error><Code>SignatureDoesNotMatch</Code></Error>")
+		}, 0, objectstore.ErrDenied},
+		{"closed connections", func(http.ResponseWriter, *http.Request) { panic(http.ErrAbortHandler) }, 0, objectstore.ErrUnreachable},
+		{"silent", func(_ http.ResponseWriter, r *http.Request) {
+			_, _ = io.Copy(io.Discard, r.Body)
+			<-r.Context().Done()
+		}, 20 * time.Millisecond, objectstore.ErrSlow},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			t.Parallel()
+			o := serve(t, c.handler)
+			o.Timeout = c.timeout
+			b := open(t, "s3://missing/prefix", o)
+			_, readErr := b.Get(t.Context(), "key")
+			_, listErr := b.Folders(t.Context())
+			for _, err := range []error{b.Put(t.Context(), "key", []byte("data")), readErr, listErr} {
+				if !errors.Is(err, c.want) || !strings.Contains(err.Error(), "s3://missing/prefix") {
+					t.Errorf("got %v, want %v", err, c.want)
+				}
+			}
+		})
+	}
+}
+
+func TestCredentialsComeFromSettingsOrEnvironment(t *testing.T) {
+	var signature atomic.Value
+	o := serve(t, http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) { signature.Store(r.Header.Get("Authorization")) }))
+	bare := objectstore.Options{Endpoint: o.Endpoint, Region: o.Region}
+	t.Setenv("AWS_ACCESS_KEY_ID", "")
+	if _, err := objectstore.Open("s3://bucket", bare); !errors.Is(err, objectstore.ErrNoCredentials) {
+		t.Errorf("without credentials: %v", err)
+	}
+	t.Setenv("AWS_ACCESS_KEY_ID", "environment")
+	t.Setenv("AWS_SECRET_ACCESS_KEY", "secret")
+	for want, o := range map[string]objectstore.Options{"access": o, "environment": bare} {
+		must(t, open(t, "s3://bucket", o).Put(t.Context(), "key", []byte("data")))
+		if got := signature.Load().(string); !strings.Contains(got, "Credential="+want+"/") {
+			t.Errorf("signed with %s, want %s", got, want)
+		}
+	}
+}

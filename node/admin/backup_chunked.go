@@ -1,0 +1,155 @@
+package admin
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+	"time"
+
+	"parley/cluster/backup"
+	"parley/node/keystore"
+)
+
+// ChunkedOptions configures CreateChunkedBackup.
+type ChunkedOptions struct {
+	BackupOptions
+	Rand        io.Reader
+	Recipients  backup.Recipients
+	Incremental bool
+	Keep        int // as in backup.Retention
+
+	// Due is asked while the destination is locked, with the backups that the cluster knows. nil: a backup is always made.
+	Due func(known []BackupRecord) bool
+}
+
+// ErrNotDue is returned when ChunkedOptions.Due has returned false.
+var ErrNotDue = errors.New("no backup is due")
+
+// chunkedRun is one call of CreateChunkedBackup.
+type chunkedRun struct {
+	backupDownload
+	opts ChunkedOptions
+	lock *backup.Lock
+}
+
+// CreateChunkedBackup backs up the cluster of the node as chunks, and then prunes the destination. After an error it removes what it
+// has written, if it can. After an interruption that stays, and the next backup uses or removes it.
+//
+// Errors: ErrNotDue, backup.ErrLocked, and those of the node and the destination.
+func (c Client) CreateChunkedBackup(ctx context.Context, o ChunkedOptions) (made CreatedBackup, err error) {
+	keysDir, gossip, err := keystore.FindGossip(o.Config)
+	if err != nil {
+		return made, err
+	}
+	r := &chunkedRun{backupDownload: backupDownload{c, o.BackupOptions}, opts: o}
+	if r.lock, err = backup.Acquire(ctx, o.To, o.Now, o.Rand); err != nil {
+		return made, err
+	}
+	defer r.lock.Release()
+	known, err := r.recordFinished(ctx)
+	if err != nil {
+		return made, err
+	}
+	if o.Due != nil && !o.Due(known) {
+		return made, ErrNotDue
+	}
+	made, cluster, err := r.write(ctx, keysDir, gossip, known)
+	retention := backup.Retention{Cluster: cluster, Forget: func(name string) error { return r.forget(ctx, name) }}
+	if err != nil {
+		if cluster != "" && ctx.Err() == nil {
+			_, _ = r.lock.Prune(ctx, retention) // otherwise the next backup does it
+		}
+		return CreatedBackup{}, err
+	}
+	if _, err := r.recordFinished(ctx); err != nil {
+		made.RecordErr = err
+	}
+	retention.Keep, retention.Newest = o.Keep, made.Name
+	made.Removed, made.PruneErr = r.lock.Prune(ctx, retention)
+	made.Warning = versioningWarning(ctx, o.To)
+	return made, nil
+}
+
+// write writes the backup. It returns the cluster as soon as there may be something to remove.
+func (r *chunkedRun) write(ctx context.Context, keysDir string, gossip []byte, known []BackupRecord) (made CreatedBackup, cluster string, err error) {
+	w, err := r.lock.NewWriter(ctx, backup.ChunkOptions{Secret: gossip, Recipients: r.opts.Recipients, Incremental: r.opts.Incremental})
+	if err != nil {
+		return made, "", err
+	}
+	defer w.Close()
+	taken, err := r.To.Folders(ctx)
+	if err != nil {
+		return made, "", err
+	}
+	for _, b := range known {
+		taken = append(taken, strings.TrimSuffix(b.Name, unfinishedSuffix))
+	}
+	began := r.Now().Truncate(time.Second)
+	token, at, err := r.begin(ctx, gossip)
+	if err != nil {
+		return made, "", err
+	}
+	defer r.end(ctx, token)
+	named := began
+	for slices.Contains(taken, backup.Name(named, at.Cluster)) { // the register tells backups apart by their names alone
+		named = named.Add(time.Second)
+	}
+	made.Name = backup.Name(named, at.Cluster)
+	err = w.Begin(named, at.Cluster)
+	if err == nil && !at.At.IsZero() {
+		unfinished := newRecord(r.To, made.Name, at.At)
+		unfinished.Name += unfinishedSuffix
+		err = r.record(ctx, unfinished)
+	}
+	if err == nil {
+		err = r.fill(ctx, w, token, keysDir, at.manifest(began))
+	}
+	if err == nil && !at.At.IsZero() {
+		made.RecordErr = r.SaveErasures(ctx, r.To)
+	}
+	made.Missing = w.MissingAttachments()
+	return made, at.Cluster, err
+}
+
+// recordFinished records the backups of the destination as finished that have got their manifest, also those of a process that ended
+// before it could do so. It returns the backups that the cluster knows then.
+func (r *chunkedRun) recordFinished(ctx context.Context) ([]BackupRecord, error) {
+	known, err := r.Backups(ctx)
+	for i, b := range known {
+		if b.Finished() || !b.In(r.To) {
+			continue
+		}
+		finished := b
+		finished.Name = strings.TrimSuffix(b.Name, unfinishedSuffix)
+		if _, err := backup.ReadIn(ctx, r.To, finished.Name); errors.Is(err, backup.ErrPart) || errors.Is(err, backup.ErrForeign) || errors.Is(err, backup.ErrDamaged) {
+			continue
+		} else if err != nil {
+			return nil, err
+		}
+		if err := r.record(ctx, finished); err != nil {
+			return nil, err
+		}
+		if err := r.Forget(ctx, b.Name); err != nil {
+			return nil, err
+		}
+		known[i] = finished
+	}
+	return known, err
+}
+
+// forget reports a pruned backup as destroyed, unless the cluster knows it in another place, from which it was copied here.
+func (r *chunkedRun) forget(ctx context.Context, name string) error {
+	known, err := r.Backups(ctx)
+	for _, b := range known {
+		if strings.TrimSuffix(b.Name, unfinishedSuffix) == name && b.In(r.To) {
+			err = errors.Join(err, r.Forget(ctx, b.Name))
+		}
+	}
+	if err != nil {
+		return fmt.Errorf("report %s as destroyed: %w", name, err)
+	}
+	return nil
+}

@@ -1,0 +1,181 @@
+package node
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"github.com/cockroachdb/pebble/v2/vfs"
+	"github.com/prometheus/client_golang/prometheus"
+
+	"parley/cluster/backup"
+	"parley/engine/erasures"
+	"parley/engine/msg/era"
+	"parley/node/admin"
+)
+
+// How often the schedule looks for work. After each failure it waits twice as long, up to longestRetry.
+const (
+	backupPoll   = 5 * time.Second
+	erasuresPoll = 15 * time.Second
+	longestRetry = 10 * time.Minute
+)
+
+// backupSchedule makes the backups that the settings backup.* ask for, as a client of the node's own operations port. It runs on
+// every node, and acts on the one that leads shard 0. See cluster/backup/DESIGN.md.
+type backupSchedule struct {
+	node     *Node
+	client   admin.Client
+	opts     admin.ChunkedOptions
+	done     time.Time // the latest due time that has its backup
+	savedSeq uint64    // of the register when the list of erasures was last saved
+}
+
+// startBackups starts the schedule, if there is one.
+func (n *Node) startBackups() error {
+	conf := n.conf.Backup
+	if conf.To == "" {
+		return nil
+	}
+	if n.peers == nil || n.opts.Ops == nil {
+		n.log.Warn("backup.to has no effect: only the nodes of parley serve make backups")
+		return nil
+	}
+	recipients, err := backup.ParseRecipients(conf.Recipients)
+	if err != nil {
+		return fmt.Errorf("backup.recipients: %w", err)
+	}
+	to, err := admin.OpenDestination(conf.To, n.conf.S3, cmp.Or(n.opts.FS, vfs.Default))
+	if err != nil {
+		return fmt.Errorf("backup.to: %w", err)
+	}
+	s := &backupSchedule{node: n, client: admin.Client{Addr: n.Addresses().OpsURL, Token: n.conf.OpsToken}, opts: admin.ChunkedOptions{
+		BackupOptions: admin.BackupOptions{Config: n.conf, To: to, Now: n.opts.Now},
+		Rand:          n.opts.Rand, Recipients: recipients, Incremental: conf.Incremental, Keep: conf.Keep,
+	}}
+	ctx, cancel := context.WithCancel(context.Background())
+	var running sync.WaitGroup
+	running.Go(func() { s.repeat(ctx, backupPoll, s.backUp, "the scheduled backup has failed") })
+	running.Go(func() {
+		s.repeat(ctx, erasuresPoll, s.saveErasures, "the list of erasures beside the backups cannot be updated")
+	})
+	n.stopBackups = func() {
+		cancel()
+		running.Wait()
+		to.Close()
+	}
+	return nil
+}
+
+// repeat calls step while this node leads shard 0, until ctx ends. A restored centre does nothing during its pause, because it may be
+// a copy that has the settings of the original.
+func (s *backupSchedule) repeat(ctx context.Context, poll time.Duration, step func(context.Context) error, failure string) {
+	n := s.node
+	for wait := poll; ; {
+		var err error
+		if leader, _ := n.replicas.Leader(0); leader == n.replicas.NodeID() && !n.Paused() {
+			err = step(ctx)
+		}
+		switch wait = min(2*wait, longestRetry); {
+		case err == nil || ctx.Err() != nil:
+			wait = poll
+		case errors.Is(err, backup.ErrLocked):
+			n.log.Info("the scheduled backup waits", "err", err, "retry_in", wait)
+		default:
+			n.log.Error(failure, "err", err, "retry_in", wait)
+		}
+		select {
+		case <-time.After(wait):
+		case <-ctx.Done():
+			return
+		}
+	}
+}
+
+// backUp makes a backup, unless the destination has got one since the last time that one was due.
+func (s *backupSchedule) backUp(ctx context.Context) error {
+	n, o := s.node, s.opts
+	now := n.opts.Now()
+	due := n.conf.Backup.LastDue(now)
+	if due.Equal(s.done) {
+		return nil
+	}
+	if n.clusterVersion() < 3 {
+		return errors.New("the schedule needs the cluster's list of backups: run parley cluster raise-version")
+	}
+	o.Due = func(known []admin.BackupRecord) bool {
+		return !slices.ContainsFunc(known, func(b admin.BackupRecord) bool { // one from the future was made with a wrong clock
+			return b.Finished() && b.In(o.To) && !b.At.Before(due) && b.At.Before(now.Add(time.Hour))
+		})
+	}
+	made, err := s.client.CreateChunkedBackup(ctx, o)
+	switch {
+	case errors.Is(err, admin.ErrNotDue):
+		n.log.Debug("the scheduled backup exists already", "due", due)
+	case err != nil:
+		return err
+	default:
+		n.log.Info("the scheduled backup is complete", "backup", backup.Location(o.To, made.Name), "removed", made.Removed, "missing_attachments", len(made.Missing))
+		if err := errors.Join(made.RecordErr, made.PruneErr, made.Warning); err != nil {
+			n.log.Warn("the scheduled backup needs attention", "err", err)
+		}
+	}
+	if made.RecordErr == nil { // otherwise the next call records the backup
+		s.done = due
+	}
+	return nil
+}
+
+func (s *backupSchedule) saveErasures(ctx context.Context) error {
+	head, err := s.node.registerHead(ctx)
+	if err != nil || head.GetSeq() == s.savedSeq {
+		return nil // the register is unavailable only while its shard has no leader
+	}
+	if err := s.client.SaveErasures(ctx, s.opts.To); err != nil {
+		return err
+	}
+	s.savedSeq = head.GetSeq()
+	return nil
+}
+
+// registerHead returns the head of the register of erasures, which lists the backups. It waits only briefly, so that the metrics
+// of a node without a quorum can still be read.
+func (n *Node) registerHead(ctx context.Context) (*era.Head, error) {
+	ctx, cancel := context.WithTimeout(ctx, 500*time.Millisecond)
+	defer cancel()
+	view, err := n.actors.View(ctx, erasures.Register)
+	if err != nil {
+		return nil, err
+	}
+	return view.(*era.View).Head, nil
+}
+
+// registerBackupMetrics adds the time of the last good backup. It comes from the register, so it is the same on all nodes, includes
+// backups made by hand, and survives restarts.
+func (n *Node) registerBackupMetrics(r prometheus.Registerer) {
+	var last atomic.Int64 // Unix milliseconds; it keeps its value while the register is unavailable
+	r.MustRegister(prometheus.NewGaugeFunc(prometheus.GaugeOpts{
+		Name: "parley_backup_last_success_timestamp_seconds", Help: "Time of the newest complete backup that the cluster knows, in Unix seconds; 0 if there is none.",
+	}, func() float64 {
+		if head, err := n.registerHead(context.Background()); err == nil {
+			var newest int64
+			for _, b := range head.GetBackups() {
+				if (admin.BackupRecord{Name: b.Name}).Finished() {
+					newest = max(newest, b.At)
+				}
+			}
+			last.Store(newest)
+		}
+		return float64(last.Load() / 1000)
+	}))
+	interval := prometheus.NewGauge(prometheus.GaugeOpts{Name: "parley_backup_interval_seconds", Help: "Time between two scheduled backups; 0 without a schedule."})
+	if n.conf.Backup.To != "" {
+		interval.Set(time.Duration(n.conf.Backup.Every).Seconds())
+	}
+	r.MustRegister(interval)
+}
