@@ -279,3 +279,14 @@ func TestTwoClustersOnOneNetwork(t *testing.T) {
 		})
 	})
 }
+
+func TestOutdatedGossipDoesNotReplaceAWaitingNode(t *testing.T) {
+	r := newRegister(Info{ID: id.ID{1}, Name: "a"}, time.Now)
+	previous, present := Info{ID: id.ID{2}, Name: "b"}, Info{ID: id.ID{3}, Name: "b"}
+	for _, i := range []Info{present, previous, present} {
+		if err := r.hear(i, seed(2)); err != nil {
+			t.Fatal(err)
+		}
+		r.put(Member{Info: i, Gossip: seed(2), Alive: true})
+	}
+}

@@ -147,6 +147,9 @@ func (r *registry) put(m Member) {
 	defer r.mu.Unlock()
 	old, known := r.mu.names[m.Name]
 	switch {
+	case known && old.ID != m.ID && old.State == Joining:
+		// A node without a store has no replicas to give up. It must not be refused from now on, because this report may be an
+		// outdated one about its previous process, which it will correct.
 	case known && old.ID != m.ID:
 		old.Replaced, old.Alive = true, false
 		r.mu.replaced[old.ID] = old
