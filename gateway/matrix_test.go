@@ -21,6 +21,7 @@ var allowed = map[string]string{
 	"delete": "sd", "restore": "sd", "erase": "sd", "erasures": "sd",
 	"open": "asd", "close": "asd", "watch": "asd", "unwatch": "asd", "marks": "casd", "typing": "casd", "peek": "c", "viewing": "asd", "visit": "c", "delete_message": "casd", "read_mention": "asd", "exported": "asd", "ping": "casd",
 	"put_settings": "d", "put_pool": "d", "put_queue": "sd", "put_member": "sd", "shut_queue": "sd", "make_display": "sd", "displays": "sd", "end_display": "sd", "put_inbox": "d", "put_agent": "d", "config": "asd", "audit": "d", "issue_link": "d", "set_password": "asd",
+	"invite_agent": "d",
 	"answers": "asd", "put_answer": "asd", "import_answers": "asd", "delete_answer": "asd",
 	"views": "asd", "put_view": "asd", "delete_view": "asd", "set_columns": "asd",
 	"articles": "asd", "put_article": "sd", "delete_article": "sd", "suggest": "casd", "solved": "c",
@@ -265,7 +266,7 @@ func bodyOf(cmd, conv, contact string) any {
 		return protocol.Audit{}
 	case "api_keys", "config", "mailboxes", "views", "ping", "push_key", "unsubscribe_push":
 		return protocol.Empty{}
-	case "issue_link":
+	case "issue_link", "invite_agent":
 		return protocol.IssueLink{Agent: ana}
 	case "set_password":
 		return protocol.SetPassword{Password: "a long enough password"}

@@ -145,6 +145,8 @@ func (d *settingsClient) reference(t *rapid.T, s *centre.Setting) any {
 		return d.config.Pools[0].ID
 	case id.Queue:
 		return rapid.SampledFrom(d.config.Queues).Draw(t, s.Name).ID
+	case id.Inbox:
+		return rapid.SampledFrom(d.config.Inboxes).Draw(t, s.Name).ID
 	case id.Bot:
 		return id.Format(id.Bot, deskBot)
 	default:

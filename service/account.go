@@ -13,6 +13,8 @@ import (
 // accounts are the commands about signing in.
 var accounts = []*Command{
 	ask[protocol.IssueLink, protocol.LinkOK](Command{Name: "issue_link", Needs: agentManage, Summary: "Create a link that signs an agent in once."}, issueLink),
+	ask[protocol.InviteAgent, protocol.Empty](Command{Name: "invite_agent", Needs: agentManage, Within: inviteWithin + 5*time.Second,
+		Summary: "Send an agent a link that signs in once within 7 days, by the e-mail account of the inbox in the setting `invitation_inbox`."}, inviteAgent),
 	blocking(ask[protocol.SetPassword, protocol.Empty](Command{Name: "set_password", Needs: accountUse, Or: agentManage,
 		Summary: "Set one's own password."}, setPassword)),
 	read[protocol.Empty, protocol.PushKeyOK](Command{Name: "push_key", Needs: accountUse, Summary: "Return the key with which a browser subscribes to notifications."}, pushKey),

@@ -5,6 +5,7 @@ import (
 
 	"parley/engine/centre"
 	"parley/engine/id"
+	"parley/engine/msg/cfg"
 	"parley/engine/msg/conv"
 	"parley/gateway/protocol"
 	"parley/service/wire"
@@ -12,7 +13,7 @@ import (
 
 // bots are the commands that set up bots and take conversations from them.
 var bots = []*Command{
-	blocking(ask[protocol.Bot, protocol.Credentials](Command{Name: "put_bot", Needs: integrationManage,
+	blocking(ask[protocol.PutBot, protocol.Credentials](Command{Name: "put_bot", Needs: integrationManage,
 		Summary: "Create or replace a bot. Only the answer about a new one contains its token. The setting bot of an inbox gives it conversations."}, putBot)),
 	read[protocol.Empty, protocol.BotsOK](Command{Name: "bots", Needs: integrationManage, Summary: "List the bots."}, listBots),
 	ask[protocol.Handover, protocol.Empty](Command{Name: "handover", Needs: conversationAssign, Summary: "Move a conversation from its bot to a queue."}, handover),
@@ -26,13 +27,17 @@ var botCommands = []string{"send", "stream", "history", "view", "label", "set_at
 // IsBot reports whether the caller is a bot. The caller's id is then that of the bot.
 func (c *Caller) IsBot() bool { return c.Key.OfBot() }
 
-func putBot(ctx context.Context, x *Exec, b *protocol.Bot) (plan, *protocol.Error) {
-	assistant, err := x.readAssistant(ctx, b)
+func putBot(ctx context.Context, x *Exec, b *protocol.PutBot) (plan, *protocol.Error) {
+	assistant, err := x.readAssistant(ctx, &b.Bot)
 	if err != nil {
 		return plan{}, err
 	}
 	bot := &centre.Bot{TimeoutMs: b.TimeoutMS, Assistant: assistant}
-	return x.putIntegration(ctx, b.ID, &centre.Integration{Name: b.Name, Url: b.URL, Disabled: b.Disabled, Kind: &centre.Integration_Bot{Bot: bot}})
+	p, err := x.putIntegration(ctx, b.ID, &centre.Integration{Name: b.Name, Url: b.URL, Disabled: b.Disabled, Kind: &centre.Integration_Bot{Bot: bot}})
+	if err == nil {
+		p.body.(*cfg.Command).Expect = b.Expect
+	}
+	return p, err
 }
 
 func listBots(_ context.Context, x *Exec, _ *protocol.Empty) (*protocol.BotsOK, *protocol.Error) {

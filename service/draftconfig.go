@@ -46,7 +46,6 @@ func (d *draftConfig) Ask(a actors.Ask) {
 		a.Done(actors.Answer{Err: actors.ErrNotHere})
 		return
 	}
-	d.env.Config = d.Config()
 	out, err := d.org.Decide(entity.Input{By: a.By, Key: a.Key, Body: a.Body}, &d.env)
 	if refusal, ok := errors.AsType[*entity.Refusal](err); ok {
 		a.Done(actors.Answer{Refusal: refusal})

@@ -88,6 +88,8 @@ type Mail struct {
 	// Test may take up to 12 s.
 	Test    func(ctx context.Context, inbox id.ID, to, language string) []protocol.MailFinding
 	Preview func(inbox id.ID, language, text, signature string) protocol.PreviewMailOK
+	// Invite sends an agent a sign-in link, and returns why that has failed, or nil. It may block.
+	Invite func(ctx context.Context, inbox id.ID, to *centre.Agent, link, language string) *protocol.MailFinding
 	// Authorize begins a sign-in at a provider, and Connect returns the account that results from it. Connect may take up to 20 s.
 	Authorize func(by, inbox id.ID, b *protocol.AuthorizeMail) (*protocol.AuthorizeMailOK, *protocol.Error)
 	Connect   func(ctx context.Context, by id.ID, b *protocol.ConnectMail) (*centre.Mailbox, *protocol.Error)
@@ -108,6 +110,7 @@ type Exec struct {
 	Followed func(conversation id.ID) FollowedConversation
 
 	inbound *conv.Post // the message of a Sender; nil for a command of a client
+	loading bool       // the command loads a saved object into a Draft, so it is not checked again
 }
 
 // view reads a conversation that the caller may read.

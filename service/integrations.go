@@ -54,7 +54,10 @@ func (x *Exec) putIntegration(ctx context.Context, given string, i *centre.Integ
 		i.Id, ok.Secret = old.Id, centre.Secret(x.Backend.Derive, old.GetSalts().GetCurrent())
 	}
 	ok.ID = i.Ref().String()
-	return plan{target: org.Self, key: hashedKey(x.Key[:]), body: cmd, ok: func(event.Message) any { return ok }}, nil
+	return plan{target: org.Self, key: hashedKey(x.Key[:]), body: cmd, ok: func(reply event.Message) any {
+		ok.Version = versionOK(reply).(*protocol.VersionOK).Version
+		return ok
+	}}, nil
 }
 
 // checkURL refuses an address to which no request can be sent. It may block.

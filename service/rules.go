@@ -86,7 +86,11 @@ func (x *Exec) storeRule(r *rules.Rule, named string, expect uint64) (plan, *pro
 	if read.err != nil {
 		return plan{}, read.err
 	}
-	warnings, err := checkRule(r, x.Backend.Config())
+	var warnings []protocol.RuleProblem
+	var err *protocol.Error
+	if !x.loading {
+		warnings, err = checkRule(r, x.Backend.Config())
+	}
 	return plan{target: org.Self, body: &cfg.Command{Body: &cfg.Command_PutRule{PutRule: r}, Expect: expect, Create: named == ""}, ok: func(reply event.Message) any {
 		ok := &protocol.PutRuleOK{VersionOK: *versionOK(reply).(*protocol.VersionOK), Warnings: warnings}
 		ok.ID = wire.RuleID(r)
@@ -122,7 +126,7 @@ func deleteRule(kind id.Kind) func(context.Context, *Exec, *protocol.OfRule) (pl
 		if kind == id.Policy {
 			r.On = rules.Trigger_POLICY
 		}
-		return plan{target: org.Self, body: &cfg.Command{Body: &cfg.Command_PutRule{PutRule: r}}, ok: versionOK}, read.err
+		return plan{target: org.Self, body: &cfg.Command{Body: &cfg.Command_PutRule{PutRule: r}, Expect: b.Expect}, ok: versionOK}, read.err
 	}
 }
 

@@ -108,6 +108,9 @@ func Accounts(s *send.Sender, random io.Reader) service.Mail {
 			}
 			return all
 		},
+		Invite: func(ctx context.Context, inbox id.ID, to *centre.Agent, link, language string) *protocol.MailFinding {
+			return (*protocol.MailFinding)(s.Invite(ctx, inbox, to, link, language))
+		},
 		Preview: func(inbox id.ID, language, text, signature string) (p protocol.PreviewMailOK) {
 			p.Subject, p.Text, p.HTML = s.Preview(inbox, language, text, signature)
 			return p

@@ -1510,6 +1510,7 @@ type Queue struct {
 	LastAgentMs        int64                  `protobuf:"varint,801,opt,name=last_agent_ms,json=lastAgentMs,proto3" json:"last_agent_ms,omitempty"`
 	RankWaitMs         int64                  `protobuf:"varint,802,opt,name=rank_wait_ms,json=rankWaitMs,proto3" json:"rank_wait_ms,omitempty"`
 	RaiseAfterMs       int64                  `protobuf:"varint,803,opt,name=raise_after_ms,json=raiseAfterMs,proto3" json:"raise_after_ms,omitempty"`
+	Archived           bool                   `protobuf:"varint,1230,opt,name=archived,proto3" json:"archived,omitempty"`
 	unknownFields      protoimpl.UnknownFields
 	sizeCache          protoimpl.SizeCache
 }
@@ -1822,6 +1823,13 @@ func (x *Queue) GetRaiseAfterMs() int64 {
 		return x.RaiseAfterMs
 	}
 	return 0
+}
+
+func (x *Queue) GetArchived() bool {
+	if x != nil {
+		return x.Archived
+	}
+	return false
 }
 
 // OverflowStep moves a waiting conversation to another queue (F66). Without a time and a condition it applies in all three conditions.
@@ -2960,6 +2968,7 @@ type Settings struct {
 	Zone              string                 `protobuf:"bytes,7,opt,name=zone,proto3" json:"zone,omitempty"`
 	CallWrapUpMs      int64                  `protobuf:"varint,160,opt,name=call_wrap_up_ms,json=callWrapUpMs,proto3" json:"call_wrap_up_ms,omitempty"`
 	TicketLimit       int32                  `protobuf:"varint,170,opt,name=ticket_limit,json=ticketLimit,proto3" json:"ticket_limit,omitempty"`
+	InvitationInbox   []byte                 `protobuf:"bytes,1230,opt,name=invitation_inbox,json=invitationInbox,proto3" json:"invitation_inbox,omitempty"`
 	Pause             *Pause                 `protobuf:"bytes,550,opt,name=pause,proto3" json:"pause,omitempty"` // no setting: changed by commands of its own. Since cluster version 4
 	unknownFields     protoimpl.UnknownFields
 	sizeCache         protoimpl.SizeCache
@@ -3056,6 +3065,13 @@ func (x *Settings) GetTicketLimit() int32 {
 		return x.TicketLimit
 	}
 	return 0
+}
+
+func (x *Settings) GetInvitationInbox() []byte {
+	if x != nil {
+		return x.InvitationInbox
+	}
+	return nil
 }
 
 func (x *Settings) GetPause() *Pause {
@@ -3256,7 +3272,7 @@ const file_engine_centre_centre_proto_rawDesc = "" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x14\n" +
 	"\x05level\x18\x02 \x01(\x05R\x05level\x12\x15\n" +
 	"\x06for_ms\x18\x03 \x01(\x03R\x05forMs\x12\x14\n" +
-	"\x05until\x18\x04 \x01(\x03R\x05until\"\xde\n" +
+	"\x05until\x18\x04 \x01(\x03R\x05until\"\xfb\n" +
 	"\n" +
 	"\x05Queue\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\fR\x02id\x12\x12\n" +
@@ -3307,7 +3323,8 @@ const file_engine_centre_centre_proto_rawDesc = "" +
 	"\rlast_agent_ms\x18\xa1\x06 \x01(\x03R\vlastAgentMs\x12!\n" +
 	"\frank_wait_ms\x18\xa2\x06 \x01(\x03R\n" +
 	"rankWaitMs\x12%\n" +
-	"\x0eraise_after_ms\x18\xa3\x06 \x01(\x03R\fraiseAfterMs\"S\n" +
+	"\x0eraise_after_ms\x18\xa3\x06 \x01(\x03R\fraiseAfterMs\x12\x1b\n" +
+	"\barchived\x18\xce\t \x01(\bR\barchived\"S\n" +
 	"\fOverflowStep\x12\x14\n" +
 	"\x05queue\x18\x01 \x01(\fR\x05queue\x12\x19\n" +
 	"\bafter_ms\x18\x02 \x01(\x03R\aafterMs\x12\x12\n" +
@@ -3395,7 +3412,7 @@ const file_engine_centre_centre_proto_rawDesc = "" +
 	"\x03use\x18\v \x01(\x0e2\x15.parley.centre.KeyUseR\x03use\"2\n" +
 	"\x06Member\x12\x14\n" +
 	"\x05queue\x18\x01 \x01(\fR\x05queue\x12\x12\n" +
-	"\x04rank\x18\x02 \x01(\x05R\x04rank\"\xe7\x02\n" +
+	"\x04rank\x18\x02 \x01(\x05R\x04rank\"\x93\x03\n" +
 	"\bSettings\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x14\n" +
 	"\x05limit\x18\x02 \x01(\x05R\x05limit\x12$\n" +
@@ -3405,7 +3422,8 @@ const file_engine_centre_centre_proto_rawDesc = "" +
 	"\x12open_conversations\x18\x06 \x01(\bR\x11openConversations\x12\x12\n" +
 	"\x04zone\x18\a \x01(\tR\x04zone\x12&\n" +
 	"\x0fcall_wrap_up_ms\x18\xa0\x01 \x01(\x03R\fcallWrapUpMs\x12\"\n" +
-	"\fticket_limit\x18\xaa\x01 \x01(\x05R\vticketLimit\x12+\n" +
+	"\fticket_limit\x18\xaa\x01 \x01(\x05R\vticketLimit\x12*\n" +
+	"\x10invitation_inbox\x18\xce\t \x01(\fR\x0finvitationInbox\x12+\n" +
 	"\x05pause\x18\xa6\x04 \x01(\v2\x14.parley.centre.PauseR\x05pause\"l\n" +
 	"\x05Pause\x12\x14\n" +
 	"\x05since\x18\x01 \x01(\x03R\x05since\x12\x14\n" +

@@ -109,6 +109,8 @@ var Queues = Object{Kind: "queue", ID: id.Queue, Type: "Queue", Doc: "Queue is w
 		Section: "alerts", Label: "Service level below", Unit: "%", Doc: "Supervisors are alerted when today’s service level is lower, from the fifth chat on.", TakesEffect: atOnce},
 	{Name: "alert_abandoned", Type: Number, Since: 4, Min: 1, Max: 100, None: noAlert,
 		Section: "alerts", Label: "Abandoned chats reach", Unit: "%", Doc: "Supervisors are alerted when this share of today’s chats was abandoned, from the fifth chat on.", TakesEffect: atOnce},
+	{Name: "archived", Type: Flag, Since: 4,
+		Section: "basics", Label: "Archived", Doc: "The queue is no longer used, and its past conversations stay. It can have no members, and no inbox or other queue can lead to it.", TakesEffect: atOnce},
 }}
 
 // The values of the setting strategy.

@@ -35,6 +35,8 @@ var Centre = Object{Kind: "settings", Type: "Settings", Doc: "Settings hold for 
 		Section: "breaks", Label: "Wrap-up after a phone call", Unit: "s", Doc: "How long an agent gets no new chats after a phone call has ended.", TakesEffect: "with the next call that ends"},
 	{Name: "open_conversations", Type: Flag, Since: 3,
 		Section: "access", Label: "Agents may read all conversations", Doc: "Every agent may read the conversations of all queues. Otherwise agents read those of their own queues, those in which they took part, and all of a customer whom they are serving.", TakesEffect: atOnce},
+	{Name: "invitation_inbox", Type: Reference, Since: 4, Refers: id.Inbox, None: "none",
+		Section: "access", Label: "Send invitations from", Doc: "The inbox whose e-mail account sends agents their sign-in links.", TakesEffect: nextMail},
 }}
 
 // Pools lists the settings of a pool.

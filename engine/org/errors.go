@@ -6,6 +6,7 @@ import "parley/engine/entity"
 var (
 	ErrLoginTaken          = entity.Refuse("login_taken", "another agent has this login name")
 	ErrQueueNameTaken      = entity.Refuse("queue_name_taken", "another queue has this name")
+	ErrQueueArchived       = entity.Refuse("queue_archived", "an archived queue has no members, and nothing leads to it")
 	ErrPoolFixed           = entity.Refuse("pool_fixed", "a queue's pool never changes")
 	ErrLabelNameTaken      = entity.Refuse("label_name_taken", "another label has this name")
 	ErrAttributeKeyTaken   = entity.Refuse("attribute_key_taken", "another attribute has this key")

@@ -35,6 +35,9 @@ func (m *Machine) valid(c *change) error {
 			return entity.Invalid(s.Name)
 		}
 	}
+	if err := m.validArchive(c.object); err != nil {
+		return err
+	}
 	switch o := c.object.(type) {
 	case *centre.Queue:
 		return m.validQueue(o)
@@ -211,6 +214,8 @@ func (m *Machine) refers(s *centre.Setting, to []byte) bool {
 		return m.pools[i] != nil || len(m.pools) == 0 && i == firstPool
 	case s.Refers == id.Queue:
 		return m.queues[i] != nil
+	case s.Refers == id.Inbox:
+		return m.inboxes[i] != nil
 	case s.Refers == id.Bot: // validInbox refuses a deleted one that is new to the inbox
 		return m.integrations[i].GetBot() != nil
 	default:

@@ -385,6 +385,12 @@ type IssueLink struct {
 	ValidMS int64  `json:"valid_ms,omitempty" doc:"1 min to 7 days; default 1 h"`
 }
 
+// InviteAgent sends an agent a one-time link by e-mail.
+type InviteAgent struct {
+	Agent    string `json:"agent"`
+	Language string `json:"language,omitempty" doc:"of the e-mail; left out: English"`
+}
+
 // LinkOK is the secret of a link. It is shown only once.
 type LinkOK struct {
 	Link string `json:"link"`

@@ -11,6 +11,12 @@ type Bot struct {
 	AssistantSettings
 }
 
+// PutBot creates or replaces a bot.
+type PutBot struct {
+	Bot
+	Expected
+}
+
 // BotsOK lists the bots by name.
 type BotsOK struct {
 	Bots []Bot `json:"bots"`

@@ -10,6 +10,8 @@ type Credentials struct {
 	ID     string `json:"id"`
 	Secret string `json:"secret" doc:"whsec_…, with which the requests to it are signed"`
 	Token  string `json:"token,omitempty" doc:"only of a new bot or channel: pak_…, for the header Authorization: Bearer"`
+
+	Version uint64 `json:"version,omitempty" doc:"of the configuration"`
 }
 
 // RotateSecret replaces the secret of an integration.

@@ -43,6 +43,7 @@ type RuleProblem struct {
 // OfRule names a rule or a policy.
 type OfRule struct {
 	ID string `json:"id"`
+	Expected
 }
 
 // RulesOK lists the rules in their order.

@@ -13,6 +13,7 @@ type Settings struct {
 	BreakReasons      []string `json:"break_reasons,omitempty" doc:"Reasons that agents choose from when they take a break, in this order. Up to 50. Default: any reason."`
 	CallWrapUpMS      *int64   `json:"call_wrap_up_ms,omitempty" doc:"How long an agent gets no new chats after a phone call has ended. 1 s to 1 h. Default: none. A change without this field leaves it as it is."`
 	OpenConversations *bool    `json:"open_conversations,omitempty" doc:"Every agent may read the conversations of all queues. Otherwise agents read those of their own queues, those in which they took part, and all of a customer whom they are serving. A change without this field leaves it as it is."`
+	InvitationInbox   *string  `json:"invitation_inbox,omitempty" doc:"The inbox whose e-mail account sends agents their sign-in links. Default: none. A change without this field leaves it as it is."`
 }
 
 // Pool is a set of queues that share agents.
@@ -62,6 +63,7 @@ type Queue struct {
 	AlertAccepting     *int32          `json:"alert_accepting,omitempty" doc:"Supervisors are alerted when fewer members accept conversations while the queue is open. 1 to 100000. Default: no alert. A change without this field leaves it as it is."`
 	AlertServiceLevel  *int32          `json:"alert_service_level,omitempty" doc:"Supervisors are alerted when today’s service level is lower, from the fifth chat on. 1 to 100. Default: no alert. A change without this field leaves it as it is."`
 	AlertAbandoned     *int32          `json:"alert_abandoned,omitempty" doc:"Supervisors are alerted when this share of today’s chats was abandoned, from the fifth chat on. 1 to 100. Default: no alert. A change without this field leaves it as it is."`
+	Archived           *bool           `json:"archived,omitempty" doc:"The queue is no longer used, and its past conversations stay. It can have no members, and no inbox or other queue can lead to it. A change without this field leaves it as it is."`
 }
 
 // InboxConfig is an entry point as an administrator sees it.

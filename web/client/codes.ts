@@ -46,6 +46,8 @@ export const CODES: Record<string, Do> = {
   password_needed: 'fix',
   period_too_large: 'fix',
   pool_fixed: 'fix',
+  queue_archived: 'fix',
+  invitation_not_sent: 'fix',
   queue_closed: 'fix',
   queue_full: 'fix',
   queue_name_taken: 'fix',

@@ -89,7 +89,7 @@ const (
 //
 // Errors: *Refused; *Held if only this message has to wait. After any other error, the message has to be taken again.
 func (i *Intake) Take(ctx context.Context, inbox id.ID, raw []byte, checkedBy string) error {
-	t := i.begin(inbox, raw, checkedBy)
+	t := i.begin(inbox, receive.WithoutSignInLinks(raw), checkedBy)
 	result, err := t.take(ctx)
 	for why := (*aside)(nil); errors.As(err, &why); {
 		if t.accepted, err = t.setAside(ctx, why); t.accepted {

@@ -28,6 +28,7 @@ const (
 	Reply                  // replies to a ticket
 	Transcript             // a whole conversation
 	Test                   // shows an administrator that the account works
+	Invitation             // has the link with which an agent signs in
 )
 
 // Template is the text of e-mails that have no other. An administrator can change it, and everything in braces follows the language of the
@@ -44,7 +45,8 @@ type Mail struct {
 	Template  string // empty = Template
 	Signature string
 	Inbox     string // its name
-	Name      string // of the customer
+	Name      string // of the customer, or of the agent who is invited
+	Login     string // of that agent
 	Number    uint64 // of the conversation
 	Subject   string // of a ticket
 	Zone      *time.Location
@@ -85,6 +87,8 @@ func (m *Mail) Content() (subject, plain, page string) {
 		subject = w.transcriptSubject
 	case Test:
 		subject = w.testSubject
+	case Invitation:
+		subject, w.link = w.invitationSubject, w.signIn
 	}
 	subject = line(m.values(out{}, subject))
 	plain = strings.Join(m.paragraphs(out{}, w), "\n\n") + "\n"
@@ -131,7 +135,7 @@ func (m *Mail) paragraph(o out, w words, p string) string {
 			p = w.helloNobody
 		}
 	case "{intro}":
-		p = map[Kind]string{Unread: w.unread, Transcript: w.transcript, Test: w.tests}[m.Kind]
+		p = map[Kind]string{Unread: w.unread, Transcript: w.transcript, Test: w.tests, Invitation: w.invitation}[m.Kind]
 	case "{messages}":
 		return m.messages(o, w)
 	case "{link}":
@@ -196,7 +200,7 @@ func (m *Mail) messages(o out, w words) string {
 // values formats a text of the template and puts values in its places. What customers have entered is never formatted: in an e-mail to an
 // address that is not theirs, a name such as [Click here](https://evil.example) would be a link.
 func (m *Mail) values(o out, s string) string {
-	values := []string{"{name}", m.name(), "{inbox}", m.Inbox, "{number}", fmt.Sprintf("#%d", m.Number), "{subject}", m.Subject, "{zone}", cmp.Or(m.Zone, time.UTC).String()}
+	values := []string{"{name}", m.name(), "{login}", m.Login, "{inbox}", m.Inbox, "{number}", fmt.Sprintf("#%d", m.Number), "{subject}", m.Subject, "{zone}", cmp.Or(m.Zone, time.UTC).String()}
 	var in, back []string
 	for i := 0; i < len(values); i += 2 {
 		place := string(rune(0xe000 + i)) // private use: no mark, and nothing that people type

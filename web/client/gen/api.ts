@@ -1032,6 +1032,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/invite_agent": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Send an agent a link that signs in once within 7 days, by the e-mail account of the inbox in the setting `invitation_inbox`.
+         * @description Who: administrator (agent.manage).
+         */
+        post: operations["invite_agent"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/issue_link": {
         parameters: {
             query?: never;
@@ -6577,6 +6597,11 @@ export interface components {
             secret: string;
             /** @description only of a new bot or channel: pak_…, for the header Authorization: Bearer */
             token?: string;
+            /**
+             * Format: int64
+             * @description of the configuration
+             */
+            version?: number;
         };
         Cursor: {
             conv: string;
@@ -8273,6 +8298,11 @@ export interface components {
             /** @description internal note for the agent */
             note?: string;
         };
+        InviteAgent: {
+            agent: string;
+            /** @description of the e-mail; left out: English */
+            language?: string;
+        };
         InvitedBody: {
             agent: components["schemas"]["Named"];
             transfer?: boolean;
@@ -8998,6 +9028,11 @@ export interface components {
             id: string;
         };
         OfRule: {
+            /**
+             * Format: int64
+             * @description version of the configuration that was read; the change is refused with config_changed if there is a newer one; 0 = do not check
+             */
+            expect?: number;
             id?: string;
         };
         OfView: {
@@ -9552,6 +9587,42 @@ export interface components {
              */
             until?: number;
         };
+        PutBot: {
+            /**
+             * Format: int64
+             * @description of an assistant: the tokens of a day, for all its uses; default 1,000,000
+             */
+            daily_tokens?: number;
+            /** @description it gets no conversations, and its commands are refused */
+            disabled?: boolean;
+            /**
+             * Format: int64
+             * @description version of the configuration that was read; the change is refused with config_changed if there is a newer one; 0 = do not check
+             */
+            expect?: number;
+            /** @description of an assistant: it drafts, summarizes and translates for agents, in place of the one that did so before */
+            helps_agents?: boolean;
+            /** @description bot_…; left out: a new bot */
+            id?: string;
+            /** @description of an assistant: at most 4,000 characters. Customers may get the model to repeat them */
+            instructions?: string;
+            /**
+             * Format: int32
+             * @description of an assistant: its answers in a conversation before it hands over; default 10, at most 50
+             */
+            max_turns?: number;
+            /** @description makes the bot an assistant, which has no url of its own */
+            model?: components["schemas"]["Model"];
+            /** @description customers and agents see it beside the bot's messages */
+            name: string;
+            /**
+             * Format: int64
+             * @description a conversation goes to the queue if the bot does not answer a message in this time; 1 s to 5 min, default 15 s
+             */
+            timeout_ms?: number;
+            /** @description gets the events of the bot's conversations; not with model */
+            url?: string;
+        };
         PutChannel: {
             /** @description of the kind api */
             capabilities?: components["schemas"]["Capabilities"];
@@ -9881,6 +9952,8 @@ export interface components {
              * @description Supervisors are alerted when this many chats wait, or more. 1 to 100000. Default: no alert. A change without this field leaves it as it is.
              */
             alert_waiting?: number;
+            /** @description The queue is no longer used, and its past conversations stay. It can have no members, and no inbox or other queue can lead to it. A change without this field leaves it as it is. */
+            archived?: boolean;
             /** @description The chosen agent gets the conversation without being asked, and the console plays a sound. A conversation whose agent has not replied in time is still offered to others. A change without this field leaves it as it is. */
             auto_accept?: boolean;
             /**
@@ -10081,6 +10154,8 @@ export interface components {
              * @description version of the configuration that was read; the change is refused with config_changed if there is a newer one; 0 = do not check
              */
             expect?: number;
+            /** @description The inbox whose e-mail account sends agents their sign-in links. Default: none. A change without this field leaves it as it is. */
+            invitation_inbox?: string;
             /**
              * Format: int32
              * @description How many conversations an agent holds at once. 1 to 1000. Default: 4.
@@ -10164,6 +10239,8 @@ export interface components {
              * @description Supervisors are alerted when this many chats wait, or more. 1 to 100000. Default: no alert. A change without this field leaves it as it is.
              */
             alert_waiting?: number;
+            /** @description The queue is no longer used, and its past conversations stay. It can have no members, and no inbox or other queue can lead to it. A change without this field leaves it as it is. */
+            archived?: boolean;
             /** @description The chosen agent gets the conversation without being asked, and the console plays a sound. A conversation whose agent has not replied in time is still offered to others. A change without this field leaves it as it is. */
             auto_accept?: boolean;
             /**
@@ -11258,6 +11335,8 @@ export interface components {
              * @description How long a customer whose connection is lost keeps waiting in the queue. 1 s to 1 h. Default: 1 min.
              */
             customer_grace_ms?: number;
+            /** @description The inbox whose e-mail account sends agents their sign-in links. Default: none. A change without this field leaves it as it is. */
+            invitation_inbox?: string;
             /**
              * Format: int32
              * @description How many conversations an agent holds at once. 1 to 1000. Default: 4.
@@ -13813,6 +13892,42 @@ export interface operations {
             };
         };
     };
+    invite_agent: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Any text of up to 255 characters that is used for this command only */
+                "Idempotency-Key"?: string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["InviteAgent"];
+            };
+        };
+        responses: {
+            /** @description Done. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Empty"];
+                };
+            };
+            /** @description An error with a code of the one table. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     issue_link: {
         parameters: {
             query?: never;
@@ -14828,7 +14943,7 @@ export interface operations {
         };
         requestBody: {
             content: {
-                "application/json": components["schemas"]["Bot"];
+                "application/json": components["schemas"]["PutBot"];
             };
         };
         responses: {

@@ -105,6 +105,9 @@ export const words = {
     label_name_taken: 'Ein anderes Label hat diesen Namen',
     attribute_key_taken: 'Ein anderes Attribut hat diesen Schlüssel',
     attribute_fixed: 'Schlüssel, Typ und Gegenstand eines Attributs ändern sich nicht. Legen Sie ein neues an',
+    queue_archived:
+      'Eine archivierte Warteschlange kann keine Mitglieder haben, und kein Kanal und keine andere Warteschlange kann zu ihr führen',
+    invitation_not_sent: 'Die Einladung wurde nicht gesendet',
     pool_fixed: 'Eine Warteschlange bleibt in ihrem Pool. Legen Sie eine neue an',
     overflow_cycle: 'Der Überlauf würde im Kreis führen: {path}. Entfernen Sie einen dieser Schritte',
     unknown_skill: 'Kein Agent hat die Fähigkeit „{skill}“. Geben Sie sie zuerst einem Agenten',

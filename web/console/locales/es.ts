@@ -103,6 +103,8 @@ export const words = {
     label_name_taken: 'Otra etiqueta ya tiene este nombre',
     attribute_key_taken: 'Otro atributo ya tiene esta clave',
     attribute_fixed: 'La clave, el tipo y el objeto de un atributo no cambian. Crea uno nuevo',
+    queue_archived: 'Una cola archivada no puede tener miembros, y ningún canal ni otra cola puede llevar a ella',
+    invitation_not_sent: 'La invitación no se ha enviado',
     pool_fixed: 'Una cola permanece en su grupo. Crea una nueva',
     overflow_cycle: 'El desbordamiento formaría un círculo: {path}. Quita uno de estos pasos',
     unknown_skill: 'Ningún agente tiene la habilidad «{skill}». Asígnala primero a un agente',

@@ -104,6 +104,9 @@ export const words = {
     label_name_taken: 'Une autre étiquette porte déjà ce nom',
     attribute_key_taken: 'Un autre attribut a déjà cette clé',
     attribute_fixed: 'La clé, le type et l’objet d’un attribut ne changent pas. Créez-en un nouveau',
+    queue_archived:
+      'Une file archivée ne peut pas avoir de membres, et aucun canal ni aucune autre file ne peut y mener',
+    invitation_not_sent: 'L’invitation n’a pas été envoyée',
     pool_fixed: 'Une file reste dans son groupe. Créez-en une nouvelle',
     overflow_cycle: 'Le débordement tournerait en rond : {path}. Supprimez l’une de ces étapes',
     unknown_skill: 'Aucun conseiller n’a la compétence « {skill} ». Attribuez-la d’abord à un conseiller',

@@ -102,6 +102,9 @@ export const words = {
     label_name_taken: 'Inna etykieta ma już tę nazwę',
     attribute_key_taken: 'Inny atrybut ma już ten klucz',
     attribute_fixed: 'Klucz, typ i przedmiot atrybutu się nie zmieniają. Utwórz nowy',
+    queue_archived:
+      'Zarchiwizowana kolejka nie może mieć członków i nie może do niej prowadzić żaden kanał ani inna kolejka',
+    invitation_not_sent: 'Zaproszenie nie zostało wysłane',
     pool_fixed: 'Kolejka pozostaje w swojej puli. Utwórz nową',
     overflow_cycle: 'Przelew prowadziłby w kółko: {path}. Usuń jeden z tych kroków',
     unknown_skill: 'Żaden konsultant nie ma umiejętności „{skill}”. Najpierw nadaj ją konsultantowi',

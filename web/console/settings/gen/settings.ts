@@ -14,6 +14,7 @@ export const SETTINGS = {
     {"name":"break_reasons","type":"list","min":0,"max":50,"each":100,"none":"any reason","section":"breaks","label":"Break reasons","doc":"Reasons that agents choose from when they take a break, in this order.","takesEffect":"with the next break"},
     {"name":"call_wrap_up_ms","type":"length","min":1000,"max":3600000,"none":"none","section":"breaks","label":"Wrap-up after a phone call","unit":"s","doc":"How long an agent gets no new chats after a phone call has ended.","takesEffect":"with the next call that ends"},
     {"name":"open_conversations","type":"flag","min":0,"max":0,"section":"access","label":"Agents may read all conversations","doc":"Every agent may read the conversations of all queues. Otherwise agents read those of their own queues, those in which they took part, and all of a customer whom they are serving.","takesEffect":"at once"},
+    {"name":"invitation_inbox","type":"reference","min":0,"max":0,"none":"none","section":"access","label":"Send invitations from","doc":"The inbox whose e-mail account sends agents their sign-in links.","takesEffect":"with the next e-mail"},
   ],
   pool: [
     {"name":"name","type":"text","min":1,"max":200,"must":true,"label":"Name","doc":"Name of the pool.","takesEffect":"at once"},
@@ -57,6 +58,7 @@ export const SETTINGS = {
     {"name":"alert_accepting","type":"number","min":1,"max":100000,"none":"no alert","section":"alerts","label":"Accepting agents below","doc":"Supervisors are alerted when fewer members accept conversations while the queue is open.","takesEffect":"at once"},
     {"name":"alert_service_level","type":"number","min":1,"max":100,"none":"no alert","section":"alerts","label":"Service level below","unit":"%","doc":"Supervisors are alerted when today’s service level is lower, from the fifth chat on.","takesEffect":"at once"},
     {"name":"alert_abandoned","type":"number","min":1,"max":100,"none":"no alert","section":"alerts","label":"Abandoned chats reach","unit":"%","doc":"Supervisors are alerted when this share of today’s chats was abandoned, from the fifth chat on.","takesEffect":"at once"},
+    {"name":"archived","type":"flag","min":0,"max":0,"section":"basics","label":"Archived","doc":"The queue is no longer used, and its past conversations stay. It can have no members, and no inbox or other queue can lead to it.","takesEffect":"at once"},
   ],
   inbox: [
     {"name":"name","type":"text","min":1,"max":200,"must":true,"section":"look","label":"Name","doc":"Name of the inbox. The chat shows it below the centre’s name.","takesEffect":"at once"},
