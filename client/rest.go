@@ -45,7 +45,7 @@ func REST(ctx context.Context, base, token, cmd string, body, ok any) error {
 		return fmt.Errorf("%s: %w", cmd, err)
 	}
 	defer resp.Body.Close()
-	answer, err := io.ReadAll(io.LimitReader(resp.Body, 8<<20))
+	answer, err := io.ReadAll(io.LimitReader(resp.Body, 64<<20))
 	if err != nil {
 		return fmt.Errorf("%s: %w", cmd, err)
 	}

@@ -24,11 +24,10 @@ func (l *Loaded) readFile(name string, text []byte) error {
 	fail := func(err error) error {
 		return fmt.Errorf("%w %s: %s", ErrFile, name, strings.TrimSpace(yaml.FormatError(err, false, true)))
 	}
-	text, err := decode(text)
+	text, err := DecodeText(text)
 	if err != nil {
 		return fail(err)
 	}
-	text = bytes.ReplaceAll(text, []byte("\r\n"), []byte("\n")) // the parser counts these as two lines after a comment
 	text = gaps.ReplaceAllFunc(text, func(gap []byte) []byte { return bytes.ReplaceAll(gap, []byte("\u00a0"), []byte(" ")) })
 	file, err := parser.ParseBytes(text, 0)
 	if err != nil {
@@ -61,6 +60,12 @@ func (l *Loaded) readFile(name string, text []byte) error {
 // gaps match the white space between keys and values. Text that was copied from a web page often has non-breaking spaces
 // there.
 var gaps = regexp.MustCompile(`(?m)^[ \x{a0}]+|:[ \x{a0}]+`)
+
+// DecodeText returns a YAML file as editors save it in the form that the parser needs: UTF-8, with line feeds.
+func DecodeText(text []byte) ([]byte, error) {
+	text, err := decode(text)
+	return bytes.ReplaceAll(text, []byte("\r\n"), []byte("\n")), err // the parser counts these as two lines after a comment
+}
 
 // decode converts a file to UTF-8 without a byte-order mark. UTF-16 without a mark is recognised by the zero byte beside the
 // first character, as YAML 1.2 describes.

@@ -25,6 +25,7 @@ type cli struct {
 	Bench    benchCmd    `cmd:"" help:"Measure a server through its public protocol."`
 	Simulate simulateCmd `cmd:"" help:"Simulate a contact centre to see waits, service level and occupancy."`
 	Config   configCmd   `cmd:"" help:"Create, check and show the configuration of a node."`
+	Centre   centreCmd   `cmd:"" help:"Keep the queues, inboxes, agents and rules of a centre in YAML files."`
 	Cluster  clusterCmd  `cmd:"" help:"Manage the keys and nodes of a cluster."`
 	Backup   backupCmd   `cmd:"" help:"Create, check and list backups."`
 	Restore  restoreCmd  `cmd:"" help:"Create the first node of a new cluster from a backup."`
@@ -106,7 +107,7 @@ type usageError struct{ error }
 // errSilent ends a command with exit code 1 and prints nothing.
 var errSilent = errors.New("silent")
 
-// exitCode prints the error and returns the exit code: 0 success, 1 failure, 2 wrong usage.
+// exitCode prints the error and returns the exit code: 0 success, 1 failure, 2 wrong usage, 3 differences.
 func exitCode(err error, stderr io.Writer) int {
 	var usage usageError
 	switch {
@@ -114,6 +115,8 @@ func exitCode(err error, stderr io.Writer) int {
 		return 0
 	case errors.Is(err, errSilent):
 		return 1
+	case errors.Is(err, errDiffers):
+		return 3
 	case errors.As(err, &usage):
 		fmt.Fprintf(stderr, "parley: %v\nparley --help lists all commands\n", err)
 		return 2

@@ -26,6 +26,7 @@ var scriptCommands = map[string]func(ts *testscript.TestScript, neg bool, args [
 	"supervisor": cmdSupervisor,
 	"stored":     cmdStored,
 	"mail":       cmdMail,
+	"apikey":     cmdAPIKey,
 	"repeat":     cmdRepeat,
 }
 

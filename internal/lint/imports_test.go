@@ -20,6 +20,7 @@ var mayImport = map[string][]string{
 	"privacy":     {"engine", "cluster", "actors", "index", protocol, "service"},
 	"gateway":     {"engine", "actors", "index", protocol, "service", "privacy"},
 	"client":      {"engine", protocol},
+	"centrefile":  {"engine", protocol, "service", "client", "config", "gateway"},                // the service checks a draft; only tests use gateway
 	"channel":     {"engine", "cluster", "actors", "index", "service", "gateway", "integration"}, // the types of the protocol, and the store of files
 	"integration": {"engine", "cluster", "actors", "index", "service", "gateway"},
 	"node":        {"engine", "cluster", "index", "actors", "service", "privacy", "gateway", "channel", "integration", "web", "config", "ops"},
@@ -31,7 +32,7 @@ var mayImport = map[string][]string{
 	"config":      {},
 	"ops":         {},
 	"tools":       {}, // a module of its own: programs that build a release
-	"cmd":         {"engine", "cluster", "actors", "index", "service", "privacy", "gateway", "client", "channel", "node", "bench", "demo", "web", "config", "ops"},
+	"cmd":         {"engine", "cluster", "actors", "index", "service", "privacy", "gateway", "client", "centrefile", "channel", "node", "bench", "demo", "web", "config", "ops"},
 }
 
 // protocol counts as a room of its own. It has the public types of the protocol, and stays in gateway because other programs import
@@ -56,7 +57,7 @@ var owners = map[string][]string{
 	"github.com/hashicorp/memberlist":       {"cluster/member"},
 	"github.com/alecthomas/kong":            {"cmd/parley"},
 	"github.com/gorilla/websocket":          {"gateway", "client", "bench/floor", "bench/peers"},
-	"github.com/goccy/go-yaml":              {"config"},
+	"github.com/goccy/go-yaml":              {"config", "centrefile"},
 	"github.com/prometheus/client_golang":   {"ops", "actors", "cluster", "gateway", "channel", "integration", "node"},
 	"github.com/danielgtaylor/huma":         {"gateway"},
 	"github.com/SherClockHolmes/webpush-go": {"gateway/webpush"},

@@ -1,0 +1,32 @@
+package centrefile
+
+import (
+	"reflect"
+	"strings"
+	"testing"
+
+	"pgregory.net/rapid"
+
+	"parley/engine/id"
+)
+
+// Each text is read as it was written: as a value, in a list, and in a record of a list.
+func TestTextsSurviveAnExport(t *testing.T) {
+	pieces := strings.Split("a|ä|ع|😀|e\u0301| |  |\n|\n\n|\t|\u00a0|\u2028|\u200d|#| #|:|: |-|- |---|...|\"|'|\\|,|?|[|]|{|}|*|&|!|%|@|=|>|<<|$|${A}|~|0|1.5|null|no", "|")
+	k := kindOf(id.Inbox)
+	rapid.Check(t, func(t *rapid.T) {
+		text := strings.Join(rapid.SliceOfN(rapid.SampledFrom(append(pieces, "|")), 1, 6).Draw(t, "text"), "")
+		want := values{"name": text, "style": "live", "queue": "que", "greeting": text, "links": []any{text, text},
+			"topics": []any{values{"name": text, "queue": "que"}}}
+		w := &writer{names: map[string]string{"que": "Q"}}
+		w.section(k, []*object{{kind: k, values: want}})
+		files, err := Parse(File{Content: []byte(w.String())})
+		if err != nil {
+			t.Fatalf("%v\n%s", err, w)
+		}
+		d := decoder{faults: &Faults{}, resolve: func(*kind, string, position) string { return "que" }}
+		if got := d.record(k.shape, files.sections[k][0]); !reflect.DeepEqual(got, want) {
+			t.Fatalf("%q, %v\n%s", got, d.faults, w)
+		}
+	})
+}
