@@ -13,6 +13,7 @@ import { Changes } from './Changes';
 import { useEditor, useEditorState } from './editorContext';
 import { Fields, TextField } from './Fields';
 import { Copy } from './Install';
+import { Invitation } from './Invitation';
 import { t } from './locales';
 import { type Agent, keyOf } from './model/config';
 import { takes } from './model/fields';
@@ -166,6 +167,7 @@ function Invite({ agent }: { agent: Agent }) {
           {fault}
         </p>
       )}
+      {!link && <Invitation id={agent.id} />}
     </section>
   );
 }

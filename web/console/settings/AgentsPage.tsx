@@ -6,6 +6,7 @@ import { Icon } from '../ui/Icon';
 import { media, usePhone } from '../ui/mediaQuery';
 import { Empty } from '../ui/Placeholders';
 import { Popover } from '../ui/Popover';
+import { AgentImport } from './AgentImport';
 import { AccountState, AgentPanel } from './AgentPanel';
 import { AllBox, BulkEditBar, type Picks, usePicks } from './BulkEditBar';
 import { useEditor, useEditorState } from './editorContext';
@@ -70,10 +71,13 @@ export function AgentsPage() {
       title={open ? open.name || t('newAgent') : t('agents')}
       full
       actions={
-        <button type="button" className="btn sm" onClick={add}>
-          <Icon name="userplus" className="sm" />
-          {t('newAgent')}
-        </button>
+        <>
+          {!open && <AgentImport />}
+          <button type="button" className="btn sm" onClick={add}>
+            <Icon name="userplus" className="sm" />
+            {t('newAgent')}
+          </button>
+        </>
       }
       effectName={open ? t('aboutName', { name: open.name || t('theNewAgent') }) : t('agents')}
       effect={open ? <AgentPanel key={open.id} agent={open} /> : undefined}

@@ -222,7 +222,7 @@ function Control({ of: key, f }: { of: Key; f: Field }) {
     case 'opening':
       return <HoursField of={key} />;
     case 'reference':
-      return <QueueField of={key} name={f.name} />;
+      return <ReferenceField of={key} name={f.name} />;
     default:
       // This label and its explanation are too long for half of the form.
       return <TextField of={key} name={f.name} wide={f.name === 'language_skill_ms'} />;
@@ -264,10 +264,13 @@ function RequiredField({ of: key, name }: { of: Key; name: string }) {
   );
 }
 
-/** Selects another queue or none. */
-function QueueField({ of: key, name }: { of: Key; name: string }) {
+/** Selects another queue, an inbox that can send e-mail, or none. */
+function ReferenceField({ of: key, name }: { of: Key; name: string }) {
   const { config } = useEditorState();
-  const others = (config?.queues ?? []).filter((q) => q.id !== idOf(key));
+  const others =
+    name === 'invitation_inbox'
+      ? (config?.inboxes ?? []).filter((i) => config?.mail?.[i.id]?.from || i.id === config?.settings.invitation_inbox)
+      : (config?.queues ?? []).filter((q) => q.id !== idOf(key) && !q.archived);
   return <SelectField of={key} name={name} options={[{ id: '', name: t('noneOption') }, ...others]} />;
 }
 

@@ -6,7 +6,9 @@ import { useLive } from '../session/context';
 import { t } from '../supervise/locales';
 import { Avatar } from '../ui/Avatar';
 import { Icon } from '../ui/Icon';
+import { usePhone } from '../ui/mediaQuery';
 import { Empty } from '../ui/Placeholders';
+import { AgentImport } from './AgentImport';
 import { useEditor, useEditorState } from './editorContext';
 import { GridImport } from './GridImport';
 import { t as s } from './locales';
@@ -156,8 +158,10 @@ function Files({
   open: (file: OpenFile | null) => void;
 }) {
   const live = useLive();
+  const phone = usePhone(); // it has no room for a third button, which the page of agents has too
   return (
     <>
+      {live.session.agent.role === 'administrator' && !phone && <AgentImport />}
       <label className="btn sm">
         {t('importGrid')}
         <input

@@ -4,7 +4,7 @@ import { useScrollIntoView } from '../ui/useScrollIntoView';
 import { type Key as Text, t } from './locales';
 import type { MailFinding } from './model/config';
 
-const FINDINGS: Record<MailFinding['code'], Text> = {
+export const FINDINGS: Record<MailFinding['code'], Text> = {
   sent: 'mail_sent',
   unreachable: 'mail_unreachable',
   host_unknown: 'mail_host_unknown',

@@ -83,6 +83,7 @@ export function QueuesPage() {
                           {q.name || t('newQueue')}
                         </span>
                       </Link>
+                      {q.archived && <span className="chip">{field('queue', 'archived').label}</span>}
                       <Unsaved of={key} />
                     </td>
                     <td className="r" data-of={t('priority')}>

@@ -17,6 +17,8 @@ export const words = {
     'settings.break_reasons.doc': 'Gründe, aus denen Agenten für eine Pause wählen, in dieser Reihenfolge.',
     'settings.call_wrap_up_ms': 'Nachbearbeitung nach einem Telefonat',
     'settings.call_wrap_up_ms.doc': 'Wie lange ein Agent nach dem Ende eines Telefonats keine neuen Chats bekommt.',
+    'settings.invitation_inbox': 'Einladungen senden über',
+    'settings.invitation_inbox.doc': 'Der Kanal, dessen E-Mail-Konto den Agenten ihre Anmeldelinks sendet.',
     'settings.open_conversations': 'Agenten können alle Gespräche lesen',
     'settings.open_conversations.doc':
       'Jeder Agent kann die Gespräche aller Warteschlangen lesen. Sonst lesen Agenten die ihrer eigenen Warteschlangen, die, an denen sie beteiligt waren, und alle eines Kunden, den sie gerade betreuen.',
@@ -127,6 +129,9 @@ export const words = {
     'queue.pull_beyond_limit': 'Übernehmen über das Limit hinaus erlauben',
     'queue.pull_beyond_limit.doc':
       'Ein Agent, der ein Gespräch aus der Liste übernimmt, kann mehr haben als das Limit. Anfragen überschreiten es nie.',
+    'queue.archived': 'Archiviert',
+    'queue.archived.doc':
+      'Die Warteschlange wird nicht mehr verwendet, ihre früheren Gespräche bleiben. Sie kann keine Mitglieder haben, und kein Kanal und keine andere Warteschlange kann zu ihr führen.',
     'queue.fallback': 'Ersatz, solange sie keine Mitglieder hat',
     'queue.fallback.doc':
       'Die Warteschlange, die die Gespräche dieser erhält, solange sie keine Mitglieder hat. Wählen Sie eine, wenn das letzte Mitglied geht oder zwei Warteschlangen zusammengelegt werden.',
@@ -531,6 +536,12 @@ export const words = {
   linkSignsIn: 'Meldet {name} einmalig ohne Passwort an.',
   linkWorksFor: 'Der Link gilt für',
   accountOff: 'Das Konto ist deaktiviert',
+  importAgents: 'Agenten importieren',
+  inviteByEmail: 'Per E-Mail einladen',
+  invitationSent: 'Die Einladung wurde an {email} gesendet. Ihr Link gilt einmal, 7 Tage lang.',
+  invitationNeedsEmail: 'Speichern Sie zuerst eine E-Mail-Adresse.',
+  noInvitations: 'Einladungen per E-Mail brauchen einen Kanal mit einem E-Mail-Konto, das sie sendet.',
+  chooseInvitationInbox: 'Kanal wählen',
   makeLink: 'Link erstellen',
   charsFromTo: '{from} bis {to} Zeichen, das sind {n}',
   passwordSetFor: 'Festgelegt. {name} meldet sich damit als {login} an. Frühere Links gelten nicht mehr.',

@@ -17,6 +17,8 @@ export const words = {
     'settings.break_reasons.doc': 'Motivos entre los que eligen los agentes al hacer una pausa, en este orden.',
     'settings.call_wrap_up_ms': 'Trabajo posterior a una llamada',
     'settings.call_wrap_up_ms.doc': 'Cuánto tiempo no recibe un agente chats nuevos después de una llamada.',
+    'settings.invitation_inbox': 'Enviar invitaciones desde',
+    'settings.invitation_inbox.doc': 'El canal cuya cuenta de correo envía a los agentes sus enlaces de acceso.',
     'settings.open_conversations': 'Los agentes pueden leer todas las conversaciones',
     'settings.open_conversations.doc':
       'Cada agente puede leer las conversaciones de todas las colas. Si no, lee las de sus colas, aquellas en las que ha participado y todas las de un cliente al que está atendiendo.',
@@ -124,6 +126,9 @@ export const words = {
     'queue.pull_beyond_limit': 'Permitir atender por encima del límite',
     'queue.pull_beyond_limit.doc':
       'Un agente que atiende una conversación de la lista puede superar el límite. Las solicitudes nunca lo superan.',
+    'queue.archived': 'Archivada',
+    'queue.archived.doc':
+      'La cola ya no se usa, y sus conversaciones anteriores se conservan. No puede tener miembros, y ningún canal ni otra cola puede llevar a ella.',
     'queue.fallback': 'Cola alternativa mientras no tenga miembros',
     'queue.fallback.doc':
       'La cola que recibe las conversaciones de esta mientras no tenga miembros. Elige una cuando se vaya el último miembro o cuando se unan dos colas.',
@@ -534,6 +539,12 @@ export const words = {
   linkSignsIn: 'Permite entrar a {name} una vez, sin contraseña.',
   linkWorksFor: 'El enlace sirve durante',
   accountOff: 'La cuenta está desactivada',
+  importAgents: 'Importar agentes',
+  inviteByEmail: 'Invitar por correo',
+  invitationSent: 'La invitación se ha enviado a {email}. Su enlace funciona una vez, durante 7 días.',
+  invitationNeedsEmail: 'Guarda primero una dirección de correo.',
+  noInvitations: 'Las invitaciones por correo necesitan un canal con una cuenta de correo que las envíe.',
+  chooseInvitationInbox: 'Elegir el canal',
   makeLink: 'Crear un enlace',
   charsFromTo: 'De {from} a {to} caracteres, hay {n}',
   passwordSetFor: 'Establecida. {name} entra con ella como {login}. Los enlaces anteriores ya no sirven.',

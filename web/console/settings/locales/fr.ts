@@ -19,6 +19,8 @@ export const words = {
     'settings.call_wrap_up_ms': 'Post-traitement après un appel',
     'settings.call_wrap_up_ms.doc':
       'Pendant combien de temps un conseiller ne reçoit pas de nouveaux chats après un appel.',
+    'settings.invitation_inbox': 'Envoyer les invitations depuis',
+    'settings.invitation_inbox.doc': 'Le canal dont le compte e-mail envoie aux conseillers leurs liens de connexion.',
     'settings.open_conversations': 'Les conseillers peuvent lire toutes les conversations',
     'settings.open_conversations.doc':
       'Chaque conseiller peut lire les conversations de toutes les files. Sinon, il lit celles de ses files, celles auxquelles il a participé, et toutes celles d’un client dont il s’occupe.',
@@ -130,6 +132,9 @@ export const words = {
     'queue.pull_beyond_limit': 'Autoriser la prise en charge au-delà de la limite',
     'queue.pull_beyond_limit.doc':
       'Un conseiller qui prend une conversation dans la liste peut dépasser la limite. Les demandes ne la dépassent jamais.',
+    'queue.archived': 'Archivée',
+    'queue.archived.doc':
+      'La file n’est plus utilisée, et ses anciennes conversations restent. Elle ne peut pas avoir de membres, et aucun canal ni aucune autre file ne peut y mener.',
     'queue.fallback': 'File de repli tant qu’elle n’a pas de membres',
     'queue.fallback.doc':
       'La file qui reçoit les conversations de celle-ci tant qu’elle n’a pas de membres. Choisissez-en une quand le dernier membre part ou quand deux files sont réunies.',
@@ -548,6 +553,12 @@ export const words = {
   linkSignsIn: 'Connecte {name} sans mot de passe, une seule fois.',
   linkWorksFor: 'Durée de validité du lien',
   accountOff: 'Le compte est désactivé',
+  importAgents: 'Importer des conseillers',
+  inviteByEmail: 'Inviter par e-mail',
+  invitationSent: 'L’invitation a été envoyée à {email}. Son lien fonctionne une fois, pendant 7 jours.',
+  invitationNeedsEmail: 'Enregistrez d’abord une adresse e-mail.',
+  noInvitations: 'Les invitations par e-mail nécessitent un canal dont le compte e-mail les envoie.',
+  chooseInvitationInbox: 'Choisir le canal',
   makeLink: 'Créer un lien',
   charsFromTo: 'De {from} à {to} caractères, il y en a {n}',
   passwordSetFor: 'Défini. {name} se connecte avec, sous {login}. Les liens précédents ne fonctionnent plus.',

@@ -18,6 +18,8 @@ export const words = {
     'settings.call_wrap_up_ms': 'Czas na zakończenie pracy po telefonie',
     'settings.call_wrap_up_ms.doc':
       'Jak długo po zakończeniu rozmowy telefonicznej konsultant nie dostaje nowych czatów.',
+    'settings.invitation_inbox': 'Wysyłaj zaproszenia z',
+    'settings.invitation_inbox.doc': 'Kanał, którego konto e-mail wysyła konsultantom linki do logowania.',
     'settings.open_conversations': 'Konsultanci mogą czytać wszystkie rozmowy',
     'settings.open_conversations.doc':
       'Każdy konsultant może czytać rozmowy ze wszystkich kolejek. W przeciwnym razie widzi rozmowy ze swoich kolejek, te, w których ma udział, oraz wszystkie rozmowy klienta, którego właśnie obsługuje.',
@@ -124,6 +126,9 @@ export const words = {
     'queue.pull_beyond_limit': 'Pozwól podejmować ponad limit',
     'queue.pull_beyond_limit.doc':
       'Konsultant, który podejmuje rozmowę z listy, może mieć ich więcej niż limit. Zapytania nigdy go nie przekraczają.',
+    'queue.archived': 'Zarchiwizowana',
+    'queue.archived.doc':
+      'Kolejka nie jest już używana, a jej dawne rozmowy pozostają. Nie może mieć członków i nie może do niej prowadzić żaden kanał ani inna kolejka.',
     'queue.fallback': 'Kolejka zastępcza, gdy nie ma członków',
     'queue.fallback.doc':
       'Kolejka, do której trafiają rozmowy, gdy ta nie ma członków. Wybierz ją, gdy odchodzi ostatni członek albo gdy łączysz dwie kolejki.',
@@ -524,6 +529,12 @@ export const words = {
   linkSignsIn: 'Loguje {name} jednorazowo, bez hasła.',
   linkWorksFor: 'Ważność linku',
   accountOff: 'Konto jest wyłączone',
+  importAgents: 'Importuj konsultantów',
+  inviteByEmail: 'Zaproś e-mailem',
+  invitationSent: 'Zaproszenie wysłano na adres {email}. Link działa raz, przez 7 dni.',
+  invitationNeedsEmail: 'Najpierw zapisz adres e-mail.',
+  noInvitations: 'Zaproszenia e-mailem wymagają kanału z kontem e-mail, które je wysyła.',
+  chooseInvitationInbox: 'Wybierz kanał',
   makeLink: 'Utwórz link',
   charsFromTo: 'Od {from} do {to} znaków, jest {n}',
   passwordSetFor: 'Ustawiono. {name} loguje się nim jako {login}. Wcześniejsze linki już nie działają.',

@@ -301,6 +301,7 @@ export class SettingsEditor {
     if (code === 'login_taken') return 'login';
     if (code === 'queue_name_taken' || code === 'label_name_taken') return 'name';
     if (code === 'attribute_key_taken') return 'key';
+    if (code === 'queue_archived' && this.#state.edits.edit(key, 'archived')) return 'archived';
     if (code === 'overflow_cycle') return 'overflow';
     if (code === 'unknown_skill') return 'topics';
     if (code === 'last_administrator') return this.#state.edits.edit(key, 'deactivated') ? 'deactivated' : 'role';

@@ -1,0 +1,126 @@
+import { Refusal, type SendCommand } from '@parley/client';
+import { expect, test } from 'vitest';
+import { guessed } from '../../files/examples.setup';
+import { readAgents } from './agentImport';
+import type { Agent, Config } from './config';
+import { saveAgents } from './saveAgents';
+
+const ana: Agent = {
+  id: 'agt_1',
+  name: 'Ana',
+  login: 'ana',
+  email: 'Ana@shop.example',
+  role: 'administrator',
+  limit: 2,
+  ticket_limit: 3,
+  queues: [{ queue: 'que_1', rank: 2 }],
+  skills: [{ name: 'German', level: 4 }],
+};
+const config = {
+  version: 7,
+  agents: [ana],
+  queues: [
+    { id: 'que_1', name: 'Sales' },
+    { id: 'que_2', name: 'Level 2' },
+    { id: 'que_3', name: 'Returns, Köln' },
+    { id: 'que_4', name: 'Old', archived: true },
+  ],
+} as Config;
+
+const FILE =
+  'Our agents\r\n\r\nName;Sign-in name;E-Mail;Role;Queues;Skills;Limit;Room\r\n' +
+  'Jürgen Müller;JM;jm@shop.example;Supervisor;"level 2; Returns, Köln: 3, Sales 2";French 3|Office 365;0,00;12\r\n';
+
+test.each([
+  ['UTF-8 with a BOM', Buffer.from(`\uFEFF${FILE}`)],
+  ['UTF-16', Buffer.from(`\uFEFF${FILE}`, 'utf16le')],
+  ['Windows-1252', Buffer.from(FILE, 'latin1')],
+])('a file in %s is read, and changes nothing when it is read again', (_, bytes) => {
+  const found = readAgents(guessed(bytes), config)!;
+  const agent = {
+    id: '',
+    name: 'Jürgen Müller',
+    login: 'jm',
+    email: 'jm@shop.example',
+    role: 'supervisor',
+    limit: 0,
+    queues: [
+      { queue: 'que_2', rank: 1 },
+      { queue: 'que_3', rank: 3 },
+      { queue: 'que_1', rank: 2 },
+    ],
+    skills: [
+      { name: 'French', level: 3 },
+      { name: 'Office 365', level: 1 },
+    ],
+  } as Agent;
+  expect(found).toEqual({ rows: [{ row: 4, change: 'new', agent }], faults: [], ignored: ['Room'] });
+  expect(readAgents(FILE, { ...config, agents: [{ ...agent, id: 'agt_2' }] })!.rows[0]!.change).toBe('same');
+});
+
+test('an agent is found by the address, and keeps what the file does not say', () => {
+  const read = (text: string) => readAgents(text, config)!.rows[0];
+  expect(read('login,queues,skills\nANA,sales,german')).toEqual({ row: 2, change: 'same', agent: ana });
+  expect(read('email,role,queues,limit\nAna@shop.example,,,')!.agent).toEqual({ ...ana, queues: [], limit: -1 });
+  expect(read('email,name\nBo@shop.example,Bo')!.agent).toMatchObject({ login: 'bo@shop.example', role: 'agent' });
+  expect(readAgents('name,role\nAna,agent', config)).toBeUndefined();
+});
+
+test('faulty rows are named and left out', () => {
+  const found = readAgents(
+    [
+      'login,name,email,role,queues,skills,limit',
+      'bo,Bo',
+      'BO,Another Bo',
+      'cy,Cy,,,Sails',
+      'di,Di,,,Old',
+      'ed',
+      ',Flo',
+      'gus,Gus,gus(at)shop',
+      'hal,Hal,,boss',
+      'ida,Ida,,,Sales: 101',
+      'jo,Jo,,,,German 7',
+      'kim,Kim,,,,,1.5',
+    ].join('\n'),
+    config,
+  )!;
+  expect(found.rows.map((r) => r.agent.name)).toEqual(['Bo']);
+  expect(found.faults).toEqual([
+    { row: 3, what: 'twice', name: 'bo', other: 2 },
+    { row: 4, what: 'queue', name: 'Sails' },
+    { row: 5, what: 'queue', name: 'Old' },
+    { row: 6, what: 'noName', name: 'ed' },
+    { row: 7, what: 'noLogin', name: '' },
+    { row: 8, what: 'value', name: 'gus(at)shop', column: 'email' },
+    { row: 9, what: 'value', name: 'boss', column: 'role' },
+    { row: 10, what: 'value', name: 'Sales 101', column: 'queues' },
+    { row: 11, what: 'value', name: 'German 7', column: 'skills' },
+    { row: 12, what: 'value', name: '1.5', column: 'limit' },
+  ]);
+});
+
+test('saving keeps the change of somebody else, goes on after a refused row, and ends with the own account', async () => {
+  let server = config;
+  const written: Agent[] = [];
+  const call = (async (cmd: string, body: Agent & { expect: number }) => {
+    if (cmd === 'config') return server;
+    if (body.expect !== server.version) throw new Refusal({ code: 'config_changed', message: '' });
+    if (body.login === 'cy') throw new Refusal({ code: 'login_taken', message: '' });
+    written.push(body);
+    const { version } = server;
+    server = { ...server, version: version + 2, agents: [{ ...ana, ticket_limit: 9 }] };
+    return { id: `agt_${body.login}`, version: version + 1 };
+  }) as SendCommand;
+  const steps: number[] = [];
+  const saved = await saveAgents({
+    call,
+    config,
+    file: 'login,name,role\nana,Ana,agent\ncy,Cy,agent\nbo,Bo,admin',
+    self: ana.id,
+    stop: new AbortController().signal,
+    progress: (done) => steps.push(done),
+  });
+  expect(written).toMatchObject([{ login: 'bo' }, { login: 'ana', role: 'agent', ticket_limit: 9 }]);
+  expect(saved).toMatchObject({ rows: [{ agent: { id: 'agt_bo' } }, { row: 2 }], refused: [{ row: 3 }] });
+  expect(steps).toEqual([1, 2, 3]);
+});

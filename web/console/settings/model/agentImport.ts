@@ -1,0 +1,209 @@
+import { nameKey, readCsv, type Row, type RowFault } from '../../files/readCsv';
+import { type Agent, type Config, type Member, type Role, same } from './config';
+import { field, optionsOf } from './fields';
+import { FIRST, LAST } from './members';
+
+/** An agent as a row of the file makes it. That of a new agent has an empty id. */
+export interface AgentRow {
+  row: number;
+  agent: Agent;
+  change: 'new' | 'changed' | 'same';
+}
+
+/** Why a row is left out. name is the value; other is the row that has the same sign-in name. */
+export interface AgentFault {
+  row: number;
+  what: 'noLogin' | 'noName' | 'twice' | 'sharedEmail' | 'queue' | 'value';
+  name: string;
+  column?: Column;
+  other?: number;
+}
+
+export interface AgentTable {
+  rows: AgentRow[];
+  faults: (RowFault | AgentFault)[];
+  /** The titles of the columns that are not read. */
+  ignored: string[];
+}
+
+/** The English titles of the columns. Those of the page's own language are known too. */
+const TITLES = {
+  name: /^(name|fullname|displayname|agent)$/,
+  login: /^(login|signinname|username)$/,
+  email: /^e?mail(address|adresse)?$/,
+  role: /^role$/,
+  queues: /^queues?$/,
+  skills: /^skills?$/,
+  limit: /^limit$/,
+};
+export type Column = keyof typeof TITLES;
+const COLUMNS = Object.keys(TITLES) as Column[];
+
+const MAX_LEVEL = 5;
+const MAX_SKILL_NAME = 50;
+const EMAIL = /^[^\s@<>(),;:"]+@[^\s@<>(),;:"]+\.[^\s@<>(),;:".]+$/;
+
+type Skill = NonNullable<Agent['skills']>[number];
+
+const letters = (title: string) => nameKey(title).replace(/\P{L}/gu, '');
+
+/** Why a row is left out; it is thrown while the row is read. */
+class Refused extends Error {
+  fault: Omit<AgentFault, 'row'>;
+  constructor(what: AgentFault['what'], name: string, more: Pick<AgentFault, 'column' | 'other'> = {}) {
+    super(what);
+    this.fault = { what, name, ...more };
+  }
+}
+
+/**
+ * The agents in a file with one row for each. A field whose column the file lacks stays as it is, and so does an agent
+ * who is not in the file. Undefined: the file has no column for sign-in names or e-mail addresses.
+ */
+export function readAgents(file: string, config: Pick<Config, 'agents' | 'queues'>): AgentTable | undefined {
+  const labels = COLUMNS.map((c) => letters(field('agent', c).label));
+  const columnOf = (title: string) =>
+    COLUMNS.find((c, i) => TITLES[c].test(letters(title)) || labels[i] === letters(title));
+  const table = readCsv(file, (row) => row.some((cell) => ['login', 'email'].includes(columnOf(cell) ?? '')));
+  if (!table) return undefined;
+  const columns = table.header.cells.map(columnOf);
+  const ignored = table.header.cells.filter((title, i) => title && (!columns[i] || columns.indexOf(columns[i]) < i));
+  const reader = new Reader(config, columns);
+  const found: AgentTable = { rows: [], faults: table.faults, ignored };
+  for (const row of table.rows) {
+    try {
+      found.rows.push(reader.read(row));
+    } catch (error) {
+      if (!(error instanceof Refused)) throw error;
+      found.faults.push({ row: row.row, ...error.fault });
+    }
+  }
+  found.faults.sort((a, b) => a.row - b.row);
+  return found;
+}
+
+class Reader {
+  #columns: readonly (Column | undefined)[];
+  #byLogin: Map<string, Agent>;
+  #byEmail = new Map<string, Agent[]>();
+  #queues: Map<string, string>;
+  #skills = new Set<string>();
+  #roles = new Map<string, string>([['admin', 'administrator']]);
+  /** The rows that were read, by sign-in name. */
+  #seen = new Map<string, number>();
+
+  constructor({ agents, queues }: Pick<Config, 'agents' | 'queues'>, columns: readonly (Column | undefined)[]) {
+    this.#columns = columns;
+    this.#byLogin = new Map(agents.map((a) => [nameKey(a.login), a]));
+    this.#queues = new Map(queues.filter((q) => !q.archived).map((q) => [nameKey(q.name), q.id]));
+    for (const a of agents) {
+      if (a.email) this.#byEmail.set(nameKey(a.email), [...(this.#byEmail.get(nameKey(a.email)) ?? []), a]);
+      for (const skill of a.skills ?? []) this.#skills.add(nameKey(skill.name));
+    }
+    for (const [role, { name }] of Object.entries(optionsOf('agent', 'role')))
+      this.#roles.set(role, role).set(nameKey(name), role);
+  }
+
+  read({ row, cells }: Row): AgentRow {
+    const cell = (column: Column) =>
+      this.#columns.includes(column) ? (cells[this.#columns.indexOf(column)] ?? '') : undefined;
+    const [name, email, role, queues, skills, limit] = [
+      cell('name')?.replace(/\s+/g, ' '),
+      cell('email'),
+      cell('role'),
+      cell('queues'),
+      cell('skills'),
+      cell('limit'),
+    ];
+    const login = this.#login(cell('login'), email, row);
+    const old = this.#byLogin.get(nameKey(login));
+    const agent: Agent = { id: '', name: '', login, role: 'agent', limit: -1, ...old };
+    if (name) agent.name = checked('name', name);
+    if (!agent.name) throw new Refused('noName', login);
+    if (email && !EMAIL.test(email)) throw new Refused('value', email, { column: 'email' });
+    if (email) agent.email = checked('email', email);
+    if (role && !this.#roles.has(nameKey(role))) throw new Refused('value', role, { column: 'role' });
+    if (role) agent.role = this.#roles.get(nameKey(role)) as Role;
+    if (queues !== undefined) agent.queues = this.#members(queues, old?.queues ?? []);
+    if (skills !== undefined) agent.skills = this.#skillsOf(skills, old?.skills ?? []);
+    if (limit !== undefined) agent.limit = limitOf(limit);
+    const unchanged = old && COLUMNS.every((c) => same(agent[c], old[c]));
+    return { row, agent, change: !old ? 'new' : unchanged ? 'same' : 'changed' };
+  }
+
+  /** Without a sign-in name, a row is about the agent with its address, and a new agent signs in with the address. */
+  #login(given: string | undefined, email: string | undefined, row: number): string {
+    const owners = given ? [] : (this.#byEmail.get(nameKey(email ?? '')) ?? []);
+    if (owners.length > 1) throw new Refused('sharedEmail', email!);
+    const login = (given || owners[0]?.login || email)?.toLowerCase();
+    if (!login) throw new Refused('noLogin', '');
+    const other = this.#seen.get(nameKey(login));
+    if (other !== undefined) throw new Refused('twice', login, { other });
+    this.#seen.set(nameKey(login), row);
+    return checked('login', login);
+  }
+
+  #members(cell: string, old: readonly Member[]): Member[] {
+    const members = new Map<string, Member>();
+    for (const { name, number } of entries(cell, (text) => this.#queues.has(nameKey(text)))) {
+      const queue = this.#queues.get(nameKey(name));
+      if (!queue) throw new Refused('queue', number === undefined ? name : `${name} ${number}`);
+      if (number !== undefined && (number < FIRST || number > LAST))
+        throw new Refused('value', `${name} ${number}`, { column: 'queues' });
+      const before = old.find((m) => m.queue === queue);
+      const rank = number ?? (before?.rank || FIRST);
+      members.set(queue, before && (before.rank || FIRST) === rank ? before : { queue, rank });
+    }
+    return [...members.values()];
+  }
+
+  #skillsOf(cell: string, old: readonly Skill[]): Skill[] {
+    const skills = new Map(old.map((s) => [nameKey(s.name), undefined as Skill | undefined])); // in their saved order
+    for (const { name, number } of entries(cell, (text) => this.#skills.has(nameKey(text)))) {
+      const before = old.find((s) => nameKey(s.name) === nameKey(name));
+      const level = number ?? before?.level ?? 1;
+      if (level < 1 || level > MAX_LEVEL || [...name].length > MAX_SKILL_NAME)
+        throw new Refused('value', `${name} ${number ?? ''}`.trim(), { column: 'skills' });
+      skills.set(nameKey(name), { name: before?.name ?? name, level });
+    }
+    const all = [...skills.values()].filter((s) => s !== undefined);
+    if (field('agent', 'skills').fault(all)) throw new Refused('value', cell, { column: 'skills' });
+    return all;
+  }
+}
+
+function checked(column: Column, text: string): string {
+  if (field('agent', column).fault(text)) throw new Refused('value', text, { column });
+  return text;
+}
+
+/** An empty cell is the centre's limit. A column with empty cells is often saved with decimals. */
+function limitOf(cell: string): number {
+  if (cell === '') return -1;
+  const digits = /^(\d{1,4})([.,]00?)?$/.exec(cell.normalize('NFKC'))?.[1];
+  if (!digits || field('agent', 'limit').fault(Number(digits))) throw new Refused('value', cell, { column: 'limit' });
+  return Number(digits);
+}
+
+/**
+ * The entries of a cell such as "Support, Sales: 2", each with the rank or level behind it. A known name can contain a
+ * separator or end with a number, so the longest known one is taken first.
+ */
+function entries(cell: string, known: (name: string) => boolean): { name: string; number?: number }[] {
+  const parts = cell.split(/([,;|،\r\n])/); // the separators have the odd indexes
+  const found: ReturnType<typeof entries> = [];
+  const entry = (from: number, to: number) => {
+    const text = parts
+      .slice(from, to + 1)
+      .join('')
+      .trim();
+    const numbered = known(text) ? null : /^(.*?\S)(?:\s*[:=(]\s*(\d+)\)?|\s+(\d{1,2}))$/.exec(text);
+    return numbered ? { name: numbered[1]!, number: Number(numbered[2] ?? numbered[3]) } : { name: text };
+  };
+  for (let from = 0, to = 0; from < parts.length; from = to + 2) {
+    to = Math.min(from + 6, parts.length - 1);
+    while (to > from && !known(entry(from, to).name)) to -= 2;
+    if (entry(from, to).name) found.push(entry(from, to));
+  }
+  return found;
+}
