@@ -67,6 +67,8 @@ func (r *registry) hear(i Info, gossip string) error {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	if m, known := r.mu.names[i.Name]; known && m.ID != i.ID && m.Gossip == gossip {
+		// This holds only for the decision. memberlist drops an outdated report afterwards, and nothing would revive the node.
+		defer func(known Member) { r.mu.names[i.Name] = known }(m)
 		m.Alive = false
 		r.mu.names[i.Name] = m
 	}

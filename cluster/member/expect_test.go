@@ -289,4 +289,10 @@ func TestOutdatedGossipDoesNotReplaceAWaitingNode(t *testing.T) {
 		}
 		r.put(Member{Info: i, Gossip: seed(2), Alive: true})
 	}
+	if err := r.hear(previous, seed(2)); err != nil { // memberlist drops this report, so put is not called
+		t.Fatal(err)
+	}
+	if v, _ := r.view(); len(v.Members) != 1 || v.Members[0].ID != present.ID || !v.Members[0].Alive {
+		t.Errorf("the members are %+v", v.Members)
+	}
 }
