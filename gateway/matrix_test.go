@@ -20,7 +20,7 @@ var allowed = map[string]string{
 	"what_if": "sd", "staffing": "sd",
 	"delete": "sd", "restore": "sd", "erase": "sd", "erasures": "sd",
 	"open": "asd", "close": "asd", "watch": "asd", "unwatch": "asd", "marks": "casd", "typing": "casd", "peek": "c", "viewing": "asd", "visit": "c", "delete_message": "casd", "read_mention": "asd", "exported": "asd", "ping": "casd",
-	"put_settings": "d", "put_pool": "d", "put_queue": "sd", "put_member": "sd", "shut_queue": "sd", "make_display": "sd", "displays": "sd", "end_display": "sd", "put_inbox": "d", "put_agent": "d", "config": "asd", "audit": "d", "issue_link": "d", "set_password": "asd",
+	"put_settings": "d", "put_pool": "d", "put_queue": "sd", "put_member": "sd", "shut_queue": "sd", "make_display": "sd", "displays": "sd", "end_display": "sd", "put_inbox": "d", "put_agent": "d", "config": "asd", "short_config": "asd", "agents": "asd", "audit": "d", "issue_link": "d", "set_password": "asd",
 	"invite_agent": "d",
 	"answers": "asd", "put_answer": "asd", "import_answers": "asd", "delete_answer": "asd",
 	"views": "asd", "put_view": "asd", "delete_view": "asd", "set_columns": "asd",
@@ -264,7 +264,7 @@ func bodyOf(cmd, conv, contact string) any {
 		return protocol.OfIntegration{ID: id.Format(id.Bot, id.ID{1: 1})}
 	case "audit":
 		return protocol.Audit{}
-	case "api_keys", "config", "mailboxes", "views", "ping", "push_key", "unsubscribe_push":
+	case "api_keys", "config", "short_config", "agents", "mailboxes", "views", "ping", "push_key", "unsubscribe_push":
 		return protocol.Empty{}
 	case "issue_link", "invite_agent":
 		return protocol.IssueLink{Agent: ana}

@@ -77,10 +77,11 @@ type Env struct {
 	// Logger gets the failures that no client is told about; nil: they are not logged.
 	Logger *slog.Logger
 
-	keyUses   keyUses
-	uniques   atomic.Uint64 // counts the calls of unique
-	simulator simulator
-	models    openai.Client
+	keyUses     keyUses
+	uniques     atomic.Uint64 // counts the calls of unique
+	simulator   simulator
+	directories directories
+	models      openai.Client
 }
 
 // Mail is what commands need of the part that sends e-mail.

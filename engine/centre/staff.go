@@ -138,6 +138,9 @@ func (c *Config) Members(queue id.ID) []id.ID {
 	return slices.SortedFunc(maps.Keys(c.indexedStaff().queues[queue].members), compareIDs)
 }
 
+// AgentCount returns the number of agents who are not deactivated.
+func (c *Config) AgentCount() int { return len(c.indexedStaff().all.members) }
+
 // Supervisors returns the supervisors and administrators who are not deactivated, sorted by id. The result must not be changed.
 func (c *Config) Supervisors() []id.ID { return c.indexedStaff().all.supervisors }
 

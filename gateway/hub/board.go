@@ -1,8 +1,7 @@
 package hub
 
 import (
-	"bytes"
-	"cmp"
+	"maps"
 	"slices"
 	"sync"
 	"time"
@@ -10,12 +9,8 @@ import (
 	"parley/engine/centre"
 	"parley/engine/id"
 	"parley/engine/msg/agt"
-	"parley/engine/msg/conv"
-	"parley/engine/msg/que"
 	"parley/gateway/frame"
 	"parley/gateway/protocol"
-	"parley/internal/zone"
-	"parley/service/wire"
 )
 
 // How often the state of the queues and of the agents is sent.
@@ -25,16 +20,18 @@ const (
 )
 
 // Board sends the state of all queues and agents to the agents and supervisors who watch it. It subscribes to them only while
-// there are watchers. Each frame is encoded once for all.
+// there are watchers. A frame is encoded once for all who get the same.
 type Board struct {
 	hub *Hub
 	mu  struct {
 		sync.Mutex
-		queues      map[Subscriber][]byte // the frame that was sent last; nil if none was sent yet
-		agents      map[Subscriber]bool   // false if nothing was sent yet
+		queues      map[Subscriber]*queuesWatcher
+		agents      map[Subscriber]*agentsWatcher
 		listeners   map[id.ID]*Listener
 		queueStates map[id.ID]*queueState
-		rows        map[id.ID]protocol.AgentRow // the rows that were sent last
+		queueRows   map[id.ID]protocol.QueueRow
+		unsent      map[id.ID]bool              // the queues whose rows have changed since the last update of all watchers
+		agentRows   map[id.ID]protocol.AgentRow // as they were sent last
 		stop        chan struct{}               // stops the timer; nil if there are no watchers
 		closed      bool
 	}
@@ -43,19 +40,32 @@ type Board struct {
 
 func newBoard(h *Hub) *Board {
 	b := &Board{hub: h}
-	b.mu.queues, b.mu.agents = map[Subscriber][]byte{}, map[Subscriber]bool{}
-	b.mu.listeners, b.mu.queueStates, b.mu.rows = map[id.ID]*Listener{}, map[id.ID]*queueState{}, map[id.ID]protocol.AgentRow{}
+	b.mu.queues, b.mu.agents = map[Subscriber]*queuesWatcher{}, map[Subscriber]*agentsWatcher{}
+	b.mu.listeners, b.mu.queueStates = map[id.ID]*Listener{}, map[id.ID]*queueState{}
+	b.mu.queueRows, b.mu.unsent, b.mu.agentRows = map[id.ID]protocol.QueueRow{}, map[id.ID]bool{}, map[id.ID]protocol.AgentRow{}
 	return b
 }
 
 // Board returns the hub's board.
 func (h *Hub) Board() *Board { return h.board }
 
-// WatchQueues starts to send the state of the queues. The first push has all of them.
-func (b *Board) WatchQueues(s Subscriber) { watch(b, b.mu.queues, s) }
+// WatchQueues starts to send the state of the queues. The first push has all of them. With short, later ones have those that have changed.
+func (b *Board) WatchQueues(s Subscriber, short bool) {
+	watch(b, b.mu.queues, s, &queuesWatcher{queuesKey: queuesKey{short: short}})
+}
 
-// WatchAgents starts to send the state of the agents. The first push has all of them.
-func (b *Board) WatchAgents(s Subscriber) { watch(b, b.mu.agents, s) }
+// WatchAgents starts to send the state of the agents, or with only of those. The first push has all of them. With short, a deactivation
+// does not cause another such push.
+func (b *Board) WatchAgents(s Subscriber, short bool, only []id.ID) {
+	w := &agentsWatcher{agentsKey: agentsKey{short: short}}
+	if len(only) > 0 {
+		w.only = map[string]bool{}
+		for _, a := range only {
+			w.only[id.Format(id.Agent, a)] = true
+		}
+	}
+	watch(b, b.mu.agents, s, w)
+}
 
 // UnwatchQueues ends WatchQueues.
 func (b *Board) UnwatchQueues(s Subscriber) { unwatch(b, b.mu.queues, s) }
@@ -63,14 +73,13 @@ func (b *Board) UnwatchQueues(s Subscriber) { unwatch(b, b.mu.queues, s) }
 // UnwatchAgents ends WatchAgents.
 func (b *Board) UnwatchAgents(s Subscriber) { unwatch(b, b.mu.agents, s) }
 
-func watch[T any](b *Board, who map[Subscriber]T, s Subscriber) {
+func watch[T any](b *Board, who map[Subscriber]T, s Subscriber, watcher T) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	if b.mu.closed {
 		return
 	}
-	var nothing T
-	who[s] = nothing
+	who[s] = watcher
 	if b.mu.stop == nil {
 		b.mu.stop = make(chan struct{})
 		stop := b.mu.stop
@@ -155,29 +164,14 @@ func (b *Board) listen(c *centre.Config) {
 
 // Show sends the complete current state to a watcher again.
 func (b *Board) Show(s Subscriber) {
-	c := b.hub.Backend.Config()
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	if told := b.mu.queues[s]; told != nil {
-		s.Push(nil, told)
+	if w := b.mu.queues[s]; w != nil && w.started {
+		push(s, b.queuesFrame(w.queuesKey, true))
 	}
-	if !b.mu.agents[s] {
-		return
+	if w := b.mu.agents[s]; w != nil && w.started {
+		push(s, w.frame(slices.Collect(maps.Values(b.mu.agentRows)), nil, true))
 	}
-	if f := b.allAgents(c); f != nil {
-		s.Push(nil, f)
-	}
-}
-
-// allAgents returns a frame with the last known state of all agents, or nil if there are none.
-func (b *Board) allAgents(c *centre.Config) []byte {
-	var rows []protocol.AgentRow
-	for a, row := range b.mu.rows {
-		if conf := c.Agent(a); conf != nil && !conf.Deactivated {
-			rows = append(rows, row)
-		}
-	}
-	return agentsFrame(rows, true)
 }
 
 func (b *Board) agent(a id.ID) *agt.View {
@@ -187,167 +181,17 @@ func (b *Board) agent(a id.ID) *agt.View {
 	return nil
 }
 
-func (l *queueState) newest() *que.Digest {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	return l.mu.digest
-}
-
-// sendQueues sends the queues to all watchers, or only to those who have received nothing yet.
-func (b *Board) sendQueues(c *centre.Config, all bool) {
-	b.mu.Lock()
-	defer b.mu.Unlock()
-	due := map[Subscriber][]byte{}
-	for s, told := range b.mu.queues {
-		if all || told == nil {
-			due[s] = told
-		}
-	}
-	if len(due) == 0 {
-		return
-	}
-	now := b.hub.Now()
-	var ids []id.ID
-	var rows []protocol.QueueRow
-	for q, l := range b.mu.queueStates {
-		if c.Queue(q) != nil {
-			d := l.newest()
-			row := wire.QueueRow(q, d, c, b.agent)
-			row.PerAssignmentMS = pace(d, now)
-			row.WaitMS = estimate(row.Waiting+1, row.PerAssignmentMS)
-			row.WaitFromMS, row.WaitToMS = waitRange(d, row.Waiting+1)
-			row.Late = late(d, now.Add(-c.Queue(q).ReplyLimit()))
-			hours := c.Hours(q, zone.OrUTC)
-			row.Closed, row.OpensAt = !hours.OpenAt(now), opensAt(hours, now)
-			if o := c.Queue(q).GetOverride(); o.At(now) {
-				row.ByHand = &protocol.ByHand{Open: o.Open, Until: o.Until, Say: o.Say}
-				if by := id.FromBytes(o.By); c.Principal(by) != nil {
-					row.ByHand.By = new(wire.Named(by, c))
-				}
-			}
-			if at := hours.NextBegin(now); !at.IsZero() {
-				row.BeginsAt = at.UnixMilli()
-			}
-			ids, rows = append(ids, q), append(rows, row)
-		}
-	}
-	frames := map[string][]byte{} // by the watcher's permission for each row
-	for s, told := range due {
-		seen, who := make([]byte, len(ids)), s.Author().ID
-		for i, q := range ids {
-			switch {
-			case !c.Sees(who, q):
-			case c.Takes(who, q):
-				seen[i] = takesQueue
-			default:
-				seen[i] = readsQueue
-			}
-			if seen[i] != hiddenQueue && c.Manages(who, q) {
-				seen[i] |= managesQueue
-			}
-		}
-		f, encoded := frames[string(seen)]
-		if !encoded {
-			f = queuesFrame(rows, seen)
-			frames[string(seen)] = f
-		}
-		if f != nil && !bytes.Equal(f, told) {
-			s.Push(nil, f)
-			b.mu.queues[s] = f
-		}
-	}
-}
-
-// late returns the number of conversations whose first wait was too long, including those that have been waiting since the given
-// time or longer. The digest of a long queue contains only every nth conversation, so the result is an estimate there.
-func late(d *que.Digest, since time.Time) int {
-	n, last := int(d.GetLate()), len(d.GetFirst())
-	waits := func(r *conv.Rank) bool { return !r.GetAgain() && r.GetSinceMs() <= since.UnixMilli() }
-	for _, e := range d.GetFirst() {
-		if waits(e.Rank) {
-			n++
-		}
-	}
-	for _, m := range d.GetMarks() {
-		if waits(m.Rank) {
-			n += int(m.Position) - last
-		}
-		last = int(m.Position)
-	}
-	return n
-}
-
-// What a watcher may do with the conversations of a queue: nothing, read them, or take them. Who manages it may do that besides.
-const (
-	hiddenQueue  = 0
-	readsQueue   = 1
-	takesQueue   = 2
-	managesQueue = 4
-)
-
-// queuesFrame returns a push with the rows that are not hidden, sorted by name, or nil if it cannot be encoded.
-func queuesFrame(rows []protocol.QueueRow, seen []byte) []byte {
-	p := protocol.QueuesPush{Queues: []protocol.QueueRow{}}
-	for i, row := range rows {
-		if seen[i] != hiddenQueue {
-			row.ReadOnly, row.Manages = seen[i]&takesQueue == 0, seen[i]&managesQueue != 0
-			p.Queues = append(p.Queues, row)
-		}
-	}
-	slices.SortFunc(p.Queues, func(x, y protocol.QueueRow) int { return cmp.Or(cmp.Compare(x.Name, y.Name), cmp.Compare(x.ID, y.ID)) })
-	f, err := frame.JSON(protocol.Push{Ev: "queues", Body: p})
+// encode returns the frame of a push, or nil if it cannot be encoded.
+func encode(ev string, body any) []byte {
+	f, err := frame.JSON(protocol.Push{Ev: ev, Body: body})
 	if err != nil {
 		return nil
 	}
 	return f
 }
 
-func (b *Board) sendAgents(c *centre.Config) {
-	b.mu.Lock()
-	defer b.mu.Unlock()
-	if len(b.mu.agents) == 0 {
-		return
+func push(s Subscriber, f []byte) {
+	if f != nil {
+		s.Push(nil, f)
 	}
-	var rows []protocol.AgentRow
-	left := false // an agent was deactivated, which only a complete list can express
-	for a, conf := range c.Agents {
-		if conf.Deactivated {
-			_, had := b.mu.rows[a]
-			left = left || had
-			delete(b.mu.rows, a) // an agent who is activated again is sent as a new one
-			continue
-		}
-		row := wire.AgentRow(a, b.agent(a), c)
-		if b.mu.rows[a] != row {
-			b.mu.rows[a] = row
-			rows = append(rows, row)
-		}
-	}
-	changed, whole := agentsFrame(rows, false), []byte(nil)
-	for s, has := range b.mu.agents {
-		f := changed
-		if !has || left {
-			if whole == nil {
-				whole = b.allAgents(c)
-			}
-			f = whole
-		}
-		if f != nil {
-			s.Push(nil, f)
-			b.mu.agents[s] = true
-		}
-	}
-}
-
-// agentsFrame returns a push with some or all agents, sorted by name, or nil if there are no rows.
-func agentsFrame(rows []protocol.AgentRow, all bool) []byte {
-	if len(rows) == 0 {
-		return nil
-	}
-	slices.SortFunc(rows, func(x, y protocol.AgentRow) int { return cmp.Or(cmp.Compare(x.Name, y.Name), cmp.Compare(x.ID, y.ID)) })
-	f, err := frame.JSON(protocol.Push{Ev: "agents", Body: protocol.AgentsPush{Agents: rows, All: all}})
-	if err != nil {
-		return nil
-	}
-	return f
 }

@@ -343,7 +343,8 @@ type SetAttributes struct {
 
 // Watch selects a view.
 type Watch struct {
-	View string `json:"view" enum:"queues,agents"`
+	View   string   `json:"view" enum:"queues,agents"`
+	Agents []string `json:"agents,omitempty" doc:"with the view agents: only these, at most 500. Another watch replaces them"`
 }
 
 // Marks reports how far the sender has received and read a conversation, in the sender's own numbers; 0 = unchanged.

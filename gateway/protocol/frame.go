@@ -47,6 +47,7 @@ type Hello struct {
 	Former   string   `json:"former,omitempty" doc:"with identity: the secret of the anonymous visitor, who joins the customer"`
 	Token    string   `json:"token,omitempty" doc:"pst_…, of an agent"`
 	Resume   []Cursor `json:"resume,omitempty"`
+	Short    bool     `json:"short,omitempty" doc:"of an agent: asks for the short form. centre then lists no queues and no agents, and after their first push, queues and agents have only changes"`
 }
 
 // Cursor is a client's position in a conversation: it has received everything up to Seq.
@@ -95,6 +96,7 @@ type Centre struct {
 	BreakReasons []Named  `json:"break_reasons" doc:"id is what presence takes as reason"`
 	Zone         string   `json:"zone" required:"false" doc:"IANA time zone of the centre"`
 	Assistant    bool     `json:"assistant,omitempty" doc:"an assistant helps agents: draft_reply, summarize and translate can be used"`
+	AgentCount   int      `json:"agent_count,omitempty" doc:"in the short form: the number of agents who are not deactivated"`
 }
 
 // Resumed is the position from which a conversation continues: the client's cursor, or its current end if the cursor is too

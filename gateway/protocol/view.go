@@ -197,8 +197,8 @@ var Pushes = []Kind{
 	{"row", RowOK{}, "To agents: the conversation was offered or assigned, has changed without an event, or its events were read from the log."},
 	{"conv", ConvPush{}, "To customers, with `conv`: the events of the conversation were read from the log."},
 	{"hidden", HiddenPush{}, "To both sides, with `conv`: the reader gets nothing more about the conversation. Customers get it when it was deleted."},
-	{"queues", QueuesPush{}, "To watchers: the queues that the agent sees, every 2 s if they have changed."},
-	{"agents", AgentsPush{}, "To watchers, at most 4 times a second: the agents that have changed. With `all` they replace those sent earlier, as at first and after a deactivation. Watchers with the role agent get no `reason`, and `since` 0."},
+	{"queues", QueuesPush{}, "To watchers: the queues that the agent sees, every 2 s if they have changed. In the short form only those that have changed, unless `all` is set."},
+	{"agents", AgentsPush{}, "To watchers, at most 4 times a second: the agents that have changed. With `all` they replace those sent earlier, as at first and, except in the short form, after a deactivation. Watchers with the role agent get no `reason`, and `since` 0."},
 	{"bye", Bye{}, "To both sides, before the server closes the connection."},
 }
 
@@ -347,9 +347,10 @@ type Done struct {
 	At   int64  `json:"at"`
 }
 
-// QueuesPush is the current state of all queues.
+// QueuesPush is the current state of queues.
 type QueuesPush struct {
 	Queues []QueueRow `json:"queues"`
+	All    bool       `json:"all,omitempty" doc:"in the short form: these replace all that were sent earlier"`
 }
 
 // QueueRow is the current state of a queue.
@@ -410,7 +411,8 @@ type Waiting struct {
 type AgentsPush struct {
 	Agents []AgentRow `json:"agents"`
 	// All reports that these are all agents. Any other agent that was sent earlier is deactivated.
-	All bool `json:"all,omitempty"`
+	All  bool     `json:"all,omitempty"`
+	Gone []string `json:"gone,omitempty" doc:"in the short form: the agents who were deactivated"`
 }
 
 // AgentRow is the current state of an agent.

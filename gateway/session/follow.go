@@ -78,7 +78,6 @@ func (s *Session) resendPushes() {
 		return
 	}
 	s.server.Hub.Board().Show(s)
-	s.server.Hub.Board().Show(limitedWatcher{s})
 }
 
 // followAvailability sends the changes of the inbox's availability to a customer, until leave is called.

@@ -322,7 +322,11 @@ func (s *Session) agent(ctx context.Context, re uint64, h *protocol.Hello) *prot
 	c := s.server.Env.Backend.Config()
 	self := wire.Person(c.Agent(caller.ID))
 	ok := s.helloOK(protocol.Self(self))
-	ok.Centre = wire.Centre(c)
+	if s.short.Store(h.Short); h.Short {
+		ok.Centre = wire.ShortCentre(c)
+	} else {
+		ok.Centre = wire.Centre(c)
+	}
 	caller.Address = s.addr
 	s.begin(caller, "agent")
 	from := s.cursors(h.Resume, views, ok)

@@ -36,6 +36,7 @@ type Session struct {
 	ready         chan struct{} // closed when hello has been answered
 	helloReceived atomic.Bool   // hello was received
 	ended         atomic.Bool
+	short         atomic.Bool  // hello has asked for the short form
 	seen          atomic.Int64 // time of the peer's last frame, Unix milliseconds
 	pinged        atomic.Int64
 	caller        atomic.Pointer[service.Caller] // nil before hello

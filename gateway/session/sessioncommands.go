@@ -30,7 +30,7 @@ func (s *Session) runSessionCommand(ctx context.Context, x *service.Exec, c *ser
 		s.closed(conversation)
 		done(protocol.Empty{}, nil)
 	case *protocol.Watch:
-		s.watch(x, c.Name == "watch", b.View, done)
+		s.watch(c.Name == "watch", b, done)
 	}
 }
 
@@ -88,24 +88,35 @@ func (s *Session) closed(c id.ID) {
 	s.wake()
 }
 
-func (s *Session) watch(x *service.Exec, on bool, view string, done service.Done) {
+func (s *Session) watch(on bool, b *protocol.Watch, done service.Done) {
 	board := s.server.Hub.Board()
-	if view != "queues" && view != "agents" {
-		done(nil, protocol.NewError(protocol.Invalid).With("field", "view"))
+	only, err := service.AgentIDs("agents", b.Agents)
+	if b.View != "queues" && b.View != "agents" {
+		err = protocol.NewError(protocol.Invalid).With("field", "view")
+	}
+	if err != nil {
+		done(nil, err)
 		return
 	}
 	done(protocol.Empty{}, nil)
 	switch {
-	case view == "queues" && on:
-		board.WatchQueues(s)
-	case view == "queues":
+	case b.View == "queues" && on:
+		board.WatchQueues(s, s.short.Load())
+	case b.View == "queues":
 		board.UnwatchQueues(s)
 	case on:
-		board.WatchAgents(s.watcher(x.Caller.Role))
+		board.WatchAgents(s, s.short.Load(), only)
 	default:
-		board.UnwatchAgents(s.watcher(x.Caller.Role))
+		board.UnwatchAgents(s)
 	}
 	if s.ended.Load() { // the session has ended in the meantime
 		s.unwatch()
 	}
+}
+
+// unwatch ends the watching of queues and of agents.
+func (s *Session) unwatch() {
+	board := s.server.Hub.Board()
+	board.UnwatchQueues(s)
+	board.UnwatchAgents(s)
 }

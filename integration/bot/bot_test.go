@@ -227,6 +227,17 @@ func TestADeletedBot(t *testing.T) {
 	})
 }
 
+func TestConsolesKnowTheInboxesWithAnActiveBot(t *testing.T) {
+	inRig(t, func(r *rig) {
+		for disabled, want := range map[bool]int{false: 1, true: 0} {
+			done[protocol.Credentials](r, r.admin, "put_bot", protocol.Bot{ID: r.bot.ID, Name: "Robin", URL: "http://bot.test/", Disabled: disabled})
+			if got := done[protocol.ShortConfigOK](r, r.admin, "short_config", nil).Config.BotInboxes; len(got) != want {
+				t.Errorf("disabled %v: %v", disabled, got)
+			}
+		}
+	})
+}
+
 func TestPutBot(t *testing.T) {
 	inRig(t, func(r *rig) {
 		for _, b := range []protocol.Bot{

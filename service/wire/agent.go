@@ -87,9 +87,9 @@ func QueueRow(queue id.ID, d *que.Digest, c *centre.Config, agent func(id.ID) *a
 	for _, l := range d.GetLacks() {
 		r.Lacks = append(r.Lacks, protocol.Lack{Skills: Requirements(l.Skills), Waiting: int(l.Waiting)})
 	}
-	for a := range c.Agents {
+	for _, a := range c.Members(queue) {
 		v := agent(a)
-		if _, member := c.Serves(a, queue); !member || v == nil || v.Presence != agt.Presence_ACCEPTING || !v.Connected {
+		if v == nil || v.Presence != agt.Presence_ACCEPTING || !v.Connected {
 			continue
 		}
 		r.Accepting++
@@ -128,14 +128,23 @@ func Person(a *centre.Agent) protocol.Person {
 
 // Centre returns the part of the configuration that an agent's client needs. Deactivated agents are left out.
 func Centre(c *centre.Config) *protocol.Centre {
-	out := &protocol.Centre{Name: c.Settings.GetName(), Zone: zone.OrUTC(c.Settings.GetZone()).String(), Queues: Queues(c), Agents: []protocol.Person{}, BreakReasons: []protocol.Named{}}
+	out := ShortCentre(c)
+	out.Queues, out.AgentCount = Queues(c), 0
 	for _, a := range c.Agents {
 		if !a.Deactivated {
 			out.Agents = append(out.Agents, Person(a))
 		}
 	}
 	slices.SortFunc(out.Agents, func(a, b protocol.Person) int { return cmp.Or(cmp.Compare(a.Name, b.Name), cmp.Compare(a.ID, b.ID)) })
-	out.Assistant = c.AgentAssistant() != nil
+	return out
+}
+
+// ShortCentre is Centre without queues and agents, so it does not grow with the centre.
+func ShortCentre(c *centre.Config) *protocol.Centre {
+	out := &protocol.Centre{
+		Name: c.Settings.GetName(), Zone: zone.OrUTC(c.Settings.GetZone()).String(), Assistant: c.AgentAssistant() != nil, AgentCount: c.AgentCount(),
+		Queues: []protocol.Named{}, Agents: []protocol.Person{}, BreakReasons: []protocol.Named{},
+	}
 	for _, r := range c.Settings.GetBreakReasons() {
 		out.BreakReasons = append(out.BreakReasons, protocol.Named{ID: r, Name: r})
 	}

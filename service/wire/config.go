@@ -23,8 +23,8 @@ func Config(c *centre.Config) protocol.ConfigOK {
 		Inboxes:  objectsOut(&centre.Inboxes, c.Inboxes, func(i protocol.InboxConfig) (name, id string) { return i.Name, i.ID }),
 		Agents:   objectsOut(&centre.Agents, c.Agents, func(a protocol.AgentConfig) (name, id string) { return a.Name, a.ID }),
 
-		Labels:     objectsOut(&centre.Labels, c.Labels, func(l protocol.Label) (name, id string) { return l.Name, l.ID }),
-		Attributes: objectsOut(&centre.Attributes, c.Attributes, func(a protocol.Attribute) (name, id string) { return a.Name, a.ID }),
+		Labels:     labels(c),
+		Attributes: attributes(c),
 		Panels:     shownPanels(c),
 		Identities: identities(c),
 		Assistant:  c.AgentAssistant() != nil,
@@ -32,6 +32,14 @@ func Config(c *centre.Config) protocol.ConfigOK {
 	}
 	addBots(&ok, c)
 	return ok
+}
+
+func labels(c *centre.Config) []protocol.Label {
+	return objectsOut(&centre.Labels, c.Labels, func(l protocol.Label) (name, id string) { return l.Name, l.ID })
+}
+
+func attributes(c *centre.Config) []protocol.Attribute {
+	return objectsOut(&centre.Attributes, c.Attributes, func(a protocol.Attribute) (name, id string) { return a.Name, a.ID })
 }
 
 // identities says of which kind the identity keys are, and nothing else about them.

@@ -64,6 +64,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/agents": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Find agents by name, queue or id, a page at a time.
+         * @description Who: agent (config.read).
+         */
+        post: operations["agents"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/answers": {
         parameters: {
             query?: never;
@@ -2540,6 +2560,26 @@ export interface paths {
          * @description Who: agent (conversation.resolve).
          */
         post: operations["set_status"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/short_config": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Return the names, labels and attributes that a console shows. Unlike `config` it has at most 200 agents.
+         * @description Who: agent (config.read).
+         */
+        post: operations["short_config"];
         delete?: never;
         options?: never;
         head?: never;
@@ -5848,9 +5888,35 @@ export interface components {
             name: string;
             states: components["schemas"]["AgentState"][];
         };
+        Agents: {
+            /** @description the id of the last agent of the previous page */
+            after?: string;
+            /** @description also those who are deactivated */
+            deactivated?: boolean;
+            /** @description at most 500 */
+            ids?: string[];
+            /**
+             * Format: int64
+             * @description 50 by default, at most 200
+             */
+            limit?: number;
+            /** @description this text has the name after an @ */
+            mentioned_in?: string;
+            /** @description members of one of these queues */
+            queues?: string[];
+            /** @description a word of the name begins with it, whatever its case and accents are */
+            text?: string;
+        };
+        AgentsOK: {
+            /** @description by name */
+            agents: components["schemas"]["Colleague"][];
+            more?: boolean;
+        };
         AgentsPush: {
             agents: components["schemas"]["AgentRow"][];
             all?: boolean;
+            /** @description in the short form: the agents who were deactivated */
+            gone?: string[];
         };
         AnswersOK: {
             answers: components["schemas"]["Canned"][];
@@ -6293,6 +6359,11 @@ export interface components {
             merged?: components["schemas"]["MergedContact"][];
         };
         Centre: {
+            /**
+             * Format: int64
+             * @description in the short form: the number of agents who are not deactivated
+             */
+            agent_count?: number;
             agents: components["schemas"]["Person"][];
             /** @description an assistant helps agents: draft_reply, summarize and translate can be used */
             assistant?: boolean;
@@ -6374,6 +6445,17 @@ export interface components {
             seq: number;
             value: string;
         };
+        Colleague: {
+            deactivated?: boolean;
+            id: string;
+            name: string;
+            /** @description that the agent serves */
+            queues?: string[];
+            /** @enum {string} */
+            role: "agent" | "supervisor" | "administrator";
+            /** @description the agent sees the conversations of every queue */
+            sees_all?: boolean;
+        };
         Comparison: {
             /** @description what happened */
             actual: components["schemas"]["ReplayFigures"];
@@ -6446,6 +6528,27 @@ export interface components {
             flow: string;
             /** @description from the address to which the provider has sent the browser */
             state: string;
+        };
+        ConsoleConfig: {
+            /** @description all, if the centre has at most 200; otherwise the caller and up to 50 members of the caller's queues */
+            agents: components["schemas"]["Colleague"][];
+            attributes: components["schemas"]["Attribute"][];
+            /** @description the inboxes that have a bot which is not disabled */
+            bot_inboxes?: string[];
+            /** @description with the queues and without the agents */
+            centre: components["schemas"]["Centre"];
+            labels: components["schemas"]["Label"][];
+            /** @description the command agents finds the others */
+            more_agents?: boolean;
+            panels?: components["schemas"]["ShownPanel"][];
+            /** @description by queue: the keys of the attributes that are required before a conversation is resolved */
+            required: {
+                [key: string]: string[];
+            };
+            /** @description that agents have */
+            skills: string[];
+            /** @description the queues that have no members */
+            unserved?: string[];
         };
         Contact: {
             attributes?: {
@@ -7933,6 +8036,8 @@ export interface components {
             role: "customer" | "agent";
             /** @description 32 random bytes made by the browser, as 43 characters of base64url. Once signed in, self.id and a dot before it */
             secret?: string;
+            /** @description of an agent: asks for the short form. centre then lists no queues and no agents, and after their first push, queues and agents have only changes */
+            short?: boolean;
             /** @description pst_…, of an agent */
             token?: string;
         };
@@ -10504,6 +10609,8 @@ export interface components {
             queue: components["schemas"]["Named"];
         };
         QueuesPush: {
+            /** @description in the short form: these replace all that were sent earlier */
+            all?: boolean;
             queues: components["schemas"]["QueueRow"][];
         };
         Rate: {
@@ -11360,6 +11467,15 @@ export interface components {
             /** Format: int64 */
             of: number;
         };
+        ShortConfig: {
+            /** @description of the previous answer */
+            etag?: string;
+        };
+        ShortConfigOK: {
+            /** @description left out if the request has the same etag */
+            config?: components["schemas"]["ConsoleConfig"];
+            etag: string;
+        };
         ShownPanel: {
             id: string;
             /** @description in which it is shown; left out: all */
@@ -12181,6 +12297,39 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["AcceptedSendersOK"];
+                };
+            };
+            /** @description An error with a code of the one table. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    agents: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["Agents"];
+            };
+        };
+        responses: {
+            /** @description Done. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["AgentsOK"];
                 };
             };
             /** @description An error with a code of the one table. */
@@ -16551,6 +16700,39 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Empty"];
+                };
+            };
+            /** @description An error with a code of the one table. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    short_config: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ShortConfig"];
+            };
+        };
+        responses: {
+            /** @description Done. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ShortConfigOK"];
                 };
             };
             /** @description An error with a code of the one table. */

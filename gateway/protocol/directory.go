@@ -1,0 +1,54 @@
+package protocol
+
+// ShortConfig asks for the part of the configuration that an agent's console shows.
+type ShortConfig struct {
+	ETag string `json:"etag,omitempty" doc:"of the previous answer"`
+}
+
+// ShortConfigOK is the answer to short_config.
+type ShortConfigOK struct {
+	ETag   string         `json:"etag"`
+	Config *ConsoleConfig `json:"config,omitempty" doc:"left out if the request has the same etag"`
+}
+
+// ConsoleConfig is the configuration without the settings that only administrators need, and with a bounded number of agents.
+type ConsoleConfig struct {
+	Centre     Centre      `json:"centre" doc:"with the queues and without the agents"`
+	Agents     []Colleague `json:"agents" doc:"all, if the centre has at most 200; otherwise the caller and up to 50 members of the caller's queues"`
+	MoreAgents bool        `json:"more_agents,omitempty" doc:"the command agents finds the others"`
+
+	Labels     []Label             `json:"labels"`
+	Attributes []Attribute         `json:"attributes"`
+	Skills     []string            `json:"skills" doc:"that agents have"`
+	Required   map[string][]string `json:"required" doc:"by queue: the keys of the attributes that are required before a conversation is resolved"`
+	Unserved   []string            `json:"unserved,omitempty" doc:"the queues that have no members"`
+	Panels     []ShownPanel        `json:"panels,omitempty"`
+	BotInboxes []string            `json:"bot_inboxes,omitempty" doc:"the inboxes that have a bot which is not disabled"`
+}
+
+// Colleague is an agent as other agents know them.
+type Colleague struct {
+	ID          string   `json:"id"`
+	Name        string   `json:"name"`
+	Role        string   `json:"role" enum:"agent,supervisor,administrator"`
+	Queues      []string `json:"queues,omitempty" doc:"that the agent serves"`
+	SeesAll     bool     `json:"sees_all,omitempty" doc:"the agent sees the conversations of every queue"`
+	Deactivated bool     `json:"deactivated,omitempty"`
+}
+
+// Agents asks for a page of agents. All conditions that are given have to hold.
+type Agents struct {
+	Text        string   `json:"text,omitempty" doc:"a word of the name begins with it, whatever its case and accents are"`
+	Queues      []string `json:"queues,omitempty" doc:"members of one of these queues"`
+	IDs         []string `json:"ids,omitempty" doc:"at most 500"`
+	MentionedIn string   `json:"mentioned_in,omitempty" doc:"this text has the name after an @"`
+	Deactivated bool     `json:"deactivated,omitempty" doc:"also those who are deactivated"`
+	After       string   `json:"after,omitempty" doc:"the id of the last agent of the previous page"`
+	Limit       int      `json:"limit,omitempty" doc:"50 by default, at most 200"`
+}
+
+// AgentsOK is the answer to agents.
+type AgentsOK struct {
+	Agents []Colleague `json:"agents" doc:"by name"`
+	More   bool        `json:"more,omitempty"`
+}

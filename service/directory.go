@@ -1,0 +1,171 @@
+package service
+
+import (
+	"cmp"
+	"context"
+	"crypto/sha256"
+	"encoding/base64"
+	"encoding/json"
+	"slices"
+	"strings"
+	"sync"
+
+	"parley/engine/centre"
+	"parley/engine/id"
+	"parley/engine/spelling"
+	"parley/gateway/protocol"
+	"parley/service/wire"
+)
+
+const (
+	smallCentre     = 200 // the number of agents up to which short_config has all
+	maxColleagues   = 50  // in short_config of a larger centre
+	maxAgentIDs     = 500 // in a request
+	maxMentions     = 100 // that are looked up in a text
+	maxNameSearched = 200 // code points
+)
+
+var directoryCommands = []*Command{
+	read[protocol.ShortConfig, protocol.ShortConfigOK](Command{Name: "short_config", Needs: configRead,
+		Summary: "Return the names, labels and attributes that a console shows. Unlike `config` it has at most 200 agents."}, shortConfig),
+	read[protocol.Agents, protocol.AgentsOK](Command{Name: "agents", Needs: configRead, Summary: "Find agents by name, queue or id, a page at a time."}, findAgents),
+}
+
+// directory is one version of the configuration, prepared for the requests of consoles.
+type directory struct {
+	config *centre.Config
+	shared protocol.ConsoleConfig // without agents
+	agents []listedAgent          // by name
+}
+
+type listedAgent struct {
+	protocol.Colleague
+	words string // the name as it is searched, after a space
+}
+
+// directories keeps the directory of the newest configuration. It is made by the first request after a change, for which the others wait.
+type directories struct {
+	mu     sync.Mutex
+	newest *directory
+}
+
+func (all *directories) of(c *centre.Config) *directory {
+	all.mu.Lock()
+	defer all.mu.Unlock()
+	if all.newest == nil || all.newest.config != c {
+		d := &directory{config: c, shared: wire.ConsoleConfig(c)}
+		for _, a := range c.Agents {
+			d.agents = append(d.agents, listedAgent{wire.Colleague(a, c), " " + spelling.Search(a.Name)})
+		}
+		slices.SortFunc(d.agents, func(a, b listedAgent) int { return cmp.Or(cmp.Compare(a.words, b.words), cmp.Compare(a.ID, b.ID)) })
+		all.newest = d
+	}
+	return all.newest
+}
+
+// find returns the first agents from an index on that match.
+func (d *directory) find(from, limit int, matches func(*listedAgent) bool) (found []protocol.Colleague, more bool) {
+	found = []protocol.Colleague{}
+	for i := from; i < len(d.agents); i++ {
+		if !matches(&d.agents[i]) {
+			continue
+		}
+		if len(found) == limit {
+			return found, true
+		}
+		found = append(found, d.agents[i].Colleague)
+	}
+	return found, false
+}
+
+func shortConfig(_ context.Context, x *Exec, b *protocol.ShortConfig) (*protocol.ShortConfigOK, *protocol.Error) {
+	d := x.directories.of(x.Backend.Config())
+	config := d.shared
+	config.Agents, config.MoreAgents = d.find(0, smallCentre, func(*listedAgent) bool { return true })
+	if config.MoreAgents {
+		config.Agents = d.colleaguesOf(x.Caller.ID)
+	}
+	hash := sha256.New()
+	if json.NewEncoder(hash).Encode(config) != nil {
+		return nil, protocol.NewError(protocol.Internal)
+	}
+	ok := &protocol.ShortConfigOK{ETag: base64.RawURLEncoding.EncodeToString(hash.Sum(nil)[:12])}
+	if ok.ETag != b.ETag {
+		ok.Config = &config
+	}
+	return ok, nil
+}
+
+// colleaguesOf returns an agent and the first of those who serve one of the same queues. A program has none.
+func (d *directory) colleaguesOf(agent id.ID) []protocol.Colleague {
+	a := d.config.Agent(agent)
+	if a == nil {
+		return []protocol.Colleague{}
+	}
+	self := wire.Colleague(a, d.config)
+	queues := setOf(self.Queues)
+	found, _ := d.find(0, maxColleagues, func(a *listedAgent) bool { return a.ID != self.ID && !a.Deactivated && a.servesOneOf(queues) })
+	return append(found, self)
+}
+
+func (a *listedAgent) servesOneOf(queues map[string]bool) bool {
+	return slices.ContainsFunc(a.Queues, func(q string) bool { return queues[q] })
+}
+
+func findAgents(_ context.Context, x *Exec, b *protocol.Agents) (*protocol.AgentsOK, *protocol.Error) {
+	var r reader
+	limit, word := r.pageLimit(b.Limit), " "+spelling.Search(r.limitText("text", b.Text, maxNameSearched))
+	for _, q := range b.Queues {
+		r.id(id.Queue, "queues", q)
+	}
+	r.agentIDs("ids", b.IDs)
+	d, from := x.directories.of(x.Backend.Config()), 0
+	if b.After != "" {
+		if from = 1 + slices.IndexFunc(d.agents, func(a listedAgent) bool { return a.ID == b.After }); from == 0 {
+			r.fail("after")
+		}
+	}
+	if r.err != nil {
+		return nil, r.err
+	}
+	ids, queues, mentions := setOf(b.IDs), setOf(b.Queues), afterEachAt(b.MentionedIn)
+	found, more := d.find(from, limit, func(a *listedAgent) bool {
+		return (b.Deactivated || !a.Deactivated) && strings.Contains(a.words, word) && (len(ids) == 0 || ids[a.ID]) && (len(queues) == 0 || a.servesOneOf(queues)) &&
+			(b.MentionedIn == "" || slices.ContainsFunc(mentions, func(rest string) bool { return strings.HasPrefix(rest, a.Name) }))
+	})
+	return &protocol.AgentsOK{Agents: found, More: more}, nil
+}
+
+// afterEachAt returns the rest of the text after each @.
+func afterEachAt(text string) (rests []string) {
+	for _, rest, found := strings.Cut(text, "@"); found && len(rests) < maxMentions; _, rest, found = strings.Cut(rest, "@") {
+		rests = append(rests, rest)
+	}
+	return rests
+}
+
+func setOf(list []string) map[string]bool {
+	set := map[string]bool{}
+	for _, s := range list {
+		set[s] = true
+	}
+	return set
+}
+
+// AgentIDs reads a list of agents from a field of a request. Errors: invalid.
+func AgentIDs(field string, list []string) ([]id.ID, *protocol.Error) {
+	var r reader
+	agents := r.agentIDs(field, list)
+	return agents, r.err
+}
+
+func (r *reader) agentIDs(field string, list []string) (agents []id.ID) {
+	if len(list) > maxAgentIDs {
+		r.fail(field)
+		return nil
+	}
+	for _, s := range list {
+		agents = append(agents, r.id(id.Agent, field, s))
+	}
+	return agents
+}

@@ -1,0 +1,65 @@
+package wire
+
+import (
+	"maps"
+	"slices"
+
+	"parley/engine/centre"
+	"parley/engine/id"
+	"parley/gateway/protocol"
+)
+
+// ConsoleConfig returns what the consoles of all agents show, without the agents.
+func ConsoleConfig(c *centre.Config) protocol.ConsoleConfig {
+	out := protocol.ConsoleConfig{
+		Centre: *ShortCentre(c), Labels: labels(c), Attributes: attributes(c), Skills: skillNames(c), Required: map[string][]string{}, Panels: shownPanels(c),
+	}
+	out.Centre.Queues = Queues(c)
+	for q, queue := range c.Queues {
+		if len(queue.RequiredAttributes) > 0 {
+			out.Required[id.Format(id.Queue, q)] = queue.RequiredAttributes
+		}
+		if !c.Served(q) {
+			out.Unserved = append(out.Unserved, id.Format(id.Queue, q))
+		}
+	}
+	for i, inbox := range c.Inboxes {
+		if slices.ContainsFunc(c.IntegrationsOf(id.Bot), func(b *centre.Integration) bool { return !b.Disabled && slices.Equal(b.Id, inbox.Bot) }) {
+			out.BotInboxes = append(out.BotInboxes, id.Format(id.Inbox, i))
+		}
+	}
+	slices.Sort(out.Unserved)
+	slices.Sort(out.BotInboxes)
+	return out
+}
+
+// skillNames returns one spelling of each skill that an active agent has. It is the same on every node.
+func skillNames(c *centre.Config) []string {
+	spellings := map[string]bool{}
+	for _, a := range c.Agents {
+		for _, s := range a.Skills {
+			spellings[s.Name] = spellings[s.Name] || !a.Deactivated
+		}
+	}
+	byKey := map[string]string{}
+	for name, used := range spellings {
+		if key := centre.SkillKey(name); used && (byKey[key] == "" || name < byKey[key]) {
+			byKey[key] = name
+		}
+	}
+	names := []string{}
+	for _, key := range slices.Sorted(maps.Keys(byKey)) {
+		names = append(names, byKey[key])
+	}
+	return names
+}
+
+// Colleague returns an agent as other agents know them.
+func Colleague(a *centre.Agent, c *centre.Config) protocol.Colleague {
+	p := Person(a)
+	out := protocol.Colleague{ID: p.ID, Name: p.Name, Role: p.Role, Deactivated: a.Deactivated, SeesAll: c.Settings.GetOpenConversations() || a.SeesAll()}
+	for _, m := range a.Queues {
+		out.Queues = append(out.Queues, id.Format(id.Queue, id.FromBytes(m.Queue)))
+	}
+	return out
+}
