@@ -2,6 +2,8 @@ import type { Action, Row } from '@parley/client';
 import { useProperties } from '../conversation/properties/Labels';
 import { statusWord } from '../conversation/StatusMark';
 import { useLiveState } from '../session/context';
+import { useAgents } from '../session/useAgents';
+import { useAgentSearch } from '../ui/FindAgent';
 import { Icon } from '../ui/Icon';
 import { t } from './locales';
 
@@ -28,10 +30,10 @@ export const withActions = (list: readonly Action[], more: readonly Action[]) =>
 ];
 
 /** The names of actions, and the objects that they can refer to. */
-export function useNames() {
-  const centre = useLiveState((s) => s.centre);
-  const agents = centre?.agents ?? [];
-  const queues = centre?.queues ?? [];
+export function useNames(actions: readonly Action[]) {
+  const ids = actions.filter((a) => a.do === 'assign').map((a) => a.value);
+  const { agents } = useAgents(ids.length > 0 ? { ids } : null);
+  const queues = useLiveState((s) => s.centre?.queues) ?? [];
   const { labels } = useProperties();
   const name = ({ do: what, value }: Action): string => {
     if (what in OF_RULES) return t(OF_RULES[what as keyof typeof OF_RULES], { name: value.split('=')[0]! });
@@ -53,7 +55,7 @@ export function ActionChips({
   actions: readonly Action[];
   set: (actions: readonly Action[]) => void;
 }) {
-  const { name } = useNames();
+  const { name } = useNames(actions);
   if (actions.length === 0) return null;
   return (
     <ul className="actchips" aria-label={t('whenSent')}>
@@ -84,7 +86,8 @@ export function ActionEditor({
   actions: readonly Action[];
   set: (actions: readonly Action[]) => void;
 }) {
-  const { agents, queues, labels, name } = useNames();
+  const { agents, queues, labels, name } = useNames(actions);
+  const finder = useAgentSearch('', (value) => set([...actions, { do: 'assign', value }]));
   const all: Action[] = [
     ...STATUSES.map((value): Action => ({ do: 'set_status', value })),
     ...labels.flatMap(({ id: value, archived }): Action[] => [
@@ -99,8 +102,20 @@ export function ActionEditor({
     <>
       <label htmlFor={id}>{t('whenSent')}</label>
       <ActionChips actions={actions} set={set} />
-      <select id={id} className="in" value="" onChange={(e) => set([...actions, all[Number(e.target.value)]!])}>
+      <select
+        id={id}
+        className="in"
+        value=""
+        onChange={({ target: { value } }) =>
+          all[Number(value)] ? set([...actions, all[Number(value)]!]) : finder.change(value)
+        }
+      >
         <option value="">{t('addAction')}</option>
+        {finder.search.map((entry) => (
+          <option key={entry.id} value={entry.id}>
+            {entry.name}
+          </option>
+        ))}
         {all.map(
           (a, i) =>
             !actions.some(same(a)) && (
@@ -110,6 +125,7 @@ export function ActionEditor({
             ),
         )}
       </select>
+      {finder.sheet}
     </>
   );
 }

@@ -1,5 +1,6 @@
 import type { Named, Refusal, Row } from '@parley/client';
 import { type ReactNode, useEffect, useEffectEvent, useRef, useState } from 'react';
+import { t as main } from '../i18n';
 import { asRead } from '../lists/bulk/bulk';
 import { mine, owns, parked, resolved } from '../lists/groups';
 import { type Key, t } from '../lists/locales';
@@ -8,7 +9,9 @@ import { useLive, useLiveState } from '../session/context';
 import type { Live } from '../session/live';
 import { absence, type AgentView, presenceGlyph, presenceWord } from '../session/me';
 import type { State } from '../session/store';
+import { useAgents, useAgentStates, usePartial } from '../session/useAgents';
 import { Avatar } from '../ui/Avatar';
+import { FindAgent } from '../ui/FindAgent';
 import { PopItem } from '../ui/PopMenu';
 import { Slots } from '../ui/Slots';
 import { unassignRow } from './actions';
@@ -91,6 +94,8 @@ async function undo(live: Live, row: Row, from: Named): Promise<void> {
 
 /** How old the list of a queue's members may be when the menu opens. */
 const MEMBERS_MS = 5_000;
+/** The menu lists at most so many members. Its search finds the others. */
+const MEMBERS_MOST = 200;
 
 /** Whether the agent has to be there. A parked or resolved conversation can be assigned to an absent one. */
 const needsPresence = (rows: Giving['rows']) => rows.some((r) => r.status !== 'resolved' && !parked(r));
@@ -139,9 +144,9 @@ interface Giving {
 /** The agents who can get the conversations. Choosing one who is on a break, not accepting or at the limit asks for confirmation first. */
 export function AgentList({ rows, choose, instead, below }: Giving) {
   const live = useLive();
-  useEffect(() => live.watch('agents'), [live]);
   useEffect(() => void live.refresh(MEMBERS_MS).catch(() => {}), [live]);
   const [asked, setAsked] = useState<{ agent: Named; why: Obstacle; full: boolean } | null>(null);
+  useAgentStates(asked ? [asked.agent] : []);
   if (asked) return <Ask {...asked} rows={rows} instead={instead} choose={choose} back={() => setAsked(null)} />;
   return (
     <>
@@ -178,21 +183,26 @@ function Everybody({
    */
   const more = (agent: string, tickets: boolean) =>
     rows.filter((r) => !resolved(r) && !owns(r, agent) && (r.kind === 'ticket') === tickets).length;
-  const centre = useLiveState((s) => s.centre);
-  const agents = useLiveState((s) => s.agents);
+  const members = useLiveState((s) => s.properties?.members);
+  const queues = [...new Set(rows.map((r) => r.queue.id))];
+  const among = queues.every((queue) => members?.[queue]) ? { queues } : {};
+  const people = useAgents({ ...among, limit: MEMBERS_MOST });
+  const candidates = people.agents.filter((a) => a.id === holder || assignable(members, a.id, queues));
+  const [searches, setSearches] = useState(false);
+  // Chosen before the agent's state had arrived, which decides whether to ask.
+  const [early, setEarly] = useState<Named | null>(null);
+  const agents = useAgentStates(people.loaded ? [...(early ? [early] : []), ...candidates] : []);
+  const partial = usePartial();
+  const hasState = (a: Named) => agents !== null && (!partial || agents.has(a.id));
   const self = live.session.agent;
   // The order is fixed when the list opens, so that no entry moves under the pointer.
   const then = useRef(agents);
   then.current ??= agents;
   const place = (a: Named) => (a.id === self.id ? -1 : then.current ? rank(then.current.get(a.id)) : 0);
-  const members = useLiveState((s) => s.properties?.members);
-  const queues = [...new Set(rows.map((r) => r.queue.id))];
   const present = needsPresence(rows);
   const away = (view: AgentView | undefined) => present && view && absence(view);
-  const list = (centre?.agents ?? [])
-    .filter(
-      (a) => a.id === holder || (assignable(members, a.id, queues) && away(then.current?.get(a.id)) !== 'offline'),
-    )
+  const list = candidates
+    .filter((a) => a.id === holder || away(then.current?.get(a.id)) !== 'offline')
     .sort((a, b) => place(a) - place(b) || a.name.localeCompare(b.name));
   const box = useRef<HTMLDivElement>(null);
   const known = agents !== null;
@@ -205,12 +215,11 @@ function Everybody({
     // Of several conversations, some may still fit.
     choose(a, why, why === 'full' || (rows.length === 1 && overLimit(view, ...needs)));
   };
-  // Chosen before the states of the agents had arrived, which decide whether to ask.
-  const [early, setEarly] = useState<Named | null>(null);
+  const ready = early && hasState(early) ? early : null;
   const pickEarlyChoice = useEffectEvent(() => {
-    if (known && early) pick(early);
+    if (ready) pick(ready);
   });
-  useEffect(() => pickEarlyChoice(), [known, early]);
+  useEffect(() => pickEarlyChoice(), [ready]);
   useEffect(() => {
     // The focus was on the first entry before the order was known, or was lost with the confirmation.
     const at = document.activeElement;
@@ -218,33 +227,39 @@ function Everybody({
       box.current?.querySelector<HTMLElement>('button:not(:disabled)')?.focus();
   }, [known, members]);
   return (
-    <div role="group" aria-label={t('agents')} tabIndex={0} ref={box} style={{ maxHeight: 320, overflow: 'auto' }}>
-      {list.map((a) => {
-        const view = agents?.get(a.id);
-        const presence = view?.connected === false ? 'offline' : view?.presence;
-        return (
-          <PopItem
-            key={a.id}
-            disabled={holder === a.id || away(view) === 'offline' || away(view) === 'call'}
-            left={<Avatar id={a.id} name={a.name} size={24} glyph={presence && presenceGlyph(presence)} />}
-            right={
-              holder === a.id ? (
-                <span className="meta">{t('hasIt')}</span>
-              ) : view ? (
-                <>
-                  <span className="meta">{presence === 'accepting' ? '' : presenceWord(presence!, view.reason)}</span>
-                  <Slots used={view.workload} offered={0} limit={view.limit} />
-                </>
-              ) : undefined
-            }
-            onClick={() => (known ? pick(a) : setEarly(a))}
-          >
-            {a.id === self.id ? t('nameYou', { name: a.name }) : <bdi>{a.name}</bdi>}
-          </PopItem>
-        );
-      })}
-      {list.every((a) => a.id === holder) && <div className="pmenu-label">{t('nobodyToAssign')}</div>}
-    </div>
+    <>
+      {partial && <PopItem onClick={() => setSearches(true)}>{main('findAgent')}…</PopItem>}
+      {searches && <FindAgent among={among} choose={setEarly} close={() => setSearches(false)} />}
+      <div role="group" aria-label={t('agents')} tabIndex={0} ref={box} style={{ maxHeight: 320, overflow: 'auto' }}>
+        {list.map((a) => {
+          const view = agents?.get(a.id);
+          const presence = view?.connected === false ? 'offline' : view?.presence;
+          return (
+            <PopItem
+              key={a.id}
+              disabled={holder === a.id || away(view) === 'offline' || away(view) === 'call'}
+              left={<Avatar id={a.id} name={a.name} size={24} glyph={presence && presenceGlyph(presence)} />}
+              right={
+                holder === a.id ? (
+                  <span className="meta">{t('hasIt')}</span>
+                ) : view ? (
+                  <>
+                    <span className="meta">{presence === 'accepting' ? '' : presenceWord(presence!, view.reason)}</span>
+                    <Slots used={view.workload} offered={0} limit={view.limit} />
+                  </>
+                ) : undefined
+              }
+              onClick={() => (hasState(a) ? pick(a) : setEarly(a))}
+            >
+              {a.id === self.id ? t('nameYou', { name: a.name }) : <bdi>{a.name}</bdi>}
+            </PopItem>
+          );
+        })}
+        {people.loaded && !people.more && list.every((a) => a.id === holder) && (
+          <div className="pmenu-label">{t('nobodyToAssign')}</div>
+        )}
+      </div>
+    </>
   );
 }
 

@@ -10,14 +10,15 @@ import { useLive, useLiveState } from '../session/context';
 import { errorText, refusal } from '../session/errorText';
 import type { Live } from '../session/live';
 import { type AgentView, presenceGlyph, presenceWord } from '../session/me';
+import { useAgents, useAgentStates } from '../session/useAgents';
 import { Avatar } from '../ui/Avatar';
 import { Icon } from '../ui/Icon';
 import { rich } from '../ui/rich';
 import { Sheet, SheetTitle } from '../ui/Sheet';
 import { Slots } from '../ui/Slots';
 import { Colleagues as Mentionable, useMention } from './composer/useMention';
-import { mentioned, withIds } from './mentions';
-import { NewReaders } from './NewReaders';
+import { withIds } from './mentions';
+import { MentionedReaders, NewReaders } from './NewReaders';
 import { conversationLabel } from './rows';
 
 /** More names than anybody reads; the others are found by name. */
@@ -38,7 +39,6 @@ export const InviteSheet = (props: Props) => <Choose {...props} invites />;
 /** Chooses the agent or the queue that gets the conversation, or the agent who is invited, with a note. */
 function Choose({ row, close, invites }: Props & { invites: boolean }) {
   const live = useLive();
-  const agents = useLiveState((s) => s.agents);
   const centre = useLiveState((s) => s.centre);
   const assisted = useAssisted();
   const [search, setSearch] = useState('');
@@ -48,12 +48,8 @@ function Choose({ row, close, invites }: Props & { invites: boolean }) {
   const [chosen, setChosen] = useState<Target | null>(null);
   const [error, setError] = useState<Refusal | null>(null);
   const [busy, setBusy] = useState(false);
-  useEffect(() => live.watch('agents'), [live]);
   useEffect(() => void live.refresh().catch(() => {}), [live]);
 
-  // The order is fixed when the list opens, so that no entry moves under the pointer.
-  const then = useRef(agents);
-  then.current ??= agents;
   const found = <T extends Named>(all: readonly T[]) => all.filter((x) => fold(x.name).includes(fold(search.trim())));
   const taken = new Set([
     live.session.agent.id,
@@ -61,7 +57,13 @@ function Choose({ row, close, invites }: Props & { invites: boolean }) {
     ...(row.participants ?? []).map((a) => a.id),
     ...(row.invited ?? []).map((i) => i.agent.id),
   ]);
-  const people = found((centre?.agents ?? []).filter((a) => !taken.has(a.id))).sort(
+  const known = useAgents({ text: search.trim() });
+  const others = found(known.agents.filter((a) => !taken.has(a.id)));
+  const agents = useAgentStates(others);
+  // The order is fixed when the list opens, so that no entry moves under the pointer.
+  const then = useRef(agents);
+  then.current ??= agents;
+  const people = others.toSorted(
     (a, b) => away(then.current?.get(a.id)) - away(then.current?.get(b.id)) || a.name.localeCompare(b.name),
   );
   const queues = invites ? [] : found((centre?.queues ?? []).filter((q) => q.id !== row.queue.id));
@@ -74,15 +76,12 @@ function Choose({ row, close, invites }: Props & { invites: boolean }) {
     ];
     if (e.key !== 'Enter' || composes(e.nativeEvent) || !only || more || only.id === chosen?.id) return;
     e.preventDefault();
-    choose(only);
+    if (known.loaded) choose(only);
   };
   const send = (anyway: boolean) => {
     if (!chosen || busy) return;
     setBusy(true);
-    ask(live, row, chosen, invites, withIds(note.trim(), centre?.agents ?? []), anyway).then(
-      close,
-      (e: Refusal) => (setBusy(false), setError(e)),
-    );
+    ask(live, row, chosen, invites, note.trim(), anyway).then(close, (e: Refusal) => (setBusy(false), setError(e)));
   };
   const title = invites ? t('inviteWhom') : t('cmdTransfer');
   return (
@@ -94,6 +93,7 @@ function Choose({ row, close, invites }: Props & { invites: boolean }) {
           className="in"
           aria-label={t('findByName')}
           placeholder={t('findByName')}
+          maxLength={200}
           value={search}
           onChange={(e) => setSearch(e.target.value)}
           onKeyDown={enter}
@@ -145,7 +145,7 @@ function Choose({ row, close, invites }: Props & { invites: boolean }) {
           </Suspense>
         )}
         {chosen?.kind === 'agent' && <NewReaders row={row} agents={[chosen]} invited />}
-        <NewReaders row={row} agents={mentioned(note, centre?.agents ?? [])} />
+        <MentionedReaders row={row} note={note} />
         {error && (
           <p className="t-bad" role="alert">
             {chosen && (
@@ -225,7 +225,7 @@ async function ask(
   await live.command(invites ? 'invite' : 'transfer', {
     ...(invites ? { conv: row.conv } : asRead(row)),
     [kind]: id,
-    ...(note && { note }),
+    ...(note && { note: withIds(note, await live.directory.mentionable(note)) }),
     ...(anyway && { anyway }),
   });
   const conv = conversationLabel(row);

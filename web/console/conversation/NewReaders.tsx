@@ -2,8 +2,10 @@ import type { Named, Row } from '@parley/client';
 import { useEffect } from 'react';
 import { t } from '../i18n';
 import { useLive, useLiveState } from '../session/context';
+import { useAgents } from '../session/useAgents';
 import { Icon } from '../ui/Icon';
 import { rich } from '../ui/rich';
+import { mentioned } from './mentions';
 
 interface Props {
   row: Row;
@@ -33,4 +35,10 @@ export function NewReaders({ row, agents, invited }: Props) {
       </span>
     </div>
   );
+}
+
+/** NewReaders for the agents whom a note mentions. */
+export function MentionedReaders({ row, note }: { row: Row; note: string }) {
+  const { agents } = useAgents(note.includes('@') ? { mentioned_in: note.slice(note.indexOf('@')) } : null);
+  return <NewReaders row={row} agents={mentioned(note, agents)} />;
 }

@@ -4,6 +4,8 @@ import { t as main } from '../i18n';
 import { t } from '../lists/locales';
 import { useLive, useLiveState } from '../session/context';
 import { errorText, refusal } from '../session/errorText';
+import { useAgents } from '../session/useAgents';
+import { useAgentSearch } from '../ui/FindAgent';
 import { Sheet } from '../ui/Sheet';
 import { withIds } from './mentions';
 
@@ -65,21 +67,26 @@ export function TicketSheet({ row, customer, close }: { row?: Row; customer?: Cu
   });
   const queues = centre?.queues ?? (row ? [row.queue] : []);
   const queue = form.queue || (queues[0]?.id ?? '');
-  const members = useLiveState((s) => s.properties)?.members[queue];
-  const agents = (centre?.agents ?? []).filter((a) => !members || members.includes(a.id));
+  const members = useLiveState((s) => s.properties?.members);
+  const people = useAgents(queue ? { queues: [queue] } : null);
+  const agents = people.agents.filter((a) => !members || members[queue]?.includes(a.id));
+  const finder = useAgentSearch(form.agent, (id) => change({ agent: id }), { queues: [queue] });
   const agent = agents.some((a) => a.id === form.agent) ? form.agent : '';
   const send = () => {
     if (busy) return;
     setBusy(true);
-    live
-      .command('ticket', {
-        conv: row?.conv,
-        contact: customer?.contact,
-        ...form,
-        queue,
-        agent,
-        text: withIds(form.text, centre?.agents ?? []),
-      })
+    live.directory
+      .mentionable(form.text)
+      .then((named) =>
+        live.command('ticket', {
+          conv: row?.conv,
+          contact: customer?.contact,
+          ...form,
+          queue,
+          agent,
+          text: withIds(form.text, named),
+        }),
+      )
       .then(
         (ok) => {
           const { number, conv } = ok as { number: number; conv: string };
@@ -129,9 +136,9 @@ export function TicketSheet({ row, customer, close }: { row?: Row; customer?: Cu
         </label>
         <label>
           {t('ticketFor')}
-          <select className="in" {...field('agent')} value={agent}>
+          <select className="in" value={agent} onChange={(e) => finder.change(e.target.value)}>
             <option value="">{t('wholeQueue')}</option>
-            {agents.map((a) => (
+            {[...(people.more ? finder.search : []), ...agents].map((a) => (
               <option key={a.id} value={a.id} dir="auto">
                 {a.name}
               </option>
@@ -152,6 +159,7 @@ export function TicketSheet({ row, customer, close }: { row?: Row; customer?: Cu
           </button>
         </div>
       </form>
+      {finder.sheet}
     </Sheet>
   );
 }

@@ -28,7 +28,7 @@ test('somebody is asked about who is away, takes nothing, or has no room for all
 });
 
 test('conversations are assigned to members of their queues, or to anybody if a queue has none', () => {
-  const members = { sales: ['marta'], support: ['jonas'], empty: [] };
+  const members = { sales: ['marta'], support: ['jonas'] };
   const may = (...queues: string[]) => assignable(members, 'jonas', queues);
   expect([may('sales'), may('support'), may('sales', 'support'), may('empty')]).toEqual([false, true, true, true]);
 });

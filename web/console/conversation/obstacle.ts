@@ -31,5 +31,5 @@ export function assignable(
   agent: string,
   queues: readonly string[],
 ): boolean {
-  return queues.some((queue) => !members?.[queue]?.length || members[queue].includes(agent));
+  return queues.some((queue) => members?.[queue]?.includes(agent) ?? true);
 }

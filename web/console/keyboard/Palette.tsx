@@ -13,6 +13,7 @@ import { t } from '../lists/locales';
 import { useLive, useLiveState } from '../session/context';
 import type { Live } from '../session/live';
 import { presenceGlyph, presenceWord } from '../session/me';
+import { useAgents, useAgentStates } from '../session/useAgents';
 import { choices, setPresence } from '../shell/Presence';
 import { Avatar } from '../ui/Avatar';
 import { Icon, iconOf } from '../ui/Icon';
@@ -38,6 +39,7 @@ export function Palette({ close, newTicket }: { close: () => void; newTicket: ()
   // The actions depend on what was on screen when the palette was opened.
   const [entries] = useState(() => collect(live, navigate, newTicket));
   const [inserts] = useState(() => available('reply'));
+  const assignees = useAssignees(typed);
   const others = useOthers(navigate);
   const [reading, read] = useState<Article | null>(null);
   const articles = useArticles(typed.trim(), read);
@@ -52,20 +54,19 @@ export function Palette({ close, newTicket }: { close: () => void; newTicket: ()
       run: () => void navigate(searchPath(text)),
     };
     const matches = search(
-      withNumber([...entries, ...others.filter((e) => !ids.has(e.id))], typed, navigate),
+      withNumber([...entries, ...assignees, ...others.filter((e) => !ids.has(e.id))], typed, navigate),
       typed,
       recent,
     );
     return text === '' ? matches : [...withArticles(matches, articles, text), all];
-  }, [entries, others, articles, typed, recent, navigate]);
+  }, [entries, assignees, others, articles, typed, recent, navigate]);
   const at = Math.max(
     0,
     found.findIndex((e) => e.id === chosen),
   );
   const setAt = (i: number) => choose(found[i]?.id);
   // Shows next to an agent why they would not expect a conversation.
-  const agents = useLiveState((s) => s.agents);
-  useEffect(() => live.watch('agents'), [live]);
+  const agents = useAgentStates(found.flatMap((e) => e.face ?? []));
   const away = ({ face }: Entry) => {
     const view = face && agents?.get(face.id);
     const why = view && face.id !== live.session.agent.id ? obstacle(view, 1) : null;
@@ -219,6 +220,37 @@ function useOthers(navigate: NavigateFunction): Entry[] {
   return others;
 }
 
+/** Returns an entry for each agent to whom the conversation on screen can be assigned. */
+function useAssignees(typed: string): Entry[] {
+  const live = useLive();
+  const [row] = useState(() => {
+    const { rows, current } = live.store.state;
+    const shown = current === null ? undefined : rows.get(current);
+    return shown?.status !== 'closed' && available('assign') ? shown : undefined;
+  });
+  const members = useLiveState((s) => s.properties?.members);
+  const among = row && members?.[row.queue.id] ? { queues: [row.queue.id] } : {};
+  const text = typed.trim().split(' ').at(-1)!.slice(0, 200);
+  const { agents } = useAgents(row && text !== '' ? { ...among, text } : null);
+  return useMemo(() => {
+    if (!row) return [];
+    return agents
+      .filter((a) => a.id !== row.owner?.id && assignable(members, a.id, [row.queue.id]))
+      .map((a) => ({
+        id: `assign:${a.id}`,
+        group: t('people'),
+        name: t('assignNumberToName', {
+          number: row.number,
+          name: a.id === live.session.agent.id ? t('nameYou', { name: a.name }) : a.name,
+        }),
+        icon: 'swap',
+        face: a,
+        quiet: true,
+        run: () => void assignTo(live, row, a),
+      }));
+  }, [live, row, agents, members]);
+}
+
 function collect(live: Live, navigate: NavigateFunction, newTicket: () => void): Entry[] {
   const { rows, current, centre, me } = live.store.state;
   const row = current === null ? undefined : rows.get(current);
@@ -250,25 +282,7 @@ function collect(live: Live, navigate: NavigateFunction, newTicket: () => void):
     quiet: i > 3,
     run: () => void setPresence(live, c),
   }));
-  const members = live.store.state.properties?.members;
   const talks = [...rows.values()].map(talk(navigate));
-  const people: Entry[] =
-    row && row.status !== 'closed' && available('assign')
-      ? (centre?.agents ?? [])
-          .filter((a) => a.id !== row.owner?.id && assignable(members, a.id, [row.queue.id]))
-          .map((a) => ({
-            id: `assign:${a.id}`,
-            group: t('people'),
-            name: t('assignNumberToName', {
-              number: row.number,
-              name: a.id === live.session.agent.id ? t('nameYou', { name: a.name }) : a.name,
-            }),
-            icon: 'swap',
-            face: a,
-            quiet: true,
-            run: () => void assignTo(live, row, a),
-          }))
-      : [];
   const ticket: Entry = {
     id: 'newTicket',
     group: t('everywhere'),
@@ -287,6 +301,5 @@ function collect(live: Live, navigate: NavigateFunction, newTicket: () => void):
     ...of(['page'], t('everywhere')),
     ticket,
     ...talks,
-    ...people,
   ];
 }

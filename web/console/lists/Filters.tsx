@@ -6,6 +6,7 @@ import { periodOf } from '../reports/report';
 import { useLive, useLiveState, useNow, useZone } from '../session/context';
 import type { Attribute } from '../settings/model/config';
 import { DayField } from '../ui/DayField';
+import { useAgentSearch } from '../ui/FindAgent';
 import { Icon } from '../ui/Icon';
 import { usePhone } from '../ui/mediaQuery';
 import { PopItem, PopMenu } from '../ui/PopMenu';
@@ -104,7 +105,6 @@ export function Whose({ counts }: { counts: Counts | undefined }) {
 export function Filters({ beside, children }: { beside: boolean; children: ReactNode }) {
   const live = useLive();
   const centre = useLiveState((s) => s.centre);
-  const former = useLiveState((s) => s.former).map(({ id, name }) => ({ id, name: t('nameDeactivated', { name }) }));
   const properties = useProperties();
   const attributes = properties.attributes.filter((a) => a.subject === 'conversation');
   const [search] = useSearchParams();
@@ -133,7 +133,7 @@ export function Filters({ beside, children }: { beside: boolean; children: React
         />
       )}
       {shows('queue') && <Choice field="queue" all={t('allQueues')} of={centre?.queues ?? []} />}
-      {shows('owner') && <Choice field="owner" all={t('allAgents')} of={[...(centre?.agents ?? []), ...former]} />}
+      {shows('owner') && <Owner />}
       {shows('label') && properties.labels.length > 0 && (
         <Choice field="label" all={t('anyLabel')} of={properties.labels} />
       )}
@@ -263,11 +263,14 @@ function Choice({
   all,
   of,
   with: also,
+  set,
 }: {
   field: string;
   all: string;
   of: readonly { id: string; name: string }[];
   with?: string;
+  /** Gets the choice, which otherwise goes to the address. */
+  set?: (id: string) => void;
 }) {
   const [open, setOpen] = useState(false);
   const [search] = useSearchParams();
@@ -275,7 +278,8 @@ function Choice({
   const at = search.get(field);
   const choose = (id: string) => {
     setOpen(false);
-    change({ [field]: id, ...(also && { [also]: '' }) });
+    if (set) set(id);
+    else change({ [field]: id, ...(also && { [also]: '' }) });
   };
   const name = at === null ? all : (of.find((o) => o.id === at)?.name ?? at);
   return (
@@ -305,5 +309,19 @@ function Choice({
         </PopItem>
       ))}
     </PopMenu>
+  );
+}
+
+function Owner() {
+  const agents = useLiveState((s) => s.centre?.agents) ?? [];
+  const former = useLiveState((s) => s.former).map(({ id, name }) => ({ id, name: t('nameDeactivated', { name }) }));
+  const [search] = useSearchParams();
+  const change = useChange();
+  const finder = useAgentSearch(search.get('owner') ?? '', (owner) => change({ owner }), { deactivated: true });
+  return (
+    <>
+      <Choice field="owner" all={t('allAgents')} of={[...finder.search, ...agents, ...former]} set={finder.change} />
+      {finder.sheet}
+    </>
   );
 }

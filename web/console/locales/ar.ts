@@ -163,6 +163,8 @@ export const words = {
 
   dropToAttach: 'أفلت هنا للإرفاق',
   close: 'إغلاق',
+  findAgent: 'البحث عن موظف',
+  noAgentFound: 'لا أحد يحمل هذا الاسم.',
   customer: 'العميل',
   isTyping: '{name} يكتب الآن',
   writesReply: '{name} يكتب ردًا',

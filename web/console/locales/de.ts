@@ -169,6 +169,8 @@ export const words = {
 
   dropToAttach: 'Zum Anhängen hier ablegen',
   close: 'Schließen',
+  findAgent: 'Agenten suchen',
+  noAgentFound: 'Niemand heißt so.',
   customer: 'Kunde',
   isTyping: '{name} schreibt',
   writesReply: '{name} schreibt eine Antwort',

@@ -76,6 +76,8 @@ export const words = {
 
   dropToAttach: 'Drop to attach',
   close: 'Close',
+  findAgent: 'Find an agent',
+  noAgentFound: 'Nobody has such a name.',
   customer: 'Customer',
   isTyping: '{name} is typing',
   writesReply: '{name} is writing a reply',

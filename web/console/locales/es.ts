@@ -165,6 +165,8 @@ export const words = {
 
   dropToAttach: 'Suelta aquí para adjuntar',
   close: 'Cerrar',
+  findAgent: 'Buscar un agente',
+  noAgentFound: 'Nadie se llama así.',
   customer: 'Cliente',
   isTyping: '{name} está escribiendo',
   writesReply: '{name} está escribiendo una respuesta',

@@ -168,6 +168,8 @@ export const words = {
 
   dropToAttach: 'Déposez ici pour joindre',
   close: 'Fermer',
+  findAgent: 'Chercher un agent',
+  noAgentFound: 'Personne ne porte ce nom.',
   customer: 'Client',
   isTyping: '{name} écrit',
   writesReply: '{name} écrit une réponse',

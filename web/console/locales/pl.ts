@@ -165,6 +165,8 @@ export const words = {
 
   dropToAttach: 'Upuść tutaj, aby dołączyć',
   close: 'Zamknij',
+  findAgent: 'Znajdź agenta',
+  noAgentFound: 'Nikt się tak nie nazywa.',
   customer: 'Klient',
   isTyping: '{name} pisze',
   writesReply: '{name} pisze odpowiedź',

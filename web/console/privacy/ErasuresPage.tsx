@@ -7,6 +7,7 @@ import { useLive, useLiveState } from '../session/context';
 import { refusal } from '../session/errorText';
 import { Strips } from '../shell/Strips';
 import { DayField } from '../ui/DayField';
+import { useAgentSearch } from '../ui/FindAgent';
 import { Icon } from '../ui/Icon';
 import { Empty, Skeleton } from '../ui/Placeholders';
 import { useChange, useTyped } from '../ui/useTyped';
@@ -76,6 +77,7 @@ function Filters() {
   const agents = useLiveState((s) => s.centre)?.agents ?? [];
   const former = useLiveState((s) => s.former);
   const set = useChange();
+  const finder = useAgentSearch(search.get('who') ?? '', (who) => set({ who }), { deactivated: true });
   return (
     <div className="receipt-choice" role="search">
       <label>
@@ -84,9 +86,9 @@ function Filters() {
       </label>
       <label>
         <span>{t('receiptBy')}</span>
-        <select className="in" value={search.get('who') ?? ''} onChange={(e) => set({ who: e.target.value })}>
+        <select className="in" value={search.get('who') ?? ''} onChange={(e) => finder.change(e.target.value)}>
           <option value="">{t('receiptAnybody')}</option>
-          {[...agents, ...former].map((a) => (
+          {[...finder.search, ...agents, ...former].map((a) => (
             <option key={a.id} value={a.id} dir="auto">
               {a.name}
             </option>
@@ -99,6 +101,7 @@ function Filters() {
           <DayField value={search.get(day) ?? ''} onDay={(chosen) => set({ [day]: chosen })} />
         </label>
       ))}
+      {finder.sheet}
     </div>
   );
 }

@@ -11,6 +11,7 @@ import { refusal } from '../session/errorText';
 import type { Live } from '../session/live';
 import { Strips } from '../shell/Strips';
 import { DayField } from '../ui/DayField';
+import { useAgentSearch } from '../ui/FindAgent';
 import { Icon } from '../ui/Icon';
 import { Empty, Skeleton, UNKNOWN } from '../ui/Placeholders';
 import { useChange } from '../ui/useTyped';
@@ -146,6 +147,7 @@ const groupNames = ({ metric }: Choice) =>
 function Choose({ choice, set }: { choice: Choice; set: ReturnType<typeof useChange> }) {
   const centre = useLiveState((s) => s.centre);
   const former = useLiveState((s) => s.former);
+  const finder = useAgentSearch(choice.agent, (agent) => set({ agent }), { deactivated: true });
   const agents = filtersByAgent(choice.metric);
   const shorts = shortOf(choice.metric);
   const names = (of: readonly string[], texts: Readonly<Record<string, string>>) =>
@@ -160,10 +162,16 @@ function Choose({ choice, set }: { choice: Choice; set: ReturnType<typeof useCha
         {name}
       </option>
     ));
-  const select = (label: string, name: string, value: string, options: ReactNode) => (
+  const select = (
+    label: string,
+    name: string,
+    value: string,
+    options: ReactNode,
+    change = (to: string) => set({ [name]: to }),
+  ) => (
     <label>
       <span>{label}</span>
-      <select className="in" value={value} onChange={(e) => set({ [name]: e.target.value })}>
+      <select className="in" value={value} onChange={(e) => change(e.target.value)}>
         {options}
       </select>
     </label>
@@ -251,9 +259,11 @@ function Choose({ choice, set }: { choice: Choice; set: ReturnType<typeof useCha
           choice.agent,
           <>
             <option value="">{t('everyAgent')}</option>
-            {people([...(centre?.agents ?? []), ...former])}
+            {people([...finder.search, ...(centre?.agents ?? []), ...former])}
           </>,
+          finder.change,
         )}
+      {finder.sheet}
     </div>
   );
 }

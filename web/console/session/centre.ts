@@ -1,6 +1,8 @@
-import type { Centre, Named, Row } from '@parley/client';
+import type { AnswerOf, Centre, Named, Row } from '@parley/client';
 import type { Attribute, Config, Label } from '../settings/model/config';
-import { skillNames } from '../skills/skills';
+
+export type ConsoleConfig = NonNullable<AnswerOf<'short_config'>['config']>;
+export type Colleague = ConsoleConfig['agents'][number];
 
 /** What describes conversations and customers (F28, F86). */
 export interface Properties {
@@ -8,9 +10,11 @@ export interface Properties {
   attributes: readonly Attribute[];
   /** Keys of the attributes that a queue requires before a conversation is resolved, by queue. */
   required: Readonly<Record<string, readonly string[]>>;
-  /** Ids of the agents who serve a queue, by queue. */
+  /** The page knows only some of the centre's agents; see `Directory`. */
+  partial: boolean;
+  /** Ids of the known agents who serve a queue, by queue. Queues that have no members are left out. */
   members: Readonly<Record<string, readonly string[]>>;
-  /** Ids of the agents who see the conversations of every queue. */
+  /** Ids of the known agents who see the conversations of every queue. */
   seeAll: readonly string[];
   /** Names of the skills that agents have. */
   skills: readonly string[];
@@ -20,35 +24,32 @@ export interface Properties {
   botInboxes?: readonly string[];
 }
 
-/**
- * The names in a configuration: those that hello contains (service/wire/agent.go), deactivated agents, labels and
- * attributes.
- */
-export function namesOf({ settings, queues, agents, labels, attributes, panels, assistant, inboxes, bots }: Config): {
-  centre: Centre;
-  former: Named[];
-  properties: Properties;
-} {
-  const centre = {
-    name: settings.name,
-    zone: settings.zone || 'UTC',
-    queues: queues.map(({ id, name }) => ({ id, name })),
-    agents: agents.filter((a) => !a.deactivated).map(({ id, name, role }) => ({ id, name, role })),
-    break_reasons: (settings.break_reasons ?? []).map((name) => ({ id: name, name })),
-    ...(assistant && { assistant }),
-  };
-  const required = Object.fromEntries(queues.map((q) => [q.id, q.required_attributes ?? []]));
-  const members = Object.fromEntries(
-    queues.map((q) => [q.id, agents.filter((a) => a.queues?.some((m) => m.queue === q.id)).map((a) => a.id)]),
-  );
-  const seeAll = agents
-    .filter((a) => settings.open_conversations || (a.role !== 'agent' && a.access !== 'own_queues'))
-    .map((a) => a.id);
-  const botInboxes = bots && inboxes.filter((i) => bots.some((b) => b.id === i.bot && !b.disabled)).map((i) => i.id!);
+/** The parts of the state that follow from the configuration and the agents that are known. */
+export function namesOf(
+  config: ConsoleConfig,
+  known: readonly Colleague[],
+): { centre: Centre; former: Named[]; properties: Properties } {
+  const { centre, labels, attributes, required, skills, panels, unserved = [] } = config;
+  const active = known.filter((a) => !a.deactivated);
+  const members: Record<string, string[]> = {};
+  for (const { id } of centre.queues) if (!unserved.includes(id)) members[id] = [];
+  for (const a of active) for (const queue of a.queues ?? []) members[queue]?.push(a.id);
+  const seeAll = active.filter((a) => a.sees_all).map((a) => a.id);
+  const partial = config.more_agents === true;
   return {
-    centre,
-    former: agents.filter((a) => a.deactivated).map(({ id, name }) => ({ id, name })),
-    properties: { labels, attributes, required, members, seeAll, skills: skillNames(agents), panels, botInboxes },
+    centre: { ...centre, agents: active.map(({ id, name, role }) => ({ id, name, role })) },
+    former: known.filter((a) => a.deactivated).map(({ id, name }) => ({ id, name })),
+    properties: {
+      labels,
+      attributes,
+      required,
+      partial,
+      members,
+      seeAll,
+      skills,
+      panels,
+      botInboxes: config.bot_inboxes ?? [],
+    },
   };
 }
 

@@ -360,6 +360,7 @@ test('how agents stood when somebody last looked is not how they stand', async (
   peer.say({ ev: 'agents', body: { agents: [jonas] } });
   expect(live.store.state.agents?.size).toBe(1);
   away();
+  await settle();
   peer.say({ ev: 'agents', body: { agents: [jonas] } });
   expect(live.store.state.agents).toBe(null);
 });
@@ -380,6 +381,40 @@ test('an agent who was deactivated leaves the wall', async () => {
   expect([...live.store.state.agents!.values()].map((a) => a.workload)).toEqual([0, 1]);
   peer.say({ ev: 'agents', body: { agents: [agent(3, 1)], all: true } });
   expect([...live.store.state.agents!.keys()]).toEqual(['agt_3']);
+  peer.say({ ev: 'agents', body: { agents: [agent(4)], gone: ['agt_3'] } });
+  expect([...live.store.state.agents!.keys()]).toEqual(['agt_4']);
+});
+
+test('changed queues keep their places, and a node of an older release sends all of them each time', async () => {
+  const queue = (id: string, waiting: number) => ({ id, name: id, waiting, first: [] });
+  const waiting = () => live.store.state.queues?.map((q) => q.waiting);
+  let peer = await world.connect();
+  peer.say({ ev: 'queues', body: { queues: [queue('a', 1), queue('b', 2)], all: true } });
+  peer.say({ ev: 'queues', body: { queues: [queue('a', 3)] } });
+  expect(waiting()).toEqual([3, 2]);
+
+  peer.drop();
+  await world.pass(2_000);
+  world.opened();
+  await settle();
+  const [refused] = world.peer.of('hello');
+  world.peer.say({ re: refused!.id, error: { code: 'unknown_field', message: '' } });
+  await settle();
+  peer = await world.connect();
+  expect([refused!.body.short, peer.of('hello')[0]!.body.short]).toEqual([true, undefined]);
+  peer.say({ ev: 'queues', body: { queues: [queue('b', 4)] } });
+  expect(waiting()).toEqual([4]);
+});
+
+test('menus watch their agents together, and the wall watches all', async () => {
+  const peer = await world.connect();
+  const endFirst = live.watch('agents', ['agt_1']);
+  live.watch('agents', ['agt_2']);
+  const endWall = live.watch('agents');
+  endFirst();
+  endWall();
+  await settle();
+  expect(peer.of('watch').map((f) => f.body.agents)).toEqual([['agt_1'], ['agt_1', 'agt_2'], undefined, ['agt_2']]);
 });
 
 test('a line just written goes before the command that gives the conversation away; one that is refused stops it', async () => {
@@ -557,7 +592,7 @@ test('in a large centre, only the page Done today looks often for deleted conver
     await settle();
     return peer.of('list').filter((f) => f.body.ended).length;
   };
-  live.store.set({ centre: { agents: Array(5_000) } as never });
+  live.store.set({ centre: { agent_count: 5_000 } as never });
   const rarely = live.conversations.watchDeleted(false);
   expect(await scansAfter(60_000)).toBe(0);
   rarely();

@@ -43,16 +43,17 @@ import { type OfferAction, type OfferCard, reduceOffers } from '../offers/offerC
 import { Subjects } from '../offers/subjects';
 import { newer } from '../shell/version';
 import { clearWithCause, isMine } from './causes';
-import { namesOf, renameCentre, renameRow } from './centre';
+import { renameCentre, renameRow } from './centre';
 import { Conversations } from './conversations';
+import { Directory } from './directory';
 import { refusal } from './errorText';
 import type { AgentView, Me, Mention, QueueView } from './me';
 import { PrefStore } from './prefs';
-import { RefCounts } from './refCounts';
 import type { Session } from './session';
 import { local } from './storage';
 import { Store, type Toast } from './store';
 import { volatile } from './volatile';
+import { Watches } from './watches';
 
 /** Commands that may change who has the conversation. */
 const PARTS = new Set<CommandName>(['resolve', 'unassign', 'assign', 'transfer', 'leave', 'set_status']);
@@ -89,6 +90,7 @@ export class Live {
   /** Conversations that this agent was offered and has not accepted. */
   readonly onlyOffered = new Set<string>();
   readonly conversations: Conversations;
+  readonly directory: Directory;
   readonly subjects: Subjects;
   readonly kept: Kept;
   /** Opens an address of the console; set by the page. */
@@ -96,7 +98,13 @@ export class Live {
 
   readonly notifier: Notifier;
   #given: AssignmentTracker;
-  #watched = new RefCounts<BodyOf<'watch'>['view']>();
+  #watches = new Watches((cmd, body) => {
+    if (this.connection.online) this.connection.request(cmd, body).catch(() => {});
+    // Otherwise the next menu would take them for current ones.
+    if (cmd === 'unwatch' && body.view === 'agents') this.store.set({ agents: null });
+  });
+  /** Whether the connection has the short form. A node of an older release refuses it. */
+  #short = true;
   #names = new Map<string, string>();
   #caughtUp = 0;
   #wasOnline = false;
@@ -104,8 +112,6 @@ export class Live {
   #shown = { conv: '', until: 0 };
   #timers: ReturnType<typeof setInterval>[] = [];
   #toasts = 0;
-  #refreshed = -Infinity;
-  #reading = Promise.resolve();
 
   constructor(session: Session, kept: Kept, url: string, env: Env = system()) {
     this.session = session;
@@ -123,8 +129,10 @@ export class Live {
       open: (row) => this.#open(row),
       accept: (card) => void this.answer(card, 'accept'),
     });
-    const connection = new Connection({ url, hello: () => ({ role: 'agent', token: session.token }), env });
+    const hello = () => ({ role: 'agent' as const, token: session.token, ...(this.#short && { short: true }) });
+    const connection = new Connection({ url, hello, env });
     this.connection = connection;
+    this.directory = new Directory(connection, this.store);
     this.access = {
       get origin() {
         return originOf(connection.address);
@@ -148,7 +156,7 @@ export class Live {
     this.subjects = new Subjects((conv, before) => this.connection.request('history', { conv, before }));
     this.outbox = new Outbox(this.connection, kept, `parley.line.${session.agent.id}.`);
     this.notes = new Outbox(
-      asNotes(this.connection, () => this.store.state.centre?.agents ?? []),
+      asNotes(this.connection, (text) => this.directory.mentionable(text)),
       kept,
       `parley.note.${session.agent.id}.`,
     );
@@ -212,23 +220,9 @@ export class Live {
     }
   }
 
-  /**
-   * The current names of the centre; those in hello may be hours old. They are loaded only if they are older than
-   * maxAge ms, because there are many.
-   */
+  /** Loads the names of the centre again if they are older than maxAge ms. Errors: Refusal. */
   refresh(maxAge = 60_000): Promise<void> {
-    if (performance.now() - this.#refreshed > maxAge) {
-      this.#refreshed = performance.now();
-      this.#reading = this.#read();
-      this.#reading.catch(() => (this.#refreshed = -Infinity));
-    }
-    return this.#reading;
-  }
-
-  async #read(): Promise<void> {
-    const names = namesOf(await this.connection.call('config', {}));
-    const { centre, former, properties } = this.store.state;
-    if (JSON.stringify(names) !== JSON.stringify({ centre, former, properties })) this.store.set(names);
+    return this.directory.refresh(maxAge);
   }
 
   thread(conv: string): Thread {
@@ -288,14 +282,9 @@ export class Live {
     this.#readMentions();
   }
 
-  watch(view: 'queues' | 'agents'): () => void {
-    const say = (cmd: 'watch' | 'unwatch') => () =>
-      void (this.connection.online && this.connection.request(cmd, { view }).catch(() => {}));
-    return this.#watched.look(view, say('watch'), () => {
-      say('unwatch')();
-      // Otherwise the next agent would take them for current ones.
-      if (view === 'agents') this.store.set({ agents: null });
-    });
+  /** agents: only these are needed. The returned function ends it. */
+  watch(view: 'queues' | 'agents', agents?: string[]): () => void {
+    return this.#watches.add({ view, ...(agents && { agents }) });
   }
 
   offers(act: OfferAction): void {
@@ -355,6 +344,11 @@ export class Live {
   #listen(): void {
     const { connection, store } = this;
     connection.on('state', (net) => {
+      if (net.kind === 'stopped' && net.error.code === 'unknown_field' && this.#short) {
+        this.#short = false;
+        return connection.start();
+      }
+      if (net.kind === 'waiting') this.#short = true;
       if (net.kind !== 'online' && this.#wasOnline) this.#caughtUp = 0;
       if (net.kind === 'connecting') this.conversations.prune();
       store.set({ net });
@@ -382,9 +376,15 @@ export class Live {
   }
 
   #hello(ok: HelloOK): void {
-    this.store.set({ self: ok.self, centre: ok.centre ?? null, limits: { ...this.store.state.limits, ...ok.limits } });
+    const { centre, limits } = this.store.state;
+    this.store.set({
+      self: ok.self,
+      centre: (this.#short && centre) || (ok.centre ?? null),
+      limits: { ...limits, ...ok.limits },
+    });
+    this.refresh(0).catch(() => {});
     this.conversations.resumed();
-    for (const view of this.#watched.keys()) void this.connection.request('watch', { view }).catch(() => {});
+    this.#watches.resume();
     if (this.#wasOnline) {
       // Missed events follow at once and can be counted after a moment.
       setTimeout(() => this.store.set({ back: { lines: this.#caughtUp, at: this.now() } }), 600);
@@ -519,8 +519,8 @@ export class Live {
     const { ev, conv } = push;
     if (ev === 'me') this.#me(push.body);
     else if (ev === 'row') this.conversations.row(push.body.row);
-    else if (ev === 'queues') this.#queues(push.body.queues);
-    else if (ev === 'agents') this.#agents(push.body.agents, push.body.all);
+    else if (ev === 'queues') this.#queues(push.body.queues, push.body.all ?? !this.#short);
+    else if (ev === 'agents') this.#agents(push.body.agents, push.body.all, push.body.gone);
     else if (ev === 'hidden' && conv) this.#hidden(conv, push.body.erased === true);
     else if (conv) this.#volatile(conv, ev, push.body);
   }
@@ -545,8 +545,11 @@ export class Live {
     for (const [conv, row] of rows) this.store.put('rows', conv, renameRow(row, names));
   }
 
-  #queues(queues: QueueView[]): void {
-    this.#named(queues);
+  /** all: they replace the queues sent earlier. */
+  #queues(changed: QueueView[], all: boolean): void {
+    const before = all ? [] : (this.store.state.queues ?? []);
+    const queues = [...new Map([...before, ...changed].map((q) => [q.id, q])).values()];
+    this.#named(changed);
     this.notifier.queues(queues);
     this.store.set({ queues, figuresAt: this.now() });
   }
@@ -612,10 +615,11 @@ export class Live {
   }
 
   /** all: they replace the agents sent earlier. */
-  #agents(changed: AgentView[], all = false): void {
-    if (!this.#watched.has('agents')) return;
+  #agents(changed: AgentView[], all = false, gone: readonly string[] = []): void {
+    if (!this.#watches.has('agents')) return;
     const agents = new Map<string, AgentView>(all ? [] : this.store.state.agents);
     for (const a of changed) agents.set(a.id, a);
+    for (const id of gone) agents.delete(id);
     this.#named(changed);
     this.store.set({ agents, figuresAt: this.now() });
   }

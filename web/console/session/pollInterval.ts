@@ -5,5 +5,5 @@ import type { State } from './store';
  * agents of the centre together send at most `perSecond` of them.
  */
 export function pollInterval({ centre }: Pick<State, 'centre'>, least: number, perSecond: number): number {
-  return Math.max(least, ((centre?.agents.length ?? 0) * 1_000) / perSecond);
+  return Math.max(least, ((centre?.agent_count ?? centre?.agents.length ?? 0) * 1_000) / perSecond);
 }

@@ -55,10 +55,11 @@ export interface State {
   /** Messages that arrived with the last reconnect, shown for a moment. */
   back: { lines: number; at: number } | null;
   self: (Named & { role: Role }) | null;
+  /** Of a large centre it has only some agents; `useAgents` loads others. */
   centre: Centre | null;
   /** Deactivated agents, who have had conversations but get no new ones. */
   former: readonly Named[];
-  /** null until something shows labels or attributes. */
+  /** null until the configuration has arrived. */
   properties: Properties | null;
   /** Saved views, and the columns of lists. */
   saved: Saved | null;

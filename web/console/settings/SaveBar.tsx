@@ -2,7 +2,6 @@ import { type ReactNode, useCallback, useState } from 'react';
 import { useLocation, useNavigate } from 'react-router';
 import { tag } from '../i18n';
 import { CommandKeys, useCommand } from '../keyboard/KeyListener';
-import { namesOf } from '../session/centre';
 import { useLive } from '../session/context';
 import { Icon } from '../ui/Icon';
 import { useEditor, useEditorState } from './editorContext';
@@ -36,10 +35,8 @@ export function useSave(): [save: () => Promise<boolean>, question: ReactNode] {
     }
     const n = edits.count;
     const done = await editor.save();
-    // The names from hello are older than this save. They are updated even after an error, because the other changes
-    // were written.
-    const { config } = editor.state;
-    if (config) live.store.set(namesOf(config));
+    // The names are loaded even after an error, because the other changes were written.
+    live.refresh(0).catch(() => {});
     if (done === 'saved') live.toast(count('changesSaved', n));
     const left = editor.state.edits.count;
     if (done === 'refused' && left < n)

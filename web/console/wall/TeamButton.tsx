@@ -2,6 +2,7 @@ import { type FormEvent, useEffect, useMemo, useState } from 'react';
 import { useSearchParams } from 'react-router';
 import { t as main } from '../i18n';
 import { useLive, useLiveState } from '../session/context';
+import { useAgents } from '../session/useAgents';
 import { Icon } from '../ui/Icon';
 import { Sheet } from '../ui/Sheet';
 import { DisplayLinks } from './DisplayLinks';
@@ -24,6 +25,7 @@ export function useTeam(search: URLSearchParams): Team | undefined {
   const online = useLiveState((s) => s.net.kind === 'online');
   const members = useLiveState((s) => s.properties)?.members;
   const [name, ids] = [search.get('team') ?? '', search.get('queues')];
+  useAgents(ids ? { queues: ids.split(','), limit: 200, all: true } : null);
   useEffect(() => {
     if (!ids || !online) return;
     const read = () => void live.refresh().catch(() => {});

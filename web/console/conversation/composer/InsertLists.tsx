@@ -18,13 +18,12 @@ import { t } from '../../canned/locales';
 import { useScope } from '../../canned/useScope';
 import { filled, unfilled } from '../../canned/variables';
 import { usePrefs } from '../../keyboard/KeyListener';
-import { useLive, useLiveState, useOwnName } from '../../session/context';
+import { useLive, useOwnName } from '../../session/context';
 import type { Live } from '../../session/live';
 import { useDrawn } from '../../ui/Gradually';
 import { lazyComponent } from '../../ui/lazyComponent';
 import { touch } from '../../ui/mediaQuery';
-import { mentioned } from '../mentions';
-import { NewReaders } from '../NewReaders';
+import { MentionedReaders } from '../NewReaders';
 import { firstName } from '../rows';
 import type { Draft } from './useDraft';
 import { useEmoji } from './useEmoji';
@@ -65,7 +64,6 @@ interface Props {
 export function InsertLists({ row, note, box, draft, ref, early, enter, sheet, setSheet }: Props) {
   const emoji = useEmoji(box, draft);
   const mention = useMention(box, draft, note);
-  const agents = useLiveState((s) => s.centre)?.agents ?? [];
   const canned = useCanned(row, box, draft, enter, early);
   useImperativeHandle(ref, () => ({
     keys: (e) => emoji.keys(e) || mention.keys(e) || canned.keys(e),
@@ -79,7 +77,7 @@ export function InsertLists({ row, note, box, draft, ref, early, enter, sheet, s
       {emoji.list.length > 0 && <EmojiList id={emoji.id} list={emoji.list} at={emoji.at} pick={emoji.pick} />}
       {open === mention && <Colleagues {...mention} />}
       {open === canned && <CannedOptions canned={canned} />}
-      {note && draft.text.includes('@') && <NewReaders row={row} agents={mentioned(draft.text, agents)} />}
+      {note && draft.text.includes('@') && <MentionedReaders row={row} note={draft.text} />}
       <ActionChips actions={draft.actions} set={(rest) => (draft.setActions(rest), box.current?.focus())} />
       {sheet && (
         <Suspense>

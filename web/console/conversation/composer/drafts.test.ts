@@ -56,7 +56,7 @@ test('white space alone is no draft', () => {
 test('notes go out under their own command and key', async () => {
   const sent: unknown[] = [];
   const connection = { request: (...args: unknown[]) => (sent.push(args), Promise.resolve({})), online: true } as never;
-  const notes = asNotes(connection, () => [{ id: 'agt_1', name: 'Jonas' }]);
+  const notes = asNotes(connection, () => Promise.resolve([{ id: 'agt_1', name: 'Jonas' }]));
   await notes.request('send', { conv: 'c', text: 'Ask @Jonas' }, 'k');
   expect(sent).toEqual([['note', { conv: 'c', text: 'Ask @agt_1' }, 'k']]);
   expect(notes.online).toBe(true);

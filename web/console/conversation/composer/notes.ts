@@ -3,14 +3,15 @@ import { withIds } from '../mentions';
 
 /**
  * Adapts the connection for an Outbox of notes: the same messages, keys and attempts with the command `note`. agents
- * can be mentioned.
+ * returns those that a text may mention.
  */
-export function asNotes(connection: Connection, agents: () => readonly Named[]): Connection {
+export function asNotes(connection: Connection, agents: (text: string) => Promise<readonly Named[]>): Connection {
   return new Proxy(connection, {
     get(target, name) {
       if (name === 'request') {
-        return (cmd: CommandName, body: BodyOf<'note'>, key?: string) => {
-          const sent = body.text === undefined ? body : { ...body, text: withIds(body.text, agents()) };
+        return async (cmd: CommandName, body: BodyOf<'note'>, key?: string) => {
+          const { text } = body;
+          const sent = text?.includes('@') ? { ...body, text: withIds(text, await agents(text)) } : body;
           return target.request(cmd === 'send' ? 'note' : cmd, sent, key);
         };
       }

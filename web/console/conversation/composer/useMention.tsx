@@ -1,6 +1,7 @@
 import type { RefObject } from 'react';
 import { t } from '../../i18n';
 import { useLive, useLiveState } from '../../session/context';
+import { useAgents } from '../../session/useAgents';
 import { Avatar } from '../../ui/Avatar';
 import { agentsFor, atWord } from '../mentions';
 import type { Draft } from './useDraft';
@@ -16,7 +17,7 @@ export function useMention(
   note: boolean,
 ) {
   const self = useLive().session.agent.id;
-  const agents = useLiveState((s) => s.centre)?.agents ?? [];
+  const agents = useLiveState((s) => s.centre?.agents) ?? [];
   const find = (word: string) => {
     const found = agentsFor(agents, word)
       .filter((a) => a.id !== self)
@@ -25,7 +26,9 @@ export function useMention(
     const complete = found.length === 1 && found[0]!.name === word;
     return complete && box.current?.value.trim() !== `@${word}` ? [] : found;
   };
-  return useSuggestions(box, draft, { word: atWord, find, text: (a) => a.name, before: 0 }, note);
+  const suggestions = useSuggestions(box, draft, { word: atWord, find, text: (a) => a.name, before: 0 }, note);
+  useAgents(suggestions.word ? { text: suggestions.word } : null);
+  return suggestions;
 }
 
 export function Colleagues({ id, list, at, pick }: Pick<ReturnType<typeof useMention>, 'id' | 'list' | 'at' | 'pick'>) {

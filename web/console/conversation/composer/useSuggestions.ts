@@ -71,5 +71,5 @@ export function useSuggestions<T>(
     e.stopPropagation();
     return true;
   };
-  return { id, list, at, look, keys, pick, close: () => setWord(null) };
+  return { id, word, list, at, look, keys, pick, close: () => setWord(null) };
 }

@@ -16,7 +16,15 @@ import './labels.css';
 /** Identifies the conversation or customer to which labels and attributes belong. */
 export type Subject = { conv: string } | { contact: string };
 
-const NONE: Properties = { labels: [], attributes: [], required: {}, members: {}, seeAll: [], skills: [] };
+const NONE: Properties = {
+  labels: [],
+  attributes: [],
+  required: {},
+  partial: false,
+  members: {},
+  seeAll: [],
+  skills: [],
+};
 
 /** Returns the labels and attributes of the centre; empty until they are loaded. */
 export function useProperties(): Properties {

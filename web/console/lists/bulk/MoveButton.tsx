@@ -1,6 +1,7 @@
 import { type FormEvent, useState } from 'react';
 import { t as main } from '../../i18n';
 import { useLive, useLiveState } from '../../session/context';
+import { useAgentSearch } from '../../ui/FindAgent';
 import { Sheet, SheetTitle } from '../../ui/Sheet';
 import { everyRow } from '../listing';
 import type { ListQuery } from '../listTypes';
@@ -11,9 +12,6 @@ import '../../supervise/supervise.css';
 
 /** Whose conversations are moved: those that wait in a queue, or those that an agent has. */
 export type Source = { queue: string } | { owner: string };
-
-const QUEUE = 'queue ';
-const AGENT = 'agent ';
 
 /**
  * Moves all waiting conversations of a queue, or all of an agent, to a queue or to another agent. Each has its own
@@ -57,6 +55,7 @@ function MoveSheet({
   const queues = (centre?.queues ?? []).filter((q) => !('queue' in from) || q.id !== from.queue);
   const agents = (centre?.agents ?? []).filter((a) => !('owner' in from) || a.id !== from.owner);
   const [to, setTo] = useState('');
+  const finder = useAgentSearch(to, setTo);
   const [anyway, setAnyway] = useState(false);
   const [progress, setProgress] = useState<{ done: number; of: number } | null>(null);
   const [problem, setProblem] = useState('');
@@ -70,15 +69,14 @@ function MoveSheet({
       setProgress(null);
       return setProblem(t(rows ? 'noneToMove' : 'listNotLoaded'));
     }
-    const id = to.slice(QUEUE.length);
-    const queue = to.startsWith(QUEUE);
-    const named = [...queues, ...agents].find((one) => one.id === id)?.name ?? '';
+    const queue = queues.some((q) => q.id === to);
+    const named = [...queues, ...agents].find((one) => one.id === to)?.name ?? '';
     let n = 0;
     const out = await each(rows, (row) =>
       live
         .command(queue ? 'transfer' : 'assign', {
           ...asRead(row),
-          ...(queue ? { queue: id, anyway } : { agent: id, forced: anyway }),
+          ...(queue ? { queue: to, anyway } : { agent: to, forced: anyway }),
         })
         .finally(() => setProgress({ done: ++n, of: rows.length })),
     );
@@ -90,9 +88,9 @@ function MoveSheet({
     );
     return done(out);
   };
-  const options = (kind: string, of: readonly { id: string; name: string }[]) =>
+  const options = (of: readonly { id: string; name: string }[]) =>
     of.map((one) => (
-      <option key={one.id} value={kind + one.id} dir="auto">
+      <option key={one.id} value={one.id} dir="auto">
         {one.name}
       </option>
     ));
@@ -102,10 +100,10 @@ function MoveSheet({
       <form onSubmit={(e) => void move(e)}>
         <label>
           {t('moveTo')}
-          <select className="in" required value={to} onChange={(e) => setTo(e.target.value)}>
+          <select className="in" required value={to} onChange={(e) => finder.change(e.target.value)}>
             <option value="" />
-            <optgroup label={main('queues')}>{options(QUEUE, queues)}</optgroup>
-            <optgroup label={main('agents')}>{options(AGENT, agents)}</optgroup>
+            <optgroup label={main('queues')}>{options(queues)}</optgroup>
+            <optgroup label={main('agents')}>{options([...finder.search, ...agents])}</optgroup>
           </select>
         </label>
         <label className="row">
@@ -126,6 +124,7 @@ function MoveSheet({
           {t('moveAll')}
         </button>
       </form>
+      {finder.sheet}
     </Sheet>
   );
 }

@@ -11,6 +11,7 @@ import { Offers } from '../../offers/Offers';
 import { dateOf, plus } from '../../reports/report';
 import { useLiveState, useNow, useZone } from '../../session/context';
 import { refusal } from '../../session/errorText';
+import { useAgents } from '../../session/useAgents';
 import { Strips } from '../../shell/Strips';
 import { Avatar } from '../../ui/Avatar';
 import { Icon } from '../../ui/Icon';
@@ -201,12 +202,14 @@ function Summary({ found, again }: { found: Found; again: () => Promise<void> })
 /** Below the field: the filters, or the values of the one that is being typed. */
 function Filters({ text, set }: { text: string; set: (text: string) => void }) {
   const centre = useLiveState((s) => s.centre);
+  const from = /from:"?([^"]{1,200})$/i.exec(text)?.[1];
+  const { agents } = useAgents(from ? { text: from } : null);
   const { labels } = useProperties();
   const today = dateOf(useNow(60_000), useZone());
   const names = (of: readonly { name: string }[] = []) => of.map(({ name }) => name);
   const days = [0, 7, 30].map((n) => plus(today, -n));
   const typed = valuesFor(text, {
-    from: names(centre?.agents),
+    from: names(agents),
     queue: names(centre?.queues),
     label: names(labels),
     status: ['bot', 'waiting', 'open', 'pending', 'on_hold', 'snoozed', 'resolved', 'closed'],

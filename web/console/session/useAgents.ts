@@ -1,0 +1,42 @@
+import type { Centre, Named } from '@parley/client';
+import { useEffect, useState } from 'react';
+import { useLive, useLiveState } from './context';
+import type { AgentQuery } from './directory';
+import type { State } from './store';
+
+/** A query with a text is sent when nothing was typed for this long. */
+const TYPING_MS = 120;
+const NOBODY: Centre['agents'] = [];
+
+/** Whether the centre has more agents than the page knows. */
+export const usePartial = (): boolean => useLiveState((s) => s.properties?.partial === true);
+
+/**
+ * Returns the active agents that the page knows. Those that match the query are among them once `loaded` is set, unless
+ * there are `more` than its limit. The caller filters the list.
+ */
+export function useAgents(query: AgentQuery | null): { agents: Centre['agents']; loaded: boolean; more: boolean } {
+  const { directory } = useLive();
+  const agents = useLiveState((s) => s.centre?.agents) ?? NOBODY;
+  const key = usePartial() && query ? JSON.stringify(query) : '';
+  const [answer, setAnswer] = useState({ key: '', more: false });
+  useEffect(() => {
+    if (key === '') return;
+    const asked = JSON.parse(key) as AgentQuery;
+    let current = true;
+    const done = (more: boolean) => current && setAnswer({ key, more });
+    const find = () => void directory.find(asked).then(done, () => done(true));
+    const timer = setTimeout(find, asked.text || asked.mentioned_in ? TYPING_MS : 0);
+    const release = directory.keep(asked);
+    return () => ((current = false), clearTimeout(timer), release());
+  }, [directory, key]);
+  return { agents, loaded: key === '' || answer.key === key, more: key !== '' && answer.more };
+}
+
+/** Returns presence and workload of agents, among them the given ones; null until they have arrived. */
+export function useAgentStates(of: readonly Pick<Named, 'id'>[]): State['agents'] {
+  const live = useLive();
+  const ids = usePartial() ? of.map((a) => a.id).join() : undefined;
+  useEffect(() => (ids === '' ? undefined : live.watch('agents', ids?.split(','))), [live, ids]);
+  return useLiveState((s) => s.agents);
+}

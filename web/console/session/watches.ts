@@ -1,0 +1,51 @@
+import type { BodyOf } from '@parley/client';
+
+type Watch = BodyOf<'watch'>;
+type View = Watch['view'];
+
+/** The server's limit for the agents of one watch. */
+const AGENTS_MOST = 500;
+
+/** Combines what the parts of a page want to watch, because a session has one subscription for each view. */
+export class Watches {
+  readonly #send: (cmd: 'watch' | 'unwatch', body: Watch) => void;
+  #wanted = new Set<Watch>();
+  #sent = new Map<View, string>();
+
+  constructor(send: (cmd: 'watch' | 'unwatch', body: Watch) => void) {
+    this.#send = send;
+  }
+
+  has(view: View): boolean {
+    return this.#sent.has(view);
+  }
+
+  /** The returned function ends it. */
+  add(watch: Watch): () => void {
+    this.#wanted.add(watch);
+    this.#update(watch.view);
+    return () => {
+      this.#wanted.delete(watch);
+      // An effect that runs again adds its next watch at once, and the states that are shown stay meanwhile.
+      queueMicrotask(() => this.#update(watch.view));
+    };
+  }
+
+  /** Subscribes again on a new connection. */
+  resume(): void {
+    for (const body of this.#sent.values()) this.#send('watch', JSON.parse(body) as Watch);
+  }
+
+  #update(view: View): void {
+    const wanted = [...this.#wanted].filter((w) => w.view === view);
+    if (wanted.length === 0) {
+      if (this.#sent.delete(view)) this.#send('unwatch', { view });
+      return;
+    }
+    const agents = [...new Set(wanted.flatMap((w) => w.agents ?? []))].slice(0, AGENTS_MOST);
+    const body = wanted.every((w) => w.agents) ? { view, agents } : { view };
+    if (this.#sent.get(view) === JSON.stringify(body)) return;
+    this.#sent.set(view, JSON.stringify(body));
+    this.#send('watch', body);
+  }
+}

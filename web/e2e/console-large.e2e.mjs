@@ -1,0 +1,113 @@
+// In a centre with more agents than a console gets, menus and mentions find the others by name.
+import assert from 'node:assert/strict';
+import { after, before, test } from 'node:test';
+import { accessible, narrow } from './lib/axe.mjs';
+import { desk, talk } from './lib/consoleFixture.mjs';
+import { until } from './lib/listen.mjs';
+
+let place;
+before(async () => {
+  place = await desk();
+});
+after(() => place.close());
+
+const shot = (page, name) => process.env.SHOTS && page.screenshot({ path: `${process.env.SHOTS}/${name}.png` });
+
+/** 210 further members of Support come before Zita, who serves it too, and Zoltán, who serves no queue. */
+async function crowd({ centre, ids }) {
+  const queues = [{ queue: ids.support, rank: 1 }];
+  for (let n = 0; n < 210; n++)
+    await centre.agents.Lindiwe.call('put_agent', { name: `Temp ${n}`, login: `temp${n}`, role: 'agent', queues });
+  await centre.hire('Zita Varga', { queues });
+  await centre.hire('Zoltán Nagy', { queues: [] });
+  await centre.agents.Zita.connect();
+}
+
+test('everyday: agents whom the console does not know are mentioned, filtered by and assigned to', async () => {
+  const one = await place.open(talk('anna'), { before: crowd });
+  const { page, box, line, centre } = one;
+  const { Zita, Zoltán } = centre.agents;
+
+  // The name is pasted and sent at once, before any suggestion has come.
+  await page.getByRole('tab', { name: 'Note' }).click();
+  await box.fill('For @Zita Varga to check');
+  await box.press('Enter');
+  await until(() => line.sent('note').length > 0, 'the note');
+  assert.equal(line.sent('note')[0].text, `For @${Zita.id} to check`);
+  await box.pressSequentially('@zolt');
+  await page.getByRole('option', { name: 'Zoltán Nagy' }).click();
+  await page.getByText(/Zoltán Nagy\. The mention lets them read/).waitFor();
+  await box.fill('');
+
+  await page.reload();
+  await page.getByRole('button', { name: 'Assign', exact: true }).click();
+  await page.getByRole('menuitem', { name: /^Jonas Berger/ }).waitFor();
+  await shot(page, 'large-assign');
+  await page.getByRole('menuitem', { name: 'Find an agent…' }).click();
+  const sheet = page.getByRole('dialog', { name: 'Find an agent' });
+  await sheet.getByRole('searchbox').fill('nagy');
+  await sheet.getByText('Nobody has such a name.').waitFor();
+  await sheet.getByRole('searchbox').fill('var');
+  await sheet.getByRole('button', { name: 'Zita Varga' }).click();
+  await page.getByRole('menuitem', { name: 'Assign to Zita Varga' }).click(); // she does not accept conversations
+  await until(() => line.sent('assign').length > 0, 'the assignment');
+  assert.equal(line.sent('assign')[0].agent, Zita.id);
+
+  await page.goto(`${one.url}/all?owner=${Zita.id}`);
+  await page.getByRole('button', { name: 'Zita Varga', exact: true }).click();
+  await page.getByRole('menuitemradio', { name: 'Find an agent…' }).click();
+  await sheet.getByRole('searchbox').fill('Zo');
+  await sheet.getByRole('button', { name: 'Zoltán Nagy' }).waitFor();
+  await accessible(one, 'the search for an agent');
+  await shot(page, 'large-find');
+  await page.emulateMedia({ colorScheme: 'dark' });
+  await page.setViewportSize({ width: 360, height: 740 });
+  await narrow(one, 'the search for an agent');
+  await shot(page, 'large-find-phone');
+  await sheet.getByRole('searchbox').press('Enter');
+  await page.waitForURL(`**owner=${Zoltán.id}`);
+
+  assert.deepEqual(line.sent('config'), []);
+  assert.deepEqual(
+    line.sent('watch').filter((w) => w.view === 'agents' && !w.agents),
+    [],
+  );
+  await one.leave();
+});
+
+test('the palette, a transfer, a ticket and the reports find an agent too', async () => {
+  const one = await place.open(talk('anna'), { before: crowd, self: 'Ines' });
+  const { page, centre } = one;
+  await page.getByRole('button', { name: 'Assign', exact: true }).waitFor();
+  await page.keyboard.press('Control+k');
+  await page.keyboard.type('assign zita');
+  await page.getByRole('option', { name: /to Zita Varga.*Not accepting/ }).waitFor();
+
+  await page.reload();
+  await page.getByRole('button', { name: 'More', exact: true }).click();
+  await page.getByRole('menuitem', { name: /^Transfer/ }).click();
+  await page.getByLabel('Find by name').fill('zol');
+  await page.getByRole('button', { name: /Zoltán Nagy.*Offline/ }).waitFor();
+
+  await page.reload();
+  await page.getByRole('button', { name: 'More', exact: true }).click();
+  await page.getByRole('menuitem', { name: /ticket/i }).click();
+  const ticket = page.getByRole('dialog', { name: 'New ticket' });
+  const whose = ticket.getByRole('combobox').last();
+  await whose.selectOption({ label: 'Find an agent…' });
+  const sheet = page.getByRole('dialog', { name: 'Find an agent' });
+  await sheet.getByRole('searchbox').fill('zi');
+  await sheet.getByRole('button', { name: 'Zita Varga' }).click();
+  await until(async () => (await whose.inputValue()) === centre.agents.Zita.id, 'Zita in the form');
+  await whose.selectOption({ label: 'Find an agent…' });
+  await page.keyboard.press('Escape');
+  await sheet.waitFor({ state: 'detached' });
+  assert.ok(await ticket.isVisible(), 'Escape closes only the search');
+
+  await page.goto(`${one.url}/reports?figure=volume`);
+  await page.getByRole('combobox', { name: 'Agent', exact: true }).selectOption({ label: 'Find an agent…' });
+  await sheet.getByRole('searchbox').fill('nagy');
+  await sheet.getByRole('button', { name: 'Zoltán Nagy' }).click();
+  await page.waitForURL(`**agent=${centre.agents.Zoltán.id}*`);
+  await one.leave();
+});
