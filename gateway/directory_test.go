@@ -55,7 +55,7 @@ func TestTheShortFormHasABoundedNumberOfAgents(t *testing.T) {
 		marta, hello := h.shortPage(0)
 		whole := done[protocol.ConfigOK](marta, "config", protocol.Empty{})
 		small := done[protocol.ShortConfigOK](marta, "short_config", protocol.ShortConfig{})
-		if c := hello.Centre; len(c.Agents)+len(c.Queues) > 0 || c.AgentCount != len(whole.Agents) || c.Name != whole.Settings.Name {
+		if c := hello.Centre; len(c.Agents) > 0 || len(c.Queues) != len(whole.Queues) || c.AgentCount != len(whole.Agents) || c.Name != whole.Settings.Name {
 			t.Errorf("hello has %+v", c)
 		}
 		if c := small.Config; c.MoreAgents || len(c.Agents) != len(whole.Agents) || len(c.Centre.Queues) != len(whole.Queues) || len(c.Labels) != len(whole.Labels) {

@@ -47,7 +47,7 @@ type Hello struct {
 	Former   string   `json:"former,omitempty" doc:"with identity: the secret of the anonymous visitor, who joins the customer"`
 	Token    string   `json:"token,omitempty" doc:"pst_…, of an agent"`
 	Resume   []Cursor `json:"resume,omitempty"`
-	Short    bool     `json:"short,omitempty" doc:"of an agent: asks for the short form. centre then lists no queues and no agents, and after their first push, queues and agents have only changes"`
+	Short    bool     `json:"short,omitempty" doc:"of an agent: asks for the short form. centre then lists no agents, and queues only if there are at most 100. After their first push, queues and agents have only changes"`
 }
 
 // Cursor is a client's position in a conversation: it has received everything up to Seq.

@@ -139,11 +139,17 @@ func Centre(c *centre.Config) *protocol.Centre {
 	return out
 }
 
-// ShortCentre is Centre without queues and agents, so it does not grow with the centre.
+// shortQueues is the number of queues up to which ShortCentre has them.
+const shortQueues = 100
+
+// ShortCentre is Centre without agents, and without queues if there are many, so it does not grow with the centre.
 func ShortCentre(c *centre.Config) *protocol.Centre {
 	out := &protocol.Centre{
 		Name: c.Settings.GetName(), Zone: zone.OrUTC(c.Settings.GetZone()).String(), Assistant: c.AgentAssistant() != nil, AgentCount: c.AgentCount(),
 		Queues: []protocol.Named{}, Agents: []protocol.Person{}, BreakReasons: []protocol.Named{},
+	}
+	if len(c.Queues) <= shortQueues {
+		out.Queues = Queues(c)
 	}
 	for _, r := range c.Settings.GetBreakReasons() {
 		out.BreakReasons = append(out.BreakReasons, protocol.Named{ID: r, Name: r})
