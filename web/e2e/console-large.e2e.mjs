@@ -104,10 +104,48 @@ test('the palette, a transfer, a ticket and the reports find an agent too', asyn
   await sheet.waitFor({ state: 'detached' });
   assert.ok(await ticket.isVisible(), 'Escape closes only the search');
 
-  await page.goto(`${one.url}/reports?figure=volume`);
+  await page.goto(`${one.url}/reports?figure=service_level`);
   await page.getByRole('combobox', { name: 'Agent', exact: true }).selectOption({ label: 'Find an agent…' });
   await sheet.getByRole('searchbox').fill('nagy');
   await sheet.getByRole('button', { name: 'Zoltán Nagy' }).click();
   await page.waitForURL(`**agent=${centre.agents.Zoltán.id}*`);
+  await one.leave();
+});
+
+test('the wall and the tables of the settings show a page at a time', async () => {
+  const one = await place.open('/wall', { before: crowd, self: 'Lindiwe' });
+  const { page, centre, ids } = one;
+  const cards = page.locator('.agc');
+  const pager = page.getByRole('group', { name: 'Agents', exact: true });
+  await pager.getByText(/^1 to 60 of 2\d\d$/).waitFor();
+  assert.equal(await cards.count(), 60);
+  await pager.getByRole('button', { name: 'Next page' }).click();
+  await pager.getByText(/^61 to 120 of/).waitFor();
+  await accessible(one, 'the wall of a large centre');
+  await page.getByRole('searchbox', { name: 'Find an agent' }).fill('nagy');
+  await until(async () => (await cards.count()) === 1, 'one card');
+  await centre.put('agent', 'Zoltán Nagy', { deactivated: true });
+  await page.getByText('Nobody has such a name.').waitFor();
+
+  // A change stays while another page is shown, and is saved.
+  await page.goto(`${one.url}/settings/members`);
+  await page.getByRole('textbox', { name: /Temp 0.*Support/ }).fill('7');
+  await pager.getByRole('button', { name: 'Next page' }).click();
+  await pager.getByText(/^51 to 100 of/).waitFor();
+  await page.getByRole('button', { name: /^Save$/ }).click();
+  const rank = async () => (await centre.config).agents.find((a) => a.name === 'Temp 0').queues[0].rank;
+  await page.getByText('1 change saved').waitFor();
+  assert.equal(await rank(), 7);
+
+  await page.goto(`${one.url}/settings/agents/${centre.agents.Zita.id}`);
+  await page.locator(`tr[data-agent=${centre.agents.Zita.id}][aria-current]`).waitFor();
+
+  await page.goto(`${one.url}/settings/queues/${ids.sales}`);
+  await page.locator('.addmem').selectOption({ label: 'Find an agent…' });
+  await page.getByRole('dialog').getByRole('searchbox').fill('zita');
+  await page.getByRole('dialog').getByRole('button', { name: 'Zita Varga' }).click();
+  await page.locator('.mem', { hasText: 'Zita Varga' }).getByText('not saved').waitFor();
+  await page.getByRole('button', { name: /^Save$/ }).click();
+  await page.getByText('1 change saved').waitFor();
   await one.leave();
 });

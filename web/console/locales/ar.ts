@@ -163,6 +163,9 @@ export const words = {
 
   dropToAttach: 'أفلت هنا للإرفاق',
   close: 'إغلاق',
+  previousPage: 'الصفحة السابقة',
+  nextPage: 'الصفحة التالية',
+  entriesOf: '{from} إلى {to} من {all}',
   findAgent: 'البحث عن موظف',
   noAgentFound: 'لا أحد يحمل هذا الاسم.',
   customer: 'العميل',

@@ -169,6 +169,9 @@ export const words = {
 
   dropToAttach: 'Zum Anhängen hier ablegen',
   close: 'Schließen',
+  previousPage: 'Vorige Seite',
+  nextPage: 'Nächste Seite',
+  entriesOf: '{from} bis {to} von {all}',
   findAgent: 'Agenten suchen',
   noAgentFound: 'Niemand heißt so.',
   customer: 'Kunde',

@@ -76,6 +76,9 @@ export const words = {
 
   dropToAttach: 'Drop to attach',
   close: 'Close',
+  previousPage: 'Previous page',
+  nextPage: 'Next page',
+  entriesOf: '{from} to {to} of {all}',
   findAgent: 'Find an agent',
   noAgentFound: 'Nobody has such a name.',
   customer: 'Customer',

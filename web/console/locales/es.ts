@@ -165,6 +165,9 @@ export const words = {
 
   dropToAttach: 'Suelta aquí para adjuntar',
   close: 'Cerrar',
+  previousPage: 'Página anterior',
+  nextPage: 'Página siguiente',
+  entriesOf: '{from} a {to} de {all}',
   findAgent: 'Buscar un agente',
   noAgentFound: 'Nadie se llama así.',
   customer: 'Cliente',

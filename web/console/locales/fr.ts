@@ -168,7 +168,10 @@ export const words = {
 
   dropToAttach: 'Déposez ici pour joindre',
   close: 'Fermer',
-  findAgent: 'Chercher un agent',
+  previousPage: 'Page précédente',
+  nextPage: 'Page suivante',
+  entriesOf: '{from} à {to} sur {all}',
+  findAgent: 'Rechercher un conseiller',
   noAgentFound: 'Personne ne porte ce nom.',
   customer: 'Client',
   isTyping: '{name} écrit',

@@ -165,7 +165,10 @@ export const words = {
 
   dropToAttach: 'Upuść tutaj, aby dołączyć',
   close: 'Zamknij',
-  findAgent: 'Znajdź agenta',
+  previousPage: 'Poprzednia strona',
+  nextPage: 'Następna strona',
+  entriesOf: '{from}–{to} z {all}',
+  findAgent: 'Znajdź konsultanta',
   noAgentFound: 'Nikt się tak nie nazywa.',
   customer: 'Klient',
   isTyping: '{name} pisze',

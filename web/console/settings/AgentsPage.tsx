@@ -2,8 +2,10 @@ import { useState } from 'react';
 import { Link, useNavigate, useParams } from 'react-router';
 import { fold } from '../format/text';
 import { Avatar } from '../ui/Avatar';
+import { t as main } from '../i18n';
 import { Icon } from '../ui/Icon';
 import { media, usePhone } from '../ui/mediaQuery';
+import { usePaged } from '../ui/Pager';
 import { Empty } from '../ui/Placeholders';
 import { Popover } from '../ui/Popover';
 import { AgentImport } from './AgentImport';
@@ -11,9 +13,10 @@ import { AccountState, AgentPanel } from './AgentPanel';
 import { AllBox, BulkEditBar, type Picks, usePicks } from './BulkEditBar';
 import { useEditor, useEditorState } from './editorContext';
 import { useTyped } from './Fields';
+import { Find } from './Find';
 import { t } from './locales';
 import { RankBox } from './Members';
-import { type Agent, idOf, keyOf } from './model/config';
+import { type Agent, byId, idOf, keyOf } from './model/config';
 import { field, optionsOf } from './model/fields';
 import { agentsWith, FIRST, rankOf, withRank } from './model/members';
 import { centreLimit } from './model/overruled';
@@ -27,6 +30,9 @@ import { FaultLine, useField } from './useField';
  * shows only that agent.
  */
 const useBeside = media('(min-width: 1280px)');
+
+/** Rows of a page. */
+const PAGE = 50;
 
 /**
  * All agents of the centre, edited in the table, one by one or several at once. The agent that is open has a panel on
@@ -43,11 +49,16 @@ export function AgentsPage() {
   const all = config ? agentsWith(config, edits) : [];
   const wanted = fold(words);
   const list = all.filter(
-    (a) => fold([a.name, a.login, ...(a.skills ?? []).map((s) => s.name)].join(' ')).includes(wanted) || a.id === id,
+    (a) =>
+      wanted === '' ||
+      fold([a.name, a.login, ...(a.skills ?? []).map((s) => s.name)].join(' ')).includes(wanted) ||
+      a.id === id,
   );
   const open = all.find((a) => a.id === id);
   const alone = open !== undefined && !beside;
-  const shown = alone ? [open] : list;
+  const first = open ? list.indexOf(open) : 0;
+  const page = usePaged(list, PAGE, t('agents'), { reset: `${id} ${words}`, first });
+  const shown = alone ? [open] : page.shown;
   const picks = usePicks(all, shown);
   const skills = !open && all.some((a) => a.skills?.length);
   if (config && id && !open) return <Gone what={t('anAgent')} to="/settings/agents" icon="user" />;
@@ -84,18 +95,8 @@ export function AgentsPage() {
     >
       {all.length > 1 && !alone && (
         <div className="tools">
-          {all.length > 8 && (
-            <div className="in find">
-              <Icon name="search" className="sm" />
-              <input
-                type="search"
-                aria-label={t('findAgent')}
-                placeholder={t('findAgent')}
-                value={words}
-                onChange={(e) => setWords(e.target.value)}
-              />
-            </div>
-          )}
+          {all.length > 8 && <Find label={main('findAgent')} text={words} set={setWords} />}
+          {page.pager}
           <div className="picks">
             {phone && <AllBox picks={picks} shown={shown} />}
             {picks.agents.length > 0 ? (
@@ -157,7 +158,7 @@ function AgentRow({
 }) {
   const key = keyOf('agent', agent.id);
   const { config, edits } = useEditorState();
-  const off = config?.agents.find((a) => a.id === agent.id)?.deactivated;
+  const off = config && byId(config.agents).get(agent.id)?.deactivated;
   const who = agent.name || t('theNewAgent');
   return (
     <tr aria-current={on ? 'true' : undefined} className={off ? 'off' : ''} data-agent={agent.id}>

@@ -1,21 +1,26 @@
-import { type KeyboardEvent, useState } from 'react';
+import { type KeyboardEvent, memo, useState } from 'react';
 import { saveCsv } from '../files/csv';
 import { type OpenFile, openFile } from '../files/source';
-import { fold } from '../format/text';
+import { t as main } from '../i18n';
 import { useLive } from '../session/context';
 import { t } from '../supervise/locales';
 import { Avatar } from '../ui/Avatar';
-import { Icon } from '../ui/Icon';
 import { usePhone } from '../ui/mediaQuery';
+import { usePaged } from '../ui/Pager';
 import { Empty } from '../ui/Placeholders';
 import { AgentImport } from './AgentImport';
 import { useEditor, useEditorState } from './editorContext';
+import { Find, named } from './Find';
 import { GridImport } from './GridImport';
 import { t as s } from './locales';
-import { type Agent, keyOf, type Queue } from './model/config';
+import { type Agent, byId, keyOf, type Queue } from './model/config';
 import { writeGrid } from './model/grid';
 import { agentsWith, FIRST, LAST, managed, rankOf, withRank } from './model/members';
 import { Page } from './Page';
+
+/** Rows and columns of a page. */
+const AGENTS = 50;
+const QUEUES = 20;
 
 /** All agents with their ranks in each queue, to change several at once. The save bar saves them. */
 export function GridPage() {
@@ -25,7 +30,9 @@ export function GridPage() {
   const [file, setFile] = useState<OpenFile | null>(null);
   const queues = config ? managed(config, self) : [];
   const agents = config ? agentsWith(config, edits).filter((a) => !a.deactivated) : [];
-  const shown = agents.filter((a) => fold(a.name).includes(fold(wanted)));
+  const [wantedQueue, setWantedQueue] = useState('');
+  const rows = usePaged(named(agents, wanted), AGENTS, s('agents'), { reset: wanted });
+  const columns = usePaged(named(queues, wantedQueue), QUEUES, s('queues'), { reset: wantedQueue });
   return (
     <Page
       crumbs={[[s('settings'), '/settings']]}
@@ -40,16 +47,10 @@ export function GridPage() {
       ) : (
         <>
           <div className="tools">
-            <div className="in find">
-              <Icon name="search" className="sm" />
-              <input
-                type="search"
-                aria-label={s('findAgent')}
-                placeholder={s('findAgent')}
-                value={wanted}
-                onChange={(e) => setWanted(e.target.value)}
-              />
-            </div>
+            <Find label={main('findAgent')} text={wanted} set={setWanted} />
+            {rows.pager}
+            {queues.length > QUEUES && <Find label={s('findQueue')} text={wantedQueue} set={setWantedQueue} />}
+            {columns.pager}
             <span className="meta">{t('gridMeans')}</span>
           </div>
           {file && <GridImport file={file} agents={agents} queues={queues} close={() => setFile(null)} />}
@@ -58,7 +59,7 @@ export function GridPage() {
               <thead>
                 <tr>
                   <th scope="col">{s('name')}</th>
-                  {queues.map((q) => (
+                  {columns.shown.map((q) => (
                     <th key={q.id} scope="col">
                       <span className="cut" dir="auto" title={q.name}>
                         {q.name}
@@ -68,7 +69,7 @@ export function GridPage() {
                 </tr>
               </thead>
               <tbody>
-                {shown.map((a) => (
+                {rows.shown.map((a) => (
                   <tr key={a.id}>
                     <th scope="row">
                       <span className="row">
@@ -78,9 +79,9 @@ export function GridPage() {
                         </span>
                       </span>
                     </th>
-                    {queues.map((q) => (
+                    {columns.shown.map((q) => (
                       <td key={q.id}>
-                        <Rank agent={a} queue={q} />
+                        <Rank agent={a} saved={byId(config!.agents).get(a.id)} queue={q} />
                       </td>
                     ))}
                   </tr>
@@ -95,13 +96,11 @@ export function GridPage() {
 }
 
 /** The rank of an agent in a queue; an empty field takes the agent out of it. Arrow keys move to the next agent. */
-function Rank({ agent, queue }: { agent: Agent; queue: Queue }) {
+const Rank = memo(function Rank({ agent, saved, queue }: { agent: Agent; saved: Agent | undefined; queue: Queue }) {
   const live = useLive();
   const editor = useEditor();
-  const { config } = useEditorState();
   const [typed, setTyped] = useState<string | null>(null);
   const rank = rankOf(agent, queue.id);
-  const saved = config?.agents.find((a) => a.id === agent.id);
   const changed = rank !== (saved && rankOf(saved, queue.id));
   const valid = (text: string) =>
     text === '' || (/^\d{1,3}$/.test(text) && Number(text) >= FIRST && Number(text) <= LAST);
@@ -145,7 +144,7 @@ function Rank({ agent, queue }: { agent: Agent; queue: Queue }) {
       onKeyDown={move}
     />
   );
-}
+});
 
 /** Saves the grid as a file, and opens one. */
 function Files({

@@ -1,34 +1,40 @@
-import { type KeyboardEvent, useEffect, useState } from 'react';
-import { useLive, useLiveState } from '../session/context';
+import { type KeyboardEvent, useState } from 'react';
+import { useLiveState } from '../session/context';
 import { presenceGlyph, presenceWord } from '../session/me';
+import { useAgentStates } from '../session/useAgents';
 import { Avatar } from '../ui/Avatar';
+import { useAgentSearch } from '../ui/FindAgent';
 import { Icon } from '../ui/Icon';
+import { usePaged } from '../ui/Pager';
 import { Slots } from '../ui/Slots';
 import { useEditor, useEditorState } from './editorContext';
 import { count, t } from './locales';
-import { type Agent, keyOf, same } from './model/config';
+import { type Agent, byId, keyOf, same } from './model/config';
 import { FIRST, LAST, membersOf, rankOf, withRank } from './model/members';
+
+/** Rows of a page. */
+const PAGE = 100;
 
 /**
  * The agents who serve a queue, in the order in which they get offers. The list is sorted again only after saving, so
  * that a row does not move while its rank is being edited.
  */
 export function Members({ queue }: { queue: string }) {
-  const live = useLive();
   const editor = useEditor();
   const { config, edits } = useEditorState();
-  useEffect(() => live.watch('agents'), [live]);
-  if (!config) return null;
-  const now = config.agents.map((a) => edits.of(config, keyOf('agent', a.id)) as unknown as Agent);
-  const saved = membersOf(config.agents, queue);
-  const all = [...saved, ...membersOf(now, queue).filter((a) => !saved.some((s) => s.id === a.id))].map((a) =>
-    now.find((n) => n.id === a.id)!,
-  );
-  const others = now.filter(
-    (a) => !a.deactivated && rankOf(a, queue) === undefined && !saved.some((s) => s.id === a.id),
-  );
+  const now = config?.agents.map((a) => edits.of(config, keyOf('agent', a.id)) as unknown as Agent) ?? [];
+  const listed = new Set([...membersOf(config?.agents ?? [], queue), ...membersOf(now, queue)].map((a) => a.id));
+  const all = [...listed].map((id) => byId(now).get(id)!);
+  const { shown, pager } = usePaged(all, PAGE, t('members'));
+  useAgentStates(shown);
+  const others = now.filter((a) => !a.deactivated && !listed.has(a.id));
   const put = (a: Agent, rank: number | null) =>
     editor.set(keyOf('agent', a.id), 'queues', withRank(a.queues, queue, rank));
+  const finder = useAgentSearch('', (id) => {
+    const agent = others.find((a) => a.id === id);
+    if (agent) put(agent, FIRST);
+  });
+  if (!config) return null;
   const left = all.filter((a) => rankOf(a, queue) === undefined).length;
   return (
     <section id="members">
@@ -39,24 +45,21 @@ export function Members({ queue }: { queue: string }) {
       <div>
         {all.length === 0 && <p className="hint none">{t('nobodyMember')}</p>}
         <ul className="mems">
-          {all.map((a) => (
+          {shown.map((a) => (
             <MemberRow key={a.id} agent={a} queue={queue} put={(rank) => put(a, rank)} />
           ))}
         </ul>
+        {pager}
+        {finder.sheet}
         {others.length > 0 && (
           <select
             className="in addmem"
             aria-label={t('addMember')}
             value=""
-            onChange={(e) =>
-              put(
-                others.find((a) => a.id === e.target.value)!,
-                FIRST,
-              )
-            }
+            onChange={(e) => finder.change(e.target.value)}
           >
             <option value="">{t('addMemberDots')}</option>
-            {others.map((a) => (
+            {(finder.search.length > 0 ? finder.search : others).map((a) => (
               <option key={a.id} value={a.id} dir="auto">
                 {a.name}
               </option>
@@ -72,7 +75,11 @@ function MemberRow({ agent, queue, put }: { agent: Agent; queue: string; put: (r
   const { config, edits } = useEditorState();
   const view = useLiveState((s) => s.agents)?.get(agent.id);
   const rank = rankOf(agent, queue);
-  const was = config?.agents.find((a) => a.id === agent.id)?.queues?.find((m) => m.queue === queue);
+  const was =
+    config &&
+    byId(config.agents)
+      .get(agent.id)
+      ?.queues?.find((m) => m.queue === queue);
   const changed =
     !same(was && (was.rank || FIRST), rank) || edits.edit(keyOf('agent', agent.id), 'deactivated') !== undefined;
   const move = (e: KeyboardEvent) => {

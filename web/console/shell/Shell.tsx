@@ -15,6 +15,7 @@ import { setColorScheme, useColorScheme } from '../ui/colorScheme';
 import { Icon } from '../ui/Icon';
 import { lazyComponent, preload } from '../ui/lazyComponent';
 import { usePhone } from '../ui/mediaQuery';
+import { usePaged } from '../ui/Pager';
 import { UNKNOWN } from '../ui/Placeholders';
 import { Presence, signOut } from './Presence';
 import { Toast } from './Toast';
@@ -323,6 +324,10 @@ function ViewLinks() {
   );
 }
 
+/** More queues than this are shown in short pages, so that the links below them stay in sight. */
+const QUEUES_MOST = 25;
+const QUEUES_OF_PAGE = 10;
+
 function QueueLinks() {
   const live = useLive();
   const centre = useLiveState((s) => s.centre);
@@ -334,11 +339,17 @@ function QueueLinks() {
   useEffect(() => live.watch('queues'), [live]);
   const list =
     queues ?? (centre?.queues ?? []).map((q) => ({ ...q, waiting: undefined, oldest_since: undefined, accepting: 0 }));
+  const first = Math.max(
+    0,
+    list.findIndex((q) => q.id === at),
+  );
+  const size = list.length > QUEUES_MOST ? QUEUES_OF_PAGE : QUEUES_MOST;
+  const { shown, pager } = usePaged<(typeof list)[number]>(list, size, t('queues'), { reset: String(first), first });
   if (list.length === 0) return null;
   return (
     <>
       <h2 className="over">{t('queues')}</h2>
-      {list.map((q) => {
+      {shown.map((q) => {
         const late =
           q.oldest_since !== undefined &&
           !unattendable(q) &&
@@ -367,6 +378,7 @@ function QueueLinks() {
           </Link>
         );
       })}
+      {pager}
     </>
   );
 }

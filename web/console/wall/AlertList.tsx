@@ -14,6 +14,7 @@ import { errorText } from '../session/errorText';
 import type { AgentView, QueueView } from '../session/me';
 import { MoveAll, SetState } from '../supervise/lazyState';
 import { Icon, iconOf } from '../ui/Icon';
+import { usePaged } from '../ui/Pager';
 import { Skeleton } from '../ui/Placeholders';
 import { PopMenu } from '../ui/PopMenu';
 import { rich } from '../ui/rich';
@@ -32,6 +33,8 @@ const UNRESOLVED: ListQuery = { ended: false, column: 'started' };
 
 /** Old tickets that are named; a link leads to the others. */
 const TICKETS_MOST = 5;
+/** Entries of a page. */
+const PAGE = 30;
 
 /**
  * Figures beyond their thresholds, problems with e-mail, which no tile shows, then conversations that need action, the
@@ -81,7 +84,6 @@ export function AlertList({
   const figures = breached.current;
   const mail = mailAlerts(mailShown.current, team, administrator, sent);
   const hands = useStableRows(hold, [...figures, ...mail, ...late, ...others].map((of) => of.key).join());
-  const n = figures.length + late.length + mail.length + others.length;
   const urgent = figures.length + late.length + mail.length + others.filter((of) => of.tone !== '').length;
   const hint = (of: Hint) => (
     <Line key={of.key} need={of} now={now}>
@@ -93,10 +95,40 @@ export function AlertList({
       {of.move && <MoveAll from={of.move} name={of.about} />}
     </Line>
   );
+  const lines = [
+    ...figures.map(hint),
+    ...mail.map((of) => (
+      <Line key={of.key} need={of} now={now} to={of.to}>
+        {of.act}
+      </Line>
+    )),
+    ...late.map((of) => (
+      <Line key={of.key} need={of} now={now} to={convPath(of.row.number, undefined, undefined, of.row.conv)}>
+        <Acts of={of} queues={queues} done={of.row.kind === 'ticket' ? tickets.refresh : chats.refresh} />
+      </Line>
+    )),
+    ...(rest.size > 0
+      ? [
+          <li key="tickets">
+            <span className="gl warn">
+              <Icon name="note" />
+            </span>
+            <p>{t('moreOldTickets')}</p>
+            <span className="acts meta">
+              <Link className="btn sm" to="/all?kind=ticket&status=new">
+                {t('showTickets')}
+              </Link>
+            </span>
+          </li>,
+        ]
+      : []),
+    ...others.map(hint),
+  ];
+  const page = usePaged(lines, PAGE, t('needsYou'));
   return (
     <section className="card feed" aria-labelledby="wf">
       <div className="hd2">
-        <h2 id="wf">
+        <h2 id="wf" className="grow">
           {t('needsYou')}
           {urgent > 0 && (
             <span className="count" style={{ marginInlineStart: 8 }}>
@@ -104,8 +136,9 @@ export function AlertList({
             </span>
           )}
         </h2>
+        {page.pager}
       </div>
-      {n === 0 ? (
+      {lines.length === 0 ? (
         rows !== null || failed ? (
           <p className="meta" style={{ padding: 16 }}>
             {t('nothingNeedsYou')}
@@ -114,33 +147,7 @@ export function AlertList({
           <Skeleton rows={2} height={60} />
         )
       ) : (
-        <ol {...hands}>
-          {figures.map(hint)}
-          {mail.map((of) => (
-            <Line key={of.key} need={of} now={now} to={of.to}>
-              {of.act}
-            </Line>
-          ))}
-          {late.map((of) => (
-            <Line key={of.key} need={of} now={now} to={convPath(of.row.number, undefined, undefined, of.row.conv)}>
-              <Acts of={of} queues={queues} done={of.row.kind === 'ticket' ? tickets.refresh : chats.refresh} />
-            </Line>
-          ))}
-          {rest.size > 0 && (
-            <li>
-              <span className="gl warn">
-                <Icon name="note" />
-              </span>
-              <p>{t('moreOldTickets')}</p>
-              <span className="acts meta">
-                <Link className="btn sm" to="/all?kind=ticket&status=new">
-                  {t('showTickets')}
-                </Link>
-              </span>
-            </li>
-          )}
-          {others.map(hint)}
-        </ol>
+        <ol {...hands}>{page.shown}</ol>
       )}
     </section>
   );

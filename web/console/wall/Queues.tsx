@@ -9,6 +9,7 @@ import { skillsText } from '../skills/skills';
 import { Shut } from '../supervise/lazyShut';
 import { ClosedMark } from '../ui/ClosedMark';
 import { Icon, type IconName } from '../ui/Icon';
+import { usePaged } from '../ui/Pager';
 import { UNKNOWN } from '../ui/Placeholders';
 import { PopItem, PopMenu } from '../ui/PopMenu';
 import { rich } from '../ui/rich';
@@ -30,16 +31,26 @@ interface Props {
   now: number;
 }
 
+/** Rows of a page. */
+const PAGE = 40;
+const LAST = Number.MAX_SAFE_INTEGER;
+
+/** A wallboard shows the first page, so that has the queues whose customers have waited longest. */
+const byWait = (a: QueueView, b: QueueView) => (a.oldest_since ?? LAST) - (b.oldest_since ?? LAST);
+
 export function Queues(props: Props) {
+  const { queues } = props;
+  const { shown, pager } = usePaged(queues.length > PAGE ? queues.toSorted(byWait) : queues, PAGE, t('queues'));
   return (
     <section className="card wallq" aria-labelledby="wq">
       <div className="hd2">
         <h2 id="wq" className="grow">
           {t('queues')}
         </h2>
-        <ThresholdMenu queues={props.queues.filter((q) => q.manages)} />
+        {pager}
+        <ThresholdMenu queues={shown.filter((q) => q.manages)} />
       </div>
-      <QueueTable {...props} />
+      <QueueTable {...props} queues={shown} />
     </section>
   );
 }

@@ -4,12 +4,15 @@ import { csv, saveCsv } from '../files/csv';
 import { percent } from '../format/units';
 import type { Live } from '../session/live';
 import { type AgentView, presenceWord, type QueueView } from '../session/me';
+import { usePaged } from '../ui/Pager';
 import { UNKNOWN } from '../ui/Placeholders';
 import { inHand, type Ratings, satisfaction, serviceLevel, type Totals } from './alerts';
 import { count, t } from './locales';
 import { Queues } from './Queues';
 import type { Breach } from './thresholds';
 import type { ServiceLevel } from './useServiceLevel';
+
+export const AGENTS_OF_PAGE = 60;
 
 /** Returns an agent's presence, how long it has lasted, and whether the connection is lost. */
 export function stateOf(a: AgentView, now: number): string {
@@ -92,6 +95,7 @@ export function Tables({
   breaches: readonly Breach[];
   now: number;
 }) {
+  const { shown, pager } = usePaged(agents, AGENTS_OF_PAGE, t('agents'));
   const figures: [string, string][] = [
     [t('statusWaiting'), String(sums.waiting)],
     [t('waitLongest'), sums.oldest ? `${clock(now - sums.oldest.oldest_since!)}, ${sums.oldest.name}` : t('noneNow')],
@@ -147,7 +151,10 @@ export function Tables({
       <Queues queues={queues} today={service?.queues} breaches={breaches} now={now} />
       <section className="card" aria-labelledby="ta">
         <div className="hd2">
-          <h2 id="ta">{t('agents')}</h2>
+          <h2 id="ta" className="grow">
+            {t('agents')}
+          </h2>
+          {pager}
         </div>
         <table className="tbl blocks">
           <thead>
@@ -159,7 +166,7 @@ export function Tables({
             </tr>
           </thead>
           <tbody>
-            {agents.map((a) => (
+            {shown.map((a) => (
               <tr key={a.id}>
                 <td>
                   <Link to={`/all?status=open&owner=${a.id}`}>

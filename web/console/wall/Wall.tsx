@@ -1,44 +1,27 @@
-import type { Presence } from '@parley/client';
-import { useEffect, useRef, useState } from 'react';
+import { useEffect, useMemo } from 'react';
 import { Link, useSearchParams } from 'react-router';
 import { clock } from '../format/clock';
 import { tag } from '../i18n';
 import { CommandKeys, useTip } from '../keyboard/KeyListener';
 import { lateness } from '../lists/ListRow';
-import { useStableRows } from '../lists/useStableRows';
 import type { Metric } from '../reports/report';
 import { useLive, useLiveState, useNow } from '../session/context';
-import { type AgentView, effectivePresence, presenceGlyph, presenceWord, unattendable } from '../session/me';
+import { type AgentView, effectivePresence, unattendable } from '../session/me';
 import { Strips } from '../shell/Strips';
-import { SetState } from '../supervise/lazyState';
-import { Avatar } from '../ui/Avatar';
 import { Icon } from '../ui/Icon';
 import { Skeleton, UNKNOWN } from '../ui/Placeholders';
-import { Slots } from '../ui/Slots';
+import { Agents, STATES } from './Agents';
 import { AlertList } from './AlertList';
-import {
-  byNeed,
-  inHand,
-  isLate,
-  oldTicket,
-  type Ratings,
-  satisfaction,
-  serviceLevel,
-  type Totals,
-  totals,
-} from './alerts';
+import { byNeed, isLate, oldTicket, type Ratings, satisfaction, serviceLevel, type Totals, totals } from './alerts';
 import { count, t } from './locales';
 import { MARK, Queues, type Tone, WORD } from './Queues';
 import { BadRatings, useRatings } from './Ratings';
-import { lastHour, percentOrNone, saveTables, stateOf, Tables } from './Tables';
+import { lastHour, percentOrNone, saveTables, Tables } from './Tables';
 import { type Team, TeamButton, useAcceptingLink, useTeam } from './TeamButton';
 import { type Breach, findBreaches, type ThresholdFigure } from './thresholds';
 import { useFullScreen } from './useFullScreen';
 import { useLateSound } from './useLateSound';
 import { type ServiceLevel, useServiceLevel } from './useServiceLevel';
-
-/** Presences in the order of the filter. */
-const STATES: readonly Presence[] = ['accepting', 'break', 'call', 'not_accepting', 'offline'];
 
 /**
  * The current state of the centre: figures that link to their lists, queues, conversations that need action, and
@@ -58,7 +41,10 @@ export function Wall() {
   // Until the data is loaded, no figures are shown, because zeros would be wrong.
   const known = told !== null && agents !== null && (!team || team.agents !== undefined);
   const now = useNow(1_000);
-  const list = byNeed([...(agents?.values() ?? [])].filter((a) => !team || team.agents?.has(a.id)));
+  const list = useMemo(
+    () => byNeed([...(agents?.values() ?? [])].filter((a) => !team || team.agents?.has(a.id))),
+    [agents, team],
+  );
   const table = search.get('view') === 'table';
   const full = search.has('full');
   const state = STATES.find((p) => p === search.get('state'));
@@ -342,7 +328,12 @@ function Figure({ to, name, value, of, tone, words, more, caveat, alert }: Figur
       <span className="k">{name}</span>
       <span className="v">
         {value}
-        {of && <small> {of}</small>}
+        {of && (
+          <>
+            {' '}
+            <small>{of}</small>
+          </>
+        )}
       </span>
       <span className={`w ${tone ? `t-${tone}` : 'q'}`}>
         {tone && (
@@ -373,95 +364,6 @@ function Figure({ to, name, value, of, tone, words, more, caveat, alert }: Figur
       ) : (
         <div className={className}>{shown}</div>
       )}
-    </li>
-  );
-}
-
-function Agents({
-  agents,
-  only,
-  show,
-}: {
-  agents: AgentView[];
-  only: Presence | undefined;
-  show: (p: Presence | undefined) => void;
-}) {
-  return (
-    <section className="card agents" aria-labelledby="wa">
-      <div className="hd2">
-        <h2 id="wa" className="grow">
-          {t('agents')}
-        </h2>
-        <div className="seg" role="group" aria-label={t('showAgents')}>
-          <button type="button" aria-pressed={only === undefined} onClick={() => show(undefined)}>
-            {t('allN', { n: agents.length })}
-          </button>
-          {STATES.map((p) => {
-            const n = agents.filter((a) => effectivePresence(a) === p).length;
-            return (
-              <button
-                key={p}
-                type="button"
-                aria-pressed={only === p}
-                aria-label={`${presenceWord(p)}, ${n}`}
-                title={presenceWord(p)}
-                onClick={() => show(only === p ? undefined : p)}
-              >
-                <span className={`pz ${presenceGlyph(p)}`} />
-                {n}
-              </button>
-            );
-          })}
-        </div>
-      </div>
-      <Cards key={only} agents={agents} only={only} />
-    </section>
-  );
-}
-
-/** The cards of the agents. They stay in place while somebody points at one or has a dialog of it open. */
-function Cards({ agents, only }: { agents: AgentView[]; only: Presence | undefined }) {
-  const [held, hold] = useState(false);
-  const order = useRef<string[]>([]);
-  if (!held) order.current = agents.filter((a) => only === undefined || effectivePresence(a) === only).map((a) => a.id);
-  const known = new Map(agents.map((a) => [a.id, a]));
-  const shown = order.current.flatMap((id) => known.get(id) ?? []);
-  const hands = useStableRows(hold, order.current.join());
-  return (
-    <ul className="ag" aria-labelledby="wa" tabIndex={0} {...hands}>
-      {shown.map((a) => (
-        <Agent key={a.id} a={a} />
-      ))}
-      {shown.length === 0 && (
-        <li className="meta" style={{ padding: 12 }}>
-          {agents.length === 0 ? t('noAgents') : t('nobodyInState')}
-        </li>
-      )}
-    </ul>
-  );
-}
-
-function Agent({ a }: { a: AgentView }) {
-  const now = useNow(1_000);
-  const late = (a.presence === 'break' && a.reason === 'missed_offers') || (!a.connected && a.presence !== 'offline');
-  return (
-    <li className={`agc ${late ? 'late' : ''}`} data-conv={a.id}>
-      <Avatar id={a.id} name={a.name} glyph={presenceGlyph(effectivePresence(a))} />
-      <Link className="nm" to={`/all?status=open&owner=${a.id}`} title={t('openOfAgent', { name: a.name })}>
-        <bdi>{a.name}</bdi>
-      </Link>
-      <span className="st">
-        {late && <Icon name="warn" className="sm" />} {stateOf(a, now)}
-        {a.tickets ? (
-          <span className="num" title={t('waitingTickets')}>
-            {' '}
-            · <Icon name="note" className="sm" />
-            <span className="vh">{t('waitingTickets')}</span> {a.tickets}
-          </span>
-        ) : null}
-      </span>
-      <Slots used={inHand(a)} offered={a.offered ?? 0} limit={a.limit} wrapUps={a.wrap_ups} />
-      {a.presence !== 'offline' && <SetState of={a} small />}
     </li>
   );
 }

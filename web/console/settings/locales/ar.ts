@@ -535,7 +535,7 @@ export const words = {
   wouldBeOffered: 'ستصله طلبات من: {queues}.',
   theyName: 'هذا الموظف',
   anAgent: 'موظف',
-  findAgent: 'البحث عن موظف',
+  findQueue: 'البحث عن قائمة انتظار',
   allShown: 'كل المعروضين',
   tickSeveral: 'حدد موظفين لتغيير عدة منهم دفعة واحدة',
   nobodyNamed: 'لا أحد بهذا الاسم',

@@ -563,7 +563,7 @@ export const words = {
   wouldBeOffered: 'Würde angeboten bekommen: {queues}.',
   theyName: 'Dieser Agent',
   anAgent: 'Agent',
-  findAgent: 'Agenten suchen',
+  findQueue: 'Warteschlange suchen',
   allShown: 'Alle angezeigten',
   tickSeveral: 'Wählen Sie Agenten aus, um mehrere auf einmal zu ändern',
   nobodyNamed: 'Niemand hat diesen Namen',

@@ -83,7 +83,7 @@ export const words = {
   wouldBeOffered: 'Would be offered: {queues}.',
   theyName: 'This agent',
   anAgent: 'agent',
-  findAgent: 'Find an agent',
+  findQueue: 'Find a queue',
   allShown: 'All shown',
   tickSeveral: 'Select agents to change several at once',
   nobodyNamed: 'Nobody has this name',

@@ -565,7 +565,7 @@ export const words = {
   wouldBeOffered: 'Recibiría solicitudes de: {queues}.',
   theyName: 'Este agente',
   anAgent: 'agente',
-  findAgent: 'Buscar un agente',
+  findQueue: 'Buscar una cola',
   allShown: 'Todos los mostrados',
   tickSeveral: 'Selecciona agentes para cambiar varios a la vez',
   nobodyNamed: 'Nadie tiene este nombre',

@@ -580,7 +580,7 @@ export const words = {
   wouldBeOffered: 'Recevrait des demandes de : {queues}.',
   theyName: 'Ce conseiller',
   anAgent: 'conseiller',
-  findAgent: 'Rechercher un conseiller',
+  findQueue: 'Rechercher une file',
   allShown: 'Tous ceux affichés',
   tickSeveral: 'Sélectionnez des conseillers pour en modifier plusieurs à la fois',
   nobodyNamed: 'Personne ne porte ce nom',

@@ -555,7 +555,7 @@ export const words = {
   wouldBeOffered: 'Dostałby zapytania z: {queues}.',
   theyName: 'Ten konsultant',
   anAgent: 'konsultant',
-  findAgent: 'Znajdź konsultanta',
+  findQueue: 'Znajdź kolejkę',
   allShown: 'Wszyscy widoczni',
   tickSeveral: 'Zaznacz konsultantów, aby zmienić kilku naraz',
   nobodyNamed: 'Nikt tak się nie nazywa',

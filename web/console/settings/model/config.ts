@@ -60,7 +60,15 @@ const LISTS = {
 export function thing(config: Config, key: Key): Thing | undefined {
   const kind = kindOf(key);
   if (kind === 'settings') return config.settings as Thing;
-  return (config[LISTS[kind]] as { id: string }[]).find((o) => o.id === idOf(key)) as Thing | undefined;
+  return byId(config[LISTS[kind]] as { id: string }[]).get(idOf(key)) as Thing | undefined;
+}
+
+const indexes = new WeakMap<object, Map<string, unknown>>();
+
+/** Returns the objects of a list of the configuration by id. The lists are never changed in place. */
+export function byId<T extends { id: string }>(list: readonly T[]): ReadonlyMap<string, T> {
+  if (!indexes.has(list)) indexes.set(list, new Map(list.map((o) => [o.id, o])));
+  return indexes.get(list) as Map<string, T>;
 }
 
 /** Returns the configuration with one object added or replaced, as the server does it; lists stay sorted by name. */

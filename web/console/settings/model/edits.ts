@@ -61,8 +61,9 @@ export class Edits {
   /** Returns the object with the changes applied; undefined if it does not exist. */
   of(config: Config, key: Key): Thing | undefined {
     const base = thing(config, key) ?? this.fresh.get(key);
-    if (!base) return undefined;
-    const changed = Object.entries(this.objects.get(key) ?? {}).map(([name, e]) => [name, e.now]);
+    const fields = this.objects.get(key);
+    if (!base || !fields) return base;
+    const changed = Object.entries(fields).map(([name, e]) => [name, e.now]);
     return { ...base, ...Object.fromEntries(changed) };
   }
 

@@ -1,4 +1,4 @@
-import { type Agent, type Config, keyOf, kindOf, type Member, type Queue } from './config';
+import { type Agent, byId, type Config, idOf, type Key, keyOf, kindOf, type Member, type Queue } from './config';
 import type { Edits } from './edits';
 
 /** The range of ranks; agents with a smaller rank get offers first. */
@@ -50,11 +50,16 @@ export function withRank(queues: readonly Member[] | undefined, queue: string, r
 
 /** Returns all agents with the unsaved changes applied; new agents come first. */
 export function agentsWith(config: Config, edits: Edits): Agent[] {
-  const keys = [
-    ...[...edits.fresh.keys()].filter((key) => kindOf(key) === 'agent'),
-    ...config.agents.map((a) => keyOf('agent', a.id)),
-  ];
-  return keys.map((key) => edits.of(config, key) as unknown as Agent);
+  const now = (key: Key) => edits.of(config, key) as unknown as Agent;
+  const keys = edits.keys.filter((key) => kindOf(key) === 'agent');
+  const changed = new Map(keys.map((key) => [idOf(key), now(key)]));
+  const fresh = keys.filter((key) => edits.fresh.has(key)).map(now);
+  return [...fresh, ...config.agents.map((a) => changed.get(a.id) ?? a)];
+}
+
+/** Returns the agents that have unsaved changes, as they are saved. */
+function edited(config: Config, edits: Edits): Agent[] {
+  return edits.keys.flatMap((key) => (kindOf(key) === 'agent' && byId(config.agents).get(idOf(key))) || []);
 }
 
 /** A queue that loses its last member, and the queues that can serve its customers. */
@@ -66,8 +71,9 @@ export interface Emptied {
 /** Returns the queues that have members as saved, but none after the changes. */
 export function emptied(config: Config, edits: Edits): Emptied[] {
   const now = agentsWith(config, edits);
+  const left = edited(config, edits);
   return config.queues
-    .filter((q) => config.agents.some(serves(q.id)) && !now.some(serves(q.id)))
+    .filter((q) => left.some(serves(q.id)) && !now.some(serves(q.id)))
     .map((q) => {
       const queue = edits.of(config, keyOf('queue', q.id)) as unknown as Queue;
       return {
@@ -88,7 +94,7 @@ export interface Leaver {
  * because that change explains its own effect.
  */
 export function leavers(config: Config, edits: Edits): Leaver[] {
-  return config.agents.flatMap((agent) => {
+  return edited(config, edits).flatMap((agent) => {
     const now = edits.of(config, keyOf('agent', agent.id)) as unknown as Agent;
     if (agent.deactivated || now.deactivated) return [];
     return config.queues
