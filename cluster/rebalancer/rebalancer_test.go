@@ -276,6 +276,8 @@ func TestNodesAreRecorded(t *testing.T) {
 		four := member.Record{ID: w.add("b").id, Name: "b"} // with another disk
 		two.Replaced = true
 		w.until("the old b replaced", time.Minute, has(one, two, three, four))
+		five := member.Record{ID: w.add("d").id, Name: "d"}
+		w.until("a new node is recorded before the next comparison", 3*time.Second, has(one, two, three, four, five))
 	})
 }
 

@@ -19,7 +19,8 @@ import (
 // another node has replaced it.
 var nodeRow = []byte("node")
 
-// recordEvery is how often the records are compared with the members.
+// recordEvery is how often the records are compared with the members. A new node is recorded at once, because it gets replicas within
+// seconds, and a recovery has to know every node that has some.
 const recordEvery = 5 * time.Second
 
 // records reads the rows on the nodes that hold shard 0, and writes them on the leader of shard 0.
@@ -28,6 +29,7 @@ type records struct {
 	members Members
 	newest  int
 	next    time.Time
+	known   map[id.ID]record // as of the last look
 	writing atomic.Bool
 }
 
@@ -56,13 +58,14 @@ type record struct {
 
 // look passes the records to the members, and records changes.
 func (r *records) look(g *observation) {
-	if g.now.Before(r.next) || len(g.shards[0].voters) == 0 {
+	if g.now.Before(r.next) && !r.newcomer(g) || len(g.shards[0].voters) == 0 {
 		return
 	}
 	known, err := readRecords(r.host.Load)
 	if err != nil {
 		return // the shard was just moved away from this node; a damaged disk is reported by other callers
 	}
+	r.known = known.nodes
 	if len(known.nodes) > 0 { // otherwise the cluster is new, and its version is set as soon as shard 0 has a leader
 		r.next = g.now.Add(recordEvery)
 	}
@@ -81,6 +84,18 @@ func (r *records) look(g *observation) {
 		r.write(term, rows, nil)
 	}
 }
+
+// newcomer reports whether this node has to record a member that has no record yet.
+func (r *records) newcomer(g *observation) bool {
+	for node, m := range g.members {
+		if _, has := r.known[node]; !has && recordable(m) {
+			return g.shards[0].term != 0
+		}
+	}
+	return false
+}
+
+func recordable(m member.Member) bool { return m.Alive && !m.Replaced && m.State != member.Joining }
 
 // Loader reads an entity of a store.
 type Loader func(shard uint16, e id.Ref, head func([]journal.Row) uint64) (journal.Loaded, error)
@@ -130,7 +145,7 @@ func rowOf(name []byte, value any) journal.Row {
 func changes(known map[id.ID]record, g *observation) (rows []journal.Row) {
 	out := map[id.ID]record{}
 	for node, m := range g.members {
-		if !m.Alive || m.Replaced || m.State == member.Joining || known[node].Replaced {
+		if !recordable(m) || known[node].Replaced {
 			continue
 		}
 		if now := (record{Name: m.Name, Link: m.Link, Gossip: m.Gossip, Newest: m.Newest}); known[node] != now {
