@@ -8036,7 +8036,7 @@ export interface components {
             role: "customer" | "agent";
             /** @description 32 random bytes made by the browser, as 43 characters of base64url. Once signed in, self.id and a dot before it */
             secret?: string;
-            /** @description of an agent: asks for the short form. centre then lists no queues and no agents, and after their first push, queues and agents have only changes */
+            /** @description of an agent: asks for the short form. centre then lists no agents, and queues only if there are at most 100. After their first push, queues and agents have only changes */
             short?: boolean;
             /** @description pst_…, of an agent */
             token?: string;
