@@ -57,7 +57,7 @@ export function AgentsPage() {
   const open = all.find((a) => a.id === id);
   const alone = open !== undefined && !beside;
   const first = open ? list.indexOf(open) : 0;
-  const page = usePaged(list, PAGE, t('agents'), { reset: `${id} ${words}`, first });
+  const page = usePaged(list, PAGE, t('agents'), { reset: `${open?.id} ${words}`, first });
   const shown = alone ? [open] : page.shown;
   const picks = usePicks(all, shown);
   const skills = !open && all.some((a) => a.skills?.length);
