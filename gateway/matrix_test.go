@@ -22,7 +22,7 @@ var allowed = map[string]string{
 	"open": "asd", "close": "asd", "watch": "asd", "unwatch": "asd", "marks": "casd", "typing": "casd", "peek": "c", "viewing": "asd", "visit": "c", "delete_message": "casd", "read_mention": "asd", "exported": "asd", "ping": "casd",
 	"put_settings": "d", "put_pool": "d", "put_queue": "sd", "put_member": "sd", "shut_queue": "sd", "make_display": "sd", "displays": "sd", "end_display": "sd", "put_inbox": "d", "put_agent": "d", "config": "asd", "short_config": "asd", "agents": "asd", "audit": "d", "issue_link": "d", "set_password": "asd",
 	"invite_agent": "d",
-	"answers": "asd", "put_answer": "asd", "import_answers": "asd", "delete_answer": "asd",
+	"answers":      "asd", "put_answer": "asd", "import_answers": "asd", "delete_answer": "asd",
 	"views": "asd", "put_view": "asd", "delete_view": "asd", "set_columns": "asd",
 	"articles": "asd", "put_article": "sd", "delete_article": "sd", "suggest": "casd", "solved": "c",
 	"draft_reply": "asd", "summarize": "asd", "translate": "asd", "test_assistant": "d", "assistant_usage": "d",

@@ -32,7 +32,9 @@ func TestSignInLinksAreOverwritten(t *testing.T) {
 				return "From: ana@shop.example\r\nContent-Transfer-Encoding: " + name + "\r\n\r\n" +
 					encode("Thanks!\r\n> "+strings.Repeat("ü", shift%2)+strings.Repeat("a", shift)+"#link="+link+secret+"\r\n> Bye") + "\r\n"
 			}
-			bounce := func(original string) string { return "From: daemon@shop.example\r\n\r\n" + encodings["base64"](original) }
+			bounce := func(original string) string {
+				return "From: daemon@shop.example\r\n\r\n" + encodings["base64"](original)
+			}
 			raw, want := []byte(message(secret)), message(strings.Repeat("x", len(secret)))
 			if got := receive.WithoutSignInLinks(raw); string(got) != want || string(raw) != message(secret) {
 				t.Fatalf("%s:\n%s", name, got)
