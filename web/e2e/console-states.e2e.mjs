@@ -215,6 +215,7 @@ test('a file that is dropped on a conversation goes into the message, and the pa
   await drag('dragEnter');
   await drag('dragOver');
   await page.getByText('Drop to attach').waitFor();
+  await drag('dragOver'); // as a browser repeats it: another element may be under the pointer by now
   const [stored] = await Promise.all([page.waitForResponse((r) => r.url().endsWith('/api/v1/files')), drag('drop')]);
   assert.equal((await stored.json()).file.name, 'console-states.e2e.mjs');
   await page.getByRole('list', { name: 'Files to send' }).getByText('console-states').waitFor();
@@ -303,7 +304,8 @@ test('the wall: figures open their lists, F fills the screen, a cut says as of w
   const one = await place.open('/wall', { self: 'Ines' });
   const { page, line } = one;
   await page.locator('.agc').first().waitFor();
-  await page.locator('.kpi', { hasText: 'Waiting' }).first().click();
+  // The first figures may be from before the last customer of the scene.
+  await page.locator('.kpi', { hasText: /^Waiting3/ }).click();
   await page.getByText(/^3 at \d\d:\d\d, 3 now$/).waitFor();
   await page.goBack();
   await page.locator('.agc').first().waitFor();
