@@ -51,7 +51,7 @@ func TestAWebhookGetsSignedEvents(t *testing.T) {
 
 		again := done[protocol.Credentials](r, "put_webhook", protocol.PutWebhook{ID: hook.ID, URL: "http://crm.test/hook", Events: []string{"message.created"}, Notes: true})
 		r.Note(gatewaytest.Ana, c, "Solved")
-		if got := r.expect("Solved"); again != hook || !got[0].Data.Note || !verifies(hook.Secret, got[0]) {
+		if got := r.expect("Solved"); again.ID != hook.ID || again.Secret != hook.Secret || !got[0].Data.Note || !verifies(hook.Secret, got[0]) {
 			t.Errorf("after a change: %+v, %s", again, got[0].body)
 		}
 		done[protocol.Empty](r, "delete_integration", protocol.OfIntegration{ID: hook.ID})
