@@ -27,13 +27,15 @@ func (x *Query) CloneFor(shards []uint32) *Query {
 }
 
 // FieldsVersion counts the releases that added fields to Query. Older nodes ignore those that they do not know.
-const FieldsVersion = 3
+const FieldsVersion = 4
 
 // Understood reports whether a page of another node follows all fields of the query.
 func (x *Query) Understood(p *Page) bool {
 	newer := x.Column != 0 || x.Mine || x.Unassigned || x.Ended != nil || x.Deleted || len(x.Labels) > 0 || len(x.Attributes) > 0 || x.Style != 0 || x.Text != "" ||
 		len(x.Inbox) > 0 || x.Unsent || x.All || x.EndedBefore != 0
 	switch {
+	case len(x.Owners) > 0:
+		return p.Version >= 4
 	case x.Sort == Sort_FIRST_DUE:
 		return p.Version >= 3
 	case x.Figure != 0:

@@ -227,6 +227,8 @@ type Query struct {
 	Inbox         []byte                 `protobuf:"bytes,520,opt,name=inbox,proto3" json:"inbox,omitempty"`
 	Unsent        bool                   `protobuf:"varint,521,opt,name=unsent,proto3" json:"unsent,omitempty"`                            // an e-mail is late, or has failed lately: see UnsentUntil
 	Figure        Figure                 `protobuf:"varint,620,opt,name=figure,proto3,enum=parley.listing.Figure" json:"figure,omitempty"` // only those that it counts; queue is then the one that counted them, wherever they are
+	Owners        [][]byte               `protobuf:"bytes,1330,rep,name=owners,proto3" json:"owners,omitempty"`                            // one of them is the owner
+	CountLimit    uint32                 `protobuf:"varint,1331,opt,name=count_limit,json=countLimit,proto3" json:"count_limit,omitempty"` // the counts of the page stop there; 0 = they are exact
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -492,6 +494,20 @@ func (x *Query) GetFigure() Figure {
 	return Figure_FIGURE_UNSET
 }
 
+func (x *Query) GetOwners() [][]byte {
+	if x != nil {
+		return x.Owners
+	}
+	return nil
+}
+
+func (x *Query) GetCountLimit() uint32 {
+	if x != nil {
+		return x.CountLimit
+	}
+	return 0
+}
+
 // Position is a place in the order of a list, also when no conversation is there any more.
 type Position struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -727,7 +743,7 @@ var File_engine_listing_listing_proto protoreflect.FileDescriptor
 
 const file_engine_listing_listing_proto_rawDesc = "" +
 	"\n" +
-	"\x1cengine/listing/listing.proto\x12\x0eparley.listing\x1a\x1aengine/centre/centre.proto\x1a\x1aengine/msg/conv/conv.proto\"\x8a\b\n" +
+	"\x1cengine/listing/listing.proto\x12\x0eparley.listing\x1a\x1aengine/centre/centre.proto\x1a\x1aengine/msg/conv/conv.proto\"\xc5\b\n" +
 	"\x05Query\x12\x16\n" +
 	"\x06viewer\x18\x01 \x01(\fR\x06viewer\x12\x16\n" +
 	"\x06queues\x18\x02 \x03(\fR\x06queues\x12\x14\n" +
@@ -769,7 +785,12 @@ const file_engine_listing_listing_proto_rawDesc = "" +
 	"\fended_before\x18\xe1\x03 \x01(\x03R\vendedBefore\x12\x15\n" +
 	"\x05inbox\x18\x88\x04 \x01(\fR\x05inbox\x12\x17\n" +
 	"\x06unsent\x18\x89\x04 \x01(\bR\x06unsent\x12/\n" +
-	"\x06figure\x18\xec\x04 \x01(\x0e2\x16.parley.listing.FigureR\x06figureB\a\n" +
+	"\x06figure\x18\xec\x04 \x01(\x0e2\x16.parley.listing.FigureR\x06figure\x12\x17\n" +
+	"\x06owners\x18\xb2\n" +
+	" \x03(\fR\x06owners\x12 \n" +
+	"\vcount_limit\x18\xb3\n" +
+	" \x01(\rR\n" +
+	"countLimitB\a\n" +
 	"\x05_kindB\b\n" +
 	"\x06_ended\"U\n" +
 	"\bPosition\x12\x12\n" +

@@ -51,6 +51,24 @@ func (m *Query) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 		i -= len(m.unknownFields)
 		copy(dAtA[i:], m.unknownFields)
 	}
+	if m.CountLimit != 0 {
+		i = protohelpers.EncodeVarint(dAtA, i, uint64(m.CountLimit))
+		i--
+		dAtA[i] = 0x53
+		i--
+		dAtA[i] = 0x98
+	}
+	if len(m.Owners) > 0 {
+		for iNdEx := len(m.Owners) - 1; iNdEx >= 0; iNdEx-- {
+			i -= len(m.Owners[iNdEx])
+			copy(dAtA[i:], m.Owners[iNdEx])
+			i = protohelpers.EncodeVarint(dAtA, i, uint64(len(m.Owners[iNdEx])))
+			i--
+			dAtA[i] = 0x53
+			i--
+			dAtA[i] = 0x92
+		}
+	}
 	if m.Figure != 0 {
 		i = protohelpers.EncodeVarint(dAtA, i, uint64(m.Figure))
 		i--
@@ -727,6 +745,15 @@ func (m *Query) SizeVT() (n int) {
 	}
 	if m.Figure != 0 {
 		n += 2 + protohelpers.SizeOfVarint(uint64(m.Figure))
+	}
+	if len(m.Owners) > 0 {
+		for _, b := range m.Owners {
+			l = len(b)
+			n += 2 + l + protohelpers.SizeOfVarint(uint64(l))
+		}
+	}
+	if m.CountLimit != 0 {
+		n += 2 + protohelpers.SizeOfVarint(uint64(m.CountLimit))
 	}
 	n += len(m.unknownFields)
 	return n
@@ -1699,6 +1726,57 @@ func (m *Query) UnmarshalVT(dAtA []byte) error {
 				b := dAtA[iNdEx]
 				iNdEx++
 				m.Figure |= Figure(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+		case 1330:
+			if wireType != 2 {
+				return fmt.Errorf("proto: wrong wireType = %d for field Owners", wireType)
+			}
+			var byteLen int
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				byteLen |= int(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+			if byteLen < 0 {
+				return protohelpers.ErrInvalidLength
+			}
+			postIndex := iNdEx + byteLen
+			if postIndex < 0 {
+				return protohelpers.ErrInvalidLength
+			}
+			if postIndex > l {
+				return io.ErrUnexpectedEOF
+			}
+			m.Owners = append(m.Owners, make([]byte, postIndex-iNdEx))
+			copy(m.Owners[len(m.Owners)-1], dAtA[iNdEx:postIndex])
+			iNdEx = postIndex
+		case 1331:
+			if wireType != 0 {
+				return fmt.Errorf("proto: wrong wireType = %d for field CountLimit", wireType)
+			}
+			m.CountLimit = 0
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				m.CountLimit |= uint32(b&0x7F) << shift
 				if b < 0x80 {
 					break
 				}

@@ -219,6 +219,8 @@ func (c *centre) query(t *rapid.T) *listing.Query {
 		q.Unsent = true
 	case 8:
 		q.Inbox = pick(t, "inbox", anInbox, 4).Bytes()
+	case 11:
+		q.Owners = [][]byte{pick(t, "an owner", anAgent, 4).Bytes(), pick(t, "another owner", anAgent, 4).Bytes()}
 	case 9, 10:
 		q.Figure = listing.Figure(rapid.IntRange(1, 3).Draw(t, "figure"))
 	}

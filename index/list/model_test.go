@@ -116,6 +116,7 @@ func (m *model) list(q *listing.Query) []*listing.Row {
 		}
 		sees = sees || v.DeletedAt == 0 && (mine || slices.Contains(agents, viewer))
 		if !sees || q.Figure != 0 && !m.counts(c, q) || q.Figure == 0 && q.Queue != nil && !bytes.Equal(q.Queue, v.Queue) || q.Owner != nil && !bytes.Equal(q.Owner, owner) ||
+			q.Owners != nil && !slices.ContainsFunc(q.Owners, func(o []byte) bool { return bytes.Equal(o, owner) }) ||
 			q.Contact != nil && !bytes.Equal(q.Contact, v.Contact) || q.Status != 0 && q.Status != v.Status ||
 			v.RatedAt < q.RatedSince || q.Score != 0 && q.Score != v.Score ||
 			q.Abandoned && (!ended || v.AssignedAt != 0 || v.Kind != conv.Kind_KIND_LIVE) || q.Kind != nil && *q.Kind != v.Kind ||

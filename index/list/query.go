@@ -64,6 +64,7 @@ type filter struct {
 	self           uint32 // the viewer's number
 	queues, agents flags  // the viewer sees the conversations of these queues, and of these sets of agents
 	queue, owner   uint32
+	owners         flags // nil = any
 	inbox          uint32
 	unsentAt       int64 // listed as unsent at that time, in seconds; 0 = all
 	everything     bool  // without a viewer, and with deleted and erased conversations
@@ -122,6 +123,14 @@ func (x *Index) filter(q *listing.Query) filter {
 		}
 		f.labels = has
 	}
+	for _, owner := range q.Owners {
+		if f.owners == nil {
+			f.owners = flags{}
+		}
+		if n := number(owner); n != nobody {
+			f.owners = f.owners.with(n)
+		}
+	}
 	if q.Unsent {
 		f.unsentAt = x.opts.Now().Unix()
 	}
@@ -171,7 +180,7 @@ func (f *filter) selects(e *entry, text []byte) bool {
 }
 
 func (f *filter) matches(e *entry) bool {
-	return f.ratedSince <= int64(e.rated) && (f.score == 0 || f.score == e.score) &&
+	return (f.owners == nil || f.owners.has(e.owner)) && f.ratedSince <= int64(e.rated) && (f.score == 0 || f.score == e.score) &&
 		(f.queue == 0 || f.queue == e.queue) && (f.owner == 0 || f.owner == e.owner) && (f.status == 0 || f.status == e.status) && (!f.abandoned || e.abandoned) && (f.kind == nil || e.ticket == (*f.kind == conv.Kind_KIND_TICKET)) &&
 		f.since <= e.times.Started && e.times.Started < f.until && (f.contact.IsZero() || f.contact == e.contact) &&
 		(f.everything || (e.deleted != 0) == (f.deletedFor != 0) && f.deletedFor <= int64(e.deleted)) && (f.style == 0 || f.style == e.style) &&
