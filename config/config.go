@@ -77,6 +77,7 @@ type Limits struct {
 	ShardBatches int      `yaml:"shard_batches" range:"16..65536" doc:"Batches in flight per shard; further commands are refused with busy."`
 	ShardBytes   Bytes    `yaml:"shard_bytes" range:"1MiB..256MiB" doc:"Bytes in flight per shard; further commands are refused with busy."`
 	NodeBytes    Bytes    `yaml:"node_bytes" range:"4MiB..4GiB" doc:"Bytes in flight on the whole node, at least shard_bytes; further commands are refused with busy."`
+	ListCache    Bytes    `yaml:"list_cache" range:"1MiB..64GiB" doc:"Memory for the parts of the list of closed conversations that were read last. The rest is read from disk."`
 	DiskReserve  Bytes    `yaml:"disk_reserve" range:"0B..1TiB" doc:"New commands are refused with disk_full when less disk space than this is free."`
 }
 
@@ -109,6 +110,7 @@ func Default() Config {
 			ShardBatches: 4096,
 			ShardBytes:   4 * MiB,
 			NodeBytes:    64 * MiB,
+			ListCache:    32 * MiB,
 			DiskReserve:  512 * MiB,
 		},
 	}

@@ -38,7 +38,7 @@ func TestListRefusesWhatMakesNoSense(t *testing.T) {
 		cursor := must[protocol.ListOK](t, r.call(agent, "list", protocol.List{})).Rows[0].Cursor
 		for field, body := range map[string]string{
 			"limit": `{"limit":0}`, "sort": `{"sort":"oldest"}`, "status": `{"status":"status_unset"}`, "queue": `{"queue":"cnv_1"}`, "owner": `{"owner":"ana"}`,
-			"contact": `{"contact":"x"}`, "since": `{"since":-1}`, "score": `{"score":"great"}`, "rated_since": `{"rated_since":-1}`, "until": `{"until":-1}`, "after": fmt.Sprintf(`{"sort":"started","after":%q}`, cursor),
+			"contact": `{"contact":"x"}`, "since": `{"since":-1}`, "count_limit": `{"count_limit":-1}`, "score": `{"score":"great"}`, "rated_since": `{"rated_since":-1}`, "until": `{"until":-1}`, "after": fmt.Sprintf(`{"sort":"started","after":%q}`, cursor),
 		} {
 			if a := r.call(agent, "list", []byte(body)); a.code() != protocol.Invalid || !strings.Contains(string(a.body), "The value of "+field) {
 				t.Errorf("%s: %s", body, a.body)
@@ -69,6 +69,10 @@ func TestListInPages(t *testing.T) {
 				}
 				q.After = page.Rows[len(page.Rows)-1].Cursor
 			}
+		}
+		page := must[protocol.ListOK](t, r.call(r.as(service.Agent), "list", protocol.List{CountLimit: 3}))
+		if len(page.Rows) != 5 || page.Total != 3 || page.Counts != (protocol.Counts{Unassigned: 3, All: 3}) {
+			t.Errorf("with count_limit 3: %d rows of %d, %+v", len(page.Rows), page.Total, page.Counts)
 		}
 	})
 }

@@ -12,7 +12,7 @@ import (
 
 // List returns a page of conversations. It is answered by index/list.
 var List = &Query[*listing.Query, *listing.Page]{
-	name: "list", kind: 11, firstShard: 1, within: 2 * time.Second,
+	name: "list", kind: 11, firstShard: 1, within: 2 * time.Second, slow: (*listing.Query).MayReadHistory,
 	empty: empty[listing.Query, listing.Page],
 	valid: func(q *listing.Query) bool { return q.Limit >= 1 && q.Limit <= listing.MaxLimit },
 	merge: func(q *listing.Query, pages ...*listing.Page) *listing.Page {

@@ -37,18 +37,25 @@ type Query[Q request[Q], A answer] struct {
 	kind       actors.RequestKind // part of the protocol between nodes; must never change
 	firstShard uint16             // 1 leaves out the shard of the org entity, which has no conversations and no agents
 	within     time.Duration      // nodes that do not answer in this time are left out
+	slow       func(Q) bool       // whether they have slowWithin instead; nil: never
 	empty      func() (Q, A)
 	valid      func(Q) bool // checks the request of another node; nil: the index checks it
 	merge      func(Q, ...A) A
 }
 
+const slowWithin = 10 * time.Second
+
 // Ask sends q once to each node, for the shards that the node leads, and merges the answers. partial reports that some shards are
 // missing, because they have no leader, the leader did not answer, or its index is not complete. Ask blocks, so it must not be
 // called from Done or a Sink.
 func (t *Query[Q, A]) Ask(ctx context.Context, c Cluster, q Q) (merged A, partial bool) {
+	within := t.within
+	if t.slow != nil && t.slow(q) {
+		within = slowWithin
+	}
 	var answers []A
 	for _, a := range c.Query(ctx, actors.Query{
-		Kind: t.kind, FirstShard: t.firstShard, Within: t.within,
+		Kind: t.kind, FirstShard: t.firstShard, Within: within,
 		For:       func(shards []uint32) event.Message { return q.CloneFor(shards) },
 		NewAnswer: func() event.Message { _, a := t.empty(); return a },
 	}) {

@@ -285,7 +285,7 @@ func (n *Node) openCore(store *journal.Store, registry prometheus.Registerer) (e
 		},
 		Indexes: &core.Indexes{
 			Dir: filepath.Join(n.conf.Data, journal.IndexName), FS: o.FS, Log: fmt.Sprintf("%s %v", store.NodeID(), store.Lineage()),
-			Lag: n.furthestLag,
+			Lag: n.furthestLag, ListCache: int64(n.conf.Limits.ListCache),
 		},
 	})
 	if err != nil {

@@ -46,7 +46,7 @@ func (x *Eraser) EraseExpired(ctx context.Context) (erased int, err error) {
 			continue
 		}
 		q := &listing.Query{All: true, Inbox: inbox.Bytes(), Status: conv.Status_CLOSED, EndedBefore: today.Add(-settings.Retention()).UnixMilli(),
-			Sort: listing.Sort_NEWEST_START, Limit: listing.MaxLimit}
+			Sort: listing.Sort_NEWEST_START, Limit: listing.MaxLimit, CountLimit: 1}
 		for more := true; more; {
 			p, err := x.opts.List(ctx, q.CloneFor(x.ledShards()))
 			if err != nil {

@@ -139,6 +139,9 @@ func listQuery(b *protocol.List, config *centre.Config) (*listing.Query, *protoc
 		}
 		q.Limit = uint32(*b.Limit)
 	}
+	if q.CountLimit = uint32(b.CountLimit); int(q.CountLimit) != b.CountLimit {
+		r.fail("count_limit")
+	}
 	if b.After != "" {
 		if !position(q, b.After) {
 			r.fail("after")

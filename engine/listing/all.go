@@ -10,10 +10,10 @@ import (
 // ErrPartial is returned when the conversations of some shards are missing.
 var ErrPartial = errors.New("listing: part of the cluster did not answer")
 
-// All returns all conversations of a query, the newest first. It sets the order and the position of q. Errors: ErrPartial.
+// All returns all conversations of a query, the newest first. It sets the order and the position of q, and asks for no counts. Errors: ErrPartial.
 func All(q *Query, list func(*Query) (p *Page, partial bool)) iter.Seq2[*conv.View, error] {
 	return func(yield func(*conv.View, error) bool) {
-		q.Sort, q.Limit, q.After = Sort_NEWEST_START, MaxLimit, nil
+		q.Sort, q.Limit, q.After, q.CountLimit = Sort_NEWEST_START, MaxLimit, nil, 1
 		for {
 			p, partial := list(q)
 			if partial {

@@ -46,6 +46,30 @@ func (x *Query) Understood(p *Page) bool {
 	return true
 }
 
+// ByScopeOnly reports whether closed conversations are selected by nothing but queue, inbox, kind and style, whose totals an index keeps.
+func (x *Query) ByScopeOnly() bool {
+	return proto.Equal(x, &Query{
+		Queue: x.Queue, Inbox: x.Inbox, Kind: x.Kind, Style: x.Style, Viewer: x.Viewer, Queues: x.Queues, Readable: x.Readable,
+		Status: x.Status, Ended: x.Ended, Mine: x.Mine, Unassigned: x.Unassigned,
+		Sort: x.Sort, Column: x.Column, Descending: x.Descending, Now: x.Now, After: x.After, Limit: x.Limit, CountLimit: x.CountLimit, Shards: x.Shards,
+	})
+}
+
+// SelectsClosed reports whether a closed conversation can match.
+func (x *Query) SelectsClosed() bool {
+	return (x.Status == 0 || x.Status == conv.Status_CLOSED) && (x.Ended == nil || *x.Ended)
+}
+
+// SortsByTime reports whether closed conversations are in the order of their start or of their last activity.
+func (x *Query) SortsByTime() bool {
+	return x.Column == Column_COLUMN_UNSET || x.Column == Column_STARTED || x.Column == Column_IDLE
+}
+
+// MayReadHistory reports whether the cost of the query can follow the number of closed conversations, and not the size of its page.
+func (x *Query) MayReadHistory() bool {
+	return x.SelectsClosed() && (x.Text != "" || len(x.Attributes) > 0 || !x.SortsByTime() || x.CountLimit == 0 && !x.ByScopeOnly())
+}
+
 // unsentFor is how long a conversation whose replies could not be sent by e-mail or in its messaging channel is listed as unsent.
 const unsentFor = 7 * 24 * time.Hour
 
@@ -146,6 +170,9 @@ func Merge(q *Query, pages ...*Page) *Page {
 		all.Total += p.Total
 		all.More = all.More || p.More
 		all.Mine, all.Unassigned, all.All = all.Mine+p.Mine, all.Unassigned+p.Unassigned, all.All+p.All
+	}
+	if most := uint64(q.CountLimit); most > 0 {
+		all.Total, all.Mine, all.Unassigned, all.All = min(all.Total, most), min(all.Mine, most), min(all.Unassigned, most), min(all.All, most)
 	}
 	slices.SortFunc(all.Rows, func(a, b *Row) int {
 		return q.Compare(a.Position(), b.Position())

@@ -30,13 +30,14 @@ type List struct {
 	Sort       string `json:"sort,omitempty" enum:"activity,started,unanswered,due" doc:"newest activity first, which is the default; newest start first; longest unanswered customer first; least time left for a reply or the resolution first"`
 	After      string `json:"after,omitempty" doc:"cursor of the last row of the previous page"`
 	Limit      *int   `json:"limit,omitempty" doc:"1 to 200; default 50"`
+	CountLimit int    `json:"count_limit,omitempty" doc:"total and counts stop at this number, which keeps the list fast in a long history; default: they are exact"`
 }
 
 // ListOK is the answer to list.
 type ListOK struct {
 	Rows    []ListRow `json:"rows"`
 	More    bool      `json:"more"`
-	Total   int       `json:"total" doc:"conversations on all pages"`
+	Total   int       `json:"total" doc:"conversations on all pages, at most count_limit"`
 	Counts  Counts    `json:"counts"`
 	Partial bool      `json:"partial,omitempty" doc:"part of the cluster did not answer, so conversations may be missing"`
 }

@@ -22,7 +22,7 @@ type decision struct {
 // sees reports whether the viewer sees a conversation without having taken part.
 func (f *filter) sees(e *entry) bool {
 	if f.config == nil {
-		return f.queues.has(e.queue)
+		return f.queues[e.queue]
 	}
 	p := readScope{e.queue, e.inbox, e.topic}
 	d := &f.recent[uint8(p.queue+31*p.inbox+97*p.topic)]
@@ -36,6 +36,21 @@ func (f *filter) sees(e *entry) bool {
 		return d.stays
 	}
 	return d.returns
+}
+
+// seesScope reports whether the viewer sees some, and all, closed conversations in the scope of an entry without having taken part.
+func (f *filter) seesScope(e *entry) (some, all bool) {
+	switch {
+	case f.everything:
+		return true, true
+	case f.config == nil:
+		return f.queues[e.queue], f.queues[e.queue]
+	}
+	d := f.decide(readScope{e.queue, e.inbox, e.topic})
+	if e.queueByRule {
+		return d.stays, d.stays
+	}
+	return d.stays || d.returns, d.stays && d.returns
 }
 
 func (f *filter) decide(p readScope) decision {

@@ -1,34 +1,182 @@
 package list
 
 import (
+	"encoding/binary"
+	"math"
 	"slices"
+	"time"
 
 	"parley/engine/id"
+	"parley/engine/msg/conv"
+	"parley/index/store"
 )
 
-// closedSet has the closed conversations of a shard that are written to the store. It is divided into buckets, because a removal
-// searches and moves the entries of a whole bucket, and a shard may have millions. A map would need 30 bytes more for each.
-type closedSet [64]bucket
+// A closed conversation has one posting under each of its terms. The key of a posting is keyPosting, the shard, the term, the class of its
+// span, the time of its last activity (the newest first) and its id. The value is the entry, so a query reads nothing else until it has its page.
+const (
+	postingPrefixBytes = 3 + 1 + len(id.ID{}) + 1
+	postingBytes       = postingPrefixBytes + 8 + len(id.ID{})
+)
 
-type bucket struct {
-	entries []entry // in the order in which they were added
-	texts   texts
+// termKind says what the conversations of a term have in common.
+type termKind byte
+
+const (
+	// Every conversation has these two.
+	byContact termKind = iota
+	withText           // the value begins with the text
+
+	// It also has exactly one of these three.
+	listed
+	deleted
+	erasedOnly
+
+	// Those that are listed have these too, if they apply.
+	byScope
+	byOwner
+	byGuest // who took part and is not the owner
+	byLabel
+	byScore
+	abandoned
+	unsent
+
+	termKinds
+)
+
+// term names a list of postings.
+type term struct {
+	kind termKind
+	of   id.ID // a contact, a scope, or a number of the dictionary
 }
 
-// bucket uses the last byte of the id, which is random.
-func (s *closedSet) bucket(c id.ID) *bucket { return &s[int(c[len(c)-1])%len(s)] }
-
-func (s *closedSet) add(e entry, text []byte) {
-	b := s.bucket(e.id)
-	e.text = b.texts.add(text)
-	b.entries = append(b.entries, e)
+func numbered(kind termKind, n uint32) term {
+	t := term{kind: kind}
+	binary.BigEndian.PutUint32(t.of[:], n)
+	return t
 }
 
-func (s *closedSet) remove(c id.ID) {
-	b := s.bucket(c)
-	if n := slices.IndexFunc(b.entries, func(e entry) bool { return e.id == c }); n >= 0 {
-		text := b.entries[n].text
-		b.entries = slices.Delete(b.entries, n, n+1)
-		b.texts.remove(text, b.entries)
+// scopeOf packs the fields of an entry that few conversations differ in, and that decide who may read it.
+func scopeOf(e *entry) (s id.ID) {
+	binary.BigEndian.PutUint32(s[0:], e.queue)
+	binary.BigEndian.PutUint32(s[4:], e.inbox)
+	binary.BigEndian.PutUint32(s[8:], e.topic)
+	s[12], s[13], s[14] = e.style, bit(e.ticket), bit(e.queueByRule)
+	return s
+}
+
+// inScope returns an entry with the fields of a scope.
+func inScope(s id.ID) entry {
+	return entry{
+		queue: binary.BigEndian.Uint32(s[0:]), inbox: binary.BigEndian.Uint32(s[4:]), topic: binary.BigEndian.Uint32(s[8:]),
+		style: s[12], ticket: s[13] != 0, queueByRule: s[14] != 0, status: conv.Status_CLOSED,
 	}
+}
+
+func termsOf(e *entry) []term {
+	all := append(make([]term, 0, 8), term{byContact, e.contact}, term{kind: withText})
+	switch e.deleted {
+	case 0:
+	case erased:
+		return append(all, term{kind: erasedOnly})
+	default:
+		return append(all, term{kind: deleted})
+	}
+	all = append(all, term{kind: listed}, term{byScope, scopeOf(e)})
+	if e.owner != 0 {
+		all = append(all, numbered(byOwner, e.owner))
+	}
+	for _, a := range e.agents {
+		if a != e.owner {
+			all = append(all, numbered(byGuest, a))
+		}
+	}
+	for _, l := range e.labels {
+		all = append(all, numbered(byLabel, l))
+	}
+	if e.score != 0 {
+		all = append(all, numbered(byScore, uint32(e.score)))
+	}
+	if e.abandoned {
+		all = append(all, term{kind: abandoned})
+	}
+	if e.unsent != 0 {
+		all = append(all, term{kind: unsent})
+	}
+	return all
+}
+
+// endOfTime is later than any conversation, in unix milliseconds. Several times can be added to it without overflow.
+const endOfTime = math.MaxInt64 / 8
+
+// spans divides conversations into classes by the time from their start to their last message or rating, in milliseconds. Postings are sorted by
+// activity only, and the class says how far the other times can be from it.
+var spans = [...]int64{time.Hour.Milliseconds(), 32 * time.Hour.Milliseconds(), 1024 * time.Hour.Milliseconds(), endOfTime}
+
+func classOf(e *entry) int {
+	span := max(e.times.Active, (int64(e.rated)+1)*1000) - e.times.Started
+	class, _ := slices.BinarySearch(spans[:len(spans)-1], span)
+	return class
+}
+
+// appendPosting appends the key of a posting to a buffer.
+func appendPosting(b []byte, shard uint16, t term, class int, active int64, c id.ID) []byte {
+	b = append(binary.BigEndian.AppendUint16(append(b, keyPosting), shard), byte(t.kind))
+	b = append(append(b, t.of[:]...), byte(class))
+	return append(binary.BigEndian.AppendUint64(b, ^uint64(active)), c[:]...)
+}
+
+func activeOf(posting []byte) int64 {
+	return int64(^binary.BigEndian.Uint64(posting[postingPrefixBytes:]))
+}
+
+func conversationOf(posting []byte) id.ID { return id.ID(posting[postingPrefixBytes+8:]) }
+
+// sizes has the number of postings of each term, except those of contacts. So it grows with the centre, and not with its history.
+type sizes [termKinds]map[id.ID]int64
+
+func (s *sizes) of(t term) int64 { return s[t.kind][t.of] }
+
+func (s *sizes) set(t term, n int64) {
+	switch {
+	case n == 0:
+		delete(s[t.kind], t.of)
+	case s[t.kind] == nil:
+		s[t.kind] = map[id.ID]int64{t.of: n}
+	default:
+		s[t.kind][t.of] = n
+	}
+}
+
+// postings adds changes of a shard's postings to a batch, and notes how the terms grow.
+type postings struct {
+	batch  *store.Batch
+	shard  uint16
+	growth map[term]int64
+	key    []byte
+}
+
+func (p *postings) add(e *entry, text []byte) {
+	value := e.appendTo(nil)
+	p.each(e, 1, func(t term) {
+		if t.kind == withText {
+			p.batch.Set(p.key, append(appendText(nil, text), value...))
+		} else {
+			p.batch.Set(p.key, value)
+		}
+	})
+}
+
+func (p *postings) remove(e *entry) { p.each(e, -1, func(term) { p.batch.Delete(p.key) }) }
+
+func (p *postings) each(e *entry, growth int64, write func(term)) {
+	for _, t := range termsOf(e) {
+		p.key = appendPosting(p.key[:0], p.shard, t, classOf(e), e.times.Active, e.id)
+		if write(t); t.kind != byContact {
+			p.growth[t] += growth
+		}
+	}
+}
+
+func sizeKey(shard uint16, t term) []byte {
+	return append(append(key(keySize, shard), byte(t.kind)), t.of[:]...)
 }

@@ -1,8 +1,6 @@
 package list
 
 import (
-	"errors"
-
 	"parley/engine/conversation"
 	"parley/engine/event"
 	"parley/engine/id"
@@ -11,24 +9,22 @@ import (
 	"parley/internal/zone"
 )
 
-// entry contains the fields by which a conversation is filtered and sorted. There is one for every conversation, so it has no
-// pointers, which the garbage collector would have to follow.
+// entry contains the fields by which a conversation is filtered and sorted.
 type entry struct {
 	id, contact  id.ID
 	times        listing.Times
-	queue, owner uint32              // numbers of the dictionary
-	inbox, topic uint32              // likewise; see topicID
-	agents       uint32              // number of the set of all who took part
-	present      uint32              // likewise, of those who take part now or are invited
-	labels       uint32              // number of the set
-	text         uint32              // offset in the texts of its bucket, if it is closed
-	lasted       uint32              // from the start to the end in seconds
-	deleted      uint32              // unix time in seconds, 0 = not deleted
-	seq          uint32              // of the last event
-	rated        uint32              // unix time of the rating in seconds, 0 = none
-	unsent       uint32              // see listing.UnsentUntil
-	due          uint32              // see listing.Due
-	counted      [figureCount]uint32 // for each figure, the number of the set of queues that have counted it
+	queue, owner uint32   // numbers of the dictionary
+	inbox, topic uint32   // likewise; see topicID
+	agents       []uint32 // all who took part
+	present      []uint32 // those who take part now or are invited
+	labels       []uint32
+	lasted       uint32                // from the start to the end in seconds
+	deleted      uint32                // unix time in seconds, 0 = not deleted
+	seq          uint32                // of the last event
+	rated        uint32                // unix time of the rating in seconds, 0 = none
+	unsent       uint32                // see listing.UnsentUntil
+	due          uint32                // see listing.Due
+	counted      [figureCount][]uint32 // for each figure, the queues that have counted it
 	status       conv.Status
 	abandoned    bool
 	ticket       bool
@@ -52,7 +48,7 @@ type tracked struct {
 	text   []byte // likewise, see textOf
 	stale  bool   // the state has changed since
 
-	written bool // it was closed and written, and something happened to it after all
+	posted *entry // by which it has postings, if it was closed and written and has changed after all
 }
 
 // apply applies an event. The entry is updated only when somebody asks for a list.
@@ -88,44 +84,23 @@ func (t *tracked) forget() {
 	}
 }
 
-// record encodes a conversation for the store: the agents, the first wait, and the head row of the state.
-func (t *tracked) record() []byte {
-	t.state.Dirty() // rows of sessions, which lists do not show
-	return append(t.wait.appendTo(appendSets(nil, t.agents)), t.state.Head()...)
-}
-
-var errRecord = errors.New("conversations: a record of the index cannot be read")
-
-func readRecord(data []byte) (*tracked, error) {
-	r := entryReader{data}
-	t := &tracked{state: conversation.New(), stale: true, agents: r.set()}
-	if t.wait.read(&r); r.rest == nil {
-		return nil, errRecord
-	}
-	if err := t.state.LoadHead(r.rest); err != nil {
-		return nil, errors.Join(errRecord, err)
-	}
-	t.seq = t.state.View().Seq
-	return t, nil
-}
-
 // refresh updates the entry.
 func (t *tracked) refresh(x *Index, self id.ID) *entry {
 	if t.stale {
 		v := t.state.View()
 		t.entry = entry{
 			id: self, contact: id.FromBytes(conversation.Customer(v).Contact), times: listing.TimesOf(v), status: v.Status,
-			queue: x.ids.number(id.FromBytes(v.Queue)), owner: x.ids.number(id.FromBytes(listing.Owner(v))), agents: x.agents.number(t.agents), seq: uint32(t.seq),
+			queue: x.ids.number(id.FromBytes(v.Queue)), owner: x.ids.number(id.FromBytes(listing.Owner(v))), agents: x.ids.numbers(t.agents), seq: uint32(t.seq),
 			inbox: x.ids.number(id.FromBytes(v.Inbox)), abandoned: listing.Abandoned(v), ticket: v.Kind == conv.Kind_KIND_TICKET,
 			rated: uint32(v.RatedAt / 1000), score: uint8(v.Score), style: uint8(v.Style), deleted: deletedAt(v), unsent: listing.UnsentUntil(v),
-			present: x.agents.number(present(v)), labels: x.labels.number(id.ListFromBytes(v.Labels)), lasted: uint32(max(0, v.EndedAt-v.StartedAt) / 1000),
+			present: x.ids.numbers(present(v)), labels: x.ids.numbers(id.ListFromBytes(v.Labels)), lasted: uint32(max(0, v.EndedAt-v.StartedAt) / 1000),
 			topic: x.ids.number(topicID(v.Topic)), queueByRule: v.QueueByRule,
 		}
 		if x.opts.Config != nil {
 			t.entry.due = listing.Due(v, x.opts.Config(), zone.OrUTC)
 		}
 		for n, queues := range t.wait.counted {
-			t.entry.counted[n] = x.queues.number(queues)
+			t.entry.counted[n] = x.ids.numbers(queues)
 		}
 		t.text, t.stale = textOf(v), false
 	}

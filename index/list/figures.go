@@ -72,7 +72,7 @@ func (w *firstWait) appendTo(b []byte) []byte {
 	return appendSets(b, w.counted[:]...)
 }
 
-func (w *firstWait) read(r *entryReader) {
+func (w *firstWait) read(r *reader) {
 	w.queue, w.since, w.had = r.ids(1)[0], int64(r.uint64()), r.take(1)[0] != 0
 	for n := range w.counted {
 		w.counted[n] = r.set()
@@ -84,19 +84,11 @@ type figureFilter struct {
 	index  *Index
 	figure listing.Figure // unset = all conversations
 	queue  id.ID          // zero = any
-	sets   flags          // the sets of queues that contain it
+	number uint32         // of the queue
 	now    int64
 }
 
-func (x *Index) figureFilter(q *listing.Query) figureFilter {
-	f := figureFilter{index: x, figure: q.Figure, queue: id.FromBytes(q.Queue), now: q.Now}
-	if f.figure != 0 {
-		f.sets = x.queues.with(f.queue)
-	}
-	return f
-}
-
-// selects reports whether the figure counts a conversation. w is nil for one that is closed.
+// selects reports whether the figure counts a conversation. w is nil for a posting.
 func (f *figureFilter) selects(e *entry, w *firstWait) bool {
 	if f.figure == 0 {
 		return true
@@ -104,7 +96,7 @@ func (f *figureFilter) selects(e *entry, w *firstWait) bool {
 	if f.figure < 0 || f.figure > figureCount {
 		return false
 	}
-	if set := e.counted[f.figure-1]; set != 0 && f.queue.IsZero() || f.sets.has(set) {
+	if set := e.counted[f.figure-1]; len(set) > 0 && f.queue.IsZero() || slices.Contains(set, f.number) {
 		return true
 	}
 	// Who still waits is late by the present limit, as on the wall.

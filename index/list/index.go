@@ -1,5 +1,5 @@
 // Package list is the index behind the list of all conversations: those that are open in memory, those that are
-// closed on disk with what they are filtered by in memory.
+// closed on disk.
 package list
 
 import (
@@ -24,6 +24,7 @@ type Options struct {
 	Dir    string // a folder of its own, created when missing
 	FS     vfs.FS // nil: the machine's own
 	Log    string // names the log that the index is derived from: an index of another log is rebuilt
+	Cache  int64  // bytes of memory for the parts of its files that were read last; 0: the store's default
 	Now    func() time.Time
 	Logger *slog.Logger // nil: discarded
 
@@ -47,7 +48,7 @@ const Name = "conversations"
 const catchUpWithin = 500 * time.Millisecond
 
 // format numbers the keys and values of the store. An index of another format is rebuilt.
-const format = 9
+const format = 10
 
 // What is written at the latest when so much has changed, or so much time has passed.
 const (
@@ -61,9 +62,6 @@ type Index struct {
 	opts   Options
 	store  *store.Store
 	ids    dictionary
-	agents sets
-	labels sets
-	queues sets
 	shards [id.MaxShards]shard
 
 	open struct {
@@ -91,13 +89,16 @@ func Open(o Options) (*Index, error) {
 	if o.ClusterVersion == nil {
 		o.ClusterVersion = func() uint32 { return feed.Version }
 	}
-	s, err := store.Open(store.Options{Dir: o.Dir, FS: o.FS, Logger: o.Logger, Stamp: fmt.Sprintf("conversations %d of %s", format, o.Log)})
+	s, err := store.Open(store.Options{Dir: o.Dir, FS: o.FS, Logger: o.Logger, Cache: o.Cache, BlockBytes: 16 << 10, Stamp: fmt.Sprintf("conversations %d of %s", format, o.Log)})
 	if err != nil {
 		return nil, err
 	}
 	x := &Index{opts: o, store: s, saved: o.Now()}
 	for n := range x.shards {
 		x.shards[n].index, x.shards[n].number = x, uint16(n)
+	}
+	if err := x.ids.load(s); err != nil {
+		return nil, errors.Join(err, s.Close())
 	}
 	if err := x.startPurger(); err != nil {
 		return nil, errors.Join(err, x.Close())
@@ -128,10 +129,15 @@ func (x *Index) Cursor(shard uint16) (uint64, error) { return x.shards[shard].lo
 // can have been erased meanwhile, since that is younger than the feed.
 func (x *Index) Reset(shard uint16, at feed.Pinned) error {
 	s := &x.shards[shard]
-	known := map[id.ID]uint64{}
+	var known map[id.ID]uint64
+	var err error
 	if x.opts.ClusterVersion() < feed.Version {
-		known = s.seqs()
-	} else if err := s.drop(); err != nil {
+		known, err = s.seqs()
+	}
+	if err == nil && known == nil {
+		err = s.drop()
+	}
+	if err != nil {
 		return err
 	}
 	for e, err := range at.Entities(id.Conversation) {
@@ -187,9 +193,11 @@ func (x *Index) saveIfDue() error {
 // save writes all that has changed in one step, each shard with the log index that it has reached.
 func (x *Index) save() error {
 	b := x.store.Batch()
+	var growth [id.MaxShards]map[term]int64
 	for n := range x.shards {
-		x.shards[n].save(b)
+		growth[n] = x.shards[n].save(b)
 	}
+	numbered := x.ids.save(b)
 	if x.erased {
 		b.Set(keyPurge, nil)
 	}
@@ -200,8 +208,9 @@ func (x *Index) save() error {
 		x.purge()
 	}
 	for n := range x.shards {
-		x.shards[n].written()
+		x.shards[n].written(growth[n])
 	}
+	x.ids.saved = numbered
 	x.changed, x.saved, x.erased = 0, x.opts.Now(), false
 	return nil
 }
@@ -209,7 +218,7 @@ func (x *Index) save() error {
 // forget removes a shard from the store.
 func (x *Index) forget(shard uint16) error {
 	b := x.store.Batch()
-	for _, kind := range [...]byte{keyCursor, keyOpen, keyClosed, keyEntry} {
+	for _, kind := range [...]byte{keyCursor, keyOpen, keyClosed, keyPosting, keySize} {
 		b.DeletePrefix(key(kind, shard))
 	}
 	return b.Commit()

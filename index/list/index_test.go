@@ -4,9 +4,11 @@ package list_test
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"fmt"
 	"io"
+	"math"
 	"slices"
 	"testing"
 	"testing/synctest"
@@ -119,6 +121,9 @@ func (c *centre) follow(shard uint16) {
 
 func (c *centre) write(conversation id.ID, by event.Author, body *conv.Event) {
 	c.now += rapid.SampledFrom([]int64{0, 1, 1000, 20_000}).Draw(c.t, "ms")
+	if rapid.IntRange(0, 15).Draw(c.t, "pause") == 0 {
+		c.now += rapid.SampledFrom([]time.Duration{time.Hour - time.Second, 31 * time.Hour, 1020 * time.Hour}).Draw(c.t, "for").Milliseconds()
+	}
 	change := c.model.write(conversation, by, c.now, body)
 	if c.unfed {
 		return
@@ -171,6 +176,26 @@ func (c *centre) happen(t *rapid.T) {
 	c.write(on, by, body)
 }
 
+// closeSome closes conversations, which then leave memory when the index is written.
+func (c *centre) closeSome(t *rapid.T) {
+	c.t = t
+	for _, on := range talks {
+		if len(c.model.log[on]) > 0 && rapid.Bool().Draw(t, "closes") {
+			c.write(on, event.System, &conv.Event{Body: &conv.Event_Closed{Closed: &conv.Closed{}}})
+		}
+	}
+}
+
+// counts returns the total of a query, and the totals with mine, with unassigned and with neither.
+func (c *centre) counts(q *listing.Query) (counts [4]uint64) {
+	for n, only := range [...][2]bool{{q.Mine, q.Unassigned}, {true, false}, {false, true}, {false, false}} {
+		other := q.CloneFor(q.Shards)
+		other.Mine, other.Unassigned = only[0], only[1]
+		counts[n] = min(uint64(len(c.model.list(other))), uint64(cmp.Or(q.CountLimit, math.MaxUint32)))
+	}
+	return counts
+}
+
 func (c *centre) query(t *rapid.T) *listing.Query {
 	q := &listing.Query{Viewer: pick(t, "viewer", anAgent, 4).Bytes(), Readable: rapid.Bool().Draw(t, "readable"), Sort: listing.Sort(rapid.IntRange(0, 2).Draw(t, "sort")), Limit: uint32(rapid.IntRange(1, 10).Draw(t, "limit"))}
 	for n := range rapid.IntRange(0, 3).Draw(t, "memberships") {
@@ -195,12 +220,12 @@ func (c *centre) query(t *rapid.T) *listing.Query {
 	}
 	if rapid.IntRange(0, 3).Draw(t, "time?") == 0 {
 		q.Since = begin + rapid.Int64Range(0, c.now-begin).Draw(t, "since")
-		q.Until = q.Since + rapid.Int64Range(0, 60_000).Draw(t, "until")
+		q.Until = q.Since + rapid.Int64Range(0, c.now-begin).Draw(t, "until")
 	}
 	if rapid.IntRange(0, 2).Draw(t, "column?") == 0 {
 		q.Column, q.Descending, q.Now = listing.Column(rapid.IntRange(1, 6).Draw(t, "column")), rapid.Bool().Draw(t, "descending"), c.now
 	}
-	switch rapid.IntRange(0, 12).Draw(t, "filter") {
+	switch rapid.IntRange(0, 16).Draw(t, "filter") {
 	case 0:
 		q.Mine = true
 	case 1:
@@ -221,8 +246,13 @@ func (c *centre) query(t *rapid.T) *listing.Query {
 		q.Inbox = pick(t, "inbox", anInbox, 4).Bytes()
 	case 11:
 		q.Owners = [][]byte{pick(t, "an owner", anAgent, 4).Bytes(), pick(t, "another owner", anAgent, 4).Bytes()}
+	case 12:
+		q.All, q.EndedBefore = true, rapid.SampledFrom([]int64{0, begin + (c.now-begin)/2}).Draw(t, "ended before")
 	case 9, 10:
 		q.Figure = listing.Figure(rapid.IntRange(1, 3).Draw(t, "figure"))
+	}
+	if rapid.Bool().Draw(t, "count limit?") {
+		q.CountLimit = rapid.Uint32Range(1, 5).Draw(t, "count limit")
 	}
 	for _, shard := range shards {
 		q.Shards = append(q.Shards, uint32(shard))
@@ -236,7 +266,7 @@ func (c *centre) ask(q *listing.Query) *listing.Page {
 	if len(p.Shards) != len(shards) {
 		c.t.Fatalf("%d shards answered", len(p.Shards))
 	}
-	return p
+	return listing.Merge(q, p)
 }
 
 func same(t *rapid.T, got, want *listing.Row) {
@@ -257,17 +287,18 @@ func TestListsAreWhatTheLogSays(t *testing.T) {
 					c.happen(t)
 				}
 			},
+			"close": c.closeSome,
 			"list": func(t *rapid.T) {
 				c.t = t
 				q := c.query(t)
-				want := c.model.list(q)
+				want, counts := c.model.list(q), c.counts(q)
 				for {
 					p := c.ask(q)
 					if n := min(int(q.Limit), len(want)); len(p.Rows) != n || p.More != (len(want) > n) {
 						t.Fatalf("%d rows, more %v; want %d of %d", len(p.Rows), p.More, n, len(want))
 					}
-					if total := len(c.model.list(q)); int(p.Total) != total {
-						t.Fatalf("total %d, want %d", p.Total, total)
+					if got := [...]uint64{p.Total, p.Mine, p.Unassigned, p.All}; got != counts {
+						t.Fatalf("counts %d, want %d", got, counts)
 					}
 					for n, r := range p.Rows {
 						same(t, r, want[n])
@@ -323,6 +354,7 @@ func TestPagesWhileConversationsMove(t *testing.T) {
 		for range 60 {
 			c.happen(t)
 		}
+		c.closeSome(t)
 		q := c.query(t)
 		before := c.model.list(q)
 		events, times := map[id.ID]int{}, map[id.ID]int{}

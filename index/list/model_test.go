@@ -20,6 +20,7 @@ import (
 type model struct {
 	log     map[id.ID][]journal.Event
 	changes [id.MaxShards][]feed.Change
+	now     int64 // of the last event
 }
 
 // firstIndex is the index of a log without events.
@@ -28,6 +29,7 @@ const firstIndex = 10
 // write appends an event to a conversation and returns the change that the feed makes of it.
 func (m *model) write(c id.ID, by event.Author, at int64, body *conv.Event) feed.Change {
 	e := event.Event{Seq: uint64(len(m.log[c]) + 1), At: ms(at), By: by, Body: body}
+	m.now = at
 	return m.append(c, e)
 }
 
@@ -115,14 +117,21 @@ func (m *model) list(q *listing.Query) []*listing.Row {
 			mine = slices.Contains(agents, viewer)
 		}
 		sees = sees || v.DeletedAt == 0 && (mine || slices.Contains(agents, viewer))
+		deleted := q.Deleted == (v.DeletedAt != 0) && (!q.Deleted || v.DeletedAt/1000 >= (m.now-conversation.RestoreWithin.Milliseconds())/1000)
+		if q.All {
+			sees, deleted, mine = true, true, false
+		}
+		if q.EndedBefore != 0 && v.StartedAt+(max(0, v.EndedAt-v.StartedAt)/1000+1)*1000 >= q.EndedBefore {
+			continue
+		}
 		if !sees || q.Figure != 0 && !m.counts(c, q) || q.Figure == 0 && q.Queue != nil && !bytes.Equal(q.Queue, v.Queue) || q.Owner != nil && !bytes.Equal(q.Owner, owner) ||
 			q.Owners != nil && !slices.ContainsFunc(q.Owners, func(o []byte) bool { return bytes.Equal(o, owner) }) ||
 			q.Contact != nil && !bytes.Equal(q.Contact, v.Contact) || q.Status != 0 && q.Status != v.Status ||
 			v.RatedAt < q.RatedSince || q.Score != 0 && q.Score != v.Score ||
 			q.Abandoned && (!ended || v.AssignedAt != 0 || v.Kind != conv.Kind_KIND_LIVE) || q.Kind != nil && *q.Kind != v.Kind ||
-			q.Unsent && v.MailNext == 0 && v.MailFailedAt == 0 || q.Inbox != nil && !bytes.Equal(q.Inbox, v.Inbox) ||
+			q.Unsent && int64(listing.UnsentUntil(v)) < m.now/1000 || q.Inbox != nil && !bytes.Equal(q.Inbox, v.Inbox) ||
 			v.StartedAt < q.Since || q.Until != 0 && v.StartedAt >= q.Until ||
-			q.Ended != nil && *q.Ended != ended || q.Deleted != (v.DeletedAt != 0) || q.Style != 0 && q.Style != v.Style ||
+			q.Ended != nil && *q.Ended != ended || !deleted || q.Style != 0 && q.Style != v.Style ||
 			!strings.Contains(strings.ToLower(v.Name), strings.ToLower(q.Text)) || slices.ContainsFunc(q.Labels, func(l []byte) bool {
 			return !slices.ContainsFunc(v.Labels, func(x []byte) bool { return bytes.Equal(x, l) })
 		}) {

@@ -2,18 +2,22 @@ package list
 
 import (
 	"bytes"
+	"encoding/binary"
 	"sync"
 
 	"parley/engine/id"
+	"parley/index/store"
 )
 
 func compareIDs(a, b id.ID) int { return bytes.Compare(a[:], b[:]) }
 
-// dictionary assigns numbers to queues and agents, because a number needs a quarter of the memory of an id. 0 is the zero ID.
+// dictionary assigns numbers to queues, agents, inboxes, topics and labels, because they are much shorter than ids. 0 is the zero ID.
 type dictionary struct {
 	mu sync.RWMutex
 	of map[id.ID]uint32
 	at []id.ID
+
+	saved uint32 // the last number that is in the store; only the feed's goroutine uses it
 }
 
 func (d *dictionary) number(i id.ID) uint32 {
@@ -53,75 +57,30 @@ func (d *dictionary) id(n uint32) id.ID {
 	return id.ID{}
 }
 
-// sets assigns a number to each set of agents, labels or queues, because a conversation has few of them and the same sets occur
-// often. 0 is the empty set.
-type sets struct {
-	mu sync.RWMutex
-	of map[string]uint32
-	at [][]id.ID
+func (d *dictionary) numbers(all []id.ID) (numbers []uint32) {
+	for _, i := range all {
+		numbers = append(numbers, d.number(i))
+	}
+	return numbers
 }
 
-// number returns the number of a set. The ids must be sorted, and are copied.
-func (s *sets) number(members []id.ID) uint32 {
-	if len(members) == 0 {
-		return 0
-	}
-	key := make([]byte, 0, 64)
-	for _, m := range members {
-		key = append(key, m[:]...)
-	}
-	s.mu.RLock()
-	n, ok := s.of[string(key)]
-	s.mu.RUnlock()
-	if ok {
-		return n
-	}
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	if n, ok := s.of[string(key)]; ok {
-		return n
-	}
-	if s.of == nil {
-		s.of, s.at = map[string]uint32{}, make([][]id.ID, 1)
-	}
-	n = uint32(len(s.at))
-	s.of[string(key)], s.at = n, append(s.at, append([]id.ID{}, members...))
-	return n
-}
-
-// members returns the set with a number.
-func (s *sets) members(n uint32) []id.ID {
-	s.mu.RLock()
-	defer s.mu.RUnlock()
-	if int(n) < len(s.at) {
-		return s.at[n]
+// load reads the numbers that postings use.
+func (d *dictionary) load(s *store.Store) error {
+	for e, err := range s.Prefix([]byte{keyNumber}) {
+		if err != nil {
+			return err
+		}
+		d.saved = d.number(id.FromBytes(e.Value))
 	}
 	return nil
 }
 
-// with reports for each number whether the set contains the member.
-func (s *sets) with(member id.ID) flags {
-	s.mu.RLock()
-	defer s.mu.RUnlock()
-	f := make(flags, len(s.at))
-	for n, members := range s.at {
-		for _, m := range members {
-			f[n] = f[n] || m == member
-		}
+// save adds the numbers after saved to a batch, and returns the last one.
+func (d *dictionary) save(b *store.Batch) (last uint32) {
+	d.mu.RLock()
+	defer d.mu.RUnlock()
+	for last = d.saved; int(last)+1 < len(d.at); last++ {
+		b.Set(binary.BigEndian.AppendUint32([]byte{keyNumber}, last+1), d.at[last+1][:])
 	}
-	return f
-}
-
-// flags has a value for each number. It is false for numbers that were assigned later.
-type flags []bool
-
-func (f flags) has(n uint32) bool { return int(n) < len(f) && f[n] }
-
-// with returns the flags with that of n set.
-func (f flags) with(n uint32) flags {
-	if grow := int(n) + 1 - len(f); grow > 0 {
-		f = append(f, make(flags, grow)...)
-	}
-	f[n] = true
-	return f
+	return last
 }

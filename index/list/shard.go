@@ -4,7 +4,6 @@ import (
 	"encoding/binary"
 	"errors"
 	"fmt"
-	"slices"
 	"sync"
 
 	"parley/cluster/journal"
@@ -16,12 +15,14 @@ import (
 	"parley/index/store"
 )
 
-// The keys of the store: one of these bytes, the shard, and all but the cursor an id.
+// The keys of the store begin with one of these bytes. Except for keyNumber, the shard follows.
 const (
-	keyCursor = 1 // log index up to which the shard is written
-	keyOpen   = 2 // record of a conversation that is not closed
-	keyClosed = 3 // record of one that is
-	keyEntry  = 4 // its entry: all entries are read when the index is opened, no records of closed conversations
+	keyCursor  = 1 // log index up to which the shard is written
+	keyOpen    = 2 // by its id, the record of a conversation that is not closed
+	keyClosed  = 3 // likewise, of one that is
+	keyPosting = 4 // see closed.go
+	keySize    = 5 // by a term, the number of its postings
+	keyNumber  = 6 // by a number of the dictionary, its id
 )
 
 func key(kind byte, shard uint16, i ...id.ID) []byte {
@@ -44,7 +45,8 @@ type shard struct {
 		dirty   bool   // the store is behind
 		tracked map[id.ID]*tracked
 		changed map[id.ID]bool // of those tracked, since the store was written
-		closed  closedSet
+		sizes   sizes
+		fresh   bool // the entries of those that have not changed are up to date
 
 		dueVersion uint64 // of the configuration at the last query by the time left
 	}
@@ -65,7 +67,7 @@ func (s *shard) load() (uint64, error) {
 }
 
 func (s *shard) clear() {
-	s.mu.known, s.mu.at, s.mu.dirty, s.mu.closed = false, 0, false, closedSet{}
+	s.mu.known, s.mu.at, s.mu.dirty, s.mu.fresh, s.mu.sizes = false, 0, false, false, sizes{}
 	s.mu.tracked, s.mu.changed = map[id.ID]*tracked{}, map[id.ID]bool{}
 }
 
@@ -79,21 +81,17 @@ func (s *shard) read() (uint64, error) {
 		if err != nil {
 			return 0, err
 		}
-		t, err := readRecord(e.Value)
+		t, err := readRecord(id.FromBytes(e.Key[3:]), e.Value)
 		if err != nil {
 			return 0, err
 		}
 		s.mu.tracked[id.FromBytes(e.Key[3:])] = t
 	}
-	for e, err := range stored.Prefix(key(keyEntry, s.number)) {
+	for e, err := range stored.Prefix(key(keySize, s.number)) {
 		if err != nil {
 			return 0, err
 		}
-		c, text, err := s.index.readEntry(id.FromBytes(e.Key[3:]), e.Value)
-		if err != nil {
-			return 0, err
-		}
-		s.mu.closed.add(c, text)
+		s.mu.sizes.set(term{termKind(e.Key[3]), id.FromBytes(e.Key[4:])}, int64(binary.BigEndian.Uint64(e.Value)))
 	}
 	return binary.BigEndian.Uint64(cursor), nil
 }
@@ -155,12 +153,10 @@ func (s *shard) find(c id.ID, begins bool) (*tracked, error) {
 		s.clear() // else a write for another shard would store the cursor again
 		return nil, errors.Join(fmt.Errorf("%s in shard %d: %w", c, s.number, errUnknown), s.index.forget(s.number))
 	}
-	t, err := readRecord(data)
+	t, err := readRecord(c, data)
 	if err != nil {
 		return nil, err
 	}
-	t.written = true
-	s.mu.closed.remove(c)
 	s.mu.tracked[c] = t
 	return t, nil
 }
@@ -172,58 +168,93 @@ func (s *shard) setIndex(at uint64) {
 	s.mu.known, s.mu.at, s.mu.dirty = true, at, true
 }
 
-// seqs returns the last event of each known conversation. Before the shard was read, none is known.
-func (s *shard) seqs() map[id.ID]uint64 {
+// seqs returns the last event of each conversation, nil before the shard was read.
+func (s *shard) seqs() (map[id.ID]uint64, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.mu.known = s.mu.at > 0
-	all := make(map[id.ID]uint64, len(s.mu.tracked))
+	if !s.mu.known {
+		return nil, nil
+	}
+	all := map[id.ID]uint64{}
+	var e entry
+	for posting, err := range s.index.store.Prefix(append(key(keyPosting, s.number), byte(byContact))) {
+		if err != nil {
+			return nil, err
+		}
+		e.read(&reader{posting.Value}, 0)
+		all[conversationOf(posting.Key)] = uint64(e.seq)
+	}
 	for c, t := range s.mu.tracked {
 		all[c] = t.seq
 	}
-	for _, b := range &s.mu.closed {
-		for _, e := range b.entries {
-			all[e.id] = uint64(e.seq)
-		}
-	}
-	return all
+	return all, nil
 }
 
-// save adds what has changed to a batch.
-func (s *shard) save(b *store.Batch) {
+// refresh updates the entries of the shard. The time left depends on the configuration, which changes without an event of the conversation.
+func (s *shard) refresh(sort listing.Sort) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	retime := false
+	if config := s.index.opts.Config; sort == listing.Sort_FIRST_DUE && config != nil {
+		version := config().Version
+		retime, s.mu.dueVersion = version != s.mu.dueVersion, version
+	}
+	if s.mu.fresh && !retime {
+		for c := range s.mu.changed {
+			s.mu.tracked[c].refresh(s.index, c)
+		}
+		return
+	}
+	for c, t := range s.mu.tracked {
+		t.stale = t.stale || retime && t.entry.status < conv.Status_RESOLVED
+		t.refresh(s.index, c)
+	}
+	s.mu.fresh = true
+}
+
+// save adds what has changed to a batch, and returns by how much that changes the sizes of terms.
+func (s *shard) save(b *store.Batch) (growth map[term]int64) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if !s.mu.dirty {
-		return
+		return nil
 	}
+	p := postings{batch: b, shard: s.number, growth: map[term]int64{}}
 	for c := range s.mu.changed {
 		t := s.mu.tracked[c]
-		if t.ended(s.index, c) {
-			b.Delete(key(keyOpen, s.number, c))
-			b.Set(key(keyClosed, s.number, c), t.record())
-			b.Set(key(keyEntry, s.number, c), s.index.entryValue(&t.entry, t.text))
-		} else {
-			b.Set(key(keyOpen, s.number, c), t.record())
-			if t.written {
-				b.Delete(key(keyClosed, s.number, c))
-				b.Delete(key(keyEntry, s.number, c))
-			}
+		if t.posted != nil {
+			p.remove(t.posted)
+			b.Delete(key(keyClosed, s.number, c))
 		}
+		if !t.ended(s.index, c) {
+			b.Set(key(keyOpen, s.number, c), t.record(nil))
+			continue
+		}
+		b.Delete(key(keyOpen, s.number, c))
+		b.Set(key(keyClosed, s.number, c), t.record(&t.entry))
+		p.add(&t.entry, t.text)
+	}
+	for t, n := range p.growth {
+		b.Set(sizeKey(s.number, t), binary.BigEndian.AppendUint64(nil, uint64(s.mu.sizes.of(t)+n)))
 	}
 	if s.mu.at > 0 {
 		b.Set(key(keyCursor, s.number), binary.BigEndian.AppendUint64(nil, s.mu.at))
 	}
+	return p.growth
 }
 
-// written removes closed conversations from memory after they were written to the store.
-func (s *shard) written() {
+// written removes closed conversations from memory after they were written to the store. growth is the result of save.
+func (s *shard) written(growth map[term]int64) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	for c := range s.mu.changed {
-		if t := s.mu.tracked[c]; t.ended(s.index, c) {
-			s.mu.closed.add(t.entry, t.text)
+		t := s.mu.tracked[c]
+		if t.posted = nil; t.ended(s.index, c) {
 			delete(s.mu.tracked, c)
 		}
+	}
+	for t, n := range growth {
+		s.mu.sizes.set(t, s.mu.sizes.of(t)+n)
 	}
 	clear(s.mu.changed)
 	s.mu.dirty = false
@@ -242,7 +273,7 @@ func (s *shard) view(c id.ID) (*conv.View, error) {
 	if err != nil || data == nil {
 		return nil, err
 	}
-	if t, err = readRecord(data); err != nil {
+	if t, err = readRecord(c, data); err != nil {
 		return nil, err
 	}
 	return t.view(c), nil
@@ -257,89 +288,4 @@ func (t *tracked) view(c id.ID) *conv.View {
 		v.Last = &conv.Posted{Text: l.Text, Attachments: l.Attachments[:1], By: l.By}
 	}
 	return v
-}
-
-// entryValue encodes an entry without its id, which is in the key, and its text.
-func (x *Index) entryValue(e *entry, text []byte) []byte {
-	b := make([]byte, 0, 256+len(text))
-	for _, ms := range [...]int64{e.times.Started, e.times.Active, e.times.Unanswered} {
-		b = binary.BigEndian.AppendUint64(b, uint64(ms))
-	}
-	for _, n := range [...]uint32{e.seq, e.rated, e.lasted, e.deleted, e.unsent} {
-		b = binary.BigEndian.AppendUint32(b, n)
-	}
-	b = append(b, byte(e.status), 0, e.score, e.style)
-	if e.abandoned {
-		b[len(b)-3] |= 1
-	}
-	if e.ticket {
-		b[len(b)-3] |= 2
-	}
-	if e.queueByRule {
-		b[len(b)-3] |= 4
-	}
-	b = appendIDs(b, e.contact, x.ids.id(e.queue), x.ids.id(e.owner), x.ids.id(e.inbox), x.ids.id(e.topic))
-	b = appendSets(b, x.agents.members(e.agents), x.agents.members(e.present), x.labels.members(e.labels))
-	for _, n := range e.counted {
-		b = appendSets(b, x.queues.members(n))
-	}
-	return append(b, text...)
-}
-
-func appendSets(b []byte, all ...[]id.ID) []byte {
-	for _, set := range all {
-		b = appendIDs(binary.BigEndian.AppendUint16(b, uint16(len(set))), set...)
-	}
-	return b
-}
-
-func appendIDs(b []byte, all ...id.ID) []byte {
-	for _, i := range all {
-		b = append(b, i[:]...)
-	}
-	return b
-}
-
-func (x *Index) readEntry(c id.ID, b []byte) (e entry, text []byte, err error) {
-	r := entryReader{b}
-	e = entry{id: c, times: listing.Times{Started: int64(r.uint64()), Active: int64(r.uint64()), Unanswered: int64(r.uint64())}}
-	e.seq, e.rated, e.lasted, e.deleted, e.unsent = r.uint32(), r.uint32(), r.uint32(), r.uint32(), r.uint32()
-	flags := r.take(4)
-	e.status, e.abandoned, e.ticket, e.score, e.style = conv.Status(flags[0]), flags[1]&1 != 0, flags[1]&2 != 0, flags[2], flags[3]
-	own := r.ids(5)
-	e.contact, e.queue, e.owner, e.inbox = own[0], x.ids.number(own[1]), x.ids.number(own[2]), x.ids.number(own[3])
-	e.topic, e.queueByRule = x.ids.number(own[4]), flags[1]&4 != 0
-	e.agents, e.present, e.labels = x.agents.number(r.set()), x.agents.number(r.set()), x.labels.number(r.set())
-	for n := range e.counted {
-		e.counted[n] = x.queues.number(r.set())
-	}
-	if r.rest == nil {
-		return entry{}, nil, errRecord
-	}
-	return e, r.rest, nil
-}
-
-// entryReader reads a value of entryValue, or a record. rest is nil if the value was too short.
-type entryReader struct{ rest []byte }
-
-func (r *entryReader) take(n int) []byte {
-	if len(r.rest) < n {
-		r.rest = nil
-		return make([]byte, n)
-	}
-	b := r.rest[:n]
-	r.rest = r.rest[n:]
-	return b
-}
-
-func (r *entryReader) uint64() uint64 { return binary.BigEndian.Uint64(r.take(8)) }
-func (r *entryReader) uint32() uint32 { return binary.BigEndian.Uint32(r.take(4)) }
-func (r *entryReader) set() []id.ID   { return r.ids(int(binary.BigEndian.Uint16(r.take(2)))) }
-
-func (r *entryReader) ids(n int) []id.ID {
-	all := make([]id.ID, 0, n)
-	for i := range slices.Chunk(r.take(n*16), 16) {
-		all = append(all, id.FromBytes(i))
-	}
-	return all
 }

@@ -2,7 +2,6 @@ package list
 
 import (
 	"bytes"
-	"encoding/binary"
 	"strconv"
 	"strings"
 
@@ -107,37 +106,4 @@ func (w word) index(text []byte) int {
 		}
 	}
 	return -1
-}
-
-// texts contains the texts of closed conversations one after the other, each with its length before it, because a string for
-// each would have to be followed by the garbage collector.
-type texts struct {
-	all    []byte
-	unused int // bytes of removed texts
-}
-
-func (t *texts) add(text []byte) uint32 {
-	at := len(t.all)
-	t.all = append(binary.AppendUvarint(t.all, uint64(len(text))), text...)
-	return uint32(at)
-}
-
-func (t *texts) at(n uint32) []byte {
-	length, l := binary.Uvarint(t.all[n:])
-	return t.all[int(n)+l:][:length:length]
-}
-
-// remove overwrites a text, which may have been erased. When half of all texts are removed, the others are copied, and their
-// entries changed.
-func (t *texts) remove(n uint32, others []entry) {
-	text := t.at(n)
-	clear(text)
-	if t.unused += len(text); t.unused < len(t.all)/2+1<<10 {
-		return
-	}
-	var kept texts
-	for i := range others {
-		others[i].text = kept.add(t.at(others[i].text))
-	}
-	*t = kept
 }

@@ -2,6 +2,7 @@
 package store
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -22,6 +23,9 @@ type Options struct {
 	Dir    string       // its own folder, created when it is missing
 	FS     vfs.FS       // nil: the machine's own
 	Logger *slog.Logger // nil: discarded
+	Cache  int64        // bytes of memory for the parts of its files that were read last; 0: 16 MiB
+	// BlockBytes is how much is read from a file at once; 0: 4 KiB. More makes long scans cheaper and single keys dearer.
+	BlockBytes int
 	// Stamp identifies the format of keys and values, and the log they come from. A store with another stamp is emptied.
 	Stamp string
 }
@@ -64,8 +68,9 @@ const (
 func open(o Options) (*Store, error) {
 	options := &pebble.Options{
 		FS: freshfs.FS{FS: o.FS}, MaxOpenFiles: 100, FormatMajorVersion: pebble.FormatNewest, Logger: quiet{o.Logger},
-		MemTableSize: memTableBytes, CacheSize: cacheBytes + 2*memTableBytes, // Pebble subtracts the memtable and the next one
+		MemTableSize: memTableBytes, CacheSize: cmp.Or(o.Cache, cacheBytes) + 2*memTableBytes, // Pebble subtracts the memtable and the next one
 	}
+	options.Levels[0].BlockSize = o.BlockBytes
 	options.Levels[0].FilterPolicy = bloom.FilterPolicy(10)                    // also of the levels below; each new conversation is looked up and not found
 	options.Levels[len(options.Levels)-1].FilterPolicy = pebble.NoFilterPolicy // Get does not read those of the last level
 	// The default scheduler wakes every 100 ms to see whether more compactions may run at the same time.

@@ -34,7 +34,8 @@ type Indexes struct {
 	FS  vfs.FS // nil: the machine's file system. With any other, the search index is kept in memory
 	Log string // names the log that the indexes are derived from; indexes of another log are rebuilt
 
-	Lag func(shard uint16) uint64 // as in feed.Options
+	Lag       func(shard uint16) uint64 // as in feed.Options
+	ListCache int64                     // as Cache in list.Options
 }
 
 // storedIndex is a consumer of the feed that has a store.
@@ -59,6 +60,7 @@ func (c *Core) openIndexes(o *Indexes, a *actornode.Options) (err error) {
 	}
 	c.List, err = list.Open(list.Options{
 		Dir: dir(list.Name), FS: o.FS, Log: o.Log, Now: a.Now, Logger: a.Logger, Config: config, ClusterVersion: a.ClusterVersion, CatchUp: catchUp(list.Name),
+		Cache: o.ListCache,
 	})
 	if err != nil {
 		return err

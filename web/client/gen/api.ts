@@ -8550,6 +8550,11 @@ export interface components {
              */
             column?: "name" | "email" | "served" | "started" | "duration" | "idle";
             contact?: string;
+            /**
+             * Format: int64
+             * @description total and counts stop at this number, which keeps the list fast in a long history; default: they are exact
+             */
+            count_limit?: number;
             /** @description only those that were deleted in the last 30 days, which are in no other list; for supervisors */
             deleted?: boolean;
             /** @description the opposite order of a column */
@@ -8620,7 +8625,7 @@ export interface components {
             rows: components["schemas"]["ListRow"][];
             /**
              * Format: int64
-             * @description conversations on all pages
+             * @description conversations on all pages, at most count_limit
              */
             total: number;
         };

@@ -4,7 +4,7 @@ import { statusWord } from '../conversation/StatusMark';
 import { wallTime } from '../format/snooze';
 import type { ListQuery, ListRow } from '../lists/listTypes';
 import type { Live } from '../session/live';
-import type { Cells, Page } from './exportPages';
+import { type Cells, MOST_ROWS, type Page } from './exportPages';
 import { list, t } from './locales';
 
 /** A list of conversations: by filters, the results of a search, or those behind the figure of a report. */
@@ -16,7 +16,8 @@ export interface Table {
 }
 
 /** Returns the columns of a list and reads its pages. Times are those of the zone, and durations are in seconds. */
-export function tableOf(source: Source, { connection, store }: Live, zone: string): Table {
+export function tableOf(source: Source, live: Live, zone: string): Table {
+  const { connection, store } = live;
   const names = list('exportColumns');
   const time = (at: number | undefined) => (at ? wallTime(at, zone).replace('T', ' ') : '');
   if ('search' in source)
@@ -94,6 +95,7 @@ export function tableOf(source: Source, { connection, store }: Live, zone: strin
     async load(after) {
       const { rows, total, more, partial } = await connection.call('list', {
         ...filters,
+        ...live.countLimit(after === undefined ? MOST_ROWS + 1 : 1),
         sort: 'started',
         limit: 200,
         after,

@@ -4,6 +4,7 @@ export type Cells = (string | number)[];
 export interface Page {
   /** Rows with the same key are saved once, because a conversation may move to a later page. */
   rows: { key: string; cells: Cells }[];
+  /** Only the first page needs to have it. */
   total: number;
   /** Where the next page begins; undefined on the last one. */
   next: string | undefined;
@@ -21,13 +22,15 @@ export async function readPages(
 ): Promise<Cells[] | 'stopped' | 'partial' | 'tooLong'> {
   const rows = new Map<string, Cells>();
   let after: string | undefined;
+  let total = 0;
   do {
     const page = await load(after);
     if (signal.aborted) return 'stopped';
     if (page.partial) return 'partial';
     for (const { key, cells } of page.rows) rows.set(key, cells);
-    if (Math.max(page.total, rows.size) > MOST_ROWS) return 'tooLong';
-    progress(rows.size, Math.max(page.total, rows.size));
+    total = Math.max(total, page.total, rows.size);
+    if (total > MOST_ROWS) return 'tooLong';
+    progress(rows.size, total);
     after = page.next;
   } while (after !== undefined);
   return [...rows.values()];

@@ -209,14 +209,14 @@ const talk =
  * They arrive later than the other entries and are placed after them, so that the selection does not change.
  */
 function useOthers(navigate: NavigateFunction): Entry[] {
-  const { connection } = useLive();
+  const live = useLive();
   const [others, set] = useState<Entry[]>([]);
   useEffect(() => {
-    connection.request('list', { limit: 200 }).then(
+    live.connection.request('list', { limit: 200, ...live.countLimit(1) }).then(
       ({ rows }) => set(rows.map((r) => ({ ...talk(navigate)(r), group: t('moreConvs') }))),
       () => {},
     );
-  }, [connection, navigate]);
+  }, [live, navigate]);
   return others;
 }
 

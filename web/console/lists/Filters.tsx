@@ -2,6 +2,7 @@ import { type ReactNode, useState } from 'react';
 import { Link, useSearchParams } from 'react-router';
 import { leads } from '../conversation/Assignees';
 import { useProperties } from '../conversation/properties/Labels';
+import { number } from '../i18n';
 import { periodOf } from '../reports/report';
 import { useLive, useLiveState, useNow, useZone } from '../session/context';
 import type { Attribute } from '../settings/model/config';
@@ -14,7 +15,7 @@ import { useChange, useTyped } from '../ui/useTyped';
 import { allPath } from './buckets';
 import { COLUMNS } from './columns';
 import { queryOf } from './filterQuery';
-import type { Counts } from './listing';
+import { COUNT_LIMIT, type Counts } from './listing';
 import type { ListQuery } from './listTypes';
 import { type Key, t } from './locales';
 
@@ -64,6 +65,8 @@ export function useQuery(search: URLSearchParams): ListQuery {
   return queryOf(search, useProperties().attributes, { now: useNow(60_000), zone: useZone() });
 }
 
+const shownCount = (n: number) => (n < COUNT_LIMIT ? number(n) : `${number(COUNT_LIMIT)}+`);
+
 /** The list of the agent's own conversations, of those that nobody has, or of all, each with its number. */
 export function Whose({ counts }: { counts: Counts | undefined }) {
   const [search] = useSearchParams();
@@ -91,7 +94,7 @@ export function Whose({ counts }: { counts: Counts | undefined }) {
           aria-current={at === of ? 'page' : undefined}
         >
           {t(name)}
-          {counts && <span className="num"> {counts[of ?? 'all']}</span>}
+          {counts && <span className="num"> {shownCount(counts[of ?? 'all'])}</span>}
         </Link>
       ))}
     </nav>

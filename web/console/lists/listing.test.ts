@@ -138,3 +138,16 @@ test('a list that is opened before the connection reports no failure, and loads 
   await settled();
   expect(shown(list)).toEqual(upTo(3));
 });
+
+test('a list that is slow to read is read again after a longer pause', async () => {
+  const server = new Server(upTo(3));
+  const answer = server.ask;
+  server.ask = (cmd, body) => new Promise((done) => setTimeout(() => done(answer(cmd, body)), 3_000));
+  const { list } = open(server);
+  await vi.advanceTimersByTimeAsync(3_000);
+  list.refresh();
+  await vi.advanceTimersByTimeAsync(14_999);
+  expect(server.asked).toHaveLength(1);
+  await vi.advanceTimersByTimeAsync(1);
+  expect(server.asked).toHaveLength(2);
+});

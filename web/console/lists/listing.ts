@@ -27,9 +27,14 @@ const PAGE_MOST = 200;
 const AROUND = 15;
 /** Lists are snapshots. They are loaded again when something may have changed, but not more often than this. */
 export const AGAIN_MS = 2_000;
+/** A list that takes longer, such as one that reads the texts of years, pauses so many times as long as it took. */
+const SLOW_PAUSE = 5;
+const PAUSE_MOST_MS = 60_000;
+/** Counts stop here, because the server would otherwise read all that a list selects. */
+export const COUNT_LIMIT = 10_000;
 
 /** Sends a command. Errors: Refusal. */
-type Ask = SendCommand<'list' | 'view'>;
+export type Ask = SendCommand<'list' | 'view'>;
 
 /**
  * A list of conversations, as far as it was scrolled. The visible part is kept up to date. While it is frozen no row
@@ -49,7 +54,8 @@ export class Listing {
   #sight = { first: 0, last: 0 };
   /** The rows that were loaded last, by index; `last` is exclusive. */
   #fresh = { first: 0, last: 0 };
-  #read = Number.NEGATIVE_INFINITY;
+  /** The earliest time of the next refresh. */
+  #notBefore = Number.NEGATIVE_INFINITY;
   #timer: ReturnType<typeof setTimeout> | undefined;
   #watchers = new Set<() => void>();
 
@@ -81,7 +87,7 @@ export class Listing {
       this.#wanted = true;
       return;
     }
-    const wait = this.#read + AGAIN_MS - this.#now();
+    const wait = this.#notBefore - this.#now();
     if (wait > 0) this.#timer = setTimeout(this.refresh, wait);
     else void this.#load(() => this.#again());
   };
@@ -120,14 +126,17 @@ export class Listing {
 
   async #load(read: () => Promise<void>): Promise<void> {
     this.#reading = true;
-    this.#read = this.#now();
+    const began = this.#now();
+    this.#notBefore = began + AGAIN_MS;
     try {
       await read();
+      const took = this.#now() - began;
+      if (took > AGAIN_MS) this.#notBefore = began + Math.min(SLOW_PAUSE * took, PAUSE_MOST_MS);
     } catch (error) {
       // A page that has just been loaded is not connected yet. The list is refreshed as soon as it is.
       if (this.#state.rows === null && (error as Refusal).code === 'no_connection') {
         this.#reading = this.#wanted = false;
-        this.#read = Number.NEGATIVE_INFINITY;
+        this.#notBefore = Number.NEGATIVE_INFINITY;
         return;
       }
       this.#set({ ...this.#state, failed: true });
@@ -206,14 +215,14 @@ export class Listing {
   }
 }
 
-/** Returns all rows of a list. Errors: Refusal, and Error if a part of the cluster does not answer. */
+/** Returns the first COUNT_LIMIT rows of a list. Errors: Refusal, and Error if a part of the cluster does not answer. */
 export async function everyRow(ask: Ask, query: ListQuery): Promise<ListRow[]> {
   const rows = new Map<string, ListRow>();
   for (let after: string | undefined; ;) {
     const page = await ask('list', { ...query, limit: PAGE_MOST, ...(after === undefined ? {} : { after }) });
     if (page.partial) throw new Error('a part of the list is missing');
     for (const row of page.rows) rows.set(row.conv, row);
-    if (!page.more) return [...rows.values()];
+    if (!page.more || rows.size >= COUNT_LIMIT) return [...rows.values()].slice(0, COUNT_LIMIT);
     after = page.rows.at(-1)!.cursor;
   }
 }

@@ -1,7 +1,7 @@
 import { useEffect, useMemo, useSyncExternalStore } from 'react';
 import { useLive, useLiveState, useNow } from '../session/context';
 import type { Live } from '../session/live';
-import { type Listed, Listing } from './listing';
+import { type Ask, COUNT_LIMIT, type Listed, Listing } from './listing';
 import type { ListQuery } from './listTypes';
 
 /** Maximum age of details that do not affect the counters of a queue, such as the last message. */
@@ -13,6 +13,11 @@ const OLD_MS = 15_000;
  */
 const last = new WeakMap<Live, { key: string; listing: Listing }>();
 
+/** Returns a function that sends commands, and asks for lists whose counts stop at a number. */
+export function countingTo(live: Live, most: number): Ask {
+  return (cmd, body) => live.connection.request(cmd, cmd === 'list' ? { ...body, ...live.countLimit(most) } : body);
+}
+
 function listingOf(live: Live, key: string): Listing {
   let one = last.get(live);
   if (one?.key !== key)
@@ -20,11 +25,7 @@ function listingOf(live: Live, key: string): Listing {
       live,
       (one = {
         key,
-        listing: new Listing(
-          (cmd, body) => live.connection.request(cmd, body),
-          JSON.parse(key) as ListQuery,
-          live.session.agent.id,
-        ),
+        listing: new Listing(countingTo(live, COUNT_LIMIT), JSON.parse(key) as ListQuery, live.session.agent.id),
       }),
     );
   return one.listing;

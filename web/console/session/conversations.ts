@@ -95,12 +95,12 @@ export class Conversations {
       (r) => r.owner?.id === this.#self && ended(r) && !r.deleted_at,
     );
     if (rows.length === 0 || !this.#connection.online || globalThis.document?.hidden) return;
-    const query = { owner: this.#self, ended: true };
+    const since = rows.reduce((first, r) => Math.min(first, r.started_at), Infinity);
+    const query = { owner: this.#self, ended: true, since };
     const { total, partial } = await this.#connection.request('list', { ...query, limit: 1 });
     const seen = `${total} ${rows.length}`;
     if (partial || seen === this.#compared) return;
-    const since = rows.reduce((first, r) => Math.min(first, r.started_at), Infinity);
-    const listed = (await this.#connection.request('list', { ...query, since, limit: 200 })).rows;
+    const listed = (await this.#connection.request('list', { ...query, limit: 200 })).rows;
     this.#compared = seen;
     for (const { conv } of rows) if (!listed.some((r) => r.conv === conv)) await this.view(conv).catch(() => {});
   }

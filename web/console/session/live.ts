@@ -335,6 +335,11 @@ export class Live {
     });
   }
 
+  /** The field of `list` that makes its counts stop at a number. A node of an older release would refuse it. */
+  countLimit(most: number): { count_limit?: number } {
+    return this.#short ? { count_limit: most } : {};
+  }
+
   toast(text: string, more: Omit<Toast, 'id' | 'words'> = {}): void {
     this.store.set({ toast: { id: ++this.#toasts, words: text, ...more } });
   }

@@ -9,10 +9,10 @@ import { errorText } from '../../session/errorText';
 import { lazyComponent } from '../../ui/lazyComponent';
 import { PopItem, PopMenu } from '../../ui/PopMenu';
 import { Sheet } from '../../ui/Sheet';
-import { everyRow } from '../listing';
+import { COUNT_LIMIT, everyRow } from '../listing';
 import type { ListQuery, ListRow } from '../listTypes';
 import { count, t } from '../locales';
-import { useListed } from '../useListing';
+import { countingTo, useListed } from '../useListing';
 import { ANYWAY, asRead, byReason, each, inTurn, type Outcome, summary } from './bulk';
 import { DeleteSome, ResolveSome } from './BulkConfirm';
 import { type Picked, useStillListed } from './selection';
@@ -55,9 +55,7 @@ export function ListActions({
   const pickAll = async () => {
     setProgress({ done: 0, of: total });
     try {
-      pick(
-        new Map((await everyRow((c, body) => live.connection.request(c, body), query)).map((row) => [row.conv, row])),
-      );
+      pick(new Map((await everyRow(countingTo(live, 1), query)).map((row) => [row.conv, row])));
     } catch {
       live.toast(t('listNotLoaded'), { bad: true });
     }
@@ -132,9 +130,9 @@ export function ListActions({
       <span className="grow" role="status">
         {busy ? t('doneOf', { n: progress.done, of: progress.of }) : t('selected', { n })}
       </span>
-      {n < total && (
+      {n < Math.min(total, COUNT_LIMIT) && (
         <button type="button" className="btn sm" disabled={busy} onClick={() => void pickAll()}>
-          {t('selectAll', { n: total })}
+          {t(total < COUNT_LIMIT ? 'selectAll' : 'selectFirst', { n: Math.min(total, COUNT_LIMIT) })}
         </button>
       )}
       {n > 0 && query.deleted && (

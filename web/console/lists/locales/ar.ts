@@ -230,6 +230,7 @@ export const words = {
   queryNoDate: '«{value}» ليس تاريخًا. اكتبه هكذا: \u20662026-11-01\u2069.',
   doneOf: '{n} من {of}',
   selectAll: 'تحديد الكل ({n})',
+  selectFirst: 'تحديد أول {n}',
   restore: 'استعادة',
   toCustomerPage: 'فتح صفحة العميل',
   deletedUntil: 'هذه المحادثة محذوفة. يمكنك استعادتها حتى {time}. بعد ذلك تُمحى.',

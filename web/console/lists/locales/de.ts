@@ -225,6 +225,7 @@ export const words = {
   queryNoDate: '„{value}“ ist kein Datum. Schreiben Sie es als 2026-11-01.',
   doneOf: '{n} von {of}',
   selectAll: 'Alle {n} auswählen',
+  selectFirst: 'Die ersten {n} auswählen',
   restore: 'Wiederherstellen',
   toCustomerPage: 'Seite des Kunden öffnen',
   deletedUntil:

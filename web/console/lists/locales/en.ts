@@ -224,6 +224,7 @@ export const words = {
   queryNoDate: '“{value}” is not a date. Write it as 2026-11-01.',
   doneOf: '{n} of {of}',
   selectAll: 'Select all {n}',
+  selectFirst: 'Select the first {n}',
   restore: 'Restore',
   toCustomerPage: 'Open the customer’s page',
   deletedUntil: 'This conversation is deleted. You can restore it until {time}. Then it is erased.',

@@ -225,6 +225,7 @@ export const words = {
   queryNoDate: '«{value}» no es una fecha. Escríbela como 2026-11-01.',
   doneOf: '{n} de {of}',
   selectAll: 'Seleccionar todas ({n})',
+  selectFirst: 'Seleccionar las primeras {n}',
   restore: 'Restaurar',
   toCustomerPage: 'Abrir la página del cliente',
   deletedUntil: 'Esta conversación está eliminada. Puedes restaurarla hasta el {time}. Después se borrará.',

@@ -225,6 +225,7 @@ export const words = {
   queryNoDate: '« {value} » n’est pas une date. Écrivez-la sous la forme 2026-11-01.',
   doneOf: '{n} sur {of}',
   selectAll: 'Tout sélectionner ({n})',
+  selectFirst: 'Sélectionner les {n} premières',
   restore: 'Restaurer',
   toCustomerPage: 'Ouvrir la page du client',
   deletedUntil:

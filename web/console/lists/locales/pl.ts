@@ -229,6 +229,7 @@ export const words = {
   queryNoDate: '„{value}” nie jest datą. Wpisz ją jako 2026-11-01.',
   doneOf: '{n} z {of}',
   selectAll: 'Zaznacz wszystkie ({n})',
+  selectFirst: 'Zaznacz pierwsze {n}',
   restore: 'Przywróć',
   toCustomerPage: 'Otwórz stronę klienta',
   deletedUntil: 'Ta rozmowa jest usunięta. Możesz ją przywrócić do {time}. Potem zostanie trwale usunięta.',

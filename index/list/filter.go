@@ -1,0 +1,170 @@
+package list
+
+import (
+	"bytes"
+	"cmp"
+	"math"
+	"slices"
+	"strings"
+
+	"parley/engine/centre"
+	"parley/engine/conversation"
+	"parley/engine/id"
+	"parley/engine/listing"
+	"parley/engine/msg/conv"
+	"parley/engine/spelling"
+)
+
+// filter is a query with the numbers of the index.
+type filter struct {
+	index        *Index
+	viewer       id.ID
+	self         uint32          // the viewer's number
+	queues       map[uint32]bool // the viewer sees the conversations of these
+	queue, owner uint32
+	owners       map[uint32]bool // nil = any
+	inbox        uint32
+	unsentAt     int64 // listed as unsent at that time, in seconds; 0 = all
+	everything   bool  // without a viewer, and with deleted and erased conversations
+	endedBefore  int64 // in milliseconds; 0 = no limit
+	contact      id.ID
+	status       conv.Status
+	since, until int64
+	abandoned    bool
+	kind         *conv.Kind // nil = both
+	ratedSince   int64      // in seconds
+	score        uint8
+	labels       []uint32
+	ended        *bool // nil = both
+	deletedFor   int64 // deleted since then, in seconds; 0 = not deleted
+	style        uint8
+	figure       figureFilter
+	words        []word   // of the text
+	attributes   [][]byte // as in the text
+	sortsByText  bool
+
+	onlyMine, onlyUnassigned bool
+
+	config *centre.Config         // the viewer sees what they may read by it, nil: the queues above
+	seen   map[readScope]decision // by config, for the conversations checked so far
+	recent [256]decision          // some of these by a hash, because the map would take a third of the time of a query
+}
+
+// nobody is the number of an id that no conversation names.
+const nobody = math.MaxUint32
+
+func (x *Index) filter(q *listing.Query) filter {
+	number := func(of []byte) uint32 {
+		n, known := x.ids.known(id.FromBytes(of))
+		if !known && len(of) > 0 {
+			return nobody
+		}
+		return n
+	}
+	set := func(of [][]byte) map[uint32]bool {
+		numbers := make(map[uint32]bool, len(of))
+		for _, i := range of {
+			numbers[number(i)] = true
+		}
+		return numbers
+	}
+	f := filter{
+		index: x, viewer: id.FromBytes(q.Viewer), self: number(q.Viewer), queue: number(q.Queue), owner: number(q.Owner),
+		contact: id.FromBytes(q.Contact), status: q.Status, since: q.Since, until: cmp.Or(q.Until, math.MaxInt64), abandoned: q.Abandoned, kind: q.Kind,
+		ratedSince: q.RatedSince / 1000, score: uint8(q.Score), inbox: number(q.Inbox), everything: q.All, endedBefore: q.EndedBefore,
+		ended: q.Ended, style: uint8(q.Style), onlyMine: q.Mine, onlyUnassigned: q.Unassigned,
+		sortsByText: q.Column == listing.Column_NAME || q.Column == listing.Column_EMAIL,
+	}
+	if q.Figure != 0 {
+		f.figure, f.queue = figureFilter{index: x, figure: q.Figure, queue: id.FromBytes(q.Queue), number: f.queue, now: q.Now}, 0
+	}
+	for _, l := range q.Labels {
+		f.labels = append(f.labels, number(l))
+	}
+	if len(q.Owners) > 0 {
+		f.owners = set(q.Owners)
+	}
+	if q.Unsent {
+		f.unsentAt = x.opts.Now().Unix()
+	}
+	if q.Deleted {
+		f.deletedFor = x.opts.Now().Add(-conversation.RestoreWithin).Unix()
+	}
+	for _, w := range strings.Fields(spelling.Search(q.Text)) {
+		f.words = append(f.words, wordOf(w))
+	}
+	for _, a := range q.Attributes {
+		f.attributes = append(f.attributes, attributeText(a))
+	}
+	if q.Readable && x.opts.Config != nil {
+		f.config, f.seen = x.opts.Config(), map[readScope]decision{}
+	} else {
+		f.queues = set(q.Queues)
+	}
+	return f
+}
+
+// lists reports whether the page consists of the viewer's own closed conversations (with mine), or of all.
+func (f *filter) lists(mine bool) bool { return f.onlyMine == mine && !f.onlyUnassigned }
+
+// needsText reports whether finding these conversations needs their texts.
+func (f *filter) needsText(mine bool) bool {
+	return len(f.words) > 0 || len(f.attributes) > 0 || f.sortsByText && f.lists(mine)
+}
+
+// activeIn returns when a matching conversation with at most this span was active last.
+func (f *filter) activeIn(span int64) period {
+	startedBefore := min(f.until, cmp.Or(f.endedBefore, math.MaxInt64))
+	return period{max(clamp(f.since), clamp(f.ratedSince*1000)-span), clamp(startedBefore) + span}
+}
+
+// relation reports whether the viewer may read a conversation, and whether it is their own.
+func (f *filter) relation(e *entry) (readable, mine bool) {
+	if f.everything {
+		return true, false
+	}
+	took := slices.Contains(e.agents, f.self)
+	if mine = took; !e.ended() {
+		mine = slices.Contains(e.present, f.self) || e.owner != 0 && e.owner == f.self
+	}
+	return f.deletedFor == 0 && (mine || took) || f.sees(e), mine // of deleted conversations only the queue counts
+}
+
+func (f *filter) matchesScope(e *entry) bool {
+	return (f.queue == 0 || f.queue == e.queue) && (f.inbox == 0 || f.inbox == e.inbox) && (f.style == 0 || f.style == e.style) &&
+		(f.kind == nil || e.ticket == (*f.kind == conv.Kind_KIND_TICKET))
+}
+
+// matches checks all but the text and the viewer. w is nil for a posting.
+func (f *filter) matches(e *entry, w *firstWait) bool {
+	return (f.status == 0 || f.status == e.status) && (f.ended == nil || *f.ended == e.ended()) && f.matchesScope(e) &&
+		(f.owner == 0 || f.owner == e.owner) && (f.owners == nil || f.owners[e.owner]) && (f.contact.IsZero() || f.contact == e.contact) &&
+		f.since <= e.times.Started && e.times.Started < f.until && f.ratedSince <= int64(e.rated) && (f.score == 0 || f.score == e.score) &&
+		(!f.abandoned || e.abandoned) && f.unsentAt <= int64(e.unsent) &&
+		(f.everything || (e.deleted != 0) == (f.deletedFor != 0) && f.deletedFor <= int64(e.deleted)) &&
+		(f.endedBefore == 0 || e.deleted != erased && e.times.Started+(int64(e.lasted)+1)*1000 < f.endedBefore) &&
+		containsAll(e.labels, f.labels) && f.figure.selects(e, w)
+}
+
+func containsAll(set, wanted []uint32) bool {
+	for _, n := range wanted {
+		if !slices.Contains(set, n) {
+			return false
+		}
+	}
+	return true
+}
+
+func (f *filter) matchesText(text []byte) bool {
+	for _, a := range f.attributes {
+		if !bytes.Contains(text, a) {
+			return false
+		}
+	}
+	for _, w := range f.words {
+		if at := w.index(text); at < 0 || bytes.IndexByte(text[:at+len(w.bytes)], attributes) >= 0 {
+			return false
+		}
+	}
+	return true
+}

@@ -1,0 +1,249 @@
+package list
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"math"
+
+	"parley/engine/id"
+	"parley/engine/listing"
+	"parley/engine/msg/conv"
+	"parley/index/store"
+)
+
+// scan is a query while it reads the shards.
+type scan struct {
+	filter
+	page        *page
+	byScopeOnly bool
+
+	// What is selected: without regard to who has it, of the viewer, of nobody, and of both at once.
+	all, mine, unassigned, both uint64
+	countLimit                  uint64
+
+	read int // postings
+}
+
+func (x *Index) newScan(q *listing.Query) *scan {
+	s := &scan{filter: x.filter(q), page: x.newPage(q), countLimit: uint64(q.CountLimit)}
+	s.byScopeOnly = q.SelectsClosed() && q.ByScopeOnly()
+	if s.countLimit == 0 {
+		s.countLimit = math.MaxUint64
+	}
+	return s
+}
+
+func (s *scan) total() uint64 {
+	switch {
+	case s.onlyMine && s.onlyUnassigned:
+		return s.both
+	case s.onlyMine:
+		return s.mine
+	case s.onlyUnassigned:
+		return s.unassigned
+	}
+	return s.all
+}
+
+// shard reads a shard, and reports whether its conversations are known.
+func (s *scan) shard(ctx context.Context, sh *shard) (known bool, err error) {
+	c, known, err := s.inMemory(sh)
+	if c == nil {
+		return known, err
+	}
+	defer func() { err = errors.Join(err, c.postings.Close(), c.texts.Close()) }()
+	for _, p := range c.passes {
+		for _, t := range p.terms {
+			for class := range spans {
+				if err := c.walk(ctx, &p, t, class); err != nil {
+					return false, err
+				}
+			}
+		}
+	}
+	return true, nil
+}
+
+// inMemory reads the tracked conversations of a shard. It returns how to read the others as they are at that moment, nil if there is no need.
+func (s *scan) inMemory(sh *shard) (c *closedScan, known bool, err error) {
+	sh.mu.Lock()
+	defer sh.mu.Unlock()
+	if !sh.mu.known {
+		return nil, false, nil
+	}
+	for self, t := range sh.mu.tracked {
+		if e := t.refresh(sh.index, self); s.matches(e, &t.wait) && s.matchesText(t.text) {
+			s.take(sh.number, e, t.text)
+		}
+	}
+	if !s.page.query.SelectsClosed() {
+		return nil, true, nil
+	}
+	c = &closedScan{scan: s, shard: sh.number, inMemory: map[id.ID]bool{}, entry: entry{contact: s.contact}}
+	scoped, seesAll := s.scoped(&sh.mu.sizes)
+	counted := seesAll && s.byScopeOnly
+	if counted {
+		s.all += uint64(scoped.size)
+	}
+	for self := range sh.mu.changed {
+		t := sh.mu.tracked[self]
+		if t.posted != nil || t.entry.status == conv.Status_CLOSED { // it has postings, or gets them before it leaves memory
+			c.inMemory[self] = true
+		}
+		if counted && t.posted != nil && s.matches(t.posted, nil) {
+			s.all--
+		}
+	}
+	c.passes = []pass{{plan: s.choose(&sh.mu.sizes, scoped, false), count: &s.all, counted: counted}}
+	if !s.everything {
+		c.passes = append(c.passes, pass{plan: s.choose(&sh.mu.sizes, scoped, true), count: &s.mine, mine: true})
+	}
+	if c.postings, err = sh.index.store.Iterator(key(keyPosting, sh.number)); err != nil {
+		return nil, false, err
+	}
+	if c.texts, err = c.postings.Clone(); err != nil {
+		return nil, false, errors.Join(err, c.postings.Close())
+	}
+	return c, true, nil
+}
+
+// take counts a tracked conversation that matches, and offers it to the page.
+func (s *scan) take(shard uint16, e *entry, text []byte) {
+	readable, mine := s.relation(e)
+	if !readable {
+		return
+	}
+	unassigned := !e.ended() && e.owner == 0 && e.status != conv.Status_BOT
+	s.all++
+	s.mine += uint64(bit(mine))
+	s.unassigned += uint64(bit(unassigned))
+	s.both += uint64(bit(mine && unassigned))
+	if (!s.onlyMine || mine) && (!s.onlyUnassigned || unassigned) {
+		s.page.add(shard, e, text)
+	}
+}
+
+// closedScan reads the postings of one shard.
+type closedScan struct {
+	*scan
+	shard           uint16
+	passes          []pass
+	inMemory        map[id.ID]bool // conversations whose postings are skipped
+	postings, texts store.Iterator
+
+	entry        entry
+	key, textKey []byte
+}
+
+// pass finds either all conversations or the viewer's own, because each of the two has a count and a cheapest plan.
+type pass struct {
+	plan
+	mine    bool
+	count   *uint64
+	counted bool // count includes this shard already
+}
+
+// walk reads the postings of a term and class in the direction of the page. When counting is over, it reads only those that can enter the page.
+func (c *closedScan) walk(ctx context.Context, p *pass, t term, class int) error {
+	selected, lists, newestFirst := c.activeIn(spans[class]), c.lists(p.mine), !c.page.oldestFirst
+	ok := false
+	for first := true; first || ok; first = false {
+		counts, wanted := !p.counted && *p.count < c.countLimit, selected
+		switch {
+		case counts:
+		case lists:
+			wanted = wanted.within(c.page.activeIn(spans[class]))
+		default:
+			return nil
+		}
+		if wanted.from > wanted.to {
+			return nil
+		}
+		if !first && !bytes.HasPrefix(c.postings.Key(), c.key[:postingPrefixBytes]) {
+			return nil
+		}
+		if first || wanted.ahead(activeOf(c.postings.Key()), newestFirst) {
+			ok = c.seek(t, class, wanted)
+			continue
+		}
+		if wanted.ahead(activeOf(c.postings.Key()), !newestFirst) {
+			return nil
+		}
+		if c.read++; c.read%1024 == 0 && ctx.Err() != nil {
+			return ctx.Err()
+		}
+		if err := c.visit(p, t, class, counts, lists); err != nil {
+			return err
+		}
+		if newestFirst {
+			ok = c.postings.Next()
+		} else {
+			ok = c.postings.Prev()
+		}
+	}
+	return c.postings.Error()
+}
+
+// seek moves to the first posting of a period.
+func (c *closedScan) seek(t term, class int, p period) bool {
+	if c.page.oldestFirst {
+		c.key = appendPosting(c.key[:0], c.shard, t, class, p.from, id.ID{})
+		return c.postings.SeekLT(append(c.key[:postingPrefixBytes+8], afterEveryID...))
+	}
+	c.key = appendPosting(c.key[:0], c.shard, t, class, p.to, id.ID{})
+	return c.postings.SeekGE(c.key)
+}
+
+var afterEveryID = bytes.Repeat([]byte{0xff}, len(id.ID{})+1)
+
+// visit counts and lists the conversation of the present posting, if it is selected.
+func (c *closedScan) visit(p *pass, t term, class int, counts, lists bool) error {
+	e, posting, r := &c.entry, c.postings.Key(), reader{c.postings.Value()}
+	var text []byte
+	if t.kind == withText {
+		if text = r.text(); !c.matchesText(text) || !counts && c.sortsByText && c.page.isBehind(text) {
+			return nil
+		}
+	}
+	e.id = conversationOf(posting)
+	if e.read(&r, activeOf(posting)); r.rest == nil {
+		return errRecord
+	}
+	if !c.matches(e, nil) || (t.kind == byOwner || t.kind == byGuest) && p.scopes[scopeOf(e)] {
+		return nil
+	}
+	if readable, mine := c.relation(e); !readable || p.mine && !mine || c.inMemory[e.id] {
+		return nil
+	}
+	if t.kind != withText && c.needsText(p.mine) {
+		c.textKey = appendPosting(c.textKey[:0], c.shard, term{kind: withText}, class, e.times.Active, e.id)
+		if !c.texts.SeekGE(c.textKey) || !bytes.Equal(c.texts.Key(), c.textKey) {
+			return errors.Join(errRecord, c.texts.Error())
+		}
+		if text = (&reader{c.texts.Value()}).text(); !c.matchesText(text) {
+			return nil
+		}
+	}
+	*p.count += uint64(bit(counts))
+	if lists {
+		c.page.add(c.shard, e, text)
+	}
+	return nil
+}
+
+// period is a range of unix milliseconds that includes both ends.
+type period struct{ from, to int64 }
+
+func (p period) within(o period) period { return period{max(p.from, o.from), min(p.to, o.to)} }
+
+// ahead reports whether a walk that is at a time has yet to reach the period.
+func (p period) ahead(at int64, newestFirst bool) bool {
+	if newestFirst {
+		return at > p.to
+	}
+	return at < p.from
+}
+
+// clamp bounds a time that a caller has sent.
+func clamp(at int64) int64 { return min(max(at, 0), endOfTime) }
