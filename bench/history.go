@@ -32,7 +32,7 @@ type History struct {
 // HistoryTarget is the longest time that a page may take at the 99th percentile, in milliseconds.
 const HistoryTarget = 100.0
 
-// ReportTarget is the same for a report over ReportSize conversations.
+// ReportTarget is the same for a report over ReportSize conversations, and for a list that reads all conversations.
 const (
 	ReportTarget = 2000.0
 	ReportSize   = 100_000
@@ -52,6 +52,7 @@ type HistoryReport struct {
 	StartEmpty    HistoryStart   `json:"start_empty"` // of a node without conversations
 	StartFilled   HistoryStart   `json:"start_filled"`
 	StartKilled   HistoryStart   `json:"start_killed"` // of a process, after the last one was killed
+	Growth        []Footprint    `json:"growth"`       // with a tenth of the conversations, and with all
 	Commit        string         `json:"commit"`
 	LoadAverage   float64        `json:"load_average"`
 	Started       time.Time      `json:"started"`
@@ -74,7 +75,7 @@ type HistoryQuery struct {
 	Target float64   `json:"target_ms"`
 }
 
-// Run waits until the list has all conversations, and measures queries. An error means that nothing could be measured.
+// Run waits until list and search have all conversations, and measures queries. An error means that nothing could be measured.
 func (h History) Run(ctx context.Context) (*HistoryReport, error) {
 	rep := &HistoryReport{Scenario: "history", Conversations: h.Conversations, Commit: h.Commit, Settings: h.Settings, Started: time.Now().UTC()}
 	conn, err := client.Dial(ctx, h.URL, protocol.Hello{Role: "agent", Token: h.Token}, nil, func(client.Frame) {})
@@ -87,21 +88,14 @@ func (h History) Run(ctx context.Context) (*HistoryReport, error) {
 		return nil, err
 	}
 	rep.IndexSeconds = time.Since(rep.Started).Seconds()
-	for _, kind := range kinds {
-		q, err := h.measure(kind.name, kind.next, list)
-		if err != nil {
-			return nil, fmt.Errorf("list, %s: %w", kind.name, err)
-		}
-		rep.Queries = append(rep.Queries, q)
-	}
-	found := func(query string) (ok protocol.SearchOK, err error) {
-		err = conn.Do(ctx, "search", protocol.Search{Query: query}, &ok)
-		return ok, err
-	}
+	found := searchOn(ctx, conn)
 	if err := h.searchable(ctx, found); err != nil {
 		return nil, err
 	}
 	rep.SearchSeconds = time.Since(rep.Started).Seconds()
+	if rep.Queries, err = h.measureLists(slices.Concat(pages, scans), list); err != nil {
+		return nil, err
+	}
 	for _, kind := range searches {
 		q, err := h.measureSearch(kind.name, kind.query, found)
 		if err != nil {
@@ -122,17 +116,36 @@ func (h History) Run(ctx context.Context) (*HistoryReport, error) {
 
 // AwaitList returns when the list has all conversations.
 func (h History) AwaitList(ctx context.Context) error {
+	return h.connected(ctx, func(conn *client.Conn) error { return h.complete(ctx, listOn(ctx, conn)) })
+}
+
+// AwaitIndexes returns when the search has them too.
+func (h History) AwaitIndexes(ctx context.Context) error {
+	if err := h.AwaitList(ctx); err != nil {
+		return err
+	}
+	return h.connected(ctx, func(conn *client.Conn) error { return h.searchable(ctx, searchOn(ctx, conn)) })
+}
+
+func (h History) connected(ctx context.Context, use func(*client.Conn) error) error {
 	conn, err := client.Dial(ctx, h.URL, protocol.Hello{Role: "agent", Token: h.Token}, nil, func(client.Frame) {})
 	if err != nil {
 		return fmt.Errorf("connect: %w", err)
 	}
 	defer conn.Close()
-	return h.complete(ctx, listOn(ctx, conn))
+	return use(conn)
 }
 
 func listOn(ctx context.Context, conn *client.Conn) lister {
 	return func(q protocol.List) (ok protocol.ListOK, err error) {
 		err = conn.Do(ctx, "list", q, &ok)
+		return ok, err
+	}
+}
+
+func searchOn(ctx context.Context, conn *client.Conn) func(query string) (protocol.SearchOK, error) {
+	return func(query string) (ok protocol.SearchOK, err error) {
+		err = conn.Do(ctx, "search", protocol.Search{Query: query}, &ok)
 		return ok, err
 	}
 }
@@ -188,7 +201,7 @@ func (h History) complete(ctx context.Context, list lister) error {
 
 // searchable waits until the index of the search has the conversations that have ended.
 func (h History) searchable(ctx context.Context, search func(query string) (protocol.SearchOK, error)) error {
-	return h.until(ctx, "indexing the texts", h.Conversations-int(unfinished*float64(h.Conversations)), func() (int, bool, error) {
+	return h.until(ctx, "indexing the texts", h.Conversations-unfinished(h.Conversations), func() (int, bool, error) {
 		ok, err := search("after:1970-01-02")
 		return ok.Total, ok.Partial || ok.Missing > 0, err
 	})
@@ -212,65 +225,6 @@ func (h History) until(ctx context.Context, stage string, all int, look func() (
 			return ctx.Err()
 		}
 	}
-}
-
-// kinds are the kinds of queries that pages make. next returns the next query from the last one and its answer.
-var kinds = []struct {
-	name string
-	next func(last protocol.List, page protocol.ListOK) protocol.List
-}{
-	{"first page", func(protocol.List, protocol.ListOK) protocol.List { return protocol.List{} }},
-	{"later pages", func(_ protocol.List, p protocol.ListOK) protocol.List { return protocol.List{After: behind(p)} }},
-	{"by queue", func(_ protocol.List, p protocol.ListOK) protocol.List {
-		return protocol.List{Queue: some(p).Queue.ID, After: behind(p)}
-	}},
-	{"by agent", func(last protocol.List, p protocol.ListOK) protocol.List {
-		if o := some(p).Owner; o != nil {
-			last.Owner = o.ID
-		}
-		return protocol.List{Owner: last.Owner}
-	}},
-	{"by customer", func(last protocol.List, p protocol.ListOK) protocol.List {
-		if last.Contact != "" { // a page of all conversations, to choose the next contact from
-			return protocol.List{After: behind(p)}
-		}
-		return protocol.List{Contact: some(p).Contact}
-	}},
-	{"closed", func(protocol.List, protocol.ListOK) protocol.List { return protocol.List{Status: "closed"} }},
-	{"unanswered", func(protocol.List, protocol.ListOK) protocol.List {
-		return protocol.List{Status: "new", Sort: "unanswered"}
-	}},
-	{"sorted by name", func(_ protocol.List, _ protocol.ListOK) protocol.List { return protocol.List{Column: "name"} }},
-	{"sorted by start", func(_ protocol.List, _ protocol.ListOK) protocol.List { return protocol.List{Column: "started"} }},
-	{"with a text", func(_ protocol.List, p protocol.ListOK) protocol.List { return protocol.List{Text: some(p).Email} }},
-}
-
-// behind returns the query for the next page, or the first one after the last.
-func behind(p protocol.ListOK) string {
-	if !p.More {
-		return ""
-	}
-	return p.Rows[len(p.Rows)-1].Cursor
-}
-
-func some(p protocol.ListOK) protocol.ListRow {
-	if len(p.Rows) == 0 {
-		return protocol.ListRow{}
-	}
-	return p.Rows[len(p.Rows)/2]
-}
-
-func (h History) measure(name string, next func(protocol.List, protocol.ListOK) protocol.List, list lister) (HistoryQuery, error) {
-	q := protocol.List{}
-	page, err := list(q)
-	if err != nil {
-		return HistoryQuery{}, err
-	}
-	return h.timed(name, h.Queries, HistoryTarget, func() (int, error) {
-		q = next(q, page)
-		page, err = list(q)
-		return page.Total, err
-	})
 }
 
 // searches are the kinds of searches that people make, by the words of a message.
@@ -319,11 +273,12 @@ func (r *HistoryReport) Write(w io.Writer) {
 	fmt.Fprintf(w, "\n  start: ready after %.2f s (CPU %.2f s), the list after %.2f s; without conversations ready after %.2f s (CPU %.2f s)\n",
 		r.StartFilled.Ready, r.StartFilled.CPU, r.StartFilled.List, r.StartEmpty.Ready, r.StartEmpty.CPU)
 	fmt.Fprintf(w, "  after kill -9: ready after %.2f s (CPU %.2f s), the list after %.2f s\n", r.StartKilled.Ready, r.StartKilled.CPU, r.StartKilled.List)
+	writeGrowth(w, r.Growth)
 	fmt.Fprintln(w, "  time from the request to its page of 50 or its report, over one WebSocket:")
 	for _, q := range r.Queries {
 		fmt.Fprintf(w, "  %-15s p50 %.2f  p99 %.2f  p99.9 %.2f  CPU %.1f ms (%d queries, %d conversations selected)\n", q.Name, q.Page.P50, q.Page.P99, q.Page.P999, q.CPU, q.Count, q.Total)
 	}
 	if r.OK() {
-		fmt.Fprintf(w, "  each kind of page takes less than %.0f ms at the 99th percentile, and each report less than %.0f ms\n", HistoryTarget, ReportTarget)
+		fmt.Fprintf(w, "  each kind of page takes less than %.0f ms at the 99th percentile, and each report and each list that reads all texts less than %.0f ms\n", HistoryTarget, ReportTarget)
 	}
 }

@@ -33,8 +33,9 @@ type Past struct {
 	made    int
 }
 
-// unfinished is the share of open conversations, which are the newest: half of them wait, and half are with an agent.
-const unfinished = 0.01
+// unfinished returns how many of all conversations are open. They are the newest: half of them wait, and half are with an agent.
+// Their number stops at 1,000, because it follows the size of a centre and not its age.
+func unfinished(all int) int { return min(all/100, 1000) }
 
 // pastNumbers is their first number in each shard. The server's own numbers begin with 1.
 const pastNumbers = 1 << 13
@@ -63,7 +64,7 @@ func (p *Past) Next() (Conversation, error) {
 
 // stage is how far a conversation has come.
 func (p *Past) stage() stage {
-	if p.made <= p.Count-int(unfinished*float64(p.Count)) {
+	if p.made <= p.Count-unfinished(p.Count) {
 		return finished
 	}
 	return stage(p.made % 2)

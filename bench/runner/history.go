@@ -41,11 +41,64 @@ func (r Runner) History(ctx context.Context, run bench.History, h HistoryOptions
 	}); err != nil {
 		return report, err
 	}
+	whole, err := r.footprint(ctx, h.Dir, run)
+	if err != nil {
+		return report, err
+	}
 	if report.StartKilled, err = r.killedStart(ctx, h.Dir, run); err != nil {
 		return report, err
 	}
+	run.Conversations = (run.Conversations + 9) / 10
+	tenth, err := r.newFootprint(ctx, run, h)
+	if err != nil {
+		return report, err
+	}
+	report.Growth = []bench.Footprint{tenth, whole}
 	report.StartEmpty, err = h.emptyStart(ctx)
 	return report, err
+}
+
+// newFootprint fills a temporary folder, and measures it as footprint does.
+func (r Runner) newFootprint(ctx context.Context, run bench.History, h HistoryOptions) (f bench.Footprint, err error) {
+	dir, remove, err := datadir.Temporary()
+	if err != nil {
+		return f, err
+	}
+	defer func() { err = errors.Join(err, remove()) }()
+	if _, err := h.serve(ctx, dir, true, run, func(n *node.Node, served bench.History) error {
+		run.Token = served.Token
+		if err := writePast(ctx, n, pastOf(n, served), served.Progress); err != nil {
+			return err
+		}
+		return served.AwaitIndexes(ctx)
+	}); err != nil {
+		return f, err
+	}
+	return r.footprint(ctx, dir, run)
+}
+
+// footprint serves a folder in another process, and measures its memory and its lists. run has a token.
+func (r Runner) footprint(ctx context.Context, dir string, run bench.History) (f bench.Footprint, err error) {
+	server, err := r.serveFolder(dir)
+	if err != nil {
+		return f, err
+	}
+	defer server.stop()
+	run.URL = server.URL
+	err = server.During(ctx, func(ctx context.Context) (err error) {
+		f, err = run.Footprint(ctx, server.Child, server.OpsURL)
+		return err
+	})
+	return f, err
+}
+
+func (r Runner) serveFolder(dir string) (*child, error) {
+	args, env := bench.ServeCommand(1)
+	return r.startSelf("the server", env, append(args, "--data", dir))
+}
+
+func pastOf(n *node.Node, run bench.History) *bench.Past {
+	return &bench.Past{Config: n.Core().Actors.Config(), Shards: n.Replicas().Shards(), Corpus: run.Corpus, Until: run.Until, Span: run.Span, Count: run.Conversations}
 }
 
 // HistoryReport adds the profile to the report.
@@ -62,8 +115,7 @@ func (r HistoryReport) Write(w io.Writer) {
 
 // measureHistory asks for the conversations. With fill it writes them first.
 func (r Runner) measureHistory(ctx context.Context, n *node.Node, run bench.History, fill bool) (report HistoryReport, err error) {
-	past := &bench.Past{Config: n.Core().Actors.Config(), Shards: n.Replicas().Shards(), Corpus: run.Corpus, Until: run.Until, Span: run.Span, Count: run.Conversations}
-	began := time.Now()
+	past, began := pastOf(n, run), time.Now()
 	if fill {
 		if err := writePast(ctx, n, past, run.Progress); err != nil {
 			return report, err
@@ -89,10 +141,9 @@ func (r Runner) measureHistory(ctx context.Context, n *node.Node, run bench.Hist
 // killedStart serves a folder in another process, kills that after a note for every tenth conversation and at most 10,000, and measures the next
 // start. run has a token.
 func (r Runner) killedStart(ctx context.Context, dir string, run bench.History) (start bench.HistoryStart, err error) {
-	args, env := bench.ServeCommand(1)
 	serve := func(use func(context.Context, *child) error) error {
 		began := time.Now()
-		server, err := r.startSelf("the server", env, append(args, "--data", dir))
+		server, err := r.serveFolder(dir)
 		if err != nil {
 			return err
 		}
