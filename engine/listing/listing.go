@@ -46,7 +46,7 @@ func (x *Query) Understood(p *Page) bool {
 	return true
 }
 
-// ByScopeOnly reports whether closed conversations are selected by nothing but queue, inbox, kind and style, whose totals an index keeps.
+// ByScopeOnly reports whether ended conversations are selected by nothing but queue, inbox, kind, style and status, whose totals an index keeps.
 func (x *Query) ByScopeOnly() bool {
 	return proto.Equal(x, &Query{
 		Queue: x.Queue, Inbox: x.Inbox, Kind: x.Kind, Style: x.Style, Viewer: x.Viewer, Queues: x.Queues, Readable: x.Readable,
@@ -55,19 +55,19 @@ func (x *Query) ByScopeOnly() bool {
 	})
 }
 
-// SelectsClosed reports whether a closed conversation can match.
-func (x *Query) SelectsClosed() bool {
-	return (x.Status == 0 || x.Status == conv.Status_CLOSED) && (x.Ended == nil || *x.Ended)
+// SelectsEnded reports whether a resolved or closed conversation can match.
+func (x *Query) SelectsEnded() bool {
+	return (x.Status == 0 || x.Status == conv.Status_RESOLVED || x.Status == conv.Status_CLOSED) && (x.Ended == nil || *x.Ended)
 }
 
-// SortsByTime reports whether closed conversations are in the order of their start or of their last activity.
+// SortsByTime reports whether ended conversations are in the order of their start or of their last activity.
 func (x *Query) SortsByTime() bool {
 	return x.Column == Column_COLUMN_UNSET || x.Column == Column_STARTED || x.Column == Column_IDLE
 }
 
-// MayReadHistory reports whether the cost of the query can follow the number of closed conversations, and not the size of its page.
+// MayReadHistory reports whether the cost of the query can follow the number of ended conversations, and not the size of its page.
 func (x *Query) MayReadHistory() bool {
-	return x.SelectsClosed() && (x.Text != "" || len(x.Attributes) > 0 || !x.SortsByTime() || x.CountLimit == 0 && !x.ByScopeOnly())
+	return x.SelectsEnded() && (x.Text != "" || len(x.Attributes) > 0 || !x.SortsByTime() || x.CountLimit == 0 && !x.ByScopeOnly())
 }
 
 // unsentFor is how long a conversation whose replies could not be sent by e-mail or in its messaging channel is listed as unsent.

@@ -38,7 +38,7 @@ func (f *filter) sees(e *entry) bool {
 	return d.returns
 }
 
-// seesScope reports whether the viewer sees some, and all, closed conversations in the scope of an entry without having taken part.
+// seesScope reports whether the viewer sees some, and all, ended conversations in the scope of an entry without having taken part.
 func (f *filter) seesScope(e *entry) (some, all bool) {
 	switch {
 	case f.everything:

@@ -25,7 +25,7 @@ func (t *tracked) record(posted *entry) []byte {
 
 func readRecord(c id.ID, data []byte) (*tracked, error) {
 	r := reader{data}
-	t := &tracked{state: conversation.New(), stale: true, agents: r.set()}
+	t := &tracked{id: c, state: conversation.New(), agents: r.set()}
 	if t.wait.read(&r); r.take(1)[0] != 0 {
 		t.posted = &entry{id: c, contact: r.ids(1)[0]}
 		t.posted.read(&r, int64(r.uint64()))
@@ -40,9 +40,9 @@ func readRecord(c id.ID, data []byte) (*tracked, error) {
 	return t, nil
 }
 
-// appendTo encodes the entry of a closed conversation, without the id, the contact and the time of the last activity.
+// appendTo encodes the entry of a conversation that has ended, without the id, the contact and the time of the last activity.
 func (e *entry) appendTo(b []byte) []byte {
-	b = append(b, bit(e.abandoned)|bit(e.ticket)<<1|bit(e.queueByRule)<<2, e.score, e.style)
+	b = append(b, bit(e.abandoned)|bit(e.ticket)<<1|bit(e.queueByRule)<<2, e.score, e.style, byte(e.status))
 	b = binary.AppendUvarint(b, uint64(e.times.Active-e.times.Started))
 	for _, n := range [...]uint32{e.seq, e.rated, e.lasted, e.deleted, e.unsent, e.queue, e.owner, e.inbox, e.topic} {
 		b = binary.AppendUvarint(b, uint64(n))
@@ -58,8 +58,8 @@ func (e *entry) appendTo(b []byte) []byte {
 
 // read decodes what appendTo has encoded. It reuses the slices of the entry.
 func (e *entry) read(r *reader, active int64) {
-	head := r.take(3)
-	e.status, e.abandoned, e.ticket, e.queueByRule, e.score, e.style = conv.Status_CLOSED, head[0]&1 != 0, head[0]&2 != 0, head[0]&4 != 0, head[1], head[2]
+	head := r.take(4)
+	e.status, e.abandoned, e.ticket, e.queueByRule, e.score, e.style = conv.Status(head[3]), head[0]&1 != 0, head[0]&2 != 0, head[0]&4 != 0, head[1], head[2]
 	e.times.Active, e.times.Started = active, active-int64(r.uvarint())
 	e.seq, e.rated, e.lasted, e.deleted, e.unsent = r.number(), r.number(), r.number(), r.number(), r.number()
 	e.queue, e.owner, e.inbox, e.topic = r.number(), r.number(), r.number(), r.number()

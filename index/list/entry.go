@@ -33,22 +33,22 @@ type entry struct {
 	style        uint8
 }
 
-// ended reports whether the conversation is resolved or closed.
-func (e *entry) ended() bool {
-	return e.status == conv.Status_RESOLVED || e.status == conv.Status_CLOSED
-}
+func (e *entry) ended() bool { return hasEnded(e.status) }
 
-// tracked is a conversation that is open, or has changed since the index was written.
+func hasEnded(s conv.Status) bool { return s == conv.Status_RESOLVED || s == conv.Status_CLOSED }
+
+// tracked is a conversation that has not ended, or has changed since the index was written.
 type tracked struct {
+	id     id.ID
 	state  *conversation.State
 	seq    uint64  // of the last event
 	agents []id.ID // who had it or wrote in it, sorted
 	wait   firstWait
 	entry  entry  // as of the last look
 	text   []byte // likewise, see textOf
-	stale  bool   // the state has changed since
+	place  int    // in its group, from 1; 0 = it is in none yet
 
-	posted *entry // by which it has postings, if it was closed and written and has changed after all
+	posted *entry // by which it has postings, if it has changed after it was written
 }
 
 // apply applies an event. The entry is updated only when somebody asks for a list.
@@ -61,7 +61,7 @@ func (t *tracked) apply(e *event.Event) {
 	}
 	t.state.Evolve(e)
 	t.wait.apply(e)
-	t.seq, t.stale = e.Seq, true
+	t.seq = e.Seq
 	for _, a := range conversation.Participants(e) {
 		t.agents = including(t.agents, a)
 	}
@@ -80,31 +80,28 @@ func (t *tracked) forget() {
 	}
 	s := conversation.New()
 	if s.LoadHead(head) == nil {
-		t.state, t.stale = s, true
+		t.state = s
 	}
 }
 
 // refresh updates the entry.
-func (t *tracked) refresh(x *Index, self id.ID) *entry {
-	if t.stale {
-		v := t.state.View()
-		t.entry = entry{
-			id: self, contact: id.FromBytes(conversation.Customer(v).Contact), times: listing.TimesOf(v), status: v.Status,
-			queue: x.ids.number(id.FromBytes(v.Queue)), owner: x.ids.number(id.FromBytes(listing.Owner(v))), agents: x.ids.numbers(t.agents), seq: uint32(t.seq),
-			inbox: x.ids.number(id.FromBytes(v.Inbox)), abandoned: listing.Abandoned(v), ticket: v.Kind == conv.Kind_KIND_TICKET,
-			rated: uint32(v.RatedAt / 1000), score: uint8(v.Score), style: uint8(v.Style), deleted: deletedAt(v), unsent: listing.UnsentUntil(v),
-			present: x.ids.numbers(present(v)), labels: x.ids.numbers(id.ListFromBytes(v.Labels)), lasted: uint32(max(0, v.EndedAt-v.StartedAt) / 1000),
-			topic: x.ids.number(topicID(v.Topic)), queueByRule: v.QueueByRule,
-		}
-		if x.opts.Config != nil {
-			t.entry.due = listing.Due(v, x.opts.Config(), zone.OrUTC)
-		}
-		for n, queues := range t.wait.counted {
-			t.entry.counted[n] = x.ids.numbers(queues)
-		}
-		t.text, t.stale = textOf(v), false
+func (t *tracked) refresh(x *Index) {
+	v := t.state.View()
+	t.entry = entry{
+		id: t.id, contact: id.FromBytes(conversation.Customer(v).Contact), times: listing.TimesOf(v), status: v.Status,
+		queue: x.ids.number(id.FromBytes(v.Queue)), owner: x.ids.number(id.FromBytes(listing.Owner(v))), agents: x.ids.numbers(t.agents), seq: uint32(t.seq),
+		inbox: x.ids.number(id.FromBytes(v.Inbox)), abandoned: listing.Abandoned(v), ticket: v.Kind == conv.Kind_KIND_TICKET,
+		rated: uint32(v.RatedAt / 1000), score: uint8(v.Score), style: uint8(v.Style), deleted: deletedAt(v), unsent: listing.UnsentUntil(v),
+		present: x.ids.numbers(present(v)), labels: x.ids.numbers(id.ListFromBytes(v.Labels)), lasted: uint32(max(0, v.EndedAt-v.StartedAt) / 1000),
+		topic: x.ids.number(topicID(v.Topic)), queueByRule: v.QueueByRule,
 	}
-	return &t.entry
+	if x.opts.Config != nil {
+		t.entry.due = listing.Due(v, x.opts.Config(), zone.OrUTC)
+	}
+	for n, queues := range t.wait.counted {
+		t.entry.counted[n] = x.ids.numbers(queues)
+	}
+	t.text = textOf(v)
 }
 
 // erased is the time of deletion of an erased conversation. It counts as deleted long ago, so no list has it.
@@ -127,9 +124,4 @@ func present(v *conv.View) (all []id.ID) {
 		all = append(all, id.FromBytes(v.OfferedTo))
 	}
 	return all
-}
-
-// ended reports whether nothing more is expected to happen in the conversation. It is then written and removed from memory.
-func (t *tracked) ended(x *Index, self id.ID) bool {
-	return t.refresh(x, self).status == conv.Status_CLOSED
 }

@@ -104,7 +104,7 @@ func (x *Index) filter(q *listing.Query) filter {
 	return f
 }
 
-// lists reports whether the page consists of the viewer's own closed conversations (with mine), or of all.
+// lists reports whether the page consists of the viewer's own ended conversations (with mine), or of all.
 func (f *filter) lists(mine bool) bool { return f.onlyMine == mine && !f.onlyUnassigned }
 
 // needsText reports whether finding these conversations needs their texts.
@@ -130,15 +130,18 @@ func (f *filter) relation(e *entry) (readable, mine bool) {
 	return f.deletedFor == 0 && (mine || took) || f.sees(e), mine // of deleted conversations only the queue counts
 }
 
+func (f *filter) matchesStatus(s conv.Status) bool {
+	return (f.status == 0 || f.status == s) && (f.ended == nil || *f.ended == hasEnded(s))
+}
+
 func (f *filter) matchesScope(e *entry) bool {
-	return (f.queue == 0 || f.queue == e.queue) && (f.inbox == 0 || f.inbox == e.inbox) && (f.style == 0 || f.style == e.style) &&
+	return f.matchesStatus(e.status) && (f.queue == 0 || f.queue == e.queue) && (f.inbox == 0 || f.inbox == e.inbox) && (f.style == 0 || f.style == e.style) &&
 		(f.kind == nil || e.ticket == (*f.kind == conv.Kind_KIND_TICKET))
 }
 
 // matches checks all but the text and the viewer. w is nil for a posting.
 func (f *filter) matches(e *entry, w *firstWait) bool {
-	return (f.status == 0 || f.status == e.status) && (f.ended == nil || *f.ended == e.ended()) && f.matchesScope(e) &&
-		(f.owner == 0 || f.owner == e.owner) && (f.owners == nil || f.owners[e.owner]) && (f.contact.IsZero() || f.contact == e.contact) &&
+	return f.matchesScope(e) && (f.owner == 0 || f.owner == e.owner) && (f.owners == nil || f.owners[e.owner]) && (f.contact.IsZero() || f.contact == e.contact) &&
 		f.since <= e.times.Started && e.times.Started < f.until && f.ratedSince <= int64(e.rated) && (f.score == 0 || f.score == e.score) &&
 		(!f.abandoned || e.abandoned) && f.unsentAt <= int64(e.unsent) &&
 		(f.everything || (e.deleted != 0) == (f.deletedFor != 0) && f.deletedFor <= int64(e.deleted)) &&

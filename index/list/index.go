@@ -1,5 +1,5 @@
 // Package list is the index behind the list of all conversations: those that are open in memory, those that are
-// closed on disk.
+// resolved or closed on disk.
 package list
 
 import (
@@ -48,7 +48,7 @@ const Name = "conversations"
 const catchUpWithin = 500 * time.Millisecond
 
 // format numbers the keys and values of the store. An index of another format is rebuilt.
-const format = 10
+const format = 11
 
 // What is written at the latest when so much has changed, or so much time has passed.
 const (
@@ -218,7 +218,7 @@ func (x *Index) save() error {
 // forget removes a shard from the store.
 func (x *Index) forget(shard uint16) error {
 	b := x.store.Batch()
-	for _, kind := range [...]byte{keyCursor, keyOpen, keyClosed, keyPosting, keySize} {
+	for _, kind := range [...]byte{keyCursor, keyOpen, keyEnded, keyPosting, keySize} {
 		b.DeletePrefix(key(kind, shard))
 	}
 	return b.Commit()

@@ -176,12 +176,14 @@ func (c *centre) happen(t *rapid.T) {
 	c.write(on, by, body)
 }
 
-// closeSome closes conversations, which then leave memory when the index is written.
+// closeSome resolves or closes conversations, which then leave memory when the index is written.
 func (c *centre) closeSome(t *rapid.T) {
 	c.t = t
 	for _, on := range talks {
 		if len(c.model.log[on]) > 0 && rapid.Bool().Draw(t, "closes") {
-			c.write(on, event.System, &conv.Event{Body: &conv.Event_Closed{Closed: &conv.Closed{}}})
+			c.write(on, event.System, rapid.SampledFrom([]*conv.Event{
+				{Body: &conv.Event_Closed{Closed: &conv.Closed{}}}, {Body: &conv.Event_Resolved{Resolved: &conv.Resolved{}}},
+			}).Draw(t, "how"))
 		}
 	}
 }

@@ -32,7 +32,7 @@ func (x *Index) newPage(q *listing.Query) *page {
 	return &page{index: x, query: q, names: map[uint64][]byte{}, oldestFirst: oldestFirst}
 }
 
-// activeIn returns when a closed conversation with at most this span must have been active last to enter the page as it is now.
+// activeIn returns when an ended conversation with at most this span must have been active last to enter the page as it is now.
 func (t *page) activeIn(span int64) period {
 	q, p := t.query, period{0, endOfTime}
 	if !q.SortsByTime() {
@@ -54,7 +54,7 @@ func (t *page) activeIn(span int64) period {
 	return p
 }
 
-// timeOf returns the time that a closed conversation has at a position, in an order by time. It inverts add.
+// timeOf returns the time that an ended conversation has at a position, in an order by time. It inverts add.
 func (t *page) timeOf(p *listing.Position) int64 {
 	switch q := t.query; {
 	case q.Column == listing.Column_STARTED:

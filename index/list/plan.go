@@ -2,7 +2,7 @@ package list
 
 import "parley/engine/id"
 
-// plan names the terms whose postings contain all closed conversations of a shard that a filter selects.
+// plan names the terms whose postings contain all ended conversations of a shard that a filter selects.
 type plan struct {
 	terms []term
 	size  int64 // of their postings together

@@ -27,7 +27,7 @@ type scan struct {
 
 func (x *Index) newScan(q *listing.Query) *scan {
 	s := &scan{filter: x.filter(q), page: x.newPage(q), countLimit: uint64(q.CountLimit)}
-	s.byScopeOnly = q.SelectsClosed() && q.ByScopeOnly()
+	s.byScopeOnly = q.SelectsEnded() && q.ByScopeOnly()
 	if s.countLimit == 0 {
 		s.countLimit = math.MaxUint64
 	}
@@ -66,29 +66,31 @@ func (s *scan) shard(ctx context.Context, sh *shard) (known bool, err error) {
 }
 
 // inMemory reads the tracked conversations of a shard. It returns how to read the others as they are at that moment, nil if there is no need.
-func (s *scan) inMemory(sh *shard) (c *closedScan, known bool, err error) {
+func (s *scan) inMemory(sh *shard) (c *postingScan, known bool, err error) {
 	sh.mu.Lock()
 	defer sh.mu.Unlock()
 	if !sh.mu.known {
 		return nil, false, nil
 	}
-	for self, t := range sh.mu.tracked {
-		if e := t.refresh(sh.index, self); s.matches(e, &t.wait) && s.matchesText(t.text) {
-			s.take(sh.number, e, t.text)
+	sh.update()
+	for group := range sh.mu.groups.matching(&s.filter) {
+		for _, t := range group {
+			if s.matches(&t.entry, &t.wait) && s.matchesText(t.text) {
+				s.take(sh.number, &t.entry, t.text)
+			}
 		}
 	}
-	if !s.page.query.SelectsClosed() {
+	if !s.page.query.SelectsEnded() {
 		return nil, true, nil
 	}
-	c = &closedScan{scan: s, shard: sh.number, inMemory: map[id.ID]bool{}, entry: entry{contact: s.contact}}
+	c = &postingScan{scan: s, shard: sh.number, inMemory: map[id.ID]bool{}, entry: entry{contact: s.contact}}
 	scoped, seesAll := s.scoped(&sh.mu.sizes)
 	counted := seesAll && s.byScopeOnly
 	if counted {
 		s.all += uint64(scoped.size)
 	}
-	for self := range sh.mu.changed {
-		t := sh.mu.tracked[self]
-		if t.posted != nil || t.entry.status == conv.Status_CLOSED { // it has postings, or gets them before it leaves memory
+	for self, t := range sh.mu.changed {
+		if t.posted != nil || t.entry.ended() { // it has postings, or gets them before it leaves memory
 			c.inMemory[self] = true
 		}
 		if counted && t.posted != nil && s.matches(t.posted, nil) {
@@ -124,8 +126,8 @@ func (s *scan) take(shard uint16, e *entry, text []byte) {
 	}
 }
 
-// closedScan reads the postings of one shard.
-type closedScan struct {
+// postingScan reads the postings of one shard.
+type postingScan struct {
 	*scan
 	shard           uint16
 	passes          []pass
@@ -145,7 +147,7 @@ type pass struct {
 }
 
 // walk reads the postings of a term and class in the direction of the page. When counting is over, it reads only those that can enter the page.
-func (c *closedScan) walk(ctx context.Context, p *pass, t term, class int) error {
+func (c *postingScan) walk(ctx context.Context, p *pass, t term, class int) error {
 	selected, lists, newestFirst := c.activeIn(spans[class]), c.lists(p.mine), !c.page.oldestFirst
 	ok := false
 	for first := true; first || ok; first = false {
@@ -186,7 +188,7 @@ func (c *closedScan) walk(ctx context.Context, p *pass, t term, class int) error
 }
 
 // seek moves to the first posting of a period.
-func (c *closedScan) seek(t term, class int, p period) bool {
+func (c *postingScan) seek(t term, class int, p period) bool {
 	if c.page.oldestFirst {
 		c.key = appendPosting(c.key[:0], c.shard, t, class, p.from, id.ID{})
 		return c.postings.SeekLT(append(c.key[:postingPrefixBytes+8], afterEveryID...))
@@ -198,7 +200,7 @@ func (c *closedScan) seek(t term, class int, p period) bool {
 var afterEveryID = bytes.Repeat([]byte{0xff}, len(id.ID{})+1)
 
 // visit counts and lists the conversation of the present posting, if it is selected.
-func (c *closedScan) visit(p *pass, t term, class int, counts, lists bool) error {
+func (c *postingScan) visit(p *pass, t term, class int, counts, lists bool) error {
 	e, posting, r := &c.entry, c.postings.Key(), reader{c.postings.Value()}
 	var text []byte
 	if t.kind == withText {

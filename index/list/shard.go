@@ -4,6 +4,7 @@ import (
 	"encoding/binary"
 	"errors"
 	"fmt"
+	"maps"
 	"sync"
 
 	"parley/cluster/journal"
@@ -18,9 +19,9 @@ import (
 // The keys of the store begin with one of these bytes. Except for keyNumber, the shard follows.
 const (
 	keyCursor  = 1 // log index up to which the shard is written
-	keyOpen    = 2 // by its id, the record of a conversation that is not closed
-	keyClosed  = 3 // likewise, of one that is
-	keyPosting = 4 // see closed.go
+	keyOpen    = 2 // by its id, the record of a conversation that has not ended
+	keyEnded   = 3 // likewise, of one that has
+	keyPosting = 4 // see postings.go
 	keySize    = 5 // by a term, the number of its postings
 	keyNumber  = 6 // by a number of the dictionary, its id
 )
@@ -44,9 +45,10 @@ type shard struct {
 		at      uint64 // log index that the state in memory has reached, 0 = none
 		dirty   bool   // the store is behind
 		tracked map[id.ID]*tracked
-		changed map[id.ID]bool // of those tracked, since the store was written
+		changed map[id.ID]*tracked // since the store was written
+		stale   map[id.ID]*tracked // changed since their entries were made
+		groups  groups
 		sizes   sizes
-		fresh   bool // the entries of those that have not changed are up to date
 
 		dueVersion uint64 // of the configuration at the last query by the time left
 	}
@@ -67,8 +69,8 @@ func (s *shard) load() (uint64, error) {
 }
 
 func (s *shard) clear() {
-	s.mu.known, s.mu.at, s.mu.dirty, s.mu.fresh, s.mu.sizes = false, 0, false, false, sizes{}
-	s.mu.tracked, s.mu.changed = map[id.ID]*tracked{}, map[id.ID]bool{}
+	s.mu.known, s.mu.at, s.mu.dirty, s.mu.sizes, s.mu.groups = false, 0, false, sizes{}, groups{}
+	s.mu.tracked, s.mu.changed, s.mu.stale = map[id.ID]*tracked{}, map[id.ID]*tracked{}, map[id.ID]*tracked{}
 }
 
 func (s *shard) read() (uint64, error) {
@@ -85,7 +87,7 @@ func (s *shard) read() (uint64, error) {
 		if err != nil {
 			return 0, err
 		}
-		s.mu.tracked[id.FromBytes(e.Key[3:])] = t
+		s.mu.tracked[t.id], s.mu.stale[t.id] = t, t
 	}
 	for e, err := range stored.Prefix(key(keySize, s.number)) {
 		if err != nil {
@@ -124,9 +126,9 @@ func (s *shard) apply(c id.ID, events []journal.Event) error {
 		t.apply(&e)
 		s.index.erased = s.index.erased || e.Erased != ""
 	}
-	if !s.mu.changed[c] {
+	if s.mu.stale[c] = t; s.mu.changed[c] == nil {
 		s.index.changed++
-		s.mu.changed[c], s.mu.dirty = true, true
+		s.mu.changed[c], s.mu.dirty = t, true
 	}
 	return nil
 }
@@ -134,18 +136,18 @@ func (s *shard) apply(c id.ID, events []journal.Event) error {
 // errUnknown causes the shard to be read again, because its cursor is deleted.
 var errUnknown = errors.New("conversations: event of a conversation that is not in the index")
 
-// find returns a conversation. With begins it may be new. A closed conversation that was written is tracked again. Its first
+// find returns a conversation. With begins it may be new. One that has ended and was written is tracked again. Its first
 // event may appear a second time, without its text.
 func (s *shard) find(c id.ID, begins bool) (*tracked, error) {
 	if t := s.mu.tracked[c]; t != nil {
 		return t, nil
 	}
-	data, err := s.index.store.Get(key(keyClosed, s.number, c))
+	data, err := s.index.store.Get(key(keyEnded, s.number, c))
 	if err != nil {
 		return nil, err
 	}
 	if data == nil && begins {
-		t := &tracked{state: conversation.New(), stale: true}
+		t := &tracked{id: c, state: conversation.New()}
 		s.mu.tracked[c] = t
 		return t, nil
 	}
@@ -194,22 +196,26 @@ func (s *shard) seqs() (map[id.ID]uint64, error) {
 func (s *shard) refresh(sort listing.Sort) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	retime := false
 	if config := s.index.opts.Config; sort == listing.Sort_FIRST_DUE && config != nil {
-		version := config().Version
-		retime, s.mu.dueVersion = version != s.mu.dueVersion, version
-	}
-	if s.mu.fresh && !retime {
-		for c := range s.mu.changed {
-			s.mu.tracked[c].refresh(s.index, c)
+		if version := config().Version; version != s.mu.dueVersion {
+			s.mu.dueVersion = version
+			maps.Copy(s.mu.stale, s.mu.tracked)
 		}
+	}
+	s.update()
+}
+
+// update makes the entries of the conversations that have changed. The caller holds the lock.
+func (s *shard) update() {
+	if len(s.mu.stale) == 0 {
 		return
 	}
-	for c, t := range s.mu.tracked {
-		t.stale = t.stale || retime && t.entry.status < conv.Status_RESOLVED
-		t.refresh(s.index, c)
+	for _, t := range s.mu.stale {
+		s.mu.groups.remove(t)
+		t.refresh(s.index)
+		s.mu.groups.add(t)
 	}
-	s.mu.fresh = true
+	s.mu.stale = map[id.ID]*tracked{} // clear would keep its largest size, which each iteration pays for
 }
 
 // save adds what has changed to a batch, and returns by how much that changes the sizes of terms.
@@ -220,18 +226,18 @@ func (s *shard) save(b *store.Batch) (growth map[term]int64) {
 		return nil
 	}
 	p := postings{batch: b, shard: s.number, growth: map[term]int64{}}
-	for c := range s.mu.changed {
-		t := s.mu.tracked[c]
+	s.update()
+	for c, t := range s.mu.changed {
 		if t.posted != nil {
 			p.remove(t.posted)
-			b.Delete(key(keyClosed, s.number, c))
+			b.Delete(key(keyEnded, s.number, c))
 		}
-		if !t.ended(s.index, c) {
+		if !t.entry.ended() {
 			b.Set(key(keyOpen, s.number, c), t.record(nil))
 			continue
 		}
 		b.Delete(key(keyOpen, s.number, c))
-		b.Set(key(keyClosed, s.number, c), t.record(&t.entry))
+		b.Set(key(keyEnded, s.number, c), t.record(&t.entry))
 		p.add(&t.entry, t.text)
 	}
 	for t, n := range p.growth {
@@ -243,13 +249,13 @@ func (s *shard) save(b *store.Batch) (growth map[term]int64) {
 	return p.growth
 }
 
-// written removes closed conversations from memory after they were written to the store. growth is the result of save.
+// written removes the conversations that have ended from memory after they were written to the store. growth is the result of save.
 func (s *shard) written(growth map[term]int64) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	for c := range s.mu.changed {
-		t := s.mu.tracked[c]
-		if t.posted = nil; t.ended(s.index, c) {
+	for c, t := range s.mu.changed {
+		if t.posted = nil; t.entry.ended() {
+			s.mu.groups.remove(t)
 			delete(s.mu.tracked, c)
 		}
 	}
@@ -266,23 +272,23 @@ func (s *shard) view(c id.ID) (*conv.View, error) {
 	t := s.mu.tracked[c]
 	if t != nil {
 		defer s.mu.Unlock()
-		return t.view(c), nil
+		return t.view(), nil
 	}
 	s.mu.Unlock()
-	data, err := s.index.store.Get(key(keyClosed, s.number, c))
+	data, err := s.index.store.Get(key(keyEnded, s.number, c))
 	if err != nil || data == nil {
 		return nil, err
 	}
 	if t, err = readRecord(c, data); err != nil {
 		return nil, err
 	}
-	return t.view(c), nil
+	return t.view(), nil
 }
 
 // view returns the fields that lists show, because a page must fit into one response of a node.
-func (t *tracked) view(c id.ID) *conv.View {
+func (t *tracked) view() *conv.View {
 	v := t.state.View()
-	v.Id, v.Page, v.Comment, v.Marks, v.Deleted, v.Transfers = c.Bytes(), "", conversation.Shorten(v.Comment), nil, nil, nil
+	v.Id, v.Page, v.Comment, v.Marks, v.Deleted, v.Transfers = t.id.Bytes(), "", conversation.Shorten(v.Comment), nil, nil, nil
 	v.Rank = &conv.Rank{Priority: v.Rank.GetPriority()}
 	if l := v.Last; l != nil && len(l.Attachments) > 1 {
 		v.Last = &conv.Posted{Text: l.Text, Attachments: l.Attachments[:1], By: l.By}

@@ -11,7 +11,7 @@ import (
 	"parley/index/store"
 )
 
-// A closed conversation has one posting under each of its terms. The key of a posting is keyPosting, the shard, the term, the class of its
+// A conversation that has ended has one posting under each of its terms. The key of a posting is keyPosting, the shard, the term, the class of its
 // span, the time of its last activity (the newest first) and its id. The value is the entry, so a query reads nothing else until it has its page.
 const (
 	postingPrefixBytes = 3 + 1 + len(id.ID{}) + 1
@@ -60,7 +60,7 @@ func scopeOf(e *entry) (s id.ID) {
 	binary.BigEndian.PutUint32(s[0:], e.queue)
 	binary.BigEndian.PutUint32(s[4:], e.inbox)
 	binary.BigEndian.PutUint32(s[8:], e.topic)
-	s[12], s[13], s[14] = e.style, bit(e.ticket), bit(e.queueByRule)
+	s[12], s[13], s[14], s[15] = e.style, bit(e.ticket), bit(e.queueByRule), byte(e.status)
 	return s
 }
 
@@ -68,7 +68,7 @@ func scopeOf(e *entry) (s id.ID) {
 func inScope(s id.ID) entry {
 	return entry{
 		queue: binary.BigEndian.Uint32(s[0:]), inbox: binary.BigEndian.Uint32(s[4:]), topic: binary.BigEndian.Uint32(s[8:]),
-		style: s[12], ticket: s[13] != 0, queueByRule: s[14] != 0, status: conv.Status_CLOSED,
+		style: s[12], ticket: s[13] != 0, queueByRule: s[14] != 0, status: conv.Status(s[15]),
 	}
 }
 
