@@ -29,35 +29,11 @@ func (d *draft) start(c *conv.Start) error {
 	if err != nil {
 		return err
 	}
-	style := c.Style
-	if style == centre.Style_STYLE_UNSET {
-		style = inbox.GetStyle()
+	if c.Kind == conv.Kind_KIND_TICKET && d.env.ClusterVersion < 3 {
+		return entity.ErrClusterVersion
 	}
 	messaging := channel.Of(c.Message.Via).Messaging
-	if messaging {
-		style = centre.Style_MESSAGING
-	}
-	session := c.Session
-	if c.Kind == conv.Kind_KIND_TICKET {
-		if d.env.ClusterVersion < 3 {
-			return entity.ErrClusterVersion
-		}
-		style, session = centre.Style_MESSAGING, nil
-	}
-	started := &conv.Started{
-		Contact: c.Contact, Inbox: c.Inbox, Queue: c.Queue, Style: style, Name: c.Name, Email: c.Email, Page: c.Page,
-		Previous: c.Previous, Number: d.env.Number(), Session: session, Key: c.Key, Language: c.Language,
-		Verified: c.Verified, Topic: c.Topic, Priority: c.Priority, Consent: c.Consent,
-		Kind: c.Kind, Subject: c.Subject,
-	}
-	answered := d.keepProactive(started, c.Proactive, inbox)
-	if c.Kind == conv.Kind_KIND_TICKET { // it counts as an answer, but has no greeting of any kind
-		started.Proactive, started.ProactiveAgent = "", nil
-	}
-	if d.env.ClusterVersion >= 4 {
-		started.Channel = channel.Of(c.Message.Via).ID
-	}
-	started.AskEmail = c.Kind == conv.Kind_KIND_LIVE && inbox.GetAskEmail() && c.Email == "" && started.Proactive == "" && !messaging
+	started, answered := d.startedEvent(c, inbox, messaging)
 	by, key := event.Customer(contact), idOf(c.Key)
 	if c.Created != nil {
 		by, started.Origin = d.env.Config.Author(idOf(c.Created.Agent)), c.Created.Origin
@@ -98,6 +74,36 @@ func (d *draft) start(c *conv.Start) error {
 	}
 	d.out.Reply = d.startReply()
 	return nil
+}
+
+// startedEvent returns the first event, without its origin and greeting, and the rule of the proactive message that the customer answers.
+func (d *draft) startedEvent(c *conv.Start, inbox *centre.Inbox, messaging bool) (started *conv.Started, answered id.ID) {
+	style := c.Style
+	if style == centre.Style_STYLE_UNSET {
+		style = inbox.GetStyle()
+	}
+	if messaging {
+		style = centre.Style_MESSAGING
+	}
+	session := c.Session
+	if c.Kind == conv.Kind_KIND_TICKET {
+		style, session = centre.Style_MESSAGING, nil
+	}
+	started = &conv.Started{
+		Contact: c.Contact, Inbox: c.Inbox, Queue: c.Queue, Style: style, Name: c.Name, Email: c.Email, Page: c.Page,
+		Previous: c.Previous, Number: d.env.Number(), Session: session, Key: c.Key, Language: c.Language,
+		Verified: c.Verified, Topic: c.Topic, Priority: c.Priority, Consent: c.Consent,
+		Kind: c.Kind, Subject: c.Subject,
+	}
+	answered = d.keepProactive(started, c.Proactive, inbox)
+	if c.Kind == conv.Kind_KIND_TICKET { // it counts as an answer, but has no greeting of any kind
+		started.Proactive, started.ProactiveAgent = "", nil
+	}
+	if d.env.ClusterVersion >= 4 {
+		started.Channel = channel.Of(c.Message.Via).ID
+	}
+	started.AskEmail = c.Kind == conv.Kind_KIND_LIVE && inbox.GetAskEmail() && c.Email == "" && started.Proactive == "" && !messaging
+	return started, answered
 }
 
 // keepProactive puts the proactive message that the customer answers into the start, and returns its rule, if it has one (F13). A text that

@@ -229,56 +229,9 @@ type span struct {
 
 // inline returns one line. Marks without a counterpart on it are text.
 func (o out) inline(line string) string {
-	tags := chatTags
+	l := &markedLine{to: o, line: line, tags: chatTags, open: []*span{{}}}
 	if o.fromWhatsApp {
-		tags = whatsAppTags
-	}
-	open := []*span{{}}
-	put := func(s string) { open[len(open)-1].out.WriteString(s) }
-	end := func(tag string) {
-		s := open[len(open)-1]
-		open = open[:len(open)-1]
-		if tag != "" {
-			put(o.element(tag, s.out.String()))
-		} else {
-			put(o.text(s.mark) + s.out.String())
-		}
-	}
-	words := func(from, to int) {
-		done := from
-		for _, m := range marks.FindAllStringIndex(line[from:to], -1) {
-			at, next := from+m[0], from+m[1]
-			mark := line[at:next]
-			left, _ := utf8.DecodeLastRuneInString(line[:at])
-			depth := slices.IndexFunc(open, func(s *span) bool { return s.mark == mark })
-			closes := depth > 0 && !unicode.IsSpace(left) && (next == len(line) || after.MatchString(first(line[next:]))) &&
-				strings.ContainsFunc(line[open[max(depth, 0)].from:at], func(r rune) bool { return unicode.IsLetter(r) || unicode.IsNumber(r) })
-			opens := depth < 0 && (at == 0 || before.MatchString(string(left))) && next < len(line) && !notFirst.MatchString(first(line[next:]))
-			if tags[mark] == "" || !closes && !opens {
-				continue
-			}
-			put(o.text(line[done:at]))
-			done = next
-			if opens {
-				open = append(open, &span{mark: mark, from: next})
-				continue
-			}
-			for len(open) > depth+1 {
-				end("")
-			}
-			end(tags[mark])
-		}
-		put(o.text(line[done:to]))
-	}
-	text := func(from, to int) {
-		for from < to {
-			m, href := nextAddress(line, from, to)
-			words(from, m[0])
-			if href != "" {
-				put(o.link(href, o.text(line[m[0]:m[1]])))
-			}
-			from = m[1]
-		}
+		l.tags = whatsAppTags
 	}
 	at := 0
 	for _, m := range atom.FindAllStringSubmatchIndex(line, -1) {
@@ -290,26 +243,87 @@ func (o out) inline(line string) string {
 		}
 		switch {
 		case o.fromWhatsApp:
-			text(at, m[0])
-			put(line[m[0]:m[1]])
+			l.text(at, m[0])
+			l.put(line[m[0]:m[1]])
 		case code == "":
 			shown, href := line[m[8]:m[9]], line[m[10]:m[11]]
 			if !scheme.MatchString(href) || address.MatchString(shown) || m[0] > 0 && line[m[0]-1] == '!' {
 				continue
 			}
-			text(at, m[0])
-			put(o.link(href, o.inline(shown)))
+			l.text(at, m[0])
+			l.put(o.link(href, o.inline(shown)))
 		default:
-			text(at, m[0])
-			put(o.element("code", o.text(code)))
+			l.text(at, m[0])
+			l.put(o.element("code", o.text(code)))
 		}
 		at = m[1]
 	}
-	text(at, len(line))
-	for len(open) > 1 {
-		end("")
+	l.text(at, len(line))
+	for len(l.open) > 1 {
+		l.end("")
 	}
-	return open[0].out.String()
+	return l.open[0].out.String()
+}
+
+// markedLine is a line while its marks are read.
+type markedLine struct {
+	to   out
+	line string
+	tags map[string]string // by their marks
+	open []*span           // the whole line, and the spans whose closing mark has not come yet
+}
+
+func (l *markedLine) put(s string) { l.open[len(l.open)-1].out.WriteString(s) }
+
+// end closes the innermost span. Without a tag, its opening mark is text.
+func (l *markedLine) end(tag string) {
+	s := l.open[len(l.open)-1]
+	l.open = l.open[:len(l.open)-1]
+	if tag != "" {
+		l.put(l.to.element(tag, s.out.String()))
+	} else {
+		l.put(l.to.text(s.mark) + s.out.String())
+	}
+}
+
+// text reads a part of the line that may have addresses and marks.
+func (l *markedLine) text(from, to int) {
+	for from < to {
+		m, href := nextAddress(l.line, from, to)
+		l.words(from, m[0])
+		if href != "" {
+			l.put(l.to.link(href, l.to.text(l.line[m[0]:m[1]])))
+		}
+		from = m[1]
+	}
+}
+
+// words reads a part that may have marks.
+func (l *markedLine) words(from, to int) {
+	done := from
+	for _, m := range marks.FindAllStringIndex(l.line[from:to], -1) {
+		at, next := from+m[0], from+m[1]
+		mark := l.line[at:next]
+		left, _ := utf8.DecodeLastRuneInString(l.line[:at])
+		depth := slices.IndexFunc(l.open, func(s *span) bool { return s.mark == mark })
+		closes := depth > 0 && !unicode.IsSpace(left) && (next == len(l.line) || after.MatchString(first(l.line[next:]))) &&
+			strings.ContainsFunc(l.line[l.open[max(depth, 0)].from:at], func(r rune) bool { return unicode.IsLetter(r) || unicode.IsNumber(r) })
+		opens := depth < 0 && (at == 0 || before.MatchString(string(left))) && next < len(l.line) && !notFirst.MatchString(first(l.line[next:]))
+		if l.tags[mark] == "" || !closes && !opens {
+			continue
+		}
+		l.put(l.to.text(l.line[done:at]))
+		done = next
+		if opens {
+			l.open = append(l.open, &span{mark: mark, from: next})
+			continue
+		}
+		for len(l.open) > depth+1 {
+			l.end("")
+		}
+		l.end(l.tags[mark])
+	}
+	l.put(l.to.text(l.line[done:to]))
 }
 
 func first(s string) string {
