@@ -55,19 +55,29 @@ type actor struct {
 
 // startAgent signs an agent in and makes them accept work.
 func (d *registry) startAgent(ctx context.Context, token string) error {
+	s, err := d.openAgent(ctx, d.options(d.agentsAt(), map[string]any{"role": "agent", "token": token}, nil))
+	if err != nil {
+		return err
+	}
+	return d.command(ctx, s.conn, "presence", map[string]any{"state": "accepting"})
+}
+
+// openAgent signs an agent in. It replaces the option Events.
+func (d *registry) openAgent(ctx context.Context, o client.SessionOptions) (*agent, error) {
 	s := &agent{registry: d}
 	s.mu.tracks, s.mu.accepted = make(map[string]*sequence), make(map[string]string)
 	ready := make(chan struct{})
 	var hello struct {
 		Self actor `json:"self"`
 	}
-	conn, err := client.Open(ctx, d.options(d.agentsAt(), map[string]any{"role": "agent", "token": token}, func(f client.Frame) {
+	o.Events = func(f client.Frame) {
 		<-ready // events must wait until the session is set
 		s.event(ctx, f)
-	}), &hello)
+	}
+	conn, err := client.Open(ctx, o, &hello)
 	if err != nil {
 		close(ready)
-		return err
+		return nil, err
 	}
 	s.id, s.conn = hello.Self.ID, conn
 	d.opened(conn, "agent")
@@ -75,7 +85,7 @@ func (d *registry) startAgent(ctx context.Context, token string) error {
 	d.mu.seats[s.id] = s
 	d.mu.Unlock()
 	close(ready)
-	return d.command(ctx, conn, "presence", map[string]any{"state": "accepting"})
+	return s, nil
 }
 
 func (s *agent) event(ctx context.Context, f client.Frame) {

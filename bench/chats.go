@@ -408,7 +408,11 @@ func (c Chats) play(ctx, talking context.Context, t *customer) error {
 				return err
 			}
 		}
-		if err := t.replay(ctx, talking, c.Corpus[order.IntN(len(c.Corpus))]); err != nil {
+		d := c.Corpus[order.IntN(len(c.Corpus))]
+		if t.mix != nil && t.mix.midway {
+			d.Turns, t.mix.midway = d.Turns[:1+order.IntN(len(d.Turns))], false
+		}
+		if err := t.replay(ctx, talking, d); err != nil {
 			return err
 		}
 	}

@@ -31,6 +31,8 @@ type mix struct {
 	inbox  string
 	within time.Duration // the next customer arrives within this time
 	chance *rand.Rand
+	midway bool // the first dialogue is shortened, so that dialogues end at an even rate from the beginning
+	outage bool // a gateway may be away, so a customer who cannot connect tries again
 }
 
 func (m *mix) oneOf(n int) bool { return m != nil && m.chance.IntN(n) == 0 }
@@ -42,7 +44,11 @@ func (t *customer) arrive(ctx, talking context.Context) (bool, error) {
 	}
 	t.mix.within = 2 * mixedGap * t.every
 	t.conn.Close()
-	return true, t.dial(ctx, t.mix.inbox)
+	for late := time.Now().Add(t.patience); ; {
+		if err := t.dial(ctx, t.mix.inbox); err == nil || !t.mix.outage || time.Now().After(late) || !pause(ctx, time.Second) {
+			return true, err
+		}
+	}
 }
 
 // compose is what precedes a message.

@@ -82,6 +82,11 @@ type Conn struct {
 // Dial connects to the base URL (http://host:port) and says hello with body; hello's answer is decoded into ok unless nil.
 // events gets every event and push from the reader's goroutine and must not block for long.
 func Dial(ctx context.Context, base string, hello any, ok any, events func(Frame)) (*Conn, error) {
+	return dial(ctx, base, hello, ok, events, nil)
+}
+
+// dial is Dial with SessionOptions.Received.
+func dial(ctx context.Context, base string, hello any, ok any, events func(Frame), received func(Frame, int)) (*Conn, error) {
 	d := websocket.Dialer{Subprotocols: []string{Subprotocol}, HandshakeTimeout: 10 * time.Second, ReadBufferSize: 4096, WriteBufferSize: 4096}
 	ws, resp, err := d.DialContext(ctx, "ws"+strings.TrimPrefix(base, "http")+"/ws", http.Header{"Origin": {base}})
 	if err != nil {
@@ -98,7 +103,7 @@ func Dial(ctx context.Context, base string, hello any, ok any, events func(Frame
 		c.heard.Store(time.Now().UnixMilli())
 		return pong(data)
 	})
-	go c.read()
+	go c.read(received)
 	sent := time.Now()
 	var greeting struct {
 		Now int64 `json:"now"`
@@ -232,7 +237,7 @@ func (c *Conn) send(frame any) error {
 	return nil
 }
 
-func (c *Conn) read() {
+func (c *Conn) read(received func(Frame, int)) {
 	defer close(c.done)
 	for {
 		var data []byte
@@ -249,6 +254,9 @@ func (c *Conn) read() {
 		if err != nil {
 			c.err = fmt.Errorf("frame from the server: %w", err)
 			return
+		}
+		if received != nil {
+			received(f, len(data))
 		}
 		if f.Re == 0 {
 			c.events(f)

@@ -21,6 +21,9 @@ type SessionOptions struct {
 	Answer   time.Duration  // the connection is closed when a command or a requested sign of life is unanswered for so long; 0 = 15 s
 	Silence  time.Duration  // the connection is closed when nothing has arrived for so long, although a sign of life was requested after half of it; 0 = 30 s
 	Noted    func(Note)     // called for what happens to the session, for statistics; must not call the session; may be nil
+
+	// Received is called with every frame, answers included, and its size in bytes, for statistics. It may be nil.
+	Received func(f Frame, size int)
 }
 
 // Note is something that happened to a session.
@@ -274,7 +277,7 @@ func (s *Session) dial() (*Conn, json.RawMessage, error) {
 	known := make(chan struct{})
 	defer close(known)
 	var raw json.RawMessage
-	conn, err := Dial(ctx, base, body, &raw, func(f Frame) {
+	conn, err := dial(ctx, base, body, &raw, func(f Frame) {
 		if f.Ev == "bye" {
 			s.dismissed(f)
 			select {
@@ -285,7 +288,7 @@ func (s *Session) dial() (*Conn, json.RawMessage, error) {
 		}
 		<-known
 		s.event(f)
-	})
+	}, s.o.Received)
 	if err != nil {
 		return nil, nil, err
 	}

@@ -5,9 +5,11 @@ import (
 	"errors"
 	"fmt"
 	"net/http"
+	"net/url"
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 
 	"parley/bench"
 	"parley/node"
@@ -19,6 +21,8 @@ type child struct {
 	*bench.Child
 	serveOutput
 	remove func() error
+
+	env, args []string // with which it was started
 }
 
 // serveOutput is what parley serve --json prints. Other processes print a part of it when they are ready.
@@ -56,7 +60,7 @@ func (r Runner) startSelf(name string, env, args []string) (*child, error) {
 	if args[0] == "serve" && r.Server != "" {
 		self = r.Server
 	}
-	c := &child{remove: func() error { return nil }}
+	c := &child{remove: func() error { return nil }, env: env, args: args}
 	p := exec.Command(self, args...)
 	p.Stderr, p.Env = r.Stderr, append(append(os.Environ(), "PARLEY_OPS_TOKEN="), env...) // the token of another cluster would lock the benchmark out
 	out, err := p.StdoutPipe()
@@ -71,6 +75,17 @@ func (r Runner) startSelf(name string, env, args []string) (*child, error) {
 		return nil, fmt.Errorf("%s did not start; its message is above", name)
 	}
 	return c, nil
+}
+
+// restart starts a server that has ended again, with its folder and its address. The result does not remove the folder.
+func (r Runner) restart(c *child) (*child, error) {
+	at, err := url.Parse(c.URL)
+	if err != nil {
+		return nil, err
+	}
+	args := slices.Clone(c.args)
+	args[slices.Index(args, "--port")+1] = at.Port()
+	return r.startSelf("the restarted server", c.env, args)
 }
 
 func (c *child) stop() {

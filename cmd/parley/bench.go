@@ -27,6 +27,7 @@ type benchCmd struct {
 	Failover benchFailoverCmd `cmd:"" help:"Measure conversations on three nodes, one of which is killed."`
 	Mixed    benchMixedCmd    `cmd:"" set:"duration=3m" help:"Measure an hour of a contact centre in minutes."`
 	Capacity benchCapacityCmd `cmd:"" help:"Find how many simultaneous conversations at a real pace a cluster carries."`
+	Centre   benchCentreCmd   `cmd:"" help:"Compare CPU time and bytes for each agent in a large centre and in one of a tenth of its size."`
 	Idle     benchIdleCmd     `cmd:"" help:"Measure memory and CPU time for customers who are connected and write nothing."`
 	Storm    benchStormCmd    `cmd:"" help:"Measure customers who all reconnect and resume at once."`
 	History  benchHistoryCmd  `cmd:"" help:"Measure queries of the list of all conversations after many conversations."`

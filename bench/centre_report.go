@@ -1,0 +1,112 @@
+package bench
+
+import (
+	"fmt"
+	"io"
+	"time"
+)
+
+// CentreReport compares a centre with one of a tenth of its size.
+type CentreReport struct {
+	Scenario string     `json:"scenario"`
+	Commit   string     `json:"commit"`
+	Started  time.Time  `json:"started"`
+	Settings Settings   `json:"settings"`
+	Small    CentreSize `json:"small"`
+	Large    CentreSize `json:"large"`
+
+	CPUOfSmall   float64 `json:"cpu_of_small,omitempty"`
+	BytesOfSmall float64 `json:"bytes_of_small"`
+}
+
+// CentreSize has the figures of one centre. CPU times are those of all nodes in microseconds, and bytes are those of the frames that
+// consoles receive.
+type CentreSize struct {
+	Agents int `json:"agents"`
+	Queues int `json:"queues"`
+
+	HelloBytes        float64 `json:"hello_bytes"`
+	HelloCPU          float64 `json:"hello_cpu_us,omitempty"`
+	SignInBytes       float64 `json:"sign_in_bytes"`
+	WallSignInBytes   float64 `json:"wall_sign_in_bytes"`
+	DeactivationBytes float64 `json:"deactivation_bytes_per_watcher"`
+
+	Seconds         float64   `json:"seconds"`
+	Messages        float64   `json:"messages_per_agent"`
+	CPU             float64   `json:"cpu_us_per_agent,omitempty"`
+	CPUBeforeKill   float64   `json:"cpu_us_per_agent_before_kill,omitempty"`
+	Bytes           float64   `json:"bytes_per_agent"` // of all consoles
+	AgentBytes      float64   `json:"agent_bytes"`     // of one console, as the next two
+	SupervisorBytes float64   `json:"supervisor_bytes"`
+	WallBytes       float64   `json:"wall_bytes"`
+	ResumeSeconds   float64   `json:"resume_seconds"`
+	Ack             Quantiles `json:"ack_ms"` // before the kill
+	LoadAverage     float64   `json:"load_average"`
+
+	Lost       int64  `json:"lost"`
+	Duplicated int64  `json:"duplicated"`
+	OutOfOrder int64  `json:"out_of_order"`
+	Failed     int64  `json:"failed"`
+	Audited    int64  `json:"audited"`
+	FirstFault string `json:"first_fault,omitempty"`
+
+	Profile
+}
+
+func (s *CentreSize) tell(t *counters) {
+	s.Lost, s.Duplicated, s.OutOfOrder, s.Failed = t.lost.Load(), t.duplicated.Load(), t.outOfOrder.Load(), t.failed.Load()
+	s.Audited, s.FirstFault = t.audited.Load(), t.firstFault()
+}
+
+// Compare returns the report of c and its tenth.
+func (c Centre) Compare(started time.Time, small, large CentreSize) *CentreReport {
+	return &CentreReport{Scenario: "centre", Commit: c.Commit, Started: started.UTC(), Settings: c.Settings, Small: small, Large: large,
+		CPUOfSmall: ratio(large.CPU, small.CPU), BytesOfSmall: ratio(large.Bytes, small.Bytes)}
+}
+
+// OK reports whether no message was lost, duplicated or out of order.
+func (r *CentreReport) OK() bool {
+	s, l := r.Small, r.Large
+	return s.Lost+s.Duplicated+s.OutOfOrder+l.Lost+l.Duplicated+l.OutOfOrder == 0
+}
+
+// Write prints the report for people.
+func (r *CentreReport) Write(w io.Writer) {
+	s, l := r.Small, r.Large
+	fmt.Fprintf(w, "%s: %d agents in %d queues against %d in %d, load %.2f, commit %s\n",
+		r.Settings.heading(r.Scenario), l.Agents, l.Queues, s.Agents, s.Queues, l.LoadAverage, r.Commit)
+	fmt.Fprintf(w, "  %-46s %9d %9d  ratio\n", "agents", s.Agents, l.Agents)
+	for _, row := range []struct {
+		name         string
+		small, large float64
+		unit         float64
+	}{
+		{"CPU for each agent, ms", s.CPU, l.CPU, 1000},
+		{"  before the kill", s.CPUBeforeKill, l.CPUBeforeKill, 1000},
+		{"bytes for each agent, KB", s.Bytes, l.Bytes, 1024},
+		{"  an agent's console receives", s.AgentBytes, l.AgentBytes, 1024},
+		{"  that of a queue's supervisor", s.SupervisorBytes, l.SupervisorBytes, 1024},
+		{"  a wall of the whole centre", s.WallBytes, l.WallBytes, 1024},
+		{"messages for each agent", s.Messages, l.Messages, 1},
+		{"measured for, s", s.Seconds, l.Seconds, 1},
+		{"from the kill until all consoles are back, s", s.ResumeSeconds, l.ResumeSeconds, 1},
+		{"send to ack before the kill, p99, ms", s.Ack.P99, l.Ack.P99, 1},
+		{"hello, KB", s.HelloBytes, l.HelloBytes, 1024},
+		{"hello, ms of CPU", s.HelloCPU, l.HelloCPU, 1000},
+		{"sign-in of an agent, KB", s.SignInBytes, l.SignInBytes, 1024},
+		{"sign-in of a wall, KB", s.WallSignInBytes, l.WallSignInBytes, 1024},
+		{"a deactivation, KB for each watcher", s.DeactivationBytes, l.DeactivationBytes, 1024},
+	} {
+		if row.large > 0 {
+			fmt.Fprintf(w, "  %-46s %9.2f %9.2f %6.2f\n", row.name, row.small/row.unit, row.large/row.unit, ratio(row.large, row.small))
+		}
+	}
+	for _, size := range []CentreSize{s, l} {
+		fmt.Fprintf(w, "  %d agents: lost %d, duplicated %d, out of order %d, failed %d; %d conversations read again\n",
+			size.Agents, size.Lost, size.Duplicated, size.OutOfOrder, size.Failed, size.Audited)
+		if size.FirstFault != "" {
+			fmt.Fprintf(w, "  first fault: %s\n", size.FirstFault)
+		}
+		size.Profile.Write(w)
+	}
+}

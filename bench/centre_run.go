@@ -1,0 +1,251 @@
+package bench
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"sync"
+	"time"
+
+	"parley/client"
+)
+
+// The centre of the scenario. These are assumptions, not measurements of a real centre.
+const (
+	centreWalls = 3           // supervisors who watch the whole centre, whatever its size is
+	changeEvery = time.Second // between two changes of the settings, whatever its size is
+)
+
+// Centre is the scenario of a whole centre. Every agent has a console and, on average, one conversation as in Chats.Mixed. Each queue has a
+// supervisor who watches it. The settings change, and after half of the time a gateway is killed.
+type Centre struct {
+	// Chats has the addresses, Token, PIDs, Agents, Queues, Duration, Corpus and Progress. Begun and Ended are called before and after the first half.
+	Chats
+	Speed float64 // how many times faster than real people everybody acts
+
+	// KillGateway kills the last node. It returns the id of the process that replaces it, or 0.
+	KillGateway func() (pid int, err error)
+}
+
+// Tenth returns the centre with which c is compared.
+func (c Centre) Tenth() Centre {
+	c.Agents, c.Queues = c.Agents/10, max(1, c.Queues/10)
+	return c
+}
+
+// Connections returns how many connections the scenario has at a time.
+func (c Centre) Connections() int { return 2*c.Agents + c.Queues + centreWalls + 1 }
+
+// centreRun is the state of one run.
+type centreRun struct {
+	Centre
+	fixture                    Fixture
+	registry                   *registry
+	agents, supervisors, walls consoles
+	leaver                     string // a further agent, who is deactivated
+	report                     CentreSize
+}
+
+// Run measures one centre. Figures with faults are no error; an error means that nothing could be measured.
+func (c Centre) Run(ctx context.Context) (CentreSize, error) {
+	ctx, abort := context.WithCancelCause(ctx)
+	defer abort(nil)
+	c.WarmUp, c.Patience, c.Watch = time.Duration(float64(MixedPace)/c.Speed), time.Minute, func(Message) {}
+	c.Conversations, c.Rate, c.Mixed, c.Audit = c.Agents, float64(c.Agents)/c.WarmUp.Seconds(), true, true
+	all := &counters{abort: abort}
+	r := &centreRun{Centre: c, registry: newRegistry(all, c.Chats), report: CentreSize{Agents: c.Agents, Queues: c.Queues}}
+	defer r.registry.closeAgents()
+	for _, step := range []func(context.Context) error{r.signIn, r.deactivate, r.work} {
+		if err := step(ctx); err != nil {
+			return CentreSize{}, explain(ctx, err)
+		}
+	}
+	r.report.tell(all)
+	return r.report, nil
+}
+
+func (r *centreRun) everybody() consoles { return slices.Concat(r.agents, r.supervisors, r.walls) }
+
+// create creates the centre, and returns the tokens of everybody.
+func (r *centreRun) create(ctx context.Context) (tokens []string, err error) {
+	r.Progress("creating queues", 0, 0)
+	if r.fixture, err = newFixture(ctx, r.URL, r.Token, mixedPerAgent, r.Queues, true); err != nil {
+		return nil, err
+	}
+	for range r.Agents {
+		r.agents = append(r.agents, &console{})
+	}
+	for _, q := range r.fixture.queues {
+		r.supervisors = append(r.supervisors, &console{supervises: true, queue: q})
+	}
+	for range centreWalls {
+		r.walls = append(r.walls, &console{supervises: true})
+	}
+	r.leaver = newID("agt")
+	if err := client.REST(ctx, r.URL, r.Token, "put_agent", r.agentFields(r.leaver, 0), nil); err != nil {
+		return nil, err
+	}
+	people := r.everybody()
+	tokens = make([]string, len(people))
+	return tokens, forAll("creating agents", len(people), r.Progress, func(i int) (err error) {
+		agent := newID("agt")
+		body := r.agentFields(agent, i)
+		if p := people[i]; p.queue != "" {
+			body["role"], body["access"], body["queues"] = "supervisor", "own_queues", []map[string]any{{"queue": p.queue}}
+		} else if p.supervises {
+			body["role"], body["access"], body["queues"] = "supervisor", "all_queues", []map[string]any{}
+		}
+		if err = client.REST(ctx, r.URL, r.Token, "put_agent", body, nil); err == nil {
+			tokens[i], err = signIn(ctx, r.URL, r.Token, agent)
+		}
+		return err
+	})
+}
+
+func (r *centreRun) agentFields(agent string, index int) map[string]any {
+	return map[string]any{"id": agent, "name": fmt.Sprintf("Seat %05d", index+1), "login": agent, "role": "agent", "limit": mixedPerAgent,
+		"queues": []map[string]any{{"queue": r.fixture.queues[index%r.Queues]}}}
+}
+
+// signIn creates the centre, and measures how its consoles sign in. All say hello first, so that its CPU time can be told apart.
+func (r *centreRun) signIn(ctx context.Context) error {
+	tokens, err := r.create(ctx)
+	if err != nil {
+		return err
+	}
+	people, before := r.everybody(), r.cpu()
+	if err := forAll("connecting agents", len(people), r.Progress, func(i int) error { return people[i].open(ctx, r.registry, tokens[i]) }); err != nil {
+		return fmt.Errorf("connect an agent: %w", err)
+	}
+	r.report.HelloCPU, r.report.HelloBytes = microseconds(r.cpu()-before)/float64(len(people)), float64(r.agents[0].helloBytes.Load())
+	if err := forAll("loading consoles", len(people), r.Progress, func(i int) error { return people[i].signIn(ctx) }); err != nil {
+		return fmt.Errorf("load a console: %w", err)
+	}
+	if err := people.await(ctx, "the first push of a watch", (*console).shown); err != nil {
+		return err
+	}
+	r.report.SignInBytes, r.report.WallSignInBytes = r.agents.bytes()/float64(r.Agents), r.walls.bytes()/centreWalls
+	return nil
+}
+
+// deactivate measures the push that tells the watchers of an agent of the deactivation.
+func (r *centreRun) deactivate(ctx context.Context) error {
+	r.Progress("deactivating an agent", 0, 0)
+	body := r.agentFields(r.leaver, 0)
+	body["deactivated"] = true
+	if err := client.REST(ctx, r.URL, r.Token, "put_agent", body, nil); err != nil {
+		return err
+	}
+	err := r.walls.await(ctx, "the push of a deactivation", func(c *console) bool { return c.goneBytes.Load() > 0 })
+	r.report.DeactivationBytes = float64(r.walls[0].goneBytes.Load())
+	return err
+}
+
+// work lets everybody work, measures them after a warm-up, and reads the conversations again.
+func (r *centreRun) work(ctx context.Context) error {
+	book, all := &ledger{}, r.registry.tally
+	talks, err := r.connect(ctx, r.registry, r.fixture.inboxes, book, nil, nil)
+	if err != nil {
+		return err
+	}
+	ctx, cancel := context.WithCancel(ctx)
+	working, stop := context.WithCancel(ctx)
+	var wg sync.WaitGroup
+	defer func() {
+		stop()
+		cancel()
+		wg.Wait()
+		for _, t := range talks {
+			t.conn.Close()
+		}
+	}()
+	for _, t := range talks {
+		t.mix.midway, t.mix.outage = true, true
+	}
+	finished := r.talk(ctx, working, talks, nil, all)
+	wg.Go(func() { <-finished })
+	for _, c := range r.everybody() {
+		c.work(ctx, working, r.Speed, &wg)
+	}
+	wg.Go(func() { r.changeSettings(ctx, working) })
+	rest(ctx, r.WarmUp, "warming up", r.Progress)
+	if err := r.measure(ctx, talks[0]); err != nil {
+		return err
+	}
+	r.Progress("ending conversations", 0, 0)
+	stop()
+	wg.Wait()
+	remaining := r.Chats
+	remaining.Others = r.Others[:max(0, len(r.Others)-1)]
+	return remaining.audit(ctx, book, all)
+}
+
+// changeSettings changes an agent, a membership, a queue and a label in turn, until working ends.
+func (r *centreRun) changeSettings(ctx, working context.Context) {
+	admin, err := client.Open(ctx, r.registry.options(r.Gateways(), map[string]any{"role": "agent", "token": r.Token, "short": true}, func(client.Frame) {}), nil)
+	if err == nil {
+		defer admin.Close()
+	}
+	label := newID("lbl")
+	for n := 0; err == nil && pause(working, time.Duration(float64(changeEvery)/r.Speed)); n++ {
+		i, name := n%r.Agents, fmt.Sprintf("Name %05d", n)
+		agent, queue := r.agents[i].id, r.fixture.queues[i%r.Queues]
+		cmd, body := "put_agent", r.agentFields(agent, i)
+		switch body["name"] = name; n % 4 {
+		case 1:
+			cmd, body = "put_member", map[string]any{"queue": queue, "agent": agent, "rank": 2}
+		case 2:
+			cmd, body = "put_queue", map[string]any{"id": queue, "name": name, "pool": r.fixture.Pool}
+		case 3:
+			cmd, body = "put_label", map[string]any{"id": label, "name": name}
+		}
+		err = r.registry.command(ctx, admin, cmd, body)
+	}
+	if err != nil && ctx.Err() == nil {
+		r.registry.tally.note(&r.registry.tally.failed, "change of the settings: %v", err)
+	}
+}
+
+// cpu returns the CPU time of the nodes that run.
+func (r *centreRun) cpu() time.Duration { return readUsages(r.PIDs).sum().cpu }
+
+// measure measures the first half of the duration, kills a gateway, and measures the second half, or until its consoles are back. t has the
+// figures of all customers.
+func (r *centreRun) measure(ctx context.Context, t *customer) error {
+	if r.Begun != nil {
+		r.Begun()
+	}
+	t.discardFigures()
+	rep, n := &r.report, float64(r.Agents)
+	began, cpu, agents, supervisors, walls := time.Now(), r.cpu(), r.agents.bytes(), r.supervisors.bytes(), r.walls.bytes()
+	rest(ctx, r.Duration/2, "working", r.Progress)
+	rep.Ack = t.ack.quantiles()
+	if r.Ended != nil {
+		r.Ended()
+	}
+	last := len(r.PIDs) - 1
+	atKill, ofKilled, killed := r.cpu(), readUsages(r.PIDs[last:]).sum().cpu, time.Now()
+	rep.CPUBeforeKill = microseconds(atKill-cpu) / n
+	for _, c := range r.everybody() {
+		if c.conn.Gateway() == r.Gateways()[last] {
+			c.away.Store(true)
+		}
+	}
+	r.Progress("killing a gateway", 0, 0)
+	pid, err := r.KillGateway()
+	if err != nil {
+		return err
+	}
+	r.PIDs = append(slices.Clone(r.PIDs[:last]), pid)
+	if err := r.everybody().await(ctx, "the return of a console", func(c *console) bool { return !c.away.Load() }); err != nil {
+		return err
+	}
+	rep.ResumeSeconds = time.Since(killed).Seconds()
+	rest(ctx, max(0, r.Duration-time.Since(began)), "working", r.Progress)
+	rep.Seconds, rep.Messages, rep.CPU = time.Since(began).Seconds(), float64(t.messages.Load())/n, microseconds(r.cpu()+ofKilled-cpu)/n
+	agents, supervisors, walls = r.agents.bytes()-agents, r.supervisors.bytes()-supervisors, r.walls.bytes()-walls
+	rep.Bytes = (agents + supervisors + walls) / n
+	rep.AgentBytes, rep.SupervisorBytes, rep.WallBytes = agents/n, supervisors/float64(r.Queues), walls/centreWalls
+	rep.LoadAverage = loadAverage()
+	return ctx.Err()
+}

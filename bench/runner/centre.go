@@ -1,0 +1,74 @@
+package runner
+
+import (
+	"context"
+	"fmt"
+	"os"
+	"path/filepath"
+	"strconv"
+	"time"
+
+	"parley/bench"
+)
+
+// Centre measures a tenth of a centre and then the whole, each on a new server or cluster.
+func (r Runner) Centre(ctx context.Context, run bench.Centre) (*bench.CentreReport, error) {
+	started := time.Now()
+	small, err := r.measureCentre(ctx, run.Tenth())
+	if err != nil {
+		return nil, err
+	}
+	large, err := r.measureCentre(ctx, run)
+	if err != nil {
+		return nil, err
+	}
+	return run.Compare(started, small, large), nil
+}
+
+// measureCentre kills the last node. A single one is started again. The profiles end before the kill.
+func (r Runner) measureCentre(ctx context.Context, run bench.Centre) (size bench.CentreSize, err error) {
+	run.Progress(fmt.Sprintf("the centre of %d agents:", run.Agents), 0, 0)
+	if r.Profile != "" {
+		r.Profile = filepath.Join(r.Profile, strconv.Itoa(run.Agents))
+		if err := os.MkdirAll(r.Profile, 0o755); err != nil {
+			return size, err
+		}
+	}
+	err = r.onNodes(ctx, run.Connections(), run.Progress, func(nodes []*child) error {
+		var restarted *child
+		defer func() {
+			if restarted != nil {
+				restarted.Kill()
+				restarted.stop()
+			}
+		}()
+		last := nodes[len(nodes)-1]
+		run.Chats = across(nodes, run.Chats)
+		run.KillGateway = func() (pid int, err error) {
+			last.Kill()
+			if <-last.Exited(); len(nodes) > 1 {
+				return 0, nil
+			}
+			if restarted, err = r.restart(last); err != nil {
+				return 0, err
+			}
+			return restarted.PID(), nil
+		}
+		return whileRunning(ctx, nodes[:len(nodes)-1], func(ctx context.Context) (err error) {
+			if run.Token, err = bench.Administrator(ctx, nodes[0].URL, nodes[0].AdminURL); err != nil {
+				return err
+			}
+			var profile bench.Profile
+			var unsaved error
+			profiles := r.profilesOf(nodes...)
+			run.Begun = func() { profiles.Start(ctx, run.Duration/2) }
+			run.Ended = func() { profile, unsaved = profiles.Finish(ctx) }
+			if size, err = run.Run(ctx); err != nil {
+				return err
+			}
+			size.Profile = profile
+			return unsaved
+		})
+	})
+	return size, err
+}
