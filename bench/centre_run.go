@@ -195,7 +195,7 @@ func (r *centreRun) changeSettings(ctx, working context.Context) {
 		case 1:
 			cmd, body = "put_member", map[string]any{"queue": queue, "agent": agent, "rank": 2}
 		case 2:
-			cmd, body = "put_queue", map[string]any{"id": queue, "name": name, "pool": r.fixture.Pool}
+			cmd, body = "put_queue", map[string]any{"id": r.fixture.Queue, "name": name, "pool": r.fixture.Pool}
 		case 3:
 			cmd, body = "put_label", map[string]any{"id": label, "name": name}
 		}

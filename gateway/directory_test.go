@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -62,16 +63,74 @@ func TestTheShortFormHasABoundedNumberOfAgents(t *testing.T) {
 			t.Errorf("a small centre: %+v", c)
 		}
 		h.changeQueue("Sales", func(q *protocol.Queue) { q.ReplyMS = new(int64(10_000)) })
-		if again := done[protocol.ShortConfigOK](marta, "short_config", protocol.ShortConfig{ETag: small.ETag}); again.Config != nil || again.ETag != small.ETag {
+		if again := done[protocol.ShortConfigOK](marta, "short_config", protocol.ShortConfig{ETag: small.ETag}); again.Config != nil || again.Changes != nil || again.ETag != small.ETag {
 			t.Errorf("after a change that the console does not show: %+v", again)
 		}
 
 		self := small.Config.Agents[slices.IndexFunc(small.Config.Agents, func(a protocol.Colleague) bool { return a.ID == hello.Self.ID })]
 		h.hire(200, self.Queues[0])
-		large := done[protocol.ShortConfigOK](marta, "short_config", protocol.ShortConfig{ETag: small.ETag}).Config
+		large := done[protocol.ShortConfigOK](marta, "short_config", protocol.ShortConfig{}).Config
 		names := namesOf(large.Agents)
 		if !large.MoreAgents || len(names) != 51 || !slices.Contains(names, self.Name) || !slices.Contains(names, "Temp 010") || slices.Contains(names, "Temp 011") {
 			t.Errorf("a large centre: %v, more %v", names, large.MoreAgents)
+		}
+	})
+}
+
+func TestShortConfigSendsOnlyTheChangedParts(t *testing.T) {
+	inCentre(t, func(h *testCentre) {
+		admin, marta := h.agent(3), h.agent(0)
+		whole := done[protocol.ConfigOK](admin, "config", protocol.Empty{})
+		etag := done[protocol.ShortConfigOK](marta, "short_config", protocol.ShortConfig{}).ETag
+		changes := func() (parts []string, values string) {
+			ok := done[protocol.ShortConfigOK](marta, "short_config", protocol.ShortConfig{ETag: etag})
+			for _, p := range ok.Changes {
+				parts, values = append(parts, p.Field+p.IDEnding), values+fmt.Sprint(p.Value)
+			}
+			etag = ok.ETag
+			return parts, values
+		}
+		h.changeQueue("Sales", func(q *protocol.Queue) { q.Name = "Orders" })
+		if parts, values := changes(); fmt.Sprint(parts) != "[queues]" || !strings.Contains(values, "Orders") {
+			t.Errorf("after a queue was renamed: %v %s", parts, values)
+		}
+
+		ids := h.hire(80, whole.Queues[0].ID)
+		if parts, _ := changes(); len(parts) != 1+16 || parts[0] != "centre" {
+			t.Errorf("after the list of agents became long: %v", parts)
+		}
+		done[protocol.VersionOK](admin, "put_agent", protocol.PutAgent{AgentConfig: protocol.AgentConfig{ID: ids[7], Name: "Renamed", Login: "temp7", Role: "agent"}})
+		if parts, values := changes(); fmt.Sprint(parts) != "[agents"+ids[7][len(ids[7])-1:]+"]" || !strings.Contains(values, "Renamed") {
+			t.Errorf("after an agent was renamed: %v %s", parts, values)
+		}
+		if e := marta.call("short_config", protocol.ShortConfig{ETag: strings.Repeat("x", 2000)}).Error; e == nil || e.Details["field"] != "etag" {
+			t.Errorf("a long etag: %v", e)
+		}
+	})
+}
+
+func TestAnArchivedQueueLeavesTheBoard(t *testing.T) {
+	inCentre(t, func(h *testCentre) {
+		admin, _ := h.shortPage(3)
+		queue := protocol.Queue{Name: "Seasonal", Pool: done[protocol.ConfigOK](admin, "config", protocol.Empty{}).Pools[0].ID}
+		queue.ID = done[protocol.VersionOK](admin, "put_queue", protocol.PutQueue{Queue: queue}).ID
+		done[protocol.Empty](admin, "watch", protocol.Watch{View: "queues"})
+		shown := func() bool {
+			h.pass(5 * time.Second)
+			pushes := pushesOf[protocol.QueuesPush](admin, "queues")
+			last := pushes[len(pushes)-1]
+			return !last.All || slices.ContainsFunc(last.Queues, func(q protocol.QueueRow) bool { return q.ID == queue.ID })
+		}
+		if !shown() {
+			t.Fatal("the queue is not shown")
+		}
+		queue.Archived = new(true)
+		done[protocol.VersionOK](admin, "put_queue", protocol.PutQueue{Queue: queue})
+		if shown() {
+			t.Error("the archived queue is shown")
+		}
+		if c := done[protocol.ShortConfigOK](admin, "short_config", protocol.ShortConfig{}).Config; !slices.Equal(c.Archived, []string{queue.ID}) {
+			t.Errorf("archived: %v", c.Archived)
 		}
 	})
 }

@@ -3,9 +3,6 @@ package service
 import (
 	"cmp"
 	"context"
-	"crypto/sha256"
-	"encoding/base64"
-	"encoding/json"
 	"slices"
 	"strings"
 	"sync"
@@ -33,9 +30,11 @@ var directoryCommands = []*Command{
 
 // directory is one version of the configuration, prepared for the requests of consoles.
 type directory struct {
-	config *centre.Config
-	shared protocol.ConsoleConfig // without agents
-	agents []listedAgent          // by name
+	config  *centre.Config
+	shared  protocol.ConsoleConfig // with agents only in a small centre
+	parts   configParts            // of shared
+	agents  []listedAgent          // by name
+	members map[string][]int       // by queue, the indexes of its first active members in agents
 }
 
 type listedAgent struct {
@@ -58,9 +57,24 @@ func (all *directories) of(c *centre.Config) *directory {
 			d.agents = append(d.agents, listedAgent{wire.Colleague(a, c), " " + spelling.Search(a.Name)})
 		}
 		slices.SortFunc(d.agents, func(a, b listedAgent) int { return cmp.Or(cmp.Compare(a.words, b.words), cmp.Compare(a.ID, b.ID)) })
+		d.index()
 		all.newest = d
 	}
 	return all.newest
+}
+
+func (d *directory) index() {
+	if d.shared.MoreAgents = len(d.agents) > smallCentre; !d.shared.MoreAgents {
+		d.shared.Agents, _ = d.find(0, smallCentre, func(*listedAgent) bool { return true })
+	}
+	d.parts, d.members = sharedParts(d.shared), map[string][]int{}
+	for i, a := range d.agents {
+		for _, q := range a.Queues {
+			if !a.Deactivated && len(d.members[q]) <= maxColleagues {
+				d.members[q] = append(d.members[q], i)
+			}
+		}
+	}
 }
 
 // find returns the first agents from an index on that match.
@@ -79,19 +93,17 @@ func (d *directory) find(from, limit int, matches func(*listedAgent) bool) (foun
 }
 
 func shortConfig(_ context.Context, x *Exec, b *protocol.ShortConfig) (*protocol.ShortConfigOK, *protocol.Error) {
+	if len(b.ETag) > maxETagChars {
+		return nil, invalid("etag")
+	}
 	d := x.directories.of(x.Backend.Config())
 	config := d.shared
-	config.Agents, config.MoreAgents = d.find(0, smallCentre, func(*listedAgent) bool { return true })
 	if config.MoreAgents {
 		config.Agents = d.colleaguesOf(x.Caller.ID)
 	}
-	hash := sha256.New()
-	if json.NewEncoder(hash).Encode(config) != nil {
-		return nil, protocol.NewError(protocol.Internal)
-	}
-	ok := &protocol.ShortConfigOK{ETag: base64.RawURLEncoding.EncodeToString(hash.Sum(nil)[:12])}
-	if ok.ETag != b.ETag {
-		ok.Config = &config
+	ok := &protocol.ShortConfigOK{}
+	if ok.ETag, ok.Changes = d.parts.compare(config, b.ETag); b.ETag == "" {
+		ok.Config, ok.Changes = &config, nil
 	}
 	return ok, nil
 }
@@ -103,8 +115,17 @@ func (d *directory) colleaguesOf(agent id.ID) []protocol.Colleague {
 		return []protocol.Colleague{}
 	}
 	self := wire.Colleague(a, d.config)
-	queues := setOf(self.Queues)
-	found, _ := d.find(0, maxColleagues, func(a *listedAgent) bool { return a.ID != self.ID && !a.Deactivated && a.servesOneOf(queues) })
+	var members []int
+	for _, q := range self.Queues {
+		members = append(members, d.members[q]...)
+	}
+	slices.Sort(members)
+	var found []protocol.Colleague
+	for _, i := range slices.Compact(members) {
+		if len(found) < maxColleagues && d.agents[i].ID != self.ID {
+			found = append(found, d.agents[i].Colleague)
+		}
+	}
 	return append(found, self)
 }
 

@@ -32,7 +32,8 @@ type Board struct {
 		queueRows   map[id.ID]protocol.QueueRow
 		unsent      map[id.ID]bool              // the queues whose rows have changed since the last update of all watchers
 		agentRows   map[id.ID]protocol.AgentRow // as they were sent last
-		stop        chan struct{}               // stops the timer; nil if there are no watchers
+		basis       accessBasis
+		stop        chan struct{} // stops the timer; nil if there are no watchers
 		closed      bool
 	}
 	clock sync.WaitGroup

@@ -26,8 +26,11 @@ type queuesKey struct {
 
 type queuesWatcher struct {
 	queuesKey
-	started bool   // a first frame was sent
-	version uint64 // of the configuration from which access comes
+	started bool // a first frame was sent
+
+	// access comes from these. Both stay the same for most changes of the configuration.
+	agent *centre.Agent
+	basis uint64
 }
 
 // Permissions of a watcher for a queue, beside reading its conversations.
@@ -35,6 +38,24 @@ const (
 	takesQueue = 1 << iota
 	managesQueue
 )
+
+// accessBasis is what the access of a watcher depends on, beside the watcher's own account.
+type accessBasis struct {
+	number uint64 // grows with each change
+	queues []id.ID
+	served []bool
+	open   bool
+}
+
+func (b *accessBasis) update(c *centre.Config, queues []id.ID) {
+	served, open := make([]bool, len(queues)), c.Settings.GetOpenConversations()
+	for i, q := range queues {
+		served[i] = c.Served(q)
+	}
+	if open != b.open || !slices.Equal(queues, b.queues) || !slices.Equal(served, b.served) {
+		*b = accessBasis{b.number + 1, queues, served, open}
+	}
+}
 
 func accessOf(c *centre.Config, who id.ID, queues []id.ID) string {
 	var access []byte
@@ -69,14 +90,15 @@ func (b *Board) sendQueues(c *centre.Config, update bool) {
 	}
 	b.readQueues(c)
 	queues := slices.SortedFunc(maps.Keys(b.mu.queueRows), func(x, y id.ID) int { return bytes.Compare(x[:], y[:]) })
+	b.mu.basis.update(c, queues)
 	frames := map[bool]map[queuesKey][]byte{false: {}, true: {}}
 	for _, s := range due {
 		w := b.mu.queues[s]
 		all := !w.started
-		if all || w.version != c.Version {
+		if agent := c.Principal(s.Author().ID); all || w.agent != agent || w.basis != b.mu.basis.number {
 			access := accessOf(c, s.Author().ID, queues)
 			all = all || access != w.access
-			w.access, w.started, w.version = access, true, c.Version
+			w.access, w.started, w.agent, w.basis = access, true, agent, b.mu.basis.number
 		}
 		f, encoded := frames[all][w.queuesKey]
 		if !encoded {
@@ -90,13 +112,13 @@ func (b *Board) sendQueues(c *centre.Config, update bool) {
 	}
 }
 
-// readQueues brings the rows up to date.
+// readQueues brings the rows up to date. An archived queue has a row only while conversations wait in it.
 func (b *Board) readQueues(c *centre.Config) {
 	now := b.hub.Now()
 	for q, l := range b.mu.queueStates {
-		if c.Queue(q) == nil {
+		if d := l.newest(); c.Queue(q) == nil || c.Queue(q).Archived && d.GetWaiting() == 0 && d.GetTickets() == 0 {
 			delete(b.mu.queueRows, q)
-		} else if row := b.queueRow(c, q, l.newest(), now); !reflect.DeepEqual(row, b.mu.queueRows[q]) {
+		} else if row := b.queueRow(c, q, d, now); !reflect.DeepEqual(row, b.mu.queueRows[q]) {
 			b.mu.queueRows[q], b.mu.unsent[q] = row, true
 		}
 	}

@@ -7,8 +7,16 @@ type ShortConfig struct {
 
 // ShortConfigOK is the answer to short_config.
 type ShortConfigOK struct {
-	ETag   string         `json:"etag"`
-	Config *ConsoleConfig `json:"config,omitempty" doc:"left out if the request has the same etag"`
+	ETag    string         `json:"etag"`
+	Config  *ConsoleConfig `json:"config,omitempty" doc:"if the request has no etag"`
+	Changes []ConfigPart   `json:"changes,omitempty" doc:"if it has one: the parts that have changed since"`
+}
+
+// ConfigPart replaces a field of a ConsoleConfig, or some elements of a long list.
+type ConfigPart struct {
+	Field    string `json:"field" doc:"a field of config. The queues of centre are the field queues, and the field centre leaves them as they are"`
+	IDEnding string `json:"id_ending,omitempty" doc:"the value replaces only the elements whose id ends with this character"`
+	Value    any    `json:"value,omitempty" doc:"left out: the field has no value"`
 }
 
 // ConsoleConfig is the configuration without the settings that only administrators need, and with a bounded number of agents.
@@ -22,6 +30,7 @@ type ConsoleConfig struct {
 	Skills     []string            `json:"skills" doc:"that agents have"`
 	Required   map[string][]string `json:"required" doc:"by queue: the keys of the attributes that are required before a conversation is resolved"`
 	Unserved   []string            `json:"unserved,omitempty" doc:"the queues that have no members"`
+	Archived   []string            `json:"archived,omitempty" doc:"the queues that are archived"`
 	Panels     []ShownPanel        `json:"panels,omitempty"`
 	BotInboxes []string            `json:"bot_inboxes,omitempty" doc:"the inboxes that have a bot which is not disabled"`
 }

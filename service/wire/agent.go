@@ -128,8 +128,7 @@ func Person(a *centre.Agent) protocol.Person {
 
 // Centre returns the part of the configuration that an agent's client needs. Deactivated agents are left out.
 func Centre(c *centre.Config) *protocol.Centre {
-	out := ShortCentre(c)
-	out.Queues, out.AgentCount = Queues(c), 0
+	out := centreWith(c, Queues(c))
 	for _, a := range c.Agents {
 		if !a.Deactivated {
 			out.Agents = append(out.Agents, Person(a))
@@ -144,12 +143,19 @@ const shortQueues = 100
 
 // ShortCentre is Centre without agents, and without queues if there are many, so it does not grow with the centre.
 func ShortCentre(c *centre.Config) *protocol.Centre {
-	out := &protocol.Centre{
-		Name: c.Settings.GetName(), Zone: zone.OrUTC(c.Settings.GetZone()).String(), Assistant: c.AgentAssistant() != nil, AgentCount: c.AgentCount(),
-		Queues: []protocol.Named{}, Agents: []protocol.Person{}, BreakReasons: []protocol.Named{},
-	}
+	queues := []protocol.Named{}
 	if len(c.Queues) <= shortQueues {
-		out.Queues = Queues(c)
+		queues = Queues(c)
+	}
+	out := centreWith(c, queues)
+	out.AgentCount = c.AgentCount()
+	return out
+}
+
+func centreWith(c *centre.Config, queues []protocol.Named) *protocol.Centre {
+	out := &protocol.Centre{
+		Name: c.Settings.GetName(), Zone: zone.OrUTC(c.Settings.GetZone()).String(), Assistant: c.AgentAssistant() != nil,
+		Queues: queues, Agents: []protocol.Person{}, BreakReasons: []protocol.Named{},
 	}
 	for _, r := range c.Settings.GetBreakReasons() {
 		out.BreakReasons = append(out.BreakReasons, protocol.Named{ID: r, Name: r})

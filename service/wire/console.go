@@ -19,6 +19,9 @@ func ConsoleConfig(c *centre.Config) protocol.ConsoleConfig {
 		if len(queue.RequiredAttributes) > 0 {
 			out.Required[id.Format(id.Queue, q)] = queue.RequiredAttributes
 		}
+		if queue.Archived {
+			out.Archived = append(out.Archived, id.Format(id.Queue, q))
+		}
 		if !c.Served(q) {
 			out.Unserved = append(out.Unserved, id.Format(id.Queue, q))
 		}
@@ -28,6 +31,7 @@ func ConsoleConfig(c *centre.Config) protocol.ConsoleConfig {
 			out.BotInboxes = append(out.BotInboxes, id.Format(id.Inbox, i))
 		}
 	}
+	slices.Sort(out.Archived)
 	slices.Sort(out.Unserved)
 	slices.Sort(out.BotInboxes)
 	return out

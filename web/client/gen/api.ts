@@ -6521,6 +6521,14 @@ export interface components {
             /** Format: int64 */
             version: number;
         };
+        ConfigPart: {
+            /** @description a field of config. The queues of centre are the field queues, and the field centre leaves them as they are */
+            field: string;
+            /** @description the value replaces only the elements whose id ends with this character */
+            id_ending?: string;
+            /** @description left out: the field has no value */
+            value?: unknown;
+        };
         ConnectMail: {
             /** @description from the same address */
             code: string;
@@ -6532,6 +6540,8 @@ export interface components {
         ConsoleConfig: {
             /** @description all, if the centre has at most 200; otherwise the caller and up to 50 members of the caller's queues */
             agents: components["schemas"]["Colleague"][];
+            /** @description the queues that are archived */
+            archived?: string[];
             attributes: components["schemas"]["Attribute"][];
             /** @description the inboxes that have a bot which is not disabled */
             bot_inboxes?: string[];
@@ -11477,7 +11487,9 @@ export interface components {
             etag?: string;
         };
         ShortConfigOK: {
-            /** @description left out if the request has the same etag */
+            /** @description if it has one: the parts that have changed since */
+            changes?: components["schemas"]["ConfigPart"][];
+            /** @description if the request has no etag */
             config?: components["schemas"]["ConsoleConfig"];
             etag: string;
         };

@@ -1,5 +1,5 @@
 import type { BodyOf, Connection, Named } from '@parley/client';
-import { type Colleague, type ConsoleConfig, namesOf } from './centre';
+import { type Colleague, type ConsoleConfig, namesOf, withChanges } from './centre';
 import { RefCounts } from './refCounts';
 import type { Store } from './store';
 
@@ -72,10 +72,13 @@ export class Directory {
 
   async #read(): Promise<void> {
     const used = this.#used.keys().map((key) => this.find(JSON.parse(key) as AgentQuery));
-    const [{ etag, config }] = await Promise.all([
+    const before = this.#config;
+    const [{ etag, config: whole, changes }] = await Promise.all([
       this.#connection.call('short_config', { etag: this.#etag }),
       ...used,
     ]);
+    // The changes belong to the etag that was sent, and another answer may have arrived meanwhile.
+    const config = whole ?? (before && changes && withChanges(before, changes));
     if (!config) return;
     [this.#etag, this.#config] = [etag, config];
     this.#add(CONFIG, config.agents);
