@@ -62,11 +62,13 @@ func (x *Exec) list(ctx context.Context, b *protocol.List) (*protocol.ListOK, *p
 			return nil, bad
 		}
 	}
-	c := x.Backend.Config() // Queues matters when a customer is being served, and to older nodes that do not know Readable
+	c := x.Backend.Config()
 	q.Viewer, q.Readable = x.Caller.ID.Bytes(), !serving
-	for queue := range c.Queues {
-		if serving || c.Sees(x.Caller.ID, queue) || c.Sees(x.Caller.ID, c.Serving(queue)) {
-			q.Queues = append(q.Queues, queue.Bytes())
+	if serving || x.Backend.ClusterVersion() < 4 { // older nodes do not know Readable
+		for queue := range c.Queues {
+			if serving || c.Sees(x.Caller.ID, queue) || c.Sees(x.Caller.ID, c.Serving(queue)) {
+				q.Queues = append(q.Queues, queue.Bytes())
+			}
 		}
 	}
 	page, partial := index.List.Ask(ctx, x.Backend, q)
