@@ -1,13 +1,13 @@
 package gateway
 
 import (
+	"bytes"
 	"cmp"
 	"context"
 	"html/template"
 	"net/http"
 	"slices"
 	"strings"
-	"time"
 
 	"golang.org/x/text/language"
 
@@ -17,9 +17,6 @@ import (
 	"parley/gateway/protocol"
 	"parley/service"
 )
-
-// articlesWithin is how long a page waits for the knowledge base.
-const articlesWithin = 5 * time.Second
 
 // articlePage is what the template shows: one article, or the list.
 type articlePage struct {
@@ -35,17 +32,14 @@ type articlePage struct {
 
 type articleLink struct{ ID, Title string }
 
-// articles serves the public pages of the knowledge base: the articles for an inbox in the reader's language, and each article.
-func (g *Gateway) articles(w http.ResponseWriter, r *http.Request) {
+// articles renders the public pages of the knowledge base: the articles for an inbox in the reader's language, and each article.
+func (g *Gateway) articles(ctx context.Context, r *http.Request) ([]byte, *protocol.Error) {
 	c := g.options.Backend.Config()
 	i, err := id.Parse(id.Inbox, r.PathValue("inbox"))
 	inbox := c.Inbox(i)
 	if err != nil || inbox == nil {
-		http.NotFound(w, r)
-		return
+		return nil, protocol.NewError(protocol.NotFound)
 	}
-	ctx, cancel := context.WithTimeout(r.Context(), articlesWithin)
-	defer cancel()
 	var all []*art.Article
 	var one *art.Article
 	var failed *protocol.Error
@@ -55,21 +49,18 @@ func (g *Gateway) articles(w http.ResponseWriter, r *http.Request) {
 		all, failed = service.PublicArticles(ctx, g.options.Backend, i, r.URL.Query().Get("q"))
 	}
 	if failed != nil {
-		http.Error(w, failed.Message, failed.Row().Status)
-		return
+		return nil, failed
 	}
 	p := pageOf(r, inbox, c, all)
 	if one != nil {
 		p.Title, p.Text, p.Up = one.Title, template.HTML(g.options.Format(one.Text)), "../../"
 		p.Language = cmp.Or(one.Language, p.Language)
 	}
-	h := w.Header()
-	h.Set("Content-Type", "text/html; charset=utf-8")
-	h.Set("Cache-Control", "no-cache")
-	h.Set("X-Content-Type-Options", "nosniff")
-	h.Set("Referrer-Policy", "no-referrer")
-	h.Set("Content-Security-Policy", "default-src 'none'; style-src 'unsafe-inline'; img-src 'self' data:; form-action 'self'; base-uri 'none'; frame-ancestors 'none'")
-	_ = articleLayout.Execute(w, p) // the reader has gone
+	var html bytes.Buffer
+	if err := articleLayout.Execute(&html, p); err != nil {
+		return nil, service.Fault(err)
+	}
+	return html.Bytes(), nil
 }
 
 // pageOf returns the list, in the language that the address names or the reader prefers.

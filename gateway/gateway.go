@@ -23,6 +23,7 @@ import (
 	"parley/gateway/rest"
 	"parley/gateway/session"
 	"parley/gateway/webpush"
+	"parley/internal/cpushare"
 	"parley/internal/outgoing"
 	"parley/privacy/export"
 	"parley/service"
@@ -33,6 +34,7 @@ type Limits struct {
 	session.Limits
 	StartsHour   int           // conversations one browser may start in an hour, half of them at once; loopback is not counted
 	StartsMinute int           // conversations one address may start in a minute; loopback is not counted
+	PagesMinute  int           // public pages one address may request in a minute, a sixth of them at once; loopback is not counted
 	Passwords    int           // passwords checked at the same time, 19 MiB each
 	TokenLife    time.Duration // of an agent's session that is not used
 	Reconnect    time.Duration // over which clients come back after a drain
@@ -40,7 +42,7 @@ type Limits struct {
 
 // DefaultLimits are the limits of a gateway that is not configured otherwise.
 func DefaultLimits() Limits {
-	return Limits{Limits: session.DefaultLimits(), StartsHour: 20, StartsMinute: 20, Passwords: 2, TokenLife: 12 * time.Hour, Reconnect: 5 * time.Second}
+	return Limits{Limits: session.DefaultLimits(), StartsHour: 20, StartsMinute: 20, PagesMinute: 600, Passwords: 2, TokenLife: 12 * time.Hour, Reconnect: 5 * time.Second}
 }
 
 // Options are the options of a Gateway. Backend, UI, Now and Rand have no default.
@@ -56,6 +58,7 @@ type Options struct {
 	PublicURL       string                    // as in service.Env
 	OtherGateways   func() []string           // public URLs of the cluster's other gateways that are running; nil: there are none
 	ClusterGateways func() []string           // public URLs of gateways whose pages are ours, also of those that are gone; nil: OtherGateways
+	Queries         *cpushare.Scheduler       // as in service.Env
 	Faults          hub.Faults                // planted faults of tests
 	Push            Push                      // zero: there are no notifications
 	Proxies         []netip.Prefix            // reverse proxies whose X-Forwarded-For is used
@@ -123,6 +126,7 @@ func New(o Options) *Gateway {
 	closing, stop := context.WithCancel(context.Background())
 	env.NextChange, env.Closing, g.endWaits = o.NextChange, closing.Done(), stop
 	env.PublicURL, env.ModelUsed = o.PublicURL, modelMetrics(o.Registerer)
+	env.Queries = o.Queries
 	g.service = env
 	g.notify(env)
 	starts := session.StartsAMinute(l.StartsMinute)
@@ -139,8 +143,9 @@ func New(o Options) *Gateway {
 	g.mux.HandleFunc("GET /proactive-visit.js", g.proactiveVisit)
 	g.mux.HandleFunc("GET /proactive-shown.js", g.proactiveShown)
 	g.mux.HandleFunc("GET /chat/{inbox}", g.hosted)
-	g.mux.HandleFunc("GET /articles/{inbox}", g.articles)
-	g.mux.HandleFunc("GET /articles/{inbox}/{article}", g.articles)
+	articles := newPublicPages(env, l.PagesMinute, o.Registerer).handler(g.articles)
+	g.mux.HandleFunc("GET /articles/{inbox}", articles)
+	g.mux.HandleFunc("GET /articles/{inbox}/{article}", articles)
 	g.mux.HandleFunc("/", g.pages)
 	return g
 }

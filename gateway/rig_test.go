@@ -17,6 +17,7 @@ import (
 	"parley/gateway"
 	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
+	"parley/internal/cpushare"
 	"parley/internal/randtest"
 	"parley/service"
 )
@@ -51,7 +52,8 @@ func newRigOn(t testing.TB, b gateway.Backend, change ...func(*gateway.Options))
 	r := &rig{t: t, registry: prometheus.NewRegistry()}
 	o := gateway.Options{
 		Backend: b, Now: time.Now, Rand: randtest.New(3), Registerer: r.registry, Version: "test",
-		UI: http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { _, _ = io.WriteString(w, "page") }),
+		Queries: cpushare.New(cpushare.Options{Cores: 1, PerCaller: 4, Now: time.Now}),
+		UI:      http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { _, _ = io.WriteString(w, "page") }),
 	}
 	for _, c := range change {
 		c(&o)

@@ -29,6 +29,7 @@ import (
 	"parley/gateway/webpush"
 	"parley/integration/bot"
 	"parley/integration/webhook"
+	"parley/internal/cpushare"
 	"parley/internal/outgoing"
 	"parley/internal/zone"
 	"parley/node/admin"
@@ -47,6 +48,7 @@ type Node struct {
 	log      *slog.Logger
 	core     *core.Core
 	replicas *replica.Host
+	queries  *cpushare.Scheduler
 	actors   *actornode.Node
 	peers    *peers // nil: this node is alone
 	gateway  *gateway.Gateway
@@ -139,11 +141,12 @@ func (n *Node) start(ctx context.Context, m *discovery) error {
 		return err
 	}
 	registry := ops.NewRegistry(o.Version)
+	n.queries = n.queryScheduler(registry)
 	if err := n.startCore(ctx, registry, m); err != nil {
 		return err
 	}
 	n.gateway = gateway.New(changed(gateway.Options{
-		NextChange: n.core.Feed.NextChange, PublicURL: n.url(),
+		NextChange: n.core.Feed.NextChange, PublicURL: n.url(), Queries: n.queries,
 		Backend: n.actors, UI: web.Handler(), Now: o.Now, Rand: o.Rand, Limits: limits(n.conf), Logger: n.log, Registerer: registry, Version: o.Version,
 		OtherGateways: n.otherGateways(), ClusterGateways: n.clusterGateways(), Push: gateway.Push{Subscribed: n.subscribed, Services: webpush.ParseServices(n.conf.PushServices)},
 		WhatsApp: n.whatsapp,
@@ -264,6 +267,7 @@ func (n *Node) openCore(store *journal.Store, registry prometheus.Registerer) (e
 	n.replies = &messaging.Sender{Now: o.Now, Kinds: n.channelKinds(), Registerer: registry}
 	a := actornode.Options{
 		Handlers: n.handlers(),
+		QueryCPU: n.queries,
 		Types:    o.Types, Newest: uint32(o.NewestVersion), ClusterVersion: n.clusterVersion,
 		Now: o.Now, Rand: o.Rand, Logger: n.log, Registerer: registry,
 	}

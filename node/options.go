@@ -90,6 +90,6 @@ func limits(c config.Config) gateway.Limits {
 	l.Frame, l.Text, l.FileBytes, l.OutBuffer = int(c.Limits.Frame), c.Limits.Text, int64(c.Limits.Upload), int(c.Limits.OutBuffer)
 	l.Hello, l.Ping, l.Dead = time.Duration(c.Limits.Hello), time.Duration(c.Limits.Ping), time.Duration(c.Limits.Dead)
 	l.Connections, l.PerAddress, l.Commands = c.Limits.Connections, c.Limits.PerAddress, c.Limits.Commands
-	l.StartsMinute, l.Passwords = c.Limits.StartsMinute, c.Limits.Passwords
+	l.StartsMinute, l.PagesMinute, l.Passwords = c.Limits.StartsMinute, c.Limits.PagesMinute, c.Limits.Passwords
 	return l
 }

@@ -17,7 +17,7 @@ import (
 
 // canned are the commands about canned responses.
 var canned = []*Command{
-	read[protocol.FindAnswers, protocol.AnswersOK](Command{Name: "answers", Needs: responseRead, Summary: "Search the canned responses that one may use."}, findAnswers),
+	query(read[protocol.FindAnswers, protocol.AnswersOK](Command{Name: "answers", Needs: responseRead, Summary: "Search the canned responses that one may use."}, findAnswers)),
 	ask[protocol.PutAnswer, protocol.OfAnswer](Command{Name: "put_answer", Needs: responseEdit,
 		Summary: "Create or change a canned response: one's own, as a supervisor one of a queue, as an administrator one for everyone."}, putAnswer),
 	ask[protocol.ImportAnswers, protocol.ImportedOK](Command{Name: "import_answers", Needs: responseEdit, Summary: "Create or change several canned responses, all or none."}, importAnswers),

@@ -14,21 +14,25 @@ import (
 	"parley/engine/id"
 	"parley/engine/msg/art"
 	"parley/gateway/protocol"
+	"parley/internal/cpushare"
 	"parley/service/backend"
 )
 
 // knowledge are the commands about articles.
 var knowledge = []*Command{
-	read[protocol.FindArticles, protocol.ArticlesOK](Command{Name: "articles", Needs: articleRead, Summary: "Search the articles of the knowledge base."}, findArticles),
+	query(read[protocol.FindArticles, protocol.ArticlesOK](Command{Name: "articles", Needs: articleRead, Summary: "Search the articles of the knowledge base."}, findArticles)),
 	ask[protocol.PutArticle, protocol.OfArticle](Command{Name: "put_article", Needs: articleEdit, Summary: "Create or change an article."}, putArticle),
 	ask[protocol.OfArticle, protocol.Empty](Command{Name: "delete_article", Needs: articleEdit, Summary: "Delete an article."}, deleteArticle),
-	read[protocol.Suggest, protocol.SuggestOK](Command{Name: "suggest", Customers: true, Needs: articleRead, Summary: "Find articles that may answer a question."}, suggest),
+	query(read[protocol.Suggest, protocol.SuggestOK](Command{Name: "suggest", Customers: true, Needs: articleRead, Summary: "Find articles that may answer a question."}, suggest)),
 	read[protocol.OfArticle, protocol.Empty](Command{Name: "solved", Customers: true, Summary: "Say that a suggested article has answered the question, so that no agent is needed."}, solved),
 }
 
 const maxArticleQuery = 200 // code points
 
-func putArticle(_ context.Context, _ *Exec, b *protocol.PutArticle) (plan, *protocol.Error) {
+// ArticleChanges counts the articles that were saved or deleted at this node.
+func (e *Env) ArticleChanges() uint64 { return e.articles.Load() }
+
+func putArticle(_ context.Context, x *Exec, b *protocol.PutArticle) (plan, *protocol.Error) {
 	var r reader
 	a := &art.Article{Title: b.Title, Text: b.Text, Language: b.Language}
 	if b.ID != "" {
@@ -39,14 +43,19 @@ func putArticle(_ context.Context, _ *Exec, b *protocol.PutArticle) (plan, *prot
 	}
 	put := &art.Put{Article: a, Expect: r.limitText("expect", b.Expect, 40)}
 	return plan{target: articles.Base, body: &art.Command{Body: &art.Command_Put{Put: put}}, ok: func(reply event.Message) any {
+		x.articles.Add(1)
 		a, _ := reply.(*art.Reply)
 		return &protocol.OfArticle{Article: id.Format(id.Articles, id.FromBytes(a.GetId()))}
 	}}, r.err
 }
 
-func deleteArticle(_ context.Context, _ *Exec, b *protocol.OfArticle) (plan, *protocol.Error) {
+func deleteArticle(_ context.Context, x *Exec, b *protocol.OfArticle) (plan, *protocol.Error) {
 	var r reader
-	return plan{target: articles.Base, body: &art.Command{Body: &art.Command_Remove{Remove: &art.Remove{Id: r.idBytes(id.Articles, "article", b.Article)}}}}, r.err
+	remove := &art.Remove{Id: r.idBytes(id.Articles, "article", b.Article)}
+	return plan{target: articles.Base, body: &art.Command{Body: &art.Command_Remove{Remove: remove}}, ok: func(event.Message) any {
+		x.articles.Add(1)
+		return protocol.Empty{}
+	}}, r.err
 }
 
 func findArticles(ctx context.Context, x *Exec, b *protocol.FindArticles) (*protocol.ArticlesOK, *protocol.Error) {
@@ -178,6 +187,9 @@ func PublicArticles(ctx context.Context, b backend.Backend, inbox id.ID, query s
 		}
 		if !reply.GetMore() {
 			return all, nil
+		}
+		if err := cpushare.Yield(ctx); err != nil {
+			return nil, Fault(err)
 		}
 		find = &art.Find{Query: query, Limit: articles.MaxFound, After: reply.Found[len(reply.Found)-1].After}
 	}

@@ -33,6 +33,8 @@ type Command struct {
 	// Waits is set if the command waits for another system or for news. A session limits such commands separately, so that they keep
 	// no other one from running.
 	Waits bool
+	// Query is set if the command takes turns with other queries in their share of the CPU.
+	Query bool
 	// InlineFiles is set if the body can contain files in Base64, so that it may be larger over REST than that of other commands.
 	InlineFiles bool
 }
@@ -48,15 +50,6 @@ const (
 	Session              // changes what a session follows; executed by the session, over WebSocket only
 	Export               // reads much and answers with a Download; over REST only
 )
-
-// queryWithin is how long a command may take that reads the indexes. A report over years needs longer than any other read.
-const queryWithin = 30 * time.Second
-
-// indexed marks a command that reads the indexes.
-func indexed(c *Command) *Command {
-	c.Within = queryWithin
-	return c
-}
 
 // Done ends a command, once: ok, or an error.
 type Done func(ok any, err *protocol.Error)

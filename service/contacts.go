@@ -15,7 +15,7 @@ import (
 
 // contacts are the commands about customers' cards.
 var contacts = []*Command{
-	indexed(read[protocol.FindContacts, protocol.ContactsOK](Command{Name: "contacts", Needs: contactRead, Summary: "Search the customers whose conversations one may read, the most recent first."}, findContacts)),
+	query(read[protocol.FindContacts, protocol.ContactsOK](Command{Name: "contacts", Needs: contactRead, Summary: "Search the customers whose conversations one may read, the most recent first."}, findContacts)),
 	blocking(ask[protocol.EditContact, protocol.Empty](Command{Name: "edit_contact", Needs: contactEdit, Summary: "Change a customer's name and e-mail address."}, editContact)),
 	blocking(ask[protocol.MergeContacts, protocol.Empty](Command{Name: "merge_contacts", Needs: contactEdit, Summary: "Merge two records of one customer, for agents only. It can be undone for 30 days."}, mergeContacts)),
 	blocking(ask[protocol.SeparateContacts, protocol.Empty](Command{Name: "separate_contacts", Needs: contactEdit, Summary: "Undo a merge. Both records are as they were, and keep what was written to them since."}, separateContacts)),

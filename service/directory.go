@@ -25,7 +25,7 @@ const (
 var directoryCommands = []*Command{
 	read[protocol.ShortConfig, protocol.ShortConfigOK](Command{Name: "short_config", Needs: configRead,
 		Summary: "Return the names, labels and attributes that a console shows. Unlike `config` it has at most 200 agents."}, shortConfig),
-	read[protocol.Agents, protocol.AgentsOK](Command{Name: "agents", Needs: configRead, Summary: "Find agents by name, queue or id, a page at a time."}, findAgents),
+	query(read[protocol.Agents, protocol.AgentsOK](Command{Name: "agents", Needs: configRead, Summary: "Find agents by name, queue or id, a page at a time."}, findAgents)),
 }
 
 // directory is one version of the configuration, prepared for the requests of consoles.

@@ -151,7 +151,11 @@ func (s *Displays) Show(ctx context.Context, maker id.ID, token []byte, queues [
 	if last.ok != nil && now.Sub(last.at) < displayEvery {
 		return last.ok, nil
 	}
-	ok, err := s.Env.figures(ctx, maker, queues, now)
+	var ok *protocol.DisplayOK
+	var err *protocol.Error
+	if refused := s.Env.InTurn(ctx, maker, func(ctx context.Context) { ok, err = s.Env.figures(ctx, maker, queues, now) }); refused != nil {
+		return nil, refused
+	}
 	if err == nil {
 		last.ok, last.at = ok, now
 	}

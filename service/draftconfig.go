@@ -12,6 +12,7 @@ import (
 	"parley/engine/event"
 	"parley/engine/org"
 	"parley/gateway/protocol"
+	"parley/internal/cpushare"
 	"parley/internal/zone"
 	"parley/service/backend"
 )
@@ -26,13 +27,13 @@ type draftConfig struct {
 }
 
 // draftConfig copies the org entity. It reads the entity's log, so that it needs no list of the kinds of objects.
-func (x *Exec) draftConfig(ctx context.Context, pace *pacer) (*draftConfig, error) {
+func (x *Exec) draftConfig(ctx context.Context) (*draftConfig, error) {
 	d := &draftConfig{Backend: x.Backend, org: org.New(),
 		env: entity.Env{Self: org.Self, Now: x.Now().UTC(), Derive: x.Backend.Derive, Zone: zone.OrUTC, ClusterVersion: x.Backend.ClusterVersion()}}
 	err := backend.EachEventOf(ctx, x.Backend, org.Self, func(e *event.Event) bool {
 		d.org.Evolve(e)
 		d.env.Seq = e.Seq
-		return pace.pause(0) == nil
+		return cpushare.Yield(ctx) == nil
 	})
 	return d, errors.Join(err, ctx.Err())
 }

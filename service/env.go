@@ -12,6 +12,7 @@ import (
 	"parley/engine/id"
 	"parley/engine/msg/conv"
 	"parley/gateway/protocol"
+	"parley/internal/cpushare"
 	"parley/internal/openai"
 	"parley/internal/outgoing"
 	"parley/service/backend"
@@ -39,6 +40,8 @@ type Env struct {
 	// Confirm checks the current password before an agent replaces it by next. It computes too.
 	// Errors: password_needed, wrong_password.
 	Confirm func(ctx context.Context, agent id.ID, token []byte, present, next string) *protocol.Error
+	// Queries limits the CPU time of queries; nil: it is not limited.
+	Queries *cpushare.Scheduler
 	// Exporter collects what is stored about a customer.
 	Exporter Exporter
 	// Uses counts how often canned responses are used.
@@ -79,6 +82,7 @@ type Env struct {
 
 	keyUses     keyUses
 	uniques     atomic.Uint64 // counts the calls of unique
+	articles    atomic.Uint64 // see ArticleChanges
 	simulator   simulator
 	directories directories
 	models      openai.Client

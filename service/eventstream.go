@@ -76,7 +76,7 @@ func readEvents(ctx context.Context, x *Exec, b *protocol.ReadEvents) (*protocol
 		if x.NextChange != nil && b.WaitMs > 0 {
 			changed = x.NextChange()
 		}
-		ok, err := r.page(ctx)
+		ok, err := r.pageInTurn(ctx)
 		if err != nil || len(ok.Events) > 0 || ok.More || !r.await(waiting, changed) {
 			return ok, err
 		}
@@ -84,6 +84,12 @@ func readEvents(ctx context.Context, x *Exec, b *protocol.ReadEvents) (*protocol
 			return nil, protocol.NewError(protocol.NotSignedIn)
 		}
 	}
+}
+
+// pageInTurn reads a page as a query. The whole command is none, because its wait would keep the caller's other queries from running.
+func (r *eventReader) pageInTurn(ctx context.Context) (ok *protocol.EventsOK, err *protocol.Error) {
+	refused := r.InTurn(ctx, r.Caller.ID, func(ctx context.Context) { ok, err = r.page(ctx) })
+	return ok, cmp.Or(refused, err)
 }
 
 // await waits until there may be new events. It returns false if the reader has to be answered now.

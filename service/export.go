@@ -43,8 +43,8 @@ type Download struct {
 }
 
 var exports = []*Command{
-	download[protocol.ExportContact, protocol.CustomerData](Command{Name: "export_contact", Needs: contactExport,
-		Summary: "Return what is stored about a customer, as JSON or as a page. The audit log records it."}, exportContact),
+	query(download[protocol.ExportContact, protocol.CustomerData](Command{Name: "export_contact", Needs: contactExport,
+		Summary: "Return what is stored about a customer, as JSON or as a page. The audit log records it."}, exportContact)),
 }
 
 // exportContact needs one conversation that the caller may read, or access to all queues: a record can outlive its conversations.

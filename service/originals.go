@@ -26,8 +26,8 @@ type Intake interface {
 }
 
 var originals = []*Command{
-	download[protocol.OriginalMail, protocol.Original](Command{Name: "original_mail", Needs: conversationRead,
-		Summary: "Return the e-mail that has become a message, for display or as it arrived."}, originalMail),
+	query(download[protocol.OriginalMail, protocol.Original](Command{Name: "original_mail", Needs: conversationRead,
+		Summary: "Return the e-mail that has become a message, for display or as it arrived."}, originalMail)),
 }
 
 // download makes a row that answers with a file.

@@ -26,12 +26,12 @@ var readers = []*Command{
 	read[protocol.History, protocol.HistoryOK](Command{Name: "history", Customers: true, Needs: conversationRead, Summary: "Return a page of a conversation's events in ascending order."}, history),
 	read[protocol.OfConv, protocol.RowOK](Command{Name: "view", Needs: conversationRead, Summary: "Return the current state of a conversation."}, view),
 	read[protocol.Find, protocol.RowOK](Command{Name: "find", Needs: conversationRead, Summary: "Return a conversation by its number, as people see it."}, find),
-	indexed(read[protocol.List, protocol.ListOK](Command{Name: "list", Needs: conversationRead, Summary: "List the conversations of one's queues and those in which one took part."}, list)),
-	indexed(read[protocol.Search, protocol.SearchOK](Command{Name: "search", Needs: conversationRead, Summary: "Find the conversations that one may read by their messages, notes, names, addresses, numbers, labels and files."}, search)),
+	query(read[protocol.List, protocol.ListOK](Command{Name: "list", Needs: conversationRead, Summary: "List the conversations of one's queues and those in which one took part."}, list)),
+	query(read[protocol.Search, protocol.SearchOK](Command{Name: "search", Needs: conversationRead, Summary: "Find the conversations that one may read by their messages, notes, names, addresses, numbers, labels and files."}, search)),
 	read[protocol.OfContact, protocol.CardOK](Command{Name: "card", Needs: contactRead, Summary: "Return a customer's contact details and conversations."}, card),
-	indexed(read[protocol.Report, protocol.ReportOK](Command{Name: "report", Needs: reportRead, Summary: "Count a figure over time, or by queue, agent, topic, label or style."}, reportOn)),
-	indexed(read[protocol.States, protocol.StatesOK](Command{Name: "states", Needs: reportRead, Summary: "Return when agents accepted conversations, were on a break, on a call or offline."}, states)),
-	indexed(read[protocol.Offers, protocol.OffersOK](Command{Name: "offers", Needs: reportRead, Summary: "Return the offers that an agent got in a period with their outcomes, and why the agent was passed over for others."}, offersOfAgent)),
+	query(read[protocol.Report, protocol.ReportOK](Command{Name: "report", Needs: reportRead, Summary: "Count a figure over time, or by queue, agent, topic, label or style."}, reportOn)),
+	query(read[protocol.States, protocol.StatesOK](Command{Name: "states", Needs: reportRead, Summary: "Return when agents accepted conversations, were on a break, on a call or offline."}, states)),
+	query(read[protocol.Offers, protocol.OffersOK](Command{Name: "offers", Needs: reportRead, Summary: "Return the offers that an agent got in a period with their outcomes, and why the agent was passed over for others."}, offersOfAgent)),
 	read[protocol.Empty, protocol.MailboxesOK](Command{Name: "mailboxes", Needs: queueManage, Summary: "Return which e-mail accounts cannot send or be read, and their messages that are held or were left out."}, mailboxes),
 }
 

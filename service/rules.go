@@ -25,8 +25,8 @@ import (
 var automation = []*Command{
 	ask[protocol.PutRule, protocol.PutRuleOK](Command{Name: "put_rule", Needs: configEdit, Summary: "Create or replace a rule."}, putRule),
 	ask[protocol.OfRule, protocol.VersionOK](Command{Name: "delete_rule", Needs: configEdit, Summary: "Delete a rule. Timelines keep its name."}, deleteRule(id.Rule)),
-	indexed(read[protocol.Empty, protocol.RulesOK](Command{Name: "rules", Needs: reportRead, Summary: "List the rules in their order, with how often each has acted."}, listRules)),
-	indexed(read[protocol.Rule, protocol.TryRuleOK](Command{Name: "try_rule", Needs: configEdit,
+	query(read[protocol.Empty, protocol.RulesOK](Command{Name: "rules", Needs: reportRead, Summary: "List the rules in their order, with how often each has acted."}, listRules)),
+	query(read[protocol.Rule, protocol.TryRuleOK](Command{Name: "try_rule", Needs: configEdit,
 		Summary: "Find the conversations among the last 1,000 in which a rule would have acted. Nothing is saved or changed."}, tryRule)),
 	ask[protocol.PutPolicy, protocol.PutRuleOK](Command{Name: "put_policy", Needs: configEdit, Summary: "Create or replace a service level policy."}, putPolicy),
 	ask[protocol.OfRule, protocol.VersionOK](Command{Name: "delete_policy", Needs: configEdit, Summary: "Delete a service level policy."}, deleteRule(id.Policy)),

@@ -22,8 +22,8 @@ import (
 var settingAside = []*Command{
 	read[protocol.FindSetAside, protocol.SetAsideOK](Command{Name: "set_aside_mails", Needs: setAsideManage,
 		Summary: "List the e-mails that were set aside, the newest first."}, findSetAside),
-	download[protocol.SetAsideOriginal, protocol.Original](Command{Name: "set_aside_original", Needs: setAsideManage,
-		Summary: "Return a set-aside e-mail, for display or as it arrived."}, setAsideOriginal),
+	query(download[protocol.SetAsideOriginal, protocol.Original](Command{Name: "set_aside_original", Needs: setAsideManage,
+		Summary: "Return a set-aside e-mail, for display or as it arrived."}, setAsideOriginal)),
 	blocking(ask[protocol.AcceptMail, protocol.OfConv](Command{Name: "accept_mail", Needs: setAsideManage,
 		Summary: "Turn a set-aside e-mail into a ticket. A reply of a customer joins its conversation."}, acceptMail)),
 	ask[protocol.OfIDs, protocol.Empty](Command{Name: "erase_set_aside_mails", Needs: conversationErase, Summary: "Erase set-aside e-mails for good."}, eraseSetAside),

@@ -10,10 +10,10 @@ import (
 )
 
 // endless works until it is stopped.
-func endless(_ context.Context, pace *pacer) error {
+func endless(ctx context.Context) error {
 	for {
 		time.Sleep(100 * time.Millisecond)
-		if err := pace.pause(0); err != nil {
+		if err := ctx.Err(); err != nil {
 			return err
 		}
 	}
@@ -22,7 +22,7 @@ func endless(_ context.Context, pace *pacer) error {
 func TestANodeRunsOneSimulationAtATime(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		x := &Exec{Env: &Env{Now: time.Now}}
-		quick := func(context.Context, *pacer) error { return nil }
+		quick := func(context.Context) error { return nil }
 		first, leave := context.WithCancel(t.Context())
 		go x.simulate(first, endless)
 		synctest.Wait()
@@ -33,7 +33,7 @@ func TestANodeRunsOneSimulationAtATime(t *testing.T) {
 		if err := x.simulate(t.Context(), quick); err != nil {
 			t.Errorf("after the first caller has left: %v", err)
 		}
-		if err := x.simulate(t.Context(), func(context.Context, *pacer) error { panic("a defect") }); err == nil || err.Code != protocol.Internal {
+		if err := x.simulate(t.Context(), func(context.Context) error { panic("a defect") }); err == nil || err.Code != protocol.Internal {
 			t.Errorf("a panic: %v", err)
 		}
 		if err := x.simulate(t.Context(), endless); err == nil || err.Code != protocol.PeriodTooLarge {

@@ -42,7 +42,7 @@ func staffing(ctx context.Context, x *Exec, b *protocol.Staffing) (*protocol.Sta
 		wrapUp: time.Duration(config.Queue(queue).WrapUpMs) * time.Millisecond, now: x.Now().In(zone.OrUTC(config.Settings.GetZone()))}
 	ok := &protocol.StaffingOK{Zone: f.now.Location().String(), ServiceLevel: target, Concurrency: concurrency(config, queue),
 		WithinMS: cmp.Or(b.WithinMS, config.Queue(queue).ReplyLimit().Milliseconds())}
-	if bad := x.simulate(ctx, func(ctx context.Context, pace *pacer) error { return f.run(ctx, pace, ok) }); bad != nil {
+	if bad := x.simulate(ctx, func(ctx context.Context) error { return f.run(ctx, ok) }); bad != nil {
 		return nil, bad
 	}
 	return ok, nil
@@ -72,7 +72,7 @@ type forecast struct {
 	now    time.Time // in the centre's time zone
 }
 
-func (f *forecast) run(ctx context.Context, pace *pacer, ok *protocol.StaffingOK) error {
+func (f *forecast) run(ctx context.Context, ok *protocol.StaffingOK) error {
 	since := f.day(1 - forecastDays)
 	handle, err := f.handleTime(ctx, since)
 	if err != nil {
@@ -86,7 +86,7 @@ func (f *forecast) run(ctx context.Context, pace *pacer, ok *protocol.StaffingOK
 	// A holiday says nothing about its weekday.
 	expected := planning.NewForecast(slices.DeleteFunc(past, func(c planning.Count) bool { return c.Chats == 0 && f.closed(c.From) }))
 	search := &planning.Staffing{Concurrency: ok.Concurrency, Handle: handle, WrapUp: f.wrapUp, Within: time.Duration(ok.WithinMS) * time.Millisecond, Target: ok.ServiceLevel,
-		Random: rand.New(rand.NewPCG(1, 0)), Progress: pace.pause}
+		Random: rand.New(rand.NewPCG(1, 0)), Progress: yielding(ctx)}
 	monday := 7 - int(f.now.Weekday()+6)%7
 	for from, end := f.day(monday), f.day(monday+7); from.Before(end); from = from.Add(planning.Interval) {
 		row := protocol.StaffingInterval{From: from.UnixMilli()}

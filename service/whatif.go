@@ -20,6 +20,7 @@ import (
 	"parley/engine/report"
 	"parley/gateway/protocol"
 	"parley/index"
+	"parley/internal/cpushare"
 	"parley/internal/zone"
 	"parley/service/backend"
 )
@@ -68,8 +69,7 @@ func whatIf(ctx context.Context, x *Exec, b *protocol.WhatIf) (*protocol.WhatIfO
 		r.named = append(r.named, queue)
 	}
 	var ok *protocol.WhatIfOK
-	bad := x.simulate(ctx, func(ctx context.Context, pace *pacer) (err error) {
-		r.pace = pace
+	bad := x.simulate(ctx, func(ctx context.Context) (err error) {
 		ok, err = r.run(ctx, b.Changes)
 		return err
 	})
@@ -80,7 +80,6 @@ func whatIf(ctx context.Context, x *Exec, b *protocol.WhatIf) (*protocol.WhatIfO
 type replay struct {
 	*Exec
 	planning.Period
-	pace             *pacer
 	present, changed *centre.Config
 	named            []id.ID        // the queues of the request
 	only             map[id.ID]bool // those and the queues to which they pass chats; empty = all
@@ -111,10 +110,10 @@ func (r *replay) run(ctx context.Context, changes []protocol.ConfigChange) (*pro
 			return nil, err
 		}
 	}
-	unchanged, err := r.Replay(r.present, r.pace.pause)
+	unchanged, err := r.Replay(r.present, yielding(ctx))
 	changed := unchanged
 	if err == nil && r.changed != r.present {
-		changed, err = r.Replay(r.changed, r.pace.pause)
+		changed, err = r.Replay(r.changed, yielding(ctx))
 	}
 	if err != nil {
 		return nil, err
@@ -131,7 +130,7 @@ func (r *replay) run(ctx context.Context, changes []protocol.ConfigChange) (*pro
 }
 
 func (r *replay) applyChanges(ctx context.Context, changes []protocol.ConfigChange) error {
-	draft, err := r.draftConfig(ctx, r.pace)
+	draft, err := r.draftConfig(ctx)
 	if err != nil {
 		return err
 	}
@@ -140,7 +139,7 @@ func (r *replay) applyChanges(ctx context.Context, changes []protocol.ConfigChan
 		if refusal := draft.apply(ctx, r.Exec, i, c); refusal != nil {
 			return refusal
 		}
-		if err := r.pace.pause(0); err != nil {
+		if err := cpushare.Yield(ctx); err != nil {
 			return err
 		}
 	}
@@ -185,7 +184,7 @@ func (r *replay) readChats(ctx context.Context) error {
 		}
 		reads.Wait()
 		for i := range some {
-			if err := cmp.Or(failed[i], r.pace.pause(0)); err != nil {
+			if err := cmp.Or(failed[i], cpushare.Yield(ctx)); err != nil {
 				return err
 			}
 			if err := r.addChat(ctx, logs[i]); err != nil {
@@ -223,7 +222,7 @@ func (r *replay) readCustomer(ctx context.Context, chat *planning.Chat) error {
 	record := contact.New()
 	err := backend.EachEventOf(ctx, r.Backend, id.Ref{Kind: id.Contact, ID: chat.Contact()}, func(e *event.Event) bool {
 		record.Evolve(e)
-		return r.pace.pause(0) == nil
+		return cpushare.Yield(ctx) == nil
 	})
 	values := record.View().Attributes
 	chat.AddCustomer(r.present.Tested(values))
@@ -267,7 +266,7 @@ func (r *replay) readStates(ctx context.Context, agents [][]byte) error {
 		return r.readStates(ctx, agents[len(agents)/2:])
 	}
 	r.states += n
-	return r.pace.pause(0)
+	return cpushare.Yield(ctx)
 }
 
 func comparison(actual, unchanged, changed *planning.Figures) protocol.Comparison {

@@ -8,6 +8,7 @@ import (
 	"parley/actors"
 	"parley/actors/entityactor"
 	"parley/engine/entity"
+	"parley/internal/cpushare"
 	"parley/internal/dispatch"
 )
 
@@ -59,7 +60,12 @@ func (n *Node) answered(c *entityactor.Call, r actors.Response) actors.Answer {
 
 // wait sends a request to another node and waits for the response. Errors: those of package actors, *entity.Refusal, and those of
 // ctx.
-func (n *Node) wait(ctx context.Context, r actors.Request) (actors.Response, error) {
+func (n *Node) wait(ctx context.Context, r actors.Request) (answer actors.Response, err error) {
+	cpushare.Wait(ctx, func() { answer, err = n.call(ctx, r) })
+	return answer, err
+}
+
+func (n *Node) call(ctx context.Context, r actors.Request) (actors.Response, error) {
 	if n.options.Calls == nil {
 		return actors.Response{}, actors.ErrNotHere
 	}

@@ -9,6 +9,7 @@ import (
 	"parley/engine/entity"
 	"parley/engine/event"
 	"parley/engine/id"
+	"parley/internal/cpushare"
 )
 
 const (
@@ -29,6 +30,9 @@ func (n *Node) History(ctx context.Context, h actors.History) ([]event.Event, er
 		return nil, entity.ErrInvalid
 	case !known:
 		return nil, n.notHereError(h.Target)
+	}
+	if err := cpushare.Yield(ctx); err != nil { // exports and replays read many logs
+		return nil, err
 	}
 	if n.shards[shard].Load() != nil {
 		got := make(chan []journal.Event, 1)

@@ -45,7 +45,7 @@ type Node struct {
 	clock      func() time.Time // with a higher resolution, to measure durations for metrics
 	dispatcher *dispatch.Pool
 	loaders    *mailbox.Workers
-	queriers   *mailbox.Workers // answer the queries of other nodes, which may take seconds, so that entities do not wait for loaders
+	queriers   *mailbox.Workers // answer other nodes' queries without a caller, which may take seconds, so that entities do not wait for loaders
 	metrics    *metrics
 	shards     [id.MaxShards]atomic.Pointer[shardactor.Shard]
 	host       *shardactor.Host

@@ -13,6 +13,7 @@ import (
 	"parley/actors/entityactor"
 	"parley/engine/entity"
 	"parley/engine/id"
+	"parley/internal/cpushare"
 )
 
 // Options configures a Node. Types, Now and Rand have no default.
@@ -25,6 +26,7 @@ type Options struct {
 	Registerer prometheus.Registerer // nil: metrics are collected but not published
 	Calls      actors.PeerRequests   // sends requests to shards that other nodes lead; nil: this is the only node
 	Queries    []actors.QueryHandler // at most one per kind; for a query without a handler, the shards of this node are left out
+	QueryCPU   *cpushare.Scheduler   // runs the queries of other nodes' callers; nil: their CPU time is not limited
 
 	Pushes actors.Pushes // connects to subscriptions and sessions of shards that other nodes lead; nil: this is the only node
 

@@ -9,6 +9,8 @@ import (
 	"parley/engine/entity"
 	"parley/engine/event"
 	"parley/engine/id"
+	"parley/internal/cpushare"
+	"parley/internal/dispatch"
 )
 
 // Query sends a query once to each node, for the shards that the node leads, and returns the answers in no particular order. Shards
@@ -19,21 +21,23 @@ func (n *Node) Query(ctx context.Context, q actors.Query) []event.Message {
 		return nil
 	}
 	leaders := n.leaders(q.FirstShard)
-	answers := make([]event.Message, len(leaders))
+	own := leaders[id.ID{}]
+	delete(leaders, id.ID{})
+	answers := make([]event.Message, len(leaders), len(leaders)+1)
+	waiting, caller := cpushare.Detach(ctx)
 	var asked sync.WaitGroup
 	next := 0
-	for node, shards := range leaders {
+	for _, shards := range leaders {
 		answer := &answers[next]
 		next++
-		asked.Go(func() {
-			if !node.IsZero() {
-				*answer = n.queryRemote(ctx, q, shards)
-			} else if h := n.queries[q.Kind]; h != nil {
-				*answer = n.queryLocal(ctx, h, q.For(shards), shards)
-			}
-		})
+		asked.Go(func() { *answer = n.queryRemote(waiting, q, caller, shards) })
 	}
-	asked.Wait()
+	if h := n.queries[q.Kind]; h != nil && len(own) > 0 {
+		answers = append(answers, n.queryLocal(ctx, h, q.For(own), own))
+	}
+	if len(leaders) > 0 {
+		cpushare.Wait(ctx, asked.Wait)
+	}
 	return slices.DeleteFunc(answers, func(a event.Message) bool { return a == nil })
 }
 
@@ -71,14 +75,14 @@ func (n *Node) queryLocal(ctx context.Context, h *actors.QueryHandler, query eve
 
 // queryRemote returns the answer of another node, or nil. The request is addressed to the first shard. If that shard has a new
 // leader, that node answers for those of the shards that it leads.
-func (n *Node) queryRemote(ctx context.Context, q actors.Query, shards []uint32) event.Message {
+func (n *Node) queryRemote(ctx context.Context, q actors.Query, caller cpushare.Caller, shards []uint32) event.Message {
 	body, err := q.For(shards).MarshalVT()
 	if err != nil {
 		return nil
 	}
 	ctx, cancel := context.WithTimeout(ctx, q.Within)
 	defer cancel()
-	got, err := n.wait(ctx, actors.Request{Kind: q.Kind, Shard: uint16(shards[0]), Body: body, Query: true, Within: q.Within})
+	got, err := n.wait(ctx, actors.Request{Kind: q.Kind, Shard: uint16(shards[0]), By: event.Author{ID: id.ID(caller)}, Body: body, Query: true, Within: q.Within})
 	if err != nil {
 		return nil
 	}
@@ -90,7 +94,7 @@ func (n *Node) queryRemote(ctx context.Context, q actors.Query, shards []uint32)
 	return answer
 }
 
-// serveQuery answers a query of another node.
+// serveQuery answers a query of another node. The cluster's own queries name no caller, and do not wait for a turn.
 func (n *Node) serveQuery(h *actors.QueryHandler, r actors.Request) error {
 	query, shards, ok := h.Decode(r.Body)
 	if !ok {
@@ -98,8 +102,7 @@ func (n *Node) serveQuery(h *actors.QueryHandler, r actors.Request) error {
 		return entity.ErrInvalid
 	}
 	ctx, cancel := context.WithTimeout(context.Background(), r.Within)
-	n.queriers.Do(func() {
-		defer cancel()
+	serve := func(ctx context.Context) {
 		answer := n.queryLocal(ctx, h, query, shards)
 		if answer == nil {
 			r.Done(actors.Response{Err: actors.ErrInternal})
@@ -107,6 +110,20 @@ func (n *Node) serveQuery(h *actors.QueryHandler, r actors.Request) error {
 		}
 		body, err := answer.MarshalVT()
 		r.Done(actors.Response{Body: body, Err: err})
-	})
+	}
+	if r.By.ID.IsZero() {
+		n.queriers.Do(func() {
+			defer cancel()
+			serve(ctx)
+		})
+		return nil
+	}
+	// The query waits on its own goroutine. Among the queriers, it would wait behind all queries of a greedy caller.
+	n.dispatcher.Go(dispatch.Func(func() {
+		defer cancel()
+		if n.options.QueryCPU.RunPart(ctx, cpushare.Caller(r.By.ID), serve) != nil {
+			r.Done(actors.Response{Err: actors.ErrBusy})
+		}
+	}))
 	return nil
 }

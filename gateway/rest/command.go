@@ -1,6 +1,7 @@
 package rest
 
 import (
+	"bytes"
 	"cmp"
 	"context"
 	"encoding/base64"
@@ -76,7 +77,12 @@ func (a *API) run(c *service.Command, w http.ResponseWriter, r *http.Request) *p
 		err *protocol.Error
 	}
 	done := make(chan result, 1)
-	c.Run(ctx, x, body, func(ok any, err *protocol.Error) { done <- result{ok, err} })
+	c.Run(ctx, x, body, func(ok any, err *protocol.Error) {
+		if c.Query && err == nil {
+			ok = a.encodeNow(ok)
+		}
+		done <- result{ok, err}
+	})
 	var got result
 	select {
 	case got = <-done:
@@ -93,6 +99,22 @@ func (a *API) run(c *service.Command, w http.ResponseWriter, r *http.Request) *p
 		a.ok(w, got.ok)
 	}
 	return got.err
+}
+
+// encoded is an answer as JSON.
+type encoded []byte
+
+// encodeNow encodes the answer of a query while the query has its turn. It is written afterwards, because the client may be slow.
+func (a *API) encodeNow(ok any) any {
+	if file, isFile := ok.(*service.Download); isFile {
+		if file.Page == nil && file.Mail == nil {
+			file.Data = a.encodeNow(file.Data)
+		}
+		return file
+	}
+	var b bytes.Buffer
+	a.encode(&b, ok)
+	return encoded(b.Bytes())
 }
 
 // key returns the idempotency key of a request. A request without one gets a new key, so that it takes effect once although the

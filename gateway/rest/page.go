@@ -1,6 +1,7 @@
 package rest
 
 import (
+	"bytes"
 	"html/template"
 	"net/http"
 	"reflect"
@@ -14,10 +15,18 @@ import (
 func (a *API) page(w http.ResponseWriter, _ *http.Request) {
 	w.Header().Set("Content-Type", "text/html; charset=utf-8")
 	w.Header().Set("Content-Security-Policy", "default-src 'none'; style-src 'unsafe-inline'; frame-ancestors 'none'; base-uri 'none'")
-	err := pageTemplate.Execute(w, map[string]any{"Version": a.Version, "Commands": service.Table, "Codes": protocol.Codes, "Closes": protocol.Closes})
-	if err != nil {
+	if _, err := w.Write(a.reference()); err != nil {
 		a.Logger.Debug("docs not written", "err", err)
 	}
+}
+
+func (a *API) renderReference() []byte {
+	var html bytes.Buffer
+	err := pageTemplate.Execute(&html, map[string]any{"Version": a.Version, "Commands": service.Table, "Codes": protocol.Codes, "Closes": protocol.Closes})
+	if err != nil {
+		a.Logger.Error("docs not rendered", "err", err)
+	}
+	return html.Bytes()
 }
 
 // field is one field of a body on the reference page.

@@ -11,6 +11,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"sync"
 	"time"
 
 	"github.com/danielgtaylor/huma/v2"
@@ -43,14 +44,15 @@ type Options struct {
 // API handles all requests below /api/.
 type API struct {
 	Options
-	mux      *http.ServeMux
-	displays service.Displays
-	doc      huma.API
-	commands limit.Buckets[id.ID] // by caller
-	frequent limit.Buckets[id.ID] // by caller: chunks of streams, and the commands of a channel, which speaks for many customers
-	bots     limit.Buckets[id.ID] // by bot: the commands of all its conversations, apart from chunks, which could otherwise crowd out its answers
-	messages limit.Buckets[id.ID] // by customer
-	answers  *prometheus.CounterVec
+	mux       *http.ServeMux
+	displays  service.Displays
+	reference func() []byte // the HTML of /api/docs, which anybody may request
+	doc       huma.API
+	commands  limit.Buckets[id.ID] // by caller
+	frequent  limit.Buckets[id.ID] // by caller: chunks of streams, and the commands of a channel, which speaks for many customers
+	bots      limit.Buckets[id.ID] // by bot: the commands of all its conversations, apart from chunks, which could otherwise crowd out its answers
+	messages  limit.Buckets[id.ID] // by customer
+	answers   *prometheus.CounterVec
 }
 
 // New creates an API whose routes are built from the command table.
@@ -71,6 +73,7 @@ func New(o Options) *API {
 	if o.Registerer != nil {
 		o.Registerer.MustRegister(a.answers)
 	}
+	a.reference = sync.OnceValue(a.renderReference)
 	a.describe()
 	for _, c := range service.Table {
 		if c.Kind == service.Session {
@@ -193,10 +196,14 @@ func (a *API) problem(w http.ResponseWriter, name string, e *protocol.Error) {
 
 func (a *API) ok(w http.ResponseWriter, v any) {
 	w.Header().Set("Content-Type", "application/json")
-	a.encode(w, v)
+	if data, done := v.(encoded); !done {
+		a.encode(w, v)
+	} else if _, err := w.Write(data); err != nil {
+		a.Logger.Debug("answer not written", "err", err)
+	}
 }
 
-func (a *API) encode(w http.ResponseWriter, v any) {
+func (a *API) encode(w io.Writer, v any) {
 	e := json.NewEncoder(w)
 	e.SetEscapeHTML(false)
 	if err := e.Encode(v); err != nil {

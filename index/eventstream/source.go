@@ -19,6 +19,7 @@ import (
 	"parley/engine/msg/ctc"
 	"parley/engine/msg/stm"
 	"parley/engine/webhook"
+	"parley/internal/cpushare"
 )
 
 // Log is the log of this node. It is implemented by replica.Host.
@@ -52,11 +53,12 @@ func (s *Source) Answer(ctx context.Context, q *stm.Query) (*stm.Answer, error) 
 		shards[n] = uint16(shard)
 	}
 	a, room := &stm.Answer{}, maxAnswerBytes
-	for _, shard := range s.Feed.Keep(ctx, shards) {
+	cpushare.Wait(ctx, func() { shards = s.Feed.Keep(ctx, shards) })
+	for _, shard := range shards {
 		var part *stm.Part
 		var err error
 		switch n := slices.IndexFunc(q.After, func(p *stm.Position) bool { return p.Shard == uint32(shard) }); {
-		case ctx.Err() != nil:
+		case cpushare.Yield(ctx) != nil:
 			return nil, ctx.Err()
 		case len(q.After) == 0:
 			part, err = s.start(shard, q.Since)
@@ -136,15 +138,17 @@ func (s *Source) read(ctx context.Context, after *stm.Position, limit int, room 
 }
 
 // confirmLeader returns nil if this node leads the shard and has applied all that is committed.
-func (s *Source) confirmLeader(ctx context.Context, shard uint16) error {
+func (s *Source) confirmLeader(ctx context.Context, shard uint16) (err error) {
 	done := make(chan error, 1)
 	s.Log.ReadIndex(shard, s.Log.Term(shard), func(err error) { done <- err })
-	select {
-	case err := <-done:
-		return err
-	case <-ctx.Done():
-		return ctx.Err()
-	}
+	cpushare.Wait(ctx, func() {
+		select {
+		case err = <-done:
+		case <-ctx.Done():
+			err = ctx.Err()
+		}
+	})
+	return err
 }
 
 // itemsOf returns the events of an entry that programs get and that are after a position. Of erased events they get only the erasure.

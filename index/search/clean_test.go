@@ -193,7 +193,7 @@ func TestCleanEndsWhenAFileCannotBeWritten(t *testing.T) {
 func TestAnIndexThatCannotBeReplaced(t *testing.T) {
 	parent := filepath.Join(t.TempDir(), "parent")
 	restarts := 0
-	x := &Index{opts: Options{Dir: filepath.Join(parent, "search"), Now: time.Now, Logger: slog.New(slog.DiscardHandler), Restart: func() { restarts++ }, Config: func() *centre.Config { return nil }}}
+	x := &Index{drafting: make(chan struct{}, 1), opts: Options{Dir: filepath.Join(parent, "search"), Now: time.Now, Logger: slog.New(slog.DiscardHandler), Restart: func() { restarts++ }, Config: func() *centre.Config { return nil }}}
 	x.cleanAt = time.Now().Add(cleanEvery)
 	x.ctx, x.cancel = context.WithCancel(t.Context())
 	s, err := x.reopen()

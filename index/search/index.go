@@ -20,6 +20,7 @@ import (
 	"parley/engine/centre"
 	"parley/engine/id"
 	"parley/engine/msg/conv"
+	"parley/internal/cpushare"
 )
 
 // Options configures an Index. Events, Config and Now have no default.
@@ -86,7 +87,7 @@ type Index struct {
 	cleanAt, restUntil time.Time  // the files are cleaned at the latest, and not before
 	vocabulary         vocabulary // is emptied when the files are cleaned or replaced, so that it keeps no erased words
 
-	drafting sync.Mutex // held by the search that brings the drafts up to date
+	drafting chan struct{} // has an element while a search brings the drafts up to date
 
 	open struct {
 		sync.RWMutex        // held for reading while a search uses the view
@@ -173,7 +174,7 @@ func open(o Options) (*Index, error) {
 	if o.Plain == nil {
 		o.Plain = func(s string) string { return s }
 	}
-	x := &Index{opts: o, loaded: make(chan struct{}), hurry: make(chan struct{}, 1), vocabulary: vocabulary{}}
+	x := &Index{opts: o, loaded: make(chan struct{}), hurry: make(chan struct{}, 1), drafting: make(chan struct{}, 1), vocabulary: vocabulary{}}
 	x.ctx, x.cancel = context.WithCancel(context.Background())
 	x.cleanAt = o.Now().Add(cleanEvery)
 	var err error
@@ -415,16 +416,18 @@ func (x *Index) loading() bool {
 }
 
 // awaitLoad reports whether the records are read within loadWait.
-func (x *Index) awaitLoad() bool {
+func (x *Index) awaitLoad(ctx context.Context) bool {
 	if !x.loading() {
 		return true
 	}
 	wait := time.NewTimer(loadWait)
 	defer wait.Stop()
-	select {
-	case <-x.loaded:
-	case <-wait.C:
-	}
+	cpushare.Wait(ctx, func() {
+		select {
+		case <-x.loaded:
+		case <-wait.C:
+		}
+	})
 	return !x.loading()
 }
 

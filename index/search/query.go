@@ -15,6 +15,7 @@ import (
 	"parley/engine/id"
 	"parley/engine/listing"
 	"parley/engine/msg/conv"
+	"parley/internal/cpushare"
 )
 
 const (
@@ -31,7 +32,7 @@ const (
 // index, which is built again. After a start it waits up to loadWait for the records, and without them it contains no shard.
 func (x *Index) Search(ctx context.Context, q *listing.Search) (*listing.Found, error) {
 	found, began := &listing.Found{}, x.opts.Now()
-	if !x.awaitLoad() {
+	if !x.awaitLoad(ctx) {
 		return found, nil
 	}
 	x.catchUp(ctx)
@@ -70,7 +71,7 @@ func (x *Index) fill(ctx context.Context, found *listing.Found, top *page, p *pl
 	found.Total = uint64(top.total)
 	viewer, phrase, known, checked := id.FromBytes(top.search.Viewer), p.hasPhrase(), vocabulary{}, 0
 	for _, r := range top.records[:min(len(top.records), top.most-1)] {
-		if err := ctx.Err(); err != nil {
+		if err := cpushare.Yield(ctx); err != nil {
 			return err
 		}
 		full := len(found.Hits) == int(top.search.Limit)

@@ -10,6 +10,7 @@ import (
 
 	"parley/engine/centre"
 	"parley/engine/id"
+	"parley/internal/cpushare"
 )
 
 const (
@@ -162,8 +163,12 @@ func (o *overlay) languages() []string {
 // overlay reads the changes that are not written from the log, until a deadline. Searches share what they have read, so each event is
 // read once.
 func (x *Index) overlay(ctx context.Context, shards []uint32, config *centre.Config, deadline time.Time) *overlay {
-	x.drafting.Lock()
-	defer x.drafting.Unlock()
+	select {
+	case x.drafting <- struct{}{}:
+	default: // the other search needs turns to finish
+		cpushare.Wait(ctx, func() { x.drafting <- struct{}{} })
+	}
+	defer func() { <-x.drafting }()
 	all, known := x.unwritten(shards), vocabulary{}
 	o := &overlay{documents: make(map[id.ID]*recent, len(all))}
 	keep := func(p pending) {
@@ -179,7 +184,7 @@ func (x *Index) overlay(ctx context.Context, shards []uint32, config *centre.Con
 	}
 	slices.SortFunc(changed, func(a, b pending) int { return cmp.Compare(b.since.UnixNano(), a.since.UnixNano()) })
 	for _, p := range changed {
-		if ctx.Err() == nil && x.opts.Now().Before(deadline) {
+		if cpushare.Yield(ctx) == nil && x.opts.Now().Before(deadline) {
 			x.change(p.shard, func(*changes) { p.changed = time.Time{} }) // first, so that a change during the reading is not lost
 			if err := x.advance(p, config, known); err == nil {
 				keep(p)

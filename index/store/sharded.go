@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"parley/engine/id"
+	"parley/internal/cpushare"
 )
 
 // Sharded is a Store whose rows belong to shards: a key begins with a byte for the kind of row and the number of the shard. It keeps how far each
@@ -110,7 +111,7 @@ type Query struct {
 	ctx    context.Context
 }
 
-// checkEvery is the number of rows after which a query checks whether its caller is gone.
+// checkEvery is the number of rows after which a query lets other work run, and checks whether its caller is gone.
 const checkEvery = 256
 
 // Range is Store.Range, and ends with the error of the query's context when that has ended.
@@ -119,7 +120,7 @@ func (q *Query) Range(from, before []byte) iter.Seq2[Entry, error] {
 		n := 0
 		for e, err := range q.store.Range(from, before) {
 			if n%checkEvery == 0 && err == nil {
-				err = q.ctx.Err()
+				err = cpushare.Yield(q.ctx)
 			}
 			if n++; !yield(e, err) || err != nil {
 				return

@@ -1,0 +1,39 @@
+package service
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"time"
+
+	"parley/gateway/protocol"
+	"parley/internal/cpushare"
+)
+
+// queryWithin is how long a query may take, including the wait for its turn. A report over years needs longer than any other read.
+const queryWithin = 30 * time.Second
+
+// query marks a command that reads the indexes, or whose cost grows with the centre. It runs in the share of the CPU that queries have.
+// So does done, which encodes the answer.
+func query(c *Command) *Command {
+	run := c.run
+	c.Query, c.Within = true, cmp.Or(c.Within, queryWithin)
+	c.run = func(ctx context.Context, x *Exec, body any, done Done) {
+		if err := x.InTurn(ctx, x.Caller.ID, func(ctx context.Context) { run(ctx, x, body, done) }); err != nil {
+			done(nil, err)
+		}
+	}
+	return c
+}
+
+// InTurn runs work as a query of a caller, who is named by an id or a network address. Errors: rate_limited and busy; work has not run then.
+func (e *Env) InTurn(ctx context.Context, caller [16]byte, work func(context.Context)) *protocol.Error {
+	switch err := e.Queries.Run(ctx, caller, work); {
+	case err == nil:
+		return nil
+	case errors.Is(err, cpushare.ErrTooMany):
+		return protocol.NewError(protocol.RateLimited).After(time.Second).Say("Too many of your queries are waiting. Wait for their answers before you send more.")
+	default:
+		return protocol.NewError(protocol.Busy).After(time.Second).Say("The query did not get its turn in time. Send fewer queries at once, or try again in a moment.")
+	}
+}
