@@ -107,9 +107,9 @@ func (x *Index) filter(q *listing.Query) filter {
 // lists reports whether the page consists of the viewer's own ended conversations (with mine), or of all.
 func (f *filter) lists(mine bool) bool { return f.onlyMine == mine && !f.onlyUnassigned }
 
-// needsText reports whether finding these conversations needs their texts.
-func (f *filter) needsText(mine bool) bool {
-	return len(f.words) > 0 || len(f.attributes) > 0 || f.sortsByText && f.lists(mine)
+// needsText reports whether conversations are counted by their texts, or with lists whether they are listed by them.
+func (f *filter) needsText(lists bool) bool {
+	return len(f.words) > 0 || len(f.attributes) > 0 || f.sortsByText && lists
 }
 
 // activeIn returns when a matching conversation with at most this span was active last.

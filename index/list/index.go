@@ -48,7 +48,7 @@ const Name = "conversations"
 const catchUpWithin = 500 * time.Millisecond
 
 // format numbers the keys and values of the store. An index of another format is rebuilt.
-const format = 11
+const format = 12
 
 // What is written at the latest when so much has changed, or so much time has passed.
 const (
@@ -193,7 +193,7 @@ func (x *Index) saveIfDue() error {
 // save writes all that has changed in one step, each shard with the log index that it has reached.
 func (x *Index) save() error {
 	b := x.store.Batch()
-	var growth [id.MaxShards]map[term]int64
+	var growth [id.MaxShards]map[term]size
 	for n := range x.shards {
 		growth[n] = x.shards[n].save(b)
 	}

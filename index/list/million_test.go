@@ -23,8 +23,9 @@ import (
 const historyStep = 30_000
 
 var (
-	supervisor = id.ID{0: 9}
-	oneAgent   = nth(2, 3)
+	supervisor   = id.ID{0: 9}
+	oneAgent     = nth(2, 3)
+	retiredInbox = nth(5, 2) // has the oldest third
 )
 
 func nth(kind byte, n int) id.ID { return id.ID{0: kind, 14: byte(n >> 8), 15: byte(n)} }
@@ -49,12 +50,15 @@ func history(t testing.TB, o Options, conversations int64) *Index {
 				status: conv.Status_CLOSED, times: listing.Times{Started: n * historyStep, Active: n*historyStep + dice.Int64N(600_000)}, lasted: dice.Uint32N(600),
 				queue: x.ids.number(nth(1, agent%200)), owner: x.ids.number(nth(2, agent)), contact: nth(3, customer), labels: []uint32{x.ids.number(nth(4, dice.IntN(20)))},
 			}
+			if e.inbox = x.ids.number(nth(5, 1)); n < conversations/3 {
+				e.inbox = x.ids.number(retiredInbox)
+			}
 			if e.agents = []uint32{e.owner}; dice.IntN(20) == 0 {
 				e.times.Active += dice.Int64N(72 * time.Hour.Milliseconds())
 			}
 			binary.BigEndian.PutUint64(e.id[:], dice.Uint64())
 			binary.BigEndian.PutUint64(e.id[8:], dice.Uint64())
-			p := postings{batch: b, shard: s.number, growth: map[term]int64{}}
+			p := postings{batch: b, shard: s.number, growth: map[term]size{}}
 			p.add(&e, textOf(&conv.View{Number: uint64(n), Name: fmt.Sprint("Customer ", customer), Email: fmt.Sprint(customer, "@example.org"),
 				Last: &conv.Posted{Text: "You are welcome. Is there anything else that I can do for you today?"}}))
 			s.written(p.growth)
@@ -82,6 +86,7 @@ func pageQueries(conversations int64) []namedQuery {
 		{"of an agent's queue", &listing.Query{Viewer: oneAgent.Bytes()}},
 		{"an agent's own", &listing.Query{Viewer: oneAgent.Bytes(), Mine: true}},
 		{"by queue", &listing.Query{Queue: nth(1, 3).Bytes()}},
+		{"by an old inbox", &listing.Query{Inbox: retiredInbox.Bytes()}},
 		{"by agent", &listing.Query{Owner: oneAgent.Bytes()}},
 		{"by customer", &listing.Query{Contact: nth(3, 7).Bytes()}},
 		{"by label", &listing.Query{Labels: [][]byte{nth(4, 7).Bytes()}}},

@@ -4,11 +4,16 @@ import "parley/engine/id"
 
 // plan names the terms whose postings contain all ended conversations of a shard that a filter selects.
 type plan struct {
-	terms []term
-	size  int64 // of their postings together
+	terms    []sizedTerm
+	postings int64
 
 	// scopes has the scopes among the terms, if there are other terms too. The postings of those are skipped if they are in one of the scopes.
 	scopes map[id.ID]bool
+}
+
+type sizedTerm struct {
+	term
+	size
 }
 
 func (s *sizes) plan(terms ...term) (p plan) {
@@ -18,38 +23,34 @@ func (s *sizes) plan(terms ...term) (p plan) {
 	return p
 }
 
-func (p *plan) add(t term, size int64) {
-	if size > 0 {
-		p.terms, p.size = append(p.terms, t), p.size+size
+func (p *plan) add(t term, s size) {
+	if s.postings > 0 {
+		p.terms, p.postings = append(p.terms, sizedTerm{t, s}), p.postings+s.postings
 	}
 }
 
-// A term costs a seek in each class, and the text of a posting costs one too. So the postings of all conversations are read instead if the
-// plan has a large share of them and more than fewTerms terms, or needs texts.
-const (
-	fewTerms       = 8
-	largeShare     = 4  // one in so many
-	largeTextShare = 16 // likewise
-)
+// share is one in so many. A term costs a seek in each class, and the text of a posting costs one too. So all conversations are read
+// instead of a plan that leaves out less than this share of them, and all texts instead of a plan that needs more than this share.
+const share = 16
 
-// choose returns the cheapest plan. scoped is the result of scoped. With mine, only the viewer's own conversations are needed.
+// choose returns the cheapest plan. scoped is the plan of the scopes. With mine, only the viewer's own conversations are needed.
 func (f *filter) choose(s *sizes, scoped plan, mine bool) plan {
 	switch {
 	case !f.contact.IsZero():
-		return plan{terms: []term{{byContact, f.contact}}}
+		return plan{terms: []sizedTerm{{term{byContact, f.contact}, size{newest: endOfTime}}}}
 	case f.deletedFor != 0 && !f.everything:
 		return s.plan(term{kind: deleted})
 	}
 	best := scoped
 	for _, terms := range f.narrowing(mine) {
-		if p := s.plan(terms...); p.size < best.size {
+		if p := s.plan(terms...); p.postings < best.postings {
 			best = p
 		}
 	}
-	switch all := s.of(term{kind: listed}); {
-	case f.needsText(mine) && best.size*largeTextShare > all:
+	switch all := s.of(term{kind: listed}).postings; {
+	case f.needsText(f.lists(mine)) && best.postings > all/share:
 		return s.plan(term{kind: withText})
-	case len(best.terms) > fewTerms && best.size*largeShare > all:
+	case best.postings > all-all/share:
 		best = s.plan(term{kind: listed})
 	}
 	if f.everything {
@@ -68,7 +69,6 @@ func (f *filter) narrowing(mine bool) (groups [][]term) {
 			groups = append(groups, []term{t})
 		}
 	}
-	one(true, term{kind: listed})
 	one(f.owner != 0, numbered(byOwner, f.owner))
 	one(f.score != 0, numbered(byScore, uint32(f.score)))
 	one(f.abandoned, term{kind: abandoned})
@@ -92,10 +92,10 @@ func (f *filter) narrowing(mine bool) (groups [][]term) {
 // own returns the terms of the conversations in which the viewer took part.
 func (f *filter) own() []term { return []term{numbered(byOwner, f.self), numbered(byGuest, f.self)} }
 
-// scoped returns the plan that reads the scopes which the filter selects, and whether the viewer sees all of their conversations.
-// Of scopes that the viewer does not see, it reads the viewer's own conversations.
-func (f *filter) scoped(s *sizes) (p plan, seesAll bool) {
-	seesAll, hidden := true, false
+// scoped returns the plan that reads the scopes which the filter selects, and of those that the viewer does not see, the viewer's own
+// conversations. partly is that plan without the scopes of which the viewer sees everything.
+func (f *filter) scoped(s *sizes) (p, partly plan) {
+	hidden := false
 	for scope, size := range s[byScope] {
 		e := inScope(scope)
 		if !f.matchesScope(&e) {
@@ -105,16 +105,21 @@ func (f *filter) scoped(s *sizes) (p plan, seesAll bool) {
 		if some {
 			p.add(term{byScope, scope}, size)
 		}
-		seesAll, hidden = seesAll && all, hidden || !some
+		if some && !all {
+			partly.add(term{byScope, scope}, size)
+		}
+		hidden = hidden || !some
 	}
 	if hidden {
 		p.scopes = make(map[id.ID]bool, len(p.terms))
 		for _, t := range p.terms {
 			p.scopes[t.of] = true
 		}
+		partly.scopes = p.scopes
 		for _, t := range f.own() {
 			p.add(t, s.of(t))
+			partly.add(t, s.of(t))
 		}
 	}
-	return p, seesAll
+	return p, partly
 }

@@ -131,19 +131,27 @@ func activeOf(posting []byte) int64 {
 
 func conversationOf(posting []byte) id.ID { return id.ID(posting[postingPrefixBytes+8:]) }
 
-// sizes has the number of postings of each term, except those of contacts. So it grows with the centre, and not with its history.
-type sizes [termKinds]map[id.ID]int64
+// size describes the postings of a term.
+type size struct {
+	postings int64
+	newest   int64 // no posting was active later
+}
 
-func (s *sizes) of(t term) int64 { return s[t.kind][t.of] }
+func (s size) plus(o size) size { return size{s.postings + o.postings, max(s.newest, o.newest)} }
 
-func (s *sizes) set(t term, n int64) {
+// sizes has the size of each term, except those of contacts. So it grows with the centre, and not with its history.
+type sizes [termKinds]map[id.ID]size
+
+func (s *sizes) of(t term) size { return s[t.kind][t.of] }
+
+func (s *sizes) set(t term, to size) {
 	switch {
-	case n == 0:
+	case to.postings == 0:
 		delete(s[t.kind], t.of)
 	case s[t.kind] == nil:
-		s[t.kind] = map[id.ID]int64{t.of: n}
+		s[t.kind] = map[id.ID]size{t.of: to}
 	default:
-		s[t.kind][t.of] = n
+		s[t.kind][t.of] = to
 	}
 }
 
@@ -151,7 +159,7 @@ func (s *sizes) set(t term, n int64) {
 type postings struct {
 	batch  *store.Batch
 	shard  uint16
-	growth map[term]int64
+	growth map[term]size
 	key    []byte
 }
 
@@ -172,7 +180,7 @@ func (p *postings) each(e *entry, growth int64, write func(term)) {
 	for _, t := range termsOf(e) {
 		p.key = appendPosting(p.key[:0], p.shard, t, classOf(e), e.times.Active, e.id)
 		if write(t); t.kind != byContact {
-			p.growth[t] += growth
+			p.growth[t] = p.growth[t].plus(size{growth, e.times.Active})
 		}
 	}
 }

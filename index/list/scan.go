@@ -84,22 +84,24 @@ func (s *scan) inMemory(sh *shard) (c *postingScan, known bool, err error) {
 		return nil, true, nil
 	}
 	c = &postingScan{scan: s, shard: sh.number, inMemory: map[id.ID]bool{}, entry: entry{contact: s.contact}}
-	scoped, seesAll := s.scoped(&sh.mu.sizes)
-	counted := seesAll && s.byScopeOnly
-	if counted {
-		s.all += uint64(scoped.size)
+	scoped, partly := s.scoped(&sh.mu.sizes)
+	c.passes = []pass{{plan: s.choose(&sh.mu.sizes, scoped, false), count: &s.all, lists: s.lists(false)}}
+	if s.byScopeOnly { // only what the sizes do not tell is counted
+		s.all += uint64(scoped.postings - partly.postings)
+		c.passes[0].count = nil
+		c.passes = append(c.passes, pass{plan: partly, count: &s.all})
 	}
 	for self, t := range sh.mu.changed {
 		if t.posted != nil || t.entry.ended() { // it has postings, or gets them before it leaves memory
 			c.inMemory[self] = true
 		}
-		if counted && t.posted != nil && s.matches(t.posted, nil) {
-			s.all--
+		if s.byScopeOnly && t.posted != nil && s.matches(t.posted, nil) {
+			_, all := s.seesScope(t.posted)
+			s.all -= uint64(bit(all))
 		}
 	}
-	c.passes = []pass{{plan: s.choose(&sh.mu.sizes, scoped, false), count: &s.all, counted: counted}}
 	if !s.everything {
-		c.passes = append(c.passes, pass{plan: s.choose(&sh.mu.sizes, scoped, true), count: &s.mine, mine: true})
+		c.passes = append(c.passes, pass{plan: s.choose(&sh.mu.sizes, scoped, true), count: &s.mine, mine: true, lists: s.lists(true)})
 	}
 	if c.postings, err = sh.index.store.Iterator(key(keyPosting, sh.number)); err != nil {
 		return nil, false, err
@@ -141,20 +143,20 @@ type postingScan struct {
 // pass finds either all conversations or the viewer's own, because each of the two has a count and a cheapest plan.
 type pass struct {
 	plan
-	mine    bool
-	count   *uint64
-	counted bool // count includes this shard already
+	mine  bool
+	count *uint64 // nil: it counts nothing
+	lists bool    // it offers what it finds to the page
 }
 
 // walk reads the postings of a term and class in the direction of the page. When counting is over, it reads only those that can enter the page.
-func (c *postingScan) walk(ctx context.Context, p *pass, t term, class int) error {
-	selected, lists, newestFirst := c.activeIn(spans[class]), c.lists(p.mine), !c.page.oldestFirst
+func (c *postingScan) walk(ctx context.Context, p *pass, t sizedTerm, class int) error {
+	selected, newestFirst := c.activeIn(spans[class]).within(period{0, t.newest}), !c.page.oldestFirst
 	ok := false
 	for first := true; first || ok; first = false {
-		counts, wanted := !p.counted && *p.count < c.countLimit, selected
+		counts, wanted := p.count != nil && *p.count < c.countLimit, selected
 		switch {
 		case counts:
-		case lists:
+		case p.lists:
 			wanted = wanted.within(c.page.activeIn(spans[class]))
 		default:
 			return nil
@@ -166,7 +168,7 @@ func (c *postingScan) walk(ctx context.Context, p *pass, t term, class int) erro
 			return nil
 		}
 		if first || wanted.ahead(activeOf(c.postings.Key()), newestFirst) {
-			ok = c.seek(t, class, wanted)
+			ok = c.seek(t.term, class, wanted)
 			continue
 		}
 		if wanted.ahead(activeOf(c.postings.Key()), !newestFirst) {
@@ -175,7 +177,7 @@ func (c *postingScan) walk(ctx context.Context, p *pass, t term, class int) erro
 		if c.read++; c.read%1024 == 0 && ctx.Err() != nil {
 			return ctx.Err()
 		}
-		if err := c.visit(p, t, class, counts, lists); err != nil {
+		if err := c.visit(p, t.term, class, counts); err != nil {
 			return err
 		}
 		if newestFirst {
@@ -200,7 +202,7 @@ func (c *postingScan) seek(t term, class int, p period) bool {
 var afterEveryID = bytes.Repeat([]byte{0xff}, len(id.ID{})+1)
 
 // visit counts and lists the conversation of the present posting, if it is selected.
-func (c *postingScan) visit(p *pass, t term, class int, counts, lists bool) error {
+func (c *postingScan) visit(p *pass, t term, class int, counts bool) error {
 	e, posting, r := &c.entry, c.postings.Key(), reader{c.postings.Value()}
 	var text []byte
 	if t.kind == withText {
@@ -218,7 +220,7 @@ func (c *postingScan) visit(p *pass, t term, class int, counts, lists bool) erro
 	if readable, mine := c.relation(e); !readable || p.mine && !mine || c.inMemory[e.id] {
 		return nil
 	}
-	if t.kind != withText && c.needsText(p.mine) {
+	if t.kind != withText && c.needsText(p.lists) {
 		c.textKey = appendPosting(c.textKey[:0], c.shard, term{kind: withText}, class, e.times.Active, e.id)
 		if !c.texts.SeekGE(c.textKey) || !bytes.Equal(c.texts.Key(), c.textKey) {
 			return errors.Join(errRecord, c.texts.Error())
@@ -227,8 +229,10 @@ func (c *postingScan) visit(p *pass, t term, class int, counts, lists bool) erro
 			return nil
 		}
 	}
-	*p.count += uint64(bit(counts))
-	if lists {
+	if counts {
+		*p.count++
+	}
+	if p.lists {
 		c.page.add(c.shard, e, text)
 	}
 	return nil

@@ -22,7 +22,7 @@ const (
 	keyOpen    = 2 // by its id, the record of a conversation that has not ended
 	keyEnded   = 3 // likewise, of one that has
 	keyPosting = 4 // see postings.go
-	keySize    = 5 // by a term, the number of its postings
+	keySize    = 5 // by a term, its size
 	keyNumber  = 6 // by a number of the dictionary, its id
 )
 
@@ -93,7 +93,8 @@ func (s *shard) read() (uint64, error) {
 		if err != nil {
 			return 0, err
 		}
-		s.mu.sizes.set(term{termKind(e.Key[3]), id.FromBytes(e.Key[4:])}, int64(binary.BigEndian.Uint64(e.Value)))
+		r := reader{e.Value}
+		s.mu.sizes.set(term{termKind(e.Key[3]), id.FromBytes(e.Key[4:])}, size{int64(r.uvarint()), int64(r.uvarint())})
 	}
 	return binary.BigEndian.Uint64(cursor), nil
 }
@@ -219,13 +220,13 @@ func (s *shard) update() {
 }
 
 // save adds what has changed to a batch, and returns by how much that changes the sizes of terms.
-func (s *shard) save(b *store.Batch) (growth map[term]int64) {
+func (s *shard) save(b *store.Batch) (growth map[term]size) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if !s.mu.dirty {
 		return nil
 	}
-	p := postings{batch: b, shard: s.number, growth: map[term]int64{}}
+	p := postings{batch: b, shard: s.number, growth: map[term]size{}}
 	s.update()
 	for c, t := range s.mu.changed {
 		if t.posted != nil {
@@ -241,7 +242,8 @@ func (s *shard) save(b *store.Batch) (growth map[term]int64) {
 		p.add(&t.entry, t.text)
 	}
 	for t, n := range p.growth {
-		b.Set(sizeKey(s.number, t), binary.BigEndian.AppendUint64(nil, uint64(s.mu.sizes.of(t)+n)))
+		n = n.plus(s.mu.sizes.of(t))
+		b.Set(sizeKey(s.number, t), binary.AppendUvarint(binary.AppendUvarint(nil, uint64(n.postings)), uint64(n.newest)))
 	}
 	if s.mu.at > 0 {
 		b.Set(key(keyCursor, s.number), binary.BigEndian.AppendUint64(nil, s.mu.at))
@@ -250,7 +252,7 @@ func (s *shard) save(b *store.Batch) (growth map[term]int64) {
 }
 
 // written removes the conversations that have ended from memory after they were written to the store. growth is the result of save.
-func (s *shard) written(growth map[term]int64) {
+func (s *shard) written(growth map[term]size) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	for c, t := range s.mu.changed {
@@ -260,7 +262,7 @@ func (s *shard) written(growth map[term]int64) {
 		}
 	}
 	for t, n := range growth {
-		s.mu.sizes.set(t, s.mu.sizes.of(t)+n)
+		s.mu.sizes.set(t, n.plus(s.mu.sizes.of(t)))
 	}
 	clear(s.mu.changed)
 	s.mu.dirty = false
