@@ -50,7 +50,7 @@ func (n *Node) startBackups() error {
 	if err != nil {
 		return fmt.Errorf("backup.recipients: %w", err)
 	}
-	to, err := admin.OpenDestination(conf.To, n.conf.S3, cmp.Or(n.opts.FS, vfs.Default))
+	to, err := admin.OpenDestination(conf.To, n.conf.S3, cmp.Or[vfs.FS](n.opts.FS, admin.PrivateFS{FS: vfs.Default}))
 	if err != nil {
 		return fmt.Errorf("backup.to: %w", err)
 	}
@@ -120,7 +120,10 @@ func (s *backupSchedule) backUp(ctx context.Context) error {
 	case err != nil:
 		return err
 	default:
-		n.log.Info("the scheduled backup is complete", "backup", backup.Location(o.To, made.Name), "removed", made.Removed, "missing_attachments", len(made.Missing))
+		n.log.Info("the scheduled backup is complete", "backup", backup.Location(o.To, made.Name), "removed", made.Removed)
+		if len(made.Missing) > 0 {
+			n.log.Warn("the scheduled backup lacks attachments that no node has; copy older backups before they are removed", "attachments", len(made.Missing))
+		}
 		if err := errors.Join(made.RecordErr, made.PruneErr, made.Warning); err != nil {
 			n.log.Warn("the scheduled backup needs attention", "err", err)
 		}

@@ -6,6 +6,7 @@ import (
 	"crypto/sha256"
 	"encoding/binary"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"hash/fnv"
 	"io"
@@ -59,13 +60,39 @@ func (l *Lock) NewWriter(ctx context.Context, o ChunkOptions) (w *ChunkWriter, e
 	w.summary = Chunked{Encrypted: len(o.Recipients.keys) > 0, Incremental: o.Incremental}
 	w.contents = contents{Namer: newNamer(o.Secret, o.Recipients), Keys: map[string][]byte{}}
 	if o.Incremental {
-		if w.stored, _, err = storedChunks(ctx, l.d, chunksName); err != nil {
+		if w.stored, err = reusableChunks(ctx, l.d); err != nil {
 			return nil, err
 		}
 	}
 	w.uploads, w.uploading = errgroup.WithContext(ctx)
 	w.uploads.SetLimit(parallel)
 	return w, nil
+}
+
+// reusableChunks returns the shared chunks, except those that have another length than the newest increment has noted.
+func reusableChunks(ctx context.Context, d Destination) (chunkList, error) {
+	stored, _, err := storedChunks(ctx, d, chunksName)
+	if err != nil {
+		return nil, err
+	}
+	all, err := readAll(ctx, d)
+	if err != nil {
+		return nil, err
+	}
+	for _, e := range slices.Backward(all) {
+		if e.Manifest == nil || e.Manifest.Chunked == nil || !e.Manifest.Chunked.Incremental {
+			continue
+		}
+		noted, err := readList(ctx, d, e.Name, e.Manifest)
+		if errors.Is(err, ErrDamaged) {
+			continue
+		}
+		return slices.DeleteFunc(stored, func(c chunk) bool {
+			i, ok := slices.BinarySearchFunc(noted, c, compareChunks)
+			return ok && noted[i].size != c.size
+		}), err
+	}
+	return stored, nil
 }
 
 // Begin creates the folder of the backup Name(at, cluster), which must not exist. Until Finish it is listed as a part.

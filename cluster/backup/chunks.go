@@ -157,10 +157,14 @@ func compareChunks(a, b chunk) int {
 // chunkList is sorted by compareChunks.
 type chunkList []chunk
 
+// find returns the newest chunk with a name, because a damaged one is written again.
 func (l chunkList) find(name chunkID) (chunk, bool) {
 	i, ok := slices.BinarySearchFunc(l, name, func(c chunk, name chunkID) int { return bytes.Compare(c.id[:], name[:]) })
 	if !ok {
 		return chunk{}, false
+	}
+	for i+1 < len(l) && l[i+1].id == name {
+		i++
 	}
 	return l[i], true
 }

@@ -40,6 +40,7 @@ func keyPair(t *testing.T) (backup.Recipients, backup.Identities) {
 
 // centre is the content of a cluster, of which the tests make chunked backups, one a day.
 type centre struct {
+	known   func(name string) bool // as in Retention
 	t       *testing.T
 	cluster string
 	shards  [][]byte
@@ -104,7 +105,7 @@ func (c *centre) backUp(d backup.Destination, keep int, forget func(string) erro
 	if err := w.Finish(m); err != nil {
 		return name, err
 	}
-	_, err = lock.Prune(ctx, backup.Retention{Cluster: c.cluster, Keep: keep, Newest: name, Forget: forget})
+	_, err = lock.Prune(ctx, backup.Retention{Cluster: c.cluster, Keep: keep, Newest: name, Known: c.known, Forget: forget})
 	return name, err
 }
 
@@ -328,6 +329,28 @@ func TestPruningSparesWhatItDoesNotKnow(t *testing.T) {
 	flip("MANIFEST.json")(t, d.FS, parent+"/"+foreign)
 	_, err := other.verify(d, foreign)
 	must(t, err)
+}
+
+func TestAClusterThatHasLostItsDataKeepsTheEarlierBackups(t *testing.T) {
+	c, d := newCentre(t), newFolder()
+	earlier := c.mustBackUp(d, 1)
+	c.known = func(name string) bool { return name != earlier }
+	c.fill(1, func(int) string { return "empty" })
+	c.mustBackUp(d, 1)
+	c.mustBackUp(d, 1)
+	if _, err := c.verify(d, earlier); err != nil || len(states(t, d)) != 2 {
+		t.Errorf("%v, %v; want the earlier backup and the newest", states(t, d), err)
+	}
+}
+
+func TestATruncatedChunkIsWrittenAgain(t *testing.T) {
+	c, d := newCentre(t), newFolder()
+	c.mustBackUp(d, 0)
+	must(t, d.Put(t.Context(), stored(t, d, "chunks")[0], []byte("cut")))
+	for range 2 {
+		_, err := c.verify(d, c.mustBackUp(d, 0))
+		must(t, err)
+	}
 }
 
 func TestAttachmentMustMatchItsHash(t *testing.T) {

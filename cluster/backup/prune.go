@@ -15,6 +15,10 @@ type Retention struct {
 	Keep    int    // the number of finished backups that stay; 0: all
 	Newest  string // the backup that was just made, which stays also if a clock was set back; may be empty
 
+	// Known reports whether the cluster remembers a backup; nil: it remembers all. Other finished ones stay, because a cluster that has lost
+	// all its data is created again with the same id.
+	Known func(name string) bool
+
 	// Forget is called for a backup when none of its data is left that other backups do not need.
 	Forget func(name string) error
 }
@@ -27,25 +31,27 @@ func (l *Lock) Prune(ctx context.Context, r Retention) (removed []string, err er
 		return nil, err
 	}
 	var kept []Entry
-	var doomed []string
-	older := r.Keep // the number of further backups that stay
+	var unwanted []string
+	remaining := r.Keep // the number of further backups that stay
 	if r.Newest != "" {
-		older--
+		remaining--
 	}
 	for _, e := range slices.Backward(all) {
 		switch {
 		case !isNameOf(e.Name, r.Cluster) || e.Name == r.Newest || e.State == Damaged || e.State == Newer:
 			kept = append(kept, e)
 		case e.State == Part:
-			doomed = append(doomed, e.Name)
-		case r.Keep == 0 || older > 0:
+			unwanted = append(unwanted, e.Name)
+		case r.Known != nil && !r.Known(e.Name):
 			kept = append(kept, e)
-			older--
+		case r.Keep == 0 || remaining > 0:
+			kept = append(kept, e)
+			remaining--
 		default:
-			doomed = append(doomed, e.Name)
+			unwanted = append(unwanted, e.Name)
 		}
 	}
-	for _, name := range doomed {
+	for _, name := range unwanted {
 		if err := l.empty(ctx, name); err != nil {
 			return nil, err
 		}
@@ -53,7 +59,7 @@ func (l *Lock) Prune(ctx context.Context, r Retention) (removed []string, err er
 	if err := l.sweep(ctx, kept); err != nil {
 		return nil, err
 	}
-	for _, name := range slices.Backward(doomed) {
+	for _, name := range slices.Backward(unwanted) {
 		if err := r.Forget(name); err != nil {
 			return removed, err
 		}

@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"os"
 	"strings"
 	"time"
 
@@ -34,7 +33,7 @@ func (c *backupCreateCmd) Run(ctx context.Context, s streams) error {
 	if err != nil {
 		return err
 	}
-	to, err := admin.OpenDestination(c.To, loaded.S3, privateFS{vfs.Default})
+	to, err := admin.OpenDestination(c.To, loaded.S3, admin.PrivateFS{FS: vfs.Default})
 	if err != nil {
 		return err
 	}
@@ -103,20 +102,4 @@ func (c *backupCreateCmd) tell(ctx context.Context, s streams, to backup.Destina
 		_, err = fmt.Fprintln(s.Out, "The backup contains ca.key, which signs certificates of new nodes: keep it where only operators can read it.")
 	}
 	return err
-}
-
-// privateFS creates files that only their owner may read. The folder of a backup is closed to others, but files that are
-// copied out of it, such as keys, keep their mode.
-type privateFS struct{ vfs.FS }
-
-// Create creates a file that only its owner may read.
-func (o privateFS) Create(name string, category vfs.DiskWriteCategory) (vfs.File, error) {
-	f, err := o.FS.Create(name, category)
-	if err != nil {
-		return nil, err
-	}
-	if err := os.Chmod(name, 0o600); err != nil {
-		return nil, errors.Join(err, f.Close())
-	}
-	return f, nil
 }

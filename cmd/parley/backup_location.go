@@ -24,7 +24,7 @@ func openDestination(location, configFile string) (backup.Destination, error) {
 			return nil, err
 		}
 	}
-	return admin.OpenDestination(location, loaded.S3, privateFS{vfs.Default})
+	return admin.OpenDestination(location, loaded.S3, admin.PrivateFS{FS: vfs.Default})
 }
 
 // splitBackup returns the location of the destination that contains a backup, and the backup's name there.
@@ -97,7 +97,7 @@ func (c *backupKeysCmd) Run(ctx context.Context, s streams) error {
 		return err
 	}
 	defer b.in.Close()
-	if err := b.SaveKeys(ctx, backup.Folder{FS: privateFS{vfs.Default}, Dir: filepath.Clean(c.To)}); err != nil {
+	if err := b.SaveKeys(ctx, backup.Folder{FS: admin.PrivateFS{FS: vfs.Default}, Dir: filepath.Clean(c.To)}); err != nil {
 		return err
 	}
 	_, err = fmt.Fprintf(s.Out, "%s has the keys of cluster %s\n", c.To, b.Cluster)

@@ -31,8 +31,9 @@ var ErrNotDue = errors.New("no backup is due")
 // chunkedRun is one call of CreateChunkedBackup.
 type chunkedRun struct {
 	backupDownload
-	opts ChunkedOptions
-	lock *backup.Lock
+	opts       ChunkedOptions
+	lock       *backup.Lock
+	registered bool // the cluster has a register of backups, from cluster version 3 on
 }
 
 // CreateChunkedBackup backs up the cluster of the node as chunks, and then prunes the destination. After an error it removes what it
@@ -67,9 +68,21 @@ func (c Client) CreateChunkedBackup(ctx context.Context, o ChunkedOptions) (made
 	if _, err := r.recordFinished(ctx); err != nil {
 		made.RecordErr = err
 	}
+	var unknown []string
+	if r.registered {
+		retention.Known = func(name string) bool {
+			if !slices.ContainsFunc(known, func(b BackupRecord) bool { return b.Name == name }) {
+				unknown = append(unknown, name)
+			}
+			return !slices.Contains(unknown, name)
+		}
+	}
 	retention.Keep, retention.Newest = o.Keep, made.Name
 	made.Removed, made.PruneErr = r.lock.Prune(ctx, retention)
 	made.Warning = versioningWarning(ctx, o.To)
+	if len(unknown) > 0 && o.Keep > 0 {
+		made.Warning = errors.Join(made.Warning, fmt.Errorf("%s and older backups stay, because this cluster does not remember them. If it has lost its data, restore one of them; otherwise remove them", unknown[0]))
+	}
 	return made, nil
 }
 
@@ -99,7 +112,7 @@ func (r *chunkedRun) write(ctx context.Context, keysDir string, gossip []byte, k
 	}
 	made.Name = backup.Name(named, at.Cluster)
 	err = w.Begin(named, at.Cluster)
-	if err == nil && !at.At.IsZero() {
+	if r.registered = !at.At.IsZero(); err == nil && r.registered {
 		unfinished := newRecord(r.To, made.Name, at.At)
 		unfinished.Name += unfinishedSuffix
 		err = r.record(ctx, unfinished)
@@ -107,7 +120,7 @@ func (r *chunkedRun) write(ctx context.Context, keysDir string, gossip []byte, k
 	if err == nil {
 		err = r.fill(ctx, w, token, keysDir, at.manifest(began))
 	}
-	if err == nil && !at.At.IsZero() {
+	if err == nil && r.registered {
 		made.RecordErr = r.SaveErasures(ctx, r.To)
 	}
 	made.Missing = w.MissingAttachments()

@@ -18,6 +18,9 @@ type Client struct {
 	Token string // the node's ops_token; empty: none is sent
 }
 
+// direct ignores HTTP_PROXY, because the token and the data of backups must not pass a proxy.
+var direct = &http.Client{Transport: &http.Transport{IdleConnTimeout: time.Minute}}
+
 // do sends a request with the token. If the node refuses the token, the response has an explanation for the operator as its body.
 func (c Client) do(req *http.Request) (*http.Response, error) {
 	problem := "requires a token: set PARLEY_OPS_TOKEN to its ops_token, or give its configuration file with --config"
@@ -25,7 +28,7 @@ func (c Client) do(req *http.Request) (*http.Response, error) {
 		problem = "refuses the token: PARLEY_OPS_TOKEN, or ops_token in the file of --config, must be the node's ops_token"
 		req.Header.Set("Authorization", "Bearer "+c.Token)
 	}
-	resp, err := http.DefaultClient.Do(req)
+	resp, err := direct.Do(req)
 	if err == nil && resp.StatusCode == http.StatusUnauthorized {
 		_ = resp.Body.Close()
 		resp.Body = io.NopCloser(strings.NewReader("the node at " + c.Addr + " " + problem))
