@@ -111,6 +111,9 @@ func (d *decoder) expand(n *node) (text string, ok bool) {
 		return n.text, true
 	case m[1] != "":
 		return n.text[1:], true
+	case m[2] == "PARLEY_TOKEN":
+		d.faults.add(n.position, "PARLEY_TOKEN is the key with which the files are applied, and cannot be a value")
+		return "", false
 	case d.getenv(m[2]) == "":
 		d.faults.add(n.position, "the environment variable %s is not set", m[2])
 		return "", false

@@ -22,7 +22,7 @@ func (l *Loaded) readFile(name string, text []byte) error {
 		return nil
 	}
 	fail := func(err error) error {
-		return fmt.Errorf("%w %s: %s", ErrFile, name, strings.TrimSpace(yaml.FormatError(err, false, true)))
+		return fmt.Errorf("%w %s: %s", ErrFile, name, strings.TrimSpace(quoted(err)))
 	}
 	text, err := DecodeText(text)
 	if err != nil {
@@ -169,4 +169,24 @@ func ExpandHome(path, home string) (string, error) {
 		return "", errHome
 	}
 	return strings.TrimSuffix(home, "/") + path[1:], nil
+}
+
+// quotedLine matches a line of the file in an error.
+var quotedLine = regexp.MustCompile(`(?m)^[> ]*\d+ \|.*$`)
+
+// longWord matches what may be a token or a secret key.
+var longWord = regexp.MustCompile(`[^\s"',{}]{16,}`)
+
+// quoted formats an error with the lines around it. Errors go to logs, so these lines show neither secrets nor long values, which may be secrets under a mistyped name.
+func quoted(err error) string {
+	return quotedLine.ReplaceAllStringFunc(yaml.FormatError(err, false, true), func(line string) string {
+		name, value, found := strings.Cut(line, ":")
+		if !found {
+			return longWord.ReplaceAllString(line, "...")
+		}
+		if lower := strings.ToLower(name); strings.Contains(lower, "secret") || strings.Contains(lower, "token") {
+			return name + ": ..."
+		}
+		return name + ":" + longWord.ReplaceAllString(value, "...")
+	})
 }

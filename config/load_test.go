@@ -167,3 +167,16 @@ func TestFaultNamesItsOrigin(t *testing.T) {
 		t.Fatal(err)
 	}
 }
+
+func TestAMistakeInTheFileShowsNoSecret(t *testing.T) {
+	const secret = "q8Vz0kPw7rLxY/q8Vz0kPw7rLxY"
+	for _, file := range []string{
+		"s3:\n  acess_key: a\n  secret_key: q8Vz0k\n", "s3:\n  secert_kye: " + secret, "ops_token: " + secret + "\nport: [", "ops_token:\n  " + secret + "\nprot: 1",
+		"s3: {secret_key: " + secret + ", regoin: a}",
+	} {
+		_, err := config.Load(config.Sources{FileName: "p.yaml", File: []byte(file)})
+		if err == nil || strings.Contains(err.Error(), secret[:6]) {
+			t.Errorf("%q: %v", file, err)
+		}
+	}
+}
