@@ -128,7 +128,7 @@ func (n *Node) joinCluster(ctx context.Context, registry prometheus.Registerer, 
 func (n *Node) fetchSecret(ctx context.Context, m *discovery) (member.Secret, error) {
 	members := n.peers.members.Load()
 	if n.opts.Expect {
-		return members.Await(ctx, n.peers.requests, member.Expected{Seeds: n.opts.Join, WasMember: m.known})
+		return members.Await(ctx, n.peers.requests, member.Expected{Seeds: n.opts.Join, Discover: n.opts.Discover, WasMember: m.known})
 	}
 	ctx, cancel := context.WithTimeout(ctx, joinWithin)
 	defer cancel()

@@ -31,7 +31,8 @@ type Options struct {
 	Join      []string
 	// Expect reports that Join names each of the first nodes of the cluster, which create it when all of them are without data. The node then waits for
 	// the others as long as it takes.
-	Expect bool
+	Expect   bool
+	Discover string // as in member.Expected
 
 	Version       string        // of the program
 	NewestVersion int           // the newest cluster version that the program supports; 0: entity.Version

@@ -26,6 +26,8 @@ const logWaitEvery = 10 * time.Second
 // Expected describes the first nodes of a cluster, which all start with the same arguments. See DESIGN.md.
 type Expected struct {
 	Seeds []string // one for each node
+	// Discover is a name with the addresses of all nodes, which finds those that were added later; empty: none.
+	Discover string
 	// WasMember reports that this node's folder shows traces of a cluster. It then only joins one.
 	WasMember bool
 }
@@ -79,6 +81,9 @@ func (e *expectation) try(ctx context.Context) (Secret, error) {
 	if members := slices.DeleteFunc(slices.Clone(nodes), func(m Member) bool { return m.Birth == 0 }); len(members) > 0 {
 		e.agreed.Store(nil) // before this node can have the key
 		return e.join(ctx, members)
+	}
+	if missing == nil && e.Discover != "" {
+		missing = e.discover()
 	}
 	if err := cmp.Or(missing, e.mayCreate(nodes)); err != nil {
 		e.agreed.Store(nil)
@@ -135,6 +140,19 @@ func (e *expectation) contact() (nodes []Member, missing, err error) {
 	}
 	slices.SortFunc(nodes, func(a, b Member) int { return strings.Compare(a.Name, b.Name) })
 	return nodes, missing, nil
+}
+
+// discover contacts the nodes that are not known yet, so that mayCreate sees them. Those that do not answer are left out.
+func (e *expectation) discover() error {
+	addrs, err := e.c.resolve(e.Discover)
+	view, _ := e.c.View()
+	addrs = slices.DeleteFunc(addrs, func(addr string) bool {
+		return slices.ContainsFunc(view.Members, func(m Member) bool { return m.Alive && m.Gossip == addr })
+	})
+	if len(addrs) > 0 {
+		_ = e.c.ask(addrs) // a pod has its address before its process runs
+	}
+	return err
 }
 
 // hasName reports whether the host name of a seed begins with the name of a node, as that of a pod does.

@@ -5,8 +5,10 @@ import (
 	"context"
 	"errors"
 	"log/slog"
+	"maps"
 	"math/rand/v2"
 	"net/netip"
+	"slices"
 	"strings"
 	"sync"
 	"testing"
@@ -72,6 +74,9 @@ func (p *pods) lookup(_ context.Context, _, name string) ([]netip.Addr, error) {
 	defer p.mu.Unlock()
 	if a, ok := p.mu.dns[name]; ok {
 		return []netip.Addr{a}, nil
+	}
+	if name == "all" {
+		return slices.Collect(maps.Values(p.mu.dns)), nil
 	}
 	return nil, errors.New("no such host")
 }
@@ -200,6 +205,23 @@ func TestALostVolumeCreatesNoSecondCluster(t *testing.T) {
 			p.lose("a")
 			p.start("a", abc)
 			p.expect("a b c")
+		})
+	})
+	t.Run("of all three, while two that were added run", func(t *testing.T) {
+		withPods(t, func(p *pods) {
+			all := Expected{Seeds: abc.Seeds, Discover: "all:7946"}
+			for _, name := range []string{"a", "b", "c", "d", "e"} {
+				p.start(name, all)
+			}
+			p.expect("a b c d e")
+			for _, name := range []string{"a", "b", "c"} {
+				p.lose(name)
+			}
+			p.expect("d e")
+			for _, name := range []string{"a", "b", "c"} {
+				p.start(name, all)
+			}
+			p.expect("d e")
 		})
 	})
 	t.Run("two volumes, while the third node is unreachable", func(t *testing.T) {

@@ -156,7 +156,7 @@ func TestChartObjects(t *testing.T) {
 		{full, "Ingress/parley", "spec.rules[0].http.paths[0].backend.service", "map[name:parley port:map[name:http]]"},
 
 		{render(t, "chat", "--set", "replicas=1"), "StatefulSet/chat-parley", container + "args",
-			"[serve --expect=1 --join=chat-parley-0.chat-parley-headless.support.svc.cluster.local]"},
+			"[serve --expect=1 --join=chat-parley-0.chat-parley-headless.support.svc.cluster.local --discover=chat-parley-headless.support.svc.cluster.local]"},
 	} {
 		if got := tt.in.text(t, tt.object, tt.path); got != tt.want {
 			t.Errorf("%s, %s: %s, want %s", tt.object, tt.path, got, tt.want)
@@ -178,11 +178,12 @@ func TestChartObjects(t *testing.T) {
 func TestChartRefusesWrongValues(t *testing.T) {
 	t.Parallel()
 	for value, want := range map[string]string{
-		"replicaCount=3":             "replicaCount",
-		"publicURL=chat.example.org": "publicURL",
-		"config.ops_token=secret":    "remove ops_token from config",
-		"config.peers.bind=0.0.0.0":  "remove peers.bind from config",
-		"ingress.enabled=true":       "ingress.host is needed",
+		"replicaCount=3":              "replicaCount",
+		"publicURL=chat.example.org":  "publicURL",
+		"config.ops_token=secret":     "remove ops_token from config",
+		"config.peers.bind=0.0.0.0":   "remove peers.bind from config",
+		"config.s3.secret_key=secret": "PARLEY_S3_SECRET_KEY",
+		"ingress.enabled=true":        "ingress.host is needed",
 	} {
 		_, err := helm(t, "template", "parley", chart, "--set", value)
 		if _, reason, _ := strings.Cut(fmt.Sprint(err), "\n"); !strings.Contains(reason, want) {

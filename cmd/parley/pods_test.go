@@ -308,13 +308,18 @@ func (k *kubelet) serveDNS() {
 			}
 			q := m.Questions[0]
 			m.Response, m.Authoritative, m.Additionals = true, true, nil
-			if host, known := k.names.Load(q.Name.String()); !known {
-				m.RCode = dnsmessage.RCodeNameError
-			} else if q.Type == dnsmessage.TypeA {
-				m.Answers = []dnsmessage.Resource{{
-					Header: dnsmessage.ResourceHeader{Name: q.Name, Class: q.Class}, Body: &dnsmessage.AResource{A: [4]byte{127, 0, 1, host.(byte)}},
-				}}
-			}
+			m.RCode = dnsmessage.RCodeNameError
+			k.names.Range(func(name, host any) bool {
+				if _, service, _ := strings.Cut(name.(string), "."); name != q.Name.String() && service != q.Name.String() {
+					return true
+				}
+				if m.RCode = dnsmessage.RCodeSuccess; q.Type == dnsmessage.TypeA {
+					m.Answers = append(m.Answers, dnsmessage.Resource{
+						Header: dnsmessage.ResourceHeader{Name: q.Name, Class: q.Class}, Body: &dnsmessage.AResource{A: [4]byte{127, 0, 1, host.(byte)}},
+					})
+				}
+				return true
+			})
 			if answer, err := m.Pack(); err == nil {
 				_, _ = conn.WriteTo(answer, from)
 			}

@@ -21,11 +21,12 @@ import (
 // serveCmd is `parley serve`.
 type serveCmd struct {
 	config.Flags
-	Config string  `help:"Configuration file." placeholder:"FILE" env:"PARLEY_CONFIG"`
-	Join   *string `help:"Required once, for an empty data folder: \"\" creates a new cluster, the address of a node (or several, separated by commas) joins its cluster." placeholder:"HOST" env:"PARLEY_JOIN"`
-	Expect int     `help:"Number of the first nodes of a cluster that all start with the same arguments. --join names each of them. They create the cluster when all are running without data; otherwise a node without data joins it." placeholder:"N" env:"PARLEY_EXPECT"`
-	Demo   bool    `hidden:"" help:"Seed the demo's contact centre, and print sign-in links; for parley demo --nodes."`
-	JSON   bool    `name:"json" help:"Print the addresses as one JSON object."`
+	Config   string  `help:"Configuration file." placeholder:"FILE" env:"PARLEY_CONFIG"`
+	Join     *string `help:"Required once, for an empty data folder: \"\" creates a new cluster, the address of a node (or several, separated by commas) joins its cluster." placeholder:"HOST" env:"PARLEY_JOIN"`
+	Expect   int     `help:"Number of the first nodes of a cluster that all start with the same arguments. --join names each of them. They create the cluster when all are running without data; otherwise a node without data joins it." placeholder:"N" env:"PARLEY_EXPECT"`
+	Discover string  `help:"With --expect: a host name that has the addresses of all nodes, also of those that --join does not name. No cluster is created while one of them belongs to one." placeholder:"HOST" env:"PARLEY_DISCOVER"`
+	Demo     bool    `hidden:"" help:"Seed the demo's contact centre, and print sign-in links; for parley demo --nodes."`
+	JSON     bool    `name:"json" help:"Print the addresses as one JSON object."`
 }
 
 // serveOutput is the output of serve --json when the node serves.
@@ -67,7 +68,7 @@ func (c *serveCmd) Run(ctx context.Context, s streams) error {
 	if o.Config.Peers.Advertise, err = resolveAdvertised(ctx, conf.Peers.Advertise, o.Logger); err != nil {
 		return err
 	}
-	o.Clustered, o.Join, o.Expect = true, c.seeds(), c.Expect > 0
+	o.Clustered, o.Join, o.Expect, o.Discover = true, c.seeds(), c.Expect > 0, c.Discover
 	// Without --demo the site stays closed and answers 404, where the gateway would send the page of the console.
 	site := server.NewSite(o.Logger)
 	o.Middleware = site.Middleware
@@ -119,6 +120,10 @@ func (c *serveCmd) seeds() []string {
 func (c *serveCmd) checkExpect() error {
 	different := len(slices.Compact(slices.Sorted(slices.Values(c.seeds()))))
 	switch {
+	case c.Join != nil && *c.Join != "" && different == 0:
+		return fmt.Errorf("--join %q names no node. Only --join \"\" creates a new cluster", *c.Join)
+	case c.Discover != "" && c.Expect == 0:
+		return errors.New("--discover needs --expect")
 	case c.Expect < 0:
 		return fmt.Errorf("--expect %d: give the number of the first nodes, such as 3", c.Expect)
 	case c.Expect > 0 && (different != c.Expect || len(c.seeds()) != c.Expect):

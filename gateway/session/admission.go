@@ -38,7 +38,7 @@ func (h *handshakes) acquire(ctx context.Context, a netip.Addr, l *Limits) (rele
 		h.mu.of[a] = slots
 	}
 	slots.users++
-	hopeless := slots.users > l.Connections
+	tooManyWaiting := slots.users > l.Connections
 	h.mu.Unlock()
 	leave := func() {
 		h.mu.Lock()
@@ -47,7 +47,7 @@ func (h *handshakes) acquire(ctx context.Context, a netip.Addr, l *Limits) (rele
 			delete(h.mu.of, a)
 		}
 	}
-	if !hopeless {
+	if !tooManyWaiting {
 		late := time.NewTimer(l.Hello)
 		defer late.Stop()
 		select {

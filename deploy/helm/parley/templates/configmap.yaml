@@ -5,6 +5,9 @@
 {{- with $own }}
 {{- fail (printf "remove %s from config: the chart sets that itself, from publicURL, ports, metrics and the secret" (sortAlpha . | join ", ")) }}
 {{- end }}
+{{- if (.Values.config.s3 | default dict).secret_key }}
+{{- fail "remove s3.secret_key from config, which is not kept secret: put PARLEY_S3_SECRET_KEY into a secret, and name that in extraEnvFrom" }}
+{{- end }}
 apiVersion: v1
 kind: ConfigMap
 metadata:

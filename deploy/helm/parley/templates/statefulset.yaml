@@ -46,6 +46,7 @@ spec:
             - serve
             - --expect={{ include "parley.expect" . }}
             - --join={{ include "parley.join" . }}
+            - --discover={{ include "parley.name" . }}-headless.{{ .Release.Namespace }}.svc.{{ .Values.clusterDomain }}
           # Settings are variables and not flags, so that the commands of kubectl exec have them too.
           env:
             - name: PARLEY_NAME
