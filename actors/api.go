@@ -46,6 +46,9 @@ var (
 	ErrStopped     = errors.New("actors: stopping")
 )
 
+// ErrStoreUnavailable is returned by Files while the object store of attachments fails.
+var ErrStoreUnavailable = journal.ErrStoreUnavailable
+
 // Volatile is information that is not logged. It is sent to everybody who is following the conversation, and replaces earlier
 // information of the same kind.
 type Volatile struct {
@@ -103,10 +106,13 @@ type SessionPair struct {
 
 // Files stores attachments outside the log. All methods may wait for other nodes.
 type Files interface {
-	// Put stores a file, and returns when a majority of the conversation's replicas have it on disk. Errors: ErrDiskFull, ErrBusy
-	// (too few replicas were reachable; the same file can be stored again), those of r, and internal errors.
+	// Put stores a file, and returns when the object store has it, or without one a majority of the conversation's replicas. Errors:
+	// ErrDiskFull, ErrStoreUnavailable, ErrBusy (too few replicas were reachable; the same file can be stored again), those of r, and
+	// internal errors.
 	Put(conv id.ID, r io.Reader, limit int64) (hash [32]byte, size int64, err error)
-	// Open opens a file, even if it is on another node. Errors: journal.ErrNoFile.
+	// PutLocal is Put for a small file that no message will reference. It never uses the object store.
+	PutLocal(conv id.ID, content []byte) error
+	// Open opens a file, even if it is on another node. Errors: journal.ErrNoFile, ErrStoreUnavailable.
 	Open(conv id.ID, hash [32]byte) (io.ReadSeekCloser, int64, error)
 	// Nameable reports whether a message may reference the file. This is the case if the file was stored less than an hour ago or
 	// another message references it.

@@ -20,6 +20,11 @@ type S3 struct {
 	Timeout     Duration `yaml:"timeout" range:"1s..10m" doc:"How long a request to the store may make no progress. It is tried three times."`
 }
 
+// Attachments configures where attachments are kept. All nodes need the same values.
+type Attachments struct {
+	Store string `yaml:"store" doc:"Where new attachments and received e-mails are kept: s3://BUCKET/PREFIX, with the settings s3.*; empty: in the data folders of the nodes."`
+}
+
 // Backup configures the backups that the cluster makes by itself. All nodes need the same values.
 type Backup struct {
 	To          string   `yaml:"to" path:"" doc:"Destination of scheduled backups: s3://BUCKET/PREFIX, or the full path of a folder that all nodes share; empty: none are made."`
@@ -50,6 +55,12 @@ func (s S3) validate(add func(key, format string, args ...any)) {
 	}
 	if s.AccessKey != "" && s.SecretKey == "" {
 		add("s3.secret_key", "is empty, but s3.access_key is set")
+	}
+}
+
+func (a Attachments) validate(add func(key, format string, args ...any)) {
+	if rest, ok := strings.CutPrefix(a.Store, "s3://"); a.Store != "" && (!ok || rest == "") {
+		add("attachments.store", "%q is not s3://BUCKET/PREFIX", a.Store)
 	}
 }
 

@@ -16,23 +16,24 @@ import (
 // empty variable of the environment sets, and secret what is not printed. The environment variable is PARLEY_ and the key in
 // capitals, limits.ping being PARLEY_LIMITS_PING.
 type Config struct {
-	Data         string   `yaml:"data" path:"" doc:"Data folder of this node. It is created if it does not exist."`
-	Name         string   `yaml:"name" doc:"Name of this node in commands such as parley cluster drain; empty: the host name."`
-	Bind         string   `yaml:"bind" doc:"Address that serves browsers: pages, API and WebSocket. An IP address or a host name of this machine."`
-	Port         int      `yaml:"port" range:"0..65535" doc:"Port for browsers; 0 takes any free one."`
-	PublicURL    string   `yaml:"public_url" doc:"Address under which browsers reach this node, such as https://chat.example.org or https://shop.example/support; used in links, and by pages that connect to another node. Empty: derived from bind and port."`
-	OpsBind      string   `yaml:"ops_bind" doc:"Address of the operations port: metrics, health, profiles and the commands of operators. Keep it on loopback or behind a firewall."`
-	OpsPort      int      `yaml:"ops_port" range:"0..65535" doc:"Port of metrics, health and profiles; 0 takes any free one."`
-	OpsToken     string   `yaml:"ops_token" secret:"" doc:"Token that the operations port requires for everything except metrics and health, at least 16 characters. The commands of parley send it. Empty: none is required."`
-	PushServices string   `yaml:"push_services" empty:"" doc:"Push services that this node may use to notify agents while their pages are closed, as host names separated by spaces; empty: none."`
-	Proxies      string   `yaml:"proxies" doc:"Reverse proxies in front of this node, as addresses or networks separated by spaces, such as 127.0.0.1 10.0.0.0/8. Limits per address then count the client in their X-Forwarded-For; empty: they count the proxy."`
-	Shards       int      `yaml:"shards" range:"0..128" doc:"Number of shards of a new cluster, at least 2; it cannot be changed later. 0: 10 for a new cluster, otherwise the number that the cluster has."`
-	Peers        Peers    `yaml:"peers"`
-	Outgoing     Outgoing `yaml:"outgoing"`
-	S3           S3       `yaml:"s3"`
-	Backup       Backup   `yaml:"backup"`
-	Log          Log      `yaml:"log"`
-	Limits       Limits   `yaml:"limits"`
+	Data         string      `yaml:"data" path:"" doc:"Data folder of this node. It is created if it does not exist."`
+	Name         string      `yaml:"name" doc:"Name of this node in commands such as parley cluster drain; empty: the host name."`
+	Bind         string      `yaml:"bind" doc:"Address that serves browsers: pages, API and WebSocket. An IP address or a host name of this machine."`
+	Port         int         `yaml:"port" range:"0..65535" doc:"Port for browsers; 0 takes any free one."`
+	PublicURL    string      `yaml:"public_url" doc:"Address under which browsers reach this node, such as https://chat.example.org or https://shop.example/support; used in links, and by pages that connect to another node. Empty: derived from bind and port."`
+	OpsBind      string      `yaml:"ops_bind" doc:"Address of the operations port: metrics, health, profiles and the commands of operators. Keep it on loopback or behind a firewall."`
+	OpsPort      int         `yaml:"ops_port" range:"0..65535" doc:"Port of metrics, health and profiles; 0 takes any free one."`
+	OpsToken     string      `yaml:"ops_token" secret:"" doc:"Token that the operations port requires for everything except metrics and health, at least 16 characters. The commands of parley send it. Empty: none is required."`
+	PushServices string      `yaml:"push_services" empty:"" doc:"Push services that this node may use to notify agents while their pages are closed, as host names separated by spaces; empty: none."`
+	Proxies      string      `yaml:"proxies" doc:"Reverse proxies in front of this node, as addresses or networks separated by spaces, such as 127.0.0.1 10.0.0.0/8. Limits per address then count the client in their X-Forwarded-For; empty: they count the proxy."`
+	Shards       int         `yaml:"shards" range:"0..128" doc:"Number of shards of a new cluster, at least 2; it cannot be changed later. 0: 10 for a new cluster, otherwise the number that the cluster has."`
+	Peers        Peers       `yaml:"peers"`
+	Outgoing     Outgoing    `yaml:"outgoing"`
+	S3           S3          `yaml:"s3"`
+	Attachments  Attachments `yaml:"attachments"`
+	Backup       Backup      `yaml:"backup"`
+	Log          Log         `yaml:"log"`
+	Limits       Limits      `yaml:"limits"`
 }
 
 // Peers configures how the nodes of a cluster find and reach each other. A node that is alone listens there too, so that

@@ -88,6 +88,7 @@ func (c Config) Validate() error {
 		add("peers.link_port", "%d is the same as peers.gossip_port", c.Peers.LinkPort)
 	}
 	c.S3.validate(add)
+	c.Attachments.validate(add)
 	c.Backup.validate(add)
 	if c.Limits.Dead <= c.Limits.Ping {
 		add("limits.dead", "%s is not more than limits.ping, %s", c.Limits.Dead, c.Limits.Ping)

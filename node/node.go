@@ -21,6 +21,7 @@ import (
 	"parley/channel/mail/text"
 	"parley/channel/messaging"
 	"parley/channel/whatsapp"
+	"parley/cluster/filestore"
 	"parley/cluster/journal"
 	"parley/cluster/replica"
 	"parley/config"
@@ -71,6 +72,7 @@ type Node struct {
 	retention sync.WaitGroup
 
 	stopBackups func()
+	fileStore   *filestore.Store // nil: attachments are kept on the nodes
 
 	pauseVersion atomic.Uint64 // the node counts as paused while its configuration is older
 	operatorKey  string        // proves access to the data folder; empty: operators cannot use the node's commands that need that
@@ -235,6 +237,7 @@ func (n *Node) startCore(ctx context.Context, registry prometheus.Registerer, m 
 	var sweeping context.Context
 	sweeping, n.stopSweep = context.WithCancel(context.Background())
 	go n.sweepFiles(sweeping)
+	n.watchFileStore(sweeping, registry)
 	n.retention.Go(func() { n.core.Eraser.RunRetention(sweeping) })
 	n.checks.Add("shards", n.actors.Ready)
 	n.checks.Add("journal", func(context.Context) error { return n.replicas.Stats().Failed })
@@ -277,6 +280,9 @@ func (n *Node) openCore(store *journal.Store, registry prometheus.Registerer) (e
 	}
 	if p := n.peers; p != nil {
 		a.Calls, a.Pushes, r.Transport, r.Holders = p.Calls, p.Pushes, &p.Raft, p.holders
+	}
+	if err := n.openFileStore(store, &r); err != nil {
+		return err
 	}
 	n.purges = n.newPurges()
 	n.core, err = core.New(core.Options{
@@ -330,7 +336,7 @@ func LogFailure(log *slog.Logger, err error) {
 // serveOps serves metrics, health and the pages for operators.
 func (n *Node) serveOps(registry *prometheus.Registry) {
 	o := admin.Options{
-		Core: n.core, Replicas: n.replicas, Erasures: n.core.Eraser.Erasures, Version: n.opts.Version, ClusterVersion: n.clusterVersion,
+		Core: n.core, Replicas: n.replicas, FileStore: n.fileStore, Erasures: n.core.Eraser.Erasures, Version: n.opts.Version, ClusterVersion: n.clusterVersion,
 		Now: n.opts.Now, Rand: n.opts.Rand, Logger: n.log,
 		Operator: admin.Operator{Key: n.operatorKey, Link: n.SignInLink, Pause: n.pauseStatus, Resume: n.resume},
 	}

@@ -32,6 +32,7 @@ var faults = []struct {
 	{actors.ErrInternal, protocol.Internal, 0},
 	{actors.ErrQuarantined, protocol.Quarantined, 0},
 	{actors.ErrDiskFull, protocol.DiskFull, 5 * time.Second},
+	{actors.ErrStoreUnavailable, protocol.FilesUnavailable, 30 * time.Second},
 	{actors.ErrKeyReused, protocol.KeyReused, 0},
 	{actors.ErrStopped, protocol.Draining, retryAfter},
 	{context.DeadlineExceeded, protocol.Unknown, retryAfter},

@@ -1,6 +1,7 @@
 package actornode
 
 import (
+	"bytes"
 	"errors"
 	"io"
 
@@ -17,13 +18,23 @@ type files struct{ node *Node }
 // Put implements Files.
 func (f files) Put(conv id.ID, r io.Reader, limit int64) (hash [32]byte, size int64, err error) {
 	hash, size, err = f.node.journal.PutFile(id.ShardOf(id.Conversation, conv, f.node.Shards()), conv, r, limit)
+	return hash, size, putError(err)
+}
+
+// PutLocal implements Files.
+func (f files) PutLocal(conv id.ID, content []byte) error {
+	_, _, err := f.node.journal.PutLocalFile(id.ShardOf(id.Conversation, conv, f.node.Shards()), conv, bytes.NewReader(content), 0)
+	return putError(err)
+}
+
+func putError(err error) error {
 	switch {
 	case errors.Is(err, journal.ErrDiskFull):
 		err = errors.Join(actors.ErrDiskFull, err)
 	case errors.Is(err, journal.ErrBusy): // too few replicas were reachable
 		err = errors.Join(actors.ErrBusy, err)
 	}
-	return hash, size, err
+	return err
 }
 
 // Open implements Files.

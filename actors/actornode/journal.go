@@ -20,8 +20,9 @@ type Journal interface {
 
 	Shards() uint16
 	ClusterKey() [32]byte
-	// PutFile returns when a majority of the shard's replicas have the file on disk. OpenFile opens it on any node that has it.
-	// FileFresh reports whether an event may reference it. All three may wait for other nodes.
+	// PutLocalFile returns when a majority of the shard's replicas have the file on disk. PutFile uses the object store instead, if there
+	// is one. OpenFile opens the file wherever it is. FileFresh reports whether an event may reference it. All may wait for other nodes.
+	PutLocalFile(shard uint16, conv id.ID, r io.Reader, limit int64) (hash [32]byte, size int64, err error)
 	PutFile(shard uint16, conv id.ID, r io.Reader, limit int64) (hash [32]byte, size int64, err error)
 	OpenFile(shard uint16, conv id.ID, hash [32]byte) (io.ReadSeekCloser, int64, error)
 	FileFresh(shard uint16, conv id.ID, hash [32]byte) bool

@@ -100,11 +100,11 @@ func (r *chunkReader) verify(ctx context.Context, read func(int64)) (*Verified, 
 	if v.Key == [32]byte{} {
 		return nil, r.damaged("the cluster's key is missing in shard 0")
 	}
-	v.install = func(s *journal.Store, shard uint16) error {
+	v.install = func(s *journal.Store, shard uint16, keep keepFile) error {
 		if err := r.snapshot(ctx, shard, read, func(stream io.Reader) error { return s.RestoreShard(shard, stream) }); err != nil {
 			return err
 		}
-		return r.attachments(ctx, v.Named[shard], read, func(f journal.FileRef, data []byte) error { return s.KeepFile(shard, f, bytes.NewReader(data)) })
+		return r.attachments(ctx, v.Named[shard], read, func(f journal.FileRef, data []byte) error { return keep(f, bytes.NewReader(data)) })
 	}
 	return v, nil
 }

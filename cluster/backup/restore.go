@@ -1,20 +1,25 @@
 package backup
 
 import (
+	"bytes"
 	"context"
+	"crypto/sha256"
 	"errors"
 	"fmt"
 	"io"
 	"log/slog"
+	"sync"
 	"time"
 
 	"github.com/cockroachdb/errors/oserror"
 	"github.com/cockroachdb/pebble/v2/vfs"
 
+	"parley/cluster/filestore"
 	"parley/cluster/journal"
 	"parley/cluster/rebalancer"
 	"parley/engine/id"
 	"parley/engine/msg/era"
+	"parley/internal/objectstore"
 )
 
 // restoringName is the folder within a data folder in which a restore is prepared, so that an interrupted one leaves nothing
@@ -38,12 +43,17 @@ type Target struct {
 	Rand     io.Reader
 	Logger   *slog.Logger // nil: discarded
 	Read     func(int64)  // called with the number of bytes read since the last call; each byte of the backup is read twice. nil: nothing is called
+
+	// Attachments is the bucket that gets the attachments; nil: the data folder. It needs a backup of a cluster that has
+	// journal.ObjectsSince, and is not used for others.
+	Attachments *objectstore.Bucket
 }
 
 // Restored is the new node.
 type Restored struct {
 	Cluster, Node id.ID
 	Manifest      *Manifest
+	Store         string // location of the attachments; empty: they are in the data folder
 }
 
 // Restore creates the data folder of the only node of a new cluster with the contents of the backup. It has its own cluster
@@ -69,7 +79,8 @@ func (b *Backup) Restore(ctx context.Context, t Target) (*Restored, error) {
 		return nil, err
 	}
 	next := t.FS.PathJoin(t.Dir, restoringName)
-	node, err := t.build(next, v)
+	made := &Restored{Cluster: t.Cluster, Manifest: m}
+	err = t.build(ctx, next, v, made)
 	if err == nil && len(t.Erasures) > 0 {
 		_, err = AddErasures(ctx, Folder{t.FS, next}, t.Erasures)
 	}
@@ -80,9 +91,12 @@ func (b *Backup) Restore(ctx context.Context, t Target) (*Restored, error) {
 		err = t.move(next)
 	}
 	if err != nil {
+		if made.Store != "" {
+			err = fmt.Errorf("%w. Remove what this restore has written to %s", err, made.Store)
+		}
 		return nil, errors.Join(err, t.FS.RemoveAll(next))
 	}
-	return &Restored{t.Cluster, node, m}, nil
+	return made, nil
 }
 
 // empty returns an error for a folder with any contents.
@@ -106,17 +120,31 @@ func (t *Target) empty() error {
 	return nil
 }
 
-// build writes all shards and attachments to a folder.
-func (t *Target) build(dir string, v *Verified) (node id.ID, err error) {
+// build writes all shards and attachments to a folder, and completes made.
+func (t *Target) build(ctx context.Context, dir string, v *Verified, made *Restored) error {
 	s, err := journal.OpenStore(journal.Options{
 		Dir: dir, FS: t.FS, Now: t.Now, Rand: t.Rand, Logger: t.Logger, Cluster: t.Cluster, Key: v.Key, Shards: uint16(len(v.Shards)), ReserveBytes: -1,
 		Fatal: func(error) {}, // every call returns the error too
 	})
 	if err != nil {
-		return node, err
+		return err
 	}
+	store := sync.OnceValue(func() *filestore.Store { // the version is known when shard 0 is installed
+		if t.Attachments == nil || rebalancer.VersionIn(s.Load) < journal.ObjectsSince {
+			return nil
+		}
+		store := filestore.New(filestore.Options{Bucket: t.Attachments, Cluster: t.Cluster, Node: s.NodeID(), Now: t.Now, Rand: t.Rand, Logger: slog.New(slog.DiscardHandler)})
+		made.Store = store.String()
+		return store
+	})
 	for shard := range s.Shards() {
-		if err = v.install(s, shard); err != nil {
+		err = v.install(s, shard, func(f journal.FileRef, r io.Reader) error {
+			if store() == nil {
+				return s.KeepFile(shard, f, r)
+			}
+			return restoreObject(ctx, s, store(), shard, f, r)
+		})
+		if err != nil {
 			break
 		}
 	}
@@ -126,8 +154,30 @@ func (t *Target) build(dir string, v *Verified) (node id.ID, err error) {
 	if err == nil {
 		err = s.MarkVersion(rebalancer.VersionIn(s.Load))
 	}
-	node = s.NodeID()
-	return node, errors.Join(err, s.Close())
+	made.Node = s.NodeID()
+	return errors.Join(err, s.Close())
+}
+
+// keepFile stores an attachment of a backup.
+type keepFile func(journal.FileRef, io.Reader) error
+
+// restoreObject puts an attachment into the object store of the new cluster.
+func restoreObject(ctx context.Context, s *journal.Store, store *filestore.Store, shard uint16, f journal.FileRef, r io.Reader) error {
+	data, err := io.ReadAll(r)
+	if err != nil {
+		return err
+	}
+	if sha256.Sum256(data) != f.Hash {
+		return journal.ErrBadFile
+	}
+	o, err := store.New(ctx, f, int64(len(data)))
+	if err != nil {
+		return err
+	}
+	if err := store.Put(ctx, o, bytes.NewReader(data)); err != nil {
+		return err
+	}
+	return s.RestoreObject(shard, o)
 }
 
 // forgetNodes deletes the records of the old cluster's nodes: the new one would wait for them.
@@ -139,12 +189,12 @@ func forgetNodes(s *journal.Store) error {
 	return s.Recover(journal.Recovery{Lineage: s.Lineage(), Rows: rows})
 }
 
-func (v *verifier) installShard(s *journal.Store, shard uint16) error {
+func (v *verifier) installShard(s *journal.Store, shard uint16, keep keepFile) error {
 	if err := v.readAgain(shardPath(shard), func(r io.Reader) error { return s.RestoreShard(shard, r) }); err != nil {
 		return err
 	}
 	for _, f := range v.Named[shard] {
-		if err := v.readAgain(filePath(shard, f.Conv, f.Hash), func(r io.Reader) error { return s.KeepFile(shard, f, r) }); err != nil {
+		if err := v.readAgain(filePath(shard, f.Conv, f.Hash), func(r io.Reader) error { return keep(f, r) }); err != nil {
 			return err
 		}
 	}

@@ -24,7 +24,8 @@ type Verified struct {
 	Key   [32]byte                        // of the cluster, for derived identifiers
 	Named [id.MaxShards][]journal.FileRef // the attachments in it, by shard
 
-	install func(s *journal.Store, shard uint16) error // reads a shard and its attachments again, into a store
+	// install reads a shard again into a store, and passes its attachments to keep, maybe from several goroutines.
+	install func(s *journal.Store, shard uint16, keep keepFile) error
 }
 
 // Verify reads every byte of a backup of plain files. It checks that each file has the checksum in the manifest, that no file is missing or

@@ -86,6 +86,8 @@ type Batch struct {
 	// with a floor starts the feed, whatever the value: after it, each entry with events has a key in the feed. 0: no change.
 	FeedFloor uint64
 
+	Object *ObjectChange // only in batches of the shard itself; nil: none
+
 	// Decoded has Events as they were before their encoding, or is nil. It is not in the log, so only the node that proposes has it.
 	Decoded []event.Event
 }

@@ -213,6 +213,9 @@ func (a *applier) batch(at LogEntry, t *Batch) (Outcome, error) {
 	a.events(t, &m)
 	a.erase(t, m.version)
 	a.files(t)
+	if err := a.objects(t); err != nil {
+		return 0, err
+	}
 	a.feed(t, at.Index)
 	if len(t.Erased) > 0 {
 		a.receipt(t, at.Index, a.members())

@@ -91,7 +91,8 @@ func (c *SnapshotSummary) row(shard uint16, rest, value []byte) (err error) {
 }
 
 // RestoreShard makes this node the only replica of a shard and installs the state of another cluster. r must have been accepted
-// by CheckSnapshot. The members in the snapshot are omitted, so that replica 1 on this node decides alone. RestoreShard is used
+// by CheckSnapshot. The members in the snapshot are omitted, so that replica 1 on this node decides alone. So are the objects of
+// attachments, which belong to the other cluster. RestoreShard is used
 // when a new cluster is created from a backup, before the groups run. The node must never have had a replica of the shard.
 //
 // Errors: ErrReplicaUsed, and those of Receive.
@@ -99,7 +100,9 @@ func (s *Store) RestoreShard(shard uint16, r io.Reader) error {
 	if err := s.Join(shard, 1); err != nil {
 		return err
 	}
-	in, err := s.receiveFrom(shard, r, func(rest []byte) bool { return Sub(rest[0]) == subConf })
+	in, err := s.receiveFrom(shard, r, func(rest []byte) bool {
+		return Sub(rest[0]) == subConf || Sub(rest[0]) == subObjects || Sub(rest[0]) == subLoose
+	})
 	if err != nil {
 		return err
 	}

@@ -62,12 +62,15 @@ func appendBatch(b []byte, t *Batch) []byte {
 	e.answers(t)
 	e.flag(t.Wake.Set)
 	e.time(t.Wake.Due)
-	if len(t.Erased)+len(t.Files) > 0 || t.FeedFloor > 0 { // since folder format 2; a batch without these fields is encoded as in format 1
+	if len(t.Erased)+len(t.Files) > 0 || t.FeedFloor > 0 || t.Object != nil { // since folder format 2; a batch without these fields is encoded as in format 1
 		e.events(t.Erased)
 		e.files(t.Files)
 	}
-	if t.FeedFloor > 0 { // since cluster version 3
+	if t.FeedFloor > 0 || t.Object != nil { // since cluster version 3
 		e.uint(t.FeedFloor)
+	}
+	if t.Object != nil { // since cluster version 4
+		e.b = t.Object.Append(e.b)
 	}
 	return e.b
 }
@@ -260,7 +263,7 @@ func sizeHint(b *Batch) int {
 func (t *Batch) decode(shard uint16, b []byte) error {
 	d := decoder{b: b}
 	t.Shard, t.Entity, t.Epoch, t.Version = shard, d.ref(), d.uint(), d.uint()
-	t.Erased, t.Files, t.FeedFloor = nil, nil, 0
+	t.Erased, t.Files, t.FeedFloor, t.Object = nil, nil, 0, nil
 	t.Events = d.events(t.Events)
 	t.Rows = resize(t.Rows, d.count())
 	for i := range t.Rows {
@@ -276,7 +279,10 @@ func (t *Batch) decode(shard uint16, b []byte) error {
 		if more {
 			t.FeedFloor = d.uint()
 		}
-		d.fail = d.fail || more && t.FeedFloor == 0 || !more && len(t.Erased)+len(t.Files) == 0
+		if t.Object = ReadObjectChange(d.b); t.Object != nil {
+			d.b = nil
+		}
+		d.fail = d.fail || more && t.FeedFloor == 0 && t.Object == nil || !more && len(t.Erased)+len(t.Files) == 0
 	}
 	if d.fail || len(d.b) != 0 {
 		return errShort

@@ -149,8 +149,8 @@ type attachment struct {
 	io.Closer
 }
 
-// FileFresh reports whether an event may reference an attachment. This requires that this node has the attachment, and that it is
-// younger than UploadLife or already referenced.
+// FileFresh reports whether an event may reference an attachment. This requires that this node has the attachment or knows its
+// object, and that it is younger than UploadLife or already referenced.
 func (s *Store) FileFresh(shard uint16, conv id.ID, hash [32]byte) bool {
 	done, err := s.read()
 	if err != nil {
@@ -158,10 +158,14 @@ func (s *Store) FileFresh(shard uint16, conv id.ID, hash [32]byte) bool {
 	}
 	defer done()
 	st, err := s.fs.Stat(s.fs.PathJoin(s.fileDir(shard, conv), hex.EncodeToString(hash[:])))
-	if err != nil {
+	if err == nil && s.opts.Now().Sub(st.ModTime()) < UploadLife {
+		return true
+	}
+	o, stored, _ := s.ObjectOf(shard, FileRef{conv, hash})
+	if err != nil && !stored {
 		return false
 	}
-	if s.opts.Now().Sub(st.ModTime()) < UploadLife {
+	if stored && s.opts.Now().Sub(o.At) < UploadLife {
 		return true
 	}
 	named, err := s.FileNamed(shard, FileRef{conv, hash})

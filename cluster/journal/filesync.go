@@ -58,6 +58,8 @@ func (c *fileChecks) add(refs []FileRef) {
 // MissingFiles returns the attachments that are referenced by the shard's state but missing on this node. It checks all
 // attachments after the folder was opened, a snapshot was installed, or CheckFiles was called. Otherwise it checks only those
 // that were referenced since the last call or missing then, so its cost does not grow with the number of attachments.
+//
+// An attachment that has an object is not missing, and its local copy is removed.
 func (s *Store) MissingFiles(shard uint16) ([]FileRef, error) {
 	g := &s.groups[shard]
 	g.checking.Lock()
@@ -97,14 +99,24 @@ func (s *Store) findMissing(shard uint16, c fileChecks) ([]FileRef, error) {
 		if err != nil {
 			return nil, err
 		}
-		if here || listed[f] {
+		_, stored, err := s.ObjectOf(shard, f)
+		if err != nil {
+			return nil, err
+		}
+		if here != stored || listed[f] {
 			continue
 		}
 		named, err := s.FileNamed(shard, f) // the event may have been erased in the meantime
 		if err != nil {
 			return nil, err
 		}
-		if named {
+		switch {
+		case !named:
+		case stored:
+			if err := s.RemoveFile(shard, f.Conv, f.Hash); err != nil {
+				return nil, err
+			}
+		default:
 			out, listed[f] = append(out, f), true
 		}
 	}

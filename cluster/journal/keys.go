@@ -30,6 +30,8 @@ const (
 	subConf     Sub = 0x08 // the group's members; the key has no further part; missing while replica 1 is alone
 	subFiles    Sub = 0x09 // kind, id, hash: attachments that events reference; no value
 	subFeed     Sub = 0x0a // without further part -> floor of the feed; index -> entity, seqs of the events that the entry has written or erased
+	subObjects  Sub = 0x0b // kind, id, hash -> the object that has the content of the attachment
+	subLoose    Sub = 0x0c // kind, id, hash, name -> state and description of an object that no event references
 	subCluster  Sub = 0x0e // name -> value, in shard 0 only: the cluster's key
 )
 

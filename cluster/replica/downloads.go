@@ -28,12 +28,15 @@ var (
 	errLost = errors.New("replica: the attachment is lost")
 )
 
-// OpenFile opens an attachment for reading. If this node does not have it, it is fetched from another node. It is kept only if
-// the shard's rows reference it. Errors: ErrNoFile, ErrStopped.
+// OpenFile opens an attachment for reading. If this node has neither the file nor access to its object, it is fetched from another
+// node. Errors: ErrNoFile, ErrStoreUnavailable, ErrStopped.
 func (h *Host) OpenFile(shard uint16, conv id.ID, hash [32]byte) (io.ReadSeekCloser, int64, error) {
+	failure := journal.ErrNoFile
 	if h.holds(shard) {
-		f, size, err := h.Store.OpenFile(shard, conv, hash)
-		if !errors.Is(err, journal.ErrNoFile) {
+		f, size, err := h.openHeld(shard, journal.FileRef{Conv: conv, Hash: hash})
+		if errors.Is(err, journal.ErrOtherStore) {
+			failure = err
+		} else if !errors.Is(err, journal.ErrNoFile) {
 			return f, size, err
 		}
 	}
@@ -56,7 +59,10 @@ func (h *Host) OpenFile(shard uint16, conv id.ID, hash [32]byte) (io.ReadSeekClo
 	spool := p.take()
 	if err != nil || spool == nil {
 		h.opts.Logger.Debug("attachment not found", "shard", shard, "err", err)
-		return nil, 0, journal.ErrNoFile
+		if errors.Is(err, journal.ErrStoreUnavailable) {
+			failure = journal.ErrStoreUnavailable
+		}
+		return nil, 0, failure
 	}
 	f, err := spool.Open()
 	if err != nil {
@@ -105,8 +111,11 @@ func (s spooled) Close() error { return errors.Join(s.ReadSeekCloser.Close(), s.
 func (h *Host) FileFresh(shard uint16, conv id.ID, hash [32]byte) bool {
 	ref := journal.FileRef{Conv: conv, Hash: hash}
 	if h.holds(shard) {
+		if h.Store.FileFresh(shard, conv, hash) {
+			return true
+		}
 		if here, err := h.Store.HasFile(shard, ref); here || err != nil {
-			return err == nil && h.Store.FileFresh(shard, conv, hash)
+			return false
 		}
 	}
 	return h.handOver(fileHeader{op: fileFresh, shard: shard, ref: ref}, nil) == nil
@@ -167,7 +176,7 @@ func (h *Host) ReceiveFile(from id.ID, header []byte, r io.Reader) error {
 	if h.stopped() {
 		return journal.ErrStopped
 	}
-	if f.op != fileHave && f.op != fileLack && !h.holds(f.shard) {
+	if f.op != fileHave && f.op != fileLack && f.op != fileUnavailable && !h.holds(f.shard) {
 		return fmt.Errorf("shard %d: %w", f.shard, journal.ErrNotHeld)
 	}
 	switch f.op {
@@ -182,7 +191,9 @@ func (h *Host) ReceiveFile(from id.ID, header []byte, r io.Reader) error {
 		return h.spread(f.shard, f.ref)
 	case fileWant:
 		return h.answerRequest(from, f)
-	case fileHave, fileLack:
+	case fileObject:
+		return h.receiveObject(f.shard, r)
+	case fileHave, fileLack, fileUnavailable:
 		return h.receiveFileOnce(from, f, r)
 	default:
 		if !h.Store.FileFresh(f.shard, f.ref.Conv, f.ref.Hash) {
@@ -196,15 +207,20 @@ func (h *Host) ReceiveFile(from id.ID, header []byte, r io.Reader) error {
 func (h *Host) answerRequest(to id.ID, f fileHeader) error {
 	ctx, cancel := context.WithTimeout(h.transfers.ctx, moveWait)
 	defer cancel()
-	return within(ctx, h.transfers.sending, func() error {
-		file, _, err := h.Store.OpenFile(f.shard, f.ref.Conv, f.ref.Hash)
-		answer := fileHeader{op: fileHave, shard: f.shard, ref: f.ref, want: f.want}
-		if errors.Is(err, journal.ErrNoFile) {
-			answer.op = fileLack
-			return h.sendFile(ctx, to, answer, nil)
-		}
-		return h.sendFile(ctx, to, answer, func() (io.ReadSeekCloser, error) { return file, err })
-	})
+	answer := fileHeader{op: fileHave, shard: f.shard, ref: f.ref, want: f.want}
+	var open func() (io.ReadSeekCloser, error)
+	switch file, _, err := h.openHeld(f.shard, f.ref); { // a slow object store must not take a place of the senders
+	case errors.Is(err, journal.ErrNoFile):
+		answer.op = fileLack
+	case errors.Is(err, journal.ErrStoreUnavailable):
+		answer.op = fileUnavailable
+	case err != nil:
+		return err
+	default:
+		defer file.Close()
+		open = func() (io.ReadSeekCloser, error) { return nopCloser{file}, nil }
+	}
+	return within(ctx, h.transfers.sending, func() error { return h.sendFile(ctx, to, answer, open) })
 }
 
 // receiveFileOnce accepts a requested attachment. Each request accepts only one.
@@ -225,8 +241,11 @@ func (h *Host) receiveFileOnce(from id.ID, f fileHeader, r io.Reader) error {
 	}
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	if w.err = err; f.op == fileLack {
+	switch w.err = err; f.op {
+	case fileLack:
 		w.err = errLacks
+	case fileUnavailable:
+		w.err = journal.ErrStoreUnavailable
 	}
 	return err
 }

@@ -158,6 +158,7 @@ func (r *eraser) purgeGroup(ctx context.Context, g *group) (open bool, err error
 		return true, err
 	}
 	var upTo uint64
+	files := map[journal.FileRef]bool{}
 	as := map[uint64]uint64{} // the ids that this node's replica had at the erasures, with the last erasure for each id
 	for _, e := range all {
 		then, err := h.membersAt(g.shard, e)
@@ -167,10 +168,17 @@ func (r *eraser) purgeGroup(ctx context.Context, g *group) (open bool, err error
 		was := then.was(g.replica, h.Store.NodeID())
 		if _, done := e.Done[was]; !done && was != 0 {
 			upTo, as[was] = e.Index, e.Index
+			for _, f := range e.Files {
+				files[f] = true
+			}
 		}
 	}
 	if upTo == 0 {
 		return false, nil
+	}
+	removed, err := h.objectsErased(g.shard, files)
+	if err != nil {
+		return true, err
 	}
 	done, err := h.Store.Purged(g.shard)
 	if err != nil {
@@ -180,6 +188,9 @@ func (r *eraser) purgeGroup(ctx context.Context, g *group) (open bool, err error
 		if gone, err := r.purge(ctx, g, all, upTo); err != nil || !gone {
 			return true, err
 		}
+	}
+	if !removed {
+		return true, nil
 	}
 	for replica, upTo := range as {
 		r.reportPurged(g, replica, upTo)

@@ -21,6 +21,10 @@ const (
 	fileHave   fileOp = 4 // a requested attachment
 	fileFresh  fileOp = 5 // asks whether an event may reference the attachment; no error means yes
 	fileLack   fileOp = 6 // the requested attachment does not exist on this node; the stream has no content
+
+	// Since cluster version 4.
+	fileObject      fileOp = 7 // a journal.ObjectChange for the leader to record
+	fileUnavailable fileOp = 8 // like fileLack, for an attachment in an object store that this node cannot read
 )
 
 // fileHeader precedes the content of an attachment.
@@ -47,7 +51,7 @@ func readFileHeader(b []byte) (fileHeader, error) {
 	f := fileHeader{op: fileOp(b[1]), shard: binary.BigEndian.Uint16(b[2:]), want: binary.BigEndian.Uint64(b[52:])}
 	f.ref.Conv = id.FromBytes(b[4:20])
 	copy(f.ref.Hash[:], b[20:52])
-	if f.op < filePut || f.op > fileLack || int(f.shard) >= id.MaxShards {
+	if f.op < filePut || f.op > fileUnavailable || int(f.shard) >= id.MaxShards {
 		return fileHeader{}, fmt.Errorf("%w: header of an attachment", errWire)
 	}
 	return f, nil

@@ -52,7 +52,8 @@ type shardState struct {
 	progress atomic.Pointer[Progress] // progress of the replicas while this node leads
 	members  atomic.Pointer[decodedMembers]
 
-	leader atomic.Pointer[leader] // the leader as far as this node knows
+	leader   atomic.Pointer[leader] // the leader as far as this node knows
+	sweeping atomic.Bool            // objects of the shard are being removed
 }
 
 // leader is the last known leader of a shard and its term.

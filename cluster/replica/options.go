@@ -55,6 +55,10 @@ type Options struct {
 	// attachments are stored and read there. nil: the nodes set with Want.
 	Holders func(shard uint16) []id.ID
 
+	// Objects is the store for new attachments; nil: they are kept on the replicas. It needs ClusterVersion.
+	Objects        ObjectStore
+	ClusterVersion func() uint32
+
 	// ScrubEvery is the interval between comparisons of a shard's replicas, which is slightly different for each shard. 0: a day,
 	// negative: never.
 	ScrubEvery time.Duration

@@ -15,12 +15,12 @@ import (
 // upload can be repeated. errors.Is reports that it is a journal.ErrBusy.
 var ErrNoMajority = fmt.Errorf("replica: the attachment did not reach a majority of the shard's replicas: %w", journal.ErrBusy)
 
-// PutFile stores an attachment, and returns when a majority of the shard's replicas have it on disk. The other replicas receive
+// PutLocalFile stores an attachment, and returns when a majority of the shard's replicas have it on disk. The other replicas receive
 // it in the background. A node without a replica of the shard forwards it to a node that has one.
 //
 // Errors: those of the store's PutFile, and ErrNoMajority. An attachment that has reached only some replicas is removed from
 // them, like all uploads that no event references.
-func (h *Host) PutFile(shard uint16, conv id.ID, r io.Reader, limit int64) (hash [32]byte, size int64, err error) {
+func (h *Host) PutLocalFile(shard uint16, conv id.ID, r io.Reader, limit int64) (hash [32]byte, size int64, err error) {
 	if h.holds(shard) {
 		if hash, size, err = h.Store.PutFile(shard, conv, r, limit); err != nil {
 			return hash, 0, err

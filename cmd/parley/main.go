@@ -20,21 +20,22 @@ import (
 
 // cli lists the subcommands. Each is in the file of its name.
 type cli struct {
-	Demo     demoCmd     `cmd:"" help:"Run a contact centre with sample data on this computer to try parley."`
-	Serve    serveCmd    `cmd:"" help:"Run a node."`
-	Bench    benchCmd    `cmd:"" help:"Measure a server through its public protocol."`
-	Simulate simulateCmd `cmd:"" help:"Simulate a contact centre to see waits, service level and occupancy."`
-	Config   configCmd   `cmd:"" help:"Create, check and show the configuration of a node."`
-	Centre   centreCmd   `cmd:"" help:"Keep the queues, inboxes, agents and rules of a centre in YAML files."`
-	Cluster  clusterCmd  `cmd:"" help:"Manage the keys and nodes of a cluster."`
-	Backup   backupCmd   `cmd:"" help:"Create, check and list backups."`
-	Restore  restoreCmd  `cmd:"" help:"Create the first node of a new cluster from a backup."`
-	Admin    adminCmd    `cmd:"" help:"Get a sign-in link, or resume a restored centre. Needs the data folder of a running node."`
-	Entity   entityCmd   `cmd:"" help:"Show a conversation, agent, queue or contact, and repair it."`
-	Search   searchCmd   `cmd:"" help:"Show and rebuild the index of the full-text search of a running node."`
-	Recount  recountCmd  `cmd:"" help:"Compute the figures of the reports again from the log of a stopped node."`
-	Doctor   doctorCmd   `cmd:"" help:"Check this machine: folder, disk, ports, other nodes, keys, clock and limits."`
-	Version  versionCmd  `cmd:"" help:"Print version, commit and Go version."`
+	Demo        demoCmd        `cmd:"" help:"Run a contact centre with sample data on this computer to try parley."`
+	Serve       serveCmd       `cmd:"" help:"Run a node."`
+	Bench       benchCmd       `cmd:"" help:"Measure a server through its public protocol."`
+	Simulate    simulateCmd    `cmd:"" help:"Simulate a contact centre to see waits, service level and occupancy."`
+	Config      configCmd      `cmd:"" help:"Create, check and show the configuration of a node."`
+	Centre      centreCmd      `cmd:"" help:"Keep the queues, inboxes, agents and rules of a centre in YAML files."`
+	Cluster     clusterCmd     `cmd:"" help:"Manage the keys and nodes of a cluster."`
+	Backup      backupCmd      `cmd:"" help:"Create, check and list backups."`
+	Attachments attachmentsCmd `cmd:"" help:"Show where attachments are kept, and move them to an S3-compatible store."`
+	Restore     restoreCmd     `cmd:"" help:"Create the first node of a new cluster from a backup."`
+	Admin       adminCmd       `cmd:"" help:"Get a sign-in link, or resume a restored centre. Needs the data folder of a running node."`
+	Entity      entityCmd      `cmd:"" help:"Show a conversation, agent, queue or contact, and repair it."`
+	Search      searchCmd      `cmd:"" help:"Show and rebuild the index of the full-text search of a running node."`
+	Recount     recountCmd     `cmd:"" help:"Compute the figures of the reports again from the log of a stopped node."`
+	Doctor      doctorCmd      `cmd:"" help:"Check this machine: folder, disk, ports, other nodes, keys, clock and limits."`
+	Version     versionCmd     `cmd:"" help:"Print version, commit and Go version."`
 }
 
 // streams is where a subcommand writes: results to Out, and all other messages to Err.

@@ -98,6 +98,11 @@ func (c *scriptState) startNode(ts *testscript.TestScript, name string, args []s
 	p := exec.Command(program, append([]string{"serve", "--json", "--name", name, "--data", ts.MkAbs(name), "--port", "0", "--ops-port", "0"}, args...)...)
 	p.Path = filepath.Join(filepath.Dir(lookPath(ts)), program)
 	p.Env = append(os.Environ(), "PARLEY_LOG_LEVEL=warn", "PARLEY_PEERS_GOSSIP_PORT=0", "PARLEY_PEERS_LINK_PORT=0")
+	for _, name := range []string{"PARLEY_ATTACHMENTS_STORE", "PARLEY_S3_ENDPOINT", "PARLEY_S3_TIMEOUT", "AWS_ACCESS_KEY_ID", "AWS_SECRET_ACCESS_KEY"} {
+		if value := ts.Getenv(name); value != "" {
+			p.Env = append(p.Env, name+"="+value)
+		}
+	}
 	p.Stderr = os.Stderr
 	out, err := p.StdoutPipe()
 	ts.Check(err)

@@ -14,6 +14,7 @@ import (
 	"parley/cluster/backup"
 	"parley/config"
 	"parley/engine/msg/era"
+	"parley/node/admin"
 	"parley/node/keystore"
 )
 
@@ -36,10 +37,11 @@ type restoreOutput struct {
 	Node     string    `json:"node"`
 	From     string    `json:"from"` // cluster the backup is of
 	As       time.Time `json:"as_of"`
-	Missing  []string  `json:"missing,omitempty"` // attachments that the backup lacks
-	Erasures int       `json:"erasures"`          // that the node repeats before it serves
-	List     string    `json:"erasures_file"`     // from which they are; empty: there is none, and erased data comes back
-	Paused   bool      `json:"paused"`            // the node starts with e-mail and Web Push paused
+	Missing  []string  `json:"missing,omitempty"`           // attachments that the backup lacks
+	Erasures int       `json:"erasures"`                    // that the node repeats before it serves
+	List     string    `json:"erasures_file"`               // from which they are; empty: there is none, and erased data comes back
+	Store    string    `json:"attachments_store,omitempty"` // empty: the attachments are in the data folder
+	Paused   bool      `json:"paused"`                      // the node starts with e-mail and Web Push paused
 }
 
 func (c *restoreCmd) Run(ctx context.Context, s streams) error {
@@ -69,8 +71,16 @@ func (c *restoreCmd) Run(ctx context.Context, s streams) error {
 			return err
 		}
 	}
+	if conf.Attachments.Store != "" {
+		if t.Attachments, err = admin.OpenBucket(conf.Attachments.Store, conf.S3); err != nil {
+			return fmt.Errorf("attachments.store: %w", err)
+		}
+		defer t.Attachments.Close()
+	}
 	made, err := from.Restore(ctx, t)
 	switch {
+	case err != nil && ctx.Err() != nil && t.Attachments != nil:
+		return fmt.Errorf("%w: %s is not a data folder of a node: %w", errInterrupted, data, err)
 	case err != nil && ctx.Err() != nil:
 		return fmt.Errorf("%w: %s is not a data folder of a node", errInterrupted, data)
 	case err != nil:
@@ -85,7 +95,7 @@ func (c *restoreCmd) Run(ctx context.Context, s streams) error {
 			return fmt.Errorf("keys of the new cluster: %w. On loopback parley serve creates them", err)
 		}
 	}
-	if err := c.tell(s, conf, name, restoreOutput{data, made.Cluster.String(), made.Node.String(), m.Cluster, m.Began, m.Missing, len(t.Erasures), list, !c.Resume}); err != nil || c.JSON {
+	if err := c.tell(s, conf, name, restoreOutput{data, made.Cluster.String(), made.Node.String(), m.Cluster, m.Began, m.Missing, len(t.Erasures), list, made.Store, !c.Resume}); err != nil || c.JSON {
 		return err
 	}
 	return tellMissing(s.Out, m)
@@ -119,6 +129,9 @@ This cluster and cluster %s, of which the backup is, refuse each other's nodes.
 Start the node with:
   parley serve --data %s --name %s%s
 `, r.Data, r.Cluster, r.As.Format(time.RFC3339), r.From, r.Data, name, with)
+	if r.Store != "" {
+		fmt.Fprintf(s.Out, "The attachments are in %s, so the node needs the same attachments.store. The objects of the old cluster stay until you remove them.\n", r.Store)
+	}
 	if r.Paused {
 		fmt.Fprintf(s.Out, "E-mail and Web Push are paused, as are webhooks, bots and channels, so this copy reaches no customer. If it replaces the original centre, stop that one, and then run:\n  parley admin resume --data %s\nThat also sends the e-mails that were waiting in the backup, unless you add --withhold.\n", r.Data)
 	} else {

@@ -19,6 +19,8 @@ var scriptCommands = map[string]func(ts *testscript.TestScript, neg bool, args [
 	"agent":      cmdAgent,
 	"customer":   cmdCustomer,
 	"chatter":    cmdChatter,
+	"objects":    cmdObjects,
+	"pictures":   cmdPictures,
 	"keypair":    cmdKeyPair,
 	"expand":     cmdExpand,
 	"metric":     cmdMetric,

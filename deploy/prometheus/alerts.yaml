@@ -100,6 +100,14 @@ groups:
         annotations:
           summary: The last good backup is too old, or there is none
           description: The log of the node that leads shard 0 says why scheduled backups fail. See "On a schedule" in docs/backup.md.
+      - alert: ParleyAttachmentStoreFails
+        # A node checks its store once a minute, so a lasting failure shows without uploads too.
+        expr: sum by (instance) (increase(parley_attachment_store_failures_total[5m])) > 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "Requests of {{ $labels.instance }} to the store of attachments fail"
+          description: Uploads are refused, and e-mails and erasures wait. See "When the store fails" in docs/attachments.md.
       - alert: ParleyCertificateEnds
         expr: parley_link_certificate_ends_seconds - time() < 14 * 86400
         labels: {severity: warning}

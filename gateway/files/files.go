@@ -3,7 +3,6 @@
 package files
 
 import (
-	"bytes"
 	"context"
 	"encoding/hex"
 	"errors"
@@ -16,6 +15,7 @@ import (
 	"mime"
 	"path"
 	"strings"
+	"sync"
 	"time"
 	"unicode"
 	"unicode/utf8"
@@ -50,6 +50,10 @@ type Store struct {
 	Most      int         // maximum number of files in a message
 	Upgrading func() bool // whether gateways of the previous release may receive uploads; nil: no
 	unsent    unsent
+	types     struct {
+		sync.Mutex
+		of map[[32]byte]fileType // by the hash of the content
+	}
 }
 
 // Upload is a file that a client sends.
@@ -69,7 +73,7 @@ var (
 )
 
 // Put stores a file of a conversation and returns its properties.
-// Errors: too_large, file_refused, unsent_files, and those of the backend.
+// Errors: too_large, file_refused, unsent_files, files_unavailable, and those of the backend.
 func (s *Store) Put(ctx context.Context, u Upload) (protocol.File, *protocol.Error) {
 	announced := s.Bytes
 	if u.Size >= 0 {
@@ -104,8 +108,7 @@ func (s *Store) put(u *Upload) (protocol.File, [32]byte, *protocol.Error) {
 		err = errEmpty
 	}
 	if err == nil {
-		receipt := s.receipt(u.By, u.Conv, hash)
-		_, _, err = s.Backend.Files().Put(u.Conv, bytes.NewReader(receipt), int64(len(receipt)))
+		err = s.Backend.Files().PutLocal(u.Conv, s.receipt(u.By, u.Conv, hash))
 	}
 	if err != nil {
 		return file, hash, fault(err)
@@ -132,6 +135,8 @@ func fault(err error) *protocol.Error {
 	switch {
 	case errors.Is(err, errEmpty), errors.Is(err, errPixels):
 		return protocol.NewError(protocol.FileRefused)
+	case errors.Is(err, actors.ErrStoreUnavailable):
+		return service.Fault(err)
 	case errors.Is(err, actors.ErrBusy):
 		return protocol.NewError(protocol.Busy).After(putAgain)
 	case errors.Is(err, actors.ErrDiskFull):
@@ -150,13 +155,37 @@ type fileType struct {
 	width, height int32
 }
 
-// detectType determines the type of a stored file from its first bytes, and the dimensions of an image from its header.
+// maxTypes is the number of files whose type is remembered.
+const maxTypes = 4096
+
+// detectType returns the type of a stored file. It remembers the types of recent files, so that a message with a file that was just
+// uploaded does not wait for the object store.
 func (s *Store) detectType(c id.ID, hash [32]byte) (fileType, error) {
+	s.types.Lock()
+	is, known := s.types.of[hash]
+	s.types.Unlock()
+	if known {
+		return is, nil
+	}
 	f, size, err := s.Backend.Files().Open(c, hash)
 	if err != nil {
 		return fileType{}, fmt.Errorf("files: open: %w", err)
 	}
 	defer f.Close()
+	if is, err = typeOf(f, size); err != nil {
+		return is, err
+	}
+	s.types.Lock()
+	defer s.types.Unlock()
+	if s.types.of == nil || len(s.types.of) >= maxTypes {
+		s.types.of = map[[32]byte]fileType{}
+	}
+	s.types.of[hash] = is
+	return is, nil
+}
+
+// typeOf determines the type of a file from its first bytes, and the dimensions of an image from its header.
+func typeOf(f io.ReadSeeker, size int64) (fileType, error) {
 	head := make([]byte, headLen)
 	n, err := io.ReadFull(f, head)
 	if err != nil && !errors.Is(err, io.EOF) && !errors.Is(err, io.ErrUnexpectedEOF) {
@@ -204,6 +233,9 @@ func (s *Store) Named(ctx context.Context, who event.Author, v *conv.View, named
 			return nil, protocol.NewError(protocol.FileGone).With("name", n.Name)
 		}
 		is, err := s.detectType(c, hash)
+		if errors.Is(err, actors.ErrStoreUnavailable) {
+			return nil, fault(err)
+		}
 		if err != nil || !s.Backend.Files().Nameable(c, hash) {
 			return nil, protocol.NewError(protocol.FileGone).With("name", n.Name)
 		}
@@ -302,20 +334,26 @@ func (s *Store) Open(ctx context.Context, who event.Author, v *conv.View, hash [
 		return nil, nil, protocol.NewError(protocol.NotFound)
 	}
 	f, kind, bad := s.open(id.FromBytes(v.Id), hash)
-	if bad != nil && len(v.Previous) > 0 {
+	if bad != nil && bad.Code == protocol.NotFound && len(v.Previous) > 0 {
 		return s.open(id.FromBytes(v.Previous), hash)
 	}
 	return f, kind, bad
 }
 
 func (s *Store) open(c id.ID, hash [32]byte) (io.ReadSeekCloser, *mimetype.MIME, *protocol.Error) {
-	is, err := s.detectType(c, hash)
-	if err != nil {
-		return nil, nil, protocol.NewError(protocol.NotFound)
+	var is fileType
+	f, size, err := s.Backend.Files().Open(c, hash)
+	if err == nil {
+		if is, err = typeOf(f, size); err == nil {
+			_, err = f.Seek(0, io.SeekStart)
+		}
+		if err == nil {
+			return f, is.kind, nil
+		}
+		_ = f.Close()
 	}
-	f, _, err := s.Backend.Files().Open(c, hash)
-	if err != nil {
-		return nil, nil, protocol.NewError(protocol.NotFound)
+	if errors.Is(err, actors.ErrStoreUnavailable) {
+		return nil, nil, fault(err)
 	}
-	return f, is.kind, nil
+	return nil, nil, protocol.NewError(protocol.NotFound)
 }

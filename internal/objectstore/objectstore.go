@@ -1,6 +1,6 @@
 // Package objectstore reads and writes objects in an S3-compatible store.
 //
-// An object is written with one request from memory. So a request can be repeated, and an interruption leaves no multipart upload,
+// An object is written with one request. So a request can be repeated, and an interruption leaves no multipart upload,
 // whose data no listing would show and no erasure would reach.
 package objectstore
 
@@ -10,10 +10,12 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"net/http"
 	"net/url"
 	"os"
 	"strings"
+	"sync"
 	"time"
 
 	"github.com/minio/minio-go/v7"
@@ -108,15 +110,57 @@ func (o Options) credentials() (*credentials.Credentials, error) {
 // String returns the location, without a slash at its end.
 func (b *Bucket) String() string { return strings.TrimSuffix(scheme+b.name+"/"+b.prefix, "/") }
 
+// Endpoint returns the address of the store.
+func (b *Bucket) Endpoint() string { return b.client.EndpointURL().String() }
+
+// Timeout returns how long a connection may make no progress.
+func (b *Bucket) Timeout() time.Duration { return b.timeout }
+
 // Close closes the connections that are not in use.
 func (b *Bucket) Close() { b.transport.CloseIdleConnections() }
 
 // Put stores an object, completely or not at all.
 func (b *Bucket) Put(ctx context.Context, key string, data []byte) error {
+	return b.PutFrom(ctx, key, bytes.NewReader(data), int64(len(data)))
+}
+
+// PutFrom is Put for the first size bytes of content, which it reads more than once.
+func (b *Bucket) PutFrom(ctx context.Context, key string, content io.ReadSeeker, size int64) error {
 	// The MD5 takes the place of a signature for each part of the body, which some stores do not know.
 	o := minio.PutObjectOptions{DisableMultipart: true, SendContentMd5: true, DisableContentSha256: true}
-	_, err := b.client.PutObject(ctx, b.name, b.prefix+key, bytes.NewReader(data), int64(len(data)), o)
+	_, err := b.client.PutObject(ctx, b.name, b.prefix+key, io.NewSectionReader(&readerAt{r: content}, 0, size), size, o)
 	return b.explain(ctx, "write", key, err)
+}
+
+// readerAt is an io.ReaderAt, because the client copies other readers into memory.
+type readerAt struct {
+	mu sync.Mutex // the transport may still read for an attempt that has failed
+	r  io.ReadSeeker
+}
+
+func (r *readerAt) ReadAt(p []byte, offset int64) (int, error) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if _, err := r.r.Seek(offset, io.SeekStart); err != nil {
+		return 0, err
+	}
+	return io.ReadFull(r.r, p)
+}
+
+// GetRange returns the bytes of an object from one offset up to a higher one. For a missing object the error is fs.ErrNotExist.
+func (b *Bucket) GetRange(ctx context.Context, key string, from, end int64) (io.ReadCloser, error) {
+	var o minio.GetObjectOptions
+	if err := o.SetRange(from, end-1); err != nil {
+		return nil, err
+	}
+	body, info, _, err := minio.Core{Client: b.client}.GetObject(ctx, b.name, b.prefix+key, o)
+	if err != nil {
+		return nil, b.explain(ctx, "read", key, err)
+	}
+	if info.Size >= 0 && info.Size != end-from {
+		return nil, errors.Join(fmt.Errorf("read %s/%s: the store sends %d bytes and not %d", b, key, info.Size, end-from), body.Close())
+	}
+	return body, nil
 }
 
 // Get returns the content of an object. For a missing one the error is fs.ErrNotExist.

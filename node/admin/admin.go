@@ -1,4 +1,4 @@
-// Package admin is the API for operators on the operations port of a node: cluster, backups, entities, search, erasures, sign-in links and the pause.
+// Package admin is the API for operators on the operations port of a node: cluster, backups, attachments, entities, search, erasures, sign-in links and the pause.
 // It has the server, and the client that the commands of parley use.
 package admin
 
@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"parley/actors"
+	"parley/cluster/filestore"
 	"parley/cluster/member"
 	"parley/cluster/rebalancer"
 	"parley/cluster/replica"
@@ -29,6 +30,7 @@ type Options struct {
 	Replicas       *replica.Host
 	Cluster        *Cluster                                      // nil: the node is alone, and has no pages about the cluster and backups
 	Erasures       func(context.Context) ([]*era.Erasure, error) // returns all entries of the register of erasures
+	FileStore      *filestore.Store                              // nil: this node keeps attachments on the replicas
 	Operator       Operator
 	Version        string // of the program
 	ClusterVersion func() uint32
@@ -61,6 +63,7 @@ func New(o Options) *Server {
 	maps.Copy(s.pages, s.clusterPages())
 	maps.Copy(s.pages, s.entityPages())
 	maps.Copy(s.pages, s.searchPages())
+	maps.Copy(s.pages, s.attachmentPages())
 	maps.Copy(s.pages, s.erasurePages())
 	maps.Copy(s.pages, s.operatorPages())
 	return s

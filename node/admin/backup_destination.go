@@ -25,14 +25,19 @@ func OpenDestination(location string, s config.S3, fs vfs.FS) (backup.Destinatio
 		}
 		return backup.Folder{FS: fs, Dir: filepath.Clean(location)}, nil
 	}
-	b, err := objectstore.Open(location, objectstore.Options{
-		Endpoint: s.Endpoint, Region: s.Region, PathStyle: s.PathStyle, AccessKey: s.AccessKey, SecretKey: s.SecretKey,
-		Role: s.Credentials == "role", Timeout: time.Duration(s.Timeout),
-	})
+	b, err := OpenBucket(location, s)
 	if err != nil {
 		return nil, err
 	}
 	return b, nil
+}
+
+// OpenBucket returns the bucket at s3://BUCKET/PREFIX. The caller closes it.
+func OpenBucket(location string, s config.S3) (*objectstore.Bucket, error) {
+	return objectstore.Open(location, objectstore.Options{
+		Endpoint: s.Endpoint, Region: s.Region, PathStyle: s.PathStyle, AccessKey: s.AccessKey, SecretKey: s.SecretKey,
+		Role: s.Credentials == "role", Timeout: time.Duration(s.Timeout),
+	})
 }
 
 // versioningWarning returns a warning if the destination may keep what is removed from it.

@@ -449,7 +449,7 @@ func failure(err *protocol.Error) error {
 		return nil
 	case err.Code == protocol.Internal, err.Code == protocol.Quarantined, err.Code == string(entity.CodeParked): // an operator has to repair the entity
 		return &Held{Reason: err.Error()}
-	case err.Row().Do == protocol.Retry:
+	case err.Row().Do == protocol.Retry, err.Code == protocol.FilesUnavailable:
 		return err
 	case err.Code == protocol.Banned:
 		return &aside{asd.Reason_BANNED, "the sender is banned", err}

@@ -290,7 +290,7 @@ func (s *Sender) events(ctx context.Context, conversationID id.ID, after, upto u
 }
 
 // files reads the files of messages, as far as they fit into an e-mail. The messages name all of them, so one that cannot be read is left
-// out, unless the e-mail can wait.
+// out, unless the e-mail can wait, or the object store fails.
 func (s *Sender) files(conversationID id.ID, messages []text.Message, wait bool) ([]text.File, error) {
 	var all []text.File
 	left := int64(mostFiles)
@@ -300,7 +300,7 @@ func (s *Sender) files(conversationID id.ID, messages []text.Message, wait bool)
 				continue
 			}
 			data, err := s.file(conversationID, a, left)
-			if err != nil && wait {
+			if err != nil && (wait || errors.Is(err, actors.ErrStoreUnavailable)) {
 				return nil, err
 			}
 			if err != nil {

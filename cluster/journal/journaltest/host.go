@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"math"
 	"sync"
 	"sync/atomic"
@@ -307,4 +308,9 @@ func (h *Host) tell(i *item, out journal.Outcome) {
 	if out == journal.Applied && h.watcher.Applied != nil {
 		h.watcher.Applied(i.Shard, journal.Entry{Term: term, Index: index, Batch: i.Batch})
 	}
+}
+
+// PutLocalFile is PutFile, because a Host has no object store.
+func (h *Host) PutLocalFile(shard uint16, conv id.ID, r io.Reader, limit int64) (hash [32]byte, size int64, err error) {
+	return h.PutFile(shard, conv, r, limit)
 }

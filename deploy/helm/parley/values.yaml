@@ -28,6 +28,12 @@ config:
   peers:
     # Moving a pod and its volume to another machine takes minutes, and should not copy its replicas.
     replace_in: 15m
+  # Attachments in an S3-compatible store, as in docs/attachments.md. Name a secret with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY
+  # in extraEnvFrom.
+  # attachments:
+  #   store: s3://acme-attachments/parley
+  # s3:
+  #   endpoint: https://s3.example.org
 
 # Further variables of the container, and their sources, in the form of Kubernetes.
 extraEnv: []

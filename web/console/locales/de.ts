@@ -38,6 +38,7 @@ export const words = {
     invalid: 'Etwas fehlt oder liegt außerhalb der Grenzen',
     too_large: 'Das ist zu groß',
     file_refused: 'Diese Datei wurde nicht angenommen',
+    files_unavailable: 'Dateien sind im Moment nicht verfügbar. Versuchen Sie es später',
     file_gone: 'Diese Datei ist nicht mehr da. Hängen Sie sie noch einmal an',
     unsent_files:
       'Zu viele Dateien wurden angehängt und nicht gesendet. Senden Sie sie zuerst, oder hängen Sie diese morgen an',

@@ -38,6 +38,7 @@ export const words = {
     invalid: 'Falta algo o un valor está fuera de los límites',
     too_large: 'Es demasiado grande',
     file_refused: 'Este archivo no se ha aceptado',
+    files_unavailable: 'Los archivos no están disponibles en este momento. Inténtalo más tarde',
     file_gone: 'Este archivo ya no está. Adjúntalo de nuevo',
     unsent_files: 'Hay demasiados archivos adjuntos sin enviar. Envíalos primero o adjunta este mañana',
     not_found: 'No existe aquí o no tienes acceso',

@@ -39,6 +39,7 @@ export const words = {
     invalid: 'Une valeur manque ou est hors limites',
     too_large: 'C’est trop volumineux',
     file_refused: 'Ce fichier n’a pas été accepté',
+    files_unavailable: 'Les fichiers ne sont pas disponibles pour le moment. Réessayez plus tard',
     file_gone: 'Ce fichier n’existe plus. Joignez-le de nouveau',
     unsent_files: 'Trop de fichiers ont été joints sans être envoyés. Envoyez-les d’abord, ou joignez celui-ci demain',
     not_found: 'Cela n’existe pas ici, ou vous n’y avez pas accès',

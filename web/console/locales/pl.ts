@@ -38,6 +38,7 @@ export const words = {
     invalid: 'Czegoś brakuje albo wartość jest spoza zakresu',
     too_large: 'To jest za duże',
     file_refused: 'Ten plik nie został przyjęty',
+    files_unavailable: 'Pliki są w tej chwili niedostępne. Spróbuj później',
     file_gone: 'Tego pliku już nie ma. Dołącz go ponownie',
     unsent_files: 'Zbyt wiele dołączonych plików czeka na wysłanie. Najpierw je wyślij albo dołącz ten plik jutro',
     not_found: 'Tego tu nie ma albo nie masz dostępu',

@@ -228,6 +228,7 @@ export const de = {
     bad_utf8: 'Der Text enthält Zeichen, die nicht gesendet werden können.',
     too_large: 'Das ist zu groß.',
     file_refused: 'Diese Datei wurde nicht angenommen.',
+    files_unavailable: 'Dateien sind im Moment nicht verfügbar. Versuchen Sie es später.',
     file_gone: 'Diese Datei ist nicht mehr da. Hängen Sie sie noch einmal an.',
     unsent_files:
       'Zu viele Dateien wurden angehängt und nicht gesendet. Senden Sie sie zuerst, oder hängen Sie diese morgen an.',

@@ -227,6 +227,7 @@ export const en = {
     bad_utf8: 'The text holds characters that can not be sent.',
     too_large: 'This is too large.',
     file_refused: 'This file was not accepted.',
+    files_unavailable: 'Files are not available at the moment. Try again later.',
     file_gone: 'This file is not there any more. Attach it again.',
     unsent_files: 'Too many files were attached and not sent. Send them first, or attach this one tomorrow.',
     attachment_invalid: 'This file was not accepted. Attach it again.',

@@ -225,6 +225,7 @@ export const es = {
     bad_utf8: 'El texto contiene caracteres que no se pueden enviar.',
     too_large: 'Es demasiado grande.',
     file_refused: 'Este archivo no se aceptó.',
+    files_unavailable: 'Los archivos no están disponibles en este momento. Inténtelo más tarde.',
     file_gone: 'Este archivo ya no está. Adjúntelo de nuevo.',
     unsent_files: 'Hay demasiados archivos adjuntos sin enviar. Envíelos primero o adjunte este mañana.',
     attachment_invalid: 'Este archivo no se aceptó. Adjúntelo de nuevo.',

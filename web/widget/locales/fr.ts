@@ -227,6 +227,7 @@ export const fr = {
     bad_utf8: 'Le texte contient des caractères qui ne peuvent pas être envoyés.',
     too_large: 'C’est trop volumineux.',
     file_refused: 'Ce fichier n’a pas été accepté.',
+    files_unavailable: 'Les fichiers ne sont pas disponibles pour le moment. Réessayez plus tard.',
     file_gone: 'Ce fichier n’est plus là. Joignez-le de nouveau.',
     unsent_files: 'Trop de fichiers ont été joints sans être envoyés. Envoyez-les d’abord, ou joignez celui-ci demain.',
     attachment_invalid: 'Ce fichier n’a pas été accepté. Joignez-le de nouveau.',

@@ -245,6 +245,7 @@ export const pl = {
     bad_utf8: 'Tekst zawiera znaki, których nie można wysłać.',
     too_large: 'To jest za duże.',
     file_refused: 'Ten plik nie został przyjęty.',
+    files_unavailable: 'Pliki są w tej chwili niedostępne. Spróbuj później.',
     file_gone: 'Tego pliku już nie ma. Dołącz go ponownie.',
     unsent_files:
       'Dołączono zbyt wiele plików, które nie zostały wysłane. Najpierw je wyślij albo dołącz ten plik jutro.',

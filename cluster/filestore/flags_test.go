@@ -1,0 +1,3 @@
+package filestore_test
+
+import _ "parley/cluster/internal/sim" // its flags, which every test package filestore_test
