@@ -91,7 +91,7 @@ func (c *Config) Serving(queue id.ID) id.ID {
 // SameRoutes reports whether both versions route conversations to the same queues.
 func (c *Config) SameRoutes(o *Config) bool {
 	return maps.Equal(c.Inboxes, o.Inboxes) && maps.Equal(c.Queues, o.Queues) &&
-		maps.EqualFunc(c.staff.queues, o.staff.queues, func(team, team) bool { return true })
+		maps.EqualFunc(c.staff.queues, o.staff.queues, func(agentSet, agentSet) bool { return true })
 }
 
 // Inbox returns the inbox with the given id, or nil if there is none.

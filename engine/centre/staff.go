@@ -8,14 +8,14 @@ import (
 	"parley/engine/id"
 )
 
-// staff indexes the agents who are not deactivated. A version shares with the previous one the teams in which no agent has changed.
+// staff indexes the agents who are not deactivated. A version shares with the previous one the sets in which no agent has changed.
 type staff struct {
-	all    team
-	queues map[id.ID]team // only queues that have members
+	all    agentSet
+	queues map[id.ID]agentSet // only queues that have members
 }
 
-// team is a set of agents.
-type team struct {
+// agentSet is all agents, or the members of a queue.
+type agentSet struct {
 	members     map[id.ID]Levels
 	supervisors []id.ID                    // and administrators, sorted
 	holders     map[string][MaxLevel]int32 // by SkillKey and level, the number of members with at least that level
@@ -23,89 +23,89 @@ type team struct {
 
 func compareIDs(a, b id.ID) int { return bytes.Compare(a[:], b[:]) }
 
-func (t team) clone() team {
-	c := team{maps.Clone(t.members), slices.Clone(t.supervisors), maps.Clone(t.holders)}
+func (set agentSet) clone() agentSet {
+	c := agentSet{maps.Clone(set.members), slices.Clone(set.supervisors), maps.Clone(set.holders)}
 	if c.members == nil {
 		c.members, c.holders = map[id.ID]Levels{}, map[string][MaxLevel]int32{}
 	}
 	return c
 }
 
-func (t *team) add(agent id.ID, a *Agent, levels Levels) {
-	t.remove(agent)
-	t.members[agent] = levels
-	t.count(levels, 1)
+func (set *agentSet) add(agent id.ID, a *Agent, levels Levels) {
+	set.remove(agent)
+	set.members[agent] = levels
+	set.count(levels, 1)
 	if a.Leads() {
-		i, _ := slices.BinarySearchFunc(t.supervisors, agent, compareIDs)
-		t.supervisors = slices.Insert(t.supervisors, i, agent)
+		i, _ := slices.BinarySearchFunc(set.supervisors, agent, compareIDs)
+		set.supervisors = slices.Insert(set.supervisors, i, agent)
 	}
 }
 
-func (t *team) remove(agent id.ID) {
-	t.count(t.members[agent], -1)
-	delete(t.members, agent)
-	if i, found := slices.BinarySearchFunc(t.supervisors, agent, compareIDs); found {
-		t.supervisors = slices.Delete(t.supervisors, i, i+1)
+func (set *agentSet) remove(agent id.ID) {
+	set.count(set.members[agent], -1)
+	delete(set.members, agent)
+	if i, found := slices.BinarySearchFunc(set.supervisors, agent, compareIDs); found {
+		set.supervisors = slices.Delete(set.supervisors, i, i+1)
 	}
 }
 
-func (t *team) count(levels Levels, change int32) {
+func (set *agentSet) count(levels Levels, change int32) {
 	for key, level := range levels {
-		holders := t.holders[key]
+		holders := set.holders[key]
 		for i := range min(level, MaxLevel) {
 			holders[i] += change
 		}
-		if t.holders[key] = holders; holders[0] == 0 {
-			delete(t.holders, key)
+		if set.holders[key] = holders; holders[0] == 0 {
+			delete(set.holders, key)
 		}
 	}
 }
 
 // has reports whether a member meets the requirement.
-func (t team) has(r *Requirement) bool {
-	return r.Level <= MaxLevel && t.holders[SkillKey(r.Name)][r.LowestLevel()-1] > 0
+func (set agentSet) has(r *Requirement) bool {
+	return r.Level <= MaxLevel && set.holders[SkillKey(r.Name)][r.LowestLevel()-1] > 0
 }
 
 // updated returns the index of agents. s is the index of before, and is not changed. Agents are compared by their pointers.
 func (s staff) updated(before, agents map[id.ID]*Agent) staff {
-	var all *team
-	changed := map[id.ID]*team{}
-	teamsOf := func(a *Agent) []*team {
+	var all *agentSet
+	changed := map[id.ID]*agentSet{}
+	setsOf := func(a *Agent) []*agentSet {
 		if all == nil {
 			all = new(s.all.clone())
 		}
-		teams := []*team{all}
+		sets := []*agentSet{all}
 		for _, m := range a.Queues {
 			queue := id.FromBytes(m.Queue)
 			if changed[queue] == nil {
 				changed[queue] = new(s.queues[queue].clone())
 			}
-			teams = append(teams, changed[queue])
+			sets = append(sets, changed[queue])
 		}
-		return teams
+		return sets
 	}
 	for agent, a := range before {
 		if agents[agent] != a {
-			for _, t := range teamsOf(a) {
-				t.remove(agent)
+			for _, set := range setsOf(a) {
+				set.remove(agent)
 			}
 		}
 	}
 	for agent, a := range agents {
 		if before[agent] != a && !a.Deactivated {
 			levels := LevelsOf(a.Skills)
-			for _, t := range teamsOf(a) {
-				t.add(agent, a, levels)
+			for _, set := range setsOf(a) {
+				set.add(agent, a, levels)
 			}
 		}
 	}
 	if all == nil {
 		return s
 	}
-	next := staff{all: *all, queues: map[id.ID]team{}}
+	next := staff{all: *all, queues: map[id.ID]agentSet{}}
 	maps.Copy(next.queues, s.queues)
-	for queue, t := range changed {
-		if next.queues[queue] = *t; len(t.members) == 0 {
+	for queue, set := range changed {
+		if next.queues[queue] = *set; len(set.members) == 0 {
 			delete(next.queues, queue)
 		}
 	}
