@@ -16,6 +16,8 @@ func TestFaultsHaveTheirLines(t *testing.T) {
 		for _, tt := range []struct{ file, want string }{
 			{"inboxes:\n  - name: A\n    style: live\n    queue: Suport", `4: unknown queue "Suport"; did you mean "Support"?`},
 			{"queues:\n  - name: A\n    offer_ms: 5000\n    priorty: 1", "3: unknown key \"offer_ms\"; did you mean \"offer\"?\nc.yaml:4: unknown key \"priorty\"; did you mean \"priority\"?"},
+			{"teams:\n  - name: A\n    members:\n      - adam\n      - marte", `5: unknown agent "marte"; did you mean "marta"?`},
+			{"teams:\n  - name: A\n    supervisors: [marta]", `3: team "A": A supervisor of a team needs the role`},
 			{"queus: []", `1: unknown section "queus"; did you mean "queues"?`},
 			{"labels:\n  - name: A\n---\n---\nlabels:\n  - name: a", `6: the label "a" is also at c.yaml:2`},
 			{"labels:\n  - name: A\n    name: B", `3: mapping key "name" already defined`},

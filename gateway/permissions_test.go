@@ -66,6 +66,20 @@ var relations = []struct {
 		p.node.Do(event.Agent(demo.People[2].ID), id.Ref{Kind: id.Conversation, ID: c}, &conv.Command{Body: &conv.Command_Post{
 			Post: &conv.Post{Text: "@" + id.Format(id.Agent, id.FromBytes(p.agent.Id)), Note: true}}})
 	}},
+	{"is in a team that a note mentions", "asodw", func(p *reader) {
+		c, err := id.Parse(id.Conversation, p.conv)
+		p.ok(err)
+		p.node.Note(demo.People[2].ID, c, "@"+p.putTeam(1, id.ID{}, id.FromBytes(p.agent.Id)))
+	}},
+	{"is in the owner's team", "sd", func(p *reader) { p.putTeam(1, id.ID{}, p.resolveByOwner(), id.FromBytes(p.agent.Id)) }},
+	{"supervises the owner's team", "sodw", func(p *reader) {
+		role := p.agent.Role
+		p.agent.Role = centre.Role_SUPERVISOR // an agent stays listed after losing this role
+		p.serves("Sales")
+		p.team = p.putTeam(1, id.FromBytes(p.agent.Id), p.resolveByOwner())
+		p.agent.Role = role
+		p.serves("Sales")
+	}},
 	{"serves the customer", "asodw", func(p *reader) { p.serveElsewhere() }},
 	{"served the customer", "sd", func(p *reader) {
 		done[protocol.Empty](p.page, "resolve", protocol.OfConv{Conv: p.serveElsewhere()})
@@ -83,6 +97,20 @@ type reader struct {
 	number  uint64
 	contact string
 	file    string
+	team    string // by which lists are filtered
+}
+
+// resolveByOwner lets a new agent resolve the conversation, and returns that agent.
+func (p *reader) resolveByOwner() id.ID {
+	c, err := id.Parse(id.Conversation, p.conv)
+	p.ok(err)
+	p.node.Put(&centre.Agent{Id: c.Bytes(), Name: "Owner", Login: p.conv, Role: centre.Role_AGENT, Limit: -1, Queues: []*centre.Member{{Queue: p.queue("Support")}}})
+	p.pass(time.Second)
+	p.node.Connect(c)
+	p.node.Converse(event.Agent(c), c, &conv.Command{Body: &conv.Command_Assign{Assign: &conv.Assign{Agent: c.Bytes()}}})
+	p.node.Converse(event.Agent(c), c, &conv.Command{Body: &conv.Command_Resolve{Resolve: &conv.Resolve{}}})
+	p.pass(time.Minute) // an open one would lose its owner, who has no page
+	return c
 }
 
 func (p *reader) queue(name string) []byte {
@@ -235,7 +263,7 @@ func (p *reader) check(who string, reads bool, ask asks) {
 		p.ok(json.Unmarshal(raw, &l))
 		return slices.ContainsFunc(l.Rows, func(r protocol.ListRow) bool { return r.Conv == p.conv })
 	}
-	if got := listed(protocol.List{Contact: p.contact}); got != reads {
+	if got := listed(protocol.List{Contact: p.contact, Team: p.team}); got != reads {
 		p.t.Errorf("%s: listed among the customer's: %v, want %v", who, got, reads)
 	}
 	if listed(protocol.List{}) && !reads {

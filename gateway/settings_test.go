@@ -12,6 +12,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"parley/demo"
 	"parley/engine/centre"
 	"parley/engine/event"
 	"parley/engine/id"
@@ -45,7 +46,7 @@ func (d *settingsClient) read(o *centre.Object, self any) map[string]any {
 	if o == &centre.Inboxes {
 		name = "inboxes"
 	}
-	list := config[name].([]any)
+	list, _ := config[name].([]any) // teams are left out while there are none
 	for _, one := range list {
 		if one := one.(map[string]any); one["id"] == self {
 			return one
@@ -123,6 +124,8 @@ func (d *settingsClient) value(t *rapid.T, s *centre.Setting) any {
 		return list
 	case centre.Reference:
 		return d.reference(t, s)
+	case centre.References:
+		return []any{id.Format(id.Agent, rapid.SampledFrom(demo.People[2:]).Draw(t, s.Name).ID)} // who can be supervisors
 	case centre.Members:
 		return []any{map[string]any{"queue": d.config.Queues[0].ID, "rank": float64(rapid.IntRange(1, centre.MaxRank).Draw(t, s.Name))}}
 	case centre.Topics:
@@ -200,7 +203,7 @@ func TestEverySettingReadsBackAsItWasPut(t *testing.T) {
 
 // same compares two JSON values. A missing field has its zero value.
 func same(a, b any) bool {
-	zero := func(v any) bool { return v == nil || reflect.ValueOf(v).IsZero() }
+	zero := func(v any) bool { return v == nil || reflect.ValueOf(v).IsZero() || reflect.DeepEqual(v, []any{}) }
 	return zero(a) && zero(b) || reflect.DeepEqual(a, b)
 }
 
@@ -260,6 +263,9 @@ func (d *settingsClient) beyond(s *centre.Setting) (out []any) {
 		}
 		out = append(out, week("09:00"), week("9:00-17:00"), week("09:00-25:00"), week("09:00-09:00"), week("24:00-09:00"), day("24.12.2026"), day("2026-02-30"), day("2026-12-24", "2026-12-24"),
 			map[string]any{"zone": "Mars/Base", "week": map[string]any{}}, map[string]any{"zone": "Local", "week": map[string]any{}})
+	case centre.References:
+		agent := d.config.Agents[0].ID
+		out = append(out, []string{agent, agent}, []string{""}, []string{d.config.Queues[0].ID}, slices.Repeat([]string{id.Format(id.Agent, id.ID{1: 1})}, int(s.Max)+1))
 	case centre.Members:
 		out = append(out, []map[string]any{{"queue": d.config.Queues[0].ID, "rank": centre.MaxRank + 1}})
 	}

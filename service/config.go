@@ -27,6 +27,7 @@ var configuration = []*Command{
 	ask[protocol.ShutQueue, protocol.VersionOK](Command{Name: "shut_queue", Needs: queueManage, Summary: "Close or open a queue at once, whatever its business hours are, and tell the customers who wait."}, shutQueue),
 	ask[protocol.PutInbox, protocol.PutInboxOK](Command{Name: "put_inbox", Needs: configEdit, Summary: "Create or change an inbox."}, putInbox),
 	ask[protocol.PutAgent, protocol.VersionOK](Command{Name: "put_agent", Needs: agentManage, Summary: "Create or change an agent."}, putAgent),
+	ask[protocol.PutTeam, protocol.VersionOK](Command{Name: "put_team", Needs: agentManage, Summary: "Create or change a team."}, putTeam),
 	ask[protocol.PutLabel, protocol.VersionOK](Command{Name: "put_label", Needs: configEdit, Summary: "Create or change a label."}, putLabel),
 	ask[protocol.PutAttribute, protocol.VersionOK](Command{Name: "put_attribute", Needs: configEdit, Summary: "Create or change a custom attribute."}, putAttribute),
 	ask[protocol.PutIdentityKey, protocol.VersionOK](Command{Name: "put_identity_key", Needs: configEdit, Summary: "Set the key with which the site of an inbox signs who its visitor is. It cannot be read."}, putIdentityKey),

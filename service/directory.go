@@ -25,7 +25,7 @@ const (
 var directoryCommands = []*Command{
 	read[protocol.ShortConfig, protocol.ShortConfigOK](Command{Name: "short_config", Needs: configRead,
 		Summary: "Return the names, labels and attributes that a console shows. Unlike `config` it has at most 200 agents."}, shortConfig),
-	query(read[protocol.Agents, protocol.AgentsOK](Command{Name: "agents", Needs: configRead, Summary: "Find agents by name, queue or id, a page at a time."}, findAgents)),
+	query(read[protocol.Agents, protocol.AgentsOK](Command{Name: "agents", Needs: configRead, Summary: "Find agents by name, queue, team or id, a page at a time."}, findAgents)),
 }
 
 // directory is one version of the configuration, prepared for the requests of consoles.
@@ -101,6 +101,7 @@ func shortConfig(_ context.Context, x *Exec, b *protocol.ShortConfig) (*protocol
 	if config.MoreAgents {
 		config.Agents = d.colleaguesOf(x.Caller.ID)
 	}
+	config.SupervisedTeams = wire.SupervisedTeams(d.config, x.Caller.ID)
 	ok := &protocol.ShortConfigOK{}
 	if ok.ETag, ok.Changes = d.parts.compare(config, b.ETag); b.ETag == "" {
 		ok.Config, ok.Changes = &config, nil
@@ -141,6 +142,7 @@ func findAgents(_ context.Context, x *Exec, b *protocol.Agents) (*protocol.Agent
 	}
 	r.agentIDs("ids", b.IDs)
 	d, from := x.directories.of(x.Backend.Config()), 0
+	r.team(b.Team, d.config)
 	if b.After != "" {
 		if from = 1 + slices.IndexFunc(d.agents, func(a listedAgent) bool { return a.ID == b.After }); from == 0 {
 			r.fail("after")
@@ -152,6 +154,7 @@ func findAgents(_ context.Context, x *Exec, b *protocol.Agents) (*protocol.Agent
 	ids, queues, mentions := setOf(b.IDs), setOf(b.Queues), afterEachAt(b.MentionedIn)
 	found, more := d.find(from, limit, func(a *listedAgent) bool {
 		return (b.Deactivated || !a.Deactivated) && strings.Contains(a.words, word) && (len(ids) == 0 || ids[a.ID]) && (len(queues) == 0 || a.servesOneOf(queues)) &&
+			(b.Team == "" || slices.Contains(a.Teams, b.Team)) &&
 			(b.MentionedIn == "" || slices.ContainsFunc(mentions, func(rest string) bool { return strings.HasPrefix(rest, a.Name) }))
 	})
 	return &protocol.AgentsOK{Agents: found, More: more}, nil

@@ -43,11 +43,11 @@ var displays = []*Command{
 	ask[protocol.EndDisplay, protocol.Empty](Command{Name: "end_display", Needs: displayManage, Summary: "End a link for wall displays."}, endDisplay),
 }
 
-// DisplayToken returns the hash under which a link is stored. It covers the team, so nobody can change which queues the link shows.
-func DisplayToken(secret []byte, team *protocol.Team) []byte {
+// DisplayToken returns the hash under which a link is stored. It covers the name and the queues, so nobody can change which queues the link shows.
+func DisplayToken(secret []byte, shown *protocol.Team) []byte {
 	h := sha256.New()
 	h.Write(secret)
-	_ = json.NewEncoder(h).Encode(team)
+	_ = json.NewEncoder(h).Encode(shown)
 	return append([]byte(displayMark), h.Sum(nil)[len(displayMark):]...)
 }
 

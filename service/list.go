@@ -45,9 +45,10 @@ func list(ctx context.Context, x *Exec, b *protocol.List) (*protocol.ListOK, *pr
 }
 
 // list returns the conversations of an agent's queues, and those in which they took part. Filtered by a customer whom they are
-// serving, it returns all of that customer's.
+// serving, by a team that they supervise, or by one of its members, it returns all that match.
 func (x *Exec) list(ctx context.Context, b *protocol.List) (*protocol.ListOK, *protocol.Error) {
-	q, bad := listQuery(b, x.Backend.Config())
+	c := x.Backend.Config()
+	q, bad := listQuery(b, c)
 	switch {
 	case bad != nil:
 		return nil, bad
@@ -62,14 +63,18 @@ func (x *Exec) list(ctx context.Context, b *protocol.List) (*protocol.ListOK, *p
 			return nil, bad
 		}
 	}
-	c := x.Backend.Config()
-	q.Viewer, q.Readable = x.Caller.ID.Bytes(), !serving
-	if serving || x.Backend.ClusterVersion() < 4 { // older nodes do not know Readable
+	team, _ := id.Parse(id.Team, b.Team)
+	everyQueue := serving || c.SupervisesTeam(x.Caller.ID, c.Teams[team]) || c.SupervisesMember(x.Caller.ID, id.FromBytes(q.Owner))
+	q.Viewer, q.Readable = x.Caller.ID.Bytes(), !everyQueue
+	if everyQueue || x.Backend.ClusterVersion() < 4 { // older nodes do not know Readable
 		for queue := range c.Queues {
-			if serving || c.Sees(x.Caller.ID, queue) || c.Sees(x.Caller.ID, c.Serving(queue)) {
+			if everyQueue || c.Sees(x.Caller.ID, queue) || c.Sees(x.Caller.ID, c.Serving(queue)) {
 				q.Queues = append(q.Queues, queue.Bytes())
 			}
 		}
+	}
+	if b.Team != "" && len(q.Owners) == 0 { // the index would take this for no filter
+		return &protocol.ListOK{Rows: []protocol.ListRow{}}, nil
 	}
 	page, partial := index.List.Ask(ctx, x.Backend, q)
 	ok := &protocol.ListOK{Rows: []protocol.ListRow{}, More: page.More, Total: int(page.Total), Partial: partial,
@@ -96,6 +101,7 @@ func listQuery(b *protocol.List, config *centre.Config) (*listing.Query, *protoc
 		Mine: b.Mine, Unassigned: b.Unassigned, Ended: b.Ended, Deleted: b.Deleted, Text: r.limitText("text", b.Text, maxListText),
 		Labels: r.labels(b.Labels, config.Labels), Attributes: r.values(b.Attributes), Column: word(&r.reader, "column", b.Column, columns), Descending: b.Descending,
 		Inbox: r.filter(id.Inbox, "inbox", b.Inbox), Unsent: b.Unsent, Figure: word(&r.reader, "figure", b.Figure, queueFigures),
+		Owners: r.team(b.Team, config).GetMembers(),
 	}
 	if b.Column != "" && b.Sort != "" || b.Column == "" && b.Descending {
 		r.fail("column")

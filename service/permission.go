@@ -57,7 +57,7 @@ var (
 	eventRead           = permission(Permission{Name: "event.read", Role: Supervisor, Summary: "Read the stream of events, with the messages and customers of one's queues."})
 	queueManage         = permission(Permission{Name: "queue.manage", Role: Supervisor, Summary: "Change queues and their members, and see the state of their mailboxes."})
 	agentSupervise      = permission(Permission{Name: "agent.supervise", Role: Supervisor, Summary: "Set the presence of agents, report their calls, and sign them out."})
-	agentManage         = permission(Permission{Name: "agent.manage", Role: Administrator, Summary: "Create and change agents, their passwords and sign-in links. This gives access to any account."})
+	agentManage         = permission(Permission{Name: "agent.manage", Role: Administrator, Summary: "Create and change agents, their teams, passwords and sign-in links. This gives access to any account."})
 	configRead          = permission(Permission{Name: "config.read", Role: Agent, Summary: "Read the configuration."})
 	configEdit          = permission(Permission{Name: "config.edit", Role: Administrator, Summary: "Change settings, pools, inboxes, e-mail accounts, labels, attributes, rules and policies."})
 	channelUse          = permission(Permission{Name: "channel.use", Role: Administrator, AllQueues: true, Summary: "Pass on the messages of customers in API channels, and report the delivery of replies."})

@@ -29,7 +29,7 @@ var readers = []*Command{
 	query(read[protocol.List, protocol.ListOK](Command{Name: "list", Needs: conversationRead, Summary: "List the conversations of one's queues and those in which one took part."}, list)),
 	query(read[protocol.Search, protocol.SearchOK](Command{Name: "search", Needs: conversationRead, Summary: "Find the conversations that one may read by their messages, notes, names, addresses, numbers, labels and files."}, search)),
 	read[protocol.OfContact, protocol.CardOK](Command{Name: "card", Needs: contactRead, Summary: "Return a customer's contact details and conversations."}, card),
-	query(read[protocol.Report, protocol.ReportOK](Command{Name: "report", Needs: reportRead, Summary: "Count a figure over time, or by queue, agent, topic, label or style."}, reportOn)),
+	query(read[protocol.Report, protocol.ReportOK](Command{Name: "report", Needs: reportRead, Summary: "Count a figure over time, or by queue, agent, team, topic, label or style."}, reportOn)),
 	query(read[protocol.States, protocol.StatesOK](Command{Name: "states", Needs: reportRead, Summary: "Return when agents accepted conversations, were on a break, on a call or offline."}, states)),
 	query(read[protocol.Offers, protocol.OffersOK](Command{Name: "offers", Needs: reportRead, Summary: "Return the offers that an agent got in a period with their outcomes, and why the agent was passed over for others."}, offersOfAgent)),
 	read[protocol.Empty, protocol.MailboxesOK](Command{Name: "mailboxes", Needs: queueManage, Summary: "Return which e-mail accounts cannot send or be read, and their messages that are held or were left out."}, mailboxes),

@@ -19,7 +19,7 @@ import (
 // Groups are the values of by.
 var Groups = map[string]report.By{
 	"": report.By_NOTHING, "queue": report.By_QUEUE, "agent": report.By_AGENT, "topic": report.By_TOPIC, "label": report.By_LABEL, "style": report.By_STYLE, "hour": report.By_HOUR,
-	"reason": report.By_REASON,
+	"reason": report.By_REASON, "team": report.By_TEAM,
 }
 
 var units = map[report.Unit]string{report.Count: "count", report.Duration: "duration", report.Share: "share", report.Messages: "messages"}
@@ -79,7 +79,7 @@ func readNextCounted(text string) *report.Counted {
 // Count makes a report of what count returns for its query. partial is as in index.Query.Ask.
 func Count(b *protocol.Report, config *centre.Config, now time.Time, count func(*report.Query) (a *report.Answer, partial bool)) (*protocol.ReportOK, *protocol.Error) {
 	at := zone.OrUTC(config.Settings.GetZone())
-	q, bad := reportQuery(b, at)
+	q, bad := reportQuery(b, config, at)
 	if bad != nil {
 		return nil, bad
 	}
@@ -116,16 +116,18 @@ func tooManyRows(n int) *protocol.Error {
 	return invalid("interval").With("rows", n).With("most", report.MaxRows)
 }
 
-func reportQuery(b *protocol.Report, at *time.Location) (*report.Query, *protocol.Error) {
+func reportQuery(b *protocol.Report, config *centre.Config, at *time.Location) (*report.Query, *protocol.Error) {
 	r := listReader{}
 	q := &report.Query{Metric: b.Metric, By: word(&r.reader, "by", b.By, Groups), Queue: r.filter(id.Queue, "queue", b.Queue), Agent: r.principal("agent", b.Agent), Within: b.WithinMS,
-		Short: b.ShortMS, BusinessHours: b.BusinessHours, Key: b.Key, Conversations: uint32(min(max(b.Conversations, 0), maxCounted)), Missed: b.Missed, After: readNextCounted(b.After)}
+		Team: r.team(b.Team, config).GetId(), Short: b.ShortMS, BusinessHours: b.BusinessHours, Key: b.Key, Conversations: uint32(min(max(b.Conversations, 0), maxCounted)), Missed: b.Missed, After: readNextCounted(b.After)}
 	metric := report.Find(b.Metric)
 	switch {
 	case metric == nil || metric == report.ProactiveShown:
 		r.fail("metric")
 	case metric.NoAgent && (q.By == report.By_AGENT || len(q.Agent) > 0):
 		r.fail("agent")
+	case len(q.Team) > 0 && !metric.Groups(report.By_TEAM):
+		return nil, invalid("team").Say("The figure %s counts for no agent, so it cannot be filtered by team.", metric.Name)
 	case !metric.Groups(q.By):
 		r.fail("by")
 	case b.Since < 0:
@@ -189,6 +191,9 @@ func groupName(by report.By, key string, c *centre.Config) string {
 	case report.By_AGENT:
 		i, _ := id.Parse(principalKind(key), key)
 		return wire.Named(i, c).Name
+	case report.By_TEAM:
+		i, _ := id.Parse(id.Team, key)
+		return c.Teams[i].GetName()
 	case report.By_LABEL:
 		i, _ := id.Parse(id.Label, key)
 		return c.Labels[i].GetName()

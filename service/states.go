@@ -3,6 +3,7 @@ package service
 import (
 	"cmp"
 	"context"
+	"maps"
 	"slices"
 	"time"
 
@@ -22,6 +23,7 @@ func states(ctx context.Context, x *Exec, b *protocol.States) (*protocol.StatesO
 	config := x.Backend.Config()
 	r := listReader{}
 	one, queue := id.FromBytes(r.filter(id.Agent, "agent", b.Agent)), id.FromBytes(r.filter(id.Queue, "queue", b.Queue))
+	team := r.team(b.Team, config)
 	switch {
 	case r.err != nil:
 		return nil, r.err.Say("The value of %s is not allowed.", r.err.Details["field"])
@@ -33,7 +35,11 @@ func states(ctx context.Context, x *Exec, b *protocol.States) (*protocol.StatesO
 		return nil, invalid("since").Say("The states of agents are shown for at most 31 days.")
 	}
 	q := &audit.StatesQuery{Since: b.Since, Until: b.Until}
-	for agent := range config.Agents {
+	agents := maps.Keys(config.Agents)
+	if team != nil {
+		agents = slices.Values(id.ListFromBytes(team.Members))
+	}
+	for agent := range agents {
 		_, serves := config.Serves(agent, queue)
 		if (one.IsZero() || one == agent) && (queue.IsZero() || serves) && config.Supervises(x.Caller.ID, agent) {
 			q.Agents = append(q.Agents, agent.Bytes())

@@ -95,7 +95,7 @@ func encodeConfig(c *centre.Config) []byte {
 		Pools: slices.Collect(maps.Values(c.Pools)), Agents: slices.Collect(maps.Values(c.Agents)),
 		Labels: slices.Collect(maps.Values(c.Labels)), Attributes: slices.Collect(maps.Values(c.Attributes)),
 		Identities: slices.Collect(maps.Values(c.Identities)), Mailboxes: slices.Collect(maps.Values(c.Mailboxes)), ApiKeys: slices.Collect(maps.Values(c.APIKeys)),
-		Rules: slices.Collect(maps.Values(c.Rules)), Integrations: slices.Collect(maps.Values(c.Integrations))}
+		Rules: slices.Collect(maps.Values(c.Rules)), Integrations: slices.Collect(maps.Values(c.Integrations)), Teams: slices.Collect(maps.Values(c.Teams))}
 	data, _ := w.MarshalVT() // encoding cannot fail
 	return data
 }
@@ -111,7 +111,7 @@ func decodeConfig(data []byte, present *centre.Config) (*centre.Config, error) {
 		Pools: byID(w.Pools, present.Pools), Agents: byID(w.Agents, present.Agents),
 		Labels: byID(w.Labels, present.Labels), Attributes: byID(w.Attributes, present.Attributes),
 		Identities: byID(w.Identities, present.Identities), Mailboxes: byID(w.Mailboxes, present.Mailboxes), APIKeys: byID(w.ApiKeys, present.APIKeys),
-		Rules: byID(w.Rules, present.Rules), Integrations: byID(w.Integrations, present.Integrations)}
+		Rules: byID(w.Rules, present.Rules), Integrations: byID(w.Integrations, present.Integrations), Teams: byID(w.Teams, present.Teams)}
 	if w.Settings != nil && present.Settings != nil && same(w.Settings, present.Settings) {
 		c.Settings = present.Settings
 	}

@@ -69,6 +69,11 @@ agents:
       - Tents
     limit: 0
 
+teams:
+  - name: Early shift
+    members: [marta]
+    supervisors: [adam]
+
 labels:
   - name: "007"
   - name: Refund

@@ -42,7 +42,8 @@ func Configured(e *event.Event, before *cfg.Event) (entry *Entry, now *cfg.Event
 		*secret = ""
 	}
 	slices.Sort(entry.Secrets)
-	if changed := onlyChanges(Object(entry.Before), Object(entry.After)); entry.After.GetAgentPut() != nil && slices.ContainsFunc(changed, isRight) || now.GetApiKeyPut() != nil || now.GetIntegrationPut() != nil {
+	changed := onlyChanges(Object(entry.Before), Object(entry.After))
+	if (now.GetAgentPut() != nil || now.GetTeamPut() != nil) && slices.ContainsFunc(changed, isRight) || now.GetApiKeyPut() != nil || now.GetIntegrationPut() != nil {
 		entry.Kind = EntryKind_RIGHTS
 	}
 	return entry, now
@@ -53,7 +54,7 @@ func entryOf(e *event.Event, kind EntryKind) *Entry {
 }
 
 func isRight(field protoreflect.Name) bool {
-	return slices.Contains([]protoreflect.Name{"login", "role", "queues", "access", "deactivated"}, field)
+	return slices.Contains([]protoreflect.Name{"login", "role", "queues", "access", "deactivated", "members", "supervisors", "archived"}, field)
 }
 
 // Object returns the object that an event of the org entity contains, or nil.

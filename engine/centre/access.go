@@ -51,10 +51,10 @@ func (c *Config) ManagesAll(agent id.ID) bool {
 	return a.Leads() && !a.Deactivated && (a.Access != ownQueues || a.Role == Role_ADMINISTRATOR)
 }
 
-// Supervises reports whether a person or a program may act for another agent: an administrator, or a supervisor with access to all queues or
-// to one that the agent serves.
+// Supervises reports whether a person or a program may act for another agent: an administrator, a supervisor of one of the agent's teams, or
+// a supervisor with access to all queues or to one that the agent serves.
 func (c *Config) Supervises(by, agent id.ID) bool {
-	return c.ManagesAll(by) ||
+	return c.ManagesAll(by) || c.SupervisesMember(by, agent) ||
 		slices.ContainsFunc(c.Agent(agent).GetQueues(), func(m *Member) bool { return c.Manages(by, id.FromBytes(m.Queue)) })
 }
 

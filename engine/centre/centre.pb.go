@@ -2779,6 +2779,82 @@ func (x *Agent) GetSkills() []*Skill {
 	return nil
 }
 
+type Team struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Id            []byte                 `protobuf:"bytes,1,opt,name=id,proto3" json:"id,omitempty"`
+	Name          string                 `protobuf:"bytes,2,opt,name=name,proto3" json:"name,omitempty"`
+	Members       [][]byte               `protobuf:"bytes,3,rep,name=members,proto3" json:"members,omitempty"`
+	Supervisors   [][]byte               `protobuf:"bytes,4,rep,name=supervisors,proto3" json:"supervisors,omitempty"`
+	Archived      bool                   `protobuf:"varint,5,opt,name=archived,proto3" json:"archived,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Team) Reset() {
+	*x = Team{}
+	mi := &file_engine_centre_centre_proto_msgTypes[25]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Team) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Team) ProtoMessage() {}
+
+func (x *Team) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_centre_centre_proto_msgTypes[25]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Team.ProtoReflect.Descriptor instead.
+func (*Team) Descriptor() ([]byte, []int) {
+	return file_engine_centre_centre_proto_rawDescGZIP(), []int{25}
+}
+
+func (x *Team) GetId() []byte {
+	if x != nil {
+		return x.Id
+	}
+	return nil
+}
+
+func (x *Team) GetName() string {
+	if x != nil {
+		return x.Name
+	}
+	return ""
+}
+
+func (x *Team) GetMembers() [][]byte {
+	if x != nil {
+		return x.Members
+	}
+	return nil
+}
+
+func (x *Team) GetSupervisors() [][]byte {
+	if x != nil {
+		return x.Supervisors
+	}
+	return nil
+}
+
+func (x *Team) GetArchived() bool {
+	if x != nil {
+		return x.Archived
+	}
+	return false
+}
+
 // APIKey lets a program use the API without the account of a person.
 type APIKey struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -2799,7 +2875,7 @@ type APIKey struct {
 
 func (x *APIKey) Reset() {
 	*x = APIKey{}
-	mi := &file_engine_centre_centre_proto_msgTypes[25]
+	mi := &file_engine_centre_centre_proto_msgTypes[26]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2811,7 +2887,7 @@ func (x *APIKey) String() string {
 func (*APIKey) ProtoMessage() {}
 
 func (x *APIKey) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_centre_centre_proto_msgTypes[25]
+	mi := &file_engine_centre_centre_proto_msgTypes[26]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2824,7 +2900,7 @@ func (x *APIKey) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use APIKey.ProtoReflect.Descriptor instead.
 func (*APIKey) Descriptor() ([]byte, []int) {
-	return file_engine_centre_centre_proto_rawDescGZIP(), []int{25}
+	return file_engine_centre_centre_proto_rawDescGZIP(), []int{26}
 }
 
 func (x *APIKey) GetId() []byte {
@@ -2915,7 +2991,7 @@ type Member struct {
 
 func (x *Member) Reset() {
 	*x = Member{}
-	mi := &file_engine_centre_centre_proto_msgTypes[26]
+	mi := &file_engine_centre_centre_proto_msgTypes[27]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2927,7 +3003,7 @@ func (x *Member) String() string {
 func (*Member) ProtoMessage() {}
 
 func (x *Member) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_centre_centre_proto_msgTypes[26]
+	mi := &file_engine_centre_centre_proto_msgTypes[27]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2940,7 +3016,7 @@ func (x *Member) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Member.ProtoReflect.Descriptor instead.
 func (*Member) Descriptor() ([]byte, []int) {
-	return file_engine_centre_centre_proto_rawDescGZIP(), []int{26}
+	return file_engine_centre_centre_proto_rawDescGZIP(), []int{27}
 }
 
 func (x *Member) GetQueue() []byte {
@@ -2976,7 +3052,7 @@ type Settings struct {
 
 func (x *Settings) Reset() {
 	*x = Settings{}
-	mi := &file_engine_centre_centre_proto_msgTypes[27]
+	mi := &file_engine_centre_centre_proto_msgTypes[28]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2988,7 +3064,7 @@ func (x *Settings) String() string {
 func (*Settings) ProtoMessage() {}
 
 func (x *Settings) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_centre_centre_proto_msgTypes[27]
+	mi := &file_engine_centre_centre_proto_msgTypes[28]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3001,7 +3077,7 @@ func (x *Settings) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Settings.ProtoReflect.Descriptor instead.
 func (*Settings) Descriptor() ([]byte, []int) {
-	return file_engine_centre_centre_proto_rawDescGZIP(), []int{27}
+	return file_engine_centre_centre_proto_rawDescGZIP(), []int{28}
 }
 
 func (x *Settings) GetName() string {
@@ -3094,7 +3170,7 @@ type Pause struct {
 
 func (x *Pause) Reset() {
 	*x = Pause{}
-	mi := &file_engine_centre_centre_proto_msgTypes[28]
+	mi := &file_engine_centre_centre_proto_msgTypes[29]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3106,7 +3182,7 @@ func (x *Pause) String() string {
 func (*Pause) ProtoMessage() {}
 
 func (x *Pause) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_centre_centre_proto_msgTypes[28]
+	mi := &file_engine_centre_centre_proto_msgTypes[29]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3119,7 +3195,7 @@ func (x *Pause) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Pause.ProtoReflect.Descriptor instead.
 func (*Pause) Descriptor() ([]byte, []int) {
-	return file_engine_centre_centre_proto_rawDescGZIP(), []int{28}
+	return file_engine_centre_centre_proto_rawDescGZIP(), []int{29}
 }
 
 func (x *Pause) GetSince() int64 {
@@ -3392,7 +3468,13 @@ const file_engine_centre_centre_proto_rawDesc = "" +
 	"\x06access\x18\b \x01(\tR\x06access\x12\x14\n" +
 	"\x05email\x18x \x01(\tR\x05email\x12\"\n" +
 	"\fticket_limit\x18\xaa\x01 \x01(\x05R\vticketLimit\x12,\n" +
-	"\x06skills\x18\t \x03(\v2\x14.parley.centre.SkillR\x06skills\"\xca\x02\n" +
+	"\x06skills\x18\t \x03(\v2\x14.parley.centre.SkillR\x06skills\"\x82\x01\n" +
+	"\x04Team\x12\x0e\n" +
+	"\x02id\x18\x01 \x01(\fR\x02id\x12\x12\n" +
+	"\x04name\x18\x02 \x01(\tR\x04name\x12\x18\n" +
+	"\amembers\x18\x03 \x03(\fR\amembers\x12 \n" +
+	"\vsupervisors\x18\x04 \x03(\fR\vsupervisors\x12\x1a\n" +
+	"\barchived\x18\x05 \x01(\bR\barchived\"\xca\x02\n" +
 	"\x06APIKey\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\fR\x02id\x12\x12\n" +
 	"\x04name\x18\x02 \x01(\tR\x04name\x12'\n" +
@@ -3476,7 +3558,7 @@ func file_engine_centre_centre_proto_rawDescGZIP() []byte {
 }
 
 var file_engine_centre_centre_proto_enumTypes = make([]protoimpl.EnumInfo, 5)
-var file_engine_centre_centre_proto_msgTypes = make([]protoimpl.MessageInfo, 29)
+var file_engine_centre_centre_proto_msgTypes = make([]protoimpl.MessageInfo, 30)
 var file_engine_centre_centre_proto_goTypes = []any{
 	(Style)(0),            // 0: parley.centre.Style
 	(Role)(0),             // 1: parley.centre.Role
@@ -3508,10 +3590,11 @@ var file_engine_centre_centre_proto_goTypes = []any{
 	(*ValueChange)(nil),   // 27: parley.centre.ValueChange
 	(*Pool)(nil),          // 28: parley.centre.Pool
 	(*Agent)(nil),         // 29: parley.centre.Agent
-	(*APIKey)(nil),        // 30: parley.centre.APIKey
-	(*Member)(nil),        // 31: parley.centre.Member
-	(*Settings)(nil),      // 32: parley.centre.Settings
-	(*Pause)(nil),         // 33: parley.centre.Pause
+	(*Team)(nil),          // 30: parley.centre.Team
+	(*APIKey)(nil),        // 31: parley.centre.APIKey
+	(*Member)(nil),        // 32: parley.centre.Member
+	(*Settings)(nil),      // 33: parley.centre.Settings
+	(*Pause)(nil),         // 34: parley.centre.Pause
 }
 var file_engine_centre_centre_proto_depIdxs = []int32{
 	0,  // 0: parley.centre.Inbox.style:type_name -> parley.centre.Style
@@ -3536,11 +3619,11 @@ var file_engine_centre_centre_proto_depIdxs = []int32{
 	25, // 19: parley.centre.ValueChange.values:type_name -> parley.centre.Value
 	25, // 20: parley.centre.ValueChange.form:type_name -> parley.centre.Value
 	1,  // 21: parley.centre.Agent.role:type_name -> parley.centre.Role
-	31, // 22: parley.centre.Agent.queues:type_name -> parley.centre.Member
+	32, // 22: parley.centre.Agent.queues:type_name -> parley.centre.Member
 	14, // 23: parley.centre.Agent.skills:type_name -> parley.centre.Skill
 	1,  // 24: parley.centre.APIKey.role:type_name -> parley.centre.Role
 	4,  // 25: parley.centre.APIKey.use:type_name -> parley.centre.KeyUse
-	33, // 26: parley.centre.Settings.pause:type_name -> parley.centre.Pause
+	34, // 26: parley.centre.Settings.pause:type_name -> parley.centre.Pause
 	27, // [27:27] is the sub-list for method output_type
 	27, // [27:27] is the sub-list for method input_type
 	27, // [27:27] is the sub-list for extension type_name
@@ -3564,7 +3647,7 @@ func file_engine_centre_centre_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_engine_centre_centre_proto_rawDesc), len(file_engine_centre_centre_proto_rawDesc)),
 			NumEnums:      5,
-			NumMessages:   29,
+			NumMessages:   30,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

@@ -19,6 +19,7 @@ type Config struct {
 	Queues     map[id.ID]*Queue
 	Pools      map[id.ID]*Pool
 	Agents     map[id.ID]*Agent
+	Teams      map[id.ID]*Team
 	Labels     map[id.ID]*Label
 	Attributes map[id.ID]*Attribute
 	Identities map[id.ID]*IdentityKey // by inbox; secret
@@ -28,9 +29,10 @@ type Config struct {
 
 	Integrations map[id.ID]*Integration // also the deleted ones; with secrets
 
-	logins map[string]*Agent // by login and by its spelling.Login; nil = not indexed
-	staff  staff
-	active *rules.Set
+	logins  map[string]*Agent // by login and by its spelling.Login; nil = not indexed
+	staff   staff
+	teamsOf map[id.ID][]*Team // by member
+	active  *rules.Set
 
 	proactive    *rules.Set
 	integrations map[id.Kind][]*Integration
@@ -38,7 +40,7 @@ type Config struct {
 	lastAgentFirst bool // a queue has the setting last_agent_ms
 }
 
-// Index prepares the copy for lookups by login name, by queue and by skill, and for ActiveRules. It must be called before a version is shared.
+// Index prepares the copy for lookups by login name, by queue, by skill and by team, and for ActiveRules. It must be called before a version is shared.
 func (c *Config) Index() *Config {
 	return c.IndexAfter(&Config{active: c.active, proactive: c.proactive})
 }
@@ -51,6 +53,7 @@ func (c *Config) IndexAfter(earlier *Config) *Config {
 	c.active, c.proactive = rules.NewSet(c.Rules, earlier.active), rules.NewProactiveSet(c.Rules, earlier.proactive)
 	c.integrations = indexIntegrations(c.Integrations)
 	c.staff = earlier.indexedStaff().updated(earlier.Agents, c.Agents)
+	c.teamsOf = indexTeams(c.Teams, earlier)
 	c.logins = make(map[string]*Agent, len(c.Agents))
 	for _, a := range c.Agents {
 		if a.Login != "" {

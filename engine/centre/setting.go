@@ -22,25 +22,26 @@ type Object struct {
 }
 
 // Objects contains all lists. An object may refer only to objects of earlier lists.
-var Objects = []*Object{&Centre, &Pools, &Queues, &Inboxes, &Agents, &Labels, &Attributes}
+var Objects = []*Object{&Centre, &Pools, &Queues, &Inboxes, &Agents, &Teams, &Labels, &Attributes}
 
 // Type is the type of a setting's value.
 type Type string
 
 // The types. The comments state the type of the field in centre.proto.
 const (
-	Text      Type = "text"      // string
-	Number    Type = "number"    // int32
-	Length    Type = "length"    // int64, milliseconds
-	Flag      Type = "flag"      // bool
-	Choice    Type = "choice"    // one of Words: a string, or an enum whose values have these names
-	List      Type = "list"      // repeated string
-	Reference Type = "reference" // bytes: identifier of another object
-	Members   Type = "members"   // repeated Member: queues with the agent's rank in each
-	Topics    Type = "topics"    // repeated Topic
-	Skills    Type = "skills"    // repeated Skill
-	Overflow  Type = "overflow"  // repeated OverflowStep
-	Opening   Type = "opening"   // BusinessHours
+	Text       Type = "text"       // string
+	Number     Type = "number"     // int32
+	Length     Type = "length"     // int64, milliseconds
+	Flag       Type = "flag"       // bool
+	Choice     Type = "choice"     // one of Words: a string, or an enum whose values have these names
+	List       Type = "list"       // repeated string
+	Reference  Type = "reference"  // bytes: identifier of another object
+	References Type = "references" // repeated bytes: identifiers of other objects, each once
+	Members    Type = "members"    // repeated Member: queues with the agent's rank in each
+	Topics     Type = "topics"     // repeated Topic
+	Skills     Type = "skills"     // repeated Skill
+	Overflow   Type = "overflow"   // repeated OverflowStep
+	Opening    Type = "opening"    // BusinessHours
 )
 
 // Setting describes one field of an object.
@@ -67,7 +68,7 @@ type Setting struct {
 	ByStyle []int64
 
 	Words  []Word              // possible values of a Choice
-	Refers id.Kind             // kind of object to which a Reference refers
+	Refers id.Kind             // kind of object to which a Reference or References refer
 	Must   bool                // JSON always contains the field; a Choice or a Reference must not be empty
 	Unique bool                // the entries of a List are unique
 	Valid  func(s string) bool // additional condition for a text that is not empty, or for each entry of a list
@@ -120,7 +121,7 @@ func (s *Setting) Values() string {
 		return span(s.Min) + " to " + span(s.Max)
 	case Text:
 		return "up to " + strconv.FormatInt(s.Max, 10) + " characters"
-	case List, Topics, Skills, Overflow:
+	case List, References, Topics, Skills, Overflow:
 		return "up to " + strconv.FormatInt(s.Max, 10)
 	case Choice:
 		words := make([]string, len(s.Words))

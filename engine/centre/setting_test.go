@@ -12,7 +12,7 @@ import (
 
 var messages = map[*centre.Object]proto.Message{
 	&centre.Centre: &centre.Settings{}, &centre.Pools: &centre.Pool{}, &centre.Queues: &centre.Queue{}, &centre.Inboxes: &centre.Inbox{}, &centre.Agents: &centre.Agent{},
-	&centre.Labels: &centre.Label{}, &centre.Attributes: &centre.Attribute{},
+	&centre.Teams: &centre.Team{}, &centre.Labels: &centre.Label{}, &centre.Attributes: &centre.Attribute{},
 }
 
 // Every field of a configuration message has one entry with its type, and every entry has a field.
@@ -57,6 +57,8 @@ func typeOf(f protoreflect.FieldDescriptor) centre.Type {
 	switch k := f.Kind(); {
 	case f.IsList() && k == protoreflect.StringKind:
 		return centre.List
+	case f.IsList() && k == protoreflect.BytesKind:
+		return centre.References
 	case f.IsList() && f.Message().Name() == "Topic":
 		return centre.Topics
 	case f.IsList() && f.Message().Name() == "Skill":

@@ -226,7 +226,7 @@ func (d *draft) transfer(who *centre.Agent, c *conv.Transfer) error {
 	}
 	if c.Note != "" {
 		note := &conv.Post{Text: c.Note, Note: true}
-		if err := CheckPost(note); err != nil {
+		if err := checkStaffPost(note, d.env.Config); err != nil {
 			return err
 		}
 		d.emit(posted(note))

@@ -56,6 +56,7 @@ func (d *draft) emit(body *conv.Event) { d.emitAs(body, event.Author{}, id.ID{})
 // emitAs adds an event with another actor; zero = that of the draft. The agents whom a note mentions are told.
 func (d *draft) emitAs(body *conv.Event, by event.Author, key id.ID) {
 	by = cmp.Or(by, d.actor)
+	d.recordTeamMembers(body.GetPosted())
 	n := entity.New{Body: body, Pub: public(body), By: by, Key: key}
 	d.out.Events = append(d.out.Events, n)
 	e := event.Event{Seq: d.seq + 1, At: d.env.Now, By: by, Body: body}

@@ -7,6 +7,7 @@ var (
 	ErrTextEmpty          = entity.Refuse("text_empty", "a message needs text or an attachment")
 	ErrTextTooLong        = entity.Refuse("text_too_long", "more than 10,000 characters")
 	ErrTextInvalid        = entity.Refuse("text_invalid", "not valid UTF-8")
+	ErrTooManyMentioned   = entity.Refuse("too_many_mentioned", "the teams that a note mentions have more than 50 members")
 	ErrTooManyAttachments = entity.Refuse("too_many_attachments", "more than 10 attachments")
 	ErrAttachment         = entity.Refuse("attachment_invalid", "an attachment without hash, size or a usable name")
 

@@ -158,7 +158,11 @@ func (d *draft) render(text string) string {
 
 // withoutMentions breaks the mentions in a text that a customer may have chosen, because a mention gives access.
 func withoutMentions(s string) string {
-	return strings.ReplaceAll(s, mentionMark, "@ "+mentionMark[1:])
+	for _, k := range [...]id.Kind{id.Agent, id.Team} {
+		mark := mentionMark(k)
+		s = strings.ReplaceAll(s, mark, "@ "+mark[1:])
+	}
+	return s
 }
 
 // copyCustomerAttributes records the attributes of the customer that rules test, if they have changed.

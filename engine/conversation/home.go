@@ -57,7 +57,7 @@ func (d *draft) serves(agent id.ID) bool {
 }
 
 // leads reports whether the sender may act in conversations of other agents: a supervisor, an administrator or a program, in the
-// queues whose conversations they see, every rule, and the bot that botCommand has admitted.
+// queues whose conversations they see and in their teams, every rule, and the bot that botCommand has admitted.
 func (d *draft) leads(a *centre.Agent) bool {
 	return d.in.By.IsRule() || d.in.By.IsBot() || (a.Leads() || d.in.By.IsProgram()) && d.seen(d.env.Config, d.in.By.ID)
 }
@@ -73,19 +73,20 @@ func LedBy(v *conv.View, config *centre.Config, agent id.ID) bool {
 
 // placeOf returns the part of a view that decides who sees the conversation.
 func placeOf(v *conv.View) core {
-	return core{fields: fields{queue: idOf(v.Queue), inbox: idOf(v.Inbox), topic: v.Topic, status: v.Status, lastAgent: idOf(v.LastAgent), queueByRule: v.QueueByRule}}
+	return core{fields: fields{queue: idOf(v.Queue), inbox: idOf(v.Inbox), topic: v.Topic, status: v.Status, owner: idOf(v.Agent), lastAgent: idOf(v.LastAgent), queueByRule: v.QueueByRule}}
 }
 
-// seen reports whether an agent sees the conversations of the queue or of the home.
+// seen reports whether an agent sees the conversations of the queue or of the home, or supervises a team of the agent who has the conversation
+// or had it when it ended.
 func (c *core) seen(config *centre.Config, agent id.ID) bool {
-	return config.Sees(agent, c.queue) || config.Sees(agent, c.homeIn(config))
+	return config.Sees(agent, c.queue) || config.Sees(agent, c.homeIn(config)) || config.SupervisesMember(agent, c.presentOrLastAgent())
 }
 
-// SeenBy reports whether an agent may read a conversation because of its queue, or because they have it, had it last, or have an
+// SeenBy reports whether an agent may read a conversation because of its queue or its owner's team, or because they have it, had it last, or have an
 // offer of it or an invitation, or were mentioned in a note. Earlier participants (see Participant) and agents who are serving its customer may read it too, but that cannot be
 // determined from a view.
 //
-// Of a deleted conversation only the queue counts, and only for supervisors. Nobody reads an erased one.
+// Of a deleted conversation only the queue and the team count, and only for supervisors. Nobody reads an erased one.
 func SeenBy(v *conv.View, config *centre.Config, agent id.ID) bool {
 	if v.DeletedAt != 0 {
 		return v.ErasedAt == 0 && LedBy(v, config, agent)
@@ -104,7 +105,7 @@ func SeenBy(v *conv.View, config *centre.Config, agent id.ID) bool {
 
 // SameReaders reports whether two views of a conversation are equal in all that SeenBy depends on.
 func SameReaders(a, b *conv.View) bool {
-	return a.DeletedAt == b.DeletedAt && a.ErasedAt == b.ErasedAt && Ended(a) == Ended(b) && a.Topic == b.Topic && a.QueueByRule == b.QueueByRule &&
+	return a.DeletedAt == b.DeletedAt && a.ErasedAt == b.ErasedAt && Ended(a) == Ended(b) && Parked(a) == Parked(b) && a.Topic == b.Topic && a.QueueByRule == b.QueueByRule &&
 		bytes.Equal(a.Queue, b.Queue) && bytes.Equal(a.Inbox, b.Inbox) &&
 		bytes.Equal(a.LastAgent, b.LastAgent) && bytes.Equal(a.Agent, b.Agent) && bytes.Equal(a.OfferedTo, b.OfferedTo) &&
 		slices.Equal(a.Invitations, b.Invitations) && slices.EqualFunc(a.Mentioned, b.Mentioned, bytes.Equal)

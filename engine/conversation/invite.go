@@ -124,13 +124,13 @@ func (d *draft) mayAsk(agent id.ID) error {
 // askColleague asks the agent's entity for a reservation and awaits its verdict. Nothing is recorded before, so an agent who cannot be
 // asked leaves no trace.
 //
-// Errors: those of mayAsk, and what CheckPost returns for the note.
+// Errors: those of mayAsk, and what checkStaffPost returns for the note.
 func (d *draft) askColleague(agent id.ID, ask *agt.Reserve) error {
 	if err := d.mayAsk(agent); err != nil {
 		return err
 	}
 	if ask.Note != "" {
-		if err := CheckPost(&conv.Post{Text: ask.Note, Note: true}); err != nil {
+		if err := checkStaffPost(&conv.Post{Text: ask.Note, Note: true}, d.env.Config); err != nil {
 			return err
 		}
 	}

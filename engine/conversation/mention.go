@@ -4,31 +4,35 @@ import (
 	"slices"
 	"strings"
 
+	"parley/engine/centre"
 	"parley/engine/event"
 	"parley/engine/id"
 	"parley/engine/msg/agt"
 	"parley/engine/msg/conv"
 )
 
-// maxMentioned bounds the mentioned agents that the state remembers, and those of one note.
+// maxMentioned bounds the mentioned agents that the state remembers, and those that one note mentions by their ids.
 const maxMentioned = 64
 
-// mentionMark begins a mention in the text of a note. The id of the agent follows, so that a mention keeps its person when
-// names change.
-var mentionMark = "@" + id.Agent.Prefix() + "_"
+// maxTeamMentions is how many agents one note can notify through teams.
+const maxTeamMentions = 50
 
 // idDigits is the length of an id in a text.
 const idDigits = 32
 
-// Mentions returns the agents who are mentioned in a note, each once, in the order of the text. Messages to customers, and notes to one
-// agent, mention nobody. Nor does a note that came by e-mail, because a mention gives access and a sender can be forged.
-func Mentions(p *conv.Posted) []id.ID {
+// mentionMark begins a mention in the text of a note. The id of the agent or the team follows, so that a mention stays right when
+// names change.
+func mentionMark(k id.Kind) string { return "@" + k.Prefix() + "_" }
+
+// MentionsInText returns the agents or the teams that the text of a note mentions, each once, in the order of the text. Messages to customers, and
+// notes to one agent, mention nobody. Nor does a note that came by e-mail, because a mention gives access and a sender can be forged.
+func MentionsInText(p *conv.Posted, k id.Kind) []id.ID {
 	if !p.GetNote() || len(p.To) > 0 || p.Via != "" {
 		return nil
 	}
 	var all []id.ID
-	for text := p.Text; len(all) < maxMentioned; {
-		_, rest, found := strings.Cut(text, mentionMark)
+	for text, mark := p.Text, mentionMark(k); len(all) < maxMentioned; {
+		_, rest, found := strings.Cut(text, mark)
 		if !found {
 			break
 		}
@@ -36,11 +40,58 @@ func Mentions(p *conv.Posted) []id.ID {
 		if len(rest) < idDigits {
 			break
 		}
-		if a, err := id.Parse(id.Agent, mentionMark[1:]+rest[:idDigits]); err == nil && !a.IsZero() && !slices.Contains(all, a) {
-			all = append(all, a)
+		if i, err := id.Parse(k, mark[1:]+rest[:idDigits]); err == nil && !i.IsZero() && !slices.Contains(all, i) {
+			all = append(all, i)
 		}
 	}
 	return all
+}
+
+// Mentions returns the agents whom a note mentions by their ids or through their teams, each once.
+func Mentions(p *conv.Posted) []id.ID {
+	all := MentionsInText(p, id.Agent)
+	for _, member := range p.GetTeamMembers() {
+		if agent := idOf(member); !slices.Contains(all, agent) {
+			all = append(all, agent)
+		}
+	}
+	return all
+}
+
+// mentionedMembers returns the active members of the active teams that a note mentions. Errors: ErrTooManyMentioned.
+func mentionedMembers(p *conv.Posted, config *centre.Config) ([][]byte, error) {
+	var all []id.ID
+	for _, team := range MentionsInText(p, id.Team) {
+		if !config.Teams[team].Active() {
+			continue
+		}
+		for _, agent := range id.ListFromBytes(config.Teams[team].Members) {
+			if config.Agent(agent).GetDeactivated() || slices.Contains(all, agent) {
+				continue
+			}
+			if all = append(all, agent); len(all) > maxTeamMentions {
+				return nil, ErrTooManyMentioned
+			}
+		}
+	}
+	return id.ListBytes(all), nil
+}
+
+// checkStaffPost is CheckPost for what staff write, which may mention teams. Errors: what CheckPost returns, ErrTooManyMentioned.
+func checkStaffPost(p *conv.Post, config *centre.Config) error {
+	err := CheckPost(p)
+	if err == nil && p.Note {
+		_, err = mentionedMembers(posted(p).GetPosted(), config)
+	}
+	return err
+}
+
+// recordTeamMembers stores in a note whom it mentions through teams, because their members change. The note of a rule or a canned response
+// cannot be refused, so one with too many members mentions none of them.
+func (d *draft) recordTeamMembers(p *conv.Posted) {
+	if p.GetNote() && d.env.ClusterVersion >= 4 {
+		p.TeamMembers, _ = mentionedMembers(p, d.env.Config)
+	}
 }
 
 // notifyMentioned tells the agents who are mentioned in the note that was just written (F44), or the one to whom it is. Its author is not told.

@@ -81,9 +81,9 @@ func (d *draft) moved(a *entity.Answered) error {
 // agentPost handles an agent's message or note. The assignee, invited agents, programs and the bot write to the customer. Members and supervisors write notes,
 // also after the end of the conversation (F43).
 //
-// Errors: what CheckPost returns, ErrNotOwner, ErrNotMember, ErrEnded, those of checkWhisper, checkChoices and copiesOf.
+// Errors: what checkStaffPost returns, ErrNotOwner, ErrNotMember, ErrEnded, those of checkWhisper, checkChoices and copiesOf.
 func (d *draft) agentPost(who *centre.Agent, p *conv.Post) error {
-	if err := CheckPost(p); err != nil {
+	if err := checkStaffPost(p, d.env.Config); err != nil {
 		return err
 	}
 	me, program := d.in.By.ID, d.in.By.IsProgram() || d.in.By.IsBot()

@@ -23,6 +23,10 @@ func TestSameReadersCoversSeenBy(t *testing.T) {
 	config.Agents[seller] = &centre.Agent{Id: seller.Bytes(), Role: centre.Role_AGENT, Queues: []*centre.Member{{Queue: sales.Bytes()}}}
 	config.Agents[outsider] = &centre.Agent{Id: outsider.Bytes(), Role: centre.Role_AGENT}
 	config.Agents[lead] = &centre.Agent{Id: lead.Bytes(), Role: centre.Role_SUPERVISOR}
+	teamLead := name("team lead")
+	config.Agents[teamLead] = &centre.Agent{Id: teamLead.Bytes(), Role: centre.Role_SUPERVISOR, Access: "own_queues"}
+	config.Teams = map[id.ID]*centre.Team{name("team"): {Members: [][]byte{seller.Bytes()}, Supervisors: [][]byte{teamLead.Bytes()}}}
+	config.Index()
 	ids := rapid.SampledFrom([]id.ID{{}, support, sales, inbox, ana, seller, outsider})
 	change := func(t *rapid.T, v *conv.View, f protoreflect.FieldDescriptor) {
 		m := v.ProtoReflect()

@@ -111,7 +111,7 @@ func NewTicket(c *conv.CreateTicket, by, queue id.ID, config *centre.Config) (*c
 	if _, member := config.Serves(assignee, queue); !member && !assignee.IsZero() {
 		return nil, nil, ErrNotMember
 	}
-	if err := CheckPost(note); err != nil {
+	if err := checkStaffPost(note, config); err != nil {
 		return nil, nil, err
 	}
 	return &conv.Creation{Agent: by.Bytes(), Queue: queue.Bytes(), Assignee: assignee.Bytes()}, note, nil

@@ -144,6 +144,8 @@ func objectOf(cmd *cfg.Command) (change, bool) {
 		return change{rowInbox, c.PutInbox.GetId(), &centre.Inboxes, c.PutInbox}, true
 	case *cfg.Command_PutAgent:
 		return change{rowAgent, c.PutAgent.GetId(), &centre.Agents, c.PutAgent}, true
+	case *cfg.Command_PutTeam:
+		return change{rowTeam, c.PutTeam.GetId(), &centre.Teams, c.PutTeam}, true
 	case *cfg.Command_PutLabel:
 		return change{rowLabel, c.PutLabel.GetId(), &centre.Labels, c.PutLabel}, true
 	case *cfg.Command_PutAttribute:
@@ -167,6 +169,8 @@ func (c *change) event() *cfg.Event {
 		return &cfg.Event{Body: &cfg.Event_QueuePut{QueuePut: o}}
 	case *centre.Inbox:
 		return &cfg.Event{Body: &cfg.Event_InboxPut{InboxPut: o}}
+	case *centre.Team:
+		return &cfg.Event{Body: &cfg.Event_TeamPut{TeamPut: o}}
 	case *centre.Label:
 		return &cfg.Event{Body: &cfg.Event_LabelPut{LabelPut: o}}
 	case *centre.Attribute:

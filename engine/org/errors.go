@@ -8,6 +8,8 @@ var (
 	ErrQueueNameTaken      = entity.Refuse("queue_name_taken", "another queue has this name")
 	ErrQueueArchived       = entity.Refuse("queue_archived", "an archived queue has no members, and nothing leads to it")
 	ErrPoolFixed           = entity.Refuse("pool_fixed", "a queue's pool never changes")
+	ErrTeamNameTaken       = entity.Refuse("team_name_taken", "another team has this name")
+	ErrNotSupervisor       = entity.Refuse("not_supervisor", "a supervisor of a team needs the role supervisor or administrator")
 	ErrLabelNameTaken      = entity.Refuse("label_name_taken", "another label has this name")
 	ErrAttributeKeyTaken   = entity.Refuse("attribute_key_taken", "another attribute has this key")
 	ErrAttributeFixed      = entity.Refuse("attribute_fixed", "the key, the type and the subject of an attribute never change")

@@ -32,6 +32,7 @@ type Machine struct {
 	queues       map[id.ID]*centre.Queue
 	inboxes      map[id.ID]*centre.Inbox
 	agents       map[id.ID]*centre.Agent
+	teams        map[id.ID]*centre.Team
 	labels       map[id.ID]*centre.Label
 	attributes   map[id.ID]*centre.Attribute
 	identities   map[id.ID]*centre.IdentityKey // by inbox
@@ -52,6 +53,7 @@ const (
 	rowQueue       = 'q'
 	rowInbox       = 'i'
 	rowAgent       = 'a'
+	rowTeam        = 't'
 	rowLabel       = 'l'
 	rowAttribute   = 'f'
 	rowIdentity    = 'k'
@@ -69,6 +71,7 @@ func New() *Machine {
 		queues:       map[id.ID]*centre.Queue{},
 		inboxes:      map[id.ID]*centre.Inbox{},
 		agents:       map[id.ID]*centre.Agent{},
+		teams:        map[id.ID]*centre.Team{},
 		labels:       map[id.ID]*centre.Label{},
 		attributes:   map[id.ID]*centre.Attribute{},
 		identities:   map[id.ID]*centre.IdentityKey{},
@@ -92,7 +95,7 @@ func Type() entity.Type {
 		HeadEvery:  1,
 		Configured: func(*centre.Config, id.ID) bool { return true },
 		Creates:    func(event.Message) bool { return true },
-		Since:      entity.SinceOf(&cfg.Event{}, map[protoreflect.Name]uint32{"label_put": 3, "attribute_put": 3, "identity_key_put": 3, "mailbox_put": 3, "api_key_put": 4, "rule_put": 4, "integration_put": 4}),
+		Since:      entity.SinceOf(&cfg.Event{}, map[protoreflect.Name]uint32{"label_put": 3, "attribute_put": 3, "identity_key_put": 3, "mailbox_put": 3, "api_key_put": 4, "rule_put": 4, "integration_put": 4, "team_put": 4}),
 	}
 }
 
@@ -103,7 +106,7 @@ func (m *Machine) Config() *centre.Config {
 			Version: m.head.Version, Settings: m.settings,
 			Inboxes: maps.Clone(m.inboxes), Queues: maps.Clone(m.queues), Pools: maps.Clone(m.pools), Agents: maps.Clone(m.agents),
 			Labels: maps.Clone(m.labels), Attributes: maps.Clone(m.attributes), Identities: maps.Clone(m.identities), Mailboxes: maps.Clone(m.mailboxes),
-			APIKeys: maps.Clone(m.apiKeys), Rules: maps.Clone(m.rules), Integrations: maps.Clone(m.integrations),
+			APIKeys: maps.Clone(m.apiKeys), Rules: maps.Clone(m.rules), Integrations: maps.Clone(m.integrations), Teams: maps.Clone(m.teams),
 		}).IndexAfter(m.built)
 		m.built = m.config
 	}
@@ -132,6 +135,8 @@ func (m *Machine) Evolve(e *event.Event) {
 		m.inboxes[m.touch(rowInbox, ev.InboxPut.Id)] = ev.InboxPut
 	case *cfg.Event_AgentPut:
 		m.putAgent(m.touch(rowAgent, ev.AgentPut.Id), ev.AgentPut)
+	case *cfg.Event_TeamPut:
+		m.teams[m.touch(rowTeam, ev.TeamPut.Id)] = ev.TeamPut
 	case *cfg.Event_LabelPut:
 		m.labels[m.touch(rowLabel, ev.LabelPut.Id)] = ev.LabelPut
 	case *cfg.Event_AttributePut:
@@ -182,6 +187,8 @@ func (m *Machine) object(kind byte, i id.ID) object {
 		return m.queues[i]
 	case rowInbox:
 		return m.inboxes[i]
+	case rowTeam:
+		return m.teams[i]
 	case rowLabel:
 		return m.labels[i]
 	case rowAttribute:
@@ -228,6 +235,9 @@ func (m *Machine) LoadRow(rest, value []byte, _ bool) error {
 	case rowInbox:
 		m.inboxes[i] = &centre.Inbox{}
 		row = m.inboxes[i]
+	case rowTeam:
+		m.teams[i] = &centre.Team{}
+		row = m.teams[i]
 	case rowLabel:
 		m.labels[i] = &centre.Label{}
 		row = m.labels[i]

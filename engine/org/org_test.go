@@ -61,6 +61,8 @@ func put(o any) *cfg.Command {
 		return &cfg.Command{Body: &cfg.Command_PutInbox{PutInbox: o}}
 	case *centre.Agent:
 		return &cfg.Command{Body: &cfg.Command_PutAgent{PutAgent: o}}
+	case *centre.Team:
+		return &cfg.Command{Body: &cfg.Command_PutTeam{PutTeam: o}}
 	case *centre.Label:
 		return &cfg.Command{Body: &cfg.Command_PutLabel{PutLabel: o}}
 	case *centre.Attribute:
@@ -126,6 +128,9 @@ func TestConfigHoldsWhatWasPut(t *testing.T) {
 		Kind: &centre.Integration_Webhook{Webhook: &centre.Webhook{Events: []string{"*"}, Notes: true}}}
 	if _, err := s.Command(event.Agent(boss), &cfg.Command{Body: &cfg.Command_PutIntegration{PutIntegration: hook}, Create: true}); err != nil || m.Config().Integration(hook.Ref()) == nil {
 		t.Fatalf("a new webhook is missing: %v", err)
+	}
+	if _, err := s.Command(event.Agent(boss), put(aTeam())); err != nil || len(m.Config().TeamsOf(ana)) != 1 {
+		t.Fatalf("a new team lacks its member: %v", err)
 	}
 	if err := s.Check(); err != nil {
 		t.Fatal(err)

@@ -45,6 +45,8 @@ func (m *Machine) valid(c *change) error {
 		return m.validInbox(o)
 	case *centre.Agent:
 		return m.validAgent(o)
+	case *centre.Team:
+		return m.validTeam(o)
 	case *centre.Label:
 		if nameTaken(m.labels, o) {
 			return ErrLabelNameTaken
@@ -163,7 +165,7 @@ func allowed(s *centre.Setting, v protoreflect.Value) bool {
 		return listed(s, v.List())
 	case centre.Opening:
 		return v.Message().Interface().(*centre.BusinessHours).Valid()
-	case centre.Members, centre.Topics, centre.Skills, centre.Overflow:
+	case centre.References, centre.Members, centre.Topics, centre.Skills, centre.Overflow:
 		return int64(v.List().Len()) <= s.Max
 	default:
 		return true

@@ -95,7 +95,7 @@ func Find(name string) *Metric {
 // Groups reports whether the figure can be grouped so. A question that an article has solved has a time and a queue only.
 func (m *Metric) Groups(by By) bool {
 	if m == Occupancy {
-		return by == By_NOTHING || by == By_QUEUE || by == By_AGENT || by == By_HOUR
+		return by == By_NOTHING || by == By_QUEUE || by == By_AGENT || by == By_TEAM || by == By_HOUR
 	}
 	if by == By_REASON {
 		return reasons[m.counts] != nil
@@ -103,7 +103,7 @@ func (m *Metric) Groups(by By) bool {
 	if m.counts == Kind_SOLVED {
 		return by == By_NOTHING || by == By_QUEUE || by == By_HOUR
 	}
-	return !m.NoAgent || by != By_AGENT
+	return !m.NoAgent || by != By_AGENT && by != By_TEAM
 }
 
 // HasTarget reports whether the figure is the share of conversations that meet a target, which the others miss.

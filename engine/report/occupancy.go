@@ -116,10 +116,12 @@ func (t *Table) groupsOf(agent id.ID) (keys []string) {
 	q, config := t.query, t.scope.Config
 	_, member := config.Serves(agent, id.FromBytes(q.Queue))
 	switch {
-	case len(q.Queue) > 0 && !(member && t.seen(id.FromBytes(q.Queue))), len(q.Agent) > 0 && id.FromBytes(q.Agent) != agent:
+	case len(q.Queue) > 0 && !(member && t.seen(id.FromBytes(q.Queue))), !t.selects(agent):
 		return nil
 	case q.By == By_AGENT:
 		return []string{id.Format(id.Agent, agent)}
+	case q.By == By_TEAM:
+		return t.teamKeys(agent)
 	case q.By != By_QUEUE:
 		return []string{""}
 	}

@@ -192,6 +192,7 @@ const (
 	By_STYLE   By = 5
 	By_HOUR    By = 6 // of the day
 	By_REASON  By = 7 // why a bot has lost the conversation
+	By_TEAM    By = 8 // of the agent, at present
 )
 
 // Enum value maps for By.
@@ -205,6 +206,7 @@ var (
 		5: "STYLE",
 		6: "HOUR",
 		7: "REASON",
+		8: "TEAM",
 	}
 	By_value = map[string]int32{
 		"NOTHING": 0,
@@ -215,6 +217,7 @@ var (
 		"STYLE":   5,
 		"HOUR":    6,
 		"REASON":  7,
+		"TEAM":    8,
 	}
 )
 
@@ -721,8 +724,9 @@ type Query struct {
 	Bounds        []int64                `protobuf:"varint,3,rep,packed,name=bounds,proto3" json:"bounds,omitempty"`                              // start of each interval, and the end of the last one; unix ms
 	Queue         []byte                 `protobuf:"bytes,4,opt,name=queue,proto3" json:"queue,omitempty"`                                        // empty = all
 	Agent         []byte                 `protobuf:"bytes,5,opt,name=agent,proto3" json:"agent,omitempty"`                                        // empty = all
+	Team          []byte                 `protobuf:"bytes,1280,opt,name=team,proto3" json:"team,omitempty"`                                       // only what counts for its present members; empty = all
 	Within        int64                  `protobuf:"varint,6,opt,name=within,proto3" json:"within,omitempty"`                                     // limit of the service level in ms; 0 = that of each queue
-	Viewer        []byte                 `protobuf:"bytes,7,opt,name=viewer,proto3" json:"viewer,omitempty"`                                      // the agent who asks; only queues that the agent sees are counted
+	Viewer        []byte                 `protobuf:"bytes,7,opt,name=viewer,proto3" json:"viewer,omitempty"`                                      // the agent who asks; only the queues that the agent sees and the members of the agent's teams are counted
 	Shards        []uint32               `protobuf:"varint,8,rep,packed,name=shards,proto3" json:"shards,omitempty"`                              // only the conversations of these
 	Hours         []uint32               `protobuf:"varint,9,rep,packed,name=hours,proto3" json:"hours,omitempty"`                                // by HOUR: which hour each interval is; they are added up
 	Key           *string                `protobuf:"bytes,10,opt,name=key,proto3,oneof" json:"key,omitempty"`                                     // only this group, as in Row
@@ -796,6 +800,13 @@ func (x *Query) GetQueue() []byte {
 func (x *Query) GetAgent() []byte {
 	if x != nil {
 		return x.Agent
+	}
+	return nil
+}
+
+func (x *Query) GetTeam() []byte {
+	if x != nil {
+		return x.Team
 	}
 	return nil
 }
@@ -1197,13 +1208,15 @@ const file_engine_report_report_proto_rawDesc = "" +
 	"\bpresence\x18\x02 \x01(\x0e2\x14.parley.agt.PresenceR\bpresence\x12\x18\n" +
 	"\aoffered\x18\x03 \x03(\fR\aoffered\x12\x12\n" +
 	"\x04held\x18\x04 \x03(\fR\x04held\x123\n" +
-	"\btimeline\x18\x05 \x01(\v2\x17.parley.report.TimelineR\btimeline\"\xac\x03\n" +
+	"\btimeline\x18\x05 \x01(\v2\x17.parley.report.TimelineR\btimeline\"\xc1\x03\n" +
 	"\x05Query\x12\x16\n" +
 	"\x06metric\x18\x01 \x01(\tR\x06metric\x12!\n" +
 	"\x02by\x18\x02 \x01(\x0e2\x11.parley.report.ByR\x02by\x12\x16\n" +
 	"\x06bounds\x18\x03 \x03(\x03R\x06bounds\x12\x14\n" +
 	"\x05queue\x18\x04 \x01(\fR\x05queue\x12\x14\n" +
-	"\x05agent\x18\x05 \x01(\fR\x05agent\x12\x16\n" +
+	"\x05agent\x18\x05 \x01(\fR\x05agent\x12\x13\n" +
+	"\x04team\x18\x80\n" +
+	" \x01(\fR\x04team\x12\x16\n" +
 	"\x06within\x18\x06 \x01(\x03R\x06within\x12\x16\n" +
 	"\x06viewer\x18\a \x01(\fR\x06viewer\x12\x16\n" +
 	"\x06shards\x18\b \x03(\rR\x06shards\x12\x14\n" +
@@ -1266,7 +1279,7 @@ const file_engine_report_report_proto_rawDesc = "" +
 	"\bActivity\x12\b\n" +
 	"\x04AWAY\x10\x00\x12\b\n" +
 	"\x04IDLE\x10\x01\x12\b\n" +
-	"\x04BUSY\x10\x02*^\n" +
+	"\x04BUSY\x10\x02*h\n" +
 	"\x02By\x12\v\n" +
 	"\aNOTHING\x10\x00\x12\t\n" +
 	"\x05QUEUE\x10\x01\x12\t\n" +
@@ -1276,7 +1289,8 @@ const file_engine_report_report_proto_rawDesc = "" +
 	"\x05STYLE\x10\x05\x12\b\n" +
 	"\x04HOUR\x10\x06\x12\n" +
 	"\n" +
-	"\x06REASON\x10\aB\x16Z\x14parley/engine/reportb\x06proto3"
+	"\x06REASON\x10\a\x12\b\n" +
+	"\x04TEAM\x10\bB\x16Z\x14parley/engine/reportb\x06proto3"
 
 var (
 	file_engine_report_report_proto_rawDescOnce sync.Once

@@ -15,7 +15,7 @@ import (
 
 // CloneFor returns the same query for other shards.
 func (x *Query) CloneFor(shards []uint32) *Query {
-	return &Query{Metric: x.Metric, By: x.By, Bounds: x.Bounds, Queue: x.Queue, Agent: x.Agent, Within: x.Within, Viewer: x.Viewer, Hours: x.Hours, Shards: shards, Key: x.Key, Conversations: x.Conversations,
+	return &Query{Metric: x.Metric, By: x.By, Bounds: x.Bounds, Queue: x.Queue, Agent: x.Agent, Team: x.Team, Within: x.Within, Viewer: x.Viewer, Hours: x.Hours, Shards: shards, Key: x.Key, Conversations: x.Conversations,
 		Short: x.Short, BusinessHours: x.BusinessHours, Missed: x.Missed, After: x.After}
 }
 
@@ -31,14 +31,15 @@ type Scope struct {
 
 // Table counts measurements.
 type Table struct {
-	query  *Query
-	metric *Metric
-	scope  Scope
-	sees   map[id.ID]bool
-	limits map[id.ID]int64
-	hours  map[id.ID]centre.Hours
-	rows   map[rowKey]*row
-	found  []*Counted
+	query   *Query
+	metric  *Metric
+	scope   Scope
+	sees    map[id.ID]bool
+	members map[id.ID]bool // of the query's team
+	limits  map[id.ID]int64
+	hours   map[id.ID]centre.Hours
+	rows    map[rowKey]*row
+	found   []*Counted
 }
 
 type rowKey struct {
@@ -53,17 +54,32 @@ type row struct {
 
 // NewTable returns an empty table for a query with a known metric.
 func NewTable(q *Query, s Scope) *Table {
-	return &Table{query: q, metric: Find(q.Metric), scope: s, sees: map[id.ID]bool{}, limits: map[id.ID]int64{}, hours: map[id.ID]centre.Hours{}, rows: map[rowKey]*row{}}
+	t := &Table{query: q, metric: Find(q.Metric), scope: s, sees: map[id.ID]bool{}, limits: map[id.ID]int64{}, hours: map[id.ID]centre.Hours{}, rows: map[rowKey]*row{}}
+	if len(q.Team) > 0 {
+		t.members = map[id.ID]bool{}
+		for _, agent := range s.Config.Teams[id.FromBytes(q.Team)].GetMembers() {
+			t.members[id.FromBytes(agent)] = true
+		}
+	}
+	return t
 }
 
 // Add counts a measurement if it belongs to the report.
 func (t *Table) Add(conversation id.ID, m *Measurement) {
 	n, in := interval(t.query.Bounds, m.At)
-	if !in || !slices.Contains(t.metric.Kinds(), m.Kind) ||
-		len(t.query.Queue) > 0 && !bytes.Equal(t.query.Queue, m.Queue) || len(t.query.Agent) > 0 && !slices.ContainsFunc(m.agents(), func(a []byte) bool { return bytes.Equal(t.query.Agent, a) }) || !t.seen(id.FromBytes(m.Queue)) {
+	if !in || !slices.Contains(t.metric.Kinds(), m.Kind) || len(t.query.Queue) > 0 && !bytes.Equal(t.query.Queue, m.Queue) {
 		return
 	}
 	if m.Kind == Kind_ABANDONED && m.Value < t.query.Short {
+		return
+	}
+	agents := make([]id.ID, 0, 4)
+	for _, a := range m.agents() {
+		if agent := id.FromBytes(a); t.countsFor(m, agent) {
+			agents = append(agents, agent)
+		}
+	}
+	if len(agents) == 0 {
 		return
 	}
 	from := t.query.Bounds[n]
@@ -72,10 +88,13 @@ func (t *Table) Add(conversation id.ID, m *Measurement) {
 		t.count(conversation, t.query.Bounds[0], fmt.Sprintf("%02d", t.query.Hours[n]), m)
 		return
 	case By_AGENT:
-		for _, a := range m.agents() {
-			if len(t.query.Agent) == 0 || bytes.Equal(t.query.Agent, a) {
-				t.count(conversation, from, agentKey(m.Kind, a), m)
-			}
+		for _, agent := range agents {
+			t.count(conversation, from, agentKey(m.Kind, agent), m)
+		}
+		return
+	case By_TEAM:
+		for _, key := range t.teamKeys(agents...) {
+			t.count(conversation, from, key, m)
 		}
 		return
 	case By_REASON: // each reason is compared with all
@@ -130,16 +149,16 @@ func (x *Measurement) agents() [][]byte {
 	return [][]byte{x.Agent}
 }
 
-func agentKey(k Kind, agent []byte) string {
+func agentKey(k Kind, agent id.ID) string {
 	switch k {
 	case Kind_PROGRAM_REPLIED:
-		return id.Format(id.APIKey, id.FromBytes(agent))
+		return id.Format(id.APIKey, agent)
 	case Kind_BOT_RESOLVED, Kind_BOT_HANDED_OVER, Kind_BOT_RATED:
-		return id.Format(id.Bot, id.FromBytes(agent))
+		return id.Format(id.Bot, agent)
 	case Kind_RULE_ACTED, Kind_PROACTIVE_SHOWN:
-		return id.Format(id.Rule, id.FromBytes(agent))
+		return id.Format(id.Rule, agent)
 	}
-	return id.Format(id.Agent, id.FromBytes(agent))
+	return id.Format(id.Agent, agent)
 }
 
 func (t *Table) group(m *Measurement) string {
@@ -194,7 +213,7 @@ func (t *Table) value(m *Measurement) int64 {
 	switch {
 	case t.metric.Unit == Messages:
 		return m.Messages
-	case m.Kind == Kind_RESPONDED && (t.query.By == By_AGENT || len(t.query.Agent) > 0) && len(m.Agent) > 0:
+	case m.Kind == Kind_RESPONDED && t.query.ofAgents() && len(m.Agent) > 0:
 		return t.lasted(m, m.Own)
 	}
 	return t.lasted(m, m.Value)

@@ -55,17 +55,10 @@ func (b *Board) WatchQueues(s Subscriber, short bool) {
 	watch(b, b.mu.queues, s, &queuesWatcher{queuesKey: queuesKey{short: short}})
 }
 
-// WatchAgents starts to send the state of the agents, or with only of those. The first push has all of them. With short, a deactivation
-// does not cause another such push.
-func (b *Board) WatchAgents(s Subscriber, short bool, only []id.ID) {
-	w := &agentsWatcher{agentsKey: agentsKey{short: short}}
-	if len(only) > 0 {
-		w.only = map[string]bool{}
-		for _, a := range only {
-			w.only[id.Format(id.Agent, a)] = true
-		}
-	}
-	watch(b, b.mu.agents, s, w)
+// WatchAgents starts to send the state of the agents, or of those in only and the members of the team. The first push has all of them, and
+// so has the one after a change of the team. With short, a deactivation does not cause another such push.
+func (b *Board) WatchAgents(s Subscriber, short bool, only []id.ID, team id.ID) {
+	watch(b, b.mu.agents, s, &agentsWatcher{agentsKey: agentsKey{short: short}, agents: only, team: team})
 }
 
 // UnwatchQueues ends WatchQueues.

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"parley/engine/centre"
+	"parley/engine/id"
 	"parley/gateway/protocol"
 	"parley/service/wire"
 )
@@ -22,6 +23,22 @@ type agentsWatcher struct {
 	agentsKey
 	started bool            // a first frame was sent
 	only    map[string]bool // the ids of the agents that are watched; nil: all
+
+	agents []id.ID      // that were asked for
+	team   id.ID        // whose members were asked for
+	used   *centre.Team // the version of the team from which only comes
+}
+
+// choose finds the agents that are watched, and reports whether they may have changed.
+func (w *agentsWatcher) choose(c *centre.Config) bool {
+	if len(w.agents) == 0 && w.team.IsZero() || w.only != nil && w.used == c.Teams[w.team] {
+		return false
+	}
+	w.only, w.used = map[string]bool{}, c.Teams[w.team]
+	for _, a := range slices.Concat(w.agents, id.ListFromBytes(w.used.GetMembers())) {
+		w.only[id.Format(id.Agent, a)] = true
+	}
+	return true
 }
 
 func (b *Board) sendAgents(c *centre.Config) {
@@ -34,7 +51,7 @@ func (b *Board) sendAgents(c *centre.Config) {
 	frames := map[bool]map[agentsKey][]byte{false: {}, true: {}}
 	for s, w := range b.mu.agents {
 		limited := !c.Principal(s.Author().ID).Leads()
-		all := !w.started || limited != w.limited || len(gone) > 0 && !w.short
+		all := w.choose(c) || !w.started || limited != w.limited || len(gone) > 0 && !w.short
 		w.started, w.limited = true, limited
 		f, encoded := frames[all][w.agentsKey]
 		switch {

@@ -234,7 +234,7 @@ func (t *topic) changed(before *conv.View) {
 	t.mu.waiting.update(v)
 	t.watch()
 	moved := owner(before) != owner(v) || offerOf(before) != offerOf(v) || !bytes.Equal(before.Queue, v.Queue) || !slices.Equal(before.Invitations, v.Invitations)
-	if moved || !conversation.SameReaders(before, v) || conversation.Parked(before) != conversation.Parked(v) {
+	if moved || !conversation.SameReaders(before, v) {
 		for _, f := range t.mu.follows {
 			if f.agent {
 				f.sub.Changed(f)

@@ -345,6 +345,7 @@ type SetAttributes struct {
 type Watch struct {
 	View   string   `json:"view" enum:"queues,agents"`
 	Agents []string `json:"agents,omitempty" doc:"with the view agents: only these, at most 500. Another watch replaces them"`
+	Team   string   `json:"team,omitempty" doc:"with the view agents: only the members of this team, also later ones, and those of the field agents"`
 }
 
 // Marks reports how far the sender has received and read a conversation, in the sender's own numbers; 0 = unchanged.

@@ -92,6 +92,12 @@ type PutAgent struct {
 	Expected
 }
 
+// PutTeam creates or changes a team.
+type PutTeam struct {
+	TeamConfig
+	Expected
+}
+
 // PutLabel creates or changes a label.
 type PutLabel struct {
 	Label
@@ -247,6 +253,8 @@ type ConfigOK struct {
 	Inboxes  []InboxConfig `json:"inboxes"`
 	Agents   []AgentConfig `json:"agents"`
 	Version  uint64        `json:"version"`
+
+	Teams []TeamConfig `json:"teams,omitempty"`
 
 	Labels     []Label     `json:"labels"`
 	Attributes []Attribute `json:"attributes"`

@@ -25,6 +25,9 @@ type ConsoleConfig struct {
 	Agents     []Colleague `json:"agents" doc:"all, if the centre has at most 200; otherwise the caller and up to 50 members of the caller's queues"`
 	MoreAgents bool        `json:"more_agents,omitempty" doc:"the command agents finds the others"`
 
+	Teams           []Named  `json:"teams,omitempty" doc:"by name, without the archived ones; the command agents finds their members"`
+	SupervisedTeams []string `json:"supervised_teams,omitempty" doc:"those of which the caller is a supervisor"`
+
 	Labels     []Label             `json:"labels"`
 	Attributes []Attribute         `json:"attributes"`
 	Skills     []string            `json:"skills" doc:"that agents have"`
@@ -41,6 +44,7 @@ type Colleague struct {
 	Name        string   `json:"name"`
 	Role        string   `json:"role" enum:"agent,supervisor,administrator"`
 	Queues      []string `json:"queues,omitempty" doc:"that the agent serves"`
+	Teams       []string `json:"teams,omitempty" doc:"of which the agent is a member, without the archived ones"`
 	SeesAll     bool     `json:"sees_all,omitempty" doc:"the agent sees the conversations of every queue"`
 	Deactivated bool     `json:"deactivated,omitempty"`
 }
@@ -49,6 +53,7 @@ type Colleague struct {
 type Agents struct {
 	Text        string   `json:"text,omitempty" doc:"a word of the name begins with it, whatever its case and accents are"`
 	Queues      []string `json:"queues,omitempty" doc:"members of one of these queues"`
+	Team        string   `json:"team,omitempty" doc:"members of this team"`
 	IDs         []string `json:"ids,omitempty" doc:"at most 500"`
 	MentionedIn string   `json:"mentioned_in,omitempty" doc:"this text has the name after an @"`
 	Deactivated bool     `json:"deactivated,omitempty" doc:"also those who are deactivated"`

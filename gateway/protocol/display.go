@@ -1,6 +1,6 @@
 package protocol
 
-// Team is a selection of queues that a wall display shows.
+// Team is the title and the queues of a wall display. The type has its name from a time before teams; a team of agents is a TeamConfig.
 type Team struct {
 	Name   string   `json:"name"`
 	Queues []string `json:"queues"`
@@ -49,7 +49,7 @@ type DisplaysOK struct {
 // DisplayLink is a link for a wall display, without its secret.
 type DisplayLink struct {
 	ID    string `json:"id"`
-	Name  string `json:"name,omitempty" doc:"of its team; links from before cluster version 3 have none"`
+	Name  string `json:"name,omitempty" doc:"the title of the display; links from before cluster version 3 have none"`
 	Since int64  `json:"since"`
 	Until int64  `json:"until"`
 }

@@ -106,7 +106,7 @@ type StartedBody struct {
 type MessageBody struct {
 	PublicMessage
 	Note     bool    `json:"note,omitempty"`
-	Mentions []Named `json:"mentions,omitempty" doc:"agents whom the note mentions: its text has @ and their id"`
+	Mentions []Named `json:"mentions,omitempty" doc:"agents and teams that the note mentions: its text has @ and their id"`
 	To       *Named  `json:"to,omitempty" doc:"of a note that only this agent and supervisors read; all others get the event as other, without its author"`
 	Via      string  `json:"via,omitempty" enum:"email,api,whatsapp" doc:"how the customer has written, if not in the chat"`
 	Quoted   string  `json:"quoted,omitempty" doc:"what the e-mail repeats: its signature and earlier messages"`

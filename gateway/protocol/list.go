@@ -4,6 +4,7 @@ package protocol
 type List struct {
 	Queue      string `json:"queue,omitempty"`
 	Owner      string `json:"owner,omitempty" doc:"the agent who has the conversation, or had it when it ended"`
+	Team       string `json:"team,omitempty" doc:"the owner is a member of this team"`
 	Status     string `json:"status,omitempty" enum:"bot,new,open,pending,on_hold,snoozed,resolved,closed"`
 	Contact    string `json:"contact,omitempty"`
 	Inbox      string `json:"inbox,omitempty"`

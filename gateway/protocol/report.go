@@ -3,12 +3,13 @@ package protocol
 // Report asks for one figure. docs/supervisors.md defines the figures.
 type Report struct {
 	Metric   string `json:"metric" enum:"volume,waiting,service_level,abandoned,first_response,handling,resolution,messages,reopened,transfers,overflow_out,overflow_in,satisfaction,deflected,program_replies,bot_resolved,bot_handovers,bot_satisfaction,first_reply_target,next_reply_target,resolution_target,rule_runs,occupancy"`
-	By       string `json:"by,omitempty" enum:"queue,agent,topic,label,style,hour,reason" doc:"one row for each; hour is that of the day, and only bot_resolved and bot_handovers have a reason. volume has no agent, deflected only queue and hour, and occupancy only these and agent"`
+	By       string `json:"by,omitempty" enum:"queue,agent,team,topic,label,style,hour,reason" doc:"one row for each; hour is that of the day, and only bot_resolved and bot_handovers have a reason. volume has no agent and no team, deflected only queue and hour, and occupancy only these, agent and team"`
 	Since    int64  `json:"since" doc:"what happened at that time or later"`
 	Until    int64  `json:"until" doc:"what happened before that time"`
 	Interval string `json:"interval,omitempty" enum:"15m,hour,day,week,month" doc:"one row for each, by the clocks of the centre's time zone; left out: the whole time"`
 	Queue    string `json:"queue,omitempty" doc:"left out: all queues whose conversations one sees"`
 	Agent    string `json:"agent,omitempty"`
+	Team     string `json:"team,omitempty" doc:"only what counts for its present members"`
 	WithinMS int64  `json:"within_ms,omitempty" doc:"limit of service_level; left out: reply_ms of each queue"`
 
 	ShortMS       int64 `json:"short_ms,omitempty" doc:"of service_level and abandoned: chats that were abandoned sooner do not count"`

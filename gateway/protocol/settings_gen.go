@@ -141,6 +141,15 @@ type AgentConfig struct {
 	Deactivated bool     `json:"deactivated,omitempty" doc:"Ends the person’s sessions, and nobody can sign in with the account. Past conversations stay."`
 }
 
+// TeamConfig is a set of agents with its supervisors.
+type TeamConfig struct {
+	ID          string    `json:"id" doc:"tem_…"`
+	Name        string    `json:"name" doc:"Name of the team. No two teams have the same. Up to 100 characters."`
+	Members     *[]string `json:"members,omitempty" doc:"The agents of the team. An agent can be in several teams. Up to 1000. Default: none. A change without this field leaves it as it is."`
+	Supervisors *[]string `json:"supervisors,omitempty" doc:"They supervise the members and their conversations in every queue. Each needs the role supervisor or administrator. Up to 100. Default: none. A change without this field leaves it as it is."`
+	Archived    *bool     `json:"archived,omitempty" doc:"The team cannot be chosen or mentioned any more, and gives its supervisors no access. A change without this field leaves it as it is."`
+}
+
 // Label is a mark of conversations and contacts.
 type Label struct {
 	ID       string `json:"id" doc:"lbl_…"`

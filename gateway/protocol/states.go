@@ -6,6 +6,7 @@ type States struct {
 	Until int64  `json:"until" doc:"before that time, at most 31 days later"`
 	Agent string `json:"agent,omitempty" doc:"left out: all agents whom one supervises"`
 	Queue string `json:"queue,omitempty" doc:"only agents who serve it at present"`
+	Team  string `json:"team,omitempty" doc:"only its present members"`
 }
 
 // StatesOK has the states of each agent one after the other, without gaps.

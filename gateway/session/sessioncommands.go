@@ -91,6 +91,10 @@ func (s *Session) closed(c id.ID) {
 func (s *Session) watch(on bool, b *protocol.Watch, done service.Done) {
 	board := s.server.Hub.Board()
 	only, err := service.AgentIDs("agents", b.Agents)
+	team, badTeam := service.TeamID(b.Team, s.server.Env.Backend.Config())
+	if badTeam != nil {
+		err = badTeam
+	}
 	if b.View != "queues" && b.View != "agents" {
 		err = protocol.NewError(protocol.Invalid).With("field", "view")
 	}
@@ -105,7 +109,7 @@ func (s *Session) watch(on bool, b *protocol.Watch, done service.Done) {
 	case b.View == "queues":
 		board.UnwatchQueues(s)
 	case on:
-		board.WatchAgents(s, s.short.Load(), only)
+		board.WatchAgents(s, s.short.Load(), only, team)
 	default:
 		board.UnwatchAgents(s)
 	}

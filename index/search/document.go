@@ -12,6 +12,7 @@ import (
 
 	"parley/engine/conversation"
 	"parley/engine/id"
+	"parley/engine/listing"
 	"parley/engine/msg/conv"
 )
 
@@ -43,7 +44,7 @@ func scope(v *conv.View) string {
 	b = append(b, padded(v.Queue)...)
 	b = append(b, padded(v.Inbox)...)
 	if !conversation.Ended(v) {
-		return string(append(append(append(b, make([]byte, 16)...), 0), v.Topic...))
+		return string(append(append(append(b, padded(listing.Owner(v))...), 0), v.Topic...))
 	}
 	returns := byte(1) // to the queue of its topic or inbox
 	if v.QueueByRule {
@@ -59,7 +60,8 @@ func padded(i []byte) []byte {
 
 // scopeView is a view for conversation.SeenBy.
 func scopeView(scope string) *conv.View {
-	v := &conv.View{Queue: []byte(scope[:16]), Inbox: []byte(scope[16:32]), LastAgent: []byte(scope[32:48]), Status: conv.Status_OPEN, Topic: scope[49:]}
+	owner := []byte(scope[32:48])
+	v := &conv.View{Queue: []byte(scope[:16]), Inbox: []byte(scope[16:32]), Agent: owner, LastAgent: owner, Status: conv.Status_OPEN, Topic: scope[49:]}
 	if scope[48] == 1 {
 		v.Status = conv.Status_CLOSED
 	}

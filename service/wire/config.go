@@ -22,6 +22,7 @@ func Config(c *centre.Config) protocol.ConfigOK {
 		Queues:   objectsOut(&centre.Queues, c.Queues, func(q protocol.Queue) (name, id string) { return q.Name, q.ID }),
 		Inboxes:  objectsOut(&centre.Inboxes, c.Inboxes, func(i protocol.InboxConfig) (name, id string) { return i.Name, i.ID }),
 		Agents:   objectsOut(&centre.Agents, c.Agents, func(a protocol.AgentConfig) (name, id string) { return a.Name, a.ID }),
+		Teams:    objectsOut(&centre.Teams, c.Teams, func(t protocol.TeamConfig) (name, id string) { return t.Name, t.ID }),
 
 		Labels:     labels(c),
 		Attributes: attributes(c),

@@ -14,7 +14,7 @@ func ConsoleConfig(c *centre.Config) protocol.ConsoleConfig {
 	out := protocol.ConsoleConfig{
 		Centre: *ShortCentre(c), Labels: labels(c), Attributes: attributes(c), Skills: skillNames(c), Required: map[string][]string{}, Panels: shownPanels(c),
 	}
-	out.Centre.Queues = Queues(c)
+	out.Centre.Queues, out.Teams = Queues(c), teamNames(c)
 	for q, queue := range c.Queues {
 		if len(queue.RequiredAttributes) > 0 {
 			out.Required[id.Format(id.Queue, q)] = queue.RequiredAttributes
@@ -65,5 +65,9 @@ func Colleague(a *centre.Agent, c *centre.Config) protocol.Colleague {
 	for _, m := range a.Queues {
 		out.Queues = append(out.Queues, id.Format(id.Queue, id.FromBytes(m.Queue)))
 	}
+	for _, t := range c.TeamsOf(id.FromBytes(a.Id)) {
+		out.Teams = append(out.Teams, id.Format(id.Team, id.FromBytes(t.Id)))
+	}
+	slices.Sort(out.Teams)
 	return out
 }

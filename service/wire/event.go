@@ -166,11 +166,16 @@ func messageBody(s *Scope, e *event.Event, p *conv.Posted) protocol.MessageBody 
 	return m
 }
 
-// mentions returns whom a note mentions.
+// mentions returns the agents and teams that the text of a note mentions.
 func mentions(s *Scope, p *conv.Posted) []protocol.Named {
 	var all []protocol.Named
-	for _, a := range conversation.Mentions(p) {
+	for _, a := range conversation.MentionsInText(p, id.Agent) {
 		all = append(all, s.agent(a.Bytes()))
+	}
+	for _, team := range conversation.MentionsInText(p, id.Team) {
+		if t := s.Config.Teams[team]; t != nil {
+			all = append(all, teamNamed(t))
+		}
 	}
 	return all
 }

@@ -70,6 +70,12 @@ func valueOut(s *centre.Setting, message protoreflect.Message, to reflect.Value)
 		for i := range v.List().Len() {
 			to.Set(reflect.Append(to, reflect.ValueOf(v.List().Get(i).String())))
 		}
+	case centre.References:
+		ids := make([]string, v.List().Len())
+		for i := range ids {
+			ids[i] = id.Format(s.Refers, id.FromBytes(v.List().Get(i).Bytes()))
+		}
+		to.Set(reflect.ValueOf(ids))
 	case centre.Members:
 		for i := range v.List().Len() {
 			m := v.List().Get(i).Message().Interface().(*centre.Member)
@@ -158,6 +164,14 @@ func valueIn(s *centre.Setting, from reflect.Value, message protoreflect.Message
 	case centre.List:
 		for _, one := range from.Interface().([]string) {
 			message.Mutable(d).List().Append(protoreflect.ValueOfString(one))
+		}
+	case centre.References:
+		for _, one := range from.Interface().([]string) {
+			i, err := id.Parse(s.Refers, one)
+			if err != nil || i.IsZero() {
+				return false
+			}
+			message.Mutable(d).List().Append(protoreflect.ValueOfBytes(i.Bytes()))
 		}
 	case centre.Members:
 		for _, m := range from.Interface().([]protocol.Member) {

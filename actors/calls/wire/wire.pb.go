@@ -716,6 +716,7 @@ type Configuration struct {
 	ApiKeys       []*centre.APIKey       `protobuf:"bytes,11,rep,name=api_keys,json=apiKeys,proto3" json:"api_keys,omitempty"`
 	Rules         []*rules.Rule          `protobuf:"bytes,12,rep,name=rules,proto3" json:"rules,omitempty"`
 	Integrations  []*centre.Integration  `protobuf:"bytes,13,rep,name=integrations,proto3" json:"integrations,omitempty"`
+	Teams         []*centre.Team         `protobuf:"bytes,1280,rep,name=teams,proto3" json:"teams,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -837,6 +838,13 @@ func (x *Configuration) GetRules() []*rules.Rule {
 func (x *Configuration) GetIntegrations() []*centre.Integration {
 	if x != nil {
 		return x.Integrations
+	}
+	return nil
+}
+
+func (x *Configuration) GetTeams() []*centre.Team {
+	if x != nil {
+		return x.Teams
 	}
 	return nil
 }
@@ -1110,7 +1118,7 @@ const file_actors_calls_wire_wire_proto_rawDesc = "" +
 	"\x04data\x18\x03 \x01(\fR\x04data\"8\n" +
 	"\x04Part\x12\x18\n" +
 	"\aversion\x18\x01 \x01(\x04R\aversion\x12\x16\n" +
-	"\x06offset\x18\x02 \x01(\x04R\x06offset\"\x8b\x05\n" +
+	"\x06offset\x18\x02 \x01(\x04R\x06offset\"\xb7\x05\n" +
 	"\rConfiguration\x12\x18\n" +
 	"\aversion\x18\x01 \x01(\x04R\aversion\x123\n" +
 	"\bsettings\x18\x02 \x01(\v2\x17.parley.centre.SettingsR\bsettings\x12.\n" +
@@ -1129,7 +1137,9 @@ const file_actors_calls_wire_wire_proto_rawDesc = "" +
 	" \x03(\v2\x16.parley.centre.MailboxR\tmailboxes\x120\n" +
 	"\bapi_keys\x18\v \x03(\v2\x15.parley.centre.APIKeyR\aapiKeys\x12(\n" +
 	"\x05rules\x18\f \x03(\v2\x12.parley.rules.RuleR\x05rules\x12>\n" +
-	"\fintegrations\x18\r \x03(\v2\x1a.parley.centre.IntegrationR\fintegrations\"\xd6\x03\n" +
+	"\fintegrations\x18\r \x03(\v2\x1a.parley.centre.IntegrationR\fintegrations\x12*\n" +
+	"\x05teams\x18\x80\n" +
+	" \x03(\v2\x13.parley.centre.TeamR\x05teams\"\xd6\x03\n" +
 	"\tCandidate\x12\x14\n" +
 	"\x05agent\x18\x01 \x01(\fR\x05agent\x12\x1c\n" +
 	"\tconnected\x18\x02 \x01(\bR\tconnected\x12\x1c\n" +
@@ -1196,6 +1206,7 @@ var file_actors_calls_wire_wire_proto_goTypes = []any{
 	(*centre.APIKey)(nil),      // 22: parley.centre.APIKey
 	(*rules.Rule)(nil),         // 23: parley.rules.Rule
 	(*centre.Integration)(nil), // 24: parley.centre.Integration
+	(*centre.Team)(nil),        // 25: parley.centre.Team
 }
 var file_actors_calls_wire_wire_proto_depIdxs = []int32{
 	13, // 0: parley.calls.Configuration.settings:type_name -> parley.centre.Settings
@@ -1210,13 +1221,14 @@ var file_actors_calls_wire_wire_proto_depIdxs = []int32{
 	22, // 9: parley.calls.Configuration.api_keys:type_name -> parley.centre.APIKey
 	23, // 10: parley.calls.Configuration.rules:type_name -> parley.rules.Rule
 	24, // 11: parley.calls.Configuration.integrations:type_name -> parley.centre.Integration
-	11, // 12: parley.calls.Candidate.places:type_name -> parley.calls.Place
-	12, // 13: parley.calls.Candidate.skills:type_name -> parley.calls.Candidate.SkillsEntry
-	14, // [14:14] is the sub-list for method output_type
-	14, // [14:14] is the sub-list for method input_type
-	14, // [14:14] is the sub-list for extension type_name
-	14, // [14:14] is the sub-list for extension extendee
-	0,  // [0:14] is the sub-list for field type_name
+	25, // 12: parley.calls.Configuration.teams:type_name -> parley.centre.Team
+	11, // 13: parley.calls.Candidate.places:type_name -> parley.calls.Place
+	12, // 14: parley.calls.Candidate.skills:type_name -> parley.calls.Candidate.SkillsEntry
+	15, // [15:15] is the sub-list for method output_type
+	15, // [15:15] is the sub-list for method input_type
+	15, // [15:15] is the sub-list for extension type_name
+	15, // [15:15] is the sub-list for extension extendee
+	0,  // [0:15] is the sub-list for field type_name
 }
 
 func init() { file_actors_calls_wire_wire_proto_init() }

@@ -32,6 +32,7 @@ type Command struct {
 	//	*Command_PutQueue
 	//	*Command_PutInbox
 	//	*Command_PutAgent
+	//	*Command_PutTeam
 	//	*Command_PutLabel
 	//	*Command_PutAttribute
 	//	*Command_PutIdentityKey
@@ -133,6 +134,15 @@ func (x *Command) GetPutAgent() *centre.Agent {
 	if x != nil {
 		if x, ok := x.Body.(*Command_PutAgent); ok {
 			return x.PutAgent
+		}
+	}
+	return nil
+}
+
+func (x *Command) GetPutTeam() *centre.Team {
+	if x != nil {
+		if x, ok := x.Body.(*Command_PutTeam); ok {
+			return x.PutTeam
 		}
 	}
 	return nil
@@ -307,6 +317,10 @@ type Command_PutAgent struct {
 	PutAgent *centre.Agent `protobuf:"bytes,5,opt,name=put_agent,json=putAgent,proto3,oneof"`
 }
 
+type Command_PutTeam struct {
+	PutTeam *centre.Team `protobuf:"bytes,1280,opt,name=put_team,json=putTeam,proto3,oneof"`
+}
+
 type Command_PutLabel struct {
 	PutLabel *centre.Label `protobuf:"bytes,8,opt,name=put_label,json=putLabel,proto3,oneof"`
 }
@@ -368,6 +382,8 @@ func (*Command_PutQueue) isCommand_Body() {}
 func (*Command_PutInbox) isCommand_Body() {}
 
 func (*Command_PutAgent) isCommand_Body() {}
+
+func (*Command_PutTeam) isCommand_Body() {}
 
 func (*Command_PutLabel) isCommand_Body() {}
 
@@ -870,6 +886,7 @@ type Event struct {
 	//	*Event_QueuePut
 	//	*Event_InboxPut
 	//	*Event_AgentPut
+	//	*Event_TeamPut
 	//	*Event_LabelPut
 	//	*Event_AttributePut
 	//	*Event_IdentityKeyPut
@@ -964,6 +981,15 @@ func (x *Event) GetAgentPut() *centre.Agent {
 	return nil
 }
 
+func (x *Event) GetTeamPut() *centre.Team {
+	if x != nil {
+		if x, ok := x.Body.(*Event_TeamPut); ok {
+			return x.TeamPut
+		}
+	}
+	return nil
+}
+
 func (x *Event) GetLabelPut() *centre.Label {
 	if x != nil {
 		if x, ok := x.Body.(*Event_LabelPut); ok {
@@ -1051,6 +1077,10 @@ type Event_AgentPut struct {
 	AgentPut *centre.Agent `protobuf:"bytes,5,opt,name=agent_put,json=agentPut,proto3,oneof"`
 }
 
+type Event_TeamPut struct {
+	TeamPut *centre.Team `protobuf:"bytes,1280,opt,name=team_put,json=teamPut,proto3,oneof"`
+}
+
 type Event_LabelPut struct {
 	LabelPut *centre.Label `protobuf:"bytes,6,opt,name=label_put,json=labelPut,proto3,oneof"`
 }
@@ -1088,6 +1118,8 @@ func (*Event_QueuePut) isEvent_Body() {}
 func (*Event_InboxPut) isEvent_Body() {}
 
 func (*Event_AgentPut) isEvent_Body() {}
+
+func (*Event_TeamPut) isEvent_Body() {}
 
 func (*Event_LabelPut) isEvent_Body() {}
 
@@ -1153,13 +1185,15 @@ var File_engine_msg_cfg_cfg_proto protoreflect.FileDescriptor
 const file_engine_msg_cfg_cfg_proto_rawDesc = "" +
 	"\n" +
 	"\x18engine/msg/cfg/cfg.proto\x12\n" +
-	"parley.cfg\x1a\x1aengine/centre/centre.proto\x1a\x1fengine/centre/integration.proto\x1a\x18engine/rules/rules.proto\"\x81\t\n" +
+	"parley.cfg\x1a\x1aengine/centre/centre.proto\x1a\x1fengine/centre/integration.proto\x1a\x18engine/rules/rules.proto\"\xb4\t\n" +
 	"\aCommand\x12<\n" +
 	"\fput_settings\x18\x01 \x01(\v2\x17.parley.centre.SettingsH\x00R\vputSettings\x120\n" +
 	"\bput_pool\x18\x02 \x01(\v2\x13.parley.centre.PoolH\x00R\aputPool\x123\n" +
 	"\tput_queue\x18\x03 \x01(\v2\x14.parley.centre.QueueH\x00R\bputQueue\x123\n" +
 	"\tput_inbox\x18\x04 \x01(\v2\x14.parley.centre.InboxH\x00R\bputInbox\x123\n" +
-	"\tput_agent\x18\x05 \x01(\v2\x14.parley.centre.AgentH\x00R\bputAgent\x123\n" +
+	"\tput_agent\x18\x05 \x01(\v2\x14.parley.centre.AgentH\x00R\bputAgent\x121\n" +
+	"\bput_team\x18\x80\n" +
+	" \x01(\v2\x13.parley.centre.TeamH\x00R\aputTeam\x123\n" +
 	"\tput_label\x18\b \x01(\v2\x14.parley.centre.LabelH\x00R\bputLabel\x12?\n" +
 	"\rput_attribute\x18\t \x01(\v2\x18.parley.centre.AttributeH\x00R\fputAttribute\x12F\n" +
 	"\x10put_identity_key\x18\x14 \x01(\v2\x1a.parley.centre.IdentityKeyH\x00R\x0eputIdentityKey\x129\n" +
@@ -1208,13 +1242,15 @@ const file_engine_msg_cfg_cfg_proto_rawDesc = "" +
 	"\x06Resume\x12\x1a\n" +
 	"\bwithhold\x18\x01 \x01(\bR\bwithhold\"!\n" +
 	"\x05Reply\x12\x18\n" +
-	"\aversion\x18\x01 \x01(\x04R\aversion\"\xcb\x05\n" +
+	"\aversion\x18\x01 \x01(\x04R\aversion\"\xfe\x05\n" +
 	"\x05Event\x12<\n" +
 	"\fsettings_put\x18\x01 \x01(\v2\x17.parley.centre.SettingsH\x00R\vsettingsPut\x120\n" +
 	"\bpool_put\x18\x02 \x01(\v2\x13.parley.centre.PoolH\x00R\apoolPut\x123\n" +
 	"\tqueue_put\x18\x03 \x01(\v2\x14.parley.centre.QueueH\x00R\bqueuePut\x123\n" +
 	"\tinbox_put\x18\x04 \x01(\v2\x14.parley.centre.InboxH\x00R\binboxPut\x123\n" +
-	"\tagent_put\x18\x05 \x01(\v2\x14.parley.centre.AgentH\x00R\bagentPut\x123\n" +
+	"\tagent_put\x18\x05 \x01(\v2\x14.parley.centre.AgentH\x00R\bagentPut\x121\n" +
+	"\bteam_put\x18\x80\n" +
+	" \x01(\v2\x13.parley.centre.TeamH\x00R\ateamPut\x123\n" +
 	"\tlabel_put\x18\x06 \x01(\v2\x14.parley.centre.LabelH\x00R\blabelPut\x12?\n" +
 	"\rattribute_put\x18\a \x01(\v2\x18.parley.centre.AttributeH\x00R\fattributePut\x12F\n" +
 	"\x10identity_key_put\x18\x14 \x01(\v2\x1a.parley.centre.IdentityKeyH\x00R\x0eidentityKeyPut\x129\n" +
@@ -1257,14 +1293,15 @@ var file_engine_msg_cfg_cfg_proto_goTypes = []any{
 	(*centre.Queue)(nil),       // 13: parley.centre.Queue
 	(*centre.Inbox)(nil),       // 14: parley.centre.Inbox
 	(*centre.Agent)(nil),       // 15: parley.centre.Agent
-	(*centre.Label)(nil),       // 16: parley.centre.Label
-	(*centre.Attribute)(nil),   // 17: parley.centre.Attribute
-	(*centre.IdentityKey)(nil), // 18: parley.centre.IdentityKey
-	(*centre.Mailbox)(nil),     // 19: parley.centre.Mailbox
-	(*centre.APIKey)(nil),      // 20: parley.centre.APIKey
-	(*rules.Rule)(nil),         // 21: parley.rules.Rule
-	(*centre.Integration)(nil), // 22: parley.centre.Integration
-	(*centre.Override)(nil),    // 23: parley.centre.Override
+	(*centre.Team)(nil),        // 16: parley.centre.Team
+	(*centre.Label)(nil),       // 17: parley.centre.Label
+	(*centre.Attribute)(nil),   // 18: parley.centre.Attribute
+	(*centre.IdentityKey)(nil), // 19: parley.centre.IdentityKey
+	(*centre.Mailbox)(nil),     // 20: parley.centre.Mailbox
+	(*centre.APIKey)(nil),      // 21: parley.centre.APIKey
+	(*rules.Rule)(nil),         // 22: parley.rules.Rule
+	(*centre.Integration)(nil), // 23: parley.centre.Integration
+	(*centre.Override)(nil),    // 24: parley.centre.Override
 }
 var file_engine_msg_cfg_cfg_proto_depIdxs = []int32{
 	11, // 0: parley.cfg.Command.put_settings:type_name -> parley.centre.Settings
@@ -1272,38 +1309,40 @@ var file_engine_msg_cfg_cfg_proto_depIdxs = []int32{
 	13, // 2: parley.cfg.Command.put_queue:type_name -> parley.centre.Queue
 	14, // 3: parley.cfg.Command.put_inbox:type_name -> parley.centre.Inbox
 	15, // 4: parley.cfg.Command.put_agent:type_name -> parley.centre.Agent
-	16, // 5: parley.cfg.Command.put_label:type_name -> parley.centre.Label
-	17, // 6: parley.cfg.Command.put_attribute:type_name -> parley.centre.Attribute
-	18, // 7: parley.cfg.Command.put_identity_key:type_name -> parley.centre.IdentityKey
-	19, // 8: parley.cfg.Command.put_mailbox:type_name -> parley.centre.Mailbox
-	4,  // 9: parley.cfg.Command.put_member:type_name -> parley.cfg.PutMember
-	5,  // 10: parley.cfg.Command.shut_queue:type_name -> parley.cfg.ShutQueue
-	20, // 11: parley.cfg.Command.create_api_key:type_name -> parley.centre.APIKey
-	6,  // 12: parley.cfg.Command.pause:type_name -> parley.cfg.Pause
-	7,  // 13: parley.cfg.Command.resume:type_name -> parley.cfg.Resume
-	21, // 14: parley.cfg.Command.put_rule:type_name -> parley.rules.Rule
-	22, // 15: parley.cfg.Command.put_integration:type_name -> parley.centre.Integration
-	1,  // 16: parley.cfg.Command.change_integration:type_name -> parley.cfg.ChangeIntegration
-	3,  // 17: parley.cfg.ChangeIntegration.secret:type_name -> parley.cfg.NewSecret
-	2,  // 18: parley.cfg.ChangeIntegration.stop:type_name -> parley.cfg.StopWebhook
-	23, // 19: parley.cfg.ShutQueue.override:type_name -> parley.centre.Override
-	11, // 20: parley.cfg.Event.settings_put:type_name -> parley.centre.Settings
-	12, // 21: parley.cfg.Event.pool_put:type_name -> parley.centre.Pool
-	13, // 22: parley.cfg.Event.queue_put:type_name -> parley.centre.Queue
-	14, // 23: parley.cfg.Event.inbox_put:type_name -> parley.centre.Inbox
-	15, // 24: parley.cfg.Event.agent_put:type_name -> parley.centre.Agent
-	16, // 25: parley.cfg.Event.label_put:type_name -> parley.centre.Label
-	17, // 26: parley.cfg.Event.attribute_put:type_name -> parley.centre.Attribute
-	18, // 27: parley.cfg.Event.identity_key_put:type_name -> parley.centre.IdentityKey
-	19, // 28: parley.cfg.Event.mailbox_put:type_name -> parley.centre.Mailbox
-	20, // 29: parley.cfg.Event.api_key_put:type_name -> parley.centre.APIKey
-	21, // 30: parley.cfg.Event.rule_put:type_name -> parley.rules.Rule
-	22, // 31: parley.cfg.Event.integration_put:type_name -> parley.centre.Integration
-	32, // [32:32] is the sub-list for method output_type
-	32, // [32:32] is the sub-list for method input_type
-	32, // [32:32] is the sub-list for extension type_name
-	32, // [32:32] is the sub-list for extension extendee
-	0,  // [0:32] is the sub-list for field type_name
+	16, // 5: parley.cfg.Command.put_team:type_name -> parley.centre.Team
+	17, // 6: parley.cfg.Command.put_label:type_name -> parley.centre.Label
+	18, // 7: parley.cfg.Command.put_attribute:type_name -> parley.centre.Attribute
+	19, // 8: parley.cfg.Command.put_identity_key:type_name -> parley.centre.IdentityKey
+	20, // 9: parley.cfg.Command.put_mailbox:type_name -> parley.centre.Mailbox
+	4,  // 10: parley.cfg.Command.put_member:type_name -> parley.cfg.PutMember
+	5,  // 11: parley.cfg.Command.shut_queue:type_name -> parley.cfg.ShutQueue
+	21, // 12: parley.cfg.Command.create_api_key:type_name -> parley.centre.APIKey
+	6,  // 13: parley.cfg.Command.pause:type_name -> parley.cfg.Pause
+	7,  // 14: parley.cfg.Command.resume:type_name -> parley.cfg.Resume
+	22, // 15: parley.cfg.Command.put_rule:type_name -> parley.rules.Rule
+	23, // 16: parley.cfg.Command.put_integration:type_name -> parley.centre.Integration
+	1,  // 17: parley.cfg.Command.change_integration:type_name -> parley.cfg.ChangeIntegration
+	3,  // 18: parley.cfg.ChangeIntegration.secret:type_name -> parley.cfg.NewSecret
+	2,  // 19: parley.cfg.ChangeIntegration.stop:type_name -> parley.cfg.StopWebhook
+	24, // 20: parley.cfg.ShutQueue.override:type_name -> parley.centre.Override
+	11, // 21: parley.cfg.Event.settings_put:type_name -> parley.centre.Settings
+	12, // 22: parley.cfg.Event.pool_put:type_name -> parley.centre.Pool
+	13, // 23: parley.cfg.Event.queue_put:type_name -> parley.centre.Queue
+	14, // 24: parley.cfg.Event.inbox_put:type_name -> parley.centre.Inbox
+	15, // 25: parley.cfg.Event.agent_put:type_name -> parley.centre.Agent
+	16, // 26: parley.cfg.Event.team_put:type_name -> parley.centre.Team
+	17, // 27: parley.cfg.Event.label_put:type_name -> parley.centre.Label
+	18, // 28: parley.cfg.Event.attribute_put:type_name -> parley.centre.Attribute
+	19, // 29: parley.cfg.Event.identity_key_put:type_name -> parley.centre.IdentityKey
+	20, // 30: parley.cfg.Event.mailbox_put:type_name -> parley.centre.Mailbox
+	21, // 31: parley.cfg.Event.api_key_put:type_name -> parley.centre.APIKey
+	22, // 32: parley.cfg.Event.rule_put:type_name -> parley.rules.Rule
+	23, // 33: parley.cfg.Event.integration_put:type_name -> parley.centre.Integration
+	34, // [34:34] is the sub-list for method output_type
+	34, // [34:34] is the sub-list for method input_type
+	34, // [34:34] is the sub-list for extension type_name
+	34, // [34:34] is the sub-list for extension extendee
+	0,  // [0:34] is the sub-list for field type_name
 }
 
 func init() { file_engine_msg_cfg_cfg_proto_init() }
@@ -1317,6 +1356,7 @@ func file_engine_msg_cfg_cfg_proto_init() {
 		(*Command_PutQueue)(nil),
 		(*Command_PutInbox)(nil),
 		(*Command_PutAgent)(nil),
+		(*Command_PutTeam)(nil),
 		(*Command_PutLabel)(nil),
 		(*Command_PutAttribute)(nil),
 		(*Command_PutIdentityKey)(nil),
@@ -1342,6 +1382,7 @@ func file_engine_msg_cfg_cfg_proto_init() {
 		(*Event_QueuePut)(nil),
 		(*Event_InboxPut)(nil),
 		(*Event_AgentPut)(nil),
+		(*Event_TeamPut)(nil),
 		(*Event_LabelPut)(nil),
 		(*Event_AttributePut)(nil),
 		(*Event_IdentityKeyPut)(nil),

@@ -7637,6 +7637,7 @@ type Posted struct {
 	ReplyUntil    int64                  `protobuf:"varint,180,opt,name=reply_until,json=replyUntil,proto3" json:"reply_until,omitempty"`    // of a customer: when the time for the agent's reply is over (T20); 0 = unchanged
 	Awaits        bool                   `protobuf:"varint,181,opt,name=awaits,proto3" json:"awaits,omitempty"`                              // of a customer: listed until somebody replies
 	To            []byte                 `protobuf:"bytes,390,opt,name=to,proto3" json:"to,omitempty"`                                       // as in Post, since cluster version 3
+	TeamMembers   [][]byte               `protobuf:"bytes,1280,rep,name=team_members,json=teamMembers,proto3" json:"team_members,omitempty"` // who was in the teams that a note mentions. Since cluster version 4
 	From          *ExternalAddress       `protobuf:"bytes,1080,opt,name=from,proto3" json:"from,omitempty"`                                  // as in Post, if it is new. Since cluster version 4
 	SentAt        int64                  `protobuf:"varint,1081,opt,name=sent_at,json=sentAt,proto3" json:"sent_at,omitempty"`               // as in Post
 	Notice        bool                   `protobuf:"varint,1150,opt,name=notice,proto3" json:"notice,omitempty"`                             // as in Post
@@ -7793,6 +7794,13 @@ func (x *Posted) GetAwaits() bool {
 func (x *Posted) GetTo() []byte {
 	if x != nil {
 		return x.To
+	}
+	return nil
+}
+
+func (x *Posted) GetTeamMembers() [][]byte {
+	if x != nil {
+		return x.TeamMembers
 	}
 	return nil
 }
@@ -11857,7 +11865,7 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\rUnreadChecked\x12\x16\n" +
 	"\x06unread\x18\x01 \x01(\bR\x06unread\"$\n" +
 	"\fSilenceTimed\x12\x14\n" +
-	"\x05until\x18\x01 \x01(\x03R\x05until\"\xd2\x05\n" +
+	"\x05until\x18\x01 \x01(\x03R\x05until\"\xf6\x05\n" +
 	"\x06Posted\x12\x12\n" +
 	"\x04text\x18\x01 \x01(\tR\x04text\x129\n" +
 	"\vattachments\x18\x02 \x03(\v2\x17.parley.conv.AttachmentR\vattachments\x12\x12\n" +
@@ -11876,7 +11884,9 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\vreply_until\x18\xb4\x01 \x01(\x03R\n" +
 	"replyUntil\x12\x17\n" +
 	"\x06awaits\x18\xb5\x01 \x01(\bR\x06awaits\x12\x0f\n" +
-	"\x02to\x18\x86\x03 \x01(\fR\x02to\x121\n" +
+	"\x02to\x18\x86\x03 \x01(\fR\x02to\x12\"\n" +
+	"\fteam_members\x18\x80\n" +
+	" \x03(\fR\vteamMembers\x121\n" +
 	"\x04from\x18\xb8\b \x01(\v2\x1c.parley.conv.ExternalAddressR\x04from\x12\x18\n" +
 	"\asent_at\x18\xb9\b \x01(\x03R\x06sentAt\x12\x17\n" +
 	"\x06notice\x18\xfe\b \x01(\bR\x06notice\x12\x1c\n" +

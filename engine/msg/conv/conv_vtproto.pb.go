@@ -7611,6 +7611,17 @@ func (m *Posted) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 		i -= len(m.unknownFields)
 		copy(dAtA[i:], m.unknownFields)
 	}
+	if len(m.TeamMembers) > 0 {
+		for iNdEx := len(m.TeamMembers) - 1; iNdEx >= 0; iNdEx-- {
+			i -= len(m.TeamMembers[iNdEx])
+			copy(dAtA[i:], m.TeamMembers[iNdEx])
+			i = protohelpers.EncodeVarint(dAtA, i, uint64(len(m.TeamMembers[iNdEx])))
+			i--
+			dAtA[i] = 0x50
+			i--
+			dAtA[i] = 0x82
+		}
+	}
 	if m.Notice {
 		i--
 		if m.Notice {
@@ -14799,6 +14810,12 @@ func (m *Posted) SizeVT() (n int) {
 	}
 	if m.Notice {
 		n += 3
+	}
+	if len(m.TeamMembers) > 0 {
+		for _, b := range m.TeamMembers {
+			l = len(b)
+			n += 2 + l + protohelpers.SizeOfVarint(uint64(l))
+		}
 	}
 	n += len(m.unknownFields)
 	return n
@@ -33235,6 +33252,38 @@ func (m *Posted) UnmarshalVT(dAtA []byte) error {
 				}
 			}
 			m.Notice = bool(v != 0)
+		case 1280:
+			if wireType != 2 {
+				return fmt.Errorf("proto: wrong wireType = %d for field TeamMembers", wireType)
+			}
+			var byteLen int
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				byteLen |= int(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+			if byteLen < 0 {
+				return protohelpers.ErrInvalidLength
+			}
+			postIndex := iNdEx + byteLen
+			if postIndex < 0 {
+				return protohelpers.ErrInvalidLength
+			}
+			if postIndex > l {
+				return io.ErrUnexpectedEOF
+			}
+			m.TeamMembers = append(m.TeamMembers, make([]byte, postIndex-iNdEx))
+			copy(m.TeamMembers[len(m.TeamMembers)-1], dAtA[iNdEx:postIndex])
+			iNdEx = postIndex
 		default:
 			iNdEx = preIndex
 			skippy, err := protohelpers.Skip(dAtA[iNdEx:])

@@ -78,7 +78,7 @@ func goType(s *centre.Setting) string {
 	t := map[centre.Type]string{
 		centre.Text: "string", centre.Number: "int32", centre.Length: "int64", centre.Flag: "bool", centre.Choice: "string",
 		centre.List: "[]string", centre.Reference: "string", centre.Members: "[]Member", centre.Topics: "[]Topic", centre.Opening: "Hours",
-		centre.Skills: "[]Skill", centre.Overflow: "[]OverflowStep",
+		centre.References: "[]string", centre.Skills: "[]Skill", centre.Overflow: "[]OverflowStep",
 	}[s.Type]
 	if s.Optional() || s.Unset != 0 {
 		return "*" + t
@@ -164,7 +164,7 @@ func table([]byte) ([]byte, error) {
 // page replaces the table below the heading of each kind of object.
 func page(old []byte) ([]byte, error) {
 	text := string(old)
-	for heading, o := range map[string]*centre.Object{"Centre": &centre.Centre, "Queues": &centre.Queues, "Inboxes": &centre.Inboxes, "Agents": &centre.Agents} {
+	for heading, o := range map[string]*centre.Object{"Centre": &centre.Centre, "Queues": &centre.Queues, "Inboxes": &centre.Inboxes, "Agents": &centre.Agents, "Teams": &centre.Teams} {
 		_, rest, found := strings.Cut(text, "\n## "+heading+"\n")
 		begin := strings.Index(rest, "\n| ")
 		if !found || begin < 0 {

@@ -74,7 +74,7 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Find agents by name, queue or id, a page at a time.
+         * Find agents by name, queue, team or id, a page at a time.
          * @description Who: agent (config.read).
          */
         post: operations["agents"];
@@ -1903,6 +1903,26 @@ export interface paths {
          * @description Who: administrator (config.edit).
          */
         post: operations["put_settings"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/put_team": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Create or change a team.
+         * @description Who: administrator (agent.manage).
+         */
+        post: operations["put_team"];
         delete?: never;
         options?: never;
         head?: never;
@@ -5483,7 +5503,7 @@ export interface webhooks {
                             from: components["schemas"]["Who"];
                             /** @description the sender's key */
                             key?: string;
-                            /** @description agents whom the note mentions: its text has @ and their id */
+                            /** @description agents and teams that the note mentions: its text has @ and their id */
                             mentions?: components["schemas"]["Named"][];
                             note?: boolean;
                             /** @description it asks for no answer, such as the news of another phone number */
@@ -5904,6 +5924,8 @@ export interface components {
             mentioned_in?: string;
             /** @description members of one of these queues */
             queues?: string[];
+            /** @description members of this team */
+            team?: string;
             /** @description a word of the name begins with it, whatever its case and accents are */
             text?: string;
         };
@@ -6455,6 +6477,8 @@ export interface components {
             role: "agent" | "supervisor" | "administrator";
             /** @description the agent sees the conversations of every queue */
             sees_all?: boolean;
+            /** @description of which the agent is a member, without the archived ones */
+            teams?: string[];
         };
         Comparison: {
             /** @description what happened */
@@ -6518,6 +6542,7 @@ export interface components {
             proactive_inboxes?: string[];
             queues: components["schemas"]["Queue"][];
             settings: components["schemas"]["Settings"];
+            teams?: components["schemas"]["TeamConfig"][];
             /** Format: int64 */
             version: number;
         };
@@ -6557,6 +6582,10 @@ export interface components {
             };
             /** @description that agents have */
             skills: string[];
+            /** @description those of which the caller is a supervisor */
+            supervised_teams?: string[];
+            /** @description by name, without the archived ones; the command agents finds their members */
+            teams?: components["schemas"]["Named"][];
             /** @description the queues that have no members */
             unserved?: string[];
         };
@@ -6947,7 +6976,7 @@ export interface components {
         };
         DisplayLink: {
             id: string;
-            /** @description of its team; links from before cluster version 3 have none */
+            /** @description the title of the display; links from before cluster version 3 have none */
             name?: string;
             /** Format: int64 */
             since: number;
@@ -8615,6 +8644,8 @@ export interface components {
             status?: "bot" | "new" | "open" | "pending" | "on_hold" | "snoozed" | "resolved" | "closed";
             /** @enum {string} */
             style?: "live" | "live_return" | "messaging";
+            /** @description the owner is a member of this team */
+            team?: string;
             /** @description each word occurs in the name, e-mail address, number, subject or last message; at most 200 characters */
             text?: string;
             /** @description open ones that no agent and no bot has */
@@ -9035,7 +9066,7 @@ export interface components {
             from: components["schemas"]["Who"];
             /** @description the sender's key */
             key?: string;
-            /** @description agents whom the note mentions: its text has @ and their id */
+            /** @description agents and teams that the note mentions: its text has @ and their id */
             mentions?: components["schemas"]["Named"][];
             note?: boolean;
             /** @description it asks for no answer, such as the news of another phone number */
@@ -10293,6 +10324,23 @@ export interface components {
             /** @description Where the centre works, such as Europe/Berlin. Conversations that are snoozed until a day come back at 9:00 there. Up to 64 characters. Default: UTC. A change without this field leaves it as it is. */
             zone?: string;
         };
+        PutTeam: {
+            /** @description The team cannot be chosen or mentioned any more, and gives its supervisors no access. A change without this field leaves it as it is. */
+            archived?: boolean;
+            /**
+             * Format: int64
+             * @description version of the configuration that was read; the change is refused with config_changed if there is a newer one; 0 = do not check
+             */
+            expect?: number;
+            /** @description tem_… */
+            id?: string;
+            /** @description The agents of the team. An agent can be in several teams. Up to 1000. Default: none. A change without this field leaves it as it is. */
+            members?: string[];
+            /** @description Name of the team. No two teams have the same. Up to 100 characters. */
+            name: string;
+            /** @description They supervise the members and their conversations in every queue. Each needs the role supervisor or administrator. Up to 100. Default: none. A change without this field leaves it as it is. */
+            supervisors?: string[];
+        };
         PutView: {
             /** @description 1 to 100 characters */
             name: string;
@@ -10747,10 +10795,10 @@ export interface components {
             /** @description of durations and service_level: only the time within the present business hours of the queue counts */
             business_hours?: boolean;
             /**
-             * @description one row for each; hour is that of the day, and only bot_resolved and bot_handovers have a reason. volume has no agent, deflected only queue and hour, and occupancy only these and agent
+             * @description one row for each; hour is that of the day, and only bot_resolved and bot_handovers have a reason. volume has no agent and no team, deflected only queue and hour, and occupancy only these, agent and team
              * @enum {string}
              */
-            by?: "queue" | "agent" | "topic" | "label" | "style" | "hour" | "reason";
+            by?: "queue" | "agent" | "team" | "topic" | "label" | "style" | "hour" | "reason";
             /**
              * Format: int64
              * @description 0 to 50: name so many of the counted conversations too
@@ -10779,6 +10827,8 @@ export interface components {
              * @description what happened at that time or later
              */
             since: number;
+            /** @description only what counts for its present members */
+            team?: string;
             /**
              * Format: int64
              * @description what happened before that time
@@ -11663,6 +11713,8 @@ export interface components {
             queue?: string;
             /** Format: int64 */
             since: number;
+            /** @description only its present members */
+            team?: string;
             /**
              * Format: int64
              * @description before that time, at most 31 days later
@@ -11756,6 +11808,18 @@ export interface components {
         Team: {
             name: string;
             queues: string[];
+        };
+        TeamConfig: {
+            /** @description The team cannot be chosen or mentioned any more, and gives its supervisors no access. A change without this field leaves it as it is. */
+            archived?: boolean;
+            /** @description tem_… */
+            id: string;
+            /** @description The agents of the team. An agent can be in several teams. Up to 1000. Default: none. A change without this field leaves it as it is. */
+            members?: string[];
+            /** @description Name of the team. No two teams have the same. Up to 100 characters. */
+            name: string;
+            /** @description They supervise the members and their conversations in every queue. Each needs the role supervisor or administrator. Up to 100. Default: none. A change without this field leaves it as it is. */
+            supervisors?: string[];
         };
         Template: {
             /** @description such as utility or marketing, which determines the price */
@@ -15542,6 +15606,42 @@ export interface operations {
         requestBody: {
             content: {
                 "application/json": components["schemas"]["PutSettings"];
+            };
+        };
+        responses: {
+            /** @description Done. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["VersionOK"];
+                };
+            };
+            /** @description An error with a code of the one table. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    put_team: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Any text of up to 255 characters that is used for this command only */
+                "Idempotency-Key"?: string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["PutTeam"];
             };
         };
         responses: {
