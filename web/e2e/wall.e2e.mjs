@@ -195,23 +195,11 @@ test('the tables of the wall fit a phone', async () => {
   await one.leave();
 });
 
-test('the wall of a team has its queues and agents, and a bookmark keeps it', async () => {
-  const one = await place.open('/wall', { self: 'Ines' });
+test('a bookmark with a name and queues shows these queues and their agents', async () => {
+  const one = await place.open(({ ids }) => `/wall?team=Shop+%3Cteam%3E&queues=${ids.sales}`, { self: 'Ines' });
   const { page, ids } = one;
   const queues = page.getByRole('region', { name: 'Queues' });
   const agents = page.getByRole('region', { name: 'Agents' });
-  await queues
-    .getByRole('link', { name: /^Support/ })
-    .first()
-    .waitFor();
-  await agents.getByText('Jonas Berger').waitFor();
-  await page.getByRole('button', { name: 'All queues' }).click();
-  await page.getByLabel('Name of the team').fill('Shop <team>');
-  await page.getByRole('checkbox', { name: 'Sales' }).check();
-  await accessible(one, 'the choice of a team');
-  await page.getByRole('button', { name: 'Show', exact: true }).click();
-  await page.getByRole('button', { name: 'Shop <team>' }).waitFor();
-  await page.waitForURL(`**/wall?*queues=${ids.sales}`);
   const alone = async () => {
     await agents.getByText('Marta Kowalczyk').waitFor();
     await queues
@@ -235,9 +223,7 @@ test('the wall of a team has its queues and agents, and a bookmark keeps it', as
   );
   await page.locator('.kpi', { hasText: 'Free slots' }).click();
   await page.waitForURL('**/wall?*state=accepting*');
-  await page.getByRole('button', { name: 'Shop <team>' }).click();
-  await page.getByRole('checkbox', { name: 'Support' }).check();
-  await page.getByRole('button', { name: 'Show', exact: true }).click();
+  await page.goto(`${one.url}/wall?queues=${ids.sales},${ids.support}`);
   await page.locator('div.kpi', { hasText: 'Abandoned' }).waitFor();
   assert.deepEqual(
     (await links()).filter((to) => /\/(all|reports)\b/.test(to)),
@@ -248,11 +234,11 @@ test('the wall of a team has its queues and agents, and a bookmark keeps it', as
   await one.leave();
 });
 
-test('everyday: a wall display shows the figures of a team without signing in, until its link is ended', async () => {
+test('everyday: a wall display shows the figures of a queue without signing in, until its link is ended', async () => {
   const one = await place.open('/wall', { self: 'Ines' });
   const { page, context } = one;
   await page.getByRole('button', { name: 'All queues' }).click();
-  await page.getByLabel('Name of the team').fill('Shop & Sales');
+  await page.getByLabel('Title of the display').fill('Shop & Sales');
   await page.getByRole('checkbox', { name: 'Sales' }).check();
   await page.getByRole('button', { name: 'Make a link' }).click();
   const address = await page.getByRole('textbox', { name: 'Link for a wall display' }).inputValue();

@@ -3,6 +3,7 @@ import { useEffect } from 'react';
 import { t } from '../i18n';
 import { useLive, useLiveState } from '../session/context';
 import { useAgents } from '../session/useAgents';
+import { useTeams } from '../session/useTeams';
 import { Icon } from '../ui/Icon';
 import { rich } from '../ui/rich';
 import { mentioned } from './mentions';
@@ -37,8 +38,23 @@ export function NewReaders({ row, agents, invited }: Props) {
   );
 }
 
-/** NewReaders for the agents whom a note mentions. */
+/** NewReaders for the agents whom a note mentions, also through their teams. */
 export function MentionedReaders({ row, note }: { row: Row; note: string }) {
   const { agents } = useAgents(note.includes('@') ? { mentioned_in: note.slice(note.indexOf('@')) } : null);
-  return <NewReaders row={row} agents={mentioned(note, agents)} />;
+  const teams = mentioned(note, useTeams());
+  const ids = new Set([...mentioned(note, agents).map((a) => a.id), ...teams.flatMap((team) => team.members)]);
+  return (
+    <>
+      {teams.map(({ id }) => (
+        <LoadMembers key={id} team={id} />
+      ))}
+      <NewReaders row={row} agents={agents.filter((a) => ids.has(a.id))} />
+    </>
+  );
+}
+
+/** The first page of agents has as many as a note can mention through teams. */
+function LoadMembers({ team }: { team: string }) {
+  useAgents({ team });
+  return null;
 }

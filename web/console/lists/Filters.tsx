@@ -58,7 +58,7 @@ const named = (of: typeof STATUSES) => of.map(([id, name]) => ({ id, name: t(nam
  * These are shown when somebody asks for more, or when they are set. Where there is little room, this holds for all.
  */
 const FURTHER = ['period', 'style', 'attribute'];
-const ALL = ['status', 'kind', 'queue', 'owner', 'label', ...FURTHER, 'by'];
+const ALL = ['status', 'kind', 'queue', 'team', 'owner', 'label', ...FURTHER, 'by'];
 
 /** The query that the address stands for. */
 export function useQuery(search: URLSearchParams): ListQuery {
@@ -136,6 +136,9 @@ export function Filters({ beside, children }: { beside: boolean; children: React
         />
       )}
       {shows('queue') && <Choice field="queue" all={t('allQueues')} of={centre?.queues ?? []} />}
+      {shows('team') && (properties.teams.length > 0 || search.has('team')) && (
+        <Choice field="team" all={t('anyTeam')} of={properties.teams} />
+      )}
       {shows('owner') && <Owner />}
       {shows('label') && properties.labels.length > 0 && (
         <Choice field="label" all={t('anyLabel')} of={properties.labels} />

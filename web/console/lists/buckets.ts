@@ -59,6 +59,7 @@ export const OF_LIST = [
   'kind',
   'queue',
   'owner',
+  'team',
   'style',
   'attribute',
   'value',

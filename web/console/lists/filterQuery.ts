@@ -26,7 +26,7 @@ export interface Moment {
 /** The query that an address stands for. attributes are those of the centre. */
 export function queryOf(search: URLSearchParams, attributes: readonly Attribute[], { now, zone }: Moment): ListQuery {
   const query: ListQuery = {};
-  for (const name of ['queue', 'owner', 'kind', 'style', 'text'] as const)
+  for (const name of ['queue', 'owner', 'team', 'kind', 'style', 'text'] as const)
     if (search.has(name)) Object.assign(query, { [name]: search.get(name) });
   const status = search.get('status');
   if (status !== null) Object.assign(query, MORE_STATUSES[status]?.({ now, zone }) ?? { status: status as Status });

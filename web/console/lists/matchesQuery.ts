@@ -9,6 +9,7 @@ export function matchesQuery(query: ListQuery, row: Became, self: string): boole
   const { queue, owner, status, score, kind = 'live', labels = [], attributes = {}, participants = [] } = row;
   const ended = row.ended_at !== undefined;
   if (query.unassigned && (ended || owner || status === 'bot')) return false;
+  if (query.team && !owner && !ended) return false;
   if (query.ended !== undefined && query.ended !== ended) return false;
   if ((query.deleted ?? false) !== (row.deleted_at !== undefined)) return false;
   // Whoever took part in a conversation has it in this list again when it ends.

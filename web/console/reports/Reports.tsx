@@ -9,6 +9,7 @@ import { number, tag } from '../i18n';
 import { useLive, useLiveState, useNow, useZone } from '../session/context';
 import { refusal } from '../session/errorText';
 import type { Live } from '../session/live';
+import { useTeams } from '../session/useTeams';
 import { Strips } from '../shell/Strips';
 import { DayField } from '../ui/DayField';
 import { useAgentSearch } from '../ui/FindAgent';
@@ -149,6 +150,8 @@ function Choose({ choice, set }: { choice: Choice; set: ReturnType<typeof useCha
   const former = useLiveState((s) => s.former);
   const finder = useAgentSearch(choice.agent, (agent) => set({ agent }), { deactivated: true });
   const agents = filtersByAgent(choice.metric);
+  const teams = useTeams();
+  const groups = shownOf(choice.metric).filter((by) => by !== 'team' || teams.length > 0 || by === choice.by);
   const shorts = shortOf(choice.metric);
   const names = (of: readonly string[], texts: Readonly<Record<string, string>>) =>
     of.map((id) => (
@@ -204,7 +207,7 @@ function Choose({ choice, set }: { choice: Choice; set: ReturnType<typeof useCha
         ))}
       {choice.metric !== 'states' &&
         choice.metric !== 'overview' &&
-        select(t('groupedBy'), 'by', choice.by, names(shownOf(choice.metric), groupNames(choice)))}
+        select(t('groupedBy'), 'by', choice.by, names(groups, groupNames(choice)))}
       {choice.metric === 'service_level' &&
         select(
           t('limitOfLevel'),
@@ -252,6 +255,20 @@ function Choose({ choice, set }: { choice: Choice; set: ReturnType<typeof useCha
           {people(centre?.queues ?? [])}
         </>,
       )}
+      {agents &&
+        (teams.length > 0 || choice.team !== '') &&
+        select(
+          list('groupNames')['team']!,
+          'team',
+          choice.team,
+          <>
+            <option value="">{t('allTeams')}</option>
+            {people(teams)}
+            {choice.team && !teams.some(({ id }) => id === choice.team) && (
+              <option value={choice.team}>{t('archivedTeam')}</option>
+            )}
+          </>,
+        )}
       {agents &&
         select(
           list('groupNames')['agent']!,
@@ -371,8 +388,9 @@ function Figure({
   const grouped = !timed && choice.by !== 'hours';
   const order = timed ? newestFirst(rows) : rows.map((_, i) => i);
   const shown = order.map((i) => ({ row: rows[i]!, i, name: names[i]!, next: rows[i + 1], of: query }));
-  // The rows of agents count a first response from the assignment, so even a single one differs from the total.
-  const differs = choice.metric === 'first_response' && choice.by === 'agent' && !choice.agent;
+  // The rows of agents and teams count a first response from the assignment, so even a single one differs from the total.
+  const differs =
+    choice.metric === 'first_response' && ['agent', 'team'].includes(choice.by) && !choice.agent && !choice.team;
   if (whole && rows.length > (differs ? 0 : 1))
     shown.unshift({ row: whole, i: -1, name: t('wholeTime'), next: undefined, of: wholeOf(query) });
   const highest = Math.max(...rows.map((row) => heightOf(row, unit) ?? 0), LEAST_SCALE[unit]);

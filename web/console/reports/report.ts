@@ -60,7 +60,7 @@ export const shortOf = (metric: Metric): readonly number[] =>
 
 export type Metric = (typeof METRICS)[number];
 export type Period = (typeof PERIODS)[number];
-export type Shown = (typeof INTERVALS)[number] | (typeof GROUPS)[number] | 'reason';
+export type Shown = (typeof INTERVALS)[number] | (typeof GROUPS)[number] | 'reason' | 'team';
 
 /** What the address of the page says. */
 export interface Choice {
@@ -68,6 +68,7 @@ export interface Choice {
   period: Period;
   by: Shown;
   queue: string;
+  team: string;
   agent: string;
   /** The limit of the service level in seconds; 0: that of each queue. */
   within: number;
@@ -165,14 +166,18 @@ const OTHER_GROUPS: Partial<Record<Metric, Shown[]>> = {
 
 /** What a figure can be shown by. */
 export function shownOf(metric: Metric): Shown[] {
-  return [...INTERVALS, ...(OTHER_GROUPS[metric] ?? GROUPS)];
+  const groups = OTHER_GROUPS[metric] ?? GROUPS;
+  return [
+    ...INTERVALS,
+    ...groups.flatMap((by): Shown[] => (by === 'agent' && filtersByAgent(metric) ? ['team', by] : [by])),
+  ];
 }
 
 export const ofBots = (metric: Metric): boolean => metric.startsWith('bot_');
 
 /** The figures of rules and bots have these in the place of the agent, so no agent has any. */
 export const filtersByAgent = (metric: Metric): boolean =>
-  metric !== 'rule_runs' && !ofBots(metric) && shownOf(metric).includes('agent');
+  metric !== 'rule_runs' && !ofBots(metric) && (OTHER_GROUPS[metric] ?? GROUPS).includes('agent');
 
 /** Returns the figure of an address. One that has only a grouping shows the volume. */
 export const metricOf = (search: URLSearchParams): Metric =>
@@ -195,11 +200,15 @@ export function choiceOf(search: URLSearchParams, now: number, zone: string): Ch
     short,
     business,
     queue: search.get('queue') ?? '',
+    team: filtersByAgent(metric) ? (search.get('team') ?? '') : '',
     agent: filtersByAgent(metric) ? (search.get('agent') ?? '') : '',
   };
 }
 
-export function queryOf({ metric, by, queue, agent, within, short, business, ...days }: Choice, zone: string): Query {
+export function queryOf(
+  { metric, by, queue, team, agent, within, short, business, ...days }: Choice,
+  zone: string,
+): Query {
   const shown =
     metric === 'states'
       ? {}
@@ -211,7 +220,15 @@ export function queryOf({ metric, by, queue, agent, within, short, business, ...
     ...(short > 0 && { short_ms: short * 1000 }),
     ...(business && { business_hours: true }),
   };
-  return { metric, ...shown, ...momentsOf(days, zone), ...(queue && { queue }), ...(agent && { agent }), ...options };
+  return {
+    metric,
+    ...shown,
+    ...momentsOf(days, zone),
+    ...(queue && { queue }),
+    ...(team && { team }),
+    ...(agent && { agent }),
+    ...options,
+  };
 }
 
 /** The body of the command `report`. */
@@ -222,6 +239,7 @@ export interface Query {
   interval?: string;
   by?: string;
   queue?: string;
+  team?: string;
   agent?: string;
   within_ms?: number;
   short_ms?: number;

@@ -4,6 +4,14 @@ import type { Attribute, Config, Label } from '../settings/model/config';
 export type ConsoleConfig = NonNullable<AnswerOf<'short_config'>['config']>;
 export type Colleague = ConsoleConfig['agents'][number];
 
+/** A team that is not archived. */
+export interface Team extends Named {
+  /** The agent is one of its supervisors. */
+  supervised: boolean;
+  /** Ids of the known members who are not deactivated. */
+  members: readonly string[];
+}
+
 /** What describes conversations and customers (F28, F86). */
 export interface Properties {
   labels: readonly Label[];
@@ -16,6 +24,8 @@ export interface Properties {
   members: Readonly<Record<string, readonly string[]>>;
   /** Ids of the known agents who see the conversations of every queue. */
   seeAll: readonly string[];
+  /** First those that the agent supervises. */
+  teams: readonly Team[];
   /** Names of the skills that agents have. */
   skills: readonly string[];
   /** The panels of the company's own systems (F88). */
@@ -49,6 +59,16 @@ export function namesOf(
   for (const { id } of centre.queues) if (!unserved.includes(id)) members[id] = [];
   for (const a of active) for (const queue of a.queues ?? []) members[queue]?.push(a.id);
   const seeAll = active.filter((a) => a.sees_all).map((a) => a.id);
+  const inTeam: Record<string, string[]> = {};
+  for (const a of active) for (const team of a.teams ?? []) (inTeam[team] ??= []).push(a.id);
+  const teams = (config.teams ?? [])
+    .map(({ id, name }) => ({
+      id,
+      name,
+      supervised: config.supervised_teams?.includes(id) === true,
+      members: inTeam[id] ?? [],
+    }))
+    .sort((a, b) => Number(b.supervised) - Number(a.supervised) || a.name.localeCompare(b.name));
   const partial = config.more_agents === true;
   return {
     centre: { ...centre, agents: active.map(({ id, name, role }) => ({ id, name, role })) },
@@ -60,6 +80,7 @@ export function namesOf(
       partial,
       members,
       seeAll,
+      teams,
       skills,
       panels,
       botInboxes: config.bot_inboxes ?? [],

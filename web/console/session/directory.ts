@@ -62,12 +62,12 @@ export class Directory {
     return page.more === true;
   }
 
-  /** Returns agents among whom are all that a text mentions by name. Errors: Refusal. */
+  /** Returns agents and teams among which are all that a text mentions by name. Errors: Refusal. */
   async mentionable(text: string): Promise<readonly Named[]> {
     if (!text.includes('@')) return [];
     if (!this.#store.state.centre?.agents.length) await this.refresh(60_000);
     if (this.#config?.more_agents) await this.find({ mentioned_in: text });
-    return this.#store.state.centre?.agents ?? [];
+    return [...(this.#store.state.centre?.agents ?? []), ...(this.#config?.teams ?? [])];
   }
 
   async #read(): Promise<void> {

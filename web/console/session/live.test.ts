@@ -408,13 +408,21 @@ test('changed queues keep their places, and a node of an older release sends all
 
 test('menus watch their agents together, and the wall watches all', async () => {
   const peer = await world.connect();
-  const endFirst = live.watch('agents', ['agt_1']);
-  live.watch('agents', ['agt_2']);
+  const endFirst = live.watch('agents', { agents: ['agt_1'] });
+  live.watch('agents', { agents: ['agt_2'] });
   const endWall = live.watch('agents');
   endFirst();
   endWall();
   await settle();
   expect(peer.of('watch').map((f) => f.body.agents)).toEqual([['agt_1'], ['agt_1', 'agt_2'], undefined, ['agt_2']]);
+});
+
+test('the wall of a team and a menu share one watch', async () => {
+  const peer = await world.connect();
+  live.watch('agents', { team: 'tem_1' });
+  live.watch('agents', { agents: ['agt_1'] });
+  await settle();
+  expect(peer.of('watch').at(-1)!.body).toEqual({ view: 'agents', agents: ['agt_1'], team: 'tem_1' });
 });
 
 test('a line just written goes before the command that gives the conversation away; one that is refused stops it', async () => {

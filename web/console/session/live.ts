@@ -282,9 +282,9 @@ export class Live {
     this.#readMentions();
   }
 
-  /** agents: only these are needed. The returned function ends it. */
-  watch(view: 'queues' | 'agents', agents?: string[]): () => void {
-    return this.#watches.add({ view, ...(agents && { agents }) });
+  /** only: no other agents are needed. The returned function ends it. */
+  watch(view: 'queues' | 'agents', only: { agents?: string[]; team?: string } = {}): () => void {
+    return this.#watches.add({ view, ...only });
   }
 
   offers(act: OfferAction): void {

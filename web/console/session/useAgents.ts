@@ -37,6 +37,6 @@ export function useAgents(query: AgentQuery | null): { agents: Centre['agents'];
 export function useAgentStates(of: readonly Pick<Named, 'id'>[]): State['agents'] {
   const live = useLive();
   const ids = usePartial() ? of.map((a) => a.id).join() : undefined;
-  useEffect(() => (ids === '' ? undefined : live.watch('agents', ids?.split(','))), [live, ids]);
+  useEffect(() => (ids === '' ? undefined : live.watch('agents', { agents: ids?.split(',') })), [live, ids]);
   return useLiveState((s) => s.agents);
 }

@@ -43,7 +43,9 @@ export class Watches {
       return;
     }
     const agents = [...new Set(wanted.flatMap((w) => w.agents ?? []))].slice(0, AGENTS_MOST);
-    const body = wanted.every((w) => w.agents) ? { view, agents } : { view };
+    const team = wanted.find((w) => w.team)?.team;
+    const some = wanted.every((w) => (w.team ? w.team === team : w.agents));
+    const body = some ? { view, agents, team } : { view };
     if (this.#sent.get(view) === JSON.stringify(body)) return;
     this.#sent.set(view, JSON.stringify(body));
     this.#send('watch', body);

@@ -3,6 +3,7 @@ import { useEditor, useEditorState } from './editorContext';
 import { t } from './locales';
 import { type Key, kindOf, type Thing, thing } from './model/config';
 import { field } from './model/fields';
+import { sideOfChange } from './model/references';
 import { useValueText } from './useValueText';
 
 /** The old and new values of all changes on this page, and when they take effect. */
@@ -24,6 +25,7 @@ export function Changes({ keys, none }: { keys: readonly Key[]; none: string }) 
       <ul className="ba">
         {list.map(({ key, name, e }) => {
           const f = field(kindOf(key), name);
+          const was = thing(config, key)?.[name];
           const label =
             key === keys[0] ? f.label : `${String((edits.of(config, key) as Thing | undefined)?.name)}: ${f.label}`;
           return (
@@ -39,9 +41,13 @@ export function Changes({ keys, none }: { keys: readonly Key[]; none: string }) 
                 <Icon name="refresh" className="sm" />
               </button>
               <span className="v" dir="auto">
-                <s>{words(key, name, thing(config, key)?.[name])}</s> <Icon name="arrow" className="sm" />
+                <s>{words(key, name, sideOfChange(f, was, e.now))}</s> <Icon name="arrow" className="sm" />
                 <span className="vh"> {t('becomes')} </span>{' '}
-                {e.raw !== undefined ? <em>{t('noValueYet')}</em> : <b>{words(key, name, e.now)}</b>}
+                {e.raw !== undefined ? (
+                  <em>{t('noValueYet')}</em>
+                ) : (
+                  <b>{words(key, name, sideOfChange(f, e.now, was))}</b>
+                )}
               </span>
               <span className="hint">{t('actsWhen', { acts: f.takesEffect })}</span>
             </li>

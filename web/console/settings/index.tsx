@@ -15,6 +15,7 @@ import { LabelsPage, PropertyPage } from './PropertyPage';
 import { MailConnected } from './MailConnect';
 import { QueuePage } from './QueuePage';
 import { QueuesPage } from './QueuesPage';
+import { TeamPage, TeamsPage } from './TeamsPage';
 import './settings.css';
 
 const ApiKeysPage = lazyPage(
@@ -110,6 +111,8 @@ export function Settings() {
         <Route path="mail-connected" element={<MailConnected />} />
         <Route path="agents" element={<AgentsPage />} />
         <Route path="agents/:id" element={<AgentsPage />} />
+        <Route path="teams" element={<TeamsPage />} />
+        <Route path="teams/:id" element={<TeamPage />} />
         <Route path="api-keys" element={<ApiKeysPage />} />
         <Route path="bots" element={<BotsPage />} />
         <Route path="bots/:id" element={<BotsPage />} />

@@ -27,6 +27,7 @@ export const PLACES = [
       { path: '/settings/queues', name: 'queues', kinds: ['queue', 'pool'] as Kind[] },
       { path: '/settings/members', name: 'agentsInQueues', kinds: [] as Kind[] },
       { path: '/settings/agents', name: 'agents', kinds: ['agent'] as Kind[] },
+      { path: '/settings/teams', name: 'teams', kinds: ['team'] as Kind[] },
       { path: '/settings/labels', name: 'labelsAndAttributes', kinds: ['label', 'attribute'] as Kind[] },
       { path: RULE_PAGES.rule, name: 'rulesPage', kinds: [] as Kind[] },
       { path: RULE_PAGES.policy, name: 'serviceLevelsPage', kinds: [] as Kind[] },
@@ -81,6 +82,8 @@ export function pathOf(key: Key, name = ''): string {
       return `/settings/inboxes/${id}/${TABS.find((t) => t.fields.includes(name))?.tab ?? 'look'}`;
     case 'agent':
       return `/settings/agents/${id}`;
+    case 'team':
+      return `/settings/teams/${id}`;
     case 'label':
     case 'attribute':
       return `/settings/labels/${id}`;

@@ -1,7 +1,7 @@
 import { useCallback } from 'react';
 import { useEditorState } from './editorContext';
 import { t } from './locales';
-import { type Key, kindOf, type Member, type Thing, thing } from './model/config';
+import { byId, type Key, kindOf, type Member, type Thing, thing } from './model/config';
 import { field } from './model/fields';
 import { fieldNames } from './model/form';
 import { stepsText } from './model/overflow';
@@ -35,6 +35,8 @@ export function useValueText(): (key: Key, name: string, value: unknown) => stri
             .map((k) => config.attributes.find((a) => a.key === k)?.name ?? k)
             .join(', ') || t('none')
         );
+      if (kindOf(key) === 'team' && Array.isArray(value))
+        return value.map((id: string) => byId(config.agents).get(id)?.name ?? id).join(', ') || t('none');
       if (name === 'logo' && value) return t('newLogo');
       return field(kindOf(key), name).words(value, (edits.of(config, key) ?? {}) as Thing);
     },

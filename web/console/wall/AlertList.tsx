@@ -1,4 +1,4 @@
-import { type ReactNode, useRef, useState } from 'react';
+import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { Link, useNavigate } from 'react-router';
 import { pickRow } from '../conversation/actions';
 import { loaded, type People } from '../conversation/Header';
@@ -6,6 +6,7 @@ import { useMailState } from '../conversation/SendNow';
 import { clock } from '../format/clock';
 import { convPath } from '../lists/buckets';
 import { takes } from '../lists/groups';
+import type { Listed } from '../lists/listing';
 import type { ListQuery } from '../lists/listTypes';
 import { useListing } from '../lists/useListing';
 import { useStableRows } from '../lists/useStableRows';
@@ -21,7 +22,7 @@ import { rich } from '../ui/rich';
 import { type Alert, type Hint, hints, type Unattended, unattended } from './alerts';
 import { t } from './locales';
 import { mailAlerts } from './mailAlerts';
-import type { Team } from './TeamButton';
+import { type Scope, showsConversation } from './useScope';
 
 const CHATS: ListQuery = { sort: 'unanswered', kind: 'live' };
 const TICKETS: ListQuery = { sort: 'unanswered', kind: 'ticket' };
@@ -43,13 +44,13 @@ const PAGE = 30;
 export function AlertList({
   queues,
   agents,
-  team,
+  scope,
   breaches,
   now,
 }: {
   queues: readonly QueueView[];
   agents: readonly AgentView[];
-  team: Team | undefined;
+  scope: Scope | undefined;
   /** Figures that are beyond their thresholds. */
   breaches: readonly Hint[];
   now: number;
@@ -58,21 +59,24 @@ export function AlertList({
   // Tickets get old within a day, and the times for resolving are long: these two do not follow each change of a queue.
   const [tickets, { rows: ofTickets }] = useListing(TICKETS, true);
   const [, { rows: unresolved }] = useListing(UNRESOLVED, true);
+  const [ofTeam, setOfTeam] = useState<Listed['rows']>(null);
   const administrator = useLive().session.agent.role === 'administrator';
   const [held, hold] = useState(false);
   const shown = useRef<Unattended[]>([]);
   const hinted = useRef<Hint[]>([]);
   const breached = useRef(breaches);
   if (!held) breached.current = breaches;
-  const [mailNow, sent] = useMailState({ queues: team?.queues });
+  const [mailNow, sent] = useMailState({ queues: scope?.queues });
   const mailShown = useRef(mailNow);
   if (!held) mailShown.current = mailNow;
   if (!held) hinted.current = hints(queues, agents);
   if (!held)
     shown.current = unattended(
       [
-        ...new Map([...(unresolved ?? []), ...(rows ?? []), ...(ofTickets ?? [])].map((r) => [r.conv, r])).values(),
-      ].filter((r) => !team || team.queues.has(r.queue.id)),
+        ...new Map(
+          [...(ofTeam ?? []), ...(unresolved ?? []), ...(rows ?? []), ...(ofTickets ?? [])].map((r) => [r.conv, r]),
+        ).values(),
+      ].filter((r) => showsConversation(scope, r)),
       queues,
       agents,
       now,
@@ -82,7 +86,7 @@ export function AlertList({
   const late = shown.current.filter((of) => !rest.has(of));
   const others = hinted.current;
   const figures = breached.current;
-  const mail = mailAlerts(mailShown.current, team, administrator, sent);
+  const mail = mailAlerts(mailShown.current, scope, administrator, sent);
   const hands = useStableRows(hold, [...figures, ...mail, ...late, ...others].map((of) => of.key).join());
   const urgent = figures.length + late.length + mail.length + others.filter((of) => of.tone !== '').length;
   const hint = (of: Hint) => (
@@ -127,6 +131,7 @@ export function AlertList({
   const page = usePaged(lines, PAGE, t('needsYou'));
   return (
     <section className="card feed" aria-labelledby="wf">
+      {scope?.team && <LoadTeam team={scope.team} got={setOfTeam} />}
       <div className="hd2">
         <h2 id="wf" className="grow">
           {t('needsYou')}
@@ -256,4 +261,11 @@ function Acts({
       </PopMenu>
     </>
   );
+}
+
+/** Loads the open conversations of a team. Its supervisor gets those of other queues only with this filter. */
+function LoadTeam({ team, got }: { team: string; got: (rows: Listed['rows']) => void }) {
+  const [, { rows }] = useListing({ sort: 'unanswered', ended: false, team }, true);
+  useEffect(() => (got(rows), () => got(null)), [rows, got]);
+  return null;
 }

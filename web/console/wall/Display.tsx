@@ -21,13 +21,13 @@ const EVERY_MS = 5_000;
 const share = (s: DisplayOK['today']) => percentOrNone(s.of ? s.count / s.of : undefined);
 
 /**
- * The figures of a team on a screen without sign-in. The secret of its link is in the fragment of the address, which
+ * The figures of some queues on a screen without sign-in. The secret of its link is in the fragment of the address, which
  * stays there for a reload.
  */
 export function Display() {
   const { hash } = useLocation();
   const [search] = useSearchParams();
-  const [team, ids] = [search.get('team') ?? '', search.get('queues') ?? ''];
+  const [title, ids] = [search.get('team') ?? '', search.get('queues') ?? ''];
   const [shown, set] = useState<{ ok: DisplayOK; ahead: number } | null>(null);
   const [problem, setProblem] = useState<'' | 'lost' | 'ended'>('');
   const [bell] = useState(() => new Bell());
@@ -38,7 +38,7 @@ export function Display() {
     let gone = false;
     const read = async () => {
       try {
-        const ok = await ask('display', { link: linkOf(hash) ?? '', name: team, queues: ids.split(',') });
+        const ok = await ask('display', { link: linkOf(hash) ?? '', name: title, queues: ids.split(',') });
         if (!gone) void (set({ ok, ahead: ok.at - Date.now() }), setProblem(''));
       } catch (error) {
         if (!gone) setProblem((error as { code?: string }).code === 'link_invalid' ? 'ended' : 'lost');
@@ -50,7 +50,7 @@ export function Display() {
       gone = true;
       clearTimeout(timer);
     };
-  }, [hash, team, ids]);
+  }, [hash, title, ids]);
   const ok = shown?.ok;
   const queues = (ok?.queues ?? []).map((q) => {
     const wait = q.oldest_since === undefined ? 0 : now - q.oldest_since;
@@ -58,8 +58,8 @@ export function Display() {
   });
   useLateSound(bell, sound, ok && queues.filter((q) => q.tone === 'bad').map((q) => q.name));
   useEffect(() => {
-    document.title = `${team || t('wall')} · parley`;
-  }, [team]);
+    document.title = `${title || t('wall')} · parley`;
+  }, [title]);
   if (problem === 'ended')
     return (
       <main className="sheet">
@@ -119,7 +119,7 @@ export function Display() {
       <main className="sheet">
         <div className="top">
           <h1 className="grow cut" dir="auto">
-            {team || t('wall')}
+            {title || t('wall')}
           </h1>
           <button
             type="button"

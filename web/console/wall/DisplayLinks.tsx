@@ -2,16 +2,26 @@ import type { AnswerOf, BodyOf } from '@parley/client';
 import { useCallback, useEffect, useState } from 'react';
 import { moment } from '../format/clock';
 import { address } from '../root';
-import { useLive } from '../session/context';
+import { useLive, useLiveState } from '../session/context';
 import { refusal } from '../session/errorText';
 import { Copy } from '../ui/Copy';
 import { t } from './locales';
+import type { Scope } from './useScope';
 
 type Link = AnswerOf<'displays'>['displays'][number];
 
-/** Makes and ends links that show a team's figures on a wall display without signing in. */
-export function DisplayLinks({ name, queues }: { name: string; queues: readonly string[] }) {
+/** Makes and ends links that show the figures of queues on a wall display without signing in. It proposes the wall's. */
+export function DisplayLinks({ scope }: { scope: Scope | undefined }) {
   const live = useLive();
+  const seen = useLiveState((s) => s.queues) ?? [];
+  const [title, setTitle] = useState(scope?.name ?? '');
+  const [picked, setPicked] = useState(scope?.queues ?? new Set<string>());
+  const toggle = (id: string) => {
+    const next = new Set(picked);
+    if (!next.delete(id)) next.add(id);
+    setPicked(next);
+  };
+  const [name, queues] = [title.trim(), seen.map((q) => q.id).filter((id) => picked.has(id))];
   const [links, setLinks] = useState<readonly Link[]>([]);
   const [made, setMade] = useState('');
   const [problem, setProblem] = useState('');
@@ -36,6 +46,19 @@ export function DisplayLinks({ name, queues }: { name: string; queues: readonly 
     <section className="wlinks" aria-labelledby="wl">
       <h3 id="wl">{t('displayLinks')}</h3>
       <p className="meta">{t('displayLinksMean')}</p>
+      <label className="wtitle">
+        {t('displayTitle')}
+        <input className="in" dir="auto" maxLength={100} value={title} onChange={(e) => setTitle(e.target.value)} />
+      </label>
+      <fieldset>
+        <legend>{t('queues')}</legend>
+        {seen.map((q) => (
+          <label key={q.id} className="row">
+            <input type="checkbox" checked={picked.has(q.id)} onChange={() => toggle(q.id)} />
+            <bdi>{q.name}</bdi>
+          </label>
+        ))}
+      </fieldset>
       {made && (
         <p className="row">
           <input
@@ -55,13 +78,13 @@ export function DisplayLinks({ name, queues }: { name: string; queues: readonly 
         </p>
       )}
       <ul>
-        {links.map(({ id, name: team, since }) => (
+        {links.map(({ id, name: shown, since }) => (
           <li key={id} className="row">
             <span className="grow" style={{ overflowWrap: 'anywhere' }}>
-              {team && (
+              {shown && (
                 <>
                   <b>
-                    <bdi>{team}</bdi>
+                    <bdi>{shown}</bdi>
                   </b>{' '}
                 </>
               )}
@@ -71,7 +94,7 @@ export function DisplayLinks({ name, queues }: { name: string; queues: readonly 
               {t('endLink')}
               <span className="vh">
                 {' '}
-                {team} {moment(since)}
+                {shown} {moment(since)}
               </span>
             </button>
           </li>
@@ -86,7 +109,7 @@ export function DisplayLinks({ name, queues }: { name: string; queues: readonly 
         type="button"
         className="btn sm"
         disabled={queues.length === 0}
-        onClick={() => send('make_display', { name, queues: [...queues] })}
+        onClick={() => send('make_display', { name, queues })}
       >
         {t('makeDisplayLink')}
       </button>

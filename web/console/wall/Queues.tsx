@@ -15,8 +15,8 @@ import { PopItem, PopMenu } from '../ui/PopMenu';
 import { rich } from '../ui/rich';
 import { oldTicket, serviceLevel, type Today } from './alerts';
 import { count, type Key, t } from './locales';
-import { useAcceptingLink } from './TeamButton';
 import { type Breach, countedToday, type ThresholdFigure } from './thresholds';
+import { useAcceptingLink } from './useScope';
 
 export type Tone = '' | 'warn' | 'bad';
 /** Icon and text for a threshold, so that its meaning does not depend on colour. */

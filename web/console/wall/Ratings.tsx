@@ -7,7 +7,7 @@ import type { Live } from '../session/live';
 import { Line } from './AlertList';
 import { ratedBad, type Ratings } from './alerts';
 import { t } from './locales';
-import type { Team } from './TeamButton';
+import { type Scope, showsConversation } from './useScope';
 import { shareOf } from './useServiceLevel';
 
 /** How often the ratings are loaded. No counter of a queue tells of a new one. */
@@ -17,8 +17,8 @@ const LATELY_MS = 3_600_000;
 /** The list of the conversations that were rated today. */
 const RATED_TODAY = '/all?status=rated';
 
-/** Returns today's ratings of a team, or of all queues that the reader sees; null while they are not known. */
-export function useRatings(team: Team | undefined): Ratings | null {
+/** Returns today's ratings of a scope, or of all queues that the reader sees; null while they are not known. */
+export function useRatings(scope: Scope | undefined): Ratings | null {
   const live = useLive();
   const online = useLiveState((s) => s.net.kind === 'online');
   const zone = useZone();
@@ -27,24 +27,24 @@ export function useRatings(team: Team | undefined): Ratings | null {
   useEffect(() => {
     let outdated = false;
     if (online)
-      void load(live, todayOf(now, zone), now, team).then(
+      void load(live, todayOf(now, zone), now, scope).then(
         (r) => outdated || set(r),
         () => outdated || set(null),
       );
     return () => {
       outdated = true;
     };
-  }, [live, online, zone, now, team]);
+  }, [live, online, zone, now, scope]);
   return ratings;
 }
 
-async function load(live: Live, since: number, now: number, team: Team | undefined): Promise<Ratings> {
+async function load(live: Live, since: number, now: number, scope: Scope | undefined): Promise<Ratings> {
   const [day, lately, { rows }] = await Promise.all([
-    shareOf(live, 'satisfaction', since, now, team),
-    shareOf(live, 'satisfaction', now - LATELY_MS, now, team),
-    live.connection.request('list', { score: 'bad', rated_since: since, limit: 50 }),
+    shareOf(live, 'satisfaction', since, now, scope),
+    shareOf(live, 'satisfaction', now - LATELY_MS, now, scope),
+    live.connection.request('list', { score: 'bad', rated_since: since, team: scope?.team, limit: 50 }),
   ]);
-  return { all: day.all, good: day.within, bad: rows.filter((r) => !team || team.queues.has(r.queue.id)), lately };
+  return { all: day.all, good: day.within, bad: rows.filter((r) => showsConversation(scope, r)), lately };
 }
 
 /** Today's bad ratings with their comments, the newest first. */

@@ -16,11 +16,12 @@ import { byNeed, isLate, oldTicket, type Ratings, satisfaction, serviceLevel, ty
 import { count, t } from './locales';
 import { MARK, Queues, type Tone, WORD } from './Queues';
 import { BadRatings, useRatings } from './Ratings';
+import { ScopeButton } from './ScopeButton';
 import { lastHour, percentOrNone, saveTables, Tables } from './Tables';
-import { type Team, TeamButton, useAcceptingLink, useTeam } from './TeamButton';
 import { type Breach, findBreaches, type ThresholdFigure } from './thresholds';
 import { useFullScreen } from './useFullScreen';
 import { useLateSound } from './useLateSound';
+import { type Scope, useAcceptingLink, useScope } from './useScope';
 import { type ServiceLevel, useServiceLevel } from './useServiceLevel';
 
 /**
@@ -31,19 +32,20 @@ export function Wall() {
   const live = useLive();
   const [search, setSearch] = useSearchParams();
   useEffect(() => live.watch('queues'), [live]);
-  useEffect(() => live.watch('agents'), [live]);
-  const team = useTeam(search);
+  const scope = useScope(search);
+  const team = scope?.team;
+  useEffect(() => live.watch('agents', { team }), [live, team]);
   const all = useLiveState((s) => s.queues);
-  const told = all && team ? all.filter((q) => team.queues.has(q.id)) : all;
+  const told = all && scope ? all.filter((q) => scope.queues.has(q.id)) : all;
   const queues = told ?? [];
   const agents = useLiveState((s) => s.agents);
   const online = useLiveState((s) => s.net.kind === 'online');
   // Until the data is loaded, no figures are shown, because zeros would be wrong.
-  const known = told !== null && agents !== null && (!team || team.agents !== undefined);
+  const known = told !== null && agents !== null && (!scope || scope.agents !== undefined);
   const now = useNow(1_000);
   const list = useMemo(
-    () => byNeed([...(agents?.values() ?? [])].filter((a) => !team || team.agents?.has(a.id))),
-    [agents, team],
+    () => byNeed([...(agents?.values() ?? [])].filter((a) => !scope || scope.agents?.has(a.id))),
+    [agents, scope],
   );
   const table = search.get('view') === 'table';
   const full = search.has('full');
@@ -60,9 +62,9 @@ export function Wall() {
   useFullScreen(full, (on) => set('full', on ? '1' : null));
   const tip = useTip();
   const sums = totals(queues, list, now);
-  const ratings = useRatings(team);
+  const ratings = useRatings(scope);
   const sound = search.has('sound');
-  const service = useServiceLevel(team, sound);
+  const service = useServiceLevel(scope, sound);
   const breaches = findBreaches(queues, service?.queues, now);
   useLateSound(
     live.bell,
@@ -76,7 +78,7 @@ export function Wall() {
     <>
       <div className="top walltop">
         <h1>{t('wall')}</h1>
-        <TeamButton team={team} show={(name, ids) => change({ team: name || null, queues: ids.join() || null })} />
+        <ScopeButton scope={scope} show={(id) => change({ team: id, queues: null })} />
         <span className="grow" />
         <AsOf known={known} />
         <div className="seg" role="group" aria-label={t('showAs')}>
@@ -115,6 +117,14 @@ export function Wall() {
         </button>
       </div>
       {!full && <Strips />}
+      {known && team && queues.length < scope.queues.size && (
+        <div className="strips">
+          <p className="bar info">
+            <Icon name="lock" className="sm" />
+            {t('queuesHidden')}
+          </p>
+        </div>
+      )}
       <div
         className={`board ${online ? '' : 'stale'} ${table ? 'as-table' : ''}`}
         role="region"
@@ -141,12 +151,12 @@ export function Wall() {
               service={service}
               breaches={breaches}
               agents={list}
-              team={team}
+              scope={scope}
               now={now}
             />
             <Queues queues={queues} today={service?.queues} breaches={breaches} now={now} />
             <div className="feeds">
-              <AlertList queues={queues} agents={list} team={team} breaches={breaches} now={now} />
+              <AlertList queues={queues} agents={list} scope={scope} breaches={breaches} now={now} />
               <BadRatings ratings={ratings} now={now} />
             </div>
             <Agents agents={list} only={state} show={(p) => set('state', p ?? null)} />
@@ -177,7 +187,7 @@ function Figures({
   service,
   breaches,
   agents,
-  team,
+  scope,
   now,
 }: {
   sums: Totals;
@@ -185,7 +195,7 @@ function Figures({
   service: ServiceLevel | null;
   breaches: readonly Breach[];
   agents: AgentView[];
-  team: Team | undefined;
+  scope: Scope | undefined;
   now: number;
 }) {
   const acceptingLink = useAcceptingLink();
@@ -206,16 +216,17 @@ function Figures({
   const none = waiting === 0 ? t('nobodyWaiting') : t('waitForOpening');
   const old = oldestTicket && !unattendable(oldestTicket) && oldTicket(oldestTicket.oldest_ticket, now);
   // Lists and reports are of one queue or of all. The sums of several queues open nothing: the rows of the queues do.
-  const [only, ...more] = team?.queues ?? [];
-  const ofTeam = (all: string, one = `${all}&queue=${only}`) => (!team ? all : more.length === 0 ? one : undefined);
-  const reportOfToday = (figure: Metric) => ofTeam(`/reports?figure=${figure}&period=today&by=queue`);
+  const [only, ...more] = scope?.queues ?? [];
+  const inScope = (all: string, one = `${all}&queue=${only}`) =>
+    !scope ? all : only && more.length === 0 ? one : undefined;
+  const reportOfToday = (figure: Metric) => inScope(`/reports?figure=${figure}&period=today&by=queue`);
   const alert = (figure: ThresholdFigure) =>
     breaches
       .filter((b) => b.figure === figure)
       .map((b) => b.about)
       .join(', ');
   const inOrder = alert('waiting') ? '' : t('allWithin');
-  const waitingList = ofTeam(`/queues/all?${then}`, `/queues/${only}?${then}`);
+  const waitingList = inScope(`/queues/all?${then}`, `/queues/${only}?${then}`);
   return (
     <ul className={`card kpis ${tickets > 0 ? 'nine' : ''}`}>
       <Figure
@@ -230,7 +241,7 @@ function Figures({
         to={
           oldest
             ? `/queues/${oldest.id}?n=${oldest.waiting}&at=${Math.floor(now / 1000) * 1000}`
-            : ofTeam('/queues/all', `/queues/${only}`)
+            : inScope('/queues/all', `/queues/${only}`)
         }
         name={t('waitLongest')}
         alert={alert('wait_ms')}
@@ -240,7 +251,7 @@ function Figures({
       />
       {tickets > 0 && (
         <Figure
-          to={ofTeam('/all?kind=ticket&status=new')}
+          to={inScope('/all?kind=ticket&status=new')}
           name={t('waitingTickets')}
           value={String(tickets)}
           tone={old ? 'warn' : ''}
@@ -278,7 +289,7 @@ function Figures({
         words={free === 0 ? (limit === 0 ? t('nobodyAccepts') : t('allInUse')) : t('ofAccepting')}
       />
       <Figure
-        to={team ? undefined : '/all?status=open'}
+        to={scope ? scope.team && `/all?status=open&team=${scope.team}` : '/all?status=open'}
         name={t('inHand')}
         value={String(sums.inHand)}
         tone=""
@@ -294,7 +305,11 @@ function Figures({
         words={t('chatsOfToday')}
       />
       <Figure
-        to={reportOfToday('satisfaction')}
+        to={
+          scope?.team
+            ? `/reports?figure=satisfaction&period=today&by=agent&team=${scope.team}`
+            : reportOfToday('satisfaction')
+        }
         name={t('satisfaction')}
         value={percentOrNone(satisfaction(ratings))}
         tone=""

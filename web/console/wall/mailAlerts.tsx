@@ -6,7 +6,7 @@ import { time } from '../format/clock';
 import { convPath } from '../lists/buckets';
 import type { Alert } from './alerts';
 import { t } from './locales';
-import type { Team } from './TeamButton';
+import type { Scope } from './useScope';
 
 /** A problem with e-mail, with the address of its conversation and its button. */
 interface MailNeed extends Alert {
@@ -26,7 +26,7 @@ const name = '{name}';
  */
 export function mailAlerts(
   state: MailState | null,
-  team: Team | undefined,
+  scope: Scope | undefined,
   administrator: boolean,
   sent: () => void,
 ): MailNeed[] {
@@ -90,7 +90,7 @@ export function mailAlerts(
       icon: 'mail',
       about: '',
       words: t('moreUnsent'),
-      act: state.unsent.some(hasUnsentMail) && <SendNow what={{ queues: team?.queues }} sent={sent} />,
+      act: state.unsent.some(hasUnsentMail) && <SendNow what={{ queues: scope?.queues }} sent={sent} />,
     });
   }
   if (state.partial) out.push({ key: 'mail-partial', tone: 'warn', icon: 'mail', about: '', words: t('mailPartial') });

@@ -5,7 +5,7 @@ import { useLive, useLiveState, useNow, useZone } from '../session/context';
 import type { Live } from '../session/live';
 import { pollInterval } from '../session/pollInterval';
 import { type Answered, answeredOf, type Today, todayByQueue } from './alerts';
-import type { Team } from './TeamButton';
+import type { Scope } from './useScope';
 
 /** How often today's figures are loaded, except in a large centre. The counters of a queue do not begin at midnight. */
 const AGAIN_MS = 15_000;
@@ -23,17 +23,18 @@ export interface ServiceLevel {
 }
 
 /**
- * Returns today's figures of a team, or of all queues that the reader sees; null while they are not known. A hidden tab
+ * Returns today's figures of a scope, or of all queues that the reader sees; null while they are not known. A hidden tab
  * loads them only with `whileHidden`.
  */
-export function useServiceLevel(team: Team | undefined, whileHidden: boolean): ServiceLevel | null {
+export function useServiceLevel(scope: Scope | undefined, whileHidden: boolean): ServiceLevel | null {
   const queues = useTodaysFigures(true, whileHidden);
   const lately = useLoaded(loadLately, true, whileHidden);
   if (!queues || !lately) return null;
   const today = { within: 0, abandoned: 0, all: 0 };
   for (const [queue, one] of queues)
-    if (!team || team.queues.has(queue)) for (const of of ['within', 'abandoned', 'all'] as const) today[of] += one[of];
-  return { today, queues, lately: answeredOf(lately.filter(ofTeam(team))) };
+    if (!scope || scope.queues.has(queue))
+      for (const of of ['within', 'abandoned', 'all'] as const) today[of] += one[of];
+  return { today, queues, lately: answeredOf(lately.filter(inScope(scope))) };
 }
 
 /** Returns today's figures by queue; undefined while they are not known or not wanted. */
@@ -96,22 +97,24 @@ async function byQueue(
   metric: BodyOf<'report'>['metric'],
   since: number,
   until: number,
+  team?: string,
 ): Promise<ReportRow[]> {
-  const { rows, partial } = await live.connection.request('report', { metric, by: 'queue', since, until });
+  const { rows, partial } = await live.connection.request('report', { metric, by: 'queue', since, until, team });
   if (partial) throw new Error('the report is partial');
   return rows;
 }
 
-const ofTeam = (team: Team | undefined) => (row: ReportRow) => !team || team.queues.has(row.key!);
+const inScope = (scope: Scope | undefined) => (row: ReportRow) => !scope || scope.queues.has(row.key!);
 
-/** Counts a share of the queues of a team, or of all that the reader sees. Rejects as `byQueue` does. */
+/** Counts a share of a team's members, of a scope's queues, or of all queues that the reader sees. Rejects as `byQueue` does. */
 export async function shareOf(
   live: Live,
   metric: BodyOf<'report'>['metric'],
   since: number,
   now: number,
-  team: Team | undefined,
+  scope: Scope | undefined,
 ): Promise<Answered> {
   // What happened in this moment counts too.
-  return answeredOf((await byQueue(live, metric, since, now + AGAIN_MS)).filter(ofTeam(team)));
+  const rows = await byQueue(live, metric, since, now + AGAIN_MS, scope?.team);
+  return answeredOf(scope?.team ? rows : rows.filter(inScope(scope)));
 }

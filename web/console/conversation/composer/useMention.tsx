@@ -1,7 +1,9 @@
+import type { Named } from '@parley/client';
 import type { RefObject } from 'react';
 import { t } from '../../i18n';
 import { useLive, useLiveState } from '../../session/context';
 import { useAgents } from '../../session/useAgents';
+import { useTeams } from '../../session/useTeams';
 import { Avatar } from '../../ui/Avatar';
 import { agentsFor, atWord } from '../mentions';
 import type { Draft } from './useDraft';
@@ -10,7 +12,7 @@ import { useSuggestions } from './useSuggestions';
 /** At most this many colleagues are suggested; more letters find the others. */
 const SHOWN = 8;
 
-/** Suggests colleagues after an "@" in a note, until a name is complete. */
+/** Suggests colleagues and teams after an "@" in a note, until a name is complete. */
 export function useMention(
   box: RefObject<HTMLTextAreaElement | null>,
   draft: Pick<Draft, 'text' | 'change'>,
@@ -18,8 +20,9 @@ export function useMention(
 ) {
   const self = useLive().session.agent.id;
   const agents = useLiveState((s) => s.centre?.agents) ?? [];
+  const teams = useTeams();
   const find = (word: string) => {
-    const found = agentsFor(agents, word)
+    const found = agentsFor<Named>([...agents, ...teams], word)
       .filter((a) => a.id !== self)
       .slice(0, SHOWN);
     // Enter sends a note that ends with a whole name, unless the name is all that has been written.
@@ -45,6 +48,7 @@ export function Colleagues({ id, list, at, pick }: Pick<ReturnType<typeof useMen
         >
           <Avatar id={a.id} name={a.name} size={24} />
           <bdi className="cut">{a.name}</bdi>
+          {a.id.startsWith('tem_') && <span className="meta">{t('team')}</span>}
         </li>
       ))}
     </ul>

@@ -23,6 +23,7 @@ const NONE: Properties = {
   partial: false,
   members: {},
   seeAll: [],
+  teams: [],
   skills: [],
 };
 

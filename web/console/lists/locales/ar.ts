@@ -5,6 +5,7 @@ export const words = {
   statusAnswered: 'سُلّمت إلى موظف',
   statusLate: 'انتظرت موظفًا أكثر من اللازم',
   statusRated: 'قُيّمت اليوم',
+  anyTeam: 'كل الفرق',
   allAgents: 'كل الموظفين',
   noConvFound: 'لم يُعثر على محادثات',
   siteId: 'المعرّف في موقعك',

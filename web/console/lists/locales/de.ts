@@ -5,6 +5,7 @@ export const words = {
   statusAnswered: 'Einem Agenten übergeben',
   statusLate: 'Zu lange auf einen Agenten gewartet',
   statusRated: 'Heute bewertet',
+  anyTeam: 'Alle Teams',
   allAgents: 'Alle Agenten',
   noConvFound: 'Keine Gespräche gefunden',
   siteId: 'ID auf Ihrer Website',

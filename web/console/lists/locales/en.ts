@@ -5,6 +5,7 @@ export const words = {
   statusAnswered: 'Got an agent',
   statusLate: 'Waited too long for an agent',
   statusRated: 'Rated today',
+  anyTeam: 'All teams',
   allAgents: 'All agents',
   noConvFound: 'No conversations found',
   siteId: 'ID on your site',

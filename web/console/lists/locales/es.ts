@@ -5,6 +5,7 @@ export const words = {
   statusAnswered: 'Entregadas a un agente',
   statusLate: 'Esperaron demasiado a un agente',
   statusRated: 'Valoradas hoy',
+  anyTeam: 'Todos los equipos',
   allAgents: 'Todos los agentes',
   noConvFound: 'No se han encontrado conversaciones',
   siteId: 'ID en tu sitio',

@@ -5,6 +5,7 @@ export const words = {
   statusAnswered: 'Remises à un conseiller',
   statusLate: 'Ont trop attendu un conseiller',
   statusRated: 'Évaluées aujourd’hui',
+  anyTeam: 'Toutes les équipes',
   allAgents: 'Tous les conseillers',
   noConvFound: 'Aucune conversation trouvée',
   siteId: 'ID sur votre site',

@@ -5,6 +5,7 @@ export const words = {
   statusAnswered: 'Przekazane konsultantowi',
   statusLate: 'Za długo czekały na konsultanta',
   statusRated: 'Ocenione dzisiaj',
+  anyTeam: 'Wszystkie zespoły',
   allAgents: 'Wszyscy konsultanci',
   noConvFound: 'Nie znaleziono rozmów',
   siteId: 'ID w Twojej witrynie',

@@ -4,6 +4,8 @@ export const words = {
   firstDay: 'اليوم الأول',
   lastDay: 'اليوم الأخير',
   groupedBy: 'العرض حسب',
+  allTeams: 'كل الفرق',
+  archivedTeam: 'فريق مؤرشف',
   everyAgent: 'كل الموظفين',
   limitOfLevel: 'المهلة',
   limitOfQueue: 'مهلة كل قائمة انتظار',
@@ -127,6 +129,7 @@ export const words = {
   byBot: 'الروبوت',
   byRule: 'القاعدة',
   groupNames: {
+    team: 'الفريق',
     '15m': '15 دقيقة',
     hour: 'ساعة',
     day: 'يوم',

@@ -4,6 +4,8 @@ export const words = {
   firstDay: 'Erster Tag',
   lastDay: 'Letzter Tag',
   groupedBy: 'Anzeigen nach',
+  allTeams: 'Alle Teams',
+  archivedTeam: 'Archiviertes Team',
   everyAgent: 'Alle Agenten',
   limitOfLevel: 'Frist',
   limitOfQueue: 'Die jeder Warteschlange',
@@ -133,6 +135,7 @@ export const words = {
   byBot: 'Bot',
   byRule: 'Regel',
   groupNames: {
+    team: 'Team',
     '15m': '15 Minuten',
     hour: 'Stunde',
     day: 'Tag',

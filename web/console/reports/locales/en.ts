@@ -4,6 +4,8 @@ export const words = {
   firstDay: 'First day',
   lastDay: 'Last day',
   groupedBy: 'Show by',
+  allTeams: 'All teams',
+  archivedTeam: 'Archived team',
   everyAgent: 'All agents',
   limitOfLevel: 'Limit',
   limitOfQueue: 'That of each queue',
@@ -131,6 +133,7 @@ export const words = {
   byBot: 'Bot',
   byRule: 'Rule',
   groupNames: {
+    team: 'Team',
     '15m': '15 minutes',
     hour: 'Hour',
     day: 'Day',

@@ -4,6 +4,8 @@ export const words = {
   firstDay: 'Primer día',
   lastDay: 'Último día',
   groupedBy: 'Mostrar por',
+  allTeams: 'Todos los equipos',
+  archivedTeam: 'Equipo archivado',
   everyAgent: 'Todos los agentes',
   limitOfLevel: 'Plazo',
   limitOfQueue: 'El de cada cola',
@@ -132,6 +134,7 @@ export const words = {
   byBot: 'Bot',
   byRule: 'Regla',
   groupNames: {
+    team: 'Equipo',
     '15m': '15 minutos',
     hour: 'Hora',
     day: 'Día',

@@ -4,6 +4,8 @@ export const words = {
   firstDay: 'Premier jour',
   lastDay: 'Dernier jour',
   groupedBy: 'Afficher par',
+  allTeams: 'Toutes les équipes',
+  archivedTeam: 'Équipe archivée',
   everyAgent: 'Tous les conseillers',
   limitOfLevel: 'Délai',
   limitOfQueue: 'Celui de chaque file',
@@ -132,6 +134,7 @@ export const words = {
   byBot: 'Bot',
   byRule: 'Règle',
   groupNames: {
+    team: 'Équipe',
     '15m': '15 minutes',
     hour: 'Heure',
     day: 'Jour',

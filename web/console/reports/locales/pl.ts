@@ -4,6 +4,8 @@ export const words = {
   firstDay: 'Pierwszy dzień',
   lastDay: 'Ostatni dzień',
   groupedBy: 'Pokaż według',
+  allTeams: 'Wszystkie zespoły',
+  archivedTeam: 'Zarchiwizowany zespół',
   everyAgent: 'Wszyscy konsultanci',
   limitOfLevel: 'Termin',
   limitOfQueue: 'Według kolejki',
@@ -130,6 +132,7 @@ export const words = {
   byBot: 'Bot',
   byRule: 'Reguła',
   groupNames: {
+    team: 'Zespół',
     '15m': '15 minut',
     hour: 'Godzina',
     day: 'Dzień',

@@ -129,6 +129,12 @@ export const SETTINGS = {
     {"name":"access","type":"choice","min":0,"max":0,"none":"all_queues","words":[{"word":"all_queues","label":"All queues","doc":"Sees and manages the conversations of every queue"},{"word":"own_queues","label":"Own queues","doc":"Sees and manages only those of the queues that the person serves"}],"section":"access","label":"Sees conversations of","doc":"Which conversations a supervisor or an administrator sees. Agents see those of their own queues, whatever is set here.","takesEffect":"at once"},
     {"name":"deactivated","type":"flag","min":0,"max":0,"label":"Account","doc":"Ends the person’s sessions, and nobody can sign in with the account. Past conversations stay.","takesEffect":"at once"},
   ],
+  team: [
+    {"name":"name","type":"text","min":1,"max":100,"must":true,"label":"Name","doc":"Name of the team. No two teams have the same.","takesEffect":"at once"},
+    {"name":"members","type":"references","min":0,"max":1000,"none":"none","label":"Members","doc":"The agents of the team. An agent can be in several teams.","takesEffect":"at once"},
+    {"name":"supervisors","type":"references","min":0,"max":100,"none":"none","label":"Supervisors","doc":"They supervise the members and their conversations in every queue. Each needs the role supervisor or administrator.","takesEffect":"at once"},
+    {"name":"archived","type":"flag","min":0,"max":0,"label":"Archived","doc":"The team cannot be chosen or mentioned any more, and gives its supervisors no access.","takesEffect":"at once"},
+  ],
   label: [
     {"name":"name","type":"text","min":1,"max":100,"must":true,"label":"Name","doc":"Name of the label, as agents read it. No two labels have the same.","takesEffect":"at once"},
     {"name":"color","type":"choice","min":0,"max":0,"none":"gray","words":[{"word":"gray","label":"Gray","doc":""},{"word":"red","label":"Red","doc":""},{"word":"orange","label":"Orange","doc":""},{"word":"yellow","label":"Yellow","doc":""},{"word":"green","label":"Green","doc":""},{"word":"teal","label":"Teal","doc":""},{"word":"blue","label":"Blue","doc":""},{"word":"violet","label":"Violet","doc":""},{"word":"pink","label":"Pink","doc":""}],"label":"Colour","doc":"Colour of the label.","takesEffect":"at once"},

@@ -10,6 +10,7 @@ import { SETTINGS } from '../gen/settings';
 import { t as s } from '../locales';
 import { type Key, keyOf, type Kind, KINDS } from './config';
 import { field } from './fields';
+import { sideOfChange } from './references';
 
 export type Entry = components['schemas']['AuditEntry'];
 export type Page = components['schemas']['AuditOK'];
@@ -74,9 +75,12 @@ export function fieldName(entry: Entry, { field: name }: Change): string {
   return name === 'by_hand' ? t('openOrClose') : name;
 }
 
-export function valueOf(entry: Entry, { field: name }: Change, value: unknown, words: Words): string {
+export function valueOf(entry: Entry, { field: name, from, to }: Change, value: unknown, words: Words): string {
   const kind = kindOf(entry);
-  if (setting(kind, name)) return words(keyOf(kind!, entry.object?.id), name, value);
+  if (setting(kind, name)) {
+    const side = sideOfChange(field(kind!, name), value, value === from ? to : from);
+    return words(keyOf(kind!, entry.object?.id), name, side);
+  }
   if (ofRule(entry)) return words(RULE, name, value);
   if (ofKey(entry) && name === 'role') return field('agent', name).words(value, {} as never);
   if (ofKey(entry) && Array.isArray(value))

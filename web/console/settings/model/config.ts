@@ -15,6 +15,7 @@ export type Mail = Schemas['Mail'];
 export type MailFinding = Schemas['MailFinding'];
 export type MailPreview = Schemas['PreviewMailOK'];
 export type Agent = Schemas['AgentConfig'];
+export type Team = Schemas['TeamConfig'];
 export type Member = Schemas['Member'];
 export type Topic = Schemas['Topic'];
 export type Label = Schemas['Label'];
@@ -26,10 +27,10 @@ export type Style = Inbox['style'];
 export type Thing = Record<string, unknown>;
 
 /**
- * The kinds of objects in the order in which they are saved: a queue needs its pool and required attributes, and
- * inboxes and agents need their queues.
+ * The kinds of objects in the order in which they are saved: a queue needs its pool and required attributes,
+ * inboxes and agents need their queues, and teams their agents.
  */
-export const KINDS = ['settings', 'pool', 'label', 'attribute', 'queue', 'inbox', 'agent'] as const;
+export const KINDS = ['settings', 'pool', 'label', 'attribute', 'queue', 'inbox', 'agent', 'team'] as const;
 export type Kind = (typeof KINDS)[number];
 
 /** Identifies one object of the configuration, such as `queue que_…`, or `settings` for those of the centre. */
@@ -54,13 +55,14 @@ const LISTS = {
   queue: 'queues',
   inbox: 'inboxes',
   agent: 'agents',
+  team: 'teams',
 } as const;
 
 /** Returns an object as stored on the server; undefined if it does not exist. */
 export function thing(config: Config, key: Key): Thing | undefined {
   const kind = kindOf(key);
   if (kind === 'settings') return config.settings as Thing;
-  return byId(config[LISTS[kind]] as { id: string }[]).get(idOf(key)) as Thing | undefined;
+  return byId((config[LISTS[kind]] ?? []) as { id: string }[]).get(idOf(key)) as Thing | undefined;
 }
 
 const indexes = new WeakMap<object, Map<string, unknown>>();
@@ -75,14 +77,22 @@ export function byId<T extends { id: string }>(list: readonly T[]): ReadonlyMap<
 export function withThing(config: Config, key: Key, value: Thing): Config {
   const kind = kindOf(key);
   if (kind === 'settings') return { ...config, settings: value as Settings };
-  const list = (config[LISTS[kind]] as { id: string; name: string }[]).filter((o) => o.id !== idOf(key));
+  const list = ((config[LISTS[kind]] ?? []) as { id: string; name: string }[]).filter((o) => o.id !== idOf(key));
   const next = [...list, value as { id: string; name: string }].sort(
     (a, b) => a.name.localeCompare(b.name) || (a.id < b.id ? -1 : 1),
   );
   return { ...config, [LISTS[kind]]: next };
 }
 
-const PREFIX = { pool: 'pol', label: 'lbl', attribute: 'att', queue: 'que', inbox: 'inb', agent: 'agt' } as const;
+const PREFIX = {
+  pool: 'pol',
+  label: 'lbl',
+  attribute: 'att',
+  queue: 'que',
+  inbox: 'inb',
+  agent: 'agt',
+  team: 'tem',
+} as const;
 
 /** Returns an identifier for a new object; key is a UUIDv7. */
 export function newId(kind: Exclude<Kind, 'settings'>, key: string): string {

@@ -219,14 +219,16 @@ export class SettingsEditor {
 
   /**
    * Returns the objects in the order in which they are written. New administrators come before other agents, so that
-   * the last administrator can give up the role. The user's own account comes last, because the user may not be
+   * the last administrator can give up the role. Teams follow their agents. The user's own account comes last, because the user may not be
    * allowed to write anything after it.
    */
   #inOrder(): Key[] {
     const { edits } = this.#state;
     const own = keyOf('agent', this.#asker.self);
-    const turn = (key: Key) =>
-      kindOf(key) !== 'agent' ? 0 : key === own ? 3 : edits.edit(key, 'role')?.now === 'administrator' ? 1 : 2;
+    const turn = (key: Key) => {
+      if (kindOf(key) !== 'agent') return kindOf(key) === 'team' ? 3 : 0;
+      return key === own ? 4 : edits.edit(key, 'role')?.now === 'administrator' ? 1 : 2;
+    };
     return edits.keys.sort((a, b) => turn(a) - turn(b));
   }
 
@@ -299,7 +301,8 @@ export class SettingsEditor {
   /** Returns the field that a refusal refers to; '' if it names none. */
   #about(key: Key, { code, details }: Refusal): string {
     if (code === 'login_taken') return 'login';
-    if (code === 'queue_name_taken' || code === 'label_name_taken') return 'name';
+    if (code === 'queue_name_taken' || code === 'label_name_taken' || code === 'team_name_taken') return 'name';
+    if (code === 'not_supervisor') return 'supervisors';
     if (code === 'attribute_key_taken') return 'key';
     if (code === 'queue_archived' && this.#state.edits.edit(key, 'archived')) return 'archived';
     if (code === 'overflow_cycle') return 'overflow';

@@ -213,6 +213,7 @@ const MUST = {
   attribute: ['name', 'key', 'type', 'subject'],
   queue: ['name'],
   pool: ['name'],
+  team: ['name'],
   inbox: ['name', 'queue'],
   agent: ['name', 'login', 'role'],
 };

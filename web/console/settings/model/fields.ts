@@ -349,6 +349,8 @@ function behaviour(s: Setting, check?: (text: string) => string): Behaviour {
       return lines(s, check);
     case 'reference':
       return reference(s);
+    case 'references': // `useValueText` provides the names
+      return lines(s);
     case 'members':
       return members();
     case 'topics':

@@ -10,6 +10,7 @@ export interface Setting {
     | 'choice'
     | 'list'
     | 'reference'
+    | 'references'
     | 'members'
     | 'topics'
     | 'skills'

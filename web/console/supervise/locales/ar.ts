@@ -107,6 +107,7 @@ export const words = {
   resumeWithhold: 'إرسال ما كُتب منذ الاستعادة فقط. تظهر البقية على أنها لم تُرسل، ويمكن للموظفين إرسال كل منها.',
   resumeCancel: 'إلغاء',
   auditKinds: {
+    team: 'الفريق',
     settings: 'المركز',
     pool: 'المجموعة',
     queue: 'قائمة الانتظار',

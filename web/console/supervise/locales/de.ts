@@ -109,6 +109,7 @@ export const words = {
     'Nur senden, was seit der Wiederherstellung geschrieben wurde. Die anderen erscheinen als nicht gesendet, und Agenten können sie einzeln senden.',
   resumeCancel: 'Abbrechen',
   auditKinds: {
+    team: 'Team',
     settings: 'Contact Center',
     pool: 'Pool',
     queue: 'Warteschlange',

@@ -110,6 +110,7 @@ export const words = {
     'Send only what was written since the restore. The others are shown as not sent, and agents can send each one.',
   resumeCancel: 'Cancel',
   auditKinds: {
+    team: 'Team',
     settings: 'Centre',
     pool: 'Pool',
     queue: 'Queue',

@@ -109,6 +109,7 @@ export const words = {
     'Enviar solo lo escrito desde la restauración. Los demás aparecen como no enviados y los agentes pueden enviarlos uno a uno.',
   resumeCancel: 'Cancelar',
   auditKinds: {
+    team: 'Equipo',
     settings: 'Centro',
     pool: 'Grupo',
     queue: 'Cola',

@@ -110,6 +110,7 @@ export const words = {
     'N’envoyer que ce qui a été écrit depuis la restauration. Les autres apparaissent comme non envoyés, et les conseillers peuvent les envoyer un par un.',
   resumeCancel: 'Annuler',
   auditKinds: {
+    team: 'Équipe',
     settings: 'Centre',
     pool: 'Groupe',
     queue: 'File d’attente',

@@ -109,6 +109,7 @@ export const words = {
     'Wyślij tylko to, co napisano po przywróceniu. Pozostałe będą oznaczone jako niewysłane, a konsultanci mogą wysłać każdy z osobna.',
   resumeCancel: 'Anuluj',
   auditKinds: {
+    team: 'Zespół',
     settings: 'Centrum',
     pool: 'Pula',
     queue: 'Kolejka',

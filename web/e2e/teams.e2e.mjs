@@ -1,0 +1,131 @@
+// Teams: an administrator makes one, and uses it on the wall, in a list, in a report and in a note.
+import assert from 'node:assert/strict';
+import { after, before, test } from 'node:test';
+import { accessible, narrow } from './lib/axe.mjs';
+import { desk } from './lib/consoleFixture.mjs';
+import { until } from './lib/listen.mjs';
+
+let place;
+before(async () => {
+  place = await desk();
+});
+after(() => place.close());
+
+test('a team is made in the settings, and chosen on the wall, in lists, in reports and in a note', async () => {
+  const one = await place.open('/settings/teams', {
+    self: 'Lindiwe',
+    before: ({ centre: { agents } }) =>
+      agents.Lindiwe.call('put_team', { name: 'Days', members: [agents.Jonas.id, agents.Marta.id] }),
+  });
+  const { page, centre } = one;
+  const check = async (name) => {
+    await accessible(one, name);
+    if (!process.env.SHOTS) return;
+    const size = page.viewportSize();
+    await page.screenshot({ path: `${process.env.SHOTS}/teams-${name}.png` });
+    await page.emulateMedia({ colorScheme: 'dark' });
+    await page.setViewportSize({ width: 390, height: 800 });
+    await narrow(one, name);
+    await page.screenshot({ path: `${process.env.SHOTS}/teams-${name}-phone.png` });
+    await page.emulateMedia({ colorScheme: 'light' });
+    await page.setViewportSize(size);
+  };
+  await page.getByRole('button', { name: 'New team' }).click();
+  await page.getByLabel('Name', { exact: true }).fill('days');
+  await page.getByLabel('Add a supervisor').selectOption({ label: 'Lindiwe Nkosi' });
+  await page.getByLabel('Add the agents of a queue').selectOption({ label: 'Sales' });
+  await page.getByRole('button', { name: /^Save/ }).click();
+  await page.getByText('Another team has this name').first().waitFor();
+  await page.getByLabel('Name', { exact: true }).fill('Night shift');
+  await page.getByRole('button', { name: /^Save/ }).click();
+  await page.getByText('1 change saved').waitFor();
+  const team = page.url().split('/').at(-1);
+  await page.getByLabel('Add a member').selectOption({ label: 'Jonas Berger' });
+  await page.getByText('…, Jonas Berger').waitFor();
+  await check('settings');
+  await page.getByRole('button', { name: 'Remove Jonas Berger' }).click();
+  await page.getByRole('link', { name: 'Teams', exact: true }).first().click();
+  await page.getByRole('row', { name: /Night shift.*Lindiwe Nkosi/ }).waitFor();
+  await check('list');
+
+  await page.goto(`${one.url}/wall`);
+  const agents = page.getByRole('region', { name: 'Agents' });
+  await agents.getByText('Jonas Berger').waitFor();
+  await page.getByRole('button', { name: 'All queues' }).click();
+  const choices = page.locator('.wteams li');
+  await choices.nth(2).waitFor();
+  assert.match((await choices.allTextContents()).join(), /^All queues.*,Night shift your team,Days/);
+  await check('choice');
+  await choices.getByText('Night shift').click();
+  await page.waitForURL(`**/wall?team=${team}`);
+  await page.reload();
+  await agents.getByText('Marta Kowalczyk').waitFor();
+  assert.equal(await agents.getByText('Jonas Berger').count(), 0);
+  await page.getByRole('region', { name: 'Queues' }).getByText('Sales').first().waitFor();
+  await check('wall');
+
+  await page.locator('a.kpi', { hasText: 'With agents' }).click();
+  await page.getByRole('button', { name: 'Night shift' }).waitFor();
+  await page.getByText('Marta Kowalczyk, Support').first().waitFor();
+  assert.equal(one.line.said.findLast((f) => f.cmd === 'list' && f.body.status === 'open').body.team, team);
+  await check('conversations');
+
+  await page.goto(`${one.url}/reports?figure=first_response&by=team`);
+  await page.getByRole('row', { name: /^Days/ }).waitFor();
+  await page.getByRole('combobox', { name: /^Team/ }).selectOption({ label: 'Night shift' });
+  await page.getByRole('row', { name: /^Days/ }).waitFor({ state: 'detached' });
+  await page.getByRole('row', { name: /^Night shift/ }).waitFor();
+  await check('report');
+
+  await page.goto(`${one.url}/c/${one.numbers.tomasz}`);
+  await one.box.pressSequentially('Please look, @Da');
+  await page.getByRole('option', { name: /Days/ }).click();
+  await page.getByText(/Not in Sales: Jonas Berger/).waitFor();
+  await check('note');
+  await one.box.press('Enter');
+  const note = async () =>
+    (await centre.agents.Jonas.call('history', { conv: one.tomasz }).catch(() => ({ events: [] }))).events.at(-1);
+  await until(async () => (await note())?.body.mentions?.[0].name === 'Days', 'the member reads the note');
+  await page.getByText('Please look, @Days').first().waitFor();
+  await one.leave();
+});
+
+test('a supervisor without queues works with a team that the console does not know yet', async () => {
+  let team;
+  const one = await place.open(() => `/wall?team=${team}`, {
+    self: 'Ines',
+    async before({ centre, ids }) {
+      const { Lindiwe, Ines, Marta } = centre.agents;
+      const members = [Marta.id];
+      for (let n = 0; n < 210; n++) {
+        const agent = { name: `Temp ${n}`, login: `temp${n}`, role: 'agent', queues: [{ queue: ids.support }] };
+        members.push((await Lindiwe.call('put_agent', agent)).id);
+      }
+      await centre.put('agent', 'Ines Vogt', { access: 'own_queues', queues: [] });
+      team = (await Lindiwe.call('put_team', { name: 'Temps', members, supervisors: [Ines.id] })).id;
+    },
+  });
+  const { page } = one;
+  const agents = page.getByRole('region', { name: 'Agents' });
+  await agents.getByText('Marta Kowalczyk').waitFor();
+  await agents.getByText(/of 211/).waitFor();
+  await page.getByText('You do not have access to all queues').waitFor();
+  await page
+    .locator('.feeds')
+    .getByText(/^Anna-Lena/)
+    .first()
+    .waitFor();
+  await page.locator('.kpi', { hasText: 'Satisfaction' }).getByText('1 rating today').waitFor();
+  if (process.env.SHOTS) await page.screenshot({ path: `${process.env.SHOTS}/teams-limited.png` });
+  await page.locator('a.kpi', { hasText: 'With agents' }).click();
+  await page.getByRole('link', { name: /Jürgen/ }).click();
+  await page.getByText('Which shoe size did the parcel contain?').last().waitFor();
+  await one.box.fill('For @Temps to check');
+  await one.box.press('Enter');
+  await page
+    .getByText(/up to 50 members/)
+    .first()
+    .waitFor();
+  if (process.env.SHOTS) await page.screenshot({ path: `${process.env.SHOTS}/teams-refused.png` });
+  await one.leave();
+});
