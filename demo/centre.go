@@ -63,7 +63,7 @@ const centreName = "Nordlicht Outdoor"
 // Seed creates the centre with the commands that an administrator uses. Repeating it changes only what it has created.
 func Seed(ctx context.Context, to Asker) error { return seed(ctx, to, false) }
 
-// SeedForHistory is Seed for a centre with a history, which also has the Colleagues, a third queue and articles. It is not repeated
+// SeedForHistory is Seed for a centre with a history, which also has the Colleagues, teams, a third queue and articles. It is not repeated
 // once the centre is Seeded.
 func SeedForHistory(ctx context.Context, to Asker) error {
 	if err := seed(ctx, to, true); err != nil {
@@ -96,6 +96,9 @@ func seedCommands(history bool) []*cfg.Command {
 	}
 	for _, p := range People {
 		commands = append(commands, p.put(-1, queues))
+	}
+	if history { // the last person stays the last command, for Seeded
+		commands = slices.Insert(commands, len(commands)-1, teamCommands()...)
 	}
 	return commands
 }

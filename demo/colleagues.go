@@ -33,9 +33,25 @@ func historyCommands() []*cfg.Command {
 	return commands
 }
 
+// teamCommands returns the commands that create the teams of a centre with a history. Ines supervises the first.
+func teamCommands() []*cfg.Command {
+	put := func(name string, supervisors [][]byte, members ...Person) *cfg.Command {
+		t := &centre.Team{Id: named("team " + name).Bytes(), Name: name, Supervisors: supervisors}
+		for _, p := range members {
+			t.Members = append(t.Members, p.ID.Bytes())
+		}
+		return &cfg.Command{Body: &cfg.Command_PutTeam{PutTeam: t}}
+	}
+	return []*cfg.Command{
+		put("Hamburg", [][]byte{People[2].ID.Bytes()}, People[0], People[1], Colleagues[0], Colleagues[1]),
+		put("Lisbon", nil, Colleagues[2:]...),
+	}
+}
+
 // HistoryConfig returns the configuration that SeedForHistory creates.
 func HistoryConfig() *centre.Config {
-	c := &centre.Config{Pools: map[id.ID]*centre.Pool{}, Queues: map[id.ID]*centre.Queue{}, Inboxes: map[id.ID]*centre.Inbox{}, Agents: map[id.ID]*centre.Agent{}}
+	c := &centre.Config{Pools: map[id.ID]*centre.Pool{}, Queues: map[id.ID]*centre.Queue{}, Inboxes: map[id.ID]*centre.Inbox{}, Agents: map[id.ID]*centre.Agent{},
+		Teams: map[id.ID]*centre.Team{}}
 	for _, command := range seedCommands(true) {
 		switch b := command.Body.(type) {
 		case *cfg.Command_PutSettings:
@@ -46,6 +62,8 @@ func HistoryConfig() *centre.Config {
 			c.Queues[id.FromBytes(b.PutQueue.Id)] = b.PutQueue
 		case *cfg.Command_PutInbox:
 			c.Inboxes[id.FromBytes(b.PutInbox.Id)] = b.PutInbox
+		case *cfg.Command_PutTeam:
+			c.Teams[id.FromBytes(b.PutTeam.Id)] = b.PutTeam
 		case *cfg.Command_PutAgent:
 			c.Agents[id.FromBytes(b.PutAgent.Id)] = b.PutAgent
 		}
