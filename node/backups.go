@@ -17,6 +17,7 @@ import (
 	"parley/engine/erasures"
 	"parley/engine/msg/era"
 	"parley/node/admin"
+	"parley/node/keystore"
 )
 
 // How often the schedule looks for work. After each failure it waits twice as long, up to longestRetry.
@@ -50,7 +51,7 @@ func (n *Node) startBackups() error {
 	if err != nil {
 		return fmt.Errorf("backup.recipients: %w", err)
 	}
-	to, err := admin.OpenDestination(conf.To, n.conf.S3, cmp.Or[vfs.FS](n.opts.FS, admin.PrivateFS{FS: vfs.Default}))
+	to, err := admin.OpenDestination(conf.To, n.conf.S3, cmp.Or[vfs.FS](n.opts.FS, keystore.PrivateFS{FS: vfs.Default}))
 	if err != nil {
 		return fmt.Errorf("backup.to: %w", err)
 	}

@@ -44,8 +44,8 @@ func list(ctx context.Context, x *Exec, b *protocol.List) (*protocol.ListOK, *pr
 	return ok, nil
 }
 
-// list returns the conversations of an agent's queues, and those in which they took part. Filtered by a customer whom they are
-// serving, by a team that they supervise, or by one of its members, it returns all that match.
+// list returns the conversations of an agent's queues and teams, and those in which they took part. Filtered by a customer whom they are
+// serving, it returns all of that customer's.
 func (x *Exec) list(ctx context.Context, b *protocol.List) (*protocol.ListOK, *protocol.Error) {
 	c := x.Backend.Config()
 	q, bad := listQuery(b, c)
@@ -63,12 +63,10 @@ func (x *Exec) list(ctx context.Context, b *protocol.List) (*protocol.ListOK, *p
 			return nil, bad
 		}
 	}
-	team, _ := id.Parse(id.Team, b.Team)
-	everyQueue := serving || c.SupervisesTeam(x.Caller.ID, c.Teams[team]) || c.SupervisesMember(x.Caller.ID, id.FromBytes(q.Owner))
-	q.Viewer, q.Readable = x.Caller.ID.Bytes(), !everyQueue
-	if everyQueue || x.Backend.ClusterVersion() < 4 { // older nodes do not know Readable
+	q.Viewer, q.Readable = x.Caller.ID.Bytes(), !serving
+	if serving || x.Backend.ClusterVersion() < 4 { // older nodes do not know Readable
 		for queue := range c.Queues {
-			if everyQueue || c.Sees(x.Caller.ID, queue) || c.Sees(x.Caller.ID, c.Serving(queue)) {
+			if serving || c.Sees(x.Caller.ID, queue) || c.Sees(x.Caller.ID, c.Serving(queue)) {
 				q.Queues = append(q.Queues, queue.Bytes())
 			}
 		}

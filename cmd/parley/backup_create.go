@@ -14,6 +14,7 @@ import (
 	"parley/cluster/backup"
 	"parley/config"
 	"parley/node/admin"
+	"parley/node/keystore"
 )
 
 // backupCreateCmd is `parley backup create`.
@@ -33,7 +34,7 @@ func (c *backupCreateCmd) Run(ctx context.Context, s streams) error {
 	if err != nil {
 		return err
 	}
-	to, err := admin.OpenDestination(c.To, loaded.S3, admin.PrivateFS{FS: vfs.Default})
+	to, err := admin.OpenDestination(c.To, loaded.S3, keystore.PrivateFS{FS: vfs.Default})
 	if err != nil {
 		return err
 	}

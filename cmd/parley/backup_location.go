@@ -13,6 +13,7 @@ import (
 	"parley/config"
 	"parley/internal/objectstore"
 	"parley/node/admin"
+	"parley/node/keystore"
 )
 
 // openDestination opens a folder, or a bucket with the settings s3.* of the configuration file and the environment.
@@ -24,7 +25,7 @@ func openDestination(location, configFile string) (backup.Destination, error) {
 			return nil, err
 		}
 	}
-	return admin.OpenDestination(location, loaded.S3, admin.PrivateFS{FS: vfs.Default})
+	return admin.OpenDestination(location, loaded.S3, keystore.PrivateFS{FS: vfs.Default})
 }
 
 // splitBackup returns the location of the destination that contains a backup, and the backup's name there.
@@ -97,7 +98,7 @@ func (c *backupKeysCmd) Run(ctx context.Context, s streams) error {
 		return err
 	}
 	defer b.in.Close()
-	if err := b.SaveKeys(ctx, backup.Folder{FS: admin.PrivateFS{FS: vfs.Default}, Dir: filepath.Clean(c.To)}); err != nil {
+	if err := b.SaveKeys(ctx, backup.Folder{FS: keystore.PrivateFS{FS: vfs.Default}, Dir: filepath.Clean(c.To)}); err != nil {
 		return err
 	}
 	_, err = fmt.Fprintf(s.Out, "%s has the keys of cluster %s\n", c.To, b.Cluster)

@@ -3,6 +3,7 @@ package list
 import (
 	"crypto/sha256"
 
+	"parley/engine/centre"
 	"parley/engine/conversation"
 	"parley/engine/id"
 	"parley/engine/msg/conv"
@@ -70,6 +71,19 @@ func (f *filter) decide(p readScope) decision {
 	d.returns = conversation.SeenBy(v, f.config, f.viewer)
 	f.seen[p] = d
 	return d
+}
+
+// supervised returns the members of the teams whose conversations a viewer sees beyond their queues.
+func supervised(c *centre.Config, viewer id.ID) (members [][]byte) {
+	if a := c.Agent(viewer); !a.Leads() || a.SeesAll() {
+		return nil
+	}
+	for _, t := range c.Teams {
+		if c.SupervisesTeam(viewer, t) {
+			members = append(members, t.Members...)
+		}
+	}
+	return members
 }
 
 // topicID returns an id for the name of a topic, by which it gets a number of the dictionary. It is zero without a topic.

@@ -45,9 +45,10 @@ type filter struct {
 
 	onlyMine, onlyUnassigned bool
 
-	config *centre.Config         // the viewer sees what they may read by it, nil: the queues above
-	seen   map[readScope]decision // by config, for the conversations checked so far
-	recent [256]decision          // some of these by a hash, because the map would take a third of the time of a query
+	config  *centre.Config         // the viewer sees what they may read by it, nil: the queues above
+	members map[uint32]bool        // of the teams that the viewer supervises, unless they see all queues anyway
+	seen    map[readScope]decision // by config, for the conversations checked so far
+	recent  [256]decision          // some of these by a hash, because the map would take a third of the time of a query
 }
 
 // nobody is the number of an id that no conversation names.
@@ -98,6 +99,8 @@ func (x *Index) filter(q *listing.Query) filter {
 	}
 	if q.Readable && x.opts.Config != nil {
 		f.config, f.seen = x.opts.Config(), map[readScope]decision{}
+		f.members = set(supervised(f.config, f.viewer))
+		delete(f.members, nobody)
 	} else {
 		f.queues = set(q.Queues)
 	}
@@ -127,7 +130,7 @@ func (f *filter) relation(e *entry) (readable, mine bool) {
 	if mine = took; !e.ended() {
 		mine = slices.Contains(e.present, f.self) || e.owner != 0 && e.owner == f.self
 	}
-	return f.deletedFor == 0 && (mine || took) || f.sees(e), mine // of deleted conversations only the queue counts
+	return f.deletedFor == 0 && (mine || took) || f.sees(e) || f.members[e.owner], mine // of deleted conversations only queue and team count
 }
 
 func (f *filter) matchesStatus(s conv.Status) bool {

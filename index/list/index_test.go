@@ -53,7 +53,7 @@ var talks = func() (all []id.ID) {
 	return all
 }()
 
-// config has a queue without members whose fallback serves its conversations, and an inbox for each queue.
+// config has a queue without members whose fallback serves its conversations, an inbox for each queue, and a team.
 var config = func() *centreconfig.Config {
 	c := &centreconfig.Config{Queues: map[id.ID]*centreconfig.Queue{}, Inboxes: map[id.ID]*centreconfig.Inbox{}, Agents: map[id.ID]*centreconfig.Agent{}}
 	for n := byte(1); n <= 3; n++ {
@@ -66,6 +66,10 @@ var config = func() *centreconfig.Config {
 		}
 	}
 	c.Agents[number(anAgent, 4)] = &centreconfig.Agent{Role: centreconfig.Role_SUPERVISOR, Access: "own_queues"}
+	c.Agents[number(anAgent, 3)].Role, c.Agents[number(anAgent, 3)].Access = centreconfig.Role_SUPERVISOR, "own_queues"
+	c.Teams = map[id.ID]*centreconfig.Team{{0: 7}: {
+		Members: id.ListBytes([]id.ID{number(anAgent, 1), number(anAgent, 3)}), Supervisors: id.ListBytes([]id.ID{number(anAgent, 3), number(anAgent, 4)}),
+	}}
 	return c.Index()
 }()
 

@@ -112,6 +112,7 @@ func (m *model) list(q *listing.Query) []*listing.Row {
 		if ended {
 			owner = v.LastAgent
 		}
+		sees = sees || q.Readable && config.SupervisesMember(viewer, id.FromBytes(owner))
 		mine := bytes.Equal(owner, q.Viewer) || bytes.Equal(v.OfferedTo, q.Viewer)
 		if ended {
 			mine = slices.Contains(agents, viewer)

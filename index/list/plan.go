@@ -7,7 +7,7 @@ type plan struct {
 	terms    []sizedTerm
 	postings int64
 
-	// scopes has the scopes among the terms, if there are other terms too. The postings of those are skipped if they are in one of the scopes.
+	// scopes has the scopes among the terms, if there are other terms too; see repeats.
 	scopes map[id.ID]bool
 }
 
@@ -92,8 +92,23 @@ func (f *filter) narrowing(mine bool) (groups [][]term) {
 // own returns the terms of the conversations in which the viewer took part.
 func (f *filter) own() []term { return []term{numbered(byOwner, f.self), numbered(byGuest, f.self)} }
 
-// scoped returns the plan that reads the scopes which the filter selects, and of those that the viewer does not see, the viewer's own
-// conversations. partly is that plan without the scopes of which the viewer sees everything.
+func (f *filter) ownAndSupervised() []term {
+	terms := f.own()
+	for n := range f.members {
+		if n != f.self {
+			terms = append(terms, numbered(byOwner, n))
+		}
+	}
+	return terms
+}
+
+// repeats reports whether the posting of a term belongs to a conversation that another term of the plan has too.
+func (f *filter) repeats(p *plan, t term, e *entry) bool {
+	return p.scopes != nil && (t.kind == byOwner || t.kind == byGuest) && (p.scopes[scopeOf(e)] || t.kind == byGuest && f.members[e.owner])
+}
+
+// scoped returns the plan that reads the scopes which the filter selects, and of those that the viewer does not see, the conversations
+// of the viewer and of their teams. partly is that plan without the scopes of which the viewer sees everything.
 func (f *filter) scoped(s *sizes) (p, partly plan) {
 	hidden := false
 	for scope, size := range s[byScope] {
@@ -116,7 +131,7 @@ func (f *filter) scoped(s *sizes) (p, partly plan) {
 			p.scopes[t.of] = true
 		}
 		partly.scopes = p.scopes
-		for _, t := range f.own() {
+		for _, t := range f.ownAndSupervised() {
 			p.add(t, s.of(t))
 			partly.add(t, s.of(t))
 		}

@@ -6,6 +6,7 @@ import (
 
 	"parley/engine/id"
 	"parley/engine/listing"
+	"parley/internal/cpushare"
 )
 
 // Query returns a page, and the shards of the query that this index contains completely. The result is a snapshot of each shard.
@@ -27,7 +28,7 @@ func (x *Index) Query(ctx context.Context, q *listing.Query) (*listing.Page, err
 	}
 	p, s := &listing.Page{Version: listing.FieldsVersion}, x.newScan(q)
 	for _, n := range q.Shards {
-		if err := ctx.Err(); err != nil {
+		if err := cpushare.Yield(ctx); err != nil {
 			return nil, err
 		}
 		if n >= id.MaxShards {

@@ -10,6 +10,7 @@ import (
 	"parley/engine/listing"
 	"parley/engine/msg/conv"
 	"parley/index/store"
+	"parley/internal/cpushare"
 )
 
 // scan is a query while it reads the shards.
@@ -22,7 +23,7 @@ type scan struct {
 	all, mine, unassigned, both uint64
 	countLimit                  uint64
 
-	read int // postings
+	read, steps int // postings; these and the seeks
 }
 
 func (x *Index) newScan(q *listing.Query) *scan {
@@ -167,6 +168,11 @@ func (c *postingScan) walk(ctx context.Context, p *pass, t sizedTerm, class int)
 		if !first && !bytes.HasPrefix(c.postings.Key(), c.key[:postingPrefixBytes]) {
 			return nil
 		}
+		if c.steps++; c.steps%256 == 0 {
+			if err := cpushare.Yield(ctx); err != nil {
+				return err
+			}
+		}
 		if first || wanted.ahead(activeOf(c.postings.Key()), newestFirst) {
 			ok = c.seek(t.term, class, wanted)
 			continue
@@ -174,9 +180,7 @@ func (c *postingScan) walk(ctx context.Context, p *pass, t sizedTerm, class int)
 		if wanted.ahead(activeOf(c.postings.Key()), !newestFirst) {
 			return nil
 		}
-		if c.read++; c.read%1024 == 0 && ctx.Err() != nil {
-			return ctx.Err()
-		}
+		c.read++
 		if err := c.visit(p, t.term, class, counts); err != nil {
 			return err
 		}
@@ -214,7 +218,7 @@ func (c *postingScan) visit(p *pass, t term, class int, counts bool) error {
 	if e.read(&r, activeOf(posting)); r.rest == nil {
 		return errRecord
 	}
-	if !c.matches(e, nil) || (t.kind == byOwner || t.kind == byGuest) && p.scopes[scopeOf(e)] {
+	if !c.matches(e, nil) || c.repeats(&p.plan, t, e) {
 		return nil
 	}
 	if readable, mine := c.relation(e); !readable || p.mine && !mine || c.inMemory[e.id] {

@@ -2,7 +2,6 @@ package admin
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"net/http"
 	"os"
@@ -111,20 +110,4 @@ func (c Client) SaveErasures(ctx context.Context, d backup.Destination) error {
 		_, err = backup.AddErasures(ctx, d, all)
 	}
 	return err
-}
-
-// PrivateFS creates files that only their owner may read. The folder of a backup is closed to others, but files that are
-// copied out of it, such as keys, keep their mode.
-type PrivateFS struct{ vfs.FS }
-
-// Create creates a file that only its owner may read.
-func (o PrivateFS) Create(name string, category vfs.DiskWriteCategory) (vfs.File, error) {
-	f, err := o.FS.Create(name, category)
-	if err != nil {
-		return nil, err
-	}
-	if err := os.Chmod(name, 0o600); err != nil {
-		return nil, errors.Join(err, f.Close())
-	}
-	return f, nil
 }
