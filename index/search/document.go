@@ -22,6 +22,7 @@ const (
 	fieldNames  = "n" // of the customer's name and address
 	fieldTraits = "t" // what filters select by, see traits
 	fieldScopes = "s" // who may read the conversation, as far as that follows from its queue, see scope
+	fieldTimes  = "p" // the periods in which it began and was last active, see timeline
 	fieldRecord = "r" // stored, see record
 )
 
@@ -34,9 +35,13 @@ const (
 	traitStatus    = 's'
 	traitKind      = 'k'
 	traitMentioned = 'm'
+	traitShard     = 'h'
 )
 
 func trait(of byte, value ...byte) string { return string(append([]byte{of}, value...)) }
+
+// shardTrait has one byte for the shard, which is enough for id.MaxShards.
+func shardTrait(shard uint16) string { return trait(traitShard, byte(shard)) }
 
 // scope has the fields of a conversation from which conversation.SeenBy decides who may read it without having taken part.
 func scope(v *conv.View) string {
@@ -58,6 +63,8 @@ func padded(i []byte) []byte {
 	return whole[:]
 }
 
+func queueOfScope(scope string) string { return scope[:len(id.ID{})] }
+
 // scopeView is a view for conversation.SeenBy.
 func scopeView(scope string) *conv.View {
 	owner := []byte(scope[32:48])
@@ -68,7 +75,7 @@ func scopeView(scope string) *conv.View {
 	return v
 }
 
-// record is what the index keeps in memory of each document, without pointers.
+// record is what the index stores of each document. Searches read it for the candidates of a page.
 type record struct {
 	id              id.ID
 	started, active int64
@@ -197,7 +204,7 @@ func (f *fields) addDetails(d *dialogue) {
 	for _, l := range d.view.Labels {
 		traits.add(trait(traitLabel, l...))
 	}
-	traits.add(trait(traitQueue, d.view.Queue...))
+	traits.add(trait(traitQueue, padded(d.view.Queue)...))
 	traits.add(trait(traitStatus, byte(d.view.Status)))
 	traits.add(trait(traitKind, byte(d.view.Kind)))
 	f.scopes.add(scope(d.view))
@@ -218,7 +225,11 @@ func (d *dialogue) document(shard uint16, known vocabulary) *document.Document {
 	}
 	r := record{started: d.view.StartedAt, active: d.active(), seq: uint32(d.view.Seq), shard: shard}
 	doc := document.NewDocument(string(d.view.Id))
-	for name, t := range d.fields(known) {
+	all, times := d.fields(known), make(terms, 0, 2*len(periodBits))
+	byStarted.addTerms(&times, r.started)
+	byActive.addTerms(&times, r.active)
+	all[fieldTimes], all[fieldTraits] = times, append(all[fieldTraits], shardTrait(shard))
+	for name, t := range all {
 		if len(t) > 0 {
 			doc.AddField(field(name, t))
 		}
@@ -229,5 +240,6 @@ func (d *dialogue) document(shard uint16, known vocabulary) *document.Document {
 // unfindable returns the document of a conversation that nobody finds.
 func unfindable(c id.ID, shard uint16) *document.Document {
 	r := record{shard: shard}
-	return document.NewDocument(string(c[:])).AddField(document.NewTextFieldCustom(fieldRecord, nil, r.encode(), index.StoreField, nil))
+	doc := document.NewDocument(string(c[:])).AddField(field(fieldTraits, terms{shardTrait(shard)}))
+	return doc.AddField(document.NewTextFieldCustom(fieldRecord, nil, r.encode(), index.StoreField, nil))
 }

@@ -46,7 +46,7 @@ type Options struct {
 const Name = "search"
 
 // format numbers the fields of documents and the way in which their terms are made. An index of another format is rebuilt.
-const format = 5
+const format = 6
 
 const (
 	// A conversation is written as a whole, so not at each message: when it has ended (see urgent), when it has not changed for
@@ -69,7 +69,7 @@ const (
 	idleAfter = 30 * time.Second
 	// behindAfter is how long changes may wait before searches report that the index is behind.
 	behindAfter = 20 * time.Second
-	// loadWait is how long a search waits for the records after a start. It is shorter than other nodes wait for the answer.
+	// loadWait is how long a search waits for the scopes after a start. It is shorter than other nodes wait for the answer.
 	loadWait = 1500 * time.Millisecond
 )
 
@@ -154,7 +154,7 @@ func (c *changes) settle(now time.Time) (upTo uint64) {
 	return upTo
 }
 
-// Open opens the index, or creates it. The records of its documents are read in the background. A damaged index is replaced by an
+// Open opens the index, or creates it. The scopes of its documents are read in the background. A damaged index is replaced by an
 // empty one, which the feed fills. Errors: those of the file system.
 func Open(o Options) (*Index, error) {
 	x, err := open(o)
@@ -402,20 +402,20 @@ func (x *Index) work(step func() error) {
 	}
 }
 
-// load reads the records of all documents, which takes about a second for a million. It precedes the first round, which needs them.
+// load reads the scopes of all segments. It precedes the first round, which needs the segments.
 func (x *Index) load() {
 	defer close(x.loaded)
 	x.work(x.refresh)
 }
 
-// loading reports whether the index has documents whose records are not read yet.
+// loading reports whether the index has documents whose scopes are not read yet.
 func (x *Index) loading() bool {
 	x.open.RLock()
 	defer x.open.RUnlock()
 	return x.open.store != nil && x.open.store.view.unread
 }
 
-// awaitLoad reports whether the records are read within loadWait.
+// awaitLoad reports whether the scopes are read within loadWait.
 func (x *Index) awaitLoad(ctx context.Context) bool {
 	if !x.loading() {
 		return true

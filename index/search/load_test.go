@@ -1,6 +1,7 @@
 package search
 
 import (
+	"errors"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -11,7 +12,7 @@ import (
 	"parley/engine/listing"
 )
 
-// restarted returns an index with one conversation, as Open leaves it before the records are read. fill adds to the files before.
+// restarted returns an index with one conversation, as Open leaves it before the scopes are read. fill adds to the files before.
 func restarted(t *testing.T, fill func(*index.Batch)) *Index {
 	t.Helper()
 	dir := t.TempDir()
@@ -27,7 +28,7 @@ func restarted(t *testing.T, fill func(*index.Batch)) *Index {
 	return unstarted(t, dir)
 }
 
-func TestRecordsAreReadAfterTheStart(t *testing.T) {
+func TestScopesAreReadAfterTheStart(t *testing.T) {
 	x := restarted(t, func(b *index.Batch) { b.SetInternal(erasedKey, []byte{1}) })
 	for shard := range uint16(id.MaxShards) {
 		if _, err := x.Cursor(shard); err != nil {
@@ -35,7 +36,7 @@ func TestRecordsAreReadAfterTheStart(t *testing.T) {
 		}
 	}
 	if s := x.Status(); s.Conversations != 0 || !s.Building || !s.Erasing {
-		t.Errorf("before the records are read: %+v", s)
+		t.Errorf("before the scopes are read: %+v", s)
 	}
 	synctest.Test(t, func(t *testing.T) {
 		x.loaded = make(chan struct{}) // time passes only while a channel of the bubble is awaited
@@ -46,11 +47,11 @@ func TestRecordsAreReadAfterTheStart(t *testing.T) {
 		time.AfterFunc(loadWait/2, x.load)
 		began = time.Now()
 		if f, err := x.Search(t.Context(), q); err != nil || len(f.Shards) != 1 || time.Since(began) != loadWait/2 {
-			t.Errorf("a search that waits for the records, after %v: %v, %v", time.Since(began), f, err)
+			t.Errorf("a search that waits for the scopes, after %v: %v, %v", time.Since(began), f, err)
 		}
 	})
 	if s := x.Status(); s.Conversations != 1 || s.Building || !s.Erasing {
-		t.Errorf("after the records are read: %+v", s)
+		t.Errorf("after the scopes are read: %+v", s)
 	}
 }
 
@@ -65,7 +66,7 @@ func TestAnIndexOfAnotherFormatIsEmptied(t *testing.T) {
 	}
 }
 
-// Damage that shows only in a record is found after the start, when the feed may already have the old cursors.
+// Damage that shows only in a record is found by a search, when the feed may already have the old cursors.
 func TestADamagedRecordEmptiesTheIndex(t *testing.T) {
 	for asked, wantRestarts := range map[bool]int{false: 0, true: 1} {
 		x := restarted(t, func(b *index.Batch) {
@@ -73,8 +74,16 @@ func TestADamagedRecordEmptiesTheIndex(t *testing.T) {
 			b.SetInternal(cursorKey(1), []byte{7: 9})
 		})
 		restarts := 0
-		x.opts.Restart, x.changes.asked = func() { restarts++ }, asked
+		x.opts.Restart = func() { restarts++ }
 		x.load()
+		if _, err := x.Cursor(1); err != nil {
+			t.Fatal(err)
+		}
+		x.changes.asked = asked
+		if _, err := x.Search(t.Context(), &listing.Search{Limit: 1, Shards: []uint32{1}}); !errors.Is(err, errRecord) {
+			t.Errorf("the search that reads the record: %v", err)
+		}
+		x.work(x.round)
 		f, failed := x.Search(t.Context(), &listing.Search{Limit: 1, Shards: []uint32{1}})
 		at, err := x.Cursor(1)
 		if err != nil || failed != nil || at != 0 || len(f.Shards) > 0 || restarts != wantRestarts || inFiles(t, x.opts.Dir, "zanzibar") {

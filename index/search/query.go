@@ -8,10 +8,8 @@ import (
 	"time"
 
 	"github.com/RoaringBitmap/roaring/v2"
-	segmentapi "github.com/blevesearch/scorch_segment_api/v2"
 
 	"parley/engine/centre"
-	"parley/engine/conversation"
 	"parley/engine/id"
 	"parley/engine/listing"
 	"parley/engine/msg/conv"
@@ -19,8 +17,6 @@ import (
 )
 
 const (
-	// maxContinuations is how many words of a segment the beginning of a word stands for, the first ones of the alphabet.
-	maxContinuations = 1000
 	// A search for a phrase checks up to maxChecked conversations against the log to fill its page, until checkWithin after its start. When
 	// the page is full it continues up to maxCounted, so that small totals are exact.
 	maxChecked  = 2000
@@ -29,7 +25,7 @@ const (
 )
 
 // Search returns a page of hits, and the shards of the query that this index contains. Errors: those of the log, and of a broken
-// index, which is built again. After a start it waits up to loadWait for the records, and without them it contains no shard.
+// index, which is built again. After a start it waits up to loadWait for the scopes, and without them it contains no shard.
 func (x *Index) Search(ctx context.Context, q *listing.Search) (*listing.Found, error) {
 	found, began := &listing.Found{}, x.opts.Now()
 	if !x.awaitLoad(ctx) {
@@ -148,19 +144,14 @@ func (x *Index) progress(shards []uint32, found *listing.Found) {
 
 // scan collects the documents that match, in the overlay and in all segments. It stops without an error when ctx ends.
 func (x *Index) scan(ctx context.Context, p *plan, fresh *overlay, config *centre.Config, top *page) error {
-	viewer, decided := id.FromBytes(top.search.Viewer), map[string]bool{}
-	tookPart := lookup{field: fieldTraits, term: trait(traitReader, viewer[:]...)}
-	sees := func(scope string) bool {
-		may, known := decided[scope]
-		if !known {
-			may = conversation.SeenBy(scopeView(scope), config, viewer)
-			decided[scope] = may
-		}
-		return may
-	}
+	may, seen := newAccess(id.FromBytes(top.search.Viewer), config), map[string]bool{}
 	for _, r := range fresh.documents {
-		if r.started != 0 && (sees(r.scope) || r.has(tookPart)) && p.matches(r.has, nil) {
-			top.add(&r.record)
+		if _, known := seen[r.scope]; !known {
+			seen[r.scope] = may.sees(r.scope)
+		}
+		if top.selects(&r.record) && (seen[r.scope] || r.has(may.tookPart)) && p.matches(r.has, nil) {
+			top.total++
+			top.offer(&r.record)
 		}
 	}
 	x.open.RLock()
@@ -168,144 +159,61 @@ func (x *Index) scan(ctx context.Context, p *plan, fresh *overlay, config *centr
 	if x.open.store == nil {
 		return nil
 	}
-	for _, s := range x.open.store.view.segments {
+	may.decide(x.open.store.view.scopes)
+	for _, s := range slices.Backward(x.open.store.view.segments) { // the later ones tend to fill the page
 		if ctx.Err() != nil {
 			return nil
 		}
-		m := matcher{segment: s, dicts: map[string]segmentapi.TermDictionary{}}
-		found := m.matching(p, m.readable(tookPart, sees))
-		if m.err != nil {
+		m := newMatcher(s)
+		if m.scan(p, may, fresh, top); m.err != nil {
 			return m.err
-		}
-		if deleted := s.Deleted(); deleted != nil {
-			found.AndNot(deleted)
-		}
-		for it := found.ReverseIterator(); it.HasNext(); { // the newest documents are at the end, and most often stay
-			if r := &s.records[it.Next()]; !fresh.replaces(r) {
-				top.add(r)
-			}
 		}
 	}
 	return nil
 }
 
-// matcher finds documents of one segment.
-type matcher struct {
-	segment *segment
-	dicts   map[string]segmentapi.TermDictionary
-	err     error
-}
-
-func (m *matcher) dict(field string) segmentapi.TermDictionary {
-	d := m.dicts[field]
-	if d == nil && m.err == nil {
-		d, m.err = m.segment.Segment().Dictionary(field)
-		m.dicts[field] = d
-	}
-	return d
-}
-
-// matching returns those of some documents that match, as plan.matches decides without the texts.
-func (m *matcher) matching(p *plan, among *roaring.Bitmap) *roaring.Bitmap {
-	covered := append(make([]*roaring.Bitmap, 0, p.parts+1), among) // the documents that match the parts before each position
-	for range p.parts {
-		covered = append(covered, roaring.New())
-	}
-	for _, c := range p.clauses {
-		if !covered[c.from].IsEmpty() {
-			covered[c.to].Or(roaring.And(covered[c.from], m.clause(&c)))
-		}
-	}
-	found := covered[p.parts]
-	for _, c := range p.excluded {
-		if c.phrase {
-			c.words = nil
-		}
-		if !found.IsEmpty() {
-			found.AndNot(m.clause(&c))
-		}
-	}
-	return found
-}
-
-func (m *matcher) clause(c *clause) *roaring.Bitmap {
-	all := roaring.New()
-	for n, w := range c.words {
-		one := roaring.New()
-		for _, l := range w {
-			m.find(l, one)
-		}
-		if n == 0 {
-			all = one
-		} else {
-			all.And(one)
-		}
-	}
-	for _, t := range c.traits {
-		m.find(t, all)
-	}
-	return all
-}
-
-// find adds the documents of a lookup.
-func (m *matcher) find(l lookup, into *roaring.Bitmap) {
-	if !l.begins {
-		m.term(l.field, []byte(l.term), into)
+// scan counts the segment's documents that match, and offers the latest of them to the page.
+func (m *matcher) scan(p *plan, may *access, fresh *overlay, top *page) {
+	found := m.matching(p, m.findable())
+	if found.IsEmpty() {
 		return
 	}
-	most := maxContinuations
-	m.each(l.field, []byte(l.term), func(term []byte) bool {
-		m.term(l.field, term, into)
-		most--
-		return most > 0
-	})
-}
-
-func (m *matcher) term(field string, term []byte, into *roaring.Bitmap) {
-	d := m.dict(field)
-	if m.err != nil {
-		return
-	}
-	list, err := d.PostingsList(term, nil, nil)
-	if err != nil {
-		m.err = err
-		return
-	}
-	if p, ok := list.(interface{ OrInto(*roaring.Bitmap) }); ok {
-		p.OrInto(into)
-	}
-}
-
-// each calls f with the terms of a field that begin so, until f returns false.
-func (m *matcher) each(field string, begin []byte, f func(term []byte) bool) {
-	d := m.dict(field)
-	if m.err != nil {
-		return
-	}
-	it := d.AutomatonIterator(nil, begin, nil)
-	for {
-		entry, err := it.Next()
-		if err != nil {
-			m.err = err
-			return
-		}
-		if entry == nil || !bytes.HasPrefix([]byte(entry.Term), begin) || !f([]byte(entry.Term)) {
-			return
+	m.keepReadable(may, found)
+	for term := range m.terms(fieldTraits, []byte{traitShard}, 1) {
+		if !top.shards[term[1]] {
+			m.add(fieldTraits, []byte(term))
 		}
 	}
+	found.AndNot(m.sum())
+	if since := top.search.Since; since > 0 {
+		found = m.since(since, byActive.whole(), found)
+	}
+	if until := top.search.Until; until > 0 {
+		found.AndNot(m.since(until, byStarted.whole(), found))
+	}
+	found.AndNot(m.replaced(fresh, found))
+	top.total += int(found.GetCardinality())
+	m.offerLatest(top, byActive.whole(), found)
 }
 
-// readable finds the conversations that an agent may read by what the index has: those that they took part in, and those that
-// they see by their scope.
-func (m *matcher) readable(tookPart lookup, sees func(scope string) bool) *roaring.Bitmap {
+// replaced returns the documents that have a draft, at least those among docs. It goes through the shorter of the two lists.
+func (m *matcher) replaced(fresh *overlay, docs *roaring.Bitmap) *roaring.Bitmap {
 	found := roaring.New()
-	m.find(tookPart, found)
-	m.each(fieldScopes, nil, func(term []byte) bool {
-		if sees(string(term)) {
-			m.term(fieldScopes, term, found)
+	if int(docs.GetCardinality()) <= len(fresh.ids) {
+		for n, r := range m.records(docs) {
+			if fresh.documents[r.id] != nil {
+				found.Add(n)
+			}
 		}
-		return true
-	})
+		return found
+	}
+	if len(fresh.ids) > 0 && m.err == nil {
+		if all, err := m.segment.Segment().DocNumbers(fresh.ids); err != nil {
+			m.err = err
+		} else {
+			found = all
+		}
+	}
 	return found
 }
 
@@ -326,11 +234,18 @@ func compare(a, b record) int {
 	return cmp.Or(cmp.Compare(b.active, a.active), bytes.Compare(a.id[:], b.id[:]))
 }
 
-func (p *page) add(r *record) {
-	if !p.shards[r.shard] || r.active < p.search.Since || p.search.Until > 0 && r.started >= p.search.Until {
-		return
-	}
-	p.total++
+// selects reports whether a conversation has begun, and is in the shards and the time of the search.
+func (p *page) selects(r *record) bool {
+	return r.started != 0 && p.shards[r.shard] && r.active >= p.search.Since && (p.search.Until <= 0 || r.started < p.search.Until)
+}
+
+// isFullAfter reports whether the page is full of conversations that were active after a time.
+func (p *page) isFullAfter(at int64) bool {
+	return len(p.records) == p.most && p.records[p.most-1].active > at
+}
+
+// offer adds a hit if it belongs on the page.
+func (p *page) offer(r *record) {
 	if a := p.search.After; a != nil && compare(*r, record{active: -a.Rank, id: id.FromBytes(a.Conversation)}) <= 0 {
 		return
 	}

@@ -142,14 +142,10 @@ func (x *Index) unwritten(shards []uint32) (all []pending) {
 // overlay has the documents that take the place of those in the index.
 type overlay struct {
 	documents map[id.ID]*recent
-	tails     [1 << 16]bool // the last two bytes of their ids, which spare most documents of the index a look into the map
-	unread    int           // conversations with changes that are neither here nor in the index
-	since     time.Time     // the oldest of those changes
+	ids       []string  // the keys of documents
+	unread    int       // conversations with changes that are neither here nor in the index
+	since     time.Time // the oldest of those changes
 }
-
-func tail(i *id.ID) uint16 { return uint16(i[14])<<8 | uint16(i[15]) }
-
-func (o *overlay) replaces(r *record) bool { return o.tails[tail(&r.id)] && o.documents[r.id] != nil }
 
 func (o *overlay) languages() []string {
 	all := map[string]bool{}
@@ -173,7 +169,7 @@ func (x *Index) overlay(ctx context.Context, shards []uint32, config *centre.Con
 	o := &overlay{documents: make(map[id.ID]*recent, len(all))}
 	keep := func(p pending) {
 		if p.recent != nil {
-			o.documents[p.id], o.tails[tail(&p.id)] = p.recent, true
+			o.documents[p.id] = p.recent
 		}
 	}
 	changed := all[:0]
@@ -193,6 +189,9 @@ func (x *Index) overlay(ctx context.Context, shards []uint32, config *centre.Con
 			x.change(p.shard, func(*changes) { p.changed = p.since }) // the writer reports such errors
 		}
 		o.unread, o.since = o.unread+1, p.since
+	}
+	for c := range o.documents {
+		o.ids = append(o.ids, string(c[:]))
 	}
 	return o
 }

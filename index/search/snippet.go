@@ -87,36 +87,75 @@ func (p *plan) bestScore() (score float64) {
 	return score
 }
 
-// excerpt chooses the message that matches best, the newest of several, and cuts the part with its first match. If the name of the
-// customer or one of the details matches better, it shows that. If nothing does, it shows the last message.
-// plain removes the formatting marks of a message.
-func (d *dialogue) excerpt(p *plan, plain func(string) string, h *listing.Hit) {
-	speaks, best, all := language(d.view.Language), 0.0, p.bestScore()
-	withFiles := func(text string, m *message) string { return strings.Join(append([]string{text}, m.files...), " ") }
-	var chosen *message
-	var shown string
-	var marked []span
-	for n := len(d.messages) - 1; n >= 0 && (best < all || chosen == nil); n-- {
+// beginnings returns the first letters of the words of a query and of their stems. A text that matches nearly always contains one of them. A
+// query with a number or an address has none, because those have many spellings.
+func (p *plan) beginnings() (all []string) {
+	for _, c := range p.clauses {
+		if slices.ContainsFunc(c.traits, func(l lookup) bool { return l.field != fieldTraits }) {
+			return nil
+		}
+		for _, l := range slices.Concat(c.words...) {
+			letters := []rune(l.term)
+			all = append(all, string(letters[:min(len(letters), max(3, len(letters)-1), 5)]))
+		}
+	}
+	slices.Sort(all)
+	return slices.Compact(all)
+}
+
+// passage is a text of a conversation with its matches.
+type passage struct {
+	message *message // nil for the names and the details
+	text    string
+	marked  []span
+	score   float64
+}
+
+func withFiles(text string, m *message) string {
+	return strings.Join(append([]string{text}, m.files...), " ")
+}
+
+// bestPassage returns the message that matches best, the newest of several, or the name of the customer or one of the details if that matches
+// better. If nothing does, it returns the last message. With beginnings, only the texts that contain one of them are analysed.
+func (d *dialogue) bestPassage(p *plan, beginnings []string) (best passage) {
+	speaks, all := language(d.view.Language), p.bestScore()
+	rate := func(m *message, text string) passage {
+		rated, folded := passage{message: m, text: text}, spelling.Search(text)
+		if beginnings == nil || slices.ContainsFunc(beginnings, func(b string) bool { return strings.Contains(folded, b) }) {
+			rated.marked, rated.score = matches(text, speaks, p)
+		}
+		return rated
+	}
+	for n := len(d.messages) - 1; n >= 0 && (best.score < all || best.message == nil); n-- {
 		m := &d.messages[n]
-		text := withFiles(m.text, m)
-		if spans, score := matches(text, speaks, p); score > best || chosen == nil && m.text != "" {
-			best, chosen, shown, marked = score, m, text, spans
+		if next := rate(m, withFiles(m.text, m)); next.score > best.score || best.message == nil && m.text != "" {
+			best = next
 		}
 	}
 	names := strings.Join(slices.Compact(slices.DeleteFunc(d.names(), func(n string) bool { return n == "" })), " · ")
 	for _, text := range append([]string{names}, d.details()...) {
-		if spans, score := matches(text, speaks, p); score > best {
-			best, chosen, shown, marked = score, nil, text, spans
+		if next := rate(nil, text); next.score > best.score {
+			best = next
 		}
 	}
-	if chosen != nil {
-		h.Seq, h.At, h.Note = chosen.seq, chosen.at, chosen.note
-		if text := withFiles(plain(chosen.text), chosen); text != shown {
-			shown = text
-			marked, _ = matches(text, speaks, p)
+	return best
+}
+
+// excerpt cuts the part with the first match from the best passage. plain removes the formatting marks of a message.
+func (d *dialogue) excerpt(p *plan, plain func(string) string, h *listing.Hit) {
+	beginnings := p.beginnings()
+	best := d.bestPassage(p, beginnings)
+	if best.score == 0 && beginnings != nil { // an irregular form, or another spelling
+		best = d.bestPassage(p, nil)
+	}
+	if m := best.message; m != nil {
+		h.Seq, h.At, h.Note = m.seq, m.at, m.note
+		if text := withFiles(plain(m.text), m); text != best.text {
+			best.text = text
+			best.marked, _ = matches(text, language(d.view.Language), p)
 		}
 	}
-	h.Snippet, h.Marks = snippet(shown, marked)
+	h.Snippet, h.Marks = snippet(best.text, best.marked)
 }
 
 // snippet cuts a text around its first match. Marks are in code points.

@@ -15,7 +15,7 @@ type Status struct {
 	Bytes         uint64    `json:"bytes"`              // of its files
 	Missing       int       `json:"missing,omitempty"`  // conversations with changes that wait for more than 20 s
 	Since         time.Time `json:"since,omitzero"`     // the oldest of these changes
-	Building      bool      `json:"building,omitempty"` // the index is emptied, or its records or a part of the log are not read yet
+	Building      bool      `json:"building,omitempty"` // the index is emptied, or its scopes or a part of the log are not read yet
 	Erasing       bool      `json:"erasing,omitempty"`  // the files may still contain erased words
 }
 
@@ -25,11 +25,10 @@ func (x *Index) Status() (s Status) {
 	x.open.RLock()
 	if x.open.store != nil {
 		for _, seg := range x.open.store.view.segments {
-			for it := seg.DocNumbersLive().Iterator(); it.HasNext(); {
-				if seg.records[it.Next()].started != 0 { // see unfindable
-					s.Conversations++
-				}
-			}
+			_ = guarded(func() error { // the next search finds the damage too
+				s.Conversations += int(newMatcher(seg).findable().GetCardinality())
+				return nil
+			})
 		}
 		s.Bytes, _ = x.open.store.Index.(*scorch.Scorch).StatsMap()["CurOnDiskBytes"].(uint64)
 	}

@@ -18,7 +18,8 @@ type store struct {
 	dir    string
 	queue  *index.AnalysisQueue
 	view   *view
-	failed chan struct{} // has an element after a goroutine of bleve has failed
+	scopes map[string]bool // those of the latest view
+	failed chan struct{}   // has an element after a goroutine of bleve has failed
 }
 
 // smallSegment is the number of documents up to which bleve merges segments at once. By default it merges each batch with up to 2,000
@@ -43,7 +44,7 @@ func init() { // bleve knows such functions by name only
 // openStore opens an index, or creates it. An empty dir keeps it in memory.
 func openStore(dir, stamp string, failed func(error)) (*store, error) {
 	tell := make(chan struct{}, 1)
-	s := &store{dir: dir, queue: index.NewAnalysisQueue(1), failed: tell}
+	s := &store{dir: dir, queue: index.NewAnalysisQueue(1), scopes: map[string]bool{}, failed: tell}
 	if dir != "" {
 		failures.Store(dir, func(err error) {
 			select {
@@ -95,39 +96,51 @@ func (s *store) close() error {
 	return err
 }
 
-// view is the index at one moment, with the records of its documents.
+// view is the index at one moment.
 type view struct {
 	reader   index.IndexReader
 	segments []*segment
-	unread   bool // the first view of an index with documents has its cursors only, and no segments
+	scopes   []string // of all segments that the store has had since it was opened, each once
+	unread   bool     // the first view of an index with documents has its cursors only, and no segments
 }
 
-type segment struct {
-	*scorch.SegmentSnapshot
-	records []record // by document number
-}
+type segment struct{ *scorch.SegmentSnapshot }
 
-// next returns a view of the present index. Records are read once for each segment, because segments do not change.
+// next returns a view of the present index. Scopes are read once for each segment, because segments do not change.
 func (s *store) next() (*view, error) {
 	reader, err := s.Reader()
 	if err != nil {
 		return nil, err
 	}
-	v := &view{reader: reader}
-	known := map[uint64]*segment{}
+	v := &view{reader: reader, scopes: s.view.scopes}
+	known := map[uint64]bool{}
 	for _, old := range s.view.segments {
-		known[old.Id()] = old
+		known[old.Id()] = true
 	}
 	for _, now := range reader.(*scorch.IndexSnapshot).Segments() {
-		seg := &segment{SegmentSnapshot: now}
-		if old := known[now.Id()]; old != nil {
-			seg.records = old.records
-		} else if err := guarded(seg.read); err != nil {
+		seg := &segment{now}
+		v.segments = append(v.segments, seg)
+		if known[now.Id()] {
+			continue
+		}
+		if err := guarded(func() error { return s.addScopes(seg, v) }); err != nil {
+			for _, scope := range v.scopes[len(s.view.scopes):] {
+				delete(s.scopes, scope)
+			}
 			return nil, errors.Join(err, reader.Close())
 		}
-		v.segments = append(v.segments, seg)
 	}
 	return v, nil
+}
+
+func (s *store) addScopes(seg *segment, v *view) error {
+	m := newMatcher(seg)
+	for scope := range m.terms(fieldScopes, nil, 0) {
+		if !s.scopes[scope] {
+			s.scopes[scope], v.scopes = true, append(v.scopes, scope)
+		}
+	}
+	return m.err
 }
 
 func (v *view) close() error {
@@ -137,24 +150,19 @@ func (v *view) close() error {
 	return v.reader.Close()
 }
 
-func (s *segment) read() error {
-	s.records = make([]record, s.Segment().Count())
-	for n := range s.records {
-		i, err := s.DocID(uint64(n))
-		if err != nil {
-			return err
+func (s *segment) readRecord(doc uint32, into *record) error {
+	var of id.ID
+	bad := errRecord
+	err := s.VisitDocument(uint64(doc), func(field string, _ byte, value []byte, _ []uint64) bool {
+		switch field {
+		case fieldID:
+			of = id.FromBytes(value)
+		case fieldRecord:
+			*into, bad = decodeRecord(of, value)
 		}
-		of, bad := id.FromBytes(i), errRecord
-		if err := s.VisitDocument(uint64(n), func(field string, _ byte, value []byte, _ []uint64) bool {
-			if field == fieldRecord {
-				s.records[n], bad = decodeRecord(of, value)
-			}
-			return field != fieldRecord
-		}); err != nil || bad != nil {
-			return errors.Join(err, bad)
-		}
-	}
-	return nil
+		return true
+	})
+	return errors.Join(err, bad)
 }
 
 // remove deletes the files of an index.

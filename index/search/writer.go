@@ -1,8 +1,11 @@
 package search
 
 import (
+	"bytes"
 	"encoding/binary"
 	"errors"
+	"maps"
+	"slices"
 	"time"
 
 	index "github.com/blevesearch/bleve_index_api"
@@ -55,10 +58,13 @@ func (w *writer) shard(shard uint16) error {
 		w.batch.SetInternal(erasedKey, []byte{1})
 	}
 	if taken.dropped {
-		w.delete(shard)
+		if err := w.delete(shard); err != nil {
+			return err
+		}
 	}
 	count := 0
-	for c := range taken.waiting {
+	// In the order of ids, the log is read in sequence, and the documents of a period stay together.
+	for _, c := range slices.SortedFunc(maps.Keys(taken.waiting), func(a, b id.ID) int { return bytes.Compare(a[:], b[:]) }) {
 		if err := w.x.ctx.Err(); err != nil {
 			return err
 		}
@@ -107,14 +113,17 @@ func (w *writer) again(shard uint16, taken *changes, err error) {
 }
 
 // delete removes the documents of a shard that this node does not hold any more.
-func (w *writer) delete(shard uint16) {
+func (w *writer) delete(shard uint16) error {
 	for _, seg := range w.x.open.store.view.segments {
-		for n := range seg.records {
-			if r := &seg.records[n]; r.shard == shard {
-				w.batch.Delete(string(r.id[:]))
-			}
+		m := newMatcher(seg)
+		for _, r := range m.records(m.union(lookup{field: fieldTraits, term: shardTrait(shard)})) {
+			w.batch.Delete(string(r.id[:]))
+		}
+		if m.err != nil {
+			return m.err
 		}
 	}
+	return nil
 }
 
 // flush writes the batch, and rests unless the node is idle.
