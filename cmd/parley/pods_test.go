@@ -23,21 +23,31 @@ import (
 	"golang.org/x/net/dns/dnsmessage"
 
 	"parley/cluster/rebalancer"
+	"parley/internal/testlevel"
 )
 
-// The rendered commands form one cluster, and the first pod loses its volume while the others are down.
-func TestChartPods(t *testing.T) {
-	if runtime.GOOS != "linux" {
-		t.Skip("only Linux has many loopback addresses")
-	}
+// The rendered command of a pod starts a node that waits for the other pods.
+func TestChartPodWaits(t *testing.T) {
 	t.Parallel()
-	k := newKubelet(t)
+	startAlone(newKubelet(t))
+}
+
+// startAlone starts the last pod without the others, checks its probes, and stops it.
+func startAlone(k *kubelet) {
 	k.start(2)
 	k.await("parley-2 is alive", func() bool { return k.probe(2, k.spec.StartupProbe) == 200 })
 	if live, ready := k.probe(2, k.spec.LivenessProbe), k.probe(2, k.spec.ReadinessProbe); live != 200 || ready != 503 {
-		t.Errorf("the probes of a pod that waits answer %d and %d", live, ready)
+		k.t.Errorf("the probes of a pod that waits answer %d and %d", live, ready)
 	}
 	k.stop(2, syscall.SIGTERM)
+}
+
+// The rendered commands form one cluster, and the first pod loses its volume while the others are down.
+func TestChartPods(t *testing.T) {
+	testlevel.Proof(t)
+	t.Parallel()
+	k := newKubelet(t)
+	startAlone(k)
 	k.start(1)
 	k.start(2)
 	k.start(0)
@@ -126,6 +136,9 @@ const fakeKubectl = `set -e; kubectl() { mkdir "$4"; for f in "${@:5}"; do cp "$
 
 // newKubelet creates the secret and renders the chart as docs/kubernetes.md says, but with free ports.
 func newKubelet(t *testing.T) *kubelet {
+	if runtime.GOOS != "linux" {
+		t.Skip("only Linux has many loopback addresses")
+	}
 	k := &kubelet{t: t, dir: t.TempDir()}
 	args := []string{"-f", documentedValues(t)}
 	for _, name := range []string{"http", "ops", "gossip", "link"} {

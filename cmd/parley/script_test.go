@@ -5,6 +5,7 @@ package main
 import (
 	"context"
 	"flag"
+	"fmt"
 	"io"
 	"os"
 	"os/signal"
@@ -68,6 +69,12 @@ func scripts(t *testing.T, dir string, env ...string) {
 		RequireExplicitExec: true,
 		UpdateScripts:       os.Getenv("UPDATE_SCRIPTS") != "",
 		Cmds:                scriptCommands,
+		Condition: func(name string) (bool, error) { // a slow script begins with `[!proofs] skip`
+			if name != "proofs" {
+				return false, fmt.Errorf("unknown condition %q", name)
+			}
+			return testlevel.Proofs, nil
+		},
 		Setup: func(e *testscript.Env) error {
 			e.Setenv("PARLEY_PEERS_GOSSIP_PORT", "0") // scripts run in parallel
 			e.Setenv("PARLEY_PEERS_LINK_PORT", "0")
