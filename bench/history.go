@@ -93,7 +93,7 @@ func (h History) Run(ctx context.Context) (*HistoryReport, error) {
 		return nil, err
 	}
 	rep.SearchSeconds = time.Since(rep.Started).Seconds()
-	if rep.Queries, err = h.measureLists(slices.Concat(pages, scans), list); err != nil {
+	if rep.Queries, err = h.measureLists(slices.Concat(pages, dearer), list); err != nil {
 		return nil, err
 	}
 	for _, kind := range searches {

@@ -12,9 +12,10 @@ import (
 
 // listKind is a kind of query that pages make. next returns the next query from the last one and its answer.
 type listKind struct {
-	name string
-	next func(last protocol.List, page protocol.ListOK) protocol.List
-	scan bool // it reads all conversations
+	name  string
+	next  func(last protocol.List, page protocol.ListOK) protocol.List
+	scan  bool // it reads all conversations
+	exact bool // its counts have no limit
 }
 
 // consoleCountLimit is the number at which the console lets counts stop.
@@ -37,7 +38,7 @@ var pages = []listKind{
 				last.Owner = r.Owner.ID
 			}
 		}
-		return protocol.List{Owner: last.Owner, CountLimit: consoleCountLimit}
+		return protocol.List{Owner: last.Owner}
 	}},
 	{name: "by customer", next: func(last protocol.List, p protocol.ListOK) protocol.List {
 		if last.Contact != "" { // a page of all conversations, to choose the next contact from
@@ -46,7 +47,7 @@ var pages = []listKind{
 		return protocol.List{Contact: some(p).Contact}
 	}},
 	{name: "by time", next: func(_ protocol.List, p protocol.ListOK) protocol.List {
-		return protocol.List{Until: max(0, some(p).StartedAt-time.Hour.Milliseconds()), CountLimit: consoleCountLimit}
+		return protocol.List{Until: max(0, some(p).StartedAt-time.Hour.Milliseconds())}
 	}},
 	{name: "closed", next: always(protocol.List{Status: "closed"})},
 	{name: "unanswered", next: always(protocol.List{Status: "new", Sort: "unanswered"})},
@@ -54,7 +55,9 @@ var pages = []listKind{
 	{name: "sorted by start", next: always(protocol.List{Column: "started"})},
 }
 
-var scans = []listKind{
+// dearer are the kinds whose time may grow with the history.
+var dearer = []listKind{
+	{name: "exact counts", exact: true, next: always(protocol.List{})},
 	{name: "sorted by name", scan: true, next: always(protocol.List{Column: "name"})},
 	{name: "with a text", scan: true, next: func(_ protocol.List, p protocol.ListOK) protocol.List { return protocol.List{Text: some(p).Email} }},
 }
@@ -81,13 +84,15 @@ func (h History) measureLists(kinds []listKind, list lister) (all []HistoryQuery
 		if kind.scan {
 			count, target = (count+9)/10, ReportTarget
 		}
-		q := protocol.List{}
+		q := protocol.List{CountLimit: 1}
 		page, err := list(q)
 		if err != nil {
 			return nil, fmt.Errorf("list: %w", err)
 		}
 		measured, err := h.timed(kind.name, count, target, func() (_ int, err error) {
-			q = kind.next(q, page)
+			if q = kind.next(q, page); !kind.exact {
+				q.CountLimit = consoleCountLimit
+			}
 			page, err = list(q)
 			return page.Total, err
 		})

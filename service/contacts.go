@@ -37,7 +37,7 @@ func findContacts(ctx context.Context, x *Exec, b *protocol.FindContacts) (*prot
 	ok, seen := &protocol.ContactsOK{Contacts: []protocol.ContactRow{}}, map[string]bool{}
 	after, most := b.After, listing.MaxLimit
 	for range maxSearched / listing.MaxLimit {
-		page, err := x.list(ctx, &protocol.List{Text: b.Query, After: after, Limit: &most})
+		page, err := x.list(ctx, &protocol.List{Text: b.Query, After: after, Limit: &most, CountLimit: 1})
 		if err != nil {
 			return nil, err
 		}

@@ -13,6 +13,7 @@ import (
 	"parley/engine/msg/asd"
 	"parley/engine/msg/conv"
 	"parley/gateway/protocol"
+	"parley/internal/cpushare"
 	"parley/service/backend"
 )
 
@@ -74,7 +75,7 @@ func originalMail(ctx context.Context, x *Exec, b *protocol.OriginalMail) (*Down
 	if v.ErasedAt != 0 || len(found.GetHash()) == 0 || slices.ContainsFunc(found.Messages, func(seq uint64) bool { return slices.Contains(v.Deleted, seq) }) {
 		return nil, protocol.NewError(protocol.NotFound)
 	}
-	raw, err := x.readFile(target.ID, found.Hash)
+	raw, err := x.readFile(ctx, target.ID, found.Hash)
 	if err != nil {
 		return nil, err
 	}
@@ -82,16 +83,24 @@ func originalMail(ctx context.Context, x *Exec, b *protocol.OriginalMail) (*Down
 }
 
 // readFile returns the content of a file that an event names. Errors: busy, because the nodes that have it may be unavailable.
-func (e *Env) readFile(owner id.ID, hash []byte) ([]byte, *protocol.Error) {
-	f, size, err := e.Backend.Files().Open(owner, [32]byte(hash))
-	if err == nil {
-		defer f.Close()
-		content := make([]byte, size)
-		if _, err = io.ReadFull(f, content); err == nil {
-			return content, nil
-		}
+func (e *Env) readFile(ctx context.Context, owner id.ID, hash []byte) (content []byte, _ *protocol.Error) {
+	var err error
+	cpushare.Wait(ctx, func() { content, err = e.fileContent(owner, hash) }) // the store may be slow
+	if err != nil {
+		return nil, protocol.NewError(protocol.Busy).After(retryAfter).Say("The file of this e-mail cannot be read at the moment.")
 	}
-	return nil, protocol.NewError(protocol.Busy).After(retryAfter).Say("The file of this e-mail cannot be read at the moment.")
+	return content, nil
+}
+
+func (e *Env) fileContent(owner id.ID, hash []byte) ([]byte, error) {
+	f, size, err := e.Backend.Files().Open(owner, [32]byte(hash))
+	if err != nil {
+		return nil, err
+	}
+	defer f.Close()
+	content := make([]byte, size)
+	_, err = io.ReadFull(f, content)
+	return content, err
 }
 
 func (e *Env) mailFile(ctx context.Context, name string, raw []byte, unchanged bool) (*Download, *protocol.Error) {

@@ -132,7 +132,7 @@ func (x *Exec) setAsideMail(ctx context.Context, name string) (*asd.Mail, []byte
 	if m.Removed {
 		return m, nil, nil
 	}
-	content, err := x.readFile(setaside.All.ID, m.File)
+	content, err := x.readFile(ctx, setaside.All.ID, m.File)
 	return m, bytes.TrimPrefix(content, m.Id), err
 }
 

@@ -11,8 +11,11 @@ import (
 	"parley/engine/msg/conv"
 )
 
-// maxMentioned bounds the mentioned agents that the state remembers, and those that one note mentions by their ids.
+// maxMentioned bounds the agents that one note mentions by their ids.
 const maxMentioned = 64
+
+// maxRemembered bounds the mentioned agents that the state remembers. It has room for several teams.
+const maxRemembered = 256
 
 // maxTeamMentions is how many agents one note can notify through teams.
 const maxTeamMentions = 50
@@ -117,7 +120,7 @@ func (d *draft) notifyMentioned(p *conv.Posted, author id.ID) {
 func (c *core) applyMentions(p *conv.Posted) {
 	for _, a := range Mentions(p) {
 		if !slices.Contains(c.mentioned, a) {
-			c.mentioned = append(slices.Clone(c.mentioned[max(0, len(c.mentioned)+1-maxMentioned):]), a)
+			c.mentioned = append(slices.Clone(c.mentioned[max(0, len(c.mentioned)+1-maxRemembered):]), a)
 		}
 	}
 }

@@ -129,8 +129,11 @@ func (s *Session) request(r *protocol.Request, c *service.Command, now time.Time
 // A read stops when the session ends. Other commands go on, because a client may leave right after it has sent one.
 func (s *Session) runBlocking(c *service.Command, run func(context.Context), done service.Done) {
 	running := &s.reading
-	if c.Waits {
+	switch {
+	case c.Waits:
 		running = &s.waiting
+	case c.Query:
+		running = &s.querying
 	}
 	if int(running.Add(1)) > s.server.Limits.Reading {
 		running.Add(-1)

@@ -44,6 +44,7 @@ type Session struct {
 	messages      limit.Pace
 	reading       atomic.Int32
 	waiting       atomic.Int32             // as reading, for commands that wait for another system or for news
+	querying      atomic.Int32             // likewise, for queries, which may wait for their turns
 	life          atomic.Pointer[lifetime] // nil before the first read
 	state         followState
 }

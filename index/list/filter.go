@@ -45,7 +45,7 @@ type filter struct {
 
 	onlyMine, onlyUnassigned bool
 
-	config  *centre.Config         // the viewer sees what they may read by it, nil: the queues above
+	config  *centre.Config         // decides what the viewer may read; if it is nil, queues does
 	members map[uint32]bool        // of the teams that the viewer supervises, unless they see all queues anyway
 	seen    map[readScope]decision // by config, for the conversations checked so far
 	recent  [256]decision          // some of these by a hash, because the map would take a third of the time of a query
@@ -137,6 +137,10 @@ func (f *filter) matchesStatus(s conv.Status) bool {
 	return (f.status == 0 || f.status == s) && (f.ended == nil || *f.ended == hasEnded(s))
 }
 
+func (f *filter) matchesOwner(n uint32) bool {
+	return (f.owner == 0 || f.owner == n) && (f.owners == nil || f.owners[n])
+}
+
 func (f *filter) matchesScope(e *entry) bool {
 	return f.matchesStatus(e.status) && (f.queue == 0 || f.queue == e.queue) && (f.inbox == 0 || f.inbox == e.inbox) && (f.style == 0 || f.style == e.style) &&
 		(f.kind == nil || e.ticket == (*f.kind == conv.Kind_KIND_TICKET))
@@ -144,7 +148,7 @@ func (f *filter) matchesScope(e *entry) bool {
 
 // matches checks all but the text and the viewer. w is nil for a posting.
 func (f *filter) matches(e *entry, w *firstWait) bool {
-	return f.matchesScope(e) && (f.owner == 0 || f.owner == e.owner) && (f.owners == nil || f.owners[e.owner]) && (f.contact.IsZero() || f.contact == e.contact) &&
+	return f.matchesScope(e) && f.matchesOwner(e.owner) && (f.contact.IsZero() || f.contact == e.contact) &&
 		f.since <= e.times.Started && e.times.Started < f.until && f.ratedSince <= int64(e.rated) && (f.score == 0 || f.score == e.score) &&
 		(!f.abandoned || e.abandoned) && f.unsentAt <= int64(e.unsent) &&
 		(f.everything || (e.deleted != 0) == (f.deletedFor != 0) && f.deletedFor <= int64(e.deleted)) &&

@@ -88,6 +88,7 @@ func pageQueries(conversations int64) []namedQuery {
 		{"by queue", &listing.Query{Queue: nth(1, 3).Bytes()}},
 		{"by an old inbox", &listing.Query{Inbox: retiredInbox.Bytes()}},
 		{"by agent", &listing.Query{Owner: oneAgent.Bytes()}},
+		{"by another agent", &listing.Query{Viewer: oneAgent.Bytes(), Owner: nth(2, 4).Bytes()}},
 		{"by customer", &listing.Query{Contact: nth(3, 7).Bytes()}},
 		{"by label", &listing.Query{Labels: [][]byte{nth(4, 7).Bytes()}}},
 		{"by time", &listing.Query{Since: middle, Until: middle + time.Hour.Milliseconds()}},

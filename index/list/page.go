@@ -33,20 +33,20 @@ func (x *Index) newPage(q *listing.Query) *page {
 }
 
 // activeIn returns when an ended conversation with at most this span must have been active last to enter the page as it is now.
-func (t *page) activeIn(span int64) period {
-	q, p := t.query, period{0, endOfTime}
+func (pg *page) activeIn(span int64) period {
+	q, p := pg.query, period{0, endOfTime}
 	if !q.SortsByTime() {
 		return p
 	}
 	first, last := &p.to, &p.from
-	if t.oldestFirst {
+	if pg.oldestFirst {
 		first, last = last, first
 	}
 	if q.After != nil {
-		*first = t.timeOf(q.After)
+		*first = pg.timeOf(q.After)
 	}
-	if len(t.rows) > int(q.Limit) {
-		*last = t.timeOf(t.rows[q.Limit].Position)
+	if len(pg.rows) > int(q.Limit) {
+		*last = pg.timeOf(pg.rows[q.Limit].Position)
 	}
 	if q.Column == listing.Column_STARTED || q.Column == listing.Column_COLUMN_UNSET && q.Sort == listing.Sort_NEWEST_START {
 		p.to += span
@@ -55,8 +55,8 @@ func (t *page) activeIn(span int64) period {
 }
 
 // timeOf returns the time that an ended conversation has at a position, in an order by time. It inverts add.
-func (t *page) timeOf(p *listing.Position) int64 {
-	switch q := t.query; {
+func (pg *page) timeOf(p *listing.Position) int64 {
+	switch q := pg.query; {
 	case q.Column == listing.Column_STARTED:
 		var started [8]byte
 		copy(started[:], p.Key)
@@ -67,68 +67,68 @@ func (t *page) timeOf(p *listing.Position) int64 {
 	return clamp(math.MaxInt64 - max(p.Rank, 0))
 }
 
-func (t *page) add(shard uint16, e *entry, text []byte) {
-	p, most := &t.place, int(t.query.Limit)+1
+func (pg *page) add(shard uint16, e *entry, text []byte) {
+	p, most := &pg.place, int(pg.query.Limit)+1
 	p.Conversation = e.id[:]
-	if t.query.Column == listing.Column_COLUMN_UNSET {
-		p.Rank = e.times.Rank(t.query.Sort, e.due)
+	if pg.query.Column == listing.Column_COLUMN_UNSET {
+		p.Rank = e.times.Rank(pg.query.Sort, e.due)
 	} else {
-		p.Key, p.Rank = t.columnOf(e, text), -e.times.Active
+		p.Key, p.Rank = pg.columnOf(e, text), -e.times.Active
 	}
-	if t.query.After != nil && t.query.Compare(p, t.query.After) <= 0 {
+	if pg.query.After != nil && pg.query.Compare(p, pg.query.After) <= 0 {
 		return
 	}
-	if len(t.rows) == most {
-		if t.query.Compare(p, t.rows[most-1].Position) > 0 {
+	if len(pg.rows) == most {
+		if pg.query.Compare(p, pg.rows[most-1].Position) > 0 {
 			return
 		}
-		t.rows = t.rows[:most-1]
+		pg.rows = pg.rows[:most-1]
 	}
-	at, _ := slices.BinarySearchFunc(t.rows, p, func(r rowPosition, p *listing.Position) int { return t.query.Compare(r.Position, p) })
-	t.rows = slices.Insert(t.rows, at, rowPosition{&listing.Position{Key: bytes.Clone(p.Key), Rank: p.Rank, Conversation: e.id.Bytes()}, shard})
+	at, _ := slices.BinarySearchFunc(pg.rows, p, func(r rowPosition, p *listing.Position) int { return pg.query.Compare(r.Position, p) })
+	pg.rows = slices.Insert(pg.rows, at, rowPosition{&listing.Position{Key: bytes.Clone(p.Key), Rank: p.Rank, Conversation: e.id.Bytes()}, shard})
 }
 
 // isBehind reports whether a text alone shows that its conversation cannot enter a page that is sorted by name or e-mail address.
-func (t *page) isBehind(text []byte) bool {
-	if len(t.rows) <= int(t.query.Limit) {
+func (pg *page) isBehind(text []byte) bool {
+	if len(pg.rows) <= int(pg.query.Limit) {
 		return false
 	}
-	order := bytes.Compare(t.columnOf(nil, text), t.rows[t.query.Limit].Key)
-	return order != 0 && (order < 0) == t.query.Descending
+	order := bytes.Compare(pg.columnOf(nil, text), pg.rows[pg.query.Limit].Key)
+	return order != 0 && (order < 0) == pg.query.Descending
 }
 
 // columnOf returns the value of a conversation in the column by which the page is sorted. It is valid until the next call.
-func (t *page) columnOf(e *entry, text []byte) []byte {
+func (pg *page) columnOf(e *entry, text []byte) []byte {
 	number := func(n int64) []byte {
-		t.key = binary.BigEndian.AppendUint64(t.key[:0], uint64(max(0, n)))
-		return t.key
+		pg.key = binary.BigEndian.AppendUint64(pg.key[:0], uint64(max(0, n)))
+		return pg.key
 	}
-	switch t.query.Column {
+	switch pg.query.Column {
 	case listing.Column_NAME:
 		return part(text, 0)
 	case listing.Column_EMAIL:
 		return part(text, 1)
 	case listing.Column_SERVED:
-		return t.served(e)
+		return pg.served(e)
 	case listing.Column_STARTED:
 		return number(e.times.Started)
 	case listing.Column_DURATION:
 		if e.ended() {
 			return number(int64(e.lasted))
 		}
-		return number((t.query.Now - e.times.Started) / 1000)
+		return number((pg.query.Now - e.times.Started) / 1000)
 	}
 	return nil
 }
 
 // served returns the names of queue and owner, as they are sorted.
-func (t *page) served(e *entry) []byte {
+func (pg *page) served(e *entry) []byte {
 	both := uint64(e.queue)<<32 | uint64(e.owner)
-	name, known := t.names[both]
-	if !known && t.index.opts.Config != nil {
-		c := t.index.opts.Config()
-		name = []byte(spelling.Search(c.Queue(t.index.ids.id(e.queue)).GetName()) + "\x00" + spelling.Search(c.Agent(t.index.ids.id(e.owner)).GetName()))
-		t.names[both] = name
+	name, known := pg.names[both]
+	if !known && pg.index.opts.Config != nil {
+		c := pg.index.opts.Config()
+		name = []byte(spelling.Search(c.Queue(pg.index.ids.id(e.queue)).GetName()) + "\x00" + spelling.Search(c.Agent(pg.index.ids.id(e.owner)).GetName()))
+		pg.names[both] = name
 	}
 	return name
 }

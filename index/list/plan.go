@@ -1,6 +1,10 @@
 package list
 
-import "parley/engine/id"
+import (
+	"slices"
+
+	"parley/engine/id"
+)
 
 // plan names the terms whose postings contain all ended conversations of a shard that a filter selects.
 type plan struct {
@@ -27,6 +31,10 @@ func (p *plan) add(t term, s size) {
 	if s.postings > 0 {
 		p.terms, p.postings = append(p.terms, sizedTerm{t, s}), p.postings+s.postings
 	}
+}
+
+func (p *plan) include(o plan) {
+	p.terms, p.postings = append(p.terms, o.terms...), p.postings+o.postings
 }
 
 // share is one in so many. A term costs a seek in each class, and the text of a posting costs one too. So all conversations are read
@@ -84,18 +92,19 @@ func (f *filter) narrowing(mine bool) (groups [][]term) {
 		groups = append(groups, owners)
 	}
 	if mine {
-		groups = append(groups, f.own())
+		groups = append(groups, f.own(nil))
 	}
 	return groups
 }
 
-// own returns the terms of the conversations in which the viewer took part.
-func (f *filter) own() []term { return []term{numbered(byOwner, f.self), numbered(byGuest, f.self)} }
-
-func (f *filter) ownAndSupervised() []term {
-	terms := f.own()
-	for n := range f.members {
-		if n != f.self {
+// own returns the terms of the conversations in which the viewer took part, and of those that have one of some other owners.
+func (f *filter) own(others map[uint32]bool) []term {
+	terms := []term{numbered(byGuest, f.self)}
+	if f.matchesOwner(f.self) {
+		terms = append(terms, numbered(byOwner, f.self))
+	}
+	for n := range others {
+		if n != f.self && f.matchesOwner(n) {
 			terms = append(terms, numbered(byOwner, n))
 		}
 	}
@@ -107,34 +116,32 @@ func (f *filter) repeats(p *plan, t term, e *entry) bool {
 	return p.scopes != nil && (t.kind == byOwner || t.kind == byGuest) && (p.scopes[scopeOf(e)] || t.kind == byGuest && f.members[e.owner])
 }
 
-// scoped returns the plan that reads the scopes which the filter selects, and of those that the viewer does not see, the conversations
-// of the viewer and of their teams. partly is that plan without the scopes of which the viewer sees everything.
+// scoped returns the plan that reads the scopes which the filter selects. In place of those that the viewer does not see, it reads the
+// conversations of the viewer and of their teams, if these are fewer. partly is that plan without the scopes that the viewer sees wholly.
 func (f *filter) scoped(s *sizes) (p, partly plan) {
-	hidden := false
+	var hidden plan
 	for scope, size := range s[byScope] {
 		e := inScope(scope)
 		if !f.matchesScope(&e) {
 			continue
 		}
-		some, all := f.seesScope(&e)
-		if some {
+		switch some, all := f.seesScope(&e); {
+		case all:
 			p.add(term{byScope, scope}, size)
-		}
-		if some && !all {
+		case some:
 			partly.add(term{byScope, scope}, size)
-		}
-		hidden = hidden || !some
-	}
-	if hidden {
-		p.scopes = make(map[id.ID]bool, len(p.terms))
-		for _, t := range p.terms {
-			p.scopes[t.of] = true
-		}
-		partly.scopes = p.scopes
-		for _, t := range f.ownAndSupervised() {
-			p.add(t, s.of(t))
-			partly.add(t, s.of(t))
+		default:
+			hidden.add(term{byScope, scope}, size)
 		}
 	}
+	if own := s.plan(f.own(f.members)...); own.postings < hidden.postings {
+		hidden, partly.scopes = own, map[id.ID]bool{}
+		for _, t := range slices.Concat(p.terms, partly.terms) {
+			partly.scopes[t.of] = true
+		}
+	}
+	partly.include(hidden)
+	p.include(partly)
+	p.scopes = partly.scopes
 	return p, partly
 }
