@@ -210,3 +210,41 @@ func TestWatchersOfTheShortFormGetOnlyChanges(t *testing.T) {
 		}
 	})
 }
+
+func TestConfigReturnsSomeAgentsAndTheChanges(t *testing.T) {
+	inCentre(t, func(h *testCentre) {
+		admin := h.agent(3)
+		first := done[protocol.ConfigOK](admin, "config", protocol.Empty{})
+		queue := done[protocol.VersionOK](admin, "put_queue", protocol.PutQueue{Queue: protocol.Queue{Name: "Seasonal", Pool: first.Pools[0].ID}}).ID
+		ids := h.hire(4, queue)
+		read := func(b protocol.ReadConfig) (ok protocol.ConfigOK, agents []string) {
+			ok = done[protocol.ConfigOK](admin, "config", b)
+			for _, a := range ok.Agents {
+				agents = append(agents, a.ID)
+			}
+			return ok, agents
+		}
+
+		changes, agents := read(protocol.ReadConfig{SinceVersion: first.Version})
+		if changes.SinceVersion != first.Version || !slices.Equal(agents, ids) || len(changes.Queues) != 1 || len(changes.Inboxes) > 0 || len(changes.Pools) == 0 {
+			t.Errorf("the changes: %+v", changes)
+		}
+		if none, _ := read(protocol.ReadConfig{SinceVersion: changes.Version}); len(none.Agents)+len(none.Queues) > 0 {
+			t.Errorf("without a change: %+v", none)
+		}
+		for _, unknown := range []uint64{1, changes.Version + 1} {
+			if whole, _ := read(protocol.ReadConfig{SinceVersion: unknown}); whole.SinceVersion != 0 || len(whole.Agents) != len(first.Agents)+4 {
+				t.Errorf("since version %d: %+v", unknown, whole)
+			}
+		}
+		some, agents := read(protocol.ReadConfig{SinceVersion: changes.Version, Only: &protocol.OnlyAgents{Agents: ids[1:2], MembersOf: []string{queue}}})
+		if !slices.Equal(agents, ids[:3]) || some.MemberCounts[queue] != 2 {
+			t.Errorf("some agents: %v, counts %v", agents, some.MemberCounts)
+		}
+		for field, only := range map[string]protocol.OnlyAgents{"only.agents": {Agents: slices.Repeat(ids[:1], 501)}, "only.members_of": {MembersOf: ids[:1]}} {
+			if e := admin.call("config", protocol.ReadConfig{Only: &only}).Error; e == nil || e.Details["field"] != field {
+				t.Errorf("a wrong %s: %v", field, e)
+			}
+		}
+	})
+}

@@ -40,23 +40,8 @@ var configuration = []*Command{
 	read[protocol.TestIdentity, protocol.TestIdentityOK](Command{Name: "test_identity", Needs: configEdit, Summary: "Check whether an inbox accepts a signed token."}, testIdentity),
 	read[protocol.Empty, protocol.PauseOK](Command{Name: "pause_status", Needs: configEdit, Summary: "Return whether a restored centre is paused, and how many e-mails wait."}, pauseStatus),
 	ask[protocol.ResumeOutbound, protocol.VersionOK](Command{Name: "resume_outbound", Needs: configEdit, Summary: "End the pause of e-mail and Web Push in a centre that was restored from a backup."}, resumeOutbound),
-	query(read[protocol.Empty, protocol.ConfigOK](Command{Name: "config", Needs: configRead, Summary: "Return the whole configuration."}, config)),
+	query(read[protocol.ReadConfig, protocol.ConfigOK](Command{Name: "config", Needs: configRead, Summary: "Return the whole configuration, or only some agents or the changes."}, config)),
 	query(read[protocol.Audit, protocol.AuditOK](Command{Name: "audit", Needs: auditRead, Summary: "Return who did what, and when: changes of the configuration, sign-ins, bans, states of agents, exports, and conversations of others that were opened or taken over."}, auditLog)),
-}
-
-func config(_ context.Context, x *Exec, _ *protocol.Empty) (*protocol.ConfigOK, *protocol.Error) {
-	ok := wire.Config(x.Backend.Config())
-	if x.Caller.Role < Supervisor { // login names help to guess passwords
-		for i := range ok.Agents {
-			ok.Agents[i].Login, ok.Agents[i].Email = "", nil
-		}
-	}
-	if x.Caller.Role < Administrator {
-		for inbox, m := range ok.Mail {
-			ok.Mail[inbox] = protocol.Mail{From: m.From}
-		}
-	}
-	return &ok, nil
 }
 
 // put plans a change of one object. body points to the object in the protocol's format, and name to its id, which is set if it is

@@ -80,12 +80,13 @@ type Env struct {
 	// Logger gets the failures that no client is told about; nil: they are not logged.
 	Logger *slog.Logger
 
-	keyUses     keyUses
-	uniques     atomic.Uint64 // counts the calls of unique
-	articles    atomic.Uint64 // see ArticleChanges
-	simulator   simulator
-	directories directories
-	models      openai.Client
+	keyUses       keyUses
+	uniques       atomic.Uint64 // counts the calls of unique
+	articles      atomic.Uint64 // see ArticleChanges
+	simulator     simulator
+	directories   directories
+	configChanges configChanges
+	models        openai.Client
 }
 
 // Mail is what commands need of the part that sends e-mail.

@@ -14,7 +14,7 @@ import (
 type benchCentreCmd struct {
 	Agents   int           `default:"5000" help:"Agents of the large centre."`
 	Queues   int           `default:"200" help:"Queues of the large centre, each with a supervisor."`
-	Duration time.Duration `default:"30s" help:"How long each centre is measured, after its warm-up. A gateway is killed after half of it."`
+	Duration time.Duration `default:"40s" help:"How long each centre is measured, after its warm-up. A gateway is killed after half of it."`
 	Speed    float64       `default:"1" help:"How many times faster than real people everybody acts."`
 	nodesFlag
 	reportFlags

@@ -245,6 +245,18 @@ type TestIdentityOK struct {
 	Email    string `json:"email,omitempty" doc:"only with email_verified"`
 }
 
+// ReadConfig asks for the configuration.
+type ReadConfig struct {
+	SinceVersion uint64      `json:"since_version,omitempty" doc:"of an earlier answer. Queues, inboxes, teams and agents that have not changed since may be left out"`
+	Only         *OnlyAgents `json:"only,omitempty" doc:"the answer has exactly these agents, whether they have changed or not"`
+}
+
+// OnlyAgents selects agents by their ids or queues.
+type OnlyAgents struct {
+	Agents    []string `json:"agents,omitempty" doc:"at most 500"`
+	MembersOf []string `json:"members_of,omitempty" doc:"the active members of these queues"`
+}
+
 // ConfigOK is the whole configuration.
 type ConfigOK struct {
 	Settings Settings      `json:"settings"`
@@ -255,6 +267,9 @@ type ConfigOK struct {
 	Version  uint64        `json:"version"`
 
 	Teams []TeamConfig `json:"teams,omitempty"`
+
+	SinceVersion uint64         `json:"since_version,omitempty" doc:"that of the request, if what has not changed since is left out"`
+	MemberCounts map[string]int `json:"member_counts,omitempty" doc:"with only: by queue, the number of its active members"`
 
 	Labels     []Label     `json:"labels"`
 	Attributes []Attribute `json:"attributes"`

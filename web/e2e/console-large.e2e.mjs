@@ -149,3 +149,64 @@ test('the wall and the tables of the settings show a page at a time', async () =
   await page.getByText('1 change saved').waitFor();
   await one.leave();
 });
+
+test('the settings load the agents that they show, and their menus find the others', async () => {
+  const one = await place.open(talk('anna'), { before: crowd, self: 'Lindiwe' });
+  const { page, line, centre } = one;
+  const { Lindiwe, Zoltán } = centre.agents;
+  const { queues, inboxes, pools } = await Lindiwe.call('config');
+  const support = queues.find((q) => q.name === 'Support');
+  const sheet = page.getByRole('dialog', { name: 'Find an agent' });
+  const find = async (menu) => {
+    await menu.selectOption({ label: 'Find an agent…' });
+    await sheet.getByRole('searchbox').fill('nagy');
+    await sheet.getByRole('button', { name: 'Zoltán Nagy' }).click();
+  };
+  const save = async () => {
+    await page.getByRole('button', { name: /^Save/ }).click();
+    await page.getByRole('button', { name: /^Save/, disabled: false }).waitFor({ state: 'detached' });
+  };
+  const chosen = (menu) => menu.locator('option:checked').innerText();
+
+  await Lindiwe.call('put_queue', { name: 'Seasonal', pool: pools[0].id, archived: true });
+  await page.goto(`${one.url}/settings/members`);
+  await page.locator('.ranks th', { hasText: 'Support' }).waitFor();
+  await page.getByRole('link', { name: /^Support/ }).waitFor();
+  assert.equal(await page.getByText('Seasonal').count(), 0);
+  const earlier = line.sent('config').length;
+
+  await page.goto(`${one.url}/settings/queues/${support.id}`);
+  await page.locator('.mem', { hasText: 'Temp 0' }).waitFor();
+  await find(page.locator('select.addmem'));
+  await save();
+  const member = async () => (await Lindiwe.call('agents', { queues: [support.id], text: 'nagy' })).agents.length;
+  await until(member, 'Zoltán in Support');
+
+  await page.goto(`${one.url}/settings/inboxes/${inboxes[0].id}/proactive`);
+  const author = page.locator('select:has(option[value=find])');
+  await find(author);
+  await save();
+  await until(async () => (await Lindiwe.call('config')).inboxes[0].proactive_agent === Zoltán.id, 'the author');
+  await page.reload();
+  await until(async () => (await chosen(author)) === 'Zoltán Nagy', 'the name of the author');
+  assert.equal(await author.locator('option').count(), 3);
+  await shot(page, 'large-inbox');
+
+  await page.goto(`${one.url}/settings/audit`);
+  await page.locator('.audit li li', { hasText: /^Author.*Zoltán Nagy/ }).waitFor();
+  await find(author);
+  await page.waitForURL(`**who=${Zoltán.id}`);
+
+  await page.goto(`${one.url}/settings/rules/new?template=proactive_page`);
+  await find(author);
+  await until(async () => (await chosen(author)) === 'Zoltán Nagy', 'the author of the rule');
+  await shot(page, 'large-rule');
+  assert.deepEqual(
+    line
+      .sent('config')
+      .slice(earlier)
+      .filter((body) => !body.only),
+    [],
+  );
+  await one.leave();
+});

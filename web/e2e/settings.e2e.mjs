@@ -166,7 +166,7 @@ test('leaving with changes asks once, by link and by Back; between pages of the 
   await sheet.waitFor({ state: 'detached' });
   assert.equal(new URL(page.url()).pathname, '/settings/centre');
   await page.keyboard.press('Control+k');
-  await page.getByRole('combobox').fill('wall');
+  await page.getByPlaceholder(/^Find anything/).fill('wall');
   await page.keyboard.press('Enter');
   await sheet.getByRole('button', { name: 'Stay' }).click();
   await page.getByRole('link', { name: 'Wall' }).click();

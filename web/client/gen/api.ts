@@ -374,7 +374,7 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Return the whole configuration.
+         * Return the whole configuration, or only some agents or the changes.
          * @description Who: agent (config.read).
          */
         post: operations["config"];
@@ -6535,6 +6535,10 @@ export interface components {
             mail?: {
                 [key: string]: components["schemas"]["Mail"];
             };
+            /** @description with only: by queue, the number of its active members */
+            member_counts?: {
+                [key: string]: number;
+            };
             /** @description the panels that are shown beside conversations, by name */
             panels?: components["schemas"]["ShownPanel"][];
             pools: components["schemas"]["Pool"][];
@@ -6542,6 +6546,11 @@ export interface components {
             proactive_inboxes?: string[];
             queues: components["schemas"]["Queue"][];
             settings: components["schemas"]["Settings"];
+            /**
+             * Format: int64
+             * @description that of the request, if what has not changed since is left out
+             */
+            since_version?: number;
             teams?: components["schemas"]["TeamConfig"][];
             /** Format: int64 */
             version: number;
@@ -9251,6 +9260,12 @@ export interface components {
         OnlinePush: {
             on: boolean;
         };
+        OnlyAgents: {
+            /** @description at most 500 */
+            agents?: string[];
+            /** @description the active members of these queues */
+            members_of?: string[];
+        };
         Original: {
             /** @description headers, HTML or text are shortened */
             cut?: boolean;
@@ -10682,6 +10697,15 @@ export interface components {
             conv: string;
             /** @enum {string} */
             score: "bad" | "fine" | "good";
+        };
+        ReadConfig: {
+            /** @description the answer has exactly these agents, whether they have changed or not */
+            only?: components["schemas"]["OnlyAgents"];
+            /**
+             * Format: int64
+             * @description of an earlier answer. Queues, inboxes, teams and agents that have not changed since may be left out
+             */
+            since_version?: number;
         };
         ReadEvents: {
             /** @description the cursor of the last answer, or now to leave out the past; left out: the kept events of the last six and a half days */
@@ -12904,7 +12928,7 @@ export interface operations {
         };
         requestBody: {
             content: {
-                "application/json": components["schemas"]["Empty"];
+                "application/json": components["schemas"]["ReadConfig"];
             };
         };
         responses: {

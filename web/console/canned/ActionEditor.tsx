@@ -3,6 +3,7 @@ import { useProperties } from '../conversation/properties/Labels';
 import { statusWord } from '../conversation/StatusMark';
 import { useLiveState } from '../session/context';
 import { useAgents } from '../session/useAgents';
+import { useActiveQueues } from '../session/useQueues';
 import { useAgentSearch } from '../ui/FindAgent';
 import { Icon } from '../ui/Icon';
 import { t } from './locales';
@@ -44,7 +45,7 @@ export function useNames(actions: readonly Action[]) {
     if (what === 'set_priority') return t(PRIORITIES[value as keyof typeof PRIORITIES]);
     return t(what === 'add_label' ? 'doLabel' : 'doUnlabel', { name: labels.find((l) => l.id === value)?.name ?? '' });
   };
-  return { agents, queues, labels, name };
+  return { agents, queues: useActiveQueues(), labels, name };
 }
 
 /** The actions that will run; each can be removed. */

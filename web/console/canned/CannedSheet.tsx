@@ -8,6 +8,7 @@ import { number } from '../i18n';
 import { useLive, useLiveState } from '../session/context';
 import { errorText } from '../session/errorText';
 import type { Live } from '../session/live';
+import { useActiveQueues } from '../session/useQueues';
 import { Gradually } from '../ui/Gradually';
 import { Icon } from '../ui/Icon';
 import { Sheet } from '../ui/Sheet';
@@ -315,7 +316,7 @@ function Editor({ edited, done, cancel }: { edited: Edited; done: () => void; ca
 function Whose({ id, value, set }: { id: string; value: string; set: (value: string) => void }) {
   const { role } = useLive().session.agent;
   const seen = useLiveState((s) => s.queues);
-  const all = useLiveState((s) => s.centre)?.queues ?? [];
+  const all = useActiveQueues();
   if (role === 'agent') return null;
   return (
     <>

@@ -11,6 +11,7 @@ import { errorText, refusal } from '../session/errorText';
 import type { Live } from '../session/live';
 import { type AgentView, presenceGlyph, presenceWord } from '../session/me';
 import { useAgents, useAgentStates } from '../session/useAgents';
+import { useActiveQueues } from '../session/useQueues';
 import { Avatar } from '../ui/Avatar';
 import { Icon } from '../ui/Icon';
 import { rich } from '../ui/rich';
@@ -39,7 +40,7 @@ export const InviteSheet = (props: Props) => <Choose {...props} invites />;
 /** Chooses the agent or the queue that gets the conversation, or the agent who is invited, with a note. */
 function Choose({ row, close, invites }: Props & { invites: boolean }) {
   const live = useLive();
-  const centre = useLiveState((s) => s.centre);
+  const active = useActiveQueues();
   const assisted = useAssisted();
   const [search, setSearch] = useState('');
   const [note, setNote] = useState('');
@@ -66,7 +67,7 @@ function Choose({ row, close, invites }: Props & { invites: boolean }) {
   const people = others.toSorted(
     (a, b) => away(then.current?.get(a.id)) - away(then.current?.get(b.id)) || a.name.localeCompare(b.name),
   );
-  const queues = invites ? [] : found((centre?.queues ?? []).filter((q) => q.id !== row.queue.id));
+  const queues = invites ? [] : found(active.filter((q) => q.id !== row.queue.id));
   const choose = (target: Target) => (setChosen(target), setError(null));
   // Enter chooses the only one that is left, and sends after that.
   const enter = (e: KeyboardEvent) => {

@@ -5,6 +5,7 @@ import { t } from '../lists/locales';
 import { useLive, useLiveState } from '../session/context';
 import { errorText, refusal } from '../session/errorText';
 import { useAgents } from '../session/useAgents';
+import { useActiveQueues } from '../session/useQueues';
 import { useAgentSearch } from '../ui/FindAgent';
 import { Sheet } from '../ui/Sheet';
 import { withIds } from './mentions';
@@ -33,6 +34,7 @@ interface Customer {
 export function TicketSheet({ row, customer, close }: { row?: Row; customer?: Customer; close: () => void }) {
   const live = useLive();
   const centre = useLiveState((s) => s.centre);
+  const active = useActiveQueues();
   const draft = row?.conv ?? customer?.contact ?? 'new';
   // A click beside the sheet or Escape closes it: what was typed is there when it is opened again.
   const empty = {
@@ -65,7 +67,7 @@ export function TicketSheet({ row, customer, close }: { row?: Row; customer?: Cu
     value: form[name],
     onChange: (e: { target: { value: string } }) => change({ [name]: e.target.value }),
   });
-  const queues = centre?.queues ?? (row ? [row.queue] : []);
+  const queues = centre ? active : row ? [row.queue] : [];
   const queue = form.queue || (queues[0]?.id ?? '');
   const members = useLiveState((s) => s.properties?.members);
   const people = useAgents(queue ? { queues: [queue] } : null);

@@ -14,6 +14,7 @@ import { useLive, useLiveState } from '../session/context';
 import type { Live } from '../session/live';
 import { presenceGlyph, presenceWord } from '../session/me';
 import { useAgents, useAgentStates } from '../session/useAgents';
+import { activeQueues } from '../session/useQueues';
 import { choices, setPresence } from '../shell/Presence';
 import { Avatar } from '../ui/Avatar';
 import { Icon, iconOf } from '../ui/Icon';
@@ -264,7 +265,7 @@ function collect(live: Live, navigate: NavigateFunction, newTicket: () => void):
       keys: caps(live.keymap.keyOf(c.id), MAC),
       run: () => void perform(c.id),
     }));
-  const queues: Entry[] = (centre?.queues ?? []).map((q) => ({
+  const queues: Entry[] = activeQueues(live.store.state).map((q) => ({
     id: `queue:${q.id}`,
     group: t('goTo'),
     name: t('queueNamed', { queue: q.name }),

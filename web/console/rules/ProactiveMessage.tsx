@@ -1,6 +1,6 @@
 import { t as settings } from '../settings/locales';
 import { TextVersions } from '../settings/TextVersions';
-import { Clause, Select, WithFault } from './controls';
+import { AgentSelect, Clause, WithFault } from './controls';
 import { t } from './locales';
 import { type Rule, VISIT_VARIABLES } from './rule';
 import type { Draft } from './useDraft';
@@ -31,7 +31,7 @@ export function ProactiveMessage({
       </WithFault>
       <label className="rule-duration rule-author">
         <span>{t('messageAuthor')}</span>
-        <Select
+        <AgentSelect
           label={t('messageAuthor')}
           options={[{ id: '', name: settings('theCentre') }, ...words.fieldInput('agent').options!.values()]}
           value={rule.author ?? ''}

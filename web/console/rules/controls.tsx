@@ -1,6 +1,7 @@
 import { type ReactNode, useId, useMemo, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
 import { parseSpan } from '../settings/model/span';
+import { useAgentMenu } from '../settings/useShownAgents';
 import { Icon } from '../ui/Icon';
 import { t } from './locales';
 import { type Fault, MAX } from './rule';
@@ -77,7 +78,7 @@ export function Select({
   options,
   ...invalid
 }: ControlProps & { options: readonly Option[] | ReadonlyMap<string, Option> }) {
-  // There may be 5,000 agents, and each key that is typed in the form renders this control.
+  // There may be hundreds of options, and each key that is typed in the form renders this control.
   const elements = useMemo(() => {
     const shown = [...options.values()].filter((o) => !o.hidden || o.id === value);
     if (!shown.some((o) => o.id === value))
@@ -99,9 +100,21 @@ export function Select({
   );
 }
 
+/** Selects an agent or one of some other options. In a large centre, agents are searched. */
+export function AgentSelect({ options, set, ...props }: ControlProps & { options: readonly Option[] }) {
+  const { listed, change, sheet } = useAgentMenu(props.value, set);
+  return (
+    <>
+      <Select {...props} set={change} options={listed(options)} />
+      {sheet}
+    </>
+  );
+}
+
 /** The value of a condition or an action. */
 export function ValueInput({ input, ...props }: Omit<ControlProps, 'label'> & { input: Input }) {
   const id = useId();
+  if (input.agents) return <AgentSelect {...props} label={t('ruleValue')} options={[...input.options!.values()]} />;
   if (input.options) return <Select {...props} label={t('ruleValue')} options={input.options} />;
   const { value, set, ...invalid } = props;
   return (

@@ -2,6 +2,7 @@ import type { SendCommand } from '@parley/client';
 import { useEffect, useMemo, useState, useSyncExternalStore } from 'react';
 import { useLive, useLiveState } from '../session/context';
 import { useEditorState } from '../settings/editorContext';
+import { useMentionedAgents } from '../settings/useShownAgents';
 import { type Commands, OrderedList, type Snapshot } from './orderedList';
 import type { Entry } from './rule';
 import { Vocabulary } from './vocabulary';
@@ -19,21 +20,25 @@ export function useOrderedList<T extends Entry>(
   commands: (call: SendCommand) => Commands<T>,
 ): { loaded?: Loaded<T>; error?: unknown; again: () => void } {
   const live = useLive();
-  const { config: latest } = useEditorState();
-  // The settings read the configuration every 15 s. Only another version is a reason to render all entries again.
+  const { config: latest, membersOf } = useEditorState();
+  // The settings read the configuration every 15 s. Only another version or more agents are a reason to render all entries again.
   const [config, setConfig] = useState(latest);
-  if (latest?.version !== config?.version) setConfig(latest);
+  if (latest?.version !== config?.version || latest?.agents.length !== config?.agents.length) setConfig(latest);
   const readOnly = (useLiveState((s) => s.self?.role) ?? live.session.agent.role) !== 'administrator';
   const [list] = useState(() => new OrderedList(commands((cmd, body) => live.connection.call(cmd, body))));
   const { snapshot, error } = useSyncExternalStore(list.subscribe, list.state);
+  useMentionedAgents(snapshot);
+  const skills = useLiveState((s) => (membersOf ? s.properties?.skills : undefined));
   const version = config?.version;
   useEffect(() => {
     if (version !== undefined && version > (list.state().snapshot?.version ?? -1)) void list.load();
   }, [list, version]);
   const loaded = useMemo(
     () =>
-      config && snapshot ? { ...snapshot, list, readOnly, words: new Vocabulary(config, snapshot.fields) } : undefined,
-    [config, snapshot, list, readOnly],
+      config && snapshot
+        ? { ...snapshot, list, readOnly, words: new Vocabulary(config, snapshot.fields, skills) }
+        : undefined,
+    [config, snapshot, list, readOnly, skills],
   );
   return { loaded, error, again: () => void list.load() };
 }

@@ -20,6 +20,8 @@ export interface Option {
 /** How a value is entered: chosen from options, or typed. */
 export interface Input {
   options?: ReadonlyMap<string, Option>;
+  /** Agents are among the options. */
+  agents?: boolean;
   type?: 'number' | 'date';
   suggestions?: readonly Option[];
 }
@@ -69,12 +71,15 @@ export function valueName(field: string, value: string): string | undefined {
 export class Vocabulary {
   readonly #config: Config;
   readonly #fields: readonly RuleField[];
+  readonly #skills: readonly string[] | undefined;
   /** A list of 500 rules asks for the same 5,000 agents many times. */
   readonly #inputs = new Map<string, Input>();
   readonly and = new Intl.ListFormat(tag(), { type: 'conjunction' });
   readonly or = new Intl.ListFormat(tag(), { type: 'disjunction' });
 
-  constructor(config: Config, fields: readonly RuleField[]) {
+  /** skills are those of the centre, if the configuration does not have all agents. */
+  constructor(config: Config, fields: readonly RuleField[], skills?: readonly string[]) {
+    this.#skills = skills;
     this.#config = config;
     this.#fields = fields;
   }
@@ -131,9 +136,10 @@ export class Vocabulary {
       const [field, values] = [ACTION_FIELDS[action], ACTION_VALUES[action]];
       if (field) return this.fieldInput(field);
       if (values) return choice(named(...values));
-      if (action === 'require_skill') return choice(plain(skillNames(this.#config.agents)));
+      if (action === 'require_skill') return choice(plain(this.#skills ?? skillNames(this.#config.agents)));
       if (action !== 'notify') return {};
-      return choice([...named('notify', ['assignee', 'supervisors']), ...this.fieldInput('agent').options!.values()]);
+      const agents = this.fieldInput('agent').options!.values();
+      return { ...choice([...named('notify', ['assignee', 'supervisors']), ...agents]), agents: true };
     });
   }
 
@@ -152,9 +158,12 @@ export class Vocabulary {
       case 'inbox':
         return choice(inboxes);
       case 'queue':
-        return choice(queues);
+        return choice(queues.map(({ id, name, archived }) => ({ id, name, hidden: archived })));
       case 'agent':
-        return choice(agents.map(({ id, name, deactivated }) => ({ id, name, hidden: deactivated })));
+        return {
+          ...choice(agents.map(({ id, name, deactivated }) => ({ id, name, hidden: deactivated }))),
+          agents: true,
+        };
       case 'label':
         return choice(labels.map(({ id, name, archived }) => ({ id, name, hidden: archived })));
       case 'topic':

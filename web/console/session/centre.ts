@@ -26,6 +26,8 @@ export interface Properties {
   seeAll: readonly string[];
   /** First those that the agent supervises. */
   teams: readonly Team[];
+  /** Ids of the queues that are archived. Their names are still needed for past conversations. */
+  archived?: readonly string[];
   /** Names of the skills that agents have. */
   skills: readonly string[];
   /** The panels of the company's own systems (F88). */
@@ -81,6 +83,7 @@ export function namesOf(
       members,
       seeAll,
       teams,
+      archived: config.archived,
       skills,
       panels,
       botInboxes: config.bot_inboxes ?? [],

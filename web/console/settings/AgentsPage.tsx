@@ -16,7 +16,7 @@ import { useTyped } from './Fields';
 import { Find } from './Find';
 import { t } from './locales';
 import { RankBox } from './Members';
-import { type Agent, byId, idOf, keyOf } from './model/config';
+import { activeIn, type Agent, byId, idOf, keyOf } from './model/config';
 import { field, optionsOf } from './model/fields';
 import { agentsWith, FIRST, rankOf, withRank } from './model/members';
 import { centreLimit } from './model/overruled';
@@ -64,7 +64,7 @@ export function AgentsPage() {
   if (config && id && !open) return <Gone what={t('anAgent')} to="/settings/agents" icon="user" />;
   const add = () => {
     // If there is only one queue, new agents are added to it.
-    const queues = config?.queues.length === 1 ? [{ queue: config.queues[0]!.id, rank: 1 }] : [];
+    const queues = activeIn(config).length === 1 ? [{ queue: activeIn(config)[0]!.id, rank: 1 }] : [];
     const key = editor.begin('agent', { name: '', login: '', role: 'agent', limit: -1, queues });
     nameFirst(key);
     void navigate(`/settings/agents/${idOf(key)}`);
@@ -300,7 +300,7 @@ function QueuesCell({ of: key, agent, who }: { of: string; agent: Agent; who: st
         }
       >
         <div className="places" role="group" aria-label={t('queuesOf', { name: who })}>
-          {(config?.queues ?? []).map((q) => {
+          {activeIn(config).map((q) => {
             const rank = rankOf(agent, q.id);
             return (
               <div key={q.id} className="place">

@@ -38,6 +38,7 @@ import {
 import { keyOf, type Kind, KINDS } from './model/config';
 import { Page } from './Page';
 import { pathOf, RULE_PAGES } from './paths';
+import { useAgentMenu, useMentionedAgents } from './useShownAgents';
 import { useValueText } from './useValueText';
 import './audit.css';
 
@@ -78,6 +79,8 @@ export function AuditPage() {
   useEffect(() => loadFirstPage(), [live, query, known]);
   const programs = usePrograms(found?.entries ?? []);
   const set = useChange();
+  const who = useAgentMenu(search.get('who') ?? '', (id) => set({ who: id }), { deactivated: true });
+  useMentionedAgents(found?.entries.map(changesOf));
   const save = async () => {
     const all: Entry[] = [];
     for (let more = true; more && all.length < MOST;) {
@@ -129,9 +132,9 @@ export function AuditPage() {
         </label>
         <label>
           <span className="lbl">{t('auditWho')}</span>
-          <select className="in" value={search.get('who') ?? ''} onChange={(e) => set({ who: e.target.value })}>
+          <select className="in" value={search.get('who') ?? ''} onChange={(e) => who.change(e.target.value)}>
             <option value="">{t('auditAnybody')}</option>
-            {config?.agents.map((a) => (
+            {who.listed(config?.agents ?? []).map((a) => (
               <option key={a.id} value={a.id} dir="auto">
                 {a.name}
               </option>
@@ -150,6 +153,7 @@ export function AuditPage() {
           </label>
         ))}
       </div>
+      {who.sheet}
       {now?.partial && (
         <p className="hint" role="status">
           {t('auditPartial')}

@@ -8,7 +8,7 @@ import { Popover } from '../ui/Popover';
 import { useEditor, useEditorState } from './editorContext';
 import { count, t } from './locales';
 import { common, pressed, rankBy, type Share, shareOf } from './model/bulkEdit';
-import { type Agent, keyOf, type Member } from './model/config';
+import { activeIn, type Agent, keyOf, type Member } from './model/config';
 import { Fault, field, optionsOf } from './model/fields';
 import { withRank } from './model/members';
 
@@ -213,7 +213,7 @@ function Queues({ agents }: { agents: readonly Agent[] }) {
     <Drop name={t('queues')} open={was !== null} setOpen={(open) => setWas(open ? agents : null)}>
       <div className="pmenu-label">{t('queuesOfSome', { agents: people(agents.length) })}</div>
       <div className="shares">
-        {(config?.queues ?? []).map((q) => (
+        {activeIn(config).map((q) => (
           <QueueBox key={q.id} name={q.name} agents={agents} queue={q.id} press={() => press(q.id)} />
         ))}
       </div>

@@ -7,6 +7,7 @@ import { type Attribute, idOf, type Key, kindOf } from './model/config';
 import { type Field, fieldsOf } from './model/fields';
 import { TextVersions } from './TextVersions';
 import { type Bound, FaultLine, Label, useField } from './useField';
+import { useAgentMenu } from './useShownAgents';
 
 /** The explanation of the field, or the reason why another setting overrides it. */
 function Hint({ b, children = b.f.doc }: { b: Bound; children?: ReactNode }) {
@@ -167,13 +168,18 @@ export function SelectField({
   name,
   options,
   none,
+  agents = false,
 }: {
   of: Key;
   name: string;
-  options: readonly { id: string; name: string }[];
+  options: readonly { id: string; name: string; archived?: boolean }[];
   none?: string;
+  /** The options are agents, who are searched in a large centre. */
+  agents?: boolean;
 }) {
   const b = useField(key, name);
+  const menu = useAgentMenu(b.text, b.set);
+  const offered = options.filter((o) => !o.archived || o.id === b.text);
   return (
     <div>
       <Label b={b} />
@@ -181,15 +187,16 @@ export function SelectField({
         {...b.aria}
         className={`in ${b.fault ? 'bad' : ''}`}
         value={b.text}
-        onChange={(e) => b.set(e.target.value)}
+        onChange={(e) => menu.change(e.target.value)}
       >
         {none && b.text === '' && <option value="">{none}</option>}
-        {options.map((o) => (
+        {(agents ? menu.listed(offered) : offered).map((o) => (
           <option key={o.id} value={o.id} dir="auto">
             {o.name}
           </option>
         ))}
       </select>
+      {menu.sheet}
       <FaultLine b={b} />
       <Hint b={b} />
     </div>

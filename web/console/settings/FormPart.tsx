@@ -4,7 +4,7 @@ import { Icon } from '../ui/Icon';
 import { useEditorState } from './editorContext';
 import { AreaField, Section, SwitchField, TextField } from './Fields';
 import { t } from './locales';
-import type { Attribute, Key, Topic } from './model/config';
+import { activeIn, type Attribute, type Key, type Topic } from './model/config';
 import { optionsOf } from './model/fields';
 import { ALWAYS, asked, askedForTicket, builtIn, LABELLED } from './model/form';
 import { TopicSkills, useSkillHolders } from './SkillFields';
@@ -170,7 +170,7 @@ function Topics({ of: key }: { of: Key }) {
   const list = useRef<HTMLUListElement>(null);
   const holders = useSkillHolders();
   const topics = (b.value as Topic[] | undefined) ?? [];
-  const queues = config?.queues ?? [];
+  const queues = activeIn(config);
   const change = (at: number, part: Partial<Topic>) =>
     b.set(topics.map((one, i) => (i === at ? { ...one, ...part } : one)));
   const add = () => {

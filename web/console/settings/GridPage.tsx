@@ -1,4 +1,4 @@
-import { type KeyboardEvent, memo, useState } from 'react';
+import { type KeyboardEvent, memo, useDeferredValue, useState } from 'react';
 import { saveCsv } from '../files/csv';
 import { type OpenFile, openFile } from '../files/source';
 import { t as main } from '../i18n';
@@ -28,11 +28,14 @@ export function GridPage() {
   const self = useLive().session.agent.id;
   const [wanted, setWanted] = useState('');
   const [file, setFile] = useState<OpenFile | null>(null);
-  const queues = config ? managed(config, self) : [];
+  const queues = config ? managed(config, self).filter((q) => !q.archived) : [];
   const agents = config ? agentsWith(config, edits).filter((a) => !a.deactivated) : [];
   const [wantedQueue, setWantedQueue] = useState('');
-  const rows = usePaged(named(agents, wanted), AGENTS, s('agents'), { reset: wanted });
-  const columns = usePaged(named(queues, wantedQueue), QUEUES, s('queues'), { reset: wantedQueue });
+  // A key is shown at once, before a thousand fields are replaced.
+  const name = useDeferredValue(wanted);
+  const queueName = useDeferredValue(wantedQueue);
+  const rows = usePaged(named(agents, name), AGENTS, s('agents'), { reset: name });
+  const columns = usePaged(named(queues, queueName), QUEUES, s('queues'), { reset: queueName });
   return (
     <Page
       crumbs={[[s('settings'), '/settings']]}

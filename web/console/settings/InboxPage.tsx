@@ -115,6 +115,7 @@ function Parts({ of: key, tab, inbox, fresh }: { of: string; tab: Tab; inbox: In
             <SelectField
               of={key}
               name="proactive_agent"
+              agents
               options={[
                 { id: '', name: config?.settings.name || t('theCentre') },
                 ...(config?.agents ?? []).filter((a) => !a.deactivated),

@@ -3,7 +3,7 @@ import { Icon } from '../ui/Icon';
 import { Empty } from '../ui/Placeholders';
 import { useEditor, useEditorState } from './editorContext';
 import { count, t } from './locales';
-import { idOf, type Inbox, keyOf } from './model/config';
+import { activeIn, idOf, type Inbox, keyOf } from './model/config';
 import { field } from './model/fields';
 import { Page } from './Page';
 import { nameFirst } from './SaveBar';
@@ -22,7 +22,7 @@ export function InboxesPage() {
     : [];
   const none = config?.queues.length === 0;
   const add = () => {
-    const key = editor.begin('inbox', { name: '', style: 'live_return', queue: config?.queues[0]?.id, rating: true });
+    const key = editor.begin('inbox', { name: '', style: 'live_return', queue: activeIn(config)[0]?.id, rating: true });
     nameFirst(key);
     void navigate(`/settings/inboxes/${idOf(key)}/look`);
   };

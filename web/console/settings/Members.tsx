@@ -6,11 +6,13 @@ import { Avatar } from '../ui/Avatar';
 import { useAgentSearch } from '../ui/FindAgent';
 import { Icon } from '../ui/Icon';
 import { usePaged } from '../ui/Pager';
+import { Skeleton } from '../ui/Placeholders';
 import { Slots } from '../ui/Slots';
 import { useEditor, useEditorState } from './editorContext';
 import { count, t } from './locales';
 import { type Agent, byId, keyOf, same } from './model/config';
 import { FIRST, LAST, membersOf, rankOf, withRank } from './model/members';
+import { useShownAgents } from './useShownAgents';
 
 /** Rows of a page. */
 const PAGE = 100;
@@ -21,7 +23,8 @@ const PAGE = 100;
  */
 export function Members({ queue }: { queue: string }) {
   const editor = useEditor();
-  const { config, edits } = useEditorState();
+  const { config, edits, membersOf: loaded } = useEditorState();
+  useShownAgents({ membersOf: [queue] });
   const now = config?.agents.map((a) => edits.of(config, keyOf('agent', a.id)) as unknown as Agent) ?? [];
   const listed = new Set([...membersOf(config?.agents ?? [], queue), ...membersOf(now, queue)].map((a) => a.id));
   const all = [...listed].map((id) => byId(now).get(id)!);
@@ -31,10 +34,13 @@ export function Members({ queue }: { queue: string }) {
   const put = (a: Agent, rank: number | null) =>
     editor.set(keyOf('agent', a.id), 'queues', withRank(a.queues, queue, rank));
   const finder = useAgentSearch('', (id) => {
-    const agent = others.find((a) => a.id === id);
-    if (agent) put(agent, FIRST);
+    void editor.want({ agents: [id] }).then(() => {
+      const agent = editor.of<Agent>(keyOf('agent', id));
+      if (agent && !agent.deactivated && !listed.has(id)) put(agent, FIRST);
+    });
   });
   if (!config) return null;
+  if (loaded && !loaded.includes(queue)) return <Skeleton rows={3} height={40} />;
   const left = all.filter((a) => rankOf(a, queue) === undefined).length;
   return (
     <section id="members">
@@ -51,7 +57,7 @@ export function Members({ queue }: { queue: string }) {
         </ul>
         {pager}
         {finder.sheet}
-        {others.length > 0 && (
+        {others.length + finder.search.length > 0 && (
           <select
             className="in addmem"
             aria-label={t('addMember')}

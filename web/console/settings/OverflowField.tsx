@@ -4,7 +4,7 @@ import { Icon } from '../ui/Icon';
 import { useEditorState } from './editorContext';
 import { Order } from './FormPart';
 import { t } from './locales';
-import { idOf, type Key } from './model/config';
+import { activeIn, idOf, type Key } from './model/config';
 import { conditionText, type OverflowStep, stepsOf, timeText } from './model/overflow';
 import { FaultLine, useField } from './useField';
 
@@ -19,7 +19,7 @@ export function OverflowField({ of: key }: { of: Key }) {
   const b = useField(key, 'overflow');
   const list = useRef<HTMLUListElement>(null);
   const steps = stepsOf(b.value);
-  const others = (config?.queues ?? []).filter((q) => q.id !== idOf(key));
+  const others = activeIn(config).filter((q) => q.id !== idOf(key));
   const change = (at: number, part: Partial<OverflowStep>) => b.set(steps.with(at, { ...steps[at]!, ...part }));
   const add = () => {
     flushSync(() => b.set([...steps, { queue: others[0]!.id, after_ms: 60_000 }]));

@@ -28,6 +28,8 @@ interface Props {
   effectName?: string;
   /** The form takes the full width, as for a table. */
   full?: boolean;
+  /** Placeholders are shown instead of the form. */
+  loading?: boolean;
   children: ReactNode;
 }
 
@@ -44,6 +46,7 @@ export function Page({
   effect,
   effectName = t('effectOfChanges'),
   full = false,
+  loading = false,
   children,
 }: Props) {
   const { config, broken } = useEditorState();
@@ -91,7 +94,7 @@ export function Page({
           <form className="form" aria-label={title} noValidate onSubmit={(e) => e.preventDefault()}>
             {jump}
             <Conflicts />
-            {config ? children : <Skeleton rows={6} height={60} />}
+            {config && !loading ? children : <Skeleton rows={6} height={60} />}
           </form>
         )}
         {effect && config && (

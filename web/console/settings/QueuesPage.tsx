@@ -7,7 +7,7 @@ import { useEditor, useEditorState } from './editorContext';
 import { t } from './locales';
 import { idOf, keyOf, kindOf, type Queue } from './model/config';
 import { field } from './model/fields';
-import { managed, membersOf } from './model/members';
+import { managed, memberCounts } from './model/members';
 import { Page } from './Page';
 import { nameFirst } from './SaveBar';
 import { Unsaved } from './Unsaved';
@@ -17,6 +17,7 @@ export function QueuesPage() {
   const live = useLive();
   const { config, edits } = useEditorState();
   const figures = useLiveState((s) => s.queues);
+  const counts = config ? memberCounts(config) : {};
   const add = useNewQueue();
   useEffect(() => live.watch('queues'), [live]);
   const fresh = [...edits.fresh.keys()]
@@ -96,7 +97,7 @@ export function QueuesPage() {
                       {say('max_wait_ms')}
                     </td>
                     <td className="r" data-of={t('members')}>
-                      {membersOf(config!.agents, q.id).length}
+                      {counts[q.id] ?? 0}
                     </td>
                     <td className="r" data-of={t('waitingNow')}>
                       {figures?.find((f) => f.id === q.id)?.waiting ?? t('none')}

@@ -1,4 +1,5 @@
 import { Suspense, useMemo } from 'react';
+import { useLiveState } from '../session/context';
 import { RequirementList, SkillList } from '../skills/lazySkills';
 import { skillsText, type Requirement, type Skill, skillNames, unmet } from '../skills/skills';
 import { rich } from '../ui/rich';
@@ -7,6 +8,7 @@ import { t } from './locales';
 import { type Agent, idOf, type Key, kindOf, type Queue, type Topic } from './model/config';
 import { rankOf } from './model/members';
 import { FaultLine, useField } from './useField';
+import { useShownAgents } from './useShownAgents';
 
 /** The agents who have skills, with the unsaved changes applied, and the names of the saved skills. */
 interface SkillHolders {
@@ -16,8 +18,9 @@ interface SkillHolders {
 
 /** Returns the same object until an agent changes, so that typing in another field does not search all agents. */
 export function useSkillHolders(): SkillHolders {
-  const { config, edits } = useEditorState();
+  const { config, edits, membersOf } = useEditorState();
   const saved = config?.agents;
+  const ofCentre = useLiveState((s) => (membersOf ? s.properties?.skills : undefined));
   const edited = JSON.stringify(
     edits.keys.flatMap((key) => (config && kindOf(key) === 'agent' && edits.of(config, key)) || []),
   );
@@ -25,8 +28,8 @@ export function useSkillHolders(): SkillHolders {
     const changed = JSON.parse(edited) as Agent[];
     const ids = new Set(changed.map((a) => a.id));
     const all = [...(saved ?? []).filter((a) => !ids.has(a.id)), ...changed];
-    return { agents: all.filter((a) => a.skills?.length), savedNames: skillNames(saved ?? []) };
-  }, [saved, edited]);
+    return { agents: all.filter((a) => a.skills?.length), savedNames: ofCentre ?? skillNames(saved ?? []) };
+  }, [saved, edited, ofCentre]);
 }
 
 /** Returns the required skills that no member of a queue has. */
@@ -98,8 +101,10 @@ export function TopicSkills({
   holders: SkillHolders;
   set: (skills: Requirement[] | undefined) => void;
 }) {
-  const { config } = useEditorState();
+  const { config, membersOf } = useEditorState();
   const required = topic.skills ?? [];
+  useShownAgents({ membersOf: required.length > 0 && topic.queue ? [topic.queue] : [] });
+  const loaded = membersOf?.includes(topic.queue) ?? true;
   const missing = useMemo(() => lacking(topic.skills, topic.queue, agents), [topic.skills, topic.queue, agents]);
   if (names.length + required.length === 0) return null;
   const queue = config?.queues.find((q) => q.id === topic.queue);
@@ -108,7 +113,9 @@ export function TopicSkills({
       <Suspense>
         <RequirementList value={required} names={names} set={(next) => set(next.length > 0 ? next : undefined)} />
       </Suspense>
-      <div role="status">{queue && missing.length > 0 && <p className="hint">{lackText(queue, missing)}</p>}</div>
+      <div role="status">
+        {queue && loaded && missing.length > 0 && <p className="hint">{lackText(queue, missing)}</p>}
+      </div>
     </div>
   );
 }

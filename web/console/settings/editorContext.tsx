@@ -21,6 +21,10 @@ export function EditorProvider({ children }: { children: ReactNode }) {
         key: () => live.connection.key(),
         self: live.session.agent.id,
         supervisor: live.session.agent.role === 'supervisor',
+        large: async () => {
+          if (!live.store.state.properties) await live.refresh().catch(() => {}); // an older node refuses it
+          return live.store.state.properties?.partial === true;
+        },
       }),
   );
   useEffect(() => {

@@ -11,6 +11,7 @@ import { FloatingOffers } from '../offers/Offers';
 import { ROOT } from '../root';
 import { useLive, useLiveState, useNow, useToday } from '../session/context';
 import { replyLimit, unattendable } from '../session/me';
+import { useActiveQueues } from '../session/useQueues';
 import { setColorScheme, useColorScheme } from '../ui/colorScheme';
 import { Icon } from '../ui/Icon';
 import { lazyComponent, preload } from '../ui/lazyComponent';
@@ -330,15 +331,14 @@ const QUEUES_OF_PAGE = 10;
 
 function QueueLinks() {
   const live = useLive();
-  const centre = useLiveState((s) => s.centre);
+  const active = useActiveQueues();
   const queues = useLiveState((s) => s.queues);
   const now = useNow(5_000);
   const { pathname, search } = useLocation();
   const beside = new URLSearchParams(search);
   const at = beside.get('in') === 'new' ? beside.get('queue') : pathname.replace(/^\/queues\//, '');
   useEffect(() => live.watch('queues'), [live]);
-  const list =
-    queues ?? (centre?.queues ?? []).map((q) => ({ ...q, waiting: undefined, oldest_since: undefined, accepting: 0 }));
+  const list = queues ?? active.map((q) => ({ ...q, waiting: undefined, oldest_since: undefined, accepting: 0 }));
   const first = Math.max(
     0,
     list.findIndex((q) => q.id === at),

@@ -15,7 +15,7 @@ export function SignOut({ leave, close }: { leave: (why: string) => void; close:
   const [queues, setQueues] = useState<Config['queues'] | null>(null);
   useEffect(
     () =>
-      void live.connection.request('config', {}).then(
+      void live.connection.request('config', live.store.state.properties?.partial ? { only: {} } : {}).then(
         (c) => setQueues(c.queues),
         () => setQueues([]),
       ),

@@ -1,6 +1,7 @@
 import { type FormEvent, useState } from 'react';
 import { t as main } from '../../i18n';
 import { useLive, useLiveState } from '../../session/context';
+import { useActiveQueues } from '../../session/useQueues';
 import { useAgentSearch } from '../../ui/FindAgent';
 import { Sheet, SheetTitle } from '../../ui/Sheet';
 import { everyRow } from '../listing';
@@ -52,7 +53,7 @@ function MoveSheet({
 }) {
   const live = useLive();
   const centre = useLiveState((s) => s.centre);
-  const queues = (centre?.queues ?? []).filter((q) => !('queue' in from) || q.id !== from.queue);
+  const queues = useActiveQueues().filter((q) => !('queue' in from) || q.id !== from.queue);
   const agents = (centre?.agents ?? []).filter((a) => !('owner' in from) || a.id !== from.owner);
   const [to, setTo] = useState('');
   const finder = useAgentSearch(to, setTo);

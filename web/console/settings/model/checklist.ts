@@ -12,7 +12,11 @@ export interface Step {
 }
 
 /** Returns the steps in order. talked means that there has been a conversation; self is the agent who is signed in. */
-export function steps(config: Pick<Config, 'queues' | 'agents' | 'inboxes'>, self: string, talked: boolean): Step[] {
+export function steps(
+  config: Pick<Config, 'queues' | 'agents' | 'inboxes' | 'member_counts'>,
+  self: string,
+  talked: boolean,
+): Step[] {
   const [inbox] = config.inboxes;
   const queue = config.queues.length > 0;
   return [
@@ -20,7 +24,9 @@ export function steps(config: Pick<Config, 'queues' | 'agents' | 'inboxes'>, sel
     {
       name: t('stepAgent'),
       means: t('stepAgentMeans'),
-      done: config.agents.some((a) => a.id !== self && (a.queues ?? []).length > 0),
+      done:
+        Object.values(config.member_counts ?? {}).some((n) => n > 1) ||
+        config.agents.some((a) => a.id !== self && (a.queues ?? []).length > 0),
       to: '/settings/agents',
     },
     {

@@ -65,6 +65,9 @@ export function thing(config: Config, key: Key): Thing | undefined {
   return byId((config[LISTS[kind]] ?? []) as { id: string }[]).get(idOf(key)) as Thing | undefined;
 }
 
+/** Returns the queues that can be chosen: those that are not archived. */
+export const activeIn = (config: Config | null): Queue[] => (config?.queues ?? []).filter((q) => !q.archived);
+
 const indexes = new WeakMap<object, Map<string, unknown>>();
 
 /** Returns the objects of a list of the configuration by id. The lists are never changed in place. */

@@ -16,6 +16,7 @@ import {
 } from './config';
 import { type Clash, Edits } from './edits';
 import { moves, withRank } from './members';
+import { ConfigReader, type Read, type Shown } from './reader';
 
 /** How often a save is retried automatically when others have saved in the meantime. */
 const AGAIN = 4;
@@ -30,11 +31,15 @@ export interface EditorConnection {
   self: string;
   /** Supervisors change queues and their members, and nothing else of an agent. */
   supervisor?: boolean;
+  /** Reports whether the centre has too many agents to read all of them for every page. */
+  large?: () => Promise<boolean>;
 }
 
 export interface EditorState {
   /** The configuration; null until it is loaded. */
   config: Config | null;
+  /** Undefined if the configuration has all agents. Otherwise the queues whose members it has. */
+  membersOf?: readonly string[];
   /** Why the configuration could not be loaded, in words; '' if it was loaded. */
   broken: string;
   edits: Edits;
@@ -72,9 +77,14 @@ export class SettingsEditor {
   };
   #listeners = new Set<() => void>();
   #asker: EditorConnection;
+  #reader: ConfigReader;
+  #loading = Promise.resolve(true);
+  /** A load has not sent its request yet. */
+  #due = false;
 
   constructor(asker: EditorConnection) {
     this.#asker = asker;
+    this.#reader = new ConfigReader(asker.call, asker.self, asker.large);
   }
 
   get state(): EditorState {
@@ -87,10 +97,22 @@ export class SettingsEditor {
   };
 
   /** Reads the configuration again and keeps the unsaved changes. Returns whether it succeeded. */
-  async load(): Promise<boolean> {
+  load(): Promise<boolean> {
+    if (!this.#due) this.#loading = this.#load();
+    return this.#loading;
+  }
+
+  /** Adds agents to the configuration of a large centre. Returns whether it succeeded. */
+  async want(shown: Shown): Promise<boolean> {
+    return this.#reader.want(shown) ? this.load() : this.#loading;
+  }
+
+  async #load(): Promise<boolean> {
+    this.#due = true;
+    await Promise.resolve(); // the parts of a page that appear together share one request
+    this.#due = false;
     try {
-      const config = await this.#asker.call('config', {});
-      this.#take(config);
+      this.#take(await this.#reader.read());
       return true;
     } catch (error) {
       // The configuration that was loaded earlier remains usable, so the error is only shown if there is none.
@@ -102,7 +124,7 @@ export class SettingsEditor {
   /**
    * Uses a new configuration. An older version than the current one comes from a node that is behind and is ignored.
    */
-  #take(config: Config): void {
+  #take({ config, membersOf }: Read): void {
     const { config: old, edits } = this.#state;
     if (old && config.version < old.version) return;
     const next = edits.rebase(config);
@@ -110,6 +132,7 @@ export class SettingsEditor {
     const theirs = other ? config.version : this.#state.theirs;
     this.#set({
       config,
+      membersOf,
       broken: '',
       edits: next,
       clashes: next.clashes(config),
@@ -193,7 +216,7 @@ export class SettingsEditor {
       // Fields that the server refused are sent again, because another change may have resolved the conflict.
       const { edits } = this.#state;
       if (edits.faults(this.#config).some(({ key, name }) => !edits.edit(key, name)?.refused)) return 'faults';
-      this.#take(await this.#asker.call('config', {}));
+      this.#take(await this.#reader.read());
       if (this.#state.clashes.length > 0) {
         this.#set({ theirs: this.#config.version });
         return 'clash';
@@ -207,7 +230,8 @@ export class SettingsEditor {
       }
       if (refused !== undefined) return 'refused';
       this.#set({ theirs: 0 });
-      if (this.#asker.supervisor) await this.load(); // the creator of a queue may have become a member of it
+      // The creator of a queue may have become a member of it, and only the server counts the members of a large centre.
+      if (this.#asker.supervisor || this.#state.membersOf) await this.load();
       return 'saved';
     } catch (error) {
       this.#set({ refused: errorText(error) });
@@ -280,7 +304,7 @@ export class SettingsEditor {
    * the changes here.
    */
   async #behind(key: Key, again: number): Promise<Saved> {
-    this.#take(await this.#asker.call('config', {}));
+    this.#take(await this.#reader.read());
     if (this.#state.clashes.length === 0) return this.#put(key, again);
     this.#set({ theirs: this.#config.version });
     return 'clash';
@@ -317,7 +341,9 @@ export class SettingsEditor {
   }
 
   #edit(edits: Edits): void {
-    const { config } = this.#state;
+    const { config, membersOf } = this.#state;
+    // An agent with unsaved changes must stay in the configuration, even if somebody else takes them out of the queue.
+    if (membersOf) this.#reader.want({ agents: edits.keys.filter((key) => kindOf(key) === 'agent').map(idOf) });
     this.#set({
       edits,
       clashes: config ? edits.clashes(config) : [],

@@ -20,6 +20,15 @@ export function membersOf(agents: readonly Agent[], queue: string): Agent[] {
     .sort((a, b) => rankOf(a, queue)! - rankOf(b, queue)! || a.name.localeCompare(b.name));
 }
 
+/** Returns the number of saved members by queue, including those that are not loaded. */
+export function memberCounts(config: Config): Record<string, number> {
+  if (config.member_counts) return config.member_counts;
+  const counts: Record<string, number> = {};
+  for (const a of config.agents)
+    for (const { queue } of a.deactivated ? [] : (a.queues ?? [])) counts[queue] = (counts[queue] ?? 0) + 1;
+  return counts;
+}
+
 /** Returns the queues that a person may change, as engine/centre/access.go decides it. */
 export function managed({ agents, queues }: Pick<Config, 'agents' | 'queues'>, person: string): Queue[] {
   const self = agents.find((a) => a.id === person);
@@ -72,13 +81,15 @@ export interface Emptied {
 export function emptied(config: Config, edits: Edits): Emptied[] {
   const now = agentsWith(config, edits);
   const left = edited(config, edits);
+  const served = ({ id }: Queue) =>
+    now.some(serves(id)) || (config.member_counts?.[id] ?? 0) > config.agents.filter(serves(id)).length;
   return config.queues
-    .filter((q) => left.some(serves(q.id)) && !now.some(serves(q.id)))
+    .filter((q) => left.some(serves(q.id)) && !served(q))
     .map((q) => {
       const queue = edits.of(config, keyOf('queue', q.id)) as unknown as Queue;
       return {
         queue,
-        others: config.queues.filter((o) => o.id !== q.id && (now.some(serves(o.id)) || o.id === queue.fallback)),
+        others: config.queues.filter((o) => o.id !== q.id && (served(o) || o.id === queue.fallback)),
       };
     });
 }

@@ -1,0 +1,34 @@
+import { useEffect } from 'react';
+import { usePartial } from '../session/useAgents';
+import { useAgentSearch } from '../ui/FindAgent';
+import { useEditor } from './editorContext';
+import type { Shown } from './model/reader';
+
+/** Loads agents into the configuration, which in a large centre has only those that pages have asked for. */
+export function useShownAgents(shown: Shown): void {
+  const editor = useEditor();
+  const key = JSON.stringify(shown);
+  useEffect(() => void editor.want(JSON.parse(key) as Shown), [editor, key]);
+}
+
+/** Loads the agents whose ids occur anywhere in a value, so that their names can be shown. */
+export function useMentionedAgents(value: unknown): void {
+  useShownAgents({ agents: [...new Set(JSON.stringify(value ?? null).match(/\bagt_[0-9a-f]{32}\b/g))] });
+}
+
+/**
+ * Turns a menu of all agents into a search if the centre is large. `listed` returns what remains of the menu's
+ * entries: those that are no agents, the search, and the chosen agent.
+ */
+export function useAgentMenu(chosen: string, choose: (id: string) => void, among?: { deactivated: true }) {
+  const { search, change, sheet } = useAgentSearch(chosen, choose, among);
+  const large = usePartial();
+  useMentionedAgents(chosen);
+  const listed = (entries: readonly { id: string; name: string }[]) =>
+    large
+      ? [...entries.filter((e) => !e.id.startsWith('agt_')), ...search, ...entries.filter((e) => isAgent(e.id, chosen))]
+      : entries;
+  return { listed, change, sheet };
+}
+
+const isAgent = (id: string, chosen: string) => id === chosen && id.startsWith('agt_');
