@@ -24,7 +24,7 @@ const (
 	Retry         RequestKind = 8 // repeats a parked effect of the target; Body: its seq, 8 bytes; answered with 1 byte: 1 = it existed
 
 	Status  RequestKind = 9  // status of the target; answered with an EntityStatus in JSON
-	Purge   RequestKind = 38 // every node removes from its files what was deleted in the shard of the target
+	Purge   RequestKind = 38 // every node removes from its files what was deleted in the target
 	Release RequestKind = 10 // releases the target from quarantine; answered with 1 byte: 1 = it was in quarantine
 
 	// Explain asks the distributor why a conversation waits in the target, a queue. Body: que.Entry; answered with a routing.Explanation.

@@ -33,8 +33,8 @@ func (x *Eraser) redactHandler() actors.Handler {
 var errUnanswered = errors.New("privacy: the entity still waits for answers")
 
 // redactEvents replaces the events of the source by tombstones, which keep who did what and when. What the entity wanted to send outside is not sent
-// any more. Each batch makes all replicas remove everything from their files that was deleted in the shard before. The same happens in the
-// shards of the entities from which the text came, because their effects contained it.
+// any more. Each batch makes all replicas remove everything from their files that was deleted in the entity before. The same happens to the
+// entities from which the text came, because their effects contained it.
 func (x *Eraser) redactEvents(ctx context.Context, source id.Ref, _ uint64, e entity.Send) (event.Message, error) {
 	stored, err := x.node.Stored(source)
 	if err != nil {

@@ -73,7 +73,7 @@ func (s *Stored) Commit(ctx context.Context, b *journal.Batch) error {
 	}
 }
 
-// Purge has every replica of the entity's shard remove from its files what was deleted in the shard before. It blocks.
+// Purge has every replica of the entity's shard remove from its files what was deleted in the entity before. It blocks.
 //
 // Errors: ErrBusy while the entity has effects that are not answered, the other sentinels of actors, and those of ctx.
 func (n *Node) Purge(ctx context.Context, r id.Ref) error {
@@ -101,7 +101,7 @@ func (n *Node) servePurge(l *shardactor.Shard, r actors.Request) error {
 	return nil
 }
 
-// purgeHere writes a batch that erases nothing. It is an erasure nevertheless, after which the replicas purge their files.
+// purgeHere writes a journal.PurgeBatch, unless the entity has effects that are not answered.
 func (n *Node) purgeHere(l *shardactor.Shard, r id.Ref, done func(error)) {
 	n.loaders.Do(func() {
 		s := &Stored{node: n, shard: l, ref: r}
@@ -114,7 +114,7 @@ func (n *Node) purgeHere(l *shardactor.Shard, r id.Ref, done func(error)) {
 			done(actors.ErrBusy)
 			return
 		}
-		b := &journal.Batch{Shard: l.Lease.Shard, Entity: id.Ref{Kind: id.Shard}, Epoch: l.Term, Erased: []journal.Event{{Seq: 1}}}
+		b := journal.PurgeBatch(l.Lease.Shard, l.Term, r, n.ClusterVersion())
 		if l.Propose(b, func(r journal.Result) { done(busyUnlessApplied(r)) }) != nil {
 			done(actors.ErrBusy)
 		}

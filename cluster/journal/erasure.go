@@ -16,7 +16,7 @@ import (
 // its row together with the batch, so that a new leader also knows it.
 type Erasure struct {
 	Index  uint64
-	Entity id.Ref
+	Entity id.Ref               // whose keys are purged; id.Shard: all keys
 	Files  []FileRef            // attachments that are not referenced any more
 	Conf   []byte               // members at that index; nil = only replica 1
 	Done   map[uint64]time.Time // replicas that have purged the text, and when
@@ -32,7 +32,11 @@ func erasureRest(index uint64) []byte {
 
 // receipt writes the row of an erasure.
 func (a *applier) receipt(t *Batch, index uint64, conf []byte) {
-	e := encoder{appendRef([]byte{format}, t.Entity)}
+	entity := t.Entity
+	if named := t.Erased[0].Data; entity.Kind == id.Shard && len(named) == refLen { // see PurgeBatch
+		entity = refOf(named)
+	}
+	e := encoder{appendRef([]byte{format}, entity)}
 	var gone []FileMark
 	for _, f := range t.Files {
 		if f.Gone {
@@ -50,6 +54,19 @@ func (a *applier) receipt(t *Batch, index uint64, conf []byte) {
 // ErasedUpTo returns the index of the last applied entry that may have erased text. The result may be too high, but never too
 // low.
 func (s *Store) ErasedUpTo(shard uint16) uint64 { return s.groups[shard].erased.Load() }
+
+// purgeEntitySince is the cluster version from which a PurgeBatch names its entity.
+const purgeEntitySince = 4
+
+// PurgeBatch returns a batch of the shard that erases nothing. It is an erasure nevertheless, after which the replicas purge what was
+// deleted or overwritten in an entity. In a cluster of an older version they purge the whole shard.
+func PurgeBatch(shard uint16, epoch uint64, entity id.Ref, clusterVersion uint32) *Batch {
+	b := &Batch{Shard: shard, Entity: id.Ref{Kind: id.Shard}, Epoch: epoch, Erased: []Event{{Seq: 1}}}
+	if clusterVersion >= purgeEntitySince {
+		b.Erased[0].Data = appendRef(nil, entity)
+	}
+	return b
+}
 
 // PurgedBatch returns the shard's own batch that records that a replica has purged some erasures.
 func PurgedBatch(shard uint16, epoch, replica uint64, now time.Time, indexes ...uint64) *Batch {
@@ -134,7 +151,7 @@ func (s *Store) PurgeLeftShards(ctx context.Context) error {
 	for i, shard := range left {
 		replicas[i] = s.Group(shard).Replica
 	}
-	if err := s.purge(ctx, left...); err != nil {
+	if err := s.purger.Purge(ctx, s.db.DB, shardSpans(left...)); err != nil {
 		return s.check(fmt.Errorf("journal: purge shards that were left: %w", err))
 	}
 	for i, shard := range left {

@@ -53,8 +53,5 @@ func VirtualTables(s *Store) (n int, err error) {
 
 // RewriteVirtual is the part of Purge that rewrites these tables.
 func RewriteVirtual(ctx context.Context, s *Store) error {
-	if err := s.rewriteVirtual(ctx); err != nil {
-		return err
-	}
-	return s.dropTables(ctx)
+	return s.purger.Purge(ctx, s.db.DB, nil)
 }

@@ -4,24 +4,27 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"strconv"
-	"strings"
-	"time"
 
 	"github.com/cockroachdb/pebble/v2"
+
+	"parley/engine/id"
+	"parley/internal/pebblepurge"
 )
 
 // ErrStillLogged is returned if the log still contains entries that are to be purged. The log has to be truncated first with
 // LogWrite.Cut.
 var ErrStillLogged = errors.New("journal: the log still holds what is to be purged")
 
-// maxRotations is the maximum number of rotations of the write-ahead log. Pebble keeps at most five old files for reuse.
-const maxRotations = 64
+// tableBytes limits the size of the database's tables. An erasure rewrites a few of them.
+const tableBytes = 2 << 20
 
-// Purge removes everything from this node's files that was erased, deleted or overwritten in the shard up to an index. After
-// that, no table, write-ahead log or received snapshot contains any of this data. All entries up to the index must be applied and
-// truncated. Purge rewrites the whole shard, which is expensive, but it can run at the same time as all other methods. If it was
-// interrupted, it has to be called again. Attachments are removed by RemoveFile.
+// maxPurgedEntities is the number of entities above which the whole shard is purged instead. A new replica has all earlier erasures to do.
+const maxPurgedEntities = 10_000
+
+// Purge completes the erasures of the shard up to an index. After that, no table, write-ahead log or received snapshot of this node
+// contains anything that was erased, deleted or overwritten in their entities, or truncated from the shard's log. All entries up to the
+// index must be applied and truncated. Purge can run at the same time as all other methods. If it was interrupted, it has to be called
+// again. Attachments are removed by RemoveFile.
 //
 // Purge waits for open snapshots and readers, because they keep files. It has no influence on how the disk treats freed blocks.
 //
@@ -40,156 +43,63 @@ func (s *Store) Purge(ctx context.Context, shard uint16, upTo uint64) error {
 	case cut < upTo:
 		return ErrStillLogged
 	}
+	spans, err := s.erasedSpans(shard, upTo)
+	if err != nil {
+		return err
+	}
 	done, err := s.read()
 	if err != nil {
 		return err
 	}
 	defer done()
-	if err := s.purge(ctx, shard); err != nil {
+	if err := s.purger.Purge(ctx, s.db.DB, spans); err != nil {
 		return s.check(fmt.Errorf("journal: purge shard %d: %w", shard, err))
 	}
 	return s.notePurge(shard, upTo)
 }
 
-// purge rewrites all data of some shards.
-func (s *Store) purge(ctx context.Context, shards ...uint16) error {
-	logs, err := s.dbFiles(".log")
-	if err != nil {
-		return err
-	}
-	if err := s.db.Flush(); err != nil {
-		return err
-	}
-	for _, shard := range shards {
-		for _, span := range [...]byte{rangeLog, rangeState} {
-			if err := s.db.Compact(ctx, shardKey(span, shard), after(shardKey(span, shard)), false); err != nil {
-				return err
-			}
-		}
-	}
-	if err := s.rewriteVirtual(ctx); err != nil {
-		return err
-	}
-	if err := s.dropTables(ctx); err != nil {
-		return err
-	}
-	return s.dropLogs(ctx, logs)
-}
+// entitySubs are the sub-ranges in which the keys of an entity may have what people wrote, or the hashes of their files.
+var entitySubs = [...]Sub{subEvents, subEffects, subKeys, subReceived, subFiles, subObjects, subLoose, SubRows, SubSessions}
 
-// rewriteVirtual rewrites virtual tables, which are parts of a file. An excise does not change the rest of that file. A
-// compaction skips a table of the lowest level if no newer data overlaps it, so a deletion of range keys, which the journal does
-// not use, is written first.
-func (s *Store) rewriteVirtual(ctx context.Context) error {
-	levels, err := s.db.SSTables()
-	if err != nil {
-		return err
-	}
-	for _, tables := range levels {
-		for i := range tables {
-			if !tables[i].Virtual {
-				continue
-			}
-			first, last := tables[i].Smallest.UserKey, append(append([]byte(nil), tables[i].Largest.UserKey...), 0)
-			if err := s.db.RangeKeyDelete(first, last, pebble.NoSync); err != nil {
-				return err
-			}
-			if err := s.db.Flush(); err != nil {
-				return err
-			}
-			if err := s.db.Compact(ctx, first, last, false); err != nil {
-				return err
-			}
-		}
-	}
-	return nil
-}
-
-// dropTables waits until the files of obsolete tables are deleted. A file that is not in use may also be a new table that is
-// being written; it is removed from the list when it comes into use.
-func (s *Store) dropTables(ctx context.Context) error {
-	files, err := s.dbFiles(".sst")
-	if err != nil {
-		return err
-	}
-	return s.awaitGone(ctx, ".sst", files, func() error {
-		levels, err := s.db.SSTables()
-		for _, tables := range levels {
-			for i := range tables {
-				delete(files, uint64(tables[i].BackingSSTNum))
-			}
-		}
-		return err
-	})
-}
-
-// dropLogs rotates the write-ahead log until the old files are deleted. Pebble keeps some of them for reuse, and freshfs removes
-// them instead of reusing them.
-func (s *Store) dropLogs(ctx context.Context, old map[uint64]bool) error {
-	for range maxRotations {
-		left, err := s.dbFiles(".log")
-		if err != nil {
-			return err
-		}
-		for n := range left {
-			if !old[n] {
-				delete(left, n)
-			}
-		}
-		if len(left) == 0 {
-			return nil
-		}
-		if err := ctx.Err(); err != nil {
-			return err
-		}
-		if err := s.db.Flush(); err != nil {
-			return err
-		}
-	}
-	return s.awaitGone(ctx, ".log", old, func() error { return nil })
-}
-
-// dbFiles returns the numbers of the database's files with an extension.
-func (s *Store) dbFiles(ext string) (map[uint64]bool, error) {
-	names, err := s.fs.List(s.fs.PathJoin(s.opts.Dir, dbName))
+// erasedSpans returns the keys that the erasures since the last purge concern, up to an index.
+func (s *Store) erasedSpans(shard uint16, upTo uint64) ([]pebblepurge.Span, error) {
+	purged, err := s.Purged(shard)
 	if err != nil {
 		return nil, err
 	}
-	out := map[uint64]bool{}
-	for _, name := range names {
-		if base, ok := strings.CutSuffix(name, ext); ok {
-			if n, err := strconv.ParseUint(base, 10, 64); err == nil {
-				out[n] = true
+	erasures, err := s.ErasuresFrom(shard, purged+1)
+	if err != nil {
+		return nil, err
+	}
+	spans, seen := []pebblepurge.Span{spanOf(shardKey(rangeLog, shard))}, map[id.Ref]bool{}
+	for _, e := range erasures {
+		if e.Index > upTo || seen[e.Entity] {
+			continue
+		}
+		if seen[e.Entity] = true; e.Entity.Kind == id.Shard || len(seen) > maxPurgedEntities {
+			return shardSpans(shard), nil
+		}
+		for _, sub := range entitySubs {
+			owner := e.Entity
+			if sub == subFiles || sub == subObjects || sub == subLoose {
+				owner.Kind = id.Conversation // see fileKey
 			}
+			spans = append(spans, spanOf(entityKey(shard, sub, owner)))
 		}
 	}
-	return out, nil
+	return spans, nil
 }
 
-// awaitGone waits until Pebble has deleted the files in the background. excuse removes those files from the list that need not be
-// deleted. It polls, because Pebble's events do not tell when a table comes into use: that of a compaction is sent before.
-func (s *Store) awaitGone(ctx context.Context, ext string, files map[uint64]bool, excuse func() error) error {
-	for pause := time.Millisecond; ; pause = min(2*pause, time.Second) {
-		if err := excuse(); err != nil {
-			return err
-		}
-		there, err := s.dbFiles(ext)
-		if err != nil {
-			return err
-		}
-		for n := range files {
-			if !there[n] {
-				delete(files, n)
-			}
-		}
-		if len(files) == 0 {
-			return nil
-		}
-		select {
-		case <-time.After(pause):
-		case <-ctx.Done():
-			return ctx.Err()
-		}
+func spanOf(prefix []byte) pebblepurge.Span {
+	return pebblepurge.Span{Start: prefix, End: after(prefix)}
+}
+
+// shardSpans returns all keys of the log and the state of shards.
+func shardSpans(shards ...uint16) (spans []pebblepurge.Span) {
+	for _, shard := range shards {
+		spans = append(spans, spanOf(shardKey(rangeLog, shard)), spanOf(shardKey(rangeState, shard)))
 	}
+	return spans
 }
 
 func purgedKey(shard uint16) []byte {

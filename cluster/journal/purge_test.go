@@ -268,3 +268,31 @@ func TestPurgeEndsWithoutAnEventOfPebble(t *testing.T) {
 		}
 	})
 }
+
+// A batch of the shard has the replaced rows of another entity purged. Before cluster version 4 it does not name the entity.
+func TestPurgeBatch(t *testing.T) {
+	for version, want := range map[uint32]id.Ref{3: {Kind: id.Shard}, 4: conv(1)} {
+		fs := vfs.NewMem()
+		h := journaltest.OpenOn(t, fs, nil)
+		text := [][]byte{canary(rand.New(rand.NewPCG(3, 3)))}
+		for v, value := range [][]byte{text[0], nil} { // each is in a table of its own
+			b := event(h, conv(1), uint64(v))
+			b.Rows = []journal.Row{{Sub: journal.SubRows, Value: value}}
+			journaltest.Commit(t, h, b)
+			if err := h.Close(); err != nil {
+				t.Fatal(err)
+			}
+			h = journaltest.OpenOn(t, fs, nil)
+		}
+		r := journaltest.Commit(t, h, journal.PurgeBatch(shard7, h.Term(shard7), conv(1), version))
+		if all, err := h.Erasures(shard7); err != nil || len(all) != 1 || all[0].Entity != want {
+			t.Errorf("version %d: %+v, %v", version, all, err)
+		}
+		if err := h.Purge(t.Context(), shard7, r.Index); err != nil {
+			t.Fatal(err)
+		}
+		if found := holders(t, fs, journaltest.Dir, text); len(found) > 0 {
+			t.Errorf("version %d: %v", version, found)
+		}
+	}
+}

@@ -14,6 +14,7 @@ import (
 
 	"parley/engine/id"
 	"parley/internal/freshfs"
+	"parley/internal/pebblepurge"
 )
 
 // Store is the storage of one node: the logs, states and attachments of its shards. It does not run the groups: their owner
@@ -22,6 +23,7 @@ import (
 type Store struct {
 	opts   Options
 	fs     vfs.FS
+	purger *pebblepurge.Purger
 	lock   io.Closer
 	marked int // format in the marker of the folder
 	db     database
@@ -86,7 +88,9 @@ func (s *Store) openDB(state folderState) error {
 	if err := checkTail(s.fs, dir); err != nil {
 		return err
 	}
-	db, err := pebble.Open(dir, s.pebbleOptions())
+	options := s.pebbleOptions()
+	s.purger = pebblepurge.New(options, dir, tableBytes)
+	db, err := pebble.Open(dir, options)
 	if err != nil {
 		return openError(s.opts.Dir, err)
 	}

@@ -3,11 +3,10 @@ package journal
 import (
 	"bytes"
 	"errors"
-	"fmt"
 	"io"
 	"log/slog"
-	"maps"
 	"slices"
+	"strings"
 	"syscall"
 	"testing"
 	"unsafe"
@@ -91,11 +90,12 @@ func TestCrashesWithAnEmptyWAL(t *testing.T) {
 	for name, write := range map[string]func(*Store, vfs.FS) error{
 		"only a sync": func(s *Store, _ vfs.FS) error { return Sync(s) },
 		"only zeros": func(s *Store, fs vfs.FS) error {
-			logs, err := s.dbFiles(".log")
+			names, err := fs.List("/data/db")
 			if err != nil {
 				return err
 			}
-			f, err := fs.OpenReadWrite(fmt.Sprintf("/data/db/%06d.log", slices.Max(slices.Collect(maps.Keys(logs)))), walCategory)
+			logs := slices.DeleteFunc(names, func(name string) bool { return !strings.HasSuffix(name, ".log") })
+			f, err := fs.OpenReadWrite("/data/db/"+slices.Max(logs), walCategory)
 			if err != nil {
 				return err
 			}

@@ -105,6 +105,16 @@ type eraser struct {
 	h *Host
 	jobQueue[erasure]
 	left map[uint16]time.Time // time at which this node first reported that nothing is left of a shard that it has left
+
+	// openFrom has for each replica the index before which it is not waited for, so that earlier erasures are not read again.
+	openFrom map[replicaOf]uint64
+}
+
+// replicaOf identifies a replica. The eraser follows its own ones apart from those that report to it.
+type replicaOf struct {
+	shard   uint16
+	replica uint64
+	own     bool
 }
 
 func (r *eraser) loop(ctx context.Context) {
@@ -153,7 +163,8 @@ func (r *eraser) purgeGroup(ctx context.Context, g *group) (open bool, err error
 	if !h.holds(g.shard) {
 		return true, nil
 	}
-	all, err := h.Store.Erasures(g.shard)
+	self := replicaOf{g.shard, g.replica, true}
+	all, err := h.Store.ErasuresFrom(g.shard, r.openFrom[self])
 	if err != nil {
 		return true, err
 	}
@@ -171,6 +182,9 @@ func (r *eraser) purgeGroup(ctx context.Context, g *group) (open bool, err error
 			for _, f := range e.Files {
 				files[f] = true
 			}
+		}
+		if upTo == 0 {
+			r.openFrom[self] = e.Index + 1
 		}
 	}
 	if upTo == 0 {
@@ -213,7 +227,7 @@ func (m members) has(replica uint64) bool {
 	return ok
 }
 
-// purge removes attachments and rewrites the shard's files when the log does not contain the erased text any more. It returns
+// purge removes attachments and purges the shard's files when the log does not contain the erased text any more. It returns
 // false while the log still contains it.
 func (r *eraser) purge(ctx context.Context, g *group, all []journal.Erasure, upTo uint64) (bool, error) {
 	h := r.h
@@ -269,14 +283,21 @@ func (r *eraser) reportPurged(g *group, replica, upTo uint64) {
 func (r *eraser) record(shard uint16, replica uint64, node id.ID, index uint64) {
 	h := r.h
 	term := h.Term(shard)
-	all, err := h.Store.Erasures(shard)
+	reporter := replicaOf{shard, replica, false}
+	all, err := h.Store.ErasuresFrom(shard, r.openFrom[reporter])
 	if err != nil || term == 0 {
 		return
 	}
 	var done []uint64
+	open := false
 	for _, e := range all {
 		then, err := h.membersAt(shard, e)
-		if _, was := e.Done[replica]; err != nil || was || e.Index > index || !then.has(replica) {
+		_, was := e.Done[replica]
+		waited := err != nil || !was && then.has(replica)
+		if open = open || waited; !open {
+			r.openFrom[reporter] = e.Index + 1
+		}
+		if err != nil || !waited || e.Index > index {
 			continue
 		}
 		if said := then.nodes[replica]; said != node && !said.IsZero() {

@@ -77,7 +77,7 @@ func New(opts Options) (*Host, error) {
 	h.fetcher = attachmentFetcher{h: h, jobQueue: newJobQueue[*group](), missing: map[uint16]int{}, lost: map[uint16]int{}}
 	h.transfers.init()
 	h.scrubber.init(h)
-	h.eraser = eraser{h: h, jobQueue: newJobQueue[erasure]()}
+	h.eraser = eraser{h: h, jobQueue: newJobQueue[erasure](), openFrom: map[replicaOf]uint64{}}
 	for range opts.Workers {
 		h.workers, h.appliers = append(h.workers, &worker{h: h}), append(h.appliers, &applier{h: h})
 	}

@@ -48,7 +48,7 @@ const Name = "conversations"
 const catchUpWithin = 500 * time.Millisecond
 
 // format numbers the keys and values of the store. An index of another format is rebuilt.
-const format = 12
+const format = 13
 
 // What is written at the latest when so much has changed, or so much time has passed.
 const (
@@ -71,7 +71,7 @@ type Index struct {
 
 	changed int // conversations that were changed since saved; the feed's goroutine alone uses these three
 	saved   time.Time
-	erased  bool // some of them have lost their text
+	erased  [][]byte // keys with the texts that some of them have lost
 
 	purger purger
 }
@@ -100,9 +100,7 @@ func Open(o Options) (*Index, error) {
 	if err := x.ids.load(s); err != nil {
 		return nil, errors.Join(err, s.Close())
 	}
-	if err := x.startPurger(); err != nil {
-		return nil, errors.Join(err, x.Close())
-	}
+	x.startPurger()
 	return x, nil
 }
 
@@ -179,12 +177,11 @@ func (x *Index) Apply(shard uint16, upTo uint64, changes []feed.Change) error {
 
 // Drop implements feed.Index. The index does not learn of later erasures in the shard, so its texts leave the files.
 func (x *Index) Drop(shard uint16) error {
-	defer x.purge()
 	return x.shards[shard].drop()
 }
 
 func (x *Index) saveIfDue() error {
-	if x.erased || x.changed >= maxUnsaved || x.opts.Now().Sub(x.saved) >= saveEvery {
+	if len(x.erased) > 0 || x.changed >= maxUnsaved || x.opts.Now().Sub(x.saved) >= saveEvery {
 		return x.save()
 	}
 	return nil
@@ -198,29 +195,31 @@ func (x *Index) save() error {
 		growth[n] = x.shards[n].save(b)
 	}
 	numbered := x.ids.save(b)
-	if x.erased {
-		b.Set(keyPurge, nil)
+	for _, k := range x.erased {
+		b.Erase(k)
 	}
 	if err := b.Commit(); err != nil {
 		return fmt.Errorf("conversations: write the index: %w", err)
 	}
-	if x.erased {
+	if len(x.erased) > 0 {
 		x.purge()
 	}
 	for n := range x.shards {
 		x.shards[n].written(growth[n])
 	}
 	x.ids.saved = numbered
-	x.changed, x.saved, x.erased = 0, x.opts.Now(), false
+	x.changed, x.saved, x.erased = 0, x.opts.Now(), nil
 	return nil
 }
 
 // forget removes a shard from the store.
 func (x *Index) forget(shard uint16) error {
 	b := x.store.Batch()
-	for _, kind := range [...]byte{keyCursor, keyOpen, keyEnded, keyPosting, keySize} {
+	for _, kind := range [...]byte{keyCursor, keyOpen, keyEnded, keyPosting, keySize, keyFormer} {
 		b.DeletePrefix(key(kind, shard))
 	}
+	x.eraseShard(b, shard)
+	defer x.purge()
 	return b.Commit()
 }
 

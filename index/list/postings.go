@@ -174,7 +174,13 @@ func (p *postings) add(e *entry, text []byte) {
 	})
 }
 
-func (p *postings) remove(e *entry) { p.each(e, -1, func(term) { p.batch.Delete(p.key) }) }
+func (p *postings) remove(e *entry) {
+	p.each(e, -1, func(t term) {
+		if p.batch.Delete(p.key); t.kind == withText {
+			p.batch.Set(formerKey(p.shard, p.key), nil)
+		}
+	})
+}
 
 func (p *postings) each(e *entry, growth int64, write func(term)) {
 	for _, t := range termsOf(e) {

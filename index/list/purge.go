@@ -2,45 +2,75 @@ package list
 
 import (
 	"context"
-	"sync/atomic"
+	"slices"
 	"time"
+
+	"parley/index/store"
 )
 
-// The index gathers erasures before it removes old texts from its files, because that writes all of them anew: for purgeAfter, or for purgePause times
+// The index gathers erasures before it removes old texts from its files, because neighbours share a file: for purgeAfter, or for purgePause times
 // as long as the last time took.
 const (
 	purgeAfter = 5 * time.Second
 	purgePause = 10
 )
 
-// keyPurge is there while the files may contain the text of erased conversations.
-var keyPurge = []byte{9}
-
 // purger removes texts from the files of the index that were erased.
 type purger struct {
 	due    chan struct{}
 	cancel context.CancelFunc
 	ended  chan struct{}
-
-	asked, done atomic.Uint64 // purges; done is the value of asked when the last one that succeeded began
 }
 
-func (x *Index) startPurger() error {
+func (x *Index) startPurger() {
 	ctx, cancel := context.WithCancel(context.Background())
 	x.purger.due, x.purger.cancel, x.purger.ended = make(chan struct{}, 1), cancel, make(chan struct{})
 	go x.purgeLoop(ctx)
-	left, err := x.store.Get(keyPurge)
-	if left != nil {
-		x.purge()
+	x.purge()
+}
+
+// formerKey returns the key that records where a conversation had its posting with text. That posting moves with each activity after the
+// end, and the files may keep the old ones.
+func formerKey(shard uint16, posting []byte) []byte {
+	return append(key(keyFormer, shard, conversationOf(posting)), posting...)
+}
+
+// textKeys returns the keys under which the store has or had texts of a conversation.
+func (s *shard) textKeys(t *tracked) ([][]byte, error) {
+	keys := [][]byte{key(keyOpen, s.number, t.id), key(keyEnded, s.number, t.id)}
+	if e := t.posted; e != nil {
+		keys = append(keys, appendPosting(nil, s.number, term{kind: withText}, classOf(e), e.times.Active, e.id))
 	}
-	return err
+	prefix := key(keyFormer, s.number, t.id)
+	for former, err := range s.index.store.Prefix(prefix) {
+		if err != nil {
+			return nil, err
+		}
+		keys = append(keys, slices.Clone(former.Key[len(prefix):]))
+	}
+	return keys, nil
+}
+
+// eraseShard has the texts of a shard purged that a batch deletes, unless it has none.
+func (x *Index) eraseShard(b *store.Batch, shard uint16) {
+	for _, kind := range [...]byte{keyOpen, keyEnded} {
+		for range x.store.Prefix(key(kind, shard)) {
+			b.Erase(key(keyOpen, shard))
+			b.Erase(key(keyEnded, shard))
+			b.Erase(append(key(keyPosting, shard), byte(withText)))
+			return
+		}
+	}
 }
 
 // Erasing reports whether the files may contain the text of a conversation that is erased, or whose shard this node does not hold any more.
-func (x *Index) Erasing() bool { return x.purger.done.Load() < x.purger.asked.Load() }
+func (x *Index) Erasing() bool { return x.store.Erasing() }
 
+// purge schedules a purge if a batch has asked for one.
 func (x *Index) purge() {
-	x.purger.asked.Add(1)
+	if !x.Erasing() {
+		return
+	}
 	select {
 	case x.purger.due <- struct{}{}:
 	default:
@@ -65,17 +95,9 @@ func (x *Index) purgeLoop(ctx context.Context) {
 		case <-x.purger.due:
 		default:
 		}
-		began, asked := x.opts.Now(), x.purger.asked.Load()
+		began := x.opts.Now()
 		err := x.store.Purge(ctx)
 		pause = max(purgeAfter, purgePause*x.opts.Now().Sub(began))
-		if err == nil {
-			x.purger.done.Store(asked)
-		}
-		if err == nil && len(x.purger.due) == 0 {
-			b := x.store.Batch()
-			b.Delete(keyPurge)
-			err = b.Commit()
-		}
 		if err != nil && ctx.Err() == nil {
 			x.opts.Logger.Error("erased texts are still in the files of the list of conversations", "err", err)
 			x.purge()

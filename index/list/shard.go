@@ -24,6 +24,7 @@ const (
 	keyPosting = 4 // see postings.go
 	keySize    = 5 // by a term, its size
 	keyNumber  = 6 // by a number of the dictionary, its id
+	keyFormer  = 7 // see formerKey
 )
 
 func key(kind byte, shard uint16, i ...id.ID) []byte {
@@ -118,6 +119,7 @@ func (s *shard) apply(c id.ID, events []journal.Event) error {
 	if err != nil {
 		return err
 	}
+	erased := false
 	for _, raw := range events {
 		e, err := event.Decode(raw.Data, func() event.Message { return &conv.Event{} })
 		if err != nil {
@@ -125,7 +127,14 @@ func (s *shard) apply(c id.ID, events []journal.Event) error {
 			continue
 		}
 		t.apply(&e)
-		s.index.erased = s.index.erased || e.Erased != ""
+		erased = erased || e.Erased != ""
+	}
+	if erased {
+		keys, err := s.textKeys(t)
+		if err != nil {
+			return err
+		}
+		s.index.erased = append(s.index.erased, keys...)
 	}
 	if s.mu.stale[c] = t; s.mu.changed[c] == nil {
 		s.index.changed++

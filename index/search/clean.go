@@ -12,13 +12,15 @@ import (
 	index "github.com/blevesearch/bleve_index_api"
 	"github.com/cockroachdb/pebble/v2/vfs"
 
+	"parley/cluster/feed"
+	"parley/cluster/journal"
 	"parley/engine/id"
 )
 
 const (
 	// cleanEvery is how often the words of deleted conversations and messages are removed from the files.
 	cleanEvery = 24 * time.Hour
-	// Erased words are removed in the round that writes the erasure. That writes all files anew, so the next cleaning waits cleanPause times as
+	// Erased words are removed in the round that writes the erasure. That writes their files anew, so the next cleaning waits cleanPause times as
 	// long as the last one took, up to longestPause, and cleanRetry after a failure.
 	cleanPause   = 10
 	longestPause = 10 * time.Minute
@@ -30,6 +32,47 @@ const (
 
 // erasedKey is there while the files may contain erased words. It is written with the cursor that covers the erasure, so a restart knows.
 var erasedKey = []byte("erased")
+
+// maxErased is the number of conversations that a cleaning looks for. After more erasures it removes all old documents.
+const maxErased = 100_000
+
+// stale selects the old documents that the next cleaning must remove. Only the writer uses it.
+type stale struct {
+	all bool
+	ids []string // of erased conversations
+}
+
+// add selects the old documents of a conversation, unless its events show that it was only changed.
+func (s *stale) add(c id.ID, events []journal.Event) {
+	if len(events) > 0 && !slices.ContainsFunc(events, func(e journal.Event) bool { return feed.HeaderOf(e).Erased }) {
+		return
+	}
+	if s.all = s.all || len(s.ids) == maxErased; !s.all {
+		s.ids = append(s.ids, string(c[:]))
+	}
+}
+
+// segments returns the ids of the segments that have a selected document.
+func (s stale) segments(v *view) (map[uint64]bool, error) {
+	found := map[uint64]bool{}
+	for _, seg := range v.segments {
+		deleted := seg.Deleted()
+		if deleted == nil || deleted.IsEmpty() {
+			continue
+		}
+		if !s.all {
+			docs, err := seg.Segment().DocNumbers(s.ids)
+			if err != nil {
+				return nil, err
+			}
+			if !docs.Intersects(deleted) {
+				continue
+			}
+		}
+		found[seg.Id()] = true
+	}
+	return found, nil
+}
 
 // Erasing reports whether the files may contain words of an erasure that the feed has passed to the index.
 func (x *Index) Erasing() bool {
@@ -47,9 +90,9 @@ func (x *Index) clean() error {
 	if !due || began.Before(x.restUntil) {
 		return nil
 	}
-	x.vocabulary = vocabulary{}
+	x.vocabulary, x.stale.all = vocabulary{}, x.stale.all || !began.Before(x.cleanAt)
 	if x.opts.Dir != "" {
-		if err := x.open.store.clean(x.ctx, x.refresh); err != nil {
+		if err := x.open.store.clean(x.ctx, x.stale, x.refresh); err != nil {
 			if x.ctx.Err() == nil { // failed knows whether the index is damaged
 				x.opts.Logger.Warn("the files of the search index cannot be cleaned yet, and may contain erased words", "err", err)
 			}
@@ -58,7 +101,10 @@ func (x *Index) clean() error {
 		}
 	}
 	now := x.opts.Now()
-	x.cleanAt, x.restUntil = now.Add(cleanEvery), now.Add(min(cleanPause*now.Sub(began), longestPause))
+	if x.stale.all {
+		x.cleanAt = now.Add(cleanEvery)
+	}
+	x.stale, x.restUntil = stale{}, now.Add(min(cleanPause*now.Sub(began), longestPause))
 	x.changes.Lock()
 	x.changes.erased = false
 	x.changes.Unlock()
@@ -67,30 +113,34 @@ func (x *Index) clean() error {
 
 var errNotCleaned = errors.New("search: the files cannot be cleaned")
 
-// clean returns nil when the folder has only files that are in use, and none of them has a deleted document. Nobody else may write meanwhile.
+// clean returns nil when the folder has only files that are in use, and none of them has a selected document. Nobody else may write meanwhile.
 // refresh must replace the view, which keeps its files from being removed.
-func (s *store) clean(ctx context.Context, refresh func() error) error {
+func (s *store) clean(ctx context.Context, old stale, refresh func() error) error {
 	look := time.NewTicker(lookEvery)
 	defer look.Stop()
 	for range cleanTries {
-		// A plan without segments only waits for a merge that is under way, which may copy documents that were deleted since.
-		batch, plan := index.NewBatch(), mergeplan.SingleSegmentMergePlanOptions
-		if s.view.hasDeleted() {
+		dirty, err := old.segments(s.view)
+		if err != nil {
+			return err
+		}
+		batch := index.NewBatch()
+		if len(dirty) == len(s.view.segments) && len(dirty) > 0 {
 			batch.Update(unfindable(id.ID{}, 0)) // bleve does not merge a file that is alone
-			plan.SegmentsPerMergeTask = len(s.view.segments) + 1
-		} else {
-			plan.MaxSegmentSize = 1
 		}
 		if err := s.persist(ctx, batch); err != nil { // bleve merges only what is in files
 			return err
 		}
-		if err := s.merge(ctx, &plan); err != nil {
+		// A plan without segments only waits for a merge that is under way, which may copy documents that were deleted since.
+		if err := s.merge(ctx, rewriting(dirty)); err != nil {
 			return err
 		}
 		if err := refresh(); err != nil {
 			return err
 		}
-		if unused, err := s.hasUnusedFiles(); err != nil || !unused && !s.view.hasDeleted() {
+		if dirty, err = old.segments(s.view); err != nil {
+			return err
+		}
+		if unused, err := s.hasUnusedFiles(); err != nil || !unused && len(dirty) == 0 {
 			return err
 		}
 		select {
@@ -132,8 +182,24 @@ func (s *store) await(ctx context.Context, done <-chan error) error {
 	}
 }
 
-func (v *view) hasDeleted() bool {
-	return slices.ContainsFunc(v.segments, func(seg *segment) bool { return seg.Deleted() != nil && !seg.Deleted().IsEmpty() })
+// rewriting returns a plan that writes some segments anew, each by itself. bleve has no call for that. Its planner offers pairs of
+// neighbours, takes the one with the lowest score until none is left, and skips an offer of one segment. So the score reduces a pair to
+// the wanted segment and nil, which the merger ignores.
+func rewriting(wanted map[uint64]bool) *mergeplan.MergePlanOptions {
+	plan := mergeplan.SingleSegmentMergePlanOptions
+	if plan.SegmentsPerMergeTask = 2; len(wanted) == 0 {
+		plan.MaxSegmentSize = 1
+	}
+	plan.CalcBudget = func(_, _ int64, _ *mergeplan.MergePlanOptions) int { return 0 }
+	plan.ScoreSegments = func(offer []mergeplan.Segment, _ *mergeplan.MergePlanOptions) float64 {
+		at := slices.IndexFunc(offer, func(s mergeplan.Segment) bool { return wanted[s.Id()] })
+		if at < 0 || len(offer) == 1 {
+			return float64(len(offer))
+		}
+		offer[0], offer[1] = offer[at], nil
+		return 0
+	}
+	return &plan
 }
 
 // hasUnusedFiles reports whether the folder has a segment that is not in the view.

@@ -119,6 +119,28 @@ func TestErasedWordsLeaveTheFilesInOneRound(t *testing.T) {
 	}
 }
 
+// An erasure leaves the other files as they are, also those with old documents. The daily cleaning removes these.
+func TestAnErasureRewritesOnlyItsFile(t *testing.T) {
+	dir := t.TempDir()
+	x := unstarted(t, dir)
+	for file, word := range []string{"Zanzibar", "Timbuktu"} {
+		all := []*dialogue{said(1+file, word)}
+		for n := range 3 * smallSegment {
+			all = append(all, said(1000*(1+file)+n, "Hello"))
+		}
+		write(t, x.open.store, all...)
+	}
+	write(t, x.open.store, said(2, "Hello"))
+	erase(t, x)
+	if err := x.round(); err != nil || x.Erasing() || inFiles(t, dir, "zanzibar") || !inFiles(t, dir, "timbuktu") {
+		t.Errorf("after the erasure the files have the wrong words: %v", err)
+	}
+	x.cleanAt = x.opts.Now()
+	if err := x.round(); err != nil || inFiles(t, dir, "timbuktu") || x.Status().Conversations != 1+6*smallSegment {
+		t.Errorf("after a day the files have the wrong words: %v", err)
+	}
+}
+
 // An erasure that is written while the cleaning rests is finished after a restart, though the feed does not repeat it.
 func TestAnErasureIsFinishedAfterARestart(t *testing.T) {
 	dir := t.TempDir()
@@ -179,7 +201,7 @@ func TestCleanEndsWhenAFileCannotBeWritten(t *testing.T) {
 					t.Fatal(err)
 				}
 			}
-			if err := x.open.store.clean(t.Context(), x.refresh); !errors.Is(err, errNotCleaned) {
+			if err := x.open.store.clean(t.Context(), stale{all: true}, x.refresh); !errors.Is(err, errNotCleaned) {
 				t.Fatalf("%v, want %v", err, errNotCleaned)
 			}
 			if merges := x.open.store.Index.(*scorch.Scorch).StatsMap()["TotFileMergePlanTasksErr"].(uint64); (merges > 0) != (step == "merging") {

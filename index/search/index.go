@@ -84,7 +84,8 @@ type Index struct {
 	hurry  chan struct{} // has an element after changes.arrived has reached hurryAfter
 
 	// Only the loop uses these three.
-	cleanAt, restUntil time.Time  // the files are cleaned at the latest, and not before
+	cleanAt, restUntil time.Time // the files are cleaned at the latest, and not before
+	stale              stale
 	vocabulary         vocabulary // is emptied when the files are cleaned or replaced, so that it keeps no erased words
 
 	drafting chan struct{} // has an element while a search brings the drafts up to date
@@ -184,6 +185,7 @@ func open(o Options) (*Index, error) {
 	}
 	mark, err := x.open.store.view.reader.GetInternal(erasedKey)
 	x.changes.erased = mark != nil || err != nil
+	x.stale.all = x.changes.erased
 	return x, nil
 }
 

@@ -26,6 +26,9 @@ type store struct {
 // documents that were written before.
 const smallSegment = 100
 
+// largeSegment is the number of documents that a merge does not reach. An erasure writes a segment anew, and a search reads each.
+const largeSegment = 32_000
+
 var stampKey = []byte("stamp")
 
 // failures has the functions that are called when the goroutines of bleve fail, by the folder of the index.
@@ -56,7 +59,7 @@ func openStore(dir, stamp string, failed func(error)) (*store, error) {
 	}
 	var err error
 	// Batches do not wait for the disk: cursors are written with the documents that they cover.
-	config := map[string]any{"path": dir, "unsafe_batch": true, "asyncErrorCallbackName": onFailure, "scorchMergePlanOptions": map[string]any{"FloorSegmentSize": smallSegment}}
+	config := map[string]any{"path": dir, "unsafe_batch": true, "asyncErrorCallbackName": onFailure, "scorchMergePlanOptions": map[string]any{"FloorSegmentSize": smallSegment, "MaxSegmentSize": largeSegment}}
 	if s.Index, err = scorch.NewScorch("", config, s.queue); err == nil {
 		err = guarded(s.Open)
 	}

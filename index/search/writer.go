@@ -61,6 +61,7 @@ func (w *writer) shard(shard uint16) error {
 		if err := w.delete(shard); err != nil {
 			return err
 		}
+		w.x.stale.all = true
 	}
 	count := 0
 	// In the order of ids, the log is read in sequence, and the documents of a period stay together.
@@ -73,7 +74,9 @@ func (w *writer) shard(shard uint16) error {
 			w.again(shard, &taken, err)
 			return nil
 		}
-		count++
+		if count++; taken.erased {
+			w.x.stale.add(c, events)
+		}
 		if d, err := read(c, events, w.x.opts.Config()); err == nil {
 			w.batch.Update(d.document(shard, w.x.vocabulary))
 		} else {

@@ -3,19 +3,19 @@ package store
 
 import (
 	"cmp"
-	"context"
 	"errors"
 	"fmt"
 	"iter"
 	"log/slog"
 	"slices"
-	"strings"
+	"sync/atomic"
 
 	"github.com/cockroachdb/pebble/v2"
 	"github.com/cockroachdb/pebble/v2/bloom"
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"parley/internal/freshfs"
+	"parley/internal/pebblepurge"
 )
 
 // Options configures a Store. Only Dir has no default.
@@ -32,9 +32,10 @@ type Options struct {
 
 // Store is one index on disk. Methods are safe for concurrent use.
 type Store struct {
-	db  *pebble.DB
-	fs  vfs.FS
-	dir string
+	db *pebble.DB
+
+	purger *pebblepurge.Purger
+	marks  atomic.Uint64 // number of the last mark; see purge.go
 }
 
 // stampKey sorts before the keys of all indexes, which begin with a byte above 0.
@@ -62,6 +63,7 @@ func Open(o Options) (*Store, error) {
 
 const (
 	memTableBytes = 4 << 20
+	tableBytes    = 8 << 20 // an erasure rewrites one table of each level
 	cacheBytes    = 16 << 20
 )
 
@@ -76,11 +78,12 @@ func open(o Options) (*Store, error) {
 	// The default scheduler wakes every 100 ms to see whether more compactions may run at the same time.
 	options.CompactionConcurrencyRange = func() (lower, upper int) { return 1, 1 }
 	options.Experimental.CompactionScheduler = pebble.NewConcurrencyLimitSchedulerWithNoPeriodicGrantingForTest()
+	purger := pebblepurge.New(options, o.Dir, tableBytes)
 	db, err := pebble.Open(o.Dir, options)
 	if err != nil {
 		return nil, fmt.Errorf("index store: open %s: %w", o.Dir, err)
 	}
-	s := &Store{db, o.FS, o.Dir}
+	s := &Store{db: db, purger: purger}
 	stamp, err := s.Get(stampKey)
 	switch {
 	case err != nil:
@@ -88,6 +91,9 @@ func open(o Options) (*Store, error) {
 		err = db.Set(stampKey, []byte(o.Stamp), pebble.Sync)
 	case string(stamp) != o.Stamp:
 		err = errors.New("it belongs to another log or has another format")
+	}
+	if err == nil {
+		err = s.readMarks()
 	}
 	if err != nil {
 		return nil, errors.Join(err, db.Close())
@@ -146,12 +152,13 @@ func after(prefix []byte) []byte {
 
 // Batch collects changes that are made together or not at all.
 type Batch struct {
+	store *Store
 	batch *pebble.Batch
 	err   error
 }
 
 // Batch begins a batch. It ends with Commit or Discard.
-func (s *Store) Batch() *Batch { return &Batch{batch: s.db.NewBatch()} }
+func (s *Store) Batch() *Batch { return &Batch{store: s, batch: s.db.NewBatch()} }
 
 // Set writes a key.
 func (b *Batch) Set(key, value []byte) { b.err = errors.Join(b.err, b.batch.Set(key, value, nil)) }
@@ -176,35 +183,6 @@ func (b *Batch) commit(o *pebble.WriteOptions) error {
 		return errors.Join(b.err, b.batch.Close())
 	}
 	return errors.Join(b.batch.Commit(o), b.batch.Close())
-}
-
-// Purge removes everything from the files that was deleted or overwritten before. The other methods can be used meanwhile.
-func (s *Store) Purge(ctx context.Context) error {
-	old, err := s.logs()
-	if err != nil {
-		return err
-	}
-	// Pebble keeps some old files of the write-ahead log for reuse, and removes them when it needs new ones.
-	for range maxRotations {
-		if err := errors.Join(s.db.Flush(), ctx.Err()); err != nil {
-			return err
-		}
-		now, err := s.logs()
-		if err != nil {
-			return err
-		}
-		if !slices.ContainsFunc(old, func(name string) bool { return slices.Contains(now, name) }) {
-			break
-		}
-	}
-	return s.db.Compact(ctx, stampKey, []byte{0xff}, false)
-}
-
-const maxRotations = 64
-
-func (s *Store) logs() ([]string, error) {
-	names, err := s.fs.List(s.dir)
-	return slices.DeleteFunc(names, func(n string) bool { return !strings.HasSuffix(n, ".log") }), err
 }
 
 // Close closes the store. Nothing may use it after that.

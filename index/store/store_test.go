@@ -1,6 +1,7 @@
 package store_test
 
 import (
+	"bytes"
 	"io"
 	"testing"
 
@@ -103,6 +104,37 @@ func spoil(t *testing.T, fs vfs.FS) {
 		}
 		if err := f.Close(); err != nil {
 			t.Fatal(err)
+		}
+	}
+}
+
+// What a batch has asked to erase leaves the files, also if the purge comes after a restart.
+func TestEraseSurvivesARestart(t *testing.T) {
+	const text = "q8#Vz!0kPw@7rLxY"
+	fs := vfs.NewMem()
+	s := open(t, fs, "1")
+	write(t, s, func(b *store.Batch) { b.Set([]byte("a"), []byte(text)) })
+	for _, prefix := range []string{"a", "b"} { // the second mark must not replace the first
+		if err := s.Close(); err != nil {
+			t.Fatal(err)
+		}
+		s = open(t, fs, "1")
+		write(t, s, func(b *store.Batch) { b.Delete([]byte(prefix)); b.Erase([]byte(prefix)) })
+	}
+	defer s.Close()
+	if !s.Erasing() {
+		t.Error("nothing is to be erased")
+	}
+	if err := s.Purge(t.Context()); err != nil || s.Erasing() {
+		t.Fatalf("still erasing: %v", err)
+	}
+	names, _ := fs.List("index")
+	for _, name := range names {
+		if f, err := fs.Open(fs.PathJoin("index", name)); err == nil {
+			if data, _ := io.ReadAll(f); bytes.Contains(data, []byte(text)) {
+				t.Errorf("%s has the text", name)
+			}
+			_ = f.Close()
 		}
 	}
 }

@@ -2,7 +2,9 @@
 package freshfs
 
 import (
+	"errors"
 	"fmt"
+	"io/fs"
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 )
@@ -16,7 +18,7 @@ func (f FS) ReuseForWrite(oldname, newname string, c vfs.DiskWriteCategory) (vfs
 	if err != nil {
 		return nil, err
 	}
-	if err := f.Remove(oldname); err != nil {
+	if err := f.Remove(oldname); err != nil && !errors.Is(err, fs.ErrNotExist) { // a purge may have removed it
 		return nil, fmt.Errorf("remove %s: %w", oldname, err)
 	}
 	return file, nil

@@ -51,7 +51,7 @@ func roomOf(p string) string {
 // owners may import what nobody else may. The value lists path prefixes of ours; a module's own sub-packages count
 // unless they are listed in free.
 var owners = map[string][]string{
-	"github.com/cockroachdb/pebble":         {"cluster/journal", "index/store", "bench/floor"},
+	"github.com/cockroachdb/pebble":         {"cluster/journal", "index/store", "internal/pebblepurge", "bench/floor"},
 	"github.com/asynkron/protoactor-go":     {"actors"},
 	"go.etcd.io/raft":                       {"cluster/replica"},
 	"github.com/hashicorp/memberlist":       {"cluster/member"},
