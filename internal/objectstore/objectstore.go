@@ -14,6 +14,7 @@ import (
 	"net/http"
 	"net/url"
 	"os"
+	"slices"
 	"strings"
 	"sync"
 	"time"
@@ -70,6 +71,10 @@ func Open(location string, o Options) (*Bucket, error) {
 		return nil, fmt.Errorf("%s: write s3://BUCKET/PREFIX: %w", location, err)
 	}
 	if b.prefix = strings.Trim(b.prefix, "/"); b.prefix != "" {
+		// Some stores keep such parts of a key and others resolve them, so objects are not where they were written.
+		if slices.ContainsFunc(strings.Split(b.prefix, "/"), func(part string) bool { return part == "" || part == "." || part == ".." }) {
+			return nil, fmt.Errorf("%s: write the prefix without two slashes in a row, and without . or .. as a folder", location)
+		}
 		b.prefix += "/"
 	}
 	creds, err := o.credentials()

@@ -73,6 +73,21 @@ func TestObjects(t *testing.T) {
 	}
 }
 
+func TestPrefixes(t *testing.T) {
+	_, h := store(t)
+	o := serve(t, h)
+	for prefix, want := range map[string]string{"": "", "/": "", "//a/b/": "/a/b", "/.a/b..c": "/.a/b..c"} {
+		if got := open(t, "s3://bucket"+prefix, o).String(); got != "s3://bucket"+want {
+			t.Errorf("%q is %s", prefix, got)
+		}
+	}
+	for _, prefix := range []string{"a//b", "./a", "a/..", "../other"} {
+		if _, err := objectstore.Open("s3://bucket/"+prefix, o); err == nil || !strings.Contains(err.Error(), "write the prefix") {
+			t.Errorf("%q: %v", prefix, err)
+		}
+	}
+}
+
 func TestVersioning(t *testing.T) {
 	backend, h := store(t)
 	b := open(t, "s3://bucket", serve(t, h))
