@@ -68,7 +68,10 @@ func (d *decoder) list(s *shape, key string, n *node) []any {
 		d.faults.add(n.position, "%s has %d entries, but at most %d are allowed", key, len(items), s.setting.Max)
 	}
 	for _, item := range items {
-		if v := d.decode(s.elem, "an entry of "+key, item); v != nil {
+		v := d.decode(s.elem, "an entry of "+key, item)
+		if id, _ := v.(string); id != "" && s.elem.refers != 0 && slices.Contains(out, v) {
+			d.faults.add(item.position, "%s has %.60q twice", key, item.text)
+		} else if v != nil {
 			out = append(out, v)
 		}
 	}

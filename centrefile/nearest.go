@@ -16,7 +16,7 @@ func suggestion(word string, known []string) string {
 // nearest returns the known word that needs the fewest changes, or "" if more than about half of the word would change.
 func nearest(word string, known []string) (best string) {
 	typed := []rune(strings.ToLower(fmt.Sprintf("%.200s", word)))
-	least := len(typed)/2 + 2
+	least := min(len(typed)/2+2, len(typed))
 	for _, k := range known {
 		if n := distance(typed, []rune(strings.ToLower(k))); n < least || n == least && k < best {
 			best, least = k, n
