@@ -124,3 +124,12 @@ test('saving keeps the change of somebody else, goes on after a refused row, and
   expect(saved).toMatchObject({ rows: [{ agent: { id: 'agt_bo' } }, { row: 2 }], refused: [{ row: 3 }] });
   expect(steps).toEqual([1, 2, 3]);
 });
+
+test('a row without a sign-in name makes no second account for the address of an earlier row', () => {
+  const found = readAgents(
+    'name,login,email\nCy,cy,cy@shop.example\nCy,,CY@shop.example\nDi,di,cy@shop.example',
+    config,
+  )!;
+  expect(found.rows.map((r) => r.agent.login)).toEqual(['cy', 'di']);
+  expect(found.faults).toEqual([{ row: 3, what: 'sharedEmail', name: 'CY@shop.example' }]);
+});

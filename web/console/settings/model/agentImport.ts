@@ -91,6 +91,7 @@ class Reader {
   #roles = new Map<string, string>([['admin', 'administrator']]);
   /** The rows that were read, by sign-in name. */
   #seen = new Map<string, number>();
+  #seenEmails = new Set<string>();
 
   constructor({ agents, queues }: Pick<Config, 'agents' | 'queues'>, columns: readonly (Column | undefined)[]) {
     this.#columns = columns;
@@ -139,7 +140,9 @@ class Reader {
     if (!login) throw new Refused('noLogin', '');
     const other = this.#seen.get(nameKey(login));
     if (other !== undefined) throw new Refused('twice', login, { other });
+    if (!given && this.#seenEmails.has(nameKey(email!))) throw new Refused('sharedEmail', email!);
     this.#seen.set(nameKey(login), row);
+    if (email) this.#seenEmails.add(nameKey(email));
     return checked('login', login);
   }
 
