@@ -169,7 +169,7 @@ func (r *eraser) purgeGroup(ctx context.Context, g *group) (open bool, err error
 		return true, err
 	}
 	var upTo uint64
-	files := map[journal.FileRef]bool{}
+	var files []journal.FileRef
 	as := map[uint64]uint64{} // the ids that this node's replica had at the erasures, with the last erasure for each id
 	for _, e := range all {
 		then, err := h.membersAt(g.shard, e)
@@ -179,9 +179,7 @@ func (r *eraser) purgeGroup(ctx context.Context, g *group) (open bool, err error
 		was := then.was(g.replica, h.Store.NodeID())
 		if _, done := e.Done[was]; !done && was != 0 {
 			upTo, as[was] = e.Index, e.Index
-			for _, f := range e.Files {
-				files[f] = true
-			}
+			files = append(files, e.Files...)
 		}
 		if upTo == 0 {
 			r.openFrom[self] = e.Index + 1
@@ -190,9 +188,8 @@ func (r *eraser) purgeGroup(ctx context.Context, g *group) (open bool, err error
 	if upTo == 0 {
 		return false, nil
 	}
-	removed, err := h.objectsErased(g.shard, files)
-	if err != nil {
-		return true, err
+	if h.objectsRemain(g.shard)(files) {
+		h.startSweep(g.shard, h.opts.Now())
 	}
 	done, err := h.Store.Purged(g.shard)
 	if err != nil {
@@ -202,9 +199,6 @@ func (r *eraser) purgeGroup(ctx context.Context, g *group) (open bool, err error
 		if gone, err := r.purge(ctx, g, all, upTo); err != nil || !gone {
 			return true, err
 		}
-	}
-	if !removed {
-		return true, nil
 	}
 	for replica, upTo := range as {
 		r.reportPurged(g, replica, upTo)
@@ -278,8 +272,8 @@ func (r *eraser) reportPurged(g *group, replica, upTo uint64) {
 	}})
 }
 
-// record writes to the log that a replica has completed the erasures up to an index, unless this is already recorded. Records
-// that are lost at the end of a term are repeated.
+// record writes to the log that a replica has completed the erasures up to an index, unless this is already recorded, or an object store
+// still has one of their attachments. Reports are repeated until they are recorded.
 func (r *eraser) record(shard uint16, replica uint64, node id.ID, index uint64) {
 	h := r.h
 	term := h.Term(shard)
@@ -289,7 +283,7 @@ func (r *eraser) record(shard uint16, replica uint64, node id.ID, index uint64) 
 		return
 	}
 	var done []uint64
-	open := false
+	open, objectsRemain := false, h.objectsRemain(shard)
 	for _, e := range all {
 		then, err := h.membersAt(shard, e)
 		_, was := e.Done[replica]
@@ -303,7 +297,9 @@ func (r *eraser) record(shard uint16, replica uint64, node id.ID, index uint64) 
 		if said := then.nodes[replica]; said != node && !said.IsZero() {
 			continue // a replica of another node
 		}
-		done = append(done, e.Index)
+		if !objectsRemain(e.Files) {
+			done = append(done, e.Index)
+		}
 	}
 	if len(done) == 0 {
 		return

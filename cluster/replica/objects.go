@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io"
 	"slices"
+	"sync"
 	"time"
 
 	"parley/cluster/journal"
@@ -180,12 +181,17 @@ func (h *Host) startSweep(shard uint16, now time.Time) {
 	})
 }
 
+// sweepFailures is the number of failures that end a sweep. The store may refuse one object and remove the others.
+const sweepFailures = 8
+
 func (h *Host) sweepObjects(ctx context.Context, shard uint16, now time.Time) error {
 	loose, err := h.Store.LooseObjects(shard)
 	if err != nil {
 		return err
 	}
+	var failures []error
 	for _, o := range loose {
+		var err error
 		switch age := now.Sub(o.At); {
 		case o.State == journal.ObjectWriting && age > abandonAfter:
 			err = h.recordObject(ctx, shard, journal.ObjectAbandoned, o.Object)
@@ -197,22 +203,30 @@ func (h *Host) sweepObjects(ctx context.Context, shard uint16, now time.Time) er
 			}
 		}
 		if err != nil && !errors.Is(err, journal.ErrOtherStore) {
-			return err
+			failures = append(failures, err)
+		}
+		if len(failures) == sweepFailures {
+			break
 		}
 	}
-	return nil
+	return errors.Join(failures...)
 }
 
-// objectsErased reports whether no store has the content of erased attachments any more, and otherwise starts to remove it. An unsent
-// object is a new upload of the same content.
-func (h *Host) objectsErased(shard uint16, files map[journal.FileRef]bool) (bool, error) {
-	if len(files) == 0 {
-		return true, nil
+// objectsRemain returns a function that reports whether a store may still have the content of erased attachments. It reads the shard's objects
+// once, when it is first needed. An unsent object is a new upload of the same content.
+func (h *Host) objectsRemain(shard uint16) func([]journal.FileRef) bool {
+	read := sync.OnceValues(func() (map[journal.FileRef]bool, error) {
+		loose, err := h.Store.LooseObjects(shard)
+		remain := map[journal.FileRef]bool{}
+		for _, o := range loose {
+			remain[o.FileRef] = remain[o.FileRef] || o.State != journal.ObjectUnsent
+		}
+		return remain, err
+	})
+	return func(files []journal.FileRef) bool {
+		return slices.ContainsFunc(files, func(f journal.FileRef) bool {
+			remain, err := read()
+			return err != nil || remain[f]
+		})
 	}
-	loose, err := h.Store.LooseObjects(shard)
-	if slices.ContainsFunc(loose, func(o journal.LooseObject) bool { return files[o.FileRef] && o.State != journal.ObjectUnsent }) {
-		h.startSweep(shard, h.opts.Now())
-		return false, nil
-	}
-	return err == nil, err
 }

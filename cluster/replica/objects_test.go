@@ -17,10 +17,11 @@ import (
 // bucket is an object store in memory.
 type bucket struct {
 	sync.Mutex
-	objects map[id.ID][]byte
-	names   byte
-	down    bool
-	during  func() // is called before the next upload ends
+	objects   map[id.ID][]byte
+	names     byte
+	down      bool
+	protected [32]byte // the hash of objects that cannot be removed; set before the first removal
+	during    func()   // is called before the next upload ends
 }
 
 func (b *bucket) locked(f func()) {
@@ -75,6 +76,9 @@ func (b *bucket) Open(_ context.Context, o journal.Object) (io.ReadSeekCloser, e
 }
 
 func (b *bucket) Remove(_ context.Context, o journal.Object) error {
+	if o.Hash == b.protected {
+		return journal.ErrStoreUnavailable
+	}
 	return b.do(func() { delete(b.objects, o.Name) })
 }
 
@@ -141,6 +145,29 @@ func TestObjectsAreErased(t *testing.T) {
 		c.until("erased", 20*time.Second, c.allDone(c.nodes[0], 1, 3))
 		if n := b.count(); n > 0 {
 			t.Errorf("%d objects are left", n)
+		}
+	})
+}
+
+func TestAnObjectThatCannotBeRemovedHoldsOnlyItsOwnReceipt(t *testing.T) {
+	liveWithStore(t, func(t *testing.T, c *cluster, b *bucket) {
+		first, second := c.nodes[1].upload(1), c.nodes[1].upload(2)
+		if bytes.Compare(first[:], second[:]) > 0 { // the order of a sweep
+			first, second = second, first
+		}
+		b.protected = first
+		c.name(1, 0, first, second)
+		c.eraseText(1, first)
+		c.propose(1, func(b *journal.Batch) {
+			b.Version = 2
+			b.Events[0] = journal.Event{Seq: 3, Pub: 3, Data: []byte("erased")}
+			b.Erased = []journal.Event{{Seq: 2, Pub: 2, Data: []byte("gone")}}
+			b.Files = []journal.FileMark{{Hash: second, Gone: true}}
+		})
+		c.pass(20 * time.Second)
+		all, err := c.nodes[0].host.Receipts(1)
+		if err != nil || len(all) != 2 || len(all[0].Done) != 0 || len(all[1].Done) != 3 || b.count() != 1 {
+			t.Errorf("%d objects are left, with the receipts %+v, %v; want only the first", b.count(), all, err)
 		}
 	})
 }
