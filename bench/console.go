@@ -25,7 +25,8 @@ const (
 type console struct {
 	*agent
 	supervises bool
-	queue      string // whose members a supervisor watches; empty: all agents
+	queue      string   // whose members a supervisor watches; empty: all agents
+	members    []string // of that queue
 
 	goneBytes                atomic.Int64 // of the last push that told of a deactivation
 	bytes, helloBytes        atomic.Int64
@@ -80,6 +81,15 @@ func (c *console) ask(ctx context.Context, cmd string, body, ok any) error {
 
 // signIn requests what the first page needs, and has an agent accept work.
 func (c *console) signIn(ctx context.Context) error {
+	if c.queue != "" {
+		var found protocol.AgentsOK
+		if err := c.ask(ctx, "agents", protocol.Agents{Queues: []string{c.queue}, Limit: 200}, &found); err != nil {
+			return err
+		}
+		for _, a := range found.Agents {
+			c.members = append(c.members, a.ID)
+		}
+	}
 	if err := c.subscribe(ctx); err != nil {
 		return err
 	}
@@ -97,17 +107,7 @@ func (c *console) subscribe(ctx context.Context) error {
 	if err := c.ask(ctx, "watch", protocol.Watch{View: "queues"}, nil); err != nil || !c.supervises {
 		return err
 	}
-	watch := protocol.Watch{View: "agents"}
-	if c.queue != "" {
-		var found protocol.AgentsOK
-		if err := c.ask(ctx, "agents", protocol.Agents{Queues: []string{c.queue}, Limit: 200}, &found); err != nil {
-			return err
-		}
-		for _, a := range found.Agents {
-			watch.Agents = append(watch.Agents, a.ID)
-		}
-	}
-	return c.ask(ctx, "watch", watch, nil)
+	return c.ask(ctx, "watch", protocol.Watch{View: "agents", Agents: c.members}, nil)
 }
 
 // shown reports whether the first push of each watch has arrived.

@@ -49,6 +49,9 @@ func TestQueriesAboveTheLimitOfACallerWait(t *testing.T) {
 			}
 		}
 		occupy(40 * time.Second)
+		if waits(admin, "list", protocol.List{Owner: id.Format(id.Agent, gatewaytest.Adam), Ended: new(false)}) {
+			t.Error("the list of the caller's own open conversations has waited")
+		}
 		if a := r.call(admin, "config", protocol.Empty{}); a.code() != protocol.Busy || a.header.Get("Retry-After") != "1" {
 			t.Errorf("without a turn in time: %s", a.body)
 		}

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"time"
 
+	"parley/engine/id"
 	"parley/gateway/protocol"
 	"parley/internal/cpushare"
 )
@@ -19,11 +20,20 @@ func query(c *Command) *Command {
 	run := c.run
 	c.Query, c.Within = true, cmp.Or(c.Within, queryWithin)
 	c.run = func(ctx context.Context, x *Exec, body any, done Done) {
-		if err := x.InTurn(ctx, x.Caller.ID, func(ctx context.Context) { run(ctx, x, body, done) }); err != nil {
+		if x.listsOwnWork(body) {
+			run(ctx, x, body, done)
+		} else if err := x.InTurn(ctx, x.Caller.ID, func(ctx context.Context) { run(ctx, x, body, done) }); err != nil {
 			done(nil, err)
 		}
 	}
 	return c
+}
+
+// listsOwnWork reports whether a body asks for the caller's own open conversations. Such a list reads only these, and every console repeats
+// it. If thousands of them waited for turns while a gateway's clients reconnect, their timeouts would cause further reconnections.
+func (x *Exec) listsOwnWork(body any) bool {
+	b, ok := body.(*protocol.List)
+	return ok && b.Ended != nil && !*b.Ended && b.Sort == "" && b.Owner == id.Format(id.Agent, x.Caller.ID)
 }
 
 // InTurn runs work as a query of a caller, who is named by an id or a network address. Errors: rate_limited and busy; work has not run then.
