@@ -1,1 +1,0 @@
-import{r as e}from"./rolldown-runtime-XKyaHtl9.js";import{y as t}from"./vendor-D7A2GKRn.js";import{Ar as n,jr as r}from"./first-BEnGnNF7.js";import{n as i}from"./locales-DCwIeEUZ.js";var a=e(t(),1);function o(){let e=n();return(0,a.useEffect)(()=>e.watch(`queues`),[e]),r(({queues:e,centre:t})=>e!==null&&t!==null&&e.length<t.queues.length)?i(`whichYouSee`):null}export{o as t};
