@@ -46,7 +46,7 @@ test('everyday: agents whom the console does not know are mentioned, filtered by
   await page.getByRole('menuitem', { name: 'Find an agent…' }).click();
   const sheet = page.getByRole('dialog', { name: 'Find an agent' });
   await sheet.getByRole('searchbox').fill('nagy');
-  await sheet.getByText('Nobody has such a name.').waitFor();
+  await sheet.getByText('Nobody in the queue has such a name.').waitFor();
   await sheet.getByRole('searchbox').fill('var');
   await sheet.getByRole('button', { name: 'Zita Varga' }).click();
   await page.getByRole('menuitem', { name: 'Assign to Zita Varga' }).click(); // she does not accept conversations
@@ -164,7 +164,8 @@ test('the settings load the agents that they show, and their menus find the othe
   };
   const save = async () => {
     await page.getByRole('button', { name: /^Save/ }).click();
-    await page.getByRole('button', { name: /^Save/, disabled: false }).waitFor({ state: 'detached' });
+    // Until the page has the answer, it asks before it is left.
+    await page.getByText(/changes? saved/).waitFor();
   };
   const chosen = (menu) => menu.locator('option:checked').innerText();
 

@@ -63,6 +63,12 @@ test('a team is made in the settings, and chosen on the wall, in lists, in repor
   assert.equal(await agents.getByText('Jonas Berger').count(), 0);
   await page.getByRole('region', { name: 'Queues' }).getByText('Sales').first().waitFor();
   await check('wall');
+  const { teams } = await centre.agents.Lindiwe.call('config');
+  const night = teams.find(({ id }) => id === team);
+  await centre.agents.Lindiwe.call('put_team', { ...night, members: [...night.members, centre.agents.Jonas.id] });
+  await agents.getByText('Jonas Berger').waitFor();
+  await centre.agents.Lindiwe.call('put_team', night);
+  await agents.getByText('Jonas Berger').waitFor({ state: 'detached' });
 
   await page.locator('a.kpi', { hasText: 'With agents' }).click();
   await page.getByRole('button', { name: 'Night shift' }).waitFor();
@@ -87,6 +93,10 @@ test('a team is made in the settings, and chosen on the wall, in lists, in repor
     (await centre.agents.Jonas.call('history', { conv: one.tomasz }).catch(() => ({ events: [] }))).events.at(-1);
   await until(async () => (await note())?.body.mentions?.[0].name === 'Days', 'the member reads the note');
   await page.getByText('Please look, @Days').first().waitFor();
+
+  await centre.agents.Lindiwe.call('put_team', { ...night, archived: true });
+  await page.goto(`${one.url}/all?team=${team}`);
+  await page.getByRole('button', { name: 'Archived team' }).waitFor();
   await one.leave();
 });
 
@@ -127,5 +137,8 @@ test('a supervisor without queues works with a team that the console does not kn
     .first()
     .waitFor();
   if (process.env.SHOTS) await page.screenshot({ path: `${process.env.SHOTS}/teams-refused.png` });
+  await page.getByRole('link', { name: 'Reports' }).click();
+  await page.getByRole('link', { name: 'Show the figures of your teams' }).click();
+  await page.getByRole('row', { name: /^Temps/ }).waitFor();
   await one.leave();
 });

@@ -137,7 +137,7 @@ export function Filters({ beside, children }: { beside: boolean; children: React
       )}
       {shows('queue') && <Choice field="queue" all={t('allQueues')} of={centre?.queues ?? []} />}
       {shows('team') && (properties.teams.length > 0 || search.has('team')) && (
-        <Choice field="team" all={t('anyTeam')} of={properties.teams} />
+        <Choice field="team" all={t('anyTeam')} of={properties.teams} missing={t('teamArchived')} />
       )}
       {shows('owner') && <Owner />}
       {shows('label') && properties.labels.length > 0 && (
@@ -268,12 +268,15 @@ function Choice({
   field,
   all,
   of,
+  missing,
   with: also,
   set,
 }: {
   field: string;
   all: string;
   of: readonly { id: string; name: string }[];
+  /** The name of a choice in the address that is not offered any more. */
+  missing?: string;
   with?: string;
   /** Gets the choice, which otherwise goes to the address. */
   set?: (id: string) => void;
@@ -287,7 +290,7 @@ function Choice({
     if (set) set(id);
     else change({ [field]: id, ...(also && { [also]: '' }) });
   };
-  const name = at === null ? all : (of.find((o) => o.id === at)?.name ?? at);
+  const name = at === null ? all : (of.find((o) => o.id === at)?.name ?? missing ?? at);
   return (
     <PopMenu
       open={open}

@@ -172,6 +172,7 @@ export const words = {
   entriesOf: '{from} إلى {to} من {all}',
   findAgent: 'البحث عن موظف',
   noAgentFound: 'لا أحد يحمل هذا الاسم.',
+  noMemberFound: 'لا أحد في القائمة بهذا الاسم.',
   customer: 'العميل',
   isTyping: '{name} يكتب الآن',
   writesReply: '{name} يكتب ردًا',

@@ -179,6 +179,7 @@ export const words = {
   entriesOf: '{from} bis {to} von {all}',
   findAgent: 'Agenten suchen',
   noAgentFound: 'Niemand heißt so.',
+  noMemberFound: 'Niemand in der Warteschlange hat einen solchen Namen.',
   customer: 'Kunde',
   isTyping: '{name} schreibt',
   writesReply: '{name} schreibt eine Antwort',

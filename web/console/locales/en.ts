@@ -81,6 +81,7 @@ export const words = {
   entriesOf: '{from} to {to} of {all}',
   findAgent: 'Find an agent',
   noAgentFound: 'Nobody has such a name.',
+  noMemberFound: 'Nobody in the queue has such a name.',
   customer: 'Customer',
   isTyping: '{name} is typing',
   writesReply: '{name} is writing a reply',

@@ -175,6 +175,7 @@ export const words = {
   entriesOf: '{from} a {to} de {all}',
   findAgent: 'Buscar un agente',
   noAgentFound: 'Nadie se llama así.',
+  noMemberFound: 'Nadie en la cola tiene ese nombre.',
   customer: 'Cliente',
   isTyping: '{name} está escribiendo',
   writesReply: '{name} está escribiendo una respuesta',

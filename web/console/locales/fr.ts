@@ -178,6 +178,7 @@ export const words = {
   entriesOf: '{from} à {to} sur {all}',
   findAgent: 'Rechercher un conseiller',
   noAgentFound: 'Personne ne porte ce nom.',
+  noMemberFound: 'Personne dans la file ne porte ce nom.',
   customer: 'Client',
   isTyping: '{name} écrit',
   writesReply: '{name} écrit une réponse',

@@ -175,6 +175,7 @@ export const words = {
   entriesOf: '{from}–{to} z {all}',
   findAgent: 'Znajdź konsultanta',
   noAgentFound: 'Nikt się tak nie nazywa.',
+  noMemberFound: 'Nikt w kolejce tak się nie nazywa.',
   customer: 'Klient',
   isTyping: '{name} pisze',
   writesReply: '{name} pisze odpowiedź',

@@ -3,7 +3,7 @@ import { type ReactNode, useState } from 'react';
 import { Link, useSearchParams } from 'react-router';
 import { csv, saveCsv } from '../files/csv';
 import { number, tag } from '../i18n';
-import { useLive } from '../session/context';
+import { useLive, useLiveState } from '../session/context';
 import { Icon } from '../ui/Icon';
 import { Skeleton } from '../ui/Placeholders';
 import { useChange } from '../ui/useTyped';
@@ -97,6 +97,10 @@ function Part({
 }
 
 function MainFigures({ choice, zone, whyNot }: Props) {
+  const me = useLive().session.agent.id;
+  const limitedToTeams = useLiveState(
+    ({ properties }) => properties?.teams.some((team) => team.supervised) && !properties.seeAll.includes(me),
+  );
   const period = momentsOf(choice, zone);
   const loaded = useReports((now) =>
     [period, previousOf(choice, now, zone)].flatMap((time) =>
@@ -124,6 +128,12 @@ function MainFigures({ choice, zone, whyNot }: Props) {
               {t(now < period.until ? 'comparedUntilNow' : 'comparedWith', { days: daysText(daysBefore(choice)) })}{' '}
               {t('durationsAreMedians')} {t('zoneOfReport', { zone })}
             </p>
+            {limitedToTeams && (
+              <p className="ov-note">
+                {t('ownQueuesOnly')}{' '}
+                <Link to={addressOf(choice, 'handling', { by: 'team' })}>{t('figuresOfTeams')}</Link>
+              </p>
+            )}
           </>
         );
       }}

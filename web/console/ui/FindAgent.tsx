@@ -61,7 +61,9 @@ export function FindAgent({
               <bdi>{a.name}</bdi>
             </Action>
           ))}
-          {loaded && found.length === 0 && <li className="meta">{t('noAgentFound')}</li>}
+          {loaded && found.length === 0 && (
+            <li className="meta">{t(among.queues ? 'noMemberFound' : 'noAgentFound')}</li>
+          )}
         </ul>
       </Sheet>
     </div>

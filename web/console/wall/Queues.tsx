@@ -122,7 +122,7 @@ function QueueTable({ queues, today, breaches, now }: Props) {
         ))}
         {queues.length === 0 && (
           <tr className="shut">
-            <td colSpan={9}>{t('noFigures')}</td>
+            <td colSpan={9}>{t('noQueues')}</td>
           </tr>
         )}
       </tbody>

@@ -278,7 +278,7 @@ function Figures({
         value={String(accepting)}
         of={t('ofHere', { here })}
         tone={attendable > 0 && accepting === 0 ? 'bad' : ''}
-        words={others.map(([n, w]) => t(w, { n })).join(', ') || t('everybody')}
+        words={others.map(([n, w]) => t(w, { n })).join(', ') || t(here > 0 ? 'everybody' : 'nobodyAccepts')}
       />
       <Figure
         to={acceptingLink}

@@ -1,6 +1,7 @@
 import type { Row } from '@parley/client';
 import { useEffect, useMemo } from 'react';
 import { useSearchParams } from 'react-router';
+import type { Team } from '../session/centre';
 import { useLive, useLiveState } from '../session/context';
 import { useAgents } from '../session/useAgents';
 import { t } from './locales';
@@ -37,6 +38,7 @@ export function useScope(search: URLSearchParams): Scope | undefined {
     const timer = setInterval(read, EVERY_MS);
     return () => clearInterval(timer);
   }, [live, online]);
+  useChangedMembers(loaded ? team : undefined);
   return useMemo(() => {
     if (!ids && !asked) return undefined;
     const members = properties?.members ?? {};
@@ -50,6 +52,21 @@ export function useScope(search: URLSearchParams): Scope | undefined {
     const queues = Object.keys(members).filter((q) => members[q]!.some((a) => agents?.has(a)));
     return { name: team?.name ?? (properties ? t('teamGone') : '…'), team: team?.id, queues: new Set(queues), agents };
   }, [asked, ids, team, properties, loaded]);
+}
+
+/** Reads a team again as soon as the server sends the states of other agents than its known members. */
+function useChangedMembers(team: Team | undefined): void {
+  const live = useLive();
+  const agents = useLiveState((s) => team && s.agents);
+  const difference = useMemo(() => {
+    if (!team || !agents) return '';
+    const members = new Set(team.members);
+    const joined = [...agents.keys()].filter((id) => !members.has(id));
+    return [...joined, ...team.members.filter((id) => !agents.has(id))].join();
+  }, [team, agents]);
+  useEffect(() => {
+    if (difference) live.refresh(0).catch(() => {});
+  }, [live, difference]);
 }
 
 /** The wall of a team shows the conversations of its members, and those that wait in its queues. */

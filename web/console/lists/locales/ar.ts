@@ -6,6 +6,7 @@ export const words = {
   statusLate: 'انتظرت موظفًا أكثر من اللازم',
   statusRated: 'قُيّمت اليوم',
   anyTeam: 'كل الفرق',
+  teamArchived: 'فريق مؤرشف',
   allAgents: 'كل الموظفين',
   noConvFound: 'لم يُعثر على محادثات',
   siteId: 'المعرّف في موقعك',

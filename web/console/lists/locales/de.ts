@@ -6,6 +6,7 @@ export const words = {
   statusLate: 'Zu lange auf einen Agenten gewartet',
   statusRated: 'Heute bewertet',
   anyTeam: 'Alle Teams',
+  teamArchived: 'Archiviertes Team',
   allAgents: 'Alle Agenten',
   noConvFound: 'Keine Gespräche gefunden',
   siteId: 'ID auf Ihrer Website',

@@ -6,6 +6,7 @@ export const words = {
   statusLate: 'Waited too long for an agent',
   statusRated: 'Rated today',
   anyTeam: 'All teams',
+  teamArchived: 'Archived team',
   allAgents: 'All agents',
   noConvFound: 'No conversations found',
   siteId: 'ID on your site',

@@ -6,6 +6,7 @@ export const words = {
   statusLate: 'Esperaron demasiado a un agente',
   statusRated: 'Valoradas hoy',
   anyTeam: 'Todos los equipos',
+  teamArchived: 'Equipo archivado',
   allAgents: 'Todos los agentes',
   noConvFound: 'No se han encontrado conversaciones',
   siteId: 'ID en tu sitio',

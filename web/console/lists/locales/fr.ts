@@ -6,6 +6,7 @@ export const words = {
   statusLate: 'Ont trop attendu un conseiller',
   statusRated: 'Évaluées aujourd’hui',
   anyTeam: 'Toutes les équipes',
+  teamArchived: 'Équipe archivée',
   allAgents: 'Tous les conseillers',
   noConvFound: 'Aucune conversation trouvée',
   siteId: 'ID sur votre site',

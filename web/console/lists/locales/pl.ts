@@ -6,6 +6,7 @@ export const words = {
   statusLate: 'Za długo czekały na konsultanta',
   statusRated: 'Ocenione dzisiaj',
   anyTeam: 'Wszystkie zespoły',
+  teamArchived: 'Zarchiwizowany zespół',
   allAgents: 'Wszyscy konsultanci',
   noConvFound: 'Nie znaleziono rozmów',
   siteId: 'ID w Twojej witrynie',

@@ -6,6 +6,8 @@ export const words = {
   groupedBy: 'العرض حسب',
   allTeams: 'كل الفرق',
   archivedTeam: 'فريق مؤرشف',
+  ownQueuesOnly: 'لا تشمل هذه الأرقام محادثات فرقك في القوائم التي لا تراها.',
+  figuresOfTeams: 'عرض أرقام فرقك',
   everyAgent: 'كل الموظفين',
   limitOfLevel: 'المهلة',
   limitOfQueue: 'مهلة كل قائمة انتظار',

@@ -6,6 +6,8 @@ export const words = {
   groupedBy: 'Anzeigen nach',
   allTeams: 'Alle Teams',
   archivedTeam: 'Archiviertes Team',
+  ownQueuesOnly: 'In diesen Zahlen fehlen die Gespräche Ihrer Teams in Warteschlangen, die Sie nicht sehen.',
+  figuresOfTeams: 'Zahlen Ihrer Teams anzeigen',
   everyAgent: 'Alle Agenten',
   limitOfLevel: 'Frist',
   limitOfQueue: 'Die jeder Warteschlange',

@@ -6,6 +6,8 @@ export const words = {
   groupedBy: 'Show by',
   allTeams: 'All teams',
   archivedTeam: 'Archived team',
+  ownQueuesOnly: 'These figures leave out the conversations of your teams in queues that you do not see.',
+  figuresOfTeams: 'Show the figures of your teams',
   everyAgent: 'All agents',
   limitOfLevel: 'Limit',
   limitOfQueue: 'That of each queue',

@@ -6,6 +6,8 @@ export const words = {
   groupedBy: 'Mostrar por',
   allTeams: 'Todos los equipos',
   archivedTeam: 'Equipo archivado',
+  ownQueuesOnly: 'Estas cifras no incluyen las conversaciones de tus equipos en colas que no ves.',
+  figuresOfTeams: 'Ver las cifras de tus equipos',
   everyAgent: 'Todos los agentes',
   limitOfLevel: 'Plazo',
   limitOfQueue: 'El de cada cola',

@@ -6,6 +6,8 @@ export const words = {
   groupedBy: 'Afficher par',
   allTeams: 'Toutes les équipes',
   archivedTeam: 'Équipe archivée',
+  ownQueuesOnly: 'Ces chiffres ne comptent pas les conversations de vos équipes dans les files que vous ne voyez pas.',
+  figuresOfTeams: 'Afficher les chiffres de vos équipes',
   everyAgent: 'Tous les conseillers',
   limitOfLevel: 'Délai',
   limitOfQueue: 'Celui de chaque file',

@@ -6,6 +6,8 @@ export const words = {
   groupedBy: 'Pokaż według',
   allTeams: 'Wszystkie zespoły',
   archivedTeam: 'Zarchiwizowany zespół',
+  ownQueuesOnly: 'Te dane pomijają rozmowy Twoich zespołów w kolejkach, których nie widzisz.',
+  figuresOfTeams: 'Pokaż dane swoich zespołów',
   everyAgent: 'Wszyscy konsultanci',
   limitOfLevel: 'Termin',
   limitOfQueue: 'Według kolejki',

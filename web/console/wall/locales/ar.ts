@@ -56,6 +56,7 @@ export const words = {
   showAgents: 'عرض الموظفين',
   allN: 'الكل: {n}',
   noAgents: 'لا يوجد موظفون بعد',
+  noQueues: 'لا توجد قوائم لعرضها',
   nobodyInState: 'لا أحد بهذه الحالة',
   openOfAgent: 'المحادثات المفتوحة لدى {name}',
   queuesBeyond: { other: 'قوائم تجاوزت الحد: {n}' },

@@ -57,6 +57,7 @@ export const words = {
   showAgents: 'Agenten anzeigen',
   allN: 'Alle {n}',
   noAgents: 'Noch keine Agenten',
+  noQueues: 'Keine Warteschlangen anzuzeigen',
   nobodyInState: 'Niemand hat diesen Status',
   openOfAgent: 'Offene Gespräche von {name}',
   queuesBeyond: { one: '{n} Warteschlange über der Frist', other: '{n} Warteschlangen über der Frist' },

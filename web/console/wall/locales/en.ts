@@ -57,6 +57,7 @@ export const words = {
   showAgents: 'Show agents',
   allN: 'All {n}',
   noAgents: 'No agents yet',
+  noQueues: 'No queues to show',
   nobodyInState: 'Nobody has this status',
   openOfAgent: 'Open conversations of {name}',
   queuesBeyond: { one: '{n} queue beyond its limit', other: '{n} queues beyond their limits' },

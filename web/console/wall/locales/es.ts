@@ -57,6 +57,7 @@ export const words = {
   showAgents: 'Mostrar agentes',
   allN: 'Todos: {n}',
   noAgents: 'Aún no hay agentes',
+  noQueues: 'No hay colas que mostrar',
   nobodyInState: 'Nadie tiene este estado',
   openOfAgent: 'Conversaciones abiertas de {name}',
   queuesBeyond: { one: '{n} cola por encima del límite', other: '{n} colas por encima del límite' },

@@ -57,6 +57,7 @@ export const words = {
   showAgents: 'Afficher les conseillers',
   allN: 'Tous : {n}',
   noAgents: 'Pas encore de conseillers',
+  noQueues: 'Aucune file à afficher',
   nobodyInState: 'Personne n’a ce statut',
   openOfAgent: 'Conversations ouvertes de {name}',
   queuesBeyond: { one: '{n} file au-delà du délai', other: '{n} files au-delà du délai' },

@@ -57,6 +57,7 @@ export const words = {
   showAgents: 'Pokaż konsultantów',
   allN: 'Wszyscy: {n}',
   noAgents: 'Nie ma jeszcze konsultantów',
+  noQueues: 'Brak kolejek do pokazania',
   nobodyInState: 'Nikt nie ma tego statusu',
   openOfAgent: 'Otwarte rozmowy: {name}',
   queuesBeyond: { other: 'Kolejki powyżej limitu: {n}' },
