@@ -1,0 +1,1 @@
+import{Nr as e}from"./first-BvStlRs9.js";var t=[],n=()=>e(e=>e.properties?.teams)??t;export{n as t};

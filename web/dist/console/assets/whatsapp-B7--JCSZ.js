@@ -1,1 +1,0 @@
-import{_ as e}from"./i18n-B7-g9re6.js";var{t,count:n,list:r}=e();export{t};
