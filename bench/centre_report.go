@@ -35,8 +35,9 @@ type CentreSize struct {
 	Messages        float64   `json:"messages_per_agent"`
 	CPU             float64   `json:"cpu_us_per_agent,omitempty"`
 	CPUBeforeKill   float64   `json:"cpu_us_per_agent_before_kill,omitempty"`
-	Bytes           float64   `json:"bytes_per_agent"` // of all consoles
-	AgentBytes      float64   `json:"agent_bytes"`     // of one console, as the next two
+	PeakRSS         float64   `json:"peak_rss_bytes,omitempty"` // of the largest node, before the kill
+	Bytes           float64   `json:"bytes_per_agent"`          // of all consoles
+	AgentBytes      float64   `json:"agent_bytes"`              // of one console, as the next two
 	SupervisorBytes float64   `json:"supervisor_bytes"`
 	WallBytes       float64   `json:"wall_bytes"`
 	ResumeSeconds   float64   `json:"resume_seconds"`
@@ -92,6 +93,7 @@ func (r *CentreReport) Write(w io.Writer) {
 		{"from the kill until all consoles are back, s", s.ResumeSeconds, l.ResumeSeconds, 1},
 		{"send to ack before the kill, p99, ms", s.Ack.P99, l.Ack.P99, 1},
 		{"hello, KB", s.HelloBytes, l.HelloBytes, 1024},
+		{"peak memory of a node, MB", s.PeakRSS, l.PeakRSS, 1e6},
 		{"hello, ms of CPU", s.HelloCPU, l.HelloCPU, 1000},
 		{"sign-in of an agent, KB", s.SignInBytes, l.SignInBytes, 1024},
 		{"sign-in of a wall, KB", s.WallSignInBytes, l.WallSignInBytes, 1024},

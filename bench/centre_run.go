@@ -226,6 +226,9 @@ func (r *centreRun) measure(ctx context.Context, t *customer) error {
 	last := len(r.PIDs) - 1
 	atKill, ofKilled, killed := r.cpu(), readUsages(r.PIDs[last:]).sum().cpu, time.Now()
 	rep.CPUBeforeKill = microseconds(atKill-cpu) / n
+	for _, pid := range r.PIDs {
+		rep.PeakRSS = max(rep.PeakRSS, float64(peakRSS(pid)))
+	}
 	for _, c := range r.everybody() {
 		if c.conn.Gateway() == r.Gateways()[last] {
 			c.away.Store(true)
