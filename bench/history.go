@@ -279,6 +279,6 @@ func (r *HistoryReport) Write(w io.Writer) {
 		fmt.Fprintf(w, "  %-15s p50 %.2f  p99 %.2f  p99.9 %.2f  CPU %.1f ms (%d queries, %d conversations selected)\n", q.Name, q.Page.P50, q.Page.P99, q.Page.P999, q.CPU, q.Count, q.Total)
 	}
 	if r.OK() {
-		fmt.Fprintf(w, "  each kind of page takes less than %.0f ms at the 99th percentile, and each report and each list that reads all texts less than %.0f ms\n", HistoryTarget, ReportTarget)
+		fmt.Fprintf(w, "  each kind of page takes less than %.0f ms at the 99th percentile, and each report and each list that reads the whole history less than %.0f ms\n", HistoryTarget, ReportTarget)
 	}
 }

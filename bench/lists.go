@@ -14,7 +14,7 @@ import (
 type listKind struct {
 	name  string
 	next  func(last protocol.List, page protocol.ListOK) protocol.List
-	scan  bool // it reads all conversations
+	scan  bool // it may read all conversations
 	exact bool // its counts have no limit
 }
 
@@ -57,7 +57,7 @@ var pages = []listKind{
 
 // dearer are the kinds whose time may grow with the history.
 var dearer = []listKind{
-	{name: "exact counts", exact: true, next: always(protocol.List{})},
+	{name: "exact counts", scan: true, exact: true, next: always(protocol.List{})},
 	{name: "sorted by name", scan: true, next: always(protocol.List{Column: "name"})},
 	{name: "with a text", scan: true, next: func(_ protocol.List, p protocol.ListOK) protocol.List { return protocol.List{Text: some(p).Email} }},
 }
