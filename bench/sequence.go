@@ -61,9 +61,9 @@ func (t *sequence) record(seq uint64) bool {
 	case t.last != 0 && seq != t.last+1 && seq > t.gap+1:
 		t.all.note(&t.all.outOfOrder, "%s of %s got %d after %d", t.who, t.conv, seq, t.last)
 	}
-	t.last = seq
+	t.last, t.left = seq, t.left && seq != t.gap+1
 	return true
 }
 
-// resume continues after the reader got the conversation back; seq is its last number.
-func (t *sequence) resume(seq uint64) { t.left, t.gap = false, seq }
+// resume records a row of a conversation that the reader had lost; seq is its last number. Several rows can come before the next event.
+func (t *sequence) resume(seq uint64) { t.gap = seq }

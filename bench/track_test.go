@@ -42,3 +42,21 @@ func TestReportWithFaultsIsNotOK(t *testing.T) {
 		t.Error("a refused command is not a lost message")
 	}
 }
+
+// Events follow the last row of a conversation that an agent gets back. A later gap is a fault again.
+func TestTrackResumesAfterTheLastRow(t *testing.T) {
+	var all counters
+	tr := sequence{who: "an agent", conv: "cnv", all: &all, last: 8, left: true}
+	tr.record(9)
+	tr.resume(10)
+	if !tr.left {
+		t.Fatal("a second row would be ignored")
+	}
+	tr.resume(11)
+	if tr.record(12); all.outOfOrder.Load() != 0 || tr.left {
+		t.Errorf("%s; left: %v", all.firstFault(), tr.left)
+	}
+	if tr.record(14); all.outOfOrder.Load() != 1 {
+		t.Error("the gap before 14 was not noticed")
+	}
+}
