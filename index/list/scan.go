@@ -84,7 +84,19 @@ func (s *scan) inMemory(sh *shard) (c *postingScan, known bool, err error) {
 	if !s.page.query.SelectsEnded() {
 		return nil, true, nil
 	}
-	c = &postingScan{scan: s, shard: sh.number, inMemory: map[id.ID]bool{}, entry: entry{contact: s.contact}}
+	c = s.planPostings(sh)
+	if c.postings, err = sh.index.store.Iterator(key(keyPosting, sh.number)); err != nil {
+		return nil, false, err
+	}
+	if c.texts, err = c.postings.Clone(); err != nil {
+		return nil, false, errors.Join(err, c.postings.Close())
+	}
+	return c, true, nil
+}
+
+// planPostings chooses the passes over a shard's postings, and counts what the sizes of its terms tell. The caller holds the shard's lock.
+func (s *scan) planPostings(sh *shard) *postingScan {
+	c := &postingScan{scan: s, shard: sh.number, inMemory: map[id.ID]bool{}, entry: entry{contact: s.contact}}
 	scoped, partly := s.scoped(&sh.mu.sizes)
 	c.passes = []pass{{plan: s.choose(&sh.mu.sizes, scoped, false), count: &s.all, lists: s.lists(false)}}
 	if s.byScopeOnly { // only what the sizes do not tell is counted
@@ -104,13 +116,7 @@ func (s *scan) inMemory(sh *shard) (c *postingScan, known bool, err error) {
 	if !s.everything {
 		c.passes = append(c.passes, pass{plan: s.choose(&sh.mu.sizes, scoped, true), count: &s.mine, mine: true, lists: s.lists(true)})
 	}
-	if c.postings, err = sh.index.store.Iterator(key(keyPosting, sh.number)); err != nil {
-		return nil, false, err
-	}
-	if c.texts, err = c.postings.Clone(); err != nil {
-		return nil, false, errors.Join(err, c.postings.Close())
-	}
-	return c, true, nil
+	return c
 }
 
 // take counts a tracked conversation that matches, and offers it to the page.
