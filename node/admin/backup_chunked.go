@@ -71,10 +71,11 @@ func (c Client) CreateChunkedBackup(ctx context.Context, o ChunkedOptions) (made
 	var unknown []string
 	if r.registered {
 		retention.Known = func(name string) bool {
-			if !slices.ContainsFunc(known, func(b BackupRecord) bool { return b.Name == name }) {
+			remembered := slices.ContainsFunc(known, func(b BackupRecord) bool { return b.Name == name })
+			if !remembered {
 				unknown = append(unknown, name)
 			}
-			return !slices.Contains(unknown, name)
+			return remembered
 		}
 	}
 	retention.Keep, retention.Newest = o.Keep, made.Name
