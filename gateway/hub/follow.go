@@ -208,8 +208,11 @@ func (f *Follow) catchUp(marks *positions) (after uint64, _ progress) {
 		f.Stale = false
 		t.endIfHeldByOther(f)
 	}
-	live := f.Live
+	live, lost := f.Live, f.work.takenAt > 0
 	f.sub.Unlock()
+	if live && lost {
+		defer f.sub.Changed(f) // the agent may have the conversation again
+	}
 	switch {
 	case live && stale:
 		t.sendObject(f, *marks)

@@ -176,11 +176,12 @@ func (f *Follow) StartOwnWork(ctx context.Context) (protocol.Row, bool) {
 }
 
 // FollowEverything removes the limit to the agent's own work. It returns false if events were already skipped; then a new follow
-// is needed.
+// is needed, and this one sends no further events.
 func (f *Follow) FollowEverything() bool {
 	f.sub.Lock()
 	defer f.sub.Unlock()
 	if f.work.takenAt > 0 {
+		f.work.takenAt, f.work.takenTime = min(f.work.takenAt, max(1, f.Last)), time.Time{}
 		return false
 	}
 	f.work.on = false
@@ -199,11 +200,13 @@ func (f *Follow) LimitToOwnWork() {
 	}
 }
 
-// TakenAway reports whether the follow has ended because its agent has lost the conversation.
-func (f *Follow) TakenAway() bool {
+// Ended reports whether the agent has lost the conversation, and both the client and the topic have the events up to that. Before, a
+// new follow would overtake those that this one reads from the log, or start at an older view and repeat them.
+func (f *Follow) Ended() bool {
+	sent := f.topic.current().GetSeq()
 	f.sub.Lock()
 	defer f.sub.Unlock()
-	return f.work.takenAt > 0
+	return f.Live && f.work.takenAt > 0 && f.work.takenAt <= sent
 }
 
 // takenAwayTime returns the time at which the agent lost the conversation, or false if that has not happened.
@@ -252,7 +255,13 @@ func (t *topic) endIfHeldByOther(f *Follow) {
 }
 
 // isMuted reports whether the follow receives no pushes because its agent has lost the conversation.
-func (f *Follow) isMuted() bool { return f.agent && f.TakenAway() }
+func (f *Follow) isMuted() bool {
+	if !f.agent {
+		return false
+	}
+	_, lost := f.takenAwayTime()
+	return lost
+}
 
 // answersOrLeads reports whether an agent may see the text that the customer is typing and the pages that the customer visits: only those
 // who answer and supervisors may. The topic's lock must be held.

@@ -215,7 +215,7 @@ func (s *Session) followReserved(c id.ID) *followed {
 	s.state.Lock()
 	defer s.state.Unlock()
 	p := s.state.follows[c]
-	if s.state.ended || p != nil && (p.silent || !p.follow.TakenAway()) {
+	if s.state.ended || p != nil && (p.silent || !p.follow.Ended()) {
 		return p
 	}
 	n := &followed{follow: s.server.Hub.Follow(c, true, hub.Own(), s), silent: true}

@@ -1,6 +1,7 @@
 package session_test
 
 import (
+	"slices"
 	"strings"
 	"testing"
 	"testing/synctest"
@@ -110,5 +111,69 @@ func TestACursorOfWhatWentFromHandToHand(t *testing.T) {
 			}
 			_ = a.ws.Close()
 		}
+	})
+}
+
+// catchingUp resumes a conversation of Ana at the cursor begun. The catch-up waits in its first page until the client reads.
+func (r *rig) catchingUp() (a *client, cid id.ID, name string, begun uint64) {
+	cid = r.backend.Begin(id.ID{1: 7}, "Kim", "Hello")
+	name, begun = id.Format(id.Conversation, cid), r.assign(cid, gatewaytest.Ana)
+	for range 250 { // more than one page of the log
+		r.backend.Write(cid, "mine")
+	}
+	a, _ = r.agent(gatewaytest.Ana, protocol.Cursor{Conv: name, Seq: begun})
+	synctest.Wait()
+	return a, cid, name, begun
+}
+
+// An agent loses a conversation and gets it back while the session still reads its earlier events from the log.
+func TestWorkThatReturnsDuringACatchUpStaysInOrder(t *testing.T) {
+	in(t, func(t *testing.T, r *rig) {
+		a, cid, name, begun := r.catchingUp()
+		taken := r.assign(cid, gatewaytest.Bo)
+		time.Sleep(time.Second)
+		r.assign(cid, gatewaytest.Ana)
+		synctest.Wait()
+		r.backend.Write(cid, "mine again")
+		synctest.Wait()
+		told := a.framesAbout(name)
+		gapless(t, seqs(a.events, name), begun+1, taken)
+		if told[len(told)-1] != "row" {
+			t.Errorf("no row follows the events: %q", told)
+		}
+		next := r.backend.Write(cid, "and more")
+		a.until(func(g got) bool { return g.Seq == next })
+	})
+}
+
+// An agent opens a lost conversation while the session still reads its earlier events from the log.
+func TestOpeningLostWorkEndsItsCatchUp(t *testing.T) {
+	in(t, func(t *testing.T, r *rig) {
+		a, cid, name, _ := r.catchingUp()
+		r.assign(cid, gatewaytest.Bo)
+		synctest.Wait()
+		a.send(`{"id":5,"cmd":"open","body":{"conv":"` + name + `"}}`)
+		synctest.Wait()
+		last := r.backend.Write(cid, "for Bo")
+		synctest.Wait()
+		a.framesAbout(name)
+		if got := seqs(a.events, name); !slices.IsSorted(got) || !slices.Contains(got, last) {
+			t.Errorf("events %v, want them in order up to %d", got, last)
+		}
+	})
+}
+
+// The log can show that an agent has lost a conversation before the gateway's subscriptions do.
+func TestALossThatIsReadFromTheLogIsNotSentAgain(t *testing.T) {
+	in(t, func(t *testing.T, r *rig) {
+		a, cid, name, begun := r.catchingUp()
+		r.assign(r.backend.Begin(id.ID{1: 8}, "Lee", "Hello"), gatewaytest.Ana) // schedules a refresh of the agent's work
+		synctest.Wait()
+		r.backend.HoldPublications(true)
+		taken := r.assign(cid, gatewaytest.Bo)
+		a.framesAbout(name)
+		r.backend.HoldPublications(false)
+		a.framesAbout(name)
+		gapless(t, seqs(a.events, name), begun+1, taken)
 	})
 }
