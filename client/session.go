@@ -274,7 +274,7 @@ func (s *Session) dial() (*Conn, json.RawMessage, error) {
 	base := s.mu.gateways[0]
 	s.mu.Unlock()
 	body["resume"] = cursors
-	known := make(chan struct{})
+	known, welcomed := make(chan struct{}), false
 	defer close(known)
 	var raw json.RawMessage
 	conn, err := dial(ctx, base, body, &raw, func(f Frame) {
@@ -287,7 +287,9 @@ func (s *Session) dial() (*Conn, json.RawMessage, error) {
 			}
 		}
 		<-known
-		s.event(f)
+		if welcomed { // otherwise the next connection resumes from the same cursors
+			s.event(f)
+		}
 	}, s.o.Received)
 	if err != nil {
 		return nil, nil, err
@@ -296,6 +298,7 @@ func (s *Session) dial() (*Conn, json.RawMessage, error) {
 		_ = conn.Close()
 		return nil, nil, fmt.Errorf("hello: %w", err)
 	}
+	welcomed = true
 	return conn, raw, nil
 }
 
