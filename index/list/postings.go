@@ -174,9 +174,11 @@ func (p *postings) add(e *entry, text []byte) {
 	})
 }
 
-func (p *postings) remove(e *entry) {
+// remove deletes the postings of an entry. next is the entry that replaces it.
+func (p *postings) remove(e, next *entry) {
+	moves := !next.ended() || next.times.Active != e.times.Active || classOf(next) != classOf(e)
 	p.each(e, -1, func(t term) {
-		if p.batch.Delete(p.key); t.kind == withText {
+		if p.batch.Delete(p.key); moves && t.kind == withText {
 			p.batch.Set(formerKey(p.shard, p.key), nil)
 		}
 	})

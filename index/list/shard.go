@@ -239,7 +239,7 @@ func (s *shard) save(b *store.Batch) (growth map[term]size) {
 	s.update()
 	for c, t := range s.mu.changed {
 		if t.posted != nil {
-			p.remove(t.posted)
+			p.remove(t.posted, &t.entry)
 			b.Delete(key(keyEnded, s.number, c))
 		}
 		if !t.entry.ended() {
