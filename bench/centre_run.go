@@ -13,11 +13,12 @@ import (
 // The centre of the scenario. These are assumptions, not measurements of a real centre.
 const (
 	centreWalls = 3           // supervisors who watch the whole centre, whatever its size is
+	teamSize    = 200         // at most
 	changeEvery = time.Second // between two changes of the settings, whatever its size is
 )
 
 // Centre is the scenario of a whole centre. Every agent has a console and, on average, one conversation as in Chats.Mixed. Each queue has a
-// supervisor who watches it. The settings change, and after half of the time a gateway is killed.
+// supervisor, whose team its members are. The settings change, and after half of the time a gateway is killed.
 type Centre struct {
 	// Chats has the addresses, Token, PIDs, Agents, Queues, Duration, Corpus and Progress. Begun and Ended are called before and after the first half.
 	Chats
@@ -76,7 +77,7 @@ func (r *centreRun) create(ctx context.Context) (tokens []string, err error) {
 		r.agents = append(r.agents, &console{})
 	}
 	for _, q := range r.fixture.queues {
-		r.supervisors = append(r.supervisors, &console{supervises: true, queue: q})
+		r.supervisors = append(r.supervisors, &console{supervises: true, queue: q, team: newID("tem")})
 	}
 	for range centreWalls {
 		r.walls = append(r.walls, &console{supervises: true})
@@ -86,19 +87,36 @@ func (r *centreRun) create(ctx context.Context) (tokens []string, err error) {
 		return nil, err
 	}
 	people := r.everybody()
-	tokens = make([]string, len(people))
-	return tokens, forAll("creating agents", len(people), r.Progress, func(i int) (err error) {
-		agent := newID("agt")
-		body := r.agentFields(agent, i)
+	tokens, ids := make([]string, len(people)), make([]string, len(people))
+	err = forAll("creating agents", len(people), r.Progress, func(i int) (err error) {
+		ids[i] = newID("agt")
+		body := r.agentFields(ids[i], i)
 		if p := people[i]; p.queue != "" {
 			body["role"], body["access"], body["queues"] = "supervisor", "own_queues", []map[string]any{{"queue": p.queue}}
 		} else if p.supervises {
 			body["role"], body["access"], body["queues"] = "supervisor", "all_queues", []map[string]any{}
 		}
 		if err = client.REST(ctx, r.URL, r.Token, "put_agent", body, nil); err == nil {
-			tokens[i], err = signIn(ctx, r.URL, r.Token, agent)
+			tokens[i], err = signIn(ctx, r.URL, r.Token, ids[i])
 		}
 		return err
+	})
+	if err != nil {
+		return nil, err
+	}
+	return tokens, r.createTeams(ctx, ids[:r.Agents], ids[r.Agents:])
+}
+
+// createTeams gives each supervisor a team of the first members of their queue.
+func (r *centreRun) createTeams(ctx context.Context, agents, supervisors []string) error {
+	return forAll("creating teams", r.Queues, r.Progress, func(q int) error {
+		members := []string{}
+		for i := q; i < len(agents) && len(members) < teamSize; i += r.Queues {
+			members = append(members, agents[i])
+		}
+		return client.REST(ctx, r.URL, r.Token, "put_team", map[string]any{
+			"id": r.supervisors[q].team, "name": fmt.Sprintf("Team %03d", q+1), "members": members, "supervisors": supervisors[q : q+1],
+		}, nil)
 	})
 }
 

@@ -25,8 +25,8 @@ const (
 type console struct {
 	*agent
 	supervises bool
-	queue      string   // whose members a supervisor watches; empty: all agents
-	members    []string // of that queue
+	queue      string // to which a supervisor is limited; empty: all queues
+	team       string // of the members of that queue
 
 	goneBytes                atomic.Int64 // of the last push that told of a deactivation
 	bytes, helloBytes        atomic.Int64
@@ -81,13 +81,9 @@ func (c *console) ask(ctx context.Context, cmd string, body, ok any) error {
 
 // signIn requests what the first page needs, and has an agent accept work.
 func (c *console) signIn(ctx context.Context) error {
-	if c.queue != "" {
-		var found protocol.AgentsOK
-		if err := c.ask(ctx, "agents", protocol.Agents{Queues: []string{c.queue}, Limit: 200}, &found); err != nil {
+	if c.team != "" {
+		if err := c.ask(ctx, "agents", protocol.Agents{Team: c.team, Limit: 200}, nil); err != nil {
 			return err
-		}
-		for _, a := range found.Agents {
-			c.members = append(c.members, a.ID)
 		}
 	}
 	if err := c.subscribe(ctx); err != nil {
@@ -107,7 +103,7 @@ func (c *console) subscribe(ctx context.Context) error {
 	if err := c.ask(ctx, "watch", protocol.Watch{View: "queues"}, nil); err != nil || !c.supervises {
 		return err
 	}
-	return c.ask(ctx, "watch", protocol.Watch{View: "agents", Agents: c.members}, nil)
+	return c.ask(ctx, "watch", protocol.Watch{View: "agents", Team: c.team}, nil)
 }
 
 // shown reports whether the first push of each watch has arrived.
@@ -146,7 +142,9 @@ func (c *console) work(ctx, working context.Context, speed float64, wg *sync.Wai
 		return c.ask(ctx, "list", protocol.List{Owner: c.id, Ended: new(false), Limit: new(200)}, nil)
 	})
 	if c.supervises {
-		repeat(alertsEvery, func() error { return c.ask(ctx, "list", protocol.List{Sort: "unanswered", Kind: "live"}, nil) })
+		repeat(alertsEvery, func() error {
+			return c.ask(ctx, "list", protocol.List{Sort: "unanswered", Kind: "live", CountLimit: consoleCountLimit}, nil)
+		})
 		repeat(reportEvery, func() error {
 			now := time.Now()
 			return c.ask(ctx, "report", map[string]any{"metric": "service_level", "by": "queue", "since": now.Add(-time.Hour).UnixMilli(), "until": now.UnixMilli()}, nil)
