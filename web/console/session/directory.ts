@@ -10,6 +10,8 @@ export type AgentQuery = Omit<BodyOf<'agents'>, 'after'> & {
 
 /** How many answers are kept that no page uses any more. */
 const UNUSED_MOST = 10;
+/** They are dropped at this age, because their agents may have been renamed or deactivated. */
+const UNUSED_MS = 60_000;
 /** The key of the agents that came with the configuration. */
 const CONFIG = '';
 
@@ -23,7 +25,7 @@ export class Directory {
   #config: ConsoleConfig | undefined;
   #etag = '';
   /** By query, the newest last. */
-  #answers = new Map<string, readonly Colleague[]>();
+  #answers = new Map<string, { agents: readonly Colleague[]; at: number }>();
   #used = new RefCounts<string>();
   #refreshed = -Infinity;
   #reading = Promise.resolve();
@@ -45,8 +47,7 @@ export class Directory {
 
   /** Keeps the answer to a query, and loads it again with each refresh, until the returned function is called. */
   keep(query: AgentQuery): () => void {
-    const nothing = () => {};
-    return this.#used.look(JSON.stringify(query), nothing, nothing);
+    return this.#used.look(JSON.stringify(query));
   }
 
   /** Adds the agents that match to the store, and returns whether there are more. Errors: Refusal. */
@@ -79,18 +80,24 @@ export class Directory {
     ]);
     // The changes belong to the etag that was sent, and another answer may have arrived meanwhile.
     const config = whole ?? (before && changes && withChanges(before, changes));
-    if (!config) return;
+    if (!config) return this.#publish();
     [this.#etag, this.#config] = [etag, config];
     this.#add(CONFIG, config.agents);
   }
 
   #add(key: string, agents: readonly Colleague[]): void {
     this.#answers.delete(key);
-    this.#answers.set(key, agents);
+    this.#answers.set(key, { agents, at: performance.now() });
+    this.#publish();
+  }
+
+  #publish(): void {
     const unused = [...this.#answers.keys()].filter((k) => k !== CONFIG && !this.#used.has(k));
+    for (const key of unused)
+      if (performance.now() - this.#answers.get(key)!.at >= UNUSED_MS) this.#answers.delete(key);
     for (const old of unused.slice(0, -UNUSED_MOST)) this.#answers.delete(old);
     if (!this.#config) return;
-    const known = new Map([...this.#answers.values()].flat().map((a) => [a.id, a]));
+    const known = new Map([...this.#answers.values()].flatMap((answer) => answer.agents).map((a) => [a.id, a]));
     const names = namesOf(
       this.#config,
       [...known.values()].sort((a, b) => a.name.localeCompare(b.name)),
