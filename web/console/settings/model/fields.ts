@@ -56,7 +56,7 @@ type Behaviour = Pick<Field, 'read' | 'write' | 'fault' | 'words'> & Partial<Pic
 
 function wording(s: Setting, check?: (text: string) => string): Behaviour {
   return {
-    read: (typed) => typed,
+    read: (typed) => (s.name === 'name' ? typed.trim() : typed),
     write: (v) => String(v ?? ''),
     fault: (v) => {
       const typed = String(v ?? '');
