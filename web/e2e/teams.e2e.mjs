@@ -36,10 +36,11 @@ test('a team is made in the settings, and chosen on the wall, in lists, in repor
   await page.getByLabel('Add the agents of a queue').selectOption({ label: 'Sales' });
   await page.getByRole('button', { name: /^Save/ }).click();
   await page.getByText('Another team has this name').first().waitFor();
-  await page.getByLabel('Name', { exact: true }).fill('Night shift');
+  await page.getByLabel('Name', { exact: true }).fill(' Night shift ');
   await page.getByRole('button', { name: /^Save/ }).click();
   await page.getByText('1 change saved').waitFor();
   const team = page.url().split('/').at(-1);
+  assert.equal((await centre.config).teams.find(({ id }) => id === team).name, 'Night shift');
   await page.getByLabel('Add a member').selectOption({ label: 'Jonas Berger' });
   await page.getByText('…, Jonas Berger').waitFor();
   await check('settings');
@@ -82,6 +83,24 @@ test('a team is made in the settings, and chosen on the wall, in lists, in repor
   await page.getByRole('row', { name: /^Days/ }).waitFor({ state: 'detached' });
   await page.getByRole('row', { name: /^Night shift/ }).waitFor();
   await check('report');
+  const earlier = one.line.sent('report').length;
+  await page.getByRole('link', { name: 'Overview' }).click();
+  await page.locator('.ov-main').waitFor();
+  await page
+    .getByRole('region', { name: 'Agents' })
+    .getByRole('row', { name: /^Marta/ })
+    .waitFor();
+  assert.equal(await page.locator('.ov [role=alert]').count(), 0);
+  assert.deepEqual(
+    new Set(
+      one.line
+        .sent('report')
+        .slice(earlier)
+        .map((body) => body.team),
+    ),
+    new Set([team]),
+  );
+  await check('overview');
 
   await page.goto(`${one.url}/c/${one.numbers.tomasz}`);
   await one.box.pressSequentially('Please look, @Da');

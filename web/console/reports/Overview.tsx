@@ -1,10 +1,10 @@
-import { Refusal } from '@parley/client';
-import { type ReactNode, useState } from 'react';
+import type { ReactNode } from 'react';
 import { Link, useSearchParams } from 'react-router';
 import { csv, saveCsv } from '../files/csv';
 import { number, tag } from '../i18n';
 import { useLive, useLiveState } from '../session/context';
 import { Icon } from '../ui/Icon';
+import { usePaged } from '../ui/Pager';
 import { Skeleton } from '../ui/Placeholders';
 import { useChange } from '../ui/useTyped';
 import { list, t } from './locales';
@@ -18,6 +18,7 @@ import {
   heatOf,
   MAIN,
   type MainFigure,
+  OF_AGENTS,
   previousOf,
 } from './overviewFigures';
 import { type Choice, heightOf, type Metric, momentsOf, type Report } from './report';
@@ -28,7 +29,7 @@ import './overview.css';
 interface Props {
   choice: Choice;
   zone: string;
-  whyNot: (error: unknown) => string;
+  whyNot: (error: unknown, grouped?: boolean) => string;
 }
 
 /** The main figures against the previous period, a heat map of the hours, and tables of queues and agents. */
@@ -43,12 +44,14 @@ export function Overview(props: Props) {
   );
 }
 
-const ofQueue = ({ queue }: Choice) => (queue ? { queue } : {});
+const filtersOf = ({ queue, team }: Choice) => ({ ...(queue && { queue }), ...(team && { team }) });
+const mainFigures = ({ team }: Choice) => (team ? OF_AGENTS : MAIN);
 
 /** The address of one figure in the same period. */
-function addressOf({ period, first, last, queue }: Choice, figure: Metric, more: Record<string, string> = {}): string {
+function addressOf(choice: Choice, figure: Metric, more: Record<string, string> = {}): string {
+  const { period, first, last } = choice;
   const days = period === 'days' && { first, last };
-  return `/reports?${new URLSearchParams({ figure, period, ...days, ...(queue && { queue }), ...more })}`;
+  return `/reports?${new URLSearchParams({ figure, period, ...days, ...filtersOf(choice), ...more })}`;
 }
 
 const daysText = ({ first, last }: Pick<Choice, 'first' | 'last'>) =>
@@ -101,10 +104,11 @@ function MainFigures({ choice, zone, whyNot }: Props) {
   const limitedToTeams = useLiveState(
     ({ properties }) => properties?.teams.some((team) => team.supervised) && !properties.seeAll.includes(me),
   );
+  const figures = mainFigures(choice);
   const period = momentsOf(choice, zone);
   const loaded = useReports((now) =>
     [period, previousOf(choice, now, zone)].flatMap((time) =>
-      MAIN.map(({ metric }) => ({ metric, ...time, ...ofQueue(choice) })),
+      figures.map(({ metric }) => ({ metric, ...time, ...filtersOf(choice) })),
     ),
   );
   return (
@@ -114,12 +118,12 @@ function MainFigures({ choice, zone, whyNot }: Props) {
         return (
           <>
             <ul className="ov-main">
-              {MAIN.map((f, i) => (
+              {figures.map((f, i) => (
                 <li key={f.metric}>
                   <Link className="kpi" to={addressOf(choice, f.metric)} title={list('figureMeans')[f.metric]}>
                     <span className="k">{list('figureNames')[f.metric]}</span>
                     <span className="v">{valueText(value(i, f), f.unit)}</span>
-                    <Change of={f} now={value(i, f)} before={value(i + MAIN.length, f)} />
+                    <Change of={f} now={value(i, f)} before={value(i + figures.length, f)} />
                   </Link>
                 </li>
               ))}
@@ -128,7 +132,7 @@ function MainFigures({ choice, zone, whyNot }: Props) {
               {t(now < period.until ? 'comparedUntilNow' : 'comparedWith', { days: daysText(daysBefore(choice)) })}{' '}
               {t('durationsAreMedians')} {t('zoneOfReport', { zone })}
             </p>
-            {limitedToTeams && (
+            {limitedToTeams && !choice.team && (
               <p className="ov-note">
                 {t('ownQueuesOnly')}{' '}
                 <Link to={addressOf(choice, 'handling', { by: 'team' })}>{t('figuresOfTeams')}</Link>
@@ -167,13 +171,14 @@ const SHADES = 5;
 function HeatMap({ choice, zone, whyNot }: Props) {
   const [search] = useSearchParams();
   const set = useChange();
-  const { metric, unit } = HEAT.find((f) => f.metric === search.get('heat')) ?? HEAT[0]!;
+  const offered = HEAT.filter((f) => mainFigures(choice).includes(f));
+  const { metric, unit } = offered.find((f) => f.metric === search.get('heat')) ?? offered[0]!;
   const days = heatDays(choice);
-  const loaded = useReports(() => [{ metric, interval: 'hour', ...momentsOf(days, zone), ...ofQueue(choice) }]);
+  const loaded = useReports(() => [{ metric, interval: 'hour', ...momentsOf(days, zone), ...filtersOf(choice) }]);
   const weekday = new Intl.DateTimeFormat(tag(), { weekday: 'short', timeZone: 'UTC' });
   const figures = (
     <select className="in" aria-label={t('heatShows')} value={metric} onChange={(e) => set({ heat: e.target.value })}>
-      {HEAT.map((f) => (
+      {offered.map((f) => (
         <option key={f.metric} value={f.metric}>
           {list('figureNames')[f.metric]}
         </option>
@@ -231,15 +236,13 @@ function HeatMap({ choice, zone, whyNot }: Props) {
   );
 }
 
-/** The rows that a table shows until somebody asks for all. */
-const FIRST_ROWS = 15;
+const PAGE = 15;
 
 function Groups({ by, choice, zone, whyNot }: Props & { by: keyof typeof COLUMNS }) {
   const live = useLive();
-  const [all, showAll] = useState(false);
-  const columns: readonly MainFigure[] = COLUMNS[by];
+  const columns: readonly MainFigure[] = COLUMNS[choice.team ? 'agent' : by];
   const loaded = useReports(() =>
-    columns.map(({ metric }) => ({ metric, by, ...momentsOf(choice, zone), ...ofQueue(choice) })),
+    columns.map(({ metric }) => ({ metric, by, ...momentsOf(choice, zone), ...filtersOf(choice) })),
   );
   // A table without one of its columns would have wrong counts and a wrong order.
   const complete = loaded.answer?.reports.every(Boolean);
@@ -249,6 +252,8 @@ function Groups({ by, choice, zone, whyNot }: Props & { by: keyof typeof COLUMNS
         loaded.answer!.reports.map((r) => r!.rows),
       )
     : [];
+  const title = t(by === 'queue' ? 'queues' : 'agents');
+  const { shown, pager } = usePaged(groups, PAGE, title, { reset: JSON.stringify(choice) });
   const heading = (c: MainFigure) => list('figureNames')[c.unit === 'count' ? 'volume' : c.metric]!;
   const save = () => {
     const head = columns.map((c) => heading(c) + (c.unit === 'duration' ? ' (s)' : ''));
@@ -263,10 +268,8 @@ function Groups({ by, choice, zone, whyNot }: Props & { by: keyof typeof COLUMNS
       {t('saveReport')}
     </button>
   );
-  const why = (error: unknown) =>
-    error instanceof Refusal && 'rows' in error.details ? t('tooManyGroups') : whyNot(error);
   return (
-    <Part title={t(by === 'queue' ? 'queues' : 'agents')} beside={button} loaded={loaded} whyNot={why}>
+    <Part title={title} beside={button} loaded={loaded} whyNot={(error) => whyNot(error, true)}>
       {() =>
         groups.length === 0 ? (
           complete && <p className="ov-note meta">{t('nothingCounted')}</p>
@@ -284,7 +287,7 @@ function Groups({ by, choice, zone, whyNot }: Props & { by: keyof typeof COLUMNS
                 </tr>
               </thead>
               <tbody>
-                {groups.slice(0, all ? undefined : FIRST_ROWS).map((g) => (
+                {shown.map((g) => (
                   <tr key={g.key}>
                     <td>
                       <bdi>{g.name}</bdi>
@@ -298,13 +301,7 @@ function Groups({ by, choice, zone, whyNot }: Props & { by: keyof typeof COLUMNS
                 ))}
               </tbody>
             </table>
-            {!all && groups.length > FIRST_ROWS && (
-              <p className="ov-note">
-                <button type="button" className="btn sm" onClick={() => showAll(true)}>
-                  {t('moreBehind')}
-                </button>
-              </p>
-            )}
+            {pager}
           </div>
         )
       }

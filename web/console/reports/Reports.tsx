@@ -14,6 +14,7 @@ import { Strips } from '../shell/Strips';
 import { DayField } from '../ui/DayField';
 import { useAgentSearch } from '../ui/FindAgent';
 import { Icon } from '../ui/Icon';
+import { usePaged } from '../ui/Pager';
 import { Empty, Skeleton, UNKNOWN } from '../ui/Placeholders';
 import { useChange } from '../ui/useTyped';
 import { DrillDown } from './DrillDown';
@@ -26,6 +27,7 @@ import {
   choiceOf,
   CLOSED,
   filtersByAgent,
+  filtersByTeam,
   ofBots,
   heightOf,
   INTERVALS,
@@ -70,7 +72,7 @@ export function Reports() {
     const of = JSON.parse(query) as Query;
     Promise.all([ask(of), ask(wholeOf(of))]).then(
       ([report, whole]) => show({ report, whole }),
-      (error: unknown) => show({ why: whyNot(error) }),
+      (error: unknown) => show({ why: whyNot(error, of.by !== undefined) }),
     );
     return () => {
       outdated = true;
@@ -132,11 +134,13 @@ export function Reports() {
 
 /** The parameters of an address that the overview has too. */
 const overviewOf = (search: URLSearchParams) =>
-  new URLSearchParams([...search].filter(([name]) => ['period', 'first', 'last', 'queue'].includes(name)));
+  new URLSearchParams([...search].filter(([name]) => ['period', 'first', 'last', 'queue', 'team'].includes(name)));
 
-function whyNot(error: unknown): string {
+/** The text of a refusal. `grouped`: the rows are groups, so longer intervals would not help. */
+function whyNot(error: unknown, grouped = false): string {
   const { rows, most, field } = error instanceof Refusal ? error.details : {};
-  if (typeof rows === 'number') return t('tooManyRows', { n: number(rows), most: number(Number(most)) });
+  if (typeof rows === 'number')
+    return grouped ? t('tooManyGroups') : t('tooManyRows', { n: number(rows), most: number(Number(most)) });
   return field === 'until' ? t('endsBefore') : refusal(error).said;
 }
 
@@ -149,7 +153,6 @@ function Choose({ choice, set }: { choice: Choice; set: ReturnType<typeof useCha
   const centre = useLiveState((s) => s.centre);
   const former = useLiveState((s) => s.former);
   const finder = useAgentSearch(choice.agent, (agent) => set({ agent }), { deactivated: true });
-  const agents = filtersByAgent(choice.metric);
   const teams = useTeams();
   const groups = shownOf(choice.metric).filter((by) => by !== 'team' || teams.length > 0 || by === choice.by);
   const shorts = shortOf(choice.metric);
@@ -255,7 +258,7 @@ function Choose({ choice, set }: { choice: Choice; set: ReturnType<typeof useCha
           {people(centre?.queues ?? [])}
         </>,
       )}
-      {agents &&
+      {filtersByTeam(choice.metric) &&
         (teams.length > 0 || choice.team !== '') &&
         select(
           list('groupNames')['team']!,
@@ -269,7 +272,7 @@ function Choose({ choice, set }: { choice: Choice; set: ReturnType<typeof useCha
             )}
           </>,
         )}
-      {agents &&
+      {filtersByAgent(choice.metric) &&
         select(
           list('groupNames')['agent']!,
           'agent',
@@ -345,6 +348,9 @@ function cell(row: ReportRow, column: Column | 'missed'): string {
   return row.count ? clock(row[`${column}_ms`] ?? 0) : UNKNOWN;
 }
 
+/** A page has the quarter hours of a day. */
+const PAGE = 100;
+
 function Figure({
   report: { definition, rows, partial },
   whole,
@@ -387,7 +393,12 @@ function Figure({
   const timed = (INTERVALS as readonly string[]).includes(choice.by);
   const grouped = !timed && choice.by !== 'hours';
   const order = timed ? newestFirst(rows) : rows.map((_, i) => i);
-  const shown = order.map((i) => ({ row: rows[i]!, i, name: names[i]!, next: rows[i + 1], of: query }));
+  const first = Math.max(
+    0,
+    order.findIndex((i) => rowId(query, rows[i]!) === opened.row),
+  );
+  const page = usePaged(order, PAGE, groupNames(choice)[choice.by]!, { first });
+  const shown = page.shown.map((i) => ({ row: rows[i]!, i, name: names[i]!, next: rows[i + 1], of: query }));
   // The rows of agents and teams count a first response from the assignment, so even a single one differs from the total.
   const differs =
     choice.metric === 'first_response' && ['agent', 'team'].includes(choice.by) && !choice.agent && !choice.team;
@@ -423,6 +434,7 @@ function Figure({
         <Empty icon="chart" title={t('nothingCounted')} />
       ) : (
         <section className="card rep-table" aria-label={list('figureNames')[choice.metric]} tabIndex={0}>
+          {page.pager}
           <table className="tbl blocks">
             <thead>
               <tr>

@@ -8,11 +8,13 @@ import { useLive, useLiveState } from '../session/context';
 import type { Live } from '../session/live';
 import { presenceWord, reasonWord } from '../session/me';
 import { OffersSheet } from '../skills/lazySkills';
+import { usePaged } from '../ui/Pager';
 import { Empty, Skeleton, UNKNOWN } from '../ui/Placeholders';
 import { list, t } from './locales';
 import { begins, type Choice, queryOf } from './report';
 import { type AgentStates, daysOf, lasted, type Span, spansOf, type State, type States } from './states';
 
+const PAGE = 100;
 const SHOWN = ['accepting', 'not_accepting', 'break', 'call'] as const satisfies State[];
 
 const dayName = (day: string) =>
@@ -55,16 +57,18 @@ export function StatesOfAgents({
       outdated = true;
     };
   }, [live, online, query, got, whyNot]);
+  const states = answer?.query === query ? answer.states : undefined;
+  const period = states ? daysOf(choice.first, choice.last, zone) : [];
+  const rows = period
+    .flatMap(({ day, from, until }) =>
+      states!.agents.map((a) => ({ day, a, spans: spansOf(a, from, Math.min(until, states!.until)) })),
+    )
+    .filter(({ spans }) => spans.some((s) => s.state !== 'offline'));
+  const { shown, pager } = usePaged(rows, PAGE, t('agents'), { reset: query });
   if (answer?.query !== query) return <Skeleton rows={4} height={60} />;
-  const { states } = answer;
   if (!states) return <Empty icon="warn" title={answer.why!} />;
-  const days = daysOf(choice.first, choice.last, zone)
-    .map((day) => ({
-      ...day,
-      agents: states.agents
-        .map((a) => ({ a, spans: spansOf(a, day.from, Math.min(day.until, states.until)) }))
-        .filter(({ spans }) => spans.some((s) => s.state !== 'offline')),
-    }))
+  const days = period
+    .map((day) => ({ ...day, agents: shown.filter((row) => row.day === day.day) }))
     .filter(({ agents }) => agents.length > 0);
   return (
     <>
@@ -88,6 +92,7 @@ export function StatesOfAgents({
         <Empty icon="user" title={t('nobodySignedIn')} />
       ) : (
         <section className="card rep-table" aria-label={list('figureNames')['states']} tabIndex={0}>
+          {pager}
           <table className="tbl blocks rep-states">
             <thead>
               <tr>

@@ -22,13 +22,13 @@ export const MAIN: readonly MainFigure[] = [
 
 const main = (...metrics: Metric[]) => MAIN.filter((f) => metrics.includes(f.metric));
 
+/** The main figures of agents and teams. The others are about customers who have no agent yet. */
+export const OF_AGENTS = main('first_response', 'handling', 'satisfaction', 'occupancy');
+
 /** The columns of the two tables. The first one of agents counts the times that `handling` has measured. */
 export const COLUMNS = {
   queue: main('volume', 'service_level', 'waiting', 'abandoned', 'handling', 'satisfaction'),
-  agent: [
-    { metric: 'handling', unit: 'count', better: 0 },
-    ...main('first_response', 'handling', 'satisfaction', 'occupancy'),
-  ],
+  agent: [{ metric: 'handling', unit: 'count', better: 0 }, ...OF_AGENTS],
 } satisfies Record<string, MainFigure[]>;
 
 /** The figures that the heat map can show. */

@@ -179,6 +179,8 @@ export const ofBots = (metric: Metric): boolean => metric.startsWith('bot_');
 export const filtersByAgent = (metric: Metric): boolean =>
   metric !== 'rule_runs' && !ofBots(metric) && (OTHER_GROUPS[metric] ?? GROUPS).includes('agent');
 
+export const filtersByTeam = (metric: Metric): boolean => metric === 'overview' || filtersByAgent(metric);
+
 /** Returns the figure of an address. One that has only a grouping shows the volume. */
 export const metricOf = (search: URLSearchParams): Metric =>
   one(METRICS, search.get('figure'), search.has('by') ? 'volume' : 'overview');
@@ -200,7 +202,7 @@ export function choiceOf(search: URLSearchParams, now: number, zone: string): Ch
     short,
     business,
     queue: search.get('queue') ?? '',
-    team: filtersByAgent(metric) ? (search.get('team') ?? '') : '',
+    team: filtersByTeam(metric) ? (search.get('team') ?? '') : '',
     agent: filtersByAgent(metric) ? (search.get('agent') ?? '') : '',
   };
 }

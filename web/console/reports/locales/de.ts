@@ -46,7 +46,7 @@ export const words = {
   heatShows: 'Die Karte zeigt',
   heatOfCounts: 'Jede Zelle ist die mittlere Anzahl in dieser Stunde, {days}.',
   heatOfShares: 'Jede Zelle ist der Anteil in Prozent in dieser Stunde, {days}.',
-  tooManyGroups: 'Diese Tabelle hätte mehr als 1.000 Zeilen. Wählen Sie eine Warteschlange.',
+  tooManyGroups: 'Diese Tabelle hätte mehr als 1.000 Zeilen. Wählen Sie eine Warteschlange oder ein Team.',
   statesTooLong: 'Der Status der Agenten wird für höchstens 31 Tage angezeigt. Einen kürzeren Zeitraum wählen.',
   offersOfDay: 'Anfragen',
   nobodySignedIn: 'Kein Agent war angemeldet.',

@@ -45,7 +45,7 @@ export const words = {
   heatShows: 'The map shows',
   heatOfCounts: 'Each cell is the mean number in that hour, {days}.',
   heatOfShares: 'Each cell is the percentage in that hour, {days}.',
-  tooManyGroups: 'This table would have more than 1,000 rows. Choose a queue.',
+  tooManyGroups: 'This table would have more than 1,000 rows. Choose a queue or a team.',
   statesTooLong: 'Agent states are shown for at most 31 days. Choose a shorter time.',
   offersOfDay: 'Offers',
   nobodySignedIn: 'No agent was signed in.',

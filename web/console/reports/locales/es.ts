@@ -46,7 +46,7 @@ export const words = {
   heatShows: 'El mapa muestra',
   heatOfCounts: 'Cada celda es el número medio en esa hora, {days}.',
   heatOfShares: 'Cada celda es el porcentaje en esa hora, {days}.',
-  tooManyGroups: 'Esta tabla tendría más de 1000 filas. Elige una cola.',
+  tooManyGroups: 'Esta tabla tendría más de 1000 filas. Elige una cola o un equipo.',
   statesTooLong: 'Los estados de los agentes se muestran para 31 días como máximo. Elige un período más corto.',
   offersOfDay: 'Solicitudes',
   nobodySignedIn: 'Ningún agente había iniciado sesión.',

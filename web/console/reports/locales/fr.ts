@@ -46,7 +46,7 @@ export const words = {
   heatShows: 'La carte montre',
   heatOfCounts: 'Chaque case est le nombre moyen à cette heure, {days}.',
   heatOfShares: 'Chaque case est le pourcentage à cette heure, {days}.',
-  tooManyGroups: 'Ce tableau aurait plus de 1 000 lignes. Choisissez une file.',
+  tooManyGroups: 'Ce tableau aurait plus de 1 000 lignes. Choisissez une file ou une équipe.',
   statesTooLong: 'Les statuts des conseillers sont affichés pour 31 jours au plus. Choisissez une période plus courte.',
   offersOfDay: 'Demandes',
   nobodySignedIn: 'Aucun conseiller n’était connecté.',

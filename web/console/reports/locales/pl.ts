@@ -45,7 +45,7 @@ export const words = {
   heatShows: 'Mapa pokazuje',
   heatOfCounts: 'Każda komórka to średnia liczba w tej godzinie, {days}.',
   heatOfShares: 'Każda komórka to odsetek w tej godzinie, {days}.',
-  tooManyGroups: 'Ta tabela miałaby ponad 1000 wierszy. Wybierz kolejkę.',
+  tooManyGroups: 'Ta tabela miałaby ponad 1000 wierszy. Wybierz kolejkę lub zespół.',
   statesTooLong: 'Statusy konsultantów są pokazywane za najwyżej 31 dni. Wybierz krótszy okres.',
   offersOfDay: 'Zapytania',
   nobodySignedIn: 'Nikt nie był zalogowany.',
