@@ -35,6 +35,9 @@ func (b *Bucket) explain(ctx context.Context, action, key string, err error) err
 		err = fmt.Errorf("%w: %s has not answered for %s. Check the store and the network, or raise s3.timeout", ErrSlow, b.client.EndpointURL(), b.timeout)
 	case !errors.As(err, &answer):
 		err = fmt.Errorf("%w at %s: check s3.endpoint and s3.path_style: %s", ErrUnreachable, b.client.EndpointURL(), err.Error())
+	case answer.StatusCode == http.StatusNotFound && answer.XMLName.Local == "":
+		// The client takes any 404 for a missing object or bucket, also that of a proxy whose store is down.
+		err = fmt.Errorf("%w at %s: the answer 404 is not one of S3. Check s3.endpoint, and any proxy in front of the store", ErrUnreachable, b.client.EndpointURL())
 	case answer.Code == minio.NoSuchKey:
 		err = fs.ErrNotExist
 	case answer.Code == minio.NoSuchBucket:

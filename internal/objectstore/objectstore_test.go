@@ -130,6 +130,7 @@ func TestErrors(t *testing.T) {
 			w.WriteHeader(http.StatusForbidden)
 			fmt.Fprint(w, "<Error><Code>SignatureDoesNotMatch</Code></Error>")
 		}, 0, objectstore.ErrDenied},
+		{"a proxy without its store", http.NotFound, 0, objectstore.ErrUnreachable},
 		{"closed connections", func(http.ResponseWriter, *http.Request) { panic(http.ErrAbortHandler) }, 0, objectstore.ErrUnreachable},
 		{"silent", func(_ http.ResponseWriter, r *http.Request) {
 			_, _ = io.Copy(io.Discard, r.Body)
@@ -143,7 +144,7 @@ func TestErrors(t *testing.T) {
 			b := open(t, "s3://missing/prefix", o)
 			_, readErr := b.Get(t.Context(), "key")
 			_, listErr := b.Folders(t.Context())
-			for _, err := range []error{b.Put(t.Context(), "key", []byte("data")), readErr, listErr} {
+			for _, err := range []error{b.Put(t.Context(), "key", []byte("data")), b.Remove(t.Context(), "key"), readErr, listErr} {
 				if !errors.Is(err, c.want) || !strings.Contains(err.Error(), "s3://missing/prefix") {
 					t.Errorf("got %v, want %v", err, c.want)
 				}
