@@ -266,6 +266,10 @@ type taken struct {
 	joined   id.ID      // the conversation that has it
 	about    *conv.View // the conversation whose e-mail it reports on
 	reported bool       // that conversation shows the report
+
+	// posted has the keys of the messages that earlier attempts have added, by conversation. An attempt can fail after them for longer
+	// than a conversation remembers keys.
+	posted map[id.ID][]id.ID
 }
 
 // conversation returns the conversation that the message answers, or nil: by the address to which it went, or by the ids of the
@@ -404,7 +408,9 @@ func (t *taken) say(ctx context.Context, to, customer id.ID, p *conv.Post, files
 			}
 			files = files[1:]
 		}
-		if !spelling.Blank(p.Text) || len(p.Attachments) > 0 {
+		if slices.Contains(t.posted[to], t.key(n)) {
+			t.joined = to
+		} else if !spelling.Blank(p.Text) || len(p.Attachments) > 0 {
 			var err *protocol.Error
 			if to, err = t.sender.Send(ctx, t.key(n), to, customer, p); err != nil {
 				return failure(err)

@@ -70,6 +70,7 @@ func (t *taken) originalKey() id.ID { return t.key(255) }
 // trace is what a conversation has of the e-mail.
 type trace struct {
 	messages []uint64 // their seqs
+	keys     []id.ID  // their keys
 	complete bool     // nothing is left to do
 }
 
@@ -90,7 +91,7 @@ func (t *taken) traceIn(ctx context.Context, v *conv.View) (found trace, _ error
 		case p == nil:
 		case e.Key == start, bytes.HasPrefix(e.Key[:], first[:len(first)-1]),
 			p.Note && p.Via != "" && slices.Contains(found.messages, e.Seq-1): // what an agent has written above a forwarded e-mail
-			found.messages = append(found.messages, e.Seq)
+			found.messages, found.keys = append(found.messages, e.Seq), append(found.keys, e.Key)
 			found.complete = found.complete || slices.Contains(v.Deleted, e.Seq)
 		case e.Key == firstByID, e.Key == startByID && letters(v.Subject) == letters(receive.Limit(t.mail.Subject, maxTitle)):
 			byID = p
@@ -154,10 +155,12 @@ func (t *taken) repeated(ctx context.Context, to *conv.View, customer id.ID) (bo
 			candidates = append(candidates, v)
 		}
 	}
+	t.posted = map[id.ID][]id.ID{}
 	for _, v := range candidates {
 		found, err := t.traceIn(ctx, v)
 		if found.complete || len(found.messages) > 0 {
 			t.joined = id.FromBytes(v.Id)
+			t.posted[t.joined] = found.keys
 		}
 		if err != nil || found.complete {
 			return found.complete, err
