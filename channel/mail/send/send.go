@@ -98,6 +98,9 @@ func (s *Sender) do(ctx context.Context, source id.Ref, seq uint64, e entity.Sen
 		return nil, entity.Refuse(conversation.MailOff, "the inbox has no e-mail account")
 	}
 	mail, upto, err := s.compose(ctx, c, source.ID, e.Target.ID, m)
+	if errors.Is(err, actors.ErrStoreUnavailable) { // agents see the reason, so it leaves out the address of the store
+		return nil, s.verdict(actors.ErrStoreUnavailable, m, source)
+	}
 	if err != nil || mail == nil {
 		return &conv.Mail{State: conv.MailState_MAIL_NEEDLESS, Upto: m.Upto}, err
 	}

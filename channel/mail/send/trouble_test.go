@@ -19,6 +19,7 @@ import (
 	"parley/channel/mail/text"
 	"parley/cluster/journal"
 	"parley/engine/centre"
+	"parley/engine/conversation"
 	"parley/engine/entity"
 	"parley/engine/event"
 	"parley/engine/id"
@@ -78,10 +79,13 @@ func TestTheLogHasNoAddressOfACustomer(t *testing.T) {
 	}
 }
 
-// chat is a conversation that began with a greeting, and whose answer has a file that no node has.
-type chat struct{ *log }
+// chat is a conversation that began with a greeting, and whose answer has a file that cannot be opened.
+type chat struct {
+	*log
+	fileErr error
+}
 
-func (c chat) Files() actors.Files { return noFiles{} }
+func (c chat) Files() actors.Files { return noFiles{err: c.fileErr} }
 
 func (c chat) History(ctx context.Context, h actors.History) ([]event.Event, error) {
 	all, err := c.log.History(ctx, h)
@@ -92,17 +96,20 @@ func (c chat) History(ctx context.Context, h actors.History) ([]event.Event, err
 	return all, err
 }
 
-type noFiles struct{ actors.Files }
+type noFiles struct {
+	actors.Files
+	err error
+}
 
-func (noFiles) Open(id.ID, [32]byte) (io.ReadSeekCloser, int64, error) {
-	return nil, 0, journal.ErrNoFile
+func (f noFiles) Open(id.ID, [32]byte) (io.ReadSeekCloser, int64, error) {
+	return nil, 0, f.err
 }
 
 func TestAnswersToAFormerChat(t *testing.T) {
 	p := &post{}
 	a, conf := p.serve(t, time.Now().Add(time.Hour))
 	s, l := newSender(t, a, conf)
-	s.Backend = chat{l}
+	s.Backend = chat{l, journal.ErrNoFile}
 	if _, err := send(s, &conv.Mail{Kind: conv.MailKind_UNREAD, Upto: 4}); !errors.Is(err, journal.ErrNoFile) {
 		t.Errorf("a file that another node may have: %v", err)
 	}
@@ -112,6 +119,23 @@ func TestAnswersToAFormerChat(t *testing.T) {
 	}
 	if m := p.mails()[0]; !strings.Contains(m, "[bill.pdf]") || strings.Contains(m, "How can we help") {
 		t.Error(m)
+	}
+}
+
+// The e-mail is never sent without its file. It fails before its effect is parked, so that an agent can send it again.
+func TestAnEmailWaitsForTheStoreAsForItsServer(t *testing.T) {
+	a, conf := (&post{}).serve(t, time.Now().Add(time.Hour))
+	s, l := newSender(t, a, conf)
+	s.Backend = chat{l, actors.ErrStoreUnavailable}
+	s.Now = func() time.Time { return now.Add(giveUp - time.Hour) }
+	_, err := send(s, &conv.Mail{Kind: conv.MailKind_UNREAD, Upto: 4})
+	if late, ok := errors.AsType[*notSent](err); !ok || late.detail != actors.ErrStoreUnavailable.Error() {
+		t.Errorf("before the last attempt: %#v", err)
+	}
+	s.Now = func() time.Time { return now.Add(giveUp + time.Hour) }
+	_, err = send(s, &conv.Mail{Kind: conv.MailKind_UNREAD, Upto: 4})
+	if refusal, ok := errors.AsType[*entity.Refusal](err); !ok || refusal.Code != conversation.MailGivenUp {
+		t.Errorf("at the last attempt: %v", err)
 	}
 }
 
