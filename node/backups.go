@@ -20,12 +20,16 @@ import (
 	"parley/node/keystore"
 )
 
-// How often the schedule looks for work. After each failure it waits twice as long, up to longestRetry.
-const (
-	backupPoll   = 5 * time.Second
-	erasuresPoll = 15 * time.Second
-	longestRetry = 10 * time.Minute
+// polling is how often the schedule looks for work.
+type polling struct{ interval, longestRetry time.Duration }
+
+var (
+	backupPoll   = polling{5 * time.Second, 10 * time.Minute}
+	erasuresPoll = polling{15 * time.Second, 30 * time.Second} // a restore brings back what the list lacks
 )
+
+// backoff returns the wait after a failure, given the wait before it.
+func (p polling) backoff(wait time.Duration) time.Duration { return min(2*wait, p.longestRetry) }
 
 // backupSchedule makes the backups that the settings backup.* ask for, as a client of the node's own operations port. It runs on
 // every node, and acts on the one that leads shard 0. See cluster/backup/DESIGN.md.
@@ -75,16 +79,16 @@ func (n *Node) startBackups() error {
 
 // repeat calls step while this node leads shard 0, until ctx ends. A restored centre does nothing during its pause, because it may be
 // a copy that has the settings of the original.
-func (s *backupSchedule) repeat(ctx context.Context, poll time.Duration, step func(context.Context) error, failure string) {
+func (s *backupSchedule) repeat(ctx context.Context, poll polling, step func(context.Context) error, failure string) {
 	n := s.node
-	for wait := poll; ; {
+	for wait := poll.interval; ; {
 		var err error
 		if leader, _ := n.replicas.Leader(0); leader == n.replicas.NodeID() && !n.Paused() {
 			err = step(ctx)
 		}
-		switch wait = min(2*wait, longestRetry); {
+		switch wait = poll.backoff(wait); {
 		case err == nil || ctx.Err() != nil:
-			wait = poll
+			wait = poll.interval
 		case errors.Is(err, backup.ErrLocked):
 			n.log.Info("the scheduled backup waits", "err", err, "retry_in", wait)
 		default:
