@@ -248,3 +248,41 @@ func TestConfigReturnsSomeAgentsAndTheChanges(t *testing.T) {
 		}
 	})
 }
+
+func TestConfigReturnsAPageOfAgents(t *testing.T) {
+	inCentre(t, func(h *testCentre) {
+		admin, marta := h.agent(3), h.agent(0)
+		ids := h.hire(5, done[protocol.ConfigOK](admin, "config", protocol.Empty{}).Queues[0].ID)
+		former := protocol.AgentConfig{Name: "Témp 005", Login: "former", Role: "agent", Deactivated: true}
+		ids = append(ids, done[protocol.VersionOK](admin, "put_agent", protocol.PutAgent{AgentConfig: former}).ID)
+		type query = map[string]any
+		body := func(q query) query { return query{"only": query{"page": q}} }
+		for _, c := range []struct {
+			name                  string
+			caller                *wsClient
+			query                 query
+			ids                   []string
+			number, total, agents int
+		}{
+			{"the first page", admin, query{"text": "EMP"}, ids[:2], 1, 5, 2},
+			{"beyond the end", admin, query{"text": "temp", "number": 9, "deactivated": true}, ids[4:], 3, 6, 2},
+			{"the page of an agent", admin, query{"text": "temp", "include": ids[3]}, ids[2:4], 2, 5, 2},
+			{"an agent on another page", admin, query{"text": "temp", "include": ids[5], "number": 1}, ids[:2], 1, 6, 3},
+			{"among some", admin, query{"among": ids[3:]}, ids[3:5], 1, 2, 2},
+			{"among nobody", admin, query{"among": []string{}}, nil, 1, 0, 0},
+			{"by login", admin, query{"text": "temp1", "details": true}, ids[1:2], 1, 1, 1},
+			{"logins are hidden from agents", marta, query{"text": "temp1", "details": true}, nil, 1, 0, 0},
+		} {
+			c.query["limit"] = 2
+			ok := done[protocol.ConfigOK](c.caller, "config", body(c.query))
+			if p := ok.AgentPage; !slices.Equal(p.IDs, c.ids) || p.Number != c.number || p.Total != c.total || len(ok.Agents) != c.agents {
+				t.Errorf("%s: %+v with %d agents", c.name, p, len(ok.Agents))
+			}
+		}
+		for _, q := range []query{{"number": -1}, {"limit": 201}, {"text": strings.Repeat("a", 201)}} {
+			if admin.call("config", body(q)).Error == nil {
+				t.Errorf("%v is accepted", q)
+			}
+		}
+	})
+}

@@ -35,6 +35,7 @@ type directory struct {
 	parts   configParts            // of shared
 	agents  []listedAgent          // by name
 	members map[string][]int       // by queue, the indexes of its first active members in agents
+	rows    func() []agentRow      // made when the settings first ask for a page
 }
 
 type listedAgent struct {
@@ -57,6 +58,7 @@ func (all *directories) of(c *centre.Config) *directory {
 			d.agents = append(d.agents, listedAgent{wire.Colleague(a, c), " " + spelling.Search(a.Name)})
 		}
 		slices.SortFunc(d.agents, func(a, b listedAgent) int { return cmp.Or(cmp.Compare(a.words, b.words), cmp.Compare(a.ID, b.ID)) })
+		d.rows = sync.OnceValue(func() []agentRow { return agentRows(c) })
 		d.index()
 		all.newest = d
 	}

@@ -15,10 +15,16 @@ func config(_ context.Context, x *Exec, b *protocol.ReadConfig) (*protocol.Confi
 	c := x.Backend.Config()
 	changed := x.configChanges.since(b.SinceVersion, c)
 	narrowed := *c
+	var page *protocol.AgentPage
 	if b.Only != nil {
 		var bad *protocol.Error
 		if narrowed.Agents, bad = onlyAgents(c, b.Only); bad != nil {
 			return nil, bad
+		}
+		if b.Only.Page != nil {
+			if page, bad = agentPage(x, c, b.Only.Page, narrowed.Agents); bad != nil {
+				return nil, bad
+			}
 		}
 	} else if changed != nil {
 		narrowed.Agents = map[id.ID]*centre.Agent{}
@@ -30,7 +36,7 @@ func config(_ context.Context, x *Exec, b *protocol.ReadConfig) (*protocol.Confi
 	}
 	ok := wire.Config(&narrowed)
 	if b.Only != nil {
-		ok.MemberCounts = map[string]int{}
+		ok.AgentPage, ok.MemberCounts = page, map[string]int{}
 		for q := range c.Queues {
 			ok.MemberCounts[id.Format(id.Queue, q)] = len(c.Members(q))
 		}

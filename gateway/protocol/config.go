@@ -251,10 +251,30 @@ type ReadConfig struct {
 	Only         *OnlyAgents `json:"only,omitempty" doc:"the answer has exactly these agents, whether they have changed or not"`
 }
 
-// OnlyAgents selects agents by their ids or queues.
+// OnlyAgents selects agents by their ids or queues, or as a page of a table.
 type OnlyAgents struct {
 	Agents    []string `json:"agents,omitempty" doc:"at most 500"`
 	MembersOf []string `json:"members_of,omitempty" doc:"the active members of these queues"`
+
+	Page *AgentPageQuery `json:"page,omitempty"`
+}
+
+// AgentPageQuery selects a numbered page of the agents, sorted by name. All conditions that are given have to hold.
+type AgentPageQuery struct {
+	Text        string   `json:"text,omitempty" doc:"the name contains it, whatever its case and accents are"`
+	Details     bool     `json:"details,omitempty" doc:"for supervisors and administrators: the text may also be in the login or a skill"`
+	Among       []string `json:"among,omitempty" doc:"only agents with these ids; an empty list matches nobody"`
+	Deactivated bool     `json:"deactivated,omitempty" doc:"also those who are deactivated"`
+	Include     string   `json:"include,omitempty" doc:"an agent who matches in any case, and is in the answer even if on another page"`
+	Number      int      `json:"number,omitempty" doc:"from 1; beyond the end = the last page. By default the page of include, or else the first"`
+	Limit       int      `json:"limit,omitempty" doc:"agents on a page: 50 by default, at most 200"`
+}
+
+// AgentPage says which agents of an answer to config are on the page that was asked for.
+type AgentPage struct {
+	IDs    []string `json:"ids" doc:"by name"`
+	Number int      `json:"number" doc:"from 1"`
+	Total  int      `json:"total" doc:"agents on all pages"`
 }
 
 // ConfigOK is the whole configuration.
@@ -270,6 +290,7 @@ type ConfigOK struct {
 
 	SinceVersion uint64         `json:"since_version,omitempty" doc:"that of the request, if what has not changed since is left out"`
 	MemberCounts map[string]int `json:"member_counts,omitempty" doc:"with only: by queue, the number of its active members"`
+	AgentPage    *AgentPage     `json:"agent_page,omitempty" doc:"with only.page"`
 
 	Labels     []Label     `json:"labels"`
 	Attributes []Attribute `json:"attributes"`

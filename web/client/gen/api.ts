@@ -5859,6 +5859,42 @@ export interface components {
              */
             ticket_limit?: number;
         };
+        AgentPage: {
+            /** @description by name */
+            ids: string[];
+            /**
+             * Format: int64
+             * @description from 1
+             */
+            number: number;
+            /**
+             * Format: int64
+             * @description agents on all pages
+             */
+            total: number;
+        };
+        AgentPageQuery: {
+            /** @description only agents with these ids; an empty list matches nobody */
+            among?: string[];
+            /** @description also those who are deactivated */
+            deactivated?: boolean;
+            /** @description for supervisors and administrators: the text may also be in the login or a skill */
+            details?: boolean;
+            /** @description an agent who matches in any case, and is in the answer even if on another page */
+            include?: string;
+            /**
+             * Format: int64
+             * @description agents on a page: 50 by default, at most 200
+             */
+            limit?: number;
+            /**
+             * Format: int64
+             * @description from 1; beyond the end = the last page. By default the page of include, or else the first
+             */
+            number?: number;
+            /** @description the name contains it, whatever its case and accents are */
+            text?: string;
+        };
         AgentRow: {
             connected: boolean;
             id: string;
@@ -6520,6 +6556,8 @@ export interface components {
             cmd: string;
         };
         ConfigOK: {
+            /** @description with only.page */
+            agent_page?: components["schemas"]["AgentPage"];
             agents: components["schemas"]["AgentConfig"][];
             /** @description an assistant helps agents */
             assistant?: boolean;
@@ -9265,6 +9303,7 @@ export interface components {
             agents?: string[];
             /** @description the active members of these queues */
             members_of?: string[];
+            page?: components["schemas"]["AgentPageQuery"];
         };
         Original: {
             /** @description headers, HTML or text are shortened */

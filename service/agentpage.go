@@ -1,0 +1,74 @@
+package service
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"parley/engine/centre"
+	"parley/engine/id"
+	"parley/engine/spelling"
+	"parley/gateway/protocol"
+)
+
+// agentRow is an agent as the tables of the settings search for it.
+type agentRow struct {
+	agent   *centre.Agent
+	id      string
+	name    string
+	details string // name, login and skills
+}
+
+// agentRows returns all agents in the order in which config lists them.
+func agentRows(c *centre.Config) []agentRow {
+	rows := make([]agentRow, 0, len(c.Agents))
+	for i, a := range c.Agents {
+		details := []string{a.Name, a.Login}
+		for _, s := range a.Skills {
+			details = append(details, s.Name)
+		}
+		rows = append(rows, agentRow{
+			agent:   a,
+			id:      id.Format(id.Agent, i),
+			name:    spelling.Search(a.Name),
+			details: spelling.Search(strings.Join(details, " ")),
+		})
+	}
+	slices.SortFunc(rows, func(a, b agentRow) int {
+		return cmp.Or(cmp.Compare(a.agent.Name, b.agent.Name), cmp.Compare(a.id, b.id))
+	})
+	return rows
+}
+
+// agentPage finds a page of rows and adds its agents to the map. Errors: invalid.
+func agentPage(x *Exec, c *centre.Config, q *protocol.AgentPageQuery, agents map[id.ID]*centre.Agent) (*protocol.AgentPage, *protocol.Error) {
+	var r reader
+	size, text := r.pageLimit(q.Limit), spelling.Search(r.limitText("only.page.text", q.Text, maxNameSearched))
+	if q.Number < 0 {
+		r.fail("only.page.number")
+	}
+	if r.err != nil {
+		return nil, r.err
+	}
+	details := q.Details && x.Caller.Role >= Supervisor // a search would reveal the logins that config hides
+	rows, among, number := x.directories.of(c).rows(), setOf(q.Among), q.Number
+	var found []*agentRow
+	for i := range rows {
+		row := &rows[i]
+		if row.id == q.Include {
+			agents[id.FromBytes(row.agent.Id)] = row.agent
+			number = cmp.Or(number, len(found)/size+1)
+			found = append(found, row)
+		} else if (q.Deactivated || !row.agent.Deactivated) && (q.Among == nil || among[row.id]) &&
+			(strings.Contains(row.name, text) || details && strings.Contains(row.details, text)) {
+			found = append(found, row)
+		}
+	}
+	number = max(1, min(number, (len(found)+size-1)/size))
+	page := &protocol.AgentPage{IDs: []string{}, Number: number, Total: len(found)}
+	for _, row := range found[(number-1)*size : min(number*size, len(found))] {
+		agents[id.FromBytes(row.agent.Id)] = row.agent
+		page.IDs = append(page.IDs, row.id)
+	}
+	return page, nil
+}
