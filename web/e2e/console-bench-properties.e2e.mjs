@@ -103,7 +103,8 @@ test('the labels and attributes of an administrator', async () => {
   await page.locator(link).first().waitFor();
   await opens(page, 'settings', link, 'a[href*="lbl_"]', () => page.goBack());
   await page.locator(link).first().click();
+  await page.getByRole('searchbox').last().fill('200');
   await page.getByRole('link', { name: 'Field 200' }).waitFor();
-  assert.equal(await page.locator('a[href*="lbl_"]', { hasText: /^Label \d+$/ }).count(), 500);
+  assert.equal(await page.locator('a[href*="lbl_"]', { hasText: /^Label \d+$/ }).count(), 20);
   await one.leave();
 });

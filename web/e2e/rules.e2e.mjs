@@ -196,7 +196,10 @@ test('among 500 rules one is found, marked, moved, switched off, changed by two 
   });
   const { page, centre } = one;
   const rules = async () => (await centre.agents.Lindiwe.call('rules')).rules;
-  await entry(page, 'Rule 500').waitFor();
+  await page.getByText('1 to 25 of 500').waitFor();
+  await page.getByRole('button', { name: 'Move down: Rule 25' }).click();
+  await page.getByText('26 to 50 of 500').waitFor();
+  await entry(page, 'Rule 25').locator(':focus').waitFor();
   await page.getByRole('searchbox').fill('archived');
   await entry(page, 'Rule 400').getByText('“Old offer” is archived.').waitFor();
   assert.equal(await page.locator('.rule-list > li').count(), 1);

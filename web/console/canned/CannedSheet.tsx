@@ -9,9 +9,10 @@ import { useLive, useLiveState } from '../session/context';
 import { errorText } from '../session/errorText';
 import type { Live } from '../session/live';
 import { useActiveQueues } from '../session/useQueues';
-import { Gradually } from '../ui/Gradually';
 import { Icon } from '../ui/Icon';
+import { usePaged } from '../ui/Pager';
 import { Sheet } from '../ui/Sheet';
+import { useDrawn } from '../ui/useDrawn';
 import { ActionEditor } from './ActionEditor';
 import { type Fault, parts, read, write } from './cannedFile';
 import type { CannedList } from './cannedList';
@@ -95,9 +96,16 @@ function Responses({ values, insert, edit }: Pick<Props, 'values' | 'insert'> & 
   useEffect(() => loadFirstPage(), [query]);
   const on = () =>
     page(found?.answers.at(-1)?.cursor).then(
-      (next) => setFound((old) => ({ answers: [...(old?.answers ?? []), ...next.answers], more: next.more })),
+      // Another list may have taken its place since.
+      (next) =>
+        setFound((old) => (old && old === found ? { ...next, answers: [...old.answers, ...next.answers] } : old)),
       (error: unknown) => setProblem(errorText(error)),
     );
+  const { shown, pager } = usePaged(found?.answers ?? [], 50, t('cannedResponses'), {
+    reset: query,
+    more: found?.more ? on : undefined,
+  });
+  const drawn = useDrawn(shown.length, 10);
   return (
     <>
       <input
@@ -128,44 +136,36 @@ function Responses({ values, insert, edit }: Pick<Props, 'values' | 'insert'> & 
           )}
         </p>
       )}
-      <ul>
-        <Gradually
-          list={found?.answers ?? []}
-          some={10}
-          each={(a) => (
-            <li key={a.answer} className="row">
-              <button type="button" className="grow" onClick={() => insert(a)}>
-                <b dir="auto" translate="no">
-                  /{a.short}
-                </b>{' '}
-                <span className="meta">
-                  <bdi>{scope(a)}</bdi>
-                  {a.uses > 0 && `, ${count('timesUsed', a.uses)}`}
-                </span>
-                <span className="cut" dir="auto" translate="no">
-                  {filled(a.text, values)}
-                </span>
+      {pager}
+      <ul key={shown[0]?.answer}>
+        {shown.slice(0, drawn).map((a) => (
+          <li key={a.answer} className="row">
+            <button type="button" className="grow" onClick={() => insert(a)}>
+              <b dir="auto" translate="no">
+                /{a.short}
+              </b>{' '}
+              <span className="meta">
+                <bdi>{scope(a)}</bdi>
+                {a.uses > 0 && `, ${count('timesUsed', a.uses)}`}
+              </span>
+              <span className="cut" dir="auto" translate="no">
+                {filled(a.text, values)}
+              </span>
+            </button>
+            {a.editing && (
+              <button
+                type="button"
+                className="ib sm"
+                aria-label={t('editResponse', { name: a.short })}
+                title={t('editResponse', { name: a.short })}
+                onClick={() => edit(a)}
+              >
+                <Icon name="note" />
               </button>
-              {a.editing && (
-                <button
-                  type="button"
-                  className="ib sm"
-                  aria-label={t('editResponse', { name: a.short })}
-                  title={t('editResponse', { name: a.short })}
-                  onClick={() => edit(a)}
-                >
-                  <Icon name="note" />
-                </button>
-              )}
-            </li>
-          )}
-        />
+            )}
+          </li>
+        ))}
       </ul>
-      {found?.more && (
-        <button type="button" className="btn sm" onClick={() => void on()}>
-          {t('showMore')}
-        </button>
-      )}
       {(query !== '' || found?.answers.length === 0) && <Articles query={query} insert={insert} />}
     </>
   );

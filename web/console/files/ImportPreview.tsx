@@ -1,12 +1,13 @@
-import { type ReactNode, useId, useState } from 'react';
+import { type ReactNode, useId } from 'react';
 import { number } from '../i18n';
-import { count, list, t } from './locales';
+import { usePaged } from '../ui/Pager';
+import { list, t } from './locales';
 import type { RowFault } from './readCsv';
 import type { Source } from './source';
 import './files.css';
 
-/** So many rows are drawn at first, and so many more with each click. */
-const ROWS = 200;
+/** Rows of a page. */
+const PAGE = 100;
 
 /** The text for a row that cannot be divided into the columns. */
 export const rowFaultText = ({ row, what, name }: RowFault) =>
@@ -27,7 +28,7 @@ interface Props<T> {
 /** What an import has read, before anything is saved: the encoding, what is left out, and the rows. */
 export function ImportPreview<T>({ source, problem, summary, faults, columns, rows, cells }: Props<T>) {
   const id = useId();
-  const [shown, setShown] = useState(ROWS);
+  const { shown, pager } = usePaged(rows, PAGE, t('pages'));
   return (
     <div className="import">
       <div className="encoding">
@@ -51,15 +52,17 @@ export function ImportPreview<T>({ source, problem, summary, faults, columns, ro
       {faults.length > 0 && (
         <div className="left-out t-bad" tabIndex={0} role="group" aria-labelledby={`${id}-faults`}>
           <b id={`${id}-faults`}>{t('notImported', { n: number(faults.length) })}</b>
-          <ul>
-            {faults.slice(0, shown).map((fault, i) => (
-              <li key={i}>{fault}</li>
-            ))}
-          </ul>
+          <FaultList faults={faults} />
         </div>
       )}
       {rows.length > 0 && (
-        <div className="read" tabIndex={0} role="region" aria-label={t('previewOf', { name: source.name })}>
+        <div
+          key={rows.indexOf(shown[0]!)}
+          className="read"
+          tabIndex={0}
+          role="region"
+          aria-label={t('previewOf', { name: source.name })}
+        >
           <table>
             <thead>
               <tr>
@@ -71,7 +74,7 @@ export function ImportPreview<T>({ source, problem, summary, faults, columns, ro
               </tr>
             </thead>
             <tbody>
-              {rows.slice(0, shown).map((row, i) => (
+              {shown.map((row, i) => (
                 <tr key={i}>
                   {cells(row).map((cell, n) => (
                     <td key={n}>{typeof cell === 'string' ? <bdi>{cell}</bdi> : cell}</td>
@@ -82,11 +85,22 @@ export function ImportPreview<T>({ source, problem, summary, faults, columns, ro
           </table>
         </div>
       )}
-      {Math.max(rows.length, faults.length) > shown && (
-        <button type="button" className="btn sm" onClick={() => setShown(shown + ROWS)}>
-          {count('showMoreRows', Math.max(rows.length, faults.length) - shown)}
-        </button>
-      )}
+      {pager}
     </div>
+  );
+}
+
+/** Why rows were left out. */
+export function FaultList({ faults }: { faults: readonly string[] }) {
+  const { shown, pager } = usePaged(faults, PAGE, t('pages'));
+  return (
+    <>
+      {pager}
+      <ul>
+        {shown.map((fault, i) => (
+          <li key={i}>{fault}</li>
+        ))}
+      </ul>
+    </>
   );
 }

@@ -167,6 +167,7 @@ export const words = {
 
   dropToAttach: 'أفلت هنا للإرفاق',
   close: 'إغلاق',
+  pages: 'الصفحات',
   previousPage: 'الصفحة السابقة',
   nextPage: 'الصفحة التالية',
   entriesOf: '{from} إلى {to} من {all}',

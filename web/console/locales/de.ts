@@ -174,6 +174,7 @@ export const words = {
 
   dropToAttach: 'Zum Anhängen hier ablegen',
   close: 'Schließen',
+  pages: 'Seiten',
   previousPage: 'Vorige Seite',
   nextPage: 'Nächste Seite',
   entriesOf: '{from} bis {to} von {all}',

@@ -76,6 +76,7 @@ export const words = {
 
   dropToAttach: 'Drop to attach',
   close: 'Close',
+  pages: 'Pages',
   previousPage: 'Previous page',
   nextPage: 'Next page',
   entriesOf: '{from} to {to} of {all}',

@@ -170,6 +170,7 @@ export const words = {
 
   dropToAttach: 'Suelta aquí para adjuntar',
   close: 'Cerrar',
+  pages: 'Páginas',
   previousPage: 'Página anterior',
   nextPage: 'Página siguiente',
   entriesOf: '{from} a {to} de {all}',

@@ -173,6 +173,7 @@ export const words = {
 
   dropToAttach: 'Déposez ici pour joindre',
   close: 'Fermer',
+  pages: 'Pages',
   previousPage: 'Page précédente',
   nextPage: 'Page suivante',
   entriesOf: '{from} à {to} sur {all}',

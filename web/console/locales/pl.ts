@@ -170,6 +170,7 @@ export const words = {
 
   dropToAttach: 'Upuść tutaj, aby dołączyć',
   close: 'Zamknij',
+  pages: 'Strony',
   previousPage: 'Poprzednia strona',
   nextPage: 'Następna strona',
   entriesOf: '{from}–{to} z {all}',

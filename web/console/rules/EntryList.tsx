@@ -5,8 +5,8 @@ import { number } from '../i18n';
 import { t as lists } from '../lists/locales';
 import { useLive } from '../session/context';
 import { errorText } from '../session/errorText';
-import { Gradually } from '../ui/Gradually';
 import { Icon } from '../ui/Icon';
+import { usePaged } from '../ui/Pager';
 import { Empty } from '../ui/Placeholders';
 import { useTyped } from '../ui/useTyped';
 import { count, t } from './locales';
@@ -17,6 +17,9 @@ import { plainText } from './sentence';
 import { SentenceText } from './SentenceText';
 import type { Loaded } from './useOrderedList';
 import type { Vocabulary } from './vocabulary';
+
+/** Entries of a page. */
+const PAGE = 25;
 
 /** Rules or policies in their order. `path` is the address of the list, below which each has its editor. */
 export function EntryList<T extends Entry>({
@@ -42,6 +45,13 @@ export function EntryList<T extends Entry>({
   );
   const query = typed.trim().toLowerCase();
   const found = lines.filter(({ text }) => text.includes(query));
+  // The page follows an entry that is moved, so that the entry keeps the focus.
+  const [moved, setMoved] = useState(shown);
+  const first = Math.max(
+    0,
+    found.findIndex(({ row }) => row.entry.id === moved),
+  );
+  const page = usePaged(found, PAGE, t('pages'), { reset: `${query} ${first}`, first });
   return (
     <>
       <input
@@ -52,20 +62,18 @@ export function EntryList<T extends Entry>({
         value={typed}
         onChange={(e) => setTyped(e.target.value)}
       />
+      {page.pager}
       {partial && <p className="hint">{t('actedPartial')}</p>}
       {found.length === 0 && <Empty icon="search" title={t('noEntryFound')} />}
       <ol className="rule-list">
-        <Gradually
-          list={found}
-          each={({ row, index, parts }) => (
-            <Line
-              key={row.entry.id}
-              {...{ list, row, index, parts, path, readOnly }}
-              last={index === rows.length - 1}
-              shown={row.entry.id === shown}
-            />
-          )}
-        />
+        {page.shown.map(({ row, index, parts }) => (
+          <Line
+            key={row.entry.id}
+            {...{ list, row, index, parts, path, readOnly, setMoved }}
+            last={index === rows.length - 1}
+            shown={row.entry.id === shown}
+          />
+        ))}
       </ol>
     </>
   );
@@ -80,6 +88,7 @@ const Line = memo(function Line({
   readOnly,
   last,
   shown,
+  setMoved,
 }: {
   list: Pick<OrderedList<Entry>, 'move' | 'setOff'>;
   row: Listed<Entry>;
@@ -89,6 +98,7 @@ const Line = memo(function Line({
   readOnly: boolean;
   last: boolean;
   shown: boolean;
+  setMoved: (id: string) => void;
 }) {
   const live = useLive();
   const link = useRef<HTMLAnchorElement>(null);
@@ -102,6 +112,7 @@ const Line = memo(function Line({
     await list.setOff(entry.id!, next.off).catch(failed);
     setWanted((latest) => (latest === next ? undefined : latest));
   };
+  const move = (to: (at: number) => number) => (setMoved(entry.id!), list.move(entry.id!, to).catch(failed));
   const mover = (by: -1 | 1, label: string, impossible: boolean) => (
     // A disabled button would lose the focus when its row arrives at the end.
     <button
@@ -110,7 +121,7 @@ const Line = memo(function Line({
       aria-label={label}
       title={label}
       aria-disabled={impossible}
-      onClick={() => void (impossible || list.move(entry.id!, (at) => at + by).catch(failed))}
+      onClick={() => void (impossible || move((at) => at + by))}
     >
       <Icon name="up" className={by < 0 ? '' : 'flip'} />
     </button>
@@ -120,11 +131,7 @@ const Line = memo(function Line({
       {readOnly ? (
         <span className="meta num">{index + 1}</span>
       ) : (
-        <Position
-          label={t('entryPosition', { name })}
-          index={index}
-          move={(to) => list.move(entry.id!, () => to).catch(failed)}
-        />
+        <Position label={t('entryPosition', { name })} index={index} move={(to) => move(() => to)} />
       )}
       <div>
         <Link ref={link} to={`${path}/${entry.id}`}>

@@ -6,6 +6,7 @@ import { errorText } from '../session/errorText';
 import { useEditorState } from './editorContext';
 import { count, list, t } from './locales';
 import { field } from './model/fields';
+import { Searchable } from './Searchable';
 
 type Permission = components['schemas']['Permission'];
 type Role = Permission['role'];
@@ -89,7 +90,7 @@ export function ApiKeyForm({ permissions, close }: { permissions: Permission[]; 
         all={t('allOfRole')}
         options={ofRole.map((p) => ({
           value: p.name,
-          label: p.name,
+          name: p.name,
           hint: list('permissionSummaries')[p.name] ?? p.summary,
         }))}
         chosen={chosen}
@@ -98,7 +99,7 @@ export function ApiKeyForm({ permissions, close }: { permissions: Permission[]; 
       <Subset
         legend={t('keyQueues')}
         all={t('keyAllQueues')}
-        options={config?.queues.map((q) => ({ value: q.id, label: q.name })) ?? []}
+        options={config?.queues.map((q) => ({ value: q.id, name: q.name })) ?? []}
         chosen={queues}
         choose={setQueues}
       />
@@ -140,7 +141,7 @@ function Subset({
 }: {
   legend: string;
   all: string;
-  options: { value: string; label: string; hint?: string }[];
+  options: { value: string; name: string; hint?: string }[];
   chosen: string[] | undefined;
   choose: (values: string[] | undefined) => void;
 }) {
@@ -150,19 +151,24 @@ function Subset({
       <label className="tick">
         <input type="checkbox" checked={!chosen} onChange={(e) => choose(e.target.checked ? undefined : [])} /> {all}
       </label>
-      {chosen &&
-        options.map(({ value, label, hint }) => (
-          <label key={value} className="tick">
-            <input
-              type="checkbox"
-              checked={chosen.includes(value)}
-              onChange={(e) => choose(e.target.checked ? [...chosen, value] : chosen.filter((v) => v !== value))}
-            />
-            <span>
-              <bdi>{label}</bdi> {hint && <span className="meta">{hint}</span>}
-            </span>
-          </label>
-        ))}
+      {chosen && (
+        <Searchable list={options} label={legend}>
+          {(shown) =>
+            shown.map(({ value, name, hint }) => (
+              <label key={value} className="tick">
+                <input
+                  type="checkbox"
+                  checked={chosen.includes(value)}
+                  onChange={(e) => choose(e.target.checked ? [...chosen, value] : chosen.filter((v) => v !== value))}
+                />
+                <span>
+                  <bdi>{name}</bdi> {hint && <span className="meta">{hint}</span>}
+                </span>
+              </label>
+            ))
+          }
+        </Searchable>
+      )}
     </fieldset>
   );
 }

@@ -14,6 +14,7 @@ import { ApiKeyForm, type CreatedKey, roleName } from './ApiKeyForm';
 import { useEditorState } from './editorContext';
 import { t } from './locales';
 import { Page } from './Page';
+import { Searchable } from './Searchable';
 import './apikeys.css';
 
 type ApiKey = components['schemas']['APIKey'];
@@ -95,11 +96,15 @@ export function ApiKeysPage() {
       ) : list.keys.length === 0 ? (
         !created && <Empty icon="lock" title={t('noApiKeys')} />
       ) : (
-        <ul className="apikeys" aria-label={t('apiKeys')}>
-          {list.keys.map((key) => (
-            <KeyRow key={key.id} apiKey={key} revoke={() => setRevoking(key)} />
-          ))}
-        </ul>
+        <Searchable list={list.keys} label={t('apiKeys')}>
+          {(shown) => (
+            <ul className="apikeys" aria-label={t('apiKeys')}>
+              {shown.map((key) => (
+                <KeyRow key={key.id} apiKey={key} revoke={() => setRevoking(key)} />
+              ))}
+            </ul>
+          )}
+        </Searchable>
       )}
       {revoking && (
         <Confirm

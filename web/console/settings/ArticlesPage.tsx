@@ -11,6 +11,7 @@ import { refusal } from '../session/errorText';
 import { useHold } from '../shell/Upgrade';
 import { t } from '../supervise/locales';
 import { Icon } from '../ui/Icon';
+import { usePaged } from '../ui/Pager';
 import { Empty, Skeleton } from '../ui/Placeholders';
 import { Unsaved } from './ConfirmLeave';
 import { useEditorState } from './editorContext';
@@ -65,6 +66,10 @@ export function ArticlesPage() {
         ),
       (error: unknown) => live.toast(refusal(error).said, { bad: true }),
     );
+  const { shown, pager } = usePaged(found?.articles ?? [], 50, s('articles'), {
+    reset: `${found?.query} ${!edited}`,
+    more: found?.more ? () => found.query === query && on(found) : undefined,
+  });
   return (
     <Page
       crumbs={[[s('settings'), '/settings']]}
@@ -94,6 +99,7 @@ export function ArticlesPage() {
             value={query}
             onChange={(e) => setQuery(e.target.value)}
           />
+          {pager}
           {why && (
             <p className="t-bad" role="alert">
               {why}
@@ -105,7 +111,7 @@ export function ArticlesPage() {
             <Empty icon="note" title={t(found.query ? 'noArticleFound' : 'noArticles')} />
           ) : (
             <ul className="articles">
-              {found.articles.map((a) => (
+              {shown.map((a) => (
                 <li key={a.article}>
                   <button type="button" onClick={() => setEdited(a)}>
                     <b dir="auto">{a.title}</b>
@@ -117,11 +123,6 @@ export function ArticlesPage() {
                 </li>
               ))}
             </ul>
-          )}
-          {found?.more && found.query === query && (
-            <button type="button" className="btn" onClick={() => void on(found)}>
-              {t('more')}
-            </button>
           )}
         </>
       )}

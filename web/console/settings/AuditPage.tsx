@@ -14,6 +14,7 @@ import { presenceWord } from '../session/me';
 import { list, t } from '../supervise/locales';
 import { DayField } from '../ui/DayField';
 import { Icon } from '../ui/Icon';
+import { usePaged } from '../ui/Pager';
 import { Empty, Skeleton } from '../ui/Placeholders';
 import { useChange } from '../ui/useTyped';
 import { fullDateTooltip } from '../ui/When';
@@ -80,7 +81,6 @@ export function AuditPage() {
   const programs = usePrograms(found?.entries ?? []);
   const set = useChange();
   const who = useAgentMenu(search.get('who') ?? '', (id) => set({ who: id }), { deactivated: true });
-  useMentionedAgents(found?.entries.map(changesOf));
   const save = async () => {
     const all: Entry[] = [];
     for (let more = true; more && all.length < MOST;) {
@@ -101,6 +101,11 @@ export function AuditPage() {
         ),
       (error: unknown) => live.toast(refusal(error).said, { bad: true }),
     );
+  const { shown, pager } = usePaged(now?.entries ?? [], 50, s('auditLog'), {
+    reset: query,
+    more: now?.more ? () => on(now) : undefined,
+  });
+  useMentionedAgents(shown.map(changesOf));
   return (
     <Page
       crumbs={[[s('settings'), '/settings']]}
@@ -154,6 +159,7 @@ export function AuditPage() {
         ))}
       </div>
       {who.sheet}
+      {pager}
       {now?.partial && (
         <p className="hint" role="status">
           {t('auditPartial')}
@@ -167,15 +173,10 @@ export function AuditPage() {
         <Empty icon="list" title={t('auditNone')} />
       ) : (
         <ol className="audit">
-          {now.entries.map((entry) => (
+          {shown.map((entry) => (
             <Row key={entry.cursor} entry={entry} words={words} />
           ))}
         </ol>
-      )}
-      {now?.more && (
-        <button type="button" className="btn" onClick={() => void on(now)}>
-          {t('more')}
-        </button>
       )}
     </Page>
   );

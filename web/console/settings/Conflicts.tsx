@@ -1,9 +1,11 @@
 import { Icon } from '../ui/Icon';
+import { usePaged } from '../ui/Pager';
 import { useEditor, useEditorState } from './editorContext';
 import { count, t } from './locales';
 import { kindOf, type Thing } from './model/config';
 import type { Clash } from './model/edits';
 import { field } from './model/fields';
+import { useMentionedAgents } from './useShownAgents';
 import { useValueText } from './useValueText';
 
 /**
@@ -14,6 +16,8 @@ export function Conflicts() {
   const editor = useEditor();
   const { clashes, theirs, config, edits } = useEditorState();
   const words = useValueText();
+  const { shown, pager } = usePaged(clashes, 20, t('savedByOther'));
+  useMentionedAgents(shown);
   if (clashes.length === 0 || !config) return null;
   const name = (c: Clash) => String((edits.of(config, c.key) as Thing | undefined)?.name ?? '');
   return (
@@ -23,6 +27,7 @@ export function Conflicts() {
         {t('savedMeanwhile', { version: theirs || config.version })}
       </h2>
       <p>{count('clashing', clashes.length)}</p>
+      {pager}
       <table>
         <thead>
           <tr>
@@ -32,7 +37,7 @@ export function Conflicts() {
           </tr>
         </thead>
         <tbody>
-          {clashes.map((c) => {
+          {shown.map((c) => {
             const label = `${name(c)}: ${field(kindOf(c.key), c.name).label}`;
             return (
               <tr key={`${c.key} ${c.name}`}>

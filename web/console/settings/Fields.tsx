@@ -5,6 +5,7 @@ import { HoursField } from './HoursField';
 import { t } from './locales';
 import { type Attribute, idOf, type Key, kindOf } from './model/config';
 import { type Field, fieldsOf } from './model/fields';
+import { Searchable } from './Searchable';
 import { TextVersions } from './TextVersions';
 import { type Bound, FaultLine, Label, useField } from './useField';
 import { useAgentMenu } from './useShownAgents';
@@ -253,16 +254,20 @@ function RequiredField({ of: key, name }: { of: Key; name: string }) {
         {b.f.label}
         {b.changed && <span className="was"> {t('notSaved')}</span>}
       </legend>
-      {list.map((a) => (
-        <label key={a.key} className="tick">
-          <input
-            type="checkbox"
-            checked={chosen.includes(a.key)}
-            onChange={(e) => b.set(e.target.checked ? [...chosen, a.key] : chosen.filter((k) => k !== a.key))}
-          />{' '}
-          <bdi>{a.name}</bdi>
-        </label>
-      ))}
+      <Searchable list={list} label={t('attributesWord')} size={20}>
+        {(shown) =>
+          shown.map((a) => (
+            <label key={a.key} className="tick">
+              <input
+                type="checkbox"
+                checked={chosen.includes(a.key)}
+                onChange={(e) => b.set(e.target.checked ? [...chosen, a.key] : chosen.filter((k) => k !== a.key))}
+              />{' '}
+              <bdi>{a.name}</bdi>
+            </label>
+          ))
+        }
+      </Searchable>
       <FaultLine b={b} />
       <Hint b={b}>
         {list.length === 0 ? <Link to="/settings/labels">{t('noAttributesMade')}</Link> : t('requiredMeans')}

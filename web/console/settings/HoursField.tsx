@@ -6,6 +6,7 @@ import { useLive, useNow } from '../session/context';
 import { local } from '../session/storage';
 import { Icon } from '../ui/Icon';
 import { loadWithRetry } from '../ui/loadWithRetry';
+import { usePaged } from '../ui/Pager';
 import { PopItem, PopMenu } from '../ui/PopMenu';
 import type { Props as CalendarProps } from './CalendarImport';
 import { useEditorState } from './editorContext';
@@ -278,6 +279,12 @@ function Exceptions({
   // A new line belongs to the form as soon as something stands in it, so that nothing is missing before.
   const [empty, setEmpty] = useState(false);
   const lines = empty ? [...holidays, { date: '' }] : holidays;
+  // Each new line turns to the last page, where it is.
+  const [added, setAdded] = useState(0);
+  const { shown, pager } = usePaged<[number, Holiday]>([...lines.entries()], 50, t('exceptions'), {
+    reset: String(added),
+    first: empty ? holidays.length : 0,
+  });
   const change = (at: number, part: Partial<Holiday>) => {
     put(
       lines.map((one, i) => (i === at ? { ...one, ...part } : one)).filter((_, i) => i < holidays.length || i === at),
@@ -297,8 +304,9 @@ function Exceptions({
     <div role="group" aria-label={t('exceptions')} className="exceptions">
       <span className="lbl">{t('exceptions')}</span>
       <p className="hint">{t('exceptionsMean')}</p>
+      {pager}
       <ul className="days">
-        {lines.map((one: Holiday, i) => (
+        {shown.map(([i, one]) => (
           <li key={i}>
             <input
               className="in"
@@ -335,7 +343,7 @@ function Exceptions({
         ))}
       </ul>
       <div className="row">
-        <button type="button" className="btn sm" disabled={empty} onClick={() => setEmpty(true)}>
+        <button type="button" className="btn sm" disabled={empty} onClick={() => (setEmpty(true), setAdded(added + 1))}>
           <Icon name="plus" className="sm" />
           {t('addException')}
         </button>

@@ -7,6 +7,7 @@ import { activeIn, idOf, type Inbox, keyOf } from './model/config';
 import { field } from './model/fields';
 import { Page } from './Page';
 import { nameFirst } from './SaveBar';
+import { Searchable } from './Searchable';
 import { Unsaved } from './Unsaved';
 
 /** The list of inboxes; each belongs to a website or a part of one. */
@@ -55,56 +56,64 @@ export function InboxesPage() {
           )}
         </Empty>
       ) : (
-        <div className="tblwrap" tabIndex={0} role="region" aria-label={t('inboxes')}>
-          <table className="tbl blocks">
-            <thead>
-              <tr>
-                <th scope="col">{t('inbox')}</th>
-                <th scope="col">{t('style')}</th>
-                <th scope="col">{t('leadsTo')}</th>
-                <th scope="col">{t('sites')}</th>
-                <th scope="col">{t('lookOf')}</th>
-              </tr>
-            </thead>
-            <tbody>
-              {list.map((i) => {
-                const key = keyOf('inbox', i.id);
-                return (
-                  <tr key={i.id}>
-                    <td>
-                      <Link className="q-name" to={`/settings/inboxes/${i.id}/look`}>
-                        <Icon name="inbox" />
-                        <span className="cut" dir="auto">
-                          {i.name || t('newInbox')}
-                        </span>
-                      </Link>
-                      <Unsaved of={key} />
-                    </td>
-                    <td data-of={t('style')}>{field('inbox', 'style').words(i.style, {})}</td>
-                    <td data-of={t('leadsTo')}>
-                      <span className="cut" dir="auto">
-                        {config?.queues.find((q) => q.id === i.queue)?.name ?? t('none')}
-                      </span>
-                    </td>
-                    <td data-of={t('sites')}>
-                      {i.origins?.length
-                        ? i.origins.length === 1
-                          ? i.origins[0]!.replace(/^https?:\/\//, '')
-                          : count('nSites', i.origins.length)
-                        : t('anySite')}
-                    </td>
-                    <td data-of={t('lookOf')}>
-                      <span>
-                        <span className="sw8" style={{ background: i.brand || 'var(--b-brand)' }} aria-hidden="true" />{' '}
-                        {i.brand || t('parleysOwn')}
-                      </span>
-                    </td>
+        <Searchable list={list} label={t('inboxes')}>
+          {(shown) => (
+            <div className="tblwrap" tabIndex={0} role="region" aria-label={t('inboxes')}>
+              <table className="tbl blocks">
+                <thead>
+                  <tr>
+                    <th scope="col">{t('inbox')}</th>
+                    <th scope="col">{t('style')}</th>
+                    <th scope="col">{t('leadsTo')}</th>
+                    <th scope="col">{t('sites')}</th>
+                    <th scope="col">{t('lookOf')}</th>
                   </tr>
-                );
-              })}
-            </tbody>
-          </table>
-        </div>
+                </thead>
+                <tbody>
+                  {shown.map((i) => {
+                    const key = keyOf('inbox', i.id);
+                    return (
+                      <tr key={i.id}>
+                        <td>
+                          <Link className="q-name" to={`/settings/inboxes/${i.id}/look`}>
+                            <Icon name="inbox" />
+                            <span className="cut" dir="auto">
+                              {i.name || t('newInbox')}
+                            </span>
+                          </Link>
+                          <Unsaved of={key} />
+                        </td>
+                        <td data-of={t('style')}>{field('inbox', 'style').words(i.style, {})}</td>
+                        <td data-of={t('leadsTo')}>
+                          <span className="cut" dir="auto">
+                            {config?.queues.find((q) => q.id === i.queue)?.name ?? t('none')}
+                          </span>
+                        </td>
+                        <td data-of={t('sites')}>
+                          {i.origins?.length
+                            ? i.origins.length === 1
+                              ? i.origins[0]!.replace(/^https?:\/\//, '')
+                              : count('nSites', i.origins.length)
+                            : t('anySite')}
+                        </td>
+                        <td data-of={t('lookOf')}>
+                          <span>
+                            <span
+                              className="sw8"
+                              style={{ background: i.brand || 'var(--b-brand)' }}
+                              aria-hidden="true"
+                            />{' '}
+                            {i.brand || t('parleysOwn')}
+                          </span>
+                        </td>
+                      </tr>
+                    );
+                  })}
+                </tbody>
+              </table>
+            </div>
+          )}
+        </Searchable>
       )}
     </Page>
   );

@@ -1,6 +1,7 @@
 import { Refusal } from '@parley/client';
 import { useEffect, useRef, useState } from 'react';
 import { csv, saveCsv } from '../files/csv';
+import { FaultList } from '../files/ImportPreview';
 import { t } from '../files/locales';
 import { locale, number } from '../i18n';
 import { address } from '../root';
@@ -111,11 +112,7 @@ export function InviteImported({ rows }: { rows: readonly AgentRow[] }) {
       <p role="status">{!progress && invited.size > 0 && t('agentsInvited', { n: number(invited.size) })}</p>
       {faults.length > 0 && (
         <div className="left-out t-bad" tabIndex={0} role="alert">
-          <ul>
-            {faults.map((fault) => (
-              <li key={fault}>{fault}</li>
-            ))}
-          </ul>
+          <FaultList faults={faults} />
         </div>
       )}
     </section>

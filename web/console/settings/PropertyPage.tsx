@@ -1,7 +1,6 @@
 import { useEffect, useEffectEvent, useRef } from 'react';
 import { Link, useNavigate, useParams } from 'react-router';
 import { fold } from '../format/text';
-import { Gradually } from '../ui/Gradually';
 import { Icon } from '../ui/Icon';
 import { Empty } from '../ui/Placeholders';
 import { Changes } from './Changes';
@@ -12,6 +11,7 @@ import { type Attribute, idOf, type Key, keyOf, type Label, type Thing } from '.
 import { field } from './model/fields';
 import { Gone, Page } from './Page';
 import { nameFirst } from './SaveBar';
+import { Searchable } from './Searchable';
 import { Unsaved } from './Unsaved';
 import { FaultLine, useField } from './useField';
 import '../conversation/properties/labels.css';
@@ -114,44 +114,45 @@ function Table<T extends Label | Attribute>({
 }) {
   const heads = columns.map((c) => field(kind, c));
   return (
-    <div className="tblwrap" tabIndex={0} role="region" aria-label={name}>
-      <table className="tbl blocks">
-        <thead>
-          <tr>
-            <th scope="col">{name}</th>
-            {heads.map((f) => (
-              <th key={f.name} scope="col">
-                {f.label}
-              </th>
-            ))}
-          </tr>
-        </thead>
-        <tbody>
-          <Gradually
-            list={list}
-            each={(one) => (
-              <tr key={one.id}>
-                <td>
-                  <Link className="q-name" to={`/settings/labels/${one.id}`}>
-                    {face(one)}
-                  </Link>
-                  <Unsaved of={keyOf(kind, one.id)} />
-                </td>
+    <Searchable list={list} label={name} size={20}>
+      {(shown) => (
+        <div className="tblwrap" tabIndex={0} role="region" aria-label={name}>
+          <table className="tbl blocks">
+            <thead>
+              <tr>
+                <th scope="col">{name}</th>
                 {heads.map((f) => (
-                  <td key={f.name} data-of={f.label}>
-                    <span className="cut" dir="auto">
-                      {f.type === 'text'
-                        ? f.write((one as Thing)[f.name])
-                        : f.words((one as Thing)[f.name], one as Thing)}
-                    </span>
-                  </td>
+                  <th key={f.name} scope="col">
+                    {f.label}
+                  </th>
                 ))}
               </tr>
-            )}
-          />
-        </tbody>
-      </table>
-    </div>
+            </thead>
+            <tbody>
+              {shown.map((one) => (
+                <tr key={one.id}>
+                  <td>
+                    <Link className="q-name" to={`/settings/labels/${one.id}`}>
+                      {face(one)}
+                    </Link>
+                    <Unsaved of={keyOf(kind, one.id)} />
+                  </td>
+                  {heads.map((f) => (
+                    <td key={f.name} data-of={f.label}>
+                      <span className="cut" dir="auto">
+                        {f.type === 'text'
+                          ? f.write((one as Thing)[f.name])
+                          : f.words((one as Thing)[f.name], one as Thing)}
+                      </span>
+                    </td>
+                  ))}
+                </tr>
+              ))}
+            </tbody>
+          </table>
+        </div>
+      )}
+    </Searchable>
   );
 }
 

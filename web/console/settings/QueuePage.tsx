@@ -12,6 +12,7 @@ import { keyOf, type Queue } from './model/config';
 import { OverflowField } from './OverflowField';
 import { Gone, Page } from './Page';
 import { ReplayChanges } from './ReplayChanges';
+import { Searchable } from './Searchable';
 
 const JUMPS = [
   ['basics', 'basics'],
@@ -169,25 +170,29 @@ function UsedBy({ id }: { id: string }) {
       {inboxes.length === 0 ? (
         <p className="hint">{t('noInboxUses')}</p>
       ) : (
-        <ul>
-          {inboxes.map((i) => (
-            <li key={i.id}>
-              <Icon name="inbox" className="sm" />
-              {administrator ? (
-                <Link className="cut" dir="auto" to={`/settings/inboxes/${i.id}/work`}>
-                  {i.name}
-                </Link>
-              ) : (
-                <span className="cut" dir="auto">
-                  {i.name}
-                </span>
-              )}
-              <span className="meta cut" dir="auto">
-                {i.topics?.flatMap((topic) => (topic.queue === id ? topic.name : [])).join(', ')}
-              </span>
-            </li>
-          ))}
-        </ul>
+        <Searchable list={inboxes} label={t('inboxes')} size={20}>
+          {(shown) => (
+            <ul>
+              {shown.map((i) => (
+                <li key={i.id}>
+                  <Icon name="inbox" className="sm" />
+                  {administrator ? (
+                    <Link className="cut" dir="auto" to={`/settings/inboxes/${i.id}/work`}>
+                      {i.name}
+                    </Link>
+                  ) : (
+                    <span className="cut" dir="auto">
+                      {i.name}
+                    </span>
+                  )}
+                  <span className="meta cut" dir="auto">
+                    {i.topics?.flatMap((topic) => (topic.queue === id ? topic.name : [])).join(', ')}
+                  </span>
+                </li>
+              ))}
+            </ul>
+          )}
+        </Searchable>
       )}
     </section>
   );

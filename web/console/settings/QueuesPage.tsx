@@ -10,6 +10,7 @@ import { field } from './model/fields';
 import { managed, memberCounts } from './model/members';
 import { Page } from './Page';
 import { nameFirst } from './SaveBar';
+import { Searchable } from './Searchable';
 import { Unsaved } from './Unsaved';
 
 /** The list of queues. */
@@ -48,66 +49,70 @@ export function QueuesPage() {
           {t('whatIsQueue')}
         </Empty>
       ) : (
-        <div className="tblwrap" tabIndex={0} role="region" aria-label={t('queues')}>
-          <table className="tbl blocks">
-            <thead>
-              <tr>
-                <th scope="col">{t('queue')}</th>
-                <th scope="col" className="r">
-                  {t('priority')}
-                </th>
-                <th scope="col" className="r">
-                  {t('offerLasts')}
-                </th>
-                <th scope="col" className="r">
-                  {t('longestWaitNow')}
-                </th>
-                <th scope="col" className="r">
-                  {t('members')}
-                </th>
-                <th scope="col" className="r">
-                  {t('waitingNow')}
-                </th>
-              </tr>
-            </thead>
-            <tbody>
-              {list.map((q) => {
-                const key = keyOf('queue', q.id);
-                const say = (name: string) =>
-                  field('queue', name).words((q as unknown as Record<string, unknown>)[name], q as never);
-                return (
-                  <tr key={q.id}>
-                    <td>
-                      <Link className="q-name" to={`/settings/queues/${q.id}`}>
-                        <Icon name="stNew" />
-                        <span className="cut" dir="auto">
-                          {q.name || t('newQueue')}
-                        </span>
-                      </Link>
-                      {q.archived && <span className="chip">{field('queue', 'archived').label}</span>}
-                      <Unsaved of={key} />
-                    </td>
-                    <td className="r" data-of={t('priority')}>
-                      {say('priority')}
-                    </td>
-                    <td className="r" data-of={t('offerLasts')}>
-                      {say('offer_ms')}
-                    </td>
-                    <td className="r" data-of={t('longestWaitNow')}>
-                      {say('max_wait_ms')}
-                    </td>
-                    <td className="r" data-of={t('members')}>
-                      {counts[q.id] ?? 0}
-                    </td>
-                    <td className="r" data-of={t('waitingNow')}>
-                      {figures?.find((f) => f.id === q.id)?.waiting ?? t('none')}
-                    </td>
+        <Searchable list={list} label={t('queues')}>
+          {(shown) => (
+            <div className="tblwrap" tabIndex={0} role="region" aria-label={t('queues')}>
+              <table className="tbl blocks">
+                <thead>
+                  <tr>
+                    <th scope="col">{t('queue')}</th>
+                    <th scope="col" className="r">
+                      {t('priority')}
+                    </th>
+                    <th scope="col" className="r">
+                      {t('offerLasts')}
+                    </th>
+                    <th scope="col" className="r">
+                      {t('longestWaitNow')}
+                    </th>
+                    <th scope="col" className="r">
+                      {t('members')}
+                    </th>
+                    <th scope="col" className="r">
+                      {t('waitingNow')}
+                    </th>
                   </tr>
-                );
-              })}
-            </tbody>
-          </table>
-        </div>
+                </thead>
+                <tbody>
+                  {shown.map((q) => {
+                    const key = keyOf('queue', q.id);
+                    const say = (name: string) =>
+                      field('queue', name).words((q as unknown as Record<string, unknown>)[name], q as never);
+                    return (
+                      <tr key={q.id}>
+                        <td>
+                          <Link className="q-name" to={`/settings/queues/${q.id}`}>
+                            <Icon name="stNew" />
+                            <span className="cut" dir="auto">
+                              {q.name || t('newQueue')}
+                            </span>
+                          </Link>
+                          {q.archived && <span className="chip">{field('queue', 'archived').label}</span>}
+                          <Unsaved of={key} />
+                        </td>
+                        <td className="r" data-of={t('priority')}>
+                          {say('priority')}
+                        </td>
+                        <td className="r" data-of={t('offerLasts')}>
+                          {say('offer_ms')}
+                        </td>
+                        <td className="r" data-of={t('longestWaitNow')}>
+                          {say('max_wait_ms')}
+                        </td>
+                        <td className="r" data-of={t('members')}>
+                          {counts[q.id] ?? 0}
+                        </td>
+                        <td className="r" data-of={t('waitingNow')}>
+                          {figures?.find((f) => f.id === q.id)?.waiting ?? t('none')}
+                        </td>
+                      </tr>
+                    );
+                  })}
+                </tbody>
+              </table>
+            </div>
+          )}
+        </Searchable>
       )}
     </Page>
   );

@@ -33,7 +33,6 @@ export const words = {
     many: 'استُخدم {n} مرة',
     other: 'استُخدم {n} مرة',
   },
-  showMore: 'عرض المزيد',
   shortTaken: 'رد آخر له الاختصار {name}',
   importFile: 'استيراد ملف CSV',
   exportFile: 'تصدير',

@@ -26,7 +26,6 @@ export const words = {
   deleteResponse: 'Löschen',
   deleteAsk: 'Zum Löschen noch einmal drücken',
   timesUsed: { one: 'einmal genutzt', other: '{n}-mal genutzt' },
-  showMore: 'Mehr anzeigen',
   shortTaken: 'Ein anderer Textbaustein hat das Kürzel {name}',
   importFile: 'CSV-Datei importieren',
   exportFile: 'Exportieren',

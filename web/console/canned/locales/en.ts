@@ -27,7 +27,6 @@ export const words = {
   deleteResponse: 'Delete',
   deleteAsk: 'Press again to delete',
   timesUsed: { one: 'used once', other: 'used {n} times' },
-  showMore: 'Show more',
   shortTaken: 'Another response has the short name {name}',
   importFile: 'Import a CSV file',
   exportFile: 'Export',

@@ -26,7 +26,6 @@ export const words = {
   deleteResponse: 'Eliminar',
   deleteAsk: 'Pulsa otra vez para eliminar',
   timesUsed: { one: 'usada {n} vez', other: 'usada {n} veces' },
-  showMore: 'Mostrar más',
   shortTaken: 'Otra respuesta tiene el atajo {name}',
   importFile: 'Importar un archivo CSV',
   exportFile: 'Exportar',

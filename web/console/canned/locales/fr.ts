@@ -26,7 +26,6 @@ export const words = {
   deleteResponse: 'Supprimer',
   deleteAsk: 'Appuyez encore une fois pour supprimer',
   timesUsed: { one: 'utilisée {n} fois', other: 'utilisée {n} fois' },
-  showMore: 'Afficher plus',
   shortTaken: 'Une autre réponse a le raccourci {name}',
   importFile: 'Importer un fichier CSV',
   exportFile: 'Exporter',

@@ -26,7 +26,6 @@ export const words = {
   deleteResponse: 'Usuń odpowiedź',
   deleteAsk: 'Naciśnij jeszcze raz, aby usunąć',
   timesUsed: { one: 'użyto {n} raz', few: 'użyto {n} razy', many: 'użyto {n} razy', other: 'użyto {n} razy' },
-  showMore: 'Pokaż więcej',
   shortTaken: 'Skrót {name} ma już inna odpowiedź',
   importFile: 'Importuj plik CSV',
   exportFile: 'Eksportuj',

@@ -7,11 +7,14 @@ import type { Properties } from '../../session/centre';
 import { useLive, useLiveState } from '../../session/context';
 import { errorText } from '../../session/errorText';
 import type { Label } from '../../settings/model/config';
-import { useDrawn } from '../../ui/Gradually';
 import { Icon } from '../../ui/Icon';
 import { Keys } from '../../ui/Keys';
+import { Pager } from '../../ui/Pager';
 import { Sheet } from '../../ui/Sheet';
 import './labels.css';
+
+/** Labels on a page of the picker. */
+const PAGE = 30;
 
 /** Identifies the conversation or customer to which labels and attributes belong. */
 export type Subject = { conv: string } | { contact: string };
@@ -155,7 +158,9 @@ function LabelSheet({
     [],
     entries.length,
   );
-  const drawn = found.slice(0, useDrawn(found.length));
+  // The page is that of the active entry, so the arrow keys lead through all pages.
+  const from = at - (at % PAGE);
+  const drawn = found.slice(from, from + PAGE);
   const keys = (e: KeyboardEvent) => {
     const to = { ArrowDown: at + 1, ArrowUp: at - 1 }[e.key];
     if (to !== undefined) void (e.preventDefault(), setAt((to + found.length) % Math.max(1, found.length)));
@@ -200,11 +205,11 @@ function LabelSheet({
                   <div
                     key={e.id}
                     role="option"
-                    id={`${list}-${i}`}
-                    aria-selected={i === at}
+                    id={`${list}-${from + i}`}
+                    aria-selected={from + i === at}
                     aria-checked={present.includes(e.id)}
                     className="hit"
-                    onPointerMove={() => setAt(i)}
+                    onPointerMove={() => setAt(from + i)}
                     onClick={e.run}
                   >
                     <Icon name="check" />
@@ -219,6 +224,13 @@ function LabelSheet({
         {found.length > 0 ? '' : t(labels.length > 0 ? 'noLabelFound' : 'noLabelsYet')}
       </p>
       <div className="row foot meta">
+        <Pager
+          page={from / PAGE}
+          size={PAGE}
+          total={found.length}
+          label={t('labels')}
+          turn={(to) => setAt(to * PAGE)}
+        />
         {several && (
           <>
             <Keys keys={['Shift', 'Enter']} />

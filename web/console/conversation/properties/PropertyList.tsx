@@ -9,8 +9,8 @@ import { errorText } from '../../session/errorText';
 import type { Attribute } from '../../settings/model/config';
 import { RequiredSkills } from '../../skills/RequiredSkills';
 import { requirementsText } from '../../skills/skills';
-import { Gradually } from '../../ui/Gradually';
 import { Icon } from '../../ui/Icon';
+import { usePaged } from '../../ui/Pager';
 import { rich } from '../../ui/rich';
 import { Chips, LabelPicker, PRIORITIES, type Subject, useProperties } from './Labels';
 
@@ -36,6 +36,8 @@ interface Props {
  * expands the list.
  */
 const MANY = 8;
+/** Attributes of a page. */
+const PAGE = 20;
 
 /** The labels and attributes of a conversation or a customer, editable in place. */
 export function PropertyList({ of, row, labels = [], values = {}, queue = '', changed }: Props) {
@@ -46,6 +48,12 @@ export function PropertyList({ of, row, labels = [], values = {}, queue = '', ch
   const must = required[queue] ?? [];
   const own = attributes.filter((a) => a.subject === subject && (!a.archived || a.key in values));
   const shown = all || own.length <= MANY ? own : own.filter((a) => a.key in values || must.includes(a.key));
+  const { state, key: visit } = useLocation() as { state: { attribute?: string } | null; key: string };
+  const first = Math.max(
+    0,
+    shown.findIndex((a) => a.key === state?.attribute),
+  );
+  const page = usePaged(shown, PAGE, t('pages'), { reset: visit, first });
   return (
     <>
       <dl className="kv props">
@@ -64,13 +72,11 @@ export function PropertyList({ of, row, labels = [], values = {}, queue = '', ch
           </button>
         </dd>
         {row && <RequiredSkills row={row} />}
-        <Gradually
-          list={shown}
-          each={(a) => (
-            <Field key={a.key} of={of} a={a} value={values[a.key]} must={must.includes(a.key)} changed={changed} />
-          )}
-        />
+        {page.shown.map((a) => (
+          <Field key={a.key} of={of} a={a} value={values[a.key]} must={must.includes(a.key)} changed={changed} />
+        ))}
       </dl>
+      {page.pager}
       {shown.length < own.length && (
         <button type="button" className="more" onClick={() => setAll(true)}>
           {t('allAttributes', { n: own.length })}

@@ -48,7 +48,6 @@ export const words = {
   fileUnreadable: 'يتعذر فتح الملف {name}.',
   previewOf: 'معاينة {name}',
   notImported: 'لم يُستورد: {n}',
-  showMoreRows: { other: 'عرض المزيد (الصفوف المتبقية: {n})' },
   cancelImport: 'إلغاء',
   rowNumber: 'الصف',
   rowTooManyCells: 'الصف {row}: الخلايا أكثر من الأعمدة. يجب وضع النص الذي يحتوي على «{name}» بين علامتي اقتباس',

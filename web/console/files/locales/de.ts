@@ -50,7 +50,6 @@ export const words = {
   fileUnreadable: 'Die Datei {name} lässt sich nicht öffnen.',
   previewOf: 'Vorschau von {name}',
   notImported: 'Nicht importiert: {n}',
-  showMoreRows: { one: 'Letzte Zeile anzeigen', other: 'Mehr von den übrigen {n} Zeilen anzeigen' },
   cancelImport: 'Abbrechen',
   rowNumber: 'Zeile',
   rowTooManyCells:

@@ -49,7 +49,6 @@ export const words = {
   fileUnreadable: 'The file {name} cannot be opened.',
   previewOf: 'Preview of {name}',
   notImported: 'Not imported: {n}',
-  showMoreRows: { one: 'Show the last row', other: 'Show more of the other {n} rows' },
   cancelImport: 'Cancel',
   rowNumber: 'Row',
   rowTooManyCells:

@@ -49,7 +49,6 @@ export const words = {
   fileUnreadable: 'No se puede abrir el archivo {name}.',
   previewOf: 'Vista previa de {name}',
   notImported: 'Sin importar: {n}',
-  showMoreRows: { one: 'Mostrar la última fila', other: 'Mostrar más de las {n} filas restantes' },
   cancelImport: 'Cancelar',
   rowNumber: 'Fila',
   rowTooManyCells: 'Fila {row}: hay más celdas que columnas. Un texto que contiene «{name}» debe ir entre comillas',

@@ -50,7 +50,6 @@ export const words = {
   fileUnreadable: 'Le fichier {name} ne peut pas être ouvert.',
   previewOf: 'Aperçu de {name}',
   notImported: 'Hors import : {n}',
-  showMoreRows: { one: 'Afficher la dernière ligne', other: 'Afficher la suite des {n} lignes restantes' },
   cancelImport: 'Annuler',
   rowNumber: 'Ligne',
   rowTooManyCells:

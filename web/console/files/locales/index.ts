@@ -4,4 +4,4 @@ import type { words } from './en';
 
 type Texts = Catalogue<typeof words>;
 export type Key = KeyOf<Texts>;
-export const { t, count, list } = translator<Texts>();
+export const { t, list } = translator<Texts>();

@@ -48,7 +48,6 @@ export const words = {
   fileUnreadable: 'Nie można otworzyć pliku {name}.',
   previewOf: 'Podgląd: {name}',
   notImported: 'Nie zaimportowano: {n}',
-  showMoreRows: { other: 'Pokaż więcej (pozostałe wiersze: {n})' },
   cancelImport: 'Anuluj',
   rowNumber: 'Wiersz',
   rowTooManyCells: 'Wiersz {row}: komórek jest więcej niż kolumn. Tekst zawierający „{name}” trzeba ująć w cudzysłów',

@@ -543,6 +543,8 @@ export const words = {
   wouldBeOffered: 'ستصله طلبات من: {queues}.',
   theyName: 'هذا الموظف',
   anAgent: 'موظف',
+  narrowByName: 'البحث بالاسم',
+  noneInList: 'لا يوجد اسم يحتوي على هذا النص.',
   findQueue: 'البحث عن قائمة انتظار',
   allShown: 'كل المعروضين',
   tickSeveral: 'حدد موظفين لتغيير عدة منهم دفعة واحدة',

@@ -573,6 +573,8 @@ export const words = {
   wouldBeOffered: 'Würde angeboten bekommen: {queues}.',
   theyName: 'Dieser Agent',
   anAgent: 'Agent',
+  narrowByName: 'Nach Namen suchen',
+  noneInList: 'Kein Name enthält diesen Text.',
   findQueue: 'Warteschlange suchen',
   allShown: 'Alle angezeigten',
   tickSeveral: 'Wählen Sie Agenten aus, um mehrere auf einmal zu ändern',

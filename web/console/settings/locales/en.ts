@@ -83,6 +83,8 @@ export const words = {
   wouldBeOffered: 'Would be offered: {queues}.',
   theyName: 'This agent',
   anAgent: 'agent',
+  narrowByName: 'Find by name',
+  noneInList: 'No name contains this.',
   findQueue: 'Find a queue',
   allShown: 'All shown',
   tickSeveral: 'Select agents to change several at once',

@@ -574,6 +574,8 @@ export const words = {
   wouldBeOffered: 'Recibiría solicitudes de: {queues}.',
   theyName: 'Este agente',
   anAgent: 'agente',
+  narrowByName: 'Buscar por nombre',
+  noneInList: 'Ningún nombre contiene este texto.',
   findQueue: 'Buscar una cola',
   allShown: 'Todos los mostrados',
   tickSeveral: 'Selecciona agentes para cambiar varios a la vez',

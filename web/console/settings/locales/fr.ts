@@ -590,6 +590,8 @@ export const words = {
   wouldBeOffered: 'Recevrait des demandes de : {queues}.',
   theyName: 'Ce conseiller',
   anAgent: 'conseiller',
+  narrowByName: 'Chercher par nom',
+  noneInList: 'Aucun nom ne contient ce texte.',
   findQueue: 'Rechercher une file',
   allShown: 'Tous ceux affichés',
   tickSeveral: 'Sélectionnez des conseillers pour en modifier plusieurs à la fois',

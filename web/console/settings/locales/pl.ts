@@ -564,6 +564,8 @@ export const words = {
   wouldBeOffered: 'Dostałby zapytania z: {queues}.',
   theyName: 'Ten konsultant',
   anAgent: 'konsultant',
+  narrowByName: 'Szukaj według nazwy',
+  noneInList: 'Żadna nazwa nie zawiera tego tekstu.',
   findQueue: 'Znajdź kolejkę',
   allShown: 'Wszyscy widoczni',
   tickSeveral: 'Zaznacz konsultantów, aby zmienić kilku naraz',
