@@ -1,8 +1,10 @@
 // In a centre with more agents than a console gets, menus and mentions find the others by name.
 import assert from 'node:assert/strict';
+import { readFile } from 'node:fs/promises';
 import { after, before, test } from 'node:test';
 import { accessible, narrow } from './lib/axe.mjs';
 import { desk, talk } from './lib/consoleFixture.mjs';
+import { largeCentre } from './lib/largeCentre.mjs';
 import { until } from './lib/listen.mjs';
 
 let place;
@@ -209,5 +211,104 @@ test('the settings load the agents that they show, and their menus find the othe
       .filter((body) => !body.only),
     [],
   );
+  await one.leave();
+});
+
+test('the tables of agents load a page at a time, and keep changes and warnings of other pages', async () => {
+  let large;
+  const one = await place.open('/settings/agents', {
+    self: 'Lindiwe',
+    calm: true,
+    async before(scene) {
+      const { centre, ids } = scene;
+      large = await largeCentre(scene, { agents: 210, queues: 60 });
+      const polish = { queues: [{ queue: ids.support, rank: 1 }], skills: [{ name: 'Polish', level: 3 }] };
+      for (const name of ['Aaron Wolny', 'Zofia Wrona']) await centre.hire(name, polish);
+      const topics = [{ name: 'Po polsku', queue: ids.support, skills: [{ name: 'Polish', level: 2 }] }];
+      await centre.put('inbox', 'Nordlicht Outdoor', { topics });
+    },
+  });
+  const { page, line, centre } = one;
+  const button = (name) => page.getByRole('button', { name, exact: true });
+  const rows = (n, of = 'tbody tr') => until(async () => (await page.locator(of).count()) === n, `${n} rows`);
+  const next = page.locator('.form').getByRole('button', { name: 'Next page' });
+  const search = page.getByPlaceholder('Find an agent');
+  const save = async () => (await button('Save').click(), page.getByText(/changes? saved/).waitFor());
+
+  // A selection and an unsaved name outlast their page.
+  await page.getByRole('checkbox', { name: 'Select Ada Abara 1', exact: true }).check();
+  await page.getByLabel('Name of Ada Abara 111', { exact: true }).fill('Quentin');
+  await search.fill('polish');
+  await rows(2);
+  await page.getByText('1 not shown').waitFor();
+  await search.fill('quent');
+  await rows(1);
+  await page.getByRole('button', { name: /^Queues of Quentin/ }).click();
+  await rows(10, '.place');
+  await rows(3, '.place :checked');
+  await page.getByPlaceholder('Find by name').fill('040');
+  await page.getByRole('checkbox', { name: 'Queue 040' }).check();
+  await accessible(one, 'the queues of an agent');
+  await button('Done').click();
+  await page.getByLabel('Sign-in name of Quentin').fill('agent210');
+  await button('Save').click();
+  await page.locator('[aria-invalid=true]').fill('quentin');
+  await save();
+
+  // Zofia, who is on the last page, has the skill too.
+  const deactivate = async ({ id }) => {
+    await page.locator(`tr[data-agent=${id}] .pick a`).click();
+    await page.locator(`tr[data-agent=${id}][aria-current]`).waitFor();
+    await button('Deactivate').click();
+  };
+  const warning = page.locator('.eff .t-warn', { hasText: 'Polish' });
+  await search.fill('wolny');
+  await deactivate(centre.agents.Aaron);
+  await until(() => line.sent('config').at(-1).only.members_of.length > 0 && line.unanswered.size === 0, 'Support');
+  assert.equal(await warning.count(), 0);
+  await search.fill('wrona');
+  await deactivate(centre.agents.Zofia);
+  await warning.waitFor();
+  await button('Discard').click();
+
+  const { id } = await centre.agents.Lindiwe.call('put_team', {
+    name: 'North',
+    members: large.agents.slice(0, 60).map((a) => a.id),
+    supervisors: [centre.agents.Ines.id],
+  });
+  await page.goto(`${one.url}/settings/teams`);
+  await page.getByRole('cell', { name: centre.agents.Ines.name }).waitFor();
+  await page.goto(`${one.url}/settings/teams/${id}`);
+  await page.getByText('1 to 50 of 60').waitFor();
+  await page.locator('.addmem').last().selectOption({ label: 'Sales' });
+  await page.locator('.eff').getByText('Marta Kowalczyk').waitFor();
+  await next.click();
+  await page.locator('.mem', { hasText: 'Marta Kowalczyk' }).waitFor();
+  await search.fill('ada');
+  await page.getByText('Ada Abara 1', { exact: true }).waitFor();
+  await rows(7, '.mem'); // with the supervisor
+  await save();
+
+  await page.goto(`${one.url}/settings/audit`);
+  await next.click();
+  await page.getByText('51 to 100 of 100+').waitFor();
+  await rows(50, '.audit > li');
+  await page.goto(`${one.url}/settings/agents/nobody`);
+  await page.getByRole('heading', { name: 'Not found' }).waitFor();
+
+  // Only a file needs everybody.
+  await page.goto(`${one.url}/settings/members`);
+  await rows(50);
+  assert.ok(line.sent('config').every((body) => body.only));
+  const [file] = await Promise.all([page.waitForEvent('download'), page.locator('.settop button').last().click()]);
+  assert.match(await readFile(await file.path(), 'utf8'), /Aaron Wolny.*Quentin.*Zofia Wrona/s);
+  await page.goto(`${one.url}/settings/agents`);
+  await rows(50);
+  const buffer = Buffer.from('login,name\nquentin,Quentin Roux\n');
+  await page.locator('input[type=file]').setInputFiles({ name: 'agents.csv', mimeType: 'text/csv', buffer });
+  await page
+    .getByRole('dialog')
+    .getByRole('cell', { name: /^changed$/i })
+    .waitFor();
   await one.leave();
 });

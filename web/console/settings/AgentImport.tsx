@@ -1,5 +1,5 @@
 import { useEffect, useMemo, useRef, useState } from 'react';
-import { ImportPreview, rowFaultText } from '../files/ImportPreview';
+import { FaultList, ImportPreview, rowFaultText } from '../files/ImportPreview';
 import { t } from '../files/locales';
 import { type OpenFile, openFile, useSource } from '../files/source';
 import { number } from '../i18n';
@@ -16,6 +16,7 @@ import { type AgentRow, type AgentTable, readAgents } from './model/agentImport'
 import type { Config } from './model/config';
 import { field, optionsOf } from './model/fields';
 import { saveAgents, type SavedAgents } from './model/saveAgents';
+import { useLoadAgents } from './useShownAgents';
 
 /** The button that imports agents from a CSV file. */
 export function AgentImport() {
@@ -23,6 +24,8 @@ export function AgentImport() {
   const { config } = useEditorState();
   const phone = usePhone();
   const [file, setFile] = useState<OpenFile | null>(null);
+  const load = useLoadAgents();
+  const open = async (chosen: OpenFile | null) => chosen && (await load('all')) && setFile(chosen);
   return (
     <>
       <label className="btn sm" title={s('importAgents')}>
@@ -32,7 +35,7 @@ export function AgentImport() {
           type="file"
           accept=".csv,.txt,.tsv,text/csv"
           className="vh"
-          onChange={(e) => void openFile(live, e.target).then(setFile)}
+          onChange={(e) => void openFile(live, e.target).then(open)}
         />
       </label>
       {file && config && <AgentSheet file={file} present={config} close={() => setFile(null)} />}
@@ -151,11 +154,7 @@ function Result({ saved: { rows, refused, error }, of }: { saved: SavedAgents; o
       )}
       {refused.length > 0 && (
         <div className="left-out t-bad" tabIndex={0} role="group" aria-label={t('notImported', { n: refused.length })}>
-          <ul>
-            {refused.map((r) => (
-              <li key={r.row}>{t('agentsRow', { row: r.row, why: errorText(r.error) })}</li>
-            ))}
-          </ul>
+          <FaultList faults={refused.map((r) => t('agentsRow', { row: r.row, why: errorText(r.error) }))} />
         </div>
       )}
     </div>

@@ -1,11 +1,10 @@
 import { useState } from 'react';
 import { Link, useNavigate, useParams } from 'react-router';
-import { fold } from '../format/text';
+import { useLiveState } from '../session/context';
 import { Avatar } from '../ui/Avatar';
 import { t as main } from '../i18n';
 import { Icon } from '../ui/Icon';
 import { media, usePhone } from '../ui/mediaQuery';
-import { usePaged } from '../ui/Pager';
 import { Empty } from '../ui/Placeholders';
 import { Popover } from '../ui/Popover';
 import { AgentImport } from './AgentImport';
@@ -22,7 +21,9 @@ import { agentsWith, FIRST, rankOf, withRank } from './model/members';
 import { centreLimit } from './model/overruled';
 import { Gone, Page } from './Page';
 import { nameFirst } from './SaveBar';
+import { CHOICES, Searchable } from './Searchable';
 import { Unsaved } from './Unsaved';
+import { useAgentPage } from './useAgentPage';
 import { FaultLine, useField } from './useField';
 
 /**
@@ -31,37 +32,28 @@ import { FaultLine, useField } from './useField';
  */
 const useBeside = media('(min-width: 1280px)');
 
-/** Rows of a page. */
-const PAGE = 50;
-
 /**
  * All agents of the centre, edited in the table, one by one or several at once. The agent that is open has a panel on
  * the right.
  */
 export function AgentsPage() {
   const { id } = useParams();
-  const { config, edits } = useEditorState();
+  const { config, edits, membersOf } = useEditorState();
   const editor = useEditor();
   const navigate = useNavigate();
   const phone = usePhone();
   const beside = useBeside();
   const [words, setWords] = useState('');
   const all = config ? agentsWith(config, edits) : [];
-  const wanted = fold(words);
-  const list = all.filter(
-    (a) =>
-      wanted === '' ||
-      fold([a.name, a.login, ...(a.skills ?? []).map((s) => s.name)].join(' ')).includes(wanted) ||
-      a.id === id,
-  );
+  const large = membersOf !== undefined;
   const open = all.find((a) => a.id === id);
   const alone = open !== undefined && !beside;
-  const first = open ? list.indexOf(open) : 0;
-  const page = usePaged(list, PAGE, t('agents'), { reset: `${open?.id} ${words}`, first });
+  const page = useAgentPage({ text: words, details: true, deactivated: true, include: id }, t('agents'));
   const shown = alone ? [open] : page.shown;
   const picks = usePicks(all, shown);
-  const skills = !open && all.some((a) => a.skills?.length);
-  if (config && id && !open) return <Gone what={t('anAgent')} to="/settings/agents" icon="user" />;
+  const skilled = useLiveState((s) => large && !!s.properties?.skills?.length);
+  const skills = !open && (skilled || all.some((a) => a.skills?.length));
+  if (id && !open && !page.pending) return <Gone what={t('anAgent')} to="/settings/agents" icon="user" />;
   const add = () => {
     // If there is only one queue, new agents are added to it.
     const queues = activeIn(config).length === 1 ? [{ queue: activeIn(config)[0]!.id, rank: 1 }] : [];
@@ -81,6 +73,7 @@ export function AgentsPage() {
       }
       title={open ? open.name || t('newAgent') : t('agents')}
       full
+      loading={page.loading}
       actions={
         <>
           {!open && <AgentImport />}
@@ -93,9 +86,9 @@ export function AgentsPage() {
       effectName={open ? t('aboutName', { name: open.name || t('theNewAgent') }) : t('agents')}
       effect={open ? <AgentPanel key={open.id} agent={open} /> : undefined}
     >
-      {all.length > 1 && !alone && (
+      {(large || all.length > 1) && !alone && (
         <div className="tools">
-          {all.length > 8 && <Find label={main('findAgent')} text={words} set={setWords} />}
+          {(large || all.length > 8) && <Find label={main('findAgent')} text={words} set={setWords} />}
           {page.pager}
           <div className="picks">
             {phone && <AllBox picks={picks} shown={shown} />}
@@ -110,11 +103,11 @@ export function AgentsPage() {
         </div>
       )}
       {shown.length === 0 ? (
-        <Empty icon="user" title={words ? t('nobodyNamed') : t('nobodyYet')}>
-          {words ? t('noNameMatches') : t('makeAgentFirst')}
+        <Empty icon="user" title={words || large ? t('nobodyNamed') : t('nobodyYet')}>
+          {words || large ? t('noNameMatches') : t('makeAgentFirst')}
         </Empty>
       ) : (
-        <div className="tblwrap" tabIndex={0} role="region" aria-label={t('agents')}>
+        <div className="tblwrap" tabIndex={0} role="region" aria-label={t('agents')} aria-busy={page.pending}>
           <table className="tbl edit">
             <thead>
               <tr>
@@ -275,6 +268,10 @@ function QueuesCell({ of: key, agent, who }: { of: string; agent: Agent; who: st
   const { config } = useEditorState();
   const [open, setOpen] = useState(false);
   const own = (config?.queues ?? []).filter((q) => rankOf(agent, q.id) !== undefined);
+  // If there are several pages, the first has the saved queues of the agent. A click does not move a queue.
+  const choices = open ? activeIn(config) : [];
+  const saved = byId(config!.agents).get(agent.id) ?? {};
+  if (choices.length > CHOICES) choices.sort((x, y) => Number(!rankOf(saved, x.id)) - Number(!rankOf(saved, y.id)));
   const said = own.map((q) => `${q.name} ${rankOf(agent, q.id)}`).join(', ');
   return (
     <span className={`cell ${b.changed ? 'chg' : ''}`}>
@@ -300,28 +297,32 @@ function QueuesCell({ of: key, agent, who }: { of: string; agent: Agent; who: st
         }
       >
         <div className="places" role="group" aria-label={t('queuesOf', { name: who })}>
-          {activeIn(config).map((q) => {
-            const rank = rankOf(agent, q.id);
-            return (
-              <div key={q.id} className="place">
-                <label className="cut" dir="auto">
-                  <input
-                    type="checkbox"
-                    checked={rank !== undefined}
-                    onChange={(e) => b.set(withRank(agent.queues, q.id, e.target.checked ? FIRST : null))}
-                  />{' '}
-                  {q.name}
-                </label>
-                {rank !== undefined && (
-                  <RankBox
-                    label={t('rankIn', { queue: q.name })}
-                    rank={rank}
-                    put={(r) => b.set(withRank(agent.queues, q.id, r))}
-                  />
-                )}
-              </div>
-            );
-          })}
+          <Searchable list={choices} label={t('queues')} size={CHOICES}>
+            {(shown) =>
+              shown.map((q) => {
+                const rank = rankOf(agent, q.id);
+                return (
+                  <div key={q.id} className="place">
+                    <label className="cut" dir="auto">
+                      <input
+                        type="checkbox"
+                        checked={rank !== undefined}
+                        onChange={(e) => b.set(withRank(agent.queues, q.id, e.target.checked ? FIRST : null))}
+                      />{' '}
+                      {q.name}
+                    </label>
+                    {rank !== undefined && (
+                      <RankBox
+                        label={t('rankIn', { queue: q.name })}
+                        rank={rank}
+                        put={(r) => b.set(withRank(agent.queues, q.id, r))}
+                      />
+                    )}
+                  </div>
+                );
+              })
+            }
+          </Searchable>
           {config?.queues.length === 0 && <p className="hint">{t('noQueueYet')}</p>}
           <button type="button" className="btn sm" onClick={() => setOpen(false)}>
             {t('done')}

@@ -11,6 +11,8 @@ import { common, pressed, rankBy, type Share, shareOf } from './model/bulkEdit';
 import { activeIn, type Agent, keyOf, type Member } from './model/config';
 import { Fault, field, optionsOf } from './model/fields';
 import { withRank } from './model/members';
+import { CHOICES, Searchable } from './Searchable';
+import { useShownAgents } from './useShownAgents';
 
 const NONE: ReadonlySet<string> = new Set();
 
@@ -30,6 +32,7 @@ export interface Picks {
  */
 export function usePicks(all: readonly Agent[], shown: readonly Agent[]): Picks {
   const [picked, set] = useState(NONE);
+  useShownAgents({ agents: [...picked] });
   const last = useRef('');
   const order = shown.map((a) => a.id);
   const pick = (id: string, range: boolean) => {
@@ -212,11 +215,15 @@ function Queues({ agents }: { agents: readonly Agent[] }) {
   return (
     <Drop name={t('queues')} open={was !== null} setOpen={(open) => setWas(open ? agents : null)}>
       <div className="pmenu-label">{t('queuesOfSome', { agents: people(agents.length) })}</div>
-      <div className="shares">
-        {activeIn(config).map((q) => (
-          <QueueBox key={q.id} name={q.name} agents={agents} queue={q.id} press={() => press(q.id)} />
-        ))}
-      </div>
+      <Searchable list={activeIn(config)} label={t('queues')} size={CHOICES}>
+        {(shown) => (
+          <div className="shares">
+            {shown.map((q) => (
+              <QueueBox key={q.id} name={q.name} agents={agents} queue={q.id} press={() => press(q.id)} />
+            ))}
+          </div>
+        )}
+      </Searchable>
       {config?.queues.length === 0 ? (
         <p className="hint">{t('noQueueYet')}</p>
       ) : (

@@ -4,6 +4,7 @@ import { t } from './locales';
 import { type Key, kindOf, type Thing, thing } from './model/config';
 import { field } from './model/fields';
 import { sideOfChange } from './model/references';
+import { useMentionedAgents } from './useShownAgents';
 import { useValueText } from './useValueText';
 
 /** The old and new values of all changes on this page, and when they take effect. */
@@ -11,10 +12,16 @@ export function Changes({ keys, none }: { keys: readonly Key[]; none: string }) 
   const editor = useEditor();
   const { config, edits } = useEditorState();
   const words = useValueText();
-  if (!config) return null;
   const list = keys.flatMap((key) =>
     edits.fresh.has(key) ? [] : Object.entries(edits.objects.get(key) ?? {}).map(([name, e]) => ({ key, name, e })),
   );
+  useMentionedAgents(
+    list.map(({ key, name, e }) => {
+      const [f, was] = [field(kindOf(key), name), config && thing(config, key)?.[name]];
+      return [sideOfChange(f, was, e.now), sideOfChange(f, e.now, was)];
+    }),
+  );
+  if (!config) return null;
   return (
     <section className="card" aria-labelledby="eff-changes">
       <h2 id="eff-changes">

@@ -6,7 +6,14 @@ export function Find({ label, text, set }: { label: string; text: string; set: (
   return (
     <div className="in find">
       <Icon name="search" className="sm" />
-      <input type="search" aria-label={label} placeholder={label} value={text} onChange={(e) => set(e.target.value)} />
+      <input
+        type="search"
+        maxLength={200}
+        aria-label={label}
+        placeholder={label}
+        value={text}
+        onChange={(e) => set(e.target.value)}
+      />
     </div>
   );
 }

@@ -13,13 +13,15 @@ import { useEditor, useEditorState } from './editorContext';
 import { Find, named } from './Find';
 import { GridImport } from './GridImport';
 import { t as s } from './locales';
-import { type Agent, byId, keyOf, type Queue } from './model/config';
+import { type Agent, byId, type Config, keyOf, type Queue } from './model/config';
+import type { Edits } from './model/edits';
 import { writeGrid } from './model/grid';
 import { agentsWith, FIRST, LAST, managed, rankOf, withRank } from './model/members';
 import { Page } from './Page';
+import { useAgentPage } from './useAgentPage';
+import { useLoadAgents } from './useShownAgents';
 
-/** Rows and columns of a page. */
-const AGENTS = 50;
+/** Columns of a page. */
 const QUEUES = 20;
 
 /** All agents with their ranks in each queue, to change several at once. The save bar saves them. */
@@ -29,21 +31,26 @@ export function GridPage() {
   const [wanted, setWanted] = useState('');
   const [file, setFile] = useState<OpenFile | null>(null);
   const queues = config ? managed(config, self).filter((q) => !q.archived) : [];
-  const agents = config ? agentsWith(config, edits).filter((a) => !a.deactivated) : [];
   const [wantedQueue, setWantedQueue] = useState('');
   // A key is shown at once, before a thousand fields are replaced.
   const name = useDeferredValue(wanted);
   const queueName = useDeferredValue(wantedQueue);
-  const rows = usePaged(named(agents, name), AGENTS, s('agents'), { reset: name });
+  const rows = useAgentPage({ text: name }, s('agents'));
+  const earlier = useDeferredValue(rows.shown);
+  const shown = earlier.every((a, i) => a.id === rows.shown[i]?.id) ? rows.shown : earlier;
   const columns = usePaged(named(queues, queueName), QUEUES, s('queues'), { reset: queueName });
+  // A row that is about to be replaced may have left the configuration.
+  const savedOf = (a: Agent) =>
+    edits.fresh.has(keyOf('agent', a.id)) ? undefined : (byId(config!.agents).get(a.id) ?? a);
   return (
     <Page
       crumbs={[[s('settings'), '/settings']]}
       title={s('agentsInQueues')}
       full
-      actions={queues.length > 0 && <Files agents={agents} queues={queues} open={setFile} />}
+      loading={rows.loading}
+      actions={queues.length > 0 && <Files queues={queues} open={setFile} />}
     >
-      {queues.length === 0 || agents.length === 0 ? (
+      {queues.length === 0 ? (
         <Empty icon="user" title={s('noQueuesYet')}>
           {s('whatIsQueue')}
         </Empty>
@@ -56,8 +63,10 @@ export function GridPage() {
             {columns.pager}
             <span className="meta">{t('gridMeans')}</span>
           </div>
-          {file && <GridImport file={file} agents={agents} queues={queues} close={() => setFile(null)} />}
-          <div className="tblwrap" tabIndex={0} role="region" aria-label={s('agentsInQueues')}>
+          {file && (
+            <GridImport file={file} agents={active(config!, edits)} queues={queues} close={() => setFile(null)} />
+          )}
+          <div className="tblwrap" tabIndex={0} role="region" aria-label={s('agentsInQueues')} aria-busy={rows.pending}>
             <table className="tbl ranks">
               <thead>
                 <tr>
@@ -72,22 +81,8 @@ export function GridPage() {
                 </tr>
               </thead>
               <tbody>
-                {rows.shown.map((a) => (
-                  <tr key={a.id}>
-                    <th scope="row">
-                      <span className="row">
-                        <Avatar id={a.id} name={a.name} size={24} />
-                        <span className="cut" dir="auto" title={a.name}>
-                          {a.name}
-                        </span>
-                      </span>
-                    </th>
-                    {columns.shown.map((q) => (
-                      <td key={q.id}>
-                        <Rank agent={a} saved={byId(config!.agents).get(a.id)} queue={q} />
-                      </td>
-                    ))}
-                  </tr>
+                {shown.map((a) => (
+                  <Row key={a.id} agent={a} saved={savedOf(a)} queues={columns.shown} />
                 ))}
               </tbody>
             </table>
@@ -98,8 +93,37 @@ export function GridPage() {
   );
 }
 
+const active = (config: Config, edits: Edits) => agentsWith(config, edits).filter((a) => !a.deactivated);
+
+const Row = memo(
+  function Row({ agent: a, saved, queues }: { agent: Agent; saved: Agent | undefined; queues: readonly Queue[] }) {
+    return (
+      <tr>
+        <th scope="row">
+          <span className="row">
+            <Avatar id={a.id} name={a.name} size={24} />
+            <span className="cut" dir="auto" title={a.name}>
+              {a.name}
+            </span>
+          </span>
+        </th>
+        {queues.map((q) => (
+          <td key={q.id}>
+            <Rank agent={a} saved={saved} queue={q} />
+          </td>
+        ))}
+      </tr>
+    );
+  },
+  (a, b) =>
+    a.agent === b.agent &&
+    a.saved === b.saved &&
+    a.queues.length === b.queues.length &&
+    a.queues.every((q, i) => q === b.queues[i]),
+);
+
 /** The rank of an agent in a queue; an empty field takes the agent out of it. Arrow keys move to the next agent. */
-const Rank = memo(function Rank({ agent, saved, queue }: { agent: Agent; saved: Agent | undefined; queue: Queue }) {
+function Rank({ agent, saved, queue }: { agent: Agent; saved: Agent | undefined; queue: Queue }) {
   const live = useLive();
   const editor = useEditor();
   const [typed, setTyped] = useState<string | null>(null);
@@ -110,10 +134,8 @@ const Rank = memo(function Rank({ agent, saved, queue }: { agent: Agent; saved: 
   const read = (text: string) => {
     setTyped(text);
     if (valid(text))
-      editor.set(
-        keyOf('agent', agent.id),
-        'queues',
-        withRank(agent.queues, queue.id, text === '' ? null : Number(text)),
+      editor.each([keyOf('agent', agent.id)], 'queues', (now) =>
+        withRank((now as Agent).queues, queue.id, text === '' ? null : Number(text)),
       );
   };
   const wrong = typed !== null && !valid(typed);
@@ -147,19 +169,19 @@ const Rank = memo(function Rank({ agent, saved, queue }: { agent: Agent; saved: 
       onKeyDown={move}
     />
   );
-});
+}
 
 /** Saves the grid as a file, and opens one. */
-function Files({
-  agents,
-  queues,
-  open,
-}: {
-  agents: readonly Agent[];
-  queues: readonly Queue[];
-  open: (file: OpenFile | null) => void;
-}) {
+function Files({ queues, open }: { queues: readonly Queue[]; open: (file: OpenFile | null) => void }) {
   const live = useLive();
+  const editor = useEditor();
+  const load = useLoadAgents();
+  const read = async (file: OpenFile | null) => file && (await load('all')) && open(file);
+  const save = async () => {
+    if (!(await load('all'))) return;
+    const { config, edits } = editor.state;
+    saveCsv(live, 'agents-in-queues.csv', writeGrid(active(config!, edits), queues));
+  };
   const phone = usePhone(); // it has no room for a third button, which the page of agents has too
   return (
     <>
@@ -170,14 +192,10 @@ function Files({
           type="file"
           accept=".csv,.txt,.tsv,text/csv"
           className="vh"
-          onChange={(e) => void openFile(live, e.target).then(open)}
+          onChange={(e) => void openFile(live, e.target).then(read)}
         />
       </label>
-      <button
-        type="button"
-        className="btn sm"
-        onClick={() => saveCsv(live, 'agents-in-queues.csv', writeGrid(agents, queues))}
-      >
+      <button type="button" className="btn sm" onClick={() => void save()}>
         {t('saveGrid')}
       </button>
     </>

@@ -46,18 +46,21 @@ const lackText = (queue: Queue, missing: readonly Requirement[]) =>
 
 /** Warns about the topics that an agent could take as saved, and that nobody can take after the changes. */
 function LostSkills({ of: key, agents }: { of: Key; agents: readonly Agent[] }) {
-  const { config, edits } = useEditorState();
+  const { config, edits, membersOf } = useEditorState();
   const saved = edits.objects.has(key) && config?.agents.find((a) => a.id === idOf(key));
-  if (!config || !saved) return null;
-  const edited = edits.of(config, key) as unknown as Agent;
-  const warnings = config.inboxes
-    .flatMap((inbox) => inbox.topics ?? [])
-    .flatMap(({ skills, queue: id }) => {
-      const takes = (agent: Agent) => lacking(skills, id, [agent]).length === 0;
-      const missing = takes(saved) && !takes(edited) ? lacking(skills, id, agents) : [];
-      const queue = config.queues.find((q) => q.id === id);
-      return queue && missing.length > 0 ? [[`${id} ${skillsText(missing)}`, lackText(queue, missing)] as const] : [];
-    });
+  const takes = (agent: Agent, { skills, queue }: Topic) => lacking(skills, queue, [agent]).length === 0;
+  const lost =
+    config && saved
+      ? config.inboxes
+          .flatMap((inbox) => inbox.topics ?? [])
+          .filter((topic) => takes(saved, topic) && !takes(edits.of(config, key) as Agent, topic))
+      : [];
+  useShownAgents({ membersOf: lost.map((topic) => topic.queue) });
+  const warnings = lost.flatMap(({ skills, queue: id }) => {
+    const missing = (membersOf?.includes(id) ?? true) ? lacking(skills, id, agents) : [];
+    const queue = config?.queues.find((q) => q.id === id);
+    return queue && missing.length > 0 ? [[`${id} ${skillsText(missing)}`, lackText(queue, missing)] as const] : [];
+  });
   return [...new Map(warnings)].map(([name, text]) => (
     <p key={name} className="t-warn">
       {text}
@@ -68,8 +71,12 @@ function LostSkills({ of: key, agents }: { of: Key; agents: readonly Agent[] }) 
 /** The skills of an agent. */
 export function SkillsField({ of: key }: { of: Key }) {
   const b = useField(key, 'skills');
-  const { agents } = useSkillHolders();
-  const names = useMemo(() => skillNames(agents), [agents]);
+  const { agents, savedNames } = useSkillHolders();
+  const large = useEditorState().membersOf !== undefined;
+  const names = useMemo(
+    () => [...new Set([...(large ? savedNames : []), ...skillNames(agents)])],
+    [large, savedNames, agents],
+  );
   return (
     <fieldset id={b.id} tabIndex={-1}>
       <legend className="lbl">

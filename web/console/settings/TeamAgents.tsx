@@ -1,29 +1,72 @@
+import { type ReactNode, useState } from 'react';
 import { Avatar } from '../ui/Avatar';
 import { useAgentSearch } from '../ui/FindAgent';
 import { Icon } from '../ui/Icon';
 import { usePaged } from '../ui/Pager';
-import { useEditorState } from './editorContext';
+import { useEditor, useEditorState } from './editorContext';
+import { Find } from './Find';
 import { t } from './locales';
-import type { Agent, Key } from './model/config';
+import { PAGE } from './model/agentPage';
+import type { Agent, Key, Team } from './model/config';
+import { field } from './model/fields';
 import { membersOf } from './model/members';
+import { useAgentPage } from './useAgentPage';
 import { FaultLine, useField } from './useField';
+import { useLoadAgents, useShownAgents } from './useShownAgents';
 
-/** Rows of a page. */
-const PAGE = 50;
-/** More agents are searched instead of listed. */
-const LISTED = 200;
+/** The ids of more members, which only an unsaved team can have, might not fit into a request. */
+const AMONG_MOST = 1000;
 
-/** The members or the supervisors of a team, by name. */
-export function TeamAgents({ of: key, name }: { of: Key; name: 'members' | 'supervisors' }) {
+/** The supervisors and the members of a team, by name. */
+export function TeamAgents({ of: key }: { of: Key }) {
+  const { config, edits } = useEditorState();
+  const { members = [], supervisors = [] } = edits.of(config!, key) as Team;
+  useShownAgents(members.length > AMONG_MOST ? 'all' : { agents: supervisors });
+  const supervising = usePaged(
+    config!.agents.filter((a) => supervisors.includes(a.id)),
+    PAGE,
+    field('team', 'supervisors').label,
+  );
+  const [text, setText] = useState('');
+  const { shown, pager } = useAgentPage({ text, among: members, deactivated: true }, field('team', 'members').label);
+  const tools = (members.length > PAGE || text !== '') && (
+    <div className="list-tools">
+      <Find label={t('findAgent')} text={text} set={setText} />
+      {pager}
+    </div>
+  );
+  return (
+    <>
+      <AgentList of={key} name="supervisors" shown={supervising.shown} tools={supervising.pager} />
+      <AgentList of={key} name="members" shown={shown.filter((a) => members.includes(a.id))} tools={tools} />
+    </>
+  );
+}
+
+function AgentList({
+  of: key,
+  name,
+  shown,
+  tools,
+}: {
+  of: Key;
+  name: 'members' | 'supervisors';
+  shown: readonly Agent[];
+  tools: ReactNode;
+}) {
+  const editor = useEditor();
+  const load = useLoadAgents();
   const b = useField(key, name);
   const { config } = useEditorState();
   const agents = config?.agents ?? [];
   const ids = new Set(b.value as string[] | undefined);
   const fits = (a: Agent) => name === 'members' || a.role !== 'agent';
   const others = agents.filter((a) => !a.deactivated && fits(a) && !ids.has(a.id));
-  const listed = agents.filter((a) => ids.has(a.id));
-  const { shown, pager } = usePaged(listed, PAGE, b.f.label);
-  const add = (...more: string[]) => b.set([...new Set([...ids, ...more])]);
+  const add = (...more: string[]) => b.set([...new Set([...(editor.of<Team>(key)?.[name] ?? []), ...more])]);
+  const addQueue = async (queue: string) => {
+    if ((await load({ membersOf: [queue] })) && editor.of(key))
+      add(...membersOf(editor.state.config!.agents, queue).map((a) => a.id));
+  };
   const finder = useAgentSearch('', add);
   const adding = t(name === 'members' ? 'addMember' : 'addSupervisor');
   return (
@@ -33,6 +76,7 @@ export function TeamAgents({ of: key, name }: { of: Key; name: 'members' | 'supe
         <span>{b.f.doc}</span>
       </h2>
       <div>
+        {tools}
         <ul className="mems">
           {shown.map((a) => (
             <li key={a.id} className="mem of-team">
@@ -53,13 +97,12 @@ export function TeamAgents({ of: key, name }: { of: Key; name: 'members' | 'supe
             </li>
           ))}
         </ul>
-        {pager}
         <FaultLine b={b} />
         {finder.sheet}
         <div className="addmems">
           <select className="in addmem" aria-label={adding} value="" onChange={(e) => finder.change(e.target.value)}>
             <option value="">{adding}…</option>
-            {(others.length > LISTED ? finder.search : others).map((a) => (
+            {(finder.search.length > 0 ? finder.search : others).map((a) => (
               <option key={a.id} value={a.id} dir="auto">
                 {a.name}
               </option>
@@ -70,7 +113,7 @@ export function TeamAgents({ of: key, name }: { of: Key; name: 'members' | 'supe
               className="in addmem"
               aria-label={t('addQueueMembers')}
               value=""
-              onChange={(e) => add(...membersOf(others, e.target.value).map((a) => a.id))}
+              onChange={(e) => void addQueue(e.target.value)}
             >
               <option value="">{t('addQueueMembers')}…</option>
               {config?.queues

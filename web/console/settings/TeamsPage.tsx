@@ -15,6 +15,7 @@ import { Gone, Page } from './Page';
 import { nameFirst } from './SaveBar';
 import { TeamAgents } from './TeamAgents';
 import { Unsaved } from './Unsaved';
+import { useMentionedAgents } from './useShownAgents';
 import { useValueText } from './useValueText';
 
 /** Rows of a page. */
@@ -31,6 +32,7 @@ export function TeamsPage() {
   const keys = [...fresh, ...(config?.teams ?? []).map(({ id }) => keyOf('team', id))];
   const teams = config ? keys.map((key) => edits.of(config, key) as Team) : [];
   const { shown, pager } = usePaged(named(teams, text), PAGE, t('teams'), { reset: text });
+  useMentionedAgents(shown.map((team) => team.supervisors));
   const label = (name: string) => field('team', name).label;
   const add = () => {
     const key = editor.begin('team', { name: '' });
@@ -133,8 +135,7 @@ export function TeamPage() {
         <TextField of={key} name="name" wide />
         <SwitchField of={key} name="archived" />
       </Section>
-      <TeamAgents of={key} name="supervisors" />
-      <TeamAgents of={key} name="members" />
+      <TeamAgents key={key} of={key} />
     </Page>
   );
 }

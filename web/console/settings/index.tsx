@@ -1,4 +1,3 @@
-import type { ReactNode } from 'react';
 import { Navigate, Route, Routes } from 'react-router';
 import { loadNamespace } from '../i18n';
 import { useLive, useLiveState } from '../session/context';
@@ -17,7 +16,6 @@ import { MailConnected } from './MailConnect';
 import { QueuePage } from './QueuePage';
 import { QueuesPage } from './QueuesPage';
 import { TeamPage, TeamsPage } from './TeamsPage';
-import { WithAllAgents } from './WithAllAgents';
 import './settings.css';
 
 const ApiKeysPage = lazyPage(
@@ -60,15 +58,13 @@ const rules = () => loadNamespace('lists', import('../rules'));
 const RulesPage = lazyPage('rules', rules, (m) => m.RulesPage);
 const PoliciesPage = lazyPage('rules', rules, (m) => m.PoliciesPage);
 
-const withAllAgents = (page: ReactNode) => <WithAllAgents>{page}</WithAllAgents>;
-
 /** What supervisors can open, too. */
 const SHARED = (
   <>
     <Route path="articles" element={<ArticlesPage />} />
     <Route path="queues" element={<QueuesPage />} />
     <Route path="queues/:id" element={<QueuePage />} />
-    <Route path="members" element={withAllAgents(<GridPage />)} />
+    <Route path="members" element={<GridPage />} />
     <Route path="rules" element={<RulesPage />} />
     <Route path="rules/:id" element={<RulesPage />} />
     <Route path="service-levels" element={<PoliciesPage />} />
@@ -113,10 +109,10 @@ export function Settings() {
         <Route path="inboxes/:id" element={<InboxPage />} />
         <Route path="inboxes/:id/:tab" element={<InboxPage />} />
         <Route path="mail-connected" element={<MailConnected />} />
-        <Route path="agents" element={withAllAgents(<AgentsPage />)} />
-        <Route path="agents/:id" element={withAllAgents(<AgentsPage />)} />
+        <Route path="agents" element={<AgentsPage />} />
+        <Route path="agents/:id" element={<AgentsPage />} />
         <Route path="teams" element={<TeamsPage />} />
-        <Route path="teams/:id" element={withAllAgents(<TeamPage />)} />
+        <Route path="teams/:id" element={<TeamPage />} />
         <Route path="api-keys" element={<ApiKeysPage />} />
         <Route path="bots" element={<BotsPage />} />
         <Route path="bots/:id" element={<BotsPage />} />

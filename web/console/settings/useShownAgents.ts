@@ -1,7 +1,9 @@
-import { useEffect } from 'react';
+import { useCallback, useEffect } from 'react';
+import { useLive } from '../session/context';
 import { usePartial } from '../session/useAgents';
 import { useAgentSearch } from '../ui/FindAgent';
 import { useEditor } from './editorContext';
+import { t } from './locales';
 import type { Shown } from './model/reader';
 
 /** Loads agents into the configuration, which in a large centre has only those that pages have asked for. */
@@ -9,6 +11,21 @@ export function useShownAgents(shown: Shown): void {
   const editor = useEditor();
   const key = JSON.stringify(shown);
   useEffect(() => void editor.want(JSON.parse(key) as Shown), [editor, key]);
+}
+
+/** Returns a function that loads agents for an action. It reports a failure, and returns whether they are loaded. */
+export function useLoadAgents(): (shown: Shown) => Promise<boolean> {
+  const editor = useEditor();
+  const live = useLive();
+  return useCallback(
+    async (shown) => {
+      if (await editor.want(shown)) return true;
+      const { config, membersOf } = editor.state;
+      if (membersOf) live.toast(t('settingsNotRead'), { bad: true });
+      return config !== null && !membersOf;
+    },
+    [editor, live],
+  );
 }
 
 /** Loads the agents whose ids occur anywhere in a value, so that their names can be shown. */

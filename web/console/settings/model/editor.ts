@@ -2,6 +2,7 @@ import { type BodyOf, Refusal, type SendCommand } from '@parley/client';
 import { errorText } from '../../session/errorText';
 import { t } from '../locales';
 import {
+  type Agent,
   type Config,
   idOf,
   type Key,
@@ -15,8 +16,8 @@ import {
   withThing,
 } from './config';
 import { type Clash, Edits } from './edits';
-import { moves, withRank } from './members';
-import { ConfigReader, type Read, type Shown } from './reader';
+import { countsWith, moves, withRank } from './members';
+import { ConfigReader, type PageQuery, type Read, type Shown } from './reader';
 
 /** How often a save is retried automatically when others have saved in the meantime. */
 const AGAIN = 4;
@@ -40,6 +41,8 @@ export interface EditorState {
   config: Config | null;
   /** Undefined if the configuration has all agents. Otherwise the queues whose members it has. */
   membersOf?: readonly string[];
+  /** The query that `config.agent_page` answers. */
+  page?: PageQuery;
   /** Why the configuration could not be loaded, in words; '' if it was loaded. */
   broken: string;
   edits: Edits;
@@ -124,7 +127,7 @@ export class SettingsEditor {
   /**
    * Uses a new configuration. An older version than the current one comes from a node that is behind and is ignored.
    */
-  #take({ config, membersOf }: Read): void {
+  #take({ config, membersOf, page }: Read): void {
     const { config: old, edits } = this.#state;
     if (old && config.version < old.version) return;
     const next = edits.rebase(config);
@@ -133,6 +136,7 @@ export class SettingsEditor {
     this.#set({
       config,
       membersOf,
+      page,
       broken: '',
       edits: next,
       clashes: next.clashes(config),
@@ -230,7 +234,7 @@ export class SettingsEditor {
       }
       if (refused !== undefined) return 'refused';
       this.#set({ theirs: 0 });
-      // The creator of a queue may have become a member of it, and only the server counts the members of a large centre.
+      // The creator of a queue may have become a member of it, and only the server sorts the agents of a large centre.
       if (this.#asker.supervisor || this.#state.membersOf) await this.load();
       return 'saved';
     } catch (error) {
@@ -262,6 +266,8 @@ export class SettingsEditor {
     try {
       const version = await this.#write(key, value);
       const config = { ...withThing(this.#config, key, value), version: Math.max(version, this.#config.version) };
+      if (config.member_counts && kindOf(key) === 'agent')
+        config.member_counts = countsWith(this.#config, value as Agent);
       const edits = this.#state.edits.rebase(config);
       this.#set({ config, edits, clashes: edits.clashes(config) });
       return 'saved';

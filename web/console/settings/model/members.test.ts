@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { type Agent, type Config, keyOf } from './config';
 import { Edits } from './edits';
-import { emptied, leavers, membersOf, rankOf, withRank } from './members';
+import { countsWith, emptied, leavers, membersOf, rankOf, withRank } from './members';
 
 const agent = (name: string, queues: Agent['queues'], deactivated = false): Agent => ({
   id: name,
@@ -73,4 +73,11 @@ test('who leaves a queue is named, unless the account is deactivated', () => {
   const found = (e: Edits) => leavers(config, e).map((l) => [l.agent.id, l.queue.id]);
   expect(found(edits)).toEqual([['Ana', 'a']]);
   expect(found(edits.set(config, keyOf('agent', 'Ana'), 'deactivated', true))).toEqual([]);
+});
+
+test('the counts of members, of whom only some are loaded, follow a saved agent', () => {
+  const config = { agents: [agent('Ana', [{ queue: 'a' }])], member_counts: { a: 7 } } as unknown as Config;
+  expect(countsWith(config, agent('Ana', [{ queue: 'b' }]))).toEqual({ a: 6, b: 1 });
+  expect(countsWith(config, agent('Ana', [{ queue: 'a' }], true))).toEqual({ a: 6 });
+  expect(countsWith(config, agent('Bo', [{ queue: 'a' }]))).toEqual({ a: 8 });
 });

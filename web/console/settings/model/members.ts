@@ -29,6 +29,17 @@ export function memberCounts(config: Config): Record<string, number> {
   return counts;
 }
 
+/** Returns the numbers of members after an agent was saved. */
+export function countsWith(config: Config, agent: Agent): Record<string, number> {
+  const counts = { ...memberCounts(config) };
+  const add = (a: Agent | undefined, n: number) => {
+    for (const { queue } of a?.deactivated ? [] : (a?.queues ?? [])) counts[queue] = (counts[queue] ?? 0) + n;
+  };
+  add(byId(config.agents).get(agent.id), -1);
+  add(agent, 1);
+  return counts;
+}
+
 /** Returns the queues that a person may change, as engine/centre/access.go decides it. */
 export function managed({ agents, queues }: Pick<Config, 'agents' | 'queues'>, person: string): Queue[] {
   const self = agents.find((a) => a.id === person);

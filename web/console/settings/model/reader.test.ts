@@ -1,4 +1,4 @@
-import { Refusal, type SendCommand } from '@parley/client';
+import { type BodyOf, Refusal, type SendCommand } from '@parley/client';
 import { expect, test } from 'vitest';
 import { ConfigReader } from './reader';
 
@@ -45,4 +45,19 @@ test('a node of an older release is asked for everything', async () => {
   const { sent, reader } = reading(new Refusal({ code: 'unknown_field', message: '' }), { version: 5 });
   expect((await reader.read()).membersOf).toBeUndefined();
   expect(sent.at(-1)).toEqual({});
+});
+
+test('a page replaces the previous one, except for an agent who is edited while it loads', async () => {
+  const sent: BodyOf<'config'>[] = [];
+  const call = async (_: string, body: BodyOf<'config'>) => {
+    if (sent.push(body) === 2) expect(reader.want({ agents: ['A'] })).toBe(false);
+    const { agents = [], page } = body.only!;
+    return { version: 1, agents: named(...agents, ...page!.text!.split('')) };
+  };
+  const reader: ConfigReader = new ConfigReader(call as SendCommand, 'M', async () => true);
+  reader.want({ page: { text: 'AB' } });
+  await Promise.all([reader.read(), reader.read()]);
+  expect(sent).toHaveLength(1);
+  expect(reader.want({ page: { text: 'CD' } })).toBe(true);
+  expect(await reader.read()).toMatchObject({ page: { text: 'CD' }, config: { agents: named('M', 'A', 'C', 'D') } });
 });

@@ -1,17 +1,24 @@
 import { type BodyOf, Refusal, type SendCommand } from '@parley/client';
-import type { Config } from './config';
+import { byId, type Config } from './config';
 
 /** The server's limit for the agents that a request names. */
 const NAMED_MOST = 500;
 
-/** Agents whom a page shows: all, or those with some ids and the members of some queues. */
-export type Shown = 'all' | { agents?: readonly string[]; membersOf?: readonly string[] };
+export type PageQuery = NonNullable<NonNullable<BodyOf<'config'>['only']>['page']>;
+
+/**
+ * Agents whom a page shows: all, or those with some ids, the members of some queues and a page of a table. That page
+ * replaces the previous one; null is none.
+ */
+export type Shown = 'all' | { agents?: readonly string[]; membersOf?: readonly string[]; page?: PageQuery | null };
 
 /** The configuration as it was read last. */
 export interface Read {
   config: Config;
   /** Undefined if `config` has all agents. Otherwise the queues whose members it has. */
   membersOf?: readonly string[];
+  /** The query that `config.agent_page` answers. */
+  page?: PageQuery;
 }
 
 /**
@@ -24,7 +31,11 @@ export class ConfigReader {
   #all = false;
   #agents: Set<string>;
   #queues = new Set<string>();
+  #page: PageQuery | undefined;
   #last: Read | undefined;
+  #running: Promise<unknown> = Promise.resolve();
+  /** The read that waits for the running one. */
+  #next: Promise<Read> | undefined;
 
   constructor(call: SendCommand, self: string, large: () => Promise<boolean> = async () => false) {
     this.#call = call;
@@ -34,30 +45,48 @@ export class ConfigReader {
 
   /** Adds agents to all later reads, and returns whether one is needed to get them. */
   want(shown: Shown): boolean {
-    const wanted = () => (this.#all ? Infinity : this.#agents.size + this.#queues.size);
-    const before = wanted();
+    const loaded = byId(this.#last?.config.agents ?? []);
+    let needed = false;
     if (shown !== 'all') {
-      for (const id of shown.agents ?? []) this.#agents.add(id);
-      for (const id of shown.membersOf ?? []) this.#queues.add(id);
+      const { agents = [], membersOf = [], page } = shown;
+      needed =
+        !!page ||
+        agents.some((id) => !this.#agents.has(id) && !loaded.has(id)) ||
+        membersOf.some((id) => !this.#last?.membersOf?.includes(id));
+      for (const id of agents) this.#agents.add(id);
+      for (const id of membersOf) this.#queues.add(id);
+      if (page !== undefined) this.#page = page ?? undefined;
     }
     this.#all ||= shown === 'all' || this.#agents.size > NAMED_MOST;
-    return wanted() > before && (!this.#last || this.#last.membersOf !== undefined);
+    return (needed || this.#all) && (!this.#last || this.#last.membersOf !== undefined);
   }
 
   /** Errors: Refusal. */
   async read(): Promise<Read> {
     if (!(await this.#large())) return (this.#last = { config: await this.#call('config', {}) });
+    // Each read builds on the one before it.
+    this.#next ??= this.#running.then(() => {
+      this.#next = undefined;
+      return this.#readChanges();
+    });
+    this.#running = this.#next.catch(() => {});
+    return this.#next;
+  }
+
+  async #readChanges(): Promise<Read> {
     const before = this.#last;
     const some = !this.#all && (!before || before.membersOf !== undefined);
     const body: BodyOf<'config'> = {
-      ...(some && { only: { agents: [...this.#agents], members_of: [...this.#queues] } }),
+      ...(some && { only: { agents: [...this.#agents], members_of: [...this.#queues], page: this.#page } }),
       ...(before && (some || !before.membersOf) && { since_version: before.config.version }),
     };
+    let { only } = body;
     const answer = await this.#call('config', body).catch((error: unknown) => {
-      if (error instanceof Refusal && error.code === 'unknown_field') return this.#call('config', {}); // an older node
-      throw error;
+      if (!(error instanceof Refusal) || error.code !== 'unknown_field') throw error;
+      only = undefined; // an older node
+      return this.#call('config', {});
     });
-    const membersOf = answer.member_counts && body.only?.members_of;
+    const membersOf = only?.members_of;
     const config = { ...answer };
     if (before && answer.since_version) {
       config.queues = merged(before.config.queues, answer.queues);
@@ -65,9 +94,10 @@ export class ConfigReader {
       config.teams = merged(before.config.teams ?? [], answer.teams ?? []);
       if (!membersOf) config.agents = merged(before.config.agents, answer.agents);
     }
-    // Another read may have ended meanwhile, and may have more agents.
-    if (this.#last !== before) return this.read();
-    return (this.#last = { config, membersOf });
+    // An agent of the previous page may have been edited or selected meanwhile, and must not get lost.
+    const lost = (id: string) => before && byId(before.config.agents).has(id) && !byId(config.agents).has(id);
+    if (only && [...this.#agents].slice(only.agents!.length).some(lost)) return this.#readChanges();
+    return (this.#last = { config, membersOf, page: only?.page });
   }
 }
 
