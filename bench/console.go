@@ -103,7 +103,7 @@ func (c *console) subscribe(ctx context.Context) error {
 	if err := c.ask(ctx, "watch", protocol.Watch{View: "queues"}, nil); err != nil || !c.supervises {
 		return err
 	}
-	return c.ask(ctx, "watch", protocol.Watch{View: "agents", Team: c.team}, nil)
+	return c.ask(ctx, "watch", protocol.Watch{View: "agents", Wall: &protocol.WallQuery{Team: c.team}}, nil)
 }
 
 // shown reports whether the first push of each watch has arrived.

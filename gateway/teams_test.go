@@ -110,17 +110,17 @@ func TestTheMembersOfATeamAreFoundAndWatched(t *testing.T) {
 		if got := done[protocol.AgentsOK](page, "agents", protocol.Agents{Team: team}).Agents; len(got) != 1 || got[0].Name != marta.Name || !slices.Equal(got[0].Teams, []string{team}) {
 			t.Errorf("found %+v", got)
 		}
-		done[protocol.Empty](page, "watch", protocol.Watch{View: "agents", Team: team})
+		done[protocol.Empty](page, "watch", protocol.Watch{View: "agents", Wall: &protocol.WallQuery{Team: team}})
 		h.pass(5 * time.Second)
 		h.putTeam(1, id.ID{}, jonas.ID)
 		h.pass(5 * time.Second)
 		var got []string
 		for _, push := range pushesOf[protocol.AgentsPush](page, "agents") {
 			for _, a := range push.Agents {
-				got = append(got, fmt.Sprint(a.Name, " ", push.All))
+				got = append(got, fmt.Sprint(a.Name, " ", push.All, " ", len(push.Gone), " ", push.Team.Name))
 			}
 		}
-		if want := []string{marta.Name + " true", jonas.Name + " true"}; !slices.Equal(got, want) {
+		if want := []string{marta.Name + " true 0 Team 1", jonas.Name + " false 1 Team 1"}; !slices.Equal(got, want) {
 			t.Errorf("pushed %q, want %q", got, want)
 		}
 
@@ -130,7 +130,7 @@ func TestTheMembersOfATeamAreFoundAndWatched(t *testing.T) {
 			body any
 		}{
 			{"agents", protocol.Agents{Team: unknown}},
-			{"watch", protocol.Watch{View: "agents", Team: unknown}},
+			{"watch", protocol.Watch{View: "agents", Wall: &protocol.WallQuery{Team: unknown}}},
 			{"list", protocol.List{Team: "Team 1"}},
 			{"states", protocol.States{Team: unknown, Until: 1}},
 			{"report", protocol.Report{Metric: "handling", Team: unknown, Until: 1}},

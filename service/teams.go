@@ -14,13 +14,6 @@ func putTeam(_ context.Context, x *Exec, b *protocol.PutTeam) (plan, *protocol.E
 	return x.put(&centre.Teams, &b.ID, &b.TeamConfig, b.Expect, o, &cfg.Command{Body: &cfg.Command_PutTeam{PutTeam: o}})
 }
 
-// TeamID reads the optional field team of a request. Errors: invalid.
-func TeamID(s string, c *centre.Config) (id.ID, *protocol.Error) {
-	var r reader
-	team := r.team(s, c)
-	return id.FromBytes(team.GetId()), r.err
-}
-
 // team reads the optional field team, and returns nil without it. The team may be archived.
 func (r *reader) team(s string, c *centre.Config) *centre.Team {
 	if s == "" {

@@ -1,8 +1,6 @@
 package hub
 
 import (
-	"maps"
-	"slices"
 	"sync"
 	"time"
 
@@ -17,6 +15,7 @@ import (
 const (
 	queuesEvery = 2 * time.Second
 	agentsEvery = 250 * time.Millisecond
+	wallsEvery  = time.Second
 )
 
 // Board sends the state of all queues and agents to the agents and supervisors who watch it. It subscribes to them only while
@@ -32,6 +31,7 @@ type Board struct {
 		queueRows   map[id.ID]protocol.QueueRow
 		unsent      map[id.ID]bool              // the queues whose rows have changed since the last update of all watchers
 		agentRows   map[id.ID]protocol.AgentRow // as they were sent last
+		walls       wallPace
 		basis       accessBasis
 		stop        chan struct{} // stops the timer; nil if there are no watchers
 		closed      bool
@@ -55,10 +55,24 @@ func (b *Board) WatchQueues(s Subscriber, short bool) {
 	watch(b, b.mu.queues, s, &queuesWatcher{queuesKey: queuesKey{short: short}})
 }
 
-// WatchAgents starts to send the state of the agents, or of those in only and the members of the team. The first push has all of them, and
-// so has the one after a change of the team. With short, a deactivation does not cause another such push.
-func (b *Board) WatchAgents(s Subscriber, short bool, only []id.ID, team id.ID) {
-	watch(b, b.mu.agents, s, &agentsWatcher{agentsKey: agentsKey{short: short}, agents: only, team: team})
+// WatchAgents starts to send the state of the agents, or of those in only and those whom the wall shows. The first push has all of them.
+// With short, a deactivation does not cause another such push. wall is nil or has passed service.CheckWall.
+func (b *Board) WatchAgents(s Subscriber, short bool, only []id.ID, wall *protocol.WallQuery) {
+	var agents []string
+	for _, a := range only {
+		agents = append(agents, id.Format(id.Agent, a))
+	}
+	b.mu.Lock()
+	w := b.mu.agents[s]
+	// A wall changes its watch often, and gets only the difference. After an export that would be larger than the whole.
+	continues := w != nil && wall != nil && w.wall != nil && !w.wall.Export
+	if continues {
+		w.agents, w.wall, w.asked = agents, wall, true
+	}
+	b.mu.Unlock()
+	if !continues {
+		watch(b, b.mu.agents, s, &agentsWatcher{agentsKey: agentsKey{short: short}, agents: agents, wall: wall, asked: true})
+	}
 }
 
 // UnwatchQueues ends WatchQueues.
@@ -164,7 +178,7 @@ func (b *Board) Show(s Subscriber) {
 		push(s, b.queuesFrame(w.queuesKey, true))
 	}
 	if w := b.mu.agents[s]; w != nil && w.started {
-		push(s, w.frame(slices.Collect(maps.Values(b.mu.agentRows)), nil, true))
+		push(s, w.frame(w.whole(b.mu.agentRows)))
 	}
 }
 

@@ -343,9 +343,9 @@ type SetAttributes struct {
 
 // Watch selects a view.
 type Watch struct {
-	View   string   `json:"view" enum:"queues,agents"`
-	Agents []string `json:"agents,omitempty" doc:"with the view agents: only these, at most 500. Another watch replaces them"`
-	Team   string   `json:"team,omitempty" doc:"with the view agents: only the members of this team, also later ones, and those of the field agents"`
+	View   string     `json:"view" enum:"queues,agents"`
+	Agents []string   `json:"agents,omitempty" doc:"with the view agents: only these, at most 500. Another watch replaces them"`
+	Wall   *WallQuery `json:"wall,omitempty" doc:"with the view agents, for supervisors: sums, and only the agents whom a wall shows and those of the field agents"`
 }
 
 // Marks reports how far the sender has received and read a conversation, in the sender's own numbers; 0 = unchanged.

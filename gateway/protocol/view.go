@@ -411,8 +411,10 @@ type Waiting struct {
 type AgentsPush struct {
 	Agents []AgentRow `json:"agents"`
 	// All reports that these are all agents. Any other agent that was sent earlier is deactivated.
-	All  bool     `json:"all,omitempty"`
-	Gone []string `json:"gone,omitempty" doc:"in the short form: the agents who were deactivated"`
+	All  bool         `json:"all,omitempty"`
+	Gone []string     `json:"gone,omitempty" doc:"in the short form: the agents who were deactivated. With a wall also those who are no longer watched"`
+	Wall *WallSummary `json:"wall,omitempty" doc:"after a watch with wall, and then at most once a second if it has changed"`
+	Team *WallTeam    `json:"team,omitempty" doc:"of the wall, with all and if it has changed"`
 }
 
 // AgentRow is the current state of an agent.

@@ -91,9 +91,8 @@ func (s *Session) closed(c id.ID) {
 func (s *Session) watch(on bool, b *protocol.Watch, done service.Done) {
 	board := s.server.Hub.Board()
 	only, err := service.AgentIDs("agents", b.Agents)
-	team, badTeam := service.TeamID(b.Team, s.server.Env.Backend.Config())
-	if badTeam != nil {
-		err = badTeam
+	if err == nil && b.Wall != nil {
+		err = service.CheckWall(b.Wall, s.Author().ID, s.server.Env.Backend.Config())
 	}
 	if b.View != "queues" && b.View != "agents" {
 		err = protocol.NewError(protocol.Invalid).With("field", "view")
@@ -109,7 +108,7 @@ func (s *Session) watch(on bool, b *protocol.Watch, done service.Done) {
 	case b.View == "queues":
 		board.UnwatchQueues(s)
 	case on:
-		board.WatchAgents(s, s.short.Load(), only, team)
+		board.WatchAgents(s, s.short.Load(), only, b.Wall)
 	default:
 		board.UnwatchAgents(s)
 	}

@@ -5973,8 +5973,12 @@ export interface components {
         AgentsPush: {
             agents: components["schemas"]["AgentRow"][];
             all?: boolean;
-            /** @description in the short form: the agents who were deactivated */
+            /** @description in the short form: the agents who were deactivated. With a wall also those who are no longer watched */
             gone?: string[];
+            /** @description of the wall, with all and if it has changed */
+            team?: components["schemas"]["WallTeam"];
+            /** @description after a watch with wall, and then at most once a second if it has changed */
+            wall?: components["schemas"]["WallSummary"];
         };
         AnswersOK: {
             answers: components["schemas"]["Canned"][];
@@ -12169,6 +12173,74 @@ export interface components {
             offered_to?: string;
             /** Format: int64 */
             since: number;
+        };
+        WallQuery: {
+            /** @description also send every agent of the scope */
+            export?: boolean;
+            /**
+             * Format: int64
+             * @description the number of matching agents before the page
+             */
+            offset?: number;
+            /**
+             * @description of the page; an agent without a connection is offline
+             * @enum {string}
+             */
+            presence?: "accepting" | "not_accepting" | "break" | "call" | "offline";
+            /** @description only the members of these queues; not together with team */
+            queues?: string[];
+            /** @description only the members of this team, also later ones */
+            team?: string;
+            /** @description of the page: the beginning of a word of the name */
+            text?: string;
+        };
+        WallSummary: {
+            /** @description up to 60 who missed offers, have an unreported call, or have conversations and no connection. Left out if unchanged */
+            alerts?: string[];
+            /** @description agents by presence; an agent without a connection is offline */
+            counts: {
+                [key: string]: number;
+            };
+            /** @description every agent of the scope, if the query asks for them */
+            export?: string[];
+            /**
+             * Format: int64
+             * @description of these slots
+             */
+            free: number;
+            /**
+             * Format: int64
+             * @description the workload of all agents, without offers
+             */
+            in_hand: number;
+            /**
+             * Format: int64
+             * @description the number of agents on all pages
+             */
+            matches: number;
+            /**
+             * Format: int64
+             * @description the number of further such agents
+             */
+            more_alerts?: number;
+            /** @description up to 60: first those who missed offers or lost the connection, then by presence, occupancy and name. Left out if unchanged */
+            page?: string[];
+            /** @description what this is the answer to */
+            query: components["schemas"]["WallQuery"];
+            /**
+             * Format: int64
+             * @description the sum of the limits of accepting agents
+             */
+            slots: number;
+        };
+        WallTeam: {
+            archived?: boolean;
+            id: string;
+            /** @description who are not deactivated; none if the team is archived */
+            members?: string[];
+            name: string;
+            /** @description that the members serve */
+            queues?: string[];
         };
         Webhook: {
             /** @description it gets nothing, and what waits for it is dropped */
