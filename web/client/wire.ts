@@ -96,7 +96,10 @@ interface Commands extends Omit<RestCommands, 'history' | 'upload' | 'download' 
   history: { body: Server['History']; answer: HistoryOK };
   open: { body: Server['OfConv']; answer: Server['RowOK'] };
   close: { body: Server['OfConv']; answer: Server['Empty'] };
-  watch: { body: { view: 'queues' | 'agents'; agents?: string[]; team?: string }; answer: Server['Empty'] };
+  watch: {
+    body: { view: 'queues' | 'agents'; agents?: string[]; wall?: Server['WallQuery'] };
+    answer: Server['Empty'];
+  };
   unwatch: Commands['watch'];
 }
 

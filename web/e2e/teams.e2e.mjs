@@ -68,6 +68,8 @@ test('a team is made in the settings, and chosen on the wall, in lists, in repor
   const night = teams.find(({ id }) => id === team);
   await centre.agents.Lindiwe.call('put_team', { ...night, members: [...night.members, centre.agents.Jonas.id] });
   await agents.getByText('Jonas Berger').waitFor();
+  await centre.agents.Lindiwe.call('put_team', { ...night, name: 'Owls' });
+  await page.getByRole('button', { name: 'Owls' }).waitFor();
   await centre.agents.Lindiwe.call('put_team', night);
   await agents.getByText('Jonas Berger').waitFor({ state: 'detached' });
 
@@ -120,8 +122,7 @@ test('a team is made in the settings, and chosen on the wall, in lists, in repor
 });
 
 test('a supervisor without queues works with a team that the console does not know yet', async () => {
-  let team;
-  const one = await place.open(() => `/wall?team=${team}`, {
+  const one = await place.open('/wall', {
     self: 'Ines',
     async before({ centre, ids }) {
       const { Lindiwe, Ines, Marta } = centre.agents;
@@ -131,7 +132,7 @@ test('a supervisor without queues works with a team that the console does not kn
         members.push((await Lindiwe.call('put_agent', agent)).id);
       }
       await centre.put('agent', 'Ines Vogt', { access: 'own_queues', queues: [] });
-      team = (await Lindiwe.call('put_team', { name: 'Temps', members, supervisors: [Ines.id] })).id;
+      await Lindiwe.call('put_team', { name: 'Temps', members, supervisors: [Ines.id] });
     },
   });
   const { page } = one;
@@ -146,6 +147,11 @@ test('a supervisor without queues works with a team that the console does not kn
     .waitFor();
   await page.locator('.kpi', { hasText: 'Satisfaction' }).getByText('1 rating today').waitFor();
   if (process.env.SHOTS) await page.screenshot({ path: `${process.env.SHOTS}/teams-limited.png` });
+  await page.getByRole('button', { name: 'Temps' }).click();
+  await page.getByRole('button', { name: 'All queues' }).click();
+  await agents.getByText('Jonas Berger').waitFor();
+  await page.locator('a.nav[href="/wall"]').click();
+  await agents.getByText(/of 211/).waitFor();
   await page.locator('a.kpi', { hasText: 'With agents' }).click();
   await page.getByRole('link', { name: /Jürgen/ }).click();
   await page.getByText('Which shoe size did the parcel contain?').last().waitFor();

@@ -1,8 +1,10 @@
 // A supervisor at the wall: whoever waits too long, and what can be done about it there.
 import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
 import { after, before, test } from 'node:test';
 import { accessible, narrow } from './lib/axe.mjs';
 import { desk } from './lib/consoleFixture.mjs';
+import { largeCentre } from './lib/largeCentre.mjs';
 import { until } from './lib/listen.mjs';
 
 let place;
@@ -180,6 +182,37 @@ test('today begins at midnight of the centre, on the wall and in what it opens',
   );
   await one.leave();
 });
+
+for (const older of [false, true])
+  test(`pages, search and the CSV file cover all agents${older ? ', at a node of the previous release' : ''}`, async () => {
+    const one = await place.open('/wall', {
+      self: 'Ines',
+      async before(scene, line) {
+        await largeCentre(scene, { agents: 70, queues: 3 });
+        if (!older) return;
+        const unknown = { code: 'unknown_field', message: '' };
+        line.refuse.set('hello', (body) => body.short && unknown);
+        line.refuse.set('watch', (body) => Object.keys(body).length > 1 && unknown);
+        line.refuse.set('short_config', { code: 'unknown_command', message: '' });
+      },
+    });
+    const { page, centre } = one;
+    const { agents } = await centre.config;
+    const cards = (n) => until(async () => (await page.locator('.agc').count()) === n, `${n} cards`);
+    await cards(60);
+    await page.getByRole('region', { name: 'Agents' }).getByRole('button', { name: 'Next page' }).click();
+    await cards(agents.length - 60);
+    await page.getByRole('searchbox', { name: 'Find an agent' }).fill('chloe');
+    await cards(7);
+    await page.getByRole('button', { name: 'Table', exact: true }).click();
+    const [file] = await Promise.all([
+      page.waitForEvent('download'),
+      page.getByRole('button', { name: /CSV/ }).click(),
+    ]);
+    const text = readFileSync(await file.path(), 'utf8');
+    for (const { name } of agents) assert.ok(text.includes(name), name);
+    await one.leave();
+  });
 
 test('the tables of the wall fit a phone', async () => {
   const one = await place.open('/wall?view=table', {

@@ -193,11 +193,13 @@ function Everybody({
   const [early, setEarly] = useState<Named | null>(null);
   const agents = useAgentStates(people.loaded ? [...(early ? [early] : []), ...candidates] : []);
   const partial = usePartial();
-  const hasState = (a: Named) => agents !== null && (!partial || agents.has(a.id));
+  // On the wall, the states of some agents are there before the others.
+  const onWall = useLiveState((s) => s.wall !== null);
+  const hasState = (a: Named) => agents !== null && (!(partial || onWall) || agents.has(a.id));
   const self = live.session.agent;
   // The order is fixed when the list opens, so that no entry moves under the pointer.
   const then = useRef(agents);
-  then.current ??= agents;
+  if (agents) then.current = new Map([...agents, ...(then.current ?? [])]);
   const place = (a: Named) => (a.id === self.id ? -1 : then.current ? rank(then.current.get(a.id)) : 0);
   const present = needsPresence(rows);
   const away = (view: AgentView | undefined) => present && view && absence(view);
@@ -206,6 +208,7 @@ function Everybody({
     .sort((a, b) => place(a) - place(b) || a.name.localeCompare(b.name));
   const box = useRef<HTMLDivElement>(null);
   const known = agents !== null;
+  const complete = candidates.every(hasState);
   const pick = (a: Named) => {
     const view = agents?.get(a.id);
     if (!view || a.id === self.id) return choose(a, null, false);
@@ -225,7 +228,7 @@ function Everybody({
     const at = document.activeElement;
     if (known && (at === document.body || box.current?.contains(at)))
       box.current?.querySelector<HTMLElement>('button:not(:disabled)')?.focus();
-  }, [known, members]);
+  }, [known, complete, members]);
   return (
     <>
       {partial && <PopItem onClick={() => setSearches(true)}>{main('findAgent')}…</PopItem>}

@@ -406,23 +406,30 @@ test('changed queues keep their places, and a node of an older release sends all
   expect(waiting()).toEqual([4]);
 });
 
-test('menus watch their agents together, and the wall watches all', async () => {
+test('menus and the wall share one watch', async () => {
   const peer = await world.connect();
   const endFirst = live.watch('agents', { agents: ['agt_1'] });
   live.watch('agents', { agents: ['agt_2'] });
-  const endWall = live.watch('agents');
+  const endWall = live.watch('agents', { wall: { team: 'tem_1' } });
   endFirst();
   endWall();
   await settle();
-  expect(peer.of('watch').map((f) => f.body.agents)).toEqual([['agt_1'], ['agt_1', 'agt_2'], undefined, ['agt_2']]);
+  expect(peer.of('watch').map((f) => f.body)).toEqual([
+    { view: 'agents', agents: ['agt_1'] },
+    { view: 'agents', agents: ['agt_1', 'agt_2'] },
+    { view: 'agents', agents: ['agt_1', 'agt_2'], wall: { team: 'tem_1' } },
+    { view: 'agents', agents: ['agt_2'] },
+  ]);
 });
 
-test('the wall of a team and a menu share one watch', async () => {
+test('a summary without lists keeps those of the one before', async () => {
   const peer = await world.connect();
-  live.watch('agents', { team: 'tem_1' });
-  live.watch('agents', { agents: ['agt_1'] });
-  await settle();
-  expect(peer.of('watch').at(-1)!.body).toEqual({ view: 'agents', agents: ['agt_1'], team: 'tem_1' });
+  live.watch('agents', { wall: {} });
+  const wall = { free: 1, page: ['agt_1'], alerts: ['agt_2'], more_alerts: 3 };
+  peer.say({ ev: 'agents', body: { agents: [], all: true, wall } });
+  peer.say({ ev: 'agents', body: { agents: [], wall: { free: 2, alerts: [] } } });
+  peer.say({ ev: 'agents', body: { agents: [] } });
+  expect(live.store.state.wall).toEqual({ free: 2, page: ['agt_1'], alerts: [] });
 });
 
 test('a line just written goes before the command that gives the conversation away; one that is refused stops it', async () => {

@@ -47,7 +47,7 @@ import { renameCentre, renameRow } from './centre';
 import { Conversations } from './conversations';
 import { Directory } from './directory';
 import { refusal } from './errorText';
-import type { AgentView, Me, Mention, QueueView } from './me';
+import type { AgentsPush, AgentView, Me, Mention, QueueView, WallQuery } from './me';
 import { PrefStore } from './prefs';
 import type { Session } from './session';
 import { local } from './storage';
@@ -98,11 +98,15 @@ export class Live {
 
   readonly notifier: Notifier;
   #given: AssignmentTracker;
-  #watches = new Watches((cmd, body) => {
-    if (this.connection.online) this.connection.request(cmd, body).catch(() => {});
-    // Otherwise the next menu would take them for current ones.
-    if (cmd === 'unwatch' && body.view === 'agents') this.store.set({ agents: null });
-  });
+  #watches = new Watches(
+    (cmd, body) => {
+      if (this.connection.online) this.connection.request(cmd, body).catch(() => {});
+      // Otherwise the next menu would take them for current ones.
+      if (cmd === 'unwatch' && body.view === 'agents')
+        this.store.set({ agents: null, wall: null, wallTeam: undefined });
+    },
+    () => this.#short,
+  );
   /** Whether the connection has the short form. A node of an older release refuses it. */
   #short = true;
   #names = new Map<string, string>();
@@ -283,7 +287,7 @@ export class Live {
   }
 
   /** only: no other agents are needed. The returned function ends it. */
-  watch(view: 'queues' | 'agents', only: { agents?: string[]; team?: string } = {}): () => void {
+  watch(view: 'queues' | 'agents', only: { agents?: string[]; wall?: WallQuery } = {}): () => void {
     return this.#watches.add({ view, ...only });
   }
 
@@ -525,7 +529,7 @@ export class Live {
     if (ev === 'me') this.#me(push.body);
     else if (ev === 'row') this.conversations.row(push.body.row);
     else if (ev === 'queues') this.#queues(push.body.queues, push.body.all ?? !this.#short);
-    else if (ev === 'agents') this.#agents(push.body.agents, push.body.all, push.body.gone);
+    else if (ev === 'agents') this.#agents(push.body);
     else if (ev === 'hidden' && conv) this.#hidden(conv, push.body.erased === true);
     else if (conv) this.#volatile(conv, ev, push.body);
   }
@@ -620,13 +624,20 @@ export class Live {
   }
 
   /** all: they replace the agents sent earlier. */
-  #agents(changed: AgentView[], all = false, gone: readonly string[] = []): void {
+  #agents({ agents: changed, all, gone = [], wall, team }: AgentsPush): void {
     if (!this.#watches.has('agents')) return;
     const agents = new Map<string, AgentView>(all ? [] : this.store.state.agents);
     for (const a of changed) agents.set(a.id, a);
     for (const id of gone) agents.delete(id);
     this.#named(changed);
-    this.store.set({ agents, figuresAt: this.now() });
+    const before = all ? null : this.store.state;
+    this.store.set({
+      agents,
+      allAgents: !this.#short,
+      wall: wall ? { page: before?.wall?.page, alerts: before?.wall?.alerts, ...wall } : (before?.wall ?? null),
+      wallTeam: team ?? before?.wallTeam,
+      figuresAt: this.now(),
+    });
   }
 
   #sweep(): void {

@@ -1,7 +1,10 @@
-import type { AgentView, Me, Presence, QueueView } from '@parley/client';
+import type { AgentView, Me, Presence, Push, QueueView } from '@parley/client';
 import { type Key, t } from '../i18n';
 
 export type { AgentView, Me, QueueView } from '@parley/client';
+export type AgentsPush = Extract<Push, { ev: 'agents' }>['body'];
+export type WallSummary = NonNullable<AgentsPush['wall']>;
+export type WallQuery = WallSummary['query'];
 export type Mention = NonNullable<Me['mentions']>[number];
 
 const WORDS: Record<Presence, Key> = {

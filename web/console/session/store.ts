@@ -4,7 +4,7 @@ import { useSyncExternalStore } from 'react';
 import type { Line } from '../conversation/timeline/timelineItems';
 import type { OfferCard } from '../offers/offerCards';
 import type { Properties } from './centre';
-import type { AgentView, Me, QueueView } from './me';
+import type { AgentsPush, AgentView, Me, QueueView, WallSummary } from './me';
 
 /** A saved list of conversations. */
 export interface SavedView {
@@ -86,6 +86,11 @@ export interface State {
   notes: readonly Item[];
   queues: readonly QueueView[] | null;
   agents: ReadonlyMap<string, AgentView> | null;
+  /** `agents` came from a node of an older release, which sends every agent and no `wall`. */
+  allAgents: boolean;
+  /** The sums and the team of the wall that is watched. */
+  wall: WallSummary | null;
+  wallTeam: AgentsPush['team'];
   /** Server's time of the newest figures. */
   figuresAt: number;
   toast: Toast | null;
@@ -144,6 +149,9 @@ export function empty(): State {
     notes: [],
     queues: null,
     agents: null,
+    allAgents: false,
+    wall: null,
+    wallTeam: undefined,
     figuresAt: 0,
     toast: null,
     refused: null,

@@ -36,7 +36,9 @@ export function useAgents(query: AgentQuery | null): { agents: Centre['agents'];
 /** Returns presence and workload of agents, among them the given ones; null until they have arrived. */
 export function useAgentStates(of: readonly Pick<Named, 'id'>[]): State['agents'] {
   const live = useLive();
-  const ids = usePartial() ? of.map((a) => a.id).join() : undefined;
-  useEffect(() => (ids === '' ? undefined : live.watch('agents', { agents: ids?.split(',') })), [live, ids]);
+  // All agents of a small centre are watched, so that a search needs no further watch.
+  const known = useLiveState((s) => (s.properties?.partial ? NOBODY : s.centre?.agents)) ?? NOBODY;
+  const ids = [...new Set([...known, ...of].map((a) => a.id))].join();
+  useEffect(() => (ids === '' ? undefined : live.watch('agents', { agents: ids.split(',') })), [live, ids]);
   return useLiveState((s) => s.agents);
 }

@@ -9,10 +9,13 @@ const AGENTS_MOST = 500;
 /** Combines what the parts of a page want to watch, because a session has one subscription for each view. */
 export class Watches {
   readonly #send: (cmd: 'watch' | 'unwatch', body: Watch) => void;
+  readonly #selective: () => boolean;
   #wanted = new Set<Watch>();
   #sent = new Map<View, string>();
 
-  constructor(send: (cmd: 'watch' | 'unwatch', body: Watch) => void) {
+  /** selective: whether the node can send only some agents. One of an older release refuses the fields for that. */
+  constructor(send: (cmd: 'watch' | 'unwatch', body: Watch) => void, selective: () => boolean) {
+    this.#selective = selective;
     this.#send = send;
   }
 
@@ -33,7 +36,9 @@ export class Watches {
 
   /** Subscribes again on a new connection. */
   resume(): void {
-    for (const body of this.#sent.values()) this.#send('watch', JSON.parse(body) as Watch);
+    const views = [...this.#sent.keys()];
+    this.#sent.clear();
+    for (const view of views) this.#update(view);
   }
 
   #update(view: View): void {
@@ -43,9 +48,8 @@ export class Watches {
       return;
     }
     const agents = [...new Set(wanted.flatMap((w) => w.agents ?? []))].slice(0, AGENTS_MOST);
-    const team = wanted.find((w) => w.team)?.team;
-    const some = wanted.every((w) => (w.team ? w.team === team : w.agents));
-    const body = some ? { view, agents, team } : { view };
+    const wall = wanted.find((w) => w.wall)?.wall;
+    const body = this.#selective() && (wall || agents.length > 0) ? { view, agents, wall } : { view };
     if (this.#sent.get(view) === JSON.stringify(body)) return;
     this.#sent.set(view, JSON.stringify(body));
     this.#send('watch', body);

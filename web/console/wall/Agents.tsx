@@ -1,33 +1,34 @@
 import type { Presence } from '@parley/client';
-import { useRef, useState } from 'react';
+import { memo, type ReactNode, useRef, useState } from 'react';
 import { Link } from 'react-router';
-import { agentsFor } from '../conversation/mentions';
 import { t as main } from '../i18n';
 import { useStableRows } from '../lists/useStableRows';
 import { useLiveState, useNow } from '../session/context';
-import { type AgentView, effectivePresence, presenceGlyph, presenceWord } from '../session/me';
+import { type AgentView, effectivePresence, presenceGlyph, presenceWord, type WallSummary } from '../session/me';
 import { SetState } from '../supervise/lazyState';
 import { Avatar } from '../ui/Avatar';
 import { Icon } from '../ui/Icon';
-import { usePaged } from '../ui/Pager';
 import { Slots } from '../ui/Slots';
-import { inHand } from './alerts';
+import { headcount, inHand } from './alerts';
 import { t } from './locales';
-import { AGENTS_OF_PAGE, stateOf } from './Tables';
+import { AGENTS_OF_PAGE } from './summary';
+import { stateOf } from './Tables';
+import { statesOf, useAlsoWatched } from './useWallAgents';
 
 /** Presences in the order of the filter. */
 export const STATES: readonly Presence[] = ['accepting', 'break', 'call', 'not_accepting', 'offline'];
 
-/** The agents of the wall, with a filter by presence. */
-export function Agents({
-  agents,
-  only,
-  show,
-}: {
-  agents: AgentView[];
+interface Props {
+  summary: WallSummary;
+  pager: ReactNode;
   only: Presence | undefined;
   show: (p: Presence | undefined) => void;
-}) {
+  text: string;
+  find: (text: string) => void;
+}
+
+/** The agents of the wall, with a filter by presence and a search. */
+export function Agents({ summary, pager, only, show, text, find }: Props) {
   return (
     <section className="card agents" aria-labelledby="wa">
       <div className="hd2">
@@ -36,10 +37,10 @@ export function Agents({
         </h2>
         <div className="seg" role="group" aria-label={t('showAgents')}>
           <button type="button" aria-pressed={only === undefined} onClick={() => show(undefined)}>
-            {t('allN', { n: agents.length })}
+            {t('allN', { n: headcount(summary) })}
           </button>
           {STATES.map((p) => {
-            const n = agents.filter((a) => effectivePresence(a) === p).length;
+            const n = summary.counts[p] ?? 0;
             return (
               <button
                 key={p}
@@ -56,54 +57,50 @@ export function Agents({
           })}
         </div>
       </div>
-      <Cards key={only} agents={agents} only={only} />
-    </section>
-  );
-}
-
-/** The cards of the agents. They stay in place while somebody points at one or has a dialog of it open. */
-function Cards({ agents, only }: { agents: AgentView[]; only: Presence | undefined }) {
-  const [held, hold] = useState(false);
-  const order = useRef<string[]>([]);
-  const [text, setText] = useState('');
-  if (!held)
-    order.current = (text === '' ? agents : agentsFor(agents, text.trim()))
-      .filter((a) => only === undefined || effectivePresence(a) === only)
-      .map((a) => a.id);
-  const page = usePaged(order.current, AGENTS_OF_PAGE, t('agents'), { reset: text });
-  const known = useLiveState((s) => s.agents);
-  const shown = page.shown.flatMap((id) => known?.get(id) ?? []);
-  const hands = useStableRows(hold, page.shown.join());
-  return (
-    <>
-      {agents.length > AGENTS_OF_PAGE && (
+      {(headcount(summary) > AGENTS_OF_PAGE || text !== '') && (
         <div className="row ag-tools">
           <input
             type="search"
             className="in grow"
             aria-label={main('findAgent')}
             placeholder={main('findAgent')}
+            maxLength={100}
             value={text}
-            onChange={(e) => (hold(false), setText(e.target.value))}
+            onChange={(e) => find(e.target.value)}
           />
-          {page.pager}
+          {pager}
         </div>
       )}
-      <ul className="ag" aria-labelledby="wa" tabIndex={0} {...hands}>
-        {shown.map((a) => (
-          <Agent key={a.id} a={a} />
-        ))}
-        {shown.length === 0 && (
-          <li className="meta" style={{ padding: 12 }}>
-            {agents.length === 0 ? t('noAgents') : text === '' ? t('nobodyInState') : main('noAgentFound')}
-          </li>
-        )}
-      </ul>
-    </>
+      <Cards key={JSON.stringify(summary.query)} summary={summary} />
+    </section>
   );
 }
 
-function Agent({ a }: { a: AgentView }) {
+/** The cards of the agents. They stay in place while somebody points at one or has a dialog of it open. */
+function Cards({ summary }: { summary: WallSummary }) {
+  const [held, hold] = useState(false);
+  const known = useLiveState((s) => s.agents);
+  const last = useRef<AgentView[]>([]);
+  const shown = held ? last.current.map((a) => known?.get(a.id) ?? a) : statesOf(summary.page, known);
+  last.current = shown;
+  const ids = shown.map((a) => a.id);
+  useAlsoWatched(held ? ids : []);
+  const hands = useStableRows(hold, ids.join());
+  return (
+    <ul className="ag" aria-labelledby="wa" tabIndex={0} {...hands}>
+      {shown.map((a) => (
+        <Agent key={a.id} a={a} />
+      ))}
+      {shown.length === 0 && (
+        <li className="meta" style={{ padding: 12 }}>
+          {headcount(summary) === 0 ? t('noAgents') : summary.query.text ? main('noAgentFound') : t('nobodyInState')}
+        </li>
+      )}
+    </ul>
+  );
+}
+
+const Agent = memo(function AgentCard({ a }: { a: AgentView }) {
   const now = useNow(1_000);
   const late = (a.presence === 'break' && a.reason === 'missed_offers') || (!a.connected && a.presence !== 'offline');
   return (
@@ -126,4 +123,4 @@ function Agent({ a }: { a: AgentView }) {
       {a.presence !== 'offline' && <SetState of={a} small />}
     </li>
   );
-}
+});

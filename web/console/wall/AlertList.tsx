@@ -1,5 +1,5 @@
 import { type ReactNode, useEffect, useRef, useState } from 'react';
-import { Link, useNavigate } from 'react-router';
+import { Link, useNavigate, useSearchParams } from 'react-router';
 import { pickRow } from '../conversation/actions';
 import { loaded, type People } from '../conversation/Header';
 import { useMailState } from '../conversation/SendNow';
@@ -10,9 +10,9 @@ import type { Listed } from '../lists/listing';
 import type { ListQuery } from '../lists/listTypes';
 import { useListing } from '../lists/useListing';
 import { useStableRows } from '../lists/useStableRows';
-import { useLive } from '../session/context';
+import { useLive, useLiveState } from '../session/context';
 import { errorText } from '../session/errorText';
-import type { AgentView, QueueView } from '../session/me';
+import type { QueueView, WallSummary } from '../session/me';
 import { MoveAll, SetState } from '../supervise/lazyState';
 import { Icon, iconOf } from '../ui/Icon';
 import { usePaged } from '../ui/Pager';
@@ -22,7 +22,8 @@ import { rich } from '../ui/rich';
 import { type Alert, type Hint, hints, type Unattended, unattended } from './alerts';
 import { t } from './locales';
 import { mailAlerts } from './mailAlerts';
-import { type Scope, showsConversation } from './useScope';
+import { presenceLink, type Scope, showsConversation } from './useScope';
+import { statesOf, useAlsoWatched } from './useWallAgents';
 
 const CHATS: ListQuery = { sort: 'unanswered', kind: 'live' };
 const TICKETS: ListQuery = { sort: 'unanswered', kind: 'ticket' };
@@ -43,13 +44,13 @@ const PAGE = 30;
  */
 export function AlertList({
   queues,
-  agents,
+  summary,
   scope,
   breaches,
   now,
 }: {
   queues: readonly QueueView[];
-  agents: readonly AgentView[];
+  summary: WallSummary;
   scope: Scope | undefined;
   /** Figures that are beyond their thresholds. */
   breaches: readonly Hint[];
@@ -69,18 +70,14 @@ export function AlertList({
   const [mailNow, sent] = useMailState({ queues: scope?.queues });
   const mailShown = useRef(mailNow);
   if (!held) mailShown.current = mailNow;
-  if (!held) hinted.current = hints(queues, agents);
-  if (!held)
-    shown.current = unattended(
-      [
-        ...new Map(
-          [...(ofTeam ?? []), ...(unresolved ?? []), ...(rows ?? []), ...(ofTickets ?? [])].map((r) => [r.conv, r]),
-        ).values(),
-      ].filter((r) => showsConversation(scope, r)),
-      queues,
-      agents,
-      now,
-    );
+  const agents = useLiveState((s) => s.agents);
+  const [search] = useSearchParams();
+  if (!held) hinted.current = hints(queues, statesOf(summary.alerts, agents), (p) => presenceLink(search, p));
+  const listed = [...(ofTeam ?? []), ...(unresolved ?? []), ...(rows ?? []), ...(ofTickets ?? [])];
+  const inScope = [...new Map(listed.map((r) => [r.conv, r])).values()].filter((r) => showsConversation(scope, r));
+  const owners = inScope.flatMap((r) => (r.owner && r.unanswered_since !== undefined ? r.owner.id : []));
+  useAlsoWatched(owners);
+  if (!held) shown.current = unattended(inScope, queues, statesOf(owners, agents), now);
   const old = shown.current.filter((of) => of.row.kind === 'ticket');
   const rest = new Set(old.slice(TICKETS_MOST));
   const late = shown.current.filter((of) => !rest.has(of));
@@ -88,7 +85,8 @@ export function AlertList({
   const figures = breached.current;
   const mail = mailAlerts(mailShown.current, scope, administrator, sent);
   const hands = useStableRows(hold, [...figures, ...mail, ...late, ...others].map((of) => of.key).join());
-  const urgent = figures.length + late.length + mail.length + others.filter((of) => of.tone !== '').length;
+  const unnamed = summary.more_alerts ?? 0;
+  const urgent = unnamed + figures.length + late.length + mail.length + others.filter((of) => of.tone !== '').length;
   const hint = (of: Hint) => (
     <Line key={of.key} need={of} now={now}>
       <Link className="btn sm" to={of.to}>
@@ -127,6 +125,16 @@ export function AlertList({
         ]
       : []),
     ...others.map(hint),
+    ...(unnamed > 0
+      ? [
+          <li key="agents">
+            <span className="gl warn">
+              <Icon name="user" />
+            </span>
+            <p>{t('moreAgentAlerts', { n: unnamed })}</p>
+          </li>,
+        ]
+      : []),
   ];
   const page = usePaged(lines, PAGE, t('needsYou'));
   return (

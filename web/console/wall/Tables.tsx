@@ -1,18 +1,18 @@
+import type { ReactNode } from 'react';
 import { Link } from 'react-router';
 import { clock } from '../format/clock';
 import { csv, saveCsv } from '../files/csv';
 import { percent } from '../format/units';
+import { useLiveState } from '../session/context';
 import type { Live } from '../session/live';
-import { type AgentView, presenceWord, type QueueView } from '../session/me';
-import { usePaged } from '../ui/Pager';
+import { type AgentView, presenceWord, type QueueView, type WallSummary } from '../session/me';
 import { UNKNOWN } from '../ui/Placeholders';
 import { inHand, type Ratings, satisfaction, serviceLevel, type Totals } from './alerts';
 import { count, t } from './locales';
 import { Queues } from './Queues';
 import type { Breach } from './thresholds';
 import type { ServiceLevel } from './useServiceLevel';
-
-export const AGENTS_OF_PAGE = 60;
+import { statesOf } from './useWallAgents';
 
 /** Returns an agent's presence, how long it has lasted, and whether the connection is lost. */
 export function stateOf(a: AgentView, now: number): string {
@@ -80,7 +80,8 @@ export function saveTables(
 /** The wall as plain tables, for screen readers and for export. */
 export function Tables({
   queues,
-  agents,
+  summary,
+  pager,
   sums,
   ratings,
   service,
@@ -88,14 +89,16 @@ export function Tables({
   now,
 }: {
   queues: readonly QueueView[];
-  agents: AgentView[];
+  summary: WallSummary;
+  pager: ReactNode;
   sums: Totals;
   ratings: Ratings | null;
   service: ServiceLevel | null;
   breaches: readonly Breach[];
   now: number;
 }) {
-  const { shown, pager } = usePaged(agents, AGENTS_OF_PAGE, t('agents'));
+  const known = useLiveState((s) => s.agents);
+  const shown = statesOf(summary.page, known);
   const figures: [string, string][] = [
     [t('statusWaiting'), String(sums.waiting)],
     [t('waitLongest'), sums.oldest ? `${clock(now - sums.oldest.oldest_since!)}, ${sums.oldest.name}` : t('noneNow')],

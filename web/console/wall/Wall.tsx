@@ -1,4 +1,4 @@
-import { useEffect, useMemo } from 'react';
+import { useEffect, useEffectEvent, useState } from 'react';
 import { Link, useSearchParams } from 'react-router';
 import { clock } from '../format/clock';
 import { tag } from '../i18n';
@@ -6,13 +6,13 @@ import { CommandKeys, useTip } from '../keyboard/KeyListener';
 import { lateness } from '../lists/ListRow';
 import type { Metric } from '../reports/report';
 import { useLive, useLiveState, useNow } from '../session/context';
-import { type AgentView, effectivePresence, unattendable } from '../session/me';
+import { unattendable, type WallSummary } from '../session/me';
 import { Strips } from '../shell/Strips';
 import { Icon } from '../ui/Icon';
 import { Skeleton, UNKNOWN } from '../ui/Placeholders';
 import { Agents, STATES } from './Agents';
 import { AlertList } from './AlertList';
-import { byNeed, isLate, oldTicket, type Ratings, satisfaction, serviceLevel, type Totals, totals } from './alerts';
+import { isLate, oldTicket, type Ratings, satisfaction, serviceLevel, type Totals, totals } from './alerts';
 import { count, t } from './locales';
 import { MARK, Queues, type Tone, WORD } from './Queues';
 import { BadRatings, useRatings } from './Ratings';
@@ -21,8 +21,9 @@ import { lastHour, percentOrNone, saveTables, Tables } from './Tables';
 import { type Breach, findBreaches, type ThresholdFigure } from './thresholds';
 import { useFullScreen } from './useFullScreen';
 import { useLateSound } from './useLateSound';
-import { type Scope, useAcceptingLink, useScope } from './useScope';
+import { type Scope, useAcceptingLink, useDefaultTeam, useScope } from './useScope';
 import { type ServiceLevel, useServiceLevel } from './useServiceLevel';
+import { statesOf, useWallAgents } from './useWallAgents';
 
 /**
  * The current state of the centre: figures that link to their lists, queues, conversations that need action, and
@@ -34,22 +35,20 @@ export function Wall() {
   useEffect(() => live.watch('queues'), [live]);
   const scope = useScope(search);
   const team = scope?.team;
-  useEffect(() => live.watch('agents', { team }), [live, team]);
+  const defaultTeam = useDefaultTeam();
   const all = useLiveState((s) => s.queues);
   const told = all && scope ? all.filter((q) => scope.queues.has(q.id)) : all;
   const queues = told ?? [];
-  const agents = useLiveState((s) => s.agents);
   const online = useLiveState((s) => s.net.kind === 'online');
-  // Until the data is loaded, no figures are shown, because zeros would be wrong.
-  const known = told !== null && agents !== null && (!scope || scope.agents !== undefined);
   const now = useNow(1_000);
-  const list = useMemo(
-    () => byNeed([...(agents?.values() ?? [])].filter((a) => !scope || scope.agents?.has(a.id))),
-    [agents, scope],
-  );
   const table = search.get('view') === 'table';
   const full = search.has('full');
   const state = STATES.find((p) => p === search.get('state'));
+  const [text, setText] = useState('');
+  const [saving, setSaving] = useState(false);
+  const { summary, pager } = useWallAgents(scope, table ? { saving } : { presence: state, text: text.trim(), saving });
+  // Until the data is loaded, no figures are shown, because zeros would be wrong.
+  const known = told !== null && summary !== null;
   const change = (values: Record<string, string | null>) => {
     const next = new URLSearchParams(location.search); // as in useChange, which removes empty values
     for (const [name, value] of Object.entries(values)) {
@@ -61,15 +60,22 @@ export function Wall() {
   const set = (name: string, value: string | null) => change({ [name]: value });
   useFullScreen(full, (on) => set('full', on ? '1' : null));
   const tip = useTip();
-  const sums = totals(queues, list, now);
   const ratings = useRatings(scope);
   const sound = search.has('sound');
   const service = useServiceLevel(scope, sound);
   const breaches = findBreaches(queues, service?.queues, now);
+  const save = useEffectEvent(() => {
+    saveTables(live, queues, statesOf(summary?.export, live.store.state.agents), service, now);
+    setSaving(false);
+  });
+  const exportLoaded = saving && known && (summary.query.export || summary.export !== undefined);
+  useEffect(() => {
+    if (exportLoaded) save();
+  }, [exportLoaded]);
   useLateSound(
     live.bell,
     sound,
-    told
+    (known ? told : undefined)
       ?.filter(isLate(now))
       .map((q) => q.id)
       .concat(breaches.map((b) => b.key)),
@@ -78,7 +84,7 @@ export function Wall() {
     <>
       <div className="top walltop">
         <h1>{t('wall')}</h1>
-        <ScopeButton scope={scope} show={(id) => change({ team: id, queues: null })} />
+        <ScopeButton scope={scope} show={(id) => change({ team: id ?? (defaultTeam ? '' : null), queues: null })} />
         <span className="grow" />
         <AsOf known={known} />
         <div className="seg" role="group" aria-label={t('showAs')}>
@@ -102,7 +108,7 @@ export function Wall() {
           <Icon name="bell" />
         </button>
         {table && (
-          <button type="button" className="btn sm fullb" onClick={() => saveTables(live, queues, list, service, now)}>
+          <button type="button" className="btn sm fullb" aria-busy={saving} onClick={() => setSaving(true)}>
             <Icon name="down" className="sm" />
             {t('saveCsv')}
           </button>
@@ -136,8 +142,9 @@ export function Wall() {
         ) : table ? (
           <Tables
             queues={queues}
-            agents={list}
-            sums={sums}
+            summary={summary}
+            pager={pager}
+            sums={totals(queues, summary, now)}
             ratings={ratings}
             service={service}
             breaches={breaches}
@@ -146,20 +153,27 @@ export function Wall() {
         ) : (
           <>
             <Figures
-              sums={sums}
+              sums={totals(queues, summary, now)}
               ratings={ratings}
               service={service}
               breaches={breaches}
-              agents={list}
+              counts={summary.counts}
               scope={scope}
               now={now}
             />
             <Queues queues={queues} today={service?.queues} breaches={breaches} now={now} />
             <div className="feeds">
-              <AlertList queues={queues} agents={list} scope={scope} breaches={breaches} now={now} />
+              <AlertList queues={queues} summary={summary} scope={scope} breaches={breaches} now={now} />
               <BadRatings ratings={ratings} now={now} />
             </div>
-            <Agents agents={list} only={state} show={(p) => set('state', p ?? null)} />
+            <Agents
+              summary={summary}
+              pager={pager}
+              text={text}
+              find={setText}
+              only={state}
+              show={(p) => set('state', p ?? null)}
+            />
           </>
         )}
       </div>
@@ -186,7 +200,7 @@ function Figures({
   ratings,
   service,
   breaches,
-  agents,
+  counts,
   scope,
   now,
 }: {
@@ -194,7 +208,7 @@ function Figures({
   ratings: Ratings | null;
   service: ServiceLevel | null;
   breaches: readonly Breach[];
-  agents: AgentView[];
+  counts: WallSummary['counts'];
   scope: Scope | undefined;
   now: number;
 }) {
@@ -209,7 +223,7 @@ function Figures({
       ['offline', 'nOffline'],
     ] as const
   )
-    .map(([p, w]) => [agents.filter((a) => effectivePresence(a) === p).length, w] as const)
+    .map(([p, w]) => [counts[p] ?? 0, w] as const)
     .filter(([n]) => n > 0);
   // The link includes the figure and its time, so that the list can state both.
   const then = `n=${waiting}&at=${Math.floor(now / 1000) * 1000}`;

@@ -12,6 +12,7 @@ import {
   unattended,
   todayByQueue,
 } from './alerts';
+import { summarize } from './summary';
 
 const NOW = 1_000_000;
 const LIMIT = 180_000;
@@ -151,7 +152,7 @@ test('a closed queue in which somebody waits is one line at the end, without an 
     ['full-day', 'warn'],
     ['closed-night', ''],
   ]);
-  expect(totals([night], [], NOW)).toMatchObject({
+  expect(totals([night], summarize([], {}), NOW)).toMatchObject({
     waiting: 8,
     attendable: 0,
     late: 0,
@@ -187,9 +188,15 @@ describe('totals', () => {
   });
 
   test('of nothing', () =>
-    expect(totals([], [], NOW)).toMatchObject({ waiting: 0, late: 0, oldest: undefined, free: 0, limit: 0 }));
+    expect(totals([], summarize([], {}), NOW)).toMatchObject({
+      waiting: 0,
+      late: 0,
+      oldest: undefined,
+      free: 0,
+      limit: 0,
+    }));
   test('whoever is cut off accepts nothing', () => {
-    const t = totals([], [agent('x'), agent('cut', { connected: false, workload: 1 })], NOW);
+    const t = totals([], summarize([agent('x'), agent('cut', { connected: false, workload: 1 })], {}), NOW);
     expect(t).toMatchObject({ accepting: 1, here: 1, free: 4, limit: 4, inHand: 1 });
   });
   test('slots are those of who accepts; more than the limit is no room below nothing', () => {
@@ -198,7 +205,10 @@ describe('totals', () => {
         queue('a', { waiting: 3, oldest_since: NOW - LIMIT, assigned: 5, ended: 2 }),
         queue('b', { waiting: 1, oldest_since: NOW - 1 }),
       ],
-      [agent('x', { workload: 6 }), agent('y', { workload: 1 }), agent('z', { presence: 'break', workload: 2 })],
+      summarize(
+        [agent('x', { workload: 6 }), agent('y', { workload: 1 }), agent('z', { presence: 'break', workload: 2 })],
+        {},
+      ),
       NOW,
     );
     expect(t).toMatchObject({

@@ -10,6 +10,7 @@ import {
   replyLimit,
   unattendable,
   waitingIn,
+  type WallSummary,
 } from '../session/me';
 import { t } from './locales';
 
@@ -188,7 +189,11 @@ const LAST = Number.MAX_SAFE_INTEGER;
  * Queues without a free slot, and agents who missed offers or lost the connection; at the end closed queues in which
  * somebody waits.
  */
-export function hints(queues: readonly QueueView[], agents: readonly AgentView[]): Hint[] {
+export function hints(
+  queues: readonly QueueView[],
+  agents: readonly AgentView[],
+  link = (presence: AgentView['presence']) => `/wall?state=${presence}`,
+): Hint[] {
   const out: Hint[] = [];
   const quiet: Hint[] = [];
   for (const q of queues) {
@@ -229,7 +234,7 @@ export function hints(queues: readonly QueueView[], agents: readonly AgentView[]
         about: a.name,
         words: t('needMissed', { name }),
         since: a.since,
-        to: '/wall?state=break',
+        to: link('break'),
         act: t('showBreaks'),
         agent: a,
         move,
@@ -242,7 +247,7 @@ export function hints(queues: readonly QueueView[], agents: readonly AgentView[]
         about: a.name,
         words: t('needCallEnd', { name }),
         since: a.since,
-        to: `/wall?state=${effectivePresence(a)}`,
+        to: link(effectivePresence(a)),
         act: t('showAgents'),
         agent: a,
       });
@@ -253,7 +258,7 @@ export function hints(queues: readonly QueueView[], agents: readonly AgentView[]
         icon: 'cutoff',
         about: a.name,
         words: t(a.presence === 'offline' ? 'needOffline' : 'needCut', { name, n: inHand(a) }),
-        to: `/wall?state=${effectivePresence(a)}`,
+        to: link(effectivePresence(a)),
         act: t('showAgents'),
         agent: a.presence === 'offline' ? undefined : a,
         move,
@@ -307,11 +312,11 @@ export const isLate =
   (q: QueueView): boolean =>
     !unattendable(q) && q.oldest_since !== undefined && now - q.oldest_since >= q.reply_ms;
 
+/** The number of agents in the scope of a wall. */
+export const headcount = ({ counts }: WallSummary): number => Object.values(counts).reduce((sum, n) => sum + n, 0);
+
 /** The figures of the wall, computed from the two views. */
-export function totals(queues: readonly QueueView[], agents: readonly AgentView[], now: number): Totals {
-  const accepting = agents.filter((a) => effectivePresence(a) === 'accepting');
-  const room = accepting.reduce((n, a) => n + a.limit, 0);
-  const used = accepting.reduce((n, a) => n + Math.min(a.limit, a.workload), 0);
+export function totals(queues: readonly QueueView[], agents: WallSummary, now: number): Totals {
   const attended = queues.filter((q) => !unattendable(q));
   const first = (all: readonly QueueView[], since: (q: QueueView) => number | undefined) =>
     all.filter((q) => since(q) !== undefined).sort((a, b) => since(a)! - since(b)!)[0];
@@ -322,10 +327,10 @@ export function totals(queues: readonly QueueView[], agents: readonly AgentView[
     oldest: first(attended, (q) => q.oldest_since),
     tickets: queues.reduce((n, q) => n + (q.tickets ?? 0), 0),
     oldestTicket: first(queues, (q) => q.oldest_ticket),
-    accepting: accepting.length,
-    here: agents.filter((a) => effectivePresence(a) !== 'offline').length,
-    free: room - used,
-    limit: room,
-    inHand: agents.reduce((n, a) => n + inHand(a), 0),
+    accepting: agents.counts.accepting ?? 0,
+    here: headcount(agents) - (agents.counts.offline ?? 0),
+    free: agents.free,
+    limit: agents.slots,
+    inHand: agents.in_hand,
   };
 }

@@ -1,12 +1,11 @@
-import type { Row } from '@parley/client';
+import type { Presence, Row } from '@parley/client';
 import { useEffect, useMemo } from 'react';
 import { useSearchParams } from 'react-router';
-import type { Team } from '../session/centre';
 import { useLive, useLiveState } from '../session/context';
-import { useAgents } from '../session/useAgents';
+import type { WallQuery } from '../session/me';
 import { t } from './locales';
 
-/** How often the members of teams and queues are read. A wallboard stays open for days. */
+/** How often the names of the centre are read. A wallboard stays open for days. */
 const EVERY_MS = 5 * 60_000;
 
 /** The part of the centre that a wallboard shows: a team and the queues of its members, or some queues and their members. */
@@ -15,22 +14,32 @@ export interface Scope {
   /** The id of the team, if it exists. */
   team?: string;
   queues: ReadonlySet<string>;
-  /** undefined until they are known. */
-  agents: ReadonlySet<string> | undefined;
+  /** The members of the team; undefined until they are known. */
+  agents?: ReadonlySet<string>;
+  /** What the server is asked for; null: the team or the queues are not known. */
+  query: Pick<WallQuery, 'team' | 'queues'> | null;
+}
+
+/** Returns the team on which the wall opens: the first one of a supervisor who does not see every queue. */
+export function useDefaultTeam(): string | undefined {
+  const self = useLive().session.agent.id;
+  return useLiveState(({ properties }) =>
+    properties?.seeAll.includes(self) ? undefined : properties?.teams.find((team) => team.supervised)?.id,
+  );
 }
 
 /**
- * Returns the scope in the address; undefined: the wall shows all queues. `team` is the id of a team. Bookmarks of
- * earlier releases have `queues`, and in `team` a name for them.
+ * Returns the scope in the address; undefined: the wall shows all queues. `team` is the id of a team, or empty for all
+ * queues in place of the default team. Bookmarks of earlier releases have `queues`, and in `team` a name for them.
  */
 export function useScope(search: URLSearchParams): Scope | undefined {
   const live = useLive();
   const online = useLiveState((s) => s.net.kind === 'online');
-  const properties = useLiveState((s) => s.properties);
-  const [asked, ids] = [search.get('team') ?? '', search.get('queues')];
-  const team = ids ? undefined : properties?.teams.find(({ id }) => id === asked);
-  const among = ids ? { queues: ids.split(',') } : team && { team: team.id };
-  const { loaded } = useAgents(among ? { ...among, limit: 200, all: true } : null);
+  const ids = search.get('queues');
+  const own = useDefaultTeam();
+  const asked = search.get('team') ?? (ids ? undefined : own);
+  const teams = useLiveState((s) => s.properties?.teams);
+  const sent = useLiveState((s) => (s.wallTeam?.id === asked ? s.wallTeam : undefined));
   useEffect(() => {
     if (!online) return;
     const read = () => void live.refresh().catch(() => {});
@@ -38,35 +47,22 @@ export function useScope(search: URLSearchParams): Scope | undefined {
     const timer = setInterval(read, EVERY_MS);
     return () => clearInterval(timer);
   }, [live, online]);
-  useChangedMembers(loaded ? team : undefined);
   return useMemo(() => {
-    if (!ids && !asked) return undefined;
-    const members = properties?.members ?? {};
-    const known = (agents: readonly string[]) => (properties && loaded ? new Set(agents) : undefined);
     if (ids) {
-      const queues = ids.split(',');
-      const agents = known(queues.flatMap((q) => members[q] ?? []));
-      return { name: asked || t('chosenQueues'), queues: new Set(queues), agents };
+      const queues = ids.split(',').filter((id) => /^que_[\da-f]{32}$/.test(id));
+      return {
+        name: asked || t('chosenQueues'),
+        queues: new Set(queues),
+        query: queues.length > 0 ? { queues } : null,
+      };
     }
-    const agents = known(team?.members ?? []);
-    const queues = Object.keys(members).filter((q) => members[q]!.some((a) => agents?.has(a)));
-    return { name: team?.name ?? (properties ? t('teamGone') : '…'), team: team?.id, queues: new Set(queues), agents };
-  }, [asked, ids, team, properties, loaded]);
-}
-
-/** Reads a team again as soon as the server sends the states of other agents than its known members. */
-function useChangedMembers(team: Team | undefined): void {
-  const live = useLive();
-  const agents = useLiveState((s) => team && s.agents);
-  const difference = useMemo(() => {
-    if (!team || !agents) return '';
-    const members = new Set(team.members);
-    const joined = [...agents.keys()].filter((id) => !members.has(id));
-    return [...joined, ...team.members.filter((id) => !agents.has(id))].join();
-  }, [team, agents]);
-  useEffect(() => {
-    if (difference) live.refresh(0).catch(() => {});
-  }, [live, difference]);
+    if (!asked) return undefined;
+    const team = sent ?? teams?.find(({ id }) => id === asked);
+    const query = team ? { team: asked } : null;
+    const queues = new Set(sent?.queues);
+    if (!team || sent?.archived) return { name: teams ? t('teamGone') : '…', queues, query };
+    return { name: team.name, team: asked, queues, agents: sent && new Set(sent.members), query };
+  }, [asked, ids, teams, sent]);
 }
 
 /** The wall of a team shows the conversations of its members, and those that wait in its queues. */
@@ -75,10 +71,12 @@ export function showsConversation(scope: Scope | undefined, { owner, queue }: Pi
   return scope.team && owner ? scope.agents?.has(owner.id) === true : scope.queues.has(queue.id);
 }
 
-/** Returns the address of this wall, with its scope and options, showing only the agents who accept conversations. */
-export function useAcceptingLink(): string {
-  const next = new URLSearchParams(useSearchParams()[0]);
+/** Returns the address of this wall, with its scope and options, showing only the agents with one presence. */
+export function presenceLink(search: URLSearchParams, presence: Presence): string {
+  const next = new URLSearchParams(search);
   next.delete('view');
-  next.set('state', 'accepting');
+  next.set('state', presence);
   return `/wall?${next}`;
 }
+
+export const useAcceptingLink = (): string => presenceLink(useSearchParams()[0], 'accepting');

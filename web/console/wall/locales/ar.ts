@@ -107,6 +107,7 @@ export const words = {
   oldestTicketSeconds: 'أقدم تذكرة، ث',
   oldTickets: 'تذاكر قديمة',
   moreOldTickets: 'هناك تذاكر أخرى مضى عليها أكثر من يوم.',
+  moreAgentAlerts: 'موظفون آخرون يحتاجون إلى انتباه: {n}',
   showTickets: 'عرض التذاكر',
   abandonedIn: 'متروكة في {queue}',
   answeredIn: 'تم الرد عليها في {queue}',

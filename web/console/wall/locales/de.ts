@@ -108,6 +108,7 @@ export const words = {
   oldestTicketSeconds: 'Ältestes Ticket, s',
   oldTickets: 'alte Tickets',
   moreOldTickets: 'Weitere Tickets sind älter als ein Tag.',
+  moreAgentAlerts: 'Weitere Agenten, die Aufmerksamkeit brauchen: {n}',
   showTickets: 'Tickets anzeigen',
   abandonedIn: 'abgebrochen in {queue}',
   answeredIn: 'beantwortet in {queue}',

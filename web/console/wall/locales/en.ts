@@ -108,6 +108,7 @@ export const words = {
   oldestTicketSeconds: 'Oldest ticket, s',
   oldTickets: 'old tickets',
   moreOldTickets: 'More tickets are older than a day.',
+  moreAgentAlerts: 'More agents who need attention: {n}',
   showTickets: 'Show tickets',
   abandonedIn: 'abandoned in {queue}',
   answeredIn: 'answered in {queue}',

@@ -108,6 +108,7 @@ export const words = {
   oldestTicketSeconds: 'Ticket más antiguo, s',
   oldTickets: 'tickets antiguos',
   moreOldTickets: 'Otros tickets tienen más de un día.',
+  moreAgentAlerts: 'Otros agentes que requieren atención: {n}',
   showTickets: 'Mostrar los tickets',
   abandonedIn: 'abandonadas en {queue}',
   answeredIn: 'atendidas en {queue}',

@@ -108,6 +108,7 @@ export const words = {
   oldestTicketSeconds: 'Ticket le plus ancien, s',
   oldTickets: 'tickets anciens',
   moreOldTickets: 'D’autres tickets ont plus d’un jour.',
+  moreAgentAlerts: 'Autres conseillers à surveiller : {n}',
   showTickets: 'Afficher les tickets',
   abandonedIn: 'abandonnées dans {queue}',
   answeredIn: 'traitées dans {queue}',

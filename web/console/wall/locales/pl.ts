@@ -108,6 +108,7 @@ export const words = {
   oldestTicketSeconds: 'Najstarsze zgłoszenie, s',
   oldTickets: 'stare zgłoszenia',
   moreOldTickets: 'Inne zgłoszenia też są starsze niż dzień.',
+  moreAgentAlerts: 'Inni konsultanci wymagający uwagi: {n}',
   showTickets: 'Pokaż zgłoszenia',
   abandonedIn: 'porzucone w {queue}',
   answeredIn: 'odebrane w {queue}',
