@@ -107,6 +107,7 @@ export async function enter(
  * Stands between a browser's pages and their gateway. It makes up no event and no push, which a real one could overwrite.
  *
  * - `said` has what the pages sent, and `unanswered` the commands that wait for their answer, by id.
+ * - `bytes` counts what the server has sent.
  * - `refuse` maps a command to an error, or to a function of its body that may return one. The server does not get the command.
  * - `amend` maps a command to a function that changes the server's answer, for what only a cluster of several nodes reports.
  * - `down` and `cut()` interrupt the line.
@@ -119,6 +120,7 @@ async function wire(context, hold = {}) {
   let late;
   const line = {
     said: [],
+    bytes: 0,
     refuse: new Map(),
     amend: new Map(),
     unanswered: new Map(),
@@ -148,6 +150,7 @@ async function wire(context, hold = {}) {
     });
     let earlier = Promise.resolve();
     server.onMessage(async (text) => {
+      line.bytes += Buffer.byteLength(text);
       await (earlier = Promise.all([earlier, line.delay > 0 && setTimeout(line.delay)]));
       const frame = JSON.parse(text);
       if (!('re' in frame)) return late ? late.push(() => page.send(text)) : page.send(text);

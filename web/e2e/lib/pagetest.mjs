@@ -84,7 +84,7 @@ class Centre {
 
   #agent({ token, agent }) {
     const hello = { role: 'agent', token };
-    this.agents[agent.name.split(' ')[0]] = { ...agent, token, ...this.#hands(hello, `Bearer ${token}`) };
+    return (this.agents[agent.name.split(' ')[0]] = { ...agent, token, ...this.#hands(hello, `Bearer ${token}`) });
   }
 
   /** Somebody with a page, open or not; `call(command, body)` is what they do. */
@@ -129,8 +129,13 @@ class Centre {
       role: 'agent',
       ...part,
     });
-    const { link } = await this.agents.Lindiwe.call('issue_link', { agent: id });
-    this.#agent(await this.ask('redeem', { link }));
+    await this.signInAs(id);
+  }
+
+  /** Signs in an agent of the configuration, and returns that agent. */
+  async signInAs(agent) {
+    const { link } = await this.agents.Lindiwe.call('issue_link', { agent });
+    return this.#agent(await this.ask('redeem', { link }));
   }
 
   /** A new customer of that inbox, whose page is open until `disconnect`. */
