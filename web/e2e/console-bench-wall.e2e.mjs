@@ -66,6 +66,7 @@ async function changeStates() {
 
 test('the wall follows 100 changes of status a second', async () => {
   const { page, line } = one;
+  await page.locator('.agents').scrollIntoViewIfNeeded(); // cards out of sight are not drawn
   const bytes = line.bytes;
   let frames, changes;
   const all = await marks(page, async () => {
@@ -96,7 +97,7 @@ test('the wall follows 100 changes of status a second', async () => {
     ]) {
       await page.emulateMedia({ colorScheme });
       await page.setViewportSize({ width, height: 900 });
-      if (name !== 'light') await page.locator('.agc').nth(3).scrollIntoViewIfNeeded();
+      await page.locator('.agc').nth(3).scrollIntoViewIfNeeded();
       await page.screenshot({ path: `${process.env.SHOTS}/wall-${name}.png` });
     }
   for (const agent of working) await agent.call('presence', { state: 'not_accepting' });

@@ -1,4 +1,4 @@
-import { type ReactNode, useState } from 'react';
+import { memo, type ReactNode, useState } from 'react';
 import { Link, useNavigate } from 'react-router';
 import { waitRange } from '../../kit/waitrange';
 import { clock } from '../format/clock';
@@ -140,7 +140,7 @@ interface RowProps {
   tickets: boolean;
 }
 
-function QueueRow({ q, today, breaches, now, tickets }: RowProps) {
+const QueueRow = memo(function Row({ q, today, breaches, now, tickets }: RowProps) {
   const acceptingLink = useAcceptingLink();
   const wait = q.oldest_since ? now - q.oldest_since : 0;
   const rests = unattendable(q);
@@ -267,6 +267,11 @@ function QueueRow({ q, today, breaches, now, tickets }: RowProps) {
       </td>
     </tr>
   );
+}, sameRow);
+
+function sameRow(a: RowProps, b: RowProps): boolean {
+  const same = (['q', 'today', 'now', 'tickets'] as const).every((prop) => a[prop] === b[prop]);
+  return same && a.breaches.join() === b.breaches.join();
 }
 
 /** Returns the estimated wait of the next customer, with the numbers that the chat says. */
