@@ -17,6 +17,9 @@ const (
 	changeEvery = time.Second // between two changes of the settings, whatever its size is
 )
 
+// wallsSettle is the time in which walls get all pushes about a change.
+const wallsSettle = 2 * time.Second
+
 // Centre is the scenario of a whole centre. Every agent has a console and, on average, one conversation as in Chats.Mixed. Each queue has a
 // supervisor, whose team its members are. The settings change, and after half of the time a gateway is killed.
 type Centre struct {
@@ -111,6 +114,9 @@ func (r *centreRun) create(ctx context.Context) (tokens []string, err error) {
 func (r *centreRun) createTeams(ctx context.Context, agents, supervisors []string) error {
 	return forAll("creating teams", r.Queues, r.Progress, func(q int) error {
 		members := []string{}
+		if q == 0 {
+			members = append(members, r.leaver)
+		}
 		for i := q; i < len(agents) && len(members) < teamSize; i += r.Queues {
 			members = append(members, agents[i])
 		}
@@ -146,16 +152,23 @@ func (r *centreRun) signIn(ctx context.Context) error {
 	return nil
 }
 
-// deactivate measures the push that tells the watchers of an agent of the deactivation.
+// deactivate measures the most that one watcher receives when an agent is deactivated. The wall of the first team shows that agent.
 func (r *centreRun) deactivate(ctx context.Context) error {
-	r.Progress("deactivating an agent", 0, 0)
+	rest(ctx, wallsSettle, "deactivating an agent", r.Progress)
+	watchers := slices.Concat(r.walls, r.supervisors[:1])
+	for _, c := range watchers {
+		c.agentBytes.Store(0)
+	}
 	body := r.agentFields(r.leaver, 0)
 	body["deactivated"] = true
 	if err := client.REST(ctx, r.URL, r.Token, "put_agent", body, nil); err != nil {
 		return err
 	}
-	err := r.walls.await(ctx, "the push of a deactivation", func(c *console) bool { return c.goneBytes.Load() > 0 })
-	r.report.DeactivationBytes = float64(r.walls[0].goneBytes.Load())
+	err := watchers.await(ctx, "the push of a deactivation", func(c *console) bool { return c.agentBytes.Load() > 0 })
+	pause(ctx, wallsSettle)
+	for _, c := range watchers {
+		r.report.DeactivationBytes = max(r.report.DeactivationBytes, float64(c.agentBytes.Load()))
+	}
 	return err
 }
 

@@ -10,7 +10,6 @@ import (
 
 	"parley/client"
 	"parley/gateway/protocol"
-	"parley/internal/jsonscan"
 )
 
 // How often the console repeats its requests (web/console), before the time is compressed.
@@ -28,7 +27,7 @@ type console struct {
 	queue      string // to which a supervisor is limited; empty: all queues
 	team       string // of the members of that queue
 
-	goneBytes                atomic.Int64 // of the last push that told of a deactivation
+	agentBytes               atomic.Int64 // of the pushes of agents
 	bytes, helloBytes        atomic.Int64
 	queuePushes, agentPushes atomic.Int64 // how many have arrived
 	away                     atomic.Bool  // the connection was lost, and the watches are not renewed yet
@@ -67,10 +66,8 @@ func (c *console) received(f client.Frame, size int) {
 	case "queues":
 		c.queuePushes.Add(1)
 	case "agents":
-		// A later push with all agents tells that those who are left out are gone.
-		if c.agentPushes.Add(1) > 1 && jsonscan.Member(f.Body, "all") != nil || jsonscan.Member(f.Body, "gone") != nil {
-			c.goneBytes.Store(int64(size))
-		}
+		c.agentPushes.Add(1)
+		c.agentBytes.Add(int64(size))
 	}
 }
 
@@ -81,11 +78,6 @@ func (c *console) ask(ctx context.Context, cmd string, body, ok any) error {
 
 // signIn requests what the first page needs, and has an agent accept work.
 func (c *console) signIn(ctx context.Context) error {
-	if c.team != "" {
-		if err := c.ask(ctx, "agents", protocol.Agents{Team: c.team, Limit: 200}, nil); err != nil {
-			return err
-		}
-	}
 	if err := c.subscribe(ctx); err != nil {
 		return err
 	}
