@@ -1,6 +1,7 @@
 package gateway_test
 
 import (
+	"encoding/json"
 	"slices"
 	"strings"
 	"testing"
@@ -47,6 +48,13 @@ func TestAWallGetsSumsAndTheAgentsThatItShows(t *testing.T) {
 		pushes := pushesOf[protocol.AgentsPush](wall, "agents")
 		if p := pushes[len(pushes)-1]; len(p.Agents) > 0 || p.Wall.Page != nil || p.Wall.Counts["accepting"] != 1 {
 			t.Errorf("a change of an agent who is not shown: %+v %+v", p, p.Wall)
+		}
+
+		done[protocol.VersionOK](h.agent(3), "put_agent", map[string]any{"id": ids[7], "name": "Left", "login": "left", "role": "agent", "deactivated": true})
+		h.pass(5 * time.Second)
+		pushes = pushesOf[protocol.AgentsPush](wall, "agents")[len(pushes):]
+		if sent, _ := json.Marshal(pushes); len(sent) > 1000 || !slices.Equal(*pushes[len(pushes)-1].Wall.Page, ids[60:61]) {
+			t.Errorf("the deactivation of an agent who is shown: %s", sent)
 		}
 	})
 }

@@ -76,7 +76,6 @@ func (w *agentsWatcher) choose(p *protocol.AgentsPush, scopes wallScopes, c *cen
 		w.summary, w.team = scope.summary(w.wall), scope.team
 		watched = slices.Concat(watched, *w.summary.Page, *w.summary.Alerts, w.summary.Export)
 	}
-	p.Wall = summaryChange(before.summary, w.summary)
 	if !reflect.DeepEqual(w.team, before.team) {
 		p.Team = w.team
 	}
@@ -86,6 +85,7 @@ func (w *agentsWatcher) choose(p *protocol.AgentsPush, scopes wallScopes, c *cen
 		}
 		w.only[a] = true
 	}
+	p.Wall = summaryChange(before.summary, w.summary, w.only)
 	p.Agents = slices.DeleteFunc(p.Agents, func(row protocol.AgentRow) bool { return !w.only[row.ID] })
 	for a := range before.only {
 		if !w.only[a] && !slices.Contains(p.Gone, a) {

@@ -117,10 +117,14 @@ func wallTeam(teamID string, c *centre.Config) (_ *protocol.WallTeam, members []
 	team := &protocol.WallTeam{ID: teamID, Name: t.GetName(), Archived: !t.Active()}
 	for _, member := range id.ListFromBytes(t.GetMembers()) {
 		a := c.Agent(member)
-		if team.Archived || a == nil || a.Deactivated {
+		if team.Archived || a == nil {
 			continue
 		}
-		members, team.Members = append(members, member), append(team.Members, id.Format(id.Agent, member))
+		team.Members = append(team.Members, id.Format(id.Agent, member))
+		if a.Deactivated {
+			continue
+		}
+		members = append(members, member)
 		for _, m := range a.Queues {
 			queues[id.Format(id.Queue, id.FromBytes(m.Queue))] = true
 		}
@@ -171,7 +175,7 @@ func (s *wallScope) summary(q *protocol.WallQuery) *protocol.WallSummary {
 }
 
 // summaryChange returns what a wall that has one summary needs of the next, or nil. The lists are most of its bytes.
-func summaryChange(before, next *protocol.WallSummary) *protocol.WallSummary {
+func summaryChange(before, next *protocol.WallSummary, watched map[string]bool) *protocol.WallSummary {
 	if before == nil || next == nil {
 		return next
 	}
@@ -179,8 +183,11 @@ func summaryChange(before, next *protocol.WallSummary) *protocol.WallSummary {
 		return nil
 	}
 	change := *next
-	if slices.Equal(*before.Page, *next.Page) {
+	page, kept := *next.Page, slices.DeleteFunc(slices.Clone(*before.Page), func(a string) bool { return !watched[a] })
+	if slices.Equal(*before.Page, page) {
 		change.Page = nil
+	} else if n := len(kept); n > 0 && n <= len(page) && slices.Equal(kept, page[:n]) {
+		change.Page, change.Appended = new(page[n:]), true
 	}
 	if slices.Equal(*before.Alerts, *next.Alerts) {
 		change.Alerts = nil

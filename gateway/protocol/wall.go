@@ -19,6 +19,7 @@ type WallSummary struct {
 	InHand     int            `json:"in_hand" doc:"the workload of all agents, without offers"`
 	Matches    int            `json:"matches" doc:"the number of agents on all pages"`
 	Page       *[]string      `json:"page,omitempty" doc:"up to 60: first those who missed offers or lost the connection, then by presence, occupancy and name. Left out if unchanged"`
+	Appended   bool           `json:"appended,omitempty" doc:"page has only the agents who follow those of the earlier page who are not gone"`
 	Alerts     *[]string      `json:"alerts,omitempty" doc:"up to 60 who missed offers, have an unreported call, or have conversations and no connection. Left out if unchanged"`
 	MoreAlerts int            `json:"more_alerts,omitempty" doc:"the number of further such agents"`
 	Export     []string       `json:"export,omitempty" doc:"every agent of the scope, if the query asks for them"`
@@ -29,6 +30,6 @@ type WallTeam struct {
 	ID       string   `json:"id"`
 	Name     string   `json:"name"`
 	Archived bool     `json:"archived,omitempty"`
-	Members  []string `json:"members,omitempty" doc:"who are not deactivated; none if the team is archived"`
+	Members  []string `json:"members,omitempty" doc:"none if the team is archived"`
 	Queues   []string `json:"queues,omitempty" doc:"that the members serve"`
 }

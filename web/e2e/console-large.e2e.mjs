@@ -121,6 +121,9 @@ test('the wall and the tables of the settings show a page at a time', async () =
   const pager = page.getByRole('group', { name: 'Agents', exact: true });
   await pager.getByText(/^1 to 60 of 2\d\d$/).waitFor();
   assert.equal(await cards.count(), 60);
+  await centre.put('agent', 'Temp 10', { deactivated: true });
+  await cards.getByText('Temp 10', { exact: true }).waitFor({ state: 'detached' });
+  await until(async () => (await cards.count()) === 60, 'the next card moves up');
   await pager.getByRole('button', { name: 'Next page' }).click();
   await pager.getByText(/^61 to 120 of/).waitFor();
   await accessible(one, 'the wall of a large centre');

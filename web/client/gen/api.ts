@@ -12197,6 +12197,8 @@ export interface components {
         WallSummary: {
             /** @description up to 60 who missed offers, have an unreported call, or have conversations and no connection. Left out if unchanged */
             alerts?: string[];
+            /** @description page has only the agents who follow those of the earlier page who are not gone */
+            appended?: boolean;
             /** @description agents by presence; an agent without a connection is offline */
             counts: {
                 [key: string]: number;
@@ -12236,7 +12238,7 @@ export interface components {
         WallTeam: {
             archived?: boolean;
             id: string;
-            /** @description who are not deactivated; none if the team is archived */
+            /** @description none if the team is archived */
             members?: string[];
             name: string;
             /** @description that the members serve */

@@ -631,10 +631,14 @@ export class Live {
     for (const id of gone) agents.delete(id);
     this.#named(changed);
     const before = all ? null : this.store.state;
+    const earlier = before?.wall?.page;
+    const page = wall?.appended
+      ? earlier?.filter((id) => agents.has(id)).concat(wall.page ?? [])
+      : (wall?.page ?? earlier);
     this.store.set({
       agents,
       allAgents: !this.#short,
-      wall: wall ? { page: before?.wall?.page, alerts: before?.wall?.alerts, ...wall } : (before?.wall ?? null),
+      wall: wall ? { alerts: before?.wall?.alerts, ...wall, page } : (before?.wall ?? null),
       wallTeam: team ?? before?.wallTeam,
       figuresAt: this.now(),
     });
