@@ -1,1 +1,0 @@
-import{Nr as e}from"./first-BvStlRs9.js";var t=[],n=()=>e(e=>e.properties?.teams)??t;export{n as t};
