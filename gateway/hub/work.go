@@ -200,7 +200,7 @@ func (f *Follow) LimitToOwnWork() {
 	}
 }
 
-// Ended reports whether the agent has lost the conversation, and both the client and the topic have the events up to that. Before, a
+// Ended reports whether the agent has lost the conversation, and both the client and the topic have the events up to that. Until then, a
 // new follow would overtake those that this one reads from the log, or start at an older view and repeat them.
 func (f *Follow) Ended() bool {
 	sent := f.topic.current().GetSeq()

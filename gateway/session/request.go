@@ -109,13 +109,15 @@ func (s *Session) request(r *protocol.Request, c *service.Command, now time.Time
 	if err == nil {
 		err = s.checkRate(c, key, now)
 	}
-	switch {
+	switch watch, watches := body.(*protocol.Watch); {
 	case err != nil:
 		done(nil, err)
+	case watches:
+		s.watchInOrder(c, watch, done)
 	case c.Kind == service.Session || c.Blocks(x, body):
 		s.runBlocking(c, func(ctx context.Context) {
 			if c.Kind == service.Session {
-				s.runSessionCommand(ctx, x, c, body, done)
+				s.openOrClose(ctx, x, c, body.(*protocol.OfConv), done)
 				return
 			}
 			c.Run(ctx, x, body, s.after(c, x.Key, done))
@@ -127,7 +129,7 @@ func (s *Session) request(r *protocol.Request, c *service.Command, now time.Time
 
 // runBlocking runs a function that may block on its own goroutine. The number of such goroutines per session is limited.
 // A read stops when the session ends. Other commands go on, because a client may leave right after it has sent one.
-func (s *Session) runBlocking(c *service.Command, run func(context.Context), done service.Done) {
+func (s *Session) runBlocking(c *service.Command, run func(context.Context), done service.Done) (started bool) {
 	running := &s.reading
 	switch {
 	case c.Waits:
@@ -138,7 +140,7 @@ func (s *Session) runBlocking(c *service.Command, run func(context.Context), don
 	if int(running.Add(1)) > s.server.Limits.Reading {
 		running.Add(-1)
 		done(nil, protocol.NewError(protocol.Busy).After(meEvery))
-		return
+		return false
 	}
 	go func() {
 		defer running.Add(-1)
@@ -150,6 +152,7 @@ func (s *Session) runBlocking(c *service.Command, run func(context.Context), don
 		defer cancel()
 		run(ctx)
 	}()
+	return true
 }
 
 // lifetime is a context that ends with the session.

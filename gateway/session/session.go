@@ -25,8 +25,9 @@ type Session struct {
 	server        *Server
 	id            id.ID
 	lane          uint32
-	slot          int   // in the timer wheel; guarded by the wheel's lock
-	taken         int64 // bytes that the socket had accepted at the last tick
+	lastWatch     chan struct{} // closed when the latest watch has taken effect; used only by the lane
+	slot          int           // in the timer wheel; guarded by the wheel's lock
+	taken         int64         // bytes that the socket had accepted at the last tick
 	addr          netip.Addr
 	loopback      bool
 	counted       bool   // among the customers of its address

@@ -14,23 +14,16 @@ import (
 // maxOpened is the maximum number of conversations that an agent's session may open in addition to the agent's own work.
 const maxOpened = 50
 
-// runSessionCommand executes the commands that change what a session follows.
-func (s *Session) runSessionCommand(ctx context.Context, x *service.Exec, c *service.Command, body any, done service.Done) {
-	switch b := body.(type) {
-	case *protocol.OfConv:
-		conversation, err := id.Parse(id.Conversation, b.Conv)
-		if err != nil {
-			done(nil, protocol.NewError(protocol.Invalid).With("field", "conv"))
-			return
-		}
-		if c.Name == "open" {
-			s.open(ctx, x, conversation, done)
-			return
-		}
+// openOrClose executes the commands that change which conversations a session follows.
+func (s *Session) openOrClose(ctx context.Context, x *service.Exec, c *service.Command, b *protocol.OfConv, done service.Done) {
+	switch conversation, err := id.Parse(id.Conversation, b.Conv); {
+	case err != nil:
+		done(nil, protocol.NewError(protocol.Invalid).With("field", "conv"))
+	case c.Name == "open":
+		s.open(ctx, x, conversation, done)
+	default:
 		s.closed(conversation)
 		done(protocol.Empty{}, nil)
-	case *protocol.Watch:
-		s.watch(c.Name == "watch", b, done)
 	}
 }
 
@@ -86,6 +79,21 @@ func (s *Session) closed(c id.ID) {
 	}
 	s.state.Unlock()
 	s.wake()
+}
+
+// watchInOrder executes watch or unwatch after the session's earlier ones, because the last one decides what is sent.
+func (s *Session) watchInOrder(c *service.Command, b *protocol.Watch, done service.Done) {
+	previous, applied := s.lastWatch, make(chan struct{})
+	run := func(context.Context) {
+		defer close(applied)
+		if previous != nil {
+			<-previous
+		}
+		s.watch(c.Name == "watch", b, done)
+	}
+	if s.runBlocking(c, run, done) {
+		s.lastWatch = applied
+	}
 }
 
 func (s *Session) watch(on bool, b *protocol.Watch, done service.Done) {

@@ -3,6 +3,7 @@ package session_test
 import (
 	"context"
 	"fmt"
+	"strings"
 	"sync"
 	"sync/atomic"
 	"testing"
@@ -106,5 +107,20 @@ func TestACrowdIsSignedInByTurns(t *testing.T) {
 	}, func(o *session.Options, _ *hub.Options) {
 		o.Hellos, o.Limits.PerAddress, o.Starts = 16, 2*crowd, session.StartsAMinute(crowd)
 		o.Env.Backend = singleProcessor{o.Env.Backend, make(chan struct{}, 1)}
+	})
+}
+
+func TestWatchesTakeEffectInTheirOrder(t *testing.T) {
+	in(t, func(t *testing.T, r *rig) {
+		a, _ := r.agent(gatewaytest.Adam)
+		for round := range 50 {
+			for i := 1; i <= 8; i++ {
+				a.send(fmt.Sprintf(`{"id":%d,"cmd":"watch","body":{"view":"agents","wall":{"offset":%d}}}`, i, 10*round+i))
+			}
+			want := fmt.Sprintf(`"offset":%d}`, 10*round+8)
+			if g := a.until(func(g got) bool { return g.Ev == "agents" }); !strings.Contains(string(g.Body), want) {
+				t.Fatalf("want %s in %s", want, g.Body)
+			}
+		}
 	})
 }
