@@ -11,8 +11,8 @@ import (
 	"parley/gateway/protocol"
 )
 
-// agentRow is an agent as the tables of the settings search for it.
-type agentRow struct {
+// searchableAgent is an agent as the tables of the settings search for it.
+type searchableAgent struct {
 	agent   *centre.Agent
 	id      string
 	name    string
@@ -20,21 +20,21 @@ type agentRow struct {
 }
 
 // agentRows returns all agents in the order in which config lists them.
-func agentRows(c *centre.Config) []agentRow {
-	rows := make([]agentRow, 0, len(c.Agents))
+func agentRows(c *centre.Config) []searchableAgent {
+	rows := make([]searchableAgent, 0, len(c.Agents))
 	for i, a := range c.Agents {
 		details := []string{a.Name, a.Login}
 		for _, s := range a.Skills {
 			details = append(details, s.Name)
 		}
-		rows = append(rows, agentRow{
+		rows = append(rows, searchableAgent{
 			agent:   a,
 			id:      id.Format(id.Agent, i),
 			name:    spelling.Search(a.Name),
 			details: spelling.Search(strings.Join(details, " ")),
 		})
 	}
-	slices.SortFunc(rows, func(a, b agentRow) int {
+	slices.SortFunc(rows, func(a, b searchableAgent) int {
 		return cmp.Or(cmp.Compare(a.agent.Name, b.agent.Name), cmp.Compare(a.id, b.id))
 	})
 	return rows
@@ -52,7 +52,7 @@ func agentPage(x *Exec, c *centre.Config, q *protocol.AgentPageQuery, agents map
 	}
 	details := q.Details && x.Caller.Role >= Supervisor // a search would reveal the logins that config hides
 	rows, among, number := x.directories.of(c).rows(), setOf(q.Among), q.Number
-	var found []*agentRow
+	var found []*searchableAgent
 	for i := range rows {
 		row := &rows[i]
 		if row.id == q.Include {

@@ -31,11 +31,11 @@ var directoryCommands = []*Command{
 // directory is one version of the configuration, prepared for the requests of consoles.
 type directory struct {
 	config  *centre.Config
-	shared  protocol.ConsoleConfig // with agents only in a small centre
-	parts   configParts            // of shared
-	agents  []listedAgent          // by name
-	members map[string][]int       // by queue, the indexes of its first active members in agents
-	rows    func() []agentRow      // made when the settings first ask for a page
+	shared  protocol.ConsoleConfig   // with agents only in a small centre
+	parts   configParts              // of shared
+	agents  []listedAgent            // by name
+	members map[string][]int         // by queue, the indexes of its first active members in agents
+	rows    func() []searchableAgent // made when the settings first ask for a page
 }
 
 type listedAgent struct {
@@ -58,7 +58,7 @@ func (all *directories) of(c *centre.Config) *directory {
 			d.agents = append(d.agents, listedAgent{wire.Colleague(a, c), " " + spelling.Search(a.Name)})
 		}
 		slices.SortFunc(d.agents, func(a, b listedAgent) int { return cmp.Or(cmp.Compare(a.words, b.words), cmp.Compare(a.ID, b.ID)) })
-		d.rows = sync.OnceValue(func() []agentRow { return agentRows(c) })
+		d.rows = sync.OnceValue(func() []searchableAgent { return agentRows(c) })
 		d.index()
 		all.newest = d
 	}
