@@ -99,11 +99,11 @@ export class Live {
   readonly notifier: Notifier;
   #given: AssignmentTracker;
   #watches = new Watches(
-    (cmd, body) => {
-      if (this.connection.online) this.connection.request(cmd, body).catch(() => {});
+    async (cmd, body) => {
       // Otherwise the next menu would take them for current ones.
       if (cmd === 'unwatch' && body.view === 'agents')
         this.store.set({ agents: null, wall: null, wallTeam: undefined });
+      if (this.connection.online) await this.connection.request(cmd, body);
     },
     () => this.#short,
   );

@@ -5,16 +5,18 @@ type View = Watch['view'];
 
 /** The server's limit for the agents of one watch. */
 const AGENTS_MOST = 500;
+/** A refused watch is sent again after this time: the server may have been busy, or not have known a new team yet. */
+const RETRY_MS = 2_000;
 
 /** Combines what the parts of a page want to watch, because a session has one subscription for each view. */
 export class Watches {
-  readonly #send: (cmd: 'watch' | 'unwatch', body: Watch) => void;
+  readonly #send: (cmd: 'watch' | 'unwatch', body: Watch) => Promise<unknown>;
   readonly #selective: () => boolean;
   #wanted = new Set<Watch>();
   #sent = new Map<View, string>();
 
   /** selective: whether the node can send only some agents. One of an older release refuses the fields for that. */
-  constructor(send: (cmd: 'watch' | 'unwatch', body: Watch) => void, selective: () => boolean) {
+  constructor(send: (cmd: 'watch' | 'unwatch', body: Watch) => Promise<unknown>, selective: () => boolean) {
     this.#selective = selective;
     this.#send = send;
   }
@@ -44,14 +46,19 @@ export class Watches {
   #update(view: View): void {
     const wanted = [...this.#wanted].filter((w) => w.view === view);
     if (wanted.length === 0) {
-      if (this.#sent.delete(view)) this.#send('unwatch', { view });
+      if (this.#sent.delete(view)) this.#send('unwatch', { view }).catch(() => {});
       return;
     }
     const agents = [...new Set(wanted.flatMap((w) => w.agents ?? []))].slice(0, AGENTS_MOST);
     const wall = wanted.find((w) => w.wall)?.wall;
     const body = this.#selective() && (wall || agents.length > 0) ? { view, agents, wall } : { view };
-    if (this.#sent.get(view) === JSON.stringify(body)) return;
-    this.#sent.set(view, JSON.stringify(body));
-    this.#send('watch', body);
+    const key = JSON.stringify(body);
+    if (this.#sent.get(view) === key) return;
+    this.#sent.set(view, key);
+    this.#send('watch', body).catch(() => {
+      if (this.#sent.get(view) !== key) return;
+      this.#sent.set(view, '');
+      setTimeout(() => this.#update(view), RETRY_MS);
+    });
   }
 }
