@@ -225,7 +225,7 @@ test('an answer of a node that is behind does not take a change back', async () 
   editor.type('queue que_1', 'offer_ms', '20');
   await editor.save();
   s.config = old;
-  await editor.load();
+  expect(await editor.load()).toBe(false);
   expect(editor.of('queue que_1')).toMatchObject({ offer_ms: 20_000 });
 });
 

@@ -107,7 +107,7 @@ export class SettingsEditor {
 
   /** Adds agents to the configuration of a large centre. Returns whether it succeeded. */
   async want(shown: Shown): Promise<boolean> {
-    return this.#reader.want(shown) ? this.load() : this.#loading;
+    return this.#reader.want(shown) ? this.load() : (await this.#loading) || this.load();
   }
 
   async #load(): Promise<boolean> {
@@ -115,8 +115,7 @@ export class SettingsEditor {
     await Promise.resolve(); // the parts of a page that appear together share one request
     this.#due = false;
     try {
-      this.#take(await this.#reader.read());
-      return true;
+      return this.#take(await this.#reader.read());
     } catch (error) {
       // The configuration that was loaded earlier remains usable, so the error is only shown if there is none.
       if (this.#state.config === null) this.#set({ broken: errorText(error) });
@@ -126,10 +125,11 @@ export class SettingsEditor {
 
   /**
    * Uses a new configuration. An older version than the current one comes from a node that is behind and is ignored.
+   * Returns whether it was used.
    */
-  #take({ config, membersOf, page }: Read): void {
+  #take({ config, membersOf, page }: Read): boolean {
     const { config: old, edits } = this.#state;
-    if (old && config.version < old.version) return;
+    if (old && config.version < old.version) return false;
     const next = edits.rebase(config);
     const other = old !== null && config.version > old.version && edits.count > 0 && !this.#state.saving;
     const theirs = other ? config.version : this.#state.theirs;
@@ -142,6 +142,7 @@ export class SettingsEditor {
       clashes: next.clashes(config),
       theirs: next.count === 0 ? 0 : theirs,
     });
+    return true;
   }
 
   set(key: Key, name: string, value: unknown): void {
@@ -232,11 +233,10 @@ export class SettingsEditor {
         if (done === 'refused') refused = kindOf(key);
         if (done === 'clash' || this.#state.refused !== '') return done;
       }
-      if (refused !== undefined) return 'refused';
-      this.#set({ theirs: 0 });
+      if (refused === undefined) this.#set({ theirs: 0 });
       // The creator of a queue may have become a member of it, and only the server sorts the agents of a large centre.
       if (this.#asker.supervisor || this.#state.membersOf) await this.load();
-      return 'saved';
+      return refused === undefined ? 'saved' : 'refused';
     } catch (error) {
       this.#set({ refused: errorText(error) });
       return 'refused';
