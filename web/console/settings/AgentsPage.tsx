@@ -1,4 +1,4 @@
-import { useState } from 'react';
+import { useEffect, useRef, useState } from 'react';
 import { Link, useNavigate, useParams } from 'react-router';
 import { useLiveState } from '../session/context';
 import { Avatar } from '../ui/Avatar';
@@ -50,6 +50,8 @@ export function AgentsPage() {
   const alone = open !== undefined && !beside;
   const page = useAgentPage({ text: words, details: true, deactivated: true, include: id }, t('agents'));
   const shown = alone ? [open] : page.shown;
+  const table = useRef<HTMLDivElement>(null);
+  useEffect(() => void (page.turnedTo && table.current?.scrollTo({ top: 0 })), [page.turnedTo]);
   const picks = usePicks(all, shown);
   const skilled = useLiveState((s) => large && !!s.properties?.skills?.length);
   const skills = !open && (skilled || all.some((a) => a.skills?.length));
@@ -107,7 +109,14 @@ export function AgentsPage() {
           {words || large ? t('noNameMatches') : t('makeAgentFirst')}
         </Empty>
       ) : (
-        <div className="tblwrap" tabIndex={0} role="region" aria-label={t('agents')} aria-busy={page.pending}>
+        <div
+          ref={table}
+          className="tblwrap"
+          tabIndex={0}
+          role="region"
+          aria-label={t('agents')}
+          aria-busy={page.pending}
+        >
           <table className="tbl edit">
             <thead>
               <tr>

@@ -35,7 +35,7 @@ export function GridPage() {
   // A key is shown at once, before a thousand fields are replaced.
   const name = useDeferredValue(wanted);
   const queueName = useDeferredValue(wantedQueue);
-  const rows = useAgentPage({ text: name }, s('agents'));
+  const rows = useAgentPage({ text: name, details: true }, s('agents'));
   const earlier = useDeferredValue(rows.shown);
   const shown = earlier.every((a, i) => a.id === rows.shown[i]?.id) ? rows.shown : earlier;
   const columns = usePaged(named(queues, queueName), QUEUES, s('queues'), { reset: queueName });

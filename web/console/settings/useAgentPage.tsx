@@ -16,6 +16,8 @@ interface AgentPage {
   loading: boolean;
   /** The page that was asked for has not arrived yet; the previous one is shown. */
   pending: boolean;
+  /** The number of the page that was chosen with the pager. */
+  turnedTo?: number | undefined;
 }
 
 /**
@@ -45,7 +47,13 @@ export function useAgentPage(filter: Omit<PageQuery, 'number' | 'limit'>, label:
   const [loading, setLoading] = useState(pending);
   if (loading && !pending) setLoading(false);
   if (!config || loading) return { shown: [], pager: null, loading: true, pending };
-  const { shown, number, total } = agentPage(config, edits, answered ?? query);
+  const { shown, number, total } = agentPage(config, edits, { ...(answered ?? query), include: filter.include });
   const turn = (to: number) => choose({ reset, number: to + 1 });
-  return { shown, pager: <Pager page={number - 1} size={PAGE} {...{ total, label, turn }} />, loading, pending };
+  return {
+    shown,
+    pager: <Pager page={((pending && chosen.number) || number) - 1} size={PAGE} {...{ total, label, turn }} />,
+    loading,
+    pending,
+    turnedTo: chosen.number,
+  };
 }

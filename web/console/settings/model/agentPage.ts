@@ -25,10 +25,11 @@ export function agentPage(
       const saved = byId(config.agents).get(a.id);
       return matches(a) && !(saved && matches(saved)) && !ids.includes(a.id);
     };
-    const first = number === 1 ? all.filter(onlyUnsaved) : [];
+    const first = all.filter((a) => (number === 1 || a.id === query.include) && onlyUnsaved(a));
     return { shown: [...first, ...ids.flatMap((id) => byId(all).get(id) ?? [])], number, total };
   }
-  const found = all.filter(matches);
+  // A row stays while its name is being changed.
+  const found = all.filter((a) => matches(a) || matches(byId(config.agents).get(a.id) ?? a));
   const wanted = query.number ?? Math.floor(found.findIndex((a) => a.id === query.include) / PAGE) + 1;
   const number = Math.max(1, Math.min(wanted, Math.ceil(found.length / PAGE)));
   return { shown: found.slice((number - 1) * PAGE, number * PAGE), number, total: found.length };

@@ -246,3 +246,39 @@ test('what could not be read is said, and read when asked again', async () => {
   s.refuse.clear();
   expect([await editor.load(), editor.state.broken]).toEqual([true, '']);
 });
+
+test('a write without effect does not let the next one undo the changes of others', async () => {
+  const { s, editor } = await loaded();
+  editor.type('queue que_1', 'offer_ms', '20');
+  editor.type('agent agt_1', 'limit', '2');
+  const { call } = s;
+  s.call = async <T>(cmd: string, body: object): Promise<T> => {
+    if (cmd !== 'put_queue') return call(cmd, body);
+    s.put('queue que_1', { offer_ms: 20_000 });
+    s.put('agent agt_1', { deactivated: true });
+    return { version: s.config.version } as T;
+  };
+  expect(await editor.save()).toBe('saved');
+  expect(s.config.agents[0]).toMatchObject({ limit: 2, deactivated: true });
+});
+
+test.each([
+  ['', -1],
+  ['5', 5],
+])('a field that is corrected to "%s" during its save stays a change', async (text, now) => {
+  const { s, editor } = await loaded();
+  editor.type('agent agt_1', 'limit', '2');
+  s.faster.push(() => editor.type('agent agt_1', 'limit', text));
+  await editor.save();
+  expect([editor.state.edits.edit('agent agt_1', 'limit'), editor.state.clashes]).toEqual([{ was: 2, now }, []]);
+});
+
+test('two people who change the members of a team both get their changes', async () => {
+  const { s, editor } = await loaded();
+  s.config.teams = [{ id: 'tem_1', name: 'Days', members: ['a', 'b', 'c'] }];
+  await editor.load();
+  editor.set('team tem_1', 'members', ['b', 'c', 'd']);
+  s.put('team tem_1', { members: ['a', 'c', 'e'] });
+  expect(await editor.save()).toBe('saved');
+  expect(s.config.teams[0]!.members).toEqual(['c', 'e', 'd']);
+});

@@ -262,14 +262,24 @@ export class SettingsEditor {
 
   async #put(key: Key, again = AGAIN): Promise<Saved> {
     const value = this.of<Thing>(key);
-    if (!value) return 'saved';
+    const { objects, fresh } = this.#state.edits;
+    if (!value || !(objects.has(key) || fresh.has(key))) return 'saved';
     try {
       const version = await this.#write(key, value);
       const config = { ...withThing(this.#config, key, value), version: Math.max(version, this.#config.version) };
       if (config.member_counts && kindOf(key) === 'agent')
         config.member_counts = countsWith(this.#config, value as Agent);
-      const edits = this.#state.edits.rebase(config);
+      let { edits } = this.#state;
+      // A field that was corrected during the write is now a change of the written value.
+      const shown = this.of<Thing>(key) ?? value;
+      for (const name of Object.keys(objects.get(key) ?? {}))
+        edits =
+          edits.edit(key, name)?.raw === undefined
+            ? edits.drop(key, name).set(config, key, name, shown[name])
+            : edits.hold(config, { key, name });
+      edits = edits.rebase(config);
       this.#set({ config, edits, clashes: edits.clashes(config) });
+      if (version === 0) await this.load();
       return 'saved';
     } catch (error) {
       if (again > 0 && error instanceof Refusal && error.code === 'config_changed') return this.#behind(key, again - 1);
@@ -278,14 +288,20 @@ export class SettingsEditor {
     }
   }
 
-  /** Writes an object and returns the version of the configuration with it. */
+  /**
+   * Writes an object and returns the version of the configuration with it, or 0 if that has unread changes of others.
+   * The server does not check the version of a write without effect.
+   */
   async #write(key: Key, value: Thing): Promise<number> {
     let { version } = this.#config;
+    let unread = false;
     for (const { cmd, body } of this.#commands(key, value)) {
       const sent = cmd === 'put_member' ? body : { ...body, expect: version };
-      ({ version } = await this.#asker.call(cmd, sent as BodyOf<typeof cmd>));
+      const answer = await this.#asker.call(cmd, sent as BodyOf<typeof cmd>);
+      unread ||= answer.version > version + 1;
+      version = answer.version;
     }
-    return version;
+    return unread ? 0 : version;
   }
 
   /** Returns the commands that a save would send now, in their order. */

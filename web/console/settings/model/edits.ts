@@ -129,14 +129,14 @@ export class Edits {
    * Keeps the value entered here although somebody else has saved a different one; from then on it is compared with
    * theirs.
    */
-  hold(config: Config, clash: Clash): Edits {
+  hold(config: Config, clash: Pick<Clash, 'key' | 'name'>): Edits {
     const e = this.edit(clash.key, clash.name);
     return e ? this.#with(clash.key, clash.name, { ...e, was: thing(config, clash.key)?.[clash.name] }) : this;
   }
 
   /**
    * Applies the changes to a newer configuration. Fields that have the desired value there are not changes any more,
-   * and objects that exist there are not new any more.
+   * and objects that exist there are not new any more. The agents of a team are merged.
    */
   rebase(config: Config): Edits {
     let next = new Edits(this.objects, new Map([...this.fresh].filter(([key]) => !thing(config, key))));
@@ -145,6 +145,8 @@ export class Edits {
       if (!base) continue;
       for (const [name, e] of Object.entries(fields))
         if (e.raw === undefined && same(e.now, base[name], name)) next = next.#without(key, name);
+        else if (field(kindOf(key), name).type === 'references' && !same(e.was, base[name], name))
+          next = next.#without(key, name).set(config, key, name, mergedIds(e, base[name]));
     }
     return next;
   }
@@ -217,6 +219,16 @@ const MUST = {
   inbox: ['name', 'queue'],
   agent: ['name', 'login', 'role'],
 };
+
+/** Applies the additions and removals of an edit to another list of ids. */
+function mergedIds(edit: Edit, theirs: unknown): string[] {
+  const [was, now, ids] = [idSet(edit.was), idSet(edit.now), idSet(theirs)];
+  for (const id of was) if (!now.has(id)) ids.delete(id);
+  for (const id of now) if (!was.has(id)) ids.add(id);
+  return [...ids];
+}
+
+const idSet = (value: unknown) => new Set(value as string[] | undefined);
 
 function wrong(f: Field, now: unknown): { fault?: string } {
   const fault = f.fault(now);
