@@ -37,7 +37,7 @@ after(async () => {
 test('50,000 conversations are loaded by scrolling, and scroll smoothly', async () => {
   const { page } = await place.supervisor();
   await page.getByRole('link', { name: 'All conversations' }).click();
-  await page.getByRole('link', { name: new RegExp(`^All ${CONVERSATIONS}`) }).waitFor();
+  await page.getByRole('link', { name: /^All 10,?000\+/ }).waitFor(); // counts stop there
   await page.locator('.arow[href]').first().waitFor();
   const { rows, took } = await page.evaluate(
     async ([all, most]) => {

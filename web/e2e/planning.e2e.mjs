@@ -86,7 +86,12 @@ test('what if a queue had another limit, and how many agents it needs next week'
     const [file] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name }).click()]);
     const text = await readFile(await file.path(), 'utf8');
     assert.match(text, /^\uFEFFQueue,Half hour,Expected chats,Agents needed\r\n/);
-    assert.match(text, new RegExp(`\nSupport,[\\d-]+ 10:30,${chats},${agents}\r`));
+    // The page shows one decimal place, and the file two.
+    const rows = [...text.matchAll(/\nSupport,[\d-]+ 10:30,([\d.]+),(\d+)\r/g)];
+    assert.ok(
+      rows.some((row) => Math.abs(row[1] - chats) < 0.06 && Number(row[2]) === agents),
+      rows.join(),
+    );
     assert.equal(text.trim().split('\n').length, 1 + shown * 7 * 48);
   }
 });

@@ -155,7 +155,7 @@ test('the overview shows the figures that it has, tries again, and compares equa
   const figure = (name) => page.locator('.ov-main .kpi', { hasText: name }).locator('.v');
   await figure('Conversations').getByText(/\d/).waitFor();
   assert.doesNotMatch(await figure('First response').textContent(), /\d/);
-  await page.getByRole('region', { name: 'Agents' }).getByText('Choose a queue.').waitFor();
+  await page.getByRole('region', { name: 'Agents' }).getByText('Choose a queue or a team.').waitFor();
   assert.equal(line.sent('report').filter((r) => r.by === 'agent').length, 2);
   if (process.env.SHOTS) await page.screenshot({ path: `${process.env.SHOTS}/overview-failed.png` });
   line.refuse.clear();

@@ -139,11 +139,12 @@ test('naughty strings as names, in the list, on the card and in the queue', asyn
 });
 
 /** Waits until every one of those stands there as it was typed; where a page cuts it, its tooltip has it whole. */
-async function shown(locator, wanted, what) {
+async function shown(locator, wanted, what, nextPage) {
   let missing = wanted;
   await until(async () => {
     const there = new Set(await locator.evaluateAll((all) => all.flatMap((one) => [one.textContent, one.title])));
-    missing = wanted.filter((text) => !there.has(text));
+    missing = (nextPage ? missing : wanted).filter((text) => !there.has(text));
+    if (missing.length > 0 && there.size > 0 && (await nextPage?.isEnabled())) await nextPage.click();
     return missing.length === 0;
   }, what).catch(() => assert.deepEqual(missing, [], what));
 }
@@ -181,8 +182,18 @@ test('naughty strings as what an administrator enters: queues, agents, breaks', 
   const breaks = names(100).slice(0, 50);
   await admin.call('put_settings', { ...settings, break_reasons: breaks });
   const ines = await place.supervisor();
-  await shown(ines.page.locator('.wallq .q-name .cut'), all, 'every queue on the wall');
-  await shown(ines.page.locator('.agc .nm'), all, 'every agent on the wall');
+  await shown(
+    ines.page.locator('.wallq .q-name .cut'),
+    all,
+    'every queue on the wall',
+    ines.page.locator('.wallq').getByRole('button', { name: 'Next page' }),
+  );
+  await shown(
+    ines.page.locator('.agc .nm'),
+    all,
+    'every agent on the wall',
+    ines.page.locator('.agents').getByRole('button', { name: 'Next page' }),
+  );
   await ines.page.locator('button.me').click();
   await shown(
     ines.page.getByRole('menuitemradio').locator('.grow'),
