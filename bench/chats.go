@@ -13,7 +13,7 @@ import (
 	"time"
 
 	"parley/client"
-	"parley/ops/probe"
+	"parley/node/ops/probe"
 )
 
 // Chats is the scenario of dialogues. Without Rate and Pace, the next message is sent when the last one is acknowledged and

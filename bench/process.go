@@ -9,7 +9,7 @@ import (
 	"strings"
 	"time"
 
-	"parley/ops/probe"
+	"parley/node/ops/probe"
 )
 
 // usage is the CPU time and memory of a process. It is known on Linux only, and missing from the report elsewhere.

@@ -8,7 +8,7 @@ import (
 
 	"github.com/cheggaaa/pb/v3"
 
-	"parley/ops"
+	"parley/node/ops"
 )
 
 // ProgressOn returns a function that shows the stages of a run: each as a bar on a terminal, and as a line elsewhere.

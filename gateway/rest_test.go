@@ -16,7 +16,7 @@ import (
 	"parley/gateway"
 	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
-	"parley/ops"
+	"parley/node/ops"
 	"parley/service"
 )
 

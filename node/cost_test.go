@@ -21,13 +21,13 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 	"github.com/gorilla/websocket"
 
-	"parley/config"
 	"parley/demo"
 	"parley/engine/id"
 	"parley/gateway"
 	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
 	"parley/node"
+	"parley/node/config"
 )
 
 // TestCost counts what a message and a routed conversation cost on their whole way through gateway, actors, log and indexes, with the little

@@ -4,10 +4,10 @@ import (
 	"context"
 
 	"parley/actors"
-	"parley/channel/messaging"
 	"parley/engine/channel"
 	"parley/engine/id"
 	"parley/integration/bot"
+	"parley/integration/messaging"
 )
 
 // handlers returns what executes the effects on other systems. All of them wait while a restored centre is paused.

@@ -5,8 +5,8 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus"
 
-	"parley/channel/mail"
 	"parley/engine/id"
+	"parley/integration/mail"
 )
 
 // startMail begins to read mailboxes, until stopMail is called. It returns the handler that takes e-mails over HTTP.

@@ -9,12 +9,12 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
-	"parley/channel/mail/send"
 	"parley/cluster/journal"
-	"parley/config"
 	"parley/engine/entities"
 	"parley/engine/entity"
 	"parley/gateway"
+	"parley/integration/mail/send"
+	"parley/node/config"
 )
 
 // Options configures a Node. Config, Clients, Now, Rand and Logger are required.

@@ -17,7 +17,7 @@ import (
 	"parley/service/backend"
 )
 
-// Intake is what commands need of the part that receives e-mail. It is implemented by channel/mail/intake. Its methods may block.
+// Intake is what commands need of the part that receives e-mail. It is implemented by integration/mail/intake. Its methods may block.
 type Intake interface {
 	// Display prepares an e-mail for display. It accepts any bytes.
 	Display(ctx context.Context, raw []byte) (*protocol.Original, *protocol.Error)

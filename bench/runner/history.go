@@ -10,10 +10,10 @@ import (
 
 	"parley/bench"
 	"parley/cluster/journal"
-	"parley/config"
 	"parley/engine/event"
 	"parley/engine/id"
 	"parley/node"
+	"parley/node/config"
 	"parley/node/datadir"
 	"parley/node/listen"
 )

@@ -7,8 +7,8 @@ import (
 	"net/http"
 	"time"
 
-	"parley/config"
 	"parley/node/admin"
+	"parley/node/config"
 	"parley/node/datadir"
 )
 

@@ -12,7 +12,7 @@ import (
 
 	"parley/bench"
 	"parley/cluster/backup"
-	"parley/ops"
+	"parley/node/ops"
 )
 
 // backupCmd is `parley backup`.

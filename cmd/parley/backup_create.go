@@ -12,8 +12,8 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"parley/cluster/backup"
-	"parley/config"
 	"parley/node/admin"
+	"parley/node/config"
 	"parley/node/keystore"
 )
 

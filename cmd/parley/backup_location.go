@@ -10,9 +10,9 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"parley/cluster/backup"
-	"parley/config"
 	"parley/internal/objectstore"
 	"parley/node/admin"
+	"parley/node/config"
 	"parley/node/keystore"
 )
 

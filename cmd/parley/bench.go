@@ -14,9 +14,9 @@ import (
 	"parley/bench"
 	"parley/bench/floor"
 	"parley/bench/runner"
-	"parley/config"
 	"parley/node"
-	"parley/ops/probe"
+	"parley/node/config"
+	"parley/node/ops/probe"
 )
 
 // benchCmd is `parley bench`.

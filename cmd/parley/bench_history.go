@@ -13,11 +13,11 @@ import (
 	"parley/bench"
 	"parley/bench/runner"
 	"parley/cluster/journal"
-	"parley/config"
 	"parley/demo"
 	"parley/node"
+	"parley/node/config"
 	"parley/node/datadir"
-	"parley/ops/probe"
+	"parley/node/ops/probe"
 )
 
 type benchHistoryCmd struct {

@@ -15,10 +15,10 @@ import (
 
 	"github.com/google/uuid"
 
-	"parley/centrefile"
 	"parley/client"
+	"parley/cmd/parley/internal/centrefile"
 	"parley/engine/id"
-	"parley/ops"
+	"parley/node/ops"
 )
 
 // centreCmd is `parley centre`.

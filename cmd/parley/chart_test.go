@@ -14,8 +14,8 @@ import (
 
 	"github.com/goccy/go-yaml"
 
-	"parley/config"
 	"parley/internal/testlevel"
+	"parley/node/config"
 )
 
 const chart = "../../deploy/helm/parley"

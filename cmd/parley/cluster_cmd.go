@@ -9,8 +9,8 @@ import (
 	"time"
 
 	"parley/cluster/rebalancer"
-	"parley/config"
 	"parley/node/admin"
+	"parley/node/config"
 )
 
 // opsClient sends requests to a running node.

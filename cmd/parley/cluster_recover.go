@@ -15,10 +15,10 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"parley/cluster/journal"
-	"parley/config"
 	"parley/node"
+	"parley/node/config"
+	"parley/node/ops"
 	"parley/node/recovery"
-	"parley/ops"
 )
 
 // recoverCmd is `parley cluster recover`, for a cluster that has lost two of its three nodes permanently.

@@ -6,7 +6,7 @@ import (
 	"io"
 	"strings"
 
-	"parley/config"
+	"parley/node/config"
 )
 
 // configCmd is `parley config`.

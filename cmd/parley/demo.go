@@ -9,9 +9,9 @@ import (
 	"path/filepath"
 	"strconv"
 
-	"parley/config"
 	"parley/demo/server"
 	"parley/node"
+	"parley/node/config"
 	"parley/node/datadir"
 	"parley/node/listen"
 )

@@ -4,7 +4,7 @@ import (
 	"context"
 	"fmt"
 
-	"parley/config"
+	"parley/node/config"
 	"parley/node/doctor"
 )
 

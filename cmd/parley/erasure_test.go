@@ -16,10 +16,10 @@ import (
 	"github.com/rogpeppe/go-internal/testscript"
 
 	"parley/bench"
-	"parley/channel/mail/intake"
 	"parley/client"
 	"parley/demo"
 	"parley/engine/id"
+	"parley/integration/mail/intake"
 )
 
 // cmdSupervisor is `supervisor signs-in`, `supervisor NODE COMMAND JSON` and `supervisor NODE COMMAND JSON PATTERN`, which repeats the command

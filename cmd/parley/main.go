@@ -15,7 +15,7 @@ import (
 	"github.com/alecthomas/kong"
 	_ "golang.org/x/crypto/x509roots/fallback" // certificates of authorities, for containers that have none
 
-	"parley/config"
+	"parley/node/config"
 )
 
 // cli lists the subcommands. Each is in the file of its name.

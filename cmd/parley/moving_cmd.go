@@ -9,7 +9,7 @@ import (
 	"os"
 	"strings"
 
-	"parley/moving"
+	"parley/cmd/parley/internal/moving"
 )
 
 // exportCmd is `parley export`.

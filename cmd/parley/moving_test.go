@@ -11,8 +11,8 @@ import (
 	"time"
 
 	"parley/bench"
+	"parley/cmd/parley/internal/moving"
 	"parley/gateway/protocol"
-	"parley/moving"
 )
 
 // BenchmarkImport runs parley import parley against a new node on this machine. An operation is a conversation with ten messages and a customer

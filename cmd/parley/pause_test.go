@@ -15,17 +15,17 @@ import (
 	"time"
 
 	"parley/bench"
-	"parley/channel/mail/mailtest"
-	"parley/channel/mail/send"
 	"parley/client"
-	"parley/config"
 	"parley/demo"
 	"parley/engine/id"
 	"parley/gateway"
 	"parley/gateway/protocol"
 	"parley/gateway/webpush"
+	"parley/integration/mail/mailtest"
+	"parley/integration/mail/send"
 	"parley/internal/testlevel"
 	"parley/node"
+	"parley/node/config"
 	"parley/node/listen"
 )
 

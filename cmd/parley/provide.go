@@ -11,11 +11,11 @@ import (
 	"strings"
 	"time"
 
-	"parley/config"
 	"parley/engine/entities"
 	"parley/engine/entity"
 	"parley/node"
-	"parley/ops"
+	"parley/node/config"
+	"parley/node/ops"
 )
 
 // Only this file uses the clock, the environment and the files of the machine. Everything below main gets them as

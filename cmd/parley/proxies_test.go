@@ -25,9 +25,9 @@ import (
 	"github.com/gorilla/websocket"
 
 	"parley/client"
-	"parley/config"
 	"parley/demo"
 	"parley/engine/id"
+	"parley/node/config"
 )
 
 // A proxy that is configured as in docs/operations.md, on a port other than the default one, accepts connections of its own

@@ -11,9 +11,9 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"parley/cluster/journal"
-	"parley/config"
 	"parley/gateway/protocol"
 	"parley/internal/zone"
+	"parley/node/config"
 	"parley/node/recount"
 )
 

@@ -14,7 +14,7 @@ import (
 	"strings"
 	"testing"
 
-	"parley/config"
+	"parley/node/config"
 )
 
 // The interface of the released program, as printed by itself.

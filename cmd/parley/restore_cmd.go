@@ -12,9 +12,9 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"parley/cluster/backup"
-	"parley/config"
 	"parley/engine/msg/era"
 	"parley/node/admin"
+	"parley/node/config"
 	"parley/node/keystore"
 )
 

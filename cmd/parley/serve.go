@@ -10,10 +10,10 @@ import (
 	"strings"
 	"time"
 
-	"parley/config"
 	"parley/demo/server"
 	"parley/internal/heap"
 	"parley/node"
+	"parley/node/config"
 	"parley/node/datadir"
 	"parley/node/listen"
 )

@@ -10,12 +10,12 @@ import (
 
 	"parley/bench"
 	"parley/client"
-	"parley/config"
 	"parley/demo"
 	"parley/demo/server"
 	"parley/engine/id"
 	"parley/gateway/protocol"
 	"parley/node"
+	"parley/node/config"
 	"parley/node/listen"
 )
 

@@ -7,7 +7,7 @@ import (
 	"testing"
 )
 
-// mayImport is the one way of imports between rooms: cmd -> node -> channel -> gateway -> privacy -> service -> index -> actors ->
+// mayImport is the one way of imports between rooms: cmd -> node -> integration -> gateway -> privacy -> service -> index -> actors ->
 // cluster -> engine, with bench beside. A room may always import itself. The service states the interface it needs (service/backend) in the
 // actors' message types, and node hands it the actors that fulfil it.
 var mayImport = map[string][]string{
@@ -20,20 +20,15 @@ var mayImport = map[string][]string{
 	"privacy":     {"engine", "cluster", "actors", "index", protocol, "service"},
 	"gateway":     {"engine", "actors", "index", protocol, "service", "privacy"},
 	"client":      {"engine", protocol},
-	"centrefile":  {"engine", protocol, "service", "client", "config", "gateway"},                // the service checks a draft; only tests use gateway
-	"moving":      {"engine", protocol, "client", "centrefile", "channel", "actors", "gateway"},  // channel converts HTML; only tests use actors and gateway
-	"channel":     {"engine", "cluster", "actors", "index", "service", "gateway", "integration"}, // the types of the protocol, and the store of files
 	"integration": {"engine", "cluster", "actors", "index", "service", "gateway"},
-	"node":        {"engine", "cluster", "index", "actors", "service", "privacy", "gateway", "channel", "integration", "web", "config", "ops"},
-	"bench":       {"engine", "cluster", "gateway", "client", "node", "config", "ops"},                                 // only bench/runner uses cluster, node and config
+	"node":        {"engine", "cluster", "index", "actors", "service", "privacy", "gateway", "integration", "web"},
+	"bench":       {"engine", "cluster", "gateway", "client", "node"},                                                  // only bench/runner starts nodes
 	"demo":        {"engine", "cluster", "actors", "service", "gateway", "client", "node", "bench", "web", "examples"}, // a seeded centre and its customers
 	"examples":    {},                                                                                                  // programs as others would write them
 	"docs":        {},                                                                                                  // the pages of /help, embedded
 	"web":         {"docs"},                                                                                            // renders them
-	"config":      {},
-	"ops":         {},
-	"tools":       {}, // a module of its own: programs that build a release
-	"cmd":         {"engine", "cluster", "actors", "index", "service", "privacy", "gateway", "client", "centrefile", "moving", "channel", "node", "bench", "demo", "web", "config", "ops"},
+	"tools":       {},                                                                                                  // a module of its own: programs that build a release
+	"cmd":         {"engine", "cluster", "actors", "index", "service", "privacy", "gateway", "client", "integration", "node", "bench", "demo", "web"},
 }
 
 // protocol counts as a room of its own. It has the public types of the protocol, and stays in gateway because other programs import
@@ -58,8 +53,8 @@ var owners = map[string][]string{
 	"github.com/hashicorp/memberlist":       {"cluster/member"},
 	"github.com/alecthomas/kong":            {"cmd/parley"},
 	"github.com/gorilla/websocket":          {"gateway", "client", "bench/floor", "bench/peers"},
-	"github.com/goccy/go-yaml":              {"config", "centrefile"},
-	"github.com/prometheus/client_golang":   {"ops", "actors", "cluster", "gateway", "channel", "integration", "node"},
+	"github.com/goccy/go-yaml":              {"node/config", "cmd/parley/internal/centrefile"},
+	"github.com/prometheus/client_golang":   {"actors", "cluster", "gateway", "integration", "node"},
 	"github.com/danielgtaylor/huma":         {"gateway"},
 	"github.com/SherClockHolmes/webpush-go": {"gateway/webpush"},
 	"github.com/alexedwards/argon2id":       {"gateway"},
@@ -67,9 +62,9 @@ var owners = map[string][]string{
 	"github.com/yuin/goldmark":              {"web/help"},
 	"google.golang.org/grpc":                {"cluster/link"},
 	"github.com/minio/minio-go":             {"internal/objectstore"},
-	"github.com/jhillyerd/enmime":           {"channel/mail/receive"},
-	"github.com/microcosm-cc/bluemonday":    {"channel/mail/receive"},
-	"github.com/emersion":                   {"channel/mail"},
+	"github.com/jhillyerd/enmime":           {"integration/mail/receive"},
+	"github.com/microcosm-cc/bluemonday":    {"integration/mail/receive"},
+	"github.com/emersion":                   {"integration/mail"},
 }
 
 var free = []string{"github.com/cockroachdb/pebble/v2/vfs"}

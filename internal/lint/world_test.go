@@ -35,11 +35,11 @@ var providers = map[string]string{
 	"demo/server/folder.go":             "examines the data folder of the machine before the demo's nodes start",
 	"internal/heap/huge_linux.go":       "reads how the memory of the process is mapped",
 	"internal/objectstore/transport.go": "sets the deadlines of real sockets",
-	"moving/":                           "talks to real servers from outside, and keeps exports in folders of the machine",
+	"cmd/parley/internal/moving/":       "talks to real servers from outside, and keeps exports in folders of the machine",
 	"node/datadir/":                     "examines folders of the machine before a node starts, and stores the addresses of real sockets",
 	"node/doctor/":                      "examines the machine itself",
 	"node/keystore/":                    "creates private keys, whose files need modes that the journal's file system does not have",
-	"ops/probe/":                        "measures the machine itself",
+	"node/ops/probe/":                   "measures the machine itself",
 	"service/wire/genfields/":           "generator that make gen runs; nothing imports it",
 	"tools/":                            "programs that build a release",
 }

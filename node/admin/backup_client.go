@@ -11,9 +11,9 @@ import (
 
 	"parley/cluster/backup"
 	"parley/cluster/journal"
-	"parley/config"
 	"parley/engine/id"
 	"parley/engine/msg/era"
+	"parley/node/config"
 	"parley/node/keystore"
 )
 

@@ -12,8 +12,8 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"parley/cluster/backup"
-	"parley/config"
 	"parley/internal/objectstore"
+	"parley/node/config"
 )
 
 // OpenDestination returns the destination at a location, which is a folder or s3://BUCKET/PREFIX. The caller closes it.

@@ -14,7 +14,6 @@ import (
 	"parley/actors"
 	"parley/actors/actornode"
 	"parley/actors/entityactor"
-	"parley/channel/mail/text"
 	"parley/cluster/feed"
 	"parley/cluster/journal"
 	"parley/engine/centre"
@@ -27,6 +26,7 @@ import (
 	"parley/index/list"
 	"parley/index/report"
 	"parley/index/search"
+	"parley/integration/mail/text"
 	"parley/internal/cpushare"
 )
 

@@ -16,12 +16,12 @@ import (
 	"time"
 
 	"parley/cluster/journal"
-	"parley/config"
 	"parley/engine/id"
+	"parley/node/config"
 	"parley/node/datadir"
 	"parley/node/keystore"
 	"parley/node/listen"
-	"parley/ops/probe"
+	"parley/node/ops/probe"
 )
 
 // Finding is the result of one check.

@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"parley/config"
+	"parley/node/config"
 )
 
 func TestDoctorResolvesHostNames(t *testing.T) {

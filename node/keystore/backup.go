@@ -9,8 +9,8 @@ import (
 	"strings"
 
 	"parley/cluster/link/keys"
-	"parley/config"
 	"parley/engine/id"
+	"parley/node/config"
 )
 
 // FindGossip returns the folder of the cluster's keys on this machine, and the gossip key, which a backup needs as proof.

@@ -15,8 +15,8 @@ import (
 	"parley/cluster/journal"
 	"parley/cluster/link/keys"
 	"parley/cluster/member"
-	"parley/config"
 	"parley/engine/id"
+	"parley/node/config"
 )
 
 // Folder is the default folder of a node's keys, within its data folder.

@@ -12,7 +12,7 @@ import (
 	"strconv"
 	"syscall"
 
-	"parley/config"
+	"parley/node/config"
 )
 
 // TCP opens an address. When next is set and the port is taken, it tries the following hundred: a demo should start, but

@@ -9,7 +9,7 @@ import (
 	"syscall"
 	"testing"
 
-	"parley/config"
+	"parley/node/config"
 )
 
 // A demo takes the next free port if its default one is in use. If a port was given and is in use, the error names it.

@@ -18,8 +18,8 @@ import (
 	"parley/cluster/member"
 	"parley/cluster/rebalancer"
 	"parley/cluster/replica"
-	"parley/config"
 	"parley/engine/id"
+	"parley/node/config"
 	"parley/node/keystore"
 )
 

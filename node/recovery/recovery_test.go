@@ -15,7 +15,7 @@ import (
 
 	"parley/cluster/link/keys"
 	"parley/cluster/member"
-	"parley/config"
+	"parley/node/config"
 	"parley/node/keystore"
 )
 

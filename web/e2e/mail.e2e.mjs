@@ -35,7 +35,7 @@ async function deliver(message) {
 test('an e-mail is a ticket with its files, and its quoted part is collapsed', async () => {
   const agent = await place.agent();
   await agent.presence('Accepting');
-  const message = await readFile(new URL('../../channel/mail/receive/testdata/outlook-de.eml', import.meta.url));
+  const message = await readFile(new URL('../../integration/mail/receive/testdata/outlook-de.eml', import.meta.url));
   await deliver(message);
   await agent.accept();
   await agent.line('die Rechnung fehlt.').waitFor();

@@ -35,7 +35,7 @@ class Centre {
 
   constructor({ id, url, now, mail }, post) {
     this.url = url;
-    /** The ports of its mail server (channel/mail/mailtest): smtp, imap. */
+    /** The ports of its mail server (integration/mail/mailtest): smtp, imap. */
     this.mail = mail;
     this.#offset = now - Date.now();
     this.#post = (what, body) => post(`/centres/${id}${what}`, body, what === '' ? 'DELETE' : 'POST');

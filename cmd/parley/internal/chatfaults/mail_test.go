@@ -18,9 +18,9 @@ import (
 	"time"
 
 	"parley/bench"
-	"parley/channel/mail/receive"
 	"parley/client"
 	"parley/gateway/protocol"
+	"parley/integration/mail/receive"
 )
 
 // mailBoxes are the inboxes of the centre. They are in four shards, more than one node leads, so several nodes read mailboxes.

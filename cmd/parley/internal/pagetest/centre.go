@@ -15,14 +15,14 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
-	"parley/channel/mail/mailtest"
-	"parley/channel/mail/send"
 	"parley/client"
 	"parley/cluster/journal"
-	"parley/config"
 	"parley/demo"
 	"parley/gateway"
+	"parley/integration/mail/mailtest"
+	"parley/integration/mail/send"
 	"parley/node"
+	"parley/node/config"
 )
 
 // centre is a whole node with a log in memory. Its clock is real, and may begin behind the real one.

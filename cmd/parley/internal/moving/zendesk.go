@@ -1,0 +1,307 @@
+package moving
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"net/http"
+	"net/url"
+	"strings"
+
+	"parley/gateway/protocol"
+	"parley/integration/mail/receive"
+)
+
+// ZendeskAccess is a confidential OAuth client, or else an access token, which cannot be renewed.
+type ZendeskAccess struct{ ClientID, ClientSecret, Token string }
+
+// zendesk reads an account through the API of Zendesk Support.
+type zendesk struct {
+	api    *remote
+	prefix string           // of the ids of its objects
+	logins map[int64]string // of the present agents
+	groups map[int64]string
+}
+
+// Zendesk returns an account as a source.
+func Zendesk(c *http.Client, address string, access ZendeskAccess) Source {
+	s := &zendesk{prefix: "zendesk:" + hostOf(address) + "/", logins: map[int64]string{}, groups: map[int64]string{}}
+	if access.ClientID == "" {
+		s.api = newRemote(c, address, "Authorization", "Bearer "+access.Token)
+		return s
+	}
+	s.api = newRemote(c, address, "Authorization", "")
+	s.api.renew = func(ctx context.Context) (string, error) { return s.newToken(ctx, access) }
+	return s
+}
+
+// newToken uses the grant for client credentials, which Zendesk documents with a body in JSON instead of a form.
+func (s *zendesk) newToken(ctx context.Context, a ZendeskAccess) (string, error) {
+	body, _ := json.Marshal(map[string]string{"grant_type": "client_credentials", "client_id": a.ClientID, "client_secret": a.ClientSecret, "scope": "read"})
+	req, err := http.NewRequestWithContext(ctx, http.MethodPost, s.api.base+"/oauth/tokens", bytes.NewReader(body))
+	if err != nil {
+		return "", err
+	}
+	req.Header.Set("Content-Type", "application/json")
+	req.GetBody = nil // so that no redirect gets the secret
+	resp, err := s.api.http.Do(req)
+	if err != nil {
+		return "", err
+	}
+	defer resp.Body.Close()
+	var granted struct {
+		Token string `json:"access_token"`
+	}
+	if json.NewDecoder(io.LimitReader(resp.Body, 1<<20)).Decode(&granted) != nil || granted.Token == "" {
+		return "", fmt.Errorf("the OAuth client gets no token (status %d): check its identifier and secret", resp.StatusCode)
+	}
+	return "Bearer " + granted.Token, nil
+}
+
+type zendeskUser struct {
+	ID                       int64
+	Name, Email, Phone, Role string
+	Suspended, Active        bool // a deleted user is not active
+	Tags                     []string
+}
+
+// zendeskPage has the fields of all lists.
+type zendeskPage struct {
+	Users    []zendeskUser
+	Tickets  []zendeskTicket
+	Comments []zendeskComment
+	Events   []zendeskLogEvent
+	Audits   []zendeskAudit
+	Groups   []struct {
+		ID   int64
+		Name string
+	}
+	Memberships []struct {
+		User  int64 `json:"user_id"`
+		Group int64 `json:"group_id"`
+	} `json:"group_memberships"`
+	Fields []struct {
+		ID        int64
+		Title     string
+		Removable bool // it is no system field
+	} `json:"ticket_fields"`
+	Macros   []zendeskMacro
+	Articles []struct {
+		Title, Body, Locale string
+		Draft               bool
+		Segment             int64   `json:"user_segment_id"`
+		Segments            []int64 `json:"user_segment_ids"`
+	}
+	Meta struct {
+		More  bool   `json:"has_more"`
+		After string `json:"after_cursor"`
+	}
+	NextPage string `json:"next_page"` // of a list without cursors
+
+	// An incremental export has these.
+	After string `json:"after_cursor"`
+	End   bool   `json:"end_of_stream"`
+}
+
+type zendeskMacro struct {
+	Title       string
+	Active      bool
+	Restriction struct {
+		Type string
+		ID   int64
+	}
+	Actions []struct {
+		Field string
+		Value any
+	}
+}
+
+// eachPage follows the cursor of a list, also past an empty page. query is empty or begins with "&".
+func (s *zendesk) eachPage(ctx context.Context, list, query string, visit func(*zendeskPage)) error {
+	first := "/api/v2/" + list + "?page%5Bsize%5D=100" + query
+	for path := first; path != ""; {
+		var page zendeskPage
+		if err := s.api.json(ctx, path, &page); err != nil {
+			return err
+		}
+		visit(&page)
+		next := ""
+		if _, offset, found := strings.Cut(page.NextPage, "?"); found {
+			next = "/api/v2/" + list + "?" + offset
+		} else if page.Meta.More {
+			next = first + "&page%5Bafter%5D=" + url.QueryEscape(page.Meta.After)
+		}
+		if next == path {
+			return fmt.Errorf("the list %s does not advance", list)
+		}
+		path = next
+	}
+	return nil
+}
+
+// eachExported reads an incremental export from its beginning.
+func (s *zendesk) eachExported(ctx context.Context, list string, visit func(*zendeskPage) error) error {
+	for query := "start_time=1"; ; {
+		var page zendeskPage
+		if err := s.api.json(ctx, "/api/v2/incremental/"+list+"/cursor?"+query, &page); err != nil {
+			return err
+		}
+		if err := visit(&page); err != nil || page.End {
+			return err
+		}
+		next := "cursor=" + url.QueryEscape(page.After)
+		if page.After == "" || next == query {
+			return fmt.Errorf("the export of %s has neither an end nor a next page", list)
+		}
+		query = next
+	}
+}
+
+// File implements Source. With host mapping an address has the company's domain, but the account's own one serves the file too.
+func (s *zendesk) File(ctx context.Context, address string) ([]byte, error) {
+	if u, err := url.Parse(address); err == nil && strings.HasPrefix(u.Path, "/attachments/token/") {
+		address = s.api.base + u.RequestURI()
+	}
+	return s.api.file(ctx, address)
+}
+
+// Read implements Source.
+func (s *zendesk) Read(ctx context.Context, emit func(Record) error) error {
+	if err := emitEach(ctx, emit, s.agents, optional("ticket fields", s.fields), optional("macros", s.macros), optional("articles", s.articles)); err != nil {
+		return err
+	}
+	if err := s.tickets(ctx, emit); err != nil {
+		return err
+	}
+	return s.customers(ctx, emit)
+}
+
+// unavailable reports whether an account lacks a feature, which depends on its plan.
+func unavailable(err error) bool {
+	return errors.Is(err, ErrGone) || errors.Is(err, statusError(http.StatusForbidden))
+}
+
+// optional turns a list that is unavailable into a problem.
+func optional(list string, read func(context.Context) ([]Record, error)) func(context.Context) ([]Record, error) {
+	return func(ctx context.Context) ([]Record, error) {
+		all, err := read(ctx)
+		if unavailable(err) {
+			return append(all, Record{Problem: list + ": the account does not have them, or they cannot be read"}), nil
+		}
+		return all, err
+	}
+}
+
+func (s *zendesk) customers(ctx context.Context, emit func(Record) error) error {
+	return s.eachExported(ctx, "users", func(p *zendeskPage) error {
+		for _, u := range p.Users {
+			if u.Role != "end-user" || !u.Active {
+				continue
+			}
+			if err := emit(Record{Customer: new(s.customer(u))}); err != nil {
+				return err
+			}
+		}
+		return nil
+	})
+}
+
+func (s *zendesk) customer(u zendeskUser) protocol.ArchivedCustomer {
+	c := protocol.ArchivedCustomer{ID: fmt.Sprint(s.prefix, u.ID), Name: u.Name, Email: u.Email, Labels: u.Tags, Attributes: protocol.Values{}}
+	setText(c.Attributes, "phone", u.Phone)
+	return c
+}
+
+// agents makes each group a queue and a team.
+func (s *zendesk) agents(ctx context.Context) (all []Record, _ error) {
+	agents, teams := map[int64]*Agent{}, map[int64]*Team{}
+	err := s.eachPage(ctx, "users", "&role%5B%5D=agent&role%5B%5D=admin", func(p *zendeskPage) {
+		for _, u := range p.Users {
+			s.logins[u.ID] = cmp.Or(u.Email, s.login(u.ID))
+			agents[u.ID] = &Agent{Login: s.login(u.ID), Name: u.Name, Email: u.Email, Deactivated: u.Suspended}
+			all = append(all, Record{Agent: agents[u.ID]})
+		}
+	})
+	if err != nil {
+		return nil, err
+	}
+	err = s.eachPage(ctx, "groups", "", func(p *zendeskPage) {
+		for _, g := range p.Groups {
+			s.groups[g.ID], teams[g.ID] = g.Name, &Team{Name: g.Name}
+			all = append(all, Record{Team: teams[g.ID]})
+		}
+	})
+	if err != nil {
+		return nil, err
+	}
+	return all, s.eachPage(ctx, "group_memberships", "", func(p *zendeskPage) {
+		for _, m := range p.Memberships {
+			if a, t := agents[m.User], teams[m.Group]; a != nil && t != nil {
+				a.Queues, t.Members = append(a.Queues, t.Name), append(t.Members, a.Login)
+			}
+		}
+	})
+}
+
+func (s *zendesk) login(agent int64) string {
+	return cmp.Or(s.logins[agent], fmt.Sprint("zendesk-", agent))
+}
+
+func (s *zendesk) fields(ctx context.Context) ([]Record, error) {
+	all := []Record{textAttribute("conversation", "zendesk_id", "Number in Zendesk"), textAttribute("contact", "phone", "Phone")}
+	err := s.eachPage(ctx, "ticket_fields", "", func(p *zendeskPage) {
+		for _, f := range p.Fields {
+			if f.Removable {
+				all = append(all, textAttribute("conversation", fmt.Sprint("zendesk_", f.ID), f.Title))
+			}
+		}
+	})
+	return all, err
+}
+
+func (s *zendesk) macros(ctx context.Context) (all []Record, _ error) {
+	err := s.eachPage(ctx, "macros", "", func(p *zendeskPage) {
+		for _, m := range p.Macros {
+			if m.Active {
+				all = append(all, s.macro(&m)...)
+			}
+		}
+	})
+	return all, err
+}
+
+func (s *zendesk) macro(m *zendeskMacro) []Record {
+	text, private := "", m.Restriction.Type == "User"
+	for _, a := range m.Actions {
+		if parts, _ := a.Value.([]any); len(parts) > 0 { // the channel, and then the text
+			a.Value = parts[len(parts)-1]
+		}
+		switch a.Field {
+		case "comment_value":
+			text = textOf(a.Value)
+		case "comment_value_html":
+			text = receive.TextOfHTML(textOf(a.Value))
+		case "comment_mode_is_public":
+			private = private || textOf(a.Value) == "false"
+		}
+	}
+	if text == "" || private {
+		return []Record{{Problem: fmt.Sprintf("canned responses: the macro %q is left out, because it is personal or has no public comment", m.Title)}}
+	}
+	all := cannedResponse(m.Title, text)
+	all[len(all)-1].CannedResponse.Queue = s.groups[m.Restriction.ID]
+	return all
+}
+
+func (s *zendesk) articles(ctx context.Context) (all []Record, _ error) {
+	err := s.eachPage(ctx, "help_center/articles", "", func(p *zendeskPage) {
+		for _, a := range p.Articles {
+			all = append(all, article(a.Title, receive.TextOfHTML(a.Body), a.Locale, !a.Draft && a.Segment == 0 && len(a.Segments) == 0))
+		}
+	})
+	return all, err
+}

@@ -1,0 +1,38 @@
+package intake
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"slices"
+
+	"parley/engine/id"
+	"parley/engine/msg/asd"
+	"parley/engine/msg/conv"
+	"parley/integration/mail/receive"
+)
+
+// report shows a bounce or a complaint in the conversation whose e-mail it is about. A delay is not shown, because the server still tries.
+// It returns the reason to set the report aside, where its whole text can be read, or an error of failure.
+func (t *taken) report(ctx context.Context) (err error) {
+	m := *t.mail
+	m.References = slices.Concat(m.Report.Original, m.References)
+	why := &aside{reason: asd.Reason_BOUNCE, detail: m.Reason}
+	detail := cmp.Or(m.Report.Reason, m.Report.Status, m.Subject)
+	if m.Kind == receive.Complaint {
+		why.reason, detail = asd.Reason_COMPLAINT, "marked as spam by the recipient"
+	}
+	if t.about, err = (&taken{Intake: t.Intake, mail: &m}).conversation(ctx); err != nil {
+		return err
+	}
+	if t.about == nil || m.Report.Delayed {
+		return why
+	}
+	failed := &conv.MailFailed{To: cmp.Or(m.Report.Recipient, t.about.Email), Detail: detail}
+	err = failure(t.Service.MailFailed(ctx, hashed(m.Key, 0), id.FromBytes(t.about.Id), failed))
+	if err != nil && !errors.As(err, new(*aside)) {
+		return err
+	}
+	t.reported = err == nil
+	return why
+}

@@ -1,0 +1,39 @@
+package send
+
+import (
+	"cmp"
+	"context"
+	"encoding/binary"
+
+	"parley/engine/centre"
+	"parley/engine/id"
+	"parley/integration/mail/text"
+)
+
+// Invite sends an agent a sign-in link by the account of an inbox, and returns why that has failed, or nil. The e-mail does not have the
+// inbox's text and signature, which are written for customers.
+func (s *Sender) Invite(ctx context.Context, inbox id.ID, to *centre.Agent, link, language string) *Finding {
+	return s.sendLink(ctx, text.Invitation, inbox, to, link, language)
+}
+
+// PasswordReset is like Invite, for a link that sets a new password.
+func (s *Sender) PasswordReset(ctx context.Context, inbox id.ID, to *centre.Agent, link, language string) *Finding {
+	return s.sendLink(ctx, text.Reset, inbox, to, link, language)
+}
+
+func (s *Sender) sendLink(ctx context.Context, kind text.Kind, inbox id.ID, to *centre.Agent, link, language string) *Finding {
+	c := s.Backend.Config()
+	a, name := c.Mailboxes[inbox].GetSmtp(), c.Inbox(inbox).GetName()
+	if a == nil {
+		return &Finding{Check: "smtp", Code: "mail_off"}
+	}
+	number := binary.BigEndian.Uint32(s.Backend.Derive("invitation", []byte(link)).Bytes())
+	err := s.deliver(ctx, inbox, a, &text.Mail{
+		Kind: kind, Language: language, Inbox: cmp.Or(c.Settings.GetName(), name), Name: to.Name, Login: to.Login, Link: link,
+		From: a.From, Sender: a.Name, To: to.Email, ID: s.derive().MessageID(a.From, id.FromBytes(to.Id), uint64(number)), Date: s.Now(),
+	})
+	if err != nil {
+		return new(explain(err, a.Server))
+	}
+	return nil
+}

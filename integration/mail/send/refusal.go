@@ -1,0 +1,95 @@
+package send
+
+import (
+	"errors"
+	"fmt"
+	"regexp"
+	"strings"
+
+	"github.com/emersion/go-smtp"
+
+	"parley/engine/centre"
+	"parley/integration/mail/text"
+)
+
+// Answers that concern the account, although they come for one e-mail.
+var (
+	// accountStatus has the enhanced status codes: of the sender's address (1.7, 1.8), a sending limit (5.4.5 at Google, whose 4.4.5 is only a busy
+	// server; 1.90 and 7.232 to 7.236 at Microsoft), the sign-in (7.8, 7.57, 7.139), the right to send as the address (7.60), a sender that is throttled
+	// after repeated errors (2.251 to 2.255), and a blocked tenant (7.705, 7.708, 7.750).
+	accountStatus = regexp.MustCompile(`^(5\.4\.5|[45]\.(1\.(7|8|90)|7\.(8|57|60|139|23[2-6]|705|708|750)|2\.25[1-5]))$`)
+	// accountWords is what servers say beside a general code. Postfix refuses the sender and the client only when it gets the recipient.
+	accountWords = regexp.MustCompile(`(?i)sender (address )?(is )?(rejected|refused|denied|not allowed|verify failed)|client host rejected|relay(ing)? (access )?(is )?(denied|not permitted|not allowed)|` +
+		`unable to relay|authentication (is )?required|SendAsDenied|SubmissionQuota|OutboundSpam|(sending|daily|hourly) (\w+ ){0,2}(quota|limit)`)
+	recipientWords = regexp.MustCompile(`(?i)recipient address`)
+	addresses      = regexp.MustCompile(`[^\s<>]+@[^\s<>]+`)
+)
+
+// answer returns what the server has said, or nil.
+func (f *failure) answer() *smtp.SMTPError {
+	var said *smtp.SMTPError
+	errors.As(f.err, &said)
+	return said
+}
+
+// status returns the enhanced status code of an answer (RFC 3463).
+func status(said *smtp.SMTPError) string {
+	return fmt.Sprintf("%d.%d.%d", said.EnhancedCode[0], said.EnhancedCode[1], said.EnhancedCode[2])
+}
+
+// ofAccount reports whether the server has answered that the account cannot send at the moment, whatever the e-mail and its recipient are.
+func (f *failure) ofAccount() bool {
+	said := f.answer()
+	if said == nil || f.step == stepConnect || f.step == stepEncrypt || f.step == stepSignIn {
+		return false
+	}
+	code, words := status(said), addresses.ReplaceAllString(said.Message, "") // an address may contain any word
+	// Postfix repeats the answer of the recipient's server if it verifies addresses. That says nothing about the account.
+	words, _, _ = strings.Cut(words, " said: ")
+	switch {
+	case said.Code == 530, said.Code == 535, accountStatus.MatchString(code), accountWords.MatchString(words):
+		return true
+	case f.step == stepSender: // only the size and the letters of the addresses depend on the e-mail
+		return !said.Temporary() && code != "5.3.4" && code != "5.6.7"
+	}
+	// Exchange Online answers 554 5.2.2 if the sender's own mailbox is full.
+	return (said.Code == 554 && code == "5.2.2" || said.Code == 553 && code == "5.7.1") && !recipientWords.MatchString(words)
+}
+
+// final reports whether the server refuses the e-mail for good. An administrator mends certificates, passwords and the account, so after
+// their failures the e-mail is tried again.
+func (f *failure) final() bool {
+	said := f.answer()
+	return said != nil && !said.Temporary() && !f.ofAccount() && (f.step == stepSender || f.step == stepRecipient || f.step == stepContent)
+}
+
+// ofAddress reports whether a final refusal says that the recipient's address is wrong. One by a policy (5.7.x) does not.
+func (f *failure) ofAddress() bool {
+	return f.final() && f.step == stepRecipient && f.answer().EnhancedCode[1] != 7
+}
+
+// withoutRecipient returns the failure without the addresses in the server's answer, except for that of the account.
+func (f *failure) withoutRecipient(a *centre.Smtp) *failure {
+	if f.answer() == nil {
+		return f
+	}
+	said := *f.answer()
+	said.Message = addresses.ReplaceAllStringFunc(said.Message, func(address string) string {
+		if strings.EqualFold(address, text.ASCIIDomain(a.From)) {
+			return address
+		}
+		return "…"
+	})
+	return &failure{f.step, &said}
+}
+
+// unusable reports whether other e-mails would fail in the same way: the server cannot be reached, does not answer, or refuses the account.
+func (f *failure) unusable() bool {
+	return f.step == stepConnect || f.step == stepEncrypt || f.step == stepSignIn || f.answer() == nil || f.ofAccount()
+}
+
+// needsAdministrator reports whether the failure is unlikely to end by itself soon.
+func (f *failure) needsAdministrator() bool {
+	said := f.answer()
+	return f.ofAccount() || f.step == stepSignIn && (said == nil || !said.Temporary())
+}

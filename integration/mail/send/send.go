@@ -1,0 +1,327 @@
+// Package send sends the e-mails that conversations request. A conversation decides what is sent to whom; this package reads the
+// messages, writes the e-mail and gives it to the server of the inbox.
+package send
+
+import (
+	"context"
+	"crypto/tls"
+	"errors"
+	"io"
+	"log/slog"
+	"net/url"
+	"slices"
+	"strings"
+	"sync"
+	"time"
+
+	"parley/actors"
+	"parley/engine/centre"
+	"parley/engine/conversation"
+	"parley/engine/entity"
+	"parley/engine/event"
+	"parley/engine/id"
+	"parley/engine/msg/conv"
+	"parley/integration/mail/oauth"
+	"parley/integration/mail/text"
+)
+
+const (
+	giveUp    = 5 * 24 * time.Hour // after the request
+	connectIn = 30 * time.Second   // how long an e-mail waits for a connection
+	attemptIn = 20 * time.Minute   // with a connection; the server may take 12 min to answer
+	fileIn    = 10 * time.Minute   // how long an e-mail waits for a file that no node has
+	tellAfter = 5 * time.Minute    // the conversation shows an e-mail whose next attempt is later than this; many servers refuse the first attempt
+	mostFiles = 10 << 20           // bytes in one e-mail; further files are listed by name only
+	page      = 1000               // events read at a time
+)
+
+// Backend runs the entities.
+type Backend interface {
+	Ask(actors.Ask)
+	View(ctx context.Context, ref id.Ref) (event.Message, error)
+	History(ctx context.Context, h actors.History) ([]event.Event, error)
+	Config() *centre.Config
+	Derive(purpose string, value []byte) id.ID
+	Files() actors.Files
+}
+
+// Options configure a Sender.
+type Options struct {
+	Backend  Backend // may be set until the first e-mail is sent
+	TLS      *tls.Config
+	Resolver Resolver // for the test of an account; nil: that of the system
+	Now      func() time.Time
+	Zone     func(name string) *time.Location
+	ChatURL  string // public address of the server, for links to the hosted page of an inbox; empty = none
+	Logger   *slog.Logger
+
+	Clustered bool                      // other nodes send by the same accounts
+	Providers map[string]oauth.Provider // nil: Microsoft and Google
+}
+
+// Sender sends e-mails.
+type Sender struct {
+	Options
+	OAuth *oauth.Client
+	mu    struct {
+		sync.Mutex
+		servers map[id.ID]*server // by inbox
+		pools   map[login]*pool
+	}
+}
+
+// New returns a Sender.
+func New(o Options) *Sender {
+	s := &Sender{Options: o, OAuth: oauth.New(o.TLS, o.Now, o.Logger)}
+	if o.Providers == nil {
+		s.Providers = oauth.Providers()
+	}
+	s.mu.servers, s.mu.pools = map[id.ID]*server{}, map[login]*pool{}
+	return s
+}
+
+// Handler executes the effects by which conversations request e-mails. They are repeated after 1 min to 4 h, for five days.
+func (s *Sender) Handler() actors.Handler {
+	return actors.Handler{
+		Kind: id.Mail, Command: func() event.Message { return &conv.Mail{} }, Do: s.do, Delayed: s.delayed, Hurried: s.hurried,
+		Retry: actors.RetryPolicy{Timeout: connectIn + attemptIn, First: time.Minute, Most: 4 * time.Hour, Deadline: 2 * giveUp},
+	}
+}
+
+func (s *Sender) do(ctx context.Context, source id.Ref, seq uint64, e entity.Send) (event.Message, error) {
+	m, c := e.Body.(*conv.Mail), s.Backend.Config()
+	if m.Kind == conv.MailKind_HURRY { // it has only hurried the others
+		return &conv.Mail{}, nil
+	}
+	account := c.Mailboxes[e.Target.ID].GetSmtp()
+	if account == nil {
+		return nil, entity.Refuse(conversation.MailOff, "the inbox has no e-mail account")
+	}
+	mail, upto, err := s.compose(ctx, c, source.ID, e.Target.ID, m)
+	if errors.Is(err, actors.ErrStoreUnavailable) { // agents see the reason, so it leaves out the address of the store
+		return nil, s.verdict(actors.ErrStoreUnavailable, m, source)
+	}
+	if err != nil || mail == nil {
+		return &conv.Mail{State: conv.MailState_MAIL_NEEDLESS, Upto: m.Upto}, err
+	}
+	if withheld(c, m, mail) {
+		return nil, entity.Refuse(conversation.MailWithheld, "")
+	}
+	if m.Again && s.Now().Sub(time.UnixMilli(m.At)) < pauseAfter {
+		s.hurried(e)
+	}
+	mail.ID = s.derive().MessageID(account.From, source.ID, seq)
+	copies := carbonCopies(mail, s.Now().Sub(time.UnixMilli(m.At)))
+	if err := s.deliver(ctx, e.Target.ID, account, mail, copies...); err != nil {
+		return nil, s.verdict(err, m, source)
+	}
+	s.reportCopies(source, copies)
+	return &conv.Mail{State: conv.MailState_MAIL_SENT, Upto: upto, Messages: uint32(len(mail.Messages))}, nil
+}
+
+func (s *Sender) derive() text.Derive { return s.Backend.Derive }
+
+// verdict returns a refusal for an error that ends an e-mail, and others as they are, so that it is sent again.
+func (s *Sender) verdict(err error, m *conv.Mail, source id.Ref) error {
+	detail := err.Error()
+	var f *failure
+	if errors.As(err, &f) {
+		detail = f.err.Error()
+		switch {
+		case f.ofAddress():
+			return entity.Refuse(conversation.MailRefused, detail)
+		case f.final():
+			return entity.Refuse(conversation.MailRejected, detail)
+		}
+	}
+	if s.Now().Sub(time.UnixMilli(m.At)) > giveUp {
+		return entity.Refuse(conversation.MailGivenUp, detail)
+	}
+	err = &notSent{withoutText(err), detail}
+	s.Logger.Warn("an e-mail was not sent, and is tried again", "conv", source, "err", err)
+	return err
+}
+
+// notSent is the error of an e-mail that is sent again. Its text is that of logs; detail also repeats what the server has answered.
+type notSent struct {
+	error
+	detail string
+}
+
+// delayed shows in the conversation that an e-mail is not sent yet, as soon as it is certain to be late or if an agent waits for the result.
+func (s *Sender) delayed(source id.Ref, e entity.Send, err error, next time.Time) {
+	m, detail := e.Body.(*conv.Mail), ""
+	if !m.Again && next.Sub(time.UnixMilli(m.At)) <= tellAfter {
+		return
+	}
+	if n := (*notSent)(nil); errors.As(err, &n) {
+		detail = n.detail
+	}
+	delayed := &conv.MailFailed{To: m.To, Detail: detail, Next: next.UnixMilli()}
+	s.Backend.Ask(actors.Ask{Target: source, By: event.System, Body: &conv.Command{Body: &conv.Command_MailFailed{MailFailed: delayed}}, Done: func(actors.Answer) {}})
+}
+
+// hurried ends the pause of a server, so that an e-mail which somebody wants to be sent now does not fail with the error of an earlier one.
+func (s *Sender) hurried(e entity.Send) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if x := s.mu.servers[e.Target.ID]; x != nil {
+		x.resume()
+	}
+}
+
+// compose writes the e-mail that a conversation requests. It returns nil if it has nothing to say any more, and the public number of its last
+// message. Errors: those of the backend.
+func (s *Sender) compose(ctx context.Context, c *centre.Config, conversationID, inbox id.ID, m *conv.Mail) (*text.Mail, uint64, error) {
+	found, err := s.Backend.View(ctx, id.Ref{Kind: id.Conversation, ID: conversationID})
+	if err != nil {
+		return nil, 0, err
+	}
+	v, ok := found.(*conv.View)
+	if !ok {
+		return nil, 0, errors.New("the conversation has no view")
+	}
+	ticket, replies := v.Kind == conv.Kind_KIND_TICKET, m.Kind == conv.MailKind_UNREAD
+	if v.DeletedAt != 0 || replies && v.CloseReason == conv.CloseReason_BANNED || replies && !ticket && v.Marks.GetOf()["c"].GetSeen() >= m.Upto {
+		return nil, 0, nil
+	}
+	events, err := s.events(ctx, conversationID, m.After, m.Upto)
+	if err != nil {
+		return nil, 0, err
+	}
+	if replies { // the greeting stood in the chat
+		events = slices.DeleteFunc(events, func(e event.Event) bool {
+			body, _ := e.Body.(*conv.Event)
+			return body.GetStarted() != nil
+		})
+	}
+	messages, upto := text.Messages(events, v, c), m.Upto
+	out := s.base(c, inbox, v)
+	out.Kind, out.To, out.Date = text.Transcript, m.To, time.UnixMilli(m.At).UTC()
+	if replies {
+		messages = slices.DeleteFunc(messages, func(x text.Message) bool { return x.Customer })
+		if most := min(c.Inbox(inbox).MostMailed(), sameReaders(messages)); len(messages) > most {
+			messages, upto = messages[:most], messages[most-1].Pub
+		}
+		if len(messages) > 0 {
+			out.Cc = copied(c, messages[0].Cc, m.To)
+		}
+		if out.Answered, err = s.answered(ctx, conversationID, events, m.After); err != nil {
+			return nil, 0, err
+		}
+		out.Kind = text.Unread
+		if ticket {
+			out.Kind = text.Reply
+		}
+		if out.Files, err = s.files(conversationID, messages, s.Now().Sub(time.UnixMilli(m.At)) < fileIn); err != nil {
+			return nil, 0, err
+		}
+	}
+	if len(messages) == 0 {
+		return nil, 0, nil
+	}
+	out.Messages = messages
+	out.Thread = s.derive().MessageID(out.From, conversationID, 0)
+	if out.Answers && !c.Mailboxes[inbox].Smtp.PlainReply {
+		out.ReplyTo = s.derive().ReplyAddress(out.From, conversationID)
+	}
+	return out, upto, nil
+}
+
+// answered returns the Message-ID of the customer's last e-mail, below which mail programs show the replies, or "". It looks in events, and
+// then in those up to the public number after.
+func (s *Sender) answered(ctx context.Context, conversationID id.ID, events []event.Event, after uint64) (string, error) {
+	for {
+		for _, e := range slices.Backward(events) {
+			if body, _ := e.Body.(*conv.Event); body.GetPosted().GetMailId() != "" {
+				return body.GetPosted().MailId, nil
+			}
+		}
+		if after == 0 {
+			return "", nil
+		}
+		upto := after
+		after -= min(after, page)
+		var err error
+		if events, err = s.events(ctx, conversationID, after, upto); err != nil {
+			return "", err
+		}
+	}
+}
+
+// base returns what all e-mails of an inbox have in common. v may be empty.
+func (s *Sender) base(c *centre.Config, inbox id.ID, v *conv.View) *text.Mail {
+	i, box := c.Inbox(inbox), c.Mailboxes[inbox]
+	return &text.Mail{
+		Language: v.Language, Template: i.GetMailText(), Signature: i.GetMailSignature(), Inbox: i.GetName(), Name: v.Name, Number: v.Number, Subject: v.Subject,
+		Zone: s.Zone(c.Settings.GetZone()), Link: s.link(i, v), Answers: box.GetImap() != nil || box.GetPush() != nil, Colour: i.GetBrand(), Logo: i.GetLogo(),
+		From: box.GetSmtp().GetFrom(), Sender: box.GetSmtp().GetName(),
+	}
+}
+
+// link returns the page on which the customer can continue. It contains no key, because e-mails are forwarded, and an address that somebody has
+// typed proves nothing: in the browser in which the conversation was held, it continues; everywhere else a new one begins.
+// The page on which it was held comes from the customer, so it is used only if the inbox lists its site.
+func (s *Sender) link(i *centre.Inbox, v *conv.View) string {
+	if i.GetMailPage() != "" {
+		return i.MailPage
+	}
+	if u, err := url.Parse(v.Page); err == nil && u.Host != "" && slices.Contains(i.GetOrigins(), u.Scheme+"://"+u.Host) {
+		u.RawQuery, u.Fragment, u.User = "", "", nil // may contain what is nobody's business
+		return u.String()
+	}
+	if s.ChatURL == "" {
+		return ""
+	}
+	return strings.TrimSuffix(s.ChatURL, "/") + "/chat/" + id.Format(id.Inbox, id.FromBytes(i.GetId()))
+}
+
+// events reads the public events after one number up to another.
+func (s *Sender) events(ctx context.Context, conversationID id.ID, after, upto uint64) ([]event.Event, error) {
+	var all []event.Event
+	for after < upto {
+		some, err := s.Backend.History(ctx, actors.History{Target: id.Ref{Kind: id.Conversation, ID: conversationID}, Public: true, After: after, Limit: int(min(page, upto-after))})
+		if err != nil {
+			return nil, err
+		}
+		if len(some) == 0 {
+			break
+		}
+		all, after = append(all, some...), some[len(some)-1].Pub
+	}
+	return all, nil
+}
+
+// files reads the files of messages, as far as they fit into an e-mail. The messages name all of them, so one that cannot be read is left
+// out, unless the e-mail can wait, or the object store fails.
+func (s *Sender) files(conversationID id.ID, messages []text.Message, wait bool) ([]text.File, error) {
+	var all []text.File
+	left := int64(mostFiles)
+	for i := range messages {
+		for _, a := range messages[i].Files {
+			if a.Size > left {
+				continue
+			}
+			data, err := s.file(conversationID, a, left)
+			if err != nil && (wait || errors.Is(err, actors.ErrStoreUnavailable)) {
+				return nil, err
+			}
+			if err != nil {
+				s.Logger.Error("an e-mail is sent without a file that cannot be read", "conv", id.Format(id.Conversation, conversationID), "err", err)
+				continue
+			}
+			left -= int64(len(data))
+			all = append(all, text.File{Name: a.Name, Type: a.Type, Data: data})
+		}
+	}
+	return all, nil
+}
+
+func (s *Sender) file(conversationID id.ID, a *conv.Attachment, most int64) ([]byte, error) {
+	f, _, err := s.Backend.Files().Open(conversationID, [32]byte(a.Hash))
+	if err != nil {
+		return nil, err
+	}
+	defer f.Close()
+	return io.ReadAll(io.LimitReader(f, most))
+}
