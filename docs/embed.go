@@ -5,5 +5,5 @@ import "embed"
 
 // Files are the Markdown pages and their diagrams, named as in the repository.
 //
-//go:embed *.md pictures/*.svg
+//go:embed index.md */*.md pictures/*.svg
 var Files embed.FS

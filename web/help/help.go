@@ -1,5 +1,5 @@
 // Package help serves the Markdown pages of docs/ at /help: rendered once at start, with contents, headings that can be
-// linked, and a search that needs no script. See DESIGN.md.
+// linked, and a search that needs no script.
 package help
 
 import (
@@ -13,7 +13,6 @@ import (
 	"maps"
 	"net/http"
 	"path"
-	"slices"
 	"strings"
 )
 
@@ -22,11 +21,12 @@ const index = "index"
 
 // Help is the rendered documentation; it never changes after New.
 type Help struct {
-	groups   []group
-	pages    map[string]*page
-	pictures map[string][]byte // SVG, by path
-	style    []byte
-	tag      string // strong ETag of everything: pages change with the binary only
+	groups    []group
+	pages     map[string]*page
+	redirects map[string]*page  // by name without the folder, which was the address up to 0.3.0
+	pictures  map[string][]byte // SVG, by path
+	style     []byte
+	tag       string // strong ETag of everything: pages change with the binary only
 }
 
 type group struct {
@@ -34,19 +34,19 @@ type group struct {
 	Pages []*page
 }
 
-// New renders every .md file of files. style is the sheet of the pages' look; it is served beside them.
+// New renders index.md and the .md files in the folders of files. style is the sheet of the pages' look; it is served beside them.
 //
 // Errors: a page that does not parse, a page without a title, a link between pages that leads nowhere, a missing picture: all of them, joined.
 func New(files fs.FS, style []byte) (*Help, error) {
-	h := &Help{pages: map[string]*page{}, pictures: map[string][]byte{}, style: style}
-	names, err := fs.Glob(files, "*.md")
+	h := &Help{pages: map[string]*page{}, redirects: map[string]*page{}, pictures: map[string][]byte{}, style: style}
+	names, err := fs.Glob(files, "*/*.md")
 	if err != nil {
 		return nil, fmt.Errorf("help: list pages: %w", err)
 	}
 	sum := sha256.New()
 	sum.Write(style)
 	var faults []error
-	for _, name := range names {
+	for _, name := range append(names, index+".md") {
 		source, err := fs.ReadFile(files, name)
 		if err != nil {
 			return nil, fmt.Errorf("help: read %s: %w", name, err)
@@ -71,27 +71,29 @@ func New(files fs.FS, style []byte) (*Help, error) {
 	return h, errors.Join(faults...)
 }
 
-// arrange puts the pages on the shelf.
+// arrange builds the navigation.
 func (h *Help) arrange() (faults []error) {
-	placed := map[string]bool{}
-	for _, s := range shelf {
-		g := group{Name: s.Group}
-		for _, name := range s.Names {
-			placed[name] = true
+	unlisted := maps.Clone(h.pages)
+	for _, folder := range folders {
+		g := group{Name: folder.title}
+		for _, base := range folder.pages {
+			name := path.Join(folder.name, base)
+			if base == index {
+				name = index // it is in no folder
+			}
 			p := h.pages[name]
 			if p == nil {
 				faults = append(faults, fmt.Errorf("help: there is no page %s.md", name))
 				continue
 			}
+			delete(unlisted, name)
 			g.Pages = append(g.Pages, p)
+			h.redirects[base] = p
 		}
 		h.groups = append(h.groups, g)
 	}
-	last := &h.groups[len(h.groups)-1]
-	for _, name := range slices.Sorted(maps.Keys(h.pages)) {
-		if !placed[name] {
-			last.Pages = append(last.Pages, h.pages[name])
-		}
+	for name := range unlisted {
+		faults = append(faults, fmt.Errorf("help: %s.md is not listed in pages.go", name))
 	}
 	return faults
 }
@@ -111,7 +113,7 @@ func (h *Help) check() (faults []error) {
 	return faults
 }
 
-// ServeHTTP answers /help, /help/NAME, /help/search?q=, /help/help.css and the pictures. Policies are the gateway's, as for all pages.
+// ServeHTTP answers /help, /help/FOLDER/NAME, /help/search?q=, /help/help.css and the pictures. Policies are the gateway's, as for all pages.
 func (h *Help) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	name := strings.Trim(strings.TrimPrefix(path.Clean(r.URL.Path), "/help"), "/")
 	head := w.Header()
@@ -119,6 +121,12 @@ func (h *Help) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	head.Set("Cache-Control", "no-cache")
 	if name == "search" {
 		h.serveSearch(w, r)
+		return
+	}
+	name = cmp.Or(strings.TrimSuffix(name, ".md"), index)
+	if to := h.redirects[name]; to != nil && to.Name != name {
+		head.Set("Location", root(r)+"help/"+to.Name) // http.Redirect would make it absolute
+		w.WriteHeader(http.StatusMovedPermanently)
 		return
 	}
 	head.Set("ETag", h.tag)
@@ -136,10 +144,7 @@ func (h *Help) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		_, _ = w.Write(picture)
 		return
 	}
-	if name == "" {
-		name = index
-	}
-	p := h.pages[strings.TrimSuffix(name, ".md")]
+	p := h.pages[name]
 	if p == nil {
 		head.Del("ETag")
 		h.show(w, r, http.StatusNotFound, view{Title: "There is no such page", Missing: true})
@@ -158,7 +163,13 @@ func (h *Help) serveSearch(w http.ResponseWriter, r *http.Request) {
 	h.show(w, r, http.StatusOK, v)
 }
 
-// show writes a page. Its links are relative to the address, for a proxy may serve the help below a path.
+// root is the relative path from the request's address to "/". Links and redirects begin with it, because a proxy may serve parley
+// below a path.
+func root(r *http.Request) string {
+	return cmp.Or(strings.Repeat("../", strings.Count(r.URL.Path, "/")-1), "./")
+}
+
+// show writes a page.
 func (h *Help) show(w http.ResponseWriter, r *http.Request, status int, v view) {
 	v.Groups = h.groups
 	var out bytes.Buffer
@@ -168,6 +179,5 @@ func (h *Help) show(w http.ResponseWriter, r *http.Request, status int, v view) 
 	}
 	w.Header().Set("Content-Type", "text/html; charset=utf-8")
 	w.WriteHeader(status)
-	up := cmp.Or(strings.Repeat("../", strings.Count(r.URL.Path, "/")-1), "./")
-	_, _ = w.Write(bytes.ReplaceAll(out.Bytes(), []byte(`="/`), []byte(`="`+up))) // the reader is gone, there is nobody to tell
+	_, _ = w.Write(bytes.ReplaceAll(out.Bytes(), []byte(`="/`), []byte(`="`+root(r)))) // the reader is gone, there is nobody to tell
 }

@@ -3,6 +3,7 @@ package help_test
 import (
 	"net/http"
 	"net/http/httptest"
+	"net/url"
 	"strings"
 	"testing"
 	"testing/fstest"
@@ -42,13 +43,13 @@ func TestPages(t *testing.T) {
 	}{
 		{"the first page", "/help", 200, "<h1"},
 		{"with a slash", "/help/", 200, "<h1"},
-		{"a page", "/help/operations", 200, `<h1 id="running-a-node">`},
-		{"as the repository names it", "/help/operations.md", 200, `<h1 id="running-a-node">`},
-		{"a link between pages", "/help/operations", 200, `href="../help/configuration"`},
-		{"where one is", "/help/operations", 200, `aria-current="page"`},
-		{"contents", "/help/operations", 200, `<a href="#the-data-folder">`},
-		{"tables scroll by key", "/help/configuration", 200, `tabindex="0"><table>`},
-		{"a page with a picture", "/help/architecture", 200, `<img src="../help/pictures/architecture.svg"`},
+		{"a page", "/help/operate/operations", 200, `<h1 id="running-a-node">`},
+		{"as the repository names it", "/help/operate/operations.md", 200, `<h1 id="running-a-node">`},
+		{"a link between pages", "/help/operate/operations", 200, `href="../../help/reference/configuration"`},
+		{"where one is", "/help/operate/operations", 200, `aria-current="page"`},
+		{"contents", "/help/operate/operations", 200, `<a href="#the-data-folder">`},
+		{"tables scroll by key", "/help/reference/configuration", 200, `tabindex="0"><table>`},
+		{"a page with a picture", "/help/internals/architecture", 200, `<img src="../../help/pictures/architecture.svg"`},
 		{"the picture", "/help/pictures/architecture.svg", 200, "<svg"},
 		{"none", "/help/nothing", 404, "no such page"},
 		{"not out of the folder", "/help/../../etc/passwd", 404, "no such page"},
@@ -63,10 +64,28 @@ func TestPages(t *testing.T) {
 	}
 }
 
+// The addresses of 0.3.0 lead to their pages, also behind a proxy that serves parley below a path.
+func TestOldAddressesRedirect(t *testing.T) {
+	h := made(t)
+	for name := range strings.FieldsSeq(`administration agents api architecture assistant attachments automation backup benchmarks bots
+		centre-files channels cluster configuration development email install kubernetes moving operations page-api panels privacy
+		redaction repair roles rules sdk sign-in simulation sizing supervisors tour troubleshooting webhooks whatsapp`) {
+		for _, suffix := range []string{"", ".md", "/"} {
+			old := "/help/" + name + suffix
+			w := get(h, old)
+			to := (&url.URL{Path: "/chat" + old}).ResolveReference(&url.URL{Path: w.Header().Get("Location")})
+			target, below := strings.CutPrefix(to.Path, "/chat")
+			if w.Code != http.StatusMovedPermanently || !below || !strings.HasSuffix(target, "/"+name) || get(h, target).Code != http.StatusOK {
+				t.Errorf("%s: %d to %s", old, w.Code, to)
+			}
+		}
+	}
+}
+
 func TestSearch(t *testing.T) {
 	h := made(t)
 	for _, tc := range []struct{ name, query, want string }{
-		{"a word", "disk_full", `href="../help/operations#when-the-disk-is-full"`},
+		{"a word", "disk_full", `href="../help/operate/operations#when-the-disk-is-full"`},
 		{"any case, several words", "BACKUP%20folder", "the-data-folder"},
 		{"nothing", "xyzzy", "Nothing has all the words"},
 		{"no question", "", "Type a word or two"},
@@ -83,8 +102,8 @@ func TestSearch(t *testing.T) {
 
 func TestAskedAgain(t *testing.T) {
 	h := made(t)
-	tag := get(h, "/help/rules").Header().Get("ETag")
-	if w := get(h, "/help/rules", "If-None-Match", tag); tag == "" || w.Code != http.StatusNotModified || w.Body.Len() > 0 {
+	tag := get(h, "/help/internals/rules").Header().Get("ETag")
+	if w := get(h, "/help/internals/rules", "If-None-Match", tag); tag == "" || w.Code != http.StatusNotModified || w.Body.Len() > 0 {
 		t.Fatalf("tag %s: %d with %d bytes", tag, w.Code, w.Body.Len())
 	}
 }
@@ -93,12 +112,14 @@ func TestAskedAgain(t *testing.T) {
 func TestFaults(t *testing.T) {
 	for _, tc := range []struct{ name, text, want string }{
 		{"no page", "# A\n[x](gone.md)", "gone.md, which is not there"},
-		{"no anchor", "# A\n[x](#gone)", "a.md#gone"},
-		{"no picture", "# A\n![x](gone.svg)", "picture of a.md"},
+		{"no anchor", "# A\n[x](#gone)", "index.md#gone"},
+		{"no picture", "# A\n![x](gone.svg)", "picture of index.md"},
+		{"wrong folder", "# A\n[x](guides/new.md)", "guides/new.md, which is not there"},
+		{"not in the navigation", "# A", "start/new.md is not listed"},
 		{"no title", "text", "has no title"},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
-			_, err := help.New(fstest.MapFS{"a.md": {Data: []byte(tc.text)}}, nil)
+			_, err := help.New(fstest.MapFS{"index.md": {Data: []byte(tc.text)}, "start/new.md": {Data: []byte("# New")}}, nil)
 			if err == nil || !strings.Contains(err.Error(), tc.want) {
 				t.Fatalf("got %v, want %q", err, tc.want)
 			}

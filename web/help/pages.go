@@ -1,14 +1,18 @@
 package help
 
-// shelf is the order in which the pages are offered, by who reads them. A page of docs/ that is named nowhere here stands in
-// the last group; a name without a page is a mistake that New reports.
-var shelf = []struct {
-	Group string
-	Names []string
+// folders are the folders of docs/ with their pages, in the order of the navigation. New reports a page that is missing here, and
+// a name without a page.
+var folders = []struct {
+	name, title string
+	pages       []string
 }{
-	{"Start", []string{"index", "tour"}},
-	{"Your site", []string{"install", "page-api", "api"}},
-	{"Your people", []string{"agents", "supervisors", "administration", "automation", "simulation", "privacy"}},
-	{"Running it", []string{"operations", "cluster", "configuration", "troubleshooting"}},
-	{"Reference", []string{"rules", "architecture", "benchmarks"}},
+	{"start", "Start", []string{index, "tour", "install"}},
+	{"guides", "Guides", []string{
+		"agents", "supervisors", "administration", "automation", "assistant", "email", "whatsapp", "simulation",
+		"sign-in", "roles", "privacy", "redaction", "centre-files", "moving",
+	}},
+	{"integrate", "Integrate", []string{"api", "page-api", "sdk", "webhooks", "bots", "channels", "panels"}},
+	{"operate", "Operate", []string{"operations", "cluster", "sizing", "kubernetes", "backup", "attachments", "repair", "troubleshooting"}},
+	{"reference", "Reference", []string{"configuration"}},
+	{"internals", "Internals", []string{"architecture", "development", "rules", "benchmarks"}},
 }

@@ -16,7 +16,7 @@ import (
 
 // page is one rendered file.
 type page struct {
-	Name     string // without .md; its address is /help/NAME
+	Name     string // path below docs/ without .md; its address is /help/NAME
 	Title    string // the only heading of level 1
 	Body     template.HTML
 	Sections []section // its headings of level 2, in order
@@ -59,8 +59,9 @@ func render(name string, source []byte) (*page, error) {
 		case *ast.Link:
 			p.link(n)
 		case *ast.Image:
-			p.pictures = append(p.pictures, string(n.Destination))
-			n.Destination = append([]byte("/help/"), n.Destination...)
+			picture := p.resolve(string(n.Destination))
+			p.pictures = append(p.pictures, picture)
+			n.Destination = []byte("/help/" + picture)
 		case *ast.Text:
 			current.text = append(append(current.text, n.Value(source)...), ' ')
 		case *ast.CodeBlock, *ast.FencedCodeBlock:
@@ -105,7 +106,10 @@ func (p *page) keep(s passage) {
 	}
 }
 
-// link turns the repository's way of linking pages (operations.md#health) into the binary's (/help/operations#health). A
+// resolve returns the path below docs/ of a file that the page refers to.
+func (p *page) resolve(file string) string { return path.Join(path.Dir(p.Name), file) }
+
+// link turns the repository's way of linking pages (operations.md#health) into the binary's (/help/operate/operations#health). A
 // path that leads out of docs/ is not served; it is left as it is, for the reader of the repository.
 func (p *page) link(n *ast.Link) {
 	to := string(n.Destination)
@@ -113,10 +117,10 @@ func (p *page) link(n *ast.Link) {
 	switch {
 	case file == "" && anchor != "":
 		p.links = append(p.links, link{p.Name, anchor})
-	case strings.Contains(file, "/") || path.Ext(file) != ".md":
+	case strings.Contains(file, ":") || strings.HasPrefix(p.resolve(file), "../") || path.Ext(file) != ".md":
 		return
 	default:
-		name := strings.TrimSuffix(file, ".md")
+		name := strings.TrimSuffix(p.resolve(file), ".md")
 		p.links = append(p.links, link{name, anchor})
 		href := (&page{Name: name}).Href()
 		if anchor != "" {
