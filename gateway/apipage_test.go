@@ -16,13 +16,13 @@ import (
 	"parley/gateway/protocol"
 )
 
-// The commands of docs/api.md, as they stand there, lead from a centre that has only its administrator to an answered ticket.
+// The commands of docs/integrate/api.md, as they stand there, lead from a centre that has only its administrator to an answered ticket.
 func TestTheCallsOfTheAPIPage(t *testing.T) {
 	if testing.Short() {
 		t.Skip("it starts processes")
 	}
 	t.Parallel()
-	page, err := os.ReadFile("../docs/api.md")
+	page, err := os.ReadFile("../docs/integrate/api.md")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -36,7 +36,7 @@ var readers = []struct {
 }
 
 // relations are the possible relations of a person to a conversation in the queue Support, and who can then read it
-// (docs/rules.md 2.5). At the end everybody is a member of Sales.
+// (docs/internals/rules.md 2.5). At the end everybody is a member of Sales.
 var relations = []struct {
 	name  string
 	reads string

@@ -38,7 +38,7 @@ func mark(l *wsClient) int {
 	return len(got)
 }
 
-// An agent whose offer ended gets the event of that end, and nothing that is said afterwards (docs/rules.md 2.5).
+// An agent whose offer ended gets the event of that end, and nothing that is said afterwards (docs/internals/rules.md 2.5).
 func TestWhoLostAnOfferHearsNothingMore(t *testing.T) {
 	for _, way := range []struct {
 		name string

@@ -5,7 +5,7 @@ import (
 	"time"
 )
 
-// docs/backup.md promises a minute, which must also hold right after an outage of the destination.
+// docs/operate/backup.md promises a minute, which must also hold right after an outage of the destination.
 func TestTheListOfErasuresIsRetriedWithinAMinute(t *testing.T) {
 	wait := erasuresPoll.interval
 	for range 20 {

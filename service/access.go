@@ -40,7 +40,7 @@ func (e *Env) conversation(ctx context.Context, c id.ID) (*conv.View, *protocol.
 	return v, nil
 }
 
-// MayRead decides for every command, file and push whether somebody may read a conversation (docs/rules.md 2.5). It returns
+// MayRead decides for every command, file and push whether somebody may read a conversation (docs/internals/rules.md 2.5). It returns
 // nil, or not_found, which does not reveal that the conversation exists.
 //
 // Customers read their own ones, except internal tickets, and bots those that they have. For agents the view and the configuration decide in most cases. Otherwise it

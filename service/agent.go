@@ -147,7 +147,7 @@ func setPriority(_ context.Context, _ *Exec, b *protocol.SetPriority) (plan, *pr
 	return plan{target: target, body: &conv.Command{Body: &conv.Command_SetPriority{SetPriority: &conv.SetPriority{Priority: priority}}}}, r.err
 }
 
-// pick assigns the conversation to the caller (docs/rules.md, T10).
+// pick assigns the conversation to the caller (docs/internals/rules.md, T10).
 func pick(_ context.Context, x *Exec, b *protocol.OfConv) (plan, *protocol.Error) {
 	var r reader
 	c := &conv.Command{Body: &conv.Command_Assign{Assign: &conv.Assign{Agent: x.Caller.ID.Bytes()}}}

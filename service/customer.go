@@ -74,7 +74,7 @@ const (
 	besideWithin = 2 * time.Second
 )
 
-// beside allows a customer to start a conversation while earlier ones are resolved but not closed (docs/rules.md, F17), and a
+// beside allows a customer to start a conversation while earlier ones are resolved but not closed (docs/internals/rules.md, F17), and a
 // ticket while others are open, unless one is muted (F30). The
 // contact entity refuses this, because it is informed only when a conversation is closed; informing it of each resolve would cost
 // two log entries per conversation. The returned function reads the conversation that caused the refusal. If it is resolved, again

@@ -10,11 +10,11 @@ import (
 	"parley/service"
 )
 
-var update = flag.Bool("update", false, "rewrite the table of permissions in docs/api.md")
+var update = flag.Bool("update", false, "rewrite the table of permissions in docs/integrate/api.md")
 
-// The table of permissions in docs/api.md is that of the code, and each permission allows a command.
+// The table of permissions in docs/integrate/api.md is that of the code, and each permission allows a command.
 func TestPermissionsOfThePage(t *testing.T) {
-	const page, begin, end = "../docs/api.md", "<!-- permissions -->\n", "<!-- /permissions -->"
+	const page, begin, end = "../docs/integrate/api.md", "<!-- permissions -->\n", "<!-- /permissions -->"
 	table := "| Permission | Role | Allows | Commands |\n|---|---|---|---|\n"
 	for _, p := range service.Permissions {
 		var commands []string

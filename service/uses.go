@@ -17,7 +17,7 @@ import (
 // usesEvery is how long uses are gathered before they are written.
 const usesEvery = 30 * time.Second
 
-// Uses counts messages that came from canned responses, and suggested articles. A message costs an addition in memory; see engine/answers/DESIGN.md.
+// Uses counts messages that came from canned responses, and suggested articles. A message costs an addition in memory; see engine/DESIGN.md.
 type Uses struct {
 	Backend backend.Backend
 

@@ -16,7 +16,7 @@ import (
 	"parley/engine/msg/conv"
 )
 
-// The ways back of docs/rules.md between the real entities, each over a crash in its middle.
+// The ways back of docs/internals/rules.md between the real entities, each over a crash in its middle.
 
 func posts(text string) *conv.Command {
 	return &conv.Command{Body: &conv.Command_Post{Post: &conv.Post{Text: text}}}

@@ -1,7 +1,7 @@
 //go:build linux
 
 // Command peers measures parley, the two reference relays, Centrifugo and NATS JetStream with the same load, and on request LibreDesk. Run it in
-// a checkout: go run ./bench/peers. The notes on fairness are in docs/benchmarks.md.
+// a checkout: go run ./bench/peers. The notes on fairness are in docs/internals/benchmarks.md.
 package main
 
 import (

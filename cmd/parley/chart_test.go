@@ -83,19 +83,19 @@ func (r rendered) text(t *testing.T, object, path string) string {
 	return fmt.Sprint(v)
 }
 
-// kubernetesExample returns the indented block of docs/kubernetes.md after the line that begins with intro.
+// kubernetesExample returns the indented block of docs/operate/kubernetes.md after the line that begins with intro.
 func kubernetesExample(t *testing.T, intro string) string {
 	t.Helper()
-	page, err := os.ReadFile("../../docs/kubernetes.md")
+	page, err := os.ReadFile("../../docs/operate/kubernetes.md")
 	do(t, err)
 	block := regexp.MustCompile(`(?m)^` + regexp.QuoteMeta(intro) + `.*\n\n((?:    .*\n)+)`).FindSubmatch(page)
 	if block == nil {
-		t.Fatalf("docs/kubernetes.md has no example after %q", intro)
+		t.Fatalf("docs/operate/kubernetes.md has no example after %q", intro)
 	}
 	return regexp.MustCompile(`(?m)^    `).ReplaceAllString(string(block[1]), "")
 }
 
-// documentedValues returns a file with the values of docs/kubernetes.md.
+// documentedValues returns a file with the values of docs/operate/kubernetes.md.
 func documentedValues(t *testing.T) string {
 	t.Helper()
 	file := filepath.Join(t.TempDir(), "values.yaml")

@@ -134,7 +134,7 @@ type probeSpec struct {
 // fakeKubectl stores the files of `kubectl create secret generic NAME --from-file=FILE…` in the folder NAME.
 const fakeKubectl = `set -e; kubectl() { mkdir "$4"; for f in "${@:5}"; do cp "${f#--from-file=}" "$4"; done; }` + "\n"
 
-// newKubelet creates the secret and renders the chart as docs/kubernetes.md says, but with free ports.
+// newKubelet creates the secret and renders the chart as docs/operate/kubernetes.md says, but with free ports.
 func newKubelet(t *testing.T) *kubelet {
 	if runtime.GOOS != "linux" {
 		t.Skip("only Linux has many loopback addresses")

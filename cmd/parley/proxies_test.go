@@ -30,7 +30,7 @@ import (
 	"parley/node/config"
 )
 
-// A proxy that is configured as in docs/operations.md, on a port other than the default one, accepts connections of its own
+// A proxy that is configured as in docs/operate/operations.md, on a port other than the default one, accepts connections of its own
 // pages and files of the maximum size.
 func TestDocumentedProxies(t *testing.T) {
 	node := startProgram(t, "parley", filepath.Join(t.TempDir(), "centre"), "--join", "", "--demo")
@@ -139,12 +139,12 @@ func installed(t *testing.T, name string) string {
 // is in that file of deploy/, below a line that says what it is.
 func documented(t *testing.T, intro, file string) string {
 	t.Helper()
-	page, err := os.ReadFile("../../docs/operations.md")
+	page, err := os.ReadFile("../../docs/operate/operations.md")
 	do(t, err)
 	_, rest, found := strings.Cut(string(page), "\n"+intro)
 	_, rest, _ = strings.Cut(rest, "\n")
 	if !found {
-		t.Fatalf("docs/operations.md has no line that begins with %q", intro)
+		t.Fatalf("docs/operate/operations.md has no line that begins with %q", intro)
 	}
 	var block strings.Builder
 	for line := range strings.Lines(rest) {

@@ -35,7 +35,7 @@ const (
 )
 
 // BenchmarkSendBesideQueries measures a customer's send while one caller repeats a request, many at once, against a server in another process.
-// Each iteration is one message, so give their number: -benchtime 300x. See docs/benchmarks.md.
+// Each iteration is one message, so give their number: -benchtime 300x. See docs/internals/benchmarks.md.
 func BenchmarkSendBesideQueries(b *testing.B) {
 	http.DefaultTransport.(*http.Transport).MaxIdleConnsPerHost = 2 * queriesAtOnce
 	c := startBusyCentre(b)

@@ -27,7 +27,7 @@ func TestSignInAndDeactivationAcrossNodes(t *testing.T) {
 	}
 }
 
-// BenchmarkSignIn measures three nodes on this machine. Give the number of deactivations: -benchtime 30x. See docs/sign-in.md.
+// BenchmarkSignIn measures three nodes on this machine. Give the number of deactivations: -benchtime 30x. See docs/guides/sign-in.md.
 func BenchmarkSignIn(b *testing.B) {
 	c := startSignInCluster(b, *signInAgents)
 	b.Run("deactivation", func(b *testing.B) {

@@ -19,7 +19,7 @@ const (
 )
 
 // expect remembers a waiting conversation that this agent had. The conversation is informed when the agent is present and has
-// capacity, so that it returns to this agent unless another agent has accepted it (docs/rules.md T15). If the agent is already
+// capacity, so that it returns to this agent unless another agent has accepted it (docs/internals/rules.md T15). If the agent is already
 // present and has capacity, the conversation is informed immediately, because this may have become so after the refusal that made
 // the conversation wait.
 func (m *Machine) expect(c *agt.Expect, env *entity.Env) (entity.Outcome, error) {
@@ -40,7 +40,7 @@ func (m *Machine) expect(c *agt.Expect, env *entity.Env) (entity.Outcome, error)
 	return o.Outcome, nil
 }
 
-// takesReturns reports whether an agent with this presence receives returning customers (docs/rules.md 2.3).
+// takesReturns reports whether an agent with this presence receives returning customers (docs/internals/rules.md 2.3).
 func takesReturns(p agt.Presence) bool {
 	return p == agt.Presence_ACCEPTING || p == agt.Presence_NOT_ACCEPTING
 }

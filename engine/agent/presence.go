@@ -39,7 +39,7 @@ func setBy(by event.Author, say string, env *entity.Env) ([]byte, error) {
 }
 
 // setPresence handles the choice of the agent or of a supervisor. A break, "not accepting" and a call immediately withdraw the open offers. The
-// conversations keep their waiting time in the queue, and the offers count neither as missed nor as declined (docs/rules.md 2.3).
+// conversations keep their waiting time in the queue, and the offers count neither as missed nor as declined (docs/internals/rules.md 2.3).
 func (m *Machine) setPresence(c *agt.SetPresence, by event.Author, env *entity.Env) (entity.Outcome, error) {
 	if c.Presence == agt.Presence_CALL && (env.ClusterVersion >= callsSince || c.Ended || c.Call != "") {
 		return m.setCall(c, env)

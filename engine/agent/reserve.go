@@ -24,7 +24,7 @@ const (
 // receives the same answer. Which obstacles count depends on the sender:
 //   - the distributor: all of them
 //   - a conversation that names the agent: all except the presence "not accepting" and a break, because somebody has
-//     chosen this agent (docs/rules.md 2.3)
+//     chosen this agent (docs/internals/rules.md 2.3)
 //   - a conversation that returns to the agent: all except the presence "not accepting", and except the limit
 //     unless the customer has waited (T14, T15)
 //   - a forced assignment: all except the limit and the membership in the queue, because a person has decided this knowingly

@@ -13,7 +13,7 @@ const (
 	ownQueues = "own_queues"
 )
 
-// Sees reports whether a person may read the conversations of a queue without taking part in them (docs/rules.md 2.5). This is
+// Sees reports whether a person may read the conversations of a queue without taking part in them (docs/internals/rules.md 2.5). This is
 // the case for members, for supervisors with access to all queues, and for everybody if the centre opens its conversations to all
 // agents. Supervisors can also see a queue without members, because otherwise nobody would see its conversations. A program sees
 // the queues of its key. For a person with a custom role only its scope counts.

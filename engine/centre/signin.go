@@ -56,7 +56,7 @@ func (s *SignIn) Maps(r *CustomRole) bool {
 		slices.ContainsFunc(s.GetMappings(), func(m *GroupMapping) bool { return bytes.Equal(m.CustomRole, r.Id) })
 }
 
-// RoleOf returns the role and the custom role that an agent has with these groups. Rules: docs/sign-in.md, "Groups".
+// RoleOf returns the role and the custom role that an agent has with these groups. Rules: docs/guides/sign-in.md, "Groups".
 func (s *SignIn) RoleOf(a *Agent, groups []string, roles map[id.ID]*CustomRole) (Role, []byte) {
 	granted, kept := Role_ROLE_UNSET, a.Role
 	for _, m := range s.GetMappings() {

@@ -100,7 +100,7 @@ func CompareRanks(a, b *conv.Rank) int { return sortKeyOf(a).compare(sortKeyOf(b
 // normalPriority is the priority of conversations that have none of their own (conv.Rank).
 const normalPriority = 3
 
-// sortKey is the part of a rank that determines the order of conversations (docs/rules.md 3.2, rule 3). It is stored next to the
+// sortKey is the part of a rank that determines the order of conversations (docs/internals/rules.md 3.2, rule 3). It is stored next to the
 // entry, because a search among 100,000 conversations takes four times as long if each comparison follows pointers.
 type sortKey struct {
 	behind        int32 // 0 = at the head of the queue, 1 = behind it, 2 = the customer has left, 3 and more = tickets

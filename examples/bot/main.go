@@ -1,4 +1,4 @@
-// Bot runs the example bot. docs/bots.md shows how to connect it.
+// Bot runs the example bot. docs/integrate/bots.md shows how to connect it.
 package main
 
 import (

@@ -15,7 +15,7 @@ import (
 )
 
 // ownWork limits a follow to an agent's own work: the agent receives a conversation from the offer until another agent gets it,
-// and no messages after that (docs/rules.md 2.5). An agent who has opened a conversation receives all of it. The fields are
+// and no messages after that (docs/internals/rules.md 2.5). An agent who has opened a conversation receives all of it. The fields are
 // guarded by the session's lock. The event that took the conversation away is determined from the events themselves, so a follow
 // that catches up stops at the same event as a live one.
 type ownWork struct {

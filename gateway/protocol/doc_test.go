@@ -37,7 +37,7 @@ func TestTablesOfThePage(t *testing.T) {
 		"hello": helloTable(), "commands": commandTable(), "events": eventTable(), "pushes": pushTable(), "objects": objectTable(),
 		"codes": codeTable(), "closes": closeTable(),
 	})
-	checkTables(t, "../../docs/webhooks.md", map[string]string{"types": hookTable()})
+	checkTables(t, "../../docs/integrate/webhooks.md", map[string]string{"types": hookTable()})
 }
 
 func checkTables(t *testing.T, page string, tables map[string]string) {

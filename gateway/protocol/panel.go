@@ -85,7 +85,7 @@ const (
 	PanelButtonPressed = "panel.button_pressed"
 )
 
-// PanelRequest is the body of a request to a panel. docs/panels.md describes it.
+// PanelRequest is the body of a request to a panel. docs/integrate/panels.md describes it.
 type PanelRequest struct {
 	Type      string           `json:"type"`
 	Timestamp string           `json:"timestamp"`

@@ -1,5 +1,5 @@
 // Package eventstream reads the events that programs get from the feeds of all shards. It has no store: Source answers from the log of a shard's
-// leader, and Read merges the answers at any node. DESIGN.md has the decisions.
+// leader, and Read merges the answers at any node. ../DESIGN.md has the decisions.
 package eventstream
 
 import (

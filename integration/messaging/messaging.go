@@ -1,5 +1,5 @@
 // Package messaging sends the replies of conversations in messaging channels. It has what all kinds of channel share, and the kind api.
-// DESIGN.md describes the way of a message in both directions.
+// ../DESIGN.md describes the way of a message in both directions.
 package messaging
 
 import (

@@ -1,4 +1,4 @@
-// Package webhook sends events to other systems as Standard Webhooks. DESIGN.md has the decisions.
+// Package webhook sends events to other systems as Standard Webhooks. ../DESIGN.md has the decisions.
 package webhook
 
 import (

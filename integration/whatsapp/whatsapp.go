@@ -1,4 +1,4 @@
-// Package whatsapp is the kind of messaging channel that connects an inbox to Meta's WhatsApp Cloud API. See DESIGN.md.
+// Package whatsapp is the kind of messaging channel that connects an inbox to Meta's WhatsApp Cloud API. See ../DESIGN.md.
 package whatsapp
 
 import (

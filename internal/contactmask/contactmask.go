@@ -1,4 +1,4 @@
-// Package contactmask removes the contact details of customers from the JSON that an agent gets (docs/roles.md).
+// Package contactmask removes the contact details of customers from the JSON that an agent gets (docs/guides/roles.md).
 //
 // It works on JSON and not on the types of the protocol, because an event is encoded once for all agents, and because a new answer is
 // then covered without a change here: a field by its usual name, and an e-mail address under any name.

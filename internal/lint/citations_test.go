@@ -12,7 +12,7 @@ import (
 // citation is a feature or a transition as comments name it: F22, T14.
 var citation = regexp.MustCompile(`\b[FT][1-9][0-9]?\b`)
 
-// Whoever reads "(T14)" in the code finds it in docs/rules.md.
+// Whoever reads "(T14)" in the code finds it in docs/internals/rules.md.
 func TestCitedRulesAreWritten(t *testing.T) {
 	written := rules(t)
 	for _, s := range sources(t) {
@@ -20,7 +20,7 @@ func TestCitedRulesAreWritten(t *testing.T) {
 			for _, comment := range group.List {
 				for _, rule := range citation.FindAllString(comment.Text, -1) {
 					if !written[rule] {
-						t.Errorf("%s: %s stands nowhere in docs/rules.md", s.at(comment.Pos()), rule)
+						t.Errorf("%s: %s stands nowhere in docs/internals/rules.md", s.at(comment.Pos()), rule)
 					}
 				}
 			}
@@ -28,7 +28,7 @@ func TestCitedRulesAreWritten(t *testing.T) {
 	}
 }
 
-// Whoever reads "(I3)" in a test or a DESIGN file finds it in docs/architecture.md.
+// Whoever reads "(I3)" in a test or a DESIGN file finds it in docs/internals/architecture.md.
 func TestCitedInvariantsAreWritten(t *testing.T) {
 	all := texts(t)
 	invariant := regexp.MustCompile(`\bI[1-9][0-9]?\b`)
@@ -37,8 +37,8 @@ func TestCitedInvariantsAreWritten(t *testing.T) {
 			continue
 		}
 		for _, cited := range invariant.FindAllString(text, -1) {
-			if !strings.Contains(all["docs/architecture.md"], "\n| "+cited+" |") {
-				t.Errorf("%s: %s is not in docs/architecture.md", name, cited)
+			if !strings.Contains(all["docs/internals/architecture.md"], "\n| "+cited+" |") {
+				t.Errorf("%s: %s is not in docs/internals/architecture.md", name, cited)
 			}
 		}
 	}
@@ -70,22 +70,22 @@ func TestTransitionsHaveTests(t *testing.T) {
 	}
 }
 
-// rules returns the features and transitions that docs/rules.md explains.
+// rules returns the features and transitions that docs/internals/rules.md explains.
 func rules(t *testing.T) map[string]bool {
 	t.Helper()
-	page, err := os.ReadFile("../../docs/rules.md")
+	page, err := os.ReadFile("../../docs/internals/rules.md")
 	if err != nil {
 		t.Fatal(err)
 	}
 	written := map[string]bool{}
 	for _, row := range regexp.MustCompile(`(?m)^\| ([FT][0-9]+) \|`).FindAllStringSubmatch(string(page), -1) {
 		if written[row[1]] {
-			t.Errorf("docs/rules.md has two rows for %s", row[1])
+			t.Errorf("docs/internals/rules.md has two rows for %s", row[1])
 		}
 		written[row[1]] = true
 	}
 	if len(written) < 20 {
-		t.Fatalf("found %d rules only in docs/rules.md", len(written))
+		t.Fatalf("found %d rules only in docs/internals/rules.md", len(written))
 	}
 	return written
 }

@@ -112,7 +112,7 @@ func (r *repository) stale(page string, quotes bool) (found []string) {
 	return slices.DeleteFunc(found, func(s string) bool { return strings.Contains(s, "NAME") || slices.Contains(notOurs, s) })
 }
 
-// The paths and identifiers in the documentation exist, and so does the code that docs/development.md quotes.
+// The paths and identifiers in the documentation exist, and so does the code that docs/internals/development.md quotes.
 func TestPagesNameWhatExists(t *testing.T) {
 	var paths []string
 	err := fs.WalkDir(os.DirFS(filepath.Join("..", "..")), ".", func(name string, d fs.DirEntry, err error) error {
@@ -137,7 +137,7 @@ func TestPagesNameWhatExists(t *testing.T) {
 		if !strings.HasSuffix(name, ".md") || name == "CHANGELOG.md" {
 			continue
 		}
-		for _, s := range r.stale(text, name == "docs/development.md") {
+		for _, s := range r.stale(text, name == "docs/internals/development.md") {
 			t.Errorf("%s: the repository has no %s", name, s)
 		}
 	}

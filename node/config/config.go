@@ -1,7 +1,7 @@
 // Package config is the configuration that one node needs before it starts: its folder, its addresses, its limits.
 //
 // Settings of the contact centre, such as inboxes and queues, are not here. They are changed by commands and are the same on all
-// nodes. See DESIGN.md.
+// nodes. See ../DESIGN.md.
 package config
 
 import (

@@ -46,7 +46,7 @@ func TestEverySettingIsDocumented(t *testing.T) {
 
 // The reference page is generated: `parley config doc` writes its table.
 func TestReferencePageIsCurrent(t *testing.T) {
-	page, err := os.ReadFile("../../docs/configuration.md")
+	page, err := os.ReadFile("../../docs/reference/configuration.md")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -55,7 +55,7 @@ func TestReferencePageIsCurrent(t *testing.T) {
 		t.Fatal(err)
 	}
 	if !strings.Contains(string(page), b.String()) {
-		t.Errorf("docs/configuration.md lacks the present table; it should hold\n%s", b.String())
+		t.Errorf("docs/reference/configuration.md lacks the present table; it should hold\n%s", b.String())
 	}
 }
 

@@ -1,4 +1,4 @@
-// Package panel reads and checks the answer of a company's system to the request for a panel. docs/panels.md describes the format.
+// Package panel reads and checks the answer of a company's system to the request for a panel. docs/integrate/panels.md describes the format.
 package panel
 
 import (

@@ -21,7 +21,7 @@ import (
 )
 
 // forCustomers lists the fields of events, views and configuration that reach customers. All others are private, also those that are
-// added later: a field gets into this list only if docs/rules.md 2.5 allows it.
+// added later: a field gets into this list only if docs/internals/rules.md 2.5 allows it.
 var forCustomers = strings.Fields(`
 centre.APIKey.name conv.Posted.by
 centre.Agent.name centre.Queue.name centre.Settings.name centre.Topic.name

@@ -21,7 +21,7 @@ const (
 	_ = protoimpl.EnforceVersion(protoimpl.MaxVersion - 20)
 )
 
-// Presence is what the agent has chosen (docs/rules.md 2.3). Connected or not is a fact beside it.
+// Presence is what the agent has chosen (docs/internals/rules.md 2.3). Connected or not is a fact beside it.
 type Presence int32
 
 const (

@@ -24,7 +24,7 @@ const (
 	_ = protoimpl.EnforceVersion(protoimpl.MaxVersion - 20)
 )
 
-// Status is who must move next (docs/rules.md 2.1).
+// Status is who must move next (docs/internals/rules.md 2.1).
 type Status int32
 
 const (

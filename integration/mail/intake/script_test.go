@@ -32,7 +32,7 @@ func TestTheDocumentedScript(t *testing.T) {
 		}
 	}
 	const secret, message = "a secret of the inbox", "Subject: x\r\n\r\nHello\n"
-	script := regexp.MustCompile(`(?m)^    #!/bin/sh\n(    .*\n)+`).FindString(contents(t, "docs/email.md"))
+	script := regexp.MustCompile(`(?m)^    #!/bin/sh\n(    .*\n)+`).FindString(contents(t, "docs/guides/email.md"))
 	for status, want := range map[int]int{204: 0, 413: 65, 422: 65, 401: 75, 502: 75, 503: 75, 0: 75} {
 		server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 			body, _ := io.ReadAll(r.Body)
@@ -58,7 +58,7 @@ func TestTheDocumentedScript(t *testing.T) {
 }
 
 func TestTheDocumentedProxiesPassTheLargestMessage(t *testing.T) {
-	limits := regexp.MustCompile(`client_max_body_size (\d+)m`).FindAllStringSubmatch(contents(t, "docs/operations.md")+contents(t, "deploy/nginx.conf"), -1)
+	limits := regexp.MustCompile(`client_max_body_size (\d+)m`).FindAllStringSubmatch(contents(t, "docs/operate/operations.md")+contents(t, "deploy/nginx.conf"), -1)
 	if len(limits) == 0 {
 		t.Fatal("no limits")
 	}

@@ -15,7 +15,7 @@ import (
 // TextOfHTML converts a page to the text of a message.
 func TextOfHTML(page string) string { return tidy(flat(htmlLines(page))) }
 
-// htmlLines converts HTML to the Markdown subset of messages (docs/rules.md 1.1).
+// htmlLines converts HTML to the Markdown subset of messages (docs/internals/rules.md 1.1).
 func htmlLines(text string) []line {
 	doc := parseHTML(emptyElement.ReplaceAllString(text, ""))
 	if doc == nil {

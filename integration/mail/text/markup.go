@@ -10,7 +10,7 @@ import (
 	"unicode/utf8"
 )
 
-// The formatting of messages is that of the chat (docs/rules.md, F41): web/kit/markup.ts and links.ts have the same rules. Both read the
+// The formatting of messages is that of the chat (docs/internals/rules.md, F41): web/kit/markup.ts and links.ts have the same rules. Both read the
 // same examples in their tests.
 
 var (

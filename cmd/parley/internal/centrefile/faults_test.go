@@ -92,7 +92,7 @@ func TestFilesAsPeopleSaveThem(t *testing.T) {
 }
 
 func TestTheExampleOfTheManual(t *testing.T) {
-	page, err := os.ReadFile("../../../../docs/centre-files.md")
+	page, err := os.ReadFile("../../../../docs/guides/centre-files.md")
 	if err != nil {
 		t.Fatal(err)
 	}
