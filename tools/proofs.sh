@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Every test, with many more rounds than every day and in random order; docs/development.md describes the levels. It selects
+# Every test, with many more rounds than every day and in random order; docs/internals/development.md describes the levels. It selects
 # no test by name, so a new one cannot be forgotten. Only the tests that install a release are left to .ci/run.
 # Arguments select parts: go, race, browser.
 set -uo pipefail

@@ -38,7 +38,9 @@ package() {
   install -D -m 755 "$2" "$root/usr/bin/parley"
   install -D -m 644 deploy/parley.service "$root/lib/systemd/system/parley.service"
   install -D -m 644 deploy/debian/default "$root/etc/default/parley"
-  install -D -m 644 -t "$root/usr/share/doc/parley" LICENSE NOTICE "${2%/*}/THIRD_PARTY" CHANGELOG.md docs/*.md
+  install -D -m 644 -t "$root/usr/share/doc/parley" LICENSE NOTICE "${2%/*}/THIRD_PARTY" CHANGELOG.md
+  local page
+  for page in docs/index.md docs/*/*.md docs/pictures/*.svg; do install -D -m 644 "$page" "$root/usr/share/doc/parley/${page#docs/}"; done
   install -D -m 644 deploy/prometheus/alerts.yaml deploy/grafana/parley.json -t "$root/usr/share/doc/parley/monitoring"
   install -D -m 644 deploy/nginx.conf deploy/Caddyfile -t "$root/usr/share/doc/parley/examples"
   mkdir -p "$root/etc/parley" "$root/DEBIAN"

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# The everyday test run; docs/development.md says what belongs to it. Every part runs, also after a failure, and the last
+# The everyday test run; docs/internals/development.md says what belongs to it. Every part runs, also after a failure, and the last
 # line counts them. Go runs only the packages whose code or files have changed since they passed; GOFLAGS=-count=1 runs all.
 set -uo pipefail
 cd "$(dirname "$0")/.."

@@ -34,7 +34,7 @@ try {
     writeFileSync(file, readFileSync(file, 'utf8').replace(/(from |import\()(['"])(\.[^'"]+)\2/g, '$1$2$3.js$2'));
   }
   writeFileSync(join(root, 'package.json'), `${JSON.stringify(manifest, null, 2)}\n`);
-  copyFileSync(join(here, '../docs/sdk.md'), join(root, 'README.md'));
+  copyFileSync(join(here, '../docs/integrate/sdk.md'), join(root, 'README.md'));
   for (const name of ['LICENSE', 'NOTICE']) copyFileSync(join(here, '..', name), join(root, name));
   const packed = execFileSync('npm', ['pack', '--silent', '--pack-destination', resolve(folder)], { cwd: root });
   console.log(resolve(folder, String(packed).trim()));

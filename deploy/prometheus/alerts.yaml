@@ -1,4 +1,4 @@
-# Alerts for nodes of parley that Prometheus scrapes at their operations port. docs/operations.md has the scrape configuration.
+# Alerts for nodes of parley that Prometheus scrapes at their operations port. docs/operate/operations.md has the scrape configuration.
 groups:
   - name: parley
     rules:
@@ -8,7 +8,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.instance }} does not answer"
-          description: With three nodes the others serve all customers. Start it again before another one fails. See "Lose a node" in docs/cluster.md.
+          description: With three nodes the others serve all customers. Start it again before another one fails. See "Lose a node" in docs/operate/cluster.md.
       - alert: ParleyShardsWithoutLeader
         expr: sum(parley_replica_leaders) < (max(parley_cluster_shards) or vector(128)) # nodes of the previous release have no such metric
         for: 1m
@@ -28,7 +28,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "The disk of {{ $labels.instance }} is almost full, or will be in two days"
-          description: See "When the disk is full" in docs/operations.md.
+          description: See "When the disk is full" in docs/operate/operations.md.
       - alert: ParleySlowAnswers
         expr: histogram_quantile(0.99, sum by (instance, le) (rate(parley_session_ack_seconds_bucket[5m]))) > 1
         for: 5m
@@ -55,34 +55,34 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "Replicas of {{ $value }} shards led by {{ $labels.instance }} differ"
-          description: See docs/repair.md before you restart or remove a node.
+          description: See docs/operate/repair.md before you restart or remove a node.
       - alert: ParleyQuarantine
         expr: parley_quarantined > 0
         labels: {severity: warning}
         annotations:
           summary: "{{ $value }} conversations, agents or queues on {{ $labels.instance }} are in quarantine"
-          description: They accept no commands. `parley entity quarantined` lists them; see docs/repair.md.
+          description: They accept no commands. `parley entity quarantined` lists them; see docs/operate/repair.md.
       - alert: ParleyEffectsParked
         expr: parley_effects_parked > 0
         for: 5m
         labels: {severity: warning}
         annotations:
           summary: "{{ $value }} effects on {{ $labels.instance }} were given up"
-          description: For example an agent's slot that was not released. `parley entity retry` sends them again; see docs/repair.md.
+          description: For example an agent's slot that was not released. `parley entity retry` sends them again; see docs/operate/repair.md.
       - alert: ParleyWebhooksBehind
         expr: parley_webhook_deliveries_waiting > 10000
         for: 5m
         labels: {severity: warning}
         annotations:
           summary: "{{ $value }} deliveries on {{ $labels.instance }} wait for their receiver"
-          description: At 500,000 a webhook is disabled. Its settings page shows the latest answers; see docs/webhooks.md.
+          description: At 500,000 a webhook is disabled. Its settings page shows the latest answers; see docs/integrate/webhooks.md.
       - alert: ParleyChannelRepliesFail
         expr: sum by (kind) (increase(parley_channel_replies_total{result!="sent"}[15m])) > 2 + sum by (kind) (increase(parley_channel_replies_total{result="sent"}[15m]))
         for: 5m
         labels: {severity: warning}
         annotations:
           summary: "Most attempts to send a reply in channels of the kind {{ $labels.kind }} fail"
-          description: For example, a connector is down or an access token has expired. The reason is shown below each reply; see docs/channels.md.
+          description: For example, a connector is down or an access token has expired. The reason is shown below each reply; see docs/integrate/channels.md.
       - alert: ParleyListsBehind
         expr: max by (instance, consumer) (parley_feed_lag_entries) > 100000
         for: 15m
@@ -99,7 +99,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: The last good backup is too old, or there is none
-          description: The log of the node that leads shard 0 says why scheduled backups fail. See "On a schedule" in docs/backup.md.
+          description: The log of the node that leads shard 0 says why scheduled backups fail. See "On a schedule" in docs/operate/backup.md.
       - alert: ParleyAttachmentStoreFails
         # A node checks its store once a minute, so a lasting failure shows without uploads too.
         expr: sum by (instance) (increase(parley_attachment_store_failures_total[5m])) > 0
@@ -107,10 +107,10 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "Requests of {{ $labels.instance }} to the store of attachments fail"
-          description: Uploads are refused, and e-mails and erasures wait. See "When the store fails" in docs/attachments.md.
+          description: Uploads are refused, and e-mails and erasures wait. See "When the store fails" in docs/operate/attachments.md.
       - alert: ParleyCertificateEnds
         expr: parley_link_certificate_ends_seconds - time() < 14 * 86400
         labels: {severity: warning}
         annotations:
           summary: "The certificate of {{ $labels.instance }} ends in {{ $value | humanizeDuration }}"
-          description: Without it the node leaves the cluster. docs/cluster.md says how to renew it.
+          description: Without it the node leaves the cluster. docs/operate/cluster.md says how to renew it.

@@ -19,7 +19,7 @@ tests:
           - exp_labels: {severity: critical, job: parley, instance: a}
             exp_annotations:
               summary: a does not answer
-              description: With three nodes the others serve all customers. Start it again before another one fails. See "Lose a node" in docs/cluster.md.
+              description: With three nodes the others serve all customers. Start it again before another one fails. See "Lose a node" in docs/operate/cluster.md.
       - eval_time: 10m
         alertname: ParleyShardsWithoutLeader
         exp_alerts:
@@ -40,7 +40,7 @@ tests:
           - exp_labels: {severity: warning, instance: a}
             exp_annotations:
               summary: The disk of a is almost full, or will be in two days
-              description: See "When the disk is full" in docs/operations.md.
+              description: See "When the disk is full" in docs/operate/operations.md.
   - name: one command of 100 takes long
     interval: 1m
     input_series:
@@ -70,4 +70,4 @@ tests:
           - exp_labels: {severity: warning, kind: whatsapp}
             exp_annotations:
               summary: Most attempts to send a reply in channels of the kind whatsapp fail
-              description: For example, a connector is down or an access token has expired. The reason is shown below each reply; see docs/channels.md.
+              description: For example, a connector is down or an access token has expired. The reason is shown below each reply; see docs/integrate/channels.md.

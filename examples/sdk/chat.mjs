@@ -1,4 +1,4 @@
-// A customer's chat in a terminal. It continues its conversation after a restart. docs/sdk.md says how to run it.
+// A customer's chat in a terminal. It continues its conversation after a restart. docs/integrate/sdk.md says how to run it.
 import { readFile, rename, writeFile } from 'node:fs/promises';
 import { createInterface } from 'node:readline';
 import { Client } from '@parley/client';

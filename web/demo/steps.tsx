@@ -51,7 +51,7 @@ export function Tour({ live, of }: { live: Live; of: TourName }) {
               {step === 'watch' && (
                 <Open href={`${origin(state!.metrics)}/readyz?verbose`} opened={() => live.tick('watch')} />
               )}
-              {step === 'install' && <Open href="/help/operations" opened={() => live.tick('install')} />}
+              {step === 'install' && <Open href="/help/operate/operations" opened={() => live.tick('install')} />}
             </li>
           );
         })}

@@ -28,7 +28,7 @@ async function quiet({ context, complaints, strangers }) {
 }
 
 /** One page of each make: text and tables, code, one long table, rules. The template around them is one. */
-const LOOKED_AT = ['/help', '/help/page-api', '/help/administration'];
+const LOOKED_AT = ['/help', '/help/integrate/page-api', '/help/guides/administration'];
 
 test('every page opens from the list and has one title; axe has nothing to say', async () => {
   const one = await reader();
@@ -50,9 +50,9 @@ test('every page opens from the list and has one title; axe has nothing to say',
 
 test('long: dark, and on a phone without anything wider than the window', async () => {
   const one = await reader({ colorScheme: 'dark', viewport: { width: 320, height: 640 } });
-  for (const path of ['/help', '/help/configuration', '/help/search?q=queue']) {
+  for (const path of ['/help', '/help/reference/configuration', '/help/search?q=queue']) {
     await one.page.goto(demo.base + path);
-    if (path !== '/help/configuration') await accessible(one, path);
+    if (path !== '/help/reference/configuration') await accessible(one, path);
     await narrow(one, path);
   }
   await quiet(one);

@@ -1,4 +1,4 @@
-// The nginx configurations of docs/operations.md, in a real nginx: at the root of a host, and below a path of a site.
+// The nginx configurations of docs/operate/operations.md, in a real nginx: at the root of a host, and below a path of a site.
 import assert from 'node:assert/strict';
 import { spawn, spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -28,7 +28,7 @@ const freePort = () =>
 
 /** The code block of the page that has this line, without its indentation. */
 function example(line) {
-  const page = readFileSync(new URL('../../docs/operations.md', import.meta.url), 'utf8');
+  const page = readFileSync(new URL('../../docs/operate/operations.md', import.meta.url), 'utf8');
   const part = page
     .split(/\n\n(?! {4})/)
     .find((one) => one.includes(`\n    ${line}`) || one.includes(`\n        ${line}`));
@@ -111,7 +111,7 @@ for (const [n, path] of ['', '/support'].entries()) {
     const scopes = () =>
       marta.page.evaluate(async () => (await navigator.serviceWorker.getRegistrations()).map((r) => r.scope));
     await until(async () => (await scopes()).includes(`${base}/console/`), 'the worker of notifications');
-    await marta.page.goto(`${base}/help/operations`);
+    await marta.page.goto(`${base}/help/operate/operations`);
     await marta.page.getByRole('link', { name: 'Console' }).click();
     await marta.page.locator('.me').waitFor();
     assert.ok(marta.page.url().startsWith(`${base}/`), marta.page.url());

@@ -29,7 +29,7 @@ interface Block {
 
 /**
  * Returns the content of a message as text and elements. All text outside of marks stays as it was typed. The rules are
- * in docs/rules.md, F41.
+ * in docs/internals/rules.md, F41.
  */
 export function markup<N>(text: string, create: Create<N>): (N | string)[] {
   return blocks(text).flatMap(({ tag, lines, start }) => {

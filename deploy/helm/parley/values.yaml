@@ -1,4 +1,4 @@
-# docs/kubernetes.md describes how to install, upgrade and scale.
+# docs/operate/kubernetes.md describes how to install, upgrade and scale.
 
 # Number of nodes. Three tolerate the loss of one.
 replicas: 3
@@ -21,14 +21,14 @@ existingSecret: ""
 # Address under which browsers reach parley. Empty: that of the Ingress, or without one that of kubectl port-forward.
 publicURL: ""
 
-# Settings of the nodes, as in docs/configuration.md. The chart sets name, folders, addresses and ports itself.
+# Settings of the nodes, as in docs/reference/configuration.md. The chart sets name, folders, addresses and ports itself.
 config:
   # Network of the Ingress controller's pods, such as 10.244.0.0/16. Without it, all customers share the limits of one address.
   proxies: ""
   peers:
     # Moving a pod and its volume to another machine takes minutes, and should not copy its replicas.
     replace_in: 15m
-  # Attachments in an S3-compatible store, as in docs/attachments.md. Name a secret with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY
+  # Attachments in an S3-compatible store, as in docs/operate/attachments.md. Name a secret with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY
   # in extraEnvFrom.
   # attachments:
   #   store: s3://acme-attachments/parley

@@ -1,5 +1,5 @@
 /**
- * The npm package @parley/client: the customer's side of a chat, without a user interface. docs/sdk.md describes it, and
+ * The npm package @parley/client: the customer's side of a chat, without a user interface. docs/integrate/sdk.md describes it, and
  * ../../pack.mjs builds it.
  */
 export type { State } from '../connection';

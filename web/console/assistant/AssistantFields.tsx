@@ -46,7 +46,7 @@ export function AssistantFields({ fields, change, hasKey }: Props) {
     <>
       <p className="hint">
         {t('whatModelGets')}{' '}
-        <a href={`${address()}/help/assistant#what-leaves-the-centre`} target="_blank" rel="noopener">
+        <a href={`${address()}/help/guides/assistant#what-leaves-the-centre`} target="_blank" rel="noopener">
           {t('whatLeavesCentre')}
         </a>
       </p>

@@ -20,7 +20,7 @@ export function BotsPage() {
   return (
     <IntegrationsPage
       path="/settings/bots"
-      help="bots"
+      help="integrate/bots"
       texts={{ title: settingsText('botsPage'), hint: t('botsHint'), create: t('newBot'), none: t('noBots') }}
       load={() => connection.call('bots', {})}
       entries={(list) => list.bots}

@@ -41,7 +41,7 @@ export function ChannelPart({ inbox }: { inbox: string }) {
     <div className="integration">
       <p className="hint">
         {t('channelMeans')}{' '}
-        <a href={`${address()}/help/channels`} target="_blank" rel="noopener">
+        <a href={`${address()}/help/integrate/channels`} target="_blank" rel="noopener">
           {t('channelGuide')}
         </a>
       </p>

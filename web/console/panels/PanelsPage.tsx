@@ -20,7 +20,7 @@ export function PanelsPage() {
   return (
     <IntegrationsPage
       path="/settings/panels"
-      help="panels"
+      help="integrate/panels"
       texts={{ title: settingsText('panelsPage'), hint: t('panelsHint'), create: t('newPanel'), none: t('noPanels') }}
       load={() => live.connection.call('panels', {})}
       entries={(list) => list.panels}

@@ -73,7 +73,7 @@ export function ApiKeysPage() {
     >
       <p className="hint apikeys-hint">
         {t('apiKeysHint')}{' '}
-        <a href={`${address()}/help/api`} target="_blank" rel="noopener">
+        <a href={`${address()}/help/integrate/api`} target="_blank" rel="noopener">
           {t('apiGuide')}
         </a>
       </p>

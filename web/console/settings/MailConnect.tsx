@@ -151,7 +151,7 @@ function Client({ inbox, initial, known }: { inbox: string; initial: Entered; kn
     <>
       <p className="hint wide">
         {t('mailRegister', { provider })}{' '}
-        <a href={`${address()}/help/email#microsoft-365-and-google`} target="_blank" rel="noopener">
+        <a href={`${address()}/help/guides/email#microsoft-365-and-google`} target="_blank" rel="noopener">
           {t('mailRegisterHow')}
         </a>
       </p>

@@ -10,7 +10,7 @@ const AGAIN_MS = 5_000;
 /** A rating can be changed for an hour, and keeps the time of the first one. */
 const CHANGES_MS = 65 * 60_000;
 
-/** Tells a supervisor of each new bad rating (docs/rules.md, F40), except on the wall, which lists them. */
+/** Tells a supervisor of each new bad rating (docs/internals/rules.md, F40), except on the wall, which lists them. */
 export function BadRatings() {
   const live = useLive();
   const online = useLiveState((s) => s.net.kind === 'online');

@@ -8,7 +8,7 @@ export interface SignOutImpact {
   stay: number;
 }
 
-/** By the rule of each queue for lost agents (docs/rules.md, T21 and T27). */
+/** By the rule of each queue for lost agents (docs/internals/rules.md, T21 and T27). */
 export function signOutImpact(rows: readonly Row[], queues: readonly Queue[]): SignOutImpact {
   const of: SignOutImpact = { now: 0, later: 0, stay: 0 };
   for (const row of rows) {

@@ -30,7 +30,7 @@ export function SignInPage() {
       <div className="integration signin-settings">
         <p className="hint">
           {t('signInPageHint')}{' '}
-          <a href={`${address()}/help/sign-in`} target="_blank" rel="noopener">
+          <a href={`${address()}/help/guides/sign-in`} target="_blank" rel="noopener">
             {integrationText('integrationGuide')}
           </a>
         </p>

@@ -8,7 +8,7 @@ import { t } from './locales';
 
 export type ThresholdFigure = keyof NonNullable<QueueView['thresholds']>;
 
-/** A figure of a queue that is beyond its threshold (docs/rules.md, F84). */
+/** A figure of a queue that is beyond its threshold (docs/internals/rules.md, F84). */
 export interface Breach extends Hint {
   queue: string;
   figure: ThresholdFigure;

@@ -20,7 +20,7 @@ export function WebhooksPage() {
   return (
     <IntegrationsPage
       path="/settings/webhooks"
-      help="webhooks"
+      help="integrate/webhooks"
       texts={{
         title: settingsText('webhooksPage'),
         hint: t('webhooksHint'),

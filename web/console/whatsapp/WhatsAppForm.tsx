@@ -39,7 +39,7 @@ export function WhatsAppForm({ inbox, channel, reread, saved }: ChannelFormProps
       <IntegrationForm isNew={!channel} draft={draft} put={put}>
         <p className="hint">
           {t('whatsAppMeans')}{' '}
-          <a href={`${address()}/help/whatsapp`} target="_blank" rel="noopener">
+          <a href={`${address()}/help/guides/whatsapp`} target="_blank" rel="noopener">
             {t('whatsAppGuide')}
           </a>
         </p>

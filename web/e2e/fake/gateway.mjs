@@ -47,10 +47,10 @@ export async function serve(routes = {}) {
   return { base: await listen(server), close: () => server.close() };
 }
 
-/** The strictest policy of a site that still allows the chat: what docs/install.md asks for, and nothing else. */
+/** The strictest policy of a site that still allows the chat: what docs/start/install.md asks for, and nothing else. */
 export function strict(gateway) {
   const [asked] = /script-src .* blob:/.exec(
-    readFileSync(new URL('../../../docs/install.md', import.meta.url), 'utf8'),
+    readFileSync(new URL('../../../docs/start/install.md', import.meta.url), 'utf8'),
   );
   return `default-src 'none'; ${asked.replaceAll('https://chat.example.org', gateway)}; require-trusted-types-for 'script'; trusted-types 'none'`;
 }

@@ -1,4 +1,4 @@
-/** The ways in which the composer formats a text; docs/rules.md 1.1 has the marks. */
+/** The ways in which the composer formats a text; docs/internals/rules.md 1.1 has the marks. */
 export type Style = 'bold' | 'italic' | 'struck' | 'code' | 'link' | 'bullets' | 'numbers' | 'quote';
 
 /** Replaces the text between two positions and selects a part of the new one; select counts from `from`. */

@@ -10,7 +10,7 @@ import { Copy } from '../../ui/Copy';
 import { Icon } from '../../ui/Icon';
 import { type Line, translatable } from './timelineItems';
 
-/** How long authors can delete their messages (docs/rules.md, F45). */
+/** How long authors can delete their messages (docs/internals/rules.md, F45). */
 const DELETE_MS = 15 * 60_000;
 
 /** What can be done with one message: copy its text, translate it, mask a part, and delete it. */

@@ -80,7 +80,7 @@ export const words = {
     program_replies: 'Replies of programs',
     states: 'Agent states',
   } as Record<string, string>,
-  /** As docs/supervisors.md defines the figures. */
+  /** As docs/guides/supervisors.md defines the figures. */
   figureMeans: {
     volume: 'Conversations that began, chats and tickets.',
     waiting:
