@@ -5,7 +5,6 @@ import (
 	"context"
 	"crypto/subtle"
 	"encoding/binary"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"slices"
@@ -203,7 +202,7 @@ func (c *panelCall) send(ctx context.Context, request id.ID) (*protocol.PanelOK,
 	if c.data.Button != nil {
 		body.Type = protocol.PanelButtonPressed
 	}
-	raw, err := json.Marshal(body)
+	raw, err := protocol.AppendJSON(nil, body)
 	if err != nil {
 		return nil, Fault(err)
 	}

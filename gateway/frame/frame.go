@@ -2,11 +2,11 @@
 package frame
 
 import (
-	"bytes"
 	"encoding/binary"
-	"encoding/json"
 	"fmt"
 	"sync"
+
+	"parley/gateway/protocol"
 )
 
 // First bytes of an unfragmented frame (RFC 6455, 5.2). A server's frames are not masked.
@@ -23,17 +23,9 @@ const headRoom = 10
 // mostControl is the maximum payload length of a control frame.
 const mostControl = 125
 
-var buffers = sync.Pool{New: func() any { return new(bytes.Buffer) }}
-
 // JSON returns v as one text frame. An error means that v cannot be encoded, which is a programming error.
 func JSON(v any) ([]byte, error) {
-	b := buffers.Get().(*bytes.Buffer)
-	defer buffers.Put(b)
-	b.Reset()
-	if err := encode(b, v); err != nil {
-		return nil, fmt.Errorf("frame: %w", err)
-	}
-	return Text(b.Bytes()), nil
+	return Of(func(b []byte) ([]byte, error) { return protocol.AppendJSON(b, v) })
 }
 
 // Of returns one text frame with what a function appends to an empty slice, which it must not keep.
@@ -48,16 +40,6 @@ func Of(appendJSON func([]byte) ([]byte, error)) ([]byte, error) {
 }
 
 var payloads = sync.Pool{New: func() any { return new([]byte) }}
-
-func encode(b *bytes.Buffer, v any) error {
-	e := json.NewEncoder(b)
-	e.SetEscapeHTML(false)
-	if err := e.Encode(v); err != nil {
-		return err
-	}
-	b.Truncate(b.Len() - 1) // the encoder appends a line break
-	return nil
-}
 
 // Text returns a payload as one text frame.
 func Text(payload []byte) []byte {

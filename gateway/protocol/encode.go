@@ -1,10 +1,7 @@
 package protocol
 
 import (
-	"bytes"
-	"encoding/json"
 	"strconv"
-	"sync"
 	"unicode/utf8"
 )
 
@@ -257,27 +254,10 @@ func plain(s string) bool {
 	return true
 }
 
-// value appends any value with encoding/json.
+// value appends any value by reflection.
 func (w *writer) value(before string, v any) {
-	e := encoders.Get().(*encoder)
-	defer encoders.Put(e)
-	e.out.Reset()
-	if err := e.Encode(v); err != nil {
+	var err error
+	if w.b, err = AppendJSON(append(w.b, before...), v); err != nil {
 		w.err = err
-		return
 	}
-	w.b = append(append(w.b, before...), e.out.Bytes()[:e.out.Len()-1]...) // without the line break that the encoder appends
 }
-
-// encoder writes JSON to a buffer of its own.
-type encoder struct {
-	*json.Encoder
-	out bytes.Buffer
-}
-
-var encoders = sync.Pool{New: func() any {
-	e := &encoder{}
-	e.Encoder = json.NewEncoder(&e.out)
-	e.SetEscapeHTML(false)
-	return e
-}}

@@ -2,7 +2,6 @@
 package rest
 
 import (
-	"encoding/json"
 	"io"
 	"log/slog"
 	"net/http"
@@ -204,9 +203,7 @@ func (a *API) ok(w http.ResponseWriter, v any) {
 }
 
 func (a *API) encode(w io.Writer, v any) {
-	e := json.NewEncoder(w)
-	e.SetEscapeHTML(false)
-	if err := e.Encode(v); err != nil {
+	if err := protocol.WriteJSON(w, v); err != nil {
 		a.Logger.Debug("answer not written", "err", err)
 	}
 }

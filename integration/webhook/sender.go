@@ -3,7 +3,6 @@ package webhook
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"log/slog"
@@ -114,7 +113,7 @@ func (s *Sender) post(ctx context.Context, to *centre.Integration, about id.Ref,
 	ctx, cancel := context.WithTimeout(ctx, answerWithin)
 	defer cancel()
 	var answer *outgoing.Answer
-	body, err := json.Marshal(h)
+	body, err := protocol.AppendJSON(nil, h)
 	if err == nil {
 		answer, err = s.opts.Client.Post(ctx, outgoing.Signed{URL: to.Url, ID: h.ID, Secrets: to.Secrets(s.Backend.Derive, began), At: began, Body: body, Limit: maxAnswer})
 	}
