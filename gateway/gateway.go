@@ -195,14 +195,14 @@ func (g *Gateway) Close(ctx context.Context) {
 }
 
 // IssueLink makes a one-time link for an agent in the operator's name: the demo's links, an empty centre's first
-// administrator. Errors: what the agent refuses, the sentinels of actors, the context's.
-func (g *Gateway) IssueLink(ctx context.Context, agent id.ID, valid time.Duration) (string, error) {
+// administrator. invitation is as in protocol.IssueLink. Errors: what the agent refuses, the sentinels of actors, the context's.
+func (g *Gateway) IssueLink(ctx context.Context, agent id.ID, valid time.Duration, invitation bool) (string, error) {
 	var r [10]byte
 	if _, err := io.ReadFull(g.options.Rand, r[:]); err != nil {
 		return "", fmt.Errorf("gateway: no randomness: %w", err)
 	}
 	key := id.V7(g.options.Now(), r)
-	link, hash := g.auth.Link(agent, key)
+	link, hash := g.auth.Link(agent, key, invitation)
 	got := make(chan actors.Answer, 1)
 	g.options.Backend.Ask(actors.Ask{
 		Target: id.Ref{Kind: id.Agent, ID: agent}, By: event.Author{Kind: event.Actor_OPERATOR}, Key: key,

@@ -301,7 +301,7 @@ func (h *testCentre) endTalks() {
 // link creates a one-time link for a person of the demo.
 func (h *testCentre) link(person int) string {
 	h.t.Helper()
-	link, err := h.gateway.IssueLink(h.t.Context(), demo.People[person].ID, time.Hour)
+	link, err := h.gateway.IssueLink(h.t.Context(), demo.People[person].ID, time.Hour, false)
 	h.ok(err)
 	return link
 }

@@ -432,14 +432,14 @@ func TestWhatTheBackendSaysOverREST(t *testing.T) {
 func TestTheOperatorsLink(t *testing.T) {
 	bubble(t, func(t *testing.T) {
 		r := newRig(t)
-		link, err := r.gateway.IssueLink(t.Context(), gatewaytest.Adam, time.Hour)
+		link, err := r.gateway.IssueLink(t.Context(), gatewaytest.Adam, time.Hour, false)
 		if err != nil {
 			t.Fatal(err)
 		}
 		if got := must[protocol.TokenOK](t, r.call("", "redeem", protocol.Redeem{Link: link})); got.Agent.Role != "administrator" {
 			t.Fatalf("%+v", got)
 		}
-		if _, err := r.gateway.IssueLink(t.Context(), id.ID{1: 1}, time.Hour); err == nil {
+		if _, err := r.gateway.IssueLink(t.Context(), id.ID{1: 1}, time.Hour, false); err == nil {
 			t.Fatal("a link for nobody")
 		}
 	})

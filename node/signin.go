@@ -18,10 +18,17 @@ import (
 // linkLife is how long a one-time link is valid.
 const linkLife = 30 * time.Minute
 
+// firstLogin is the sign-in name of the first administrator.
+const firstLogin = "admin"
+
 // SignInLink returns a one-time link that signs an agent in. Its secret is after the #, which browsers do not send to servers, so
-// it is in no server's log.
+// it is in no server's log. For the first administrator it is an invitation, also if `parley admin link` asks for it, as in Kubernetes.
 func (n *Node) SignInLink(ctx context.Context, agent id.ID) (string, error) {
-	secret, err := n.gateway.IssueLink(ctx, agent, linkLife)
+	return n.link(ctx, agent, n.actors.Config().Agent(agent).GetLogin() == firstLogin)
+}
+
+func (n *Node) link(ctx context.Context, agent id.ID, invitation bool) (string, error) {
+	secret, err := n.gateway.IssueLink(ctx, agent, linkLife, invitation)
 	if err != nil {
 		return "", err
 	}
@@ -32,7 +39,7 @@ func (n *Node) SignInLink(ctx context.Context, agent id.ID) (string, error) {
 // the only agent, and "" after that.
 func (n *Node) FirstAdministrator(ctx context.Context) (string, error) {
 	c := n.actors.Config()
-	if first := c.ByLogin("admin"); first != nil && len(c.Agents) == 1 {
+	if first := c.ByLogin(firstLogin); first != nil && len(c.Agents) == 1 {
 		return n.SignInLink(ctx, id.FromBytes(first.Id))
 	}
 	if len(c.Agents) > 0 {
@@ -48,7 +55,7 @@ func (n *Node) FirstAdministrator(ctx context.Context) (string, error) {
 	if err != nil {
 		return "", fmt.Errorf("first administrator: %w", err)
 	}
-	return n.SignInLink(ctx, who)
+	return n.link(ctx, who, true) // this node's configuration may not have the agent yet
 }
 
 // createAdministrator adds the agent with the login admin, in the name of the operator.
@@ -59,7 +66,7 @@ func (n *Node) createAdministrator(ctx context.Context) (id.ID, error) {
 	}
 	who := id.V7(n.opts.Now(), random)
 	put := &cfg.Command{Body: &cfg.Command_PutAgent{PutAgent: &centre.Agent{
-		Id: who.Bytes(), Name: "Administrator", Login: "admin", Role: centre.Role_ADMINISTRATOR, Limit: -1,
+		Id: who.Bytes(), Name: "Administrator", Login: firstLogin, Role: centre.Role_ADMINISTRATOR, Limit: -1,
 	}}}
 	_, err := n.configure(ctx, put)
 	return who, err

@@ -47,7 +47,7 @@ func issueLink(_ context.Context, x *Exec, b *protocol.IssueLink) (plan, *protoc
 	if r.err != nil {
 		return plan{}, r.err
 	}
-	link, hash := x.Link(agent, x.Key)
+	link, hash := x.Link(agent, x.Key, b.Invitation)
 	c := &agt.Command{Body: &agt.Command_IssueLink{IssueLink: &agt.IssueLink{Hash: hash, ValidMs: valid}}}
 	return plan{target: id.Ref{Kind: id.Agent, ID: agent}, body: c, ok: func(event.Message) any { return &protocol.LinkOK{Link: link} }}, nil
 }

@@ -74,7 +74,7 @@ func makeDisplay(ctx context.Context, x *Exec, b *protocol.Team) (plan, *protoco
 	if err != nil {
 		return plan{}, err
 	}
-	link, secret := x.Link(x.Caller.ID, x.Key)
+	link, secret := x.Link(x.Caller.ID, x.Key, false)
 	token := DisplayToken(secret, b)
 	repeated := slices.ContainsFunc(present.Displays, func(d protocol.DisplayLink) bool { return d.ID == displayID(token) })
 	if len(present.Displays) >= maxDisplays && !repeated {

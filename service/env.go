@@ -36,7 +36,7 @@ type Env struct {
 	// Carry copies files from one conversation to another. It may block.
 	Carry func(from, to id.ID, named []*conv.Attachment) *protocol.Error
 	// Link derives the secret of a one-time link from the key of its command, so that a repeated command gets the same link.
-	Link func(agent, key id.ID) (link string, hash []byte)
+	Link func(agent, key id.ID, invitation bool) (link string, hash []byte)
 	// Password hashes a password. It computes for a while, so it may block. Errors: invalid, weak_password.
 	Password func(ctx context.Context, owner *centre.Agent, key id.ID, password string) (encoded string, err *protocol.Error)
 	// Confirm checks the current password before an agent replaces it by next. It computes too.

@@ -15,7 +15,7 @@ const inviteWithin = 20 * time.Second
 // inviteAgent sends the e-mail itself, and answers when the mail server has taken it. An effect would be repeated after a failure, but
 // it would put the link into the log, and the administrator would not learn that an address is wrong.
 func inviteAgent(ctx context.Context, x *Exec, b *protocol.InviteAgent) (plan, *protocol.Error) {
-	p, err := issueLink(ctx, x, &protocol.IssueLink{Agent: b.Agent, ValidMS: longestMS})
+	p, err := issueLink(ctx, x, &protocol.IssueLink{Agent: b.Agent, ValidMS: longestMS, Invitation: true})
 	if err != nil {
 		return plan{}, err
 	}

@@ -35,7 +35,7 @@ func TestALinkIsClickedAgainAfterALostAnswer(t *testing.T) {
 		a.Backend = d
 		issue := func(number byte) string {
 			t.Helper()
-			link, hash := a.Link(gatewaytest.Ana, id.ID{1: number})
+			link, hash := a.Link(gatewaytest.Ana, id.ID{1: number}, false)
 			c := &agt.Command{Body: &agt.Command_IssueLink{IssueLink: &agt.IssueLink{Hash: hash, ValidMs: 60_000}}}
 			if err := a.ask(t.Context(), gatewaytest.Ana, id.ID{}, c); err != nil {
 				t.Fatal(err)

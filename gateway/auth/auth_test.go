@@ -72,9 +72,27 @@ func TestVisitorsAreTheirSecrets(t *testing.T) {
 	})
 }
 
+func TestRedeemRecognisesInvitations(t *testing.T) {
+	inCentre(t, func(t *testing.T, a *Auth, _ *gatewaytest.Node) {
+		for _, invitation := range []bool{false, true} {
+			link, hash := a.Link(gatewaytest.Ana, id.ID{1: 9}, invitation)
+			if err := a.ask(t.Context(), gatewaytest.Ana, id.ID{}, &agt.Command{Body: &agt.Command_IssueLink{IssueLink: &agt.IssueLink{Hash: hash, ValidMs: 1000}}}); err != nil {
+				t.Fatal(err)
+			}
+			ok, err := a.Redeem(t.Context(), "", link)
+			if err != nil || (ok.Invitation != nil) != invitation {
+				t.Fatalf("invitation %v: %+v, %v", invitation, ok, err)
+			}
+			if _, err := a.Token(t.Context(), ok.Token); err != nil {
+				t.Errorf("invitation %v: the token is refused: %v", invitation, err)
+			}
+		}
+	})
+}
+
 func TestTokensEnd(t *testing.T) {
 	inCentre(t, func(t *testing.T, a *Auth, n *gatewaytest.Node) {
-		link, hash := a.Link(gatewaytest.Ana, id.ID{1: 9})
+		link, hash := a.Link(gatewaytest.Ana, id.ID{1: 9}, false)
 		if err := a.ask(t.Context(), gatewaytest.Ana, id.ID{}, &agt.Command{Body: &agt.Command_IssueLink{IssueLink: &agt.IssueLink{Hash: hash, ValidMs: 1000}}}); err != nil {
 			t.Fatal(err)
 		}

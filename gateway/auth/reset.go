@@ -129,8 +129,7 @@ func (a *Auth) ResetPassword(ctx context.Context, from string, b *protocol.Reset
 	if !ok {
 		return protocol.NewError(protocol.LinkInvalid)
 	}
-	secret, _ := base.DecodeString(b.Link[len(b.Link)-base.EncodedLen(secretLen):]) // parse has checked it
-	key := id.ID(secret)
+	key := id.ID(secretOf(b.Link))
 	want, err := a.resetLink(ctx, agent, key)
 	if err != nil {
 		return err

@@ -78,7 +78,11 @@ func (a *Auth) Redeem(ctx context.Context, from, link string) (*protocol.TokenOK
 	switch {
 	case err == nil:
 		a.tries.end(linkHash)
-		return &protocol.TokenOK{Token: try.token, Agent: wire.Person(conf)}, nil
+		session := &protocol.TokenOK{Token: try.token, Agent: wire.Person(conf)}
+		if a.isInvitation(link) {
+			session.Invitation = &protocol.AccountInvitation{Login: conf.Login}
+		}
+		return session, nil
 	case err.Row().Do == protocol.Retry:
 		return nil, err
 	}

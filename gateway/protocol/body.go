@@ -385,6 +385,8 @@ type VersionOK struct {
 type IssueLink struct {
 	Agent   string `json:"agent"`
 	ValidMS int64  `json:"valid_ms,omitempty" doc:"1 min to 7 days; default 1 h"`
+
+	Invitation bool `json:"invitation,omitempty" doc:"the console first asks for a password and a required second factor, if the account lacks them"`
 }
 
 // InviteAgent sends an agent a one-time link by e-mail.
@@ -439,7 +441,13 @@ type TokenOK struct {
 	Token string `json:"token"`
 	Agent Person `json:"agent"`
 
-	RecoveryCodes []string `json:"recovery_codes,omitempty" doc:"if this sign-in has set up a second factor"`
+	RecoveryCodes []string           `json:"recovery_codes,omitempty" doc:"if this sign-in has set up a second factor"`
+	Invitation    *AccountInvitation `json:"invitation,omitempty" doc:"if the link was an invitation; the token is valid as any other"`
+}
+
+// AccountInvitation tells a page to let the agent set up a way to sign in again.
+type AccountInvitation struct {
+	Login string `json:"login" doc:"the name with which the agent signs in"`
 }
 
 // FileOK is the answer to an upload.

@@ -6318,6 +6318,10 @@ export interface components {
             after?: string;
             senders: components["schemas"]["AcceptedSender"][];
         };
+        AccountInvitation: {
+            /** @description the name with which the agent signs in */
+            login: string;
+        };
         AccountOK: {
             /** @description to an identity of the provider */
             linked: boolean;
@@ -9387,6 +9391,8 @@ export interface components {
         };
         IssueLink: {
             agent: string;
+            /** @description the console first asks for a password and a required second factor, if the account lacks them */
+            invitation?: boolean;
             /**
              * Format: int64
              * @description 1 min to 7 days; default 1 h
@@ -13139,6 +13145,8 @@ export interface components {
         };
         TokenOK: {
             agent: components["schemas"]["Person"];
+            /** @description if the link was an invitation; the token is valid as any other */
+            invitation?: components["schemas"]["AccountInvitation"];
             /** @description if this sign-in has set up a second factor */
             recovery_codes?: string[];
             token: string;
