@@ -10,7 +10,7 @@ export default defineConfig({
   resolve: { alias: { '@parley/client': new URL('client/index.ts', import.meta.url).pathname } },
   test: {
     environment: 'node',
-    include: ['{client,kit,loader,widget,console,demo,shop}/**/*.test.{ts,tsx}', '*.test.mjs'],
+    include: ['{client,kit,loader,widget,console,demo,shop}/**/*.test.{ts,tsx}', '*.test.mjs', 'e2e/lib/*.test.mjs'],
     setupFiles: ['console/i18n.setup.ts'],
   },
 });

@@ -12,7 +12,7 @@ after(() => place.close());
 
 const shot = (page, name) => process.env.SHOTS && page.screenshot({ path: `${process.env.SHOTS}/${name}.png` });
 
-test('a key is created, used by a program and revoked', async () => {
+test('ci: a key is created, used by a program and revoked', async () => {
   const one = await place.open('/settings/api-keys', { self: 'Lindiwe' });
   const { page } = one;
   const create = page.getByRole('button', { name: 'New API key' });

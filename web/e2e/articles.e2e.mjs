@@ -17,7 +17,7 @@ after(() => place.close());
 
 const shot = (page, name) => process.env.SHOTS && page.screenshot({ path: `${process.env.SHOTS}/${name}.png` });
 
-test('an administrator writes an article, and everybody can read it', async () => {
+test('ci: an administrator writes an article, and everybody can read it', async () => {
   const state = await (await fetch(`${place.demo.base}/demo/state`)).json();
   const one = await place.agent(0, { url: state.people.find((p) => p.role === 'administrator').url });
   const { page } = one;
@@ -48,7 +48,7 @@ test('an administrator writes an article, and everybody can read it', async () =
   await one.context.close();
 });
 
-test('an agent finds the article among the canned responses and with Ctrl K, and inserts it', async () => {
+test('ci: an agent finds the article among the canned responses and with Ctrl K, and inserts it', async () => {
   const { marta: one } = await place.conversation();
   await one.page.getByRole('button', { name: 'Canned responses' }).click();
   await one.page.getByRole('searchbox').fill('returning');
@@ -72,7 +72,7 @@ test('an agent finds the article among the canned responses and with Ctrl K, and
   await one.page.context().close();
 });
 
-test('customers see the article first', async () => {
+test('ci: customers see the article first', async () => {
   const { inboxes } = await boss.call('config');
   for (const inbox of inboxes) await boss.call('put_inbox', { ...inbox, articles: true });
   const starts = [];

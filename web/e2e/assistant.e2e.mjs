@@ -42,7 +42,7 @@ async function look(one, name) {
   await page.emulateMedia({ colorScheme: 'light' });
 }
 
-test('the assistant is set up, answers from an article, and helps the agent', async () => {
+test('ci: the assistant is set up, answers from an article, and helps the agent', async () => {
   const boss = await administrator(place.demo);
   await boss.call('put_article', { title: 'Refunds', text: 'Refunds take five days.' });
   const state = await (await fetch(`${place.demo.base}/demo/state`)).json();

@@ -13,7 +13,7 @@ after(() => place.close());
 
 const shot = (page, name) => process.env.SHOTS && page.screenshot({ path: `${process.env.SHOTS}/${name}.png` });
 
-test('the audit log lists changes with what was before, and the file has no formulas', async () => {
+test('ci: the audit log lists changes with what was before, and the file has no formulas', async () => {
   const one = await place.open('/settings/centre', { self: 'Lindiwe' });
   const { page, centre } = one;
   const admin = centre.agents.Lindiwe;

@@ -110,7 +110,7 @@ test('writing while waiting; then an answer by e-mail instead, for which only th
   await end();
 });
 
-test('everyday: outside business hours: the customer reads when the queue opens, and the agent gets the message with its time', async () => {
+test('ci: outside business hours: the customer reads when the queue opens, and the agent gets the message with its time', async () => {
   const opens = new Date(Date.now() + 2 * 86_400_000).toISOString().slice(0, 10);
   const { page, centre, text, button, end } = await closed({
     nobody: 'ticket',
@@ -152,7 +152,7 @@ test('two tabs with the form: what was typed in one is in the text field of the 
   await end();
 });
 
-test('long: a form that was changed meanwhile says why it is refused, and loses nothing', async () => {
+test('a form that was changed meanwhile says why it is refused, and loses nothing', async () => {
   const { page, centre, text, button, end } = await closed({ nobody: 'ticket' }, {});
   await page.getByLabel('E-mail').fill('anna@posteo.example');
   await page.getByLabel('Subject').fill('Tent');
@@ -173,7 +173,7 @@ test('long: a form that was changed meanwhile says why it is refused, and loses 
   await end();
 });
 
-test('long: a chat without a form opens in the message field; a closed tab leaves its unsent messages to another', async () => {
+test('a chat without a form opens in the message field; a closed tab leaves its unsent messages to another', async () => {
   const { page, context, centre, end } = await closed({ greeting: 'Welcome to Nordlicht' }, {});
   await centre.put('inbox', 'Nordlicht advice', { no_form: true });
   const other = await context.newPage();

@@ -36,8 +36,8 @@ test('the check finds a fault in a page, and one in the frame of its chat', asyn
 });
 
 for (const [set, colorScheme] of [
-  ['', 'light'],
-  ['long: ', 'dark'],
+  ['ci: ', 'light'],
+  ['', 'dark'],
 ]) {
   test(`${set}sign-in and the demo's page, ${colorScheme}`, async () => {
     const one = await place.visitor({ url: `${place.demo.base}/login`, colorScheme });
@@ -112,7 +112,7 @@ for (const [set, colorScheme] of [
     await anna.context.close();
   });
 
-  test(`long: wall, ${colorScheme}`, async () => {
+  test(`wall, ${colorScheme}`, async () => {
     const waits = await place.visitor({ colorScheme });
     await waits.open();
     await waits.begin({ name: 'Waiting', email: 'w@example.org', text: 'I wait' });
@@ -139,7 +139,7 @@ for (const [set, colorScheme] of [
   });
 }
 
-test('long: 320 px wide: nothing is lost to the side, in widget and console', async () => {
+test('320 px wide: nothing is lost to the side, in widget and console', async () => {
   const phone = { viewport: { width: 320, height: 640 }, hasTouch: true };
   const anna = await place.visitor(phone);
   await narrow(anna, 'shop');

@@ -21,7 +21,7 @@ for (const [launch, program] of [
   [webkit, 'WebKitWebDriver'],
 ]) {
   test(
-    `a conversation in ${launch.name}, with a reload of both sides`,
+    `ci: a conversation in ${launch.name}, with a reload of both sides`,
     { timeout: 120_000, skip: missing(program) },
     async (t) => {
       const demo = await startDemo();

@@ -34,7 +34,7 @@ test('a call blocks new chats, and the current one goes on', async () => {
   await marta.accept('Ben');
 });
 
-test('a telephone system reports the call of an agent', async () => {
+test('ci: a telephone system reports the call of an agent', async () => {
   const jonas = await place.agent(1);
   await jonas.presence('Not accepting');
   const admin = await administrator(place.demo);

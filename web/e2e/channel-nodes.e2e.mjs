@@ -12,7 +12,7 @@ const CUSTOMERS = 20;
 const MESSAGES = 4;
 const range = (n) => [...Array(n).keys()];
 
-test('long: messages that come to every node at once count once, and replies keep their order', async (t) => {
+test('messages that come to every node at once count once, and replies keep their order', async (t) => {
   const got = new Map(); // by customer: the texts by the id of their reply
   const tried = new Set();
   const connector = createServer(async (request, response) => {

@@ -18,7 +18,7 @@ after(() => place.close().finally(bot.close));
 const shot = (page, name) => process.env.SHOTS && page.screenshot({ path: `${process.env.SHOTS}/${name}.png` });
 const written = () => bot.events.filter((e) => e.type === 'message.created').map((e) => e.data);
 
-test('a bot streams and offers buttons, until the customer asks for a person', async () => {
+test('ci: a bot streams and offers buttons, until the customer asks for a person', async () => {
   const anna = await place.visitor({ viewport: { width: 360, height: 700 } });
   const { frame, page } = anna;
   const button = (name) => frame.getByRole('button', { name, exact: true });
@@ -80,7 +80,7 @@ test('a bot streams and offers buttons, until the customer asks for a person', a
   await shot(page, 'bot-handed-over');
 });
 
-test('long: right to left and in the dark, a customer asks for a person after the bot has resolved', async () => {
+test('right to left and in the dark, a customer asks for a person after the bot has resolved', async () => {
   const earlier = written().length;
   const nour = await place.visitor({
     url: `${place.demo.base}/chat/${bot.inbox}?lang=ar&theme=dark`,

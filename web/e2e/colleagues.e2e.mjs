@@ -24,7 +24,7 @@ async function ask({ page }, what, name, note) {
   return sheet;
 }
 
-test('everyday: a conversation is transferred, a third colleague is invited and leaves', async () => {
+test('ci: a conversation is transferred, a third colleague is invited and leaves', async () => {
   const [anna, marta, jonas, ines] = await Promise.all([
     place.visitor(),
     place.agent(0),

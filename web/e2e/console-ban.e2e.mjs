@@ -39,7 +39,7 @@ test('a muted conversation takes messages and stays resolved', async () => {
   await marta.page.getByText('You unmuted the conversation.').waitFor();
 });
 
-test('a banned customer is told so until a supervisor lifts the ban', async () => {
+test('ci: a banned customer is told so until a supervisor lifts the ban', async () => {
   await choose('Ban customer…');
   const sheet = marta.page.getByRole('dialog', { name: 'Ban this customer' });
   await sheet.getByLabel('Reason, for the team').fill('Sells watches');

@@ -10,7 +10,7 @@ after(() => place.close());
 
 const shot = (page, name) => process.env.SHOTS && page.screenshot({ path: `${process.env.SHOTS}/${name}.png` });
 
-test('everyday: a conversation goes from the bot to an agent and back', async () => {
+test('ci: a conversation goes from the bot to an agent and back', async () => {
   const marta = await place.agent(0);
   const { page } = marta;
   await marta.presence('Accepting');
@@ -42,7 +42,7 @@ test('everyday: a conversation goes from the bot to an agent and back', async ()
   await anna.with('Marta Kowalczyk');
 });
 
-test('an administrator creates a bot, gives it an inbox, and reads the handovers', async () => {
+test('ci: an administrator creates a bot, gives it an inbox, and reads the handovers', async () => {
   const admin = await place.agent(0, { url: place.demo.admin_url });
   const { page } = admin;
   await page.goto(`${place.demo.base}/settings/bots`);

@@ -32,7 +32,7 @@ async function shot(page, name) {
   }
 }
 
-test('a channel is set up, and replies follow its limits and show their state', async () => {
+test('ci: a channel is set up, and replies follow its limits and show their state', async () => {
   const one = await place.open((s) => `/settings/inboxes/${s.ids.shop}/channel`, { self: 'Lindiwe', calm: true });
   const { page, box } = one;
   const button = (name) => page.getByRole('button', { name, exact: true });

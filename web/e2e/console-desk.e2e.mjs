@@ -143,7 +143,7 @@ async function inside(inner, outer, what) {
   assert.ok(a.x >= b.x && a.x + a.width <= b.x + b.width, `${what}: ${JSON.stringify(a)} in ${JSON.stringify(b)}`);
 }
 
-test('everyday: a file that a proxy refuses says why, the others go, and a long name hides no button', async () => {
+test('ci: a file that a proxy refuses says why, the others go, and a long name hides no button', async () => {
   const one = await place.open(talk('anna'), LAPTOP);
   const { page } = one;
   const attach = (name) =>

@@ -5,7 +5,7 @@ import { accessible, narrow } from './lib/axe.mjs';
 import { desk } from './lib/consoleFixture.mjs';
 import { until } from './lib/listen.mjs';
 
-test('an agent reopens an imported chat, and learns that replies do not reach its customer', async (t) => {
+test('ci: an agent reopens an imported chat, and learns that replies do not reach its customer', async (t) => {
   const place = await desk();
   t.after(() => place.close());
   const marta = await place.open(

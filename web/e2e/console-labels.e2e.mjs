@@ -11,7 +11,7 @@ before(async () => {
 });
 after(() => place.close());
 
-test('L, a few letters and Enter label a conversation', async () => {
+test('ci: L, a few letters and Enter label a conversation', async () => {
   const one = await place.open(talk('anna'), {
     before: async ({ centre }) => {
       await centre.put('label', 'Refund', { color: 'red', group: 'Money' });
@@ -70,7 +70,7 @@ test('a priority is chosen in the card and shown in both lists', async () => {
   await one.leave();
 });
 
-test('a conversation that lacks a required attribute is resolved once it is filled in', async () => {
+test('ci: a conversation that lacks a required attribute is resolved once it is filled in', async () => {
   const one = await place.open(talk('anna'), {
     before: async ({ centre }) => {
       await centre.put('attribute', 'Order number', { key: 'order', type: 'number', subject: 'conversation' });

@@ -42,7 +42,7 @@ const shoot = async (name) => {
   await marta.page.emulateMedia({ colorScheme: 'light' });
 };
 
-test('two records become one customer', async () => {
+test('ci: two records become one customer', async () => {
   const { page } = marta;
   const card = page.getByRole('region', { name: 'Customer card' });
   await card.getByText('May be the same person').waitFor();
@@ -61,7 +61,7 @@ test('two records become one customer', async () => {
   await marta.line('Hello?').waitFor();
 });
 
-test('the customer’s page undoes it', async () => {
+test('ci: the customer’s page undoes it', async () => {
   const { page } = marta;
   await page.getByRole('link', { name: 'Customers' }).click();
   const all = page.getByRole('region', { name: 'Customers' }).getByRole('link');

@@ -11,7 +11,7 @@ before(async () => {
 });
 after(() => place.close());
 
-test('a note mentions a colleague, who finds it and answers', async () => {
+test('ci: a note mentions a colleague, who finds it and answers', async () => {
   const one = await place.open(talk('anna'));
   const { page, centre, anna, customers, box } = one;
   const { Ines } = centre.agents;

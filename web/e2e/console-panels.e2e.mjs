@@ -42,7 +42,7 @@ after(() => (shop.close(), shop.closeAllConnections(), place.close()));
 
 const shot = (page, name) => process.env.SHOTS && page.screenshot({ path: `${process.env.SHOTS}/${name}.png` });
 
-test('a panel is previewed, shown beside a conversation, loaded again and pressed', async () => {
+test('ci: a panel is previewed, shown beside a conversation, loaded again and pressed', async () => {
   const one = await place.open('/settings/panels/new', { self: 'Lindiwe' });
   const { page } = one;
   const button = (name, within = page) => within.getByRole('button', { name, exact: true });

@@ -22,7 +22,7 @@ async function shoot(page, name) {
   await page.setViewportSize({ width: 1280, height: 800 });
 }
 
-test('an administrator chooses what an inbox masks, and a new inbox masks card numbers', async (t) => {
+test('ci: an administrator chooses what an inbox masks, and a new inbox masks card numbers', async (t) => {
   const place = await desk();
   t.after(() => place.close(/already in CLOSING|status of 400/));
   const admin = await place.open((s) => `/settings/inboxes/${s.ids.shop}/privacy`, { self: 'Lindiwe' });
@@ -57,7 +57,7 @@ test('an administrator chooses what an inbox masks, and a new inbox masks card n
   assert.ok(await page.getByLabel('Card numbers').isChecked());
 });
 
-test('a part of a stored message is masked on the open pages of both sides', async (t) => {
+test('ci: a part of a stored message is masked on the open pages of both sides', async (t) => {
   const place = await centre();
   t.after(() => place.close());
   const [anna, sofia] = [await place.visitor(), await place.supervisor()];

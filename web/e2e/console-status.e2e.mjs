@@ -11,7 +11,7 @@ before(async () => {
 });
 after(() => place.close());
 
-test('a conversation is snoozed until tomorrow, found after a reload, and opened again', async () => {
+test('ci: a conversation is snoozed until tomorrow, found after a reload, and opened again', async () => {
   const one = await place.open(talk('anna'), { timezoneId: 'Asia/Tokyo' });
   const { page, line } = one;
   await page.getByRole('button', { name: 'Set status' }).click();
@@ -104,7 +104,7 @@ test('P sets a conversation to pending', async () => {
   await one.leave();
 });
 
-test('long: the end of a snooze, a new name and a deletion reach an open page', async () => {
+test('the end of a snooze, a new name and a deletion reach an open page', async () => {
   const one = await place.open(talk('anna'));
   const { page, centre } = one;
   const { Marta, Ines } = centre.agents;
@@ -125,7 +125,7 @@ test('long: the end of a snooze, a new name and a deletion reach an open page', 
   await one.leave();
 });
 
-test('long: the focus is not lost after Escape or a dialog', async () => {
+test('the focus is not lost after Escape or a dialog', async () => {
   const one = await place.open(talk('anna'));
   const { page } = one;
   await one.box.click();

@@ -24,7 +24,7 @@ after(() => (receiver.close(), receiver.closeAllConnections(), place.close()));
 
 const shot = (page, name) => process.env.SHOTS && page.screenshot({ path: `${process.env.SHOTS}/${name}.png` });
 
-test('a webhook is created, tested, given a new secret and deleted', async () => {
+test('ci: a webhook is created, tested, given a new secret and deleted', async () => {
   const one = await place.open('/settings/webhooks', { self: 'Lindiwe' });
   const { page } = one;
   const button = (name) => page.getByRole('button', { name, exact: true });

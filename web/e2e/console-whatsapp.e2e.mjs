@@ -40,7 +40,7 @@ after(() => (meta.close(), meta.closeAllConnections(), place.close()));
 
 const shot = (page, name) => process.env.SHOTS && page.screenshot({ path: `${process.env.SHOTS}/${name}.png` });
 
-test('WhatsApp is set up and tested, and a late reply is a template', async () => {
+test('ci: WhatsApp is set up and tested, and a late reply is a template', async () => {
   const one = await place.open((s) => `/settings/inboxes/${s.ids.shop}/channel`, { self: 'Lindiwe', calm: true });
   const { page, box } = one;
   const button = (name) => page.getByRole('button', { name, exact: true });

@@ -13,7 +13,7 @@ after(() => place.close());
 const order = ({ page }) => page.locator('a.cv .nm').allTextContents();
 const sent = ({ line }, cmd) => line.sent(cmd);
 
-test('everyday: the order holds under the hand; what would change is counted, marked, and applied by a key', async () => {
+test('ci: the order holds under the hand; what would change is counted, marked, and applied by a key', async () => {
   const one = await place.open(talk('anna'));
   const { page } = one;
   await one.row('Lucía').waitFor(); // the last to be loaded
@@ -291,7 +291,7 @@ test('writing: emoji by name, Enter turned round, files that stay with their con
   await one.leave();
 });
 
-test('everyday: opens at the first unread line where that is above the window, also if something happens before the lines are there', async () => {
+test('ci: opens at the first unread line where that is above the window, also if something happens before the lines are there', async () => {
   // All that is unread is in the first page of the history.
   const long = async ({ says }) => {
     for (let i = 0; i < 30; i++) await says('anna', `line ${i} of a long story`);
@@ -594,7 +594,7 @@ test('rows are picked by mouse, and by a finger that rests', async () => {
   await phone.leave();
 });
 
-test('everyday: who opens a conversation by a click writes at once, and the letters of a text are never commands', async () => {
+test('ci: who opens a conversation by a click writes at once, and the letters of a text are never commands', async () => {
   const one = await place.open('/work');
   const { page } = one;
   const writing = page.locator('.comp:not(.is-note) textarea:focus');

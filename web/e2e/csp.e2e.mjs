@@ -40,7 +40,7 @@ after(async () => {
   );
 });
 
-test('on a site of the inbox: from the form to an answer', async () => {
+test('ci: on a site of the inbox: from the form to an answer', async () => {
   const anna = await place.visitor({ url: known.base });
   await anna.page.getByRole('status').getByRole('button', { name: 'Answer' }).click();
   await anna.frame.getByText('Can we help?', { exact: true }).waitFor();

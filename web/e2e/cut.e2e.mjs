@@ -29,7 +29,7 @@ after(async () => {
   await Promise.all([shop.stop(), desk.stop()]);
 });
 
-test('the customer is away: both sides write, all of it is there once, in order', async () => {
+test('ci: the customer is away: both sides write, all of it is there once, in order', async () => {
   await anna.say('a1 before');
   await marta.line('a1 before').waitFor();
   // The page itself notes when the strip comes: a busy machine may look too late.
@@ -64,7 +64,7 @@ test('the customer is away: both sides write, all of it is there once, in order'
   await marked.still(anna, marta);
 });
 
-test('both are away at once', async () => {
+test('ci: both are away at once', async () => {
   shop.cut();
   desk.cut();
   await anna.say('a4 in the dark');
@@ -98,7 +98,7 @@ test('both are away at once', async () => {
   assert.equal((await anna.lines()).length, all.length + 2);
 });
 
-test('long: cut in the middle of a burst from both sides, three times', async () => {
+test('cut in the middle of a burst from both sides, three times', async () => {
   const said = [];
   for (let round = 0; round < 3; round++) {
     const burst = async (one, who, relay) => {

@@ -28,7 +28,7 @@ async function start(options) {
 }
 const step = ({ page }, title) => page.locator('.try li', { hasText: title });
 
-test('long: light, dark and on a phone: nothing that axe would say, nothing wider than the window', async () => {
+test('light, dark and on a phone: nothing that axe would say, nothing wider than the window', async () => {
   for (const options of [{}, { colorScheme: 'dark' }, { viewport: { width: 320, height: 640 } }]) {
     const one = await start(options);
     await accessible(one, JSON.stringify(options));
@@ -51,7 +51,7 @@ test('a door’s link works once: used, it says so and offers another', async ()
   await one.context.close();
 });
 
-test('both sides at once: a customer on the left, an agent on the right, and the tour ticks itself off', async () => {
+test('everyday: both sides at once: a customer on the left, an agent on the right, and the tour ticks itself off', async () => {
   const one = await person(place.browser, { viewport: { width: 1440, height: 900 } });
   const { page } = one;
   page.setDefaultTimeout(30_000);
@@ -108,7 +108,7 @@ test('the line of the last step puts the chat on any page, also on a file', asyn
   await one.context.close();
 });
 
-test('long: without TLS there is no clipboard, and copying works', async () => {
+test('without TLS there is no clipboard, and copying works', async () => {
   const one = await person(place.browser);
   await one.page.addInitScript(() => Object.defineProperty(Navigator.prototype, 'clipboard', { value: undefined }));
   await one.page.goto(place.demo.demo_url);
@@ -121,7 +121,7 @@ test('long: without TLS there is no clipboard, and copying works', async () => {
   await one.context.close();
 });
 
-test('long: customers are switched on, come, and are paused; foreign pages can not do that', async () => {
+test('customers are switched on, come, and are paused; foreign pages can not do that', async () => {
   const one = await start();
   await one.page.getByRole('button', { name: 'Black Friday' }).click();
   await one.page.getByText('600', { exact: true }).waitFor();
@@ -149,7 +149,7 @@ test('long: customers are switched on, come, and are paused; foreign pages can n
   assert.equal(much.status, 422);
 });
 
-test('long: an agent who was deactivated has no door, and the page goes on', async () => {
+test('an agent who was deactivated has no door, and the page goes on', async () => {
   const admin = await administrator(place.demo);
   const { agents } = await admin.call('config');
   await admin.call('put_agent', { ...agents.find((a) => a.name === 'Jonas Berger'), deactivated: true });

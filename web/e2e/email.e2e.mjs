@@ -45,7 +45,7 @@ async function mail(n) {
   return all[n - 1].replace(/=\r\n/g, '');
 }
 
-test('the page explains a wrong port and a wrong password, and shows that the right ones work', async () => {
+test('ci: the page explains a wrong port and a wrong password, and shows that the right ones work', async () => {
   const boss = await signedIn('Lindiwe', { viewport: { width: 1360, height: 1100 } });
   const { page } = boss;
   await page.goto(`${centre.url}/settings/inboxes/${inbox}/mail`);
@@ -104,7 +104,7 @@ test('the page explains a wrong port and a wrong password, and shows that the ri
   await shot(boss, 'phone');
 });
 
-test('a conversation is sent by its agent and by its customer, without notes', async () => {
+test('ci: a conversation is sent by its agent and by its customer, without notes', async () => {
   const marta = await signedIn('Marta');
   await marta.presence('Accepting');
   const anna = listen(await person(browser, { viewport: { width: 360, height: 640 } }));
@@ -142,7 +142,7 @@ test('a conversation is sent by its agent and by its customer, without notes', a
   assert.doesNotMatch(sent + own, /SECRET/);
 });
 
-test('a reply to a ticket is sent, and the answer to the e-mail is in the conversation', async () => {
+test('ci: a reply to a ticket is sent, and the answer to the e-mail is in the conversation', async () => {
   const { Marta } = centre.agents;
   const customer = await centre.customer(inbox);
   const { conv, number } = await customer.call('ticket', {
@@ -167,7 +167,7 @@ test('a reply to a ticket is sent, and the answer to the e-mail is in the conver
   await shot(marta, 'ticket');
 });
 
-test('long: somebody in copy joins a ticket, and gets a reply to all', async () => {
+test('somebody in copy joins a ticket, and gets a reply to all', async () => {
   const { Marta } = centre.agents;
   const customer = await centre.customer(inbox);
   const { conv, number } = await customer.call('ticket', { ...ANNA, subject: 'Invoice', text: 'It is missing.' });
@@ -212,7 +212,7 @@ test('long: somebody in copy joins a ticket, and gets a reply to all', async () 
   await shot(marta, 'copy-phone');
 });
 
-test('long: e-mails that are not sent and a mailbox that cannot be read are shown, and Send now sends', async () => {
+test('e-mails that are not sent and a mailbox that cannot be read are shown, and Send now sends', async () => {
   const { Marta, Lindiwe } = centre.agents;
   const account = (password, from = 'help@shop.example') => {
     const server = { host: '127.0.0.1', security: 'tls', user: 'help@shop.example', password };
@@ -300,7 +300,7 @@ test('long: e-mails that are not sent and a mailbox that cannot be read are show
   await page.getByText('No e-mail is late').waitFor();
 });
 
-test('long: an account is removed only after a question', async () => {
+test('an account is removed only after a question', async () => {
   const server = {
     host: '127.0.0.1',
     security: 'tls',
@@ -319,7 +319,7 @@ test('long: an account is removed only after a question', async () => {
   await account.getByText('Removed.').waitFor();
 });
 
-test('long: an administrator connects a Microsoft account, after declining and after a wrong secret', async () => {
+test('an administrator connects a Microsoft account, after declining and after a wrong secret', async () => {
   const other = await centres.open();
   const { id } = await other.put('inbox', 'Nordlicht advice', {});
   const { link } = await other.agents.Lindiwe.call('issue_link', { agent: other.agents.Lindiwe.id });

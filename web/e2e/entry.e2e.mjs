@@ -43,7 +43,7 @@ async function begin(at, text) {
   await at.locator('.wo .b', { hasText: text }).waitFor();
 }
 
-test('the hosted page: from a link in an e-mail to a conversation, on a phone', async () => {
+test('everyday: the hosted page: from a link in an e-mail to a conversation, on a phone', async () => {
   const one = await open(`${centre.url}/chat/${key}`, { viewport: { width: 360, height: 640 } });
   const { page } = one;
   await begin(page, 'I read your signature');

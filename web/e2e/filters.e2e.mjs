@@ -83,7 +83,7 @@ test('columns are chosen and ordered, and belong to the person', async () => {
   await ines.leave();
 });
 
-test('a supervisor saves and shares a view, in which an agent sees their own conversations only', async () => {
+test('ci: a supervisor saves and shares a view, in which an agent sees their own conversations only', async () => {
   const ines = await place.open('/all?status=open', { self: 'Ines' });
   const { page } = ines;
   await until(async () => (await names(page)).length === 5, 'the open conversations');
@@ -140,7 +140,7 @@ test('the list has the conversations of one’s queues, or all', async () => {
   await one.leave();
 });
 
-test('a label is added to all selected conversations', async () => {
+test('ci: a label is added to all selected conversations', async () => {
   const ines = await place.open('/all?status=open', {
     self: 'Ines',
     before: ({ centre }) => centre.put('label', 'Late', {}),

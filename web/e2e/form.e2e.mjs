@@ -27,7 +27,7 @@ before(async () => {
 });
 after(() => place.close());
 
-test('an administrator makes the form, and the preview shows it', async () => {
+test('ci: an administrator makes the form, and the preview shows it', async () => {
   const state = await (await fetch(`${place.demo.base}/demo/state`)).json();
   const one = await place.agent(0, { url: state.people.find((p) => p.role === 'administrator').url });
   const { page } = one;
@@ -82,7 +82,7 @@ test('an administrator makes the form, and the preview shows it', async () => {
   await one.context.close();
 });
 
-test('a customer fills it in wrongly, then right, also after a reload, by keyboard and on a phone', async () => {
+test('ci: a customer fills it in wrongly, then right, also after a reload, by keyboard and on a phone', async () => {
   const one = await place.visitor({ viewport: { width: 360, height: 640 } });
   const { page, frame } = one;
   await one.open();

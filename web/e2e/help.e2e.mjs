@@ -48,7 +48,7 @@ test('every page opens from the list and has one title; axe has nothing to say',
   await quiet(one);
 });
 
-test('long: dark, and on a phone without anything wider than the window', async () => {
+test('dark, and on a phone without anything wider than the window', async () => {
   const one = await reader({ colorScheme: 'dark', viewport: { width: 320, height: 640 } });
   for (const path of ['/help', '/help/reference/configuration', '/help/search?q=queue']) {
     await one.page.goto(demo.base + path);
@@ -58,7 +58,7 @@ test('long: dark, and on a phone without anything wider than the window', async 
   await quiet(one);
 });
 
-test('search leads to the place; what is not there says so; without a script too', async () => {
+test('everyday: search leads to the place; what is not there says so; without a script too', async () => {
   const one = await reader({ javaScriptEnabled: false });
   const { page } = one;
   await page.goto(`${demo.base}/help`);

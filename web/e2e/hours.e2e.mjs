@@ -31,7 +31,7 @@ async function settings(more) {
 const CALENDAR = `BEGIN:VCALENDAR\r\nVERSION:2.0\r\nBEGIN:VEVENT\r\nDTSTART;VALUE=DATE:20091231\r\nRRULE:FREQ=YEARLY\r\nSUMMARY:Silvester f\xfcr\r\n  alle\r\nEND:VEVENT\r
 BEGIN:VEVENT\r\nDTSTART:20091001T100000Z\r\nDTEND:20091001T110000Z\r\nSUMMARY:Meeting\r\nEND:VEVENT\r\nEND:VCALENDAR\r\n`;
 
-test('a week is set, copied and saved; a calendar is imported', async () => {
+test('ci: a week is set, copied and saved; a calendar is imported', async () => {
   const one = await settings();
   const { page, week } = one;
   await week.getByText('Open now, never closes').waitFor();

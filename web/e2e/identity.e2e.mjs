@@ -30,7 +30,7 @@ function sign(claims) {
 const signIn = ({ page }, token) =>
   page.evaluate((t) => (window.$parley ??= []).push(['setUser', 'u-1842', { token: t }]), token);
 
-test('the conversation follows a signed-in customer from one browser to another', async () => {
+test('ci: the conversation follows a signed-in customer from one browser to another', async () => {
   const agent = await place.agent();
   await agent.presence('Accepting');
   const laptop = await place.visitor();

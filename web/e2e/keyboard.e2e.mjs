@@ -28,7 +28,7 @@ const focus = (page) =>
       `${document.activeElement.getAttribute('role') ?? document.activeElement.tagName.toLowerCase()} ${document.activeElement.getAttribute('aria-label') ?? document.activeElement.textContent}`,
   );
 
-test('from the sign-in to the resolved conversation', async () => {
+test('everyday: from the sign-in to the resolved conversation', async () => {
   const one = listen(await person(place.browser));
   place.people.push(one);
   const { page } = one;

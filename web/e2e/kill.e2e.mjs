@@ -49,7 +49,7 @@ after(async () => {
   rmSync(data, { recursive: true, force: true });
 });
 
-test('killed in the middle of a burst: back by themselves, nothing missing, nothing double', async () => {
+test('ci: killed in the middle of a burst: back by themselves, nothing missing, nothing double', async () => {
   const down = new AbortController();
   const burst = async (one, who) => {
     for (let i = 0; !down.signal.aborted || i < 6; i++) {
@@ -73,7 +73,7 @@ test('killed in the middle of a burst: back by themselves, nothing missing, noth
   await marked.still(anna, priya, tomasz, marta, jonas);
 });
 
-test('the offer is where it was and can be accepted; who waits still waits', async () => {
+test('ci: the offer is where it was and can be accepted; who waits still waits', async () => {
   await until(() => jonas.heard('me').at(-1).offers[0]?.offer === offer, 'the same offer'); // the first state of a session may come before its offers
   await jonas.offer.filter({ hasText: 'Priya' }).waitFor();
   await tomasz.frame.getByText('in line').first().waitFor();
@@ -86,6 +86,6 @@ test('the offer is where it was and can be accepted; who waits still waits', asy
   await marked.still(anna, priya, tomasz, marta, jonas);
 });
 
-test('everybody was at peace but for the outage itself', () => {
+test('ci: everybody was at peace but for the outage itself', () => {
   for (const one of place.people) peaceful(one, AWAY);
 });

@@ -48,7 +48,7 @@ test('an e-mail is a ticket with its files, and its quoted part is collapsed', a
   await agent.page.locator('.log .b img').first().waitFor();
 });
 
-test('long: a supervisor reads a set-aside e-mail safely, turns it into a ticket, and saves its original', async () => {
+test('a supervisor reads a set-aside e-mail safely, turns it into a ticket, and saves its original', async () => {
   const message = Buffer.from(
     'From: Ida Brand <ida@example.org>\r\nSubject: Spare part\r\nPrecedence: bulk\r\nContent-Type: text/html; charset=iso-8859-1\r\n\r\n' +
       `<p style="color: #a00">Gr\xfc\xdfe, is it in stock?</p><img src="${place.demo.base}/tracked.png" alt="Logo">` +

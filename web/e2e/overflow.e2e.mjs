@@ -10,7 +10,7 @@ before(async () => {
 });
 after(() => place.close());
 
-test('an administrator adds and orders steps, and a cycle is refused at the field', async () => {
+test('ci: an administrator adds and orders steps, and a cycle is refused at the field', async () => {
   const one = await place.open((s) => `/settings/queues/${s.ids.support}`, { self: 'Lindiwe', calm: true });
   const { page, centre } = one;
   const support = async () => (await centre.config).queues.find((q) => q.name === 'Support');

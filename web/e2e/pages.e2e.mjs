@@ -81,8 +81,8 @@ function browse({ page, line }) {
 }
 
 for (const [set, colorScheme] of [
-  ['', 'light'],
-  ['long: ', 'dark'],
+  ['ci: ', 'light'],
+  ['', 'dark'],
 ]) {
   test(`${set}every page of the console, ${colorScheme}`, async () => {
     const one = await place.open('/me', { self: 'Lindiwe', colorScheme });

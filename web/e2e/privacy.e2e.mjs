@@ -46,7 +46,7 @@ async function confirm() {
   await button('Erase for good').click();
 }
 
-test('everyday: the export is a page in the customer’s language without notes, or JSON with them, and says if it is incomplete', async () => {
+test('ci: the export is a page in the customer’s language without notes, or JSON with them, and says if it is incomplete', async () => {
   await button('Export data').waitFor();
   await shoot('customer');
   await button('Export data').click();
@@ -79,7 +79,7 @@ test('everyday: the export is a page in the customer’s language without notes,
   await page.getByRole('dialog').getByRole('button', { name: 'Close' }).click();
 });
 
-test('everyday: an erased customer’s page shows the receipt', async () => {
+test('ci: an erased customer’s page shows the receipt', async () => {
   await button('Erase customer').click();
   one.line.refuse.set('erase', { code: 'forbidden', message: 'Not allowed.' });
   await confirm();

@@ -23,7 +23,7 @@ async function addMessage(admin, name, address, more) {
   await page.locator('.rule-list').waitFor();
 }
 
-test('two messages on different pages, one in two languages, with their figures', async () => {
+test('ci: two messages on different pages, one in two languages, with their figures', async () => {
   const admin = await place.agent(0, { url: place.demo.admin_url });
   const { page } = admin;
   await page.goto(`${place.demo.base}/settings/inboxes`);

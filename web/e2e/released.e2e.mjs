@@ -6,7 +6,7 @@ import { centre } from './lib/centre.mjs';
 import { pageAPI } from './lib/pageapi.mjs';
 import { ANNA } from './lib/visitor.mjs';
 
-test('the page API answers as each released one', async () => {
+test('ci: the page API answers as each released one', async () => {
   const fixtures = new URL('../../cmd/parley/testdata/released/', import.meta.url);
   const place = await centre();
   const anna = await place.visitor();

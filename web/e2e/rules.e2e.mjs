@@ -112,7 +112,7 @@ for (const [template, reopensAfter, closedAfter] of [
   });
 }
 
-test('everyday: a keyword rule is tried, saved, and named in the timeline', async () => {
+test('ci: a keyword rule is tried, saved, and named in the timeline', async () => {
   const one = await place.open('/settings/rules', {
     self: 'Lindiwe',
     before: ({ centre }) => centre.put('label', 'Deadline', {}),
@@ -235,7 +235,7 @@ test('among 500 rules one is found, marked, moved, switched off, changed by two 
   await one.leave();
 });
 
-test('a policy sets the targets of urgent conversations, and the list sorts by the time left', async () => {
+test('ci: a policy sets the targets of urgent conversations, and the list sorts by the time left', async () => {
   const one = await place.open('/settings/service-levels', { self: 'Lindiwe', calm: true });
   const { page, centre, ids } = one;
   await page.getByRole('link', { name: 'New policy' }).click();

@@ -1,39 +1,24 @@
-// Builds the binary once and runs *.e2e.mjs against it in a real Chromium: without a word those of every test run, with
-// `all` every one, with another word those that have it in their name, and with
-// `everyday` before it only their everyday tests. The last line counts.
+// Builds the programs once and runs *.e2e.mjs against them in a real Chromium. The last line counts the results.
+//
+// Usage: run.mjs [everyday | ci | proofs-1 | proofs-2 | all] [part of a file's name]... [--name pattern of titles]
 import { readdirSync, readFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { basename, dirname, join } from 'node:path';
 import { run } from 'node:test';
 import { spec } from 'node:test/reporters';
 import { fileURLToPath } from 'node:url';
+import { parseArgs } from 'node:util';
 import { build } from './lib/build.mjs';
+import { rounds } from './lib/levels.mjs';
 
 const here = dirname(fileURLToPath(import.meta.url));
+const { positionals, values } = parseArgs({ allowPositionals: true, options: { name: { type: 'string' } } });
+const sources = Object.fromEntries(
+  readdirSync(here)
+    .filter((name) => name.endsWith('.e2e.mjs'))
+    .map((name) => [name, readFileSync(join(here, name), 'utf8')]),
+);
 const built = build();
-
-// Of these files, only the tests whose names begin with "everyday: " are part of every test run. Of all other files, the tests whose
-// names begin with "long: " are left out. DESIGN.md says what belongs where.
-const LONG = `articles assistant audit availability bulk call colleagues console-.* customer emoji filters form gallery hours keyboard list nodes
-  overview planning privacy proactive.* proxy push race reports roles rules search settings.* sign-in skills styles supervise.* tabs teams texts touch wall widget-bad widget-locale`;
-const isLong = (name) => new RegExp(`^(${LONG.replace(/\s+/g, '|')})\\.e2e`).test(name);
-const words = process.argv.slice(2);
-const everyday = words.length === 0 || words[0] === 'everyday';
-const only = words[everyday ? 1 : 0] ?? '';
-const all = readdirSync(here).filter((name) => name.endsWith('.e2e.mjs'));
-const named = all.filter((name) => only === 'all' || name.includes(only));
-const hasEveryday = (name) => readFileSync(join(here, name), 'utf8').includes("'everyday: ");
-// Two files fill two cores. The times of a benchmark would be those of its neighbour, so it runs alone.
-const rounds = everyday
-  ? [
-      // A test also runs if its parent matches, and the parent of all is named <root>.
-      { names: named.filter((name) => !isLong(name)), testNamePatterns: [/^(?!long: |<root>)/] },
-      { names: named.filter((name) => isLong(name) && hasEveryday(name)), testNamePatterns: [/^everyday: /] },
-    ]
-  : [
-      { names: named.filter((name) => !name.includes('bench')) },
-      { names: named.filter((name) => name.includes('bench')), concurrency: 1 },
-    ];
 
 const counts = { passed: 0, failed: 0, skipped: 0 };
 /** Milliseconds by file. */
@@ -56,7 +41,7 @@ async function* counted(events) {
       yield* starts.splice(0);
       // A file has a result of its own if it fails outside its tests, as in a hook.
       if (type === 'test:fail') counts.failed += 1;
-      else counts[data.skip === undefined ? 'passed' : 'skipped'] += 1;
+      else counts[(data.skip ?? data.todo) === undefined ? 'passed' : 'skipped'] += 1;
       if (data.nesting === 0 && data.file)
         took.set(basename(data.file), (took.get(basename(data.file)) ?? 0) + data.details.duration_ms);
     }
@@ -64,12 +49,17 @@ async function* counted(events) {
   }
 }
 
-for (const { names, ...options } of rounds.filter((round) => round.names.length > 0)) {
+const usualDelay = process.env.DELAY_MS ?? 0;
+for (const { names, titles, delay, alone } of rounds(sources, positionals)) {
+  if (delay) console.log(`with a delay of ${delay} ms for each frame to the console:`);
+  process.env.DELAY_MS = delay ?? usualDelay;
+  const pattern = values.name ? new RegExp(`^(?=${titles?.source ?? ''}).*(${values.name})`) : titles;
   const events = run({
     files: names.map((name) => join(here, name)),
-    concurrency: Math.min(2, availableParallelism()),
+    // Two files fill two cores. The times of a benchmark would be those of its neighbour.
+    concurrency: alone ? 1 : Math.min(2, availableParallelism()),
     timeout: 600_000,
-    ...options,
+    testNamePatterns: pattern,
   });
   for await (const text of events.compose(counted).compose(spec)) process.stdout.write(text);
 }
@@ -81,4 +71,4 @@ console.log(
 console.log(
   `browser: ${counts.passed} passed, ${counts.failed} failed, ${counts.skipped} skipped, ${Math.round(process.uptime())} s`,
 );
-process.exitCode = counts.failed > 0 || counts.passed === 0 ? 1 : 0;
+process.exitCode = counts.failed + counts.skipped > 0 || counts.passed === 0 ? 1 : 0;

@@ -50,7 +50,7 @@ async function readAll({ page }) {
   await page.locator('.log').evaluate((log) => (log.scrollTop = log.scrollHeight));
 }
 
-test('in messages of both sides, and in notes', async () => {
+test('ci: in messages of both sides, and in notes', async () => {
   const texts = packed(9000, 40);
   for (const text of texts) await anna.say(text);
   for (const text of texts) await marta.say(text);
@@ -67,7 +67,7 @@ test('in messages of both sides, and in notes', async () => {
   assert.deepEqual(await links(marta.page.locator('.log .b a[href], .log .txt a[href]')), []);
 });
 
-test('long: in labels and attributes', async () => {
+test('in labels and attributes', async () => {
   const labels = [...new Map(packed(50, 1).map((name) => [name.toLowerCase(), name])).values()].slice(0, 50);
   const ids = labels.map(() => `lbl_${key().replaceAll('-', '')}`);
   for (const [i, name] of labels.entries())
@@ -94,7 +94,7 @@ test('long: in labels and attributes', async () => {
   );
 });
 
-test('long: in names, in the list and in the conversations', async () => {
+test('in names, in the list and in the conversations', async () => {
   const { inboxes, agents } = await admin.call('config');
   const shop = inboxes.find((i) => !i.anonymous).id;
   const agent = agents.find((a) => a.name === 'Marta Kowalczyk').id;
@@ -116,7 +116,7 @@ test('long: in names, in the list and in the conversations', async () => {
 /** The same without control characters, which names and settings cannot have. */
 const plain = (most, lines) => packed(most, lines, ' ').filter((s) => !/\p{Cc}/u.test(s));
 
-test('long: in notice, links, consent and topics of an inbox', async () => {
+test('in notice, links, consent and topics of an inbox', async () => {
   const { inboxes } = await admin.call('config');
   const shop = inboxes.find((i) => !i.anonymous);
   const [consents, texts] = [plain(1000, 40), plain(60, 1)];
@@ -167,7 +167,7 @@ test('in canned responses', async () => {
   await marta.page.keyboard.press('Escape');
 });
 
-test('long: in notes to a colleague: invitations, transfers and mentions', async () => {
+test('in notes to a colleague: invitations, transfers and mentions', async () => {
   const jonas = await place.agent(1);
   const agent = (await admin.call('config')).agents.find((a) => a.name === 'Jonas Berger').id;
   await jonas.presence('Not accepting'); // the server knows by then that he is there
@@ -185,7 +185,7 @@ test('long: in notes to a colleague: invitations, transfers and mentions', async
   await readAll(jonas);
 });
 
-test('long: in reasons of bans', async () => {
+test('in reasons of bans', async () => {
   const reasons = plain(500, 40);
   const shop = (await admin.call('config')).inboxes.find((i) => i.anonymous).id;
   for (const reason of reasons) {

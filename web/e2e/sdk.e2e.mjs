@@ -67,14 +67,14 @@ const CHOICES = [{ label: 'A refund', value: 'refund' }, { label: 'Other' }];
 const texts = (chat) => chat.messages.map((m) => m.text);
 const stored = async (conv) => (await program('history', { conv })).events.filter((e) => e.ev === 'message');
 
-test('the package has types that need neither a browser nor Node', () => {
+test('ci: the package has types that need neither a browser nor Node', () => {
   copyFileSync(join(web, 'e2e/sdk.types.ts'), join(folder, 'app.ts'));
   const compilerOptions = { strict: true, noEmit: true, module: 'nodenext', lib: ['es2022'], types: [] };
   writeFileSync(join(folder, 'tsconfig.json'), JSON.stringify({ compilerOptions, files: ['app.ts'] }));
   assert.equal(run(join(web, 'node_modules/.bin/tsc')), '');
 });
 
-test('a conversation lasts over a reconnect and a restart of the app', async () => {
+test('ci: a conversation lasts over a reconnect and a restart of the app', async () => {
   const [storage, proxy, heard] = [phone(), await startProxy(demo.base), []];
   const client = app(storage, { url: proxy.base });
   client.on('message', ({ message }) => heard.push(message.text));
@@ -210,7 +210,7 @@ test('the example continues its conversation in a new process', async () => {
   assert.match(await chat(''), /You: From a terminal/);
 });
 
-test('long: a web view on a listed site sends and fetches a file', async (t) => {
+test('a web view on a listed site sends and fetches a file', async (t) => {
   const site = createServer(({ url }, answer) => {
     const script = url.endsWith('.js');
     answer.setHeader('Content-Type', script ? 'text/javascript' : 'text/html');

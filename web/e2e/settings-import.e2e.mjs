@@ -51,7 +51,7 @@ const giveAccount = ({ centre, ids }, password = 'right') => {
   });
 };
 
-test('everyday: imported agents get their links by e-mail, and a reply does not give a link away', async () => {
+test('ci: imported agents get their links by e-mail, and a reply does not give a link away', async () => {
   const one = await open('/settings/members', async (s) => {
     await giveAccount(s);
     await s.centre.agents.Lindiwe.call('put_settings', { name: 'Nordlicht', invitation_inbox: s.ids.shop });

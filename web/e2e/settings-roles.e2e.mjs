@@ -68,7 +68,7 @@ test('a ready-made role is changed, given and taken away', async () => {
   }
 });
 
-test('an open console offers only what the new role allows', async () => {
+test('ci: an open console offers only what the new role allows', async () => {
   const one = await place.open('/work');
   const { page, centre } = one;
   const { Lindiwe, Marta } = centre.agents;

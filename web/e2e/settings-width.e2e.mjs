@@ -36,12 +36,8 @@ function faults() {
   ];
 }
 
-for (const [set, locale] of [
-  ['', 'en-GB'],
-  ['everyday: ', 'de-DE'],
-  ['', 'pl-PL'],
-]) {
-  test(`${set}nothing is cut in ${locale}`, async () => {
+for (const locale of ['en-GB', 'de-DE', 'pl-PL']) {
+  test(`nothing is cut in ${locale}`, async () => {
     const one = await place.open('/settings', { self: 'Lindiwe', locale });
     const { page } = one;
     const shown = page.locator('.set .form section, .set .form table, .set .begin, .set.only').first();

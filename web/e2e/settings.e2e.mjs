@@ -59,7 +59,7 @@ async function admin(start, more) {
 const config = () => boss.call('config');
 const queue = async (name) => (await config()).queues.find((q) => q.name === name);
 
-test('an offer’s time: default in grey, changed, saved by key, back to the default', async () => {
+test('everyday: an offer’s time: default in grey, changed, saved by key, back to the default', async () => {
   const one = await admin('/settings/queues');
   const { page } = one;
   await page.locator('.tbl').getByRole('link', { name: 'Support' }).click();
@@ -224,7 +224,7 @@ test('a new queue with a member, ranked by key', async () => {
   await one.context.close();
 });
 
-test('everyday: whoever takes the last member out of a queue is told who waits there, and chooses which queue gets them', async () => {
+test('whoever takes the last member out of a queue is told who waits there, and chooses which queue gets them', async () => {
   const { agents, queues } = await config();
   const marta = agents.find((a) => a.name === 'Marta Kowalczyk');
   const support = queues.find((q) => q.name === 'Support');
@@ -259,7 +259,7 @@ test('everyday: whoever takes the last member out of a queue is told who waits t
   await one.context.close();
 });
 
-test('everyday: the look: the preview follows what is typed, a colour that can not be read is refused with a shade that can', async () => {
+test('ci: the look: the preview follows what is typed, a colour that can not be read is refused with a shade that can', async () => {
   const one = await admin('/settings/inboxes');
   const { page } = one;
   await page.locator('.tbl').getByRole('link', { name: 'Nordlicht advice' }).click();

@@ -83,7 +83,7 @@ async function look(one, name) {
 
 const PHONE = { viewport: { width: 360, height: 860 }, colorScheme: 'dark' };
 
-test('single sign-on is set up, tested, linked, required and used', async () => {
+test('ci: single sign-on is set up, tested, linked, required and used', async () => {
   const centre = await centres.open();
   await centre.agents.Lindiwe.call('set_password', { password: PASSWORD });
   await centre.agents.Lindiwe.call('set_password', { agent: centre.agents.Jonas.id, password: PASSWORD });
@@ -161,7 +161,7 @@ async function setUpApp(one) {
   return codes.split('\n');
 }
 
-test('a second factor is required, outlasts a password reset, and is replaced', async () => {
+test('ci: a second factor is required, outlasts a password reset, and is replaced', async () => {
   const centre = await centres.open();
   const admin = centre.agents.Lindiwe;
   const { id } = await admin.call('put_agent', { name: 'Kim', login: 'kim', role: 'agent', email: 'kim@shop.example' });

@@ -41,7 +41,7 @@ const offered = ({ centre, conv }) =>
     return row.offered_to && row;
   }, 'an offer');
 
-test('everyday: a conversation waits for the agent with its skill; the wall and “Why here?” say so', async () => {
+test('ci: a conversation waits for the agent with its skill; the wall and “Why here?” say so', async () => {
   const one = await place.open('/wall', { self: 'Ines', calm: true, before: asksInGerman });
   const { page, centre, line, conv } = one;
   await page

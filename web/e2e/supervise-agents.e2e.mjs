@@ -12,7 +12,7 @@ after(() => place.close());
 
 const shot = ({ page }, name) => process.env.SHOTS && page.screenshot({ path: `${process.env.SHOTS}/${name}.png` });
 
-test('a supervisor whispers to an agent, changes the status and signs the agent out', async () => {
+test('ci: a supervisor whispers to an agent, changes the status and signs the agent out', async () => {
   const [{ marta }, ines] = await Promise.all([
     place.conversation({ text: 'Is there a discount?' }),
     place.supervisor(),

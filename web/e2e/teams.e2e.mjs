@@ -11,7 +11,7 @@ before(async () => {
 });
 after(() => place.close());
 
-test('a team is made in the settings, and chosen on the wall, in lists, in reports and in a note', async () => {
+test('ci: a team is made in the settings, and chosen on the wall, in lists, in reports and in a note', async () => {
   const one = await place.open('/settings/teams', {
     self: 'Lindiwe',
     before: ({ centre: { agents } }) =>

@@ -13,7 +13,7 @@ before(async () => {
 });
 after(() => place.close());
 
-test('a ticket with three fields is found when an agent signs in, and answered', async () => {
+test('ci: a ticket with three fields is found when an agent signs in, and answered', async () => {
   const admin = await administrator(place.demo);
   const { inboxes } = await admin.call('config');
   const form = { email: 'anna@posteo.example', subject: 'Boots in 43', text: 'Do they come in 43?' };

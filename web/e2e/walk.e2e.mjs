@@ -20,7 +20,7 @@ before(async () => {
 });
 after(() => place.close());
 
-test('the form asks for name and e-mail, then the customer learns that nobody is there yet', async () => {
+test('everyday: the form asks for name and e-mail, then the customer learns that nobody is there yet', async () => {
   anna = await place.visitor();
   await anna.open();
   await anna.begin({ text: 'Hello' });
@@ -32,7 +32,7 @@ test('the form asks for name and e-mail, then the customer learns that nobody is
   assert.deepEqual(await anna.lines(), ['The pole set is missing 😕']);
 });
 
-test('as soon as somebody accepts chats, customers know their place; who ends the chat is told so', async () => {
+test('everyday: as soon as somebody accepts chats, customers know their place; who ends the chat is told so', async () => {
   marta = await place.agent(0);
   await marta.presence('Accepting');
   await anna.frame.getByText('You are next in line').first().waitFor();
@@ -48,7 +48,7 @@ test('as soon as somebody accepts chats, customers know their place; who ends th
   await next.context.close();
 });
 
-test('the agent is offered the customer who waits longest, and sees who it is', async () => {
+test('everyday: the agent is offered the customer who waits longest, and sees who it is', async () => {
   await marta.offer.filter({ hasText: ANNA.name }).waitFor();
   await marta.offer.getByText('The pole set is missing').waitFor();
   await marta.accept();
@@ -59,7 +59,7 @@ test('the agent is offered the customer who waits longest, and sees who it is', 
   assert.deepEqual(await marta.lines(), ['The pole set is missing 😕']);
 });
 
-test('both write; each sees the other type, and how far a line came', async () => {
+test('everyday: both write; each sees the other type, and how far a line came', async () => {
   await anna.box.pressSequentially('Are you th', { delay: 30 });
   await marta.page.locator('.peek .b').getByText('Are you th').waitFor();
   await anna.box.fill('');
@@ -83,7 +83,7 @@ test('both write; each sees the other type, and how far a line came', async () =
   await marta.page.locator('.log .st.seen').waitFor();
 });
 
-test('a note stays with the team', async () => {
+test('everyday: a note stays with the team', async () => {
   await marta.note(SECRET);
   await marta.page.locator('.log .nt', { hasText: SECRET }).waitFor();
   await marta.say('The poles come in a parcel of their own.');
@@ -103,7 +103,7 @@ test('a note stays with the team', async () => {
   );
 });
 
-test('a picture and a file reach the other side and open there', async () => {
+test('everyday: a picture and a file reach the other side and open there', async () => {
   const picture = png();
   await anna.attach({ name: 'box.png', mimeType: 'image/png', buffer: picture });
   await anna.frame
@@ -150,7 +150,7 @@ test('a picture and a file reach the other side and open there', async () => {
   }
 });
 
-test('resolved, rated, and the agent sees the rating', async () => {
+test('everyday: resolved, rated, and the agent sees the rating', async () => {
   await marta.resolve();
   await anna.frame.getByRole('heading', { name: 'How was it with Marta?' }).waitFor();
   await anna.rate('Good', 'Fast 😊');
@@ -158,7 +158,7 @@ test('resolved, rated, and the agent sees the rating', async () => {
   await marta.page.locator('.log').getByText('“Fast 😊”').waitFor();
 });
 
-test('who writes again is back with the same agent, without a wait', async () => {
+test('everyday: who writes again is back with the same agent, without a wait', async () => {
   const offers = () => marta.heard('me').filter((me) => me.offers?.length > 0).length;
   const earlier = offers();
   const waits = anna.heard('queue').filter((q) => q.position > 0).length;
@@ -173,7 +173,7 @@ test('who writes again is back with the same agent, without a wait', async () =>
   assert.equal(anna.heard('queue').filter((q) => q.position > 0).length, waits);
 });
 
-test('where the inbox allows it nobody has to say who they are', async () => {
+test('everyday: where the inbox allows it nobody has to say who they are', async () => {
   await marta.presence('Not accepting');
   const admin = await administrator(place.demo);
   const { inboxes } = await admin.call('config');

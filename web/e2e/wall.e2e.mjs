@@ -267,7 +267,7 @@ test('a bookmark with a name and queues shows these queues and their agents', as
   await one.leave();
 });
 
-test('everyday: a wall display shows the figures of a queue without signing in, until its link is ended', async () => {
+test('ci: a wall display shows the figures of a queue without signing in, until its link is ended', async () => {
   const one = await place.open('/wall', { self: 'Ines' });
   const { page, context } = one;
   await page.getByRole('button', { name: 'All queues' }).click();

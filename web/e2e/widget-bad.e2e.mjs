@@ -142,7 +142,7 @@ test('a file too large says so and offers no second try; the line can go without
   rmSync(folder, { recursive: true });
 });
 
-test('everyday: a refused file says why where it stands; the others and the text go', async () => {
+test('a refused file says why where it stands; the others and the text go', async () => {
   const one = await guest(browser, site, { script: { ...talks, answers: echo } });
   const { frame, game } = one;
   const file = (name) => ({ name, mimeType: 'text/plain', buffer: Buffer.from('abc') });

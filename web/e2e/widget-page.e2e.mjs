@@ -42,7 +42,7 @@ const queued = (calls) => {
 const told = ({ page }, type) =>
   page.evaluate((t) => window.told.filter((one) => one.type === t).map((one) => one.data), type);
 
-test('calls before the script is there are carried out, in order; a name that is none says so', async () => {
+test('ci: calls before the script is there are carried out, in order; a name that is none says so', async () => {
   const warned = [];
   const one = await guest(browser, site, {
     closed: true,

@@ -44,7 +44,7 @@ const starts = {
   },
 };
 
-test('form, queue, agent: a first talk from nothing', async () => {
+test('ci: form, queue, agent: a first talk from nothing', async () => {
   const one = await guest(browser, site, { script: { answers: starts } });
   const { frame, game } = one;
   await frame.getByLabel('Name').fill('Anna-Lena');
@@ -323,7 +323,7 @@ test('phone: full screen, the page behind is out of reach; unread shows on the l
   await leave(one);
 });
 
-test('long: dark passes the same checks', async () => {
+test('dark passes the same checks', async () => {
   const one = await guest(browser, site, {
     script: { conversations: [conversation({ delivered: 0, seen: 0 })], history: { cnv_1: talk() } },
     colorScheme: 'dark',

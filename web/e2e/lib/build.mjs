@@ -7,8 +7,12 @@ import { fileURLToPath } from 'node:url';
 
 const root = join(dirname(fileURLToPath(import.meta.url)), '..', '..', '..');
 
-/** Builds them into a folder of their own, which `remove` deletes; the environment names them for child processes. */
+/**
+ * Builds them into a folder of their own, which `remove` deletes; the environment names them for child processes. If it names
+ * both already, those are used.
+ */
 export function build() {
+  if (process.env.PARLEY_BINARY && process.env.PAGETEST_BINARY) return { remove() {} };
   const scratch = mkdtempSync(join(tmpdir(), 'parley-e2e-'));
   process.env.PARLEY_BINARY = join(scratch, 'parley');
   process.env.PAGETEST_BINARY = join(scratch, 'pagetest');

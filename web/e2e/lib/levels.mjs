@@ -1,0 +1,44 @@
+// Which tests a run consists of. DESIGN.md says what belongs to each level.
+
+/** The titles of each level. A test also runs if its parent matches, and the parent of all is named <root>. */
+const TITLES = { everyday: /^everyday: /, ci: /^ci: /, proofs: /^(?!everyday: |ci: |<root>)/ };
+/** The files whose `ci` tests are repeated with a delay of each frame to the console. */
+const DELAYED = /^console-(aim|canned|desk|language|large|work)\./;
+/** The first name of the second half of the proofs. */
+const SECOND_HALF = 'e';
+
+const isBenchmark = (name) => name.includes('bench');
+
+/** Reports whether a file may have tests of a level. Only a file in which every title is marked has no proofs. */
+function mayHave(level, source) {
+  if (level !== 'proofs') return new RegExp(`['"\`]${level}: `).test(source);
+  const calls = [...source.matchAll(/(?<![.\w])(?:test|it|describe|suite)(?:\.\w+)?\(\s*(['"`](?:everyday|ci): )?/g)];
+  return calls.length === 0 || calls.some(([, mark]) => !mark);
+}
+
+/**
+ * Returns the rounds of a run: `{names, titles, delay, alone}`. sources has the text of each file by its name. words are an
+ * optional level, and parts of the names of files. Without a level, all tests of the named files run.
+ */
+export function rounds(sources, words) {
+  const tests = Object.keys(sources).filter((name) => !isBenchmark(name));
+  const of = (level, wanted = () => true) => ({
+    names: tests.filter((name) => wanted(name) && mayHave(level, sources[name])),
+    titles: TITLES[level],
+  });
+  const levels = {
+    everyday: [of('everyday')],
+    ci: [of('ci')],
+    'proofs-1': [of('proofs', (name) => name < SECOND_HALF), { ...of('ci', (name) => DELAYED.test(name)), delay: 300 }],
+    'proofs-2': [of('proofs', (name) => name >= SECOND_HALF)],
+  };
+  levels.all = Object.values(levels).flat();
+  const whole = [{ names: tests }, { names: Object.keys(sources).filter(isBenchmark), alone: true }];
+
+  const [level = 'everyday', ...rest] = words;
+  const [chosen, parts] = Object.hasOwn(levels, level) ? [levels[level], rest] : [whole, words];
+  const named = (name) => parts.length === 0 || parts.some((part) => name.includes(part));
+  return chosen
+    .map((round) => ({ ...round, names: round.names.filter(named) }))
+    .filter(({ names }) => names.length > 0);
+}

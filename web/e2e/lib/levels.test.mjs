@@ -1,0 +1,28 @@
+import { expect, test } from 'vitest';
+import { rounds } from './levels.mjs';
+
+const SOURCES = {
+  'audit.e2e.mjs': "test('ci: a', f); /x/.test(text);",
+  'console-bench.e2e.mjs': "test('ci: timed', f);",
+  'console-work.e2e.mjs': "test(\n  `ci: b`, f); test('c', f);",
+  'made.e2e.mjs': 'stories(table);',
+  'pages.e2e.mjs': "for (const set of ['ci: ', '']) test(`${set}d`, f);",
+  'walk.e2e.mjs': "test('everyday: e', f); test.skip('f', f);",
+};
+
+test.each([
+  [[], ['walk']],
+  [['ci'], ['audit console-work pages']],
+  [['proofs-1'], ['console-work', 'console-work']],
+  [['proofs-2'], ['made pages walk']],
+  [['ci', 'aud', 'walk'], ['audit']],
+  [['console'], ['console-work', 'console-bench']],
+  [['proofs-3'], []],
+])('the files of %j', (words, want) => {
+  expect(rounds(SOURCES, words).map(({ names }) => names.join(' ').replaceAll('.e2e.mjs', ''))).toEqual(want);
+});
+
+test.each(['everyday: a', 'ci: a', 'CI: a', 'a ci: b', 'a'])('“%s” is in exactly one level', (title) => {
+  const levels = rounds({ 'new.e2e.mjs': `test('${title}', f);` }, ['all']);
+  expect(levels.filter(({ titles }) => titles.test(title))).toHaveLength(1);
+});
