@@ -6,13 +6,13 @@ var folders = []struct {
 	name, title string
 	pages       []string
 }{
-	{"start", "Start", []string{index, "tour", "install"}},
+	{"start", "Start", []string{index, "tour", "install", "limitations"}},
 	{"guides", "Guides", []string{
 		"agents", "supervisors", "administration", "automation", "assistant", "email", "whatsapp", "simulation",
 		"sign-in", "roles", "privacy", "redaction", "centre-files", "moving",
 	}},
 	{"integrate", "Integrate", []string{"api", "page-api", "sdk", "webhooks", "bots", "channels", "panels"}},
 	{"operate", "Operate", []string{"operations", "cluster", "sizing", "kubernetes", "backup", "attachments", "repair", "troubleshooting"}},
-	{"reference", "Reference", []string{"configuration"}},
+	{"reference", "Reference", []string{"configuration", "performance"}},
 	{"internals", "Internals", []string{"architecture", "development", "rules", "benchmarks"}},
 }
