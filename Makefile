@@ -1,5 +1,5 @@
 # Each target is one script or one command; the scripts say what they need and install it where they may.
-.PHONY: build quick test proofs race lint gen ui translations pages shots pictures demo bench sim faults mail repair privacy release ci
+.PHONY: build quick test proofs race lint gen ui translations pages shots pictures demo bench figures sim faults mail repair privacy release ci
 
 # With -trimpath everywhere, tests, browser tests and builds share their compiled packages, also between clones.
 export GOFLAGS := $(filter-out -trimpath,$(shell go env GOFLAGS)) -trimpath
@@ -45,6 +45,9 @@ demo: ## a contact centre on loopback
 
 bench: ## 500 conversations, 20 s
 	go run ./cmd/parley bench chats --conversations 500 --duration 20s
+
+figures: build ## measures for about ten minutes, on a quiet Linux machine; writes docs/reference/performance.md and the figures of README.md
+	go run ./bench/figures --commit $$(git describe --always --dirty --exclude '*')
 
 sim: ## 10,000 rounds of every simulation of the cluster, 50 of a contact centre in storm
 	go test ./cluster/... -run '^TestSim' -count=1 -timeout 6h -sim.rounds=10000

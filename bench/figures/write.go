@@ -1,0 +1,135 @@
+//go:build linux
+
+package main
+
+import (
+	"bytes"
+	"embed"
+	"fmt"
+	"math"
+	"os"
+	"strconv"
+	"strings"
+	"text/template"
+
+	"parley/bench"
+)
+
+const (
+	pageFile   = "docs/reference/performance.md"
+	chartFile  = "docs/pictures/performance.svg"
+	readmeFile = "README.md"
+
+	beginMark, endMark = "<!-- figures -->\n", "<!-- /figures -->\n"
+)
+
+//go:embed *.tmpl
+var templateFiles embed.FS
+
+var templates = template.Must(template.New("").Funcs(template.FuncMap{
+	"number": number,
+	"count":  func(n int) string { return number(float64(n)) },
+	"ms":     milliseconds,
+	"MB":     func(bytes float64) string { return number(bytes/1e6) + " MB" },
+	"memory": func(m bench.Memory) string { return number((m.Heap+m.Stacks)/1024) + " KB" },
+}).ParseFS(templateFiles, "*.tmpl"))
+
+// number rounds to two significant digits, because no figure is more exact, and separates thousands.
+func number(x float64) string {
+	x, _ = strconv.ParseFloat(fmt.Sprintf("%.2g", x), 64)
+	text := strconv.FormatFloat(x, 'f', -1, 64)
+	for i := len(text) - 3; x >= 1000 && i > 0; i -= 3 {
+		text = text[:i] + "," + text[i:]
+	}
+	return text
+}
+
+func milliseconds(ms float64) string {
+	if ms >= 1000 {
+		return number(ms/1000) + " s"
+	}
+	return number(ms) + " ms"
+}
+
+// Query returns the p99 of a kind of query of the scenario history.
+func (f *figures) Query(name string) string {
+	for _, q := range f.History.Queries {
+		if q.Name == name {
+			return milliseconds(q.Page.P99)
+		}
+	}
+	return "not measured"
+}
+
+// chart has a heading and a bar for each centre, for each of its figures. Lengths are in pixels.
+type chart struct {
+	Height int
+	Rows   []chartRow
+}
+
+type chartRow struct {
+	Y, Width     int
+	Label, Value string // a heading has no value
+	Overloaded   bool
+}
+
+func (f *figures) Chart() (c chart) {
+	const rowHeight, longestBar = 24, 170
+	add := func(row chartRow) {
+		row.Y = c.Height
+		c.Rows, c.Height = append(c.Rows, row), c.Height+rowHeight
+	}
+	panel := func(heading string, value func(centre) float64) {
+		add(chartRow{Label: heading})
+		most := math.SmallestNonzeroFloat64
+		for _, ce := range f.Centres {
+			most = max(most, value(ce))
+		}
+		for _, ce := range f.Centres {
+			row := chartRow{Label: ce.Name(), Value: number(value(ce)), Width: int(math.Ceil(value(ce) / most * longestBar)), Overloaded: ce.Overloaded()}
+			if ce.NoResult {
+				row.Value = "failed"
+			}
+			add(row)
+		}
+		c.Height += rowHeight / 2
+	}
+	panel("Cores in use", func(ce centre) float64 { return ce.Cores })
+	panel("Seconds until all consoles are back after a kill", func(ce centre) float64 { return ce.ResumeSeconds })
+	return c
+}
+
+// splitReadme returns the README before and after its figures.
+func splitReadme() (before, after string, err error) {
+	text, err := os.ReadFile(readmeFile)
+	if err != nil {
+		return "", "", err
+	}
+	before, rest, _ := strings.Cut(string(text), beginMark)
+	_, after, found := strings.Cut(rest, endMark)
+	if !found {
+		return "", "", fmt.Errorf("%s lacks the lines %q and %q", readmeFile, beginMark, endMark)
+	}
+	return before + beginMark, endMark + after, nil
+}
+
+func (f *figures) write() error {
+	before, after, err := splitReadme()
+	if err != nil {
+		return err
+	}
+	for _, file := range []struct{ name, template, before, after string }{
+		{chartFile, "chart.tmpl", "", ""},
+		{pageFile, "page.tmpl", "", ""},
+		{readmeFile, "readme.tmpl", before, after},
+	} {
+		text := bytes.NewBufferString(file.before)
+		if err := templates.ExecuteTemplate(text, file.template, f); err != nil {
+			return err
+		}
+		if err := os.WriteFile(file.name, append(text.Bytes(), file.after...), 0o644); err != nil {
+			return err
+		}
+	}
+	return nil
+}
