@@ -14,5 +14,5 @@ var folders = []struct {
 	{"integrate", "Integrate", []string{"api", "page-api", "sdk", "webhooks", "bots", "channels", "panels"}},
 	{"operate", "Operate", []string{"operations", "cluster", "sizing", "kubernetes", "backup", "attachments", "repair", "troubleshooting"}},
 	{"reference", "Reference", []string{"configuration", "performance"}},
-	{"internals", "Internals", []string{"architecture", "development", "rules", "benchmarks"}},
+	{"internals", "Internals", []string{"architecture", "development", "rules", "formats", "fault-tests", "benchmarks"}},
 }
