@@ -88,6 +88,7 @@ type Gateway struct {
 	auth     *auth.Auth
 	hub      *hub.Hub
 	sessions *session.Server
+	api      *rest.API
 	service  *service.Env
 	endWaits context.CancelFunc // closes service.Env.Closing
 	notifier *webpush.Notifier  // nil: there are no notifications
@@ -127,7 +128,7 @@ func New(o Options) *Gateway {
 	closing, stop := context.WithCancel(context.Background())
 	env.NextChange, env.Closing, g.endWaits = o.NextChange, closing.Done(), stop
 	env.PublicURL, env.ModelUsed = o.PublicURL, modelMetrics(o.Registerer)
-	env.Queries = o.Queries
+	env.Queries, env.Panics = o.Queries, panicReporter(o.Logger, o.Registerer)
 	g.service = env
 	g.notify(env)
 	starts := session.StartsAMinute(l.StartsMinute)
@@ -135,11 +136,11 @@ func New(o Options) *Gateway {
 	g.sessions = session.New(session.Options{
 		Env: env, Hub: g.hub, Auth: g.auth, Rand: o.Rand, Limits: l.Limits, Starts: starts, Logger: o.Logger, Registerer: o.Registerer, Reconnect: l.Reconnect, OtherGateways: o.OtherGateways, PageOrigins: pageOrigins,
 	})
-	api := rest.New(rest.Options{
+	g.api = rest.New(rest.Options{
 		Env: env, Auth: g.auth, Files: store, Rand: o.Rand, Limits: l.Limits, Starts: starts, Logger: o.Logger, Registerer: o.Registerer, Version: o.Version, PageOrigins: pageOrigins,
 	})
 	g.mux.Handle("/ws", g.sessions)
-	g.mux.Handle("/api/", api)
+	g.mux.Handle("/api/", g.api)
 	g.mux.Handle(service.SCIMPath+"/", scim.Handler(env, o.Rand))
 	g.mux.HandleFunc("GET /proactive.js", g.proactive)
 	g.mux.HandleFunc("GET /proactive-visit.js", g.proactiveVisit)
@@ -171,6 +172,7 @@ func (g *Gateway) Service() *service.Env { return g.service }
 
 // ServeHTTP implements http.Handler.
 func (g *Gateway) ServeHTTP(w http.ResponseWriter, r *http.Request) {
+	defer g.api.AnswerPanic(w, r)
 	g.proxies.resolve(r)
 	g.mux.ServeHTTP(w, r)
 }

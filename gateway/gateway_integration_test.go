@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"log/slog"
 	"net"
 	"net/http"
 	"net/http/httptest"
@@ -83,6 +84,7 @@ func (h *testCentre) start() {
 			}
 		}})
 	h.gateway = gateway.New(gateway.Options{Backend: h.node, UI: http.NotFoundHandler(), Now: time.Now, Rand: randtest.New(5), Registerer: h.registry, Version: "test", Mail: slowMail,
+		Logger:   slog.New(slog.NewTextHandler(h.t.Output(), &slog.HandlerOptions{Level: slog.LevelError})),
 		Outgoing: outgoingtest.Client(h.t, &h.outside),
 		Push:     gateway.Push{Subscribed: h.node.Subscribed, Services: webpush.ParseServices("*.push.test"), Client: &http.Client{Transport: h.pushServices}}})
 	h.server = &http.Server{Handler: h.gateway}

@@ -187,6 +187,22 @@ func TestSCIMMovesAnAuditorToAnotherGroup(t *testing.T) {
 	})
 }
 
+func TestSCIMFiltersOnComplexAttributes(t *testing.T) {
+	bubble(t, func(t *testing.T) {
+		r := newSCIMRig(t)
+		zoe := r.scim("POST", "Users", scimUser+`"userName":"zoe","name":{"givenName":"Zoe"},"emails":[{"value":"zoe@example.org"}]}`, 201)
+		group := r.scim("POST", "Groups", scimGroup+`"displayName":"Early","members":[{"value":"`+zoe+`"}]}`, 201)
+		r.scim("POST", "Groups", scimGroup+`"displayName":"Late"}`, 201)
+		for _, f := range []string{`members eq %q`, `members.value eq %q`, `members[value eq %q]`, `not (members eq %q)`, `id eq "` + group + `" and Members eq %q`} {
+			r.finds("Groups", fmt.Sprintf(f, zoe), 1)
+		}
+		r.finds("Groups", `members eq "nobody"`, 0)
+		r.finds("Users", `emails co "zoe@"`, 1)
+		r.finds("Users", `name.givenName eq "Zoe"`, 1)
+		r.finds("Users", `name eq "Zoe" or meta eq "x" or emails eq 1`, 0)
+	})
+}
+
 func TestSCIMRefusals(t *testing.T) {
 	bubble(t, func(t *testing.T) {
 		r := newSCIMRig(t)

@@ -173,8 +173,8 @@ func (n *Node) start(ctx context.Context, m *discovery) error {
 	}
 	mux := http.NewServeMux()
 	mux.Handle("/", n.gateway)
-	mux.Handle("POST /mail/{inbox}", n.startMail(registry))
-	mux.Handle(protocol.WhatsAppCallback, n.whatsapp.Webhook(n.gateway.Service()))
+	mux.Handle("POST /mail/{inbox}", n.gateway.Recovering(n.startMail(registry)))
+	mux.Handle(protocol.WhatsAppCallback, n.gateway.Recovering(n.whatsapp.Webhook(n.gateway.Service())))
 	var handler http.Handler = mux
 	if o.Middleware != nil {
 		handler = o.Middleware(mux)
@@ -352,6 +352,9 @@ func (n *Node) serveOps(registry *prometheus.Registry) {
 		return
 	}
 	server := &ops.Server{Metrics: registry, Checks: &n.checks, Log: n.log, Version: n.opts.Version, Token: n.conf.OpsToken, More: n.admin.Pages()}
+	for pattern, page := range server.More {
+		server.More[pattern] = n.gateway.Recovering(page).ServeHTTP
+	}
 	ctx, cancel := context.WithCancel(context.Background())
 	ended := make(chan error, 1)
 	go func() { ended <- server.Serve(ctx, n.opts.Ops) }()

@@ -4,6 +4,8 @@ import (
 	"context"
 	"sync"
 	"time"
+
+	"parley/internal/panics"
 )
 
 // askOthers puts a question to the other running nodes, and returns the answers that come within two seconds.
@@ -14,7 +16,7 @@ func (n *Node) askOthers(ctx context.Context, question string, body []byte) (ans
 	ctx, cancel := context.WithTimeout(ctx, 2*time.Second)
 	defer cancel()
 	var mu sync.Mutex
-	var asked sync.WaitGroup
+	var asked panics.Group
 	view, _ := n.peers.members.Load().View()
 	for _, m := range view.Members {
 		if !m.Alive || m.ID == n.peers.node {

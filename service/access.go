@@ -163,18 +163,19 @@ const hiddenWithin = 5 * time.Second
 
 // refuse ends a command that its entity refused. A caller who may not read the conversation gets not_found, because any other
 // refusal would reveal that it exists. This check may block, so it has its own goroutine.
-func (x *Exec) refuse(target id.Ref, a *actors.Answer, done Done) {
+func (x *Exec) refuse(target id.Ref, a *actors.Answer) {
 	if target.Kind != id.Conversation || x.Caller.Role == Customer || x.Caller.IsBot() { // the conversation itself refuses other customers and bots
-		done(nil, x.refused(a))
+		x.end(nil, x.refused(a))
 		return
 	}
 	go func() {
+		defer x.endOnPanic()
 		ctx, cancel := context.WithTimeout(context.Background(), hiddenWithin)
 		defer cancel()
 		if _, err := x.view(ctx, target.ID); err != nil {
-			done(nil, err)
+			x.end(nil, err)
 			return
 		}
-		done(nil, x.refused(a))
+		x.end(nil, x.refused(a))
 	}()
 }

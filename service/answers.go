@@ -199,15 +199,16 @@ func (x *Exec) answered(a *actors.Answer) answered {
 
 // waitAll sends one command to several entities and returns their answers in the same order.
 func (x *Exec) waitAll(ctx context.Context, body event.Message, targets ...id.Ref) []answered {
-	got := make([]chan answered, len(targets))
+	got := make([]chan actors.Answer, len(targets))
 	for i, target := range targets {
-		got[i] = make(chan answered, 1)
-		x.Backend.Ask(actors.Ask{Target: target, By: x.Caller.Author(), Body: body, Done: func(a actors.Answer) { got[i] <- x.answered(&a) }})
+		got[i] = make(chan actors.Answer, 1)
+		submit(ctx, x.Backend, actors.Ask{Target: target, By: x.Caller.Author(), Body: body, Done: func(a actors.Answer) { got[i] <- a }})
 	}
 	out := make([]answered, len(targets))
 	for i := range got {
 		select {
-		case out[i] = <-got[i]:
+		case a := <-got[i]:
+			out[i] = x.answered(&a)
 		case <-ctx.Done():
 			out[i].err = Fault(ctx.Err())
 		}

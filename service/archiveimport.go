@@ -6,7 +6,6 @@ import (
 	"encoding/hex"
 	"fmt"
 	"strconv"
-	"sync"
 
 	"parley/engine/contact"
 	"parley/engine/conversation"
@@ -15,6 +14,7 @@ import (
 	"parley/engine/msg/conv"
 	"parley/engine/msg/ctc"
 	"parley/gateway/protocol"
+	"parley/internal/panics"
 	"parley/service/wire"
 )
 
@@ -61,7 +61,7 @@ func (x *Exec) importEach(field string, n int, version uint64, one func(int, *wi
 		return nil, protocol.NewError(protocol.Busy).After(retryAfter)
 	}
 	names, results, failed := wire.NewArchiveNames(config), make([]protocol.ImportResult, n), make([]*protocol.Error, n)
-	var all sync.WaitGroup
+	var all panics.Group
 	for i := range n {
 		all.Go(func() {
 			if err := one(i, names, &results[i]); err != nil && err.Row().Do == protocol.Fix {

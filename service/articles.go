@@ -153,7 +153,7 @@ func solved(ctx context.Context, x *Exec, b *protocol.OfArticle) (*protocol.Empt
 // asSystem asks the knowledge base for somebody who has no account.
 func asSystem(ctx context.Context, b backend.Backend, body *art.Command) (*art.Reply, *protocol.Error) {
 	got := make(chan actors.Answer, 1)
-	b.Ask(actors.Ask{Target: articles.Base, By: event.System, Body: body, Done: func(a actors.Answer) { got <- a }})
+	submit(ctx, b, actors.Ask{Target: articles.Base, By: event.System, Body: body, Done: func(a actors.Answer) { got <- a }})
 	select {
 	case a := <-got:
 		switch {

@@ -26,7 +26,7 @@ type Command struct {
 	Body      reflect.Type
 	OK        reflect.Type
 	Kind      Kind
-	run       func(ctx context.Context, x *Exec, body any, done Done)
+	run       func(ctx context.Context, x *Exec, body any) // calls x.end, at once or later
 	blocks    func(x *Exec, body any) bool
 
 	Within time.Duration // how long it may take; 0 = as long as the transport allows for any command
@@ -117,9 +117,15 @@ func (c *Command) Blocks(x *Exec, body any) bool {
 	return c.Kind == Read || c.blocks != nil && c.blocks(x, body)
 }
 
-// Run executes an admitted command. done is called once, possibly from the goroutine of an actor, and must not block.
+// Run executes an admitted command. done is called once, possibly from the goroutine of an actor, and must not block. A panic ends
+// the command with PanicError; if done itself panics on a result, it is called again with that error.
 func (c *Command) Run(ctx context.Context, x *Exec, body any, done Done) {
-	c.run(ctx, x, body, done)
+	x.command, x.done = c, done
+	defer x.endOnPanic()
+	if c.Kind == Export || c.Kind != Volatile && c.Blocks(x, body) { // only these can wait for an entity
+		ctx = context.WithValue(ctx, execKey{}, x)
+	}
+	c.run(ctx, x, body)
 }
 
 // await executes an admitted command and waits for its answer.
@@ -151,7 +157,7 @@ type plan struct {
 }
 
 // finish completes a command that the entity has accepted.
-func (p *plan) finish(reply event.Message, done Done) {
+func (p *plan) finish(x *Exec, reply event.Message) {
 	var ok any = protocol.Empty{}
 	if p.ok != nil {
 		ok = p.ok(reply)
@@ -159,28 +165,25 @@ func (p *plan) finish(reply event.Message, done Done) {
 	if p.then != nil {
 		if rest := p.then(reply); rest != nil {
 			go func() {
-				if err := rest(); err != nil {
-					done(nil, err)
-					return
-				}
-				done(ok, nil)
+				defer x.endOnPanic()
+				x.end(ok, rest())
 			}()
 			return
 		}
 	}
-	done(ok, nil)
+	x.end(ok, nil)
 }
 
 // ask makes a row that goes to an entity.
 func ask[B, O any](c Command, make func(ctx context.Context, x *Exec, b *B) (plan, *protocol.Error)) *Command {
 	c.Kind, c.Keyed, c.Body, c.OK = Write, true, reflect.TypeFor[B](), reflect.TypeFor[O]()
-	c.run = func(ctx context.Context, x *Exec, body any, done Done) {
+	c.run = func(ctx context.Context, x *Exec, body any) {
 		p, err := make(ctx, x, body.(*B))
 		if err != nil {
-			done(nil, err)
+			x.end(nil, err)
 			return
 		}
-		(&asking{plan: p, x: x, done: done}).send(p.body)
+		(&asking{plan: p, x: x}).send(p.body)
 	}
 	return &c
 }
@@ -189,38 +192,40 @@ func ask[B, O any](c Command, make func(ctx context.Context, x *Exec, b *B) (pla
 type asking struct {
 	plan
 	x       *Exec
-	done    Done
 	refused *actors.Answer // the refusal after which another body was sent
 }
 
 func (k *asking) send(body event.Message) {
+	k.x.submitted.Store(true)
 	k.x.Backend.Ask(actors.Ask{Target: k.target, By: k.x.Caller.Author(), Key: cmp.Or(k.key, k.x.Key), Body: body, Done: k.answered})
 }
 
 func (k *asking) answered(a actors.Answer) {
+	defer k.x.endOnPanic()
 	switch {
 	case a.Refusal != nil && k.instead != nil:
 		go k.tryInstead(new(a))
 	case a.Refusal != nil:
-		k.x.refuse(k.target, new(a), k.done)
+		k.x.refuse(k.target, new(a))
 	case k.refused != nil && errors.Is(a.Err, actors.ErrKeyReused): // by a node of an older release, for which bodies differ
-		k.done(nil, k.x.refused(k.refused))
+		k.x.end(nil, k.x.refused(k.refused))
 	case a.Err != nil:
 		e := Fault(a.Err)
 		if a.RetryAfter > 0 {
 			e = e.After(a.RetryAfter)
 		}
-		k.done(nil, e)
+		k.x.end(nil, e)
 	default:
-		k.finish(a.Reply, k.done)
+		k.finish(k.x, a.Reply)
 	}
 }
 
 // tryInstead sends another body after a refusal, or passes the refusal on. It may block.
 func (k *asking) tryInstead(refused *actors.Answer) {
+	defer k.x.endOnPanic()
 	other := k.instead(refused)
 	if other == nil {
-		k.x.refuse(k.target, refused, k.done)
+		k.x.refuse(k.target, refused)
 		return
 	}
 	k.refused = refused
@@ -230,13 +235,8 @@ func (k *asking) tryInstead(refused *actors.Answer) {
 // read makes a row that reads.
 func read[B, O any](c Command, do func(ctx context.Context, x *Exec, b *B) (*O, *protocol.Error)) *Command {
 	c.Kind, c.Body, c.OK = Read, reflect.TypeFor[B](), reflect.TypeFor[O]()
-	c.run = func(ctx context.Context, x *Exec, body any, done Done) {
-		ok, err := do(ctx, x, body.(*B))
-		if err != nil {
-			done(nil, err)
-			return
-		}
-		done(ok, nil)
+	c.run = func(ctx context.Context, x *Exec, body any) {
+		x.end(do(ctx, x, body.(*B)))
 	}
 	return &c
 }
@@ -244,12 +244,8 @@ func read[B, O any](c Command, do func(ctx context.Context, x *Exec, b *B) (*O, 
 // tell makes a volatile row.
 func tell[B any](c Command, do func(ctx context.Context, x *Exec, b *B) *protocol.Error) *Command {
 	c.Kind, c.Body, c.OK = Volatile, reflect.TypeFor[B](), reflect.TypeFor[protocol.Empty]()
-	c.run = func(ctx context.Context, x *Exec, body any, done Done) {
-		if err := do(ctx, x, body.(*B)); err != nil {
-			done(nil, err)
-			return
-		}
-		done(protocol.Empty{}, nil)
+	c.run = func(ctx context.Context, x *Exec, body any) {
+		x.end(protocol.Empty{}, do(ctx, x, body.(*B)))
 	}
 	return &c
 }

@@ -33,14 +33,15 @@ type Draft struct {
 	commands int
 }
 
+// draftOutgoing checks only the form of the addresses in a configuration that is not saved. With a transport, names are not looked up.
+var draftOutgoing = outgoing.New(outgoing.Options{
+	Allow: []netip.Prefix{netip.MustParsePrefix("0.0.0.0/0"), netip.MustParsePrefix("::/0")}, Transport: &http.Transport{},
+})
+
 // NewDraft returns an empty draft.
 func NewDraft() *Draft {
 	b := &offline{draftConfig: draftConfig{org: org.New(), env: entity.Env{Self: org.Self, Zone: zone.OrUTC, ClusterVersion: math.MaxUint32}}}
-	anywhere := []netip.Prefix{netip.MustParsePrefix("0.0.0.0/0"), netip.MustParsePrefix("::/0")}
-	return &Draft{backend: b, env: &Env{
-		Backend: b, Now: func() time.Time { return time.Time{} },
-		Outgoing: outgoing.New(outgoing.Options{Allow: anywhere, Transport: &http.Transport{}}), // with a transport, names are not looked up
-	}}
+	return &Draft{backend: b, env: &Env{Backend: b, Now: func() time.Time { return time.Time{} }, Outgoing: draftOutgoing}}
 }
 
 // Load adds an object that the centre has, given as the body of the command that stores it. It is not checked, because a saved object

@@ -67,16 +67,17 @@ func (d *draftConfig) apply(ctx context.Context, x *Exec, index int, change prot
 	if c == nil || c.Kind != Write || c.Needs == nil || c.Needs.Role < Supervisor || !strings.HasPrefix(c.Name, "put_") && !strings.HasPrefix(c.Name, "delete_") {
 		return notAllowed
 	}
-	draft := &Exec{Env: &Env{Backend: d, Now: x.Now, TextLimit: x.TextLimit}, Caller: x.Caller, Key: hashedKey([]byte(strconv.Itoa(index)))}
+	env := &Env{Backend: d, Now: x.Now, TextLimit: x.TextLimit, Outgoing: draftOutgoing, Panics: x.Panics}
+	draft := &Exec{Env: env, Caller: x.Caller, Key: hashedKey([]byte(strconv.Itoa(index)))}
 	body, refusal := c.Admit(draft, change.Body)
 	if refusal == nil {
-		done := make(chan *protocol.Error, 1)
-		c.Run(ctx, draft, body, func(_ any, err *protocol.Error) { done <- err })
-		refusal = <-done
+		_, refusal = c.await(context.WithoutCancel(ctx), draft, body)
 	}
 	switch {
 	case d.foreign:
 		return notAllowed
+	case refusal != nil && refusal.Code == protocol.Unknown: // it has panicked, and was submitted only to the copy
+		return PanicError(false).With("change", index)
 	case refusal != nil:
 		return refusal.With("change", index)
 	}

@@ -15,6 +15,7 @@ import (
 	"parley/internal/cpushare"
 	"parley/internal/openai"
 	"parley/internal/outgoing"
+	"parley/internal/panics"
 	"parley/service/backend"
 	"parley/service/limit"
 	"parley/service/sso"
@@ -81,6 +82,8 @@ type Env struct {
 
 	// Logger gets the failures that no client is told about; nil: they are not logged.
 	Logger *slog.Logger
+	// Panics records the panics of requests; nil: they are not recovered.
+	Panics *panics.Reporter
 
 	keyUses       keyUses
 	discovery     sso.Discovery
@@ -124,6 +127,11 @@ type Exec struct {
 
 	inbound *conv.Post // the message of a Sender; nil for a command of a client
 	loading bool       // the command loads a saved object into a Draft, so it is not checked again
+
+	submitted atomic.Bool
+	ended     atomic.Bool
+	command   *Command
+	done      Done
 }
 
 // view reads a conversation that the caller may read.

@@ -6,7 +6,6 @@ import (
 	"encoding/json"
 	"errors"
 	"slices"
-	"sync"
 	"time"
 
 	"parley/engine/centre"
@@ -19,6 +18,7 @@ import (
 	"parley/engine/webhook"
 	"parley/gateway/protocol"
 	"parley/index/eventstream"
+	"parley/internal/panics"
 	"parley/service/backend"
 	"parley/service/wire"
 )
@@ -219,12 +219,12 @@ func (x *Exec) sources(ctx context.Context, events []eventstream.Event) map[id.R
 		all[e.Source].removes = all[e.Source].removes || isRemoval(&events[n].Event)
 	}
 	slots := make(chan struct{}, viewsAtOnce)
-	var reading sync.WaitGroup
+	var reading panics.Group
 	for ref, s := range all {
 		slots <- struct{}{}
 		reading.Go(func() {
+			defer func() { <-slots }()
 			s.err = s.read(ctx, x, ref)
-			<-slots
 		})
 	}
 	reading.Wait()

@@ -96,7 +96,7 @@ func (x *Exec) readsForExport(ctx context.Context) func(*conv.View) (bool, error
 func (x *Exec) noteExport(ctx context.Context, file string) *protocol.Error {
 	answered := make(chan actors.Answer, 1)
 	noted := &agt.AuditAction{Body: &agt.AuditAction_Exported{Exported: file}}
-	x.Backend.Ask(actors.Ask{Target: x.Caller.Own(), By: x.Caller.Author(), Body: &agt.Command{Body: &agt.Command_NoteDeed{NoteDeed: noted}}, Done: func(a actors.Answer) { answered <- a }})
+	submit(ctx, x.Backend, actors.Ask{Target: x.Caller.Own(), By: x.Caller.Author(), Body: &agt.Command{Body: &agt.Command_NoteDeed{NoteDeed: noted}}, Done: func(a actors.Answer) { answered <- a }})
 	select {
 	case a := <-answered:
 		if a.Refusal != nil {

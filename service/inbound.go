@@ -203,7 +203,7 @@ func (e *Env) askAsSystem(ctx context.Context, target id.Ref, key id.ID, body ev
 // askAs is askAsSystem for any author.
 func (e *Env) askAs(ctx context.Context, by event.Author, target id.Ref, key id.ID, body event.Message) (event.Message, *protocol.Error) {
 	done := make(chan actors.Answer, 1)
-	e.Backend.Ask(actors.Ask{Target: target, By: by, Key: key, Body: body, Done: func(a actors.Answer) { done <- a }})
+	submit(ctx, e.Backend, actors.Ask{Target: target, By: by, Key: key, Body: body, Done: func(a actors.Answer) { done <- a }})
 	select {
 	case a := <-done:
 		got := (&Exec{Env: e, Caller: &Caller{}}).answered(&a)

@@ -34,13 +34,8 @@ var originals = []*Command{
 // download makes a row that answers with a file.
 func download[B, O any](c Command, do func(ctx context.Context, x *Exec, b *B) (*Download, *protocol.Error)) *Command {
 	c.Kind, c.Body, c.OK = Export, reflect.TypeFor[B](), reflect.TypeFor[O]()
-	c.run = func(ctx context.Context, x *Exec, body any, done Done) {
-		file, err := do(ctx, x, body.(*B))
-		if err != nil {
-			done(nil, err)
-			return
-		}
-		done(file, nil)
+	c.run = func(ctx context.Context, x *Exec, body any) {
+		x.end(do(ctx, x, body.(*B)))
 	}
 	return &c
 }

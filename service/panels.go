@@ -177,6 +177,7 @@ func (c *panelCall) record(press id.ID, button string) (first bool, _ *protocol.
 		Panel: c.panel.Id, Button: button, Attempt: c.x.unique().Bytes(), Conversation: &agt.AuditAction_Conversation{Id: c.view.Id, Number: c.view.Number},
 	}}}
 	answered := make(chan actors.Answer, 1)
+	c.x.submitted.Store(true)
 	c.x.Backend.Ask(actors.Ask{Target: c.x.Caller.Own(), By: c.x.Caller.Author(), Key: hashedKey(press[:]),
 		Body: &agt.Command{Body: &agt.Command_NoteDeed{NoteDeed: noted}}, Done: func(a actors.Answer) { answered <- a }})
 	switch a := <-answered; {

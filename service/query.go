@@ -15,15 +15,15 @@ import (
 const queryWithin = 30 * time.Second
 
 // query marks a command that reads the indexes, or whose cost grows with the centre. It runs in the share of the CPU that queries have.
-// So does done, which encodes the answer.
+// So does its Done, which encodes the answer.
 func query(c *Command) *Command {
 	run := c.run
 	c.Query, c.Within = true, cmp.Or(c.Within, queryWithin)
-	c.run = func(ctx context.Context, x *Exec, body any, done Done) {
+	c.run = func(ctx context.Context, x *Exec, body any) {
 		if x.listsOwnWork(body) {
-			run(ctx, x, body, done)
-		} else if err := x.InTurn(ctx, x.Caller.ID, func(ctx context.Context) { run(ctx, x, body, done) }); err != nil {
-			done(nil, err)
+			run(ctx, x, body)
+		} else if err := x.InTurn(ctx, x.Caller.ID, func(ctx context.Context) { run(ctx, x, body) }); err != nil {
+			x.end(nil, err)
 		}
 	}
 	return c

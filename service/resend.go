@@ -2,7 +2,6 @@ package service
 
 import (
 	"context"
-	"sync"
 	"time"
 
 	"parley/engine/centre"
@@ -11,6 +10,7 @@ import (
 	"parley/engine/resending"
 	"parley/gateway/protocol"
 	"parley/index/eventstream"
+	"parley/internal/panics"
 )
 
 // webhookResends are the commands that send the events of a webhook again.
@@ -55,7 +55,7 @@ func (e *Env) resends(ctx context.Context, webhooks []*centre.Integration) []*pr
 	ctx, cancel := context.WithTimeout(ctx, 2*time.Second)
 	defer cancel()
 	all := make([]*protocol.WebhookResend, len(webhooks))
-	var reading sync.WaitGroup
+	var reading panics.Group
 	for n, w := range webhooks {
 		reading.Go(func() {
 			if r, _ := viewOf[*rsd.Run](ctx, e, resending.Of(w.Ref().ID)); r.GetStatus() != rsd.Status_NONE {

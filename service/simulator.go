@@ -3,7 +3,6 @@ package service
 import (
 	"context"
 	"errors"
-	"runtime/debug"
 	"sync"
 	"time"
 
@@ -50,8 +49,8 @@ func yielding(ctx context.Context) func(time.Duration) error {
 }
 
 // simulate runs work when no other simulation is running on this node. work returns a *protocol.Error or the error of a backend or
-// a simulation. A panic ends only this simulation, as a panic of an entity ends only its command.
-func (x *Exec) simulate(ctx context.Context, work func(context.Context) error) (failure *protocol.Error) {
+// a simulation.
+func (x *Exec) simulate(ctx context.Context, work func(context.Context) error) *protocol.Error {
 	ctx, cancel := context.WithTimeout(ctx, simulateWithin)
 	defer cancel()
 	if !x.simulator.acquire(ctx) {
@@ -61,12 +60,6 @@ func (x *Exec) simulate(ctx context.Context, work func(context.Context) error) (
 		return protocol.NewError(protocol.SimulationRunning).After(simulatorWait)
 	}
 	defer func() { <-x.simulator.busy }()
-	defer func() {
-		if cause := recover(); cause != nil {
-			failure = protocol.NewError(protocol.Internal)
-			x.logSimulation(cause, "stack", string(debug.Stack()))
-		}
-	}()
 	err := work(ctx)
 	switch refusal, refused := errors.AsType[*protocol.Error](err); {
 	case err == nil:
@@ -76,16 +69,11 @@ func (x *Exec) simulate(ctx context.Context, work func(context.Context) error) (
 	case refused:
 		return refusal
 	}
-	if failure = Fault(err); failure.Code == protocol.Internal {
-		x.logSimulation(err)
+	failure := Fault(err)
+	if failure.Code == protocol.Internal && x.Logger != nil {
+		x.Logger.Error("a simulation has failed", "err", err)
 	}
 	return failure
-}
-
-func (x *Exec) logSimulation(cause any, attributes ...any) {
-	if x.Logger != nil {
-		x.Logger.Error("a simulation has failed", append([]any{"err", cause}, attributes...)...)
-	}
 }
 
 // errPartial is the refusal of a simulation whose history is incomplete. Unlike a report, its result would not just be too low.

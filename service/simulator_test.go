@@ -33,9 +33,10 @@ func TestANodeRunsOneSimulationAtATime(t *testing.T) {
 		if err := x.simulate(t.Context(), quick); err != nil {
 			t.Errorf("after the first caller has left: %v", err)
 		}
-		if err := x.simulate(t.Context(), func(context.Context) error { panic("a defect") }); err == nil || err.Code != protocol.Internal {
-			t.Errorf("a panic: %v", err)
-		}
+		func() {
+			defer func() { _ = recover() }() // as Command.Run does; the simulator must be free afterwards
+			x.simulate(t.Context(), func(context.Context) error { panic("a defect") })
+		}()
 		if err := x.simulate(t.Context(), endless); err == nil || err.Code != protocol.PeriodTooLarge {
 			t.Errorf("too long: %v", err)
 		}

@@ -3,7 +3,6 @@ package service
 import (
 	"cmp"
 	"context"
-	"sync"
 	"sync/atomic"
 	"time"
 
@@ -18,6 +17,7 @@ import (
 	"parley/engine/rules"
 	"parley/gateway/protocol"
 	"parley/index"
+	"parley/internal/panics"
 	"parley/internal/zone"
 )
 
@@ -63,7 +63,7 @@ func tryRule(ctx context.Context, x *Exec, b *protocol.Rule) (*protocol.TryRuleO
 	only := (&centre.Config{Settings: config.Settings, Queues: config.Queues, Attributes: config.Attributes, Rules: map[id.ID]*rules.Rule{self: r}}).Index()
 	acted, failed := make([]time.Time, len(views)), make([]error, len(views))
 	var next atomic.Int64
-	var workers sync.WaitGroup
+	var workers panics.Group
 	for range triedAtOnce {
 		workers.Go(func() {
 			for i := next.Add(1) - 1; i < int64(len(views)); i = next.Add(1) - 1 {

@@ -7,7 +7,6 @@ import (
 	"maps"
 	"math/rand/v2"
 	"slices"
-	"sync"
 	"time"
 
 	"parley/actors"
@@ -21,6 +20,7 @@ import (
 	"parley/gateway/protocol"
 	"parley/index"
 	"parley/internal/cpushare"
+	"parley/internal/panics"
 	"parley/internal/zone"
 	"parley/service/backend"
 )
@@ -177,7 +177,7 @@ func (r *replay) readChats(ctx context.Context) error {
 	for some := range slices.Chunk(found, readAtOnce) {
 		var logs [readAtOnce][]event.Event
 		var failed [readAtOnce]error
-		var reads sync.WaitGroup
+		var reads panics.Group
 		for i, c := range some {
 			reads.Go(func() {
 				logs[i], failed[i] = r.Backend.History(ctx, actors.History{Target: id.Ref{Kind: id.Conversation, ID: id.FromBytes(c.Conversation)}, Limit: maxReplayedEvents})

@@ -41,7 +41,14 @@ func explained(c *service.Command, err *protocol.Error) *protocol.Error {
 	return err
 }
 
-func (a *API) run(c *service.Command, w http.ResponseWriter, r *http.Request) *protocol.Error {
+func (a *API) run(c *service.Command, w http.ResponseWriter, r *http.Request) (failure *protocol.Error) {
+	x := &service.Exec{Env: a.Env}
+	defer func() {
+		if cause := recover(); cause != nil {
+			a.Env.Panics.Report(c.Name, cause)
+			failure = service.PanicError(x.Submitted())
+		}
+	}()
 	wait := cmp.Or(c.Within, readWait)
 	if c.Kind == service.Export {
 		wait = exportWait
@@ -64,7 +71,7 @@ func (a *API) run(c *service.Command, w http.ResponseWriter, r *http.Request) *p
 	if err != nil {
 		return err
 	}
-	x := &service.Exec{Env: a.Env, Caller: &caller, Key: key, Followed: a.conversationOf(ctx, &caller)}
+	x.Caller, x.Key, x.Followed = &caller, key, a.conversationOf(ctx, &caller)
 	body, err := c.Admit(x, raw)
 	if err == nil {
 		err = a.checkRate(c, &caller, key, r)

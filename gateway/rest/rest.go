@@ -193,6 +193,23 @@ func (a *API) problem(w http.ResponseWriter, name string, e *protocol.Error) {
 	a.encode(w, Problem{Type: "about:blank", Title: e.Message, Status: row.Status, Code: e.Code, RetryAfterMS: e.RetryAfterMS, Details: e.Details})
 }
 
+// AnswerPanic is deferred by a handler, and ends its request with a Problem if it panics. It cannot know how far the handler has come, so
+// only the methods that change nothing get internal.
+func (a *API) AnswerPanic(w http.ResponseWriter, r *http.Request) {
+	cause := recover()
+	if cause == nil {
+		return
+	}
+	if cause != http.ErrAbortHandler {
+		a.Env.Panics.Report(r.Pattern, cause) // the path may contain a secret
+	}
+	if cause == http.ErrAbortHandler || w.Header().Get("Content-Type") != "" {
+		panic(http.ErrAbortHandler) // an answer may have begun, and must not look complete
+	}
+	clear(w.Header())
+	a.problem(w, "unknown", service.PanicError(r.Method != http.MethodGet && r.Method != http.MethodHead))
+}
+
 func (a *API) ok(w http.ResponseWriter, v any) {
 	w.Header().Set("Content-Type", "application/json")
 	if data, done := v.(encoded); !done {

@@ -17,6 +17,7 @@ import (
 
 	"github.com/elimity-com/scim"
 	scimerrors "github.com/elimity-com/scim/errors"
+	scimfilter "github.com/elimity-com/scim/filter"
 	"github.com/elimity-com/scim/optional"
 	"github.com/elimity-com/scim/schema"
 	"github.com/scim2/filter-parser/v2"
@@ -39,6 +40,12 @@ type authorKey struct{}
 func Handler(env *service.Env, rand io.Reader) http.Handler {
 	server := sync.OnceValue(func() http.Handler { return newServer(env, rand) })
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		defer func() {
+			if cause := recover(); cause != nil {
+				env.Panics.Report(r.Pattern, cause)
+				writeError(w, service.PanicError(r.Method != http.MethodGet))
+			}
+		}()
 		w.Header().Set("Cache-Control", "no-store")
 		_, token, _ := strings.Cut(r.Header.Get("Authorization"), " ")
 		caller, err := env.Program(token)
@@ -49,9 +56,7 @@ func Handler(env *service.Env, rand io.Reader) http.Handler {
 			err = prepareBody(w, r)
 		}
 		if err != nil {
-			w.Header().Set("Content-Type", "application/scim+json")
-			w.WriteHeader(err.Row().Status)
-			_ = json.NewEncoder(w).Encode(scimerrors.ScimError{Status: err.Row().Status, Detail: err.Message})
+			writeError(w, err)
 			return
 		}
 		ctx, cancel := context.WithTimeout(context.WithValue(r.Context(), authorKey{}, caller.Author()), service.ProviderWithin)
@@ -62,6 +67,12 @@ func Handler(env *service.Env, rand io.Reader) http.Handler {
 	})
 }
 
+func writeError(w http.ResponseWriter, err *protocol.Error) {
+	w.Header().Set("Content-Type", "application/scim+json")
+	w.WriteHeader(err.Row().Status)
+	_ = json.NewEncoder(w).Encode(scimerrors.ScimError{Status: err.Row().Status, Detail: err.Message})
+}
+
 func newServer(env *service.Env, rand io.Reader) http.Handler {
 	server, _ := scim.NewServer(&scim.ServerArgs{ // it fails only without these arguments
 		ServiceProviderConfig: &scim.ServiceProviderConfig{
@@ -69,9 +80,9 @@ func newServer(env *service.Env, rand io.Reader) http.Handler {
 			AuthenticationSchemes: []scim.AuthenticationScheme{{Type: scim.AuthenticationTypeOauthBearerToken, Name: "API key", Description: "An API key with the permission sign_in.manage."}},
 		},
 		ResourceTypes: []scim.ResourceType{
-			{ID: optional.NewString("User"), Name: "User", Endpoint: "/Users", Schema: schema.CoreUserSchema(), Handler: resources{env, rand, users{}},
+			{ID: optional.NewString("User"), Name: "User", Endpoint: "/Users", Schema: schema.CoreUserSchema(), Handler: resources{env, rand, schema.CoreUserSchema(), users{}},
 				SchemaExtensions: []scim.SchemaExtension{{Schema: schema.ExtensionEnterpriseUser()}}},
-			{ID: optional.NewString("Group"), Name: "Group", Endpoint: "/Groups", Schema: schema.CoreGroupSchema(), Handler: resources{env, rand, groups{}}},
+			{ID: optional.NewString("Group"), Name: "Group", Endpoint: "/Groups", Schema: schema.CoreGroupSchema(), Handler: resources{env, rand, schema.CoreGroupSchema(), groups{}}},
 		},
 	}, scim.WithBaseURL(env.PublicURL+service.SCIMPath))
 	return http.StripPrefix(service.SCIMPath, server)
@@ -92,8 +103,9 @@ type kind interface {
 
 // resources implements scim.ResourceHandler for a kind.
 type resources struct {
-	env  *service.Env
-	rand io.Reader
+	env    *service.Env
+	rand   io.Reader
+	schema schema.Schema
 	kind
 }
 
@@ -130,11 +142,12 @@ func (h resources) GetAll(r *http.Request, params scim.ListRequestParams) (scim.
 	}
 	var f filter.Expression
 	if params.FilterValidator != nil {
-		f = params.FilterValidator.GetFilter()
+		f = withSubAttributes(params.FilterValidator.GetFilter(), h.schema)
 	}
+	validator := scimfilter.NewFilterValidator(f, h.schema, schema.Schema{ID: h.schema.ID, Attributes: schema.CommonAttributes()})
 	byMembers := strings.Contains(strings.ToLower(fmt.Sprint(f)), "members")
 	found := slices.DeleteFunc(h.candidates(c, f), func(i id.ID) bool {
-		return !h.exists(c, i) || f != nil && params.FilterValidator.PassesFilter(h.attributes(c, i, byMembers)) != nil
+		return !h.exists(c, i) || f != nil && validator.PassesFilter(h.attributes(c, i, byMembers)) != nil
 	})
 	slices.SortFunc(found, compareIDs)
 	page := scim.Page{TotalResults: len(found), Resources: []scim.Resource{}}

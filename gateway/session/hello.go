@@ -32,6 +32,10 @@ const (
 func (s *Session) hello(data []byte) {
 	defer close(s.ready)
 	var r protocol.Request
+	defer s.answerPanic("hello", func(_ any, err *protocol.Error) {
+		s.answer(r.ID, nil, err)
+		s.end(protocol.CloseDraining)
+	})
 	if err := protocol.Decode(data, &r); err != nil {
 		s.endWithError(service.Unreadable(err))
 		return

@@ -19,6 +19,7 @@ import (
 // mayBeParked). Agents connect again when a node ends, and just then some conversations may be missing in the list, so it is repeated
 // until the list is complete, each time after twice as long.
 func (s *Session) findParked(again time.Duration) {
+	defer s.endOnPanic()
 	missing := false
 	ctx, cancel := s.ctx()
 	defer cancel()

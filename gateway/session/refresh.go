@@ -85,6 +85,7 @@ func (s *Session) wake() {
 // refreshSelf updates what the session follows according to the state of its agent or contact. It repeats this until there are no
 // further changes.
 func (s *Session) refreshSelf() {
+	defer s.endOnPanic()
 	for s.state.self.refresh.next() {
 		s.state.Lock()
 		listener, over := s.state.listener, s.state.ended

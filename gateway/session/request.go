@@ -54,6 +54,7 @@ func (s *Session) frame(data []byte) {
 	if s.ended.Load() || s.caller.Load() == nil {
 		return
 	}
+	defer s.endOnPanic()
 	var r protocol.Request
 	err := protocol.Decode(data, &r)
 	if release(data); err != nil {
@@ -96,6 +97,7 @@ func (s *Session) request(r *protocol.Request, c *service.Command, now time.Time
 		}
 		s.answer(r.ID, ok, err)
 	}
+	defer s.answerPanic(c.Name, done)
 	key, bad := protocol.ParseKey(r.Key)
 	if bad != nil {
 		done(nil, protocol.NewError(protocol.Invalid).With("field", "key"))
@@ -127,6 +129,22 @@ func (s *Session) request(r *protocol.Request, c *service.Command, now time.Time
 	}
 }
 
+// answerPanic is deferred around the session's own part of a request, which submits nothing. Command.Run recovers by itself.
+func (s *Session) answerPanic(command string, done service.Done) {
+	if cause := recover(); cause != nil {
+		s.server.Env.Panics.Report(command, cause)
+		done(nil, service.PanicError(false))
+	}
+}
+
+// endOnPanic is deferred around work that has no request to answer. The client connects again, and resumes from its cursors.
+func (s *Session) endOnPanic() {
+	if cause := recover(); cause != nil {
+		s.server.Env.Panics.Report("session", cause)
+		s.end(protocol.CloseDraining)
+	}
+}
+
 // runBlocking runs a function that may block on its own goroutine. The number of such goroutines per session is limited.
 // A read stops when the session ends. Other commands go on, because a client may leave right after it has sent one.
 func (s *Session) runBlocking(c *service.Command, run func(context.Context), done service.Done) (started bool) {
@@ -144,6 +162,7 @@ func (s *Session) runBlocking(c *service.Command, run func(context.Context), don
 	}
 	go func() {
 		defer running.Add(-1)
+		defer s.answerPanic(c.Name, done)
 		parent := s.server.ctx
 		if c.Kind == service.Read {
 			parent = s.lifetime()
@@ -240,25 +259,20 @@ func (s *Session) after(c *service.Command, key id.ID, done service.Done) servic
 	s.beginStart()
 	return func(ok any, err *protocol.Error) {
 		tell := func() { done(ok, err) }
-		switch a := ok.(type) {
-		case *protocol.StartOK:
+		if a, started := ok.(*protocol.StartOK); started {
 			s.followStartedConversation(a.Conv, !key.Time().Before(s.id.Time()), tell)
-			return
-		case *protocol.SendOK:
-			if a.Moved != nil {
-				s.followStartedConversation(a.Moved.Conv, false, tell)
-				return
-			}
+		} else if a, sent := ok.(*protocol.SendOK); sent && a.Moved != nil {
+			s.followStartedConversation(a.Moved.Conv, false, tell)
+		} else {
+			tell()
 		}
-		tell()
-		s.endStart()
+		s.endStart() // not deferred: after a panic this function is called again
 	}
 }
 
 // followStartedConversation follows a conversation that this session has started, and sends the answer to the client. A start
 // contains the session's identifier; a message to a closed conversation does not. It does not block.
 func (s *Session) followStartedConversation(name string, knows bool, tell func()) {
-	defer s.endStart()
 	c, err := id.Parse(id.Conversation, name)
 	if err != nil {
 		tell()
@@ -287,6 +301,9 @@ func (s *Session) followStartedConversation(name string, knows bool, tell func()
 	}
 	s.introduce(c, 0, false, tell)
 	if !knows {
-		go s.connect(ref) // no command is sent while the backend delivers an answer
+		go func() { // no command is sent while the backend delivers an answer
+			defer s.endOnPanic()
+			s.connect(ref)
+		}()
 	}
 }

@@ -2,11 +2,11 @@ package session
 
 import (
 	"context"
-	"sync"
 
 	"parley/engine/id"
 	"parley/engine/msg/conv"
 	"parley/gateway/protocol"
+	"parley/internal/panics"
 	"parley/service"
 )
 
@@ -23,13 +23,13 @@ func inParallel(count int, do func(i int)) {
 		}
 		return
 	}
-	var all sync.WaitGroup
+	var all panics.Group
 	room := make(chan struct{}, readsAtOnce)
 	for i := range count {
 		room <- struct{}{}
 		all.Go(func() {
+			defer func() { <-room }()
 			do(i)
-			<-room
 		})
 	}
 	all.Wait()

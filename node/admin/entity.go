@@ -24,6 +24,7 @@ import (
 	"parley/engine/msg/conv"
 	"parley/engine/msg/que"
 	"parley/engine/setaside"
+	"parley/internal/panics"
 )
 
 // questionQuarantined asks a node for the quarantined entities that it leads.
@@ -301,7 +302,7 @@ func (s *Server) quarantinedElsewhere(ctx context.Context, list *QuarantinedList
 		list.Entities[i].Node = s.nameOf(s.opts.Cluster.Self)
 	}
 	var mu sync.Mutex
-	var all sync.WaitGroup
+	var all panics.Group
 	for _, m := range s.opts.Cluster.aliveOthers() {
 		all.Go(func() {
 			var theirs []QuarantinedEntity

@@ -9,7 +9,6 @@ import (
 	"errors"
 	"net"
 	"strings"
-	"sync"
 	"time"
 
 	"github.com/emersion/go-smtp"
@@ -22,6 +21,7 @@ import (
 	"parley/integration/mail/oauth"
 	"parley/integration/mail/text"
 	"parley/internal/dkimkey"
+	"parley/internal/panics"
 )
 
 // Resolver asks the DNS for TXT records. It is implemented by net.Resolver.
@@ -69,7 +69,7 @@ func (s *Sender) Test(ctx context.Context, inbox id.ID, to, language string) []F
 	domain := domainOf(a.From)
 	found := make([]Finding, 4)
 	var reply []Finding
-	var all sync.WaitGroup
+	var all panics.Group
 	all.Go(func() {
 		found[0] = Finding{Check: "smtp", OK: true, Code: "sent"}
 		err := s.submit(ctx, inbox, a, to, data)
