@@ -10,7 +10,6 @@ import (
 	"parley/engine/event"
 	"parley/engine/id"
 	"parley/engine/msg/conv"
-	"parley/engine/msg/ctc"
 	"parley/gateway/protocol"
 	"parley/service/backend"
 )
@@ -47,7 +46,12 @@ func (e *Env) conversation(ctx context.Context, c id.ID) (*conv.View, *protocol.
 // reads the customer's open conversations and then the log, and may block. Errors: also those of the backend.
 func (e *Env) MayRead(ctx context.Context, who *Caller, v *conv.View) *protocol.Error {
 	return e.mayRead(ctx, who, v, func() (bool, *protocol.Error) {
-		return e.serving(ctx, who.ID, id.FromBytes(conversation.Customer(v).Contact))
+		card, err := e.contact(ctx, id.Ref{Kind: id.Contact, ID: id.FromBytes(conversation.Customer(v).Contact)})
+		if err != nil {
+			return false, passing(err)
+		}
+		served, err := e.servedGroups(ctx, who.ID, card)
+		return served[e.groupOf(card, v.Contact)], err
 	})
 }
 
@@ -80,61 +84,6 @@ func (e *Env) mayRead(ctx context.Context, who *Caller, v *conv.View, serving fu
 		err = protocol.NewError(protocol.NotFound)
 	}
 	return err
-}
-
-// mayReadContact decides whether the caller may read a contact: customers read themselves, agents those with a recent conversation
-// that they may read. It returns the record into which the contact was merged, or the contact itself. It may block. Errors: not_found,
-// and those of the backend.
-func (x *Exec) mayReadContact(ctx context.Context, contact id.Ref) (id.Ref, *protocol.Error) {
-	if x.Caller.Role == Customer {
-		if contact != x.Caller.Own() {
-			return contact, protocol.NewError(protocol.NotFound)
-		}
-		return contact, nil
-	}
-	v, err := x.contact(ctx, contact)
-	if err != nil {
-		return contact, err
-	}
-	return id.Ref{Kind: id.Contact, ID: id.FromBytes(v.Id)}, x.mayReadOf(ctx, v)
-}
-
-func (x *Exec) mayReadOf(ctx context.Context, v *ctc.View) *protocol.Error {
-	rows, err := x.rows(ctx, v, 1, maxCardLooks)
-	if err == nil && len(rows) == 0 && !x.readsWithoutConversation(v) {
-		err = protocol.NewError(protocol.NotFound)
-	}
-	return err
-}
-
-// serving reports whether an agent has an open conversation of a customer. Conversations that cannot be read are
-// skipped. Errors: those that may go away when the client tries again.
-func (e *Env) serving(ctx context.Context, agent, contact id.ID) (bool, *protocol.Error) {
-	card, err := e.contact(ctx, id.Ref{Kind: id.Contact, ID: contact})
-	if err != nil {
-		return false, passing(err)
-	}
-	return e.servingOn(ctx, agent, card)
-}
-
-// servingOn is serving for a contact that was read.
-func (e *Env) servingOn(ctx context.Context, agent id.ID, card *ctc.View) (bool, *protocol.Error) {
-	if c := e.Backend.Config(); c.CustomRoleOf(c.Agent(agent)).HidesQueues() { // the scope leaves out the customer's other conversations
-		return false, nil
-	}
-	for _, line := range card.Conversations {
-		if line.Ended {
-			continue
-		}
-		v, err := e.conversation(ctx, id.FromBytes(line.Conversation))
-		if err := passing(err); err != nil {
-			return false, err
-		}
-		if id.FromBytes(v.GetAgent()) == agent || conversation.TakesPart(v, agent) {
-			return true, nil
-		}
-	}
-	return false, nil
 }
 
 // passing returns an error that may go away when the client tries again, and nil for any other.

@@ -1,6 +1,7 @@
 package service
 
 import (
+	"cmp"
 	"context"
 	"net/netip"
 	"slices"
@@ -76,6 +77,9 @@ func banContact(ctx context.Context, x *Exec, b *protocol.PutBan) (plan, *protoc
 		return plan{}, protocol.NewError(protocol.NotFound)
 	case x.Caller.Role == Agent && x.Caller.Key == nil && !slices.ContainsFunc(rows, func(r protocol.Row) bool { return r.Owner != nil && r.Owner.ID == me }):
 		return plan{}, protocol.NewError("not_owner")
+	}
+	if err := cmp.Or(x.checkCard(ctx, v), x.checkAddress(ctx, v)); err != nil {
+		return plan{}, err
 	}
 	put := &ban.Ban{Contact: v.Id, Name: v.Name, Until: b.Until, Reason: b.Reason}
 	for _, row := range rows {

@@ -1,6 +1,7 @@
 package service
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"strings"
@@ -99,6 +100,9 @@ func mergeContacts(ctx context.Context, x *Exec, b *protocol.MergeContacts) (pla
 		err = x.mayReadOf(ctx, other)
 	}
 	if err != nil {
+		return plan{}, err
+	}
+	if err := cmp.Or(x.checkAddress(ctx, v), x.checkAddress(ctx, other)); err != nil { // a ban of one record extends to the other
 		return plan{}, err
 	}
 	m := &ctc.Merge{Contact: other.Id, Labels: &centre.LabelChange{Add: other.Labels}, Attributes: &centre.ValueChange{}}

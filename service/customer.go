@@ -21,7 +21,7 @@ import (
 // customers are the commands of customers. Agents may use send too.
 var customers = []*Command{
 	withLastAgent(ask[protocol.Start, protocol.StartOK](Command{Name: "start", Customers: true, Summary: "Start a conversation with its first message."}, start)),
-	withoutConv(ask[protocol.Ticket, protocol.StartOK](Command{Name: "ticket", Customers: true, Needs: conversationCreate,
+	blockingForStaff(ask[protocol.Ticket, protocol.StartOK](Command{Name: "ticket", Customers: true, Needs: conversationCreate,
 		Summary: "Send a message that is answered by e-mail, or turn a waiting conversation into one. If that has ended, a new one begins. Agents create a ticket from a conversation, or for a customer who has telephoned, for example."}, ticket)),
 	withFiles(ask[protocol.Send, protocol.SendOK](Command{Name: "send", Customers: true, Needs: conversationReply,
 		Summary: "Send a message. A message to a closed conversation starts a new one that is linked to it."}, send)),

@@ -65,6 +65,13 @@ func exportContact(ctx context.Context, x *Exec, b *protocol.ExportContact) (*Do
 	if c := x.Backend.Config(); len(data.Conversations) == 0 && !c.SeesAll(c.Principal(x.Caller.ID)) {
 		return nil, protocol.NewError(protocol.NotFound)
 	}
+	card, err := x.contact(ctx, id.Ref{Kind: id.Contact, ID: r.id(id.Contact, "contact", data.Customer.Contact)})
+	if err == nil {
+		err = x.checkCard(ctx, card)
+	}
+	if err != nil {
+		return nil, err
+	}
 	file := &Download{Name: data.Customer.Contact, Data: data, LeftOut: data.LeftOut}
 	if b.Notes {
 		file.Name += "-notes"

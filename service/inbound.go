@@ -98,13 +98,21 @@ func (s *Sender) consider(ctx context.Context, record id.ID, banned *protocol.Er
 	return banned
 }
 
-// mutedOf returns the muted conversation of a record in the inbox, or nil.
+// mutedOf returns the muted conversation of a record in the inbox, or nil. An entered ticket does not count, because its readers would get
+// the e-mails that the customer sends to other queues.
 func (s *Sender) mutedOf(ctx context.Context, v *ctc.View) (*conv.View, *protocol.Error) {
 	for _, l := range v.Conversations {
 		if l.Ended || !bytes.Equal(l.Inbox, s.inbox.Bytes()) {
 			continue
 		}
-		if c, err := s.conversation(ctx, l); err != nil || c.GetMuted() {
+		c, err := s.conversation(ctx, l)
+		if err != nil {
+			return nil, err
+		}
+		if !c.GetMuted() {
+			continue
+		}
+		if o, err := s.env.origins().of(ctx, c); err != nil || o != entered {
 			return c, err
 		}
 	}

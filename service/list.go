@@ -59,7 +59,7 @@ func (x *Exec) list(ctx context.Context, b *protocol.List) (*protocol.ListOK, *p
 	}
 	serving := false
 	if len(q.Contact) > 0 && !q.Deleted { // of deleted conversations only queue and team count
-		if serving, bad = x.serving(ctx, x.Caller.ID, id.FromBytes(q.Contact)); bad != nil {
+		if serving, bad = x.servesWhole(ctx, id.FromBytes(q.Contact)); bad != nil {
 			return nil, bad
 		}
 	}

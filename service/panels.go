@@ -154,6 +154,9 @@ func (x *Exec) panelCall(ctx context.Context, b *protocol.OfPanel) (*panelCall, 
 		return nil, protocol.NewError(protocol.NotFound).Say("This panel is not shown beside this conversation.")
 	}
 	card, err := x.contact(ctx, id.Ref{Kind: id.Contact, ID: id.FromBytes(v.Contact)})
+	if err == nil {
+		card, err = x.shownCard(ctx, card, v.Name, v.Email, v.StartedAt)
+	}
 	if err != nil {
 		return nil, err
 	}

@@ -6,7 +6,6 @@ import (
 	"context"
 	"encoding/json"
 	"slices"
-	"sync"
 
 	"google.golang.org/protobuf/proto"
 
@@ -189,6 +188,11 @@ func card(ctx context.Context, x *Exec, b *protocol.OfContact) (*protocol.CardOK
 	case len(rows) == 0 && !x.readsWithoutConversation(v):
 		return nil, protocol.NewError(protocol.NotFound)
 	}
+	if len(rows) > 0 {
+		if v, err = x.shownCard(ctx, v, rows[0].Name, rows[0].Email, rows[len(rows)-1].StartedAt); err != nil {
+			return nil, err
+		}
+	}
 	ok := &protocol.CardOK{Contact: wire.Contact(v), Conversations: []protocol.Row{}, MaybeSame: []protocol.Row{}, Merged: x.merged(ctx, v)}
 	if !x.Caller.can(conversationRead) { // a row has the subject and the last message
 		return ok, nil
@@ -265,14 +269,14 @@ func (e *Env) record(ctx context.Context, ref id.Ref) (*ctc.View, *protocol.Erro
 // the client tries again.
 func (x *Exec) rows(ctx context.Context, v *ctc.View, most, looks int) ([]protocol.Row, *protocol.Error) {
 	out, failed := []protocol.Row{}, (*protocol.Error)(nil)
-	serving := sync.OnceValues(func() (bool, *protocol.Error) { return x.servingOn(ctx, x.Caller.ID, v) })
+	mayRead := x.readerOf(ctx, v)
 	for i := len(v.Conversations) - 1; i >= max(0, len(v.Conversations)-looks) && len(out) < most; i-- {
 		c, err := x.conversation(ctx, id.FromBytes(v.Conversations[i].Conversation))
 		if c.GetDeletedAt() != 0 {
 			continue // also for supervisors, who find it among the deleted ones
 		}
 		if err == nil {
-			err = x.mayRead(ctx, x.Caller, c, serving)
+			err = mayRead(c)
 		}
 		if err == nil {
 			out = append(out, x.row(ctx, c))

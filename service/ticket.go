@@ -2,6 +2,7 @@ package service
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"maps"
 	"slices"
@@ -61,9 +62,9 @@ func ticket(ctx context.Context, x *Exec, b *protocol.Ticket) (plan, *protocol.E
 	return plan{target: x.Caller.Own(), body: begin(nil), ok: startOK, instead: instead}, nil
 }
 
-// withoutConv marks the command ticket, which blocks for agents who name no conversation, because the customer is read.
-func withoutConv(c *Command) *Command {
-	c.blocks = func(x *Exec, body any) bool { return x.Caller.Role != Customer && body.(*protocol.Ticket).Conv == "" }
+// blockingForStaff marks the command ticket, which blocks for agents and programs, because the customer is read.
+func blockingForStaff(c *Command) *Command {
+	c.blocks = func(x *Exec, _ any) bool { return x.Caller.Role != Customer }
 	return c
 }
 
@@ -89,10 +90,17 @@ func createTicket(ctx context.Context, x *Exec, b *protocol.Ticket) (plan, *prot
 		return ticketFor(ctx, x, b, c, &r)
 	}
 	target := r.conv(b.Conv)
+	if r.err != nil {
+		return plan{}, r.err
+	}
+	from, bad := x.conversation(ctx, target.ID)
+	if bad == nil {
+		c.CardAccess, bad = x.cardAccess(ctx, id.Ref{Kind: id.Contact, ID: id.FromBytes(from.Contact)})
+	}
 	return plan{target: target, body: &conv.Command{Body: &conv.Command_CreateTicket{CreateTicket: c}}, ok: func(reply event.Message) any {
 		a, _ := reply.(*conv.Reply)
 		return &protocol.StartOK{Conv: id.Format(id.Conversation, id.FromBytes(a.GetConversation())), Number: a.GetNumber(), Seq: a.GetSeq(), At: a.GetAt()}
-	}}, r.err
+	}}, bad
 }
 
 // ticketFor creates a ticket for a customer without a conversation.
@@ -101,20 +109,27 @@ func ticketFor(ctx context.Context, x *Exec, b *protocol.Ticket, c *conv.CreateT
 	if b.Inbox != "" {
 		create.Inbox = r.idBytes(id.Inbox, "inbox", b.Inbox)
 	}
-	card := contact.ByEmail(x.Backend.Derive, c.Email)
+	target := id.Ref{Kind: id.Contact, ID: contact.ByEmail(x.Backend.Derive, c.Email)}
 	if b.Contact != "" {
-		card = r.id(id.Contact, "contact", b.Contact)
+		target.ID = r.id(id.Contact, "contact", b.Contact)
 	} else if c.Email == "" {
 		r.fail("email")
 	}
 	if r.err != nil {
 		return plan{}, r.err
 	}
-	target := id.Ref{Kind: id.Contact, ID: card}
+	var err *protocol.Error
+	if c.CardAccess, err = x.cardAccess(ctx, target); err != nil {
+		return plan{}, err
+	}
 	if b.Contact != "" {
-		var err *protocol.Error
-		if target, err = x.mayReadContact(ctx, target); err != nil {
+		shown, err := card(ctx, x, &protocol.OfContact{Contact: b.Contact})
+		if err != nil {
 			return plan{}, err
+		}
+		target.ID = r.id(id.Contact, "contact", shown.Contact.ID)
+		if c.CardAccess == conv.CardAccess_CARD_ACCESS_NONE {
+			create.Name, c.Email = cmp.Or(create.Name, shown.Contact.Name), cmp.Or(c.Email, shown.Contact.Email)
 		}
 	}
 	for range maxJoins {

@@ -42,7 +42,7 @@ func (s *State) importCustomer(c *ctc.Import, in entity.Input, env *entity.Env) 
 	add := func(e *ctc.Event) {
 		out.Events = append(out.Events, entity.New{Body: e, Past: &entity.Past{At: cmp.Or(l.GetAt(), now), Imported: &event.Imported{WrittenAt: now}}})
 	}
-	old, empty := s.find(id.FromBytes(l.GetConversation())), len(s.conversations) == 0 && s.name+s.email == ""
+	old, empty := s.find(id.FromBytes(l.GetConversation())), s.empty()
 	if l == nil {
 		link(&out, c.Email, env)
 		add(&ctc.Event{Body: &ctc.Event_Updated{Updated: &ctc.Updated{Name: c.Name, Email: c.Email}}})

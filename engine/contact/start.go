@@ -98,6 +98,12 @@ func (s *State) begin(c *ctc.Start, conversation, after id.ID, f *filled, inbox 
 		out = wrote(endedEvent(after)) // the conversation's own message about its end may not have arrived yet
 	}
 	newName, newEmail := s.news(f.name, f.email)
+	if access := cardAccess(c); access != conv.CardAccess_CARD_ACCESS_EDIT && !s.empty() {
+		newName = ""
+		if s.email != "" || access == conv.CardAccess_CARD_ACCESS_NONE {
+			newEmail = ""
+		}
+	}
 	starting := &ctc.Starting{
 		Conversation: conversation.Bytes(), Inbox: c.Inbox, Key: c.Key, Name: newName, Email: newEmail,
 		Effect: env.NextEffect, After: c.After,
@@ -130,6 +136,9 @@ func (s *State) ask(out entity.Outcome, conversation id.ID, f *filled, inbox *ce
 		Name: cmp.Or(f.name, s.name), Email: cmp.Or(f.email, s.email), Page: c.Page, Previous: cmp.Or(id.FromBytes(c.After), id.FromBytes(c.Previous)).Bytes(),
 		Message: c.Message, Key: c.Key, Session: c.Session, Language: c.Language, Proactive: c.Proactive, Attributes: f.ofConv, Form: f.labelled,
 		Verified: s.verified && env.ClusterVersion >= 3, Kind: c.Kind, Subject: c.Subject, Arrived: s.arrived(c, inbox), LastAgent: c.LastAgent,
+	}
+	if cardAccess(c) == conv.CardAccess_CARD_ACCESS_NONE {
+		start.Name, start.Email = f.name, f.email
 	}
 	Route(start, inbox, c.Topic, env.Config)
 	if c.Created != nil {

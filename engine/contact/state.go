@@ -159,6 +159,9 @@ func (s *State) cameFrom(device, network []byte) {
 	}
 }
 
+// empty reports whether the card is new or erased.
+func (s *State) empty() bool { return len(s.conversations) == 0 && s.name+s.email == "" }
+
 func (s *State) rename(name, email string) {
 	if name != "" {
 		s.name = name

@@ -66,6 +66,14 @@ func (s *State) createTicket(c *ctc.CreateTicket, in entity.Input, env *entity.E
 	}, id.ID{}, in.Key, env)
 }
 
+// cardAccess returns what a start may do with the card. An agent can write any sender into a forwarded e-mail.
+func cardAccess(c *ctc.Start) conv.CardAccess {
+	if c.Message.GetPeople().Forwarded() && len(c.After) == 0 {
+		return conv.CardAccess_CARD_ACCESS_NONE
+	}
+	return c.Created.GetCardAccess()
+}
+
 // creates reports whether the command may be the first one to a contact.
 func creates(c *ctc.Command) bool {
 	return c.GetStart() != nil || c.GetSignIn() != nil || c.GetCreateTicket() != nil || c.GetReceive() != nil || c.GetImport() != nil

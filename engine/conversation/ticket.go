@@ -74,10 +74,14 @@ func (d *draft) createTicket(who *centre.Agent, c *conv.CreateTicket) error {
 		return err
 	}
 	created.Origin = &conv.Link{Conversation: d.env.Self.ID.Bytes(), Number: d.number, Kind: d.kind, Status: d.status}
-	d.out.Await = d.send(id.Contact, d.contact, &ctc.Command{Body: &ctc.Command_Start{Start: &ctc.Start{
+	start := &ctc.Start{
 		Inbox: d.inbox.Bytes(), Email: c.Email, Message: note, Key: d.in.Key.Bytes(), Language: d.language, Topic: d.topic,
 		Kind: conv.Kind_KIND_TICKET, Subject: c.Subject, Created: created,
-	}}})
+	}
+	if c.CardAccess == conv.CardAccess_CARD_ACCESS_NONE {
+		start.Name, start.Email = d.name, cmp.Or(c.Email, d.email)
+	}
+	d.out.Await = d.send(id.Contact, d.contact, &ctc.Command{Body: &ctc.Command_Start{Start: start}})
 	return nil
 }
 
@@ -116,7 +120,7 @@ func NewTicket(c *conv.CreateTicket, by, queue id.ID, config *centre.Config) (*c
 	if err := checkStaffPost(note, config); err != nil {
 		return nil, nil, err
 	}
-	return &conv.Creation{Agent: by.Bytes(), Queue: queue.Bytes(), Assignee: assignee.Bytes()}, note, nil
+	return &conv.Creation{Agent: by.Bytes(), Queue: queue.Bytes(), Assignee: assignee.Bytes(), CardAccess: c.CardAccess}, note, nil
 }
 
 // created handles the verdict on createTicket.

@@ -496,6 +496,56 @@ func (How) EnumDescriptor() ([]byte, []int) {
 	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{7}
 }
 
+// CardAccess is what the creator of a ticket may do with the customer's card. The service determines it.
+type CardAccess int32
+
+const (
+	CardAccess_CARD_ACCESS_EDIT CardAccess = 0 // the name and address of the ticket replace those of the card
+	CardAccess_CARD_ACCESS_READ CardAccess = 1 // the card keeps its name and address
+	CardAccess_CARD_ACCESS_NONE CardAccess = 2 // the card keeps them, and the ticket does not get them
+)
+
+// Enum value maps for CardAccess.
+var (
+	CardAccess_name = map[int32]string{
+		0: "CARD_ACCESS_EDIT",
+		1: "CARD_ACCESS_READ",
+		2: "CARD_ACCESS_NONE",
+	}
+	CardAccess_value = map[string]int32{
+		"CARD_ACCESS_EDIT": 0,
+		"CARD_ACCESS_READ": 1,
+		"CARD_ACCESS_NONE": 2,
+	}
+)
+
+func (x CardAccess) Enum() *CardAccess {
+	p := new(CardAccess)
+	*p = x
+	return p
+}
+
+func (x CardAccess) String() string {
+	return protoimpl.X.EnumStringOf(x.Descriptor(), protoreflect.EnumNumber(x))
+}
+
+func (CardAccess) Descriptor() protoreflect.EnumDescriptor {
+	return file_engine_msg_conv_conv_proto_enumTypes[8].Descriptor()
+}
+
+func (CardAccess) Type() protoreflect.EnumType {
+	return &file_engine_msg_conv_conv_proto_enumTypes[8]
+}
+
+func (x CardAccess) Number() protoreflect.EnumNumber {
+	return protoreflect.EnumNumber(x)
+}
+
+// Deprecated: Use CardAccess.Descriptor instead.
+func (CardAccess) EnumDescriptor() ([]byte, []int) {
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{8}
+}
+
 // DeliveryState is how far a reply in a messaging channel is. Within one attempt only a higher number replaces a lower one.
 type DeliveryState int32
 
@@ -542,11 +592,11 @@ func (x DeliveryState) String() string {
 }
 
 func (DeliveryState) Descriptor() protoreflect.EnumDescriptor {
-	return file_engine_msg_conv_conv_proto_enumTypes[8].Descriptor()
+	return file_engine_msg_conv_conv_proto_enumTypes[9].Descriptor()
 }
 
 func (DeliveryState) Type() protoreflect.EnumType {
-	return &file_engine_msg_conv_conv_proto_enumTypes[8]
+	return &file_engine_msg_conv_conv_proto_enumTypes[9]
 }
 
 func (x DeliveryState) Number() protoreflect.EnumNumber {
@@ -555,7 +605,7 @@ func (x DeliveryState) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use DeliveryState.Descriptor instead.
 func (DeliveryState) EnumDescriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{8}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{9}
 }
 
 // EraseWhy is why a conversation is erased.
@@ -595,11 +645,11 @@ func (x EraseWhy) String() string {
 }
 
 func (EraseWhy) Descriptor() protoreflect.EnumDescriptor {
-	return file_engine_msg_conv_conv_proto_enumTypes[9].Descriptor()
+	return file_engine_msg_conv_conv_proto_enumTypes[10].Descriptor()
 }
 
 func (EraseWhy) Type() protoreflect.EnumType {
-	return &file_engine_msg_conv_conv_proto_enumTypes[9]
+	return &file_engine_msg_conv_conv_proto_enumTypes[10]
 }
 
 func (x EraseWhy) Number() protoreflect.EnumNumber {
@@ -608,7 +658,7 @@ func (x EraseWhy) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use EraseWhy.Descriptor instead.
 func (EraseWhy) EnumDescriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{9}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{10}
 }
 
 // MailKind is why an e-mail is sent.
@@ -648,11 +698,11 @@ func (x MailKind) String() string {
 }
 
 func (MailKind) Descriptor() protoreflect.EnumDescriptor {
-	return file_engine_msg_conv_conv_proto_enumTypes[10].Descriptor()
+	return file_engine_msg_conv_conv_proto_enumTypes[11].Descriptor()
 }
 
 func (MailKind) Type() protoreflect.EnumType {
-	return &file_engine_msg_conv_conv_proto_enumTypes[10]
+	return &file_engine_msg_conv_conv_proto_enumTypes[11]
 }
 
 func (x MailKind) Number() protoreflect.EnumNumber {
@@ -661,7 +711,7 @@ func (x MailKind) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use MailKind.Descriptor instead.
 func (MailKind) EnumDescriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{10}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{11}
 }
 
 // MailState is how far an e-mail is.
@@ -704,11 +754,11 @@ func (x MailState) String() string {
 }
 
 func (MailState) Descriptor() protoreflect.EnumDescriptor {
-	return file_engine_msg_conv_conv_proto_enumTypes[11].Descriptor()
+	return file_engine_msg_conv_conv_proto_enumTypes[12].Descriptor()
 }
 
 func (MailState) Type() protoreflect.EnumType {
-	return &file_engine_msg_conv_conv_proto_enumTypes[11]
+	return &file_engine_msg_conv_conv_proto_enumTypes[12]
 }
 
 func (x MailState) Number() protoreflect.EnumNumber {
@@ -717,7 +767,7 @@ func (x MailState) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use MailState.Descriptor instead.
 func (MailState) EnumDescriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{11}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{12}
 }
 
 // Handover is why a bot has lost a conversation to agents.
@@ -772,11 +822,11 @@ func (x Handover) String() string {
 }
 
 func (Handover) Descriptor() protoreflect.EnumDescriptor {
-	return file_engine_msg_conv_conv_proto_enumTypes[12].Descriptor()
+	return file_engine_msg_conv_conv_proto_enumTypes[13].Descriptor()
 }
 
 func (Handover) Type() protoreflect.EnumType {
-	return &file_engine_msg_conv_conv_proto_enumTypes[12]
+	return &file_engine_msg_conv_conv_proto_enumTypes[13]
 }
 
 func (x Handover) Number() protoreflect.EnumNumber {
@@ -785,7 +835,7 @@ func (x Handover) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use Handover.Descriptor instead.
 func (Handover) EnumDescriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{12}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{13}
 }
 
 // Target is what a service level promises within a time.
@@ -825,11 +875,11 @@ func (x Target) String() string {
 }
 
 func (Target) Descriptor() protoreflect.EnumDescriptor {
-	return file_engine_msg_conv_conv_proto_enumTypes[13].Descriptor()
+	return file_engine_msg_conv_conv_proto_enumTypes[14].Descriptor()
 }
 
 func (Target) Type() protoreflect.EnumType {
-	return &file_engine_msg_conv_conv_proto_enumTypes[13]
+	return &file_engine_msg_conv_conv_proto_enumTypes[14]
 }
 
 func (x Target) Number() protoreflect.EnumNumber {
@@ -838,7 +888,7 @@ func (x Target) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use Target.Descriptor instead.
 func (Target) EnumDescriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{13}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{14}
 }
 
 // Result is what has become of a target.
@@ -878,11 +928,11 @@ func (x Result) String() string {
 }
 
 func (Result) Descriptor() protoreflect.EnumDescriptor {
-	return file_engine_msg_conv_conv_proto_enumTypes[14].Descriptor()
+	return file_engine_msg_conv_conv_proto_enumTypes[15].Descriptor()
 }
 
 func (Result) Type() protoreflect.EnumType {
-	return &file_engine_msg_conv_conv_proto_enumTypes[14]
+	return &file_engine_msg_conv_conv_proto_enumTypes[15]
 }
 
 func (x Result) Number() protoreflect.EnumNumber {
@@ -891,7 +941,7 @@ func (x Result) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use Result.Descriptor instead.
 func (Result) EnumDescriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{14}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{15}
 }
 
 type TextRange_Field int32
@@ -927,11 +977,11 @@ func (x TextRange_Field) String() string {
 }
 
 func (TextRange_Field) Descriptor() protoreflect.EnumDescriptor {
-	return file_engine_msg_conv_conv_proto_enumTypes[15].Descriptor()
+	return file_engine_msg_conv_conv_proto_enumTypes[16].Descriptor()
 }
 
 func (TextRange_Field) Type() protoreflect.EnumType {
-	return &file_engine_msg_conv_conv_proto_enumTypes[15]
+	return &file_engine_msg_conv_conv_proto_enumTypes[16]
 }
 
 func (x TextRange_Field) Number() protoreflect.EnumNumber {
@@ -2798,6 +2848,7 @@ type CreateTicket struct {
 	Text          string                 `protobuf:"bytes,3,opt,name=text,proto3" json:"text,omitempty"`         // a note
 	Queue         []byte                 `protobuf:"bytes,4,opt,name=queue,proto3" json:"queue,omitempty"`       // empty = that of the conversation
 	Assignee      []byte                 `protobuf:"bytes,5,opt,name=assignee,proto3" json:"assignee,omitempty"` // empty = it waits in the queue
+	CardAccess    CardAccess             `protobuf:"varint,6,opt,name=card_access,json=cardAccess,proto3,enum=parley.conv.CardAccess" json:"card_access,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2867,6 +2918,13 @@ func (x *CreateTicket) GetAssignee() []byte {
 	return nil
 }
 
+func (x *CreateTicket) GetCardAccess() CardAccess {
+	if x != nil {
+		return x.CardAccess
+	}
+	return CardAccess_CARD_ACCESS_EDIT
+}
+
 // Creation is what an agent decides about a ticket.
 type Creation struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -2874,6 +2932,7 @@ type Creation struct {
 	Queue         []byte                 `protobuf:"bytes,2,opt,name=queue,proto3" json:"queue,omitempty"`
 	Assignee      []byte                 `protobuf:"bytes,3,opt,name=assignee,proto3" json:"assignee,omitempty"` // empty = it waits in the queue
 	Origin        *Link                  `protobuf:"bytes,4,opt,name=origin,proto3" json:"origin,omitempty"`
+	CardAccess    CardAccess             `protobuf:"varint,5,opt,name=card_access,json=cardAccess,proto3,enum=parley.conv.CardAccess" json:"card_access,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2934,6 +2993,13 @@ func (x *Creation) GetOrigin() *Link {
 		return x.Origin
 	}
 	return nil
+}
+
+func (x *Creation) GetCardAccess() CardAccess {
+	if x != nil {
+		return x.CardAccess
+	}
+	return CardAccess_CARD_ACCESS_EDIT
 }
 
 // Link names another conversation with its status.
@@ -12008,18 +12074,22 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x04form\x18\xe4\x05 \x03(\v2\x14.parley.centre.ValueR\x04form\x12F\n" +
 	"\x13customer_attributes\x18\xf0\x06 \x03(\v2\x14.parley.centre.ValueR\x12customerAttributes\"B\n" +
 	"\x12CustomerAttributes\x12,\n" +
-	"\x06values\x18\x01 \x03(\v2\x14.parley.centre.ValueR\x06values\"\x84\x01\n" +
+	"\x06values\x18\x01 \x03(\v2\x14.parley.centre.ValueR\x06values\"\xbe\x01\n" +
 	"\fCreateTicket\x12\x18\n" +
 	"\asubject\x18\x01 \x01(\tR\asubject\x12\x14\n" +
 	"\x05email\x18\x02 \x01(\tR\x05email\x12\x12\n" +
 	"\x04text\x18\x03 \x01(\tR\x04text\x12\x14\n" +
 	"\x05queue\x18\x04 \x01(\fR\x05queue\x12\x1a\n" +
-	"\bassignee\x18\x05 \x01(\fR\bassignee\"}\n" +
+	"\bassignee\x18\x05 \x01(\fR\bassignee\x128\n" +
+	"\vcard_access\x18\x06 \x01(\x0e2\x17.parley.conv.CardAccessR\n" +
+	"cardAccess\"\xb7\x01\n" +
 	"\bCreation\x12\x14\n" +
 	"\x05agent\x18\x01 \x01(\fR\x05agent\x12\x14\n" +
 	"\x05queue\x18\x02 \x01(\fR\x05queue\x12\x1a\n" +
 	"\bassignee\x18\x03 \x01(\fR\bassignee\x12)\n" +
-	"\x06origin\x18\x04 \x01(\v2\x11.parley.conv.LinkR\x06origin\"\x96\x01\n" +
+	"\x06origin\x18\x04 \x01(\v2\x11.parley.conv.LinkR\x06origin\x128\n" +
+	"\vcard_access\x18\x05 \x01(\x0e2\x17.parley.conv.CardAccessR\n" +
+	"cardAccess\"\x96\x01\n" +
 	"\x04Link\x12\"\n" +
 	"\fconversation\x18\x01 \x01(\fR\fconversation\x12\x16\n" +
 	"\x06number\x18\x02 \x01(\x04R\x06number\x12%\n" +
@@ -12873,7 +12943,12 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\aBY_HAND\x10\x03\x12\f\n" +
 	"\bRETURNED\x10\x04\x12\f\n" +
 	"\bREOPENED\x10\x05\x12\f\n" +
-	"\bRELIEVED\x10\x06*\xa1\x01\n" +
+	"\bRELIEVED\x10\x06*N\n" +
+	"\n" +
+	"CardAccess\x12\x14\n" +
+	"\x10CARD_ACCESS_EDIT\x10\x00\x12\x14\n" +
+	"\x10CARD_ACCESS_READ\x10\x01\x12\x14\n" +
+	"\x10CARD_ACCESS_NONE\x10\x02*\xa1\x01\n" +
 	"\rDeliveryState\x12\x14\n" +
 	"\x10DELIVERY_PENDING\x10\x00\x12\x11\n" +
 	"\rDELIVERY_LATE\x10\x01\x12\x14\n" +
@@ -12938,7 +13013,7 @@ func file_engine_msg_conv_conv_proto_rawDescGZIP() []byte {
 	return file_engine_msg_conv_conv_proto_rawDescData
 }
 
-var file_engine_msg_conv_conv_proto_enumTypes = make([]protoimpl.EnumInfo, 16)
+var file_engine_msg_conv_conv_proto_enumTypes = make([]protoimpl.EnumInfo, 17)
 var file_engine_msg_conv_conv_proto_msgTypes = make([]protoimpl.MessageInfo, 119)
 var file_engine_msg_conv_conv_proto_goTypes = []any{
 	(Status)(0),                  // 0: parley.conv.Status
@@ -12949,371 +13024,374 @@ var file_engine_msg_conv_conv_proto_goTypes = []any{
 	(Channel)(0),                 // 5: parley.conv.Channel
 	(OfferEnd)(0),                // 6: parley.conv.OfferEnd
 	(How)(0),                     // 7: parley.conv.How
-	(DeliveryState)(0),           // 8: parley.conv.DeliveryState
-	(EraseWhy)(0),                // 9: parley.conv.EraseWhy
-	(MailKind)(0),                // 10: parley.conv.MailKind
-	(MailState)(0),               // 11: parley.conv.MailState
-	(Handover)(0),                // 12: parley.conv.Handover
-	(Target)(0),                  // 13: parley.conv.Target
-	(Result)(0),                  // 14: parley.conv.Result
-	(TextRange_Field)(0),         // 15: parley.conv.TextRange.Field
-	(*Attachment)(nil),           // 16: parley.conv.Attachment
-	(*Original)(nil),             // 17: parley.conv.Original
-	(*Rank)(nil),                 // 18: parley.conv.Rank
-	(*Wait)(nil),                 // 19: parley.conv.Wait
-	(*Command)(nil),              // 20: parley.conv.Command
-	(*Import)(nil),               // 21: parley.conv.Import
-	(*PastEvent)(nil),            // 22: parley.conv.PastEvent
-	(*ImportEnd)(nil),            // 23: parley.conv.ImportEnd
-	(*ImportState)(nil),          // 24: parley.conv.ImportState
-	(*ExpectOwner)(nil),          // 25: parley.conv.ExpectOwner
-	(*Start)(nil),                // 26: parley.conv.Start
-	(*CustomerAttributes)(nil),   // 27: parley.conv.CustomerAttributes
-	(*CreateTicket)(nil),         // 28: parley.conv.CreateTicket
-	(*Creation)(nil),             // 29: parley.conv.Creation
-	(*Link)(nil),                 // 30: parley.conv.Link
-	(*Ticket)(nil),               // 31: parley.conv.Ticket
-	(*Live)(nil),                 // 32: parley.conv.Live
-	(*SetContact)(nil),           // 33: parley.conv.SetContact
-	(*Record)(nil),               // 34: parley.conv.Record
-	(*Post)(nil),                 // 35: parley.conv.Post
-	(*Choice)(nil),               // 36: parley.conv.Choice
-	(*ExternalAddress)(nil),      // 37: parley.conv.ExternalAddress
-	(*Receive)(nil),              // 38: parley.conv.Receive
-	(*Delivery)(nil),             // 39: parley.conv.Delivery
-	(*DeliveryReport)(nil),       // 40: parley.conv.DeliveryReport
-	(*Resend)(nil),               // 41: parley.conv.Resend
-	(*Messaging)(nil),            // 42: parley.conv.Messaging
-	(*MailPeople)(nil),           // 43: parley.conv.MailPeople
-	(*Forward)(nil),              // 44: parley.conv.Forward
-	(*PostWithActions)(nil),      // 45: parley.conv.PostWithActions
-	(*Offer)(nil),                // 46: parley.conv.Offer
-	(*Accept)(nil),               // 47: parley.conv.Accept
-	(*Decline)(nil),              // 48: parley.conv.Decline
-	(*Holds)(nil),                // 49: parley.conv.Holds
-	(*Withdraw)(nil),             // 50: parley.conv.Withdraw
-	(*AgentGone)(nil),            // 51: parley.conv.AgentGone
-	(*OwnerBack)(nil),            // 52: parley.conv.OwnerBack
-	(*Reroute)(nil),              // 53: parley.conv.Reroute
-	(*Resolve)(nil),              // 54: parley.conv.Resolve
-	(*Reopen)(nil),               // 55: parley.conv.Reopen
-	(*End)(nil),                  // 56: parley.conv.End
-	(*Delete)(nil),               // 57: parley.conv.Delete
-	(*Restore)(nil),              // 58: parley.conv.Restore
-	(*Erase)(nil),                // 59: parley.conv.Erase
-	(*Assign)(nil),               // 60: parley.conv.Assign
-	(*Unassign)(nil),             // 61: parley.conv.Unassign
-	(*Transfer)(nil),             // 62: parley.conv.Transfer
-	(*HandOver)(nil),             // 63: parley.conv.HandOver
-	(*Invite)(nil),               // 64: parley.conv.Invite
-	(*Leave)(nil),                // 65: parley.conv.Leave
-	(*SetStatus)(nil),            // 66: parley.conv.SetStatus
-	(*SetPriority)(nil),          // 67: parley.conv.SetPriority
-	(*Skills)(nil),               // 68: parley.conv.Skills
-	(*Mute)(nil),                 // 69: parley.conv.Mute
-	(*Transcript)(nil),           // 70: parley.conv.Transcript
-	(*SendMail)(nil),             // 71: parley.conv.SendMail
-	(*MailFailed)(nil),           // 72: parley.conv.MailFailed
-	(*Mail)(nil),                 // 73: parley.conv.Mail
-	(*Banned)(nil),               // 74: parley.conv.Banned
-	(*Rate)(nil),                 // 75: parley.conv.Rate
-	(*Connected)(nil),            // 76: parley.conv.Connected
-	(*Disconnected)(nil),         // 77: parley.conv.Disconnected
-	(*Reply)(nil),                // 78: parley.conv.Reply
-	(*Event)(nil),                // 79: parley.conv.Event
-	(*BotAssigned)(nil),          // 80: parley.conv.BotAssigned
-	(*HandedOver)(nil),           // 81: parley.conv.HandedOver
-	(*BotState)(nil),             // 82: parley.conv.BotState
-	(*RuleTimer)(nil),            // 83: parley.conv.RuleTimer
-	(*RuleActed)(nil),            // 84: parley.conv.RuleActed
-	(*RuleState)(nil),            // 85: parley.conv.RuleState
-	(*Clock)(nil),                // 86: parley.conv.Clock
-	(*Targets)(nil),              // 87: parley.conv.Targets
-	(*TargetsSet)(nil),           // 88: parley.conv.TargetsSet
-	(*Started)(nil),              // 89: parley.conv.Started
-	(*KindSet)(nil),              // 90: parley.conv.KindSet
-	(*Unattended)(nil),           // 91: parley.conv.Unattended
-	(*UnreadChecked)(nil),        // 92: parley.conv.UnreadChecked
-	(*SilenceTimed)(nil),         // 93: parley.conv.SilenceTimed
-	(*Posted)(nil),               // 94: parley.conv.Posted
-	(*Queued)(nil),               // 95: parley.conv.Queued
-	(*Overflow)(nil),             // 96: parley.conv.Overflow
-	(*Offered)(nil),              // 97: parley.conv.Offered
-	(*OfferEnded)(nil),           // 98: parley.conv.OfferEnded
-	(*Assigned)(nil),             // 99: parley.conv.Assigned
-	(*Seeking)(nil),              // 100: parley.conv.Seeking
-	(*SeekEnded)(nil),            // 101: parley.conv.SeekEnded
-	(*Resolved)(nil),             // 102: parley.conv.Resolved
-	(*Reopened)(nil),             // 103: parley.conv.Reopened
-	(*Closed)(nil),               // 104: parley.conv.Closed
-	(*Unassigned)(nil),           // 105: parley.conv.Unassigned
-	(*CustomerConnected)(nil),    // 106: parley.conv.CustomerConnected
-	(*CustomerDisconnected)(nil), // 107: parley.conv.CustomerDisconnected
-	(*CustomerLeft)(nil),         // 108: parley.conv.CustomerLeft
-	(*Rated)(nil),                // 109: parley.conv.Rated
-	(*NotHeld)(nil),              // 110: parley.conv.NotHeld
-	(*ReturnWaits)(nil),          // 111: parley.conv.ReturnWaits
-	(*ResolveScheduled)(nil),     // 112: parley.conv.ResolveScheduled
-	(*ResolveCancelled)(nil),     // 113: parley.conv.ResolveCancelled
-	(*StatusSet)(nil),            // 114: parley.conv.StatusSet
-	(*PrioritySet)(nil),          // 115: parley.conv.PrioritySet
-	(*ActionRefused)(nil),        // 116: parley.conv.ActionRefused
-	(*Muted)(nil),                // 117: parley.conv.Muted
-	(*MessageRef)(nil),           // 118: parley.conv.MessageRef
-	(*Redaction)(nil),            // 119: parley.conv.Redaction
-	(*TextRange)(nil),            // 120: parley.conv.TextRange
-	(*OwnerLost)(nil),            // 121: parley.conv.OwnerLost
-	(*Invitation)(nil),           // 122: parley.conv.Invitation
-	(*InvitationEnded)(nil),      // 123: parley.conv.InvitationEnded
-	(*MailPlanned)(nil),          // 124: parley.conv.MailPlanned
-	(*Joined)(nil),               // 125: parley.conv.Joined
-	(*Left)(nil),                 // 126: parley.conv.Left
-	(*Transferred)(nil),          // 127: parley.conv.Transferred
-	(*Marks)(nil),                // 128: parley.conv.Marks
-	(*Mark)(nil),                 // 129: parley.conv.Mark
-	(*View)(nil),                 // 130: parley.conv.View
-	(*State)(nil),                // 131: parley.conv.State
-	(*MailLedger)(nil),           // 132: parley.conv.MailLedger
-	(*MailRange)(nil),            // 133: parley.conv.MailRange
-	nil,                          // 134: parley.conv.Marks.OfEntry
-	(*centre.Requirement)(nil),   // 135: parley.centre.Requirement
-	(*centre.LabelChange)(nil),   // 136: parley.centre.LabelChange
-	(*centre.ValueChange)(nil),   // 137: parley.centre.ValueChange
-	(*event.Actor)(nil),          // 138: parley.event.Actor
-	(*centre.Value)(nil),         // 139: parley.centre.Value
-	(centre.Style)(0),            // 140: parley.centre.Style
-	(*act.Action)(nil),           // 141: parley.act.Action
+	(CardAccess)(0),              // 8: parley.conv.CardAccess
+	(DeliveryState)(0),           // 9: parley.conv.DeliveryState
+	(EraseWhy)(0),                // 10: parley.conv.EraseWhy
+	(MailKind)(0),                // 11: parley.conv.MailKind
+	(MailState)(0),               // 12: parley.conv.MailState
+	(Handover)(0),                // 13: parley.conv.Handover
+	(Target)(0),                  // 14: parley.conv.Target
+	(Result)(0),                  // 15: parley.conv.Result
+	(TextRange_Field)(0),         // 16: parley.conv.TextRange.Field
+	(*Attachment)(nil),           // 17: parley.conv.Attachment
+	(*Original)(nil),             // 18: parley.conv.Original
+	(*Rank)(nil),                 // 19: parley.conv.Rank
+	(*Wait)(nil),                 // 20: parley.conv.Wait
+	(*Command)(nil),              // 21: parley.conv.Command
+	(*Import)(nil),               // 22: parley.conv.Import
+	(*PastEvent)(nil),            // 23: parley.conv.PastEvent
+	(*ImportEnd)(nil),            // 24: parley.conv.ImportEnd
+	(*ImportState)(nil),          // 25: parley.conv.ImportState
+	(*ExpectOwner)(nil),          // 26: parley.conv.ExpectOwner
+	(*Start)(nil),                // 27: parley.conv.Start
+	(*CustomerAttributes)(nil),   // 28: parley.conv.CustomerAttributes
+	(*CreateTicket)(nil),         // 29: parley.conv.CreateTicket
+	(*Creation)(nil),             // 30: parley.conv.Creation
+	(*Link)(nil),                 // 31: parley.conv.Link
+	(*Ticket)(nil),               // 32: parley.conv.Ticket
+	(*Live)(nil),                 // 33: parley.conv.Live
+	(*SetContact)(nil),           // 34: parley.conv.SetContact
+	(*Record)(nil),               // 35: parley.conv.Record
+	(*Post)(nil),                 // 36: parley.conv.Post
+	(*Choice)(nil),               // 37: parley.conv.Choice
+	(*ExternalAddress)(nil),      // 38: parley.conv.ExternalAddress
+	(*Receive)(nil),              // 39: parley.conv.Receive
+	(*Delivery)(nil),             // 40: parley.conv.Delivery
+	(*DeliveryReport)(nil),       // 41: parley.conv.DeliveryReport
+	(*Resend)(nil),               // 42: parley.conv.Resend
+	(*Messaging)(nil),            // 43: parley.conv.Messaging
+	(*MailPeople)(nil),           // 44: parley.conv.MailPeople
+	(*Forward)(nil),              // 45: parley.conv.Forward
+	(*PostWithActions)(nil),      // 46: parley.conv.PostWithActions
+	(*Offer)(nil),                // 47: parley.conv.Offer
+	(*Accept)(nil),               // 48: parley.conv.Accept
+	(*Decline)(nil),              // 49: parley.conv.Decline
+	(*Holds)(nil),                // 50: parley.conv.Holds
+	(*Withdraw)(nil),             // 51: parley.conv.Withdraw
+	(*AgentGone)(nil),            // 52: parley.conv.AgentGone
+	(*OwnerBack)(nil),            // 53: parley.conv.OwnerBack
+	(*Reroute)(nil),              // 54: parley.conv.Reroute
+	(*Resolve)(nil),              // 55: parley.conv.Resolve
+	(*Reopen)(nil),               // 56: parley.conv.Reopen
+	(*End)(nil),                  // 57: parley.conv.End
+	(*Delete)(nil),               // 58: parley.conv.Delete
+	(*Restore)(nil),              // 59: parley.conv.Restore
+	(*Erase)(nil),                // 60: parley.conv.Erase
+	(*Assign)(nil),               // 61: parley.conv.Assign
+	(*Unassign)(nil),             // 62: parley.conv.Unassign
+	(*Transfer)(nil),             // 63: parley.conv.Transfer
+	(*HandOver)(nil),             // 64: parley.conv.HandOver
+	(*Invite)(nil),               // 65: parley.conv.Invite
+	(*Leave)(nil),                // 66: parley.conv.Leave
+	(*SetStatus)(nil),            // 67: parley.conv.SetStatus
+	(*SetPriority)(nil),          // 68: parley.conv.SetPriority
+	(*Skills)(nil),               // 69: parley.conv.Skills
+	(*Mute)(nil),                 // 70: parley.conv.Mute
+	(*Transcript)(nil),           // 71: parley.conv.Transcript
+	(*SendMail)(nil),             // 72: parley.conv.SendMail
+	(*MailFailed)(nil),           // 73: parley.conv.MailFailed
+	(*Mail)(nil),                 // 74: parley.conv.Mail
+	(*Banned)(nil),               // 75: parley.conv.Banned
+	(*Rate)(nil),                 // 76: parley.conv.Rate
+	(*Connected)(nil),            // 77: parley.conv.Connected
+	(*Disconnected)(nil),         // 78: parley.conv.Disconnected
+	(*Reply)(nil),                // 79: parley.conv.Reply
+	(*Event)(nil),                // 80: parley.conv.Event
+	(*BotAssigned)(nil),          // 81: parley.conv.BotAssigned
+	(*HandedOver)(nil),           // 82: parley.conv.HandedOver
+	(*BotState)(nil),             // 83: parley.conv.BotState
+	(*RuleTimer)(nil),            // 84: parley.conv.RuleTimer
+	(*RuleActed)(nil),            // 85: parley.conv.RuleActed
+	(*RuleState)(nil),            // 86: parley.conv.RuleState
+	(*Clock)(nil),                // 87: parley.conv.Clock
+	(*Targets)(nil),              // 88: parley.conv.Targets
+	(*TargetsSet)(nil),           // 89: parley.conv.TargetsSet
+	(*Started)(nil),              // 90: parley.conv.Started
+	(*KindSet)(nil),              // 91: parley.conv.KindSet
+	(*Unattended)(nil),           // 92: parley.conv.Unattended
+	(*UnreadChecked)(nil),        // 93: parley.conv.UnreadChecked
+	(*SilenceTimed)(nil),         // 94: parley.conv.SilenceTimed
+	(*Posted)(nil),               // 95: parley.conv.Posted
+	(*Queued)(nil),               // 96: parley.conv.Queued
+	(*Overflow)(nil),             // 97: parley.conv.Overflow
+	(*Offered)(nil),              // 98: parley.conv.Offered
+	(*OfferEnded)(nil),           // 99: parley.conv.OfferEnded
+	(*Assigned)(nil),             // 100: parley.conv.Assigned
+	(*Seeking)(nil),              // 101: parley.conv.Seeking
+	(*SeekEnded)(nil),            // 102: parley.conv.SeekEnded
+	(*Resolved)(nil),             // 103: parley.conv.Resolved
+	(*Reopened)(nil),             // 104: parley.conv.Reopened
+	(*Closed)(nil),               // 105: parley.conv.Closed
+	(*Unassigned)(nil),           // 106: parley.conv.Unassigned
+	(*CustomerConnected)(nil),    // 107: parley.conv.CustomerConnected
+	(*CustomerDisconnected)(nil), // 108: parley.conv.CustomerDisconnected
+	(*CustomerLeft)(nil),         // 109: parley.conv.CustomerLeft
+	(*Rated)(nil),                // 110: parley.conv.Rated
+	(*NotHeld)(nil),              // 111: parley.conv.NotHeld
+	(*ReturnWaits)(nil),          // 112: parley.conv.ReturnWaits
+	(*ResolveScheduled)(nil),     // 113: parley.conv.ResolveScheduled
+	(*ResolveCancelled)(nil),     // 114: parley.conv.ResolveCancelled
+	(*StatusSet)(nil),            // 115: parley.conv.StatusSet
+	(*PrioritySet)(nil),          // 116: parley.conv.PrioritySet
+	(*ActionRefused)(nil),        // 117: parley.conv.ActionRefused
+	(*Muted)(nil),                // 118: parley.conv.Muted
+	(*MessageRef)(nil),           // 119: parley.conv.MessageRef
+	(*Redaction)(nil),            // 120: parley.conv.Redaction
+	(*TextRange)(nil),            // 121: parley.conv.TextRange
+	(*OwnerLost)(nil),            // 122: parley.conv.OwnerLost
+	(*Invitation)(nil),           // 123: parley.conv.Invitation
+	(*InvitationEnded)(nil),      // 124: parley.conv.InvitationEnded
+	(*MailPlanned)(nil),          // 125: parley.conv.MailPlanned
+	(*Joined)(nil),               // 126: parley.conv.Joined
+	(*Left)(nil),                 // 127: parley.conv.Left
+	(*Transferred)(nil),          // 128: parley.conv.Transferred
+	(*Marks)(nil),                // 129: parley.conv.Marks
+	(*Mark)(nil),                 // 130: parley.conv.Mark
+	(*View)(nil),                 // 131: parley.conv.View
+	(*State)(nil),                // 132: parley.conv.State
+	(*MailLedger)(nil),           // 133: parley.conv.MailLedger
+	(*MailRange)(nil),            // 134: parley.conv.MailRange
+	nil,                          // 135: parley.conv.Marks.OfEntry
+	(*centre.Requirement)(nil),   // 136: parley.centre.Requirement
+	(*centre.LabelChange)(nil),   // 137: parley.centre.LabelChange
+	(*centre.ValueChange)(nil),   // 138: parley.centre.ValueChange
+	(*event.Actor)(nil),          // 139: parley.event.Actor
+	(*centre.Value)(nil),         // 140: parley.centre.Value
+	(centre.Style)(0),            // 141: parley.centre.Style
+	(*act.Action)(nil),           // 142: parley.act.Action
 }
 var file_engine_msg_conv_conv_proto_depIdxs = []int32{
-	135, // 0: parley.conv.Rank.skills:type_name -> parley.centre.Requirement
-	19,  // 1: parley.conv.Rank.wait:type_name -> parley.conv.Wait
-	26,  // 2: parley.conv.Command.start:type_name -> parley.conv.Start
-	21,  // 3: parley.conv.Command.import:type_name -> parley.conv.Import
-	35,  // 4: parley.conv.Command.post:type_name -> parley.conv.Post
-	46,  // 5: parley.conv.Command.offer:type_name -> parley.conv.Offer
-	47,  // 6: parley.conv.Command.accept:type_name -> parley.conv.Accept
-	48,  // 7: parley.conv.Command.decline:type_name -> parley.conv.Decline
-	49,  // 8: parley.conv.Command.holds:type_name -> parley.conv.Holds
-	50,  // 9: parley.conv.Command.withdraw:type_name -> parley.conv.Withdraw
-	51,  // 10: parley.conv.Command.agent_gone:type_name -> parley.conv.AgentGone
-	54,  // 11: parley.conv.Command.resolve:type_name -> parley.conv.Resolve
-	55,  // 12: parley.conv.Command.reopen:type_name -> parley.conv.Reopen
-	56,  // 13: parley.conv.Command.end:type_name -> parley.conv.End
-	60,  // 14: parley.conv.Command.assign:type_name -> parley.conv.Assign
-	61,  // 15: parley.conv.Command.unassign:type_name -> parley.conv.Unassign
-	75,  // 16: parley.conv.Command.rate:type_name -> parley.conv.Rate
-	76,  // 17: parley.conv.Command.connected:type_name -> parley.conv.Connected
-	77,  // 18: parley.conv.Command.disconnected:type_name -> parley.conv.Disconnected
-	52,  // 19: parley.conv.Command.owner_back:type_name -> parley.conv.OwnerBack
-	53,  // 20: parley.conv.Command.reroute:type_name -> parley.conv.Reroute
-	136, // 21: parley.conv.Command.label:type_name -> parley.centre.LabelChange
-	137, // 22: parley.conv.Command.set_attributes:type_name -> parley.centre.ValueChange
-	62,  // 23: parley.conv.Command.transfer:type_name -> parley.conv.Transfer
-	63,  // 24: parley.conv.Command.hand_over:type_name -> parley.conv.HandOver
-	66,  // 25: parley.conv.Command.set_status:type_name -> parley.conv.SetStatus
-	67,  // 26: parley.conv.Command.set_priority:type_name -> parley.conv.SetPriority
-	45,  // 27: parley.conv.Command.post_with_actions:type_name -> parley.conv.PostWithActions
-	68,  // 28: parley.conv.Command.set_skills:type_name -> parley.conv.Skills
-	69,  // 29: parley.conv.Command.mute:type_name -> parley.conv.Mute
-	64,  // 30: parley.conv.Command.invite:type_name -> parley.conv.Invite
-	65,  // 31: parley.conv.Command.leave:type_name -> parley.conv.Leave
-	33,  // 32: parley.conv.Command.set_contact:type_name -> parley.conv.SetContact
-	118, // 33: parley.conv.Command.delete_message:type_name -> parley.conv.MessageRef
-	119, // 34: parley.conv.Command.redact_message:type_name -> parley.conv.Redaction
-	74,  // 35: parley.conv.Command.banned:type_name -> parley.conv.Banned
-	31,  // 36: parley.conv.Command.ticket:type_name -> parley.conv.Ticket
-	70,  // 37: parley.conv.Command.transcript:type_name -> parley.conv.Transcript
-	72,  // 38: parley.conv.Command.mail_failed:type_name -> parley.conv.MailFailed
-	71,  // 39: parley.conv.Command.send_mail:type_name -> parley.conv.SendMail
-	38,  // 40: parley.conv.Command.receive:type_name -> parley.conv.Receive
-	40,  // 41: parley.conv.Command.report_delivery:type_name -> parley.conv.DeliveryReport
-	41,  // 42: parley.conv.Command.resend:type_name -> parley.conv.Resend
-	17,  // 43: parley.conv.Command.keep_original:type_name -> parley.conv.Original
-	30,  // 44: parley.conv.Command.link:type_name -> parley.conv.Link
-	28,  // 45: parley.conv.Command.create_ticket:type_name -> parley.conv.CreateTicket
-	57,  // 46: parley.conv.Command.delete:type_name -> parley.conv.Delete
-	58,  // 47: parley.conv.Command.restore:type_name -> parley.conv.Restore
-	32,  // 48: parley.conv.Command.live:type_name -> parley.conv.Live
-	59,  // 49: parley.conv.Command.erase:type_name -> parley.conv.Erase
-	27,  // 50: parley.conv.Command.customer_attributes:type_name -> parley.conv.CustomerAttributes
-	25,  // 51: parley.conv.Command.expect_owner:type_name -> parley.conv.ExpectOwner
-	89,  // 52: parley.conv.Import.started:type_name -> parley.conv.Started
-	22,  // 53: parley.conv.Import.events:type_name -> parley.conv.PastEvent
-	23,  // 54: parley.conv.Import.end:type_name -> parley.conv.ImportEnd
-	138, // 55: parley.conv.PastEvent.by:type_name -> parley.event.Actor
-	79,  // 56: parley.conv.PastEvent.event:type_name -> parley.conv.Event
-	139, // 57: parley.conv.ImportEnd.attributes:type_name -> parley.centre.Value
-	109, // 58: parley.conv.ImportEnd.rated:type_name -> parley.conv.Rated
-	140, // 59: parley.conv.Start.style:type_name -> parley.centre.Style
-	35,  // 60: parley.conv.Start.message:type_name -> parley.conv.Post
-	139, // 61: parley.conv.Start.attributes:type_name -> parley.centre.Value
+	136, // 0: parley.conv.Rank.skills:type_name -> parley.centre.Requirement
+	20,  // 1: parley.conv.Rank.wait:type_name -> parley.conv.Wait
+	27,  // 2: parley.conv.Command.start:type_name -> parley.conv.Start
+	22,  // 3: parley.conv.Command.import:type_name -> parley.conv.Import
+	36,  // 4: parley.conv.Command.post:type_name -> parley.conv.Post
+	47,  // 5: parley.conv.Command.offer:type_name -> parley.conv.Offer
+	48,  // 6: parley.conv.Command.accept:type_name -> parley.conv.Accept
+	49,  // 7: parley.conv.Command.decline:type_name -> parley.conv.Decline
+	50,  // 8: parley.conv.Command.holds:type_name -> parley.conv.Holds
+	51,  // 9: parley.conv.Command.withdraw:type_name -> parley.conv.Withdraw
+	52,  // 10: parley.conv.Command.agent_gone:type_name -> parley.conv.AgentGone
+	55,  // 11: parley.conv.Command.resolve:type_name -> parley.conv.Resolve
+	56,  // 12: parley.conv.Command.reopen:type_name -> parley.conv.Reopen
+	57,  // 13: parley.conv.Command.end:type_name -> parley.conv.End
+	61,  // 14: parley.conv.Command.assign:type_name -> parley.conv.Assign
+	62,  // 15: parley.conv.Command.unassign:type_name -> parley.conv.Unassign
+	76,  // 16: parley.conv.Command.rate:type_name -> parley.conv.Rate
+	77,  // 17: parley.conv.Command.connected:type_name -> parley.conv.Connected
+	78,  // 18: parley.conv.Command.disconnected:type_name -> parley.conv.Disconnected
+	53,  // 19: parley.conv.Command.owner_back:type_name -> parley.conv.OwnerBack
+	54,  // 20: parley.conv.Command.reroute:type_name -> parley.conv.Reroute
+	137, // 21: parley.conv.Command.label:type_name -> parley.centre.LabelChange
+	138, // 22: parley.conv.Command.set_attributes:type_name -> parley.centre.ValueChange
+	63,  // 23: parley.conv.Command.transfer:type_name -> parley.conv.Transfer
+	64,  // 24: parley.conv.Command.hand_over:type_name -> parley.conv.HandOver
+	67,  // 25: parley.conv.Command.set_status:type_name -> parley.conv.SetStatus
+	68,  // 26: parley.conv.Command.set_priority:type_name -> parley.conv.SetPriority
+	46,  // 27: parley.conv.Command.post_with_actions:type_name -> parley.conv.PostWithActions
+	69,  // 28: parley.conv.Command.set_skills:type_name -> parley.conv.Skills
+	70,  // 29: parley.conv.Command.mute:type_name -> parley.conv.Mute
+	65,  // 30: parley.conv.Command.invite:type_name -> parley.conv.Invite
+	66,  // 31: parley.conv.Command.leave:type_name -> parley.conv.Leave
+	34,  // 32: parley.conv.Command.set_contact:type_name -> parley.conv.SetContact
+	119, // 33: parley.conv.Command.delete_message:type_name -> parley.conv.MessageRef
+	120, // 34: parley.conv.Command.redact_message:type_name -> parley.conv.Redaction
+	75,  // 35: parley.conv.Command.banned:type_name -> parley.conv.Banned
+	32,  // 36: parley.conv.Command.ticket:type_name -> parley.conv.Ticket
+	71,  // 37: parley.conv.Command.transcript:type_name -> parley.conv.Transcript
+	73,  // 38: parley.conv.Command.mail_failed:type_name -> parley.conv.MailFailed
+	72,  // 39: parley.conv.Command.send_mail:type_name -> parley.conv.SendMail
+	39,  // 40: parley.conv.Command.receive:type_name -> parley.conv.Receive
+	41,  // 41: parley.conv.Command.report_delivery:type_name -> parley.conv.DeliveryReport
+	42,  // 42: parley.conv.Command.resend:type_name -> parley.conv.Resend
+	18,  // 43: parley.conv.Command.keep_original:type_name -> parley.conv.Original
+	31,  // 44: parley.conv.Command.link:type_name -> parley.conv.Link
+	29,  // 45: parley.conv.Command.create_ticket:type_name -> parley.conv.CreateTicket
+	58,  // 46: parley.conv.Command.delete:type_name -> parley.conv.Delete
+	59,  // 47: parley.conv.Command.restore:type_name -> parley.conv.Restore
+	33,  // 48: parley.conv.Command.live:type_name -> parley.conv.Live
+	60,  // 49: parley.conv.Command.erase:type_name -> parley.conv.Erase
+	28,  // 50: parley.conv.Command.customer_attributes:type_name -> parley.conv.CustomerAttributes
+	26,  // 51: parley.conv.Command.expect_owner:type_name -> parley.conv.ExpectOwner
+	90,  // 52: parley.conv.Import.started:type_name -> parley.conv.Started
+	23,  // 53: parley.conv.Import.events:type_name -> parley.conv.PastEvent
+	24,  // 54: parley.conv.Import.end:type_name -> parley.conv.ImportEnd
+	139, // 55: parley.conv.PastEvent.by:type_name -> parley.event.Actor
+	80,  // 56: parley.conv.PastEvent.event:type_name -> parley.conv.Event
+	140, // 57: parley.conv.ImportEnd.attributes:type_name -> parley.centre.Value
+	110, // 58: parley.conv.ImportEnd.rated:type_name -> parley.conv.Rated
+	141, // 59: parley.conv.Start.style:type_name -> parley.centre.Style
+	36,  // 60: parley.conv.Start.message:type_name -> parley.conv.Post
+	140, // 61: parley.conv.Start.attributes:type_name -> parley.centre.Value
 	4,   // 62: parley.conv.Start.kind:type_name -> parley.conv.Kind
-	29,  // 63: parley.conv.Start.created:type_name -> parley.conv.Creation
-	139, // 64: parley.conv.Start.form:type_name -> parley.centre.Value
-	139, // 65: parley.conv.Start.customer_attributes:type_name -> parley.centre.Value
-	139, // 66: parley.conv.CustomerAttributes.values:type_name -> parley.centre.Value
-	30,  // 67: parley.conv.Creation.origin:type_name -> parley.conv.Link
-	4,   // 68: parley.conv.Link.kind:type_name -> parley.conv.Kind
-	0,   // 69: parley.conv.Link.status:type_name -> parley.conv.Status
-	35,  // 70: parley.conv.Ticket.message:type_name -> parley.conv.Post
-	139, // 71: parley.conv.Ticket.attributes:type_name -> parley.centre.Value
-	139, // 72: parley.conv.Ticket.form:type_name -> parley.centre.Value
-	34,  // 73: parley.conv.SetContact.record:type_name -> parley.conv.Record
-	16,  // 74: parley.conv.Post.attachments:type_name -> parley.conv.Attachment
-	36,  // 75: parley.conv.Post.choices:type_name -> parley.conv.Choice
-	37,  // 76: parley.conv.Post.from:type_name -> parley.conv.ExternalAddress
-	43,  // 77: parley.conv.Post.people:type_name -> parley.conv.MailPeople
-	44,  // 78: parley.conv.Post.forward:type_name -> parley.conv.Forward
-	35,  // 79: parley.conv.Receive.message:type_name -> parley.conv.Post
-	8,   // 80: parley.conv.Delivery.state:type_name -> parley.conv.DeliveryState
-	39,  // 81: parley.conv.DeliveryReport.delivery:type_name -> parley.conv.Delivery
-	37,  // 82: parley.conv.Messaging.customer:type_name -> parley.conv.ExternalAddress
-	39,  // 83: parley.conv.Messaging.deliveries:type_name -> parley.conv.Delivery
-	35,  // 84: parley.conv.PostWithActions.post:type_name -> parley.conv.Post
-	141, // 85: parley.conv.PostWithActions.actions:type_name -> parley.act.Action
-	116, // 86: parley.conv.PostWithActions.refused:type_name -> parley.conv.ActionRefused
-	9,   // 87: parley.conv.Erase.why:type_name -> parley.conv.EraseWhy
-	0,   // 88: parley.conv.SetStatus.status:type_name -> parley.conv.Status
-	135, // 89: parley.conv.Skills.required:type_name -> parley.centre.Requirement
-	10,  // 90: parley.conv.Mail.kind:type_name -> parley.conv.MailKind
-	11,  // 91: parley.conv.Mail.state:type_name -> parley.conv.MailState
-	141, // 92: parley.conv.Reply.action:type_name -> parley.act.Action
-	89,  // 93: parley.conv.Event.started:type_name -> parley.conv.Started
-	94,  // 94: parley.conv.Event.posted:type_name -> parley.conv.Posted
-	95,  // 95: parley.conv.Event.queued:type_name -> parley.conv.Queued
-	97,  // 96: parley.conv.Event.offered:type_name -> parley.conv.Offered
-	98,  // 97: parley.conv.Event.offer_ended:type_name -> parley.conv.OfferEnded
-	99,  // 98: parley.conv.Event.assigned:type_name -> parley.conv.Assigned
-	100, // 99: parley.conv.Event.seeking:type_name -> parley.conv.Seeking
-	101, // 100: parley.conv.Event.seek_ended:type_name -> parley.conv.SeekEnded
-	102, // 101: parley.conv.Event.resolved:type_name -> parley.conv.Resolved
-	103, // 102: parley.conv.Event.reopened:type_name -> parley.conv.Reopened
-	104, // 103: parley.conv.Event.closed:type_name -> parley.conv.Closed
-	105, // 104: parley.conv.Event.unassigned:type_name -> parley.conv.Unassigned
-	106, // 105: parley.conv.Event.customer_connected:type_name -> parley.conv.CustomerConnected
-	107, // 106: parley.conv.Event.customer_disconnected:type_name -> parley.conv.CustomerDisconnected
-	108, // 107: parley.conv.Event.customer_left:type_name -> parley.conv.CustomerLeft
-	109, // 108: parley.conv.Event.rated:type_name -> parley.conv.Rated
-	110, // 109: parley.conv.Event.not_held:type_name -> parley.conv.NotHeld
-	111, // 110: parley.conv.Event.return_waits:type_name -> parley.conv.ReturnWaits
-	121, // 111: parley.conv.Event.owner_lost:type_name -> parley.conv.OwnerLost
-	112, // 112: parley.conv.Event.resolve_scheduled:type_name -> parley.conv.ResolveScheduled
-	113, // 113: parley.conv.Event.resolve_cancelled:type_name -> parley.conv.ResolveCancelled
-	136, // 114: parley.conv.Event.labelled:type_name -> parley.centre.LabelChange
-	137, // 115: parley.conv.Event.attributes_set:type_name -> parley.centre.ValueChange
-	114, // 116: parley.conv.Event.status_set:type_name -> parley.conv.StatusSet
-	115, // 117: parley.conv.Event.priority_set:type_name -> parley.conv.PrioritySet
-	116, // 118: parley.conv.Event.action_refused:type_name -> parley.conv.ActionRefused
-	68,  // 119: parley.conv.Event.skills_set:type_name -> parley.conv.Skills
-	117, // 120: parley.conv.Event.muted:type_name -> parley.conv.Muted
-	122, // 121: parley.conv.Event.invited:type_name -> parley.conv.Invitation
-	123, // 122: parley.conv.Event.invitation_ended:type_name -> parley.conv.InvitationEnded
-	125, // 123: parley.conv.Event.joined:type_name -> parley.conv.Joined
-	126, // 124: parley.conv.Event.left:type_name -> parley.conv.Left
-	80,  // 125: parley.conv.Event.bot_assigned:type_name -> parley.conv.BotAssigned
-	81,  // 126: parley.conv.Event.handed_over:type_name -> parley.conv.HandedOver
-	127, // 127: parley.conv.Event.transferred:type_name -> parley.conv.Transferred
-	33,  // 128: parley.conv.Event.contact_set:type_name -> parley.conv.SetContact
-	118, // 129: parley.conv.Event.message_deleted:type_name -> parley.conv.MessageRef
-	119, // 130: parley.conv.Event.message_redacted:type_name -> parley.conv.Redaction
-	74,  // 131: parley.conv.Event.banned:type_name -> parley.conv.Banned
-	90,  // 132: parley.conv.Event.kind_set:type_name -> parley.conv.KindSet
-	124, // 133: parley.conv.Event.mail_planned:type_name -> parley.conv.MailPlanned
-	73,  // 134: parley.conv.Event.mail:type_name -> parley.conv.Mail
-	39,  // 135: parley.conv.Event.delivery:type_name -> parley.conv.Delivery
-	17,  // 136: parley.conv.Event.original_kept:type_name -> parley.conv.Original
-	30,  // 137: parley.conv.Event.linked:type_name -> parley.conv.Link
-	91,  // 138: parley.conv.Event.unattended:type_name -> parley.conv.Unattended
-	93,  // 139: parley.conv.Event.silence_timed:type_name -> parley.conv.SilenceTimed
-	92,  // 140: parley.conv.Event.unread_checked:type_name -> parley.conv.UnreadChecked
-	57,  // 141: parley.conv.Event.deleted:type_name -> parley.conv.Delete
-	58,  // 142: parley.conv.Event.restored:type_name -> parley.conv.Restore
-	59,  // 143: parley.conv.Event.erased:type_name -> parley.conv.Erase
-	27,  // 144: parley.conv.Event.customer_attributes_set:type_name -> parley.conv.CustomerAttributes
-	83,  // 145: parley.conv.Event.rule_scheduled:type_name -> parley.conv.RuleTimer
-	84,  // 146: parley.conv.Event.rule_acted:type_name -> parley.conv.RuleActed
-	88,  // 147: parley.conv.Event.targets_set:type_name -> parley.conv.TargetsSet
-	12,  // 148: parley.conv.HandedOver.why:type_name -> parley.conv.Handover
-	12,  // 149: parley.conv.BotState.handover:type_name -> parley.conv.Handover
-	83,  // 150: parley.conv.RuleState.timers:type_name -> parley.conv.RuleTimer
-	139, // 151: parley.conv.RuleState.customer_attributes:type_name -> parley.centre.Value
-	13,  // 152: parley.conv.Clock.target:type_name -> parley.conv.Target
-	14,  // 153: parley.conv.Clock.result:type_name -> parley.conv.Result
-	86,  // 154: parley.conv.Targets.reply:type_name -> parley.conv.Clock
-	86,  // 155: parley.conv.Targets.resolution:type_name -> parley.conv.Clock
-	87,  // 156: parley.conv.TargetsSet.targets:type_name -> parley.conv.Targets
-	86,  // 157: parley.conv.TargetsSet.results:type_name -> parley.conv.Clock
-	140, // 158: parley.conv.Started.style:type_name -> parley.centre.Style
-	4,   // 159: parley.conv.Started.kind:type_name -> parley.conv.Kind
-	30,  // 160: parley.conv.Started.origin:type_name -> parley.conv.Link
-	5,   // 161: parley.conv.Started.channel:type_name -> parley.conv.Channel
-	4,   // 162: parley.conv.KindSet.kind:type_name -> parley.conv.Kind
-	140, // 163: parley.conv.KindSet.style:type_name -> parley.centre.Style
-	16,  // 164: parley.conv.Posted.attachments:type_name -> parley.conv.Attachment
-	36,  // 165: parley.conv.Posted.choices:type_name -> parley.conv.Choice
-	37,  // 166: parley.conv.Posted.from:type_name -> parley.conv.ExternalAddress
-	43,  // 167: parley.conv.Posted.people:type_name -> parley.conv.MailPeople
-	18,  // 168: parley.conv.Queued.rank:type_name -> parley.conv.Rank
-	96,  // 169: parley.conv.Queued.overflow:type_name -> parley.conv.Overflow
-	6,   // 170: parley.conv.OfferEnded.why:type_name -> parley.conv.OfferEnd
-	7,   // 171: parley.conv.Assigned.how:type_name -> parley.conv.How
-	7,   // 172: parley.conv.Seeking.how:type_name -> parley.conv.How
-	3,   // 173: parley.conv.Resolved.by:type_name -> parley.conv.CloseReason
-	3,   // 174: parley.conv.Closed.reason:type_name -> parley.conv.CloseReason
-	6,   // 175: parley.conv.Unassigned.why:type_name -> parley.conv.OfferEnd
-	0,   // 176: parley.conv.StatusSet.status:type_name -> parley.conv.Status
-	141, // 177: parley.conv.ActionRefused.action:type_name -> parley.act.Action
-	118, // 178: parley.conv.Redaction.message:type_name -> parley.conv.MessageRef
-	120, // 179: parley.conv.Redaction.ranges:type_name -> parley.conv.TextRange
-	15,  // 180: parley.conv.TextRange.field:type_name -> parley.conv.TextRange.Field
-	6,   // 181: parley.conv.InvitationEnded.why:type_name -> parley.conv.OfferEnd
-	6,   // 182: parley.conv.Left.why:type_name -> parley.conv.OfferEnd
-	134, // 183: parley.conv.Marks.of:type_name -> parley.conv.Marks.OfEntry
-	140, // 184: parley.conv.View.style:type_name -> parley.centre.Style
-	0,   // 185: parley.conv.View.status:type_name -> parley.conv.Status
-	1,   // 186: parley.conv.View.route:type_name -> parley.conv.Route
-	2,   // 187: parley.conv.View.activity:type_name -> parley.conv.Activity
-	3,   // 188: parley.conv.View.close_reason:type_name -> parley.conv.CloseReason
-	24,  // 189: parley.conv.View.imported:type_name -> parley.conv.ImportState
-	94,  // 190: parley.conv.View.last:type_name -> parley.conv.Posted
-	4,   // 191: parley.conv.View.kind:type_name -> parley.conv.Kind
-	30,  // 192: parley.conv.View.links:type_name -> parley.conv.Link
-	18,  // 193: parley.conv.View.rank:type_name -> parley.conv.Rank
-	128, // 194: parley.conv.View.marks:type_name -> parley.conv.Marks
-	139, // 195: parley.conv.View.attributes:type_name -> parley.centre.Value
-	5,   // 196: parley.conv.View.channel:type_name -> parley.conv.Channel
-	42,  // 197: parley.conv.View.messaging:type_name -> parley.conv.Messaging
-	82,  // 198: parley.conv.View.bot:type_name -> parley.conv.BotState
-	122, // 199: parley.conv.View.invitations:type_name -> parley.conv.Invitation
-	34,  // 200: parley.conv.View.record:type_name -> parley.conv.Record
-	87,  // 201: parley.conv.View.targets:type_name -> parley.conv.Targets
-	140, // 202: parley.conv.State.style:type_name -> parley.centre.Style
-	4,   // 203: parley.conv.State.kind:type_name -> parley.conv.Kind
-	30,  // 204: parley.conv.State.links:type_name -> parley.conv.Link
-	24,  // 205: parley.conv.State.imported:type_name -> parley.conv.ImportState
-	0,   // 206: parley.conv.State.status:type_name -> parley.conv.Status
-	1,   // 207: parley.conv.State.route:type_name -> parley.conv.Route
-	2,   // 208: parley.conv.State.activity:type_name -> parley.conv.Activity
-	3,   // 209: parley.conv.State.reason:type_name -> parley.conv.CloseReason
-	18,  // 210: parley.conv.State.rank:type_name -> parley.conv.Rank
-	100, // 211: parley.conv.State.seek:type_name -> parley.conv.Seeking
-	94,  // 212: parley.conv.State.last:type_name -> parley.conv.Posted
-	139, // 213: parley.conv.State.attributes:type_name -> parley.centre.Value
-	5,   // 214: parley.conv.State.channel:type_name -> parley.conv.Channel
-	42,  // 215: parley.conv.State.messaging:type_name -> parley.conv.Messaging
-	82,  // 216: parley.conv.State.bot:type_name -> parley.conv.BotState
-	122, // 217: parley.conv.State.invitations:type_name -> parley.conv.Invitation
-	34,  // 218: parley.conv.State.record:type_name -> parley.conv.Record
-	132, // 219: parley.conv.State.mail:type_name -> parley.conv.MailLedger
-	87,  // 220: parley.conv.State.targets:type_name -> parley.conv.Targets
-	85,  // 221: parley.conv.State.rule_state:type_name -> parley.conv.RuleState
-	133, // 222: parley.conv.MailLedger.unsent:type_name -> parley.conv.MailRange
-	129, // 223: parley.conv.Marks.OfEntry.value:type_name -> parley.conv.Mark
-	224, // [224:224] is the sub-list for method output_type
-	224, // [224:224] is the sub-list for method input_type
-	224, // [224:224] is the sub-list for extension type_name
-	224, // [224:224] is the sub-list for extension extendee
-	0,   // [0:224] is the sub-list for field type_name
+	30,  // 63: parley.conv.Start.created:type_name -> parley.conv.Creation
+	140, // 64: parley.conv.Start.form:type_name -> parley.centre.Value
+	140, // 65: parley.conv.Start.customer_attributes:type_name -> parley.centre.Value
+	140, // 66: parley.conv.CustomerAttributes.values:type_name -> parley.centre.Value
+	8,   // 67: parley.conv.CreateTicket.card_access:type_name -> parley.conv.CardAccess
+	31,  // 68: parley.conv.Creation.origin:type_name -> parley.conv.Link
+	8,   // 69: parley.conv.Creation.card_access:type_name -> parley.conv.CardAccess
+	4,   // 70: parley.conv.Link.kind:type_name -> parley.conv.Kind
+	0,   // 71: parley.conv.Link.status:type_name -> parley.conv.Status
+	36,  // 72: parley.conv.Ticket.message:type_name -> parley.conv.Post
+	140, // 73: parley.conv.Ticket.attributes:type_name -> parley.centre.Value
+	140, // 74: parley.conv.Ticket.form:type_name -> parley.centre.Value
+	35,  // 75: parley.conv.SetContact.record:type_name -> parley.conv.Record
+	17,  // 76: parley.conv.Post.attachments:type_name -> parley.conv.Attachment
+	37,  // 77: parley.conv.Post.choices:type_name -> parley.conv.Choice
+	38,  // 78: parley.conv.Post.from:type_name -> parley.conv.ExternalAddress
+	44,  // 79: parley.conv.Post.people:type_name -> parley.conv.MailPeople
+	45,  // 80: parley.conv.Post.forward:type_name -> parley.conv.Forward
+	36,  // 81: parley.conv.Receive.message:type_name -> parley.conv.Post
+	9,   // 82: parley.conv.Delivery.state:type_name -> parley.conv.DeliveryState
+	40,  // 83: parley.conv.DeliveryReport.delivery:type_name -> parley.conv.Delivery
+	38,  // 84: parley.conv.Messaging.customer:type_name -> parley.conv.ExternalAddress
+	40,  // 85: parley.conv.Messaging.deliveries:type_name -> parley.conv.Delivery
+	36,  // 86: parley.conv.PostWithActions.post:type_name -> parley.conv.Post
+	142, // 87: parley.conv.PostWithActions.actions:type_name -> parley.act.Action
+	117, // 88: parley.conv.PostWithActions.refused:type_name -> parley.conv.ActionRefused
+	10,  // 89: parley.conv.Erase.why:type_name -> parley.conv.EraseWhy
+	0,   // 90: parley.conv.SetStatus.status:type_name -> parley.conv.Status
+	136, // 91: parley.conv.Skills.required:type_name -> parley.centre.Requirement
+	11,  // 92: parley.conv.Mail.kind:type_name -> parley.conv.MailKind
+	12,  // 93: parley.conv.Mail.state:type_name -> parley.conv.MailState
+	142, // 94: parley.conv.Reply.action:type_name -> parley.act.Action
+	90,  // 95: parley.conv.Event.started:type_name -> parley.conv.Started
+	95,  // 96: parley.conv.Event.posted:type_name -> parley.conv.Posted
+	96,  // 97: parley.conv.Event.queued:type_name -> parley.conv.Queued
+	98,  // 98: parley.conv.Event.offered:type_name -> parley.conv.Offered
+	99,  // 99: parley.conv.Event.offer_ended:type_name -> parley.conv.OfferEnded
+	100, // 100: parley.conv.Event.assigned:type_name -> parley.conv.Assigned
+	101, // 101: parley.conv.Event.seeking:type_name -> parley.conv.Seeking
+	102, // 102: parley.conv.Event.seek_ended:type_name -> parley.conv.SeekEnded
+	103, // 103: parley.conv.Event.resolved:type_name -> parley.conv.Resolved
+	104, // 104: parley.conv.Event.reopened:type_name -> parley.conv.Reopened
+	105, // 105: parley.conv.Event.closed:type_name -> parley.conv.Closed
+	106, // 106: parley.conv.Event.unassigned:type_name -> parley.conv.Unassigned
+	107, // 107: parley.conv.Event.customer_connected:type_name -> parley.conv.CustomerConnected
+	108, // 108: parley.conv.Event.customer_disconnected:type_name -> parley.conv.CustomerDisconnected
+	109, // 109: parley.conv.Event.customer_left:type_name -> parley.conv.CustomerLeft
+	110, // 110: parley.conv.Event.rated:type_name -> parley.conv.Rated
+	111, // 111: parley.conv.Event.not_held:type_name -> parley.conv.NotHeld
+	112, // 112: parley.conv.Event.return_waits:type_name -> parley.conv.ReturnWaits
+	122, // 113: parley.conv.Event.owner_lost:type_name -> parley.conv.OwnerLost
+	113, // 114: parley.conv.Event.resolve_scheduled:type_name -> parley.conv.ResolveScheduled
+	114, // 115: parley.conv.Event.resolve_cancelled:type_name -> parley.conv.ResolveCancelled
+	137, // 116: parley.conv.Event.labelled:type_name -> parley.centre.LabelChange
+	138, // 117: parley.conv.Event.attributes_set:type_name -> parley.centre.ValueChange
+	115, // 118: parley.conv.Event.status_set:type_name -> parley.conv.StatusSet
+	116, // 119: parley.conv.Event.priority_set:type_name -> parley.conv.PrioritySet
+	117, // 120: parley.conv.Event.action_refused:type_name -> parley.conv.ActionRefused
+	69,  // 121: parley.conv.Event.skills_set:type_name -> parley.conv.Skills
+	118, // 122: parley.conv.Event.muted:type_name -> parley.conv.Muted
+	123, // 123: parley.conv.Event.invited:type_name -> parley.conv.Invitation
+	124, // 124: parley.conv.Event.invitation_ended:type_name -> parley.conv.InvitationEnded
+	126, // 125: parley.conv.Event.joined:type_name -> parley.conv.Joined
+	127, // 126: parley.conv.Event.left:type_name -> parley.conv.Left
+	81,  // 127: parley.conv.Event.bot_assigned:type_name -> parley.conv.BotAssigned
+	82,  // 128: parley.conv.Event.handed_over:type_name -> parley.conv.HandedOver
+	128, // 129: parley.conv.Event.transferred:type_name -> parley.conv.Transferred
+	34,  // 130: parley.conv.Event.contact_set:type_name -> parley.conv.SetContact
+	119, // 131: parley.conv.Event.message_deleted:type_name -> parley.conv.MessageRef
+	120, // 132: parley.conv.Event.message_redacted:type_name -> parley.conv.Redaction
+	75,  // 133: parley.conv.Event.banned:type_name -> parley.conv.Banned
+	91,  // 134: parley.conv.Event.kind_set:type_name -> parley.conv.KindSet
+	125, // 135: parley.conv.Event.mail_planned:type_name -> parley.conv.MailPlanned
+	74,  // 136: parley.conv.Event.mail:type_name -> parley.conv.Mail
+	40,  // 137: parley.conv.Event.delivery:type_name -> parley.conv.Delivery
+	18,  // 138: parley.conv.Event.original_kept:type_name -> parley.conv.Original
+	31,  // 139: parley.conv.Event.linked:type_name -> parley.conv.Link
+	92,  // 140: parley.conv.Event.unattended:type_name -> parley.conv.Unattended
+	94,  // 141: parley.conv.Event.silence_timed:type_name -> parley.conv.SilenceTimed
+	93,  // 142: parley.conv.Event.unread_checked:type_name -> parley.conv.UnreadChecked
+	58,  // 143: parley.conv.Event.deleted:type_name -> parley.conv.Delete
+	59,  // 144: parley.conv.Event.restored:type_name -> parley.conv.Restore
+	60,  // 145: parley.conv.Event.erased:type_name -> parley.conv.Erase
+	28,  // 146: parley.conv.Event.customer_attributes_set:type_name -> parley.conv.CustomerAttributes
+	84,  // 147: parley.conv.Event.rule_scheduled:type_name -> parley.conv.RuleTimer
+	85,  // 148: parley.conv.Event.rule_acted:type_name -> parley.conv.RuleActed
+	89,  // 149: parley.conv.Event.targets_set:type_name -> parley.conv.TargetsSet
+	13,  // 150: parley.conv.HandedOver.why:type_name -> parley.conv.Handover
+	13,  // 151: parley.conv.BotState.handover:type_name -> parley.conv.Handover
+	84,  // 152: parley.conv.RuleState.timers:type_name -> parley.conv.RuleTimer
+	140, // 153: parley.conv.RuleState.customer_attributes:type_name -> parley.centre.Value
+	14,  // 154: parley.conv.Clock.target:type_name -> parley.conv.Target
+	15,  // 155: parley.conv.Clock.result:type_name -> parley.conv.Result
+	87,  // 156: parley.conv.Targets.reply:type_name -> parley.conv.Clock
+	87,  // 157: parley.conv.Targets.resolution:type_name -> parley.conv.Clock
+	88,  // 158: parley.conv.TargetsSet.targets:type_name -> parley.conv.Targets
+	87,  // 159: parley.conv.TargetsSet.results:type_name -> parley.conv.Clock
+	141, // 160: parley.conv.Started.style:type_name -> parley.centre.Style
+	4,   // 161: parley.conv.Started.kind:type_name -> parley.conv.Kind
+	31,  // 162: parley.conv.Started.origin:type_name -> parley.conv.Link
+	5,   // 163: parley.conv.Started.channel:type_name -> parley.conv.Channel
+	4,   // 164: parley.conv.KindSet.kind:type_name -> parley.conv.Kind
+	141, // 165: parley.conv.KindSet.style:type_name -> parley.centre.Style
+	17,  // 166: parley.conv.Posted.attachments:type_name -> parley.conv.Attachment
+	37,  // 167: parley.conv.Posted.choices:type_name -> parley.conv.Choice
+	38,  // 168: parley.conv.Posted.from:type_name -> parley.conv.ExternalAddress
+	44,  // 169: parley.conv.Posted.people:type_name -> parley.conv.MailPeople
+	19,  // 170: parley.conv.Queued.rank:type_name -> parley.conv.Rank
+	97,  // 171: parley.conv.Queued.overflow:type_name -> parley.conv.Overflow
+	6,   // 172: parley.conv.OfferEnded.why:type_name -> parley.conv.OfferEnd
+	7,   // 173: parley.conv.Assigned.how:type_name -> parley.conv.How
+	7,   // 174: parley.conv.Seeking.how:type_name -> parley.conv.How
+	3,   // 175: parley.conv.Resolved.by:type_name -> parley.conv.CloseReason
+	3,   // 176: parley.conv.Closed.reason:type_name -> parley.conv.CloseReason
+	6,   // 177: parley.conv.Unassigned.why:type_name -> parley.conv.OfferEnd
+	0,   // 178: parley.conv.StatusSet.status:type_name -> parley.conv.Status
+	142, // 179: parley.conv.ActionRefused.action:type_name -> parley.act.Action
+	119, // 180: parley.conv.Redaction.message:type_name -> parley.conv.MessageRef
+	121, // 181: parley.conv.Redaction.ranges:type_name -> parley.conv.TextRange
+	16,  // 182: parley.conv.TextRange.field:type_name -> parley.conv.TextRange.Field
+	6,   // 183: parley.conv.InvitationEnded.why:type_name -> parley.conv.OfferEnd
+	6,   // 184: parley.conv.Left.why:type_name -> parley.conv.OfferEnd
+	135, // 185: parley.conv.Marks.of:type_name -> parley.conv.Marks.OfEntry
+	141, // 186: parley.conv.View.style:type_name -> parley.centre.Style
+	0,   // 187: parley.conv.View.status:type_name -> parley.conv.Status
+	1,   // 188: parley.conv.View.route:type_name -> parley.conv.Route
+	2,   // 189: parley.conv.View.activity:type_name -> parley.conv.Activity
+	3,   // 190: parley.conv.View.close_reason:type_name -> parley.conv.CloseReason
+	25,  // 191: parley.conv.View.imported:type_name -> parley.conv.ImportState
+	95,  // 192: parley.conv.View.last:type_name -> parley.conv.Posted
+	4,   // 193: parley.conv.View.kind:type_name -> parley.conv.Kind
+	31,  // 194: parley.conv.View.links:type_name -> parley.conv.Link
+	19,  // 195: parley.conv.View.rank:type_name -> parley.conv.Rank
+	129, // 196: parley.conv.View.marks:type_name -> parley.conv.Marks
+	140, // 197: parley.conv.View.attributes:type_name -> parley.centre.Value
+	5,   // 198: parley.conv.View.channel:type_name -> parley.conv.Channel
+	43,  // 199: parley.conv.View.messaging:type_name -> parley.conv.Messaging
+	83,  // 200: parley.conv.View.bot:type_name -> parley.conv.BotState
+	123, // 201: parley.conv.View.invitations:type_name -> parley.conv.Invitation
+	35,  // 202: parley.conv.View.record:type_name -> parley.conv.Record
+	88,  // 203: parley.conv.View.targets:type_name -> parley.conv.Targets
+	141, // 204: parley.conv.State.style:type_name -> parley.centre.Style
+	4,   // 205: parley.conv.State.kind:type_name -> parley.conv.Kind
+	31,  // 206: parley.conv.State.links:type_name -> parley.conv.Link
+	25,  // 207: parley.conv.State.imported:type_name -> parley.conv.ImportState
+	0,   // 208: parley.conv.State.status:type_name -> parley.conv.Status
+	1,   // 209: parley.conv.State.route:type_name -> parley.conv.Route
+	2,   // 210: parley.conv.State.activity:type_name -> parley.conv.Activity
+	3,   // 211: parley.conv.State.reason:type_name -> parley.conv.CloseReason
+	19,  // 212: parley.conv.State.rank:type_name -> parley.conv.Rank
+	101, // 213: parley.conv.State.seek:type_name -> parley.conv.Seeking
+	95,  // 214: parley.conv.State.last:type_name -> parley.conv.Posted
+	140, // 215: parley.conv.State.attributes:type_name -> parley.centre.Value
+	5,   // 216: parley.conv.State.channel:type_name -> parley.conv.Channel
+	43,  // 217: parley.conv.State.messaging:type_name -> parley.conv.Messaging
+	83,  // 218: parley.conv.State.bot:type_name -> parley.conv.BotState
+	123, // 219: parley.conv.State.invitations:type_name -> parley.conv.Invitation
+	35,  // 220: parley.conv.State.record:type_name -> parley.conv.Record
+	133, // 221: parley.conv.State.mail:type_name -> parley.conv.MailLedger
+	88,  // 222: parley.conv.State.targets:type_name -> parley.conv.Targets
+	86,  // 223: parley.conv.State.rule_state:type_name -> parley.conv.RuleState
+	134, // 224: parley.conv.MailLedger.unsent:type_name -> parley.conv.MailRange
+	130, // 225: parley.conv.Marks.OfEntry.value:type_name -> parley.conv.Mark
+	226, // [226:226] is the sub-list for method output_type
+	226, // [226:226] is the sub-list for method input_type
+	226, // [226:226] is the sub-list for extension type_name
+	226, // [226:226] is the sub-list for extension extendee
+	0,   // [0:226] is the sub-list for field type_name
 }
 
 func init() { file_engine_msg_conv_conv_proto_init() }
@@ -13434,7 +13512,7 @@ func file_engine_msg_conv_conv_proto_init() {
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_engine_msg_conv_conv_proto_rawDesc), len(file_engine_msg_conv_conv_proto_rawDesc)),
-			NumEnums:      16,
+			NumEnums:      17,
 			NumMessages:   119,
 			NumExtensions: 0,
 			NumServices:   0,

@@ -2445,6 +2445,11 @@ func (m *CreateTicket) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 		i -= len(m.unknownFields)
 		copy(dAtA[i:], m.unknownFields)
 	}
+	if m.CardAccess != 0 {
+		i = protohelpers.EncodeVarint(dAtA, i, uint64(m.CardAccess))
+		i--
+		dAtA[i] = 0x30
+	}
 	if len(m.Assignee) > 0 {
 		i -= len(m.Assignee)
 		copy(dAtA[i:], m.Assignee)
@@ -2512,6 +2517,11 @@ func (m *Creation) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 	if m.unknownFields != nil {
 		i -= len(m.unknownFields)
 		copy(dAtA[i:], m.unknownFields)
+	}
+	if m.CardAccess != 0 {
+		i = protohelpers.EncodeVarint(dAtA, i, uint64(m.CardAccess))
+		i--
+		dAtA[i] = 0x28
 	}
 	if m.Origin != nil {
 		size, err := m.Origin.MarshalToSizedBufferVT(dAtA[:i])
@@ -13030,6 +13040,9 @@ func (m *CreateTicket) SizeVT() (n int) {
 	if l > 0 {
 		n += 1 + l + protohelpers.SizeOfVarint(uint64(l))
 	}
+	if m.CardAccess != 0 {
+		n += 1 + protohelpers.SizeOfVarint(uint64(m.CardAccess))
+	}
 	n += len(m.unknownFields)
 	return n
 }
@@ -13055,6 +13068,9 @@ func (m *Creation) SizeVT() (n int) {
 	if m.Origin != nil {
 		l = m.Origin.SizeVT()
 		n += 1 + l + protohelpers.SizeOfVarint(uint64(l))
+	}
+	if m.CardAccess != 0 {
+		n += 1 + protohelpers.SizeOfVarint(uint64(m.CardAccess))
 	}
 	n += len(m.unknownFields)
 	return n
@@ -21923,6 +21939,25 @@ func (m *CreateTicket) UnmarshalVT(dAtA []byte) error {
 				m.Assignee = []byte{}
 			}
 			iNdEx = postIndex
+		case 6:
+			if wireType != 0 {
+				return fmt.Errorf("proto: wrong wireType = %d for field CardAccess", wireType)
+			}
+			m.CardAccess = 0
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				m.CardAccess |= CardAccess(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
 		default:
 			iNdEx = preIndex
 			skippy, err := protohelpers.Skip(dAtA[iNdEx:])
@@ -22112,6 +22147,25 @@ func (m *Creation) UnmarshalVT(dAtA []byte) error {
 				return err
 			}
 			iNdEx = postIndex
+		case 5:
+			if wireType != 0 {
+				return fmt.Errorf("proto: wrong wireType = %d for field CardAccess", wireType)
+			}
+			m.CardAccess = 0
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				m.CardAccess |= CardAccess(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
 		default:
 			iNdEx = preIndex
 			skippy, err := protohelpers.Skip(dAtA[iNdEx:])

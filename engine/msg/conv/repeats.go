@@ -3,7 +3,7 @@ package conv
 import "google.golang.org/protobuf/proto"
 
 // Repeats is what a repeat of this command's key must say again, encoded: all of it but the resolved conversations that a
-// message names and the transfers that are refused, which the service determines again each time.
+// message names, the transfers that are refused and the access to a card, which the service determines again each time.
 func (x *Command) Repeats() ([]byte, error) {
 	switch {
 	case x.GetPost().GetBeside() != nil:
@@ -12,6 +12,9 @@ func (x *Command) Repeats() ([]byte, error) {
 	case x.GetPostWithActions().GetRefused() != nil:
 		x = proto.CloneOf(x)
 		x.GetPostWithActions().Refused = nil
+	case x.GetCreateTicket() != nil:
+		x = proto.CloneOf(x)
+		x.GetCreateTicket().CardAccess = 0
 	}
 	return x.MarshalVT()
 }

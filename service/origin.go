@@ -1,0 +1,80 @@
+package service
+
+import (
+	"context"
+
+	"parley/actors"
+	"parley/engine/id"
+	"parley/engine/msg/conv"
+	"parley/gateway/protocol"
+)
+
+// origin says who began a conversation, and so what it gives access to. It is read from the first events, which every release has written.
+type origin uint8
+
+const (
+	// entered is a ticket for which an agent or a program has named the customer. Anybody can be named, so it gives access to nothing else.
+	entered origin = iota
+	// delegated is a ticket that was created from a conversation of the customer, or by a supervisor of all queues. It gives access to the card.
+	delegated
+	// byCustomer gives access to the card, and to the customer's other conversations while it is served.
+	byCustomer
+)
+
+// maxOrigins is how many logs an originReader reads. Further conversations count as entered.
+const maxOrigins = 1000
+
+// originReader reads origins for one decision. It remembers them, because the tickets of a customer often continue each other.
+type originReader struct {
+	env   *Env
+	known map[id.ID]origin
+}
+
+func (e *Env) origins() originReader { return originReader{e, map[id.ID]origin{}} }
+
+// of returns the origin of a conversation. It may block. Errors: those of the backend.
+func (r originReader) of(ctx context.Context, v *conv.View) (origin, *protocol.Error) {
+	if v.Kind != conv.Kind_KIND_TICKET {
+		return byCustomer, nil
+	}
+	return r.read(ctx, id.FromBytes(v.Id))
+}
+
+func (r originReader) read(ctx context.Context, c id.ID) (o origin, err *protocol.Error) {
+	if o, ok := r.known[c]; ok || len(r.known) >= maxOrigins {
+		return o, nil
+	}
+	r.known[c] = entered
+	events, failed := r.env.Backend.History(ctx, actors.History{Target: id.Ref{Kind: id.Conversation, ID: c}, Limit: 2})
+	if failed != nil {
+		return entered, passing(Fault(failed))
+	}
+	if len(events) < 2 {
+		return entered, nil
+	}
+	first, _ := events[0].Body.(*conv.Event)
+	second, _ := events[1].Body.(*conv.Event)
+	// The author is that of the first message, because an import attributes every start to the customer.
+	switch started, message, by := first.GetStarted(), second.GetPosted(), events[1].By; {
+	case started != nil && started.Kind != conv.Kind_KIND_TICKET:
+		o = byCustomer
+	case len(started.GetPrevious()) > 0: // whoever was in copy of a closed ticket can continue it
+		o, err = r.read(ctx, id.FromBytes(started.Previous))
+	case by.IsStaff() && r.env.supervisesAll(by.ID):
+		o = delegated
+	case started.GetOrigin() != nil:
+		o, err = r.read(ctx, id.FromBytes(started.Origin.Conversation))
+		o = min(o, delegated)
+	case !by.IsStaff() && !message.GetNote() && !message.GetPeople().Forwarded():
+		o = byCustomer
+	}
+	r.known[c] = o
+	return o, err
+}
+
+// supervisesAll reports whether a person or a program is a supervisor or an administrator with access to all queues.
+func (e *Env) supervisesAll(who id.ID) bool {
+	c := e.Backend.Config()
+	a := c.Principal(who)
+	return a.Leads() && c.SeesAll(a)
+}
