@@ -66,7 +66,7 @@ func contains(t *testing.T, file string, parts ...string) []byte {
 	return text
 }
 
-func TestFailedScenarioHasAReasonAndNoReport(t *testing.T) {
+func TestScenarioThatEndsWithAnError(t *testing.T) {
 	program := filepath.Join(t.TempDir(), "parley")
 	if err := os.WriteFile(program, []byte("#!/bin/sh\necho {}; echo working >&2; echo $TMPDIR/data is full >&2; exit 1\n"), 0o755); err != nil {
 		t.Fatal(err)
@@ -75,5 +75,8 @@ func TestFailedScenarioHasAReasonAndNoReport(t *testing.T) {
 	err := runScenario(t.Context(), program, "chats", &f.Chats)
 	if f.Chats != nil || err == nil || err.Error() != "TMPDIR/data is full (exit status 1)" {
 		t.Fatalf("report %v, error %v", f.Chats, err)
+	}
+	if err := runScenario(t.Context(), program, "history", &f.History); f.History == nil || err != nil {
+		t.Fatalf("the report of slow queries was dropped: %v", err)
 	}
 }

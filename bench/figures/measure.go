@@ -106,7 +106,7 @@ func runScenario(ctx context.Context, program, args string, report any) error {
 	cmd.Env, cmd.Stderr, cmd.WaitDelay = append(os.Environ(), "TMPDIR="+dir), io.MultiWriter(os.Stderr, &stderr), 10*time.Second
 	out, err := cmd.Output()
 	switch {
-	case err == nil:
+	case err == nil, strings.HasPrefix(args, "history") && json.Valid(out): // history also ends with 1 if it has measured slow queries
 		return json.Unmarshal(out, report)
 	case ctx.Err() != nil:
 		return fmt.Errorf("no result within %v", scenarioTimeout)
