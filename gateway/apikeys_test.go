@@ -19,6 +19,7 @@ import (
 	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
 	"parley/service"
+	"parley/service/commands"
 )
 
 // program creates an API key as the administrator, and returns its id and its Authorization header.
@@ -130,7 +131,7 @@ func TestEachPermissionAllowsItsCommandsOnly(t *testing.T) {
 			_, bot := r.program(t, protocol.CreateAPIKey{Name: p.Name, Role: p.Role.String(), Permissions: []string{p.Name}})
 			conv := id.Format(id.Conversation, r.backend.Begin(id.ID{1: 9, 15: byte(n)}, "Cy", "Hello"))
 			contact := id.Format(id.Contact, id.ID{1: 9, 15: byte(n)})
-			for _, c := range service.Table {
+			for _, c := range commands.Reference.All {
 				if c.Kind == service.Session || c.Or == p { // the test below has the second uses of commands
 					continue
 				}
@@ -200,7 +201,7 @@ func TestAKeyReachesItsQueuesOnly(t *testing.T) {
 		hidden := r.backend.Begin(id.ID{1: 9}, "Cy", "Hello")
 		conv, contact := id.Format(id.Conversation, hidden), id.Format(id.Contact, id.ID{1: 9})
 		before := r.backend.Conversation(hidden).Seq
-		for _, c := range service.Table {
+		for _, c := range commands.Reference.All {
 			body := bodyOf(c.Name, conv, contact)
 			raw, _ := json.Marshal(body)
 			if c.Needs == nil || c.Needs.Personal || c.Needs.Role > service.Supervisor || c.Name == "unban" ||

@@ -16,6 +16,7 @@ import (
 	"parley/engine/msg/art"
 	"parley/gateway/protocol"
 	"parley/service"
+	"parley/service/conversations"
 )
 
 // articlePage is what the template shows: one article, or the list.
@@ -44,9 +45,9 @@ func (g *Gateway) articles(ctx context.Context, r *http.Request) ([]byte, *proto
 	var one *art.Article
 	var failed *protocol.Error
 	if name := r.PathValue("article"); name != "" {
-		one, failed = service.PublicArticle(ctx, g.options.Backend, i, name)
+		one, failed = conversations.PublicArticle(ctx, g.options.Backend, i, name)
 	} else {
-		all, failed = service.PublicArticles(ctx, g.options.Backend, i, r.URL.Query().Get("q"))
+		all, failed = conversations.PublicArticles(ctx, g.options.Backend, i, r.URL.Query().Get("q"))
 	}
 	if failed != nil {
 		return nil, failed

@@ -19,6 +19,7 @@ import (
 	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
 	"parley/service"
+	"parley/service/integrations"
 )
 
 var hrQueue, hrInbox = id.ID{1: 2, 15: 9}, id.ID{1: 1, 15: 9}
@@ -69,9 +70,9 @@ func (h *hrCentre) record(address string) id.Ref {
 
 func (h *hrCentre) newKey() id.ID { return h.backend.Derive("key", []byte(h.key())) }
 
-func (h *hrCentre) sender(inbox id.ID, address string) *service.Sender {
+func (h *hrCentre) sender(inbox id.ID, address string) *integrations.Sender {
 	h.t.Helper()
-	s, err := h.gateway.Service().Sender(h.t.Context(), inbox, address, nil)
+	s, err := h.gateway.Service().Integrations.Sender(h.t.Context(), inbox, address, nil)
 	if err != nil {
 		h.t.Fatal(err)
 	}

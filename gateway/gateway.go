@@ -28,6 +28,13 @@ import (
 	"parley/internal/outgoing"
 	"parley/privacy/export"
 	"parley/service"
+	"parley/service/accounts"
+	"parley/service/archive"
+	"parley/service/commands"
+	"parley/service/conversations"
+	"parley/service/integrations"
+	"parley/service/reports"
+	"parley/service/settings"
 )
 
 // Limits bound what clients may do.
@@ -65,10 +72,10 @@ type Options struct {
 	Proxies         []netip.Prefix            // reverse proxies whose X-Forwarded-For is used
 	Mail            service.Mail              // zero: e-mail accounts cannot be tested
 	Outgoing        *outgoing.Client          // nil: one that allows public addresses only
-	Hooks           service.Hooks             // nil: webhooks cannot be tested
-	WhatsApp        service.WhatsApp          // required if a channel of that kind is used
-	PausedMail      func(context.Context) int // as in service.Env
-	NextChange      func() <-chan struct{}    // as in service.Env
+	Hooks           integrations.Hooks        // nil: webhooks cannot be tested
+	WhatsApp        integrations.WhatsApp     // required if a channel of that kind is used
+	PausedMail      func(context.Context) int // as in settings.Options
+	NextChange      func() <-chan struct{}    // as in integrations.Options
 	Format          func(string) string       // returns the HTML of a message, for articles; nil: they are shown as they were typed
 	Upgrading       func() bool               // whether nodes of the previous release may be in the cluster; nil: no
 }
@@ -89,8 +96,8 @@ type Gateway struct {
 	hub      *hub.Hub
 	sessions *session.Server
 	api      *rest.API
-	service  *service.Env
-	endWaits context.CancelFunc // closes service.Env.Closing
+	service  *commands.Services
+	endWaits context.CancelFunc // closes integrations.Options.Closing
 	notifier *webpush.Notifier  // nil: there are no notifications
 	proxies  *proxies
 }
@@ -120,55 +127,71 @@ func New(o Options) *Gateway {
 	g := &Gateway{options: o, ui: o.UI, mux: http.NewServeMux(), proxies: &proxies{trusted: o.Proxies, log: o.Logger}}
 	g.auth = auth.New(auth.Options{Backend: o.Backend, Now: o.Now, Rand: o.Rand, TokenLife: l.TokenLife, Passwords: l.Passwords, Registerer: o.Registerer})
 	store := &files.Store{Backend: o.Backend, Now: o.Now, Bytes: l.FileBytes, Most: l.Files, Upgrading: o.Upgrading}
-	env := &service.Env{Backend: o.Backend, Now: o.Now, TextLimit: l.Text, Files: store.Named, Sent: store.Sent, Carry: store.Carry, Link: g.auth.Link, Password: g.auth.Password, Confirm: g.auth.Confirm,
-		Exporter: export.Exporter{Backend: o.Backend}, Uses: &service.Uses{Backend: o.Backend}, Logger: o.Logger, Mail: o.Mail, Outgoing: o.Outgoing, Hooks: o.Hooks, PausedMail: o.PausedMail, Bans: func() *bans.State { return g.hub.Bans() }}
-	env.Starts.Rate, env.Starts.Burst = float64(l.StartsHour)/3600, max(1, l.StartsHour/2)
-	env.InboxStarts.Rate, env.InboxStarts.Burst = 1, 1 // only inboxes with a limit of their own are counted
-	env.Attach, env.FileBytes, env.WhatsApp = store.Attach, l.FileBytes, o.WhatsApp
-	closing, stop := context.WithCancel(context.Background())
-	env.NextChange, env.Closing, g.endWaits = o.NextChange, closing.Done(), stop
-	env.PublicURL, env.ModelUsed = o.PublicURL, modelMetrics(o.Registerer)
-	env.Queries, env.Panics = o.Queries, panicReporter(o.Logger, o.Registerer)
-	g.service = env
-	g.notify(env)
+	g.service = g.newServices(store)
+	env := g.service.Env
 	starts := session.StartsAMinute(l.StartsMinute)
 	g.hub = hub.New(hub.Options{Backend: o.Backend, Now: o.Now, Logger: o.Logger, Registerer: o.Registerer, Faults: o.Faults})
 	g.sessions = session.New(session.Options{
 		Env: env, Hub: g.hub, Auth: g.auth, Rand: o.Rand, Limits: l.Limits, Starts: starts, Logger: o.Logger, Registerer: o.Registerer, Reconnect: l.Reconnect, OtherGateways: o.OtherGateways, PageOrigins: pageOrigins,
 	})
 	g.api = rest.New(rest.Options{
-		Env: env, Auth: g.auth, Files: store, Rand: o.Rand, Limits: l.Limits, Starts: starts, Logger: o.Logger, Registerer: o.Registerer, Version: o.Version, PageOrigins: pageOrigins,
+		Env: env, Accounts: g.service.Accounts, Auth: g.auth, Files: store, Rand: o.Rand, Limits: l.Limits, Starts: starts, Logger: o.Logger, Registerer: o.Registerer, Version: o.Version, PageOrigins: pageOrigins,
 	})
 	g.mux.Handle("/ws", g.sessions)
 	g.mux.Handle("/api/", g.api)
-	g.mux.Handle(service.SCIMPath+"/", scim.Handler(env, o.Rand))
+	g.mux.Handle(accounts.SCIMPath+"/", scim.Handler(g.service.Accounts, o.Rand))
 	g.mux.HandleFunc("GET /proactive.js", g.proactive)
 	g.mux.HandleFunc("GET /proactive-visit.js", g.proactiveVisit)
 	g.mux.HandleFunc("GET /proactive-shown.js", g.proactiveShown)
 	g.mux.HandleFunc("GET /chat/{inbox}", g.hosted)
-	articles := newPublicPages(env, l.PagesMinute, o.Registerer).handler(g.articles)
+	articles := newPublicPages(g.service.Conversations, l.PagesMinute, o.Registerer).handler(g.articles)
 	g.mux.HandleFunc("GET /articles/{inbox}", articles)
 	g.mux.HandleFunc("GET /articles/{inbox}/{article}", articles)
 	g.mux.HandleFunc("/", g.pages)
 	return g
 }
 
-// notify starts notifications for agents who have no page open.
-func (g *Gateway) notify(env *service.Env) {
+// newServices gives each package of commands its dependencies.
+func (g *Gateway) newServices(store *files.Store) *commands.Services {
+	o := &g.options
+	env := &service.Env{
+		Backend: o.Backend, Now: o.Now, TextLimit: o.Limits.Text, PublicURL: o.PublicURL, Queries: o.Queries, Logger: o.Logger,
+		Panics: panicReporter(o.Logger, o.Registerer), Bans: func() *bans.State { return g.hub.Bans() },
+	}
+	env.InboxStarts.Rate, env.InboxStarts.Burst = 1, 1 // only inboxes with a limit of their own are counted
+	closing, stop := context.WithCancel(context.Background())
+	g.endWaits = stop
+	return commands.New(env, commands.Options{
+		Conversations: conversations.Options{Files: store, StartsHour: o.Limits.StartsHour},
+		Reports:       reports.Options{Link: g.auth.Link},
+		Settings:      settings.Options{Mail: o.Mail, PausedMail: o.PausedMail},
+		Accounts: accounts.Options{
+			Link: g.auth.Link, Password: g.auth.Password, Confirm: g.auth.Confirm, Mail: o.Mail, Outgoing: o.Outgoing, Push: g.notify(),
+		},
+		Integrations: integrations.Options{
+			Files: store, Outgoing: o.Outgoing, Hooks: o.Hooks, WhatsApp: o.WhatsApp,
+			ModelUsed: modelMetrics(o.Registerer), NextChange: o.NextChange, Closing: closing.Done(),
+		},
+		Archive: archive.Options{Files: store, FileBytes: o.Limits.FileBytes, Exporter: export.Exporter{Backend: o.Backend}},
+	})
+}
+
+// notify starts notifications for agents who have no page open. It returns nil if there are none.
+func (g *Gateway) notify() *accounts.Push {
 	o := &g.options
 	if o.Push.Subscribed == nil || len(o.Push.Services) == 0 {
-		return
+		return nil
 	}
 	keys := webpush.NewKeys(o.Backend.Derive)
-	env.Push = &service.Push{Key: keys.Public, Takes: o.Push.Services.Take}
 	g.notifier = webpush.New(webpush.Options{
 		Backend: o.Backend, Subscribed: o.Push.Subscribed, Services: o.Push.Services, Client: o.Push.Client, Keys: keys,
 		Now: o.Now, Logger: o.Logger, Registerer: o.Registerer,
 	})
+	return &accounts.Push{Key: keys.Public, Takes: o.Push.Services.Take}
 }
 
 // Service returns the service that the gateway's clients use, for the channels of the same node.
-func (g *Gateway) Service() *service.Env { return g.service }
+func (g *Gateway) Service() *commands.Services { return g.service }
 
 // ServeHTTP implements http.Handler.
 func (g *Gateway) ServeHTTP(w http.ResponseWriter, r *http.Request) {
@@ -190,8 +213,8 @@ func (g *Gateway) Close(ctx context.Context) {
 		g.notifier.Close()
 	}
 	g.sessions.Close(ctx)
-	g.service.Uses.Flush()
-	g.service.FlushImpressions(context.WithoutCancel(ctx)) // the sessions may have used up the time
+	g.service.Conversations.FlushUses()
+	g.service.Settings.FlushImpressions(context.WithoutCancel(ctx)) // the sessions may have used up the time
 	g.auth.Close()
 	g.hub.Close()
 }

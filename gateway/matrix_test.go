@@ -11,6 +11,7 @@ import (
 	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
 	"parley/service"
+	"parley/service/commands"
 )
 
 // allowed is a second, independent list of who may use each command: c customer, a agent, s supervisor, d administrator.
@@ -304,7 +305,7 @@ func TestWhoMayDoWhatOverREST(t *testing.T) {
 		foreign := must[protocol.StartOK](t, r.call(visitor(2), "start", protocol.Start{Text: "theirs"})).Conv
 		caller := r.backend.Derive("visitor", append(gatewaytest.Inbox[:], append(make([]byte, 31), 1)...))
 		contact := id.Format(id.Contact, caller)
-		for _, c := range service.Table {
+		for _, c := range commands.Reference.All {
 			time.Sleep(time.Second) // stays below the limit of commands
 			want, ok := allowed[c.Name]
 			if !ok {
@@ -338,7 +339,7 @@ func TestWhoMayDoWhatOverREST(t *testing.T) {
 			}
 		}
 		for name := range allowed {
-			if service.Find(name) == nil {
+			if commands.Reference.Find(name) == nil {
 				t.Errorf("%s of the matrix is no command", name)
 			}
 		}

@@ -2,7 +2,7 @@ package gateway
 
 import "github.com/prometheus/client_golang/prometheus"
 
-// modelMetrics returns service.Env.ModelUsed. r may be nil.
+// modelMetrics returns integrations.Options.ModelUsed. r may be nil.
 func modelMetrics(r prometheus.Registerer) func(result string, tokens int) {
 	requests := prometheus.NewCounterVec(prometheus.CounterOpts{
 		Name: "parley_model_requests_total", Help: "Requests of assistants to their models, by result: ok, failed or cancelled.",

@@ -15,6 +15,7 @@ import (
 	"parley/engine/msg/asd"
 	"parley/gateway/protocol"
 	"parley/service"
+	"parley/service/commands"
 )
 
 // foreignObjects creates one object of each kind in the queue Support. It returns their ids by the names of the fields that can have them. The
@@ -36,7 +37,7 @@ func foreignObjects(p *reader, admin string) map[string][]string {
 		CannedText: protocol.CannedText{Short: "hello", Text: "Secret response"}, AnswerScope: protocol.AnswerScope{Scope: "queue", Queue: queue}})).Answer
 	display := must[protocol.DisplaysOK](h.t, call("displays", protocol.Empty{})).Displays[0].ID
 	mail := &asd.Mail{Id: id.ID{1: 7}.Bytes(), Inbox: demo.ShopInbox.Bytes(), Subject: "Secret subject", Size: 1}
-	if _, err := h.gateway.Service().SetAside(h.t.Context(), mail, []byte("Subject: Secret e-mail"), false); err != nil {
+	if _, err := h.gateway.Service().Integrations.SetAside(h.t.Context(), mail, []byte("Subject: Secret e-mail"), false); err != nil {
 		h.t.Fatal(err)
 	}
 	p.keepOriginal()
@@ -110,7 +111,7 @@ func TestASupervisorStaysInOwnQueues(t *testing.T) {
 		}
 		h.pass(time.Minute) // the indexes follow
 		before := state()
-		for _, c := range service.Table {
+		for _, c := range commands.Reference.All {
 			if !c.May(service.Supervisor) || c.Kind == service.Session || c.Name == "sign_out" { // which would end the session of this test
 				continue
 			}

@@ -19,6 +19,7 @@ import (
 	"parley/engine/msg/ctc"
 	"parley/gateway/protocol"
 	"parley/service"
+	"parley/service/commands"
 )
 
 // readers are the people of this test: one for each role, and those with access only to their own queues.
@@ -179,7 +180,7 @@ func (p *reader) keepOriginal() {
 	p.t.Helper()
 	c, err := id.Parse(id.Conversation, p.conv)
 	p.ok(err)
-	if err := p.gateway.Service().KeepOriginal(p.t.Context(), id.ID{1: 7}, c, []uint64{2}, strings.NewReader("Subject: Secret e-mail")); err != nil {
+	if err := p.gateway.Service().Integrations.KeepOriginal(p.t.Context(), id.ID{1: 7}, c, []uint64{2}, strings.NewReader("Subject: Secret e-mail")); err != nil {
 		p.t.Fatal(err)
 	}
 }
@@ -214,7 +215,7 @@ func throughSocket(p *reader, cmd string, body any) (outcome, json.RawMessage) {
 // comes before its message is deleted.
 func commandsAbout(conv string) []string {
 	names := []string{"open", "original_mail"}
-	for _, c := range service.Table {
+	for _, c := range commands.Reference.All {
 		raw, _ := json.Marshal(bodyOf(c.Name, conv, "ctc_1"))
 		if c.May(service.Agent) && !slices.Contains(names, c.Name) && strings.Contains(string(raw), conv) {
 			names = append(names, c.Name)

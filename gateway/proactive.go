@@ -56,7 +56,7 @@ func (g *Gateway) proactiveVisit(w http.ResponseWriter, r *http.Request) {
 	scriptHeaders(w, "no-store")
 	all, query := []proactiveMessage{}, r.URL.Query()
 	if b := g.inboxOf(r); b != nil && g.shownOn(r, r.Header.Get("Origin")) {
-		for _, m := range g.service.ProactiveMessages(b, query.Get("page"), query.Get("language")) {
+		for _, m := range g.service.Settings.ProactiveMessages(b, query.Get("page"), query.Get("language")) {
 			all = append(all, proactiveMessage{id.Format(id.Rule, m.Rule.ID), m.Text, authorName(g.options.Backend.Config(), b, m.Author), m.Rule.AfterMs})
 		}
 	}
@@ -68,7 +68,7 @@ func (g *Gateway) proactiveShown(w http.ResponseWriter, r *http.Request) {
 	scriptHeaders(w, "no-store")
 	rule, err := id.Parse(id.Rule, r.URL.Query().Get("rule"))
 	if b := g.inboxOf(r); b != nil && err == nil && g.shownOn(r, r.Header.Get("Origin")) {
-		g.service.CountImpression(b, rule)
+		g.service.Settings.CountImpression(b, rule)
 	}
 }
 

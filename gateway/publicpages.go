@@ -15,7 +15,7 @@ import (
 
 	"parley/gateway/protocol"
 	"parley/gateway/session"
-	"parley/service"
+	"parley/service/conversations"
 	"parley/service/limit"
 )
 
@@ -24,7 +24,7 @@ const pageWithin = 10 * time.Second
 
 // publicPages serves the pages that are rendered for readers who have not signed in. They are cached and limited by address.
 type publicPages struct {
-	env      *service.Env
+	svc      *conversations.Service
 	cache    pageCache
 	requests limit.Buckets[netip.Addr]
 	answers  *prometheus.CounterVec
@@ -33,8 +33,8 @@ type publicPages struct {
 // renderer returns the HTML of a page. It may use only those parts of the request that are in a pageKey.
 type renderer func(context.Context, *http.Request) ([]byte, *protocol.Error)
 
-func newPublicPages(env *service.Env, perMinute int, r prometheus.Registerer) *publicPages {
-	p := &publicPages{env: env, answers: promauto.With(r).NewCounterVec(prometheus.CounterOpts{
+func newPublicPages(svc *conversations.Service, perMinute int, r prometheus.Registerer) *publicPages {
+	p := &publicPages{svc: svc, answers: promauto.With(r).NewCounterVec(prometheus.CounterOpts{
 		Name: "parley_public_pages_total", Help: "Requests for public pages of articles by how they ended: cached, rendered or the code of the error."}, []string{"result"})}
 	p.requests.Rate, p.requests.Burst = float64(perMinute)/60, max(1, perMinute/6)
 	return p
@@ -68,21 +68,21 @@ func (p *publicPages) handler(render renderer) http.HandlerFunc {
 func (p *publicPages) page(r *http.Request, render renderer) (page *renderedPage, result string, err *protocol.Error) {
 	from, loopback := session.AddressOf(r.RemoteAddr)
 	if !loopback {
-		if wait, ok := p.requests.Take(from, p.env.Now()); !ok {
+		if wait, ok := p.requests.Take(from, p.svc.Now()); !ok {
 			return nil, "", protocol.NewError(protocol.RateLimited).After(wait)
 		}
 	}
 	query := r.URL.Query()
 	// The texts are copied, because they are parts of a request line that may be much longer.
 	key := pageKey{strings.Clone(r.URL.Path), strings.Clone(query.Get("q")), strings.Clone(query.Get("lang")), r.Header.Get("Accept-Language")}
-	if page = p.cache.get(key, p.version(), p.env.Now()); page != nil {
+	if page = p.cache.get(key, p.version(), p.svc.Now()); page != nil {
 		return page, "cached", nil
 	}
 	ctx, cancel := context.WithTimeout(r.Context(), pageWithin)
 	defer cancel()
-	refused := p.env.InTurn(ctx, from.As16(), func(ctx context.Context) {
+	refused := p.svc.InTurn(ctx, from.As16(), func(ctx context.Context) {
 		version := p.version()
-		if page, result = p.cache.get(key, version, p.env.Now()), "cached"; page != nil { // another request has rendered it meanwhile
+		if page, result = p.cache.get(key, version, p.svc.Now()), "cached"; page != nil { // another request has rendered it meanwhile
 			return
 		}
 		var html []byte
@@ -95,5 +95,5 @@ func (p *publicPages) page(r *http.Request, render renderer) (page *renderedPage
 }
 
 func (p *publicPages) version() pageVersion {
-	return pageVersion{config: p.env.Backend.Config().Version, articles: p.env.ArticleChanges()}
+	return pageVersion{config: p.svc.Backend.Config().Version, articles: p.svc.ArticleChanges()}
 }

@@ -21,6 +21,7 @@ import (
 	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
 	"parley/service"
+	"parley/service/reports"
 )
 
 func TestReportRefusesWhatMakesNoSense(t *testing.T) {
@@ -221,7 +222,7 @@ func TestReportNamesConversationsInPages(t *testing.T) {
 
 // recounted makes a report from the log of each conversation.
 func recounted(h *testCentre, convs []string, q protocol.Report) *protocol.ReportOK {
-	ok, refused := service.Count(&q, h.node.Config(), time.Now(), func(q *report.Query) (*report.Answer, bool) {
+	ok, refused := reports.Count(&q, h.node.Config(), time.Now(), func(q *report.Query) (*report.Answer, bool) {
 		var all []report.Recounted
 		for _, name := range convs {
 			c, err := id.Parse(id.Conversation, name)
@@ -251,7 +252,7 @@ func TestReportsAreThoseOfTheLog(t *testing.T) {
 					for _, m := range report.Metrics {
 						for _, by := range []string{"", "queue", "agent", "style", "hour"} {
 							q := protocol.Report{Metric: m.Name, By: by, Since: since.UnixMilli(), Until: since.Add(30 * time.Minute).UnixMilli()}
-							if !m.Groups(service.Groups[by]) || strings.HasPrefix(m.Name, "bot_") { // this centre has no bot, and commands are limited
+							if !m.Groups(reports.Groups[by]) || strings.HasPrefix(m.Name, "bot_") { // this centre has no bot, and commands are limited
 								continue
 							}
 							if by != "hour" {

@@ -18,6 +18,7 @@ import (
 	"parley/gateway/protocol"
 	"parley/node/ops"
 	"parley/service"
+	"parley/service/commands"
 )
 
 // Invalid input over REST gets its code from the table, and nothing changes.
@@ -396,7 +397,7 @@ func TestTheDescription(t *testing.T) {
 		if !strings.HasPrefix(doc.OpenAPI, "3.1") {
 			t.Errorf("OpenAPI %s", doc.OpenAPI)
 		}
-		for _, c := range service.Table {
+		for _, c := range commands.Reference.All {
 			if _, ok := doc.Paths["/api/v1/"+c.Name]; ok == (c.Kind == service.Session) {
 				t.Errorf("%s in the description: %v", c.Name, ok)
 			}

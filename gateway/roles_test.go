@@ -17,6 +17,7 @@ import (
 	"parley/gateway/protocol"
 	"parley/internal/contactmask"
 	"parley/service"
+	"parley/service/commands"
 )
 
 // roleHolder is a member of the queue Support who gets custom roles.
@@ -71,7 +72,7 @@ func (p *roleHolder) widest(base, scope string, masked bool) protocol.RoleConfig
 // may erase the objects. check gets the answers and refusals of each command.
 func (p *roleHolder) walk(objects map[string][]string, check func(cmd, got string)) {
 	for _, writes := range []bool{false, true} {
-		for _, c := range service.Table {
+		for _, c := range commands.Reference.All {
 			if writes != (c.Kind == service.Write) {
 				continue
 			}
@@ -149,7 +150,7 @@ func (p *roleHolder) plantDetails() {
 	v, copies := p.view(), []string{"zebra@copy.example"}
 	mail := &conv.Post{Text: "Hello", Via: "email", Quoted: "zebra@quote.example wrote", People: &conv.MailPeople{Cc: copies, Copies: copies, ReplyTo: "zebra@reply.example"}}
 	p.node.Do(event.Customer(id.FromBytes(v.Contact)), convRef(id.FromBytes(v.Id)), &conv.Command{Body: &conv.Command_Post{Post: mail}})
-	if err := p.gateway.Service().KeepOriginal(p.t.Context(), id.ID{1: 8}, id.FromBytes(v.Id), []uint64{2}, strings.NewReader("From: zebra@example.org")); err != nil {
+	if err := p.gateway.Service().Integrations.KeepOriginal(p.t.Context(), id.ID{1: 8}, id.FromBytes(v.Id), []uint64{2}, strings.NewReader("From: zebra@example.org")); err != nil {
 		p.t.Fatal(err)
 	}
 	p.pass(time.Minute) // the indexes follow
@@ -218,7 +219,7 @@ func TestAnAuditorChangesNothing(t *testing.T) {
 			must[json.RawMessage](p.t, p.as(p.bearer, cmd, bodyOf(cmd, p.conv, p.contact)))
 		}
 		seq, version := p.view().Seq, p.node.Config().Version
-		for _, c := range service.Table {
+		for _, c := range commands.Reference.All {
 			for _, body := range bodiesNaming(p.t, c, foreign) {
 				own := c.Needs != nil && c.Needs.Name == "account.use" && body["agent"] == nil
 				if c.Kind != service.Write || own && c.Name == "sign_out" {

@@ -12,7 +12,7 @@ import (
 // startMail begins to read mailboxes, until stopMail is called. It returns the handler that takes e-mails over HTTP.
 func (n *Node) startMail(registry prometheus.Registerer) http.Handler {
 	in, fetcher := mail.Receive(mail.Options{
-		Backend: n.actors, Service: n.gateway.Service(), Upload: int64(n.conf.Limits.Upload), TLS: n.sender.TLS, OAuth: n.sender.OAuth, Now: n.opts.Now, Logger: n.log, Registerer: registry,
+		Backend: n.actors, Service: n.gateway.Service().Integrations, Upload: int64(n.conf.Limits.Upload), TLS: n.sender.TLS, OAuth: n.sender.OAuth, Now: n.opts.Now, Logger: n.log, Registerer: registry,
 		Leads: func(inbox id.ID) bool {
 			return !n.Paused() && n.replicas.Term(id.ShardOf(id.Mailbox, inbox, n.replicas.Shards())) != 0
 		},

@@ -154,7 +154,7 @@ func (n *Node) start(ctx context.Context, m *discovery) error {
 		WhatsApp: n.whatsapp,
 		Proxies:  proxies, Outgoing: n.outgoing, Hooks: n.hooks, Mail: mail.Accounts(n.sender, o.Rand), Format: text.HTML, PausedMail: n.pausedEffects, Upgrading: func() bool { return n.clusterVersion() < uint32(o.NewestVersion) },
 	}, o.Gateway))
-	n.assistants.Start(n.gateway.Service())
+	n.assistants.Start(n.gateway.Service().Integrations)
 	n.registerBackupMetrics(registry)
 	n.serveOps(registry)
 	if err := n.pauseRestored(ctx, restored); err != nil {
@@ -174,7 +174,7 @@ func (n *Node) start(ctx context.Context, m *discovery) error {
 	mux := http.NewServeMux()
 	mux.Handle("/", n.gateway)
 	mux.Handle("POST /mail/{inbox}", n.gateway.Recovering(n.startMail(registry)))
-	mux.Handle(protocol.WhatsAppCallback, n.gateway.Recovering(n.whatsapp.Webhook(n.gateway.Service())))
+	mux.Handle(protocol.WhatsAppCallback, n.gateway.Recovering(n.whatsapp.Webhook(n.gateway.Service().Integrations)))
 	var handler http.Handler = mux
 	if o.Middleware != nil {
 		handler = o.Middleware(mux)

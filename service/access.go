@@ -12,12 +12,13 @@ import (
 	"parley/engine/msg/conv"
 	"parley/gateway/protocol"
 	"parley/service/backend"
+	"parley/service/wire"
 )
 
 // Conversation reads a conversation for somebody who may read it. It may block. Errors: not_found, also for one that they may
 // not read, and those of the backend.
 func (e *Env) Conversation(ctx context.Context, who *Caller, c id.ID) (*conv.View, *protocol.Error) {
-	v, bad := e.conversation(ctx, c)
+	v, bad := e.LoadConversation(ctx, c)
 	if bad != nil {
 		return nil, bad
 	}
@@ -27,7 +28,7 @@ func (e *Env) Conversation(ctx context.Context, who *Caller, c id.ID) (*conv.Vie
 	return v, nil
 }
 
-func (e *Env) conversation(ctx context.Context, c id.ID) (*conv.View, *protocol.Error) {
+func (e *Env) LoadConversation(ctx context.Context, c id.ID) (*conv.View, *protocol.Error) {
 	m, err := e.Backend.View(ctx, id.Ref{Kind: id.Conversation, ID: c})
 	if err != nil {
 		return nil, Fault(err)
@@ -46,9 +47,9 @@ func (e *Env) conversation(ctx context.Context, c id.ID) (*conv.View, *protocol.
 // reads the customer's open conversations and then the log, and may block. Errors: also those of the backend.
 func (e *Env) MayRead(ctx context.Context, who *Caller, v *conv.View) *protocol.Error {
 	return e.mayRead(ctx, who, v, func() (bool, *protocol.Error) {
-		card, err := e.contact(ctx, id.Ref{Kind: id.Contact, ID: id.FromBytes(conversation.Customer(v).Contact)})
+		card, err := e.LoadContact(ctx, id.Ref{Kind: id.Contact, ID: id.FromBytes(conversation.Customer(v).Contact)})
 		if err != nil {
-			return false, passing(err)
+			return false, Passing(err)
 		}
 		served, err := e.servedGroups(ctx, who.ID, card)
 		return served[e.groupOf(card, v.Contact)], err
@@ -86,8 +87,8 @@ func (e *Env) mayRead(ctx context.Context, who *Caller, v *conv.View, serving fu
 	return err
 }
 
-// passing returns an error that may go away when the client tries again, and nil for any other.
-func passing(err *protocol.Error) *protocol.Error {
+// Passing returns an error that may go away when the client tries again, and nil for any other.
+func Passing(err *protocol.Error) *protocol.Error {
 	if err != nil && err.Row().Do == protocol.Retry {
 		return err
 	}
@@ -114,17 +115,49 @@ const hiddenWithin = 5 * time.Second
 // refusal would reveal that it exists. This check may block, so it has its own goroutine.
 func (x *Exec) refuse(target id.Ref, a *actors.Answer) {
 	if target.Kind != id.Conversation || x.Caller.Role == Customer || x.Caller.IsBot() { // the conversation itself refuses other customers and bots
-		x.end(nil, x.refused(a))
+		x.end(nil, x.Refused(a))
 		return
 	}
 	go func() {
 		defer x.endOnPanic()
 		ctx, cancel := context.WithTimeout(context.Background(), hiddenWithin)
 		defer cancel()
-		if _, err := x.view(ctx, target.ID); err != nil {
+		if _, err := x.View(ctx, target.ID); err != nil {
 			x.end(nil, err)
 			return
 		}
-		x.end(nil, x.refused(a))
+		x.end(nil, x.Refused(a))
 	}()
+}
+
+// NeedsAllQueues refuses an administrator whose access is limited to some queues.
+func (x *Exec) NeedsAllQueues() *protocol.Error {
+	if c := x.Backend.Config(); c.SeesAll(c.Principal(x.Caller.ID)) {
+		return nil
+	}
+	return protocol.NewError(protocol.Forbidden).Say("This command needs access to the conversations of all queues.")
+}
+
+// ChannelCustomer returns the customer of a conversation in the caller's messaging channel. A connector reads the files that this customer
+// may read. It may block. Errors: not_found, and those of the backend.
+func (e *Env) ChannelCustomer(ctx context.Context, connector *Caller, c id.ID) (Caller, *protocol.Error) {
+	v, err := e.LoadConversation(ctx, c)
+	if err == nil && id.FromBytes(v.Messaging.GetCustomer().GetChannel()) != connector.ID {
+		err = protocol.NewError(protocol.NotFound)
+	}
+	return Caller{Role: Customer, ID: id.FromBytes(v.GetContact())}, err
+}
+
+// Row reads a conversation for an agent.
+func (x *Exec) Row(ctx context.Context, c id.ID) (protocol.Row, *protocol.Error) {
+	v, err := x.View(ctx, c)
+	if err != nil {
+		return protocol.Row{}, err
+	}
+	return x.row(ctx, v), nil
+}
+
+func (x *Exec) row(ctx context.Context, v *conv.View) protocol.Row {
+	n := backend.Numbers{Backend: x.Backend, View: v}
+	return wire.Row(v, x.Backend.Config(), x.Caller.ID, func(pub uint64) uint64 { return n.Seq(ctx, pub) })
 }

@@ -1,5 +1,5 @@
-// Package service is the table of everything that customers, agents and programs may request. It knows no transport: WebSocket,
-// REST and the channels call it, so the same checks apply to all.
+// Package service has what all commands share: callers, permissions, scope, and the rows of the table. It knows no transport: WebSocket,
+// REST and the channels call it, so the same checks apply to all. The commands are in the packages below it.
 package service
 
 import (
@@ -10,6 +10,7 @@ import (
 	"parley/engine/centre"
 	"parley/engine/event"
 	"parley/engine/id"
+	"parley/service/wire"
 )
 
 // Role is the role of a caller. The roles of agents are ordered: each may do what those before it may do.
@@ -89,4 +90,16 @@ type FollowedConversation interface {
 	// false if the position has to be read from the log.
 	Seq(pub uint64) (uint64, bool)
 	Pub(seq uint64) (uint64, bool)
+}
+
+var StaffRoles = map[string]centre.Role{"agent": centre.Role_AGENT, "supervisor": centre.Role_SUPERVISOR, "administrator": centre.Role_ADMINISTRATOR}
+
+// IsBot reports whether the caller is a bot. The caller's id is then that of the bot.
+func (c *Caller) IsBot() bool { return c.Key.OfBot() }
+
+// IsChannel reports whether the caller is the connector of a messaging channel. The caller's id is then that of the channel.
+func (c *Caller) IsChannel() bool { return c.Key.GetUse() == centre.KeyUse_OF_CHANNEL }
+
+func ProgramOf(k *centre.APIKey) Caller {
+	return Caller{Role: RoleOf(wire.RoleWord(k.Role)), ID: id.FromBytes(k.Id), Key: k}
 }

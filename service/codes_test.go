@@ -14,6 +14,7 @@ import (
 	"parley/engine/entity"
 	"parley/gateway/protocol"
 	"parley/service"
+	"parley/service/commands"
 )
 
 // renamed are codes of the engine that have another name in the protocol.
@@ -105,8 +106,8 @@ func TestTheTablesAreInOrder(t *testing.T) {
 		}
 	}
 	seen := map[string]bool{}
-	for _, c := range service.Table {
-		if seen[c.Name] || c.Summary == "" || service.Find(c.Name) != c {
+	for _, c := range commands.Reference.All {
+		if seen[c.Name] || c.Summary == "" || commands.Reference.Find(c.Name) != c {
 			t.Errorf("command %s", c.Name)
 		}
 		seen[c.Name] = true

@@ -27,7 +27,7 @@ type Command struct {
 	OK        reflect.Type
 	Kind      Kind
 	run       func(ctx context.Context, x *Exec, body any) // calls x.end, at once or later
-	blocks    func(x *Exec, body any) bool
+	BlocksIf  func(x *Exec, body any) bool
 
 	Within time.Duration // how long it may take; 0 = as long as the transport allows for any command
 	// Waits is set if the command waits for another system or for news. A session limits such commands separately, so that they keep
@@ -114,7 +114,7 @@ func jsonType(t reflect.Type) string {
 
 // Blocks reports whether Run may wait for disk, other nodes or a computation, and therefore needs its own goroutine.
 func (c *Command) Blocks(x *Exec, body any) bool {
-	return c.Kind == Read || c.blocks != nil && c.blocks(x, body)
+	return c.Kind == Read || c.BlocksIf != nil && c.BlocksIf(x, body)
 }
 
 // Run executes an admitted command. done is called once, possibly from the goroutine of an actor, and must not block. A panic ends
@@ -128,8 +128,8 @@ func (c *Command) Run(ctx context.Context, x *Exec, body any, done Done) {
 	c.run(ctx, x, body)
 }
 
-// await executes an admitted command and waits for its answer.
-func (c *Command) await(ctx context.Context, x *Exec, body any) (any, *protocol.Error) {
+// Await executes an admitted command and waits for its answer.
+func (c *Command) Await(ctx context.Context, x *Exec, body any) (any, *protocol.Error) {
 	type result struct {
 		ok  any
 		err *protocol.Error
@@ -144,26 +144,26 @@ func (c *Command) await(ctx context.Context, x *Exec, body any) (any, *protocol.
 	}
 }
 
-// plan is a command for an entity, and the conversion of its reply.
-type plan struct {
-	target id.Ref
-	key    id.ID // under which the entity remembers the command; zero: the key of the caller
-	body   event.Message
-	ok     func(reply event.Message) any
-	// instead returns another body for the same entity after a refusal, or nil; it may block. instead itself may be nil.
-	instead func(refused *actors.Answer) event.Message
-	// then does what is left before the client gets the answer; it may block. It may be nil.
-	then func(reply event.Message) func() *protocol.Error
+// Plan is a command for an entity, and the conversion of its reply.
+type Plan struct {
+	Target id.Ref
+	Key    id.ID // under which the entity remembers the command; zero: the key of the caller
+	Body   event.Message
+	OK     func(reply event.Message) any
+	// Instead returns another body for the same entity after a refusal, or nil; it may block. instead itself may be nil.
+	Instead func(refused *actors.Answer) event.Message
+	// Then does what is left before the client gets the answer; it may block. It may be nil.
+	Then func(reply event.Message) func() *protocol.Error
 }
 
 // finish completes a command that the entity has accepted.
-func (p *plan) finish(x *Exec, reply event.Message) {
+func (p *Plan) finish(x *Exec, reply event.Message) {
 	var ok any = protocol.Empty{}
-	if p.ok != nil {
-		ok = p.ok(reply)
+	if p.OK != nil {
+		ok = p.OK(reply)
 	}
-	if p.then != nil {
-		if rest := p.then(reply); rest != nil {
+	if p.Then != nil {
+		if rest := p.Then(reply); rest != nil {
 			go func() {
 				defer x.endOnPanic()
 				x.end(ok, rest())
@@ -174,8 +174,8 @@ func (p *plan) finish(x *Exec, reply event.Message) {
 	x.end(ok, nil)
 }
 
-// ask makes a row that goes to an entity.
-func ask[B, O any](c Command, make func(ctx context.Context, x *Exec, b *B) (plan, *protocol.Error)) *Command {
+// NewWrite makes a row that goes to an entity.
+func NewWrite[B, O any](c Command, make func(ctx context.Context, x *Exec, b *B) (Plan, *protocol.Error)) *Command {
 	c.Kind, c.Keyed, c.Body, c.OK = Write, true, reflect.TypeFor[B](), reflect.TypeFor[O]()
 	c.run = func(ctx context.Context, x *Exec, body any) {
 		p, err := make(ctx, x, body.(*B))
@@ -183,32 +183,32 @@ func ask[B, O any](c Command, make func(ctx context.Context, x *Exec, b *B) (pla
 			x.end(nil, err)
 			return
 		}
-		(&asking{plan: p, x: x}).send(p.body)
+		(&asking{Plan: p, x: x}).send(p.Body)
 	}
 	return &c
 }
 
 // asking is a plan that is being executed.
 type asking struct {
-	plan
+	Plan
 	x       *Exec
 	refused *actors.Answer // the refusal after which another body was sent
 }
 
 func (k *asking) send(body event.Message) {
 	k.x.submitted.Store(true)
-	k.x.Backend.Ask(actors.Ask{Target: k.target, By: k.x.Caller.Author(), Key: cmp.Or(k.key, k.x.Key), Body: body, Done: k.answered})
+	k.x.Backend.Ask(actors.Ask{Target: k.Target, By: k.x.Caller.Author(), Key: cmp.Or(k.Key, k.x.Key), Body: body, Done: k.answered})
 }
 
 func (k *asking) answered(a actors.Answer) {
 	defer k.x.endOnPanic()
 	switch {
-	case a.Refusal != nil && k.instead != nil:
+	case a.Refusal != nil && k.Instead != nil:
 		go k.tryInstead(new(a))
 	case a.Refusal != nil:
-		k.x.refuse(k.target, new(a))
+		k.x.refuse(k.Target, new(a))
 	case k.refused != nil && errors.Is(a.Err, actors.ErrKeyReused): // by a node of an older release, for which bodies differ
-		k.x.end(nil, k.x.refused(k.refused))
+		k.x.end(nil, k.x.Refused(k.refused))
 	case a.Err != nil:
 		e := Fault(a.Err)
 		if a.RetryAfter > 0 {
@@ -223,17 +223,17 @@ func (k *asking) answered(a actors.Answer) {
 // tryInstead sends another body after a refusal, or passes the refusal on. It may block.
 func (k *asking) tryInstead(refused *actors.Answer) {
 	defer k.x.endOnPanic()
-	other := k.instead(refused)
+	other := k.Instead(refused)
 	if other == nil {
-		k.x.refuse(k.target, refused)
+		k.x.refuse(k.Target, refused)
 		return
 	}
 	k.refused = refused
 	k.send(other)
 }
 
-// read makes a row that reads.
-func read[B, O any](c Command, do func(ctx context.Context, x *Exec, b *B) (*O, *protocol.Error)) *Command {
+// NewRead makes a row that reads.
+func NewRead[B, O any](c Command, do func(ctx context.Context, x *Exec, b *B) (*O, *protocol.Error)) *Command {
 	c.Kind, c.Body, c.OK = Read, reflect.TypeFor[B](), reflect.TypeFor[O]()
 	c.run = func(ctx context.Context, x *Exec, body any) {
 		x.end(do(ctx, x, body.(*B)))
@@ -241,8 +241,8 @@ func read[B, O any](c Command, do func(ctx context.Context, x *Exec, b *B) (*O, 
 	return &c
 }
 
-// tell makes a volatile row.
-func tell[B any](c Command, do func(ctx context.Context, x *Exec, b *B) *protocol.Error) *Command {
+// NewVolatile makes a volatile row.
+func NewVolatile[B any](c Command, do func(ctx context.Context, x *Exec, b *B) *protocol.Error) *Command {
 	c.Kind, c.Body, c.OK = Volatile, reflect.TypeFor[B](), reflect.TypeFor[protocol.Empty]()
 	c.run = func(ctx context.Context, x *Exec, body any) {
 		x.end(protocol.Empty{}, do(ctx, x, body.(*B)))
@@ -250,8 +250,33 @@ func tell[B any](c Command, do func(ctx context.Context, x *Exec, b *B) *protoco
 	return &c
 }
 
-// session makes a row that the session carries out.
-func session[B, O any](c Command) *Command {
+// NewSession makes a row that the session carries out.
+func NewSession[B, O any](c Command) *Command {
 	c.Kind, c.Body, c.OK = Session, reflect.TypeFor[B](), reflect.TypeFor[O]()
+	return &c
+}
+
+// Blocking marks a command whose preparation may take a while: it computes, or reads an entity.
+func Blocking(c *Command) *Command {
+	c.BlocksIf = func(*Exec, any) bool { return true }
+	return c
+}
+
+// Download is the result of a command of the kind Export: a file.
+type Download struct {
+	Name string // contains no personal data, because the audit log keeps it after an erasure
+	Page []byte // HTML
+	Mail []byte // an e-mail
+	Data any    // without Page and Mail, the file is this as JSON
+	// LeftOut counts what the file lacks, because the caller may not read it.
+	LeftOut int
+}
+
+// NewExport makes a row that answers with a file.
+func NewExport[B, O any](c Command, do func(ctx context.Context, x *Exec, b *B) (*Download, *protocol.Error)) *Command {
+	c.Kind, c.Body, c.OK = Export, reflect.TypeFor[B](), reflect.TypeFor[O]()
+	c.run = func(ctx context.Context, x *Exec, body any) {
+		x.end(do(ctx, x, body.(*B)))
+	}
 	return &c
 }

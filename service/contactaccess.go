@@ -17,36 +17,36 @@ import (
 // That is checked on each use and not when they do so, because the customer may write to another queue afterwards. Functions with a
 // context may block, and return the errors of the backend.
 
-// mayReadContact decides whether the caller may read and change a contact: customers themselves, others as in mayReadOf. It returns the
+// MayReadContact decides whether the caller may read and change a contact: customers themselves, others as in mayReadOf. It returns the
 // record into which the contact was merged, or the contact itself.
-func (x *Exec) mayReadContact(ctx context.Context, contact id.Ref) (id.Ref, *protocol.Error) {
+func (x *Exec) MayReadContact(ctx context.Context, contact id.Ref) (id.Ref, *protocol.Error) {
 	if x.Caller.Role == Customer {
 		if contact != x.Caller.Own() {
 			return contact, protocol.NewError(protocol.NotFound)
 		}
 		return contact, nil
 	}
-	v, err := x.contact(ctx, contact)
+	v, err := x.LoadContact(ctx, contact)
 	if err != nil {
 		return contact, err
 	}
-	return id.Ref{Kind: id.Contact, ID: id.FromBytes(v.Id)}, x.mayReadOf(ctx, v)
+	return id.Ref{Kind: id.Contact, ID: id.FromBytes(v.Id)}, x.MayReadOf(ctx, v)
 }
 
-// mayReadOf requires a recent conversation that the caller may read. Errors: not_found, and those of checkCard.
-func (x *Exec) mayReadOf(ctx context.Context, v *ctc.View) *protocol.Error {
-	switch rows, err := x.rows(ctx, v, 1, maxCardLooks); {
+// MayReadOf requires a recent conversation that the caller may read. Errors: not_found, and those of checkCard.
+func (x *Exec) MayReadOf(ctx context.Context, v *ctc.View) *protocol.Error {
+	switch rows, err := x.ContactRows(ctx, v, 1, MaxCardLooks); {
 	case err != nil:
 		return err
-	case len(rows) == 0 && !x.readsWithoutConversation(v):
+	case len(rows) == 0 && !x.ReadsWithoutConversation(v):
 		return protocol.NewError(protocol.NotFound)
 	}
-	return x.checkCard(ctx, v)
+	return x.CheckCard(ctx, v)
 }
 
-// checkCard is for a caller who reads a conversation of the card. It returns forbidden if only entered tickets connect the caller with a
+// CheckCard is for a caller who reads a conversation of the card. It returns forbidden if only entered tickets connect the caller with a
 // customer who also has data outside the caller's scope.
-func (x *Exec) checkCard(ctx context.Context, card *ctc.View) *protocol.Error {
+func (x *Exec) CheckCard(ctx context.Context, card *ctc.View) *protocol.Error {
 	groups, err := x.unrelatedGroups(ctx, card)
 	for _, g := range groups {
 		if g.entered && g.hidden {
@@ -56,22 +56,22 @@ func (x *Exec) checkCard(ctx context.Context, card *ctc.View) *protocol.Error {
 	return err
 }
 
-// checkAddress returns forbidden if only entered tickets connect the caller with an address that a customer outside the caller's scope has
+// CheckAddress returns forbidden if only entered tickets connect the caller with an address that a customer outside the caller's scope has
 // given too. A ban of the address would refuse the e-mails of that customer.
-func (x *Exec) checkAddress(ctx context.Context, card *ctc.View) *protocol.Error {
+func (x *Exec) CheckAddress(ctx context.Context, card *ctc.View) *protocol.Error {
 	groups, err := x.unrelatedGroups(ctx, card)
 	for _, g := range groups {
 		if !g.entered {
 			continue
 		}
 		for _, same := range id.ListFromBytes(g.maybeSame) {
-			other, err := x.contact(ctx, id.Ref{Kind: id.Contact, ID: same})
-			if err == nil && hasDetails(other) {
-				if err = x.mayReadOf(ctx, other); err != nil && passing(err) == nil {
+			other, err := x.LoadContact(ctx, id.Ref{Kind: id.Contact, ID: same})
+			if err == nil && HasDetails(other) {
+				if err = x.MayReadOf(ctx, other); err != nil && Passing(err) == nil {
 					return outsideScope()
 				}
 			}
-			if passing(err) != nil {
+			if Passing(err) != nil {
 				return err
 			}
 		}
@@ -83,22 +83,22 @@ func outsideScope() *protocol.Error {
 	return protocol.NewError(protocol.Forbidden).Say("A ticket that the customer did not begin gives no access to the customer. Ask somebody who sees all queues.")
 }
 
-// shownCard returns the card, or, if checkCard refuses it, one with only the given values, which the caller knows from a conversation.
-func (x *Exec) shownCard(ctx context.Context, card *ctc.View, name, email string, since int64) (*ctc.View, *protocol.Error) {
-	if err := x.checkCard(ctx, card); err != nil {
-		return &ctc.View{Id: card.Id, Name: name, Email: email, Since: since}, passing(err)
+// ShownCard returns the card, or, if checkCard refuses it, one with only the given values, which the caller knows from a conversation.
+func (x *Exec) ShownCard(ctx context.Context, card *ctc.View, name, email string, since int64) (*ctc.View, *protocol.Error) {
+	if err := x.CheckCard(ctx, card); err != nil {
+		return &ctc.View{Id: card.Id, Name: name, Email: email, Since: since}, Passing(err)
 	}
 	return card, nil
 }
 
-// cardAccess returns what a new ticket of the caller may do with a card, which need not exist.
-func (x *Exec) cardAccess(ctx context.Context, contact id.Ref) (conv.CardAccess, *protocol.Error) {
+// CardAccess returns what a new ticket of the caller may do with a card, which need not exist.
+func (x *Exec) CardAccess(ctx context.Context, contact id.Ref) (conv.CardAccess, *protocol.Error) {
 	if !x.unscoped() {
-		if _, err := x.mayReadContact(ctx, contact); err != nil {
-			return conv.CardAccess_CARD_ACCESS_NONE, passing(err)
+		if _, err := x.MayReadContact(ctx, contact); err != nil {
+			return conv.CardAccess_CARD_ACCESS_NONE, Passing(err)
 		}
 	}
-	if !x.Caller.can(contactEdit) {
+	if !x.Caller.Can(ContactEdit) {
 		return conv.CardAccess_CARD_ACCESS_READ, nil
 	}
 	return conv.CardAccess_CARD_ACCESS_EDIT, nil
@@ -106,7 +106,7 @@ func (x *Exec) cardAccess(ctx context.Context, contact id.Ref) (conv.CardAccess,
 
 // unscoped reports whether no customer is outside the caller's scope.
 func (x *Exec) unscoped() bool {
-	return x.Caller.Key != nil && len(x.Caller.Key.Queues) == 0 || x.needsAllQueues() == nil
+	return x.Caller.Key != nil && len(x.Caller.Key.Queues) == 0 || x.NeedsAllQueues() == nil
 }
 
 // groupOf returns the group of one of a card's records. Access to a record extends to its group. The records that a supervisor of all
@@ -139,7 +139,7 @@ func (e *Env) groups(ctx context.Context, card *ctc.View) (map[id.ID]*recordGrou
 		v, key := card, e.groupOf(card, record)
 		if len(records) > 1 { // the card has the conversations of all records
 			var err *protocol.Error
-			if v, err = e.record(ctx, id.Ref{Kind: id.Contact, ID: id.FromBytes(record)}); err != nil {
+			if v, err = e.LoadRecord(ctx, id.Ref{Kind: id.Contact, ID: id.FromBytes(record)}); err != nil {
 				return nil, err
 			}
 		}
@@ -160,25 +160,25 @@ func (x *Exec) unrelatedGroups(ctx context.Context, card *ctc.View) (map[id.ID]*
 		return nil, nil
 	}
 	groups, err := x.groups(ctx, card)
-	mayRead, origins := x.readerOf(ctx, card), x.origins()
+	mayRead, origins := x.readerOf(ctx, card), x.Origins()
 	for key, g := range groups {
 		for _, line := range slices.Backward(g.lines) {
 			o := byCustomer
-			v, err := x.conversation(ctx, id.FromBytes(line.Conversation))
+			v, err := x.LoadConversation(ctx, id.FromBytes(line.Conversation))
 			if err == nil {
-				o, err = origins.of(ctx, v)
+				o, err = origins.Of(ctx, v)
 			}
 			if err == nil {
 				err = mayRead(v)
 			}
-			if passing(err) != nil {
+			if Passing(err) != nil {
 				return nil, err
 			}
-			if err == nil && o != entered {
+			if err == nil && o != Entered {
 				delete(groups, key)
 				break
 			}
-			g.entered, g.hidden = g.entered || o == entered, g.hidden || err != nil
+			g.entered, g.hidden = g.entered || o == Entered, g.hidden || err != nil
 		}
 	}
 	return groups, err
@@ -201,31 +201,31 @@ func (e *Env) servedGroups(ctx context.Context, agent id.ID, card *ctc.View) (ma
 	if c := e.Backend.Config(); c.CustomRoleOf(c.Agent(agent)).HidesQueues() { // the scope leaves out the customer's other conversations
 		return nil, nil
 	}
-	served, origins := map[id.ID]bool{}, e.origins()
+	served, origins := map[id.ID]bool{}, e.Origins()
 	for _, line := range card.Conversations {
 		if line.Ended || len(served) > len(card.Merged) {
 			continue
 		}
-		v, err := e.conversation(ctx, id.FromBytes(line.Conversation))
+		v, err := e.LoadConversation(ctx, id.FromBytes(line.Conversation))
 		if id.FromBytes(v.GetAgent()) == agent || conversation.TakesPart(v, agent) {
 			var o origin
-			if o, err = origins.of(ctx, v); o == byCustomer {
+			if o, err = origins.Of(ctx, v); o == byCustomer {
 				served[e.groupOf(card, v.Contact)] = true
 			}
 		}
-		if passing(err) != nil {
+		if Passing(err) != nil {
 			return nil, err
 		}
 	}
 	return served, nil
 }
 
-// servesWhole reports whether the caller serves a customer, and no merged record has conversations that the caller may not read. The
+// ServesWhole reports whether the caller serves a customer, and no merged record has conversations that the caller may not read. The
 // list index does not distinguish the records of a customer. Errors: those that may go away when the client tries again.
-func (x *Exec) servesWhole(ctx context.Context, contact id.ID) (bool, *protocol.Error) {
-	card, err := x.contact(ctx, id.Ref{Kind: id.Contact, ID: contact})
+func (x *Exec) ServesWhole(ctx context.Context, contact id.ID) (bool, *protocol.Error) {
+	card, err := x.LoadContact(ctx, id.Ref{Kind: id.Contact, ID: contact})
 	if err != nil {
-		return false, passing(err)
+		return false, Passing(err)
 	}
 	served, err := x.servedGroups(ctx, x.Caller.ID, card)
 	if len(served) == 0 {
@@ -241,14 +241,14 @@ func (x *Exec) servesWhole(ctx context.Context, contact id.ID) (bool, *protocol.
 			return false, nil
 		}
 		for _, line := range g.lines {
-			v, err := x.conversation(ctx, id.FromBytes(line.Conversation))
+			v, err := x.LoadConversation(ctx, id.FromBytes(line.Conversation))
 			if err == nil {
 				err = mayRead(v)
 			}
 			if err != nil {
-				return false, passing(err)
+				return false, Passing(err)
 			}
 		}
 	}
-	return err == nil, passing(err)
+	return err == nil, Passing(err)
 }

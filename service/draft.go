@@ -5,8 +5,6 @@ import (
 	"crypto/sha256"
 	"encoding/json"
 	"math"
-	"net/http"
-	"net/netip"
 	"strconv"
 	"strings"
 	"time"
@@ -21,7 +19,6 @@ import (
 	"parley/engine/msg/cfg"
 	"parley/engine/org"
 	"parley/gateway/protocol"
-	"parley/internal/outgoing"
 	"parley/internal/zone"
 )
 
@@ -33,15 +30,10 @@ type Draft struct {
 	commands int
 }
 
-// draftOutgoing checks only the form of the addresses in a configuration that is not saved. With a transport, names are not looked up.
-var draftOutgoing = outgoing.New(outgoing.Options{
-	Allow: []netip.Prefix{netip.MustParsePrefix("0.0.0.0/0"), netip.MustParsePrefix("::/0")}, Transport: &http.Transport{},
-})
-
-// NewDraft returns an empty draft.
-func NewDraft() *Draft {
+// NewDraft returns an empty draft. t is commands.Reference.
+func NewDraft(t *Table) *Draft {
 	b := &offline{draftConfig: draftConfig{org: org.New(), env: entity.Env{Self: org.Self, Zone: zone.OrUTC, ClusterVersion: math.MaxUint32}}}
-	return &Draft{backend: b, env: &Env{Backend: b, Now: func() time.Time { return time.Time{} }, Outgoing: draftOutgoing}}
+	return &Draft{backend: b, env: &Env{Backend: b, Now: func() time.Time { return time.Time{} }, Table: t}}
 }
 
 // Load adds an object that the centre has, given as the body of the command that stores it. It is not checked, because a saved object
@@ -52,10 +44,10 @@ func (d *Draft) Load(ctx context.Context, command string, body json.RawMessage) 
 		if err := protocol.Decode(body, &b); err != nil {
 			return Unreadable(err)
 		}
-		var r reader
-		bot := &centre.Integration{Id: r.idBytes(id.Bot, "id", b.ID), Name: b.Name, Kind: &centre.Integration_Bot{Bot: &centre.Bot{}}}
+		var r Reader
+		bot := &centre.Integration{Id: r.IDBytes(id.Bot, "id", b.ID), Name: b.Name, Kind: &centre.Integration_Bot{Bot: &centre.Bot{}}}
 		d.backend.evolve(&cfg.Event{Body: &cfg.Event_IntegrationPut{IntegrationPut: bot}})
-		return r.err
+		return r.Err
 	}
 	d.backend.loading = true
 	defer func() { d.backend.loading = false }()
@@ -67,11 +59,11 @@ func (d *Draft) Load(ctx context.Context, command string, body json.RawMessage) 
 // the command has no effect.
 func (d *Draft) Run(ctx context.Context, command string, body json.RawMessage) (ok any, versions uint64, _ *protocol.Error) {
 	d.commands++
-	x := &Exec{Env: d.env, Caller: &Caller{Role: Administrator}, Key: hashedKey([]byte(strconv.Itoa(d.commands))), loading: d.backend.loading}
-	c, before := Find(command), d.backend.env.Seq
+	x := &Exec{Env: d.env, Caller: &Caller{Role: Administrator}, Key: HashedKey([]byte(strconv.Itoa(d.commands))), Loading: d.backend.loading}
+	c, before := d.env.Table.Find(command), d.backend.env.Seq
 	admitted, err := c.Admit(x, body)
 	if err == nil {
-		ok, err = c.await(context.WithoutCancel(ctx), x, admitted)
+		ok, err = c.Await(context.WithoutCancel(ctx), x, admitted)
 	}
 	return ok, d.backend.env.Seq - before, err
 }

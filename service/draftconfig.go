@@ -26,8 +26,8 @@ type draftConfig struct {
 	foreign bool // a command was for another entity, and was not executed
 }
 
-// draftConfig copies the org entity. It reads the entity's log, so that it needs no list of the kinds of objects.
-func (x *Exec) draftConfig(ctx context.Context) (*draftConfig, error) {
+// DraftConfig copies the org entity. It reads the entity's log, so that it needs no list of the kinds of objects.
+func (x *Exec) DraftConfig(ctx context.Context) (*draftConfig, error) {
 	d := &draftConfig{Backend: x.Backend, org: org.New(),
 		env: entity.Env{Self: org.Self, Now: x.Now().UTC(), Derive: x.Backend.Derive, Zone: zone.OrUTC, ClusterVersion: x.Backend.ClusterVersion()}}
 	err := backend.EachEventOf(ctx, x.Backend, org.Self, func(e *event.Event) bool {
@@ -59,19 +59,19 @@ func (d *draftConfig) Ask(a actors.Ask) {
 	a.Done(actors.Answer{Reply: out.Reply, Err: err})
 }
 
-// apply runs the change with the given index as the caller. A refusal is that of the command, with the index as its detail "change".
-func (d *draftConfig) apply(ctx context.Context, x *Exec, index int, change protocol.ConfigChange) *protocol.Error {
-	notAllowed := invalid("changes").With("change", index).Say("%.40q is not a command that changes the configuration.", change.Cmd)
+// Apply runs the change with the given index as the caller. A refusal is that of the command, with the index as its detail "change".
+func (d *draftConfig) Apply(ctx context.Context, x *Exec, t *Table, index int, change protocol.ConfigChange) *protocol.Error {
+	notAllowed := Invalid("changes").With("change", index).Say("%.40q is not a command that changes the configuration.", change.Cmd)
 	// Other commands may have effects beside the one on their entity, such as connect_mail.
-	c := Find(change.Cmd)
+	c := t.Find(change.Cmd)
 	if c == nil || c.Kind != Write || c.Needs == nil || c.Needs.Role < Supervisor || !strings.HasPrefix(c.Name, "put_") && !strings.HasPrefix(c.Name, "delete_") {
 		return notAllowed
 	}
-	env := &Env{Backend: d, Now: x.Now, TextLimit: x.TextLimit, Outgoing: draftOutgoing, Panics: x.Panics}
-	draft := &Exec{Env: env, Caller: x.Caller, Key: hashedKey([]byte(strconv.Itoa(index)))}
+	env := &Env{Backend: d, Now: x.Now, TextLimit: x.TextLimit, Table: t, Panics: x.Panics}
+	draft := &Exec{Env: env, Caller: x.Caller, Key: HashedKey([]byte(strconv.Itoa(index)))}
 	body, refusal := c.Admit(draft, change.Body)
 	if refusal == nil {
-		_, refusal = c.await(context.WithoutCancel(ctx), draft, body)
+		_, refusal = c.Await(context.WithoutCancel(ctx), draft, body)
 	}
 	switch {
 	case d.foreign:

@@ -9,6 +9,7 @@ import (
 
 	"parley/actors"
 	"parley/engine/centre"
+	"parley/engine/conversation"
 	"parley/engine/entity"
 	"parley/engine/id"
 	"parley/engine/msg/ans"
@@ -18,25 +19,25 @@ import (
 	"parley/service/wire"
 )
 
-// retryAfter is how long a client waits before it repeats a command of unknown outcome.
-const retryAfter = 500 * time.Millisecond
+// RetryAfter is how long a client waits before it repeats a command of unknown outcome.
+const RetryAfter = 500 * time.Millisecond
 
 var faults = []struct {
 	err  error
 	code string
 	wait time.Duration // 0 = repeating it later does not help
 }{
-	{actors.ErrBusy, protocol.Busy, retryAfter},
-	{actors.ErrNotHere, protocol.Busy, retryAfter},
-	{actors.ErrUnknown, protocol.Unknown, retryAfter},
+	{actors.ErrBusy, protocol.Busy, RetryAfter},
+	{actors.ErrNotHere, protocol.Busy, RetryAfter},
+	{actors.ErrUnknown, protocol.Unknown, RetryAfter},
 	{actors.ErrInternal, protocol.Internal, 0},
 	{actors.ErrQuarantined, protocol.Quarantined, 0},
 	{actors.ErrDiskFull, protocol.DiskFull, 5 * time.Second},
 	{actors.ErrStoreUnavailable, protocol.FilesUnavailable, 30 * time.Second},
 	{actors.ErrKeyReused, protocol.KeyReused, 0},
-	{actors.ErrStopped, protocol.Draining, retryAfter},
-	{context.DeadlineExceeded, protocol.Unknown, retryAfter},
-	{context.Canceled, protocol.Unknown, retryAfter},
+	{actors.ErrStopped, protocol.Draining, RetryAfter},
+	{context.DeadlineExceeded, protocol.Unknown, RetryAfter},
+	{context.Canceled, protocol.Unknown, RetryAfter},
 }
 
 // Fault converts an error of the backend to an error for the client. An unknown error becomes internal.
@@ -57,8 +58,8 @@ func Fault(err error) *protocol.Error {
 	return protocol.NewError(protocol.Internal)
 }
 
-// refused converts a refusal to an error for the client: the row of the table, and the details.
-func (x *Exec) refused(a *actors.Answer) *protocol.Error {
+// Refused converts a refusal to an error for the client: the row of the table, and the details.
+func (x *Exec) Refused(a *actors.Answer) *protocol.Error {
 	code := string(a.Refusal.Code)
 	if code == "taken" {
 		code = protocol.OfferTaken
@@ -77,7 +78,7 @@ func (x *Exec) refused(a *actors.Answer) *protocol.Error {
 		e = e.With("field", d)
 	}
 	if d := a.Refusal.Detail; a.Refusal.Code == entity.ErrUnknownSkill.Code {
-		e = unknownSkill(d)
+		e = UnknownSkill(d)
 	}
 	if limit, err := strconv.Atoi(a.Refusal.Detail); err == nil && (code == protocol.TextTooLong || code == protocol.TooLarge) {
 		e = beyondChannel(a.Refusal.Code, limit)
@@ -85,10 +86,10 @@ func (x *Exec) refused(a *actors.Answer) *protocol.Error {
 	if d := a.Refusal.Detail; code == "overflow_cycle" {
 		e = e.Say("The overflow would lead in a circle: %s. Remove one of these steps.", d).With("path", d)
 	}
-	switch r := reply(a).(type) {
+	switch r := RefusalReply(a).(type) {
 	case *conv.Reply:
 		if r.Action != nil {
-			e = becauseOf(wire.Action(r.Action), e)
+			e = BecauseOf(wire.Action(r.Action), e)
 		}
 		if agent := id.FromBytes(r.Agent); !agent.IsZero() {
 			return withOwner(e, agent, x.Backend.Config())
@@ -117,12 +118,12 @@ func (x *Exec) refused(a *actors.Answer) *protocol.Error {
 	return e
 }
 
-func unknownSkill(name string) *protocol.Error {
+func UnknownSkill(name string) *protocol.Error {
 	return protocol.NewError(string(entity.ErrUnknownSkill.Code)).Say("No agent has the skill %s. Give it to an agent first.", name).With("skill", name)
 }
 
-// reply returns the details of a refusal. Depending on the backend they are in the answer or in the refusal.
-func reply(a *actors.Answer) any {
+// RefusalReply returns the details of a refusal. Depending on the backend they are in the answer or in the refusal.
+func RefusalReply(a *actors.Answer) any {
 	if a.Reply != nil {
 		return a.Reply
 	}
@@ -138,6 +139,23 @@ func withOwner(e *protocol.Error, agent id.ID, c *centre.Config) *protocol.Error
 	return e.With("agent", id.Format(id.Agent, agent)).With("name", name)
 }
 
-func invalid(field string) *protocol.Error {
+func Invalid(field string) *protocol.Error {
 	return protocol.NewError(protocol.Invalid).With("field", field)
+}
+
+// BecauseOf adds to the refusal of a message the action that is the reason.
+func BecauseOf(a protocol.Action, e *protocol.Error) *protocol.Error {
+	return e.With("action", a.Do).With("value", a.Value).Say("Nothing was sent, because the action %s was refused. %s", a.Do, e.Message)
+}
+
+// beyondChannel returns the error for a reply that exceeds a limit of its messaging channel.
+func beyondChannel(code entity.Code, limit int) *protocol.Error {
+	e := protocol.NewError(string(code)).With("limit", limit)
+	switch {
+	case code == conversation.ErrTextTooLong.Code:
+		return e.Say("A reply in this channel has at most %d characters.", limit)
+	case limit == 0:
+		return e.Say("This channel takes no files.")
+	}
+	return e.Say("A file in this channel has at most %d bytes.", limit)
 }

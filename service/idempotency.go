@@ -2,6 +2,7 @@ package service
 
 import (
 	"crypto/sha256"
+	"encoding/binary"
 	"time"
 	"unicode/utf8"
 
@@ -21,16 +22,16 @@ const (
 // Errors: invalid for a text that is too long.
 func (e *Env) ParseKey(who *Caller, text string) (id.ID, *protocol.Error) {
 	if utf8.RuneCountInString(text) > maxKeyText {
-		return id.ID{}, invalid("key").With("limit", maxKeyText).Say("An idempotency key has at most %d characters.", maxKeyText)
+		return id.ID{}, Invalid("key").With("limit", maxKeyText).Say("An idempotency key has at most %d characters.", maxKeyText)
 	}
 	if key, err := protocol.ParseKey(text); err == nil {
 		return key, nil
 	}
-	return hashedKey(e.Backend.Derive("idempotency key", append(who.ID.Bytes(), text...)).Bytes()), nil
+	return HashedKey(e.Backend.Derive("idempotency key", append(who.ID.Bytes(), text...)).Bytes()), nil
 }
 
-// hashedKey returns a key that has no time: a UUID of version 8.
-func hashedKey(of []byte) id.ID {
+// HashedKey returns a key that has no time: a UUID of version 8.
+func HashedKey(of []byte) id.ID {
 	sum := sha256.Sum256(of)
 	key := id.FromBytes(sum[:len(id.ID{})])
 	key[6], key[8] = key[6]&0x0f|0x80, key[8]&0x3f|0x80
@@ -52,7 +53,13 @@ func (x *Exec) checkKey() *protocol.Error {
 	return nil
 }
 
-// derive returns an identifier that is the same for each repetition of the command, and differs between callers.
-func (x *Exec) derive(purpose string) id.ID {
+// Derive returns an identifier that is the same for each repetition of the command, and differs between callers.
+func (x *Exec) Derive(purpose string) id.ID {
 	return x.Backend.Derive(purpose, append(x.Caller.ID.Bytes(), x.Key[:]...))
+}
+
+// Unique returns an identifier that differs in each call, also for a repeated command.
+func (x *Exec) Unique() id.ID {
+	seed := binary.BigEndian.AppendUint64(x.Caller.Session.Bytes(), uint64(x.Now().UnixNano()))
+	return x.Backend.Derive("unique", binary.BigEndian.AppendUint64(seed, x.uniques.Add(1)))
 }

@@ -15,15 +15,9 @@ const (
 	lastAgentWithin = 500 * time.Millisecond
 )
 
-// withLastAgent marks a command that calls lastAgent.
-func withLastAgent(c *Command) *Command {
-	c.blocks = func(x *Exec, _ any) bool { return x.Backend.Config().AsksLastAgent() }
-	return c
-}
-
-// lastAgent returns the agent who had the calling customer's previous conversation (F64). It is nil if there is none, if that cannot be read,
+// LastAgent returns the agent who had the calling customer's previous conversation (F64). It is nil if there is none, if that cannot be read,
 // or if no queue asks for it. The contact does not store the agent, because that would cost an entry in the log for each assignment.
-func (x *Exec) lastAgent(ctx context.Context) []byte {
+func (x *Exec) LastAgent(ctx context.Context) []byte {
 	if !x.Backend.Config().AsksLastAgent() {
 		return nil
 	}
@@ -33,7 +27,7 @@ func (x *Exec) lastAgent(ctx context.Context) []byte {
 	card, _ := view.(*ctc.View)
 	lines := card.GetConversations()
 	for _, l := range slices.Backward(lines[max(0, len(lines)-lastAgentAmong):]) {
-		if v, err := x.conversation(ctx, id.FromBytes(l.Conversation)); err == nil && len(v.LastAgent) > 0 {
+		if v, err := x.LoadConversation(ctx, id.FromBytes(l.Conversation)); err == nil && len(v.LastAgent) > 0 {
 			return v.LastAgent
 		}
 	}

@@ -13,8 +13,8 @@ import (
 type origin uint8
 
 const (
-	// entered is a ticket for which an agent or a program has named the customer. Anybody can be named, so it gives access to nothing else.
-	entered origin = iota
+	// Entered is a ticket for which an agent or a program has named the customer. Anybody can be named, so it gives access to nothing else.
+	Entered origin = iota
 	// delegated is a ticket that was created from a conversation of the customer, or by a supervisor of all queues. It gives access to the card.
 	delegated
 	// byCustomer gives access to the card, and to the customer's other conversations while it is served.
@@ -30,10 +30,10 @@ type originReader struct {
 	known map[id.ID]origin
 }
 
-func (e *Env) origins() originReader { return originReader{e, map[id.ID]origin{}} }
+func (e *Env) Origins() originReader { return originReader{e, map[id.ID]origin{}} }
 
-// of returns the origin of a conversation. It may block. Errors: those of the backend.
-func (r originReader) of(ctx context.Context, v *conv.View) (origin, *protocol.Error) {
+// Of returns the origin of a conversation. It may block. Errors: those of the backend.
+func (r originReader) Of(ctx context.Context, v *conv.View) (origin, *protocol.Error) {
 	if v.Kind != conv.Kind_KIND_TICKET {
 		return byCustomer, nil
 	}
@@ -44,13 +44,13 @@ func (r originReader) read(ctx context.Context, c id.ID) (o origin, err *protoco
 	if o, ok := r.known[c]; ok || len(r.known) >= maxOrigins {
 		return o, nil
 	}
-	r.known[c] = entered
+	r.known[c] = Entered
 	events, failed := r.env.Backend.History(ctx, actors.History{Target: id.Ref{Kind: id.Conversation, ID: c}, Limit: 2})
 	if failed != nil {
-		return entered, passing(Fault(failed))
+		return Entered, Passing(Fault(failed))
 	}
 	if len(events) < 2 {
-		return entered, nil
+		return Entered, nil
 	}
 	first, _ := events[0].Body.(*conv.Event)
 	second, _ := events[1].Body.(*conv.Event)

@@ -2,80 +2,159 @@ package service
 
 import (
 	"cmp"
+	"strings"
 	"unicode/utf8"
 
+	"parley/engine/centre"
 	"parley/engine/id"
+	"parley/engine/msg/act"
 	"parley/engine/spelling"
 	"parley/gateway/protocol"
 )
 
-// reader reads the fields of a body and keeps the first error.
-type reader struct{ err *protocol.Error }
+// Reader reads the fields of a body and keeps the first error.
+type Reader struct{ Err *protocol.Error }
 
-func (r *reader) fail(field string) {
-	if r.err == nil {
-		r.err = invalid(field)
+func (r *Reader) Fail(field string) {
+	if r.Err == nil {
+		r.Err = Invalid(field)
 	}
 }
 
-func (r *reader) id(k id.Kind, field, s string) id.ID {
+func (r *Reader) ID(k id.Kind, field, s string) id.ID {
 	i, err := id.Parse(k, s)
 	if err != nil || i.IsZero() {
-		r.fail(field)
+		r.Fail(field)
 	}
 	return i
 }
 
-func (r *reader) idBytes(k id.Kind, field, s string) []byte {
-	i := r.id(k, field, s)
+func (r *Reader) IDBytes(k id.Kind, field, s string) []byte {
+	i := r.ID(k, field, s)
 	return i.Bytes()
 }
 
-func (r *reader) conv(s string) id.Ref {
-	return id.Ref{Kind: id.Conversation, ID: r.id(id.Conversation, "conv", s)}
+func (r *Reader) Conv(s string) id.Ref {
+	return id.Ref{Kind: id.Conversation, ID: r.ID(id.Conversation, "conv", s)}
 }
 
-func (r *reader) offer(s string) []byte {
+func (r *Reader) Offer(s string) []byte {
 	i, err := protocol.ParseOffer(s)
 	if err != nil || i.IsZero() {
-		r.fail("offer")
+		r.Fail("offer")
 	}
 	return i.Bytes()
 }
 
-// pageLimit reads how many rows of a page are asked for; 0 stands for pageDefault.
-func (r *reader) pageLimit(limit int) int {
+// PageLimit reads how many rows of a page are asked for; 0 stands for pageDefault.
+func (r *Reader) PageLimit(limit int) int {
 	if limit < 0 || limit > maxPage {
-		r.fail("limit")
+		r.Fail("limit")
 	}
-	return cmp.Or(limit, pageDefault)
+	return cmp.Or(limit, PageDefault)
 }
 
-// limitText refuses a text with more than limit code points.
-func (r *reader) limitText(field, s string, limit int) string {
+// LimitText refuses a text with more than limit code points.
+func (r *Reader) LimitText(field, s string, limit int) string {
 	if utf8.RuneCountInString(s) > limit {
-		r.fail(field)
+		r.Fail(field)
 	}
 	return s
 }
 
-// text checks the text of a message: at most limit code points, and not blank unless there are files. It does not change the text.
-func (r *reader) text(s string, files, limit int) string {
+// Text checks the text of a message: at most limit code points, and not blank unless there are files. It does not change the text.
+func (r *Reader) Text(s string, files, limit int) string {
 	switch {
-	case r.err != nil:
+	case r.Err != nil:
 	case utf8.RuneCountInString(s) > limit:
-		r.err = protocol.NewError(protocol.TextTooLong).With("limit", limit)
+		r.Err = protocol.NewError(protocol.TextTooLong).With("limit", limit)
 	case files == 0 && spelling.Blank(s):
-		r.err = protocol.NewError(protocol.TextEmpty)
+		r.Err = protocol.NewError(protocol.TextEmpty)
 	}
 	return s
 }
 
-// word reads an enum's word.
-func word[V any](r *reader, field, s string, table map[string]V) V {
+// Word reads an enum's word.
+func Word[V any](r *Reader, field, s string, table map[string]V) V {
 	v, ok := table[s]
 	if !ok {
-		r.fail(field)
+		r.Fail(field)
 	}
 	return v
+}
+
+// Bounds of a search for agents.
+const (
+	maxAgentIDs     = 500 // in a request
+	MaxNameSearched = 200 // code points
+)
+
+// actionWords are the actions as clients write them.
+var actionWords = map[string]act.Do{"add_label": act.Do_ADD_LABEL, "remove_label": act.Do_REMOVE_LABEL, "assign": act.Do_ASSIGN, "set_status": act.Do_SET_STATUS,
+	"transfer": act.Do_TRANSFER, "set_priority": act.Do_SET_PRIORITY}
+
+func (r *Reader) Action(a protocol.Action) *act.Action {
+	does := &act.Action{Do: Word(r, "actions", a.Do, actionWords)}
+	switch does.Do {
+	case act.Do_SET_STATUS:
+		does.Status = a.Value
+	case act.Do_SET_PRIORITY:
+		does.Priority = a.Value
+	case act.Do_TRANSFER:
+		does.Id = r.IDBytes(id.Queue, "actions", a.Value)
+	case act.Do_ASSIGN:
+		does.Id = r.IDBytes(id.Agent, "actions", a.Value)
+	default:
+		does.Id = r.IDBytes(id.Label, "actions", a.Value)
+	}
+	return does
+}
+
+// AgentIDs reads a list of agents from a field of a request. Errors: invalid.
+func AgentIDs(field string, list []string) ([]id.ID, *protocol.Error) {
+	var r Reader
+	agents := r.AgentIDs(field, list)
+	return agents, r.Err
+}
+
+func (r *Reader) AgentIDs(field string, list []string) (agents []id.ID) {
+	if len(list) > maxAgentIDs {
+		r.Fail(field)
+		return nil
+	}
+	for _, s := range list {
+		agents = append(agents, r.ID(id.Agent, field, s))
+	}
+	return agents
+}
+
+func (r *Reader) Filter(k id.Kind, field, s string) []byte {
+	if s == "" {
+		return nil
+	}
+	return r.IDBytes(k, field, s)
+}
+
+// Principal reads a filter that names an agent, the API key of a program, or a rule.
+func (r *Reader) Principal(field, s string) []byte { return r.Filter(PrincipalKind(s), field, s) }
+
+func PrincipalKind(s string) id.Kind {
+	for _, kind := range [...]id.Kind{id.APIKey, id.Bot, id.Rule} {
+		if strings.HasPrefix(s, kind.Prefix()) {
+			return kind
+		}
+	}
+	return id.Agent
+}
+
+// Team reads the optional field team, and returns nil without it. The team may be archived.
+func (r *Reader) Team(s string, c *centre.Config) *centre.Team {
+	if s == "" {
+		return nil
+	}
+	t := c.Teams[r.ID(id.Team, "team", s)]
+	if t == nil {
+		r.Fail("team")
+	}
+	return t
 }

@@ -30,65 +30,65 @@ func permission(p Permission) *Permission {
 
 // The permissions. Their names are stored in API keys and never change.
 var (
-	conversationRead    = permission(Permission{Name: "conversation.read", Role: Agent, Summary: "Read, list and search conversations, and download their files."})
-	conversationCreate  = permission(Permission{Name: "conversation.create", Role: Agent, Summary: "Create tickets."})
-	conversationReply   = permission(Permission{Name: "conversation.reply", Role: Agent, Summary: "Write to customers, and send transcripts."})
-	conversationNote    = permission(Permission{Name: "conversation.note", Role: Agent, Summary: "Write internal notes."})
-	conversationLabel   = permission(Permission{Name: "conversation.label", Role: Agent, Summary: "Set the labels, attributes, priority and required skills of conversations."})
-	conversationAssign  = permission(Permission{Name: "conversation.assign", Role: Agent, Summary: "Assign and transfer conversations, and invite agents."})
-	conversationResolve = permission(Permission{Name: "conversation.resolve", Role: Agent, Summary: "Resolve, reopen, park and mute conversations."})
-	conversationDelete  = permission(Permission{Name: "conversation.delete", Role: Supervisor, Summary: "Delete and restore conversations."})
-	conversationErase   = permission(Permission{Name: "conversation.erase", Role: Supervisor, Summary: "Erase conversations for good."})
-	messageDelete       = permission(Permission{Name: "message.delete", Role: Agent, Summary: "Delete one's own messages; with the role supervisor, any message."})
-	messageRedact       = permission(Permission{Name: "message.redact", Role: Agent, Summary: "Mask parts of any message, which erases them for good."})
-	contactRead         = permission(Permission{Name: "contact.read", Role: Agent, Summary: "Read and search customers."})
-	contactEdit         = permission(Permission{Name: "contact.edit", Role: Agent, Summary: "Change, label and merge customers."})
-	contactBan          = permission(Permission{Name: "contact.ban", Role: Agent, Summary: "Ban customers."})
-	contactExport       = permission(Permission{Name: "contact.export", Role: Supervisor, Summary: "Export what is stored about a customer."})
-	contactErase        = permission(Permission{Name: "contact.erase", Role: Supervisor, Summary: "Erase customers for good."})
-	panelUse            = permission(Permission{Name: "panel.use", Role: Agent, Summary: "Read the panels beside conversations, and press their buttons."})
-	banManage           = permission(Permission{Name: "ban.manage", Role: Supervisor, Summary: "List and lift bans."})
-	setAsideManage      = permission(Permission{Name: "set_aside.manage", Role: Supervisor, Summary: "Read set-aside e-mail, turn it into tickets, and always accept senders."})
-	responseRead        = permission(Permission{Name: "canned_response.read", Role: Agent, Summary: "Search canned responses."})
-	responseEdit        = permission(Permission{Name: "canned_response.edit", Role: Agent, Summary: "Change one's own canned responses; with a higher role, shared ones."})
-	articleRead         = permission(Permission{Name: "article.read", Role: Agent, Summary: "Search the knowledge base."})
-	articleEdit         = permission(Permission{Name: "article.edit", Role: Supervisor, Summary: "Create, change and delete articles."})
-	assistantUse        = permission(Permission{Name: "assistant.use", Role: Agent, Summary: "Let the assistant draft, summarize and translate. This sends messages to its model, and gives access to what they say."})
-	reportRead          = permission(Permission{Name: "report.read", Role: Supervisor, Summary: "Read reports, the states of agents, rules and policies, and why a conversation was routed as it was."})
-	eventRead           = permission(Permission{Name: "event.read", Role: Supervisor, Summary: "Read the stream of events, with the messages and customers of one's queues."})
-	queueManage         = permission(Permission{Name: "queue.manage", Role: Supervisor, Summary: "Change queues and their members, and see the state of their mailboxes."})
-	agentSupervise      = permission(Permission{Name: "agent.supervise", Role: Supervisor, Summary: "Set the presence of agents, report their calls, and sign them out."})
-	agentManage         = permission(Permission{Name: "agent.manage", Role: Administrator, AllQueues: true, Summary: "Create and change agents, their teams, roles, passwords and sign-in links. This gives access to any account that has no further permissions."})
-	configRead          = permission(Permission{Name: "config.read", Role: Agent, Summary: "Read the configuration."})
-	configEdit          = permission(Permission{Name: "config.edit", Role: Administrator, Summary: "Change settings, pools, inboxes, e-mail accounts, labels, attributes, rules and policies."})
-	channelUse          = permission(Permission{Name: "channel.use", Role: Administrator, AllQueues: true, Summary: "Pass on the messages of customers in API channels, and report the delivery of replies."})
-	auditRead           = permission(Permission{Name: "audit.read", Role: Administrator, Summary: "Read the audit log."})
-	centreExport        = permission(Permission{Name: "centre.export", Role: Administrator, AllQueues: true, Summary: "Export all conversations with their customers."})
-	centreImport        = permission(Permission{Name: "centre.import", Role: Administrator, AllQueues: true, Summary: "Import conversations with their original authors and times."})
-	apiKeyManage        = permission(Permission{Name: "api_key.manage", Role: Administrator, Summary: "Create, list and revoke API keys."})
-	signInManage        = permission(Permission{Name: "sign_in.manage", Role: Administrator, AllQueues: true, Summary: "Set up single sign-on and second factors, and use SCIM. This gives access to any account."})
-	integrationManage   = permission(Permission{Name: "integration.manage", Role: Administrator, AllQueues: true, Summary: "Set up webhooks, bots, channels and panels. This gives access to all conversations."})
-	accountUse          = permission(Permission{Name: "account.use", Role: Agent, Personal: true, Summary: "Work in the console: one's own offers, presence, views and password."})
-	displayManage       = permission(Permission{Name: "display.manage", Role: Supervisor, Personal: true, Summary: "Create and end one's own links for wall displays."})
+	ConversationRead    = permission(Permission{Name: "conversation.read", Role: Agent, Summary: "Read, list and search conversations, and download their files."})
+	ConversationCreate  = permission(Permission{Name: "conversation.create", Role: Agent, Summary: "Create tickets."})
+	ConversationReply   = permission(Permission{Name: "conversation.reply", Role: Agent, Summary: "Write to customers, and send transcripts."})
+	ConversationNote    = permission(Permission{Name: "conversation.note", Role: Agent, Summary: "Write internal notes."})
+	ConversationLabel   = permission(Permission{Name: "conversation.label", Role: Agent, Summary: "Set the labels, attributes, priority and required skills of conversations."})
+	ConversationAssign  = permission(Permission{Name: "conversation.assign", Role: Agent, Summary: "Assign and transfer conversations, and invite agents."})
+	ConversationResolve = permission(Permission{Name: "conversation.resolve", Role: Agent, Summary: "Resolve, reopen, park and mute conversations."})
+	ConversationDelete  = permission(Permission{Name: "conversation.delete", Role: Supervisor, Summary: "Delete and restore conversations."})
+	ConversationErase   = permission(Permission{Name: "conversation.erase", Role: Supervisor, Summary: "Erase conversations for good."})
+	MessageDelete       = permission(Permission{Name: "message.delete", Role: Agent, Summary: "Delete one's own messages; with the role supervisor, any message."})
+	MessageRedact       = permission(Permission{Name: "message.redact", Role: Agent, Summary: "Mask parts of any message, which erases them for good."})
+	ContactRead         = permission(Permission{Name: "contact.read", Role: Agent, Summary: "Read and search customers."})
+	ContactEdit         = permission(Permission{Name: "contact.edit", Role: Agent, Summary: "Change, label and merge customers."})
+	ContactBan          = permission(Permission{Name: "contact.ban", Role: Agent, Summary: "Ban customers."})
+	ContactExport       = permission(Permission{Name: "contact.export", Role: Supervisor, Summary: "Export what is stored about a customer."})
+	ContactErase        = permission(Permission{Name: "contact.erase", Role: Supervisor, Summary: "Erase customers for good."})
+	PanelUse            = permission(Permission{Name: "panel.use", Role: Agent, Summary: "Read the panels beside conversations, and press their buttons."})
+	BanManage           = permission(Permission{Name: "ban.manage", Role: Supervisor, Summary: "List and lift bans."})
+	SetAsideManage      = permission(Permission{Name: "set_aside.manage", Role: Supervisor, Summary: "Read set-aside e-mail, turn it into tickets, and always accept senders."})
+	ResponseRead        = permission(Permission{Name: "canned_response.read", Role: Agent, Summary: "Search canned responses."})
+	ResponseEdit        = permission(Permission{Name: "canned_response.edit", Role: Agent, Summary: "Change one's own canned responses; with a higher role, shared ones."})
+	ArticleRead         = permission(Permission{Name: "article.read", Role: Agent, Summary: "Search the knowledge base."})
+	ArticleEdit         = permission(Permission{Name: "article.edit", Role: Supervisor, Summary: "Create, change and delete articles."})
+	AssistantUse        = permission(Permission{Name: "assistant.use", Role: Agent, Summary: "Let the assistant draft, summarize and translate. This sends messages to its model, and gives access to what they say."})
+	ReportRead          = permission(Permission{Name: "report.read", Role: Supervisor, Summary: "Read reports, the states of agents, rules and policies, and why a conversation was routed as it was."})
+	EventRead           = permission(Permission{Name: "event.read", Role: Supervisor, Summary: "Read the stream of events, with the messages and customers of one's queues."})
+	QueueManage         = permission(Permission{Name: "queue.manage", Role: Supervisor, Summary: "Change queues and their members, and see the state of their mailboxes."})
+	AgentSupervise      = permission(Permission{Name: "agent.supervise", Role: Supervisor, Summary: "Set the presence of agents, report their calls, and sign them out."})
+	AgentManage         = permission(Permission{Name: "agent.manage", Role: Administrator, AllQueues: true, Summary: "Create and change agents, their teams, roles, passwords and sign-in links. This gives access to any account that has no further permissions."})
+	ConfigRead          = permission(Permission{Name: "config.read", Role: Agent, Summary: "Read the configuration."})
+	ConfigEdit          = permission(Permission{Name: "config.edit", Role: Administrator, Summary: "Change settings, pools, inboxes, e-mail accounts, labels, attributes, rules and policies."})
+	ChannelUse          = permission(Permission{Name: "channel.use", Role: Administrator, AllQueues: true, Summary: "Pass on the messages of customers in API channels, and report the delivery of replies."})
+	AuditRead           = permission(Permission{Name: "audit.read", Role: Administrator, Summary: "Read the audit log."})
+	CentreExport        = permission(Permission{Name: "centre.export", Role: Administrator, AllQueues: true, Summary: "Export all conversations with their customers."})
+	CentreImport        = permission(Permission{Name: "centre.import", Role: Administrator, AllQueues: true, Summary: "Import conversations with their original authors and times."})
+	APIKeyManage        = permission(Permission{Name: "api_key.manage", Role: Administrator, Summary: "Create, list and revoke API keys."})
+	SignInManage        = permission(Permission{Name: "sign_in.manage", Role: Administrator, AllQueues: true, Summary: "Set up single sign-on and second factors, and use SCIM. This gives access to any account."})
+	IntegrationManage   = permission(Permission{Name: "integration.manage", Role: Administrator, AllQueues: true, Summary: "Set up webhooks, bots, channels and panels. This gives access to all conversations."})
+	AccountUse          = permission(Permission{Name: "account.use", Role: Agent, Personal: true, Summary: "Work in the console: one's own offers, presence, views and password."})
+	DisplayManage       = permission(Permission{Name: "display.manage", Role: Supervisor, Personal: true, Summary: "Create and end one's own links for wall displays."})
 )
 
 // integrationPermissions are the permissions of the tokens of bots and channels.
 var integrationPermissions = map[centre.KeyUse][]*Permission{
-	centre.KeyUse_OF_BOT: {conversationRead, conversationReply, conversationLabel, conversationResolve, conversationAssign}, // for botCommands
+	centre.KeyUse_OF_BOT: {ConversationRead, ConversationReply, ConversationLabel, ConversationResolve, ConversationAssign}, // for botCommands
 
-	centre.KeyUse_OF_CHANNEL: {channelUse},
+	centre.KeyUse_OF_CHANNEL: {ChannelUse},
 }
 
-// findPermission returns a permission by its name, or nil if there is none.
-func findPermission(name string) *Permission {
+// FindPermission returns a permission by its name, or nil if there is none.
+func FindPermission(name string) *Permission {
 	if i := slices.IndexFunc(Permissions, func(p *Permission) bool { return p.Name == name }); i >= 0 {
 		return Permissions[i]
 	}
 	return nil
 }
 
-// can reports whether an agent or a program has a permission. Nobody has the permission nil.
-func (c *Caller) can(p *Permission) bool {
+// Can reports whether an agent or a program has a permission. Nobody has the permission nil.
+func (c *Caller) Can(p *Permission) bool {
 	switch {
 	case c.Key.GetUse() != centre.KeyUse_PROGRAM:
 		return slices.Contains(integrationPermissions[c.Key.Use], p)
@@ -104,17 +104,17 @@ func (c *Caller) can(p *Permission) bool {
 	return len(c.Key.Permissions) == 0 || slices.Contains(c.Key.Permissions, p.Name)
 }
 
-// needs returns the refusal of an agent or a program that lacks a permission. Customers have no permissions and pass: the table and
+// Needs returns the refusal of an agent or a program that lacks a permission. Customers have no permissions and pass: the table and
 // the entities decide what they may do.
-func (c *Caller) needs(p *Permission) *protocol.Error {
-	if c.Role == Customer || c.can(p) {
+func (c *Caller) Needs(p *Permission) *protocol.Error {
+	if c.Role == Customer || c.Can(p) {
 		return nil
 	}
-	return c.lacks(p)
+	return c.Lacks(p)
 }
 
-// lacks returns the error that names a missing permission.
-func (c *Caller) lacks(p *Permission) *protocol.Error {
+// Lacks returns the error that names a missing permission.
+func (c *Caller) Lacks(p *Permission) *protocol.Error {
 	err := protocol.NewError(protocol.Forbidden).With("permission", p.Name)
 	switch {
 	case c.Key == nil:
@@ -126,17 +126,17 @@ func (c *Caller) lacks(p *Permission) *protocol.Error {
 }
 
 // MayDownload returns the refusal of a caller who may not download the files of conversations.
-func (c *Caller) MayDownload() *protocol.Error { return c.needs(conversationRead) }
+func (c *Caller) MayDownload() *protocol.Error { return c.Needs(ConversationRead) }
 
 // MayDisplay reports whether the links for wall displays that the caller has made are valid.
-func (c *Caller) MayDisplay() bool { return c.can(displayManage) }
+func (c *Caller) MayDisplay() bool { return c.Can(DisplayManage) }
 
 // MayUpload returns the refusal of a caller who may write neither messages nor notes.
 func (c *Caller) MayUpload() *protocol.Error {
-	if c.can(conversationNote) {
+	if c.Can(ConversationNote) {
 		return nil
 	}
-	return c.needs(conversationReply)
+	return c.Needs(ConversationReply)
 }
 
 // Check returns the refusal of a caller who may not use the command at all.
@@ -144,14 +144,14 @@ func (c *Command) Check(who *Caller) *protocol.Error {
 	switch {
 	case who.IsBot() && !slices.Contains(botCommands, c.Name):
 		return protocol.NewError(protocol.Forbidden).Say("A bot can use only these commands: %s.", strings.Join(botCommands, ", "))
-	case who.Role == Customer && c.Customers, who.can(c.Needs), who.can(c.Or):
+	case who.Role == Customer && c.Customers, who.Can(c.Needs), who.Can(c.Or):
 		return nil
 	case who.Role < Agent || c.Needs == nil:
 		return protocol.NewError(protocol.Forbidden)
 	case who.Key != nil && c.Needs.Personal && c.Or != nil:
-		return who.lacks(c.Or)
+		return who.Lacks(c.Or)
 	}
-	return who.lacks(c.Needs)
+	return who.Lacks(c.Needs)
 }
 
 // May reports whether a person of a role may use the command.
@@ -175,3 +175,16 @@ func Access(c *Command) string {
 	}
 	return text + ")"
 }
+
+// botCommands are the only commands that a bot may use. Each of them names a conversation, which the bot must have at that moment.
+var botCommands = []string{"send", "stream", "history", "view", "label", "set_attributes", "resolve", "handover"}
+
+// MayProvision returns the refusal of a program that may not use SCIM.
+func (c *Caller) MayProvision() *protocol.Error { return c.Needs(SignInManage) }
+
+// Starts reports whether a command may begin a conversation.
+func (c *Command) Starts() bool { return c.Name == "start" || c.Name == "ticket" }
+
+// Streams reports whether the command sends a chunk of a stream. Transports count chunks apart from other commands, so that a bot which
+// streams to many customers can still send its messages.
+func (c *Command) Streams() bool { return c.Name == "stream" }

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"parley/service"
+	"parley/service/commands"
 )
 
 var update = flag.Bool("update", false, "rewrite the table of permissions in docs/integrate/api.md")
@@ -17,20 +18,20 @@ func TestPermissionsOfThePage(t *testing.T) {
 	const page, begin, end = "../docs/integrate/api.md", "<!-- permissions -->\n", "<!-- /permissions -->"
 	table := "| Permission | Role | Allows | Commands |\n|---|---|---|---|\n"
 	for _, p := range service.Permissions {
-		var commands []string
-		for _, c := range service.Table {
+		var names []string
+		for _, c := range commands.Reference.All {
 			if c.Needs == p || c.Or == p {
-				commands = append(commands, "`"+c.Name+"`")
+				names = append(names, "`"+c.Name+"`")
 			}
 		}
-		if len(commands) == 0 {
+		if len(names) == 0 {
 			t.Errorf("%s allows no command", p.Name)
 		}
 		role := p.Role.String()
 		if p.Personal {
 			role += ", people only"
 		}
-		table += fmt.Sprintf("| `%s` | %s | %s | %s |\n", p.Name, role, p.Summary, strings.Join(commands, ", "))
+		table += fmt.Sprintf("| `%s` | %s | %s | %s |\n", p.Name, role, p.Summary, strings.Join(names, ", "))
 	}
 	text, err := os.ReadFile(page)
 	if err != nil {

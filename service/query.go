@@ -11,14 +11,14 @@ import (
 	"parley/internal/cpushare"
 )
 
-// queryWithin is how long a query may take, including the wait for its turn. A report over years needs longer than any other read.
-const queryWithin = 30 * time.Second
+// QueryWithin is how long a query may take, including the wait for its turn. A report over years needs longer than any other read.
+const QueryWithin = 30 * time.Second
 
-// query marks a command that reads the indexes, or whose cost grows with the centre. It runs in the share of the CPU that queries have.
+// AsQuery marks a command that reads the indexes, or whose cost grows with the centre. It runs in the share of the CPU that queries have.
 // So does its Done, which encodes the answer.
-func query(c *Command) *Command {
+func AsQuery(c *Command) *Command {
 	run := c.run
-	c.Query, c.Within = true, cmp.Or(c.Within, queryWithin)
+	c.Query, c.Within = true, cmp.Or(c.Within, QueryWithin)
 	c.run = func(ctx context.Context, x *Exec, body any) {
 		if x.listsOwnWork(body) {
 			run(ctx, x, body)

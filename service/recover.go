@@ -23,8 +23,8 @@ func (x *Exec) Submitted() bool { return x.submitted.Load() }
 // execKey is the key of the Exec in the context of a command that may block.
 type execKey struct{}
 
-// submit sends a command to an entity, and records that in the execution to which ctx belongs, if there is one.
-func submit(ctx context.Context, b backend.Backend, a actors.Ask) {
+// Submit sends a command to an entity, and records that in the execution to which ctx belongs, if there is one.
+func Submit(ctx context.Context, b backend.Backend, a actors.Ask) {
 	if x, ok := ctx.Value(execKey{}).(*Exec); ok {
 		x.submitted.Store(true)
 	}

@@ -15,12 +15,12 @@ func (c *Caller) Masked() bool { return c != nil && c.CustomRole.GetMaskContacts
 // checkRestrictions makes the checks of custom roles and API keys that depend on the body of a command.
 func (x *Exec) checkRestrictions(c *Command, body any) *protocol.Error {
 	switch who := x.Caller; {
-	case !who.limited():
+	case !who.Limited():
 		return nil
 	case who.Masked() && (c.Kind == Export || bypassesMask(body)):
 		return protocol.NewError(protocol.Forbidden).With("reason", "masked").Say("This is not possible with a role that masks contact details.")
 	case who.CustomRole != nil:
-		return cmp.Or(who.needs(furtherPermission(c, body, who.ID)), x.mayActFor(c, body))
+		return cmp.Or(who.Needs(furtherPermission(c, body, who.ID)), x.mayActFor(c, body))
 	}
 	return x.mayActFor(c, body)
 }
@@ -49,15 +49,15 @@ func furtherPermission(c *Command, body any, caller id.ID) *Permission {
 	}
 	switch c.Name {
 	case "accept", "pick":
-		return conversationReply
+		return ConversationReply
 	case "put_view":
 		if b := body.(*protocol.PutView); b.Shared || shared(b.View) {
-			return queueManage
+			return QueueManage
 		}
 	case "delete_view":
 		if shared(body.(*protocol.OfView).View) {
-			return queueManage
+			return QueueManage
 		}
 	}
-	return accountUse
+	return AccountUse
 }

@@ -6,7 +6,6 @@ import (
 
 	"parley/engine/centre"
 	"parley/engine/id"
-	"parley/engine/msg/cfg"
 	"parley/gateway/protocol"
 	"parley/service/wire"
 )
@@ -15,26 +14,26 @@ import (
 var (
 	// basicPermissions belong to every role. A session pushes the conversations in its scope with their customers, so a role
 	// without them would withhold nothing.
-	basicPermissions = []*Permission{accountUse, configRead, conversationRead, contactRead}
+	basicPermissions = []*Permission{AccountUse, ConfigRead, ConversationRead, ContactRead}
 
 	// maskablePermissions are known to give no other way to contact details, such as an export, another system, or a greeting with
 	// {{customer.email}}. A role that masks them can have no others.
 	maskablePermissions = []*Permission{
-		conversationCreate, conversationReply, conversationNote, conversationLabel, conversationAssign, conversationResolve,
-		conversationDelete, conversationErase, messageDelete, messageRedact, contactBan, contactErase, responseRead, responseEdit, articleRead,
-		articleEdit, assistantUse, reportRead, agentSupervise, auditRead, displayManage,
+		ConversationCreate, ConversationReply, ConversationNote, ConversationLabel, ConversationAssign, ConversationResolve,
+		ConversationDelete, ConversationErase, MessageDelete, MessageRedact, ContactBan, ContactErase, ResponseRead, ResponseEdit, ArticleRead,
+		ArticleEdit, AssistantUse, ReportRead, AgentSupervise, AuditRead, DisplayManage,
 	}
 
 	// delegablePermissions are those of administrators that are known not to lead to all others. A custom role can have no others.
-	delegablePermissions = []*Permission{agentManage, configEdit, channelUse, auditRead, apiKeyManage, integrationManage}
+	delegablePermissions = []*Permission{AgentManage, ConfigEdit, ChannelUse, AuditRead, APIKeyManage, IntegrationManage}
 
 	// queuePermissions concern whole queues.
-	queuePermissions = []*Permission{queueManage, setAsideManage, displayManage, articleEdit}
+	queuePermissions = []*Permission{QueueManage, SetAsideManage, DisplayManage, ArticleEdit}
 
 	// impliedPermissions has what the holder of a permission can do anyway, through rules or the tokens of integrations.
 	impliedPermissions = map[*Permission][]*Permission{
-		configEdit:        {conversationReply, conversationNote, conversationLabel, conversationAssign, conversationResolve},
-		integrationManage: {conversationReply, conversationLabel, conversationAssign, conversationResolve, channelUse},
+		ConfigEdit:        {ConversationReply, ConversationNote, ConversationLabel, ConversationAssign, ConversationResolve},
+		IntegrationManage: {ConversationReply, ConversationLabel, ConversationAssign, ConversationResolve, ChannelUse},
 	}
 )
 
@@ -54,24 +53,19 @@ func PersonOf(a *centre.Agent, c *centre.Config) Caller {
 	return Caller{Role: RoleOf(wire.RoleWord(a.Role)), ID: id.FromBytes(a.Id), CustomRole: c.CustomRoleOf(a)}
 }
 
-// holderOf returns a caller with a custom role.
-func holderOf(r *centre.CustomRole) *Caller {
-	return &Caller{Role: RoleOf(wire.RoleWord(r.Base)), CustomRole: r}
-}
-
 // roleAllows reports whether a custom role has a permission of its base.
 func roleAllows(r *centre.CustomRole, p *Permission) bool {
-	return slices.Contains(basicPermissions, p) || slices.Contains(r.Permissions, p.Name) && misfit(r, p) == ""
+	return slices.Contains(basicPermissions, p) || slices.Contains(r.Permissions, p.Name) && Misfit(r, p) == ""
 }
 
-// misfit returns why a role cannot have a permission, or "" if it can.
-func misfit(r *centre.CustomRole, p *Permission) string {
+// Misfit returns why a role cannot have a permission, or "" if it can.
+func Misfit(r *centre.CustomRole, p *Permission) string {
 	switch {
 	case slices.Contains(basicPermissions, p):
 		return ""
 	case !p.delegable():
 		return "is only for the built-in role administrator"
-	case r.Base < roles[p.Role.String()]:
+	case r.Base < StaffRoles[p.Role.String()]:
 		return "needs the base " + p.Role.String()
 	case r.MaskContacts && !slices.Contains(maskablePermissions, p):
 		return "would reveal the contact details that the role masks"
@@ -92,43 +86,17 @@ func (c *Caller) OwnRole() *protocol.OwnRole {
 	if r == nil {
 		return nil
 	}
-	held := slices.DeleteFunc(slices.Clone(Permissions), func(p *Permission) bool { return !c.can(p) })
+	held := slices.DeleteFunc(slices.Clone(Permissions), func(p *Permission) bool { return !c.Can(p) })
 	return &protocol.OwnRole{Name: r.Name, Scope: r.Scope, Permissions: permissionNames(held...), MaskContacts: r.MaskContacts}
 }
 
-func putRole(_ context.Context, x *Exec, b *protocol.PutRole) (plan, *protocol.Error) {
-	o := &centre.CustomRole{}
-	p, err := x.put(&centre.Roles, &b.ID, &b.RoleConfig, b.Expect, o, &cfg.Command{Body: &cfg.Command_PutRole{PutRole: o}})
-	if err != nil || x.loading {
-		return p, err
-	}
-	old := x.Backend.Config().Roles[id.FromBytes(o.Id)]
-	next := &centre.CustomRole{Base: o.Base, Scope: o.Scope, Permissions: o.Permissions, MaskContacts: o.MaskContacts}
-	if b.Permissions == nil {
-		next.Permissions = old.GetPermissions()
-	}
-	if b.MaskContacts == nil {
-		next.MaskContacts = old.GetMaskContacts()
-	}
-	for _, name := range next.Permissions {
-		named := findPermission(name)
-		if named == nil {
-			return plan{}, invalid("permissions").Say("There is no permission %.60q. The command role_options lists them.", name)
-		}
-		if why := misfit(next, named); why != "" {
-			return plan{}, invalid("permissions").With("permission", name).Say("The permission %s %s.", name, why)
-		}
-	}
-	return p, x.mayPutRole(old, next)
-}
-
-func roleOptions(context.Context, *Exec, *protocol.Empty) (*protocol.RoleOptionsOK, *protocol.Error) {
+func RoleOptions(context.Context, *Exec, *protocol.Empty) (*protocol.RoleOptionsOK, *protocol.Error) {
 	ok := &protocol.RoleOptionsOK{Templates: []protocol.RoleConfig{
 		{Name: "Auditor", Base: Administrator.String(), Scope: centre.ScopeAll,
-			Permissions: new(permissionNames(responseRead, articleRead, reportRead, auditRead))},
+			Permissions: new(permissionNames(ResponseRead, ArticleRead, ReportRead, AuditRead))},
 		{Name: "Restricted agent", Base: Agent.String(), Scope: centre.ScopeOwn, MaskContacts: new(true),
-			Permissions: new(permissionNames(conversationReply, conversationNote, conversationLabel, conversationAssign, conversationResolve,
-				messageDelete, messageRedact, responseRead, responseEdit, articleRead, assistantUse))},
+			Permissions: new(permissionNames(ConversationReply, ConversationNote, ConversationLabel, ConversationAssign, ConversationResolve,
+				MessageDelete, MessageRedact, ResponseRead, ResponseEdit, ArticleRead, AssistantUse))},
 	}}
 	for _, p := range Permissions {
 		if p.delegable() && !slices.Contains(basicPermissions, p) {

@@ -1,36 +1,16 @@
 package service
 
 import (
-	"context"
 	"fmt"
 	"slices"
 
 	"parley/engine/centre"
-	"parley/engine/event"
 	"parley/engine/id"
-	"parley/engine/msg/conv"
 	"parley/gateway/protocol"
-	"parley/service/wire"
 )
 
-func setSkills(ctx context.Context, x *Exec, b *protocol.SetSkills) (plan, *protocol.Error) {
-	var r reader
-	target, required := r.conv(b.Conv), wire.ReadRequirements(b.Skills)
-	if b.Skills == nil {
-		r.fail("skills")
-	}
-	ok := &protocol.SetSkillsOK{}
-	if r.err == nil && len(required) > 0 && centre.ValidRequirements(required) {
-		if v, bad := x.view(ctx, target.ID); bad == nil { // without access, the conversation refuses the command itself
-			ok.Warnings = appendSkillWarnings(nil, x.Backend.Config(), id.FromBytes(v.Queue), required)
-		}
-	}
-	body := &conv.Command{Body: &conv.Command_SetSkills{SetSkills: &conv.Skills{Required: required}}}
-	return plan{target: target, body: body, ok: func(event.Message) any { return ok }}, r.err
-}
-
-// appendSkillWarnings adds why no member of a queue would be offered a conversation that requires the skills. It adds no warning twice.
-func appendSkillWarnings(all []protocol.SkillWarning, c *centre.Config, queue id.ID, required []*centre.Requirement) []protocol.SkillWarning {
+// AppendSkillWarnings adds why no member of a queue would be offered a conversation that requires the skills. It adds no warning twice.
+func AppendSkillWarnings(all []protocol.SkillWarning, c *centre.Config, queue id.ID, required []*centre.Requirement) []protocol.SkillWarning {
 	add := func(code, name, message string) {
 		if w := (protocol.SkillWarning{Code: code, Name: name, Message: message}); !slices.Contains(all, w) {
 			all = append(all, w)

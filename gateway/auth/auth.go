@@ -184,7 +184,7 @@ func (a *Auth) token(agent id.ID) (token string, hash []byte, err error) {
 }
 
 // Link makes the secret of a one-time link out of the key of its command, so that a repeat of the command gives the same
-// link. It implements service.Env.Link.
+// link. It implements accounts.Options.Link.
 func (a *Auth) Link(agent, key id.ID, invitation bool) (link string, hash []byte) {
 	value := append(agent.Bytes(), key.Bytes()...)
 	left, right := a.Backend.Derive("link", value), a.Backend.Derive("link, second half", value)

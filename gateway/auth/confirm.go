@@ -15,7 +15,7 @@ const freshFor = 10 * time.Minute
 
 // Confirm checks the present password before an agent replaces it, because somebody else may be using a page that was left
 // open. next is the new password, encoded: a repeated command finds it in place and succeeds. token is the hash of the caller's
-// token. It implements command.Env.Confirm.
+// token. It implements accounts.Options.Confirm.
 // Errors: password_needed, wrong_password, rate_limited, busy, and those of the agent.
 func (a *Auth) Confirm(ctx context.Context, agent id.ID, token []byte, present, next string) *protocol.Error {
 	v, err := a.view(ctx, agent)

@@ -7,6 +7,7 @@ import (
 	"parley/engine/id"
 	"parley/gateway/protocol"
 	"parley/service"
+	"parley/service/reports"
 )
 
 // Display checks a link for wall displays. It returns the supervisor who made it and its token. Errors: link_invalid, and those of the
@@ -21,7 +22,7 @@ func (a *Auth) Display(ctx context.Context, link string, team *protocol.Team) (m
 	if err != nil {
 		return id.ID{}, nil, err
 	}
-	token = service.DisplayToken(secret, team)
+	token = reports.DisplayToken(secret, team)
 	for _, t := range v.GetTokens() {
 		if subtle.ConstantTimeCompare(t.TokenHash, token) == 1 && t.Until > a.Now().UnixMilli() {
 			return maker, token, nil

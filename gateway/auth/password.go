@@ -34,7 +34,7 @@ const (
 const busyFor = time.Second
 
 // Password hashes a password for its command. The salt comes from the command's key, so that a repeat of the command has
-// the same body; salts need to differ, not to be secret. It implements command.Env.Password.
+// the same body; salts need to differ, not to be secret. It implements accounts.Options.Password.
 // Errors: invalid, weak_password, busy.
 func (a *Auth) Password(ctx context.Context, owner *centre.Agent, key id.ID, password string) (string, *protocol.Error) {
 	if n := utf8.RuneCountInString(password); n < shortest || n > longest {

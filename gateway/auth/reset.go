@@ -13,7 +13,7 @@ import (
 	"parley/engine/id"
 	"parley/engine/msg/agt"
 	"parley/gateway/protocol"
-	"parley/service"
+	"parley/service/accounts"
 )
 
 // A node sends resetMails e-mails to an account at once, and then one in resetEvery.
@@ -26,16 +26,16 @@ const (
 )
 
 // Methods returns what the sign-in page offers.
-func (a *Auth) Methods(env *service.Env) *protocol.SignInMethods {
+func (a *Auth) Methods(svc *accounts.Service) *protocol.SignInMethods {
 	c := a.Backend.Config()
-	sends := env.Mail.PasswordReset != nil && c.Mailboxes[id.FromBytes(c.Settings.GetInvitationInbox())].GetSmtp() != nil
+	sends := svc.Mail.PasswordReset != nil && c.Mailboxes[id.FromBytes(c.Settings.GetInvitationInbox())].GetSmtp() != nil
 	return &protocol.SignInMethods{SSO: c.SignIn.GetEnabled(), SSORequired: c.SignIn.GetRequired(), PasswordReset: sends && !c.Paused()}
 }
 
 // ForgotPassword sends the link for a new password in the background, so that neither the answer nor its time tells whether the account
 // exists. Errors: mail_off, rate_limited.
-func (a *Auth) ForgotPassword(env *service.Env, from string, b *protocol.ForgotPassword) *protocol.Error {
-	if !a.Methods(env).PasswordReset {
+func (a *Auth) ForgotPassword(svc *accounts.Service, from string, b *protocol.ForgotPassword) *protocol.Error {
+	if !a.Methods(svc).PasswordReset {
 		return protocol.NewError("mail_off").Say("Passwords cannot be reset by e-mail here. Ask an administrator for a sign-in link.")
 	}
 	if wait := a.networks.wait(from, a.Now()); wait > 0 {
@@ -51,10 +51,10 @@ func (a *Auth) ForgotPassword(env *service.Env, from string, b *protocol.ForgotP
 		return nil
 	}
 	warn := func(why string) {
-		env.Logger.Warn("password reset not sent", "agent", id.Format(id.Agent, id.FromBytes(conf.Id)), "err", why)
+		svc.Logger.Warn("password reset not sent", "agent", id.Format(id.Agent, id.FromBytes(conf.Id)), "err", why)
 	}
 	send := func() error {
-		if why := a.sendReset(env, conf, b.Language); why != "" {
+		if why := a.sendReset(svc, conf, b.Language); why != "" {
 			warn(why)
 		}
 		return nil
@@ -80,7 +80,7 @@ func byAddress(c *centre.Config, address string) (found *centre.Agent) {
 }
 
 // sendReset returns why no e-mail was sent, or "".
-func (a *Auth) sendReset(env *service.Env, conf *centre.Agent, language string) string {
+func (a *Auth) sendReset(svc *accounts.Service, conf *centre.Agent, language string) string {
 	ctx, cancel := context.WithTimeout(a.running, resetWithin)
 	defer cancel()
 	var r [10]byte
@@ -95,7 +95,7 @@ func (a *Auth) sendReset(env *service.Env, conf *centre.Agent, language string) 
 		return "the account has no e-mail address, does not sign in with a password, or is an administrator's without a second factor"
 	}
 	inbox := id.FromBytes(a.Backend.Config().Settings.GetInvitationInbox())
-	if failed := env.Mail.PasswordReset(ctx, inbox, conf, env.PublicURL+"/login/reset#"+link, language); failed != nil {
+	if failed := svc.Mail.PasswordReset(ctx, inbox, conf, svc.PublicURL+"/login/reset#"+link, language); failed != nil {
 		return failed.Code + ": " + failed.Detail
 	}
 	return ""

@@ -211,7 +211,7 @@ func typeOf(f io.ReadSeeker, size int64) (fileType, error) {
 }
 
 // Named checks the files that a person attaches to a message of a conversation that the person may read. Only the name is taken
-// from the client. It implements service.Env.Files.
+// from the client. It implements service.Files.
 //
 // Errors: too_many_attachments, invalid, file_gone (also for a file that they may not read), and those of the backend.
 func (s *Store) Named(ctx context.Context, who event.Author, v *conv.View, named []protocol.File) ([]*conv.Attachment, *protocol.Error) {
@@ -247,7 +247,7 @@ func (s *Store) Named(ctx context.Context, who event.Author, v *conv.View, named
 }
 
 // Sent records that a message with these files was accepted, so that they do not count as unsent any more. It implements
-// service.Env.Sent.
+// service.Files.
 func (s *Store) Sent(c id.ID, named []*conv.Attachment) {
 	for _, n := range named {
 		s.unsent.sent(c, [32]byte(n.Hash))
@@ -255,7 +255,7 @@ func (s *Store) Sent(c id.ID, named []*conv.Attachment) {
 }
 
 // Carry copies files from one conversation to another, unless they already exist there. Normally the node that leads the contact
-// has copied them before it started the new conversation; a node of an older release does not. It implements service.Env.Carry.
+// has copied them before it started the new conversation; a node of an older release does not. It implements service.Files.
 //
 // Errors: unknown (the client repeats the command, which copies the missing files).
 func (s *Store) Carry(from, to id.ID, named []*conv.Attachment) *protocol.Error {

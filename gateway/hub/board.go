@@ -56,7 +56,7 @@ func (b *Board) WatchQueues(s Subscriber, short bool) {
 }
 
 // WatchAgents starts to send the state of the agents, or of those in only and those whom the wall shows. The first push has all of them.
-// With short, a deactivation does not cause another such push. wall is nil or has passed service.CheckWall.
+// With short, a deactivation does not cause another such push. wall is nil or has passed reports.CheckWall.
 func (b *Board) WatchAgents(s Subscriber, short bool, only []id.ID, wall *protocol.WallQuery) {
 	var agents []string
 	for _, a := range only {

@@ -15,6 +15,7 @@ import (
 	"parley/engine/centre"
 	"parley/gateway/protocol"
 	"parley/service"
+	"parley/service/commands"
 )
 
 // update rewrites the tables of PROTOCOL.md: go test ./gateway/protocol -run Tables -update
@@ -78,7 +79,7 @@ func hookTable() string {
 func commandTable() string {
 	var b strings.Builder
 	b.WriteString("| cmd | who | body | ok |  |\n|---|---|---|---|---|\n")
-	for _, c := range service.Table {
+	for _, c := range commands.Reference.All {
 		name := c.Name
 		if c.Keyed {
 			name += " K"
@@ -199,7 +200,7 @@ func objectTable() string {
 	for _, k := range slices.Concat(protocol.Events, protocol.Pushes) {
 		roots = append(roots, reflect.TypeOf(k.Body))
 	}
-	for _, c := range service.Table {
+	for _, c := range commands.Reference.All {
 		roots = append(roots, c.Body, c.OK)
 	}
 	named := map[string]reflect.Type{}
@@ -318,7 +319,7 @@ func fromClient(t *testing.T, frame string) {
 		strict[protocol.Hello](t, frame, r.Body)
 		return
 	}
-	c := service.Find(r.Cmd)
+	c := commands.Reference.Find(r.Cmd)
 	if c == nil {
 		t.Errorf("%s: no such command", frame)
 		return

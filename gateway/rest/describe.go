@@ -14,6 +14,7 @@ import (
 	"parley/gateway/protocol"
 	"parley/gateway/session"
 	"parley/service"
+	"parley/service/commands"
 )
 
 // In the OpenAPI document a list is never null.
@@ -193,6 +194,6 @@ func (a *API) download() huma.Operation {
 
 // OpenAPI returns only the OpenAPI document, for code generators.
 func OpenAPI(version string) ([]byte, error) {
-	a := New(Options{Version: version, Env: &service.Env{}, Limits: session.DefaultLimits()})
+	a := New(Options{Version: version, Env: &service.Env{Table: commands.Reference}, Limits: session.DefaultLimits()})
 	return json.MarshalIndent(a.doc.OpenAPI(), "", "  ")
 }

@@ -22,7 +22,7 @@ func (a *API) page(w http.ResponseWriter, _ *http.Request) {
 
 func (a *API) renderReference() []byte {
 	var html bytes.Buffer
-	err := pageTemplate.Execute(&html, map[string]any{"Version": a.Version, "Commands": service.Table, "Codes": protocol.Codes, "Closes": protocol.Closes})
+	err := pageTemplate.Execute(&html, map[string]any{"Version": a.Version, "Commands": a.Env.Table.All, "Codes": protocol.Codes, "Closes": protocol.Closes})
 	if err != nil {
 		a.Logger.Error("docs not rendered", "err", err)
 	}

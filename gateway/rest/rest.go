@@ -23,12 +23,15 @@ import (
 	"parley/gateway/protocol"
 	"parley/gateway/session"
 	"parley/service"
+	"parley/service/accounts"
 	"parley/service/limit"
+	"parley/service/reports"
 )
 
 // Options configures an API. Env, Auth, Files, Rand and Starts have no default.
 type Options struct {
 	Env         *service.Env
+	Accounts    *accounts.Service
 	Auth        *auth.Auth
 	Files       *files.Store
 	Rand        io.Reader // for the keys of commands that bring none
@@ -44,7 +47,7 @@ type Options struct {
 type API struct {
 	Options
 	mux       *http.ServeMux
-	displays  service.Displays
+	displays  reports.Displays
 	reference func() []byte // the HTML of /api/docs, which anybody may request
 	doc       huma.API
 	commands  limit.Buckets[id.ID] // by caller
@@ -62,7 +65,7 @@ func New(o Options) *API {
 	if o.PageOrigins == nil {
 		o.PageOrigins = func() []string { return nil }
 	}
-	a := &API{Options: o, mux: http.NewServeMux(), displays: service.Displays{Env: o.Env}}
+	a := &API{Options: o, mux: http.NewServeMux(), displays: reports.Displays{Env: o.Env}}
 	a.commands.Rate, a.commands.Burst = float64(o.Limits.Commands), 2*o.Limits.Commands
 	a.frequent.Rate, a.frequent.Burst = 10*a.commands.Rate, 10*a.commands.Burst
 	a.bots.Rate, a.bots.Burst = a.frequent.Rate, a.frequent.Burst
@@ -74,7 +77,7 @@ func New(o Options) *API {
 	}
 	a.reference = sync.OnceValue(a.renderReference)
 	a.describe()
-	for _, c := range service.Table {
+	for _, c := range a.Env.Table.All {
 		if c.Kind == service.Session {
 			a.handle("POST /api/v1/"+c.Name, c.Name, func(http.ResponseWriter, *http.Request) *protocol.Error {
 				return protocol.NewError(protocol.OnlySocket)
@@ -85,7 +88,7 @@ func New(o Options) *API {
 	}
 	a.addOtherRoutes()
 	a.handle("/api/", "unknown", func(_ http.ResponseWriter, r *http.Request) *protocol.Error {
-		if service.Find(strings.TrimPrefix(r.URL.Path, "/api/v1/")) != nil {
+		if a.Env.Table.Find(strings.TrimPrefix(r.URL.Path, "/api/v1/")) != nil {
 			return protocol.NewError(protocol.UnknownCommand).Say("Send this command with the method POST.")
 		}
 		return protocol.NewError(protocol.UnknownCommand)
@@ -228,13 +231,13 @@ func (a *API) encode(w io.Writer, v any) {
 // readWait is how long a request waits for the disk and for other nodes.
 const readWait = 5 * time.Second
 
-// caller authenticates the request. Errors: those of Env.Program, Auth.Token and Auth.Visitor, and banned.
+// caller authenticates the request. Errors: those of Accounts.Program, Auth.Token and Auth.Visitor, and banned.
 func (a *API) caller(r *http.Request) (service.Caller, *protocol.Error) {
 	kind, value, _ := strings.Cut(r.Header.Get("Authorization"), " ")
 	from, _ := session.AddressOf(r.RemoteAddr)
 	switch {
 	case strings.EqualFold(kind, "bearer") && strings.HasPrefix(value, service.APITokenPrefix):
-		caller, err := a.Env.Program(value)
+		caller, err := a.Accounts.Program(value)
 		caller.Address = from
 		return caller, err
 	case strings.EqualFold(kind, "bearer"):

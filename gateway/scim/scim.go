@@ -28,6 +28,7 @@ import (
 	"parley/engine/msg/cfg"
 	"parley/gateway/protocol"
 	"parley/service"
+	"parley/service/accounts"
 )
 
 const maxResults = 200
@@ -36,19 +37,19 @@ func init() { schema.SetAllowStringValues(true) } // Entra ID sends "False"
 
 type authorKey struct{}
 
-// Handler serves the requests below service.SCIMPath. They need an API key with the permission sign_in.manage.
-func Handler(env *service.Env, rand io.Reader) http.Handler {
-	server := sync.OnceValue(func() http.Handler { return newServer(env, rand) })
+// Handler serves the requests below accounts.SCIMPath. They need an API key with the permission sign_in.manage.
+func Handler(svc *accounts.Service, rand io.Reader) http.Handler {
+	server := sync.OnceValue(func() http.Handler { return newServer(svc, rand) })
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		defer func() {
 			if cause := recover(); cause != nil {
-				env.Panics.Report(r.Pattern, cause)
+				svc.Panics.Report(r.Pattern, cause)
 				writeError(w, service.PanicError(r.Method != http.MethodGet))
 			}
 		}()
 		w.Header().Set("Cache-Control", "no-store")
 		_, token, _ := strings.Cut(r.Header.Get("Authorization"), " ")
-		caller, err := env.Program(token)
+		caller, err := svc.Program(token)
 		if err == nil {
 			err = caller.MayProvision()
 		}
@@ -59,7 +60,7 @@ func Handler(env *service.Env, rand io.Reader) http.Handler {
 			writeError(w, err)
 			return
 		}
-		ctx, cancel := context.WithTimeout(context.WithValue(r.Context(), authorKey{}, caller.Author()), service.ProviderWithin)
+		ctx, cancel := context.WithTimeout(context.WithValue(r.Context(), authorKey{}, caller.Author()), accounts.ProviderWithin)
 		defer cancel()
 		r = r.Clone(ctx)
 		r.URL.Path = strings.TrimSuffix(r.URL.Path, "/")
@@ -73,19 +74,19 @@ func writeError(w http.ResponseWriter, err *protocol.Error) {
 	_ = json.NewEncoder(w).Encode(scimerrors.ScimError{Status: err.Row().Status, Detail: err.Message})
 }
 
-func newServer(env *service.Env, rand io.Reader) http.Handler {
+func newServer(svc *accounts.Service, rand io.Reader) http.Handler {
 	server, _ := scim.NewServer(&scim.ServerArgs{ // it fails only without these arguments
 		ServiceProviderConfig: &scim.ServiceProviderConfig{
 			MaxResults: maxResults, SupportFiltering: true, SupportPatch: true,
 			AuthenticationSchemes: []scim.AuthenticationScheme{{Type: scim.AuthenticationTypeOauthBearerToken, Name: "API key", Description: "An API key with the permission sign_in.manage."}},
 		},
 		ResourceTypes: []scim.ResourceType{
-			{ID: optional.NewString("User"), Name: "User", Endpoint: "/Users", Schema: schema.CoreUserSchema(), Handler: resources{env, rand, schema.CoreUserSchema(), users{}},
+			{ID: optional.NewString("User"), Name: "User", Endpoint: "/Users", Schema: schema.CoreUserSchema(), Handler: resources{svc, rand, schema.CoreUserSchema(), users{}},
 				SchemaExtensions: []scim.SchemaExtension{{Schema: schema.ExtensionEnterpriseUser()}}},
-			{ID: optional.NewString("Group"), Name: "Group", Endpoint: "/Groups", Schema: schema.CoreGroupSchema(), Handler: resources{env, rand, schema.CoreGroupSchema(), groups{}}},
+			{ID: optional.NewString("Group"), Name: "Group", Endpoint: "/Groups", Schema: schema.CoreGroupSchema(), Handler: resources{svc, rand, schema.CoreGroupSchema(), groups{}}},
 		},
-	}, scim.WithBaseURL(env.PublicURL+service.SCIMPath))
-	return http.StripPrefix(service.SCIMPath, server)
+	}, scim.WithBaseURL(svc.PublicURL+accounts.SCIMPath))
+	return http.StripPrefix(accounts.SCIMPath, server)
 }
 
 // kind is users or groups.
@@ -103,7 +104,7 @@ type kind interface {
 
 // resources implements scim.ResourceHandler for a kind.
 type resources struct {
-	env    *service.Env
+	svc    *accounts.Service
 	rand   io.Reader
 	schema schema.Schema
 	kind
@@ -124,7 +125,7 @@ func (h resources) resource(r *http.Request, c *centre.Config, i id.ID) scim.Res
 }
 
 func (h resources) Get(r *http.Request, name string) (scim.Resource, error) {
-	c, err := h.env.CurrentConfig(r.Context())
+	c, err := h.svc.CurrentConfig(r.Context())
 	if err != nil {
 		return scim.Resource{}, scimError(err)
 	}
@@ -136,7 +137,7 @@ func (h resources) Get(r *http.Request, name string) (scim.Resource, error) {
 }
 
 func (h resources) GetAll(r *http.Request, params scim.ListRequestParams) (scim.Page, error) {
-	c, err := h.env.CurrentConfig(r.Context())
+	c, err := h.svc.CurrentConfig(r.Context())
 	if err != nil {
 		return scim.Page{}, scimError(err)
 	}
@@ -163,7 +164,7 @@ func (h resources) Create(r *http.Request, attributes scim.ResourceAttributes) (
 	if _, err := io.ReadFull(h.rand, random[:]); err != nil {
 		return scim.Resource{}, err
 	}
-	i := id.V7(h.env.Now(), random)
+	i := id.V7(h.svc.Now(), random)
 	return h.write(r, func(*centre.Config) (id.ID, *protocol.Error) { return i, nil }, replacing(attributes))
 }
 
@@ -177,7 +178,7 @@ func (h resources) Patch(r *http.Request, name string, operations []scim.PatchOp
 
 func (h resources) write(r *http.Request, target func(*centre.Config) (id.ID, *protocol.Error), operations []scim.PatchOperation) (scim.Resource, error) {
 	var i id.ID
-	c, err := h.env.Provision(r.Context(), author(r), func(c *centre.Config) (p *cfg.Provision, err *protocol.Error) {
+	c, err := h.svc.Provision(r.Context(), author(r), func(c *centre.Config) (p *cfg.Provision, err *protocol.Error) {
 		if i, err = target(c); err == nil {
 			p, i, err = h.change(c, i, editsOf(operations))
 		}
@@ -190,7 +191,7 @@ func (h resources) write(r *http.Request, target func(*centre.Config) (id.ID, *p
 }
 
 func (h resources) Delete(r *http.Request, name string) error {
-	_, err := h.env.Provision(r.Context(), author(r), func(c *centre.Config) (*cfg.Provision, *protocol.Error) {
+	_, err := h.svc.Provision(r.Context(), author(r), func(c *centre.Config) (*cfg.Provision, *protocol.Error) {
 		i, err := h.find(c, name)
 		if err != nil {
 			return nil, err

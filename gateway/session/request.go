@@ -68,7 +68,7 @@ func (s *Session) frame(data []byte) {
 		s.answer(r.ID, nil, protocol.NewError(protocol.RateLimited).After(wait))
 		return
 	}
-	c := service.Find(r.Cmd)
+	c := s.server.Env.Table.Find(r.Cmd)
 	if c == nil {
 		s.answer(r.ID, nil, protocol.NewError(protocol.UnknownCommand))
 		return

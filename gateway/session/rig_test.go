@@ -23,6 +23,7 @@ import (
 	"parley/gateway/session"
 	"parley/internal/randtest"
 	"parley/service"
+	"parley/service/commands"
 )
 
 // rig is a session server with the centre of gatewaytest behind it.
@@ -47,7 +48,7 @@ func newRig(t *testing.T, options ...option) *rig {
 	so := session.Options{
 		Rand: randtest.New(1), Limits: session.DefaultLimits(), Lanes: 2, Logger: log,
 		Auth: auth.New(auth.Options{Backend: r.backend, Now: time.Now, Rand: randtest.New(2)}),
-		Env:  &service.Env{Backend: r.backend, Now: time.Now, TextLimit: 10_000},
+		Env:  commands.New(&service.Env{Backend: r.backend, Now: time.Now, TextLimit: 10_000}, commands.Options{}).Env,
 	}
 	for _, o := range options {
 		o(&so, &ho)

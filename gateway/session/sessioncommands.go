@@ -9,6 +9,7 @@ import (
 	"parley/engine/msg/agt"
 	"parley/gateway/protocol"
 	"parley/service"
+	"parley/service/reports"
 )
 
 // maxOpened is the maximum number of conversations that an agent's session may open in addition to the agent's own work.
@@ -100,7 +101,7 @@ func (s *Session) watch(on bool, b *protocol.Watch, done service.Done) {
 	board := s.server.Hub.Board()
 	only, err := service.AgentIDs("agents", b.Agents)
 	if err == nil && b.Wall != nil {
-		err = service.CheckWall(b.Wall, s.Author().ID, s.server.Env.Backend.Config())
+		err = reports.CheckWall(b.Wall, s.Author().ID, s.server.Env.Backend.Config())
 	}
 	if b.View != "queues" && b.View != "agents" {
 		err = protocol.NewError(protocol.Invalid).With("field", "view")

@@ -17,6 +17,7 @@ import (
 	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
 	"parley/service"
+	"parley/service/commands"
 )
 
 func TestFromTheBotToAnAgentAndBack(t *testing.T) {
@@ -68,7 +69,7 @@ func TestWhatABotsTokenAllows(t *testing.T) {
 		conv := r.begin(1)
 		allowed := strings.Fields("send stream history view label set_attributes resolve handover")
 		other := "Bearer " + done[protocol.Credentials](r, r.admin, "put_bot", protocol.Bot{Name: "Other", URL: "http://other.test/"}).Token
-		for _, c := range service.Table {
+		for _, c := range commands.Reference.All {
 			switch r.after(20 * time.Millisecond); {
 			case c.Kind == service.Session:
 			case c.Name == "send":
@@ -83,10 +84,10 @@ func TestWhatABotsTokenAllows(t *testing.T) {
 		done[any](r, r.robin, "stream", protocol.Stream{Conv: conv, Text: "One mo"})
 
 		self, _ := id.Parse(id.Bot, r.bot.ID)
-		if _, err := r.gateway.Service().AsBot(r.t.Context(), self, "send", id.ID{1: 1}, &protocol.Send{Conv: conv, Text: "From within"}); err != nil || r.row(conv).Last.From != "bot" {
+		if _, err := r.gateway.Service().Integrations.AsBot(r.t.Context(), self, "send", id.ID{1: 1}, &protocol.Send{Conv: conv, Text: "From within"}); err != nil || r.row(conv).Last.From != "bot" {
 			t.Errorf("%v, %+v", err, r.row(conv).Last)
 		}
-		if _, err := r.gateway.Service().AsBot(r.t.Context(), self, "list", id.ID{}, &protocol.List{}); err == nil {
+		if _, err := r.gateway.Service().Integrations.AsBot(r.t.Context(), self, "list", id.ID{}, &protocol.List{}); err == nil {
 			t.Error("a built-in bot lists conversations")
 		}
 	})

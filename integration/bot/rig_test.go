@@ -61,7 +61,7 @@ func inRig(t *testing.T, play func(r *rig)) {
 		r.Node = gatewaytest.Start(t, gatewaytest.Options{Handlers: []actors.Handler{(&bot.Bots{Hooks: hooks, BuiltIn: assistants.Answer}).Handler()}, Lists: true})
 		hooks.Backend = r.Node
 		r.gateway = gateway.New(gateway.Options{Backend: r.Node, UI: http.NotFoundHandler(), Now: time.Now, Rand: randtest.New(5), Outgoing: client, Hooks: hooks, PublicURL: "https://chat.test"})
-		assistants.Start(r.gateway.Service())
+		assistants.Start(r.gateway.Service().Integrations)
 		defer r.gateway.Close(t.Context())
 		r.admin, r.ana = "Bearer "+r.Token(gatewaytest.Adam, 0, time.Hour), "Bearer "+r.Token(gatewaytest.Ana, 0, time.Hour)
 		r.bot = done[protocol.Credentials](r, r.admin, "put_bot", protocol.Bot{Name: "Robin", URL: "http://bot.test/"})

@@ -27,6 +27,7 @@ import (
 	"parley/integration/mail/oauth"
 	"parley/integration/mail/send"
 	"parley/service"
+	"parley/service/commands"
 )
 
 var admin = id.ID{1: 7}
@@ -101,7 +102,8 @@ func (r *rig) connect(provider, secret string) *centre.Mailbox {
 func (r *rig) receive() {
 	quiet := slog.New(slog.DiscardHandler)
 	registry := prometheus.NewRegistry()
-	in := intake.New(intake.Options{Service: &service.Env{Backend: r.node, Now: time.Now, TextLimit: 10_000}, Now: time.Now, Logger: quiet, Registerer: registry})
+	in := intake.New(intake.Options{Service: commands.New(&service.Env{Backend: r.node, Now: time.Now, TextLimit: 10_000}, commands.Options{}).Integrations,
+		Now: time.Now, Logger: quiet, Registerer: registry})
 	stop := mail.Run(fetch.New(fetch.Options{
 		Backend: r.node, Leads: func(id.ID) bool { return true }, Take: in.Take, TLS: r.server.TLS, OAuth: r.sender.OAuth, Now: time.Now, Logger: quiet,
 		Refused: func(error) bool { return true }, Held: func(error) bool { return false }, Registerer: prometheus.NewRegistry(),

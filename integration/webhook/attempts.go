@@ -103,7 +103,7 @@ type question struct {
 	Limit int
 }
 
-// Attempts implements service.Hooks.
+// Attempts implements integrations.Hooks.
 func (s *Sender) Attempts(ctx context.Context, of []id.ID, limit int) []protocol.AttemptsOK {
 	q := question{Limit: limit}
 	for _, i := range of {

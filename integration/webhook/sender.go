@@ -132,7 +132,7 @@ func (s *Sender) post(ctx context.Context, to *centre.Integration, about id.Ref,
 	return answer, attempt, nil
 }
 
-// Test implements service.Hooks.
+// Test implements integrations.Hooks.
 func (s *Sender) Test(ctx context.Context, to *centre.Integration, key id.ID) protocol.Attempt {
 	h := &protocol.Hook{ID: "evt_" + key.String(), Type: protocol.HookTest, Timestamp: wire.HookTime(s.opts.Now()), Data: protocol.OfIntegration{ID: to.Ref().String()}}
 	_, attempt, _ := s.post(ctx, to, id.Ref{}, h) // the attempt describes a failure

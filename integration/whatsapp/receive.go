@@ -18,7 +18,7 @@ import (
 	"parley/gateway/protocol"
 	"parley/integration/mail/text"
 	"parley/integration/whatsapp/cloudapi"
-	"parley/service"
+	"parley/service/integrations"
 )
 
 const (
@@ -29,11 +29,11 @@ const (
 )
 
 // Webhook returns the handler of the callback URL. It answers 200 only when everything is stored, because Meta repeats any other request.
-func (c *Channel) Webhook(env *service.Env) http.Handler { return receiver{c, env} }
+func (c *Channel) Webhook(svc *integrations.Service) http.Handler { return receiver{c, svc} }
 
 type receiver struct {
 	*Channel
-	env *service.Env
+	svc *integrations.Service
 }
 
 func (h receiver) ServeHTTP(w http.ResponseWriter, r *http.Request) {
@@ -41,7 +41,7 @@ func (h receiver) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	w.Header().Set("X-Content-Type-Options", "nosniff")
 	switch r.Method {
 	case http.MethodGet:
-		challenge, ok := cloudapi.Challenge(r.URL.Query(), h.env.WhatsAppVerifyToken())
+		challenge, ok := cloudapi.Challenge(r.URL.Query(), h.svc.WhatsAppVerifyToken())
 		if !ok {
 			http.Error(w, "The verify token is wrong.", http.StatusForbidden)
 			return
@@ -137,7 +137,7 @@ func (h receiver) store(ctx context.Context, channel *centre.Integration, n clou
 }
 
 func (h receiver) status(ctx context.Context, channel *centre.Integration, s cloudapi.Status) *protocol.Error {
-	news := &conv.Delivery{State: service.ReportedStates[s.State], Detail: s.Reason}
+	news := &conv.Delivery{State: integrations.ReportedStates[s.State], Detail: s.Reason}
 	reply, part := strings.CutSuffix(s.Reference, partSuffix)
 	if part {
 		if news.State != conv.DeliveryState_DELIVERY_FAILED {
@@ -145,7 +145,7 @@ func (h receiver) status(ctx context.Context, channel *centre.Integration, s clo
 		}
 		news.Detail, news.Incomplete = "A part of it did not arrive. "+s.Reason, true
 	}
-	return h.env.ReportDelivery(ctx, channel.Ref().ID, reply, news)
+	return h.svc.ReportDelivery(ctx, channel.Ref().ID, reply, news)
 }
 
 // message stores a message. It returns an error if Meta should send it again.
@@ -161,19 +161,19 @@ func (h receiver) message(ctx context.Context, channel *centre.Integration, m cl
 		}
 		switch data, err := h.download(ctx, channel, m.Media); {
 		case err == nil:
-			in.Files = []service.IncomingFile{{Name: m.Media.Name, Content: data}}
+			in.Files = []integrations.IncomingFile{{Name: m.Media.Name, Content: data}}
 		case errors.Is(err, errPaused) || cloudapi.OutcomeOf(err) == cloudapi.Retry && h.Now().Sub(m.At) < waitForFile:
 			return err
 		default:
 			in.Text = withoutFile(m, err.Error())
 		}
 	}
-	_, err := h.env.Receive(ctx, channel, in)
+	_, err := h.svc.Receive(ctx, channel, in)
 	if err != nil && (err.Code == protocol.FileRefused || err.Code == protocol.TooLarge || err.Code == protocol.TextEmpty) {
 		if in.Files, in.Text = nil, "[The customer sent an empty message]"; m.Media != nil {
 			in.Text = withoutFile(m, "It is empty, too large or not allowed.")
 		}
-		_, err = h.env.Receive(ctx, channel, in)
+		_, err = h.svc.Receive(ctx, channel, in)
 	}
 	switch {
 	case err == nil || err.Code == protocol.Banned:
@@ -186,8 +186,8 @@ func (h receiver) message(ctx context.Context, channel *centre.Integration, m cl
 }
 
 // incoming returns a message without its file. The user id is preferred to the phone number, because every customer has one.
-func incoming(m cloudapi.Message) *service.Incoming {
-	in := &service.Incoming{
+func incoming(m cloudapi.Message) *integrations.Incoming {
+	in := &integrations.Incoming{
 		ID: m.ID, From: cmp.Or(m.From.UserID, m.From.Phone), Alias: m.From.Phone, Name: m.From.Name, At: m.At, Notice: m.Notice, Reaction: m.Reaction, AliasMayPass: true,
 		Text: fmt.Sprintf("%.*s", conversation.MaxText, m.Text), Value: fmt.Sprintf("%.*s", conversation.MaxChoiceValue, m.Choice),
 	}

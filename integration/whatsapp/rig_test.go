@@ -67,7 +67,7 @@ func inRig(t *testing.T, play func(r *rig)) {
 		o.Limits.Commands = 10_000
 		r.gateway = gateway.New(o)
 		defer r.gateway.Close(t.Context())
-		r.webhook = r.sender.Load().Webhook(r.gateway.Service())
+		r.webhook = r.sender.Load().Webhook(r.gateway.Service().Integrations)
 		r.admin = r.Token(gatewaytest.Adam, 0, time.Hour)
 		r.admin = done[protocol.CreateAPIKeyOK](r, "create_api_key", protocol.CreateAPIKey{Name: "Script", Role: "administrator"}).Token
 		done[any](r, "put_channel", settings(protocol.PutWhatsApp{

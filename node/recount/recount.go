@@ -22,7 +22,7 @@ import (
 	"parley/engine/report"
 	"parley/gateway/protocol"
 	"parley/internal/zone"
-	"parley/service"
+	"parley/service/reports"
 )
 
 // Query selects figures. Its fields are those of the command report, except as noted.
@@ -52,12 +52,12 @@ func Figures(store *journal.Store, q Query, now time.Time) (figures []*protocol.
 	var partial bool
 	read := sync.OnceFunc(func() { log, partial, err = recountAll(store) }) // takes long, so the options are checked before
 	for _, m := range append(slices.Clip(report.Metrics), report.Occupancy) {
-		if q.Metric != "" && q.Metric != m.Name || q.Metric == "" && !m.Groups(service.Groups[q.By]) {
+		if q.Metric != "" && q.Metric != m.Name || q.Metric == "" && !m.Groups(reports.Groups[q.By]) {
 			continue
 		}
 		asked := &protocol.Report{Metric: m.Name, By: q.By, Since: since.UnixMilli(), Until: until.UnixMilli(), Interval: q.Interval,
 			WithinMS: q.Within.Milliseconds(), ShortMS: q.Short.Milliseconds(), BusinessHours: q.BusinessHours}
-		figure, refused := service.Count(asked, centre, now, func(checked *report.Query) (*report.Answer, bool) {
+		figure, refused := reports.Count(asked, centre, now, func(checked *report.Query) (*report.Answer, bool) {
 			scope := report.Scope{Config: centre, Zone: zone.OrUTC}
 			if m == report.Occupancy {
 				var timelines map[id.ID]*report.Timeline
@@ -202,7 +202,7 @@ func States(store *journal.Store, q Query, now time.Time) (*protocol.StatesOK, e
 	partial, err := eachEntity(store, id.Agent, func() event.Message { return &agt.Event{} }, func(agent id.ID, events []event.Event) {
 		all[agent] = audit.RecountStates(events, since.UnixMilli(), until.UnixMilli())
 	})
-	ok := service.States(all, centre, min(until.UnixMilli(), now.UnixMilli()))
+	ok := reports.States(all, centre, min(until.UnixMilli(), now.UnixMilli()))
 	ok.Partial = partial
 	return ok, err
 }

@@ -17,17 +17,17 @@ import (
 	"parley/engine/msg/ctc"
 	"parley/gateway/protocol"
 	"parley/internal/zone"
-	"parley/service"
+	"parley/service/archive"
 	"parley/service/backend"
 	"parley/service/wire"
 )
 
-// Exporter implements service.Exporter.
+// Exporter implements archive.Exporter.
 type Exporter struct{ Backend backend.Backend }
 
 // collector is one export in progress.
 type collector struct {
-	service.ExportRequest
+	archive.ExportRequest
 	backend backend.Backend
 	config  *centre.Config
 	data    *protocol.CustomerData
@@ -36,7 +36,7 @@ type collector struct {
 }
 
 // Collect reads the data of a customer. It may block. Errors: those of Backend.View, Backend.History and ExportRequest.MayRead.
-func (x Exporter) Collect(ctx context.Context, r service.ExportRequest) (*protocol.CustomerData, error) {
+func (x Exporter) Collect(ctx context.Context, r archive.ExportRequest) (*protocol.CustomerData, error) {
 	c := &collector{ExportRequest: r, backend: x.Backend, config: x.Backend.Config(), records: map[id.ID]bool{}, begun: map[id.ID]bool{}}
 	c.data = &protocol.CustomerData{
 		Centre: c.config.Settings.GetName(), At: r.Now.UnixMilli(), Zone: zone.OrUTC(c.config.Settings.GetZone()).String(), Notes: r.Notes,

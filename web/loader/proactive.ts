@@ -113,7 +113,7 @@ function request<T>(script: string, query: Record<string, string>): Promise<T | 
 const SECRET_NAME =
   /token|secret|passw|pwd|signature|session|jwt|credential|api_?key|^(o?auth|pass|pin|otp|key|code|sig|sid|hash|hmac|nonce|state|ticket)$/i;
 
-/** Removes what service/visit.go removes, because a proxy may log the request before parley gets it. */
+/** Removes what service/pageaddress.go removes, because a proxy may log the request before parley gets it. */
 export function withoutSecrets(address: string): string {
   return address.replace(/([?&;#])([^=&;#]*)=([^&;#]+)/g, (all, mark: string, name: string, value: string) => {
     const run = /[a-z\d]{20,}/i.exec(value)?.[0] ?? '';

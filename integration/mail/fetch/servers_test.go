@@ -25,6 +25,7 @@ import (
 	"parley/integration/mail/fetch"
 	"parley/integration/mail/intake"
 	"parley/service"
+	"parley/service/commands"
 )
 
 // signingIn is a session of a server that accepts an access token instead of a password.
@@ -115,7 +116,8 @@ func TestNothingIsLostOrTakenTwice(t *testing.T) {
 	const messages = 120
 	n, s := gatewaytest.Start(t, gatewaytest.Options{}), newServer(t)
 	configure(n, s.address)
-	i := intake.New(intake.Options{Service: &service.Env{Backend: n, Now: time.Now, TextLimit: 10_000}, Now: time.Now, Logger: slog.New(slog.DiscardHandler), Registerer: prometheus.NewRegistry()})
+	i := intake.New(intake.Options{Service: commands.New(&service.Env{Backend: n, Now: time.Now, TextLimit: 10_000}, commands.Options{}).Integrations,
+		Now: time.Now, Logger: slog.New(slog.DiscardHandler), Registerer: prometheus.NewRegistry()})
 	readers := []*reader{read(t, n, i.Take, true), read(t, n, i.Take, false)}
 	until(t, "the mailbox is not read", readers[0].begun)
 	seed := uint64(time.Now().UnixNano())

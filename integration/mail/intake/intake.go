@@ -30,11 +30,12 @@ import (
 	"parley/integration/mail/receive"
 	"parley/integration/mail/text"
 	"parley/service"
+	"parley/service/integrations"
 )
 
 // Options configure an Intake. All fields are required.
 type Options struct {
-	Service *service.Env
+	Service *integrations.Service
 	// Store stores a file of a conversation. It returns nil if no message can have the file.
 	Store      func(ctx context.Context, conv id.ID, by event.Author, f receive.File) (*conv.Attachment, error)
 	Now        func() time.Time
@@ -265,7 +266,7 @@ type taken struct {
 	content [32]byte        // its contentKey
 	from    receive.Address // normalised; the address may be empty
 	doubt   string          // as in conv.Post
-	sender  *service.Sender
+	sender  *integrations.Sender
 	forward *forward // nil unless an agent has forwarded it
 
 	joined   id.ID      // the conversation that has it

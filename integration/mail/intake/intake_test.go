@@ -37,8 +37,12 @@ import (
 	"parley/integration/mail/intake"
 	"parley/integration/mail/receive"
 	"parley/integration/mail/text"
+	"parley/privacy/export"
 	"parley/service"
+	"parley/service/archive"
 	"parley/service/backend"
+	"parley/service/commands"
+	"parley/service/conversations"
 )
 
 const secret = "sixteen characters and more"
@@ -68,10 +72,12 @@ func with(t *testing.T, o gatewaytest.Options, f func(t *testing.T, r *rig)) {
 			Smtp: &centre.Smtp{Server: &centre.MailServer{Host: "mail.example", Security: centre.MailTLS}, From: "help@shop.example"},
 		}}})
 		store := &files.Store{Backend: n, Now: time.Now, Bytes: 25 << 20}
-		env := &service.Env{Backend: n, Now: time.Now, TextLimit: 10_000, Sent: store.Sent, Carry: store.Carry}
-		env.Starts.Rate, env.Starts.Burst = 1e-6, 1 // the limit of browsers must not refuse e-mails
+		all := commands.New(&service.Env{Backend: n, Now: time.Now, TextLimit: 10_000}, commands.Options{
+			Conversations: conversations.Options{Files: store, StartsHour: 1}, // the limit of browsers must not refuse e-mails
+			Archive:       archive.Options{Exporter: export.Exporter{Backend: n}},
+		})
 		f(t, &rig{t: t, node: n, store: store, Intake: intake.New(intake.Options{
-			Service: env, Now: time.Now, Logger: slog.New(slog.DiscardHandler), Registerer: prometheus.NewRegistry(),
+			Service: all.Integrations, Now: time.Now, Logger: slog.New(slog.DiscardHandler), Registerer: prometheus.NewRegistry(),
 			Store: func(_ context.Context, c id.ID, by event.Author, f receive.File) (*conv.Attachment, error) {
 				return store.Attach(c, by, f.Name, f.Data)
 			},

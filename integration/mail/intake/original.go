@@ -26,7 +26,7 @@ func (t *taken) keepOriginal(ctx context.Context) error {
 	return failure(t.Service.KeepOriginal(ctx, t.originalKey(), t.joined, found.messages, bytes.NewReader(t.raw)))
 }
 
-// Display implements service.Intake.
+// Display implements integrations.Intake.
 func (i *Intake) Display(ctx context.Context, raw []byte) (*protocol.Original, *protocol.Error) {
 	select {
 	case i.displaying <- struct{}{}:

@@ -131,7 +131,7 @@ func readAnyway(raw []byte, from string) *receive.Mail {
 	return m
 }
 
-// Accept implements service.Intake.
+// Accept implements integrations.Intake.
 func (i *Intake) Accept(ctx context.Context, m *asd.Mail, raw []byte, address string) (id.ID, *protocol.Error) {
 	t := i.begin(id.FromBytes(m.Inbox), raw, m.CheckedBy)
 	t.accepted, t.byHand = true, true

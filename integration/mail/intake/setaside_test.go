@@ -25,7 +25,6 @@ import (
 	"parley/gateway/protocol"
 	"parley/integration/mail/intake"
 	"parley/integration/mail/text"
-	"parley/privacy/export"
 	"parley/service"
 	"parley/service/backend"
 )
@@ -37,7 +36,7 @@ func (r *rig) run(command string, body any) (any, *protocol.Error) {
 
 func (r *rig) runAs(who *service.Caller, command string, body any) (ok any, failed *protocol.Error) {
 	r.n++
-	x, c := &service.Exec{Env: r.Service, Caller: who, Key: id.ID{0: 1, 1: byte(r.n), 2: byte(r.n >> 8)}}, service.Find(command)
+	x, c := &service.Exec{Env: r.Service.Env, Caller: who, Key: id.ID{0: 1, 1: byte(r.n), 2: byte(r.n >> 8)}}, r.Service.Table.Find(command)
 	raw, _ := json.Marshal(body)
 	admitted, failed := c.Admit(x, raw)
 	if failed != nil {
@@ -354,7 +353,6 @@ func TestASupervisorNamesAMissingSender(t *testing.T) {
 
 func TestSetAsideEmailIsPersonalData(t *testing.T) {
 	with(t, gatewaytest.Options{Lists: true}, func(t *testing.T, r *rig) {
-		r.Service.Exporter = export.Exporter{Backend: r.node}
 		c, address := r.begin()
 		raws := [][]byte{
 			r.mail("ben@example.org", "help@shop.example", "Sale", "Precedence: bulk"),

@@ -11,7 +11,7 @@ import (
 	"parley/engine/centre"
 	"parley/engine/id"
 	"parley/gateway/protocol"
-	"parley/service"
+	"parley/service/commands"
 )
 
 // kind is a kind of object, and a section of the files.
@@ -62,7 +62,7 @@ func listKinds() (all []*kind) {
 }
 
 func newKind(section, noun, put string, of id.Kind, settings []centre.Setting) *kind {
-	k := &kind{section: section, noun: noun, put: put, id: of, shape: shapeOf(service.Find(put).Body)}
+	k := &kind{section: section, noun: noun, put: put, id: of, shape: shapeOf(commands.Reference.Find(put).Body)}
 	for i := range settings {
 		k.shape.field(settings[i].Name).declare(&settings[i])
 	}

@@ -10,6 +10,7 @@ import (
 	"parley/engine/id"
 	"parley/gateway/protocol"
 	"parley/service"
+	"parley/service/commands"
 )
 
 // step is one write.
@@ -32,7 +33,7 @@ type scheduler struct {
 
 // schedule makes the steps of the changes, or adds the faults that no order avoids.
 func (p *Plan) schedule(ctx context.Context, centre *snapshot, faults *Faults) error {
-	s := &scheduler{Plan: p, draft: service.NewDraft(), exists: map[string]bool{}, bots: map[string]string{}, faults: faults}
+	s := &scheduler{Plan: p, draft: service.NewDraft(commands.Reference), exists: map[string]bool{}, bots: map[string]string{}, faults: faults}
 	for _, k := range kinds {
 		for _, o := range centre.objects[k] {
 			if s.exists[o.id] = true; len(p.changes) == 0 {

@@ -59,7 +59,7 @@ export function atMatches({ snippet, marks = [] }: Pick<Hit, 'snippet' | 'marks'
   return [0, ...marks].map((from, i) => points.slice(from, marks[i]).join(''));
 }
 
-/** The filters that a query can have (service/search.go). */
+/** The filters that a query can have (service/conversations/search.go). */
 export const FILTERS = ['from', 'queue', 'label', 'status', 'is', 'before', 'after'] as const;
 export type Filter = (typeof FILTERS)[number];
 

@@ -9,7 +9,7 @@ export const PAGE = 50;
 
 /**
  * Returns a page of agents with their unsaved changes. If the configuration has all agents, the page is found here, by
- * the rules of service/agentpage.go. Otherwise it is the server's, and agents who match only with their unsaved
+ * the rules of service/settings/agentpage.go. Otherwise it is the server's, and agents who match only with their unsaved
  * changes are added to the first page.
  */
 export function agentPage(

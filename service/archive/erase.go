@@ -1,0 +1,172 @@
+package archive
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"strconv"
+
+	"parley/actors"
+	"parley/engine/centre"
+	"parley/engine/conversation"
+	"parley/engine/erasures"
+	"parley/engine/id"
+	"parley/engine/listing"
+	"parley/engine/msg/conv"
+	"parley/engine/msg/ctc"
+	"parley/engine/msg/era"
+	"parley/gateway/protocol"
+	"parley/index"
+	"parley/service"
+	"parley/service/wire"
+)
+
+func erase(ctx context.Context, x *service.Exec, b *protocol.Erase) (service.Plan, *protocol.Error) {
+	var r service.Reader
+	if b.Contact == "" {
+		if err := x.Caller.Needs(service.ConversationErase); err != nil {
+			return service.Plan{}, err
+		}
+		return service.Plan{Target: r.Conv(b.Conv), Body: &conv.Command{Body: &conv.Command_Erase{Erase: &conv.Erase{}}}}, r.Err
+	}
+	target := id.Ref{Kind: id.Contact, ID: r.ID(id.Contact, "contact", b.Contact)}
+	if b.Conv != "" {
+		r.Fail("conv")
+	}
+	if err := cmp.Or(x.Caller.Needs(service.ContactErase), r.Err); err != nil {
+		return service.Plan{}, err
+	}
+	v, err := x.LoadContact(ctx, target)
+	if err == nil && len(v.Joined) > 0 {
+		v, err = x.LoadContact(ctx, id.Ref{Kind: id.Contact, ID: id.FromBytes(v.Joined)})
+	}
+	if err != nil {
+		return service.Plan{}, err
+	}
+	target.ID = id.FromBytes(v.Id)
+	return service.Plan{Target: target, Body: &ctc.Command{Body: &ctc.Command_Erase{Erase: &ctc.Erase{}}}}, mayErase(ctx, x, v)
+}
+
+// mayErase checks that the caller could erase each conversation of a customer. Errors: forbidden, not_found if the caller sees none of them,
+// busy while part of the cluster does not answer.
+func mayErase(ctx context.Context, x *service.Exec, customer *ctc.View) *protocol.Error {
+	records := [][]byte{customer.Id}
+	for _, m := range customer.Merged {
+		records = append(records, m.Contact)
+	}
+	seen, hidden := 0, 0
+	for _, record := range records {
+		for v, err := range listing.All(&listing.Query{All: true, Contact: record}, func(q *listing.Query) (*listing.Page, bool) { return index.List.Ask(ctx, x.Backend, q) }) {
+			switch {
+			case err != nil:
+				return service.Fault(actors.ErrBusy)
+			case v.ErasedAt != 0:
+			case conversation.LedBy(v, x.Backend.Config(), x.Caller.ID):
+				seen++
+			default:
+				hidden++
+			}
+		}
+	}
+	switch {
+	case seen == 0 && service.WithoutConversation(customer) && x.NeedsAllQueues() != nil:
+		return protocol.NewError(protocol.NotFound)
+	case hidden == 0:
+		return nil
+	case seen == 0:
+		return protocol.NewError(protocol.NotFound)
+	}
+	return protocol.NewError(protocol.Forbidden).Say("This customer also has conversations in queues that you do not see. Ask somebody who sees all queues.")
+}
+
+// Bounds of a page of receipts.
+const (
+	receiptBackups = 10
+	receiptPage    = 1000 // events of the register that are read at a time
+	receiptPages   = 20   // and how often, if a filter finds nothing
+)
+
+func receipts(ctx context.Context, x *service.Exec, b *protocol.Erasures) (*protocol.ErasuresOK, *protocol.Error) {
+	var r service.Reader
+	limit, asked, all := r.PageLimit(b.Limit), receiptFilter(&r, b), x.Backend.Config().ManagesAll(x.Caller.ID)
+	wanted := func(e *era.Erasure) bool { return asked(e) && (all || id.FromBytes(e.By) == x.Caller.ID) } // a receipt names no queue
+	before, bad := strconv.ParseUint(b.After, 10, 64)
+	if b.After != "" && (bad != nil || before == 0) {
+		r.Fail("after")
+	}
+	if r.Err != nil {
+		return nil, r.Err
+	}
+	m, err := x.Backend.View(ctx, erasures.Register)
+	if err != nil {
+		return nil, service.Fault(err)
+	}
+	v, ok := m.(*era.View), &protocol.ErasuresOK{Erasures: []protocol.Erasure{}}
+	if before == 0 {
+		before = v.Head.GetSeq() + 1
+		for _, e := range v.Pending {
+			if wanted(e) {
+				ok.Erasures = append(ok.Erasures, receipt(e, erasures.ReceiptOf(v.Head, e, nil), x.Backend.Config()))
+			}
+		}
+	}
+	limit += len(ok.Erasures)
+	for page := 0; page < receiptPages && before > 1; page++ {
+		events, err := x.Backend.History(ctx, actors.History{Target: erasures.Register, Before: before, Limit: receiptPage})
+		if err != nil {
+			return nil, service.Fault(err)
+		}
+		for i := len(events) - 1; i >= 0; i-- {
+			body, _ := events[i].Body.(*era.Event)
+			if e := body.GetRedacted(); wanted(e) {
+				if len(ok.Erasures) == limit {
+					ok.After = strconv.FormatUint(before, 10)
+					return ok, nil
+				}
+				ok.Erasures = append(ok.Erasures, receipt(e, erasures.ReceiptOf(v.Head, e, &events[i]), x.Backend.Config()))
+			}
+			before = events[i].Seq
+		}
+	}
+	if before > 1 {
+		ok.After = strconv.FormatUint(before, 10)
+	}
+	return ok, nil
+}
+
+// receiptFilter returns a function that reports whether an erasure, which may be nil, is one of those that are asked for.
+func receiptFilter(r *service.Reader, b *protocol.Erasures) func(*era.Erasure) bool {
+	contact, one, who := r.Filter(id.Contact, "contact", b.Contact), r.Filter(id.Conversation, "conv", b.Conv), r.Principal("who", b.Who)
+	if b.Since < 0 {
+		r.Fail("since")
+	}
+	if b.Until != 0 && b.Until <= b.Since {
+		r.Fail("until")
+	}
+	return func(e *era.Erasure) bool {
+		return e != nil && (e.Redaction != nil) == b.Redactions &&
+			(len(one) == 0 || slices.Equal(one, e.Conversation)) && (b.Number == 0 || b.Number == e.Number) &&
+			(len(contact) == 0 || slices.Contains(id.ListFromBytes(e.Contacts), id.FromBytes(contact))) &&
+			(len(who) == 0 || slices.Equal(who, e.By)) && e.At >= b.Since && (b.Until == 0 || e.At < b.Until)
+	}
+}
+
+func receipt(e *era.Erasure, r erasures.Receipt, config *centre.Config) protocol.Erasure {
+	out := protocol.Erasure{
+		Number: e.Number, At: e.At, Why: protocol.Word(e.Why.String()), Conversations: int(e.Conversations), Done: r.Done,
+		Nodes: append([]string{}, r.Waiting...), Lost: r.Lost, Backups: []protocol.Backup{}, OlderBackups: max(0, len(r.Backups)-receiptBackups),
+		MessageSeq: e.Redaction.GetMessage().GetSeq(),
+	}
+	if target := erasures.Target(e); target.Kind == id.Contact {
+		out.Contact = target.String()
+	} else {
+		out.Conv = target.String()
+	}
+	if by := id.FromBytes(e.By); !by.IsZero() {
+		out.By = new(wire.Named(by, config))
+	}
+	for _, b := range slices.Backward(r.Backups[out.OlderBackups:]) {
+		out.Backups = append(out.Backups, protocol.Backup{Name: b.Name, At: b.At, Path: b.Path})
+	}
+	return out
+}

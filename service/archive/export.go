@@ -1,0 +1,156 @@
+package archive
+
+import (
+	"cmp"
+	"context"
+	"crypto/hmac"
+	"encoding/base64"
+	"encoding/binary"
+
+	"parley/actors"
+	"parley/engine/id"
+	"parley/engine/listing"
+	"parley/engine/msg/conv"
+	"parley/engine/msg/ctc"
+	"parley/gateway/protocol"
+	"parley/index"
+	"parley/internal/cpushare"
+	"parley/service"
+	"parley/service/wire"
+)
+
+// Bounds of a page of an export.
+const (
+	exportedEntities = 100
+	exportedEvents   = 200     // that are read at once
+	exportedBytes    = 1 << 20 // of events; the read that exceeds it is the last one
+)
+
+// exportCursor is the last conversation or customer of a page.
+type exportCursor struct {
+	id.Ref
+	Seq uint64 // of its last event on the page; 0 = it is complete
+}
+
+// signed returns a cursor that only this caller can use, so that nobody gets a page without the audit entry of the first one.
+func (c exportCursor) signed(x *service.Exec) string {
+	data, _ := binary.Append(nil, binary.BigEndian, c) // all fields have a fixed size
+	return base64.RawURLEncoding.EncodeToString(append(data, x.Backend.Derive("export cursor", append(x.Caller.ID.Bytes(), data...)).Bytes()...))
+}
+
+func (c *exportCursor) parse(x *service.Exec, text string) bool {
+	data, err := base64.RawURLEncoding.DecodeString(text)
+	_, short := binary.Decode(data, binary.BigEndian, c)
+	return err == nil && short == nil && hmac.Equal([]byte(text), []byte(c.signed(x)))
+}
+
+// exportPage is a page in the making.
+type exportPage struct {
+	*service.Exec
+	cursor exportCursor
+	size   int // bytes
+
+	conversations []protocol.ArchivedConversation
+	customers     []protocol.ArchivedCustomer
+}
+
+// The names under which the audit log has exports. The console has a sentence for each.
+const (
+	conversationsFile = "all-conversations.json"
+	customersFile     = "all-customers.json"
+)
+
+func exportConversations(ctx context.Context, x *service.Exec, b *protocol.ExportPage) (*service.Download, *protocol.Error) {
+	p := &exportPage{Exec: x, conversations: []protocol.ArchivedConversation{}}
+	if err := p.begin(ctx, id.Conversation, b.After, conversationsFile); err != nil {
+		return nil, err
+	}
+	next, err := p.fill(ctx, p.addConversation)
+	return &service.Download{Name: conversationsFile, Data: &protocol.ExportConversationsOK{Conversations: p.conversations, Next: next}}, err
+}
+
+func exportCustomers(ctx context.Context, x *service.Exec, b *protocol.ExportPage) (*service.Download, *protocol.Error) {
+	p := &exportPage{Exec: x, customers: []protocol.ArchivedCustomer{}}
+	if err := p.begin(ctx, id.Contact, b.After, customersFile); err != nil {
+		return nil, err
+	}
+	next, err := p.fill(ctx, p.addCustomer)
+	return &service.Download{Name: customersFile, Data: &protocol.ExportCustomersOK{Customers: p.customers, Next: next}}, err
+}
+
+// begin sets the cursor, and records the first page in the audit log.
+func (p *exportPage) begin(ctx context.Context, kind id.Kind, after, file string) *protocol.Error {
+	switch err := p.NeedsAllQueues(); {
+	case err != nil:
+		return err
+	case after == "":
+		p.cursor.Kind = kind
+		return p.NoteExport(ctx, file)
+	case !p.cursor.parse(p.Exec, after) || p.cursor.Kind != kind:
+		return service.Invalid("after")
+	}
+	return nil
+}
+
+// fill calls add for each entity after the cursor, and returns the cursor of the next page. It pages by id, so each entity that exists when
+// the export begins is read once, and the order is the same in every centre.
+func (p *exportPage) fill(ctx context.Context, add func(context.Context) *protocol.Error) (next string, _ *protocol.Error) {
+	if p.cursor.Seq != 0 {
+		err := add(ctx)
+		return p.cursor.signed(p.Exec), err
+	}
+	page, partial := index.Scan.Ask(ctx, p.Backend, &listing.Scan{Kind: uint32(p.cursor.Kind), After: p.cursor.ID.Bytes(), Limit: exportedEntities})
+	if partial {
+		return "", service.Fault(actors.ErrBusy)
+	}
+	for n, i := range page.Ids {
+		p.cursor.ID = id.FromBytes(i)
+		if err := add(ctx); err != nil || p.size >= exportedBytes || n+1 == exportedEntities {
+			return p.cursor.signed(p.Exec), err
+		}
+	}
+	return "", nil
+}
+
+// addCustomer adds the customer of the cursor, unless the card is empty or another one has taken it over.
+func (p *exportPage) addCustomer(ctx context.Context) *protocol.Error {
+	v, err := service.ViewOf[*ctc.View](ctx, p.Env, p.cursor.Ref)
+	if service.HasDetails(v) {
+		p.customers = append(p.customers, wire.ArchivedCustomer(p.cursor.ID, v, p.Backend.Config()))
+		p.size += v.SizeVT()
+	}
+	return err
+}
+
+// addConversation adds the conversation of the cursor, or as much of it as fits, unless it is deleted.
+func (p *exportPage) addConversation(ctx context.Context) *protocol.Error {
+	ref, after := p.cursor.Ref, p.cursor.Seq
+	p.cursor.Seq = 0
+	v, err := service.ViewOf[*conv.View](ctx, p.Env, ref)
+	if err != nil || v.GetSeq() == 0 || v.DeletedAt != 0 || v.ErasedAt != 0 {
+		return err
+	}
+	card, err := service.ViewOf[*ctc.View](ctx, p.Env, id.Ref{Kind: id.Contact, ID: id.FromBytes(v.Contact)})
+	if err != nil {
+		return err
+	}
+	config := p.Backend.Config()
+	a := wire.Archived(v, card, config)
+	for after < v.Seq && p.size < exportedBytes {
+		events, failed := p.Backend.History(ctx, actors.History{Target: ref, After: after, Limit: int(min(exportedEvents, v.Seq-after))})
+		if failed = cmp.Or(failed, cpushare.Yield(ctx)); failed != nil || len(events) == 0 {
+			return service.Fault(cmp.Or(failed, actors.ErrBusy))
+		}
+		for i := range events {
+			wire.AddArchived(&a, &events[i], v, config)
+			if after = events[i].Seq; events[i].Body != nil {
+				p.size += events[i].Body.SizeVT()
+			}
+		}
+	}
+	if a.More = after < v.Seq; a.More {
+		p.cursor.Seq = after
+	}
+	p.conversations = append(p.conversations, a)
+	return nil
+}

@@ -1,0 +1,253 @@
+package archive
+
+import (
+	"cmp"
+	"context"
+	"encoding/hex"
+	"fmt"
+	"strconv"
+
+	"parley/engine/contact"
+	"parley/engine/conversation"
+	"parley/engine/entity"
+	"parley/engine/id"
+	"parley/engine/msg/conv"
+	"parley/engine/msg/ctc"
+	"parley/gateway/protocol"
+	"parley/internal/panics"
+	"parley/service"
+	"parley/service/wire"
+)
+
+// Bounds of one request.
+const (
+	maxImportedEntries = 100 // conversations or customers
+	maxImportedEvents  = 200 // of one conversation
+	maxSourceID        = 500 // code points
+)
+
+func mayImport(x *service.Exec) *protocol.Error {
+	if x.Backend.ClusterVersion() < conversation.ImportSince {
+		return service.Fault(entity.ErrClusterVersion)
+	}
+	return x.NeedsAllQueues()
+}
+
+func (svc *Service) importFile(_ context.Context, x *service.Exec, b *protocol.ImportFile) (*protocol.File, *protocol.Error) {
+	var r service.Reader
+	c := r.Conv(b.Conv)
+	if err := cmp.Or(mayImport(x), r.Err); err != nil {
+		return nil, err
+	}
+	switch a, err := svc.Files.Attach(c.ID, x.Caller.Author(), b.Name, b.Content); {
+	case err != nil:
+		return nil, protocol.NewError(protocol.Busy).After(service.RetryAfter).Say("The file cannot be stored at the moment.")
+	case a == nil:
+		return nil, protocol.NewError(protocol.FileRefused).Say("The file is empty or too large.")
+	default:
+		return &protocol.File{Hash: hex.EncodeToString(a.Hash), Name: a.Name, Size: a.Size, Type: a.Type, Width: a.Width, Height: a.Height}, nil
+	}
+}
+
+// importEach imports the n entries of a field at once. One that is refused does not fail the others. The commands have no key: the entities
+// recognise what they have, however long ago they got it.
+func (svc *Service) importEach(x *service.Exec, field string, n int, version uint64, one func(int, *wire.ArchiveNames, *protocol.ImportResult) *protocol.Error) (*protocol.ImportOK, *protocol.Error) {
+	config := x.Backend.Config()
+	switch err := mayImport(x); {
+	case err != nil:
+		return nil, err
+	case n == 0 || n > maxImportedEntries:
+		return nil, service.Invalid(field)
+	case config.Version < version:
+		return nil, protocol.NewError(protocol.Busy).After(service.RetryAfter)
+	}
+	names, results, failed := wire.NewArchiveNames(config), make([]protocol.ImportResult, n), make([]*protocol.Error, n)
+	var all panics.Group
+	for i := range n {
+		all.Go(func() {
+			if err := one(i, names, &results[i]); err != nil && err.Row().Do == protocol.Fix {
+				results[i].Outcome, results[i].Problems = protocol.ImportRefused, []string{importProblem(err)}
+			} else {
+				failed[i] = err
+			}
+		})
+	}
+	all.Wait()
+	return &protocol.ImportOK{Results: results, FileBytes: svc.FileBytes}, cmp.Or(failed...)
+}
+
+func importProblem(err *protocol.Error) string {
+	if field := err.Details["field"]; field != nil {
+		return fmt.Sprintf("the value of %v is missing or not allowed", field)
+	}
+	return err.Message
+}
+
+func (svc *Service) importCustomers(ctx context.Context, x *service.Exec, b *protocol.ImportCustomers) (*protocol.ImportOK, *protocol.Error) {
+	return svc.importEach(x, "customers", len(b.Customers), b.Version, func(i int, names *wire.ArchiveNames, result *protocol.ImportResult) *protocol.Error {
+		var r service.Reader
+		from := &b.Customers[i]
+		ref := importedRef(x, &r, id.Contact, "id", from.ID, from.Email)
+		if r.Err != nil {
+			return r.Err
+		}
+		details, leftOut := names.ReadCustomer(from)
+		card, err := service.ViewOf[*ctc.View](ctx, x.Env, ref)
+		switch {
+		case err != nil:
+		case card.GetErasedAt() != 0:
+			result.Outcome = protocol.ImportErased
+		case card.GetSince() != 0:
+			result.Outcome = protocol.ImportUnchanged
+		case details.Email == "" && from.ID != ref.String():
+			err = protocol.NewError(protocol.Invalid).Say("nobody could find a customer who has neither a conversation nor a valid e-mail address")
+		case b.Check: // its labels and attributes may not exist yet
+			result.Outcome = protocol.ImportCreated
+		default:
+			result.Outcome, result.Problems = protocol.ImportCreated, leftOut
+			_, err = x.AskAsSystem(ctx, ref, id.ID{}, &ctc.Command{Body: &ctc.Command_Import{Import: details}})
+		}
+		return err
+	})
+}
+
+func (svc *Service) importConversations(ctx context.Context, x *service.Exec, b *protocol.ImportConversations) (*protocol.ImportOK, *protocol.Error) {
+	return svc.importEach(x, "conversations", len(b.Conversations), b.Version, func(i int, names *wire.ArchiveNames, result *protocol.ImportResult) *protocol.Error {
+		m := &conversationImport{Exec: x, svc: svc, names: names, from: &b.Conversations[i], result: result}
+		err := m.check(ctx)
+		if o := result.Outcome; err == nil && !b.Check && (o == protocol.ImportCreated || o == protocol.ImportUpdated) {
+			return m.write(ctx)
+		}
+		return err
+	})
+}
+
+// conversationImport is the import of one conversation.
+type conversationImport struct {
+	*service.Exec
+	svc    *Service
+	names  *wire.ArchiveNames
+	from   *protocol.ArchivedConversation
+	result *protocol.ImportResult
+
+	conversation, customer id.Ref
+	view                   *conv.View // before the import; nil = it is new
+	card                   *ctc.View  // likewise
+}
+
+// importedRef keeps an id of parley, and derives one from any other. So a repeated import finds the same entity, also after its erasure. A
+// customer of another product gets the record that e-mails from their address get.
+func importedRef(x *service.Exec, r *service.Reader, k id.Kind, field, source, email string) id.Ref {
+	if i, err := id.Parse(k, source); err == nil && !i.IsZero() {
+		return id.Ref{Kind: k, ID: i}
+	}
+	if r.LimitText(field, source, maxSourceID) == "" {
+		r.Fail(field)
+	}
+	if address, _ := contact.NormaliseEmail(email); address != "" {
+		return id.Ref{Kind: k, ID: contact.ByEmail(x.Backend.Derive, address)}
+	}
+	return id.Ref{Kind: k, ID: x.Backend.Derive("imported "+k.String(), []byte(source))} // must never change
+}
+
+// check reads what the centre has, and sets the outcome that a write would have.
+func (m *conversationImport) check(ctx context.Context) (err *protocol.Error) {
+	var r service.Reader
+	m.conversation = importedRef(m.Exec, &r, id.Conversation, "id", m.from.ID, "")
+	m.customer = importedRef(m.Exec, &r, id.Contact, "customer.id", m.from.Customer.ID, m.from.Customer.Email)
+	switch {
+	case r.Err != nil:
+		return r.Err
+	case m.from.StartedAt <= 0:
+		return service.Invalid("started_at")
+	case m.from.Revision == "":
+		return service.Invalid("revision")
+	case len(m.from.Events) > maxImportedEvents:
+		return service.Invalid("events")
+	}
+	if m.view, err = service.ViewOf[*conv.View](ctx, m.Env, m.conversation); err != nil {
+		return err
+	}
+	m.customer.ID = cmp.Or(id.FromBytes(m.view.GetContact()), m.customer.ID)
+	if m.card, err = service.ViewOf[*ctc.View](ctx, m.Env, m.customer); err != nil {
+		return err
+	}
+	*m.result = protocol.ImportResult{Outcome: m.outcome(), Conv: m.conversation.String(), Position: strconv.FormatUint(m.view.GetImported().GetPosition(), 10)}
+	return nil
+}
+
+func (m *conversationImport) outcome() string {
+	v, retention := m.view, m.Backend.Config().Inbox(m.names.Find(id.Inbox, m.from.Inbox)).Retention()
+	switch {
+	case v.GetDeletedAt() != 0, m.from.StartedAt <= m.card.GetErasedAt():
+		return protocol.ImportErased
+	case v == nil && retention > 0 && m.from.EndedAt != 0 && m.from.EndedAt < m.Now().Add(-retention).UnixMilli():
+		return protocol.ImportExpired
+	case v == nil:
+		return protocol.ImportCreated
+	case v.Imported == nil, v.Imported.Revision == wire.Revision(m.from.Revision) && contact.HasImported(m.card, m.line()):
+		return protocol.ImportUnchanged
+	case !conversation.TakesImport(v):
+		return protocol.ImportContinued
+	}
+	return protocol.ImportUpdated
+}
+
+func (m *conversationImport) line() *ctc.Line {
+	return &ctc.Line{Conversation: m.conversation.ID.Bytes(), Inbox: m.names.Find(id.Inbox, m.from.Inbox).Bytes(), At: m.from.StartedAt, Ended: m.from.EndedAt != 0}
+}
+
+// commands returns all that is written.
+func (m *conversationImport) commands(ctx context.Context) (*wire.Unarchived, *protocol.Error) {
+	u, wrong := m.names.Read(m.from, m.customer.ID)
+	if wrong != nil {
+		return nil, protocol.NewError(protocol.Invalid).Say("%v", wrong)
+	}
+	stored := &conv.View{Id: m.conversation.ID.Bytes()}
+	for i, e := range u.Conversation.Events {
+		for _, f := range m.from.Events[i].Files {
+			p := e.Event.GetPosted()
+			if p == nil || len(p.Attachments) == conversation.MaxAttachments {
+				return nil, service.Invalid("files")
+			}
+			named, err := m.svc.Files.Named(ctx, m.Caller.Author(), stored, []protocol.File{f})
+			if err != nil && (err.Code == protocol.NotFound || err.Code == protocol.FileGone) {
+				err = protocol.NewError(protocol.Invalid).Say("a file was not stored with import_file within the last hour")
+			}
+			if err != nil {
+				return nil, err
+			}
+			p.Attachments = append(p.Attachments, named...)
+		}
+	}
+	return u, nil
+}
+
+// write writes the conversation before the card. An erasure of the customer then either finds the conversation on the card, or makes the
+// card refuse it. After a failure between the two, the next import completes the card.
+func (m *conversationImport) write(ctx context.Context) *protocol.Error {
+	u, err := m.commands(ctx)
+	if err != nil {
+		return err
+	}
+	ctx = context.WithoutCancel(ctx) // each command has a deadline of its own
+	reply, err := m.AskAsSystem(ctx, m.conversation, id.ID{}, &conv.Command{Body: &conv.Command_Import{Import: u.Conversation}})
+	switch r, _ := reply.(*conv.Reply); {
+	case err != nil && err.Code == protocol.Forbidden: // it has changed since the check
+		return protocol.NewError(protocol.Busy).After(service.RetryAfter)
+	case err != nil:
+		return err
+	case r.GetSeq() == 0:
+		m.result.Outcome = protocol.ImportUnchanged
+	}
+	m.result.Problems, u.Customer.Conversation = u.LeftOut, m.line()
+	if m.view != nil && contact.HasImported(m.card, u.Customer.Conversation) {
+		return nil
+	}
+	_, err = m.AskAsSystem(ctx, m.customer, id.ID{}, &ctc.Command{Body: &ctc.Command_Import{Import: u.Customer}})
+	if err != nil && err.Code == protocol.NotFound {
+		m.result.Outcome = protocol.ImportErased
+		_, err = m.AskAsSystem(ctx, m.conversation, id.ID{}, &conv.Command{Body: &conv.Command_Erase{Erase: &conv.Erase{Why: conv.EraseWhy_WITH_CUSTOMER}}})
+	}
+	return err
+}

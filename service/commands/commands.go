@@ -1,0 +1,73 @@
+// Package commands assembles the table of everything that customers, agents and programs may request.
+package commands
+
+import (
+	"net/http"
+	"net/netip"
+	"slices"
+
+	"parley/internal/outgoing"
+	"parley/service"
+	"parley/service/accounts"
+	"parley/service/archive"
+	"parley/service/conversations"
+	"parley/service/integrations"
+	"parley/service/reports"
+	"parley/service/settings"
+)
+
+// Options has the dependencies of each package of commands.
+type Options struct {
+	Conversations conversations.Options
+	Reports       reports.Options
+	Settings      settings.Options
+	Accounts      accounts.Options
+	Integrations  integrations.Options
+	Archive       archive.Options
+}
+
+// Services are the services of one gateway.
+type Services struct {
+	*service.Env
+	Conversations *conversations.Service
+	Reports       *reports.Service
+	Settings      *settings.Service
+	Accounts      *accounts.Service
+	Integrations  *integrations.Service
+	Archive       *archive.Service
+}
+
+// New returns the services, and sets the table of env to their commands.
+func New(env *service.Env, o Options) *Services {
+	o.Reports.DraftTable = Reference
+	return assemble(env, o)
+}
+
+func assemble(env *service.Env, o Options) *Services {
+	s := &Services{
+		Env:           env,
+		Conversations: conversations.New(env, o.Conversations),
+		Reports:       reports.New(env, o.Reports),
+		Settings:      settings.New(env, o.Settings),
+		Accounts:      accounts.New(env, o.Accounts),
+		Integrations:  integrations.New(env, o.Integrations),
+		Archive:       archive.New(env, o.Archive),
+	}
+	env.Table = service.NewTable(slices.Concat(
+		s.Conversations.Commands(),
+		s.Reports.Commands(),
+		s.Settings.Commands(),
+		s.Accounts.Commands(),
+		s.Integrations.Commands(),
+		s.Archive.Commands(),
+	))
+	return s
+}
+
+// Reference describes the commands, and runs those that change a configuration which is not saved. The others lack their dependencies.
+var Reference = assemble(&service.Env{}, Options{Integrations: integrations.Options{Outgoing: draftOutgoing}}).Table
+
+// draftOutgoing checks only the form of the addresses in a configuration that is not saved. With a transport, names are not looked up.
+var draftOutgoing = outgoing.New(outgoing.Options{
+	Allow: []netip.Prefix{netip.MustParsePrefix("0.0.0.0/0"), netip.MustParsePrefix("::/0")}, Transport: &http.Transport{},
+})

@@ -1,0 +1,185 @@
+package conversations
+
+import (
+	"context"
+	"crypto/hmac"
+	"encoding/base64"
+	"strconv"
+	"strings"
+	"unicode/utf8"
+
+	"parley/engine/articles"
+	"parley/engine/event"
+	"parley/engine/id"
+	"parley/engine/msg/art"
+	"parley/gateway/protocol"
+	"parley/internal/cpushare"
+	"parley/service"
+	"parley/service/backend"
+)
+
+const maxArticleQuery = 200 // code points
+
+// ArticleChanges counts the articles that were saved or deleted at this node.
+func (svc *Service) ArticleChanges() uint64 { return svc.articles.Load() }
+
+func (svc *Service) putArticle(_ context.Context, x *service.Exec, b *protocol.PutArticle) (service.Plan, *protocol.Error) {
+	var r service.Reader
+	a := &art.Article{Title: b.Title, Text: b.Text, Language: b.Language}
+	if b.ID != "" {
+		a.Id = r.IDBytes(id.Articles, "article", b.ID)
+	}
+	if b.Inbox != "" {
+		a.Inbox = r.IDBytes(id.Inbox, "inbox", b.Inbox)
+	}
+	put := &art.Put{Article: a, Expect: r.LimitText("expect", b.Expect, 40)}
+	return service.Plan{Target: articles.Base, Body: &art.Command{Body: &art.Command_Put{Put: put}}, OK: func(reply event.Message) any {
+		svc.articles.Add(1)
+		a, _ := reply.(*art.Reply)
+		return &protocol.OfArticle{Article: id.Format(id.Articles, id.FromBytes(a.GetId()))}
+	}}, r.Err
+}
+
+func (svc *Service) deleteArticle(_ context.Context, x *service.Exec, b *protocol.OfArticle) (service.Plan, *protocol.Error) {
+	var r service.Reader
+	remove := &art.Remove{Id: r.IDBytes(id.Articles, "article", b.Article)}
+	return service.Plan{Target: articles.Base, Body: &art.Command{Body: &art.Command_Remove{Remove: remove}}, OK: func(event.Message) any {
+		svc.articles.Add(1)
+		return protocol.Empty{}
+	}}, r.Err
+}
+
+func findArticles(ctx context.Context, x *service.Exec, b *protocol.FindArticles) (*protocol.ArticlesOK, *protocol.Error) {
+	var r service.Reader
+	find := &art.Find{Query: r.LimitText("query", b.Query, maxArticleQuery), Limit: uint32(r.PageLimit(b.Limit))}
+	after, err := base64.RawURLEncoding.DecodeString(b.After)
+	if err != nil {
+		r.Fail("after")
+	}
+	find.After = after
+	c := &art.Command{Body: &art.Command_Find{Find: find}}
+	if b.Article != "" {
+		c.Body = &art.Command_Get{Get: &art.Get{Id: r.IDBytes(id.Articles, "article", b.Article)}}
+	}
+	if r.Err != nil {
+		return nil, r.Err
+	}
+	reply, failed := x.Wait(ctx, articles.Base, c)
+	if failed != nil {
+		return nil, failed
+	}
+	found, _ := reply.(*art.Reply)
+	ok := &protocol.ArticlesOK{Articles: []protocol.ArticleRow{}}
+	for _, f := range found.GetFound() {
+		ok.Articles = append(ok.Articles, protocol.ArticleRow{
+			ID: id.Format(id.Articles, id.FromBytes(f.Article.Id)), Version: f.Version, Suggested: f.Suggested, Solved: f.Solved, Cursor: base64.RawURLEncoding.EncodeToString(f.After),
+			Article: protocol.Article{Title: f.Article.Title, Text: f.Article.Text, Language: f.Article.Language, Inbox: id.Format(id.Inbox, id.FromBytes(f.Article.Inbox))},
+		})
+	}
+	rows, cut := service.Fitting(ok.Articles, false)
+	ok.Articles, ok.More = rows, found.GetMore() || cut
+	return ok, nil
+}
+
+// suggest counts what it suggests to customers, so that supervisors see how often an article helps.
+func (svc *Service) suggest(ctx context.Context, x *service.Exec, b *protocol.Suggest) (*protocol.SuggestOK, *protocol.Error) {
+	var r service.Reader
+	s := &art.Suggest{Text: r.Text(b.Text, 0, x.TextLimit), Language: r.LimitText("language", b.Language, 35), Inbox: x.Caller.Inbox.Bytes()}
+	customer := x.Caller.Role == service.Customer
+	if !customer && b.Inbox != "" {
+		s.Inbox = r.IDBytes(id.Inbox, "inbox", b.Inbox)
+	}
+	if r.Err != nil {
+		return nil, r.Err
+	}
+	reply, failed := service.AskArticles(ctx, x.Backend, &art.Command{Body: &art.Command_Suggest{Suggest: s}})
+	if failed != nil {
+		return nil, failed
+	}
+	ok := &protocol.SuggestOK{Articles: []protocol.Suggested{}}
+	for _, f := range reply.GetFound() {
+		i := id.FromBytes(f.Article.Id)
+		ok.Articles = append(ok.Articles, protocol.Suggested{ID: id.Format(id.Articles, i), Title: f.Article.Title, Text: f.Article.Text})
+		if customer {
+			svc.uses.add(articles.Base, i)
+		}
+	}
+	if customer && len(ok.Articles) > 0 && x.Backend.Config().Inbox(x.Caller.Inbox).GetArticles() {
+		ok.Arrival = arrival(x, x.Now().UnixMilli())
+	}
+	return ok, nil
+}
+
+// arrival returns the proof that the caller asked at a time, unix ms. It is signed, so that nobody can choose a place in the line.
+func arrival(x *service.Exec, at int64) string {
+	stamp := strconv.FormatInt(at, 10)
+	signature := x.Backend.Derive("arrival", append(x.Caller.ID.Bytes(), stamp...))
+	return stamp + "." + base64.RawURLEncoding.EncodeToString(signature[:])
+}
+
+// arrived returns the time that a proof of the caller contains, or 0. A wrong proof is no reason to refuse a conversation: the customer may
+// have signed in since.
+func arrived(x *service.Exec, proof string) int64 {
+	stamp, _, found := strings.Cut(proof, ".")
+	if !found {
+		return 0
+	}
+	at, err := strconv.ParseInt(stamp, 10, 64)
+	if err != nil || !hmac.Equal([]byte(proof), []byte(arrival(x, at))) {
+		return 0
+	}
+	return at
+}
+
+func solved(ctx context.Context, x *service.Exec, b *protocol.OfArticle) (*protocol.Empty, *protocol.Error) {
+	var r service.Reader
+	count := &art.Counts{Id: r.IDBytes(id.Articles, "article", b.Article), Solved: 1, Queue: x.Backend.Config().Inbox(x.Caller.Inbox).GetQueue()}
+	if r.Err != nil {
+		return nil, r.Err
+	}
+	_, err := service.AskArticles(ctx, x.Backend, &art.Command{Body: &art.Command_Count{Count: &art.Count{Counts: []*art.Counts{count}}}})
+	return &protocol.Empty{}, err
+}
+
+// PublicArticles returns the articles for the customers of an inbox that have the words of a query, in the order of their titles.
+func PublicArticles(ctx context.Context, b backend.Backend, inbox id.ID, query string) ([]*art.Article, *protocol.Error) {
+	if utf8.RuneCountInString(query) > maxArticleQuery {
+		return nil, service.Invalid("q")
+	}
+	var all []*art.Article
+	for find := (&art.Find{Query: query, Limit: articles.MaxFound}); ; {
+		reply, err := service.AskArticles(ctx, b, &art.Command{Body: &art.Command_Find{Find: find}})
+		if err != nil {
+			return nil, err
+		}
+		for _, f := range reply.GetFound() {
+			if of := id.FromBytes(f.Article.Inbox); of.IsZero() || of == inbox {
+				all = append(all, f.Article)
+			}
+		}
+		if !reply.GetMore() {
+			return all, nil
+		}
+		if err := cpushare.Yield(ctx); err != nil {
+			return nil, service.Fault(err)
+		}
+		find = &art.Find{Query: query, Limit: articles.MaxFound, After: reply.Found[len(reply.Found)-1].After}
+	}
+}
+
+// PublicArticle returns an article for the customers of an inbox.
+func PublicArticle(ctx context.Context, b backend.Backend, inbox id.ID, name string) (*art.Article, *protocol.Error) {
+	i, bad := id.Parse(id.Articles, name)
+	if bad != nil {
+		return nil, protocol.NewError(protocol.NotFound)
+	}
+	reply, err := service.AskArticles(ctx, b, &art.Command{Body: &art.Command_Get{Get: &art.Get{Id: i.Bytes()}}})
+	if err != nil {
+		return nil, err
+	}
+	a := reply.Found[0].Article
+	if of := id.FromBytes(a.Inbox); !of.IsZero() && of != inbox {
+		return nil, protocol.NewError(protocol.NotFound)
+	}
+	return a, nil
+}

@@ -1,0 +1,180 @@
+// Package conversations has the commands of customers and agents about conversations, contacts, canned responses and articles.
+package conversations
+
+import (
+	"sync/atomic"
+
+	"parley/engine/id"
+	"parley/engine/msg/conv"
+	"parley/gateway/protocol"
+	"parley/service"
+	"parley/service/limit"
+)
+
+// Options are the dependencies of the commands.
+type Options struct {
+	Files service.Files
+	// StartsHour is how many conversations a browser may start in an hour, half of them at once; 0 = any number.
+	StartsHour int
+}
+
+// Service runs the commands. It is safe for concurrent use.
+type Service struct {
+	*service.Env
+	Options
+
+	// uses counts how often canned responses are used.
+	uses *uses
+	// starts limits how many conversations a browser begins.
+	starts limit.Buckets[id.ID]
+	// chunks limits the streams of each conversation.
+	chunks   limit.Buckets[id.ID]
+	articles atomic.Uint64 // see ArticleChanges
+}
+
+// New returns a Service.
+func New(env *service.Env, o Options) *Service {
+	svc := &Service{Env: env, Options: o, uses: &uses{Backend: env.Backend}}
+	svc.starts.Rate, svc.starts.Burst = float64(o.StartsHour)/3600, max(1, o.StartsHour/2)
+	return svc
+}
+
+// FlushUses writes the counts of canned responses and articles that are only in memory.
+func (svc *Service) FlushUses() { svc.uses.Flush() }
+
+// Commands returns the rows of this package.
+func (svc *Service) Commands() []*service.Command {
+	return []*service.Command{
+		withLastAgent(service.NewWrite[protocol.Start, protocol.StartOK](service.Command{Name: "start", Customers: true,
+			Summary: "Start a conversation with its first message."}, svc.start)),
+		blockingForStaff(service.NewWrite[protocol.Ticket, protocol.StartOK](service.Command{Name: "ticket", Customers: true, Needs: service.ConversationCreate,
+			Summary: "Send a message that is answered by e-mail, or turn a waiting conversation into one. If that has ended, a new one begins. Agents create a ticket from a conversation, or for a customer who has telephoned, for example."}, svc.ticket)),
+		withFiles(service.NewWrite[protocol.Send, protocol.SendOK](service.Command{Name: "send", Customers: true, Needs: service.ConversationReply,
+			Summary: "Send a message. A message to a closed conversation starts a new one that is linked to it."}, svc.send)),
+		service.Blocking(service.NewWrite[protocol.OfMessage, protocol.Empty](service.Command{Name: "delete_message", Customers: true, Needs: service.MessageDelete,
+			Summary: "Delete a message for both sides: one's own for 15 minutes, supervisors any."}, deleteMessage)),
+		service.Blocking(service.NewWrite[protocol.RedactMessage, protocol.Empty](service.Command{Name: "redact_message", Needs: service.MessageRedact,
+			Summary: "Mask parts of a message for both sides, and erase them from the files of all nodes. The original of its e-mail is erased too."}, redactMessage)),
+		service.NewWrite[protocol.GiveEmail, protocol.Empty](service.Command{Name: "give_email", Customers: true,
+			Summary: "Answer the question for the e-mail address. It is stored with the customer, and proves nothing."}, giveEmail),
+		service.NewWrite[protocol.OfConv, protocol.Empty](service.Command{Name: "end", Customers: true, Summary: "End the conversation."}, end),
+		service.Blocking(service.NewWrite[protocol.OfConv, protocol.Empty](service.Command{Name: "live", Customers: true,
+			Summary: "Chat instead of waiting for an e-mail: a ticket that no agent has becomes a live conversation, at the end of the line."}, live)),
+		service.NewWrite[protocol.Transcript, protocol.Empty](service.Command{Name: "transcript", Customers: true, Needs: service.ConversationReply,
+			Summary: "Send a conversation by e-mail, without notes. The event mail has the result."}, transcript),
+		service.NewWrite[protocol.Rate, protocol.Empty](service.Command{Name: "rate", Customers: true, Summary: "Rate a conversation after its end."}, rate),
+		withFiles(service.NewWrite[protocol.Send, protocol.SendOK](service.Command{Name: "note", Needs: service.ConversationNote,
+			Summary: "Write an internal note. Customers never see it."}, svc.note)),
+		service.NewWrite[protocol.OfOffer, protocol.SeqOK](service.Command{Name: "accept", Needs: service.AccountUse, Summary: "Accept an offered conversation."}, accept),
+		service.NewWrite[protocol.Decline, protocol.Empty](service.Command{Name: "decline", Needs: service.AccountUse, Summary: "Decline an offered conversation."}, decline),
+		service.NewWrite[protocol.Resolve, protocol.ResolveOK](service.Command{Name: "resolve", Needs: service.ConversationResolve, Summary: "Resolve a conversation."}, resolve),
+		service.NewWrite[protocol.OfConv, protocol.Empty](service.Command{Name: "reopen", Needs: service.ConversationResolve, Summary: "Reopen a resolved conversation."},
+			plain(&conv.Command{Body: &conv.Command_Reopen{Reopen: &conv.Reopen{}}})),
+		service.NewWrite[protocol.Unassign, protocol.Empty](service.Command{Name: "unassign", Needs: service.ConversationAssign,
+			Summary: "Return a conversation to its queue."}, unassign),
+		service.NewWrite[protocol.SetStatus, protocol.Empty](service.Command{Name: "set_status", Needs: service.ConversationResolve,
+			Summary: "Set the status by hand: pending, on hold and snoozed conversations use no slot."}, setStatus),
+		service.NewWrite[protocol.SetPriority, protocol.Empty](service.Command{Name: "set_priority", Needs: service.ConversationLabel,
+			Summary: "Set which conversations of a queue come first."}, setPriority),
+		service.NewWrite[protocol.SetSkills, protocol.SetSkillsOK](service.Command{Name: "set_skills", Needs: service.ConversationLabel,
+			Summary: "Set the skills that an agent needs to be offered a conversation."}, setSkills),
+		service.NewWrite[protocol.OfConv, protocol.Empty](service.Command{Name: "mute", Needs: service.ConversationResolve,
+			Summary: "Resolve a conversation that the customer's messages do not reopen. The customer is not told."},
+			plain(&conv.Command{Body: &conv.Command_Mute{Mute: &conv.Mute{}}})),
+		service.NewWrite[protocol.OfConv, protocol.Empty](service.Command{Name: "unmute", Needs: service.ConversationResolve,
+			Summary: "Let the customer's messages reopen the conversation again."},
+			plain(&conv.Command{Body: &conv.Command_Mute{Mute: &conv.Mute{Off: true}}})),
+		service.NewWrite[protocol.Delete, protocol.Empty](service.Command{Name: "delete", Needs: service.ConversationDelete,
+			Summary: "Delete a conversation. One that is open ends. Supervisors can restore it for 30 days."},
+			deleteConversation),
+		service.NewWrite[protocol.OfConv, protocol.Empty](service.Command{Name: "restore", Needs: service.ConversationDelete,
+			Summary: "Restore a deleted conversation. It stays closed."},
+			plain(&conv.Command{Body: &conv.Command_Restore{Restore: &conv.Restore{}}})),
+		service.NewWrite[protocol.OfConv, protocol.Empty](service.Command{Name: "send_mail", Needs: service.ConversationReply,
+			Summary: "Send the e-mails of a conversation now that are late, and again the replies whose e-mail has failed."},
+			plain(&conv.Command{Body: &conv.Command_SendMail{SendMail: &conv.SendMail{}}})),
+		service.Blocking(service.NewWrite[protocol.Transfer, protocol.Empty](service.Command{Name: "transfer", Needs: service.ConversationAssign,
+			Summary: "Move a conversation to another queue, or ask another agent to take it over."}, transfer)),
+		service.NewWrite[protocol.Invite, protocol.Empty](service.Command{Name: "invite", Needs: service.ConversationAssign,
+			Summary: "Ask another agent to take part in a conversation."}, invite),
+		service.NewWrite[protocol.Leave, protocol.Empty](service.Command{Name: "leave", Needs: service.AccountUse,
+			Summary: "Stop taking part in a conversation, or take back an invitation or an open transfer."}, leave),
+		service.NewWrite[protocol.OfConv, protocol.Empty](service.Command{Name: "pick", Needs: service.AccountUse, Summary: "Take a waiting conversation from its queue."}, pick),
+		service.NewWrite[protocol.Assign, protocol.Empty](service.Command{Name: "assign", Needs: service.ConversationAssign,
+			Summary: "Assign a conversation to an agent."}, assign),
+		service.NewWrite[protocol.OfConv, protocol.Empty](service.Command{Name: "end_wrap_up", Needs: service.AccountUse,
+			Summary: "End one's wrap-up after a chat, which frees its slot."}, endWrapUp),
+		service.NewWrite[protocol.OfConv, protocol.Empty](service.Command{Name: "read_mention", Needs: service.AccountUse,
+			Summary: "Mark the mention of oneself in a conversation as read."}, readMention),
+		service.Blocking(service.NewWrite[protocol.PutBan, protocol.BanOK](service.Command{Name: "ban", Needs: service.ContactBan,
+			Summary: "Refuse a customer, and on request the browser and addresses, and close the customer's conversations. Agents ban customers whom they have served."}, banContact)),
+		service.NewWrite[protocol.Unban, protocol.Empty](service.Command{Name: "unban", Needs: service.BanManage, Summary: "Lift a ban."}, unban),
+		service.NewRead(service.Command{Name: "bans", Needs: service.BanManage, Summary: "List the bans of the customers of one's queues, the newest first."}, listBans),
+		service.AsQuery(service.NewRead(service.Command{Name: "contacts", Needs: service.ContactRead,
+			Summary: "Search the customers whose conversations one may read, the most recent first."}, findContacts)),
+		service.Blocking(service.NewWrite[protocol.EditContact, protocol.Empty](service.Command{Name: "edit_contact", Needs: service.ContactEdit,
+			Summary: "Change a customer's name and e-mail address."}, editContact)),
+		service.Blocking(service.NewWrite[protocol.MergeContacts, protocol.Empty](service.Command{Name: "merge_contacts", Needs: service.ContactEdit,
+			Summary: "Merge two records of one customer, for agents only. It can be undone for 30 days."}, mergeContacts)),
+		service.Blocking(service.NewWrite[protocol.SeparateContacts, protocol.Empty](service.Command{Name: "separate_contacts", Needs: service.ContactEdit,
+			Summary: "Undo a merge. Both records are as they were, and keep what was written to them since."}, separateContacts)),
+		ofContact(service.NewWrite[protocol.Relabel, protocol.Empty](service.Command{Name: "label", Customers: true, Needs: service.ConversationLabel, Or: service.ContactEdit,
+			Summary: "Add and remove labels of a conversation or a contact. Customers set those that websites may set."}, label),
+			func(b *protocol.Relabel) string { return b.Contact }),
+		ofContact(service.NewWrite[protocol.SetAttributes, protocol.Empty](service.Command{Name: "set_attributes", Customers: true, Needs: service.ConversationLabel, Or: service.ContactEdit,
+			Summary: "Set custom attributes of a conversation or a contact. Customers set those that websites may set."}, setAttributes),
+			func(b *protocol.SetAttributes) string { return b.Contact }),
+		service.NewRead(service.Command{Name: "history", Customers: true, Needs: service.ConversationRead,
+			Summary: "Return a page of a conversation's events in ascending order."}, history),
+		service.NewRead(service.Command{Name: "view", Needs: service.ConversationRead, Summary: "Return the current state of a conversation."}, view),
+		service.NewRead(service.Command{Name: "find", Needs: service.ConversationRead, Summary: "Return a conversation by its number, as people see it."}, find),
+		service.AsQuery(service.NewRead(service.Command{Name: "list", Needs: service.ConversationRead,
+			Summary: "List the conversations of one's queues and those in which one took part."}, list)),
+		service.AsQuery(service.NewRead(service.Command{Name: "search", Needs: service.ConversationRead,
+			Summary: "Find the conversations that one may read by their messages, notes, names, addresses, numbers, labels and files."}, search)),
+		service.NewRead(service.Command{Name: "card", Needs: service.ContactRead, Summary: "Return a customer's contact details and conversations."}, card),
+		service.AsQuery(service.NewRead(service.Command{Name: "answers", Needs: service.ResponseRead, Summary: "Search the canned responses that one may use."}, findAnswers)),
+		service.NewWrite[protocol.PutAnswer, protocol.OfAnswer](service.Command{Name: "put_answer", Needs: service.ResponseEdit,
+			Summary: "Create or change a canned response: one's own, as a supervisor one of a queue, as an administrator one for everyone."}, putAnswer),
+		service.NewWrite[protocol.ImportAnswers, protocol.ImportedOK](service.Command{Name: "import_answers", Needs: service.ResponseEdit,
+			Summary: "Create or change several canned responses, all or none."}, importAnswers),
+		service.NewWrite[protocol.OfAnswer, protocol.Empty](service.Command{Name: "delete_answer", Needs: service.ResponseEdit,
+			Summary: "Delete a canned response."}, deleteAnswer),
+		service.AsQuery(service.NewRead(service.Command{Name: "articles", Needs: service.ArticleRead, Summary: "Search the articles of the knowledge base."}, findArticles)),
+		service.NewWrite[protocol.PutArticle, protocol.OfArticle](service.Command{Name: "put_article", Needs: service.ArticleEdit,
+			Summary: "Create or change an article."}, svc.putArticle),
+		service.NewWrite[protocol.OfArticle, protocol.Empty](service.Command{Name: "delete_article", Needs: service.ArticleEdit,
+			Summary: "Delete an article."}, svc.deleteArticle),
+		service.AsQuery(service.NewRead(service.Command{Name: "suggest", Customers: true, Needs: service.ArticleRead,
+			Summary: "Find articles that may answer a question."}, svc.suggest)),
+		service.NewRead(service.Command{Name: "solved", Customers: true, Summary: "Say that a suggested article has answered the question, so that no agent is needed."}, solved),
+		service.NewRead(service.Command{Name: "views", Needs: service.AccountUse,
+			Summary: "Return the saved views that one has, and the columns of one's lists."}, readSavedViews),
+		service.NewWrite[protocol.PutView, protocol.OfView](service.Command{Name: "put_view", Needs: service.AccountUse,
+			Summary: "Save or change a view: one's own, or as a supervisor one for everybody."}, putView),
+		service.NewWrite[protocol.OfView, protocol.Empty](service.Command{Name: "delete_view", Needs: service.AccountUse, Summary: "Delete a saved view."}, deleteView),
+		service.NewWrite[protocol.SetColumns, protocol.Empty](service.Command{Name: "set_columns", Needs: service.AccountUse,
+			Summary: "Choose the columns of one's lists."}, setColumns),
+		service.NewSession[protocol.OfConv, protocol.RowOK](service.Command{Name: "open", Needs: service.AccountUse, Summary: "Follow a conversation that one does not have."}),
+		service.NewSession[protocol.OfConv, protocol.Empty](service.Command{Name: "close", Needs: service.AccountUse, Summary: "Stop following it."}),
+		service.NewSession[protocol.Watch, protocol.Empty](service.Command{Name: "watch", Needs: service.AccountUse,
+			Summary: "Subscribe to pushes about the queues or the agents."}),
+		service.NewSession[protocol.Watch, protocol.Empty](service.Command{Name: "unwatch", Needs: service.AccountUse, Summary: "End this subscription."}),
+		readsLog(service.NewVolatile(service.Command{Name: "marks", Customers: true, Needs: service.AccountUse, Summary: "Report how far one has received and read."}, marks)),
+		service.NewVolatile(service.Command{Name: "typing", Customers: true, Needs: service.AccountUse, Summary: "Report that one is typing."}, typing),
+		service.Blocking(service.NewVolatile(service.Command{Name: "stream", Needs: service.ConversationReply,
+			Summary: "Show both sides a message while it is being written, at most 10 times a second. Nothing is stored; `send` finishes it."}, svc.stream)),
+		service.NewVolatile(service.Command{Name: "viewing", Needs: service.AccountUse,
+			Summary: "Report that one has a conversation on the screen. Repeat it every 25 s."}, viewing),
+		service.NewVolatile(service.Command{Name: "peek", Customers: true, Summary: "Show the agent the whole text that one is typing. An empty text clears it."}, peek),
+		service.NewVolatile(service.Command{Name: "visit", Customers: true, Summary: "Report the page that one looks at. Agents who answer see the last ten."}, visit),
+		service.NewVolatile(service.Command{Name: "ping", Customers: true, Needs: service.AccountUse, Summary: "Check the connection. The server only answers."}, ping),
+		service.NewRead(service.Command{Name: "role_options", Needs: service.AgentManage,
+			Summary: "List the permissions that a custom role can have, and the ready-made roles."}, service.RoleOptions),
+		service.NewWrite[protocol.Handover, protocol.Empty](service.Command{Name: "handover", Needs: service.ConversationAssign,
+			Summary: "Move a conversation from its bot to a queue."}, handover),
+		service.NewWrite[protocol.OfConv, protocol.Empty](service.Command{Name: "request_agent", Customers: true,
+			Summary: "Ask for a person instead of the bot. The bot cannot prevent it."},
+			plain(&conv.Command{Body: &conv.Command_HandOver{HandOver: &conv.HandOver{}}})),
+	}
+}

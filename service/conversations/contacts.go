@@ -1,0 +1,125 @@
+package conversations
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"strings"
+
+	"parley/engine/centre"
+	"parley/engine/id"
+	"parley/engine/listing"
+	"parley/engine/msg/ctc"
+	"parley/engine/spelling"
+	"parley/gateway/protocol"
+	"parley/internal/contactmask"
+	"parley/service"
+)
+
+// maxSearched is how many conversations one search reads. Next continues it, also if nobody was found.
+const maxSearched = 2_000
+
+// findContacts takes the customers from the list of conversations, which every agent sees in part only. An index of customers would need
+// the same permissions for each of them.
+func findContacts(ctx context.Context, x *service.Exec, b *protocol.FindContacts) (*protocol.ContactsOK, *protocol.Error) {
+	var r service.Reader
+	limit := r.PageLimit(b.Limit)
+	r.LimitText("query", b.Query, maxListText)
+	if r.Err != nil {
+		return nil, r.Err
+	}
+	query := spelling.Search(strings.TrimSpace(b.Query))
+	ok, seen := &protocol.ContactsOK{Contacts: []protocol.ContactRow{}}, map[string]bool{}
+	after, most := b.After, listing.MaxLimit
+	for range maxSearched / listing.MaxLimit {
+		page, err := listPage(ctx, x, &protocol.List{Text: b.Query, After: after, Limit: &most, CountLimit: 1})
+		if err != nil {
+			return nil, err
+		}
+		ok.Partial = ok.Partial || page.Partial
+		for _, r := range page.Rows {
+			after = r.Cursor
+			name, email := r.Name, r.Email
+			if x.Caller.Masked() {
+				name, email = contactmask.Text(name), ""
+			}
+			if seen[r.Contact] || !strings.Contains(spelling.Search(name), query) && !strings.Contains(spelling.Search(email), query) {
+				continue
+			}
+			seen[r.Contact] = true
+			ok.Contacts = append(ok.Contacts, protocol.ContactRow{Contact: r.Contact, Name: r.Name, Email: r.Email, ActiveAt: r.ActiveAt, Cursor: r.Cursor})
+			if len(ok.Contacts) == limit {
+				ok.More, ok.Next = true, after
+				return ok, nil
+			}
+		}
+		if !page.More || len(page.Rows) == 0 {
+			if addWithoutConversation(ctx, x, ok, b.Query, limit) != nil {
+				ok.Partial = true
+			}
+			return ok, nil
+		}
+	}
+	ok.More, ok.Next = len(ok.Contacts) > 0, after
+	return ok, nil
+}
+
+func editContact(ctx context.Context, x *service.Exec, b *protocol.EditContact) (service.Plan, *protocol.Error) {
+	var r service.Reader
+	target := id.Ref{Kind: id.Contact, ID: r.ID(id.Contact, "contact", b.Contact)}
+	if r.Err != nil {
+		return service.Plan{}, r.Err
+	}
+	target, err := x.MayReadContact(ctx, target)
+	return service.Plan{Target: target, Body: &ctc.Command{Body: &ctc.Command_Update{Update: &ctc.Update{Name: b.Name, Email: b.Email}}}}, err
+}
+
+// mergeContacts takes from the other record what the remaining one does not have, and the fields that the agent has chosen.
+func mergeContacts(ctx context.Context, x *service.Exec, b *protocol.MergeContacts) (service.Plan, *protocol.Error) {
+	var r service.Reader
+	target, with := id.Ref{Kind: id.Contact, ID: r.ID(id.Contact, "contact", b.Contact)}, id.Ref{Kind: id.Contact, ID: r.ID(id.Contact, "with", b.With)}
+	if r.Err != nil {
+		return service.Plan{}, r.Err
+	}
+	v, err := x.LoadContact(ctx, target)
+	if err == nil {
+		err = x.MayReadOf(ctx, v)
+	}
+	if err != nil {
+		return service.Plan{}, err
+	}
+	other, err := x.LoadRecord(ctx, with)
+	if err == nil {
+		err = x.MayReadOf(ctx, other)
+	}
+	if err != nil {
+		return service.Plan{}, err
+	}
+	if err := cmp.Or(x.CheckAddress(ctx, v), x.CheckAddress(ctx, other)); err != nil { // a ban of one record extends to the other
+		return service.Plan{}, err
+	}
+	m := &ctc.Merge{Contact: other.Id, Labels: &centre.LabelChange{Add: other.Labels}, Attributes: &centre.ValueChange{}}
+	if v.Name == "" || b.Name {
+		m.Name = other.Name
+	}
+	if v.Email == "" || b.Email {
+		m.Email = other.Email
+	}
+	for _, a := range other.Attributes {
+		if centre.ValueOf(v.Attributes, a.Key) == nil || slices.Contains(b.Attributes, a.Key) {
+			m.Attributes.Values = append(m.Attributes.Values, a)
+		}
+	}
+	return service.Plan{Target: id.Ref{Kind: id.Contact, ID: id.FromBytes(v.Id)}, Body: &ctc.Command{Body: &ctc.Command_Merge{Merge: m}}}, nil
+}
+
+func separateContacts(ctx context.Context, x *service.Exec, b *protocol.SeparateContacts) (service.Plan, *protocol.Error) {
+	var r service.Reader
+	target := id.Ref{Kind: id.Contact, ID: r.ID(id.Contact, "contact", b.Contact)}
+	c := &ctc.Separate{Contact: r.IDBytes(id.Contact, "from", b.From)}
+	if r.Err != nil {
+		return service.Plan{}, r.Err
+	}
+	target, err := x.MayReadContact(ctx, target)
+	return service.Plan{Target: target, Body: &ctc.Command{Body: &ctc.Command_Separate{Separate: c}}}, err
+}

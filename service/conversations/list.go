@@ -1,0 +1,199 @@
+package conversations
+
+import (
+	"context"
+	"encoding/base64"
+	"encoding/binary"
+
+	"parley/engine/centre"
+	"parley/engine/id"
+	"parley/engine/listing"
+	"parley/gateway/protocol"
+	"parley/index"
+	"parley/service"
+	"parley/service/wire"
+)
+
+var sorts = map[string]listing.Sort{
+	"": listing.Sort_NEWEST_ACTIVITY, "activity": listing.Sort_NEWEST_ACTIVITY, "started": listing.Sort_NEWEST_START, "unanswered": listing.Sort_OLDEST_UNANSWERED,
+	"due": listing.Sort_FIRST_DUE,
+}
+
+var columns = map[string]listing.Column{
+	"": listing.Column_COLUMN_UNSET, "name": listing.Column_NAME, "email": listing.Column_EMAIL, "served": listing.Column_SERVED,
+	"started": listing.Column_STARTED, "duration": listing.Column_DURATION, "idle": listing.Column_IDLE,
+}
+
+var queueFigures = map[string]listing.Figure{
+	"": listing.Figure_FIGURE_UNSET, "answered": listing.Figure_ANSWERED, "late": listing.Figure_LATE, "abandoned": listing.Figure_ABANDONED,
+}
+
+// maxListText is the longest text that lists are searched for, in code points.
+const maxListText = 200
+
+// maxListFilters is the largest number of labels, and of attributes, by which a list is filtered. Each is checked for every conversation.
+const maxListFilters = 100
+
+func list(ctx context.Context, x *service.Exec, b *protocol.List) (*protocol.ListOK, *protocol.Error) {
+	ok, err := listPage(ctx, x, b)
+	if err != nil {
+		return nil, err
+	}
+	rows, cut := service.Fitting(ok.Rows, false)
+	ok.Rows, ok.More = rows, ok.More || cut
+	return ok, nil
+}
+
+// listPage returns the conversations of an agent's queues and teams, and those in which they took part. Filtered by a customer whom they are
+// serving, it returns all of that customer's.
+func listPage(ctx context.Context, x *service.Exec, b *protocol.List) (*protocol.ListOK, *protocol.Error) {
+	c := x.Backend.Config()
+	q, bad := listQuery(b, c)
+	switch {
+	case bad != nil:
+		return nil, bad
+	case q.Deleted && !x.Caller.Can(service.ConversationDelete):
+		return nil, x.Caller.Lacks(service.ConversationDelete)
+	case q.Now == 0:
+		q.Now = x.Now().UnixMilli()
+	}
+	serving := false
+	if len(q.Contact) > 0 && !q.Deleted { // of deleted conversations only queue and team count
+		if serving, bad = x.ServesWhole(ctx, id.FromBytes(q.Contact)); bad != nil {
+			return nil, bad
+		}
+	}
+	q.Viewer, q.Readable = x.Caller.ID.Bytes(), !serving
+	if serving || x.Backend.ClusterVersion() < 4 { // older nodes do not know Readable
+		for queue := range c.Queues {
+			if serving || c.Sees(x.Caller.ID, queue) || c.Sees(x.Caller.ID, c.Serving(queue)) {
+				q.Queues = append(q.Queues, queue.Bytes())
+			}
+		}
+	}
+	if b.Team != "" && len(q.Owners) == 0 { // the index would take this for no filter
+		return &protocol.ListOK{Rows: []protocol.ListRow{}}, nil
+	}
+	page, partial := index.List.Ask(ctx, x.Backend, q)
+	ok := &protocol.ListOK{Rows: []protocol.ListRow{}, More: page.More, Total: int(page.Total), Partial: partial,
+		Counts: protocol.Counts{Mine: int(page.Mine), Unassigned: int(page.Unassigned), All: int(page.All)}}
+	for _, r := range page.Rows {
+		row := wire.ListRow(r, c)
+		row.Cursor = cursor(q, r)
+		ok.Rows = append(ok.Rows, row)
+	}
+	return ok, nil
+}
+
+func listQuery(b *protocol.List, config *centre.Config) (*listing.Query, *protocol.Error) {
+	switch {
+	case len(b.Labels) > maxListFilters:
+		return nil, service.Invalid("labels").Say("A list is filtered by at most %d labels.", maxListFilters)
+	case len(b.Attributes) > maxListFilters:
+		return nil, service.Invalid("attributes").Say("A list is filtered by at most %d attributes.", maxListFilters)
+	}
+	r := service.Reader{}
+	q := &listing.Query{
+		Queue: r.Filter(id.Queue, "queue", b.Queue), Owner: r.Filter(id.Agent, "owner", b.Owner), Contact: r.Filter(id.Contact, "contact", b.Contact),
+		Since: b.Since, Until: b.Until, Abandoned: b.Abandoned, RatedSince: b.RatedSince, Sort: service.Word(&r, "sort", b.Sort, sorts), Limit: service.PageDefault,
+		Mine: b.Mine, Unassigned: b.Unassigned, Ended: b.Ended, Deleted: b.Deleted, Text: r.LimitText("text", b.Text, maxListText),
+		Labels: readLabels(&r, b.Labels, config.Labels), Attributes: readValues(&r, b.Attributes), Column: service.Word(&r, "column", b.Column, columns), Descending: b.Descending,
+		Inbox: r.Filter(id.Inbox, "inbox", b.Inbox), Unsent: b.Unsent, Figure: service.Word(&r, "figure", b.Figure, queueFigures),
+		Owners: r.Team(b.Team, config).GetMembers(),
+	}
+	if b.Column != "" && b.Sort != "" || b.Column == "" && b.Descending {
+		r.Fail("column")
+	}
+	style, known := wire.StyleOf(b.Style)
+	if !known {
+		r.Fail("style")
+	}
+	q.Style = style
+	if b.Status != "" {
+		status, known := wire.StatusOf(b.Status)
+		if !known {
+			r.Fail("status")
+		}
+		q.Status = status
+	}
+	if b.Kind != "" {
+		kind, known := wire.KindOf(b.Kind)
+		if !known {
+			r.Fail("kind")
+		}
+		q.Kind = &kind
+	}
+	if b.Score != "" {
+		score, known := wire.ScoreOf(b.Score)
+		if !known {
+			r.Fail("score")
+		}
+		q.Score = score
+	}
+	if b.RatedSince < 0 {
+		r.Fail("rated_since")
+	}
+	if b.Since < 0 {
+		r.Fail("since")
+	}
+	if b.Until < 0 {
+		r.Fail("until")
+	}
+	if b.Limit != nil {
+		if *b.Limit < 1 || *b.Limit > listing.MaxLimit {
+			r.Fail("limit")
+		}
+		q.Limit = uint32(*b.Limit)
+	}
+	if q.CountLimit = uint32(b.CountLimit); int(q.CountLimit) != b.CountLimit {
+		r.Fail("count_limit")
+	}
+	if b.After != "" {
+		if !position(q, b.After) {
+			r.Fail("after")
+		}
+	}
+	if r.Err != nil {
+		return nil, r.Err.Say("The value of %s is not allowed.", r.Err.Details["field"])
+	}
+	return q, nil
+}
+
+// The length of a cursor: the sort, the rank and the conversation's id. That of a column has also the query's time, and ends with the row's key.
+const (
+	cursorBytes       = 1 + 8 + 16
+	columnCursorBytes = cursorBytes + 8
+)
+
+// columnMark stands before a column in the first byte of a cursor, where other cursors have a sort.
+const columnMark = 0x80
+
+// cursor encodes the position of a row. It stays valid when the conversation moves in the order.
+func cursor(q *listing.Query, r *listing.Row) string {
+	b := binary.BigEndian.AppendUint64([]byte{order(q)}, uint64(r.Rank))
+	b = append(b, r.View.Id...)
+	if q.Column != 0 {
+		b = append(binary.BigEndian.AppendUint64(b, uint64(q.Now)), r.Key...)
+	}
+	return base64.RawURLEncoding.EncodeToString(b)
+}
+
+func order(q *listing.Query) byte {
+	if q.Column != 0 {
+		return columnMark | byte(q.Column)
+	}
+	return byte(q.Sort)
+}
+
+// position decodes a cursor into the query. It returns false if the cursor is invalid or belongs to another order.
+func position(q *listing.Query, text string) bool {
+	b, err := base64.RawURLEncoding.DecodeString(text)
+	if err != nil || len(b) < cursorBytes || b[0] != order(q) || q.Column == 0 && len(b) > cursorBytes || q.Column != 0 && len(b) < columnCursorBytes {
+		return false
+	}
+	q.After = &listing.Position{Rank: int64(binary.BigEndian.Uint64(b[1:])), Conversation: b[9:cursorBytes]}
+	if q.Column != 0 {
+		q.Now, q.After.Key = int64(binary.BigEndian.Uint64(b[cursorBytes:])), b[columnCursorBytes:]
+	}
+	return true
+}

@@ -1,0 +1,163 @@
+package conversations
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"slices"
+
+	"parley/actors"
+	"parley/engine/contact"
+	"parley/engine/event"
+	"parley/engine/id"
+	"parley/engine/msg/ctc"
+	"parley/gateway/protocol"
+	"parley/service"
+	"parley/service/wire"
+)
+
+func history(ctx context.Context, x *service.Exec, b *protocol.History) (*protocol.HistoryOK, *protocol.Error) {
+	var r service.Reader
+	target := r.Conv(b.Conv)
+	limit := r.PageLimit(b.Limit)
+	if b.Before > 0 && b.After != nil && *b.After > 0 {
+		r.Fail("after")
+	}
+	if r.Err != nil {
+		return nil, r.Err
+	}
+	v, bad := x.View(ctx, target.ID)
+	if bad != nil {
+		return nil, bad
+	}
+	customer := x.Caller.Role == service.Customer
+	h := actors.History{Target: target, Public: customer, Before: b.Before, Limit: limit + 1}
+	switch {
+	case b.After != nil:
+		h.After = *b.After
+	case b.Before == 0:
+		h.Before = 1 << 62 // the newest events
+	}
+	events, err := x.Backend.History(ctx, h)
+	if err != nil {
+		return nil, service.Fault(err)
+	}
+	more := len(events) > limit
+	switch {
+	case more && h.Before > 0:
+		events = events[len(events)-limit:]
+	case more:
+		events = events[:limit]
+	}
+	scope := wire.ScopeOf(v, x.Backend.Config())
+	scope.Original, scope.Reader = x.Caller.Role >= service.Supervisor, x.Caller.ID
+	page, cut := service.Fitting(encodeEvents(scope, events, customer), h.Before > 0)
+	return &protocol.HistoryOK{Events: page, More: more || cut}, nil
+}
+
+// encodeEvents converts events to the protocol of an audience.
+func encodeEvents(s *wire.Scope, events []event.Event, customer bool) []any {
+	out := make([]any, 0, len(events))
+	for i := range events {
+		if !customer {
+			out = append(out, wire.Event(s, &events[i]))
+		} else if e, ok := wire.Public(s, &events[i]); ok {
+			out = append(out, e)
+		}
+	}
+	return out
+}
+
+func view(ctx context.Context, x *service.Exec, b *protocol.OfConv) (*protocol.RowOK, *protocol.Error) {
+	var r service.Reader
+	target := r.Conv(b.Conv)
+	if r.Err != nil {
+		return nil, r.Err
+	}
+	row, err := x.Row(ctx, target.ID)
+	if err != nil {
+		return nil, err
+	}
+	return &protocol.RowOK{Row: row}, nil
+}
+
+func find(ctx context.Context, x *service.Exec, b *protocol.Find) (*protocol.RowOK, *protocol.Error) {
+	if b.Number == 0 {
+		return nil, service.Invalid("number")
+	}
+	target, err := x.Backend.Find(ctx, b.Number)
+	switch {
+	case err != nil:
+		return nil, service.Fault(err)
+	case target.Kind != id.Conversation:
+		return nil, protocol.NewError(protocol.NotFound)
+	}
+	row, bad := x.Row(ctx, target.ID)
+	if bad != nil {
+		return nil, bad
+	}
+	return &protocol.RowOK{Row: row}, nil
+}
+
+// maxCardConversations is how many conversations a card shows.
+const maxCardConversations = 20
+
+// maxSameLooks is that limit for each contact who may be the same person.
+const maxSameLooks = 5
+
+// card returns a customer if the caller may read one of the newest conversations, with all of these that the caller may read.
+func card(ctx context.Context, x *service.Exec, b *protocol.OfContact) (*protocol.CardOK, *protocol.Error) {
+	var r service.Reader
+	target := id.Ref{Kind: id.Contact, ID: r.ID(id.Contact, "contact", b.Contact)}
+	if r.Err != nil {
+		return nil, r.Err
+	}
+	v, err := x.LoadContact(ctx, target)
+	if err != nil {
+		return nil, err
+	}
+	rows, err := x.ContactRows(ctx, v, maxCardConversations, service.MaxCardLooks)
+	switch {
+	case err != nil:
+		return nil, err
+	case len(rows) == 0 && !x.ReadsWithoutConversation(v):
+		return nil, protocol.NewError(protocol.NotFound)
+	}
+	if len(rows) > 0 {
+		if v, err = x.ShownCard(ctx, v, rows[0].Name, rows[0].Email, rows[len(rows)-1].StartedAt); err != nil {
+			return nil, err
+		}
+	}
+	ok := &protocol.CardOK{Contact: wire.Contact(v), Conversations: []protocol.Row{}, MaybeSame: []protocol.Row{}, Merged: mergedContacts(ctx, x, v)}
+	if !x.Caller.Can(service.ConversationRead) { // a row has the subject and the last message
+		return ok, nil
+	}
+	ok.Conversations = append(ok.Conversations, rows...)
+	others := v.MaybeSame[:min(maxCardConversations, len(v.MaybeSame))]
+	for _, other := range others {
+		if o, err := x.LoadContact(ctx, id.Ref{Kind: id.Contact, ID: id.FromBytes(other)}); err == nil && !bytes.Equal(o.Id, v.Id) {
+			newest, _ := x.ContactRows(ctx, o, max(1, maxCardConversations/len(others)), max(maxSameLooks, service.MaxCardLooks/len(others)))
+			ok.MaybeSame = append(ok.MaybeSame, newest...)
+		}
+	}
+	slices.SortStableFunc(ok.MaybeSame, func(a, b protocol.Row) int { return cmp.Compare(b.StartedAt, a.StartedAt) })
+	return ok, nil
+}
+
+// mergedContacts returns the records that were merged into a customer's.
+func mergedContacts(ctx context.Context, x *service.Exec, v *ctc.View) []protocol.MergedContact {
+	var out []protocol.MergedContact
+	for _, m := range v.Merged {
+		other, _ := x.LoadRecord(ctx, id.Ref{Kind: id.Contact, ID: id.FromBytes(m.Contact)})
+		by := id.FromBytes(m.By)
+		row := protocol.MergedContact{
+			Contact: id.Format(id.Contact, id.FromBytes(m.Contact)), Name: other.GetName(), Email: other.GetEmail(), At: m.At,
+			By: wire.Named(by, x.Backend.Config()),
+		}
+		if until := contact.UndoUntil(m); x.Now().UnixMilli() <= until {
+			row.UndoUntil = until
+		}
+		out = append(out, row)
+	}
+	return out
+}

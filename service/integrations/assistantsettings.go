@@ -1,0 +1,88 @@
+package integrations
+
+import (
+	"context"
+	"errors"
+	"net/url"
+	"strings"
+
+	"parley/engine/centre"
+	"parley/engine/id"
+	"parley/engine/msg/conv"
+	"parley/engine/msg/usg"
+	"parley/engine/usage"
+	"parley/gateway/protocol"
+	"parley/internal/openai"
+	"parley/internal/zone"
+	"parley/service"
+	"parley/service/assistant"
+)
+
+// readAssistant returns the settings of an assistant, or nil for another bot. It may block.
+func (svc *Service) readAssistant(ctx context.Context, x *service.Exec, b *protocol.Bot) (*centre.Assistant, *protocol.Error) {
+	if b.Model == nil {
+		if b.AssistantSettings != (protocol.AssistantSettings{}) {
+			return nil, service.Invalid("model").Say("These settings are those of an assistant, which needs a model.")
+		}
+		return nil, nil
+	}
+	a := &centre.Assistant{
+		Url: strings.TrimSpace(b.Model.URL), Model: strings.TrimSpace(b.Model.Name), Instructions: strings.TrimSpace(b.Instructions),
+		MaxTurns: b.MaxTurns, DailyTokens: b.DailyTokens, HelpsAgents: b.HelpsAgents,
+	}
+	self, _ := id.Parse(id.Bot, b.ID) // a new bot has no id
+	if old := x.Backend.Config().Assistant(self); b.Model.Key != nil {
+		a.Key = strings.TrimSpace(*b.Model.Key)
+	} else if sameOrigin(old.GetUrl(), a.Url) { // otherwise the key could be read by sending it to one's own server
+		a.Key = old.GetKey()
+	}
+	return a, svc.checkURL(ctx, "model.url", a.Url)
+}
+
+func sameOrigin(a, b string) bool {
+	one, errOne := url.Parse(a)
+	other, errOther := url.Parse(b)
+	return errOne == nil && errOther == nil && one.Scheme == other.Scheme && strings.EqualFold(one.Host, other.Host)
+}
+
+// namedAssistant returns the assistant that a command names in its field id.
+func namedAssistant(e *service.Env, given string) (*centre.Integration, *protocol.Error) {
+	bot, err := findIntegration(e, given, id.Bot)
+	if err == nil && bot.GetBot().GetAssistant() == nil {
+		return nil, service.Invalid("id").Say("This bot is no assistant.")
+	}
+	return bot, err
+}
+
+func (svc *Service) testAssistant(ctx context.Context, x *service.Exec, b *protocol.TestAssistant) (*protocol.TestAssistantOK, *protocol.Error) {
+	var r service.Reader
+	inbox, question := r.ID(id.Inbox, "inbox", b.Inbox), r.Text(b.Text, 0, x.TextLimit)
+	if x.Backend.Config().Inbox(inbox) == nil {
+		r.Fail("inbox")
+	}
+	if r.Err != nil {
+		return nil, r.Err
+	}
+	bot, bad := namedAssistant(x.Env, b.ID)
+	if bad != nil {
+		return nil, bad
+	}
+	run := svc.runAssistant(bot, &conv.View{Inbox: inbox.Bytes()})
+	reply, err := run.Answer(ctx, []assistant.Line{{Customer: true, Text: x.Backend.Config().Masker(inbox).Mask(question)}}, func(string) {})
+	ok := &protocol.TestAssistantOK{Outcome: string(reply.Outcome), Text: reply.Text, Sources: sourcesOf(&reply), Tokens: run.tokens}
+	if failed, is := errors.AsType[*openai.Error](err); is {
+		ok.Outcome, ok.Text = "failed", strings.TrimSuffix(failed.Reason+": "+failed.Detail, ": ")
+		return ok, nil
+	}
+	return ok, modelError(err)
+}
+
+func assistantUsage(ctx context.Context, x *service.Exec, b *protocol.OfIntegration) (*protocol.AssistantUsageOK, *protocol.Error) {
+	bot, err := namedAssistant(x.Env, b.ID)
+	if err != nil {
+		return nil, err
+	}
+	day, err := service.ViewOf[*usg.Day](ctx, x.Env, usage.Of(bot.Ref().ID))
+	now := x.Now().In(zone.OrUTC(x.Backend.Config().Settings.GetZone()))
+	return &protocol.AssistantUsageOK{Tokens: usage.On(day, now), Limit: bot.GetBot().GetAssistant().TokenLimit(), Failure: day.GetFailure(), FailedAt: day.GetFailedAt()}, err
+}

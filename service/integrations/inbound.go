@@ -1,0 +1,181 @@
+package integrations
+
+import (
+	"bytes"
+	"context"
+	"slices"
+
+	"parley/engine/channel"
+	"parley/engine/contact"
+	"parley/engine/event"
+	"parley/engine/id"
+	"parley/engine/msg/conv"
+	"parley/engine/msg/ctc"
+	"parley/engine/msg/idn"
+	"parley/gateway/protocol"
+	"parley/service"
+	"parley/service/backend"
+)
+
+// Sender is a customer who has no connection and is known by an e-mail address. Its methods run the commands send and ticket, with the
+// checks that these have over WebSocket and REST, and may block.
+//
+// A key may be any identifier, because a channel derives it from the message. Starts are not limited here: there is no browser or network
+// address to count, and the sender could not be asked to try again. The channel limits its senders itself.
+type Sender struct {
+	// Contact is the record of the address.
+	Contact id.ID
+	// Muted is the sender's muted conversation in the inbox, or nil. It takes the messages that would begin another one (F30).
+	Muted *conv.View
+	// Language is that of a ticket which the sender begins, such as de-AT; empty = unknown. The channel sets it.
+	Language string
+
+	env     *service.Env
+	inbox   id.ID
+	address string
+}
+
+// Sender admits the sender of a message to an inbox. address is normalised. answered is the conversation that the message answers, or nil.
+// It may block.
+//
+// Errors: banned, also if the customer of answered is banned (F31), busy, and those of the backend.
+func (svc *Service) Sender(ctx context.Context, inbox id.ID, address string, answered *conv.View) (*Sender, *protocol.Error) {
+	all, err := svc.StoredBans(ctx)
+	if err != nil {
+		return nil, err
+	}
+	banned := func(c id.ID) *protocol.Error {
+		return svc.BannedBy(all, &service.Caller{Role: service.Customer, ID: c})
+	}
+	s := &Sender{Contact: contact.ByEmail(svc.Backend.Derive, address), env: svc.Env, inbox: inbox, address: address}
+	for _, c := range []id.ID{s.Contact, id.FromBytes(answered.GetContact())} {
+		if err := banned(c); err != nil {
+			return nil, err
+		}
+	}
+	claims, err := service.ViewOf[*idn.View](ctx, svc.Env, contact.Claimed(svc.Backend.Derive, address))
+	if err != nil {
+		return nil, err
+	}
+	for _, record := range id.ListFromBytes(claims.GetContacts()) {
+		if err := s.consider(ctx, record, banned(record)); err != nil {
+			return nil, err
+		}
+	}
+	return s, nil
+}
+
+// consider applies the ban or the muted conversation of a record that has the sender's address, if it is proven to be the sender's.
+// banned is the refusal of that record, or nil.
+func (s *Sender) consider(ctx context.Context, record id.ID, banned *protocol.Error) *protocol.Error {
+	v, err := service.ViewOf[*ctc.View](ctx, s.env, id.Ref{Kind: id.Contact, ID: record})
+	if err != nil || v == nil {
+		return err
+	}
+	muted, err := s.mutedOf(ctx, v)
+	if err != nil || banned == nil && (muted == nil || s.Muted != nil) {
+		return err
+	}
+	if proven, err := s.owns(ctx, v); err != nil || !proven {
+		return err
+	}
+	s.Muted = muted
+	return banned
+}
+
+// mutedOf returns the muted conversation of a record in the inbox, or nil. An entered ticket does not count, because its readers would get
+// the e-mails that the customer sends to other queues.
+func (s *Sender) mutedOf(ctx context.Context, v *ctc.View) (*conv.View, *protocol.Error) {
+	for _, l := range v.Conversations {
+		if l.Ended || !bytes.Equal(l.Inbox, s.inbox.Bytes()) {
+			continue
+		}
+		c, err := s.conversation(ctx, l)
+		if err != nil {
+			return nil, err
+		}
+		if !c.GetMuted() {
+			continue
+		}
+		if o, err := s.env.Origins().Of(ctx, c); err != nil || o != service.Entered {
+			return c, err
+		}
+	}
+	return nil, nil
+}
+
+// owns reports whether a record is that of the sender. Anybody can type an address into a form (F5). It is proven if the site has signed it,
+// or if a message from there has joined a conversation of the record, or began it.
+func (s *Sender) owns(ctx context.Context, v *ctc.View) (proven bool, _ *protocol.Error) {
+	if v.EmailProven && v.Email == s.address {
+		return true, nil
+	}
+	for _, l := range slices.Backward(v.Conversations) {
+		c, err := s.conversation(ctx, l)
+		if err != nil {
+			return false, err
+		}
+		if c.GetEmail() != s.address {
+			continue
+		}
+		bad := backend.EachEvent(ctx, s.env.Backend, id.FromBytes(l.Conversation), true, func(e *event.Event) bool {
+			body, _ := e.Body.(*conv.Event)
+			p := body.GetPosted()
+			proven = channel.Of(p.GetVia()).ProvesAddress && p.GetDoubt() == "" && !p.GetPeople().GetInCopy()
+			return !proven
+		})
+		if bad != nil {
+			return false, service.Fault(bad)
+		}
+		if proven {
+			break
+		}
+	}
+	return proven, nil
+}
+
+// conversation returns nil if the conversation does not exist: a restored backup may lack one that a record names.
+func (s *Sender) conversation(ctx context.Context, l *ctc.Line) (*conv.View, *protocol.Error) {
+	return service.ViewOf[*conv.View](ctx, s.env, id.Ref{Kind: id.Conversation, ID: id.FromBytes(l.Conversation)})
+}
+
+// Send adds a message to a conversation, as the customer whose conversation it is. The attachments are stored with the conversation
+// already. It returns the conversation that has the message, which is a new one if the other was closed.
+//
+// Errors: those of the command send.
+func (s *Sender) Send(ctx context.Context, key, to, customer id.ID, p *conv.Post) (id.ID, *protocol.Error) {
+	ok, err := s.run(ctx, "send", key, customer, p, &protocol.Send{Conv: id.Format(id.Conversation, to), Text: p.Text})
+	if err != nil {
+		return id.ID{}, err
+	}
+	var r service.Reader
+	if moved := ok.(*protocol.SendOK).Moved; moved != nil {
+		to = r.Conv(moved.Conv).ID
+	}
+	return to, r.Err
+}
+
+// Ticket begins a ticket of the sender's record with a message that has no attachments, and returns it.
+//
+// Errors: those of the command ticket.
+func (s *Sender) Ticket(ctx context.Context, key id.ID, name, subject string, p *conv.Post) (id.ID, *protocol.Error) {
+	ok, err := s.run(ctx, "ticket", key, s.Contact, p, &protocol.Ticket{Name: name, Email: s.address, Subject: subject, Text: p.Text, Language: s.Language})
+	if err != nil {
+		return id.ID{}, err
+	}
+	var r service.Reader
+	began := r.Conv(ok.(*protocol.StartOK).Conv).ID
+	return began, r.Err
+}
+
+// run executes a command of the table and waits for its answer.
+func (s *Sender) run(ctx context.Context, command string, key, customer id.ID, p *conv.Post, body any) (any, *protocol.Error) {
+	x := &service.Exec{Env: s.env, Caller: &service.Caller{Role: service.Customer, ID: customer, Inbox: s.inbox}, Key: key, Inbound: p}
+	return x.Table.Find(command).Await(ctx, x, body)
+}
+
+// MailFailed shows in a conversation that one of its e-mails has come back. It may block.
+func (svc *Service) MailFailed(ctx context.Context, key, c id.ID, failed *conv.MailFailed) *protocol.Error {
+	_, err := svc.AskAsSystem(ctx, id.Ref{Kind: id.Conversation, ID: c}, key, &conv.Command{Body: &conv.Command_MailFailed{MailFailed: failed}})
+	return err
+}

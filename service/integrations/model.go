@@ -1,0 +1,153 @@
+package integrations
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"time"
+
+	"parley/actors"
+	"parley/engine/centre"
+	"parley/engine/event"
+	"parley/engine/id"
+	"parley/engine/msg/art"
+	"parley/engine/msg/conv"
+	"parley/engine/msg/usg"
+	"parley/engine/usage"
+	"parley/gateway/protocol"
+	"parley/internal/openai"
+	"parley/service"
+	"parley/service/assistant"
+	"parley/service/wire"
+)
+
+// modelRun is one use of an assistant. It connects the prompts to the model, the count of tokens and the knowledge base.
+type modelRun struct {
+	assistant.Assistant
+
+	svc      *Service
+	bot      *centre.Integration
+	inbox    id.ID
+	language string        // of the customer; may be empty
+	silence  time.Duration // how long the model may write nothing
+	tokens   int           // used so far
+}
+
+func (svc *Service) runAssistant(bot *centre.Integration, v *conv.View) *modelRun {
+	r := &modelRun{svc: svc, bot: bot, inbox: id.FromBytes(v.Inbox), language: v.Language, silence: bot.GetBot().Timeout()}
+	r.Assistant = assistant.Assistant{
+		Name: bot.Name, Instructions: bot.GetBot().GetAssistant().GetInstructions(), MaxLength: svc.MessageLimit(), Messaging: v.Messaging != nil,
+		Complete: r.complete, Search: r.search,
+	}
+	if most := svc.Backend.Config().Channel(v.Messaging.GetCustomer().GetChannel()).GetConnector().GetCapabilities().GetMaxLength(); most > 0 {
+		r.MaxLength = min(r.MaxLength, int(most))
+	}
+	return r
+}
+
+// correctWithin is how long a request waits until its tokens are counted. The estimate stays if that fails.
+const correctWithin = 2 * time.Second
+
+// complete asks the model within the limit of tokens. Errors: *protocol.Error, and those of openai.Client.Complete.
+func (r *modelRun) complete(ctx context.Context, req openai.Request) (string, error) {
+	e, a, counter := r.svc, r.bot.GetBot().GetAssistant(), usage.Of(r.bot.Ref().ID)
+	if e.Backend.Config().Paused() {
+		return "", protocol.NewError(protocol.NoAssistant).Say("The centre was restored from a backup, and contacts no other system until an administrator ends the pause.")
+	}
+	estimate := int64(openai.Estimate(req.Messages) + req.MaxTokens)
+	reserved, refused := e.AskAsSystem(ctx, counter, id.ID{}, &usg.Command{Body: &usg.Command_Reserve{Reserve: estimate}})
+	if refused != nil {
+		return "", refused
+	}
+	req.Now, req.IdleTimeout = e.Now, r.silence
+	got, err := e.models.Complete(ctx, e.Outgoing, openai.Model{URL: a.Url, Name: a.Model, Key: a.Key}, req)
+	r.tokens += got.Tokens
+
+	day, _ := reserved.(*usg.Day)
+	correction := &usg.Day{Date: day.GetDate(), Tokens: int64(got.Tokens) - estimate}
+	result := "ok"
+	if failed, is := errors.AsType[*openai.Error](err); is {
+		result, correction.Failure, correction.FailedAt = "failed", failed.Reason, e.Now().UnixMilli()
+	} else if err != nil {
+		result = "cancelled"
+	}
+	if e.ModelUsed != nil {
+		e.ModelUsed(result, got.Tokens)
+	}
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), correctWithin)
+	defer cancel()
+	_, _ = e.AskAsSystem(ctx, counter, id.ID{}, &usg.Command{Body: &usg.Command_Correct{Correct: correction}})
+	return got.Text, err
+}
+
+// search finds articles that the customers of the inbox may read. The language of a customer is that of the browser, and the question may
+// be in another one. Errors: *protocol.Error.
+func (r *modelRun) search(ctx context.Context, question string) (found []assistant.Article, _ error) {
+	for _, language := range slices.Compact([]string{r.language, ""}) {
+		reply, err := service.AskArticles(ctx, r.svc.Backend, &art.Command{Body: &art.Command_Suggest{Suggest: &art.Suggest{Text: question, Inbox: r.inbox.Bytes(), Language: language, Broad: true}}})
+		if err != nil {
+			return nil, err
+		}
+		for _, f := range reply.GetFound() {
+			name := id.Format(id.Articles, id.FromBytes(f.Article.Id))
+			found = append(found, assistant.Article{ID: name, Title: f.Article.Title, Text: f.Article.Text, URL: r.svc.PublicURL + "/articles/" + id.Format(id.Inbox, r.inbox) + "/" + name})
+		}
+		if len(found) > 0 {
+			break
+		}
+	}
+	return found, nil
+}
+
+// modelError converts an error of an assistant's method. It leaves out the address of the model's server, and what that has said.
+func modelError(err error) *protocol.Error {
+	if own, ok := errors.AsType[*protocol.Error](err); ok || err == nil {
+		return own
+	}
+	if failed, _ := errors.AsType[*openai.Error](err); failed != nil && failed.OfNetwork {
+		return protocol.NewError(protocol.ModelFailed).Say("The model's server cannot be reached, or has not answered in time.")
+	}
+	return protocol.NewError(protocol.ModelFailed).Say("The model has not answered: %s.", err)
+}
+
+// maxPublicEvents is how many of the newest events of a conversation an assistant reads.
+const maxPublicEvents = 200
+
+// publicEvents returns the newest events that the customer can read. Nothing else of a conversation's log reaches a model.
+func publicEvents(ctx context.Context, e *service.Env, v *conv.View) ([]event.Event, *protocol.Error) {
+	h := actors.History{Target: id.Ref{Kind: id.Conversation, ID: id.FromBytes(v.Id)}, Public: true, Before: v.Pub + 1, Limit: maxPublicEvents}
+	events, err := e.Backend.History(ctx, h)
+	if err != nil {
+		return nil, service.Fault(err)
+	}
+	return events, nil
+}
+
+// linesOf returns the messages among events as the customer sees them, without names and files. The subject of a ticket comes first, as a line of
+// whoever has written the first message. Texts are masked again, because they may be older than that setting of the inbox.
+func linesOf(e *service.Env, v *conv.View, events []event.Event) (lines []assistant.Line) {
+	scope := wire.ScopeOf(v, e.Backend.Config())
+	for i := range events {
+		text, ok := publicText(v, &events[i])
+		if ok {
+			lines = append(lines, assistant.Line{Customer: wire.Author(scope, events[i].By).Kind == "customer", Text: e.Masker(v).Mask(text)})
+		}
+	}
+	if v.Subject != "" && len(lines) > 0 {
+		lines = slices.Insert(lines, 0, assistant.Line{Customer: lines[0].Customer, Text: e.Masker(v).Mask(v.Subject)})
+	}
+	return lines
+}
+
+// publicText returns the text of a message that is neither a note nor deleted.
+func publicText(v *conv.View, e *event.Event) (string, bool) {
+	body, _ := e.Body.(*conv.Event)
+	switch p := body.GetPosted(); {
+	case p == nil || p.Note || slices.Contains(v.Deleted, e.Seq):
+		return "", false
+	case p.Text == "":
+		return assistant.File, true
+	default:
+		return p.Text, true
+	}
+}

@@ -1,0 +1,232 @@
+package integrations
+
+import (
+	"cmp"
+	"context"
+	"crypto/subtle"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"parley/actors"
+	"parley/engine/centre"
+	"parley/engine/id"
+	"parley/engine/msg/agt"
+	"parley/engine/msg/conv"
+	"parley/gateway/protocol"
+	"parley/internal/outgoing"
+	"parley/service"
+	"parley/service/panel"
+	"parley/service/wire"
+)
+
+// panelWithin is how long the company's system may take. The whole command ends before the 15 s after which the console gives up its
+// connection.
+const panelWithin = 10 * time.Second
+
+func callsPanel(c *service.Command) *service.Command {
+	c.Within, c.Waits = panelWithin+3*time.Second, true
+	return c
+}
+
+// writes turns a row of read into one that has a key, and that goes on when its session ends.
+func writes(c *service.Command) *service.Command {
+	c.Kind, c.Keyed = service.Write, true
+	return service.Blocking(c)
+}
+
+func (svc *Service) putPanel(ctx context.Context, x *service.Exec, b *protocol.Panel) (service.Plan, *protocol.Error) {
+	var r service.Reader
+	p := &centre.Panel{}
+	for _, inbox := range slices.Compact(slices.Sorted(slices.Values(b.Inboxes))) {
+		p.Inboxes = append(p.Inboxes, r.IDBytes(id.Inbox, "inboxes", inbox))
+	}
+	if r.Err != nil {
+		return service.Plan{}, r.Err
+	}
+	return svc.putIntegration(ctx, x, b.ID, &centre.Integration{Name: b.Name, Url: b.URL, Disabled: b.Disabled, Kind: &centre.Integration_Panel{Panel: p}})
+}
+
+func listPanels(_ context.Context, x *service.Exec, _ *protocol.Empty) (*protocol.PanelsOK, *protocol.Error) {
+	ok := &protocol.PanelsOK{Panels: []protocol.Panel{}}
+	for _, i := range x.Backend.Config().IntegrationsOf(id.Panel) {
+		ok.Panels = append(ok.Panels, wire.Panel(i))
+	}
+	return ok, nil
+}
+
+func (svc *Service) testPanel(ctx context.Context, x *service.Exec, b *protocol.TestPanel) (*protocol.PanelOK, *protocol.Error) {
+	var r service.Reader
+	email, siteID := r.LimitText("email", strings.TrimSpace(b.Email), 254), r.LimitText("site_id", strings.TrimSpace(b.SiteID), 255)
+	if r.Err != nil {
+		return nil, r.Err
+	}
+	p, err := findIntegration(x.Env, b.ID, id.Panel)
+	if err != nil {
+		return nil, err
+	}
+	call := &panelCall{svc: svc, x: x, panel: p, data: protocol.PanelRequestData{Test: true, Customer: protocol.PanelCustomer{
+		Name: "Sample Customer", Email: cmp.Or(email, "customer@example.org"), SiteID: siteID, Verified: siteID != "", EmailVerified: siteID != "",
+	}}}
+	return call.send(ctx, x.Unique())
+}
+
+func (svc *Service) loadPanel(ctx context.Context, x *service.Exec, b *protocol.OfPanel) (*protocol.PanelOK, *protocol.Error) {
+	call, err := svc.newPanelCall(ctx, x, b)
+	if err != nil {
+		return nil, err
+	}
+	return call.send(ctx, x.Unique())
+}
+
+// pressPanelButton records the press before it sends it. A repetition of the command, at any node, finds the record and only loads the
+// panel, because a second request could refund an order twice.
+func (svc *Service) pressPanelButton(ctx context.Context, x *service.Exec, b *protocol.PressPanelButton) (*protocol.PanelOK, *protocol.Error) {
+	call, err := svc.newPanelCall(ctx, x, &b.OfPanel)
+	if err != nil {
+		return nil, err
+	}
+	if subtle.ConstantTimeCompare([]byte(b.Token), []byte(call.token(b.Button, b.Value))) != 1 {
+		return nil, service.Invalid("token").Say("The panel has not offered this button in this conversation. Load the panel again.")
+	}
+	press := x.Backend.Derive("panel press", append(x.Key.Bytes(), b.Token...))
+	first, err := call.record(ctx, press, b.Button)
+	if err != nil {
+		return nil, err
+	}
+	if first {
+		call.data.Button = &protocol.PressedButton{ID: b.Button, Value: b.Value}
+		return call.send(ctx, press)
+	}
+	ok, err := call.send(ctx, x.Unique())
+	if err == nil {
+		ok.Repeated = true
+	}
+	return ok, err
+}
+
+// panelCall is one request to a panel.
+type panelCall struct {
+	svc   *Service
+	x     *service.Exec
+	panel *centre.Integration
+	view  *conv.View // nil in a test
+	data  protocol.PanelRequestData
+}
+
+// newPanelCall prepares the request for a conversation that the caller may read. It may block.
+func (svc *Service) newPanelCall(ctx context.Context, x *service.Exec, b *protocol.OfPanel) (*panelCall, *protocol.Error) {
+	var r service.Reader
+	target := r.Conv(b.Conv)
+	if r.Err != nil {
+		return nil, r.Err
+	}
+	p, err := findIntegration(x.Env, b.ID, id.Panel)
+	if err != nil {
+		return nil, err
+	}
+	v, err := x.View(ctx, target.ID)
+	if err != nil {
+		return nil, err
+	}
+	inboxes := p.GetPanel().Inboxes
+	if p.Disabled || v.DeletedAt != 0 || len(inboxes) > 0 && !slices.ContainsFunc(inboxes, func(i []byte) bool { return slices.Equal(i, v.Inbox) }) {
+		return nil, protocol.NewError(protocol.NotFound).Say("This panel is not shown beside this conversation.")
+	}
+	card, err := x.LoadContact(ctx, id.Ref{Kind: id.Contact, ID: id.FromBytes(v.Contact)})
+	if err == nil {
+		card, err = x.ShownCard(ctx, card, v.Name, v.Email, v.StartedAt)
+	}
+	if err != nil {
+		return nil, err
+	}
+	return &panelCall{svc: svc, x: x, panel: p, view: v, data: protocol.PanelRequestData{
+		Customer: wire.PanelCustomer(v, card), Conversation: wire.PanelConversation(v, x.Backend.Config()),
+	}}, nil
+}
+
+// token returns the proof that the panel has offered a button to the caller, for this conversation and customer.
+func (c *panelCall) token(button, value string) string {
+	return c.x.Backend.Derive("panel button", fmt.Appendf(nil, "%x %x %s %s %q %q", c.panel.Id, c.view.Id, c.data.Customer.ID, c.x.Caller.ID, button, value)).String()
+}
+
+// record writes a press to the audit log, and reports whether it is new. The entity refuses a known key, because the attempt makes the
+// body differ. It blocks.
+func (c *panelCall) record(ctx context.Context, press id.ID, button string) (first bool, _ *protocol.Error) {
+	if c.x.Backend.Config().Paused() {
+		return false, panelPaused()
+	}
+	noted := &agt.AuditAction{Body: &agt.AuditAction_PanelButton_{PanelButton: &agt.AuditAction_PanelButton{
+		Panel: c.panel.Id, Button: button, Attempt: c.x.Unique().Bytes(), Conversation: &agt.AuditAction_Conversation{Id: c.view.Id, Number: c.view.Number},
+	}}}
+	answered := make(chan actors.Answer, 1)
+	service.Submit(ctx, c.x.Backend, actors.Ask{Target: c.x.Caller.Own(), By: c.x.Caller.Author(), Key: service.HashedKey(press[:]),
+		Body: &agt.Command{Body: &agt.Command_NoteDeed{NoteDeed: noted}}, Done: func(a actors.Answer) { answered <- a }})
+	switch a := <-answered; {
+	case errors.Is(a.Err, actors.ErrKeyReused):
+		return false, nil
+	case a.Err != nil:
+		return false, service.Fault(a.Err)
+	case a.Refusal != nil:
+		return false, c.x.Refused(&a)
+	}
+	return true, nil
+}
+
+// send makes the request and checks its answer. It blocks. Errors: panel_failed.
+func (c *panelCall) send(ctx context.Context, request id.ID) (*protocol.PanelOK, *protocol.Error) {
+	x, config, now := c.x, c.x.Backend.Config(), c.x.Now()
+	if config.Paused() {
+		return nil, panelPaused()
+	}
+	body := protocol.PanelRequest{Type: protocol.PanelRequested, Timestamp: wire.HookTime(now), Data: c.data}
+	body.Data.Panel = c.panel.Ref().String()
+	body.Data.Agent = protocol.PanelAgent{Named: wire.Named(x.Caller.ID, config), Login: config.Agent(x.Caller.ID).GetLogin(), Role: x.Caller.Role.String()}
+	if c.data.Button != nil {
+		body.Type = protocol.PanelButtonPressed
+	}
+	raw, err := protocol.AppendJSON(nil, body)
+	if err != nil {
+		return nil, service.Fault(err)
+	}
+	ctx, cancel := context.WithTimeout(ctx, panelWithin)
+	defer cancel()
+	ok, err := readPanel(c.svc.Outgoing.Post(ctx, outgoing.Signed{
+		URL: c.panel.Url, ID: "msg_" + request.String(), Secrets: c.panel.Secrets(x.Backend.Derive, now), At: now, Body: raw, Limit: panel.MaxBytes,
+	}))
+	if err != nil {
+		return nil, panelFailed(outgoing.Describe(err))
+	}
+	for _, s := range ok.Sections {
+		for n, b := range s.Buttons {
+			if c.view != nil {
+				s.Buttons[n].Token = c.token(b.ID, b.Value)
+			}
+		}
+	}
+	return ok, nil
+}
+
+func readPanel(a *outgoing.Answer, err error) (*protocol.PanelOK, error) {
+	switch {
+	case err != nil:
+		return nil, err
+	case !a.OK():
+		return nil, fmt.Errorf("the answer has the status %d", a.Status)
+	case errors.Is(a.BodyErr, outgoing.ErrTooLarge):
+		return nil, fmt.Errorf("the answer is larger than %d KiB", panel.MaxBytes>>10)
+	case a.BodyErr != nil:
+		return nil, a.BodyErr
+	}
+	return panel.Parse(a.Body)
+}
+
+func panelFailed(reason string) *protocol.Error {
+	return protocol.NewError(protocol.PanelFailed).With("reason", reason).Say("The panel has failed: %s.", reason)
+}
+
+func panelPaused() *protocol.Error {
+	return panelFailed("the centre was restored from a backup, and its outgoing requests are paused")
+}

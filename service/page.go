@@ -1,0 +1,34 @@
+package service
+
+import (
+	"encoding/json"
+)
+
+// Pages of history and of lists.
+const (
+	PageDefault = 50
+	maxPage     = 200
+	PageBytes   = 64 << 10
+)
+
+// Fitting shortens a page to pageBytes and reports whether it removed anything. It keeps the newest events if the page was
+// requested backwards, otherwise the oldest, and always at least one. Without this limit a page of the longest texts would be
+// larger than the buffer of a session, which is for several answers.
+func Fitting[T any](page []T, backwards bool) (kept []T, cut bool) {
+	size := 0
+	for n := range page {
+		i := n
+		if backwards {
+			i = len(page) - 1 - n
+		}
+		b, err := json.Marshal(page[i])
+		if size += len(b); n == 0 || err == nil && size <= PageBytes {
+			continue
+		}
+		if backwards {
+			return page[i+1:], true
+		}
+		return page[:i], true
+	}
+	return page, false
+}

@@ -1,0 +1,54 @@
+// Package reports has the commands that explain and plan the work of a centre: figures, wall displays, the audit log and simulations.
+package reports
+
+import (
+	"time"
+
+	"parley/engine/id"
+	"parley/gateway/protocol"
+	"parley/service"
+)
+
+// Options are the dependencies of the commands.
+type Options struct {
+	// Link derives the secret of a one-time link from the key of its command, so that a repeated command gets the same link.
+	Link func(agent, key id.ID, invitation bool) (link string, hash []byte)
+	// DraftTable runs the changes of what_if. It is set by commands.New.
+	DraftTable *service.Table
+}
+
+// Service runs the commands. It is safe for concurrent use.
+type Service struct {
+	*service.Env
+	Options
+
+	simulator simulator
+}
+
+// New returns a Service.
+func New(env *service.Env, o Options) *Service { return &Service{Env: env, Options: o} }
+
+// Commands returns the rows of this package.
+func (svc *Service) Commands() []*service.Command {
+	return []*service.Command{
+		service.NewRead(service.Command{Name: "why", Needs: service.ReportRead,
+			Summary: "Explain to whom a conversation was offered, why not to others, and why it still waits."}, why),
+		service.AsQuery(service.NewRead(service.Command{Name: "report", Needs: service.ReportRead,
+			Summary: "Count a figure over time, or by queue, agent, team, topic, label or style."}, reportOn)),
+		service.AsQuery(service.NewRead(service.Command{Name: "states", Needs: service.ReportRead,
+			Summary: "Return when agents accepted conversations, were on a break, on a call or offline."}, states)),
+		service.AsQuery(service.NewRead(service.Command{Name: "offers", Needs: service.ReportRead,
+			Summary: "Return the offers that an agent got in a period with their outcomes, and why the agent was passed over for others."}, offersOfAgent)),
+		service.AsQuery(service.NewRead(service.Command{Name: "what_if", Needs: service.ReportRead, Within: simulateWithin + time.Second,
+			Summary: "Replay the chats of a past time with changes of the configuration that are not saved, and compare the result with what happened."}, svc.whatIf)),
+		service.AsQuery(service.NewRead(service.Command{Name: "staffing", Needs: service.ReportRead, Within: simulateWithin + time.Second,
+			Summary: "Return the expected chats of a queue for each half hour of next week, and the agents that a service level needs."}, svc.staffing)),
+		service.AsQuery(service.NewRead(service.Command{Name: "audit", Needs: service.AuditRead,
+			Summary: "Return who did what, and when: changes of the configuration, sign-ins, bans, states of agents, exports, and conversations of others that were opened or taken over."}, auditLog)),
+		service.Blocking(service.NewWrite[protocol.Team, protocol.LinkOK](service.Command{Name: "make_display", Needs: service.DisplayManage,
+			Summary: "Create a link that shows the figures of some queues without signing in, for a year."}, svc.makeDisplay)),
+		service.NewRead(service.Command{Name: "displays", Needs: service.DisplayManage, Summary: "List one's own links for wall displays."}, listDisplays),
+		service.NewWrite[protocol.EndDisplay, protocol.Empty](service.Command{Name: "end_display", Needs: service.DisplayManage,
+			Summary: "End a link for wall displays."}, endDisplay),
+	}
+}

@@ -1,0 +1,203 @@
+package reports
+
+import (
+	"context"
+	"encoding/base64"
+	"encoding/binary"
+	"time"
+
+	"parley/engine/centre"
+	"parley/engine/conversation"
+	"parley/engine/id"
+	"parley/engine/report"
+	"parley/gateway/protocol"
+	"parley/index"
+	"parley/internal/zone"
+	"parley/service"
+	"parley/service/wire"
+)
+
+// Groups are the values of by.
+var Groups = map[string]report.By{
+	"": report.By_NOTHING, "queue": report.By_QUEUE, "agent": report.By_AGENT, "topic": report.By_TOPIC, "label": report.By_LABEL, "style": report.By_STYLE, "hour": report.By_HOUR,
+	"reason": report.By_REASON, "team": report.By_TEAM,
+}
+
+var units = map[report.Unit]string{report.Count: "count", report.Duration: "duration", report.Share: "share", report.Messages: "messages"}
+
+// maxCounted is how many conversations an answer names at most.
+const maxCounted = 50
+
+// reportOn returns one figure of the queues that a supervisor sees.
+func reportOn(ctx context.Context, x *service.Exec, b *protocol.Report) (*protocol.ReportOK, *protocol.Error) {
+	var counted []*report.Counted
+	ok, bad := Count(b, x.Backend.Config(), x.Now(), func(q *report.Query) (*report.Answer, bool) {
+		if q.Viewer = x.Caller.ID.Bytes(); q.Conversations > 0 {
+			q.Conversations++ // one more shows that others follow
+		}
+		a, partial := index.Report.Ask(ctx, x.Backend, q)
+		counted = a.Conversations
+		return a, partial
+	})
+	if bad != nil {
+		return nil, bad
+	}
+	if len(counted) > b.Conversations {
+		counted = counted[:b.Conversations]
+		ok.Next = nextCounted(counted[len(counted)-1])
+	}
+	for _, c := range counted {
+		// A conversation may have moved to a queue that the caller does not see. A deleted one is listed only among the deleted ones.
+		conv := id.FromBytes(c.Conversation)
+		if v, err := x.View(ctx, conv); err == nil && v.DeletedAt == 0 {
+			one := protocol.ReportConversation{Conv: id.Format(id.Conversation, conv), Number: v.Number, Name: conversation.Customer(v).Name, At: c.At, Abandoned: c.Abandoned}
+			if report.Find(b.Metric).Unit == report.Messages {
+				one.Messages = c.Value
+			} else {
+				one.TookMS = c.Value
+			}
+			ok.Conversations = append(ok.Conversations, one)
+		}
+	}
+	return ok, nil
+}
+
+// nextCounted encodes the conversation behind which the next page begins.
+func nextCounted(c *report.Counted) string {
+	b := binary.BigEndian.AppendUint64(binary.BigEndian.AppendUint64(nil, uint64(c.Value)), uint64(c.At))
+	return base64.RawURLEncoding.EncodeToString(append(b, c.Conversation...))
+}
+
+// readNextCounted returns nil if the text is not from nextCounted.
+func readNextCounted(text string) *report.Counted {
+	b, err := base64.RawURLEncoding.DecodeString(text)
+	if err != nil || len(b) != 8+8+16 {
+		return nil
+	}
+	return &report.Counted{Value: int64(binary.BigEndian.Uint64(b)), At: int64(binary.BigEndian.Uint64(b[8:])), Conversation: b[16:]}
+}
+
+// Count makes a report of what count returns for its query. partial is as in index.Query.Ask.
+func Count(b *protocol.Report, config *centre.Config, now time.Time, count func(*report.Query) (a *report.Answer, partial bool)) (*protocol.ReportOK, *protocol.Error) {
+	at := zone.OrUTC(config.Settings.GetZone())
+	q, bad := reportQuery(b, config, at)
+	if bad != nil {
+		return nil, bad
+	}
+	a, partial := count(q)
+	if len(a.Rows) > report.MaxRows {
+		return nil, tooManyRows(len(a.Rows)).Say("This report has more than %d rows. Choose a shorter time or longer intervals.", report.MaxRows)
+	}
+	metric := report.Find(q.Metric)
+	ok := &protocol.ReportOK{Partial: partial, Rows: []protocol.ReportRow{},
+		Definition: protocol.ReportDefinition{Metric: metric.Name, Unit: units[metric.Unit], Text: metric.Means, Zone: at.String()}}
+	for _, r := range filled(q, a.Rows, now.UnixMilli()) {
+		ok.Rows = append(ok.Rows, reportRow(q, metric, r, config, now.UnixMilli()))
+	}
+	return ok, nil
+}
+
+// filled adds the intervals until now in which nothing happened. A report by groups has no row for them.
+func filled(q *report.Query, rows []*report.Row, now int64) (all []*report.Row) {
+	if q.By != report.By_NOTHING {
+		return rows
+	}
+	for _, from := range q.Bounds[:len(q.Bounds)-1] {
+		switch {
+		case len(rows) > 0 && rows[0].From == from:
+			all, rows = append(all, rows[0]), rows[1:]
+		case from <= now:
+			all = append(all, &report.Row{From: from})
+		}
+	}
+	return all
+}
+
+func tooManyRows(n int) *protocol.Error {
+	return service.Invalid("interval").With("rows", n).With("most", report.MaxRows)
+}
+
+func reportQuery(b *protocol.Report, config *centre.Config, at *time.Location) (*report.Query, *protocol.Error) {
+	r := service.Reader{}
+	q := &report.Query{Metric: b.Metric, By: service.Word(&r, "by", b.By, Groups), Queue: r.Filter(id.Queue, "queue", b.Queue), Agent: r.Principal("agent", b.Agent), Within: b.WithinMS,
+		Team: r.Team(b.Team, config).GetId(), Short: b.ShortMS, BusinessHours: b.BusinessHours, Key: b.Key, Conversations: uint32(min(max(b.Conversations, 0), maxCounted)), Missed: b.Missed, After: readNextCounted(b.After)}
+	metric := report.Find(b.Metric)
+	switch {
+	case metric == nil || metric == report.ProactiveShown:
+		r.Fail("metric")
+	case metric.NoAgent && (q.By == report.By_AGENT || len(q.Agent) > 0):
+		r.Fail("agent")
+	case len(q.Team) > 0 && !metric.Groups(report.By_TEAM):
+		return nil, service.Invalid("team").Say("The figure %s counts for no agent, so it cannot be filtered by team.", metric.Name)
+	case !metric.Groups(q.By):
+		r.Fail("by")
+	case b.Since < 0:
+		r.Fail("since")
+	case b.Until <= b.Since:
+		return nil, service.Invalid("until").Say("The time of a report has to end after it begins.")
+	case b.WithinMS < 0:
+		r.Fail("within_ms")
+	case b.ShortMS < 0:
+		r.Fail("short_ms")
+	case b.Key != nil && b.By == "":
+		r.Fail("key")
+	case b.Conversations < 0 || b.Conversations > maxCounted:
+		r.Fail("conversations")
+	case b.Missed && !metric.HasTarget():
+		r.Fail("missed")
+	case b.After != "" && q.After == nil:
+		r.Fail("after")
+	}
+	if !report.HasInterval(b.Interval) || q.By == report.By_HOUR && b.Interval != "" {
+		r.Fail("interval")
+	}
+	if r.Err != nil {
+		return nil, r.Err.Say("The value of %s is not allowed.", r.Err.Details["field"])
+	}
+	since, until := time.UnixMilli(b.Since), time.UnixMilli(b.Until)
+	if q.By == report.By_HOUR {
+		if q.Bounds, q.Hours = report.Hours(since, until, at); q.Hours == nil {
+			return nil, service.Invalid("since").Say("A report by hour covers at most ten years.")
+		}
+		return q, nil
+	}
+	bounds, n := report.Bounds(since, until, b.Interval, at)
+	if bounds == nil {
+		return nil, tooManyRows(n).Say("This report has %d rows, and at most %d are possible. Choose a shorter time or longer intervals.", n, report.MaxRows)
+	}
+	q.Bounds = bounds
+	return q, nil
+}
+
+func reportRow(q *report.Query, m *report.Metric, r *report.Row, c *centre.Config, now int64) protocol.ReportRow {
+	row := protocol.ReportRow{From: r.From, Key: r.Key, Name: groupName(q.By, r.Key, c), Count: r.Count, Incomplete: r.From <= now && now < q.End(r.From)}
+	switch m.Unit {
+	case report.Share:
+		row.Of = &r.Of
+	case report.Duration:
+		row.MeanMS, row.MedianMS, row.P90MS, row.LongestMS = int64(r.Mean()), r.Median(), r.Quantile(0.9), r.Longest
+	case report.Messages:
+		if r.Count > 0 {
+			row.Messages = &protocol.Lengths{Mean: r.Mean(), Median: r.Median(), P90: r.Quantile(0.9), Longest: r.Longest}
+		}
+	}
+	return row
+}
+
+func groupName(by report.By, key string, c *centre.Config) string {
+	switch by {
+	case report.By_QUEUE:
+		i, _ := id.Parse(id.Queue, key)
+		return c.Queue(i).GetName()
+	case report.By_AGENT:
+		i, _ := id.Parse(service.PrincipalKind(key), key)
+		return wire.Named(i, c).Name
+	case report.By_TEAM:
+		i, _ := id.Parse(id.Team, key)
+		return c.Teams[i].GetName()
+	case report.By_LABEL:
+		i, _ := id.Parse(id.Label, key)
+		return c.Labels[i].GetName()
+	}
+	return ""
+}

@@ -1,0 +1,172 @@
+package settings
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"strings"
+	"sync"
+
+	"parley/engine/centre"
+	"parley/engine/id"
+	"parley/engine/spelling"
+	"parley/gateway/protocol"
+	"parley/service"
+	"parley/service/wire"
+)
+
+const (
+	smallCentre   = 200 // the number of agents up to which short_config has all
+	maxColleagues = 50  // in short_config of a larger centre
+	maxMentions   = 100 // that are looked up in a text
+)
+
+// directory is one version of the configuration, prepared for the requests of consoles.
+type directory struct {
+	config  *centre.Config
+	shared  protocol.ConsoleConfig   // with agents only in a small centre
+	parts   configParts              // of shared
+	agents  []listedAgent            // by name
+	members map[string][]int         // by queue, the indexes of its first active members in agents
+	rows    func() []searchableAgent // made when the settings first ask for a page
+}
+
+type listedAgent struct {
+	protocol.Colleague
+	words string // the name as it is searched, after a space
+}
+
+// directories keeps the directory of the newest configuration. It is made by the first request after a change, for which the others wait.
+type directories struct {
+	mu     sync.Mutex
+	newest *directory
+}
+
+func (all *directories) of(c *centre.Config) *directory {
+	all.mu.Lock()
+	defer all.mu.Unlock()
+	if all.newest == nil || all.newest.config != c {
+		d := &directory{config: c, shared: wire.ConsoleConfig(c)}
+		for _, a := range c.Agents {
+			d.agents = append(d.agents, listedAgent{wire.Colleague(a, c), " " + spelling.Search(a.Name)})
+		}
+		slices.SortFunc(d.agents, func(a, b listedAgent) int { return cmp.Or(cmp.Compare(a.words, b.words), cmp.Compare(a.ID, b.ID)) })
+		d.rows = sync.OnceValue(func() []searchableAgent { return agentRows(c) })
+		d.index()
+		all.newest = d
+	}
+	return all.newest
+}
+
+func (d *directory) index() {
+	if d.shared.MoreAgents = len(d.agents) > smallCentre; !d.shared.MoreAgents {
+		d.shared.Agents, _ = d.find(0, smallCentre, func(*listedAgent) bool { return true })
+	}
+	d.parts, d.members = sharedParts(d.shared), map[string][]int{}
+	for i, a := range d.agents {
+		for _, q := range a.Queues {
+			if !a.Deactivated && len(d.members[q]) <= maxColleagues {
+				d.members[q] = append(d.members[q], i)
+			}
+		}
+	}
+}
+
+// find returns the first agents from an index on that match.
+func (d *directory) find(from, limit int, matches func(*listedAgent) bool) (found []protocol.Colleague, more bool) {
+	found = []protocol.Colleague{}
+	for i := from; i < len(d.agents); i++ {
+		if !matches(&d.agents[i]) {
+			continue
+		}
+		if len(found) == limit {
+			return found, true
+		}
+		found = append(found, d.agents[i].Colleague)
+	}
+	return found, false
+}
+
+func (svc *Service) shortConfig(_ context.Context, x *service.Exec, b *protocol.ShortConfig) (*protocol.ShortConfigOK, *protocol.Error) {
+	if len(b.ETag) > maxETagChars {
+		return nil, service.Invalid("etag")
+	}
+	d := svc.directories.of(x.Backend.Config())
+	config := d.shared
+	if config.MoreAgents {
+		config.Agents = d.colleaguesOf(x.Caller.ID)
+	}
+	config.SupervisedTeams = wire.SupervisedTeams(d.config, x.Caller.ID)
+	ok := &protocol.ShortConfigOK{}
+	if ok.ETag, ok.Changes = d.parts.compare(config, b.ETag); b.ETag == "" {
+		ok.Config, ok.Changes = &config, nil
+	}
+	return ok, nil
+}
+
+// colleaguesOf returns an agent and the first of those who serve one of the same queues. A program has none.
+func (d *directory) colleaguesOf(agent id.ID) []protocol.Colleague {
+	a := d.config.Agent(agent)
+	if a == nil {
+		return []protocol.Colleague{}
+	}
+	self := wire.Colleague(a, d.config)
+	var members []int
+	for _, q := range self.Queues {
+		members = append(members, d.members[q]...)
+	}
+	slices.Sort(members)
+	var found []protocol.Colleague
+	for _, i := range slices.Compact(members) {
+		if len(found) < maxColleagues && d.agents[i].ID != self.ID {
+			found = append(found, d.agents[i].Colleague)
+		}
+	}
+	return append(found, self)
+}
+
+func (a *listedAgent) servesOneOf(queues map[string]bool) bool {
+	return slices.ContainsFunc(a.Queues, func(q string) bool { return queues[q] })
+}
+
+func (svc *Service) findAgents(_ context.Context, x *service.Exec, b *protocol.Agents) (*protocol.AgentsOK, *protocol.Error) {
+	var r service.Reader
+	limit, word := r.PageLimit(b.Limit), " "+spelling.Search(r.LimitText("text", b.Text, service.MaxNameSearched))
+	for _, q := range b.Queues {
+		r.ID(id.Queue, "queues", q)
+	}
+	r.AgentIDs("ids", b.IDs)
+	d, from := svc.directories.of(x.Backend.Config()), 0
+	r.Team(b.Team, d.config)
+	if b.After != "" {
+		if from = 1 + slices.IndexFunc(d.agents, func(a listedAgent) bool { return a.ID == b.After }); from == 0 {
+			r.Fail("after")
+		}
+	}
+	if r.Err != nil {
+		return nil, r.Err
+	}
+	ids, queues, mentions := setOf(b.IDs), setOf(b.Queues), afterEachAt(b.MentionedIn)
+	found, more := d.find(from, limit, func(a *listedAgent) bool {
+		return (b.Deactivated || !a.Deactivated) && strings.Contains(a.words, word) && (len(ids) == 0 || ids[a.ID]) && (len(queues) == 0 || a.servesOneOf(queues)) &&
+			(b.Team == "" || slices.Contains(a.Teams, b.Team)) && (!b.Supervisors || a.Role != service.Agent.String()) && (!b.CanReply || !a.CannotReply) &&
+			(b.MentionedIn == "" || slices.ContainsFunc(mentions, func(rest string) bool { return strings.HasPrefix(rest, a.Name) }))
+	})
+	return &protocol.AgentsOK{Agents: found, More: more}, nil
+}
+
+// afterEachAt returns the rest of the text after each @.
+func afterEachAt(text string) (rests []string) {
+	for _, rest, found := strings.Cut(text, "@"); found && len(rests) < maxMentions; _, rest, found = strings.Cut(rest, "@") {
+		rests = append(rests, rest)
+	}
+	return rests
+}
+
+func setOf(list []string) map[string]bool {
+	set := map[string]bool{}
+	for _, s := range list {
+		set[s] = true
+	}
+	return set
+}

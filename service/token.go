@@ -1,0 +1,26 @@
+package service
+
+import (
+	"crypto/sha256"
+	"encoding/base64"
+	"encoding/hex"
+
+	"parley/engine/id"
+)
+
+// NewToken derives a token for an API key from the key of the command.
+func (x *Exec) NewToken(key id.ID) string {
+	return apiToken(key, x.Derive("api token"), x.Derive("api token, second half"))
+}
+
+// APITokenPrefix begins the token of an API key, so that people and secret scanners can recognise it. The id of the key and a secret follow.
+const APITokenPrefix = "pak_"
+
+func apiToken(key, left, right id.ID) string {
+	return APITokenPrefix + key.String() + base64.RawURLEncoding.EncodeToString(append(left[:], right[:]...))
+}
+
+func TokenHash(token string) string {
+	sum := sha256.Sum256([]byte(token))
+	return hex.EncodeToString(sum[:])
+}
