@@ -25,7 +25,7 @@ import (
 	"parley/integration/bot"
 	"parley/integration/mail"
 	"parley/integration/mail/send"
-	"parley/integration/mail/text"
+	"parley/integration/markup"
 	"parley/integration/messaging"
 	"parley/integration/webhook"
 	"parley/integration/whatsapp"
@@ -152,7 +152,7 @@ func (n *Node) start(ctx context.Context, m *discovery) error {
 		Backend: n.actors, UI: web.Handler(), Now: o.Now, Rand: o.Rand, Limits: limits(n.conf), Logger: n.log, Registerer: registry, Version: o.Version,
 		OtherGateways: n.otherGateways(), ClusterGateways: n.clusterGateways(), Push: gateway.Push{Subscribed: n.subscribed, Services: webpush.ParseServices(n.conf.PushServices)},
 		WhatsApp: n.whatsapp,
-		Proxies:  proxies, Outgoing: n.outgoing, Hooks: n.hooks, Mail: mail.Accounts(n.sender, o.Rand), Format: text.HTML, PausedMail: n.pausedEffects, Upgrading: func() bool { return n.clusterVersion() < uint32(o.NewestVersion) },
+		Proxies:  proxies, Outgoing: n.outgoing, Hooks: n.hooks, Mail: mail.Accounts(n.sender, o.Rand), Format: markup.HTML, PausedMail: n.pausedEffects, Upgrading: func() bool { return n.clusterVersion() < uint32(o.NewestVersion) },
 	}, o.Gateway))
 	n.assistants.Start(n.gateway.Service().Integrations)
 	n.registerBackupMetrics(registry)

@@ -1,4 +1,5 @@
-package text
+// Package markup renders the formatting of messages as HTML, as plain text and with the marks of WhatsApp.
+package markup
 
 import (
 	"html"
@@ -38,31 +39,33 @@ var (
 	quoted = regexp.MustCompile(`^> [^\d\s]`)
 )
 
-// out writes formatted text: as HTML or as plain text.
-type out struct {
-	html  bool
+// Renderer writes formatted text. The zero value writes plain text.
+type Renderer struct {
+	HTML  bool
 	marks map[string]string // in plain text: what stands before and after the content of each element
 
 	fromWhatsApp bool // the source has WhatsApp's marks, and its code and links stay as they are
 }
 
-func (o out) text(s string) string {
-	if o.html {
+// Text escapes a text that has no formatting.
+func (o Renderer) Text(s string) string {
+	if o.HTML {
 		return html.EscapeString(s)
 	}
 	return s
 }
 
-func (o out) element(tag, content string) string {
-	if o.html {
+// Element encloses rendered content in an HTML element or in its marks.
+func (o Renderer) Element(tag, content string) string {
+	if o.HTML {
 		return "<" + tag + ">" + content + "</" + tag + ">"
 	}
 	return o.marks[tag] + content + o.marks[tag]
 }
 
-func (o out) link(href, content string) string {
+func (o Renderer) link(href, content string) string {
 	switch {
-	case o.html:
+	case o.HTML:
 		return `<a href="` + html.EscapeString(href) + `">` + content + `</a>`
 	case strings.HasSuffix(href, content):
 		return content
@@ -70,20 +73,23 @@ func (o out) link(href, content string) string {
 	return content + " (" + href + ")"
 }
 
+// LooksLikeAddress reports whether a reader could take a part of the text for a link or an e-mail address.
+func LooksLikeAddress(s string) bool { return address.MatchString(s) }
+
 // HTML returns a message as HTML. Everything that is no mark is escaped.
-func HTML(s string) string { return out{html: true}.blocks(s) }
+func HTML(s string) string { return Renderer{HTML: true}.Render(s) }
 
 // Plain returns a message without marks. Links show their address.
-func Plain(s string) string { return out{}.blocks(s) }
+func Plain(s string) string { return Renderer{}.Render(s) }
 
 // WhatsApp returns a message with the marks that WhatsApp reads. Links show their address.
 func WhatsApp(s string) string {
-	return out{marks: map[string]string{"strong": "*", "em": "_", "del": "~", "code": "`", "pre": "```"}}.blocks(s)
+	return Renderer{marks: map[string]string{"strong": "*", "em": "_", "del": "~", "code": "`", "pre": "```"}}.Render(s)
 }
 
 // FromWhatsApp returns a text of WhatsApp with the marks of the chat. It doubles those of bold and strikethrough, and changes nothing else.
 func FromWhatsApp(s string) string {
-	o := out{marks: map[string]string{"strong": "**", "em": "_", "del": "~~"}, fromWhatsApp: true}
+	o := Renderer{marks: map[string]string{"strong": "**", "em": "_", "del": "~~"}, fromWhatsApp: true}
 	lines, inCode := strings.Split(s, "\n"), false
 	for i, l := range lines {
 		if strings.Count(l, "```")%2 == 1 {
@@ -101,37 +107,38 @@ type block struct {
 	start int
 }
 
-func (o out) blocks(s string) string {
+// Render formats a message.
+func (o Renderer) Render(s string) string {
 	var all []string
 	for _, b := range blocksOf(s) {
 		lines := make([]string, len(b.lines))
 		for i, l := range b.lines {
 			switch {
 			case b.tag == "pre":
-				lines[i] = o.text(l)
+				lines[i] = o.Text(l)
 			case b.tag == "blockquote" && o.marks != nil:
 				lines[i] = "> " + o.inline(l)
-			case b.tag == "ul" && !o.html:
+			case b.tag == "ul" && !o.HTML:
 				lines[i] = "- " + o.inline(l)
-			case b.tag == "ol" && !o.html:
+			case b.tag == "ol" && !o.HTML:
 				lines[i] = strconv.Itoa(b.start+i) + ". " + o.inline(l)
 			case b.tag == "ul" || b.tag == "ol":
-				lines[i] = o.element("li", o.inline(l))
+				lines[i] = o.Element("li", o.inline(l))
 			default:
 				lines[i] = o.inline(l)
 			}
 		}
 		switch {
-		case !o.html:
-			all = append(all, o.element(b.tag, strings.Join(lines, "\n")))
+		case !o.HTML:
+			all = append(all, o.Element(b.tag, strings.Join(lines, "\n")))
 		case b.tag == "":
 			all = append(all, strings.Join(lines, "<br>\n"))
 		case b.tag == "ol":
 			all = append(all, `<ol start="`+strconv.Itoa(b.start)+`">`+strings.Join(lines, "")+"</ol>")
 		case b.tag == "blockquote":
-			all = append(all, o.element(b.tag, strings.Join(lines, "<br>\n")))
+			all = append(all, o.Element(b.tag, strings.Join(lines, "<br>\n")))
 		default:
-			all = append(all, o.element(b.tag, strings.Join(lines, "\n")))
+			all = append(all, o.Element(b.tag, strings.Join(lines, "\n")))
 		}
 	}
 	return strings.Join(all, "\n")
@@ -228,7 +235,7 @@ type span struct {
 }
 
 // inline returns one line. Marks without a counterpart on it are text.
-func (o out) inline(line string) string {
+func (o Renderer) inline(line string) string {
 	l := &markedLine{to: o, line: line, tags: chatTags, open: []*span{{}}}
 	if o.fromWhatsApp {
 		l.tags = whatsAppTags
@@ -254,7 +261,7 @@ func (o out) inline(line string) string {
 			l.put(o.link(href, o.inline(shown)))
 		default:
 			l.text(at, m[0])
-			l.put(o.element("code", o.text(code)))
+			l.put(o.Element("code", o.Text(code)))
 		}
 		at = m[1]
 	}
@@ -267,7 +274,7 @@ func (o out) inline(line string) string {
 
 // markedLine is a line while its marks are read.
 type markedLine struct {
-	to   out
+	to   Renderer
 	line string
 	tags map[string]string // by their marks
 	open []*span           // the whole line, and the spans whose closing mark has not come yet
@@ -280,9 +287,9 @@ func (l *markedLine) end(tag string) {
 	s := l.open[len(l.open)-1]
 	l.open = l.open[:len(l.open)-1]
 	if tag != "" {
-		l.put(l.to.element(tag, s.out.String()))
+		l.put(l.to.Element(tag, s.out.String()))
 	} else {
-		l.put(l.to.text(s.mark) + s.out.String())
+		l.put(l.to.Text(s.mark) + s.out.String())
 	}
 }
 
@@ -292,7 +299,7 @@ func (l *markedLine) text(from, to int) {
 		m, href := nextAddress(l.line, from, to)
 		l.words(from, m[0])
 		if href != "" {
-			l.put(l.to.link(href, l.to.text(l.line[m[0]:m[1]])))
+			l.put(l.to.link(href, l.to.Text(l.line[m[0]:m[1]])))
 		}
 		from = m[1]
 	}
@@ -312,7 +319,7 @@ func (l *markedLine) words(from, to int) {
 		if l.tags[mark] == "" || !closes && !opens {
 			continue
 		}
-		l.put(l.to.text(l.line[done:at]))
+		l.put(l.to.Text(l.line[done:at]))
 		done = next
 		if opens {
 			l.open = append(l.open, &span{mark: mark, from: next})
@@ -323,7 +330,7 @@ func (l *markedLine) words(from, to int) {
 		}
 		l.end(l.tags[mark])
 	}
-	l.put(l.to.text(l.line[done:to]))
+	l.put(l.to.Text(l.line[done:to]))
 }
 
 func first(s string) string {

@@ -1,4 +1,4 @@
-package text_test
+package markup_test
 
 import (
 	"encoding/json"
@@ -9,12 +9,12 @@ import (
 	"testing"
 	"time"
 
-	"parley/integration/mail/text"
+	"parley/integration/markup"
 )
 
 // The chat and e-mails show a message in the same way, so both are tested with the same examples.
 func TestFormattingIsThatOfTheChat(t *testing.T) {
-	data, err := os.ReadFile("../../../web/kit/markup.examples.json")
+	data, err := os.ReadFile("../../web/kit/markup.examples.json")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -29,12 +29,12 @@ func TestFormattingIsThatOfTheChat(t *testing.T) {
 		examples.Formatted = append(examples.Formatted, [2]string{in, strings.NewReplacer("&", "&amp;", "<", "&lt;").Replace(in)})
 	}
 	for _, x := range examples.Formatted {
-		if got := brief(text.HTML(x[0])); got != brief(x[1]) {
+		if got := brief(markup.HTML(x[0])); got != brief(x[1]) {
 			t.Errorf("%q is\n%s, want\n%s", x[0], got, brief(x[1]))
 		}
 	}
 	in := "**Hi**, see [our shop](https://shop.example) or https://a.example\n\n1. `a`\n2. _b_\n\n```\n*c*\n```\n2*3*4"
-	if got := text.Plain(in); got != "Hi, see our shop (https://shop.example) or https://a.example\n1. a\n2. b\n*c*\n2*3*4" {
+	if got := markup.Plain(in); got != "Hi, see our shop (https://shop.example) or https://a.example\n1. a\n2. b\n*c*\n2*3*4" {
 		t.Errorf("plain: %q", got)
 	}
 }
@@ -52,7 +52,7 @@ func brief(page string) string {
 
 func TestManyAddressesTakeLittleTime(t *testing.T) {
 	began := time.Now()
-	if n := strings.Count(text.HTML(strings.Repeat("a@b.example ", 10_000)), "<a "); n != 10_000 {
+	if n := strings.Count(markup.HTML(strings.Repeat("a@b.example ", 10_000)), "<a "); n != 10_000 {
 		t.Errorf("%d links", n)
 	}
 	if took := time.Since(began); took > 20*time.Second {
@@ -64,13 +64,13 @@ func TestManyAddressesTakeLittleTime(t *testing.T) {
 func TestScriptsStayText(t *testing.T) {
 	allowed := regexp.MustCompile(`</?(strong|em|del|code|pre|ul|li|blockquote|br|a)>|<ol start="\d+">|</ol>|<a href="(?i:https?://|mailto:|tel:)[^"<>]*">`)
 	for _, file := range []string{"scripts.txt", "naughty.txt"} {
-		data, err := os.ReadFile("../../../web/e2e/" + file)
+		data, err := os.ReadFile("../../web/e2e/" + file)
 		if err != nil {
 			t.Fatal(err)
 		}
 		for _, line := range strings.Split(string(data), "\n") {
 			for _, in := range []string{line, "[x](" + line + ")", "**" + line + "**\n- " + line + "\n- " + line + "\n> " + line} {
-				if rest := allowed.ReplaceAllString(text.HTML(in), ""); strings.ContainsAny(rest, "<>") {
+				if rest := allowed.ReplaceAllString(markup.HTML(in), ""); strings.ContainsAny(rest, "<>") {
 					t.Errorf("%q leaves %q", in, rest)
 				}
 			}
@@ -85,7 +85,7 @@ func TestFromWhatsApp(t *testing.T) {
 		"*see https://shop.test/a_b_c*":      "**see https://shop.test/a_b_c**",
 		"```a\n*b*\nc```\n*d*":               "```a\n*b*\nc```\n**d**",
 	} {
-		if got := text.FromWhatsApp(in); got != want {
+		if got := markup.FromWhatsApp(in); got != want {
 			t.Errorf("%q became %q, want %q", in, got, want)
 		}
 	}
@@ -93,7 +93,7 @@ func TestFromWhatsApp(t *testing.T) {
 		"2*3*4", "2 * 3 * 4", "~5 to ~10 kg", "snake_case_name", "*one\ntwo*", "**bold** ~~gone~~", "`*a*` ```~b~```", "> quote\n\n\n1. a\n2. b\n",
 		"https://shop.test/_a_/~b~/*c*/d www.shop.test/_a_ _mia_@shop.test", "[form](https://shop.test/*a*)",
 	} {
-		if got := text.FromWhatsApp(in); got != in {
+		if got := markup.FromWhatsApp(in); got != in {
 			t.Errorf("%q became %q", in, got)
 		}
 	}

@@ -16,7 +16,7 @@ import (
 	"parley/engine/id"
 	"parley/engine/msg/conv"
 	"parley/gateway/protocol"
-	"parley/integration/mail/text"
+	"parley/integration/markup"
 	"parley/integration/whatsapp/cloudapi"
 	"parley/service/integrations"
 )
@@ -150,7 +150,7 @@ func (h receiver) status(ctx context.Context, channel *centre.Integration, s clo
 
 // message stores a message. It returns an error if Meta should send it again.
 func (h receiver) message(ctx context.Context, channel *centre.Integration, m cloudapi.Message) error {
-	m.Text = text.FromWhatsApp(m.Text)
+	m.Text = markup.FromWhatsApp(m.Text)
 	in := incoming(m)
 	if m.Media != nil {
 		select {

@@ -15,7 +15,7 @@ import (
 	"parley/engine/event"
 	"parley/engine/id"
 	"parley/engine/msg/conv"
-	"parley/integration/mail/text"
+	"parley/integration/markup"
 	"parley/integration/messaging"
 	"parley/integration/whatsapp/cloudapi"
 )
@@ -155,7 +155,7 @@ func (c *Channel) prepare(ctx context.Context, api *cloudapi.Client, r *messagin
 		}
 		p.parts = append(p.parts, uploaded)
 	}
-	switch body := text.WhatsApp(m.Text); {
+	switch body := markup.WhatsApp(m.Text); {
 	case len(m.Choices) > 0:
 		var choices []cloudapi.Choice
 		for _, choice := range m.Choices {

@@ -9,7 +9,7 @@ import (
 	"parley/engine/centre"
 	"parley/engine/msg/conv"
 	"parley/gateway/protocol"
-	"parley/integration/mail/text"
+	"parley/integration/markup"
 	"parley/integration/whatsapp/cloudapi"
 )
 
@@ -81,5 +81,5 @@ func (c *Channel) Fill(ctx context.Context, channel *centre.Integration, b *prot
 	if err != nil {
 		return nil, protocol.NewError(protocol.Invalid).With("field", "parameters").Say("%v", err)
 	}
-	return &conv.Post{Text: text.FromWhatsApp(shown), Template: encoded}, nil
+	return &conv.Post{Text: markup.FromWhatsApp(shown), Template: encoded}, nil
 }

@@ -14,7 +14,7 @@ import (
 	"parley/engine/setaside"
 	"parley/gateway/protocol"
 	"parley/integration/mail/receive"
-	"parley/integration/mail/text"
+	"parley/integration/markup"
 	"parley/service"
 )
 
@@ -101,7 +101,7 @@ func (t *taken) entry(ctx context.Context, why *aside) (*asd.Mail, error) {
 
 // preview returns the beginning of a message as one line without formatting marks.
 func preview(message string) string {
-	return receive.Limit(strings.Join(strings.Fields(text.Plain(receive.Limit(message, 10*maxPreview))), " "), maxPreview)
+	return receive.Limit(strings.Join(strings.Fields(markup.Plain(receive.Limit(message, 10*maxPreview))), " "), maxPreview)
 }
 
 // GiveUp sets aside a message that was held for too long. It may block.

@@ -7,6 +7,7 @@ import (
 	"parley/engine/spelling"
 	"parley/integration/mail/receive"
 	"parley/integration/mail/text"
+	"parley/integration/markup"
 )
 
 const (
@@ -19,7 +20,7 @@ func subjectOf(m *receive.Mail) string {
 	if m.HasSubject() {
 		return receive.Limit(m.Subject, maxTitle)
 	}
-	for line := range strings.SplitSeq(text.Plain(receive.Limit(m.Text, sample)), "\n") {
+	for line := range strings.SplitSeq(markup.Plain(receive.Limit(m.Text, sample)), "\n") {
 		words := strings.Fields(line)
 		line = strings.Join(words, " ")
 		switch greeting := len(words) <= maxGreeting && (strings.HasSuffix(line, ",") || strings.HasSuffix(line, "،")); {

@@ -17,6 +17,8 @@ import (
 	"github.com/emersion/go-message/mail"
 	"golang.org/x/net/idna"
 	"golang.org/x/text/unicode/bidi"
+
+	"parley/integration/markup"
 )
 
 // Kind is what an e-mail is for.
@@ -93,8 +95,8 @@ func (m *Mail) Content() (subject, plain, page string) {
 	case Reset:
 		subject, w.link = w.resetSubject, w.setPassword
 	}
-	subject = line(m.values(out{}, subject))
-	plain = strings.Join(m.paragraphs(out{}, w), "\n\n") + "\n"
+	subject = line(m.values(markup.Renderer{}, subject))
+	plain = strings.Join(m.paragraphs(markup.Renderer{}, w), "\n\n") + "\n"
 	direction := directionOf(w.hello, "ltr")
 	logo := ""
 	if m.Logo != "" {
@@ -103,7 +105,7 @@ func (m *Mail) Content() (subject, plain, page string) {
 	// Web mail drops the element html, so the direction is repeated inside.
 	page = fmt.Sprintf("<!doctype html>\n<html lang=\"%s\" dir=\"%s\">\n<head><meta charset=\"utf-8\"><title>%s</title></head>\n"+
 		"<body style=\"font:16px/1.5 sans-serif;max-width:640px\">\n<div dir=\"%s\">\n%s%s\n</div>\n</body>\n</html>\n",
-		language, direction, html.EscapeString(subject), direction, logo, strings.Join(m.paragraphs(out{html: true}, w), "\n"))
+		language, direction, html.EscapeString(subject), direction, logo, strings.Join(m.paragraphs(markup.Renderer{HTML: true}, w), "\n"))
 	return subject, plain, page
 }
 
@@ -121,7 +123,7 @@ func directionOf(text, otherwise string) string {
 }
 
 // paragraphs fills in the template.
-func (m *Mail) paragraphs(o out, w words) []string {
+func (m *Mail) paragraphs(o markup.Renderer, w words) []string {
 	var all []string
 	for p := range strings.SplitSeq(cmp.Or(strings.ReplaceAll(m.Template, "\r\n", "\n"), Template), "\n\n") {
 		if p = m.paragraph(o, w, strings.Trim(p, "\n")); p != "" {
@@ -131,7 +133,7 @@ func (m *Mail) paragraphs(o out, w words) []string {
 	return all
 }
 
-func (m *Mail) paragraph(o out, w words, p string) string {
+func (m *Mail) paragraph(o markup.Renderer, w words, p string) string {
 	switch p {
 	case "{hello}":
 		if p = w.hello; m.name() == "" || m.Kind == Test {
@@ -145,7 +147,7 @@ func (m *Mail) paragraph(o out, w words, p string) string {
 		if m.Link == "" || m.byReply() {
 			return ""
 		}
-		if !o.html {
+		if !o.HTML {
 			return w.link + ":\n" + m.Link
 		}
 		return `<p><a href="` + html.EscapeString(m.Link) + `">` + html.EscapeString(w.link) + `</a></p>`
@@ -162,7 +164,7 @@ func (m *Mail) paragraph(o out, w words, p string) string {
 	if p = strings.TrimSpace(p); p == "" {
 		return ""
 	}
-	if p = m.values(o, p); o.html {
+	if p = m.values(o, p); o.HTML {
 		return "<p>" + p + "</p>"
 	}
 	return p
@@ -172,7 +174,7 @@ func (m *Mail) paragraph(o out, w words, p string) string {
 // would begin another conversation.
 func (m *Mail) byReply() bool { return m.Kind == Reply && m.Answers }
 
-func (m *Mail) messages(o out, w words) string {
+func (m *Mail) messages(o markup.Renderer, w words) string {
 	var all []string
 	for i := range m.Messages {
 		x := &m.Messages[i]
@@ -180,21 +182,21 @@ func (m *Mail) messages(o out, w words) string {
 		if x.Customer {
 			author = cmp.Or(x.InCopy, m.name(), w.customer)
 		}
-		head := o.text(line(author) + ", " + x.At.In(cmp.Or(m.Zone, time.UTC)).Format("2006-01-02 15:04"))
-		body := o.blocks(x.Text)
+		head := o.Text(line(author) + ", " + x.At.In(cmp.Or(m.Zone, time.UTC)).Format("2006-01-02 15:04"))
+		body := o.Render(x.Text)
 		for _, c := range x.Choices {
-			body += "\n" + o.element("div", o.text("• "+c.Label))
+			body += "\n" + o.Element("div", o.Text("• "+c.Label))
 		}
 		for _, f := range x.Files {
-			body += "\n" + o.element("div", o.text("["+line(f.Name)+"]"))
+			body += "\n" + o.Element("div", o.Text("["+line(f.Name)+"]"))
 		}
-		if o.html {
+		if o.HTML {
 			all = append(all, `<div dir="`+directionOf(x.Text, directionOf(w.hello, "ltr"))+`" style="border-inline-start:3px solid `+cmp.Or(m.Colour, "#888888")+`;padding-inline-start:12px;margin:16px 0"><small>`+head+"</small><br>\n"+body+"</div>")
 		} else {
 			all = append(all, head+"\n"+strings.TrimPrefix(body, "\n"))
 		}
 	}
-	if o.html {
+	if o.HTML {
 		return strings.Join(all, "\n")
 	}
 	return strings.Join(all, "\n\n")
@@ -202,19 +204,19 @@ func (m *Mail) messages(o out, w words) string {
 
 // values formats a text of the template and puts values in its places. What customers have entered is never formatted: in an e-mail to an
 // address that is not theirs, a name such as [Click here](https://evil.example) would be a link.
-func (m *Mail) values(o out, s string) string {
+func (m *Mail) values(o markup.Renderer, s string) string {
 	values := []string{"{name}", m.name(), "{login}", m.Login, "{inbox}", m.Inbox, "{number}", fmt.Sprintf("#%d", m.Number), "{subject}", m.Subject, "{zone}", cmp.Or(m.Zone, time.UTC).String()}
 	var in, back []string
 	for i := 0; i < len(values); i += 2 {
 		place := string(rune(0xe000 + i)) // private use: no mark, and nothing that people type
-		in, back = append(in, values[i], place), append(back, place, o.text(line(values[i+1])))
+		in, back = append(in, values[i], place), append(back, place, o.Text(line(values[i+1])))
 	}
-	return strings.NewReplacer(back...).Replace(o.blocks(strings.NewReplacer(in...).Replace(s)))
+	return strings.NewReplacer(back...).Replace(o.Render(strings.NewReplacer(in...).Replace(s)))
 }
 
 // name returns the customer's name, unless it looks like an address: mail programs would make a link of it.
 func (m *Mail) name() string {
-	if address.MatchString(m.Name) {
+	if markup.LooksLikeAddress(m.Name) {
 		return ""
 	}
 	return m.Name
