@@ -2,14 +2,12 @@ package actornode
 
 import (
 	"context"
-	"maps"
 	"sync/atomic"
 	"time"
 
 	"parley/actors"
 	"parley/engine/centre"
 	"parley/engine/event"
-	"parley/engine/id"
 	"parley/engine/msg/cfg"
 	"parley/engine/org"
 )
@@ -93,17 +91,11 @@ func (f *configFollower) Events(t actors.EventBatch) {
 		n.refreshConfig(nil)
 		return
 	}
-	// The events take effect together: indexing a version visits every agent, and a change of a group has an event for each member.
 	before := n.Config()
-	now := *before
-	for i := range list {
-		if list[i].Seq > now.Version && !evolve(&now, &list[i]) {
-			n.refreshConfig(nil)
-			return
-		}
-	}
-	if now.Version > before.Version {
-		n.takeConfig(now.IndexAfter(before))
+	if now := org.Apply(before, list); now == nil {
+		n.refreshConfig(nil)
+	} else if now != before {
+		n.takeConfig(now)
 	}
 }
 
@@ -116,51 +108,4 @@ func (f *configFollower) Volatile(actors.Volatile) {}
 // Lost implements Listener.
 func (f *configFollower) Lost(error) {
 	time.AfterFunc(min(configLast, refreshIn<<min(f.tries.Add(1), 4)), f.subscribeAgain)
-}
-
-// evolve applies an event to a shallow copy of the configuration. It returns false if earlier events are missing or the kind of the event
-// is unknown.
-func evolve(c *centre.Config, e *event.Event) bool {
-	body, ok := e.Body.(*cfg.Event)
-	if !ok || e.Seq != c.Version+1 {
-		return false
-	}
-	c.Version = e.Seq
-	switch ev := body.Body.(type) {
-	case *cfg.Event_SettingsPut:
-		c.Settings = ev.SettingsPut
-	case *cfg.Event_PoolPut:
-		c.Pools = with(c.Pools, ev.PoolPut.Id, ev.PoolPut)
-	case *cfg.Event_QueuePut:
-		c.Queues = with(c.Queues, ev.QueuePut.Id, ev.QueuePut)
-	case *cfg.Event_InboxPut:
-		c.Inboxes = with(c.Inboxes, ev.InboxPut.Id, ev.InboxPut)
-	case *cfg.Event_AgentPut:
-		c.Agents = with(c.Agents, ev.AgentPut.Id, ev.AgentPut)
-	case *cfg.Event_RolePut:
-		c.Roles = with(c.Roles, ev.RolePut.Id, ev.RolePut)
-	case *cfg.Event_ApiKeyPut:
-		c.APIKeys = with(c.APIKeys, ev.ApiKeyPut.Id, ev.ApiKeyPut)
-	case *cfg.Event_RulePut:
-		c.Rules = with(c.Rules, ev.RulePut.Id, ev.RulePut)
-	case *cfg.Event_IntegrationPut:
-		c.Integrations = with(c.Integrations, ev.IntegrationPut.Id, ev.IntegrationPut)
-	case *cfg.Event_TeamPut:
-		c.Teams = with(c.Teams, ev.TeamPut.Id, ev.TeamPut)
-	case *cfg.Event_ExternalAccountPut:
-		c.Accounts = with(c.Accounts, ev.ExternalAccountPut.Id, ev.ExternalAccountPut)
-	case *cfg.Event_GroupPut:
-		c.Groups = with(c.Groups, ev.GroupPut.Id, ev.GroupPut)
-	default:
-		return false
-	}
-	return true
-}
-
-func with[T any](all map[id.ID]T, key []byte, object T) map[id.ID]T {
-	if all = maps.Clone(all); all == nil {
-		all = map[id.ID]T{}
-	}
-	all[id.FromBytes(key)] = object
-	return all
 }

@@ -20,7 +20,7 @@ const (
 // Errors: entity.ErrInvalid, ErrIDTaken, ErrUnknownReference, ErrTooManyAPIKeys.
 func (m *Machine) createdKey(k *centre.APIKey, by event.Author, env *entity.Env) (*centre.APIKey, error) {
 	valid := 0
-	for _, other := range m.apiKeys {
+	for _, other := range m.stored.APIKeys {
 		if other.Valid() && other.Use == centre.KeyUse_PROGRAM {
 			valid++
 		}
@@ -32,13 +32,13 @@ func (m *Machine) createdKey(k *centre.APIKey, by event.Author, env *entity.Env)
 		return nil, entity.Invalid("role")
 	case k.Until != 0 && k.Until <= env.Now.UnixMilli():
 		return nil, entity.Invalid("until")
-	case m.apiKeys[i] != nil || m.agents[i] != nil:
+	case m.stored.APIKeys[i] != nil || m.stored.Agents[i] != nil:
 		return nil, ErrIDTaken
 	case valid >= maxAPIKeys:
 		return nil, ErrTooManyAPIKeys
 	}
 	for _, q := range k.Queues {
-		if m.queues[id.FromBytes(q)] == nil {
+		if m.stored.Queues[id.FromBytes(q)] == nil {
 			return nil, ErrUnknownReference
 		}
 	}
@@ -49,7 +49,7 @@ func (m *Machine) createdKey(k *centre.APIKey, by event.Author, env *entity.Env)
 
 // revokedKey returns an API key after its revocation. Errors: entity.ErrUnknownEntity.
 func (m *Machine) revokedKey(i id.ID, env *entity.Env) (*centre.APIKey, error) {
-	k := m.apiKeys[i]
+	k := m.stored.APIKeys[i]
 	if k == nil || k.Use != centre.KeyUse_PROGRAM { // that of an integration ends with it
 		return nil, entity.ErrUnknownEntity
 	}

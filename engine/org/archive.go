@@ -11,11 +11,11 @@ import (
 
 // validArchive refuses to archive a queue that is in use, and to use one that is archived. Errors: ErrQueueArchived.
 func (m *Machine) validArchive(o object) error {
-	archived := func(queue []byte) bool { return m.queues[id.FromBytes(queue)].GetArchived() }
+	archived := func(queue []byte) bool { return m.stored.Queues[id.FromBytes(queue)].GetArchived() }
 	if slices.ContainsFunc(queuesOf(o), archived) {
 		return ErrQueueArchived
 	}
-	if q, _ := o.(*centre.Queue); q.GetArchived() && (uses(m.agents, q) || uses(m.inboxes, q) || uses(m.queues, q)) {
+	if q, _ := o.(*centre.Queue); q.GetArchived() && (uses(m.stored.Agents, q) || uses(m.stored.Inboxes, q) || uses(m.stored.Queues, q)) {
 		return ErrQueueArchived
 	}
 	return nil

@@ -12,7 +12,6 @@ import (
 	"parley/engine/event"
 	"parley/engine/id"
 	"parley/engine/msg/cfg"
-	"parley/engine/rules"
 )
 
 // Decide handles one change. The reply contains the version of the configuration with the change. A change without effect writes
@@ -33,7 +32,7 @@ func (m *Machine) Decide(in entity.Input, env *entity.Env) (entity.Outcome, erro
 	if p := cmd.GetProvision(); p != nil {
 		return m.provision(p, cmd.Expect, env)
 	}
-	if _, resume := cmd.Body.(*cfg.Command_Resume); resume && !m.settings.GetPause().Active() {
+	if _, resume := cmd.Body.(*cfg.Command_Resume); resume && !m.stored.Settings.GetPause().Active() {
 		return entity.Outcome{Reply: &cfg.Reply{Version: m.head.Version}}, nil
 	}
 	c, err := m.changeOf(in.By, cmd, env)
@@ -51,7 +50,7 @@ func (m *Machine) Decide(in entity.Input, env *entity.Env) (entity.Outcome, erro
 		return entity.Outcome{}, err
 	}
 	out, err := m.put(&c, cmd)
-	if c.row == rowQueue && m.queues[id.FromBytes(c.id)] == nil && err == nil {
+	if c.row == rowQueue && m.stored.Queues[id.FromBytes(c.id)] == nil && err == nil {
 		m.createFirstPool(&out)
 		m.join(&out, in.By, c.id)
 	}
@@ -68,9 +67,9 @@ func (m *Machine) may(by event.Author, cmd *cfg.Command) bool {
 	case event.Actor_SYSTEM, event.Actor_OPERATOR:
 		return true
 	case event.Actor_AGENT:
-		return administers(m.agents[by.ID]) || m.supervises(by.ID, cmd)
+		return administers(m.stored.Agents[by.ID]) || m.supervises(by.ID, cmd)
 	case event.Actor_PROGRAM:
-		if queue, ok := queueOf(cmd); ok && !m.apiKeys[by.ID].Covers(queue) { // whatever its role is
+		if queue, ok := queueOf(cmd); ok && !m.stored.APIKeys[by.ID].Covers(queue) { // whatever its role is
 			return false
 		}
 		return m.Config().IsAdministrator(by.ID) || m.supervises(by.ID, cmd)
@@ -165,36 +164,13 @@ func objectOf(cmd *cfg.Command) (change, bool) {
 }
 
 func (c *change) event() *cfg.Event {
-	switch o := c.object.(type) {
-	case *centre.Settings:
-		return &cfg.Event{Body: &cfg.Event_SettingsPut{SettingsPut: o}}
-	case *centre.Pool:
-		return &cfg.Event{Body: &cfg.Event_PoolPut{PoolPut: o}}
-	case *centre.Queue:
-		return &cfg.Event{Body: &cfg.Event_QueuePut{QueuePut: o}}
-	case *centre.Inbox:
-		return &cfg.Event{Body: &cfg.Event_InboxPut{InboxPut: o}}
-	case *centre.Team:
-		return &cfg.Event{Body: &cfg.Event_TeamPut{TeamPut: o}}
-	case *centre.CustomRole:
-		return &cfg.Event{Body: &cfg.Event_RolePut{RolePut: o}}
-	case *centre.Label:
-		return &cfg.Event{Body: &cfg.Event_LabelPut{LabelPut: o}}
-	case *centre.Attribute:
-		return &cfg.Event{Body: &cfg.Event_AttributePut{AttributePut: o}}
-	case *centre.IdentityKey:
-		return &cfg.Event{Body: &cfg.Event_IdentityKeyPut{IdentityKeyPut: o}}
-	case *centre.Mailbox:
-		return &cfg.Event{Body: &cfg.Event_MailboxPut{MailboxPut: o}}
-	case *centre.APIKey:
-		return &cfg.Event{Body: &cfg.Event_ApiKeyPut{ApiKeyPut: o}}
-	case *rules.Rule:
-		return &cfg.Event{Body: &cfg.Event_RulePut{RulePut: o}}
-	case *centre.Integration:
-		return &cfg.Event{Body: &cfg.Event_IntegrationPut{IntegrationPut: o}}
-	default:
-		return &cfg.Event{Body: &cfg.Event_AgentPut{AgentPut: o.(*centre.Agent)}}
+	e, o := &cfg.Event{}, c.object.ProtoReflect()
+	for i := range eventBody.Fields().Len() {
+		if f := eventBody.Fields().Get(i); f.Message() == o.Descriptor() {
+			e.ProtoReflect().Set(f, protoreflect.ValueOfMessage(o))
+		}
 	}
+	return e
 }
 
 // field returns the field of the object that contains a setting. A test checks that every setting has a field.
@@ -210,7 +186,7 @@ func (m *Machine) complete(c *change, given []string) {
 		return
 	}
 	if b, ok := c.object.(*centre.Mailbox); ok {
-		c.object = b.Over(m.mailboxes[id.FromBytes(c.id)])
+		c.object = b.Over(m.stored.Mailboxes[id.FromBytes(c.id)])
 		return
 	}
 	var completed protoreflect.Message

@@ -25,11 +25,11 @@ var maxIntegrations = map[id.Kind]int{id.Webhook: 20, id.Bot: 100, id.Channel: 5
 // Errors: entity.ErrUnknownEntity, entity.ErrInvalid with the field, ErrIDTaken, ErrTooManyIntegrations.
 func (m *Machine) placedIntegration(i *centre.Integration, create bool) (*centre.Integration, error) {
 	self := id.FromBytes(i.GetId())
-	old := m.integrations[self]
+	old := m.stored.Integrations[self]
 	switch {
 	case i.IDKind() == 0 || i.Deleted:
 		return nil, entity.Invalid("kind")
-	case create && old == nil && (m.agents[self] != nil || m.apiKeys[self] != nil || m.rules[self] != nil):
+	case create && old == nil && (m.stored.Agents[self] != nil || m.stored.APIKeys[self] != nil || m.stored.Rules[self] != nil):
 		return nil, ErrIDTaken
 	case !create && (old == nil || old.Deleted || old.IDKind() != i.IDKind()):
 		return nil, entity.ErrUnknownEntity
@@ -66,7 +66,7 @@ func (m *Machine) validIntegration(i *centre.Integration) error {
 
 // changedIntegration returns an integration after a change of one of its parts. Errors: entity.ErrUnknownEntity.
 func (m *Machine) changedIntegration(c *cfg.ChangeIntegration, env *entity.Env) (*centre.Integration, error) {
-	old := m.integrations[id.FromBytes(c.GetId())]
+	old := m.stored.Integrations[id.FromBytes(c.GetId())]
 	if old == nil || old.Deleted && !c.GetDelete() {
 		return nil, entity.ErrUnknownEntity
 	}
@@ -93,7 +93,7 @@ func (m *Machine) putKeyOf(out *entity.Outcome, i *centre.Integration, tokenHash
 	if i.KeyUse() == centre.KeyUse_PROGRAM {
 		return
 	}
-	old := m.apiKeys[id.FromBytes(i.Id)]
+	old := m.stored.APIKeys[id.FromBytes(i.Id)]
 	k := &centre.APIKey{Id: i.Id, Role: centre.Role_AGENT, Use: i.KeyUse(), CreatedBy: by.ID.Bytes(), CreatedAt: env.Now.UnixMilli()}
 	if old != nil {
 		k = event.Clone(old)

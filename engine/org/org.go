@@ -3,7 +3,6 @@
 package org
 
 import (
-	"bytes"
 	"fmt"
 	"maps"
 	"slices"
@@ -16,7 +15,6 @@ import (
 	"parley/engine/event"
 	"parley/engine/id"
 	"parley/engine/msg/cfg"
-	"parley/engine/rules"
 	"parley/engine/spelling"
 )
 
@@ -26,73 +24,25 @@ var Self = id.Ref{Kind: id.Org}
 // Machine is the complete configuration. Each object is a row. Objects are replaced and never changed, so all versions of the
 // configuration can share them.
 type Machine struct {
-	head         *cfg.Head
-	settings     *centre.Settings
-	pools        map[id.ID]*centre.Pool
-	queues       map[id.ID]*centre.Queue
-	inboxes      map[id.ID]*centre.Inbox
-	agents       map[id.ID]*centre.Agent
-	teams        map[id.ID]*centre.Team
-	roles        map[id.ID]*centre.CustomRole
-	labels       map[id.ID]*centre.Label
-	attributes   map[id.ID]*centre.Attribute
-	signIn       *centre.SignIn
-	accounts     map[id.ID]*centre.ExternalAccount
-	groups       map[id.ID]*centre.Group
-	identities   map[id.ID]*centre.IdentityKey // by inbox
-	mailboxes    map[id.ID]*centre.Mailbox     // by inbox
-	apiKeys      map[id.ID]*centre.APIKey
-	rules        map[id.ID]*rules.Rule
-	integrations map[id.ID]*centre.Integration
-	logins       map[string]id.ID // keys are results of spelling.Login
-	dirty        map[string]struct{}
-	config       *centre.Config // the current version; nil if it has to be built
-	built        *centre.Config // the last one that was built
+	head   *cfg.Head
+	stored centre.Config    // changed in place; it has neither version nor indexes
+	logins map[string]id.ID // keys are results of spelling.Login
+	dirty  map[string]struct{}
+	config *centre.Config // the current version; nil if it has to be built
+	built  *centre.Config // the last one that was built
 }
-
-// Row keys consist of one byte for the kind, followed by the id of the object.
-const (
-	rowSettings    = 's'
-	rowPool        = 'p'
-	rowQueue       = 'q'
-	rowInbox       = 'i'
-	rowAgent       = 'a'
-	rowTeam        = 't'
-	rowRole        = 'R'
-	rowLabel       = 'l'
-	rowAttribute   = 'f'
-	rowIdentity    = 'k'
-	rowSignIn      = 'n'
-	rowAccount     = 'x'
-	rowGroup       = 'g'
-	rowMailbox     = 'm'
-	rowAPIKey      = 'y'
-	rowRule        = 'r'
-	rowIntegration = 'w'
-)
 
 // New returns an empty configuration.
 func New() *Machine {
-	return &Machine{
-		head:         &cfg.Head{},
-		pools:        map[id.ID]*centre.Pool{},
-		queues:       map[id.ID]*centre.Queue{},
-		inboxes:      map[id.ID]*centre.Inbox{},
-		agents:       map[id.ID]*centre.Agent{},
-		teams:        map[id.ID]*centre.Team{},
-		roles:        map[id.ID]*centre.CustomRole{},
-		labels:       map[id.ID]*centre.Label{},
-		attributes:   map[id.ID]*centre.Attribute{},
-		accounts:     map[id.ID]*centre.ExternalAccount{},
-		groups:       map[id.ID]*centre.Group{},
-		identities:   map[id.ID]*centre.IdentityKey{},
-		mailboxes:    map[id.ID]*centre.Mailbox{},
-		apiKeys:      map[id.ID]*centre.APIKey{},
-		rules:        map[id.ID]*rules.Rule{},
-		integrations: map[id.ID]*centre.Integration{},
-		logins:       map[string]id.ID{},
-		dirty:        map[string]struct{}{},
+	return &Machine{head: &cfg.Head{}, stored: *unshared(centre.Config{}), logins: map[string]id.ID{}, dirty: map[string]struct{}{}}
+}
+
+// unshared returns a configuration with the same objects in maps of its own.
+func unshared(c centre.Config) *centre.Config {
+	for _, k := range kinds {
+		k.unshare(&c)
 	}
+	return &c
 }
 
 // Type describes the org entity to its host.
@@ -113,13 +63,8 @@ func Type() entity.Type {
 // Config returns the current version of the configuration. It is shared and must not be changed.
 func (m *Machine) Config() *centre.Config {
 	if m.config == nil {
-		m.config = (&centre.Config{
-			Version: m.head.Version, Settings: m.settings, Roles: maps.Clone(m.roles),
-			SignIn: m.signIn, Accounts: maps.Clone(m.accounts), Groups: maps.Clone(m.groups),
-			Inboxes: maps.Clone(m.inboxes), Queues: maps.Clone(m.queues), Pools: maps.Clone(m.pools), Agents: maps.Clone(m.agents),
-			Labels: maps.Clone(m.labels), Attributes: maps.Clone(m.attributes), Identities: maps.Clone(m.identities), Mailboxes: maps.Clone(m.mailboxes),
-			APIKeys: maps.Clone(m.apiKeys), Rules: maps.Clone(m.rules), Integrations: maps.Clone(m.integrations), Teams: maps.Clone(m.teams),
-		}).IndexAfter(m.built)
+		m.config = unshared(m.stored).IndexAfter(m.built)
+		m.config.Version = m.head.Version
 		m.built = m.config
 	}
 	return m.config
@@ -131,61 +76,22 @@ func (m *Machine) Wake() time.Time { return time.Time{} }
 // Evolve applies one event.
 func (m *Machine) Evolve(e *event.Event) {
 	m.head.Version, m.config = e.Seq, nil
-	body, ok := e.Body.(*cfg.Event)
-	if !ok {
-		return
-	}
-	switch ev := body.Body.(type) {
-	case *cfg.Event_SettingsPut:
-		m.settings = ev.SettingsPut
-		m.dirty[string(rowSettings)] = struct{}{}
-	case *cfg.Event_PoolPut:
-		m.pools[m.touch(rowPool, ev.PoolPut.Id)] = ev.PoolPut
-	case *cfg.Event_QueuePut:
-		m.queues[m.touch(rowQueue, ev.QueuePut.Id)] = ev.QueuePut
-	case *cfg.Event_InboxPut:
-		m.inboxes[m.touch(rowInbox, ev.InboxPut.Id)] = ev.InboxPut
-	case *cfg.Event_AgentPut:
-		m.putAgent(m.touch(rowAgent, ev.AgentPut.Id), ev.AgentPut)
-	case *cfg.Event_TeamPut:
-		m.teams[m.touch(rowTeam, ev.TeamPut.Id)] = ev.TeamPut
-	case *cfg.Event_RolePut:
-		m.roles[m.touch(rowRole, ev.RolePut.Id)] = ev.RolePut
-	case *cfg.Event_LabelPut:
-		m.labels[m.touch(rowLabel, ev.LabelPut.Id)] = ev.LabelPut
-	case *cfg.Event_AttributePut:
-		m.attributes[m.touch(rowAttribute, ev.AttributePut.Id)] = ev.AttributePut
-	case *cfg.Event_IdentityKeyPut:
-		m.identities[m.touch(rowIdentity, ev.IdentityKeyPut.Id)] = ev.IdentityKeyPut
-	case *cfg.Event_SignInPut:
-		m.signIn = ev.SignInPut
-		m.touch(rowSignIn, nil)
-	case *cfg.Event_ExternalAccountPut:
-		m.accounts[m.touch(rowAccount, ev.ExternalAccountPut.Id)] = ev.ExternalAccountPut
-	case *cfg.Event_GroupPut:
-		m.groups[m.touch(rowGroup, ev.GroupPut.Id)] = ev.GroupPut
-	case *cfg.Event_MailboxPut:
-		m.mailboxes[m.touch(rowMailbox, ev.MailboxPut.Id)] = ev.MailboxPut
-	case *cfg.Event_ApiKeyPut:
-		m.apiKeys[m.touch(rowAPIKey, ev.ApiKeyPut.Id)] = ev.ApiKeyPut
-	case *cfg.Event_RulePut:
-		m.rules[m.touch(rowRule, ev.RulePut.Id)] = ev.RulePut
-	case *cfg.Event_IntegrationPut:
-		m.integrations[m.touch(rowIntegration, ev.IntegrationPut.Id)] = ev.IntegrationPut
+	if k, key, o := storedBy(&m.stored, e); k != nil {
+		m.touch(k.row, key)
+		m.store(k, id.FromBytes(key), o)
 	}
 }
 
-func (m *Machine) touch(kind byte, object []byte) id.ID {
-	m.dirty[string(kind)+string(object)] = struct{}{}
-	return id.FromBytes(object)
-}
+func (m *Machine) touch(row byte, key []byte) { m.dirty[string(row)+string(key)] = struct{}{} }
 
-func (m *Machine) putAgent(i id.ID, a *centre.Agent) {
-	if old := m.agents[i]; old != nil && m.logins[spelling.Login(old.Login)] == i {
-		delete(m.logins, spelling.Login(old.Login))
+func (m *Machine) store(k *kind, i id.ID, o object) {
+	if a, ok := o.(*centre.Agent); ok {
+		if old := m.stored.Agents[i]; old != nil && m.logins[spelling.Login(old.Login)] == i {
+			delete(m.logins, spelling.Login(old.Login))
+		}
+		m.logins[spelling.Login(a.Login)] = i
 	}
-	m.agents[i] = a
-	m.logins[spelling.Login(a.Login)] = i
+	k.set(&m.stored, i, o)
 }
 
 // Dirty returns the changed rows in key order.
@@ -198,44 +104,7 @@ func (m *Machine) Dirty() []entity.Row {
 	return rows
 }
 
-func (m *Machine) object(kind byte, i id.ID) object {
-	switch kind {
-	case rowSettings:
-		return m.settings
-	case rowPool:
-		return m.pools[i]
-	case rowQueue:
-		return m.queues[i]
-	case rowInbox:
-		return m.inboxes[i]
-	case rowTeam:
-		return m.teams[i]
-	case rowRole:
-		return m.roles[i]
-	case rowLabel:
-		return m.labels[i]
-	case rowAttribute:
-		return m.attributes[i]
-	case rowIdentity:
-		return m.identities[i]
-	case rowSignIn:
-		return m.signIn
-	case rowAccount:
-		return m.accounts[i]
-	case rowGroup:
-		return m.groups[i]
-	case rowMailbox:
-		return m.mailboxes[i]
-	case rowAPIKey:
-		return m.apiKeys[i]
-	case rowRule:
-		return m.rules[i]
-	case rowIntegration:
-		return m.integrations[i]
-	default:
-		return m.agents[i]
-	}
-}
+func (m *Machine) object(row byte, i id.ID) object { return kindOf(row).get(&m.stored, i) }
 
 // Head encodes the part of the state that is not stored in rows.
 func (m *Machine) Head() []byte { return entity.EncodeRow(m.head) }
@@ -249,69 +118,14 @@ func (m *Machine) LoadRow(rest, value []byte, _ bool) error {
 		return fmt.Errorf("org: row without a key")
 	}
 	m.config = nil
-	i := id.FromBytes(bytes.Clone(rest[1:]))
-	var row event.Message
-	switch rest[0] {
-	case rowSettings:
-		m.settings = &centre.Settings{}
-		row = m.settings
-	case rowPool:
-		m.pools[i] = &centre.Pool{}
-		row = m.pools[i]
-	case rowQueue:
-		m.queues[i] = &centre.Queue{}
-		row = m.queues[i]
-	case rowInbox:
-		m.inboxes[i] = &centre.Inbox{}
-		row = m.inboxes[i]
-	case rowTeam:
-		m.teams[i] = &centre.Team{}
-		row = m.teams[i]
-	case rowRole:
-		m.roles[i] = &centre.CustomRole{}
-		row = m.roles[i]
-	case rowLabel:
-		m.labels[i] = &centre.Label{}
-		row = m.labels[i]
-	case rowAttribute:
-		m.attributes[i] = &centre.Attribute{}
-		row = m.attributes[i]
-	case rowIdentity:
-		m.identities[i] = &centre.IdentityKey{}
-		row = m.identities[i]
-	case rowSignIn:
-		m.signIn = &centre.SignIn{}
-		row = m.signIn
-	case rowAccount:
-		m.accounts[i] = &centre.ExternalAccount{}
-		row = m.accounts[i]
-	case rowGroup:
-		m.groups[i] = &centre.Group{}
-		row = m.groups[i]
-	case rowMailbox:
-		m.mailboxes[i] = &centre.Mailbox{}
-		row = m.mailboxes[i]
-	case rowAPIKey:
-		m.apiKeys[i] = &centre.APIKey{}
-		row = m.apiKeys[i]
-	case rowRule:
-		m.rules[i] = &rules.Rule{}
-		row = m.rules[i]
-	case rowIntegration:
-		m.integrations[i] = &centre.Integration{}
-		row = m.integrations[i]
-	case rowAgent:
-		a := &centre.Agent{}
-		if err := a.UnmarshalVT(value); err != nil {
-			return fmt.Errorf("org: agent: %w", err)
-		}
-		m.putAgent(i, a)
-		return nil
-	default:
+	k, i := kindOf(rest[0]), id.FromBytes(rest[1:])
+	if k == nil {
 		return fmt.Errorf("org: unknown row %q", rest[0])
 	}
-	if err := row.UnmarshalVT(value); err != nil {
+	o := k.get(&m.stored, i).ProtoReflect().New().Interface().(object)
+	if err := o.UnmarshalVT(value); err != nil {
 		return fmt.Errorf("org: row %q: %w", rest[0], err)
 	}
+	m.store(k, i, o)
 	return nil
 }

@@ -12,7 +12,7 @@ func (m *Machine) validPanel(i *centre.Integration) error {
 		return entity.Invalid("url")
 	}
 	for _, inbox := range i.GetPanel().Inboxes {
-		if m.inboxes[id.FromBytes(inbox)] == nil {
+		if m.stored.Inboxes[id.FromBytes(inbox)] == nil {
 			return ErrUnknownReference
 		}
 	}

@@ -22,15 +22,15 @@ func (m *Machine) withPool(q *centre.Queue) (*centre.Queue, error) {
 		return q, nil
 	}
 	q = proto.CloneOf(q)
-	if present := m.queues[id.FromBytes(q.Id)]; present != nil {
+	if present := m.stored.Queues[id.FromBytes(q.Id)]; present != nil {
 		q.Pool = present.Pool
 		return q, nil
 	}
-	if len(m.pools) > 1 {
+	if len(m.stored.Pools) > 1 {
 		return nil, entity.Invalid("pool")
 	}
 	q.Pool = firstPool.Bytes()
-	for only := range m.pools {
+	for only := range m.stored.Pools {
 		q.Pool = only.Bytes()
 	}
 	return q, nil
@@ -38,7 +38,7 @@ func (m *Machine) withPool(q *centre.Queue) (*centre.Queue, error) {
 
 // createFirstPool adds firstPool to the outcome that creates a queue, if the centre has no pool.
 func (m *Machine) createFirstPool(out *entity.Outcome) {
-	if len(m.pools) > 0 {
+	if len(m.stored.Pools) > 0 {
 		return
 	}
 	pool := &cfg.Event{Body: &cfg.Event_PoolPut{PoolPut: &centre.Pool{Id: firstPool.Bytes(), Name: "Default"}}}

@@ -32,17 +32,14 @@ type provisioning struct {
 }
 
 func (m *Machine) beginProvisioning() *provisioning {
-	return &provisioning{m: m, signIn: m.signIn, agents: map[id.ID]*centre.Agent{}, teams: map[id.ID]*centre.Team{}}
+	return &provisioning{m: m, signIn: m.stored.SignIn, agents: map[id.ID]*centre.Agent{}, teams: map[id.ID]*centre.Team{}}
 }
 
 // AccountUpToDate reports whether a cfg.Provision with an account would be accepted and change nothing.
 func AccountUpToDate(config *centre.Config, c *cfg.Provision) bool {
-	m := &Machine{ // only read
-		signIn: config.SignIn, accounts: config.Accounts, groups: config.Groups,
-		agents: config.Agents, roles: config.Roles, teams: config.Teams, queues: config.Queues,
-	}
+	m := &Machine{stored: *config} // only read
 	p, self := m.beginProvisioning(), id.FromBytes(c.Account.Id)
-	return p.putAccount(c) == nil && len(p.events) == 0 && p.last == nil && len(p.teams) == 0 && proto.Equal(p.agents[self], m.agents[self])
+	return p.putAccount(c) == nil && len(p.events) == 0 && p.last == nil && len(p.teams) == 0 && proto.Equal(p.agents[self], m.stored.Agents[self])
 }
 
 // provision decides a cfg.Provision. Its sender has derived it from the version expect, so it is refused at any other version, even if
@@ -92,7 +89,7 @@ func (p *provisioning) add(e *cfg.Event) { p.events = append(p.events, entity.Ne
 
 func (p *provisioning) putAccount(c *cfg.Provision) error {
 	a, self := c.Account, id.FromBytes(c.Account.Id)
-	agent := proto.CloneOf(cmp.Or(c.Agent, p.m.agents[self]))
+	agent := proto.CloneOf(cmp.Or(c.Agent, p.m.stored.Agents[self]))
 	if agent == nil || !bytes.Equal(agent.Id, a.Id) {
 		return ErrUnknownReference
 	}
@@ -101,8 +98,8 @@ func (p *provisioning) putAccount(c *cfg.Provision) error {
 			return entity.Invalid("name")
 		}
 	}
-	if !proto.Equal(a, p.m.accounts[self]) {
-		for i, other := range p.m.accounts {
+	if !proto.Equal(a, p.m.stored.Accounts[self]) {
+		for i, other := range p.m.stored.Accounts {
 			if i != self && (a.Subject != "" && a.Subject == other.Subject && a.Issuer == other.Issuer || a.ExternalId != "" && a.ExternalId == other.ExternalId) {
 				return ErrIdentityTaken
 			}
@@ -121,7 +118,7 @@ func (p *provisioning) putAccount(c *cfg.Provision) error {
 		p.grant(agent, c.Groups)
 		// A full team does not prevent a sign-in.
 		maps.DeleteFunc(p.teams, func(_ id.ID, t *centre.Team) bool { return t.TooLarge() })
-		if p.m.agents[self].FullAdministrator() && !p.m.otherAdministrator(self) { // a refusal would lock the last administrator out
+		if p.m.stored.Agents[self].FullAdministrator() && !p.m.otherAdministrator(self) { // a refusal would lock the last administrator out
 			agent.Role, agent.CustomRole = centre.Role_ADMINISTRATOR, nil
 		}
 	}
@@ -130,9 +127,9 @@ func (p *provisioning) putAccount(c *cfg.Provision) error {
 
 // leaveGroups removes an agent from all SCIM groups, with what they have granted.
 func (p *provisioning) leaveGroups(agent id.ID) {
-	for _, i := range sortedIDs(p.m.groups) {
-		if at := indexOfID(p.m.groups[i].Members, agent); at >= 0 {
-			g := proto.CloneOf(p.m.groups[i])
+	for _, i := range sortedIDs(p.m.stored.Groups) {
+		if at := indexOfID(p.m.stored.Groups[i].Members, agent); at >= 0 {
+			g := proto.CloneOf(p.m.stored.Groups[i])
 			g.Members = slices.Delete(g.Members, at, at+1)
 			p.add(&cfg.Event{Body: &cfg.Event_GroupPut{GroupPut: g}})
 		}
@@ -141,7 +138,7 @@ func (p *provisioning) leaveGroups(agent id.ID) {
 }
 
 func (p *provisioning) putGroup(g *centre.Group) error {
-	self, groups := id.FromBytes(g.Id), maps.Clone(p.m.groups)
+	self, groups := id.FromBytes(g.Id), maps.Clone(p.m.stored.Groups)
 	maps.DeleteFunc(groups, func(_ id.ID, other *centre.Group) bool { return other.Deleted })
 	old := groups[self]
 	switch {
@@ -193,7 +190,7 @@ func (p *provisioning) applyGroups(groups map[id.ID]*centre.Group, agents map[id
 	}
 	for _, i := range sortedIDs(agents) {
 		if p.agents[i] == nil {
-			p.agents[i] = proto.CloneOf(p.m.agents[i])
+			p.agents[i] = proto.CloneOf(p.m.stored.Agents[i])
 		}
 		p.grant(p.agents[i], names[i])
 	}
@@ -205,17 +202,17 @@ func (p *provisioning) grant(a *centre.Agent, groups []string) {
 		return
 	}
 	g := p.signIn.Grant(groups)
-	a.Role, a.CustomRole = p.signIn.RoleOf(a, groups, p.m.roles)
+	a.Role, a.CustomRole = p.signIn.RoleOf(a, groups, p.m.stored.Roles)
 	for _, queue := range sortedIDs(g.Queues) {
 		is := func(m *centre.Member) bool { return id.FromBytes(m.Queue) == queue }
 		if !g.Queues[queue] {
 			a.Queues = slices.DeleteFunc(a.Queues, is)
-		} else if !slices.ContainsFunc(a.Queues, is) && !p.m.queues[queue].Archived {
+		} else if !slices.ContainsFunc(a.Queues, is) && !p.m.stored.Queues[queue].Archived {
 			a.Queues = append(a.Queues, &centre.Member{Queue: queue.Bytes(), Rank: 1})
 		}
 	}
 	for team, member := range g.Teams {
-		t := cmp.Or(p.teams[team], p.m.teams[team])
+		t := cmp.Or(p.teams[team], p.m.stored.Teams[team])
 		at := indexOfID(t.Members, id.FromBytes(a.Id))
 		if t.Archived || member == (at >= 0) {
 			continue
@@ -236,20 +233,20 @@ func (p *provisioning) grant(a *centre.Agent, groups []string) {
 func (p *provisioning) writeAgents() error {
 	demoted := false
 	for _, i := range sortedIDs(p.agents) {
-		if proto.Equal(p.agents[i], p.m.agents[i]) {
+		if proto.Equal(p.agents[i], p.m.stored.Agents[i]) {
 			continue
 		}
 		c := change{rowAgent, i.Bytes(), &centre.Agents, p.agents[i]}
 		if err := p.m.valid(&c); err != nil {
 			return err
 		}
-		demoted = demoted || p.m.agents[i].FullAdministrator() && !p.agents[i].FullAdministrator()
+		demoted = demoted || p.m.stored.Agents[i].FullAdministrator() && !p.agents[i].FullAdministrator()
 		p.add(c.event())
 	}
 	if !demoted {
 		return nil
 	}
-	for i, a := range p.m.agents { // each was checked alone, but a group can take the role from all at once
+	for i, a := range p.m.stored.Agents { // each was checked alone, but a group can take the role from all at once
 		if cmp.Or(p.agents[i], a).FullAdministrator() {
 			return nil
 		}

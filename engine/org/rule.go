@@ -24,9 +24,9 @@ const orderStep = 500
 // Errors: entity.ErrUnknownEntity, entity.ErrInvalid with the field, ErrTooManyRules.
 func (m *Machine) placedRule(r *rules.Rule, create bool) (*rules.Rule, error) {
 	self := id.FromBytes(r.GetId())
-	old := m.rules[self]
+	old := m.stored.Rules[self]
 	switch {
-	case r == nil || m.agents[self] != nil || m.apiKeys[self] != nil:
+	case r == nil || m.stored.Agents[self] != nil || m.stored.APIKeys[self] != nil:
 		return nil, entity.Invalid("id")
 	case old == nil && r.Deleted, old.GetDeleted() && !r.Deleted && !create, old != nil && old.IsPolicy() != r.IsPolicy():
 		return nil, entity.ErrUnknownEntity
@@ -37,7 +37,7 @@ func (m *Machine) placedRule(r *rules.Rule, create bool) (*rules.Rule, error) {
 		return nil, entity.Invalid(wrong.Field)
 	}
 	others, delayed, last := 0, 0, int32(0)
-	for i, other := range m.rules {
+	for i, other := range m.stored.Rules {
 		if i == self || other.Deleted {
 			continue
 		}

@@ -36,19 +36,19 @@ func (p *provisioning) putSignIn(s *centre.SignIn) error {
 		return nil
 	}
 	members := map[id.ID]bool{}
-	for _, g := range p.m.groups {
+	for _, g := range p.m.stored.Groups {
 		for _, agent := range id.ListFromBytes(g.Members) {
 			members[agent] = true
 		}
 	}
-	p.applyGroups(p.m.groups, members)
+	p.applyGroups(p.m.stored.Groups, members)
 	return nil
 }
 
 // validSignIn checks the sign-in settings. Errors: entity.ErrInvalid with the field, ErrUnknownReference.
 func (m *Machine) validSignIn(s *centre.SignIn) error {
-	emergency := m.agents[id.FromBytes(s.EmergencyAdministrator)]
-	chosen := len(s.EmergencyAdministrator) > 0 && !bytes.Equal(s.EmergencyAdministrator, m.signIn.GetEmergencyAdministrator())
+	emergency := m.stored.Agents[id.FromBytes(s.EmergencyAdministrator)]
+	chosen := len(s.EmergencyAdministrator) > 0 && !bytes.Equal(s.EmergencyAdministrator, m.stored.SignIn.GetEmergencyAdministrator())
 	switch {
 	case !text(s.Issuer, 0, maxProviderText), s.Enabled && s.Issuer == "":
 		return entity.Invalid("issuer")
@@ -71,7 +71,7 @@ func (m *Machine) validSignIn(s *centre.SignIn) error {
 		switch {
 		case !text(g.Group, 1, maxExternalName):
 			return entity.Invalid("mappings")
-		case !allExist(m.teams, g.Teams), !allExist(m.queues, g.Queues), len(g.CustomRole) > 0 && m.roles[id.FromBytes(g.CustomRole)] == nil:
+		case !allExist(m.stored.Teams, g.Teams), !allExist(m.stored.Queues, g.Queues), len(g.CustomRole) > 0 && m.stored.Roles[id.FromBytes(g.CustomRole)] == nil:
 			return ErrUnknownReference
 		}
 	}
@@ -82,7 +82,7 @@ func (m *Machine) validSignIn(s *centre.SignIn) error {
 func (p *provisioning) lacksFallbackRole() bool {
 	for _, a := range p.agents {
 		if id.FromBytes(a.CustomRole) == centre.FallbackRole {
-			return p.m.roles[centre.FallbackRole] == nil
+			return p.m.stored.Roles[centre.FallbackRole] == nil
 		}
 	}
 	return false
@@ -91,7 +91,7 @@ func (p *provisioning) lacksFallbackRole() bool {
 // createFallbackRole is a step of its own, because agents are checked against the stored roles.
 func (m *Machine) createFallbackRole() entity.Outcome {
 	r := &centre.CustomRole{Id: centre.FallbackRole.Bytes(), Name: centre.FallbackRoleName, Base: centre.Role_AGENT, Scope: centre.ScopeOwn, MaskContacts: true}
-	for n := 2; nameTaken(m.roles, r); n++ {
+	for n := 2; nameTaken(m.stored.Roles, r); n++ {
 		r.Name = fmt.Sprint(centre.FallbackRoleName, " ", n)
 	}
 	return entity.Outcome{

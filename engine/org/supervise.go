@@ -16,7 +16,7 @@ import (
 // supervises reports whether a supervisor may make a change: in the queues that the supervisor manages, and to create a queue.
 func (m *Machine) supervises(by id.ID, cmd *cfg.Command) bool {
 	queue, ok := queueOf(cmd)
-	if cmd.GetPutQueue() != nil && m.queues[queue] == nil {
+	if cmd.GetPutQueue() != nil && m.stored.Queues[queue] == nil {
 		return leads(m.Config().Principal(by))
 	}
 	return ok && m.Config().Manages(by, queue)
@@ -40,7 +40,7 @@ func leads(a *centre.Agent) bool { return a.Leads() && !a.GetDeactivated() }
 // join makes a supervisor who sees only their own queues a member of a queue that they create, with the last rank. Otherwise they could
 // not see it once it has members.
 func (m *Machine) join(out *entity.Outcome, by event.Author, queue []byte) {
-	a := m.agents[by.ID]
+	a := m.stored.Agents[by.ID]
 	if by.Kind != event.Actor_AGENT || a.GetRole() != centre.Role_SUPERVISOR || m.Config().SeesAll(a) || len(a.Queues) >= centre.MaxQueues {
 		return
 	}
@@ -52,9 +52,9 @@ func (m *Machine) join(out *entity.Outcome, by event.Author, queue []byte) {
 
 // placed returns an agent with another place in a queue. Errors: ErrUnknownReference, entity.ErrInvalid.
 func (m *Machine) placed(c *cfg.PutMember) (*centre.Agent, error) {
-	a := m.agents[id.FromBytes(c.GetAgent())]
+	a := m.stored.Agents[id.FromBytes(c.GetAgent())]
 	switch {
-	case a == nil || m.queues[id.FromBytes(c.Queue)] == nil:
+	case a == nil || m.stored.Queues[id.FromBytes(c.Queue)] == nil:
 		return nil, ErrUnknownReference
 	case c.Rank < 0 || c.Rank > centre.MaxRank:
 		return nil, entity.Invalid("rank")
@@ -81,7 +81,7 @@ const (
 // shut returns a queue that is open or closed by hand. If the override ends, it stays with its end, because waiting times are
 // calculated with it. Errors: ErrUnknownReference, entity.ErrInvalid, entity.ErrClusterVersion.
 func (m *Machine) shut(c *cfg.ShutQueue, by event.Author, env *entity.Env) (*centre.Queue, error) {
-	q, now := m.queues[id.FromBytes(c.GetQueue())], env.Now.UnixMilli()
+	q, now := m.stored.Queues[id.FromBytes(c.GetQueue())], env.Now.UnixMilli()
 	switch o := c.GetOverride(); {
 	case env.ClusterVersion < 3:
 		return nil, entity.ErrClusterVersion
@@ -115,7 +115,7 @@ func (m *Machine) shut(c *cfg.ShutQueue, by event.Author, env *entity.Env) (*cen
 
 // withOverride returns a queue of a put_queue command with the override of the present one, which the command does not know.
 func (m *Machine) withOverride(q *centre.Queue) *centre.Queue {
-	present := m.queues[id.FromBytes(q.GetId())].GetOverride()
+	present := m.stored.Queues[id.FromBytes(q.GetId())].GetOverride()
 	if q == nil || present == nil {
 		return q
 	}

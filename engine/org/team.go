@@ -10,7 +10,7 @@ import (
 //
 // Errors: entity.ErrInvalid with the field, ErrUnknownReference, ErrTeamNameTaken, ErrNotSupervisor.
 func (m *Machine) validTeam(t *centre.Team) error {
-	if nameTaken(m.teams, t) {
+	if nameTaken(m.stored.Teams, t) {
 		return ErrTeamNameTaken
 	}
 	if err := m.validAgents("members", t.Members); err != nil {
@@ -19,9 +19,9 @@ func (m *Machine) validTeam(t *centre.Team) error {
 	if err := m.validAgents("supervisors", t.Supervisors); err != nil {
 		return err
 	}
-	old := m.teams[id.FromBytes(t.Id)]
+	old := m.stored.Teams[id.FromBytes(t.Id)]
 	for _, agent := range id.ListFromBytes(t.Supervisors) {
-		if !m.agents[agent].Leads() && !old.SupervisedBy(agent) {
+		if !m.stored.Agents[agent].Leads() && !old.SupervisedBy(agent) {
 			return ErrNotSupervisor
 		}
 	}
@@ -33,7 +33,7 @@ func (m *Machine) validAgents(field string, agents [][]byte) error {
 	seen := map[id.ID]bool{}
 	for _, agent := range id.ListFromBytes(agents) {
 		switch {
-		case m.agents[agent] == nil:
+		case m.stored.Agents[agent] == nil:
 			return ErrUnknownReference
 		case seen[agent]:
 			return entity.Invalid(field)

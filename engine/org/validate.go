@@ -50,20 +50,20 @@ func (m *Machine) valid(c *change) error {
 	case *centre.CustomRole:
 		return m.validRole(o)
 	case *centre.Label:
-		if nameTaken(m.labels, o) {
+		if nameTaken(m.stored.Labels, o) {
 			return ErrLabelNameTaken
 		}
 	case *centre.Attribute:
 		return m.validAttribute(o)
 	case *centre.IdentityKey:
 		switch {
-		case m.inboxes[id.FromBytes(o.Id)] == nil:
+		case m.stored.Inboxes[id.FromBytes(o.Id)] == nil:
 			return ErrUnknownReference
 		case !o.Valid():
 			return entity.Invalid("secret")
 		}
 	case *centre.Mailbox:
-		if m.inboxes[id.FromBytes(o.Id)] == nil {
+		if m.stored.Inboxes[id.FromBytes(o.Id)] == nil {
 			return ErrUnknownReference
 		}
 		if field := o.Invalid(); field != "" {
@@ -74,11 +74,11 @@ func (m *Machine) valid(c *change) error {
 }
 
 func (m *Machine) validQueue(q *centre.Queue) error {
-	old := m.queues[id.FromBytes(q.Id)]
+	old := m.stored.Queues[id.FromBytes(q.Id)]
 	switch {
 	case bytes.Equal(q.Fallback, q.Id):
 		return ErrUnknownReference
-	case nameTaken(m.queues, q):
+	case nameTaken(m.stored.Queues, q):
 		return ErrQueueNameTaken
 	case old != nil && id.FromBytes(old.Pool) != id.FromBytes(q.Pool):
 		return ErrPoolFixed
@@ -95,24 +95,24 @@ func (m *Machine) validOverflow(q *centre.Queue) error {
 	if !centre.ValidOverflow(q.Overflow) {
 		return entity.Invalid("overflow")
 	}
-	if cycle := centre.OverflowCycle(q, m.queues); cycle != nil {
+	if cycle := centre.OverflowCycle(q, m.stored.Queues); cycle != nil {
 		return entity.Refuse(ErrOverflowCycle.Code, strings.Join(cycle, " → "))
 	}
-	if slices.ContainsFunc(q.Overflow, func(s *centre.OverflowStep) bool { return m.queues[id.FromBytes(s.Queue)] == nil }) {
+	if slices.ContainsFunc(q.Overflow, func(s *centre.OverflowStep) bool { return m.stored.Queues[id.FromBytes(s.Queue)] == nil }) {
 		return ErrUnknownReference
 	}
 	return nil
 }
 
 func (m *Machine) validInbox(i *centre.Inbox) error {
-	old := m.inboxes[id.FromBytes(i.Id)]
+	old := m.stored.Inboxes[id.FromBytes(i.Id)]
 	basic := []string{centre.FormName, centre.FormEmail}
 	ofTicket := append(basic, centre.FormSubject, centre.FormText)
 	if !m.knows(slices.Concat(i.Form, i.FormRequired), basic, old.GetForm(), old.GetFormRequired()) ||
 		!m.knows(slices.Concat(i.TicketForm, i.TicketRequired), ofTicket, old.GetTicketForm(), old.GetTicketRequired()) {
 		return ErrUnknownReference
 	}
-	if m.integrations[id.FromBytes(i.Bot)].GetDeleted() && !bytes.Equal(i.Bot, old.GetBot()) {
+	if m.stored.Integrations[id.FromBytes(i.Bot)].GetDeleted() && !bytes.Equal(i.Bot, old.GetBot()) {
 		return ErrUnknownReference
 	}
 	if !centre.ValidTopics(i.Topics) {
@@ -123,7 +123,7 @@ func (m *Machine) validInbox(i *centre.Inbox) error {
 		required = append(required, t.Skills...)
 	}
 	for _, t := range i.Topics {
-		if m.queues[id.FromBytes(t.Queue)] == nil {
+		if m.stored.Queues[id.FromBytes(t.Queue)] == nil {
 			return ErrUnknownReference
 		}
 		if name := m.Config().UnknownSkill(t.Skills, required); name != "" {
@@ -142,7 +142,7 @@ func (m *Machine) knows(keys []string, others ...[]string) bool {
 
 func (m *Machine) validAttribute(a *centre.Attribute) error {
 	self := id.FromBytes(a.Id)
-	if old := m.attributes[self]; old != nil {
+	if old := m.stored.Attributes[self]; old != nil {
 		if old.Key != a.Key || old.Type != a.Type || old.Subject != a.Subject {
 			return ErrAttributeFixed
 		}
@@ -215,17 +215,17 @@ func (m *Machine) refers(s *centre.Setting, to []byte) bool {
 	case len(to) == 0 && !s.Must:
 		return true
 	case s.Refers == id.Pool:
-		return m.pools[i] != nil || len(m.pools) == 0 && i == firstPool
+		return m.stored.Pools[i] != nil || len(m.stored.Pools) == 0 && i == firstPool
 	case s.Refers == id.Queue:
-		return m.queues[i] != nil
+		return m.stored.Queues[i] != nil
 	case s.Refers == id.Role:
-		return m.roles[i] != nil
+		return m.stored.Roles[i] != nil
 	case s.Refers == id.Inbox:
-		return m.inboxes[i] != nil
+		return m.stored.Inboxes[i] != nil
 	case s.Refers == id.Bot: // validInbox refuses a deleted one that is new to the inbox
-		return m.integrations[i].GetBot() != nil
+		return m.stored.Integrations[i].GetBot() != nil
 	default:
-		return m.agents[i] != nil
+		return m.stored.Agents[i] != nil
 	}
 }
 
@@ -252,15 +252,15 @@ func nameTaken[T named](objects map[id.ID]T, o T) bool {
 
 func (m *Machine) validAgent(a *centre.Agent) error {
 	i := id.FromBytes(a.Id)
-	if m.apiKeys[i] != nil {
+	if m.stored.APIKeys[i] != nil {
 		return entity.Invalid("id")
 	}
 	// Two logins that an older release treated as different remain valid until one of them is changed.
-	old := m.agents[i]
+	old := m.stored.Agents[i]
 	if other, taken := m.logins[spelling.Login(a.Login)]; taken && other != i && (old == nil || old.Login != a.Login) {
 		return ErrLoginTaken
 	}
-	if m.signIn.GetRequired() && bytes.Equal(a.Id, m.signIn.EmergencyAdministrator) && !a.FullAdministrator() {
+	if m.stored.SignIn.GetRequired() && bytes.Equal(a.Id, m.stored.SignIn.EmergencyAdministrator) && !a.FullAdministrator() {
 		return ErrEmergencyAccount
 	}
 	if !centre.ValidSkills(a.Skills) {
@@ -270,7 +270,7 @@ func (m *Machine) validAgent(a *centre.Agent) error {
 	for _, q := range a.Queues {
 		queue := id.FromBytes(q.Queue)
 		switch {
-		case m.queues[queue] == nil:
+		case m.stored.Queues[queue] == nil:
 			return ErrUnknownReference
 		case seen[queue] || q.Rank < 0 || q.Rank > centre.MaxRank:
 			return entity.Invalid("queues")
@@ -284,7 +284,7 @@ func (m *Machine) validAgent(a *centre.Agent) error {
 }
 
 func (m *Machine) otherAdministrator(but id.ID) bool {
-	for i, a := range m.agents {
+	for i, a := range m.stored.Agents {
 		if i != but && a.FullAdministrator() {
 			return true
 		}
