@@ -8,6 +8,7 @@ import (
 	"parley/engine/entity"
 	"parley/engine/event"
 	"parley/engine/id"
+	"parley/internal/backoff"
 )
 
 // Handler executes effects outside the engine, such as calls of a service. The kind of an effect's target selects it.
@@ -74,4 +75,4 @@ func (r RetryPolicy) Validate() error {
 }
 
 // Backoff returns the delay after the given number of failures.
-func (r RetryPolicy) Backoff(fails int) time.Duration { return min(r.Most, r.First<<min(fails-1, 20)) }
+func (r RetryPolicy) Backoff(fails int) time.Duration { return backoff.Delay(r.First, r.Most, fails-1) }

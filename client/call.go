@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"parley/gateway/protocol"
+	"parley/internal/backoff"
 )
 
 // leastAgain is the shortest delay before a refused command is sent again.
@@ -56,8 +57,8 @@ func (s *Session) DoVia(ctx context.Context, cmd, key string, body, ok any) (gat
 				return gateway, err
 			}
 			s.o.Noted(Note{What: Refused, Gateway: gateway, Code: refusal.Code})
-			if err := wait(ctx, max(leastAgain, ms(refusal.RetryAfterMS))); err != nil {
-				return gateway, err
+			if !backoff.Sleep(ctx, max(leastAgain, ms(refusal.RetryAfterMS))) {
+				return gateway, ctx.Err()
 			}
 		case errors.Is(err, ErrClosed), errors.Is(err, context.DeadlineExceeded):
 			if errors.Is(err, context.DeadlineExceeded) {
@@ -98,17 +99,6 @@ func (s *Session) connected(ctx context.Context) (*Conn, error) {
 func (e *Error) Retry() bool { return (&protocol.Error{Code: e.Code}).Row().Do == protocol.Retry }
 
 func ms(n int64) time.Duration { return time.Duration(n) * time.Millisecond }
-
-func wait(ctx context.Context, d time.Duration) error {
-	t := time.NewTimer(d)
-	defer t.Stop()
-	select {
-	case <-t.C:
-		return nil
-	case <-ctx.Done():
-		return ctx.Err()
-	}
-}
 
 // httpOf turns sockets' addresses, ws://host/ws, into the base URLs they stand for.
 func httpOf(sockets []string) []string {

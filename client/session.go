@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"parley/gateway/protocol"
+	"parley/internal/backoff"
 )
 
 // SessionOptions define who signs in, and where.
@@ -237,8 +238,7 @@ const (
 // pause selects the gateway that is tried next and waits. A gateway that has stopped, is stopping or does not answer is
 // skipped; after a lost connection the same one is tried once more.
 func (s *Session) pause(tries int) bool {
-	full := min(longestWait, firstWait<<min(tries, 10))
-	wait := full/2 + rand.N(full/2)
+	wait := backoff.Jitter(backoff.Delay(firstWait, longestWait, tries), rand.Int64N)
 	s.mu.Lock()
 	if tries > 0 || s.mu.left || s.mu.silent {
 		s.mu.gateways = append(s.mu.gateways[1:], s.mu.gateways[0])
@@ -248,14 +248,7 @@ func (s *Session) pause(tries int) bool {
 	}
 	s.mu.left, s.mu.silent, s.mu.bye = false, false, 0
 	s.mu.Unlock()
-	timer := time.NewTimer(wait)
-	defer timer.Stop()
-	select {
-	case <-timer.C:
-		return true
-	case <-s.ctx.Done():
-		return false
-	}
+	return backoff.Sleep(s.ctx, wait)
 }
 
 // dial makes one connection and signs in. Events are delivered only after the answer to hello was processed.

@@ -16,6 +16,7 @@ import (
 	"parley/cluster/backup"
 	"parley/engine/erasures"
 	"parley/engine/msg/era"
+	"parley/internal/backoff"
 	"parley/node/admin"
 	"parley/node/keystore"
 )
@@ -27,9 +28,6 @@ var (
 	backupPoll   = polling{5 * time.Second, 10 * time.Minute}
 	erasuresPoll = polling{15 * time.Second, 30 * time.Second} // a restore brings back what the list lacks
 )
-
-// backoff returns the wait after a failure, given the wait before it.
-func (p polling) backoff(wait time.Duration) time.Duration { return min(2*wait, p.longestRetry) }
 
 // backupSchedule makes the backups that the settings backup.* ask for, as a client of the node's own operations port. It runs on
 // every node, and acts on the one that leads shard 0. See cluster/backup/DESIGN.md.
@@ -81,22 +79,21 @@ func (n *Node) startBackups() error {
 // a copy that has the settings of the original.
 func (s *backupSchedule) repeat(ctx context.Context, poll polling, step func(context.Context) error, failure string) {
 	n := s.node
-	for wait := poll.interval; ; {
+	for failures := 1; ; failures++ {
 		var err error
 		if leader, _ := n.replicas.Leader(0); leader == n.replicas.NodeID() && !n.Paused() {
 			err = step(ctx)
 		}
-		switch wait = poll.backoff(wait); {
+		wait := backoff.Delay(poll.interval, poll.longestRetry, failures)
+		switch {
 		case err == nil || ctx.Err() != nil:
-			wait = poll.interval
+			wait, failures = poll.interval, 0
 		case errors.Is(err, backup.ErrLocked):
 			n.log.Info("the scheduled backup waits", "err", err, "retry_in", wait)
 		default:
 			n.log.Error(failure, "err", err, "retry_in", wait)
 		}
-		select {
-		case <-time.After(wait):
-		case <-ctx.Done():
+		if !backoff.Sleep(ctx, wait) {
 			return
 		}
 	}

@@ -8,6 +8,7 @@ import (
 
 	"parley/actors/actornode"
 	"parley/cluster/rebalancer"
+	"parley/internal/backoff"
 )
 
 // oldestVersion is the oldest cluster version that this program supports.
@@ -30,9 +31,7 @@ func (n *Node) awaitVersion(ctx context.Context) {
 	ctx, cancel := context.WithTimeout(ctx, versionWithin)
 	defer cancel()
 	for n.peers != nil && n.peers.members.Load().Version() == 0 {
-		select {
-		case <-time.After(10 * time.Millisecond):
-		case <-ctx.Done():
+		if !backoff.Sleep(ctx, 10*time.Millisecond) {
 			return
 		}
 	}

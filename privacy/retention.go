@@ -9,6 +9,7 @@ import (
 	"parley/engine/id"
 	"parley/engine/listing"
 	"parley/engine/msg/conv"
+	"parley/internal/backoff"
 )
 
 // retainEvery is how often a node looks for conversations whose retention period is over.
@@ -17,12 +18,7 @@ const retainEvery = time.Hour
 // RunRetention erases conversations by the retention periods of their inboxes until ctx ends. The first look comes soon, because a
 // restored backup may have many.
 func (x *Eraser) RunRetention(ctx context.Context) {
-	for next := 10 * time.Second; ; next = min(2*next, retainEvery) {
-		select {
-		case <-time.After(next):
-		case <-ctx.Done():
-			return
-		}
+	for looks := 0; backoff.Sleep(ctx, backoff.Delay(10*time.Second, retainEvery, looks)); looks++ {
 		erased, err := x.EraseExpired(ctx)
 		if erased > 0 {
 			x.opts.Logger.Info("conversations were erased, because their retention period is over", "conversations", erased)

@@ -10,6 +10,7 @@ import (
 	"parley/engine/event"
 	"parley/engine/msg/cfg"
 	"parley/engine/org"
+	"parley/internal/backoff"
 )
 
 // configLast is the longest delay between two attempts to follow the org entity, which does not exist before its first event.
@@ -107,5 +108,5 @@ func (f *configFollower) Volatile(actors.Volatile) {}
 
 // Lost implements Listener.
 func (f *configFollower) Lost(error) {
-	time.AfterFunc(min(configLast, refreshIn<<min(f.tries.Add(1), 4)), f.subscribeAgain)
+	time.AfterFunc(backoff.Delay(refreshIn, configLast, f.tries.Add(1)), f.subscribeAgain)
 }

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"parley/actors"
+	"parley/internal/backoff"
 )
 
 // shardQueue contains the requests that wait until a shard has a leader, in order. It is guarded by the lock of Calls.
@@ -31,9 +32,9 @@ func (c *Calls) enqueue(a *pendingRequest, now time.Time) {
 
 // backOff schedules the next attempt, with a growing delay.
 func (l *shardQueue) backOff(c *Calls, now time.Time) {
-	d := min(waitLast, waitFirst<<min(l.tries, 10))
+	d := backoff.Delay(waitFirst, waitLast, l.tries)
 	l.tries++
-	l.next = now.Add(d - time.Duration(c.mu.dice.Int64N(int64(d)/2)))
+	l.next = now.Add(backoff.Jitter(d, c.mu.dice.Int64N))
 }
 
 // takeAll empties the queue of a shard. The lock must be held.

@@ -7,6 +7,7 @@ import (
 
 	"parley/actors"
 	"parley/engine/entity"
+	"parley/internal/backoff"
 	"parley/internal/pace"
 )
 
@@ -163,7 +164,7 @@ func (p *Pushes) settle(f *follow) {
 // wait postpones the next attempt to attach a follow.
 func (f *follow) wait(p *Pushes) {
 	p.news.waiting[f] = true
-	f.next = p.opts.Now().Add(min(retryLast, retryFirst<<min(f.tries, 5)))
+	f.next = p.opts.Now().Add(backoff.Delay(retryFirst, retryLast, f.tries))
 	f.tries++
 }
 

@@ -10,6 +10,7 @@ import (
 	"parley/engine/entity"
 	"parley/engine/event"
 	"parley/engine/id"
+	"parley/internal/backoff"
 )
 
 const (
@@ -264,7 +265,7 @@ func (p *publisher) retryView(t *topic, a actors.Answer) {
 
 // viewRetryDelay returns the delay after a failed attempt to create a view.
 func viewRetryDelay(tries *int) time.Duration {
-	wait := min(viewRetryLast, viewRetry<<min(*tries, 10))
+	wait := backoff.Delay(viewRetry, viewRetryLast, *tries)
 	*tries++
 	return wait
 }

@@ -9,6 +9,7 @@ import (
 	"parley/engine/entity"
 	"parley/engine/event"
 	"parley/engine/id"
+	"parley/internal/backoff"
 )
 
 const (
@@ -172,7 +173,7 @@ func (w *wakes) fail(r id.Ref, err error) time.Duration {
 	if err == actors.ErrQuarantined || err == actors.ErrInternal {
 		longest = wakeBroken
 	}
-	wait := min(longest, wakeRetry<<min(f.tries, 10))
+	wait := backoff.Delay(wakeRetry, longest, f.tries)
 	if h.Unsupported.Why(r) != "" {
 		wait = never // a node with a newer version wakes the entity when it leads the shard; repeated attempts would only keep the entity in memory
 	}

@@ -11,6 +11,7 @@ import (
 	"parley/cluster/journal"
 	"parley/cluster/replica"
 	"parley/engine/id"
+	"parley/internal/backoff"
 )
 
 // ErrNoLeader reports that some shards have no leader that answers, so that the last acknowledged changes cannot be
@@ -55,9 +56,7 @@ func (d *Coordinator) Begin(ctx context.Context, token uint64) ([]ShardLocation,
 		d.opts.Logger.Debug("an attempt to begin a backup failed", "held", window, "err", err)
 		last = err
 		window = min(2*window, lastWindow)
-		select {
-		case <-time.After(tryAgain):
-		case <-ctx.Done():
+		if !backoff.Sleep(ctx, tryAgain) {
 			return nil, ctx.Err()
 		}
 	}

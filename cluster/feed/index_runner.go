@@ -9,6 +9,7 @@ import (
 
 	"parley/cluster/journal"
 	"parley/engine/id"
+	"parley/internal/backoff"
 )
 
 const (
@@ -155,7 +156,7 @@ func (r *indexRunner) step(shard uint16, now time.Time) time.Time {
 	if at.err = err; err == nil {
 		at.fails = 0
 	} else if !errors.Is(err, journal.ErrStopped) {
-		again = now.Add(backoff(failFirst, maxFailDelay, at.fails))
+		again = now.Add(backoff.Delay(failFirst, maxFailDelay, at.fails))
 		at.fails++
 		at.known = false
 		r.f.opts.Logger.Error("an index consumer failed and is retried", "index", r.name(), "shard", shard, "err", err)
@@ -220,7 +221,7 @@ func (r *indexRunner) reset(shard uint16, at *indexed, feed journal.Feed, now ti
 		if at.read >= feed.Changed {
 			return again, nil
 		}
-		if due := at.reset.Add(backoff(rereadFirst, maxReread, at.reread)); due.After(now) {
+		if due := at.reset.Add(backoff.Delay(rereadFirst, maxReread, at.reread)); due.After(now) {
 			return due, nil
 		}
 		at.reread++
@@ -255,9 +256,4 @@ func (r *indexRunner) status() Consumer {
 		c.add(r.f.opts.Log.Feed(shard), at.read, at.err)
 	}
 	return c
-}
-
-// backoff returns a delay that doubles with each failure.
-func backoff(first, most time.Duration, fails int) time.Duration {
-	return min(most, first<<min(fails, 20))
 }

@@ -7,10 +7,12 @@ import (
 	"io"
 	"math/rand/v2"
 	"sync"
+	"time"
 
 	"google.golang.org/grpc"
 
 	"parley/engine/id"
+	"parley/internal/backoff"
 )
 
 // Links connects this node with its peers. It dials each peer and accepts connections from them, so two nodes have one connection
@@ -168,9 +170,8 @@ func (l *Links) Close() error {
 	return nil
 }
 
-// jitter reduces a delay by up to a half at random, so that nodes do not all reconnect at the same time.
-func (l *Links) jitter(n int64) int64 {
+func (l *Links) reconnectDelay(retries int) time.Duration {
 	l.rng.Lock()
 	defer l.rng.Unlock()
-	return n - l.rng.Int64N(n/2+1)
+	return backoff.Jitter(backoff.Delay(l.opts.BackoffMin, l.opts.BackoffMax, retries), l.rng.Int64N)
 }

@@ -49,24 +49,22 @@ func (p *peer) run() {
 	if p.before != nil {
 		<-p.before
 	}
-	wait := p.l.opts.BackoffMin
-	for p.ctx.Err() == nil {
+	for retries := 0; p.ctx.Err() == nil; retries++ {
 		long, err := p.connection()
 		if p.ctx.Err() != nil {
 			return
 		}
 		p.failed(err)
 		if long {
-			wait = p.l.opts.BackoffMin
+			retries = 0
 		}
-		t := time.NewTimer(time.Duration(p.l.jitter(int64(wait))))
+		t := time.NewTimer(p.l.reconnectDelay(retries))
 		select {
 		case <-p.ctx.Done():
 		case <-p.called: // the node is reachable again, so do not wait any longer
 		case <-t.C:
 		}
 		t.Stop()
-		wait = min(2*wait, p.l.opts.BackoffMax)
 	}
 }
 

@@ -14,6 +14,7 @@ import (
 	"github.com/hashicorp/memberlist"
 
 	"parley/engine/id"
+	"parley/internal/backoff"
 	"parley/internal/pace"
 )
 
@@ -66,9 +67,7 @@ func Join(ctx context.Context, opts Options) (*Cluster, error) {
 	conf.Logger = newGossipLog(opts.Logger)
 	conf.Delegate, conf.Events, conf.Alive, conf.Merge = d, d, d, d
 	// memberlist's tickers count from this moment, and should fire when the node is awake anyway.
-	select {
-	case <-time.After(pace.Next(opts.Now(), conf.GossipInterval)):
-	case <-ctx.Done():
+	if !backoff.Sleep(ctx, pace.Next(opts.Now(), conf.GossipInterval)) {
 		return nil, ctx.Err()
 	}
 	list, err := memberlist.Create(conf)
@@ -110,10 +109,8 @@ func (c *Cluster) joinFirst(ctx context.Context) error {
 		case errors.Is(err, ErrOtherKey), errors.Is(err, ErrAbandoned):
 			return err
 		}
-		select {
-		case <-ctx.Done():
+		if !backoff.Sleep(ctx, retryEvery) {
 			return err
-		case <-time.After(retryEvery):
 		}
 	}
 }

@@ -15,6 +15,7 @@ import (
 	"golang.org/x/time/rate"
 
 	"parley/engine/id"
+	"parley/internal/backoff"
 )
 
 // questionCreate asks a node whether the sender may create the cluster. Its body contains the ids of the expected nodes.
@@ -64,10 +65,8 @@ func (c *Cluster) Await(ctx context.Context, requests *PeerRequests, expected Ex
 			level = slog.LevelWarn
 		}
 		tell.Do(func() { c.opts.Logger.Log(ctx, level, "member: this node waits for its cluster", "reason", err) })
-		select {
-		case <-ctx.Done():
+		if !backoff.Sleep(ctx, retryEvery) {
 			return Secret{}, ctx.Err()
-		case <-time.After(retryEvery):
 		}
 	}
 }

@@ -7,6 +7,7 @@ import (
 
 	"parley/cluster/link"
 	"parley/engine/id"
+	"parley/internal/backoff"
 )
 
 // conn is one connection between two nodes. The net's lock guards it.
@@ -50,7 +51,7 @@ func (p *peer) dial() {
 		n.mu.Unlock()
 		return
 	}
-	p.wait = backoffMin
+	p.retries = 0
 	p.conn = n.connect(d, to)
 	n.note("up", d.id, p.to, nil)
 	n.mu.Unlock()
@@ -60,8 +61,8 @@ func (p *peer) dial() {
 // scheduleRetry schedules the next attempt to connect. A wait is shortened by up to a half. The lock must be held.
 func (p *peer) scheduleRetry() {
 	n := p.n.net
-	wait := p.wait - time.Duration(n.mu.dice.Int64N(int64(p.wait)/2))
-	p.wait = min(2*p.wait, backoffMax)
+	wait := backoff.Jitter(backoff.Delay(backoffMin, backoffMax, p.retries), n.mu.dice.Int64N)
+	p.retries++
 	n.later(wait, p.n, p.dial)
 }
 

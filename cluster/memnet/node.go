@@ -45,12 +45,12 @@ type Node struct {
 
 // peer is another node as one node sees it.
 type peer struct {
-	n    *Node
-	to   id.ID
-	addr string
-	conn *conn // nil: down
-	wait time.Duration
-	off  bool // removed
+	n       *Node
+	to      id.ID
+	addr    string
+	conn    *conn // nil: down
+	retries int   // since the last connection
+	off     bool  // removed
 }
 
 // Join starts a node. It panics when another node has that address.
@@ -113,7 +113,7 @@ func (d *Node) AddPeer(node id.ID, addr string) {
 	if old != nil {
 		old.remove()
 	}
-	p := &peer{n: d, to: node, addr: addr, wait: backoffMin}
+	p := &peer{n: d, to: node, addr: addr}
 	d.peers[node] = p
 	n.later(0, d, p.dial)
 }

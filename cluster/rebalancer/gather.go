@@ -10,6 +10,7 @@ import (
 
 	"parley/cluster/member"
 	"parley/engine/id"
+	"parley/internal/backoff"
 )
 
 // questionReport is the request for the Report of a node.
@@ -51,10 +52,8 @@ func (s *Rebalancer) gather(ctx context.Context, asks *member.PeerRequests) (mem
 		if len(leaders(reports)) == int(s.opts.Host.Shards()) {
 			break
 		}
-		select {
-		case <-ctx.Done():
+		if !backoff.Sleep(ctx, lookAgain) {
 			return view, reports
-		case <-time.After(lookAgain):
 		}
 		_, again := s.collectReports(ctx, asks)
 		reports = fill(reports, again)

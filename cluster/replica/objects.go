@@ -12,6 +12,7 @@ import (
 
 	"parley/cluster/journal"
 	"parley/engine/id"
+	"parley/internal/backoff"
 )
 
 // ObjectStore has the content of attachments. It is implemented by filestore.Store. All methods may return
@@ -95,9 +96,7 @@ func (h *Host) recordObject(ctx context.Context, shard uint16, op journal.Object
 				return nil
 			}
 		}
-		select {
-		case <-time.After(recordAgain):
-		case <-ctx.Done():
+		if !backoff.Sleep(ctx, recordAgain) {
 			return fmt.Errorf("shard %d: %w: %w", shard, ErrNoMajority, err)
 		}
 	}

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"parley/engine/spelling"
+	"parley/internal/backoff"
 )
 
 // After a number of consecutive failures, each further one doubles the delay, from firstDelay to longestDelay. Nobody is locked
@@ -57,7 +58,7 @@ func (d *delays) wait(name string, now time.Time) time.Duration {
 	if f.n < d.free || name == "" {
 		return 0
 	}
-	delay := min(longestDelay, firstDelay<<min(f.n-d.free, 10))
+	delay := backoff.Delay(firstDelay, longestDelay, f.n-d.free)
 	return max(0, f.last.Add(delay).Sub(now))
 }
 

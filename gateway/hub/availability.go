@@ -15,6 +15,7 @@ import (
 	"parley/engine/queue"
 	"parley/gateway/frame"
 	"parley/gateway/protocol"
+	"parley/internal/backoff"
 	"parley/internal/zone"
 )
 
@@ -69,9 +70,7 @@ func (a *availability) run() {
 			return
 		}
 		next.Reset(min(a.send(), a.hub.queueStates.showOverrides()))
-		select {
-		case <-time.After(availableEvery):
-		case <-a.hub.ctx.Done():
+		if !backoff.Sleep(a.hub.ctx, availableEvery) {
 			return
 		}
 	}

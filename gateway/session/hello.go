@@ -14,6 +14,7 @@ import (
 	"parley/engine/msg/ctc"
 	"parley/gateway/hub"
 	"parley/gateway/protocol"
+	"parley/internal/backoff"
 	"parley/service"
 	"parley/service/backend"
 	"parley/service/wire"
@@ -252,9 +253,7 @@ func (s *Session) own(ctx context.Context, customer id.ID, card *ctc.View, resum
 		if err != nil || len(mine) == len(views) || tries == 0 {
 			return mine, err
 		}
-		select {
-		case <-time.After(joiningWait):
-		case <-ctx.Done():
+		if !backoff.Sleep(ctx, joiningWait) {
 			return mine, nil
 		}
 	}

@@ -17,6 +17,7 @@ import (
 	"parley/engine/id"
 	"parley/engine/msg/agt"
 	"parley/gateway/protocol"
+	"parley/internal/backoff"
 )
 
 // Limits for sending notifications.
@@ -58,7 +59,7 @@ func (n *Notifier) send(agent id.ID, s *agt.PushSubscription, x *notification) {
 // returns the result for the metric.
 func (n *Notifier) deliver(s *agt.PushSubscription, x *notification) string {
 	result := "late"
-	for wait := retryFirst; ; wait *= 2 {
+	for retries := 0; ; retries++ {
 		left := x.until.Sub(n.Now())
 		if left < time.Second {
 			return result
@@ -74,14 +75,12 @@ func (n *Notifier) deliver(s *agt.PushSubscription, x *notification) string {
 			return "refused"
 		}
 		result = "failed"
-		pause := max(wait, after)
+		pause := max(backoff.Delay(retryFirst, 2*retryLast, retries), after)
 		if pause > min(x.until.Sub(n.Now()), retryLast) {
 			n.Logger.Warn("a push service does not accept notifications: check whether this node may connect to it", "service", host(s.Endpoint), "status", status, "err", err)
 			return result
 		}
-		select {
-		case <-time.After(pause):
-		case <-n.ctx.Done():
+		if !backoff.Sleep(n.ctx, pause) {
 			return result
 		}
 	}

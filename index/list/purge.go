@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"parley/index/store"
+	"parley/internal/backoff"
 )
 
 // The index gathers erasures before it removes old texts from its files, because neighbours share a file: for purgeAfter, or for purgePause times
@@ -86,9 +87,7 @@ func (x *Index) purgeLoop(ctx context.Context) {
 		case <-ctx.Done():
 			return
 		}
-		select {
-		case <-time.After(pause):
-		case <-ctx.Done():
+		if !backoff.Sleep(ctx, pause) {
 			return
 		}
 		select { // this purge includes what came meanwhile

@@ -19,6 +19,7 @@ import (
 	"parley/engine/msg/hook"
 	"parley/gateway/protocol"
 	"parley/integration/webhook"
+	"parley/internal/backoff"
 	"parley/service/wire"
 )
 
@@ -112,7 +113,7 @@ func (b *Bots) post(ctx context.Context, bot *centre.Integration, v *conv.View, 
 	if !failed || ctx.Err() != nil {
 		return err
 	}
-	age, wait := time.UnixMilli(failure.Attempt.At+failure.Attempt.TookMs).Sub(events[0].At), firstRetry<<d.Failures
+	age, wait := time.UnixMilli(failure.Attempt.At+failure.Attempt.TookMs).Sub(events[0].At), backoff.Delay(firstRetry, timeout, d.Failures)
 	if d.Failures++; lost || max(age, wait-firstRetry)+wait > timeout/2 { // the earlier waits are the least age, whatever the clocks say
 		return ErrFailed
 	}

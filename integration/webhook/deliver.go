@@ -16,6 +16,7 @@ import (
 	"parley/engine/msg/hook"
 	"parley/engine/org"
 	hooks "parley/engine/webhook"
+	"parley/internal/backoff"
 )
 
 // The schedule of an event that fails.
@@ -106,7 +107,7 @@ func (s *Sender) retry(to *centre.Integration, f *Failure, at time.Time, failure
 	if f.Attempt.Status == http.StatusTooManyRequests && f.RetryAfter > 0 {
 		s.recent.limit(to, s.opts.Now().Add(min(f.RetryAfter, limitedFor)))
 	}
-	wait := min(longestWait, firstRetry<<min(failures-1, 20))
+	wait := backoff.Delay(firstRetry, longestWait, failures-1)
 	// Conversations that have failed together must not come back together.
 	wait -= wait / 2000 * time.Duration(crc32.ChecksumIEEE([]byte(f.Attempt.ID))%1000)
 	return max(wait, min(f.RetryAfter, askedWait))

@@ -14,6 +14,7 @@ import (
 	"sync"
 	"time"
 
+	"parley/internal/backoff"
 	"parley/internal/outgoing"
 )
 
@@ -110,8 +111,8 @@ func (c *Client) Complete(ctx context.Context, out *outgoing.Client, m Model, r 
 			c.dialects.Store(name, d)
 			continue
 		}
-		wait := max(failed.retryAfter, firstBackoff<<retries)
-		if retries++; failed.temporary && s.written == 0 && retries <= maxRetries && wait < giveUp.Sub(r.Now()) && sleep(ctx, wait) {
+		wait := max(failed.retryAfter, backoff.Delay(firstBackoff, time.Minute, retries))
+		if retries++; failed.temporary && s.written == 0 && retries <= maxRetries && wait < giveUp.Sub(r.Now()) && backoff.Sleep(ctx, wait) {
 			continue
 		}
 		var used Completion
@@ -122,15 +123,6 @@ func (c *Client) Complete(ctx context.Context, out *outgoing.Client, m Model, r 
 			return used, context.Canceled
 		}
 		return used, failed
-	}
-}
-
-func sleep(ctx context.Context, d time.Duration) bool {
-	select {
-	case <-time.After(d):
-		return true
-	case <-ctx.Done():
-		return false
 	}
 }
 

@@ -20,6 +20,8 @@ import (
 	"github.com/cockroachdb/errors/oserror"
 	"github.com/cockroachdb/pebble/v2"
 	"github.com/cockroachdb/pebble/v2/vfs"
+
+	"parley/internal/backoff"
 )
 
 // Span contains the keys from Start on and before End.
@@ -221,7 +223,7 @@ func (p *Purger) awaitTables(ctx context.Context, db *pebble.DB) error {
 	if err != nil {
 		return err
 	}
-	for pause := time.Millisecond; ; pause = min(2*pause, time.Second) {
+	for retries := 0; ; retries++ {
 		levels, err := db.SSTables()
 		if err != nil {
 			return err
@@ -239,9 +241,7 @@ func (p *Purger) awaitTables(ctx context.Context, db *pebble.DB) error {
 		if len(unused) == 0 {
 			return nil
 		}
-		select {
-		case <-time.After(pause):
-		case <-ctx.Done():
+		if !backoff.Sleep(ctx, backoff.Delay(time.Millisecond, time.Second, retries)) {
 			return ctx.Err()
 		}
 	}

@@ -23,6 +23,7 @@ import (
 	"parley/engine/msg/mbx"
 	"parley/integration/mail/mailstate"
 	"parley/integration/mail/oauth"
+	"parley/internal/backoff"
 	"parley/internal/pace"
 )
 
@@ -168,27 +169,19 @@ func (f *Fetcher) follow(ctx context.Context) {
 // read reads an account until ctx ends. After an error, it waits longer and longer before the next attempt, until a connection has taken
 // messages or has lasted.
 func (f *Fetcher) read(ctx context.Context, a *account) {
-	pause := firstPause
-	for ctx.Err() == nil {
+	for retries := 0; ctx.Err() == nil; retries++ {
 		began, taken := f.Now(), a.taken
 		err := f.session(ctx, a)
 		if ctx.Err() != nil {
 			return
 		}
 		if a.taken > taken || a.state() == "" && f.Now().Sub(began) > longPause {
-			pause = firstPause
+			retries = 0
 		}
+		pause := backoff.Delay(firstPause, longPause, retries)
 		f.Logger.Warn("a mailbox cannot be read", "inbox", id.Format(id.Inbox, a.inbox), "host", a.config.Server.GetHost(), "err", err, "again_in", pause)
 		f.report(ctx, a, err)
-		wait(ctx, pause)
-		pause = min(2*pause, longPause)
-	}
-}
-
-func wait(ctx context.Context, d time.Duration) {
-	select {
-	case <-time.After(d):
-	case <-ctx.Done():
+		backoff.Sleep(ctx, pause)
 	}
 }
 

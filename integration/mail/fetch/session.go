@@ -20,6 +20,7 @@ import (
 	"parley/engine/msg/era"
 	"parley/engine/msg/mbx"
 	"parley/integration/mail/mailstate"
+	"parley/internal/backoff"
 )
 
 // session is one connection to a server.
@@ -381,7 +382,7 @@ func (s *session) takeOne(ctx context.Context, uid imap.UID) (refused, err error
 		}
 		s.Logger.Warn("an e-mail has to wait", "inbox", id.Format(id.Inbox, s.inbox), "uid", uid, "err", err)
 		s.report(ctx, s.account, fmt.Errorf("take message %d: %w", uid, err))
-		wait(ctx, retryPause)
+		backoff.Sleep(ctx, retryPause)
 	}
 }
 

@@ -10,6 +10,7 @@ import (
 	"parley/engine/msg/mbx"
 	"parley/integration/mail/mailstate"
 	"parley/integration/mail/text"
+	"parley/internal/backoff"
 )
 
 // lookEvery is how often a test looks whether its e-mail has arrived.
@@ -68,10 +69,8 @@ func (s *Sender) await(ctx context.Context, inbox id.ID, met func(*mbx.View) boo
 		if v, err := mailstate.Read(ctx, s.Backend, inbox); err == nil && met(v) {
 			return v
 		}
-		select {
-		case <-ctx.Done():
+		if !backoff.Sleep(ctx, lookEvery) {
 			return nil
-		case <-time.After(lookEvery):
 		}
 	}
 }

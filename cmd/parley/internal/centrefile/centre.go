@@ -11,6 +11,7 @@ import (
 
 	"parley/client"
 	"parley/gateway/protocol"
+	"parley/internal/backoff"
 )
 
 // API sends a command to a centre and decodes its answer into ok. Errors: *client.Error for a refusal.
@@ -28,18 +29,9 @@ func (api API) call(ctx context.Context, command string, body, ok any) error {
 		if refusal == nil || refusal.RetryAfterMS == 0 || attempt == attempts {
 			return err
 		}
-		if err := wait(ctx, time.Duration(refusal.RetryAfterMS)*time.Millisecond); err != nil {
-			return err
+		if !backoff.Sleep(ctx, time.Duration(refusal.RetryAfterMS)*time.Millisecond) {
+			return ctx.Err()
 		}
-	}
-}
-
-func wait(ctx context.Context, d time.Duration) error {
-	select {
-	case <-ctx.Done():
-		return ctx.Err()
-	case <-time.After(d):
-		return nil
 	}
 }
 
@@ -103,8 +95,8 @@ func read(ctx context.Context, api API, atLeast uint64) (*snapshot, error) {
 		if version, _ := answers["version"].(float64); same && uint64(version) >= atLeast {
 			return snapshotOf(uint64(version), answers)
 		}
-		if err := wait(ctx, 200*time.Millisecond); err != nil {
-			return nil, err
+		if !backoff.Sleep(ctx, 200*time.Millisecond) {
+			return nil, ctx.Err()
 		}
 	}
 	return nil, errors.New("the configuration keeps changing while it is read: try again later")

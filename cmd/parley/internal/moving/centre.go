@@ -12,6 +12,7 @@ import (
 	"parley/client"
 	"parley/cmd/parley/internal/centrefile"
 	"parley/gateway/protocol"
+	"parley/internal/backoff"
 )
 
 // Centre is a running centre.
@@ -27,7 +28,9 @@ type Centre struct {
 // attempts limits how often a request is sent that keeps failing.
 const attempts = 8
 
-func backoff(attempt int) time.Duration { return 250 * time.Millisecond << attempt }
+func retryDelay(attempt int) time.Duration {
+	return backoff.Delay(250*time.Millisecond, 64*time.Second, attempt)
+}
 
 // call sends a command that can be repeated, until the centre itself has answered in full. A proxy may answer in its place.
 func (c *Centre) call(ctx context.Context, command string, body, ok any) error {
@@ -37,8 +40,8 @@ func (c *Centre) call(ctx context.Context, command string, body, ok any) error {
 		if again := err != nil && !refused || refused && rowOf(refusal).Do == protocol.Retry; !again || attempt == attempts {
 			return err
 		}
-		if err := wait(ctx, backoff(attempt)); err != nil {
-			return err
+		if !backoff.Sleep(ctx, retryDelay(attempt)) {
+			return ctx.Err()
 		}
 		if c.Log != nil {
 			fmt.Fprintf(c.Log, "trying again after: %.200s\n", strings.Join(strings.Fields(err.Error()), " "))
@@ -54,8 +57,8 @@ func (c *Centre) callOnce(ctx context.Context, command string, body, ok any) err
 		if !refused || refusal.Code != protocol.RateLimited {
 			return err
 		}
-		if err := wait(ctx, time.Duration(max(10, refusal.RetryAfterMS))*time.Millisecond); err != nil {
-			return err
+		if !backoff.Sleep(ctx, time.Duration(max(10, refusal.RetryAfterMS))*time.Millisecond) {
+			return ctx.Err()
 		}
 	}
 }
@@ -72,15 +75,6 @@ func refusedContent(err error) string {
 		return ""
 	}
 	return e.Message
-}
-
-func wait(ctx context.Context, d time.Duration) error {
-	select {
-	case <-ctx.Done():
-		return ctx.Err()
-	case <-time.After(d):
-		return nil
-	}
 }
 
 // contents is what a centre has beside conversations.

@@ -12,6 +12,7 @@ import (
 	"parley/engine/id"
 	"parley/engine/spelling"
 	"parley/gateway/protocol"
+	"parley/internal/backoff"
 )
 
 // Options are those of an import.
@@ -81,7 +82,8 @@ func (w *writer) readCentre(ctx context.Context) error {
 		if attempt == attempts {
 			return errors.New("a node of the centre does not get the new settings")
 		}
-		if err = wait(ctx, backoff(attempt)); err == nil {
+		backoff.Sleep(ctx, retryDelay(attempt))
+		if err = ctx.Err(); err == nil {
 			all, err = w.centre.contents(ctx)
 		}
 	}

@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"parley/gateway/protocol"
+	"parley/internal/backoff"
 )
 
 // RequestWithin limits one request, which may carry a file. A node reads a request for as long.
@@ -111,7 +112,8 @@ func (r *remote) get(ctx context.Context, address string) ([]byte, error) {
 	for failures, limited := 0, 0; ; {
 		credential, pause, err := r.prepare(ctx, refused)
 		if err == nil {
-			err = wait(ctx, pause)
+			backoff.Sleep(ctx, pause)
+			err = ctx.Err()
 		}
 		if err != nil {
 			return nil, err
@@ -122,12 +124,12 @@ func (r *remote) get(ctx context.Context, address string) ([]byte, error) {
 			refused = credential
 		case status == http.StatusTooManyRequests && limited < maxLimited:
 			limited, refused = limited+1, "" // a new credential may expire during the pause
-			r.pause(max(after, backoff(min(limited, attempts))))
+			r.pause(max(after, retryDelay(limited)))
 		case err == nil, errors.Is(err, ErrGone), answered && status < 500, failures+1 == attempts, !answered && !r.reached.Load():
 			return data, err
 		default:
 			failures++
-			r.pause(max(after, backoff(failures)))
+			r.pause(max(after, retryDelay(failures)))
 		}
 	}
 }

@@ -14,6 +14,7 @@ import (
 	"parley/cmd/parley/internal/centrefile"
 	"parley/engine/id"
 	"parley/gateway/protocol"
+	"parley/internal/backoff"
 )
 
 // settings applies the settings of an export to a centre without conversations. In any other centre they could undo what administrators
@@ -75,8 +76,8 @@ func (c *Centre) hasConversations(ctx context.Context) (bool, error) {
 		if err := c.call(ctx, "list", protocol.List{Limit: new(1), CountLimit: 1}, &list); err != nil || len(list.Rows) > 0 || !list.Partial {
 			return len(list.Rows) > 0, err
 		}
-		if err := wait(ctx, backoff(attempt)); err != nil {
-			return false, err
+		if !backoff.Sleep(ctx, retryDelay(attempt)) {
+			return false, ctx.Err()
 		}
 	}
 	return false, errors.New("a part of the cluster does not answer")

@@ -1,0 +1,31 @@
+// Package backoff has the waits between repeated attempts. It runs no loop, because actors must not block, and schedule their next
+// attempt instead.
+package backoff
+
+import (
+	"context"
+	"time"
+)
+
+// Delay returns first, doubled for each earlier retry, but not more than most. A negative number of retries counts as 0.
+func Delay[N int | int32 | uint | uint32](first, most time.Duration, retries N) time.Duration {
+	if retries = max(retries, 0); first > most>>retries {
+		return most
+	}
+	return first << retries
+}
+
+// Jitter shortens a delay by up to a half, so that those who have failed together do not come back together. random is like rand.Int64N.
+func Jitter(d time.Duration, random func(int64) int64) time.Duration {
+	return d - time.Duration(random(max(1, int64(d)/2)))
+}
+
+// Sleep waits for d. It returns false if ctx ends first.
+func Sleep(ctx context.Context, d time.Duration) bool {
+	select {
+	case <-time.After(d):
+		return true
+	case <-ctx.Done():
+		return false
+	}
+}
