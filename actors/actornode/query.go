@@ -3,7 +3,6 @@ package actornode
 import (
 	"context"
 	"slices"
-	"sync"
 
 	"parley/actors"
 	"parley/engine/entity"
@@ -11,6 +10,7 @@ import (
 	"parley/engine/id"
 	"parley/internal/cpushare"
 	"parley/internal/dispatch"
+	"parley/internal/panics"
 )
 
 // Query sends a query once to each node, for the shards that the node leads, and returns the answers in no particular order. Shards
@@ -25,7 +25,7 @@ func (n *Node) Query(ctx context.Context, q actors.Query) []event.Message {
 	delete(leaders, id.ID{})
 	answers := make([]event.Message, len(leaders), len(leaders)+1)
 	waiting, caller := cpushare.Detach(ctx)
-	var asked sync.WaitGroup
+	var asked panics.Group
 	next := 0
 	for _, shards := range leaders {
 		answer := &answers[next]
