@@ -30,10 +30,6 @@ const (
 	maxAnswer  = 4 << 10          // bytes that are read of a push service's answer
 )
 
-func newClient() *http.Client {
-	return &http.Client{Timeout: sendWithin, CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }}
-}
-
 // send sends a notification to a browser's push service in the background.
 func (n *Notifier) send(agent id.ID, s *agt.PushSubscription, x *notification) {
 	if !n.Services.Take(s.Endpoint) { // the list of services has changed since the browser subscribed

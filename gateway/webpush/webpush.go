@@ -13,6 +13,7 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 
 	"parley/engine/id"
+	"parley/internal/outgoing"
 	"parley/internal/pace"
 	"parley/service/backend"
 )
@@ -51,7 +52,7 @@ func New(o Options) *Notifier {
 		o.Logger = slog.New(slog.DiscardHandler)
 	}
 	if o.Client == nil {
-		o.Client = newClient()
+		o.Client = outgoing.New(outgoing.Options{Trusted: true, Timeout: sendWithin}).HTTP(maxAnswer)
 	}
 	n := &Notifier{Options: o, metrics: newMetrics(o.Registerer), sending: make(chan struct{}, maxSending)}
 	n.ctx, n.stop = context.WithCancel(context.Background())

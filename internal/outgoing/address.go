@@ -40,12 +40,12 @@ func Allowed(a netip.Addr, allow []netip.Prefix) bool {
 }
 
 // control checks the address of each connection. Checking the name before would let a second answer of DNS pass.
-func (c *Client) control(_, address string, _ syscall.RawConn) error {
+func (o Options) control(_, address string, _ syscall.RawConn) error {
 	to, err := netip.ParseAddrPort(address)
 	if err != nil {
 		return err
 	}
-	if !Allowed(to.Addr(), c.opts.Allow) {
+	if !Allowed(to.Addr(), o.Allow) {
 		return &RefusedError{to.Addr()}
 	}
 	return nil
@@ -66,6 +66,9 @@ func (c *Client) Check(ctx context.Context, raw string) error {
 	}
 	if port, err := strconv.ParseUint(u.Port(), 10, 16); u.Port() != "" && (err != nil || port == 0) {
 		return errors.New("its port is not between 1 and 65535")
+	}
+	if c.opts.Trusted {
+		return nil
 	}
 	var found []netip.Addr
 	if a, err := netip.ParseAddr(u.Hostname()); err == nil {

@@ -1,9 +1,11 @@
-// Package outgoing sends the HTTP requests whose address an administrator chooses: those of webhooks, bots, models, channels and panels.
-// It follows no redirects, bounds time and size, and refuses private and special addresses unless the operator allows them.
+// Package outgoing makes the HTTP clients with which a node calls other systems. They follow no redirects, bound time and size, and
+// refuse private and special addresses unless the operator allows them.
 package outgoing
 
 import (
+	"cmp"
 	"context"
+	"crypto/tls"
 	"errors"
 	"fmt"
 	"io"
@@ -28,11 +30,14 @@ var ErrTooLarge = errors.New("the answer is too large")
 // Options configure a Client. The zero value allows public addresses only.
 type Options struct {
 	Allow     []netip.Prefix    // private and special addresses that may be used: the setting outgoing.allow
+	Trusted   bool              // any address may be used, through HTTPS_PROXY if that is set; otherwise there is no proxy, which would hide the address
+	TLS       *tls.Config       // nil: the system's authorities
+	Timeout   time.Duration     // of a request with its answer; 0: 5 minutes
 	UserAgent string            // empty: parley
 	Transport http.RoundTripper // replaces the network in tests
 }
 
-// Client is safe for use from any goroutine. It uses no proxy, because it could not check the address behind one.
+// Client is safe for use from any goroutine.
 type Client struct {
 	opts    Options
 	network bool
@@ -40,18 +45,25 @@ type Client struct {
 
 // New returns a client.
 func New(o Options) *Client {
-	if o.UserAgent == "" {
-		o.UserAgent = "parley"
+	o.UserAgent, o.Timeout = cmp.Or(o.UserAgent, "parley"), cmp.Or(o.Timeout, answerWithin)
+	if o.Transport != nil {
+		return &Client{opts: o}
 	}
-	c := &Client{opts: o, network: o.Transport == nil}
-	if c.network {
-		dialer := &net.Dialer{Timeout: connectWithin, Control: c.control}
-		c.opts.Transport = &http.Transport{
-			DialContext: dialer.DialContext, TLSHandshakeTimeout: connectWithin, ForceAttemptHTTP2: true, MaxResponseHeaderBytes: maxHeader,
-			MaxIdleConns: 4 * idlePerHost, MaxIdleConnsPerHost: idlePerHost, IdleConnTimeout: 30 * time.Second,
-		}
+	o.Transport = NewTransport(o)
+	return &Client{opts: o, network: true}
+}
+
+// NewTransport decides which addresses, proxy and authorities requests use. It is for libraries that have a client of their own.
+func NewTransport(o Options) *http.Transport {
+	dialer := &net.Dialer{Timeout: connectWithin, Control: o.control}
+	t := &http.Transport{
+		DialContext: dialer.DialContext, TLSHandshakeTimeout: connectWithin, ForceAttemptHTTP2: true, MaxResponseHeaderBytes: maxHeader,
+		MaxIdleConns: 4 * idlePerHost, MaxIdleConnsPerHost: idlePerHost, IdleConnTimeout: 30 * time.Second, TLSClientConfig: o.TLS.Clone(),
 	}
-	return c
+	if o.Trusted {
+		t.Proxy, dialer.Control = http.ProxyFromEnvironment, nil
+	}
+	return t
 }
 
 // Close ends the idle connections.
@@ -61,7 +73,7 @@ func (c *Client) Close() { (&http.Client{Transport: c.opts.Transport}).CloseIdle
 // returned as the answer.
 func (c *Client) HTTP(limit int64) *http.Client {
 	return &http.Client{
-		Transport: bounded{c, limit}, Timeout: answerWithin,
+		Transport: bounded{c, limit}, Timeout: c.opts.Timeout,
 		CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
 	}
 }

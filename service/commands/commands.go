@@ -2,8 +2,6 @@
 package commands
 
 import (
-	"net/http"
-	"net/netip"
 	"slices"
 
 	"parley/internal/outgoing"
@@ -67,7 +65,5 @@ func assemble(env *service.Env, o Options) *Services {
 // Reference describes the commands, and runs those that change a configuration which is not saved. The others lack their dependencies.
 var Reference = assemble(&service.Env{}, Options{Integrations: integrations.Options{Outgoing: draftOutgoing}}).Table
 
-// draftOutgoing checks only the form of the addresses in a configuration that is not saved. With a transport, names are not looked up.
-var draftOutgoing = outgoing.New(outgoing.Options{
-	Allow: []netip.Prefix{netip.MustParsePrefix("0.0.0.0/0"), netip.MustParsePrefix("::/0")}, Transport: &http.Transport{},
-})
+// draftOutgoing checks only the form of the addresses in a configuration that is not saved.
+var draftOutgoing = outgoing.New(outgoing.Options{Trusted: true})

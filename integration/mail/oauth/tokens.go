@@ -11,7 +11,6 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"io"
 	"log/slog"
 	"net/http"
 	"net/url"
@@ -25,6 +24,7 @@ import (
 	"parley/engine/id"
 	"parley/engine/msg/mbx"
 	"parley/integration/mail/mailstate"
+	"parley/internal/outgoing"
 )
 
 // Error is the failure of a request for a token. Its text contains no secret.
@@ -75,10 +75,7 @@ type accessToken struct {
 
 // New returns a Client. conf may be nil.
 func New(conf *tls.Config, now func() time.Time, logger *slog.Logger) *Client {
-	c := &Client{now: now, logger: logger, http: &http.Client{
-		Timeout: requestIn, Transport: &http.Transport{Proxy: http.ProxyFromEnvironment, TLSClientConfig: conf.Clone(), DisableKeepAlives: true},
-		CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }, // secrets go to the configured address only
-	}}
+	c := &Client{now: now, logger: logger, http: outgoing.New(outgoing.Options{Trusted: true, TLS: conf, Timeout: requestIn}).HTTP(1 << 20)}
 	c.mu.grants = map[grantKey]*grant{}
 	return c
 }
@@ -190,12 +187,13 @@ func (c *Client) request(ctx context.Context, o *centre.MailOAuth, form url.Valu
 		return got, &Error{err.Error()}
 	}
 	req.Header.Set("Content-Type", "application/x-www-form-urlencoded")
+	req.Close = true // the next request comes much later
 	res, err := c.http.Do(req)
 	if err != nil {
 		return got, &Error{"the token server cannot be reached: " + cmp.Or(errors.Unwrap(err), err).Error()}
 	}
 	defer res.Body.Close()
-	err = json.NewDecoder(io.LimitReader(res.Body, 1<<20)).Decode(&got)
+	err = json.NewDecoder(res.Body).Decode(&got)
 	switch {
 	case err == nil && got.AccessToken != "":
 		return got, nil
