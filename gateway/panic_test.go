@@ -110,7 +110,7 @@ func TestAPanicEndsOnlyItsRequest(t *testing.T) {
 		h.ok(err)
 		check("in hello", "Config", protocol.Internal, func() string { return codeOf(other.call("hello", protocol.Hello{Role: "agent", Token: token})) })
 
-		if !strings.Contains(log.String(), "resends.func") {
+		if !strings.Contains(log.String(), "(*Group).Go") {
 			t.Errorf("the log lacks the stack of the goroutine that has panicked:\n%s", &log)
 		}
 		done[protocol.RowOK](page, "open", of)
