@@ -323,6 +323,10 @@ func differences(at string, want, got any) (all []string) {
 		for i := range want {
 			all = append(all, differences(fmt.Sprintf("%s[%d]", at, i), want[i], g[i])...)
 		}
+	case nil: // releases up to 0.3.0 sent null for some empty lists and maps, against their own schema
+		if text := fmt.Sprint(got); got != nil && text != "[]" && text != "map[]" {
+			return []string{fmt.Sprintf("%s is %v, was null", at, got)}
+		}
 	default:
 		if want != got {
 			return []string{fmt.Sprintf("%s is %v, was %v", at, got, want)}

@@ -30,7 +30,9 @@ func objectOut[T any](settings *centre.Object, i id.ID, from proto.Message) T {
 		}
 		if f.Kind() == reflect.Pointer {
 			f.Set(reflect.New(f.Type().Elem()))
-			f = f.Elem()
+			if f = f.Elem(); f.Kind() == reflect.Slice {
+				f.Set(reflect.MakeSlice(f.Type(), 0, 0)) // for nil, protocol.AppendJSON would copy the whole configuration
+			}
 		}
 		valueOut(s, message, f)
 	}
