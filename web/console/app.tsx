@@ -91,6 +91,11 @@ const ResetPassword = lazyPage(
   () => import('./signin/ResetPassword'),
   (m) => m.ResetPassword,
 );
+const AccountSetup = lazyPage(
+  'signin',
+  () => import('./signin/AccountSetup'),
+  (m) => m.AccountSetup,
+);
 const Wall = lazyPage(
   'wall',
   () => import('./wall/Wall'),
@@ -153,7 +158,9 @@ export function App() {
       <Route
         path="/*"
         element={
-          session ? (
+          session?.invitation ? (
+            <AccountSetup key={session.token} session={session} enter={enter} leave={leave} />
+          ) : session ? (
             <Signed key={identityOf(session)} session={session} leave={leave} update={setSession} />
           ) : (
             <ToLogin />

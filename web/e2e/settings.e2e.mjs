@@ -500,8 +500,10 @@ test('a new centre: what it still needs, until the first conversation; the demo 
 
   const { url, admin_url, stop } = await empty();
   t.after(stop);
-  const one = await place.agent(0, { url: admin_url });
+  const one = await place.visitor({ url: admin_url });
   const { page } = one;
+  await page.getByLabel('New password').fill('four unrelated words here');
+  await page.getByRole('button', { name: 'Continue' }).click();
   const bar = page.getByRole('region', { name: 'Changes not saved' });
   const save = async () => {
     await bar.getByRole('button', { name: /^Save/ }).click();

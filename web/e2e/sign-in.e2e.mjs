@@ -1,11 +1,11 @@
 // Single sign-on against a real OpenID Connect provider on loopback, and the second factor, sessions and reset of a local account.
 import assert from 'node:assert/strict';
-import { createHmac } from 'node:crypto';
 import { once } from 'node:events';
 import { createServer } from 'node:http';
 import { after, before, test } from 'node:test';
 import { Provider } from 'oidc-provider';
 import { agent } from './lib/agent.mjs';
+import { appCode } from './lib/authenticator.mjs';
 import { accessible, narrow } from './lib/axe.mjs';
 import { launch, person } from './lib/browser.mjs';
 import { PATIENCE_MS, until } from './lib/listen.mjs';
@@ -147,14 +147,7 @@ test('ci: single sign-on is set up, tested, linked, required and used', async ()
 
 /** Enters the code that an authenticator app would show for the key on the page (RFC 6238), and returns the recovery codes. */
 async function setUpApp(one) {
-  const key = (await one.page.locator('.signin-stack code').innerText()).match(/\w/g);
-  const bits = key.map((c) => 'ABCDEFGHIJKLMNOPQRSTUVWXYZ234567'.indexOf(c).toString(2).padStart(5, '0')).join('');
-  const step = Buffer.alloc(8);
-  step.writeUInt32BE(Math.floor(Date.now() / 30_000), 4);
-  const hash = createHmac('sha1', Buffer.from(bits.match(/.{8}/g).map((byte) => parseInt(byte, 2))))
-    .update(step)
-    .digest();
-  await fill(one, 'Code', String((hash.readUInt32BE(hash[19] & 15) & 0x7fffffff) % 1e6).padStart(6, '0'));
+  await fill(one, 'Code', appCode(await one.page.locator('.signin-stack code').innerText()));
   await press(one, 'Continue');
   const codes = await one.page.locator('.signin-stack pre').innerText();
   await press(one, 'I have saved them');

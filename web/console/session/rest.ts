@@ -1,9 +1,13 @@
 import { type AnswerOf, type BodyOf, type CommandName, Refusal, type WireError } from '@parley/client';
 import { ROOT } from '../root';
 
-/** Sends a command that needs no sign-in. Errors: Refusal. */
-export async function ask<C extends CommandName>(command: C, body: BodyOf<C>): Promise<AnswerOf<C>> {
-  const answer = await post(command, body);
+/** Sends a command over REST and returns its result. Errors: Refusal. */
+export async function ask<C extends CommandName>(
+  command: C,
+  body: BodyOf<C>,
+  headers?: Record<string, string>,
+): Promise<AnswerOf<C>> {
+  const answer = await post(command, body, headers);
   const json = (await answer.json().catch(() => null)) as AnswerOf<C> | null;
   if (!json) throw new Refusal({ code: `http_${answer.status}`, message: 'Not done' });
   return json;

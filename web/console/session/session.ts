@@ -8,6 +8,8 @@ export interface Session {
   agent: { id: string; name: string; role: Role };
   /** As the server has reported it last. */
   customRole?: components['schemas']['OwnRole'];
+  /** Present from opening an invitation until the account is set up. */
+  invitation?: components['schemas']['AccountInvitation'];
 }
 
 const NAME = 'parley.session';
@@ -39,6 +41,11 @@ export function redeem(link: string): Promise<Session> {
 /** The secret of a link is in the fragment `#link=…`, which is never sent to a server. */
 export function linkOf(hash: string): string | null {
   return new URLSearchParams(hash.replace(/^#/, '')).get('link');
+}
+
+/** Whether a link is for the agent of a session. A link begins with the digits of its agent's id. */
+export function isLinkOf(session: Session, link: string): boolean {
+  return link.startsWith(session.agent.id.replace('agt_', 'link_'));
 }
 
 /** The first page of an agent. */

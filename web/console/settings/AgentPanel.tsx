@@ -103,11 +103,11 @@ function Invite({ agent }: { agent: Agent }) {
   const [fault, setFault] = useState('');
   const [busy, setBusy] = useState(false);
   useHold(link && t('whenLinkDone'));
-  const make = async () => {
+  const make = async (invitation: boolean) => {
     setBusy(true);
     setFault('');
     try {
-      const ok = await live.connection.call('issue_link', { agent: agent.id, valid_ms: valid });
+      const ok = await live.connection.call('issue_link', { agent: agent.id, valid_ms: valid, invitation });
       setLink(`${address()}/login#link=${ok.link}`);
     } catch (error) {
       setFault(errorText(error));
@@ -137,8 +137,10 @@ function Invite({ agent }: { agent: Agent }) {
         </>
       ) : (
         <>
-          <p className="hint">{t('linkSignsIn', { name: agent.name })}</p>
-          <div className="row">
+          <p className="hint">
+            {t('linkSignsIn', { name: agent.name })} {t('invitationSetsUp')}
+          </p>
+          <div className="row" style={{ flexWrap: 'wrap' }}>
             <select
               className="in life"
               aria-label={t('linkWorksFor')}
@@ -151,15 +153,18 @@ function Invite({ agent }: { agent: Agent }) {
                 </option>
               ))}
             </select>
-            <button
-              type="button"
-              className="btn sm"
-              disabled={busy || agent.deactivated}
-              title={agent.deactivated ? t('accountOff') : undefined}
-              onClick={() => void make()}
-            >
-              {t('makeLink')}
-            </button>
+            {[true, false].map((invitation) => (
+              <button
+                key={String(invitation)}
+                type="button"
+                className="btn sm"
+                disabled={busy || agent.deactivated}
+                title={agent.deactivated ? t('accountOff') : undefined}
+                onClick={() => void make(invitation)}
+              >
+                {t(invitation ? 'makeInvitation' : 'makeLink')}
+              </button>
+            ))}
           </div>
         </>
       )}

@@ -71,7 +71,11 @@ export function InviteImported({ rows }: { rows: readonly AgentRow[] }) {
   const saveLinks = async () => {
     const links = new Map<number, string>();
     await each(chosen, async ({ row, agent }) => {
-      const { link } = await live.connection.call('issue_link', { agent: agent.id, valid_ms: LINK_MS });
+      const { link } = await live.connection.call('issue_link', {
+        agent: agent.id,
+        valid_ms: LINK_MS,
+        invitation: true,
+      });
       links.set(row, `${address()}/login#link=${link}`);
     });
     const lines = chosen.flatMap(({ row, agent: a }) =>

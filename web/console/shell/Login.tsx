@@ -5,7 +5,7 @@ import { t } from '../i18n';
 import { useLoaded } from '../integrations/useLoaded';
 import { errorText } from '../session/errorText';
 import { ask } from '../session/rest';
-import { home, linkOf, redeem, type Session, signIn } from '../session/session';
+import { home, isLinkOf, linkOf, redeem, type Session, signIn } from '../session/session';
 import { beginSso } from '../session/sso';
 import type { Challenge, Setup } from '../signin/SecondFactor';
 import { Icon } from '../ui/Icon';
@@ -39,6 +39,10 @@ export function Login({ notice, session, enter }: Props) {
   const [search] = useSearchParams();
   const to = inside(search.get('to'));
   const [link] = useState(() => linkOf(hash));
+  // Somebody who has closed the tab during the setup opens the invitation again, which is used up by then.
+  const [unfinished] = useState(() =>
+    link !== null && session?.invitation && isLinkOf(session, link) ? session : null,
+  );
   const [problem, setProblem] = useState('');
   const [busy, setBusy] = useState(link !== null);
 
@@ -50,11 +54,12 @@ export function Login({ notice, session, enter }: Props) {
     once(link).then(
       (s) => enter(s, to),
       (error: unknown) => {
+        if (unfinished) return enter(unfinished, to);
         setBusy(false);
         setProblem(errorText(error));
       },
     );
-  }, [link, enter, navigate, to]);
+  }, [link, enter, navigate, to, unfinished]);
 
   if (session && link === null) return <Navigate to={to ?? home(session.agent.role)} replace />;
   return (

@@ -49,7 +49,7 @@ export function Input({
   label,
   change,
   ...input
-}: { label: string; change: (value: string) => void } & InputHTMLAttributes<HTMLInputElement>) {
+}: { label: string; change?: (value: string) => void } & InputHTMLAttributes<HTMLInputElement>) {
   const id = useId();
   return (
     <div>
@@ -63,7 +63,7 @@ export function Input({
         autoFocus
         autoCapitalize="none"
         spellCheck={false}
-        onChange={(e) => change(e.target.value)}
+        onChange={(e) => change?.(e.target.value)}
         {...input}
       />
     </div>

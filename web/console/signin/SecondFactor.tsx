@@ -12,12 +12,14 @@ interface CodeProps {
   /** The secret to show, if the app is being set up. */
   setup: Setup | undefined;
   send: (code: string, present: string | undefined) => Promise<unknown>;
-  cancel: () => void;
+  cancel?: () => void;
+  /** Replaces the button that cancels. */
+  footer?: ReactNode;
   children?: ReactNode;
 }
 
 /** Asks for a code of the authenticator app. */
-export function CodeForm({ setup, send, cancel, children }: CodeProps) {
+export function CodeForm({ setup, send, cancel, footer, children }: CodeProps) {
   const [code, setCode] = useState('');
   const request = useRequest();
   return (
@@ -26,9 +28,11 @@ export function CodeForm({ setup, send, cancel, children }: CodeProps) {
       send={() => send(code, request.present)}
       action={t('signInContinue')}
       footer={
-        <button type="button" className="btn" onClick={cancel}>
-          {t('signInBack')}
-        </button>
+        footer ?? (
+          <button type="button" className="btn" onClick={cancel}>
+            {t('signInBack')}
+          </button>
+        )
       }
     >
       {children}

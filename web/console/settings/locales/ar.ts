@@ -546,7 +546,7 @@ export const words = {
 
   newAgent: 'موظف جديد',
   dropIt: 'تجاهل',
-  newAgentHint: 'موظف جديد: املأ الصف ثم احفظ ثم أنشئ رابطًا.',
+  newAgentHint: 'موظف جديد: املأ الصف ثم احفظ ثم أنشئ دعوة.',
   rowUnchanged: 'لم يتغير شيء في هذا الصف.',
   deactivatedNoOffers: 'الحساب معطّل: لا تصله طلبات.',
   noQueueNoOffers: 'ليس في أي قائمة: لا تصله طلبات.',
@@ -568,6 +568,8 @@ export const words = {
   invitationNeedsEmail: 'احفظ عنوان بريد إلكتروني أولًا.',
   noInvitations: 'تحتاج الدعوات بالبريد الإلكتروني إلى قناة لها حساب بريد يرسلها.',
   chooseInvitationInbox: 'اختيار القناة',
+  makeInvitation: 'إنشاء دعوة',
+  invitationSetsUp: 'أعطِ الموظفين الجدد دعوة: فهي تطلب منهم أيضًا اختيار كلمة مرور.',
   makeLink: 'إنشاء رابط',
   charsFromTo: 'من {from} إلى {to} حرفًا، وهي الآن {n}',
   passwordSetFor: 'تم التعيين. يدخل بها {name} باسم {login}. الروابط السابقة لم تعد تعمل.',

@@ -579,7 +579,7 @@ export const words = {
 
   newAgent: 'Neuer Agent',
   dropIt: 'Verwerfen',
-  newAgentHint: 'Ein neuer Agent: Füllen Sie die Zeile aus, speichern Sie, und erstellen Sie dann einen Link.',
+  newAgentHint: 'Ein neuer Agent: Füllen Sie die Zeile aus, speichern Sie, und erstellen Sie dann eine Einladung.',
   rowUnchanged: 'In dieser Zeile ist nichts geändert.',
   deactivatedNoOffers: 'Deaktiviert: erhält keine Anfragen.',
   noQueueNoOffers: 'In keiner Warteschlange: erhält keine Anfragen.',
@@ -601,6 +601,8 @@ export const words = {
   invitationNeedsEmail: 'Speichern Sie zuerst eine E-Mail-Adresse.',
   noInvitations: 'Einladungen per E-Mail brauchen einen Kanal mit einem E-Mail-Konto, das sie sendet.',
   chooseInvitationInbox: 'Kanal wählen',
+  makeInvitation: 'Einladung erstellen',
+  invitationSetsUp: 'Geben Sie neuen Agenten eine Einladung: Damit wählen sie auch ein Passwort.',
   makeLink: 'Link erstellen',
   charsFromTo: '{from} bis {to} Zeichen, das sind {n}',
   passwordSetFor: 'Festgelegt. {name} meldet sich damit als {login} an. Frühere Links gelten nicht mehr.',

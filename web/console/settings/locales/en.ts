@@ -39,7 +39,7 @@ export const words = {
 
   newAgent: 'New agent',
   dropIt: 'Discard',
-  newAgentHint: 'A new agent: fill in the row, save, then make a link.',
+  newAgentHint: 'A new agent: fill in the row, save, then make an invitation.',
   rowUnchanged: 'Nothing is changed in this row.',
   deactivatedNoOffers: 'Deactivated: gets no offers.',
   noQueueNoOffers: 'Not in any queue: gets no offers.',
@@ -61,6 +61,8 @@ export const words = {
   invitationNeedsEmail: 'Save an e-mail address first.',
   noInvitations: 'Invitations by e-mail need an inbox with an e-mail account that sends them.',
   chooseInvitationInbox: 'Choose the inbox',
+  makeInvitation: 'Make an invitation',
+  invitationSetsUp: 'Give new agents an invitation: it also asks them to choose a password.',
   makeLink: 'Make a link',
   charsFromTo: 'From {from} to {to} characters, these are {n}',
   passwordSetFor: 'Set. {name} signs in as {login} with it. Links made before work no more.',

@@ -581,7 +581,7 @@ export const words = {
 
   newAgent: 'Agente nuevo',
   dropIt: 'Descartar',
-  newAgentHint: 'Agente nuevo: rellena la fila, guarda y crea después un enlace.',
+  newAgentHint: 'Agente nuevo: rellena la fila, guarda y crea después una invitación.',
   rowUnchanged: 'No se ha cambiado nada en esta fila.',
   deactivatedNoOffers: 'Cuenta desactivada: no recibe solicitudes.',
   noQueueNoOffers: 'En ninguna cola: no recibe solicitudes.',
@@ -603,6 +603,8 @@ export const words = {
   invitationNeedsEmail: 'Guarda primero una dirección de correo.',
   noInvitations: 'Las invitaciones por correo necesitan un canal con una cuenta de correo que las envíe.',
   chooseInvitationInbox: 'Elegir el canal',
+  makeInvitation: 'Crear una invitación',
+  invitationSetsUp: 'Da una invitación a los agentes nuevos: también les pide elegir una contraseña.',
   makeLink: 'Crear un enlace',
   charsFromTo: 'De {from} a {to} caracteres, hay {n}',
   passwordSetFor: 'Establecida. {name} entra con ella como {login}. Los enlaces anteriores ya no sirven.',

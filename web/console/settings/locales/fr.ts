@@ -597,7 +597,7 @@ export const words = {
 
   newAgent: 'Nouveau conseiller',
   dropIt: 'Abandonner',
-  newAgentHint: 'Nouveau conseiller : remplissez la ligne, enregistrez, puis créez un lien.',
+  newAgentHint: 'Nouveau conseiller : remplissez la ligne, enregistrez, puis créez une invitation.',
   rowUnchanged: 'Rien n’a été modifié sur cette ligne.',
   deactivatedNoOffers: 'Désactivé : ne reçoit aucune demande.',
   noQueueNoOffers: 'Dans aucune file : ne reçoit aucune demande.',
@@ -619,6 +619,8 @@ export const words = {
   invitationNeedsEmail: 'Enregistrez d’abord une adresse e-mail.',
   noInvitations: 'Les invitations par e-mail nécessitent un canal dont le compte e-mail les envoie.',
   chooseInvitationInbox: 'Choisir le canal',
+  makeInvitation: 'Créer une invitation',
+  invitationSetsUp: 'Donnez une invitation aux nouveaux conseillers : elle leur fait aussi choisir un mot de passe.',
   makeLink: 'Créer un lien',
   charsFromTo: 'De {from} à {to} caractères, il y en a {n}',
   passwordSetFor: 'Défini. {name} se connecte avec, sous {login}. Les liens précédents ne fonctionnent plus.',

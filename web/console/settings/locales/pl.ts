@@ -569,7 +569,7 @@ export const words = {
 
   newAgent: 'Nowy konsultant',
   dropIt: 'Odrzuć',
-  newAgentHint: 'Nowy konsultant: wypełnij wiersz, zapisz, a potem utwórz link.',
+  newAgentHint: 'Nowy konsultant: wypełnij wiersz, zapisz, a potem utwórz zaproszenie.',
   rowUnchanged: 'W tym wierszu nic nie zmieniono.',
   deactivatedNoOffers: 'Konto wyłączone: nie dostaje zapytań.',
   noQueueNoOffers: 'W żadnej kolejce: nie dostaje zapytań.',
@@ -591,6 +591,8 @@ export const words = {
   invitationNeedsEmail: 'Najpierw zapisz adres e-mail.',
   noInvitations: 'Zaproszenia e-mailem wymagają kanału z kontem e-mail, które je wysyła.',
   chooseInvitationInbox: 'Wybierz kanał',
+  makeInvitation: 'Utwórz zaproszenie',
+  invitationSetsUp: 'Nowym konsultantom daj zaproszenie: poprosi ich też o wybranie hasła.',
   makeLink: 'Utwórz link',
   charsFromTo: 'Od {from} do {to} znaków, jest {n}',
   passwordSetFor: 'Ustawiono. {name} loguje się nim jako {login}. Wcześniejsze linki już nie działają.',

@@ -15,6 +15,11 @@ export const words = {
   setUpFactor: 'Einrichten',
   replaceFactor: 'Ersetzen',
   removeFactor: 'Zweiten Faktor entfernen',
+  setUpAccount: 'Konto einrichten',
+  choosePassword: 'Ihr Link gilt nur einmal. Wählen Sie ein Passwort, mit dem Sie sich künftig anmelden.',
+  revealPassword: 'Passwort anzeigen',
+  linkLater: 'Später',
+  setupExpired: 'Ihre Sitzung ist beendet. Wenn Sie noch kein Passwort haben, bitten Sie um eine neue Einladung.',
   resetPassword: 'Passwort zurücksetzen',
   resetNewPassword: 'Neues Passwort, mindestens 12 Zeichen',
   resetLinkSent:

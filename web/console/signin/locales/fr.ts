@@ -15,6 +15,12 @@ export const words = {
   setUpFactor: 'Configurer',
   replaceFactor: 'Remplacer',
   removeFactor: 'Retirer le second facteur',
+  setUpAccount: 'Configurez votre compte',
+  choosePassword: 'Votre lien ne fonctionne qu’une fois. Choisissez un mot de passe pour vos prochaines connexions.',
+  revealPassword: 'Afficher le mot de passe',
+  linkLater: 'Plus tard',
+  setupExpired:
+    'Votre session est terminée. Si vous n’avez pas encore de mot de passe, demandez une nouvelle invitation.',
   resetPassword: 'Réinitialiser le mot de passe',
   resetNewPassword: 'Nouveau mot de passe, 12 caractères au moins',
   resetLinkSent:
