@@ -8,7 +8,7 @@ import { transformWithOxc } from 'vite';
 const TRANSLATION = /\/locales\/(?:\w+\/)?(?!en)(\w\w)\.ts$/;
 
 /** Returns the name and the value of the only export of a module that imports no values. */
-async function read(file) {
+export async function read(file) {
   const { code } = await transformWithOxc(readFileSync(file, 'utf8'), file);
   return Object.entries(await import(`data:text/javascript,${encodeURIComponent(code)}`))[0];
 }

@@ -1,8 +1,9 @@
 // A customer whom the site has signed in keeps the conversation in another browser.
 import assert from 'node:assert/strict';
-import { createHmac, randomBytes } from 'node:crypto';
+import { randomBytes } from 'node:crypto';
 import { after, before, test } from 'node:test';
 import { centre } from './lib/centre.mjs';
+import { identityToken } from './lib/identity.mjs';
 import { until } from './lib/listen.mjs';
 import { administrator } from './lib/rest.mjs';
 
@@ -19,13 +20,7 @@ before(async () => {
 });
 after(() => place.close());
 
-/** As the site's server signs it for one page. */
-function sign(claims) {
-  const now = Math.floor(Date.now() / 1000);
-  const part = (value) => Buffer.from(JSON.stringify(value)).toString('base64url');
-  const text = `${part({ alg: 'HS256', typ: 'JWT' })}.${part({ aud: inbox, iat: now, exp: now + 600, jti: randomBytes(8).toString('hex'), ...claims })}`;
-  return `${text}.${createHmac('sha256', secret).update(text).digest('base64url')}`;
-}
+const sign = (claims) => identityToken(secret, { aud: inbox, ...claims });
 
 const signIn = ({ page }, token) =>
   page.evaluate((t) => (window.$parley ??= []).push(['setUser', 'u-1842', { token: t }]), token);
