@@ -240,7 +240,9 @@ test('an error in a component leaves a way back, and the draft', async () => {
   await box.fill('Size 43');
   await page.evaluate(() => {
     console.error = () => {};
-    Object.defineProperty(Intl.DateTimeFormat.prototype, 'format', {
+    // The timeline calls it outside of its rows, which catch their own errors.
+    // oxlint-disable-next-line no-extend-native -- the test breaks it on purpose
+    Object.defineProperty(Date.prototype, 'toDateString', {
       get() {
         throw new Error('broken');
       },

@@ -1,6 +1,6 @@
 import type { Who } from '@parley/client';
-import { h } from 'preact';
-import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { type ComponentChildren, h } from 'preact';
+import { useEffect, useErrorBoundary, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { takesChoice } from '../client/choices';
 import { BLOCK } from '../client/masked';
 import { onlyEmoji } from '../kit/emoji';
@@ -124,10 +124,14 @@ export function Log({ session }: { session: Session }) {
         {thread && !thread.loaded && shown.length === 0 && <Skeleton />}
         {shown.map((item) => {
           if (item.kind === 'ask') return !asksAgain && <Ask key={item.key} session={session} />;
-          return item.kind === 'note' ? (
-            <Centre key={item.key} note={item} />
-          ) : (
-            <Bubble key={item.key} line={item} session={session} offers={item === offering} />
+          return (
+            <RowBoundary key={item.key} item={item}>
+              {item.kind === 'note' ? (
+                <Centre note={item} />
+              ) : (
+                <Bubble line={item} session={session} offers={item === offering} />
+              )}
+            </RowBoundary>
           );
         })}
         {waiting && (
@@ -308,4 +312,10 @@ function Skeleton() {
       <i />
     </div>
   );
+}
+
+/** Shows only the plain text of a row that fails to render, so that the chat keeps working. */
+function RowBoundary({ item, children }: { item: Line | Note; children: ComponentChildren }) {
+  const [failed] = useErrorBoundary((error) => console.error(error));
+  return failed ? <p dir="auto">{item.text}</p> : children;
 }

@@ -9,6 +9,7 @@ import { Avatar } from '../ui/Avatar';
 import { Empty, Skeleton } from '../ui/Placeholders';
 import { Sheet } from '../ui/Sheet';
 import { When } from '../ui/When';
+import { RowBoundary } from '../ui/RowBoundary';
 import { customersOf, findCustomers, findDeleted, type FoundCustomers } from './customers';
 
 export { BansPage } from './BansPage';
@@ -90,7 +91,9 @@ export function ContactsPage() {
       ) : (
         <div className="page" role="region" aria-label={t('customers')} tabIndex={0}>
           {found.contacts.map((c) => (
-            <Customer key={c.contact} of={c} />
+            <RowBoundary key={c.contact}>
+              <Customer of={c} />
+            </RowBoundary>
           ))}
           {found.next && (
             <button type="button" className="btn" onClick={() => setAfter(found.next)}>
@@ -103,7 +106,9 @@ export function ContactsPage() {
             </h2>
           )}
           {others.map((c) => (
-            <Customer key={c.contact} of={c} />
+            <RowBoundary key={c.contact}>
+              <Customer of={c} />
+            </RowBoundary>
           ))}
         </div>
       )}

@@ -8,6 +8,7 @@ import { Icon } from '../ui/Icon';
 import { Skeleton } from '../ui/Placeholders';
 import { fullDateTooltip } from '../ui/When';
 import { useScrollIntoView } from '../ui/useScrollIntoView';
+import { RowBoundary } from '../ui/RowBoundary';
 import { count, t } from './locales';
 import { useLoaded } from './useLoaded';
 import './integrations.css';
@@ -77,7 +78,9 @@ export function Attempts({ id, testable = false, actions }: { id: string; testab
       ) : (
         <ol className="attempts">
           {shown.map((a, i) => (
-            <AttemptRow key={`${a.id} ${a.at} ${i}`} attempt={a} nextAt={awaitsNext(a) ? a.next_at : undefined} />
+            <RowBoundary as="li" key={`${a.id} ${a.at} ${i}`}>
+              <AttemptRow attempt={a} nextAt={awaitsNext(a) ? a.next_at : undefined} />
+            </RowBoundary>
           ))}
         </ol>
       )}

@@ -23,6 +23,7 @@ import { Icon } from '../ui/Icon';
 import { lazyComponent, preload } from '../ui/lazyComponent';
 import { usePhone } from '../ui/mediaQuery';
 import { Empty, Skeleton } from '../ui/Placeholders';
+import { RowBoundary } from '../ui/RowBoundary';
 import { type Filter, FilterButton, FilterChips, useFilter } from './FilterButton';
 import { type Group, grouped, inNoQueue, ticketsToPick } from './groups';
 import { toggle, useHeld, usePicked, useStep } from './listHooks';
@@ -203,15 +204,17 @@ function Rows({ shown, rows, current, filter, picked, setPicked, marks, handle, 
         <span>{g.rows.length}</span>
       </h2>
     ) : (
-      <ListRow
-        row={rows.get(row.conv) ?? row}
-        current={row.conv === current}
-        group={g.name}
-        filter={filter}
-        picked={picked.size > 0 ? picked.has(row.conv) : undefined}
-        pick={stable}
-        mark={marks.get(row.conv)}
-      />
+      <RowBoundary>
+        <ListRow
+          row={rows.get(row.conv) ?? row}
+          current={row.conv === current}
+          group={g.name}
+          filter={filter}
+          picked={picked.size > 0 ? picked.has(row.conv) : undefined}
+          pick={stable}
+          mark={marks.get(row.conv)}
+        />
+      </RowBoundary>
     );
   const ref = useCallback((at: HTMLDivElement | null) => {
     scroll.current = at?.closest<HTMLElement>('.rows') ?? null;

@@ -2,6 +2,7 @@ import { type ReactNode, useCallback, useEffect, useEffectEvent, useMemo, useRef
 import { Virtualizer, type VirtualizerHandle } from 'virtua';
 import { useCommand } from '../keyboard/KeyListener';
 import { Skeleton } from '../ui/Placeholders';
+import { RowBoundary } from '../ui/RowBoundary';
 import type { ListQuery, ListRow } from './listTypes';
 import { t } from './locales';
 import { useListing } from './useListing';
@@ -131,7 +132,7 @@ function Rows({
         >
           {(row, i) => (
             <div key={row.conv} data-conv={row.conv} className={gone.has(row.conv) ? 'gone' : undefined}>
-              {children(row, i, gone.has(row.conv))}
+              <RowBoundary>{children(row, i, gone.has(row.conv))}</RowBoundary>
             </div>
           )}
         </Virtualizer>

@@ -12,6 +12,7 @@ import { ClosedMark } from '../ui/ClosedMark';
 import { Icon } from '../ui/Icon';
 import { Empty, Skeleton } from '../ui/Placeholders';
 import { rich } from '../ui/rich';
+import { RowBoundary } from '../ui/RowBoundary';
 import { lateness } from './ListRow';
 import { t } from './locales';
 import { VisibilityHint } from './VisibilityHint';
@@ -45,7 +46,9 @@ export function QueuesPage() {
         <div className="grow" style={{ overflow: 'auto' }} role="region" aria-label={t('allQueues')} tabIndex={0}>
           <ul>
             {queues.map((q) => (
-              <QueueLine key={q.id} q={q} />
+              <RowBoundary as="li" key={q.id}>
+                <QueueLine q={q} />
+              </RowBoundary>
             ))}
           </ul>
         </div>

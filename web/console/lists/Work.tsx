@@ -9,6 +9,7 @@ import { allows } from '../session/role';
 import { lazyComponent, preload } from '../ui/lazyComponent';
 import { usePhone } from '../ui/mediaQuery';
 import { Empty } from '../ui/Placeholders';
+import { RowBoundary } from '../ui/RowBoundary';
 import { useFilter } from './FilterButton';
 import { inNoQueue } from './groups';
 import { List } from './List';
@@ -143,7 +144,9 @@ export function Work() {
             {beside !== undefined ? (
               <Beside key={beside} conv={beside} close={() => change('beside', undefined)} />
             ) : (
-              <Card row={row} open={showBeside} close={search.get('card') === '1' ? shut : undefined} />
+              <RowBoundary>
+                <Card row={row} open={showBeside} close={search.get('card') === '1' ? shut : undefined} />
+              </RowBoundary>
             )}
           </Suspense>
         </aside>

@@ -432,6 +432,7 @@ export const words = {
 
   messagesNotLoaded: 'تعذّر تحميل الرسائل',
   notLoadedYet: 'لم تُحمّل بعد',
+  rowFailed: 'تعذّر عرض هذا العنصر.',
   crashed: 'توقفت وحدة التحكم بسبب خطأ',
   crashedMeans: 'أعد تحميل الصفحة الآن لتبقى متصلًا. ردودك وملاحظاتك محفوظة كمسودات.',
   reloadPage: 'إعادة التحميل',

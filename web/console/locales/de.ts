@@ -445,6 +445,7 @@ export const words = {
 
   messagesNotLoaded: 'Die Nachrichten konnten nicht geladen werden',
   notLoadedYet: 'Noch nicht geladen',
+  rowFailed: 'Dieser Eintrag kann nicht angezeigt werden.',
   crashed: 'Die Konsole wurde wegen eines Fehlers angehalten',
   crashedMeans:
     'Laden Sie die Seite jetzt neu, um verbunden zu bleiben. Ihre Antworten und Notizen bleiben als Entwürfe erhalten.',

@@ -321,6 +321,7 @@ export const words = {
 
   messagesNotLoaded: 'The messages could not be loaded',
   notLoadedYet: 'Not loaded yet',
+  rowFailed: 'This entry cannot be shown.',
   crashed: 'The console stopped because of an error',
   crashedMeans: 'Reload the page now to stay connected. Your replies and notes are kept as drafts.',
   reloadPage: 'Reload',

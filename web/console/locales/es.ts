@@ -437,6 +437,7 @@ export const words = {
 
   messagesNotLoaded: 'No se han podido cargar los mensajes',
   notLoadedYet: 'Aún sin cargar',
+  rowFailed: 'No se puede mostrar esta entrada.',
   crashed: 'La consola se detuvo por un error',
   crashedMeans: 'Recarga la página ahora para seguir conectado. Tus respuestas y notas se conservan como borradores.',
   reloadPage: 'Recargar',

@@ -442,6 +442,7 @@ export const words = {
 
   messagesNotLoaded: 'Les messages n’ont pas pu être chargés',
   notLoadedYet: 'Pas encore chargé',
+  rowFailed: 'Cet élément ne peut pas être affiché.',
   crashed: 'La console s’est arrêtée à cause d’une erreur',
   crashedMeans:
     'Rechargez la page maintenant pour rester connecté. Vos réponses et vos notes sont conservées comme brouillons.',

@@ -438,6 +438,7 @@ export const words = {
 
   messagesNotLoaded: 'Nie udało się wczytać wiadomości',
   notLoadedYet: 'Jeszcze nie wczytano',
+  rowFailed: 'Nie można wyświetlić tego wpisu.',
   crashed: 'Konsola zatrzymała się z powodu błędu',
   crashedMeans:
     'Wczytaj stronę ponownie, aby zachować połączenie. Odpowiedzi i notatki są zachowane jako wersje robocze.',

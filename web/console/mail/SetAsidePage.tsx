@@ -9,6 +9,7 @@ import { rich } from '../ui/rich';
 import { Sheet } from '../ui/Sheet';
 import { useChange, useTyped } from '../ui/useTyped';
 import { When } from '../ui/When';
+import { RowBoundary } from '../ui/RowBoundary';
 import { AcceptedSenders } from './AcceptedSenders';
 import { AcceptSheet } from './AcceptSheet';
 import { count, type Key, t } from './locales';
@@ -145,7 +146,9 @@ function Mails({ reason, query }: { reason?: Reason; query?: string }) {
           )}
         </div>
         {mails.map((mail) => (
-          <MailCard key={mail.id} mail={mail} show={setDialog} open={open} />
+          <RowBoundary key={mail.id}>
+            <MailCard mail={mail} show={setDialog} open={open} />
+          </RowBoundary>
         ))}
       </Paged>
       {dialog?.kind === 'original' && <OriginalSheet id={dialog.mail.id} close={close} />}

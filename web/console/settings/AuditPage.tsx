@@ -18,6 +18,7 @@ import { usePaged } from '../ui/Pager';
 import { Empty, Skeleton } from '../ui/Placeholders';
 import { useChange } from '../ui/useTyped';
 import { fullDateTooltip } from '../ui/When';
+import { RowBoundary } from '../ui/RowBoundary';
 import { useEditorState } from './editorContext';
 import { t as s } from './locales';
 import {
@@ -174,7 +175,9 @@ export function AuditPage() {
       ) : (
         <ol className="audit">
           {shown.map((entry) => (
-            <Row key={entry.cursor} entry={entry} words={words} />
+            <RowBoundary as="li" key={entry.cursor}>
+              <Row entry={entry} words={words} />
+            </RowBoundary>
           ))}
         </ol>
       )}

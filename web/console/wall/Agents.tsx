@@ -12,6 +12,7 @@ import { Icon } from '../ui/Icon';
 import { Slots } from '../ui/Slots';
 import { headcount, inHand } from './alerts';
 import { useScrollIntoView } from '../ui/useScrollIntoView';
+import { RowBoundary } from '../ui/RowBoundary';
 import { t } from './locales';
 import { AGENTS_OF_PAGE } from './summary';
 import { stateOf } from './Tables';
@@ -92,7 +93,9 @@ function Cards({ summary }: { summary: WallSummary }) {
   return (
     <ul className="ag" aria-labelledby="wa" tabIndex={0} {...hands}>
       {shown.map((a) => (
-        <Agent key={a.id} a={a} />
+        <RowBoundary as="li" key={a.id}>
+          <Agent a={a} />
+        </RowBoundary>
       ))}
       {shown.length === 0 && (
         <li className="meta" style={{ padding: 12 }}>

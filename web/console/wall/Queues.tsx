@@ -14,6 +14,7 @@ import { usePaged } from '../ui/Pager';
 import { UNKNOWN } from '../ui/Placeholders';
 import { PopItem, PopMenu } from '../ui/PopMenu';
 import { rich } from '../ui/rich';
+import { RowBoundary } from '../ui/RowBoundary';
 import { oldTicket, serviceLevel, type Today } from './alerts';
 import { count, type Key, t } from './locales';
 import { type Breach, countedToday, type ThresholdFigure } from './thresholds';
@@ -112,14 +113,15 @@ function QueueTable({ queues, today, breaches, now }: Props) {
       </thead>
       <tbody>
         {queues.map((q) => (
-          <QueueRow
-            key={q.id}
-            q={q}
-            today={today && (today.get(q.id) ?? NO_CHATS)}
-            breaches={breaches.filter((b) => b.queue === q.id).map((b) => b.figure)}
-            now={now}
-            tickets={tickets}
-          />
+          <RowBoundary key={q.id} as="tr">
+            <QueueRow
+              q={q}
+              today={today && (today.get(q.id) ?? NO_CHATS)}
+              breaches={breaches.filter((b) => b.queue === q.id).map((b) => b.figure)}
+              now={now}
+              tickets={tickets}
+            />
+          </RowBoundary>
         ))}
         {queues.length === 0 && (
           <tr className="shut">

@@ -293,9 +293,10 @@ export function Changed({ event }: { event: EventOf<'labelled' | 'attributes_set
     const value = bold(t(PRIORITIES[event.body.priority ?? 'normal']));
     return sentence('youSetPriority', 'nameSetPriority', 'priorityWasSet', { value });
   }
+  // Nodes of 0.3.0 send null for empty skills and values.
   if (event.ev === 'skills_set') {
     const { skills } = event.body;
-    return skills
+    return skills?.length
       ? sentence('youSetSkills', 'nameSetSkills', 'skillsWereSet', { skills: bold(requirementsText(skills)) })
       : sentence('youClearedSkills', 'nameClearedSkills', 'skillsWereCleared', {});
   }
@@ -311,7 +312,7 @@ export function Changed({ event }: { event: EventOf<'labelled' | 'attributes_set
   }
   const { form = [] } = event.body;
   // An answer keeps the label under which it was given. The website may have set further attributes with it.
-  const others = Object.entries(event.body.values).filter(([key]) => !form.some((answer) => answer.key === key));
+  const others = Object.entries(event.body.values ?? {}).filter(([key]) => !form.some((answer) => answer.key === key));
   return [...form, ...others.map(([key, value]) => ({ key, value, label: '' }))].map(({ key, value, label }) => {
     const a = attributes.find((one) => one.key === key);
     const values = { attribute: <bdi>{label || (a?.name ?? key)}</bdi>, value: bold(said(value, a?.type, now)) };

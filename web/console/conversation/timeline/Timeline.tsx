@@ -21,6 +21,7 @@ import type { Live } from '../../session/live';
 import { Icon } from '../../ui/Icon';
 import { lazyComponent } from '../../ui/lazyComponent';
 import { Empty } from '../../ui/Placeholders';
+import { RowBoundary } from '../../ui/RowBoundary';
 import { reuseUnchanged } from './reuseUnchanged';
 import { timeline, type TimelineItem } from './timelineItems';
 import { PeekBubble, StreamBubble, TimelineRow } from './TimelineRow';
@@ -212,15 +213,16 @@ export function Timeline({
             ) : item === STREAM && stream ? (
               <StreamBubble key="stream" {...stream} />
             ) : (
-              <TimelineRow
-                key={(item as TimelineItem).key}
-                item={item as TimelineItem}
-                conv={conv}
-                customer={row?.name ?? ''}
-                newest={!watch && i >= newest}
-                found={found !== undefined && isFound(item as TimelineItem, found)}
-                last={i === items.length - 1 && unsent.length === 0}
-              />
+              <RowBoundary key={(item as TimelineItem).key}>
+                <TimelineRow
+                  item={item as TimelineItem}
+                  conv={conv}
+                  customer={row?.name ?? ''}
+                  newest={!watch && i >= newest}
+                  found={found !== undefined && isFound(item as TimelineItem, found)}
+                  last={i === items.length - 1 && unsent.length === 0}
+                />
+              </RowBoundary>
             )
           }
         </Virtualizer>

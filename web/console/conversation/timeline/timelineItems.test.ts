@@ -1,5 +1,5 @@
 import type { Event, Item } from '@parley/client';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, test, vi } from 'vitest';
 import type { ActivityItem } from './activity';
 import { type Line, type Look, timeline, type TimelineItem } from './timelineItems';
 
@@ -22,6 +22,15 @@ const acts = (events: Event[]) =>
   timeline(events, look)
     .filter((i) => i.kind === 'act')
     .map(text);
+
+test('an event that cannot be described leaves the others', () => {
+  const logged = vi.spyOn(console, 'error').mockImplementation(() => {});
+  const items = timeline([says('Before'), event('rule_acted', { rule: null }), says('After')], look);
+  expect(lines(items).map((line) => line.text)).toEqual(['Before', 'After']);
+  expect(items.filter((i) => i.kind === 'act').map(text)).toEqual(['This entry cannot be shown.']);
+  expect(logged).toHaveBeenCalledOnce();
+  logged.mockRestore();
+});
 
 describe('the way through a queue is one line', () => {
   test('two offers that the same agent missed are one sentence', () => {

@@ -11,6 +11,7 @@ import {
 import { deliveries, type Delivery, PENDING } from '../../channels/delivery';
 import { authorName } from '../../format/author';
 import { type Day, dayOf } from '../../format/clock';
+import { t } from '../../i18n';
 import { refusal } from '../../session/errorText';
 import { withNames } from '../mentions';
 import { activity, type ActivityItem, Routing } from './activity';
@@ -120,7 +121,7 @@ export function timeline(events: readonly Event[], look: Look): TimelineItem[] {
   for (const [i, event] of events.entries()) {
     if (event.ev === 'original_kept' && !event.body.messages.some((seq) => masked.has(seq)))
       markOriginal(items, event.body.messages);
-    const made = itemOf(event, events[i + 1], look, routing, keys);
+    const made = itemOrNotice(event, events[i + 1], look, routing, keys);
     if (made.length === 0) continue;
     if (!day || event.at < day.from || event.at >= day.to) {
       day = dayOf(event.at);
@@ -156,6 +157,17 @@ function markOriginal(items: TimelineItem[], seqs: readonly number[]): void {
 
 function isCustomers(event: Event): boolean {
   return event.ev === 'message' && event.body.from.kind === 'customer';
+}
+
+/** An event that cannot be described becomes a notice, so that the rest of the conversation stays readable. */
+function itemOrNotice(...given: Parameters<typeof itemOf>): TimelineItem[] {
+  try {
+    return itemOf(...given);
+  } catch (error) {
+    console.error(error);
+    const [{ seq, at }] = given;
+    return [{ kind: 'act', key: `e${seq}`, at, icon: 'oct', tone: 'bad', parts: [t('rowFailed')] }];
+  }
 }
 
 function itemOf(

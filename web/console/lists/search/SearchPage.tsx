@@ -18,6 +18,7 @@ import { Icon } from '../../ui/Icon';
 import { Empty, Skeleton } from '../../ui/Placeholders';
 import { useTyped } from '../../ui/useTyped';
 import { When } from '../../ui/When';
+import { RowBoundary } from '../../ui/RowBoundary';
 import { searchPath } from '../buckets';
 import { count, type Key, t } from '../locales';
 import { VisibilityHint } from '../VisibilityHint';
@@ -151,7 +152,9 @@ function Results({ current }: { current?: string | undefined }) {
             <ol className="hits">
               {hits.map((hit) => (
                 <li key={hit.conv}>
-                  <HitRow hit={hit} to={searchPath(query, hit)} current={hit.conv === current} />
+                  <RowBoundary>
+                    <HitRow hit={hit} to={searchPath(query, hit)} current={hit.conv === current} />
+                  </RowBoundary>
                 </li>
               ))}
             </ol>
