@@ -53,11 +53,9 @@ sim: ## 10,000 rounds of every simulation of the cluster, 50 of a contact centre
 	go test ./cluster/... -run '^TestSim' -count=1 -timeout 6h -sim.rounds=10000
 	go test ./actors/internal/loadtest -count=1 -timeout 2h -storm.rounds=50 -storm.seed=$$(date +%s)
 
-faults: ## 150 rounds of kills and pauses of replicas, and 40 of whole nodes with people who talk, added to docs/faults-ledger.ndjson
-	go test ./cluster/internal/faults -run '^TestFaults' -count=1 -v -timeout 30m -faults.rounds=150 -faults.seed=$$(date +%s) \
-		-faults.commit=$$(git describe --always --dirty --exclude '*') -faults.ledger=$(CURDIR)/docs/faults-ledger.ndjson
-	go test ./cmd/parley/internal/chatfaults -run '^TestChats(Processes|Network)$$' -count=1 -v -timeout 30m -chats.rounds=20 -chats.seed=$$(date +%s) \
-		-chats.commit=$$(git describe --always --dirty --exclude '*') -chats.ledger=$(CURDIR)/docs/faults-ledger.ndjson
+faults: ## 150 rounds of kills and pauses of replicas, and 40 of whole nodes with people who talk
+	go test ./cluster/internal/faults -run '^TestFaults' -count=1 -v -timeout 30m -faults.rounds=150 -faults.seed=$$(date +%s)
+	go test ./cmd/parley/internal/chatfaults -run '^TestChats(Processes|Network)$$' -count=1 -v -timeout 30m -chats.rounds=20 -chats.seed=$$(date +%s)
 
 mail: ## 10,000 e-mails through Postfix and Dovecot, which restart while nodes are killed; as root, with the Debian packages postfix and dovecot-imapd
 	go test ./cmd/parley/internal/chatfaults -run '^TestChatsMail$$' -count=1 -v -timeout 60m -chats.mails=10000

@@ -21,7 +21,7 @@ func TestFaults(t *testing.T) {
 	testlevel.Slow(t)
 	began := time.Now()
 	g := newGroup(t, "")
-	run := ledgerEntry{Commit: *commitFlag, Seed: *seedFlag}
+	run := totals{Seed: *seedFlag}
 	var old []*load
 	for i := range *roundsFlag {
 		seed := *seedFlag + uint64(i)
@@ -44,9 +44,6 @@ func TestFaults(t *testing.T) {
 	run.Seconds = int(time.Since(began).Seconds())
 	run.finish()
 	t.Log(run)
-	if *ledgerFlag != "" {
-		must(t, appendLedger(*ledgerFlag, run))
-	}
 	if *roundsFlag >= manyRounds && slices.Contains([]int{run.Kills, run.Pauses, run.AllKilled, run.Cuts, run.Breaks, run.Slow}, 0) {
 		t.Errorf("a kind of fault never happened: %v", run)
 	}
@@ -68,7 +65,7 @@ func TestFaultsPlanted(t *testing.T) {
 			g := newGroup(t, c.plant)
 			g.settle = 2 * time.Second
 			for i := range uint64(15) {
-				if c.found(g.check(g.round(*seedFlag+i, &ledgerEntry{}))) {
+				if c.found(g.check(g.round(*seedFlag+i, &totals{}))) {
 					t.Logf("found in round %d", i+1)
 					return
 				}
@@ -80,7 +77,7 @@ func TestFaultsPlanted(t *testing.T) {
 
 // round lets clients write, causes one to four faults of nodes and network, ends them, and waits until every shard has
 // acknowledged a write again.
-func (g *group) round(seed uint64, r *ledgerEntry) *load {
+func (g *group) round(seed uint64, r *totals) *load {
 	g.t.Helper()
 	dice := sim.Rand(seed, "faults")
 	l := startLoad(g.controls(), sim.Rand(seed, "load"))

@@ -19,8 +19,6 @@ var (
 	failoversFlag = flag.Int("faults.failovers", testlevel.Size(0, 10), "kills, and as many pauses, whose gaps are measured; 0: none")
 	powerFlag     = flag.Int("faults.power", testlevel.Size(0, 5), "rounds in which the power of all nodes is cut; 0: 5 in a run of many rounds, else none")
 	seedFlag      = flag.Uint64("faults.seed", 1, "seed of the first round; the next ones count up")
-	ledgerFlag    = flag.String("faults.ledger", "", "file to which the run is added; empty: to none")
-	commitFlag    = flag.String("faults.commit", "", "what the ledger calls the code that ran")
 )
 
 // nodeEnv names the configuration file with which this binary runs as a node instead of a test.

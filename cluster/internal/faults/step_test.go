@@ -11,7 +11,7 @@ import (
 
 // fault is one step of a round: nodes are killed, paused or continued, or the network between nodes is cut, slowed or
 // interrupted.
-func (g *group) fault(dice *rand.Rand, l *load, r *ledgerEntry) {
+func (g *group) fault(dice *rand.Rand, l *load, r *totals) {
 	g.t.Helper()
 	at := dice.IntN(len(g.nodes))
 	p := g.nodes[at]
@@ -46,7 +46,7 @@ func (g *group) fault(dice *rand.Rand, l *load, r *ledgerEntry) {
 }
 
 // network is a fault of the network of one node. Clients can still reach it.
-func (g *group) network(kind, at int, dice *rand.Rand, l *load, r *ledgerEntry) {
+func (g *group) network(kind, at int, dice *rand.Rand, l *load, r *totals) {
 	other := (at + 1 + dice.IntN(2)) % len(g.nodes)
 	switch kind {
 	case 1, 2, 3: // cut off, with its clients

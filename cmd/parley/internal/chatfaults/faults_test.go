@@ -18,7 +18,7 @@ func TestChatsProcesses(t *testing.T) {
 		t.Skip("-chats.rounds says how many")
 	}
 	c := newNodes(t, 3, nil)
-	play(t, c, "loopback", *roundsFlag, c.inTurn(ofProcesses))
+	play(t, c, *roundsFlag, c.inTurn(ofProcesses))
 }
 
 // TestChatsRolling restarts all nodes one after the other while people chat, as for an upgrade. In one round each node is
@@ -28,7 +28,7 @@ func TestChatsRolling(t *testing.T) {
 		t.Skip("-chats.rounds says how many")
 	}
 	c := newNodes(t, 3, nil)
-	play(t, c, "loopback", *roundsFlag*len(c.all), func(k *customerLoad, i int, dice *rand.Rand) hit {
+	play(t, c, *roundsFlag*len(c.all), func(k *customerLoad, i int, dice *rand.Rand) hit {
 		polite := []string{drained, stopped}[i/len(c.all)%2]
 		return c.strike(k, polite, i%len(c.all), dice)
 	})
@@ -41,7 +41,7 @@ func TestChatsBesides(t *testing.T) {
 	}
 	c := newNodes(t, 3, nil)
 	kinds := []string{paused, killed}
-	play(t, c, "loopback", *roundsFlag, func(k *customerLoad, i int, dice *rand.Rand) hit {
+	play(t, c, *roundsFlag, func(k *customerLoad, i int, dice *rand.Rand) hit {
 		return c.besides(k, kinds[i%len(kinds)], i%len(c.all), dice)
 	})
 }
@@ -77,7 +77,7 @@ func TestChatsNetwork(t *testing.T) {
 		t.Skipf("%s: no partitions were tried: this machine gives no switch: %v", leftOut, err)
 	}
 	c := newNodes(t, 3, network)
-	play(t, c, "namespaces", *roundsFlag, c.inTurn(ofNetwork))
+	play(t, c, *roundsFlag, c.inTurn(ofNetwork))
 }
 
 const leftOut = "LEFT OUT"
@@ -91,28 +91,24 @@ func (c *nodes) inTurn(kinds []string) func(*customerLoad, int, *rand.Rand) hit 
 }
 
 // play runs the rounds of one cluster and checks what people noticed.
-func play(t *testing.T, c *nodes, where string, rounds int, round func(*customerLoad, int, *rand.Rand) hit) {
+func play(t *testing.T, c *nodes, rounds int, round func(*customerLoad, int, *rand.Rand) hit) {
 	began := time.Now()
 	k := newCrowd(c, *talksFlag, *paceFlag)
 	t.Logf("%d talks go on after %v", k.talks, time.Since(began).Round(time.Second))
 	dice := rand.New(rand.NewPCG(*seedFlag, 6))
-	r := run{Network: where, Commit: *commitFlag, Seed: *seedFlag, Talks: k.talks, Faults: map[string]int{}, Ack: map[string][3]int64{}, Across: map[string][3]int64{}}
+	kinds := map[string]bool{}
 	var hits []hit
 	for i := range rounds {
 		start := time.Now()
 		h := round(k, i, dice)
 		hits = append(hits, h)
-		r.Rounds++
-		r.Faults[h.what]++
+		kinds[h.what] = true
 		t.Logf("round %d: %s of %s, %.1f s until healed, %.1f s in all", i, h.what, h.node.name, h.ended.Sub(h.at).Seconds(), time.Since(start).Seconds())
 	}
 	report := k.finish()
 	c.upright()
-	r.take(report)
-	r.Seconds = int(time.Since(began).Seconds())
-	for what := range r.Faults {
+	for what := range kinds {
 		g := gather(k, what, hits)
-		r.Ack[what], r.Across[what] = g.ack.ms(), g.across.ms()
 		t.Logf("%-14s %v", what, g)
 		if what == isolated && g.tried == 0 {
 			t.Errorf("nobody wrote through a node that was cut off: nothing was tried")
@@ -124,8 +120,5 @@ func play(t *testing.T, c *nodes, where string, rounds int, round func(*customer
 	if !report.OK() || report.Failed+report.Taken > 0 {
 		t.Errorf("seed %d: %d lost, %d doubled, %d out of order, %d failed, %d taken: %s", *seedFlag, report.Lost, report.Duplicated, report.OutOfOrder, report.Failed, report.Taken, report.FirstFault)
 	}
-	t.Logf("%d rounds: %d lines acknowledged, %d conversations read again, %d connections resumed, %d lines overheard", r.Rounds, r.Acked, r.Audited, r.Resumed, report.Overheard)
-	if *ledgerFlag != "" && !t.Failed() {
-		must(t, appendLedger(*ledgerFlag, r))
-	}
+	t.Logf("%d rounds: %d lines acknowledged, %d conversations read again, %d connections resumed, %d lines overheard", rounds, report.Messages, report.Audited, report.Resumed, report.Overheard)
 }

@@ -24,8 +24,6 @@ var (
 	mailsFlag       = flag.Int("chats.mails", testlevel.Size(0, 1_000), "e-mails that TestChatsMail sends and receives; 0 skips it")
 	mailsWithinFlag = flag.Duration("chats.mails.within", 20*time.Minute, "how long TestChatsMail may take")
 	parleyFlag      = flag.String("chats.parley", "", "the program; empty: built from this tree")
-	ledgerFlag      = flag.String("chats.ledger", "", "file to which runs are added; empty: to none")
-	commitFlag      = flag.String("chats.commit", "", "what the ledger calls the code that ran")
 )
 
 // parley is the path of the tested program, which is built on first use.
