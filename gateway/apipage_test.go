@@ -14,13 +14,13 @@ import (
 	"parley/engine/id"
 	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
+	"parley/internal/testlevel"
 )
 
 // The commands of docs/integrate/api.md, as they stand there, lead from a centre that has only its administrator to an answered ticket.
 func TestTheCallsOfTheAPIPage(t *testing.T) {
-	if testing.Short() {
-		t.Skip("it starts processes")
-	}
+	testlevel.Program(t, "curl")
+	testlevel.Program(t, "jq")
 	t.Parallel()
 	page, err := os.ReadFile("../docs/integrate/api.md")
 	if err != nil {
@@ -48,7 +48,7 @@ func TestTheCallsOfTheAPIPage(t *testing.T) {
 	shell.Env, shell.Stderr = []string{"PATH=" + os.Getenv("PATH"), "URL=" + server.URL, "LINK=" + link.Link}, &view
 	shell.Dir = t.TempDir()
 	if out, err := shell.Output(); err != nil || strings.Contains(string(out), `"code"`) {
-		t.Fatalf("%v; the test needs curl and jq\n%s%s", err, out, &view)
+		t.Fatalf("%v\n%s%s", err, out, &view)
 	}
 	row := must[protocol.RowOK](t, answer{status: 200, body: []byte(view.String())}).Row
 	if row.Kind != "ticket" || row.Status != "resolved" || row.Last == nil || row.Last.Text != "Your parcel arrives on Monday." {

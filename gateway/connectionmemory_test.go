@@ -1,5 +1,3 @@
-//go:build !race
-
 package gateway_test
 
 import (
@@ -63,7 +61,7 @@ func TestMain(m *testing.M) {
 // FILE.agents.
 func TestTheWeightOfAnIdleConnection(t *testing.T) {
 	testlevel.Slow(t)
-	customers := 1000
+	customers := testlevel.RaceSize(40, 1000)
 	if n, err := strconv.Atoi(os.Getenv("PARLEY_WEIGHT")); err == nil {
 		customers = n
 	}
@@ -71,7 +69,7 @@ func TestTheWeightOfAnIdleConnection(t *testing.T) {
 		t.Run(role, func(t *testing.T) {
 			heap, stacks := weigh(t, role, n)
 			t.Logf("%d idle %s: %d bytes of heap and %d of stack each", n, role, heap, stacks)
-			if heap+stacks > idleMost {
+			if heap+stacks > idleMost && !testlevel.Race { // the detector needs larger stacks
 				t.Errorf("an idle connection weighs %d bytes, more than %d", heap+stacks, idleMost)
 			}
 		})

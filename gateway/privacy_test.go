@@ -32,7 +32,7 @@ import (
 	"parley/internal/testlevel"
 )
 
-var privacyFrames = flag.Int("privacy.frames", testlevel.Size(20_000, 200_000), "frames that customers get in TestNothingPrivateReachesCustomers")
+var privacyFrames = flag.Int("privacy.frames", testlevel.RaceSize(1_000, testlevel.Size(20_000, 200_000)), "frames that customers get in TestNothingPrivateReachesCustomers")
 
 // framesPerCentre bounds the log of one centre, which is in memory.
 const framesPerCentre = 10_000
@@ -63,6 +63,9 @@ func TestNothingPrivateReachesCustomers(t *testing.T) {
 			})
 		}
 	})
+	if *privacyFrames < framesPerCentre {
+		return // too few steps to reach every field
+	}
 	walkStrings((&conv.Event{}).ProtoReflect().Descriptor(), map[protoreflect.FullName]bool{}, func(field string) {
 		if _, ok := marked.Load(field); !ok && !slices.Contains(unmarked, field) {
 			t.Errorf("no event has a marker in %s: write one there in a step of this test", field)

@@ -1,7 +1,3 @@
-//go:build !race
-
-// Too slow for the race detector: each test of this package starts a whole node on Pebble.
-
 package gateway_test
 
 import (
@@ -20,7 +16,7 @@ import (
 
 // Pages stay open for a week in which the clocks change and Tuesday is a holiday. Each follows the hours of its queue, in that queue's zone.
 func TestF53AWeekWithAHolidayAndAChangeOfTheClocks(t *testing.T) {
-	testlevel.Slow(t)
+	testlevel.CI(t)
 	queues := []struct {
 		name, zone string
 		inbox      id.ID
@@ -64,7 +60,7 @@ func TestF53AWeekWithAHolidayAndAChangeOfTheClocks(t *testing.T) {
 						}
 					}
 				}
-				for hour := range 7 * 24 {
+				for hour := range testlevel.RaceSize(10, 7*24) {
 					h.pass(time.Until(friday.Add(time.Duration(hour+1)*time.Hour + 2*time.Second)))
 					for n, q := range queues {
 						got := pages[n].available()

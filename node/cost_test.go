@@ -1,5 +1,3 @@
-//go:build !race
-
 package node_test
 
 import (
@@ -26,6 +24,7 @@ import (
 	"parley/gateway"
 	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
+	"parley/internal/testlevel"
 	"parley/node"
 	"parley/node/config"
 )
@@ -33,6 +32,7 @@ import (
 // TestCost counts what a message and a routed conversation cost on their whole way through gateway, actors, log and indexes, with the little
 // that the test's clients add. The bounds are about a tenth above the counts. Commands come one at a time, so none shares a sync.
 func TestCost(t *testing.T) {
+	testlevel.CI(t)
 	// A second thread would make the order of the goroutines depend on the machine, and a collection would empty the pools.
 	defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(1))
 	defer debug.SetGCPercent(debug.SetGCPercent(-1))
@@ -44,11 +44,11 @@ func TestCost(t *testing.T) {
 			agent.call("accept", map[string]string{"conv": conv, "offer": agent.find("offer")})
 			return conv
 		}
-		checkCost(t, "a routed conversation", 200, cost{allocations: 2700, switches: 165}, func() {
+		checkCost(t, "a routed conversation", testlevel.RaceSize(5, 200), cost{allocations: 2700, switches: 165}, func() {
 			agent.call("resolve", protocol.OfConv{Conv: route()})
 		})
 		message := protocol.Send{Conv: route(), Text: "It has left our warehouse, and will arrive tomorrow."}
-		checkCost(t, "a message", 1000, cost{allocations: 175, switches: 27}, func() {
+		checkCost(t, "a message", testlevel.RaceSize(20, 1000), cost{allocations: 175, switches: 27}, func() {
 			customer.call("send", message)
 			customer, agent = agent, customer
 		})
@@ -93,7 +93,7 @@ func checkCost(t *testing.T, name string, n int, most cost, f func()) {
 	idle := costOf(func() { time.Sleep(time.Since(began)) })
 	got := cost{(busy.allocations - idle.allocations) / n, (busy.switches - idle.switches) / n}
 	t.Logf("%s: %+v", name, got)
-	if got.allocations > most.allocations || got.switches > most.switches {
+	if !testlevel.Race && (got.allocations > most.allocations || got.switches > most.switches) { // the detector allocates
 		t.Errorf("%s costs more than %+v", name, most)
 	}
 }

@@ -1,5 +1,3 @@
-//go:build !race
-
 package actornode_test
 
 import (
@@ -17,6 +15,7 @@ import (
 	"parley/engine/entity"
 	"parley/engine/id"
 	"parley/internal/randtest"
+	"parley/internal/testlevel"
 )
 
 // heap returns the memory in use after two garbage collections; the first one leaves objects with finalizers.
@@ -34,7 +33,7 @@ const idleMost = 1024
 // 20,000 entities have handled one command each and are idle.
 func TestIdleEntityIsLight(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		if got := idle(t, 20_000); got > idleMost {
+		if got := idle(t, testlevel.RaceSize(500, 20_000)); got > idleMost && !testlevel.Race {
 			t.Errorf("%.0f bytes per idle entity, at most %d", got, idleMost)
 		} else {
 			t.Logf("%.0f bytes per idle entity", got)

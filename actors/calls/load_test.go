@@ -1,7 +1,3 @@
-//go:build !race
-
-// Too slow for the race detector: these tests run three nodes on Pebble.
-
 package calls_test
 
 import (

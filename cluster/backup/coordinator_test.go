@@ -1,7 +1,3 @@
-//go:build !race
-
-// Too slow for the race detector: these tests run all Raft groups on three hosts.
-
 package backup_test
 
 import (

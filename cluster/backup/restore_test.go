@@ -1,7 +1,3 @@
-//go:build !race
-
-// Installing 128 snapshots takes a second, but a minute and a half under the race detector.
-
 package backup_test
 
 import (

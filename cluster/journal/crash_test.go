@@ -16,6 +16,7 @@ import (
 	"parley/cluster/journal"
 	"parley/cluster/journal/journaltest"
 	"parley/engine/id"
+	"parley/internal/testlevel"
 )
 
 // ledger records what clients know of a run: for each conversation the last acknowledged seq.
@@ -202,7 +203,7 @@ func crashRounds(t *testing.T, seed uint64, rounds int, faults journal.Faults) (
 
 func TestEveryAckSurvivesPowerLosses(t *testing.T) {
 	seeds, lives := uint64(4), 6
-	if raceEnabled {
+	if testlevel.Race {
 		seeds, lives = 2, 4
 	}
 	for seed := range seeds {

@@ -11,6 +11,7 @@ import (
 
 	"parley/cluster/journal"
 	"parley/cluster/journal/journaltest"
+	"parley/internal/testlevel"
 )
 
 // A damaged bit anywhere in the database has one of three effects: the store does not open, a read reports the damage and
@@ -35,7 +36,7 @@ func TestDecayIsNeverServed(t *testing.T) {
 		t.Fatal(err)
 	}
 	step, found, fine := int64(211), 0, 0
-	if raceEnabled {
+	if testlevel.Race {
 		step = 1997
 	}
 	for _, n := range names {
@@ -108,7 +109,7 @@ func serves(fs vfs.FS, entries []journal.LogEntry, want []byte) (err error) {
 // A log entry whose bytes were changed before they were stored is detected, although its table is undamaged.
 func TestChangedEntryIsNeverServed(t *testing.T) {
 	places := []int{0, 1, 9, 10, 14, 20}
-	if raceEnabled {
+	if testlevel.Race {
 		places = []int{1, 20}
 	}
 	for _, at := range places {

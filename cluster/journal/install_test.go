@@ -14,6 +14,7 @@ import (
 	"parley/cluster/journal"
 	"parley/cluster/journal/journaltest"
 	"parley/engine/id"
+	"parley/internal/testlevel"
 )
 
 // origin is a store with a few conversations and client keys in shard 7, and a stream of its snapshot.
@@ -128,7 +129,7 @@ func TestInstallMayBeCutAnywhere(t *testing.T) {
 	}
 	var before, after int
 	step := 1
-	if raceEnabled {
+	if testlevel.Race {
 		step = 7
 	}
 	for n, done := 1, false; !done; n += step {
@@ -198,7 +199,7 @@ func TestDamagedSnapshotsAreRefused(t *testing.T) {
 		}
 	}
 	step := 1 + len(snap)/300
-	if raceEnabled {
+	if testlevel.Race {
 		step *= 10
 	}
 	for at := 0; at < len(snap); at += step {

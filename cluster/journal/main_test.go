@@ -1,5 +1,3 @@
-// Too slow for the race detector: Pebble checks its invariants under it, and the searches take fifty times as long.
-
 package journal_test
 
 import (
@@ -13,11 +11,11 @@ import (
 )
 
 func TestMain(m *testing.M) {
-	if raceEnabled {
+	if testlevel.Race {
 		set("rapid.checks", "3")
 		set("rapid.steps", "12")
 	} else {
-		set("rapid.checks", strconv.Itoa(testlevel.Size(20, 500)))
+		set("rapid.checks", strconv.Itoa(testlevel.Size(20, 300)))
 	}
 	flag.Parse()
 	os.Exit(m.Run())

@@ -15,6 +15,7 @@ import (
 	"parley/cluster/journal"
 	"parley/cluster/journal/journaltest"
 	"parley/engine/id"
+	"parley/internal/testlevel"
 )
 
 // readArgs are the arguments of a random read.
@@ -205,9 +206,6 @@ func TestKeysOfAMessage(t *testing.T) {
 
 // A follower decodes the entries that it applies. That allocates nothing but the list of outcomes.
 func TestAllocationsOfApply(t *testing.T) {
-	if raceEnabled {
-		t.Skip("the race detector allocates")
-	}
 	s := openStore(t, vfs.NewMem(), nil)
 	startFeed(t, s)
 	entries, items := chat(t, 12, 10, 200), make([]journal.Committed, 1)
@@ -216,7 +214,7 @@ func TestAllocationsOfApply(t *testing.T) {
 		if out, err := s.Apply(items); err != nil || out[0] != journal.Applied {
 			t.Fatal(out, err)
 		}
-	}); n > 2 {
+	}); n > 2 && !testlevel.Race { // the detector allocates
 		t.Errorf("%.0f allocations per entry, want at most 2", n)
 	}
 }
@@ -353,9 +351,6 @@ func TestReplacingAStateWithPendingChanges(t *testing.T) {
 
 // When the cache of Apply is full, it keeps the versions of entities whose events are pending.
 func TestVersionsOfManyEntities(t *testing.T) {
-	if raceEnabled {
-		t.Skip("too slow for the race detector")
-	}
 	s := openStore(t, vfs.NewMem(), nil)
 	index := uint64(10)
 	apply := func(n, version uint64) {

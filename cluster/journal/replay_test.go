@@ -13,6 +13,7 @@ import (
 
 	"parley/cluster/journal"
 	"parley/cluster/journal/journaltest"
+	"parley/internal/testlevel"
 )
 
 // proposeAll sends the batches of one conversation without waiting in between, and then waits for all.
@@ -85,9 +86,6 @@ func TestLogIsTruncated(t *testing.T) {
 	}
 	for _, tt := range tests {
 		t.Run(tt.name, func(t *testing.T) {
-			if raceEnabled && tt.name != "short" {
-				t.Skip("thousands of entries or megabytes: without the race detector")
-			}
 			fs := vfs.NewMem()
 			h := journaltest.OpenOn(t, fs, nil)
 			proposeAll(t, h, tt.count-1, tt.size)
@@ -141,7 +139,7 @@ func TestDecayInAClosedFolderIsFound(t *testing.T) {
 		t.Fatal(err)
 	}
 	step, found := int64(397), 0
-	if raceEnabled {
+	if testlevel.Race {
 		step = 1997
 	}
 	for _, n := range names {
@@ -186,7 +184,7 @@ func decayAfterKill(t *testing.T, before int, last shortError) {
 	h.Close()
 	name := walName(t, clone)
 	step, found := int64(79), 0
-	if raceEnabled {
+	if testlevel.Race {
 		step = 599
 	}
 	for at := int64(before); at < fileSize(t, clone, name); at += step {

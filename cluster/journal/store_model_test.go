@@ -13,6 +13,7 @@ import (
 
 	"parley/cluster/internal/sim"
 	"parley/cluster/journal"
+	"parley/internal/testlevel"
 )
 
 // logModel is a simple log of one group: a slice.
@@ -292,7 +293,7 @@ func TestStoreAgainstModel(t *testing.T) { rapid.Check(t, storeRun(t)) }
 // TestSimStore does the same from as many seeds as -sim.rounds says.
 func TestSimStore(t *testing.T) {
 	rounds := 3
-	if raceEnabled {
+	if testlevel.Race {
 		rounds = 1
 	}
 	sim.Each(t, sim.RoundsOr(rounds), func(t *testing.T, seed uint64) {

@@ -23,10 +23,12 @@ import (
 
 	"parley/cluster/link"
 	"parley/engine/id"
+	"parley/internal/testlevel"
 )
 
 // A thousand attempts to connect to a dead peer use no lasting memory.
 func TestDeadPeerGrowsNothing(t *testing.T) {
+	dials := testlevel.RaceSize(250, 1000)
 	dialled := make(chan struct{}, 2*dials)
 	o := options(t, idA, issue(t, newAuthority(t, cluster), "a", time.Now(), 0), "")
 	o.BackoffMin, o.BackoffMax = 10*time.Microsecond, 20*time.Microsecond

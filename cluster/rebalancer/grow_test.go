@@ -1,7 +1,3 @@
-//go:build !race
-
-// Too slow for the race detector: these tests move the replicas of all shards.
-
 package rebalancer_test
 
 import (

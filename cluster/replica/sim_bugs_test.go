@@ -1,5 +1,3 @@
-//go:build !race
-
 package replica
 
 import (
@@ -13,6 +11,7 @@ import (
 // The checker proves itself: each planted bug is found within 200 rounds.
 func TestSimFindsPlantedBugs(t *testing.T) {
 	testlevel.Slow(t)
+	const rounds = 200
 	for _, bug := range []struct {
 		name  string
 		store journal.Faults
@@ -27,8 +26,11 @@ func TestSimFindsPlantedBugs(t *testing.T) {
 		{"vote not synced", journal.Faults{}, Faults{VoteNotSynced: true}},
 		{"stale read", journal.Faults{}, Faults{StaleRead: true}},
 	} {
+		if testlevel.Race && !bug.store.NoVersionFence {
+			continue // one that is found early is enough
+		}
 		t.Run(bug.name, func(t *testing.T) {
-			for i := range uint64(sim.DefaultRounds) {
+			for i := range uint64(rounds) {
 				seed := sim.Seed() + i
 				p := planOf(seed)
 				p.store, p.host = bug.store, bug.host
@@ -37,7 +39,7 @@ func TestSimFindsPlantedBugs(t *testing.T) {
 					return
 				}
 			}
-			t.Errorf("not found in %d rounds", sim.DefaultRounds)
+			t.Errorf("not found in %d rounds", rounds)
 		})
 	}
 }

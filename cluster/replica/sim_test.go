@@ -1,7 +1,3 @@
-//go:build !race
-
-// Too slow for the race detector: the simulation plays hundreds of rounds on Pebble.
-
 package replica
 
 import (
@@ -182,7 +178,7 @@ func TestSim(t *testing.T) {
 func TestSimIsTheSameTwice(t *testing.T) {
 	testlevel.Slow(t)
 	first := sim.Seed()
-	for _, seed := range []uint64{first, first + 1, first + 2, 51, 55} {
+	for _, seed := range []uint64{first, first + 1, first + 2, 51, 55}[:testlevel.RaceSize(1, 5)] {
 		t.Run(fmt.Sprintf("seed=%d", seed), func(t *testing.T) {
 			a := play(t, seed, planOf(seed), true)
 			b := play(t, seed, planOf(seed), true)

@@ -55,7 +55,7 @@ func TestBackupInS3(t *testing.T) {
 // TestBackupInSeaweedFS needs the program weed, which conda-forge has in the package seaweedfs.
 func TestBackupInSeaweedFS(t *testing.T) {
 	testlevel.Proof(t)
-	weed, dir := installed(t, "weed"), t.TempDir()
+	weed, dir := testlevel.Program(t, "weed"), t.TempDir()
 	identities := fmt.Sprintf(`{"identities": [{"name": "parley", "credentials": [{"accessKey": %q, "secretKey": %q}], "actions": ["Admin", "Read", "Write", "List"]}]}`, accessKey, secretKey)
 	do(t, os.WriteFile(filepath.Join(dir, "s3.json"), []byte(identities), 0o600))
 	args := []string{

@@ -23,13 +23,7 @@ const chart = "../../deploy/helm/parley"
 // helm runs the helm that tools/setup.sh has installed, or that of the machine.
 func helm(t *testing.T, args ...string) (stdout []byte, err error) {
 	t.Helper()
-	testlevel.Slow(t)
-	program, err := exec.LookPath("../../bin/helm-env/bin/helm")
-	if err != nil {
-		if program, err = exec.LookPath("helm"); err != nil {
-			t.Skip("helm is not installed: tools/setup.sh says how to get it")
-		}
-	}
+	program := testlevel.Program(t, "helm")
 	files, _ := filepath.Glob(chart + "/templates/*")
 	top, _ := filepath.Glob(chart + "/*.*")
 	for _, name := range append(files, top...) { // the test cache knows only of files that this process reads

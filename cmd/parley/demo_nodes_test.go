@@ -7,13 +7,12 @@ import (
 	"testing"
 
 	"parley/demo/server"
+	"parley/internal/testlevel"
 )
 
 // The demo of three nodes starts again with its data, although no node could serve alone.
 func TestRepairStartsTheDemoAgain(t *testing.T) {
-	if !*repair {
-		t.Skip("-repair runs it: it starts two clusters")
-	}
+	testlevel.Proof(t)
 	dir := t.TempDir()
 	for _, when := range []string{"first", "second"} {
 		p := exec.Command("parley", "demo", "--nodes", "3", "--json", "--port", "0", "--data", dir)

@@ -11,6 +11,8 @@ import (
 	"slices"
 	"syscall"
 	"testing"
+
+	"parley/internal/testlevel"
 )
 
 var release = flag.String("release", "", "folder with a release: installs its Debian package on this machine, and removes it")
@@ -18,7 +20,7 @@ var release = flag.String("release", "", "folder with a release: installs its De
 // The Debian package works without the repository and without Go.
 func TestDebianPackage(t *testing.T) {
 	if *release == "" {
-		t.Skip("-release DIR runs it: it installs a package")
+		testlevel.Elsewhere(t, ".ci/run, or -release DIR as root")
 	}
 	packages, err := filepath.Glob(filepath.Join(*release, "*_amd64.deb"))
 	do(t, err)
@@ -33,8 +35,8 @@ func TestDebianPackage(t *testing.T) {
 
 // So does the image, which contains nothing but the program.
 func TestImage(t *testing.T) {
-	if *release == "" || os.Geteuid() != 0 {
-		t.Skip("-release DIR runs it, as root")
+	if *release == "" {
+		testlevel.Elsewhere(t, ".ci/run, or -release DIR as root")
 	}
 	images, err := filepath.Glob(filepath.Join(*release, "*-image.tar"))
 	do(t, err)
@@ -62,7 +64,7 @@ func TestImage(t *testing.T) {
 // So does a program that was built in a clone and copied elsewhere.
 func TestClone(t *testing.T) {
 	if *release == "" {
-		t.Skip("-release DIR runs it: it builds anew")
+		testlevel.Elsewhere(t, ".ci/run, or -release DIR as root")
 	}
 	root, err := filepath.Abs("../..")
 	do(t, err)

@@ -13,12 +13,14 @@ import (
 	"testing"
 
 	"parley/client"
+	"parley/internal/testlevel"
 )
 
 const alertRules = "../../deploy/prometheus/alerts.yaml"
 
 // The alert rules and the dashboard use metrics that a node has, in expressions that Prometheus accepts.
 func TestMonitoring(t *testing.T) {
+	promtool := testlevel.Program(t, "promtool")
 	rules, err := os.ReadFile(alertRules)
 	do(t, err)
 	expressions := dashboardExpressions(t)
@@ -38,7 +40,6 @@ func TestMonitoring(t *testing.T) {
 		}
 	}
 
-	promtool := installed(t, "promtool")
 	recorded := filepath.Join(t.TempDir(), "dashboard.yaml")
 	do(t, os.WriteFile(recorded, recordingRules(expressions), 0o600))
 	for _, args := range [][]string{

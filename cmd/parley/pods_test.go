@@ -150,8 +150,8 @@ func newKubelet(t *testing.T) *kubelet {
 	k.objects = render(t, "parley", args...)
 	k.objects.read(t, statefulSet, strings.TrimSuffix(container, "."), &k.spec)
 
-	installed(t, "openssl")
-	script := exec.Command(installed(t, "bash"), "-c", fakeKubectl+kubernetesExample(t, "Create the keys"))
+	testlevel.Program(t, "openssl")
+	script := exec.Command(testlevel.Program(t, "bash"), "-c", fakeKubectl+kubernetesExample(t, "Create the keys"))
 	script.Dir = k.dir
 	if out, err := script.CombinedOutput(); err != nil {
 		t.Fatalf("create the keys: %v\n%s", err, out)

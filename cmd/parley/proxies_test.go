@@ -27,16 +27,18 @@ import (
 	"parley/client"
 	"parley/demo"
 	"parley/engine/id"
+	"parley/internal/testlevel"
 	"parley/node/config"
 )
 
 // A proxy that is configured as in docs/operate/operations.md, on a port other than the default one, accepts connections of its own
 // pages and files of the maximum size.
 func TestDocumentedProxies(t *testing.T) {
+	testlevel.CI(t)
 	node := startProgram(t, "parley", filepath.Join(t.TempDir(), "centre"), "--join", "", "--demo")
 	upstream := strings.TrimPrefix(node.at.URL, "http://")
 	t.Run("nginx", func(t *testing.T) {
-		program := installed(t, "nginx")
+		program := testlevel.Program(t, "nginx")
 		dir, port := t.TempDir(), freePort(t)
 		conf := documented(t, "nginx, as", "nginx.conf")
 		conf = replaced(t, conf, `listen 443 ssl`, "listen 127.0.0.1:"+port+" ssl")
@@ -61,7 +63,7 @@ func TestDocumentedProxies(t *testing.T) {
 		{"caddy below a path", "Caddy with parley below a path", "", `shop\.example`, "/support"},
 	} {
 		t.Run(example.name, func(t *testing.T) {
-			program := installed(t, "caddy")
+			program := testlevel.Program(t, "caddy")
 			dir, port := t.TempDir(), freePort(t)
 			conf := replaced(t, documented(t, example.intro, example.file), example.site, "http://127.0.0.1:"+port) // without a certificate of a real authority
 			conf = replaced(t, conf, `127\.0\.0\.1:8080`, upstream)
@@ -121,18 +123,6 @@ func greets(t *testing.T, base, secret string, trusting *tls.Config) {
 	if hello.Error != nil {
 		t.Fatal(hello.Error)
 	}
-}
-
-// installed finds a program or skips the test.
-func installed(t *testing.T, name string) string {
-	t.Helper()
-	for _, path := range []string{name, "/usr/sbin/" + name} {
-		if found, err := exec.LookPath(path); err == nil {
-			return found
-		}
-	}
-	t.Skip(name + " is not installed")
-	return ""
 }
 
 // documented returns the indented block of the page after the line that begins with intro. If file is not empty, the same block

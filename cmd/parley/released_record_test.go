@@ -17,6 +17,7 @@ import (
 	"parley/demo"
 	"parley/engine/entity"
 	"parley/engine/id"
+	"parley/internal/testlevel"
 )
 
 var recordWith = flag.String("record", "", "absolute path of a released program that records its fixtures anew; tools/released.sh builds it")
@@ -25,7 +26,7 @@ var recordWith = flag.String("record", "", "absolute path of a released program 
 // answers; this test only plays the people. -run selects the release of the program: TestRecordReleased/0.2.0.
 func TestRecordReleased(t *testing.T) {
 	if *recordWith == "" {
-		t.Skip("-record makes the fixtures; tools/released.sh calls it")
+		testlevel.Elsewhere(t, "tools/released.sh")
 	}
 	eachRelease(t, func(t *testing.T, r releasedProgram) {
 		n := startProgram(t, *recordWith, filepath.Join(t.TempDir(), "centre"), "--join", "")

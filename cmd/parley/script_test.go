@@ -1,10 +1,7 @@
-// Too slow for the race detector: the nodes of these tests are processes of this test program, on Pebble.
-
 package main
 
 import (
 	"context"
-	"flag"
 	"fmt"
 	"io"
 	"os"
@@ -43,23 +40,15 @@ func TestScripts(t *testing.T) { scripts(t, "script") }
 
 // TestRepair loses and replaces nodes; `make repair` runs it.
 func TestRepair(t *testing.T) {
-	if !*repair {
-		t.Skip("-repair runs it: it takes a minute")
-	}
+	testlevel.Proof(t)
 	scripts(t, "repair")
 }
 
-var repair = flag.Bool("repair", testlevel.Proofs, "run the scripts that lose and replace nodes")
-
-// TestUpgrade upgrades whole clusters from this release to a simulated next one: go test ./cmd/parley -run Upgrade -upgrade.
+// TestUpgrade upgrades whole clusters from this release to a simulated next one.
 func TestUpgrade(t *testing.T) {
-	if !*upgrade {
-		t.Skip("-upgrade runs it: it takes a minute")
-	}
+	testlevel.Proof(t)
 	scripts(t, "upgrade")
 }
-
-var upgrade = flag.Bool("upgrade", testlevel.Proofs, "run the scripts that upgrade whole clusters")
 
 // scripts runs the scripts of a folder, with further variables of the form NAME=VALUE.
 func scripts(t *testing.T, dir string, env ...string) {
@@ -69,11 +58,14 @@ func scripts(t *testing.T, dir string, env ...string) {
 		RequireExplicitExec: true,
 		UpdateScripts:       os.Getenv("UPDATE_SCRIPTS") != "",
 		Cmds:                scriptCommands,
-		Condition: func(name string) (bool, error) { // a slow script begins with `[!proofs] skip`
-			if name != "proofs" {
-				return false, fmt.Errorf("unknown condition %q", name)
+		Condition: func(name string) (bool, error) { // a slow script begins with `[!ci] skip` or `[!proofs] skip`
+			switch name {
+			case "ci":
+				return testlevel.InCI(), nil
+			case "proofs":
+				return testlevel.Proofs, nil
 			}
-			return testlevel.Proofs, nil
+			return false, fmt.Errorf("unknown condition %q", name)
 		},
 		Setup: func(e *testscript.Env) error {
 			e.Setenv("PARLEY_PEERS_GOSSIP_PORT", "0") // scripts run in parallel

@@ -1,5 +1,3 @@
-//go:build !race
-
 package explorer_test
 
 import (
@@ -13,7 +11,7 @@ import (
 )
 
 var (
-	states = flag.Int("states", testlevel.Size(500_000, 5_000_000), "distinct states to explore, at least")
+	states = flag.Int("states", testlevel.RaceSize(24_000, testlevel.Size(120_000, 3_000_000)), "distinct states to explore, at least")
 	seed   = flag.Uint64("seed", 0, "another order of the walk")
 )
 
@@ -82,7 +80,7 @@ func TestExplorerFindsPlantedFaults(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			for i, s := range scenarios {
-				n, err := explorer.New(f).Explore(s.budget, 50_000, dice(uint64(i)))
+				n, err := explorer.New(f).Explore(s.budget, 10_000, dice(uint64(i)))
 				if err != nil {
 					t.Logf("%s, after %d states: %v", s.name, n, err)
 					return

@@ -1,5 +1,3 @@
-// Too slow for the race detector: these tests are long random searches over Pebble.
-
 package search_test
 
 import (

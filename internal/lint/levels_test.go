@@ -9,7 +9,7 @@ import (
 
 var (
 	flagDefinition = regexp.MustCompile(`(\w+)\s*= flag\.\w+\("([^"]+)", (.*)`)
-	skipCondition  = regexp.MustCompile(`if (.*) \{\n\s*\w+\.Skipf?\(`)
+	skipCondition  = regexp.MustCompile(`if (.*) \{\n\s*\w+\.(?:Skipf?|Elsewhere)\(`)
 )
 
 // unreachedFlags lists the flags of one package's tests that decide whether a test is skipped, and that neither follow the level
@@ -65,9 +65,9 @@ func TestHiddenTestsAreFound(t *testing.T) {
 	}
 }
 
-// With a build tag of its own, a test would run neither in .ci/run nor in make proofs.
+// With a build tag of its own, a test would run neither in .ci/run nor in make proofs, or never under the race detector.
 func TestNoTestHidesBehindABuildTag(t *testing.T) {
-	constraint, known := regexp.MustCompile(`(?m)^//go:build (.*)`), regexp.MustCompile(`!?\b(race|unix|linux)\b|[ &|()]`)
+	constraint, known := regexp.MustCompile(`(?m)^//go:build (.*)`), regexp.MustCompile(`!?\b(unix|linux)\b|[ &|()]`)
 	for name, text := range texts(t) {
 		if m := constraint.FindStringSubmatch(text); m != nil && strings.HasSuffix(name, "_test.go") && known.ReplaceAllString(m[1], "") != "" {
 			t.Errorf("%s is built only with %s", name, m[1])

@@ -15,8 +15,6 @@ import (
 	"parley/internal/pebblepurge"
 )
 
-// Too slow for the race detector: Pebble checks its invariants for each of the keys.
-
 func must(t *testing.T, err error) {
 	t.Helper()
 	if err != nil {

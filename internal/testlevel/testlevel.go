@@ -1,11 +1,13 @@
-// Package testlevel tells a test how much it should do. There are three levels: `make quick` passes -short, `make test` is
-// the default, and `make proofs` sets PARLEY_PROOFS=1. Only tests may import this package.
+// Package testlevel tells a test how much it should do. Each level includes the tests of the one before: `make quick` passes
+// -short, `make test` is the default, .ci/run sets PARLEY_CI=1, and `make proofs` sets PARLEY_PROOFS=1. Only tests may import
+// this package.
 //
-// The variable is read before the tests start, where the test cache does not see it, so set it together with -count=1.
+// PARLEY_PROOFS is read before the tests start, where the test cache does not see it, so set it together with -count=1.
 package testlevel
 
 import (
 	"os"
+	"os/exec"
 	"testing"
 )
 
@@ -20,18 +22,56 @@ func Size(everyday, proofs int) int {
 	return everyday
 }
 
+// RaceSize returns small under the race detector, and otherwise normal.
+func RaceSize(small, normal int) int {
+	if Race {
+		return small
+	}
+	return normal
+}
+
+// Elsewhere skips a test that another command runs. tools/testreport recognises the message; any other skip fails the proofs.
+func Elsewhere(t testing.TB, command string) {
+	t.Helper()
+	t.Skip("runs at another level: " + command)
+}
+
 // Slow skips a test under -short. Simulations, long searches and tests that start processes call it.
 func Slow(t testing.TB) {
 	t.Helper()
 	if testing.Short() {
-		t.Skip("too slow for -short")
+		Elsewhere(t, "make test")
 	}
 }
 
-// Proof skips a test that is too slow for every test run.
+// InCI reports whether the level is that of .ci/run or higher.
+func InCI() bool { return Proofs || os.Getenv("PARLEY_CI") != "" }
+
+// CI leaves a test to .ci/run and the proofs.
+func CI(t testing.TB) {
+	t.Helper()
+	if !InCI() {
+		Elsewhere(t, ".ci/run, or PARLEY_CI=1")
+	}
+}
+
+// Proof leaves a test to the proofs.
 func Proof(t testing.TB) {
 	t.Helper()
 	if !Proofs {
-		t.Skip("make proofs runs it")
+		Elsewhere(t, "make proofs, or PARLEY_PROOFS=1")
 	}
+}
+
+// Program returns the path of a program that tools/setup.sh installs. It calls CI, because `make test` needs no such program.
+func Program(t testing.TB, name string) string {
+	t.Helper()
+	CI(t)
+	for _, path := range []string{name, "/usr/sbin/" + name} {
+		if found, err := exec.LookPath(path); err == nil {
+			return found
+		}
+	}
+	t.Fatalf("%s is not on the PATH: see \"Run the tests\" in development.md", name)
+	return ""
 }

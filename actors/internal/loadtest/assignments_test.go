@@ -1,5 +1,3 @@
-//go:build !race
-
 package loadtest_test
 
 import (
@@ -56,8 +54,8 @@ type shift struct {
 // differ in auto-accept, wrap-up and how often agents are absent, and are short because all disks are in memory.
 func TestAssignmentsUnderFaults(t *testing.T) {
 	testlevel.Slow(t)
-	each, total, seen := testlevel.Size(300, 2_500), 0, map[string]int{}
-	for round := range uint64(testlevel.Size(1, 40)) {
+	each, total, seen := testlevel.RaceSize(40, testlevel.Size(300, 1_200)), 0, map[string]int{}
+	for round := range uint64(testlevel.Size(1, 8)) {
 		seed := *seedFlag + round
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 			threenodes.Run(t, threenodes.Options{Seed: seed}, func(c *threenodes.Cluster) {

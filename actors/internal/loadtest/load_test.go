@@ -1,7 +1,3 @@
-//go:build !race
-
-// Too slow for the race detector: this test runs up to five nodes on Pebble.
-
 package loadtest_test
 
 import (

@@ -1,7 +1,3 @@
-//go:build !race
-
-// Too slow for the race detector: these tests run up to five nodes on Pebble.
-
 package threenodes_test
 
 import (
@@ -24,6 +20,7 @@ import (
 	"parley/engine/msg/conv"
 	"parley/engine/org"
 	"parley/index"
+	"parley/internal/testlevel"
 )
 
 var nodesFlag = flag.Int("growth.nodes", 5, "nodes that TestGrowth compares with three, at most 26")
@@ -81,7 +78,7 @@ func TestGrowth(t *testing.T) {
 
 func measure(t *testing.T, nodes int) (got costs) {
 	questions := make(chan int, id.MaxShards)
-	o := threenodes.Options{Nodes: nodes, Shards: id.MaxShards, Seed: 1, Placed: true, Shape: memnet.Shape{Delay: 400 * time.Microsecond},
+	o := threenodes.Options{Nodes: nodes, Shards: uint16(testlevel.RaceSize(16, id.MaxShards)), Seed: 1, Placed: true, Shape: memnet.Shape{Delay: 400 * time.Microsecond},
 		Before: func(_ *threenodes.Node, o *actornode.Options) {
 			o.Queries = []actors.QueryHandler{index.List.Handler(countingIndex(questions).Query)}
 		}}

@@ -1,4 +1,4 @@
-//go:build !race && unix
+//go:build unix
 
 package faults_test
 
@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"parley/cluster/internal/sim"
+	"parley/internal/testlevel"
 )
 
 // probeEvery is the longest pause between two writes of a probe, and thus the precision of the measured gaps.
@@ -20,7 +21,7 @@ const probeEvery = 20 * time.Millisecond
 // TestFaults would dominate the result.
 func TestFailover(t *testing.T) {
 	if *failoversFlag == 0 {
-		t.Skip("with -faults.failovers only")
+		testlevel.Elsewhere(t, "make proofs, or -faults.failovers=N")
 	}
 	g := newGroup(t, "")
 	dice := sim.Rand(*seedFlag, "failovers")

@@ -1,4 +1,4 @@
-//go:build !race && unix
+//go:build unix
 
 package faults_test
 
@@ -52,7 +52,7 @@ func TestFaults(t *testing.T) {
 // The checks detect planted faults.
 func TestFaultsPlanted(t *testing.T) {
 	if *roundsFlag < manyRounds {
-		t.Skip("with many rounds only")
+		testlevel.Proof(t)
 	}
 	for _, c := range []struct {
 		plant string

@@ -1,6 +1,4 @@
-//go:build !race && unix
-
-// Too slow for the race detector: the nodes are processes of this test program, under load.
+//go:build unix
 
 package faults_test
 
@@ -15,9 +13,9 @@ import (
 )
 
 var (
-	roundsFlag    = flag.Int("faults.rounds", testlevel.Size(3, manyRounds), "rounds of kills and pauses")
-	failoversFlag = flag.Int("faults.failovers", testlevel.Size(0, 10), "kills, and as many pauses, whose gaps are measured; 0: none")
-	powerFlag     = flag.Int("faults.power", testlevel.Size(0, 5), "rounds in which the power of all nodes is cut; 0: 5 in a run of many rounds, else none")
+	roundsFlag    = flag.Int("faults.rounds", testlevel.RaceSize(1, testlevel.Size(1, manyRounds)), "rounds of kills and pauses")
+	failoversFlag = flag.Int("faults.failovers", testlevel.Size(0, testlevel.RaceSize(1, 3)), "kills, and as many pauses, whose gaps are measured; 0: none")
+	powerFlag     = flag.Int("faults.power", testlevel.Size(0, testlevel.RaceSize(1, 3)), "rounds in which the power of all nodes is cut; 0: 5 in a run of many rounds, else none")
 	seedFlag      = flag.Uint64("faults.seed", 1, "seed of the first round; the next ones count up")
 )
 

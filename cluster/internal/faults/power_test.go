@@ -1,4 +1,4 @@
-//go:build !race && linux
+//go:build linux
 
 package faults_test
 
@@ -14,6 +14,7 @@ import (
 	"golang.org/x/sys/unix"
 
 	"parley/cluster/internal/sim"
+	"parley/internal/testlevel"
 )
 
 // powerRounds is the number of power cuts in a long run; -faults.power sets another one.
@@ -28,7 +29,7 @@ func TestFaultsPowerLoss(t *testing.T) {
 		rounds = powerRounds
 	}
 	if rounds == 0 {
-		t.Skip("with many rounds, or -faults.power=N")
+		testlevel.Proof(t)
 	}
 	d := newLoopDisk(t)
 	g := newGroupIn(t, "", d.mount)
@@ -49,7 +50,7 @@ func TestFaultsPowerLoss(t *testing.T) {
 // The rounds detect nodes that acknowledge before the sync.
 func TestFaultsPowerLossPlanted(t *testing.T) {
 	if *powerFlag == 0 && *roundsFlag < manyRounds {
-		t.Skip("with many rounds, or -faults.power=N")
+		testlevel.Proof(t)
 	}
 	d := newLoopDisk(t)
 	g := newGroupIn(t, noSync, d.mount)

@@ -1,4 +1,4 @@
-//go:build !race && unix
+//go:build unix
 
 package faults_test
 

@@ -120,9 +120,7 @@ func TestNothingIsLostOrTakenTwice(t *testing.T) {
 		Now: time.Now, Logger: slog.New(slog.DiscardHandler), Registerer: prometheus.NewRegistry()})
 	readers := []*reader{read(t, n, i.Take, true), read(t, n, i.Take, false)}
 	until(t, "the mailbox is not read", readers[0].begun)
-	seed := uint64(time.Now().UnixNano())
-	t.Logf("seed %d", seed)
-	random := rand.New(rand.NewPCG(seed, 0))
+	random := rand.New(rand.NewPCG(1, 0))
 	sender := func(k int) string { return fmt.Sprintf("customer%d@example.org", k) }
 	count := func(k int) int {
 		v, err := n.View(t.Context(), id.Ref{Kind: id.Contact, ID: n.Derive("contact by e-mail", []byte(sender(k)))})

@@ -13,6 +13,7 @@ import (
 
 	"parley/integration/mail/intake"
 	"parley/integration/mail/receive"
+	"parley/internal/testlevel"
 )
 
 func contents(t *testing.T, path string) string {
@@ -27,9 +28,7 @@ func contents(t *testing.T, path string) string {
 // The script of the documentation has a mail server try again only if that can help.
 func TestTheDocumentedScript(t *testing.T) {
 	for _, program := range []string{"sh", "curl", "openssl"} {
-		if _, err := exec.LookPath(program); err != nil {
-			t.Skip(err)
-		}
+		testlevel.Program(t, program)
 	}
 	const secret, message = "a secret of the inbox", "Subject: x\r\n\r\nHello\n"
 	script := regexp.MustCompile(`(?m)^    #!/bin/sh\n(    .*\n)+`).FindString(contents(t, "docs/guides/email.md"))

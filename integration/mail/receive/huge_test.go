@@ -1,7 +1,3 @@
-//go:build !race
-
-// Too slow for the race detector: this test parses megabytes within a time limit, and the package has no goroutines.
-
 package receive_test
 
 import (
@@ -11,10 +7,12 @@ import (
 	"time"
 
 	"parley/integration/mail/receive"
+	"parley/internal/testlevel"
 )
 
 // Messages made to keep a server busy are read in part, and soon.
 func TestHugeMessagesAreReadInPart(t *testing.T) {
+	testlevel.CI(t)
 	var unclosed strings.Builder
 	for i := range 400 {
 		fmt.Fprintf(&unclosed, "<b id=%d>", i) // the parser keeps only three that are equal
@@ -44,6 +42,9 @@ func TestHugeMessagesAreReadInPart(t *testing.T) {
 		{"many elements that are never closed", "Content-Type: text/html\n\n<p>" + unclosed.String() + strings.Repeat("Hello<p>", 200_000), "Hello Hello"},
 		{"a long line of quotation marks", "\nHello\n" + strings.Repeat(">", 1<<20) + "\n", "Hello"},
 	} {
+		if testlevel.Race && len(c.body) > 300_000 {
+			continue
+		}
 		t.Run(c.name, func(t *testing.T) {
 			begin := time.Now()
 			m, err := receive.Parse([]byte(head + c.body))

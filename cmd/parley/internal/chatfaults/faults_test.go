@@ -1,4 +1,4 @@
-//go:build !race && linux
+//go:build linux
 
 package chatfaults_test
 
@@ -14,21 +14,17 @@ import (
 
 // TestChatsProcesses kills, pauses, drains and stops nodes of a cluster on loopback while people chat.
 func TestChatsProcesses(t *testing.T) {
-	if *roundsFlag == 0 {
-		t.Skip("-chats.rounds says how many")
-	}
+	rounds := roundsOr(t, len(ofProcesses))
 	c := newNodes(t, 3, nil)
-	play(t, c, *roundsFlag, c.inTurn(ofProcesses))
+	play(t, c, rounds, c.inTurn(ofProcesses))
 }
 
 // TestChatsRolling restarts all nodes one after the other while people chat, as for an upgrade. In one round each node is
 // drained before it stops, in the next one it is only stopped.
 func TestChatsRolling(t *testing.T) {
-	if *roundsFlag == 0 {
-		t.Skip("-chats.rounds says how many")
-	}
+	rounds := roundsOr(t, 2)
 	c := newNodes(t, 3, nil)
-	play(t, c, *roundsFlag*len(c.all), func(k *customerLoad, i int, dice *rand.Rand) hit {
+	play(t, c, rounds*len(c.all), func(k *customerLoad, i int, dice *rand.Rand) hit {
 		polite := []string{drained, stopped}[i/len(c.all)%2]
 		return c.strike(k, polite, i%len(c.all), dice)
 	})
@@ -36,12 +32,10 @@ func TestChatsRolling(t *testing.T) {
 
 // TestChatsBesides pauses and kills nodes without clients. People are affected only in conversations that the node led.
 func TestChatsBesides(t *testing.T) {
-	if *roundsFlag == 0 {
-		t.Skip("-chats.rounds says how many")
-	}
+	rounds := roundsOr(t, 2)
 	c := newNodes(t, 3, nil)
 	kinds := []string{paused, killed}
-	play(t, c, *roundsFlag, func(k *customerLoad, i int, dice *rand.Rand) hit {
+	play(t, c, rounds, func(k *customerLoad, i int, dice *rand.Rand) hit {
 		return c.besides(k, kinds[i%len(kinds)], i%len(c.all), dice)
 	})
 }
@@ -52,9 +46,7 @@ const ownSpace = "PARLEY_CHATS_SPACE"
 // TestChatsNetwork interrupts the network between nodes, which run in network namespaces behind a switch that the test
 // implements. The test runs itself again in its own namespace, so that it does not change the machine.
 func TestChatsNetwork(t *testing.T) {
-	if *roundsFlag == 0 {
-		t.Skip("-chats.rounds says how many")
-	}
+	rounds := roundsOr(t, len(ofNetwork))
 	if os.Getenv(ownSpace) == "" {
 		theProgram(t)
 		self := exec.Command(os.Args[0], append(os.Args[1:], "-test.run=^TestChatsNetwork$", "-chats.parley="+program)...)
@@ -77,7 +69,7 @@ func TestChatsNetwork(t *testing.T) {
 		t.Skipf("%s: no partitions were tried: this machine gives no switch: %v", leftOut, err)
 	}
 	c := newNodes(t, 3, network)
-	play(t, c, *roundsFlag, c.inTurn(ofNetwork))
+	play(t, c, rounds, c.inTurn(ofNetwork))
 }
 
 const leftOut = "LEFT OUT"

@@ -1,4 +1,4 @@
-//go:build !race && linux
+//go:build linux
 
 package chatfaults_test
 
@@ -23,6 +23,7 @@ import (
 	"parley/bench"
 	"parley/client"
 	"parley/gateway/protocol"
+	"parley/internal/testlevel"
 )
 
 // Each customer writes so many messages, and the bot hands over at one of them.
@@ -33,9 +34,7 @@ const (
 
 // TestChatsIntegrations lets customers of a messaging channel talk to a bot while nodes are killed. A webhook refuses a third of its requests.
 func TestChatsIntegrations(t *testing.T) {
-	if *roundsFlag == 0 {
-		t.Skip("-chats.rounds is 0")
-	}
+	testlevel.Proof(t)
 	s := &systems{t: t, nodes: newNodes(t, 3, nil, "PARLEY_OUTGOING_ALLOW=127.0.0.1"), dice: rand.New(rand.NewPCG(*seedFlag, 0)),
 		taken: map[string][]uint64{}, ids: map[string]string{}, refusals: map[string]int{}, replies: map[string]bool{}}
 	s.urls = s.gateways()

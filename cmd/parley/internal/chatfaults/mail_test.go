@@ -1,4 +1,4 @@
-//go:build !race && linux
+//go:build linux
 
 package chatfaults_test
 
@@ -21,6 +21,7 @@ import (
 	"parley/client"
 	"parley/gateway/protocol"
 	"parley/integration/mail/receive"
+	"parley/internal/testlevel"
 )
 
 // mailBoxes are the inboxes of the centre. They are in four shards, more than one node leads, so several nodes read mailboxes.
@@ -32,7 +33,7 @@ const mailsEach = 4
 // TestChatsMail sends e-mails through Postfix and Dovecot in both directions, while the mail servers restart and nodes are killed.
 func TestChatsMail(t *testing.T) {
 	if *mailsFlag == 0 {
-		t.Skip("-chats.mails says how many")
+		testlevel.Elsewhere(t, "make proofs, or make mail")
 	}
 	s := startMailServers(t, mailBoxes...)
 	c := newNodes(t, 3, nil)

@@ -1,6 +1,4 @@
-//go:build !race && linux
-
-// Too slow for the race detector: the clients of these tests put a cluster under load.
+//go:build linux
 
 package chatfaults_test
 
@@ -14,14 +12,14 @@ import (
 )
 
 var (
-	roundsFlag      = flag.Int("chats.rounds", testlevel.Size(0, 14), "rounds of faults in each network; 0 skips everything that starts processes")
+	roundsFlag      = flag.Int("chats.rounds", 0, "rounds of faults; 0: one of each kind in the proofs, and otherwise none")
 	seedFlag        = flag.Uint64("chats.seed", 1, "seed of the faults")
 	onlyFlag        = flag.String("chats.only", "", "the one kind of fault that is done, by its name in fault_test.go; empty: each in turn")
-	talksFlag       = flag.Int("chats.talks", 200, "conversations at the same time")
+	talksFlag       = flag.Int("chats.talks", size(200, 100, 6), "conversations at the same time")
 	paceFlag        = flag.Duration("chats.pace", 1600*time.Millisecond, "between two lines of a conversation, by chance from half to one and a half of it")
-	sessionsFlag    = flag.Int("chats.sessions", 5000, "customers at the node that TestChatsReturn kills")
-	waitingFlag     = flag.Int("chats.waiting", testlevel.Size(100_000, 10_000), "customers who wait in the queue of TestChatsQueue")
-	mailsFlag       = flag.Int("chats.mails", testlevel.Size(0, 1_000), "e-mails that TestChatsMail sends and receives; 0 skips it")
+	sessionsFlag    = flag.Int("chats.sessions", size(5000, 2000, 30), "customers at the node that TestChatsReturn kills")
+	waitingFlag     = flag.Int("chats.waiting", size(100_000, 10_000, 100), "customers who wait in the queue of TestChatsQueue")
+	mailsFlag       = flag.Int("chats.mails", testlevel.Size(0, testlevel.RaceSize(16, 1_000)), "e-mails that TestChatsMail sends and receives; 0 skips it")
 	mailsWithinFlag = flag.Duration("chats.mails.within", 20*time.Minute, "how long TestChatsMail may take")
 	parleyFlag      = flag.String("chats.parley", "", "the program; empty: built from this tree")
 )
@@ -39,5 +37,15 @@ func TestMain(m *testing.M) {
 	os.Exit(code)
 }
 
-// measurements is the number of rounds of the tests that measure a time. The proofs need no exact figure, and play one for each node.
-func measurements() int { return testlevel.Size(*roundsFlag, min(*roundsFlag, 3)) }
+// roundsOr returns -chats.rounds. Without that flag the test belongs to the proofs, which play n rounds.
+func roundsOr(t *testing.T, n int) int {
+	t.Helper()
+	if *roundsFlag > 0 {
+		return *roundsFlag
+	}
+	testlevel.Proof(t)
+	return testlevel.RaceSize(1, n)
+}
+
+// size returns the default of a flag: for a measurement, for the proofs, and under the race detector.
+func size(full, proofs, race int) int { return testlevel.RaceSize(race, testlevel.Size(full, proofs)) }

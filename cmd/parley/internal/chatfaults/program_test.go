@@ -1,4 +1,4 @@
-//go:build !race && linux
+//go:build linux
 
 package chatfaults_test
 
@@ -6,7 +6,10 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"strconv"
 	"testing"
+
+	"parley/internal/testlevel"
 )
 
 // built is the folder of the program that was built here, or empty.
@@ -22,7 +25,7 @@ func theProgram(t *testing.T) string {
 	must(t, err)
 	built = dir
 	path := filepath.Join(dir, "parley")
-	out, err := exec.Command("go", "build", "-o", path, "parley/cmd/parley").CombinedOutput()
+	out, err := exec.Command("go", "build", "-race="+strconv.FormatBool(testlevel.Race), "-o", path, "parley/cmd/parley").CombinedOutput()
 	if err != nil {
 		t.Fatalf("build: %v\n%s", err, out)
 	}

@@ -1,4 +1,4 @@
-//go:build !race && linux
+//go:build linux
 
 package chatfaults_test
 
@@ -22,9 +22,7 @@ const clerkCount = 20
 // TestChatsQueue kills the leader of a very long queue when all agents become available, and measures the time until the next
 // offer.
 func TestChatsQueue(t *testing.T) {
-	if *roundsFlag == 0 {
-		t.Skip("-chats.rounds says how many")
-	}
+	rounds := roundsOr(t, 1)
 	c := newNodes(t, 3, nil, calm...)
 	stage, err := bench.Prepare(t.Context(), c.all[0].at.URL, c.token(), clerkCount, 1, func(int, int) {})
 	must(t, err)
@@ -43,7 +41,7 @@ func TestChatsQueue(t *testing.T) {
 		return err
 	})
 	var first, all delays
-	for i := range measurements() {
+	for i := range rounds {
 		victim := c.avoid(shard, clerks)
 		killed := time.Now()
 		victim.kill()

@@ -1,4 +1,4 @@
-//go:build !race && linux
+//go:build linux
 
 package chatfaults_test
 
@@ -12,16 +12,14 @@ import (
 )
 
 // pairFor is how long people chat in each half of a pair.
-const pairFor = 20 * time.Second
+var pairFor = time.Duration(size(20, 5, 3)) * time.Second
 
 // TestChatsReplicas compares the time of an acknowledgement with three replicas and with one on the same machine. It measures
 // in pairs, so that other load on the machine affects both.
 func TestChatsReplicas(t *testing.T) {
-	if *roundsFlag == 0 {
-		t.Skip("-chats.rounds says how many")
-	}
+	rounds := roundsOr(t, 1)
 	var one, three, ratio []float64
-	for i := range measurements() {
+	for i := range rounds {
 		p50 := map[int]float64{}
 		counts := []int{1, 3}
 		if i%2 == 1 {
@@ -35,7 +33,7 @@ func TestChatsReplicas(t *testing.T) {
 		}
 		one, three, ratio = append(one, p50[1]), append(three, p50[3]), append(ratio, p50[3]/p50[1])
 	}
-	t.Logf("ack p50, medians of %d pairs: one replica %.1f ms, three %.1f ms, three to one %.2f", measurements(), median(one), median(three), median(ratio))
+	t.Logf("ack p50, medians of %d pairs: one replica %.1f ms, three %.1f ms, three to one %.2f", rounds, median(one), median(three), median(ratio))
 }
 
 // ackOf returns the median time of acknowledgements with this many nodes, in ms.

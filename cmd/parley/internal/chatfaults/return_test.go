@@ -1,4 +1,4 @@
-//go:build !race && linux
+//go:build linux
 
 package chatfaults_test
 
@@ -21,9 +21,7 @@ var calm = []string{"PARLEY_LIMITS_PING=25s", "PARLEY_LIMITS_DEAD=35s"}
 // TestChatsReturn kills the node of thousands of customers, each with a conversation, and measures how long each is
 // disconnected.
 func TestChatsReturn(t *testing.T) {
-	if *roundsFlag == 0 {
-		t.Skip("-chats.rounds says how many")
-	}
+	rounds := roundsOr(t, 1)
 	c := newNodes(t, 3, nil, calm...)
 	stage, err := bench.Prepare(t.Context(), c.all[0].at.URL, c.token(), 0, 1, func(int, int) {})
 	must(t, err)
@@ -32,7 +30,7 @@ func TestChatsReturn(t *testing.T) {
 	h.gather(c, stage.Inbox, *sessionsFlag)
 	t.Logf("%d customers have a conversation after %.1f s", len(h.all), time.Since(began).Seconds())
 	var all delays
-	for i := range measurements() {
+	for i := range rounds {
 		victim := c.all[i%len(c.all)]
 		h.sit(victim.at.URL)
 		c.settle()

@@ -1,7 +1,5 @@
 package moving_test
 
-// Too slow for the race detector: each test starts nodes with all their indexes.
-
 import (
 	"bytes"
 	"context"
