@@ -13,11 +13,11 @@ quick: ## formats, lints and tests what differs from the last commit, or make qu
 test: ## the everyday tests: Go, web, browser; sets itself up
 	tools/test.sh
 
-proofs: ## every test, with many more rounds and in random order; includes race and pages
-	tools/proofs.sh
+proofs: ## the long tests, in parts; goes on where it stopped on this commit, or make proofs PARTS="cluster chats"
+	tools/proofs.sh $(PARTS)
 
-race: ## every Go package with goroutines under the race detector, in random order
-	tools/proofs.sh race
+race: ## the Go tests in small sizes under the race detector
+	tools/proofs.sh race-ci race race-program race-faults
 
 lint: ## gofmt, vet, staticcheck
 	tools/lint.sh
@@ -32,7 +32,8 @@ translations: ## the texts of console and widget that are left to translate
 	npm --prefix web run --silent translations
 
 pages: ## every browser test; make test runs the everyday ones
-	tools/proofs.sh browser
+	tools/setup.sh ci
+	npm --prefix web run --silent e2e -- all
 
 shots: ## pictures of every page and state into shots/, or make shots ONLY=settings
 	node web/e2e/shots.mjs $(ONLY)
@@ -61,7 +62,7 @@ mail: ## 10,000 e-mails through Postfix and Dovecot, which restart while nodes a
 	go test ./cmd/parley/internal/chatfaults -run '^TestChatsMail$$' -count=1 -v -timeout 60m -chats.mails=10000
 
 repair: ## nodes of real processes lost, replaced, recovered and upgraded, three minutes
-	go test ./cmd/parley -run '^Test(Repair|Upgrade)$$' -count=1 -v -repair -upgrade
+	PARLEY_PROOFS=1 go test ./cmd/parley -run '^Test(Repair|Upgrade)$$' -count=1 -v
 
 privacy: ## a million frames of customers, searched for private data
 	go test ./gateway -run '^TestNothingPrivateReachesCustomers$$' -count=1 -v -timeout 2h -privacy.frames=1000000

@@ -23,6 +23,7 @@ npm_packages() {
 GOFLAGS=$(go env GOFLAGS)
 [[ $GOFLAGS == *-trimpath* ]] || GOFLAGS="${GOFLAGS:+$GOFLAGS }-trimpath"
 export GOFLAGS
+export PATH=$PWD/bin/programs:$PATH # from tools/setup.sh
 
 passed=0
 failed=()
@@ -61,45 +62,37 @@ browser_part() {
   fi
 }
 
-# go_packages FLAGS... prints a line for each Go package with tests: its kind and its import path.
-#
-#   serial      Neither the package nor its tests start a goroutine or share memory, so there is no race to find.
-#   slow        A test file has a line that begins with "// Too slow for the race detector:" and gives the reason.
-#   concurrent  All others.
+# go_packages PATTERN [EXCEPT] prints the packages with tests whose folder begins with the first regular expression, and not
+# with the second. The slow ones come first, so that no core is idle at the end.
 go_packages() {
-  local path folder
-  go list "$@" -f '{{if or .TestGoFiles .XTestGoFiles}}{{.ImportPath}} {{.Dir}}{{end}}' ./... | while read -r path folder; do
-    if grep -q '^// Too slow for the race detector:' "$folder"/*_test.go; then
-      echo "slow $path"
-    elif grep -qE --exclude='*.pb.go' '^\s*go [a-zA-Z(]|^\s*"(sync|sync/atomic|testing/synctest)"$' "$folder"/*.go; then
-      echo "concurrent $path"
-    else
-      echo "serial $path"
-    fi
-  done
+  go list -f '{{if or .TestGoFiles .XTestGoFiles}}{{.ImportPath}}{{end}}' ./cmd/parley ./gateway ./cluster/... ./... |
+    grep -E "^parley/($1)" | grep -vE "^parley/(${2:-\$})"
 }
 
-# go_test FLAGS... tests the packages that its input names, one to a line, and names the slowest ones.
-#
-# The race detector sometimes crashes when two timers of a synctest bubble fire at once, which says nothing about
-# the code. The packages that failed in such a run are tested once more.
+# go_test FLAGS... tests the packages that its input names. With NO_SKIPS=true a skipped test is a failure.
 go_test() {
-  local packages log status
+  local packages
   packages=$(cat)
   [ -n "$packages" ] || { echo "no package to test" >&2 && return 1; }
-  log=$(mktemp)
+  go build -C tools -o ../bin/testreport ./testreport || return
+  # Tests have small heaps, which Go would collect all the time.
   # shellcheck disable=SC2086 # one word per package
-  go test -vet=off "$@" $packages 2>&1 | tee "$log"
-  status=${PIPESTATUS[0]}
-  echo "slowest packages: $(awk '$1 ~ /^(ok|FAIL)$/ && $3 ~ /^[0-9.]+s$/ { print $3 + 0, $2 }' "$log" | sort -rn |
-    awk 'NR <= 12 { sub(/^parley\//, "", $2); printf "%s%s %d s", (NR > 1 ? ", " : ""), $2, $1 }')"
-  if [ "$status" -ne 0 ] && grep -qE '^ThreadSanitizer: CHECK failed|^goroutine 0 .*\[idle, synctest bubble' "$log"; then
-    packages=$(awk '$1 == "FAIL" && $2 ~ /^parley/ { print $2 }' "$log")
-    echo "the race detector has failed; once more: ${packages//$'\n'/ }"
-    # shellcheck disable=SC2086 # one word per package
-    go test -vet=off "$@" $packages
-    status=$?
-  fi
-  rm -f "$log"
-  return "$status"
+  GOGC=400 RAPID_SEED=${RAPID_SEED:-1} go test -vet=off -json -timeout 15m "$@" $packages |
+    bin/testreport -no-skips="${NO_SKIPS:-false}"
+}
+
+# The packages whose tests start nodes as processes, and those that .ci/run tests under the race detector.
+with_processes='cmd/parley$|cmd/parley/internal/chatfaults|cluster/internal/faults'
+race_in_ci='actors|cluster|gateway|node$'
+
+# go_race FLAGS... is go_test under the race detector. A race ends the process, so that a test notices it in a node too.
+#
+# Pebble's file system in memory copies the whole file at each sync, and its tables use unsafe pointers at each step; checking
+# these would take most of the time. With more than one thread, two timers of a synctest bubble can crash the detector of
+# Go 1.26. The detector compares the order of accesses, so it finds races with one thread too.
+go_race() {
+  local unchecked='-gcflags=parley/...=-d=checkptr=0 -gcflags=github.com/cockroachdb/...=-d=checkptr=0' # parley inlines Pebble
+  CGO_ENABLED=1 GORACE='halt_on_error=1 atexit_sleep_ms=0' RAPID_CHECKS=10 \
+    GOFLAGS="$GOFLAGS $unchecked -gcflags=github.com/cockroachdb/pebble/v2/vfs=-race=false" \
+    go_test -race -cpu 1 "$@"
 }

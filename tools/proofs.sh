@@ -1,36 +1,62 @@
 #!/usr/bin/env bash
-# Every test, with many more rounds than every day and in random order; docs/internals/development.md describes the levels. It selects
-# no test by name, so a new one cannot be forgotten. Only the tests that install a release are left to .ci/run.
-# Arguments select parts: go, race, browser.
+# The long tests; docs/internals/development.md describes the levels. Without arguments it runs the parts that have not passed
+# on this commit. Arguments name parts, which run in any case. No test is selected by name, so a new one cannot be forgotten.
 set -uo pipefail
 cd "$(dirname "$0")/.."
 . tools/lib.sh
+export CGO_ENABLED=0 # as in a release; it needs no C compiler, and links faster
 
-tools/setup.sh || { echo "0 passed, 1 failed: setup"; exit 1; }
+parts=(packages cluster program chats race race-program race-faults browser-1 browser-2)
+commit=$(git rev-parse HEAD) || exit 1
+results=${XDG_STATE_HOME:-$HOME/.local/state}/parley/proofs/$commit
+# Each commit has its own random cases and order of tests, and has the same ones in each run.
+seed=${RAPID_SEED:-$((16#${commit:0:7} + 1))}
+export RAPID_SEED=$seed NO_SKIPS=true PARLEY_CI=1
 
-# One package at a time, because many of these tests start clusters of processes or measure time. The output is long and
-# goes to a file. Skipped tests are shown, since a machine may lack what they need.
-full_size() {
-  local status skipped
-  mkdir -p bin
-  PARLEY_PROOFS=1 go test -vet=off -p 1 -count=1 -shuffle=on -timeout 6h -v ./... 2>&1 | tee bin/proofs.log |
-    grep --line-buffered -E '^(ok|FAIL|panic:)|^ *--- (FAIL|SKIP)'
-  status=${PIPESTATUS[0]}
-  echo "the whole output is in bin/proofs.log"
-  skipped=$(grep -c '^--- SKIP' bin/proofs.log) && left_out+="; $skipped Go tests skipped, see bin/proofs.log"
-  return "$status"
+run_part() {
+  local flags=(-count=1 -shuffle="$seed") program='cmd/parley$' chats=cmd/parley/internal/chatfaults
+  local statistics='engine/(planning|simulation)' # long calculations on one goroutine
+  case $1 in
+    packages) go_packages . "cluster|$with_processes" | PARLEY_PROOFS=1 go_test "${flags[@]}" ;;
+    cluster) go_packages cluster | PARLEY_PROOFS=1 go_test "${flags[@]}" ;;
+    program) go_packages "$program" | PARLEY_PROOFS=1 go_test -parallel 3 "${flags[@]}" ;;
+    chats) go_packages "$chats" | PARLEY_PROOFS=1 go_test "${flags[@]}" ;;
+    race-ci) go_packages "$race_in_ci" "$with_processes" | go_race "${flags[@]}" ;; # for make race; .ci/run has it too
+    race) go_packages . "$race_in_ci|$with_processes|$statistics" | go_race "${flags[@]}" ;;
+    race-program) go_packages "$program" | PARLEY_CI='' go_race -parallel 2 "${flags[@]}" ;;
+    race-faults) go_packages "$with_processes" "$program" | PARLEY_PROOFS=1 go_race "${flags[@]}" ;;
+    browser-*) CHROMIUM=$(browser) npm --prefix web run --silent e2e -- "proofs-${1#browser-}" ;;
+  esac
 }
 
-[ $# -gt 0 ] || set -- go race browser
+# unchanged succeeds if the files are those of the commit. Only then are results read and recorded.
+unchanged() { [ "$(git rev-parse HEAD)" = "$commit" ] && [ -z "$(git status --porcelain)" ]; }
+
+# run_and_record PART keeps the output of a part as PART.passed or PART.failed.
+run_and_record() {
+  local log=$results/$1.running result=passed
+  unchanged || { run_part "$1"; return; }
+  run_part "$1" 2>&1 | tee "$log" || result=failed
+  if unchanged; then
+    rm -f "$results/$1.passed"
+    mv "$log" "$results/$1.$result"
+  fi
+  [ $result = passed ]
+}
+
 for name; do
-  case $name in
-    go) part "go, full size" full_size ;;
-    race) part "go, race detector" go_test -race -count=1 -shuffle=on -timeout 1h < <(go_packages -race | awk '$1 != "serial" { print $2 }') ;;
-    browser)
-      browser_part "browser, every test" all
-      DELAY_MS=300 browser_part "browser, the console with delayed frames" everyday console-
-      ;;
-    *) failed+=("$name: the parts are go, race and browser") ;;
-  esac
+  [[ " ${parts[*]} race-ci " == *" $name "* ]] || { echo "proofs: no part $name; the parts are ${parts[*]}" >&2; exit 2; }
 done
-summary "parts of the proofs"
+trap 'exit 130' INT
+mkdir -p "$results" && tools/setup.sh proofs || { echo "0 passed, 1 failed: setup"; exit 1; }
+if unchanged; then echo "proofs: results are kept in $results"; else echo "proofs: files differ from the commit, so no result is kept"; fi
+
+for name in "${@:-${parts[@]}}"; do
+  if unchanged && [ -e "$results/$name.failed" ]; then left_out+="; $name has failed on this commit before"; fi
+  if [ $# -eq 0 ] && unchanged && [ -e "$results/$name.passed" ]; then
+    part "$name (an earlier run)" true
+  else
+    part "$name" run_and_record "$name"
+  fi
+done
+summary "parts of the proofs of ${commit:0:8}, seed $seed"

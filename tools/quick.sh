@@ -4,6 +4,7 @@
 set -uo pipefail
 cd "$(dirname "$0")/.."
 . tools/lib.sh
+export CGO_ENABLED=0 # as in a release; it needs no C compiler, and links faster
 
 since=${1:-HEAD}
 changed=$(git diff --name-only --no-renames "$since" -- && git ls-files --others --exclude-standard) || exit 1

@@ -1,57 +1,58 @@
 #!/usr/bin/env bash
-# Sees to it that what the tests need is there: a C compiler for the race detector, Node 20.19 or newer, a Chromium, Firefox and
-# WebKit, Helm, the npm packages of the lock files. As root on Debian it installs what is missing; elsewhere it says the line that does.
-# Ends with 1 when something is missing that cannot be done without; a browser can.
+# tools/setup.sh [test|ci|proofs] installs what that level of tests needs beside Go and Node. Debian packages are installed only
+# as root; for other users it prints the command. Programs that Debian lacks come from conda-forge and go to bin/programs.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 . tools/lib.sh
 
-# Debian names of what is missing.
-missing=()
-command -v gcc >/dev/null || missing+=(gcc)
-[ -e /usr/include/stdlib.h ] || [ ! -e /etc/debian_version ] || missing+=(libc6-dev)
-command -v make >/dev/null || missing+=(make)
-command -v git >/dev/null || missing+=(git)
-command -v curl >/dev/null || missing+=(curl)
-command -v jq >/dev/null || missing+=(jq)
-if ! browser >/dev/null; then missing+=(chromium); fi
-command -v firefox-esr >/dev/null || missing+=(firefox-esr)
-command -v WebKitWebDriver >/dev/null || missing+=(webkit2gtk-driver)
-command -v Xvfb >/dev/null || missing+=(xvfb)
-if [ -e /etc/debian_version ]; then
-  for font in fonts-noto-core fonts-noto-color-emoji; do # without them emoji and many scripts are boxes
-    dpkg-query -W -f '${Status}' "$font" 2>/dev/null | grep -q 'ok installed' || missing+=("$font")
-  done
-fi
+die() { echo "setup: $*" >&2; exit 1; }
 
-if [ ${#missing[@]} -gt 0 ]; then
-  if [ -e /etc/debian_version ] && [ "$(id -u)" = 0 ]; then
-    echo "setup: installing ${missing[*]}"
-    export DEBIAN_FRONTEND=noninteractive
-    apt-get update -q >/dev/null || echo "setup: apt-get update failed, trying with the lists that are here"
-    apt-get install -q -y --no-install-recommends "${missing[@]}" >/dev/null
-  elif [ -e /etc/debian_version ]; then
+# debian PACKAGE... installs the packages that are missing.
+debian() {
+  local name missing=()
+  for name; do
+    [[ $(dpkg-query -W -f '${Status}' "$name" 2>/dev/null) == *'ok installed' ]] || missing+=("$name")
+  done
+  if [ ${#missing[@]} -eq 0 ]; then
+    return
+  elif [ ! -e /etc/debian_version ]; then
+    echo "setup: the tests need what Debian calls ${missing[*]}"
+  elif [ "$(id -u)" != 0 ]; then
     echo "setup: missing; this installs it:  sudo apt-get install -y ${missing[*]}"
   else
-    echo "setup: missing (Debian's names): ${missing[*]}; install them, or set CHROMIUM to the browser's path"
+    echo "setup: installing ${missing[*]}"
+    # The tests start a Postfix of their own, so the machine's need not accept mail.
+    [[ ${missing[*]} != *postfix* ]] || debconf-set-selections <<<'postfix postfix/main_mailer_type select Local only'
+    apt-get update -q >/dev/null || echo "setup: apt-get update failed, trying with the lists that are here"
+    DEBIAN_FRONTEND=noninteractive apt-get install -q -y --no-install-recommends "${missing[@]}" >/dev/null
   fi
-fi
+}
 
-# Debian has no Helm, and building it takes minutes. Without it, the tests of the chart are skipped.
-helm_version=4.2.0
-if ! command -v helm >/dev/null && [ ! -x bin/helm-env/bin/helm ]; then
-  if command -v micromamba >/dev/null && micromamba create -q -y -p "$PWD/bin/helm-env" -c conda-forge "kubernetes-helm=$helm_version" >/dev/null; then
-    echo "setup: helm $helm_version from conda-forge"
-  else
-    echo "setup: no helm, so the chart is not tested; this installs it:  GOBIN=$PWD/bin/helm-env/bin go install helm.sh/helm/v4/cmd/helm@v$helm_version"
-  fi
-fi
+# conda_forge PROGRAM PACKAGE installs a program, unless it is on the PATH.
+conda_forge() {
+  ! command -v "$1" >/dev/null || return 0
+  command -v micromamba >/dev/null || die "put $1 on the PATH, or micromamba, which installs it from conda-forge ($2)"
+  echo "setup: installing $2"
+  micromamba create -q -y -p "$PWD/bin/conda/$1" --override-channels -c conda-forge "$2" >/dev/null
+  mkdir -p bin/programs
+  ln -sf "../conda/$1/bin/$1" bin/programs/
+}
 
-die() { echo "setup: $*" >&2; exit 1; }
-command -v gcc >/dev/null || command -v clang >/dev/null || die "no C compiler, which go test -race needs"
+level=${1:-test}
+[[ $level =~ ^(test|ci|proofs)$ ]] || die "the levels are test, ci and proofs"
 command -v node >/dev/null || die "no Node; README.md says where Node 20 comes from"
 node -e 'const [a, b] = process.versions.node.split(".").map(Number); process.exit(a > 20 || (a === 20 && b >= 19) ? 0 : 1)' ||
   die "Node $(node --version) is too old, 20.19 is needed; README.md says where it comes from"
-npm_packages tools
+browser >/dev/null || debian chromium fonts-noto-core fonts-noto-color-emoji
 npm_packages web
+[ "$level" != test ] || exit 0
+
+debian gcc libc6-dev make git ca-certificates curl jq openssl nginx-light caddy prometheus skopeo \
+  firefox-esr webkit2gtk-driver xvfb fonts-noto-core fonts-noto-color-emoji
+conda_forge helm kubernetes-helm=4.2.0
+npm_packages tools
 npm_packages examples/telegram
+[ "$level" != ci ] || exit 0
+
+debian postfix dovecot-imapd e2fsprogs
+conda_forge weed seaweedfs=4.18

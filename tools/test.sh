@@ -4,16 +4,15 @@
 set -uo pipefail
 cd "$(dirname "$0")/.."
 . tools/lib.sh
+export CGO_ENABLED=0 # as in a release; it needs no C compiler, and links faster
 
 tools/setup.sh || { echo "0 passed, 1 failed: setup"; exit 1; }
-packages=$(go_packages) || { echo "0 passed, 1 failed: go list"; exit 1; }
 
-# The slow packages begin, so that the short ones fill the time in which they wait for their processes.
-part "go" go_test -timeout 15m < <(sed -n 's/^slow //p' <<<"$packages" && sed -n 's/^serial //p' <<<"$packages")
-part "go, race detector" go_test -race -timeout 15m < <(sed -n 's/^concurrent //p' <<<"$packages")
-part "go, tools" go test -C tools ./...
+# Some tests wait for processes, so one more runs at a time than there are cores.
+at_once=$(($(getconf _NPROCESSORS_ONLN) + 1))
+part "go" go_test -p "$at_once" -parallel "$at_once" < <(go_packages .)
 part "web, lint" npm --prefix web run --silent lint
 part "web, types" npm --prefix web run --silent typecheck
 part "web, unit tests" npm --prefix web run --silent test
-browser_part "browser"
+browser_part "browser" everyday
 summary "parts of the test run"
