@@ -12,6 +12,7 @@ import (
 	"runtime/debug"
 	"runtime/metrics"
 	"strings"
+	"sync"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -39,7 +40,7 @@ func TestCost(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		customer, agent := startCentre(t)
 		route := func() (conv string) {
-			agent.frames = agent.frames[:0]
+			agent.forget()
 			conv = customer.call("start", protocol.Start{Text: "Hello, where is my order?"}).find("conv")
 			agent.call("accept", map[string]string{"conv": conv, "offer": agent.find("offer")})
 			return conv
@@ -148,10 +149,25 @@ func startCentre(t *testing.T) (customer, agent *client) {
 
 // client is a connection that decodes no frames, so that it adds little to the counts.
 type client struct {
-	t      *testing.T
-	ws     *websocket.Conn
-	calls  int
-	frames []byte // since the last call
+	t     *testing.T
+	ws    *websocket.Conn
+	calls int
+	mu    struct {
+		sync.Mutex
+		frames []byte // since the last call
+	}
+}
+
+func (c *client) received() string {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return string(c.mu.frames)
+}
+
+func (c *client) forget() {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.mu.frames = c.mu.frames[:0]
 }
 
 func (c *client) read() {
@@ -160,27 +176,30 @@ func (c *client) read() {
 		if err != nil {
 			return
 		}
-		c.frames = append(c.frames, frame...)
+		c.mu.Lock()
+		c.mu.frames = append(c.mu.frames, frame...)
+		c.mu.Unlock()
 	}
 }
 
 // call sends a command that must succeed, and lets the node do all that follows from it.
 func (c *client) call(cmd string, body any) *client {
-	c.calls, c.frames = c.calls+1, c.frames[:0]
+	c.calls++
+	c.forget()
 	key := protocol.FormatKey(id.V7(time.Now(), [10]byte{}))
 	text, _ := json.Marshal(body)
 	err := c.ws.WriteMessage(websocket.TextMessage, fmt.Appendf(nil, `{"id":%d,"cmd":%q,"key":%q,"body":%s}`, c.calls, cmd, key, text))
 	time.Sleep(10 * time.Millisecond)
 	synctest.Wait()
-	if err != nil || !strings.Contains(string(c.frames), `"ok":`) {
-		c.t.Fatalf("%s: %v; received %s", cmd, err, c.frames)
+	if err != nil || !strings.Contains(c.received(), `"ok":`) {
+		c.t.Fatalf("%s: %v; received %s", cmd, err, c.received())
 	}
 	return c
 }
 
 // find returns the first string with that name in the frames.
 func (c *client) find(name string) string {
-	_, value, _ := strings.Cut(string(c.frames), `"`+name+`":"`)
+	_, value, _ := strings.Cut(c.received(), `"`+name+`":"`)
 	value, _, _ = strings.Cut(value, `"`)
 	return value
 }

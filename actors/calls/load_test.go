@@ -11,6 +11,7 @@ import (
 	"parley/actors/internal/threenodes"
 	"parley/engine/event"
 	"parley/engine/id"
+	"parley/internal/testlevel"
 )
 
 const (
@@ -30,7 +31,7 @@ type randomLoad struct {
 }
 
 func TestStorm(t *testing.T) {
-	for seed := range uint64(3) {
+	for seed := range uint64(testlevel.RaceSize(1, 3)) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			threenodes.Run(t, threenodes.Options{Seed: seed, Before: useFakeEntities}, func(c *threenodes.Cluster) {
 				s := &randomLoad{Cluster: c, dice: rand.New(rand.NewPCG(seed, 1)), nodes: make(chan struct{}, 1), acked: map[string]bool{}}

@@ -8,6 +8,7 @@ import (
 	"log/slog"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -55,7 +56,7 @@ type node struct {
 
 	newest int                                   // highest supported cluster version, 0: versions are not used
 	beyond func() []rebalancer.UnsupportedEntity // nil: nothing
-	older  error                                 // the error that it got
+	older  atomic.Bool                           // it got member.ErrOlder
 
 	detours map[id.ID]id.ID
 }
@@ -171,7 +172,7 @@ func (n *node) start() {
 		t.Fatal(err)
 	}
 	w.tell(n, func(m *member.Member) { m.Alive, m.Since, m.Newest = true, time.Now(), n.newest })
-	n.rebalancer, err = rebalancer.New(rebalancer.Options{Host: n.host, Members: w, Now: time.Now, Newest: n.newest, Unsupported: n.beyond, Older: func(err error) { n.older = err },
+	n.rebalancer, err = rebalancer.New(rebalancer.Options{Host: n.host, Members: w, Now: time.Now, Newest: n.newest, Unsupported: n.beyond, Older: func(err error) { n.older.Store(errors.Is(err, member.ErrOlder)) },
 		Detours: func() map[id.ID]id.ID { return n.detours }})
 	if err != nil {
 		t.Fatal(err)

@@ -10,7 +10,6 @@ import (
 
 	"parley/cluster/journal"
 	"parley/cluster/journal/journaltest"
-	"parley/cluster/member"
 	"parley/cluster/rebalancer"
 )
 
@@ -55,7 +54,7 @@ func TestVersionIsRaisedOnce(t *testing.T) {
 			}
 		}
 		a.start()
-		w.until("a hears that it is too old", 10*time.Second, func() bool { return errors.Is(a.older, member.ErrOlder) })
+		w.until("a hears that it is too old", 10*time.Second, a.older.Load)
 		w.pass(20 * time.Second)
 		if n := a.leads(); n > 0 {
 			t.Errorf("a node older than the cluster's version leads %d shards", n)

@@ -137,7 +137,7 @@ func (asked countingIndex) Query(_ context.Context, q *listing.Query) (*listing.
 
 func (k *costs) measureList(c *threenodes.Cluster, questions chan int) {
 	began := time.Now()
-	if p, partial := index.List.Ask(context.Background(), c.Nodes[0].Actors, &listing.Query{Limit: 50}); partial || len(p.Rows) != 50 {
+	if p, partial := index.List.Ask(context.Background(), c.Nodes[0].Actors, &listing.Query{Limit: 50}); partial || len(p.Rows) != min(50, int(c.Shards())-1) {
 		c.T.Fatalf("a list has %d rows, partial %v", len(p.Rows), partial)
 	}
 	k.listTime, k.listQuestions = time.Since(began), len(questions)
