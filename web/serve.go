@@ -38,13 +38,24 @@ type page struct {
 //
 // Policies (Content-Security-Policy, Cross-Origin-Resource-Policy) are not set
 // here: they depend on the inbox and on the origin, which the gateway knows.
-func Handler() http.Handler {
+func Handler() http.Handler { return embedded() }
+
+// embedded is shared by the nodes of a process, so that tests with many nodes
+// hash and compress each file once.
+var embedded = sync.OnceValue(func() http.Handler {
+	return handler(Files(), http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		manual().ServeHTTP(w, r)
+	}))
+})
+
+// manual is rendered for its first reader, so that a node starts sooner.
+var manual = sync.OnceValue(func() http.Handler {
 	pages, err := help.New(docs.Files, help.Style(tokens))
 	if err != nil {
 		panic("web: " + err.Error()) // the pages are part of the binary, and a test has read them
 	}
-	return handler(Files(), pages)
-}
+	return pages
+})
 
 func handler(files fs.FS, texts http.Handler) http.Handler {
 	pages := load(files)
