@@ -118,7 +118,7 @@ test('ci: customers see the article first', async () => {
   await other.frame.getByRole('button', { name: 'Start the chat' }).click();
   await other.frame.getByText('Returning an item').waitFor();
   const third = await ask('Do you sell boots?');
-  await third.frame.getByText('Do you sell boots?').waitFor();
+  await until(() => starts.length === 1, 'a conversation without an article');
   await other.frame.getByRole('button', { name: 'Talk to a person' }).click();
   await other.frame.getByText('I want to return my tent today').waitFor();
   await until(() => starts.length === 2, 'both conversations begin');

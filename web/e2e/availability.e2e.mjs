@@ -4,7 +4,7 @@ import { after, before, test } from 'node:test';
 import { agent } from './lib/agent.mjs';
 import { launch, person } from './lib/browser.mjs';
 import { leave } from './lib/host.mjs';
-import { PATIENCE_MS, until } from './lib/listen.mjs';
+import { until } from './lib/listen.mjs';
 import { startPagetest } from './lib/pagetest.mjs';
 
 let browser;
@@ -24,7 +24,6 @@ async function closed(queue, inbox) {
   await centre.put('queue', 'Sales', queue);
   const { id } = await centre.put('inbox', 'Nordlicht advice', inbox);
   const one = await person(browser, { viewport: { width: 360, height: 640 } });
-  one.page.setDefaultTimeout(PATIENCE_MS);
   await one.page.goto(`${centre.url}/chat/${id}`);
   const text = one.page.getByLabel('How can we help?');
   await text.waitFor();

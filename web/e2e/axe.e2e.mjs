@@ -1,14 +1,17 @@
 // Every page in its states, light and dark, and at 320 px: no violation of WCAG 2.2 A and AA nor of the best practices.
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
-import { accessible, narrow } from './lib/axe.mjs';
+import { accessible, narrow, COLOURS } from './lib/axe.mjs';
 import { centre } from './lib/centre.mjs';
 import { ANNA } from './lib/visitor.mjs';
+import { administrator } from './lib/rest.mjs';
 
 let place;
 
 before(async () => {
   place = await centre();
+  // No offer lapses while axe looks at it.
+  await (await administrator(place.demo)).changeQueue('Support', { offer_ms: 300_000 });
 });
 after(() => place.close());
 
@@ -35,78 +38,75 @@ test('the check finds a fault in a page, and one in the frame of its chat', asyn
   await one.context.close();
 });
 
-for (const [set, colorScheme] of [
-  ['ci: ', 'light'],
-  ['', 'dark'],
-]) {
-  test(`${set}sign-in and the demo's page, ${colorScheme}`, async () => {
+for (const [colorScheme, rules] of [['light'], ['dark', COLOURS]]) {
+  test(`sign-in and the demo's page, ${colorScheme}`, async () => {
     const one = await place.visitor({ url: `${place.demo.base}/login`, colorScheme });
     await one.page.getByRole('button', { name: 'Sign in' }).waitFor();
-    await accessible(one, 'sign-in');
+    await accessible(one, 'sign-in', rules);
     await one.page.getByRole('button', { name: 'Sign in' }).click();
     await one.page.getByRole('alert').waitFor();
-    await accessible(one, 'sign-in, refused');
+    await accessible(one, 'sign-in, refused', rules);
     await one.page.goto(place.demo.demo_url);
     await one.page.getByRole('heading', { name: 'Your contact centre is running' }).waitFor();
     await one.page.getByText('Ten minutes').waitFor();
-    await accessible(one, 'demo');
+    await accessible(one, 'demo', rules);
     await one.context.close();
   });
 
-  test(`${set}shop, widget and console through a conversation, ${colorScheme}`, async () => {
+  test(`shop, widget and console through a conversation, ${colorScheme}`, async () => {
     const anna = await place.visitor({ colorScheme });
     await anna.page.getByRole('button', { name: 'Open chat' }).waitFor();
-    await accessible(anna, 'shop');
+    await accessible(anna, 'shop', rules);
     await anna.open();
     await anna.begin({ text: '' });
     await anna.frame.getByText('Your name is missing').waitFor();
-    await accessible(anna, 'form, refused');
+    await accessible(anna, 'form, refused', rules);
     await anna.begin({ ...ANNA, text: 'Hello, where is it? https://example.com' });
     await anna.frame.getByText('Nobody is available at the moment').first().waitFor();
-    await accessible(anna, 'waiting');
+    await accessible(anna, 'waiting', rules);
 
     const marta = await place.agent(0, { url: await fresh('agent'), colorScheme });
-    await accessible(marta, 'console, empty');
+    await accessible(marta, 'console, empty', rules);
     await marta.page.locator('button.me').click();
     await marta.page.getByRole('menuitemradio').first().waitFor();
-    await accessible(marta, 'presence menu');
+    await accessible(marta, 'presence menu', rules);
     await marta.page.keyboard.press('Escape');
     await marta.presence('Accepting');
     await marta.offer.filter({ hasText: ANNA.name }).waitFor();
-    await accessible(marta, 'offer');
+    await accessible(marta, 'offer', rules);
     await marta.accept();
     await marta.say('On its way.');
     await anna.line('On its way.').waitFor();
     await marta.note('For the team');
     await anna.say('Thank you 🙏');
     await marta.line('Thank you').waitFor();
-    await accessible(marta, 'thread, note mode');
+    await accessible(marta, 'thread, note mode', rules);
     await marta.page.getByRole('tab', { name: 'Reply' }).click();
-    await accessible(marta, 'thread, reply');
-    await accessible(anna, 'chat');
+    await accessible(marta, 'thread, reply', rules);
+    await accessible(anna, 'chat', rules);
     await marta.page.getByRole('button', { name: 'Assign' }).click();
     await marta.page.getByText('Assign to').waitFor();
-    await accessible(marta, 'assign menu');
+    await accessible(marta, 'assign menu', rules);
     await marta.page.keyboard.press('Escape');
     await marta.page.getByRole('button', { name: 'Keyboard shortcuts' }).click();
     await marta.page.getByRole('dialog', { name: 'Keyboard shortcuts' }).waitFor();
-    await accessible(marta, 'key sheet');
+    await accessible(marta, 'key sheet', rules);
     await marta.page.keyboard.press('Escape');
     await marta.resolve();
     await anna.frame.getByRole('heading', { name: /How was it/ }).waitFor();
-    await accessible(anna, 'rating');
+    await accessible(anna, 'rating', rules);
     await anna.rate('Bad');
-    await accessible(anna, 'rated');
+    await accessible(anna, 'rated', rules);
     await marta.page.getByText('Rated bad').first().waitFor();
-    await accessible(marta, 'resolved, rated');
+    await accessible(marta, 'resolved, rated', rules);
     for (const to of ['/me', '/work']) {
       await marta.page.goto(place.demo.base + to);
       await marta.page.getByRole('heading', { level: 1 }).first().waitFor();
-      await accessible(marta, to);
+      await accessible(marta, to, rules);
     }
     await marta.page.getByRole('link', { name: /^Support/ }).click();
     await marta.page.getByText('Longest wait').waitFor();
-    await accessible(marta, 'queue');
+    await accessible(marta, 'queue', rules);
     await marta.presence('Not accepting');
     await marta.context.close();
     await anna.context.close();
@@ -120,7 +120,7 @@ for (const [set, colorScheme] of [
     const ines = await place.agent(0, { url: await fresh('supervisor'), colorScheme });
     await ines.page.getByRole('heading', { name: 'Wall' }).waitFor();
     await ines.page.locator('.agc').first().waitFor();
-    await accessible(ines, 'wall');
+    await accessible(ines, 'wall', rules);
     await ines.page
       .getByRole('link', { name: 'Support', exact: true })
       .or(ines.page.getByRole('cell').getByRole('link', { name: /Support/ }))
@@ -128,11 +128,11 @@ for (const [set, colorScheme] of [
       .click();
     await ines.page.getByRole('button', { name: 'View' }).first().click();
     await ines.page.locator('.thead').getByRole('button', { name: 'Pick' }).waitFor();
-    await accessible(ines, 'somebody else’s conversation');
+    await accessible(ines, 'somebody else’s conversation', rules);
     await ines.context.close();
     await waits.frame.getByRole('button', { name: 'More' }).click();
     await waits.frame.getByRole('menuitem', { name: 'End the chat' }).click();
-    await accessible(waits, 'end?');
+    await accessible(waits, 'end?', rules);
     await waits.frame.getByRole('button', { name: 'End', exact: true }).click();
     await waits.frame.getByText('Ended,').waitFor();
     await waits.context.close();
@@ -146,6 +146,7 @@ test('320 px wide: nothing is lost to the side, in widget and console', async ()
   await anna.page.goto(place.demo.demo_url);
   await anna.page.getByText('Ten minutes').waitFor();
   await narrow(anna, 'demo');
+  await accessible(anna, 'demo, 320 px');
   await anna.page.goto(place.demo.shop_url);
   await anna.open();
   await anna.frame.getByRole('button', { name: 'Start the chat' }).waitFor();

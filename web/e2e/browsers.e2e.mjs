@@ -6,54 +6,41 @@ import { firefox, webkit } from './lib/webdriver.mjs';
 import { startDemo } from './lib/server.mjs';
 import { ANNA } from './lib/visitor.mjs';
 
-/** A machine without one of them leaves its test out; the whole check has both. */
-function missing(program) {
-  try {
-    execSync(`command -v ${program}`);
-    return false;
-  } catch {
-    return process.env.CI ? false : `${program} is not installed`;
-  }
-}
-
 for (const [launch, program] of [
   [firefox, 'firefox-esr'],
   [webkit, 'WebKitWebDriver'],
 ]) {
-  test(
-    `ci: a conversation in ${launch.name}, with a reload of both sides`,
-    { timeout: 120_000, skip: missing(program) },
-    async (t) => {
-      const demo = await startDemo();
-      t.after(() => demo.stop());
-      const page = await launch();
-      t.after(() => page.close());
-      const [anna, marta] = [page.within('The shop'), page.within('The console')];
-      await page.open(`${demo.demo_url}side-by-side/`);
-      await anna.click('Open chat');
-      await anna.type('Name', ANNA.name);
-      await anna.type('E-mail', ANNA.email);
-      await anna.type('How can we help?', 'The pole set is missing');
-      await anna.click('Start the chat');
-      await marta.click('Accept offers');
-      await marta.opens('Accept$', 'Reply to');
-      await marta.type('Reply to', 'It left Hamburg yesterday\n');
-      await anna.sees('It left Hamburg yesterday');
+  test(`ci: a conversation in ${launch.name}, with a reload of both sides`, async (t) => {
+    execSync(`command -v ${program}`);
+    const demo = await startDemo();
+    t.after(() => demo.stop());
+    const page = await launch();
+    t.after(() => page.close());
+    const [anna, marta] = [page.within('The shop'), page.within('The console')];
+    await page.open(`${demo.demo_url}side-by-side/`);
+    await anna.click('Open chat');
+    await anna.type('Name', ANNA.name);
+    await anna.type('E-mail', ANNA.email);
+    await anna.type('How can we help?', 'The pole set is missing');
+    await anna.click('Start the chat');
+    await marta.click('Accept offers');
+    await marta.opens('Accept$', 'Reply to');
+    await marta.type('Reply to', 'It left Hamburg yesterday\n');
+    await anna.sees('It left Hamburg yesterday');
 
-      await page.reload();
-      await anna.sees('The pole set is missing');
-      await anna.type('Write a message', 'Thank you\n');
-      // Safari gives no focus to a button that is clicked.
-      await anna.click('More');
-      await anna.click('End the chat');
-      await anna.click('Keep it');
-      await marta.click(ANNA.name);
-      await marta.sees('It left Hamburg yesterday');
-      await marta.sees('Thank you');
-      await marta.click('Resolve');
-      await anna.click('Good');
-      await anna.click('Send rating');
-      await anna.sees('Thank you. You said');
-    },
-  );
+    await page.reload();
+    await anna.sees('The pole set is missing');
+    await anna.type('Write a message', 'Thank you\n');
+    // Safari gives no focus to a button that is clicked.
+    await anna.click('More');
+    await anna.click('End the chat');
+    await anna.click('Keep it');
+    await marta.click(ANNA.name);
+    await marta.sees('It left Hamburg yesterday');
+    await marta.sees('Thank you');
+    await marta.click('Resolve');
+    await anna.click('Good');
+    await anna.click('Send rating');
+    await anna.sees('Thank you. You said');
+  });
 }

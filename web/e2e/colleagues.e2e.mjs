@@ -103,7 +103,8 @@ test('ci: a conversation is transferred, a third colleague is invited and leaves
 });
 
 test('on a phone, Back closes the dialog and not the conversation', async () => {
-  const [cy, marta] = [await place.visitor(), first];
+  const [cy, marta] = [await place.visitor(), first ?? (await place.agent(0))]; // a link signs in once
+  await marta.presence('Accepting');
   const { page } = marta;
   await page.setViewportSize({ width: 360, height: 740 });
   await page.goto(`${place.demo.base}/work`);
@@ -129,8 +130,9 @@ test('on a phone, Back closes the dialog and not the conversation', async () => 
   await marta.box.waitFor({ state: 'detached' });
 });
 
-test('when the owner does not reply in time, a colleague is asked to take over', async () => {
+test('when the owner does not reply in time, a colleague is asked to take over', async (t) => {
   const here = await centre();
+  t.after(() => here.close());
   const { changeQueue } = await administrator(here.demo);
   await changeQueue('Support', { first_reply_ms: 10_000 });
   await changeQueue('Sales', { first_reply_ms: 10_000 });
@@ -145,5 +147,4 @@ test('when the owner does not reply in time, a colleague is asked to take over',
   await jonas.offer.getByText('Marta Kowalczyk is writing a reply').waitFor();
   await jonas.accept();
   await marta.page.locator('.toast', { hasText: 'Jonas Berger has taken over' }).waitFor();
-  await here.close();
 });

@@ -80,7 +80,7 @@ test('accepting leaves a draft with its customer, Enter sends the greeting, and 
   await one.leave();
 });
 
-test('ci: on a slow connection, all that is typed after Accept belongs to the new conversation', async () => {
+test('on a slow connection, all that is typed after Accept belongs to the new conversation (also delayed)', async () => {
   const one = await place.open(talk('jurgen'), {
     before: ({ centre }) =>
       centre.agents.Marta.call('put_answer', { short: 'refund', text: 'It is refunded, {{order}}', scope: 'own' }),

@@ -14,7 +14,7 @@ after(() => place.close());
 const put = (who, short, text, scope = 'own') => who.call('put_answer', { short, text, scope });
 const slow = (ms) => () => new Promise((go) => setTimeout(go, ms));
 
-test('ci: typed in a hurry, a short name is inserted before it can be sent, with its variables filled in', async () => {
+test('ci: typed in a hurry, a short name is inserted before it can be sent, with its variables filled in (also delayed)', async () => {
   const one = await place.open(talk('anna'), {
     hold: { answers: slow(300) },
     before: async ({

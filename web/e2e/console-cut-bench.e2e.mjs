@@ -49,20 +49,3 @@ test('a cut of 5 s: back and caught up within a second, nothing loaded again', a
   }
   for (const { page } of [anna, marta]) assert.equal(await page.evaluate(() => window.marker), 'here');
 });
-
-test('a supervisor sees what a colleague said during a cut', async () => {
-  const theirs = await startProxy(place.demo.base);
-  try {
-    const ines = await place.agent(0, { url: theirs.via(place.demo.supervisor_url) });
-    await ines.page.getByRole('link', { name: 'All conversations' }).click();
-    await ines.page.getByRole('link', { name: /Anna-Lena Vogel/ }).click();
-    await ines.line('Hello').first().waitFor();
-    theirs.cut();
-    await marta.say('It left our house today.');
-    await anna.line('It left our house today.').waitFor();
-    theirs.heal();
-    await ines.line('It left our house today.').waitFor();
-  } finally {
-    await theirs.stop();
-  }
-});

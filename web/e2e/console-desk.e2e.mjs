@@ -143,7 +143,7 @@ async function inside(inner, outer, what) {
   assert.ok(a.x >= b.x && a.x + a.width <= b.x + b.width, `${what}: ${JSON.stringify(a)} in ${JSON.stringify(b)}`);
 }
 
-test('ci: a file that a proxy refuses says why, the others go, and a long name hides no button', async () => {
+test('a file that a proxy refuses says why, the others go, and a long name hides no button (also delayed)', async () => {
   const one = await place.open(talk('anna'), LAPTOP);
   const { page } = one;
   const attach = (name) =>
@@ -185,6 +185,9 @@ test('on a laptop the queue of a late conversation can be read, and so can names
     .getByText(/^late by/)
     .waitFor();
   assert.equal(await whole(page.locator('.thead').getByTitle('Support')), true);
+  // A line from right to left loses its end in the list, not its beginning.
+  const line = one.row('مريم').locator('.sn');
+  assert.equal(await line.evaluate((at) => at.scrollWidth > at.clientWidth && getComputedStyle(at).direction), 'rtl');
   await page.getByRole('link', { name: 'All conversations' }).click();
   assert.equal(await whole(page.locator('.arow .cut', { hasText: 'Jürgen Krämer' })), true);
   await one.leave();

@@ -70,7 +70,7 @@ test('a priority is chosen in the card and shown in both lists', async () => {
   await one.leave();
 });
 
-test('ci: a conversation that lacks a required attribute is resolved once it is filled in', async () => {
+test('a conversation that lacks a required attribute is resolved once it is filled in', async () => {
   const one = await place.open(talk('anna'), {
     before: async ({ centre }) => {
       await centre.put('attribute', 'Order number', { key: 'order', type: 'number', subject: 'conversation' });

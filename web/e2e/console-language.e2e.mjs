@@ -35,7 +35,7 @@ test('the sign-in page speaks the language of the browser, and loads no other', 
   await other.leave();
 });
 
-test('ci: an agent accepts, answers and resolves in Polish', async () => {
+test('ci: an agent accepts, answers and resolves in Polish (also delayed)', async () => {
   const one = await place.open('/work', { locale: 'pl-PL' });
   const { page } = one;
   await one.row('Anna').waitFor();

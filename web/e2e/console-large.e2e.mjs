@@ -25,7 +25,7 @@ async function crowd({ centre, ids }) {
   await centre.agents.Zita.connect();
 }
 
-test('ci: agents whom the console does not know are mentioned, filtered by and assigned to', async () => {
+test('agents whom the console does not know are mentioned, filtered by and assigned to (also delayed)', async () => {
   const one = await place.open(talk('anna'), { before: crowd });
   const { page, box, line, centre } = one;
   const { Zita, Zoltán } = centre.agents;

@@ -19,8 +19,8 @@ before(async () => {
     phone = await place.visitor();
     await phone.open();
     await phone.begin({ ...ANNA, name, text });
-    await marta.offer.waitFor();
-    await marta.accept();
+    await marta.accept(name);
+    await marta.line(text).waitFor();
   }
 });
 after(() => place.close());

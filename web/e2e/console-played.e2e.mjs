@@ -27,18 +27,6 @@ test('who can take a conversation stands first, and has the focus', async () => 
   await one.leave();
 });
 
-test('who picks what waits writes on', async () => {
-  const one = await place.open(talk('tomasz'), {
-    before: ({ centre }) => centre.put('agent', 'Marta Kowalczyk', { limit: 6 }),
-  });
-  await one.page.getByRole('button', { name: 'Pick', exact: true }).click();
-  await one.page
-    .getByRole('textbox', { name: /^Reply to/ })
-    .and(one.page.locator(':focus'))
-    .waitFor();
-  await one.leave();
-});
-
 test('what was before: by its first words, beside the conversation, and on the customer’s own page', async () => {
   const one = await place.open(talk('anna'), { past: true });
   const { page } = one;

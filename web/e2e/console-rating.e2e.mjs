@@ -37,7 +37,7 @@ test('a bad rating reaches a supervisor on every page', async () => {
   const told = page
     .getByRole('alert')
     .filter({ hasText: 'Anna rated the conversation with Marta Kowalczyk as bad: “Rude”' });
-  await told.waitFor({ timeout: 15_000 });
+  await told.waitFor();
   await told.getByRole('button', { name: 'Open' }).click();
   await page.getByRole('heading', { level: 1, name: 'Anna' }).waitFor();
 });

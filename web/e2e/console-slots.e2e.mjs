@@ -35,6 +35,7 @@ test('a pending conversation frees its slot, except during a break, and takes it
   await page.locator('.thead').getByRole('heading', { level: 1 }).click();
   await page.keyboard.press('p');
   await page.locator('.thead').getByText('Pending').waitFor();
+  await narrow(one, 'pending');
   assert.deepEqual([await offer.count(), (await view(one.tomasz)).route], [0, 'queued'], 'an offer during the break');
   await choose(page, /^Accepting/);
   await offer.getByText('Tomasz').first().waitFor();

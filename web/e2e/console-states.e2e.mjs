@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { fileURLToPath } from 'node:url';
-import { accessible, narrow } from './lib/axe.mjs';
+import { accessible, narrow, accessibleInBothSchemes } from './lib/axe.mjs';
 import { aim, desk, talk } from './lib/consoleFixture.mjs';
 import { until } from './lib/listen.mjs';
 
@@ -15,142 +15,128 @@ after(() => place.close());
 /** The longest time an offer may last: no offer lapses while axe looks at it. */
 const OFFER_MS = 120_000;
 
-for (const colorScheme of ['light', 'dark']) {
-  test(`work in its states, ${colorScheme}`, async () => {
-    const one = await place.open(talk('anna'), {
-      colorScheme,
-      before: ({ centre }) => centre.put('queue', 'Sales', { offer_ms: OFFER_MS }),
-    });
-    const { page } = one;
-    await one.row('Anna').waitFor();
-    await accessible(one, 'thread with a chip');
-    await page.keyboard.press('Control+k');
-    await page.getByRole('combobox', { name: /^Find a command/ }).fill('a');
-    await accessible(one, 'palette');
-    await page.keyboard.press('Escape');
-    await page.locator('dialog').waitFor({ state: 'detached' });
-    await page.keyboard.press('?');
-    await page.getByRole('dialog', { name: 'Keyboard shortcuts' }).waitFor();
-    await accessible(one, 'key sheet');
-    await page.keyboard.press('Escape');
-    await page.locator('dialog').waitFor({ state: 'detached' });
-    await page.keyboard.press('x');
-    await page.getByText('1 selected').waitFor();
-    await accessible(one, 'picked');
-    await page.keyboard.press('Escape');
-    await aim(page, '.rows');
-    await one.give(one.anon, 'Jonas');
-    await page.getByText('with Jonas Berger').waitFor();
-    await one.box.pressSequentially(':tha');
-    await page.getByRole('listbox').waitFor();
-    await accessible(one, 'leaving row, emoji by name');
-    await one.box.press('Escape');
-    await one.answers(one.anna, 'It is on its way.');
-    await page.getByText('Jonas Berger answered').waitFor();
-    await one.offer();
-    await page.locator('section.offer').waitFor();
-    await accessible(one, 'a colleague answered, an offer');
-    await one.leave();
+test('work in its states', async () => {
+  const one = await place.open(talk('anna'), {
+    before: ({ centre }) => centre.put('queue', 'Sales', { offer_ms: OFFER_MS }),
   });
+  const { page } = one;
+  await one.row('Anna').waitFor();
+  await accessibleInBothSchemes(one, 'thread with a chip');
+  await page.keyboard.press('Control+k');
+  await page.getByRole('combobox', { name: /^Find a command/ }).fill('a');
+  await accessibleInBothSchemes(one, 'palette');
+  await page.keyboard.press('Escape');
+  await page.locator('dialog').waitFor({ state: 'detached' });
+  await page.keyboard.press('?');
+  await page.getByRole('dialog', { name: 'Keyboard shortcuts' }).waitFor();
+  await accessibleInBothSchemes(one, 'key sheet');
+  await page.keyboard.press('Escape');
+  await page.locator('dialog').waitFor({ state: 'detached' });
+  await page.keyboard.press('x');
+  await page.getByText('1 selected').waitFor();
+  await accessibleInBothSchemes(one, 'picked');
+  await page.keyboard.press('Escape');
+  await aim(page, '.rows');
+  await one.give(one.anon, 'Jonas');
+  await page.getByText('with Jonas Berger').waitFor();
+  await one.box.pressSequentially(':tha');
+  await page.getByRole('listbox').waitFor();
+  await accessibleInBothSchemes(one, 'leaving row, emoji by name');
+  await one.box.press('Escape');
+  await one.answers(one.anna, 'It is on its way.');
+  await page.getByText('Jonas Berger answered').waitFor();
+  await one.offer();
+  await page.locator('section.offer').waitFor();
+  await accessibleInBothSchemes(one, 'a colleague answered, an offer');
+  await one.leave();
+});
 
-  test(`an offer on another page, and the wall as a table, ${colorScheme}`, async () => {
-    const one = await place.open('/me', { colorScheme });
-    await one.page.getByRole('heading', { name: 'Keyboard shortcuts' }).waitFor();
-    await one.offer(OFFER_MS);
-    await one.page.locator('.corner section.offer').waitFor();
-    await accessible(one, 'my settings, an offer in the corner');
-    await one.leave();
-    const ines = await place.open('/wall', { self: 'Ines', colorScheme });
-    await ines.page.locator('.agc').first().waitFor();
-    await ines.page.getByRole('button', { name: 'Table' }).click();
-    await ines.page.getByRole('heading', { name: 'Figures' }).waitFor();
-    await accessible(ines, 'wall as a table');
-    await ines.leave();
-  });
+test('an offer on another page, and the wall as a table', async () => {
+  const one = await place.open('/me');
+  await one.page.getByRole('heading', { name: 'Keyboard shortcuts' }).waitFor();
+  await one.offer(OFFER_MS);
+  await one.page.locator('.corner section.offer').waitFor();
+  await accessibleInBothSchemes(one, 'my settings, an offer in the corner');
+  await one.leave();
+  const ines = await place.open('/wall', { self: 'Ines' });
+  await ines.page.locator('.agc').first().waitFor();
+  await ines.page.getByRole('button', { name: 'Table' }).click();
+  await ines.page.getByRole('heading', { name: 'Figures' }).waitFor();
+  await accessibleInBothSchemes(ines, 'wall as a table');
+  await ines.leave();
+});
 
-  test(`phone, ${colorScheme}`, async () => {
-    const phone = { colorScheme, viewport: { width: 320, height: 640 }, hasTouch: true };
-    const one = await place.open('/work', phone);
-    const { page } = one;
-    await page.getByRole('navigation', { name: 'My work by state' }).waitFor();
-    await one.row('Anna').waitFor();
-    await narrow(one, 'buckets');
-    await accessible(one, 'buckets');
-    await page.getByRole('button', { name: 'More' }).click();
-    await page.getByRole('dialog', { name: 'More' }).waitFor();
-    await accessible(one, 'more');
-    await page.keyboard.press('Escape');
-    await one.row('Anna').click();
-    await one.box.waitFor();
-    await one.offer(OFFER_MS);
-    await page.locator('.corner section.offer').waitFor();
-    await narrow(one, 'conversation with an offer');
-    await accessible(one, 'conversation with an offer');
-    await page.getByRole('button', { name: 'Actions' }).click();
-    await page.getByRole('dialog', { name: 'Actions' }).waitFor();
-    await accessible(one, 'actions');
-    await page.getByRole('button', { name: 'Assign to…' }).click();
-    await page.getByRole('menu', { name: 'Assign to' }).waitFor();
-    await accessible(one, 'assign');
-    await page.keyboard.press('Escape');
-    for (const to of ['/queues', '/me', '/work/new']) {
-      await page.goto(one.url + to);
-      await page.locator('.qline, .qrow, .setting').first().waitFor();
-      await narrow(one, to);
-      await accessible(one, to);
-    }
-    await one.leave();
-    const ines = await place.open('/wall', { ...phone, self: 'Ines' });
-    await ines.page.locator('.agc').first().waitFor();
-    await narrow(ines, 'wall');
-    assert.equal(
-      await ines.page.locator('.wallq').evaluate((box) => box.scrollWidth <= box.clientWidth),
-      true,
-      'no table scrolls sideways',
-    );
-    await accessible(ines, 'wall');
-    await ines.leave();
-  });
-}
+test('phone', async () => {
+  const phone = { viewport: { width: 320, height: 640 }, hasTouch: true };
+  const one = await place.open('/work', phone);
+  const { page } = one;
+  await page.getByRole('navigation', { name: 'My work by state' }).waitFor();
+  await one.row('Anna').waitFor();
+  await narrow(one, 'buckets');
+  await accessibleInBothSchemes(one, 'buckets');
+  await page.getByRole('button', { name: 'More' }).click();
+  await page.getByRole('dialog', { name: 'More' }).waitFor();
+  await accessibleInBothSchemes(one, 'more');
+  await page.keyboard.press('Escape');
+  await one.row('Anna').click();
+  await one.box.waitFor();
+  await one.offer(OFFER_MS);
+  await page.locator('.corner section.offer').waitFor();
+  await narrow(one, 'conversation with an offer');
+  await accessibleInBothSchemes(one, 'conversation with an offer');
+  await page.getByRole('button', { name: 'Actions' }).click();
+  await page.getByRole('dialog', { name: 'Actions' }).waitFor();
+  await accessibleInBothSchemes(one, 'actions');
+  await page.getByRole('button', { name: 'Assign to…' }).click();
+  await page.getByRole('menu', { name: 'Assign to' }).waitFor();
+  await accessibleInBothSchemes(one, 'assign');
+  await page.keyboard.press('Escape');
+  for (const to of ['/queues', '/me', '/work/new']) {
+    await page.goto(one.url + to);
+    await page.locator('.qline, .qrow, .setting').first().waitFor();
+    await narrow(one, to);
+    await accessibleInBothSchemes(one, to);
+  }
+  await one.leave();
+  const ines = await place.open('/wall', { ...phone, self: 'Ines' });
+  await ines.page.locator('.agc').first().waitFor();
+  await narrow(ines, 'wall');
+  assert.equal(
+    await ines.page.locator('.wallq').evaluate((box) => box.scrollWidth <= box.clientWidth),
+    true,
+    'no table scrolls sideways',
+  );
+  await accessibleInBothSchemes(ines, 'wall');
+  await ines.leave();
+});
 
-for (const colorScheme of ['light', 'dark']) {
-  test(`what passes: a menu, a failed line, an ended offer, a cut and its end, ${colorScheme}`, async () => {
-    const one = await place.open(talk('anna'), { colorScheme });
-    const { page, line } = one;
-    await one.box.waitFor();
-    await page.locator('button.me').click();
-    await page.getByRole('menuitem', { name: 'My settings' }).waitFor();
-    await accessible(one, 'menu');
-    await page.keyboard.press('Escape');
-    line.refuse.set('send', { code: 'conversation_ended', message: 'This conversation has ended.' });
-    await one.box.fill('Too late');
-    await one.box.press('Enter');
-    await page.getByText('Not sent').first().waitFor();
-    await accessible(one, 'failed line');
-    line.refuse.delete('send');
-    await one.offer(5_000);
-    await page.locator('section.offer').waitFor();
-    await page.locator('.offer.ended').waitFor();
-    await accessible(one, 'ended offer');
-    line.down = true;
-    line.cut();
-    await page.getByText('You can go on writing').first().waitFor();
-    await accessible(one, 'cut');
-    line.down = false;
-    await page.getByText('You can go on writing').first().waitFor({ state: 'detached' });
-    await accessible(one, 'back');
-    await one.leave();
-  });
-
-  test(`the wall, full screen, ${colorScheme}`, async () => {
-    const one = await place.open('/wall', { self: 'Ines', colorScheme });
-    await one.page.locator('.agc').first().waitFor();
-    await one.page.keyboard.press('f');
-    await one.page.locator('.app.full').waitFor();
-    await accessible(one, 'full screen');
-    await one.leave();
-  });
-}
+test('what passes: a menu, a failed line, an ended offer, a cut and its end', async () => {
+  const one = await place.open(talk('anna'));
+  const { page, line } = one;
+  await one.box.waitFor();
+  await page.locator('button.me').click();
+  await page.getByRole('menuitem', { name: 'My settings' }).waitFor();
+  await accessibleInBothSchemes(one, 'menu');
+  await page.keyboard.press('Escape');
+  line.refuse.set('send', { code: 'conversation_ended', message: 'This conversation has ended.' });
+  await one.box.fill('Too late');
+  await one.box.press('Enter');
+  await page.getByText('Not sent').first().waitFor();
+  await accessibleInBothSchemes(one, 'failed line');
+  line.refuse.delete('send');
+  await one.offer(5_000);
+  await page.locator('section.offer').waitFor();
+  await page.locator('.offer.ended').waitFor();
+  await accessibleInBothSchemes(one, 'ended offer');
+  line.down = true;
+  line.cut();
+  await page.getByText('You can go on writing').first().waitFor();
+  await accessibleInBothSchemes(one, 'cut');
+  line.down = false;
+  await page.getByText('You can go on writing').first().waitFor({ state: 'detached' });
+  await accessibleInBothSchemes(one, 'back');
+  await one.leave();
+});
 
 test('on a phone a finger draws a row to the right: far enough resolves it, less does not', async () => {
   const one = await place.open('/work/active', {
@@ -312,6 +298,7 @@ test('the wall: figures open their lists, F fills the screen, a cut says as of w
   await page.keyboard.press('f');
   await page.locator('.app.full').waitFor();
   assert.equal(await page.locator('.side').count(), 0);
+  await accessibleInBothSchemes(one, 'full screen');
   line.down = true;
   line.cut();
   await page.getByText(/^As of \d\d:\d\d:\d\d$/).waitFor();

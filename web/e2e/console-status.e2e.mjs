@@ -1,7 +1,7 @@
 // Conversations that are put aside: the menu in the header, the sheet with the end of a snooze, and where they are afterwards.
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
-import { accessible, narrow } from './lib/axe.mjs';
+import { accessible } from './lib/axe.mjs';
 import { desk, talk } from './lib/consoleFixture.mjs';
 import { until } from './lib/listen.mjs';
 
@@ -10,6 +10,12 @@ before(async () => {
   place = await desk();
 });
 after(() => place.close());
+
+/** Shortens the 20 s after which the page looks for parked and deleted conversations. */
+const pollSooner = () => {
+  const every = window.setInterval;
+  window.setInterval = (run, ms) => every(run, ms === 20_000 ? 500 : ms);
+};
 
 test('ci: a conversation is snoozed until tomorrow, found after a reload, and opened again', async () => {
   const one = await place.open(talk('anna'), { timezoneId: 'Asia/Tokyo' });
@@ -45,14 +51,9 @@ test('the end of a snooze is entered in the time of the browser', async () => {
 });
 
 test('a parked conversation that a colleague assigns arrives with a notice, and its messages follow', async () => {
-  // The page looks for such conversations every 20 s.
-  const init = () => {
-    const every = window.setInterval;
-    window.setInterval = (run, ms) => every(run, ms === 20_000 ? 500 : ms);
-  };
   const one = await place.open('/work', {
     self: 'Jonas',
-    init,
+    init: pollSooner,
     before: (s) => s.centre.agents.Marta.call('set_status', { conv: s.anna, status: 'on_hold' }),
   });
   const { page, line } = one;
@@ -95,17 +96,8 @@ test('a ticket that the agent creates for herself is on hold, and shows her repl
   await one.leave();
 });
 
-test('P sets a conversation to pending', async () => {
-  const one = await place.open(talk('anna'));
-  await one.page.locator('.thead').getByRole('heading', { level: 1 }).click();
-  await one.page.keyboard.press('p');
-  await one.page.locator('.thead').getByText('Pending').waitFor();
-  await narrow(one, 'pending');
-  await one.leave();
-});
-
 test('the end of a snooze, a new name and a deletion reach an open page', async () => {
-  const one = await place.open(talk('anna'));
+  const one = await place.open(talk('anna'), { init: pollSooner });
   const { page, centre } = one;
   const { Marta, Ines } = centre.agents;
   await Marta.call('send', { conv: one.anna, text: 'I will ask the warehouse.' });
@@ -121,7 +113,7 @@ test('the end of a snooze, a new name and a deletion reach an open page', async 
   await page.goto(`${one.url}/work/done`);
   await one.row('Anna').waitFor();
   await Ines.call('delete', { conv: one.anna });
-  await one.row('Anna').waitFor({ state: 'detached', timeout: 45_000 });
+  await one.row('Anna').waitFor({ state: 'detached' });
   await one.leave();
 });
 

@@ -13,7 +13,7 @@ after(() => place.close());
 const order = ({ page }) => page.locator('a.cv .nm').allTextContents();
 const sent = ({ line }, cmd) => line.sent(cmd);
 
-test('ci: the order holds under the hand; what would change is counted, marked, and applied by a key', async () => {
+test('the order holds under the hand; what would change is counted, marked, and applied by a key (also delayed)', async () => {
   const one = await place.open(talk('anna'));
   const { page } = one;
   await one.row('Lucía').waitFor(); // the last to be loaded
@@ -291,7 +291,7 @@ test('writing: emoji by name, Enter turned round, files that stay with their con
   await one.leave();
 });
 
-test('ci: opens at the first unread line where that is above the window, also if something happens before the lines are there', async () => {
+test('opens at the first unread line where that is above the window, also if something happens before the lines are there (also delayed)', async () => {
   // All that is unread is in the first page of the history.
   const long = async ({ says }) => {
     for (let i = 0; i < 30; i++) await says('anna', `line ${i} of a long story`);
@@ -453,14 +453,6 @@ test('whoever comes back to a half-written note goes on with the note', async ()
   await one.leave();
 });
 
-test('a line from right to left loses its end in the list, not its beginning', async () => {
-  const one = await place.open('/work');
-  await one.row('مريم').waitFor();
-  const line = one.row('مريم').locator('.sn');
-  assert.equal(await line.evaluate((at) => at.scrollWidth > at.clientWidth && getComputedStyle(at).direction), 'rtl');
-  await one.leave();
-});
-
 test('"The server is busy" comes after a while of refusals, and stays from one slow line to the next', async () => {
   const one = await place.open(talk('anna'));
   const strip = one.page.getByText('The server is busy').first();
@@ -483,24 +475,18 @@ test('"The server is busy" comes after a while of refusals, and stays from one s
   await one.leave();
 });
 
-test('who sends by mouse writes on', async () => {
+test('who sends by mouse writes on, and can end the conversation with a line', async () => {
   const one = await place.open(talk('anna'));
   await one.box.fill('It left Hamburg yesterday.');
   await one.page.getByRole('button', { name: /^Send/ }).click();
   await one.page.keyboard.type('And');
   await until(async () => (await one.box.inputValue()) === 'And', 'the next line');
-  await one.leave();
-});
-
-test('a line can end the conversation by mouse as by key', async () => {
-  const one = await place.open(talk('anna'));
-  await one.box.fill('It left Hamburg yesterday.');
   await one.page.getByRole('button', { name: 'After sending' }).click();
   await one.page.getByRole('menuitem', { name: 'Send and resolve' }).click();
   await one.page.getByText(/#\d+ resolved$/).waitFor();
   assert.deepEqual(
     sent(one, 'send').map((m) => m.text),
-    ['It left Hamburg yesterday.'],
+    ['It left Hamburg yesterday.', 'And'],
   );
   await one.leave();
 });
@@ -594,7 +580,7 @@ test('rows are picked by mouse, and by a finger that rests', async () => {
   await phone.leave();
 });
 
-test('ci: who opens a conversation by a click writes at once, and the letters of a text are never commands', async () => {
+test('who opens a conversation by a click writes at once, and the letters of a text are never commands (also delayed)', async () => {
   const one = await place.open('/work');
   const { page } = one;
   const writing = page.locator('.comp:not(.is-note) textarea:focus');

@@ -56,18 +56,13 @@ test('ci: on a site of the inbox: from the form to an answer', async () => {
 });
 
 test('on a site that is not one of them: no chat, and no conversation', async () => {
-  const stranger = await place.visitor({ url: foreign.base });
-  const launcher = stranger.page.getByRole('button', { name: /^Open chat/ });
-  if (await launcher.count()) await launcher.click();
-  await stranger.page.waitForTimeout(1500);
-  const frame = stranger.page.frames().find((f) => f.url().includes('/widget/'));
-  const text = frame
-    ? await frame
-        .locator('body')
-        .innerText()
-        .catch(() => '')
-    : '';
-  assert.equal(/Start the chat/.test(text), false, text);
+  const { page } = await place.visitor({ url: 'about:blank' });
+  await Promise.all([
+    page.waitForEvent('console', (line) => line.text().startsWith('parley')),
+    page.goto(foreign.base),
+  ]);
+  assert.equal(await page.locator('#parley').count(), 0);
+  assert.equal(page.frames().length, 1);
 });
 
 test('the shop of the demo still has it: it is the server’s own page', async () => {

@@ -29,7 +29,7 @@ after(async () => {
   await Promise.all([shop.stop(), desk.stop()]);
 });
 
-test('ci: the customer is away: both sides write, all of it is there once, in order', async () => {
+test('the customer is away: both sides write, all of it is there once, in order', async () => {
   await anna.say('a1 before');
   await marta.line('a1 before').waitFor();
   // The page itself notes when the strip comes: a busy machine may look too late.
@@ -64,7 +64,7 @@ test('ci: the customer is away: both sides write, all of it is there once, in or
   await marked.still(anna, marta);
 });
 
-test('ci: both are away at once', async () => {
+test('both are away at once', async () => {
   shop.cut();
   desk.cut();
   await anna.say('a4 in the dark');
@@ -115,6 +115,23 @@ test('cut in the middle of a burst from both sides, three times', async () => {
   }
   await same(anna, marta, said, (text) => /^[AM]\d\.\d$/.test(text));
   await marked.still(anna, marta);
+});
+
+test('a supervisor sees what a colleague said during a cut', async () => {
+  const theirs = await startProxy(place.demo.base);
+  try {
+    const ines = await place.agent(0, { url: theirs.via(place.demo.supervisor_url) });
+    await ines.page.getByRole('link', { name: 'All conversations' }).click();
+    await ines.page.getByRole('link', { name: /Anna-Lena Vogel/ }).click();
+    await ines.page.locator('.log .b').first().waitFor();
+    theirs.cut();
+    await marta.say('It left our house today.');
+    await anna.line('It left our house today.').waitFor();
+    theirs.heal();
+    await ines.line('It left our house today.').waitFor();
+  } finally {
+    await theirs.stop();
+  }
 });
 
 test('what is opened while away says that its messages come', async () => {

@@ -20,7 +20,6 @@ after(async () => place.close());
 
 async function start(options) {
   const one = await person(place.browser, options);
-  one.page.setDefaultTimeout(20_000);
   await one.page.goto(place.demo.demo_url);
   await one.page.getByRole('heading', { name: 'Your contact centre is running' }).waitFor();
   await one.page.getByText(/ten minutes/).waitFor();
@@ -28,21 +27,11 @@ async function start(options) {
 }
 const step = ({ page }, title) => page.locator('.try li', { hasText: title });
 
-test('light, dark and on a phone: nothing that axe would say, nothing wider than the window', async () => {
-  for (const options of [{}, { colorScheme: 'dark' }, { viewport: { width: 320, height: 640 } }]) {
-    const one = await start(options);
-    await accessible(one, JSON.stringify(options));
-    await narrow(one, JSON.stringify(options));
-    await one.context.close();
-    assert.deepEqual(one.complaints, []);
-  }
-});
-
 test('a door’s link works once: used, it says so and offers another', async () => {
   const one = await start();
   const door = one.page.locator('.door', { hasText: 'Jonas, agent' });
   const [desk] = await Promise.all([one.context.waitForEvent('page'), door.click()]);
-  await desk.locator('.me, .tabbar').first().waitFor({ state: 'attached', timeout: 20_000 });
+  await desk.locator('.me, .tabbar').first().waitFor({ state: 'attached' });
   await door.getByText('used').waitFor();
   const earlier = await one.page.locator('.door', { hasText: 'Marta, agent' }).getAttribute('href');
   await door.getByText('Get a new link').click();
@@ -54,7 +43,6 @@ test('a door’s link works once: used, it says so and offers another', async ()
 test('everyday: both sides at once: a customer on the left, an agent on the right, and the tour ticks itself off', async () => {
   const one = await person(place.browser, { viewport: { width: 1440, height: 900 } });
   const { page } = one;
-  page.setDefaultTimeout(30_000);
   await page.goto(`${place.demo.demo_url}side-by-side/`);
   const shop = page.frameLocator('iframe[title^="The shop"]');
   const desk = page.frameLocator('iframe[title^="The console"]');

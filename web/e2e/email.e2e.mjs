@@ -5,7 +5,7 @@ import { agent } from './lib/agent.mjs';
 import { accessible, narrow } from './lib/axe.mjs';
 import { launch, person } from './lib/browser.mjs';
 import { peaceful } from './lib/centre.mjs';
-import { listen, PATIENCE_MS, until } from './lib/listen.mjs';
+import { listen, until } from './lib/listen.mjs';
 import { startPagetest } from './lib/pagetest.mjs';
 
 const ANNA = { name: 'Anna Vogel', email: 'anna@posteo.example' };
@@ -35,6 +35,16 @@ async function signedIn(name, options) {
 
 const shot = async ({ page }, name) =>
   process.env.SHOTS && (await page.screenshot({ path: `${process.env.SHOTS}/${name}.png` }));
+
+/** Sets the inbox's accounts for sending and receiving. */
+const account = (password, from = 'help@shop.example') => {
+  const server = { host: '127.0.0.1', security: 'tls', user: 'help@shop.example', password };
+  return centre.agents.Lindiwe.call('put_mail', {
+    inbox,
+    smtp: { ...server, port: centre.mail.smtp, from },
+    imap: { ...server, port: centre.mail.imap },
+  });
+};
 
 /** The n-th e-mail that was sent, as a receiver reads it. */
 async function mail(n) {
@@ -109,7 +119,6 @@ test('ci: a conversation is sent by its agent and by its customer, without notes
   await marta.presence('Accepting');
   const anna = listen(await person(browser, { viewport: { width: 360, height: 640 } }));
   people.push(anna);
-  anna.page.setDefaultTimeout(PATIENCE_MS);
   await anna.page.goto(`${centre.url}/chat/${inbox}`);
   await anna.page.getByLabel('How can we help?').fill('Where is my tent?');
   await anna.page.getByRole('button', { name: 'Start the chat' }).click();
@@ -169,6 +178,8 @@ test('ci: a reply to a ticket is sent, and the answer to the e-mail is in the co
 
 test('somebody in copy joins a ticket, and gets a reply to all', async () => {
   const { Marta } = centre.agents;
+  await account('right');
+  await Marta.connect();
   const customer = await centre.customer(inbox);
   const { conv, number } = await customer.call('ticket', { ...ANNA, subject: 'Invoice', text: 'It is missing.' });
   await Marta.call('pick', { conv });
@@ -214,14 +225,6 @@ test('somebody in copy joins a ticket, and gets a reply to all', async () => {
 
 test('e-mails that are not sent and a mailbox that cannot be read are shown, and Send now sends', async () => {
   const { Marta, Lindiwe } = centre.agents;
-  const account = (password, from = 'help@shop.example') => {
-    const server = { host: '127.0.0.1', security: 'tls', user: 'help@shop.example', password };
-    return Lindiwe.call('put_mail', {
-      inbox,
-      smtp: { ...server, port: centre.mail.smtp, from },
-      imap: { ...server, port: centre.mail.imap },
-    });
-  };
   const row = async (conv) => (await Marta.call('view', { conv })).row;
   const answered = async (name) => {
     const { conv } = await (
@@ -301,22 +304,15 @@ test('e-mails that are not sent and a mailbox that cannot be read are shown, and
 });
 
 test('an account is removed only after a question', async () => {
-  const server = {
-    host: '127.0.0.1',
-    security: 'tls',
-    user: 'help@shop.example',
-    password: 'right',
-    port: centre.mail.smtp,
-  };
-  await centre.agents.Lindiwe.call('put_mail', { inbox, smtp: { ...server, from: 'help@shop.example' } });
+  await account('right');
   const boss = await signedIn('Lindiwe');
   await boss.page.goto(`${centre.url}/settings/inboxes/${inbox}/mail`);
-  const account = boss.page.getByRole('group', { name: 'Sending e-mail' });
-  await account.getByRole('button', { name: 'Remove account' }).click();
-  await account.getByText('Without this account, e-mail stops at once.').waitFor();
+  const sending = boss.page.getByRole('group', { name: 'Sending e-mail' });
+  await sending.getByRole('button', { name: 'Remove account' }).click();
+  await sending.getByText('Without this account, e-mail stops at once.').waitFor();
   await shot(boss, 'remove');
-  await account.getByRole('button', { name: 'Remove account' }).click();
-  await account.getByText('Removed.').waitFor();
+  await sending.getByRole('button', { name: 'Remove account' }).click();
+  await sending.getByText('Removed.').waitFor();
 });
 
 test('an administrator connects a Microsoft account, after declining and after a wrong secret', async () => {

@@ -4,7 +4,7 @@ import { after, before, test } from 'node:test';
 import { host } from './fake/gateway.mjs';
 import { launch, person } from './lib/browser.mjs';
 import { leave } from './lib/host.mjs';
-import { PATIENCE_MS, until } from './lib/listen.mjs';
+import { until } from './lib/listen.mjs';
 import { startPagetest } from './lib/pagetest.mjs';
 
 let browser;
@@ -29,7 +29,6 @@ after(async () => {
 
 async function open(url, options) {
   const one = await person(browser, options);
-  one.page.setDefaultTimeout(PATIENCE_MS);
   await one.page.goto(url);
   return one;
 }

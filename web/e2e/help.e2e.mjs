@@ -16,11 +16,7 @@ after(async () => {
   await demo.stop();
 });
 
-const reader = async (options) => {
-  const one = await person(browser, options);
-  one.page.setDefaultTimeout(20_000);
-  return one;
-};
+const reader = (options) => person(browser, options);
 async function quiet({ context, complaints, strangers }) {
   await context.close();
   assert.deepEqual(complaints, []);

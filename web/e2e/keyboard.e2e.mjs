@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { person } from './lib/browser.mjs';
 import { centre } from './lib/centre.mjs';
-import { listen, PATIENCE_MS, until } from './lib/listen.mjs';
+import { listen, until } from './lib/listen.mjs';
 import { administrator } from './lib/rest.mjs';
 import { ANNA } from './lib/visitor.mjs';
 
@@ -33,7 +33,6 @@ test('everyday: from the sign-in to the resolved conversation', async () => {
   place.people.push(one);
   const { page } = one;
   const press = (...keys) => keys.reduce((last, key) => last.then(() => page.keyboard.press(key)), Promise.resolve());
-  page.setDefaultTimeout(PATIENCE_MS);
   await page.goto(`${place.demo.base}/login`);
   await page.locator('#login:focus').waitFor();
   await page.keyboard.type(login);

@@ -49,7 +49,7 @@ after(async () => {
   rmSync(data, { recursive: true, force: true });
 });
 
-test('ci: killed in the middle of a burst: back by themselves, nothing missing, nothing double', async () => {
+test('killed in the middle of a burst: back by themselves, nothing missing, nothing double', async () => {
   const down = new AbortController();
   const burst = async (one, who) => {
     for (let i = 0; !down.signal.aborted || i < 6; i++) {
@@ -73,19 +73,20 @@ test('ci: killed in the middle of a burst: back by themselves, nothing missing, 
   await marked.still(anna, priya, tomasz, marta, jonas);
 });
 
-test('ci: the offer is where it was and can be accepted; who waits still waits', async () => {
+test('the offer is where it was and can be accepted; who waits still waits', async () => {
   await until(() => jonas.heard('me').at(-1).offers[0]?.offer === offer, 'the same offer'); // the first state of a session may come before its offers
   await jonas.offer.filter({ hasText: 'Priya' }).waitFor();
   await tomasz.frame.getByText('in line').first().waitFor();
   assert.notEqual(tomasz.heard('queue').at(-1).position, 0);
   await jonas.accept('Priya');
   await priya.with('Jonas Berger');
+  await jonas.line('Offered to Jonas').waitFor();
   assert.deepEqual(await jonas.lines(), ['Offered to Jonas']);
   await jonas.accept('Tomasz');
   await tomasz.with('Jonas Berger');
   await marked.still(anna, priya, tomasz, marta, jonas);
 });
 
-test('ci: everybody was at peace but for the outage itself', () => {
+test('everybody was at peace but for the outage itself', () => {
   for (const one of place.people) peaceful(one, AWAY);
 });

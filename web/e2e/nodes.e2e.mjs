@@ -13,8 +13,8 @@ let marta;
 let nodes;
 
 before(async () => {
-  process.env.PARLEY_LIMITS_PING = '5s'; // after three fifths of it a page asks whether there is anybody
-  place = await centre({ args: ['--nodes', '3'] });
+  const env = { PARLEY_LIMITS_PING: '5s' }; // after three fifths of it a page asks whether there is anybody
+  place = await centre({ args: ['--nodes', '3'], env });
 });
 after(() => place.close(AWAY));
 

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
 import { after, before, test } from 'node:test';
-import { accessible } from './lib/axe.mjs';
+import { accessibleInBothSchemes, narrow } from './lib/axe.mjs';
 import { desk, talk } from './lib/consoleFixture.mjs';
 import { until } from './lib/listen.mjs';
 
@@ -80,12 +80,10 @@ function browse({ page, line }) {
   };
 }
 
-for (const [set, colorScheme] of [
-  ['ci: ', 'light'],
-  ['', 'dark'],
-]) {
-  test(`${set}every page of the console, ${colorScheme}`, async () => {
-    const one = await place.open('/me', { self: 'Lindiwe', colorScheme });
+for (const [title, check] of [
+['ci: every page of the console opens', narrow],
+['every page of the console is accessible', accessibleInBothSchemes],
+]) { test(title, async () => { const one = await place.open('/me', { self: 'Lindiwe' });
     const { page } = one;
     const show = browse(one);
     const special = await examples(one);
@@ -98,7 +96,7 @@ for (const [set, colorScheme] of [
       // An unknown address leads to the first page. A saved view leads to the list with its filters.
       const expected = address.replace(/^\/views\/.*/, '/all').split('?')[0];
       assert.ok(page.url().startsWith(one.url + expected), `${address} leads to ${page.url()}`);
-      await accessible(one, address);
+      await check(one, address);
       const tabs = page.locator(`a[href^="/settings/inboxes/${one.ids.shop}/"]`);
       for (const tab of await tabs.evaluateAll((links) => links.map((a) => a.pathname))) addresses.add(tab);
     }

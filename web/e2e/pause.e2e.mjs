@@ -36,7 +36,7 @@ test('every page of a restored centre shows the pause, and an administrator ends
 
   const bar = ({ page }) => page.getByRole('status').filter({ hasText: 'restored from a backup' });
   const signIn = async (login, options) => {
-    const one = await person(browser, { reducedMotion: 'reduce', ...options });
+    const one = await person(browser, options);
     await one.page.goto(parley('admin', 'link', login, '--data', copy).url);
     await bar(one).waitFor();
     return one;

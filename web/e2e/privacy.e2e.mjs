@@ -12,12 +12,16 @@ let page;
 let contact;
 before(async () => {
   place = await desk();
+});
+after(() => place.close());
+
+/** Opens Anna's page in a new centre, for the tests that follow. */
+async function openCustomer() {
   const path = async (s) =>
     `/contacts/${(contact = (await s.centre.agents.Ines.call('view', { conv: s.anna })).row.contact)}`;
   one = await place.open(path, { self: 'Ines' });
   ({ page } = one);
-});
-after(() => place.close());
+}
 
 const button = (name) => page.getByRole('button', { name, exact: true });
 
@@ -47,6 +51,7 @@ async function confirm() {
 }
 
 test('ci: the export is a page in the customer’s language without notes, or JSON with them, and says if it is incomplete', async () => {
+  await openCustomer();
   await button('Export data').waitFor();
   await shoot('customer');
   await button('Export data').click();
@@ -97,6 +102,10 @@ test('ci: an erased customer’s page shows the receipt', async () => {
 });
 
 test('the page of a customer who writes again keeps the receipt', async () => {
+  await openCustomer();
+  await one.me.call('erase', { contact });
+  await page.reload();
+  await page.getByRole('heading', { name: 'This customer was erased' }).waitFor();
   await one.customers.anna.call('start', { text: 'Hello again', name: 'Petra Neu', email: 'petra@example.org' });
   await until(
     async () => (await one.centre.agents.Ines.call('list', { contact })).total > 0,

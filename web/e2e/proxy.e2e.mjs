@@ -119,39 +119,43 @@ for (const [n, path] of ['', '/support'].entries()) {
   });
 }
 
-test('a notification while the console is closed, below a path, in the language of the console', { skip }, async () => {
-  const base = `${proxy.base}/support`;
-  const admin = await administrator(place.demo);
-  const { id: agent } = (await admin.call('config')).agents.find((a) => a.name.startsWith('Marta'));
-  const signsIn = async (more) =>
-    place.agent(0, { url: `${base}/login#link=${(await admin.call('issue_link', { agent })).link}`, ...more });
-  const phone = await signsIn({ permissions: ['notifications'], locale: 'de-DE' });
-  await phone.page.addInitScript(subscribable, service.phone());
-  await phone.page.goto(`${base}/me`);
-  const on = phone.page.getByRole('switch', { name: 'Mitteilungen, wenn parley geschlossen ist' });
-  await on.check();
-  await until(async () => (await on.isEnabled()) && (await on.isChecked()), 'the server has said yes');
-  const notes = pocket(phone, base);
-  const deliver = await notes.line();
-  await phone.page.goto(place.demo.shop_url.replace(place.demo.base, base));
-  const desk = await signsIn();
-  await desk.presence('Accepting');
-  const anna = await place.visitor({ url: place.demo.shop_url.replace(place.demo.base, base) });
-  await anna.open();
-  await anna.begin({ ...ANNA, text: 'Is the blue one back?' });
-  await deliver(await service.take());
-  await until(async () => (await notes.shown()).length === 1, 'the notification stands');
-  const [{ title, body, icon, actions }] = await notes.shown();
-  assert.match(title, /^Anfrage aus Support, \d\d s$/);
-  assert.equal(body, `${ANNA.name}: Is the blue one back?`);
-  assert.deepEqual(
-    actions.map((a) => a.title),
-    ['Annehmen'],
-  );
-  assert.equal(icon, `${base}/console/icon-192.png`);
-  assert.equal((await fetch(icon)).headers.get('content-type'), 'image/png');
-  const url = new URL(await notes.press('accept'), proxy.base);
-  assert.match(url.pathname + url.search, /^\/support\/work\?accept=off_/);
-  await phone.page.goto(url.href);
-  await phone.line('Is the blue one back?').waitFor();
-});
+test(
+  'ci: a notification while the console is closed, below a path, in the language of the console',
+  { skip },
+  async () => {
+    const base = `${proxy.base}/support`;
+    const admin = await administrator(place.demo);
+    const { id: agent } = (await admin.call('config')).agents.find((a) => a.name.startsWith('Marta'));
+    const signsIn = async (more) =>
+      place.agent(0, { url: `${base}/login#link=${(await admin.call('issue_link', { agent })).link}`, ...more });
+    const phone = await signsIn({ permissions: ['notifications'], locale: 'de-DE' });
+    await phone.page.addInitScript(subscribable, service.phone());
+    await phone.page.goto(`${base}/me`);
+    const on = phone.page.getByRole('switch', { name: 'Mitteilungen, wenn parley geschlossen ist' });
+    await on.check();
+    await until(async () => (await on.isEnabled()) && (await on.isChecked()), 'the server has said yes');
+    const notes = pocket(phone, base);
+    const deliver = await notes.line();
+    await phone.page.goto(place.demo.shop_url.replace(place.demo.base, base));
+    const desk = await signsIn();
+    await desk.presence('Accepting');
+    const anna = await place.visitor({ url: place.demo.shop_url.replace(place.demo.base, base) });
+    await anna.open();
+    await anna.begin({ ...ANNA, text: 'Is the blue one back?' });
+    await deliver(await service.take());
+    await until(async () => (await notes.shown()).length === 1, 'the notification stands');
+    const [{ title, body, icon, actions }] = await notes.shown();
+    assert.match(title, /^Anfrage aus Support, \d\d s$/);
+    assert.equal(body, `${ANNA.name}: Is the blue one back?`);
+    assert.deepEqual(
+      actions.map((a) => a.title),
+      ['Annehmen'],
+    );
+    assert.equal(icon, `${base}/console/icon-192.png`);
+    assert.equal((await fetch(icon)).headers.get('content-type'), 'image/png');
+    const url = new URL(await notes.press('accept'), proxy.base);
+    assert.match(url.pathname + url.search, /^\/support\/work\?accept=off_/);
+    await phone.page.goto(url.href);
+    await phone.line('Is the blue one back?').waitFor();
+  },
+);

@@ -36,12 +36,13 @@ async function behind(one) {
 
 test('an offer that lapses goes to the next agent', async () => {
   await marta.presence('Accepting');
+  await jonas.presence('Accepting');
   const anna = await place.visitor();
   await anna.open();
   await anna.begin({ ...ANNA, text: 'Who will it be?' });
   await marta.offer.filter({ hasText: ANNA.name }).waitFor();
-  await jonas.presence('Accepting');
   assert.equal(await jonas.offer.count(), 0, 'offered to one at a time');
+  await admin.changeQueue('Support', { offer_ms: 120_000 }); // for the next offers
   await marta.page.locator('.offer.ended', { hasText: 'Missed' }).waitFor();
   await jonas.accept(ANNA.name);
   await anna.with('Jonas Berger');
@@ -50,7 +51,6 @@ test('an offer that lapses goes to the next agent', async () => {
 });
 
 test('who accepts what somebody else has by now reads who has it', async () => {
-  await admin.changeQueue('Support', { offer_ms: 120_000 });
   const priya = await place.visitor();
   await priya.open();
   await priya.begin({ name: 'Priya', email: 'priya@example.org', text: 'And me?' });
@@ -78,8 +78,9 @@ test('two who pick the same waiting customer at once: one has it, the other read
     return one.page.getByRole('listitem').filter({ hasText: 'Tomasz' }).getByRole('button', { name: 'Pick' });
   };
   const buttons = [await pick(marta), await pick(jonas)];
-  await Promise.all(buttons.map((b) => b.waitFor()));
-  await Promise.all(buttons.map((b) => b.click()));
+  // The loser's button can be gone before its click, so the click must not wait for it.
+  const shown = await Promise.all(buttons.map((b) => b.elementHandle()));
+  await Promise.all(shown.map((b) => b.evaluate((button) => button.click())));
   const winners = () => [marta, jonas].filter((one) => /\/c\/\d+/.test(one.page.url()));
   await until(() => winners().length === 1, 'one winner');
   const [winner] = winners();

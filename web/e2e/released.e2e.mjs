@@ -6,9 +6,10 @@ import { centre } from './lib/centre.mjs';
 import { pageAPI } from './lib/pageapi.mjs';
 import { ANNA } from './lib/visitor.mjs';
 
-test('ci: the page API answers as each released one', async () => {
+test('ci: the page API answers as each released one', async (t) => {
   const fixtures = new URL('../../cmd/parley/testdata/released/', import.meta.url);
   const place = await centre();
+  t.after(() => place.close());
   const anna = await place.visitor();
   await anna.open();
   await anna.begin({ ...ANNA, text: 'Hello' });
@@ -31,5 +32,4 @@ test('ci: the page API answers as each released one', async () => {
       else assert.equal(got, answer, `${release}: ${call.join(' ')}`);
     }
   }
-  await place.close();
 });

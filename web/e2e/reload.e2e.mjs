@@ -31,6 +31,7 @@ test('drafts of both sides, reply and note apart', async () => {
   await marta.page.getByRole('tab', { name: 'Note' }).click();
   assert.equal(await marta.box.inputValue(), 'half a note');
   await marta.box.fill('');
+  await anna.line('Hello').waitFor();
   assert.deepEqual(await anna.lines(), ['Hello']);
 });
 

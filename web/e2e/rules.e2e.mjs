@@ -5,7 +5,7 @@ import { accessible, narrow } from './lib/axe.mjs';
 import { person } from './lib/browser.mjs';
 import { desk, talk } from './lib/consoleFixture.mjs';
 import { leave } from './lib/host.mjs';
-import { listen, PATIENCE_MS, until } from './lib/listen.mjs';
+import { listen, until } from './lib/listen.mjs';
 
 const HOUR = 3_600_000;
 const ALL = 'If all of these hold';
@@ -42,7 +42,6 @@ async function save(page) {
 /** Opens the chat of an inbox, and sends the first message. */
 async function chat(centre, inbox, text, options) {
   const one = listen(await person(place.browser, options));
-  one.page.setDefaultTimeout(PATIENCE_MS);
   await one.page.goto(`${centre.url}/chat/${inbox.id}`);
   await one.page.getByLabel('How can we help?').fill(text);
   await one.page.getByRole('button', { name: 'Start the chat' }).click();

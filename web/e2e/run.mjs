@@ -1,13 +1,14 @@
 // Builds the programs once and runs *.e2e.mjs against them in a real Chromium. The last line counts the results.
 //
 // Usage: run.mjs [everyday | ci | proofs-1 | proofs-2 | all] [part of a file's name]... [--name pattern of titles]
-import { readdirSync, readFileSync } from 'node:fs';
-import { availableParallelism } from 'node:os';
+import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { availableParallelism, tmpdir } from 'node:os';
 import { basename, dirname, join } from 'node:path';
 import { run } from 'node:test';
 import { spec } from 'node:test/reporters';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
+import { writeBatches } from './lib/batch.mjs';
 import { build } from './lib/build.mjs';
 import { rounds } from './lib/levels.mjs';
 
@@ -19,6 +20,7 @@ const sources = Object.fromEntries(
     .map((name) => [name, readFileSync(join(here, name), 'utf8')]),
 );
 const built = build();
+const batches = mkdtempSync(join(tmpdir(), 'parley-batches-'));
 
 const counts = { passed: 0, failed: 0, skipped: 0 };
 /** Milliseconds by file. */
@@ -39,11 +41,11 @@ async function* counted(events) {
         continue;
       }
       yield* starts.splice(0);
-      // A file has a result of its own if it fails outside its tests, as in a hook.
-      if (type === 'test:fail') counts.failed += 1;
-      else counts[(data.skip ?? data.todo) === undefined ? 'passed' : 'skipped'] += 1;
-      if (data.nesting === 0 && data.file)
-        took.set(basename(data.file), (took.get(basename(data.file)) ?? 0) + data.details.duration_ms);
+      const { type: kind, error, duration_ms: ms } = data.details;
+      if (kind === 'suite') took.set(data.name, (took.get(data.name) ?? 0) + ms);
+      // A file counts only if it fails outside its tests, as in a hook.
+      if (type === 'test:fail') counts.failed += error.failureType === 'subtestsFailed' ? 0 : 1;
+      else if (kind !== 'suite') counts[(data.skip ?? data.todo) === undefined ? 'passed' : 'skipped'] += 1;
     }
     yield event;
   }
@@ -55,15 +57,16 @@ for (const { names, titles, delay, alone } of rounds(sources, positionals)) {
   process.env.DELAY_MS = delay ?? usualDelay;
   const pattern = values.name ? new RegExp(`^(?=${titles?.source ?? ''}).*(${values.name})`) : titles;
   const events = run({
-    files: names.map((name) => join(here, name)),
+    files: writeBatches(batches, names, alone ? 1 : 10),
     // Two files fill two cores. The times of a benchmark would be those of its neighbour.
     concurrency: alone ? 1 : Math.min(2, availableParallelism()),
-    timeout: 600_000,
+    timeout: 900_000,
     testNamePatterns: pattern,
   });
   for await (const text of events.compose(counted).compose(spec)) process.stdout.write(text);
 }
 built.remove();
+rmSync(batches, { recursive: true });
 const slowest = [...took].sort((a, b) => b[1] - a[1]).slice(0, 30);
 console.log(
   `slowest files: ${slowest.map(([name, ms]) => `${basename(name, '.e2e.mjs')} ${Math.round(ms / 1000)} s`).join(', ')}`,

@@ -7,7 +7,7 @@ import { until } from './lib/listen.mjs';
 import { payloads } from './lib/payloads.mjs';
 import { administrator, key, stranger } from './lib/rest.mjs';
 
-const SCRIPTS = [...(await payloads('scripts.txt')), ...(await payloads('naughty.txt'))];
+const SCRIPTS = [...payloads('scripts.txt'), ...payloads('naughty.txt')];
 
 /** The payloads in texts of at most so many characters, and so many lines. */
 function packed(most, lines, between = '\n') {
@@ -50,7 +50,7 @@ async function readAll({ page }) {
   await page.locator('.log').evaluate((log) => (log.scrollTop = log.scrollHeight));
 }
 
-test('ci: in messages of both sides, and in notes', async () => {
+test('in messages of both sides, and in notes', async () => {
   const texts = packed(9000, 40);
   for (const text of texts) await anna.say(text);
   for (const text of texts) await marta.say(text);

@@ -44,6 +44,7 @@ test('everyday: results while typing, with the match marked; the hit opens at it
   const results = page.getByRole('region', { name: 'Results' });
   const field = page.getByRole('searchbox', { name: /^Words, names/ });
 
+  await one.row('Anna').waitFor();
   // From the palette, with what was typed there.
   await page.keyboard.press('Control+k');
   await page.getByRole('combobox', { name: /^Find a command/ }).fill('engraved');

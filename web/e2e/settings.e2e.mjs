@@ -8,7 +8,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, before, test } from 'node:test';
-import { accessible } from './lib/axe.mjs';
+import { accessible, accessibleInBothSchemes } from './lib/axe.mjs';
 import { centre } from './lib/centre.mjs';
 import { until } from './lib/listen.mjs';
 import { administrator, key, stranger } from './lib/rest.mjs';
@@ -573,25 +573,23 @@ async function pages() {
   };
 }
 
-for (const colorScheme of ['light', 'dark']) {
-  test(`no violation with a fault and unsaved changes, ${colorScheme}`, async () => {
-    const one = await admin('/settings', { colorScheme });
-    await one.page.locator('.version').waitFor();
-    await one.go('agents');
-    await one.page
-      .getByRole('button', { name: /^Queues of/ })
-      .first()
-      .click();
-    await one.page.getByRole('checkbox').first().waitFor();
-    await one.page
-      .getByRole('textbox', { name: /^Limit of/ })
-      .first()
-      .fill('2000');
-    await one.bar.waitFor();
-    await accessible(one, 'a fault, the bar, the queues of an agent');
-    await one.context.close();
-  });
-}
+test('no violation with a fault and unsaved changes', async () => {
+  const one = await admin('/settings');
+  await one.page.locator('.version').waitFor();
+  await one.go('agents');
+  await one.page
+    .getByRole('button', { name: /^Queues of/ })
+    .first()
+    .click();
+  await one.page.getByRole('checkbox').first().waitFor();
+  await one.page
+    .getByRole('textbox', { name: /^Limit of/ })
+    .first()
+    .fill('2000');
+  await one.bar.waitFor();
+  await accessibleInBothSchemes(one, 'a fault, the bar, the queues of an agent');
+  await one.context.close();
+});
 
 /** Neither the page nor a part that scrolls in it goes to the side; tables and tabs may, in a box of their own. */
 async function fits({ page }, what) {

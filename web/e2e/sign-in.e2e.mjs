@@ -8,7 +8,7 @@ import { agent } from './lib/agent.mjs';
 import { appCode } from './lib/authenticator.mjs';
 import { accessible, narrow } from './lib/axe.mjs';
 import { launch, person } from './lib/browser.mjs';
-import { PATIENCE_MS, until } from './lib/listen.mjs';
+import { until } from './lib/listen.mjs';
 import { startPagetest } from './lib/pagetest.mjs';
 
 const PASSWORD = 'four unrelated words here';
@@ -65,7 +65,6 @@ const sees = ({ page }, text) => page.getByText(text).first().scrollIntoViewIfNe
 
 async function visit(url, options) {
   const one = await person(browser, options);
-  one.page.setDefaultTimeout(PATIENCE_MS);
   await one.page.goto(url);
   return one;
 }

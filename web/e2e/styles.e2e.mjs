@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { launch, person } from './lib/browser.mjs';
 import { leave } from './lib/host.mjs';
-import { listen, PATIENCE_MS, until } from './lib/listen.mjs';
+import { listen, until } from './lib/listen.mjs';
 import { startPagetest } from './lib/pagetest.mjs';
 
 const HOUR = 3_600_000;
@@ -28,7 +28,6 @@ for (const [style, hours, goesOn] of [
     const inbox = await centre.put('inbox', 'Nordlicht advice', { style, rating: false });
     const one = listen(await person(browser));
     const { page } = one;
-    page.setDefaultTimeout(PATIENCE_MS);
     const chat = `${centre.url}/chat/${inbox.id}`;
     await page.goto(chat);
     await page.getByLabel('How can we help?').fill('Where is my tent?');

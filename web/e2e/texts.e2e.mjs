@@ -7,7 +7,7 @@ import { payloads } from './lib/payloads.mjs';
 import { administrator, key, stranger } from './lib/rest.mjs';
 import { ANNA } from './lib/visitor.mjs';
 
-const NAUGHTY = await payloads('naughty.txt');
+const NAUGHTY = payloads('naughty.txt');
 const LONG = Array.from({ length: 250 }, (_, i) => `${String(i).padStart(4, '0')} Zeile ü 😀 ${'x'.repeat(22)}\n`)
   .join('')
   .slice(0, 9990);
@@ -123,7 +123,7 @@ test('naughty strings as names, in the list, on the card and in the queue', asyn
     const { conv } = await stranger(place.demo.base, shop)('start', { name, email: 'x@example.org', text: name });
     await admin.call('assign', { conv, agent, forced: true });
   }
-  await until(async () => (await jonas.page.locator('a.cv').count()) >= all.length, 'all of them in the list', 20_000);
+  await until(async () => (await jonas.page.locator('a.cv').count()) >= all.length, 'all of them in the list');
   const there = new Set(await jonas.page.locator('a.cv .nm').allTextContents());
   assert.deepEqual(
     all.filter((n) => !there.has(n)),

@@ -98,6 +98,7 @@ test('an agent creates a ticket from a chat; each shows the other', async () => 
 });
 
 test('an agent writes a ticket down for somebody who has telephoned', async () => {
+  jonas ??= await place.agent(1);
   await jonas.page.goto(new URL('/all?kind=ticket', jonas.page.url()).href);
   await jonas.page.getByRole('button', { name: 'New ticket' }).click();
   const sheet = jonas.page.getByRole('dialog');

@@ -11,6 +11,8 @@ import { ANNA } from './lib/visitor.mjs';
 
 const MARTA = 'Marta Kowalczyk';
 const SECRET = 'She was rude last week; be patient. 🤐';
+/** Most other tests turn animations off. */
+const ANIMATED = { reducedMotion: 'no-preference' };
 let place;
 let anna;
 let marta;
@@ -21,7 +23,7 @@ before(async () => {
 after(() => place.close());
 
 test('everyday: the form asks for name and e-mail, then the customer learns that nobody is there yet', async () => {
-  anna = await place.visitor();
+  anna = await place.visitor(ANIMATED);
   await anna.open();
   await anna.begin({ text: 'Hello' });
   await anna.frame.getByText('Your name is missing').waitFor();
@@ -33,7 +35,7 @@ test('everyday: the form asks for name and e-mail, then the customer learns that
 });
 
 test('everyday: as soon as somebody accepts chats, customers know their place; who ends the chat is told so', async () => {
-  marta = await place.agent(0);
+  marta = await place.agent(0, ANIMATED);
   await marta.presence('Accepting');
   await anna.frame.getByText('You are next in line').first().waitFor();
   const next = await place.visitor();
@@ -56,6 +58,7 @@ test('everyday: the agent is offered the customer who waits longest, and sees wh
   await card.getByText(ANNA.email).waitFor();
   await card.getByText('This is the first conversation').waitFor();
   await anna.with(MARTA);
+  await marta.line('The pole set').waitFor();
   assert.deepEqual(await marta.lines(), ['The pole set is missing 😕']);
 });
 

@@ -64,7 +64,7 @@ test('everyday: conversations that need action: the longest wait first, taken ov
 
   await row('Anna-Lena').getByRole('button', { name: 'Take over' }).click();
   await page.waitForURL(`**/c/${one.numbers.anna}?id=${one.anna}`);
-  assert.equal(await one.box.evaluate((at) => at === document.activeElement), true, 'the reply has the focus');
+  await one.box.and(page.locator(':focus')).waitFor();
   await one.leave();
 });
 

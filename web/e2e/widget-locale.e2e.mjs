@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { conversation, host, MARTA, serve, talk } from './fake/gateway.mjs';
-import { accessible, narrow } from './lib/axe.mjs';
+import { accessible, narrow, COLOURS } from './lib/axe.mjs';
 import { launch } from './lib/browser.mjs';
 import { guest, leave } from './lib/host.mjs';
 
@@ -104,9 +104,9 @@ const SMALL = { viewport: { width: 320, height: 640 }, hasTouch: true };
 
 const ALL = Object.keys(STATES);
 const LONG = ['form', 'waiting', 'rating'];
-for (const [locale, colorScheme, states] of [
+for (const [locale, colorScheme, states, rules] of [
   ['ar', 'light', ALL],
-  ['ar', 'dark', ALL],
+  ['ar', 'dark', ALL, COLOURS],
   ['pl', 'light', LONG],
   ['de', 'dark', LONG],
 ]) {
@@ -114,8 +114,9 @@ for (const [locale, colorScheme, states] of [
     for (const state of states) {
       await look(state, { locale, colorScheme, ...SMALL }, async (one) => {
         assert.equal(await one.frame.locator('html').getAttribute('lang'), locale);
+        assert.equal(await one.frame.locator('html').getAttribute('data-theme'), colorScheme);
         await narrow(one, `${state} ${locale}`);
-        await accessible(one, `${state} ${locale} ${colorScheme}`);
+        await accessible(one, `${state} ${locale} ${colorScheme}`, rules);
       });
     }
   });

@@ -44,7 +44,7 @@ const starts = {
   },
 };
 
-test('ci: form, queue, agent: a first talk from nothing', async () => {
+test('form, queue, agent: a first talk from nothing', async () => {
   const one = await guest(browser, site, { script: { answers: starts } });
   const { frame, game } = one;
   await frame.getByLabel('Name').fill('Anna-Lena');
@@ -79,10 +79,7 @@ test('chat: typing, marks, peek, Enter and Shift+Enter, one bubble for one line'
       conversations: [conversation({ delivered: 0, seen: 0 })],
       history: { cnv_1: talk() },
       answers: {
-        send({ id, key, body }, game) {
-          game.say({ re: id, ok: { seq: 8, at: Date.now() } });
-          setTimeout(() => game.event('message', 'cnv_1', 8, { from: CUSTOMER, text: body.text, key }), 300);
-        },
+        send: ({ id }, game) => game.say({ re: id, ok: { seq: 8, at: Date.now() } }),
       },
     },
   });
@@ -100,15 +97,15 @@ test('chat: typing, marks, peek, Enter and Shift+Enter, one bubble for one line'
   assert.equal(sent.body.text, 'two\nlines');
   await game.wait('marks');
   await frame.getByText('Sent').first().waitFor();
-  await one.page.waitForTimeout(600);
-  assert.equal(await frame.locator('.wo .b', { hasText: 'two' }).count(), 1);
-  assert.equal(game.of('peek').at(-1).body.text, '');
+  game.event('message', 'cnv_1', 8, { from: CUSTOMER, text: sent.body.text, key: sent.key });
+  await until(() => game.of('peek').at(-1).body.text === '', 'the end of the preview');
   game.push('typing', 'cnv_1', { who: { kind: 'agent', ...MARTA }, on: true });
   await frame.getByRole('img', { name: 'Marta Kowalczyk is writing' }).waitFor();
   game.push('marks', 'cnv_1', { of: MARTA.id, delivered: 8, seen: 0 });
   await frame.getByText('Delivered').waitFor();
   game.push('marks', 'cnv_1', { of: MARTA.id, delivered: 8, seen: 8 });
   await frame.getByText('Seen').waitFor();
+  assert.equal(await frame.locator('.wo .b', { hasText: 'two' }).count(), 1);
   await accessible(one);
   game.event('message', 'cnv_1', 9, { from: { kind: 'agent', ...MARTA }, text: 'Here I am' });
   await frame.getByRole('status').filter({ hasText: 'Marta Kowalczyk: Here I am' }).waitFor({ state: 'attached' });
@@ -320,17 +317,6 @@ test('phone: full screen, the page behind is out of reach; unread shows on the l
   game.event('message', 'cnv_1', 8, { from: { kind: 'agent', ...MARTA }, text: 'Are you there?' });
   await page.getByRole('button', { name: 'Open chat, 1 new message' }).waitFor();
   assert.equal(await page.evaluate(() => document.body.inert), false);
-  await leave(one);
-});
-
-test('dark passes the same checks', async () => {
-  const one = await guest(browser, site, {
-    script: { conversations: [conversation({ delivered: 0, seen: 0 })], history: { cnv_1: talk() } },
-    colorScheme: 'dark',
-  });
-  await one.frame.getByText('we leave at 6').waitFor();
-  assert.equal(await one.frame.locator('html').getAttribute('data-theme'), 'dark');
-  await accessible(one);
   await leave(one);
 });
 

@@ -5,6 +5,7 @@ import { createServer } from 'node:http';
 import { readFile } from 'node:fs/promises';
 import { dirname, extname, join, normalize } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { until } from '../lib/listen.mjs';
 
 const dist = join(dirname(fileURLToPath(import.meta.url)), '..', '..', 'dist');
 const TYPES = {
@@ -97,13 +98,7 @@ export async function play(
   };
   game.push = (ev, conv, body) => say({ ev, conv, body });
   game.of = (cmd) => game.frames.filter((f) => f.cmd === cmd);
-  game.wait = async (cmd, n = 1) => {
-    for (let i = 0; i < 200; i++) {
-      if (game.of(cmd).length >= n) return game.of(cmd)[n - 1];
-      await new Promise((resolve) => setTimeout(resolve, 25));
-    }
-    throw new Error(`no ${cmd}: ${game.frames.map((f) => f.cmd)}`);
-  };
+  game.wait = (cmd, n = 1) => until(() => game.of(cmd)[n - 1], `${cmd} number ${n}`);
   await page.routeWebSocket(/\/ws$/, (socket) => {
     if (game.refuse) return void socket.close({ code: 1001 });
     game.socket = socket;

@@ -1,11 +1,10 @@
 // An agent in the console, with the hands an agent has.
 import { person } from './browser.mjs';
-import { listen, PATIENCE_MS } from './listen.mjs';
+import { listen } from './listen.mjs';
 
 export async function agent(browser, url, { url: _, context, ...options } = {}) {
   const one = listen(await (context ? tab(context) : person(browser, options)));
   const { page } = one;
-  page.setDefaultTimeout(PATIENCE_MS);
   await page.goto(url);
   await page.locator('.me, .tabbar').first().waitFor({ state: 'attached' });
   const offer = page.locator('section.offer').first();

@@ -4,6 +4,8 @@ import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 
 const TAGS = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-practice'];
+/** The rules whose result depends on the colour scheme. */
+export const COLOURS = { type: 'rule', values: ['color-contrast', 'link-in-text-block'] };
 const SOURCE = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
 
 /**
@@ -26,8 +28,8 @@ async function partials(frame, context, options) {
   return all;
 }
 
-/** No violation on what is shown now. what: the state, for the message. */
-export async function accessible({ page }, what) {
+/** No violation on what is shown now. what: the state, for the message. runOnly: the rules, as axe names them. */
+export async function accessible({ page }, what, runOnly = { type: 'tag', values: TAGS }) {
   // Half faded in, a text has half its contrast. What spins for ever is not waited for.
   await page.evaluate(() => {
     const passing = document
@@ -35,7 +37,7 @@ export async function accessible({ page }, what) {
       .filter((a) => a.effect?.getComputedTiming().endTime !== Infinity && a.playState === 'running');
     return Promise.allSettled(passing.map((a) => a.finished)).then(() => undefined);
   });
-  const options = { runOnly: { type: 'tag', values: TAGS }, resultTypes: ['violations'] };
+  const options = { runOnly, resultTypes: ['violations'] };
   // Full screen on a phone the chat makes the page behind inert: its own landmarks are out of reach by intent.
   if (await page.evaluate(() => document.body.inert))
     options.rules = { 'landmark-one-main': { enabled: false }, 'page-has-heading-one': { enabled: false } };
@@ -54,6 +56,19 @@ export async function accessible({ page }, what) {
     [parts, options],
   );
   assert.deepEqual(words, [], what);
+}
+
+/** Checks a light page, and then its colours in the dark. That is cheaper than reaching the same state twice. */
+export async function accessibleInBothSchemes(one, what) {
+  await accessible(one, what);
+  await setScheme(one, 'dark');
+  await accessible(one, `${what}, dark`, COLOURS);
+  await setScheme(one, 'light');
+}
+
+async function setScheme({ page }, colorScheme) {
+  await page.emulateMedia({ colorScheme });
+  await page.waitForFunction((scheme) => (document.documentElement.dataset.theme ?? scheme) === scheme, colorScheme);
 }
 
 /** The page and every frame in it are no wider than the window. */

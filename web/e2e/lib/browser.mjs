@@ -1,4 +1,5 @@
 import { chromium } from 'playwright-core';
+import { PATIENCE_MS } from './listen.mjs';
 
 /** Features that Playwright turns off. Chromium reads only the last --disable-features, so they are repeated here. */
 const PLAYWRIGHT_OFF = [
@@ -19,9 +20,8 @@ const PLAYWRIGHT_OFF = [
 /** Each window would start a process for the menus of its address bar, which takes a second of CPU time, and one in reserve. */
 const UNUSED = ['WebUIOmniboxPopup', 'WebUIOmniboxAimPopup', 'SpareRendererForSitePerProcess'];
 
-/** The switches Chromium needs as root on a machine without a network. */
+/** The switches Chromium needs on a machine without a network. */
 const args = [
-  '--no-sandbox',
   '--disable-gpu',
   '--disable-quic',
   '--no-first-run',
@@ -32,12 +32,38 @@ const args = [
   `--disable-features=${[...PLAYWRIGHT_OFF, ...UNUSED]}`,
 ];
 
-export const launch = () =>
+const start = () =>
   chromium.launch({ executablePath: process.env.CHROMIUM ?? '/usr/bin/chromium', args, headless: true });
+
+let shared;
+
+/** Returns a browser without windows, which the caller closes. */
+export const launch = () => (shared ?? start)();
+
+/** Makes `launch` return the same browser each time, whose `close` closes only its windows. Returns the function that ends it. */
+export function shareBrowser() {
+  let browser;
+  let end;
+  shared = async () => {
+    if (browser?.isConnected() && browser.contexts().length > 0) return start(); // it is in use
+    if (browser?.isConnected()) return browser;
+    browser = await start();
+    end = browser.close.bind(browser);
+    browser.close = () => Promise.all(browser.contexts().map((context) => context.close()));
+    return browser;
+  };
+  return () => end?.();
+}
 
 /** A person with a browser of their own: context, page, and everything the page complained about. */
 export async function person(browser, options = {}) {
-  const context = await browser.newContext({ viewport: { width: 1360, height: 860 }, locale: 'en-GB', ...options });
+  const context = await browser.newContext({
+    viewport: { width: 1360, height: 860 },
+    locale: 'en-GB',
+    reducedMotion: 'reduce', // without a graphics card, animations cost CPU time, and clicks wait for their end
+    ...options,
+  });
+  context.setDefaultTimeout(PATIENCE_MS);
   const page = await context.newPage();
   const complaints = [];
   const strangers = [];

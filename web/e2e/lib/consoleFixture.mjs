@@ -3,7 +3,7 @@ import { setTimeout } from 'node:timers/promises';
 import { launch, person } from './browser.mjs';
 import { peaceful } from './centre.mjs';
 import { startPagetest } from './pagetest.mjs';
-import { listen, PATIENCE_MS, until } from './listen.mjs';
+import { listen, until } from './listen.mjs';
 import { scene } from './scene.mjs';
 
 /** The scene happens in the last half hour. In the first hour of a day, the pages are in a time zone where all of it is today. */
@@ -21,9 +21,8 @@ export async function desk() {
     browser,
     people,
     async open(path, { self, past, calm, before, hold, init, signedOut, ...options } = {}) {
-      const one = listen(await person(browser, { reducedMotion: 'reduce', timezoneId: zone(), ...options }));
+      const one = listen(await person(browser, { timezoneId: zone(), ...options }));
       people.push(one);
-      one.page.setDefaultTimeout(PATIENCE_MS);
       return enter(centres, one, path, { self, past, calm, before, hold, init, signedOut });
     },
     /** allow: more than what Chromium writes when the line sends to a server that has just closed it. */

@@ -6,7 +6,6 @@ import { person } from './browser.mjs';
 /** Opens the page; the chat is opened unless `closed`. script: what the gateway plays; before: run in every frame first. */
 export async function guest(browser, site, { script, before, given, closed = false, ...options } = {}) {
   const one = await person(browser, options);
-  one.page.setDefaultTimeout(20_000);
   if (before) await one.page.addInitScript(before, given);
   one.game = await play(one.page, script);
   await one.page.goto(site.base);

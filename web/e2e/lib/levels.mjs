@@ -1,9 +1,9 @@
 // Which tests a run consists of. DESIGN.md says what belongs to each level.
 
-/** The titles of each level. A test also runs if its parent matches, and the parent of all is named <root>. */
-const TITLES = { everyday: /^everyday: /, ci: /^ci: /, proofs: /^(?!everyday: |ci: |<root>)/ };
-/** The files whose `ci` tests are repeated with a delay of each frame to the console. */
-const DELAYED = /^console-(aim|canned|desk|language|large|work)\./;
+/** The titles of each level. A test also runs if a parent matches: the suite of its file, or <root>. */
+const TITLES = { everyday: /^everyday: /, ci: /^ci: /, proofs: /^(?!everyday: |ci: |<root>|\S+\.e2e\.mjs)/ };
+/** The end of the titles of tests that are repeated with a delay of each frame to the console. */
+const DELAYED = /.* \(also delayed\)/;
 /** The first name of the second half of the proofs. */
 const SECOND_HALF = 'e';
 
@@ -29,7 +29,7 @@ export function rounds(sources, words) {
   const levels = {
     everyday: [of('everyday')],
     ci: [of('ci')],
-    'proofs-1': [of('proofs', (name) => name < SECOND_HALF), { ...of('ci', (name) => DELAYED.test(name)), delay: 300 }],
+    'proofs-1': [of('proofs', (name) => name < SECOND_HALF), { names: tests.filter((name) => DELAYED.test(sources[name])), titles: DELAYED, delay: 300 }],
     'proofs-2': [of('proofs', (name) => name >= SECOND_HALF)],
   };
   levels.all = Object.values(levels).flat();

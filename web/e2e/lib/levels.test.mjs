@@ -4,7 +4,7 @@ import { rounds } from './levels.mjs';
 const SOURCES = {
   'audit.e2e.mjs': "test('ci: a', f); /x/.test(text);",
   'console-bench.e2e.mjs': "test('ci: timed', f);",
-  'console-work.e2e.mjs': "test(\n  `ci: b`, f); test('c', f);",
+  'console-work.e2e.mjs': "test(\n  `ci: b (also delayed)`, f); test('c', f);",
   'made.e2e.mjs': 'stories(table);',
   'pages.e2e.mjs': "for (const set of ['ci: ', '']) test(`${set}d`, f);",
   'walk.e2e.mjs': "test('everyday: e', f); test.skip('f', f);",

@@ -1,10 +1,13 @@
 // Contact centres in memory, with the real rules (cmd/parley/internal/pagetest), and people who use them over the public protocol.
 import { spawn } from 'node:child_process';
-import { randomBytes } from 'node:crypto';
+import { createHash, randomBytes } from 'node:crypto';
 import { once } from 'node:events';
 import { createInterface } from 'node:readline';
 import { PATIENCE_MS } from './listen.mjs';
 import { ask } from './rest.mjs';
+
+/** Ids are made of names, so that lists in the order of ids are the same in every run. */
+const digest = (name, digits) => createHash('sha256').update(name).digest('hex').slice(0, digits);
 
 /** `open(behind)` makes a seeded centre whose clock starts behind ours by so many ms. */
 export async function startPagetest() {
@@ -116,7 +119,7 @@ class Centre {
   /** Changes one object of the configuration, or adds it: put('queue', 'Sales', { offer_ms: 5_000 }). */
   async put(kind, name, part) {
     const list = (await this.config)[kind === 'inbox' ? 'inboxes' : `${kind}s`];
-    const id = `${kind.slice(0, 3).replace('age', 'agt').replace('lab', 'lbl')}_${randomBytes(16).toString('hex')}`;
+    const id = `${kind.slice(0, 3).replace('age', 'agt').replace('lab', 'lbl')}_${digest(name, 32)}`;
     const object = { id, name, ...list.find((one) => one.name === name), ...part };
     await this.agents.Lindiwe.call(`put_${kind}`, object);
     return object;
@@ -125,7 +128,7 @@ class Centre {
   /** An agent beside those of the seed. */
   async hire(name, part) {
     const { id } = await this.put('agent', name, {
-      login: `a${randomBytes(4).toString('hex')}`,
+      login: `a${digest(name, 8)}`,
       role: 'agent',
       ...part,
     });

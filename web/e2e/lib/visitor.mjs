@@ -1,11 +1,10 @@
 // A customer on a page with the chat, with the hands a customer has.
 import { person } from './browser.mjs';
-import { listen, PATIENCE_MS } from './listen.mjs';
+import { listen } from './listen.mjs';
 
 export async function visitor(browser, url, { url: _, ...options } = {}) {
   const one = listen(await person(browser, options));
   const { page } = one;
-  page.setDefaultTimeout(PATIENCE_MS);
   await page.goto(url);
   one.frame = page.frameLocator('iframe[title=Chat]');
   const { frame } = one;

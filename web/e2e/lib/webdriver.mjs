@@ -18,6 +18,7 @@ async function program(command, args, { env, stdio = ['ignore', 'pipe', 'pipe'] 
       'line',
       (line) => pattern.test(line) && resolve(pattern.exec(line)[0]),
     );
+    child.once('error', reject);
     child.once('exit', () => reject(new Error(`${command} ended before it was ready`)));
   });
   return { found, end: () => (child.kill(), once(child, 'exit')) };
