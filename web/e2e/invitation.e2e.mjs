@@ -4,7 +4,6 @@ import { after, before, test } from 'node:test';
 import { agent } from './lib/agent.mjs';
 import { appCode } from './lib/authenticator.mjs';
 import { launch, person } from './lib/browser.mjs';
-import { PATIENCE_MS } from './lib/listen.mjs';
 import { look } from './lib/look.mjs';
 import { startPagetest } from './lib/pagetest.mjs';
 
@@ -25,7 +24,6 @@ const press = ({ page }, name) => page.getByRole('button', { name, exact: true }
 async function reopen(one, url) {
   await one.page.close();
   one.page = await one.context.newPage();
-  one.page.setDefaultTimeout(PATIENCE_MS);
   await one.page.goto(url);
   return one;
 }
