@@ -60,7 +60,6 @@ var exampleBodies = map[string]string{
 	"transcript":     `{"conv":"$conv","to":"cy@example.org"}`,
 }
 
-
 // generatedRun sends generated bodies to one centre.
 type generatedRun struct {
 	*testCentre
@@ -86,10 +85,6 @@ func TestGeneratedBodiesFindNoInternalError(t *testing.T) {
 						refused = append(refused, c.Name)
 					}
 				}
-					for _, c := range refused {
-						y(fmt.Sprint(c, slices.Compact(slices.Sorted(strings.FieldsSeq(debugCodes[c])))))
-					}
-				}))
 				if len(refused) > len(commands.Reference.All)/4 {
 					t.Errorf("too many commands have refused every body: %v", refused)
 				}
@@ -238,9 +233,9 @@ func (r *generatedRun) body(c *service.Command, example any) (body any) {
 	default:
 		fields := asJSON(example).(map[string]any)
 		delete(fields, "expect")
-if _, has := c.Body.FieldByName("Conv"); !has {
-delete(fields, "conv")
-}
+		if _, has := c.Body.FieldByName("Conv"); !has {
+			delete(fields, "conv")
+		}
 		for _, name := range []string{"id", "agent", "queue", "inbox", "pool", "article", "answer", "view"} { // bodyOf has the ids of another centre
 			if text, _ := fields[name].(string); anID.MatchString(text) && r.gen.ids[text[:3]] != nil {
 				fields[name] = oneOf(r.gen, r.gen.ids[text[:3]])
