@@ -30,7 +30,7 @@ type modelCustomer struct {
 func (c *modelCustomer) foreign() bool { return c.hr != "" && c.began == "" }
 
 func TestTicketsAndMergesNeverWidenAccess(t *testing.T) {
-	for seed := range testlevel.Size(6, 100) {
+	for seed := range testlevel.RaceSize(1, testlevel.Size(6, 100)) {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 			withHR(t, func(h *hrCentre) {
 				random := rand.New(rand.NewPCG(uint64(seed), 1))

@@ -18,6 +18,7 @@ import (
 	"parley/engine/msg/conv"
 	"parley/engine/msg/ctc"
 	"parley/gateway/protocol"
+	"parley/internal/testlevel"
 	"parley/service"
 	"parley/service/commands"
 )
@@ -227,7 +228,7 @@ func commandsAbout(conv string) []string {
 // Every command about a conversation is sent with every role and relation, over WebSocket and REST. For people who may not
 // read the conversation, the answer is the same as if it did not exist, and nothing changes.
 func TestWhoMayReadAConversation(t *testing.T) {
-	for _, relation := range relations {
+	for _, relation := range relations[:testlevel.RaceSize(2, len(relations))] {
 		t.Run(relation.name, func(t *testing.T) {
 			inCentreWith(t, true, func(h *testCentre) {
 				panel := &centre.Integration{Id: id.ID{1: 1}.Bytes(), Name: "Shop", Url: "http://shop.test", Kind: &centre.Integration_Panel{Panel: &centre.Panel{}}} // as in bodyOf

@@ -87,12 +87,11 @@ race_in_ci='actors|cluster|gateway|node$'
 
 # go_race FLAGS... is go_test under the race detector. A race ends the process, so that a test notices it in a node too.
 #
-# Pebble's file system in memory copies the whole file at each sync, and its tables use unsafe pointers at each step; checking
-# these would take most of the time. With more than one thread, two timers of a synctest bubble can crash the detector of
-# Go 1.26. The detector compares the order of accesses, so it finds races with one thread too.
+# Pebble uses unsafe pointers at each step, so they are not checked. With more than one thread, two timers of a synctest bubble
+# can crash the detector of Go 1.26. The detector compares the order of accesses, so it finds races with one thread too.
 go_race() {
   local unchecked='-gcflags=parley/...=-d=checkptr=0 -gcflags=github.com/cockroachdb/...=-d=checkptr=0' # parley inlines Pebble
   CGO_ENABLED=1 GORACE='halt_on_error=1 atexit_sleep_ms=0' RAPID_CHECKS=10 \
-    GOFLAGS="$GOFLAGS $unchecked -gcflags=github.com/cockroachdb/pebble/v2/vfs=-race=false" \
+    GOFLAGS="$GOFLAGS $unchecked" \
     go_test -race -cpu 1 "$@"
 }

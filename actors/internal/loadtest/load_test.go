@@ -52,7 +52,7 @@ func TestStorm(t *testing.T) {
 	testlevel.Slow(t)
 	seen := map[string]int{}
 	for i := range *roundsFlag {
-		for _, nodes := range []int{3, 5} {
+		for _, nodes := range []int{3, 5}[:testlevel.RaceSize(1, 2)] {
 			seed := *seedFlag + uint64(i)
 			t.Run(fmt.Sprintf("%d nodes, seed %d", nodes, seed), func(t *testing.T) {
 				skew := skews(seed, nodes)

@@ -46,9 +46,8 @@ func numbered(k id.Kind, name string, n int) id.Ref {
 
 // Key returns a new client key.
 func (c *Cluster) Key() (i id.ID) {
-	c.keys++
 	copy(i[:], "key")
-	binary.BigEndian.PutUint64(i[8:], c.keys)
+	binary.BigEndian.PutUint64(i[8:], c.keys.Add(1))
 	return i
 }
 

@@ -7,6 +7,7 @@ import (
 	"context"
 	"log/slog"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -45,7 +46,7 @@ type Cluster struct {
 	Net   *memnet.Net
 	Nodes []*Node
 	opts  Options
-	keys  uint64 // number of client keys that were created
+	keys  atomic.Uint64 // number of client keys that were created
 }
 
 // beatApart is the delay between the starts of the nodes, so that their clocks tick at different times, as on separate machines.

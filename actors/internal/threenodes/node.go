@@ -20,6 +20,7 @@ import (
 	"parley/engine/entities"
 	"parley/engine/id"
 	"parley/internal/randtest"
+	"parley/internal/testlevel"
 	"parley/node/core"
 )
 
@@ -73,6 +74,8 @@ func (n *Node) Start() {
 	n.mu.open, n.mu.received = map[uint16]uint64{}, map[link.Lane]Traffic{}
 	random := randtest.New(n.opts.Seed<<16 | n.starts<<8 | uint64(n.Index) + 1)
 	jo := journaltest.Options(n.FS)
+	// Each sync of a disk that can crash copies the whole log of the memtable, which is slow under the race detector.
+	jo.MemTableBytes = testlevel.RaceSize(128<<10, jo.MemTableBytes)
 	jo.Now, jo.Rand = time.Now, random
 	if n.wiped {
 		h := n.runs().Host
