@@ -2,6 +2,7 @@ package redact
 
 import (
 	"regexp"
+	"slices"
 	"unicode"
 )
 
@@ -39,25 +40,82 @@ var networks = []struct {
 // notCard matches UUIDs and fractions below one, whose digits may pass the checks by chance.
 var notCard = regexp.MustCompile(`\b(?:[[:xdigit:]]{8}(?:-[[:xdigit:]]{4}){3}-[[:xdigit:]]{12}|0\.\d{14,})\b`)
 
-// hideCards tries every sequence of whole groups, because an expiry date or another number may stand next to a card number.
+// hideCards looks at parts of each sequence of groups, because an expiry date or another number may stand next to a card number.
 func (t *text) hideCards() {
 	for at := range t.numbers() {
-		boundary := func(i int) bool { return i == 0 || i == len(at) || at[i] > at[i-1]+1 }
-		for start := 0; start+minCard <= len(at); start++ {
-			if !boundary(start) {
+		if len(at) < minCard {
+			continue
+		}
+		var unusual [][]int
+		groups, rest := t.groups(at), 0 // rest is the index of the first digit after the last card
+		for i, g := range groups {
+			if g.start < rest {
 				continue
 			}
-			for _, length := range t.cardLengths(at[start:]) {
-				end := start + length
-				if end > len(at) || !boundary(end) {
-					continue
-				}
-				if number := at[start:end]; t.passesLuhn(number) && !t.isList(number) && !t.isExempt(number[0]) {
-					t.hide(number[:len(number)-visible]...)
-				}
+			n := t.usualCard(at, groups[i:])
+			if n == 0 || g.start > rest && continuesBefore(groups, i, n) || t.continuesAfter(at, groups[i:], n) {
+				continue
+			}
+			unusual = t.appendCards(unusual, at[rest:g.start])
+			rest = groups[i+n-1].end
+			t.hide(at[g.start : rest-visible]...)
+		}
+		if unusual = t.appendCards(unusual, at[rest:]); len(unusual) > 0 && t.besideCardWord(at) {
+			for _, number := range unusual {
+				t.hide(number[:len(number)-visible]...)
 			}
 		}
 	}
+}
+
+// usualCard returns how many of the first groups are a card number that is unbroken or grouped as on a card, or 0.
+func (t *text) usualCard(at []int, groups []group) int {
+	if t.isCard(at[groups[0].start:groups[0].end]) {
+		return 1
+	}
+	for _, sizes := range cardGroupings {
+		if beginsWith(groups, sizes) && t.isCard(at[groups[0].start:groups[len(sizes)-1].end]) {
+			return len(sizes)
+		}
+	}
+	return 0
+}
+
+// continuesBefore reports whether the n groups from i on are the end of a longer number. The end of a date or a phone number does not count.
+func continuesBefore(groups []group, i, n int) bool {
+	endsOther := i > 1 && groups[i-2].size() < 4 && groups[i-1].sign != groups[i].sign // 12/2028, 555-0147
+	return continues(groups[i:i+n], groups[i].sign, groups[i-1]) && !endsOther
+}
+
+// continuesAfter reports whether the first n groups are the beginning of a longer number. An expiry date or another card does not count.
+func (t *text) continuesAfter(at []int, groups []group, n int) bool {
+	if n == len(groups) || !continues(groups[:n], groups[n].sign, groups[n]) {
+		return false
+	}
+	return !expiry.MatchString(string(t.folded[at[groups[n].start]:][:groups[n].size()])) && t.usualCard(at, groups[n:]) == 0
+}
+
+// expiry matches a month with its year, or a year.
+var expiry = regexp.MustCompile(`^(?:0[1-9]|1[0-2]|20)[23]\d$`)
+
+// appendCards appends the card numbers that consist of whole groups of any size.
+func (t *text) appendCards(cards [][]int, at []int) [][]int {
+	boundary := func(i int) bool { return i == 0 || i == len(at) || at[i] > at[i-1]+1 }
+	for start := 0; start+minCard <= len(at); start++ {
+		if !boundary(start) {
+			continue
+		}
+		for _, length := range t.cardLengths(at[start:]) {
+			if end := start + length; end <= len(at) && boundary(end) && t.isCard(at[start:end]) && !t.isList(at[start:end]) {
+				cards = append(cards, at[start:end])
+			}
+		}
+	}
+	return cards
+}
+
+func (t *text) isCard(at []int) bool {
+	return len(at) >= minCard && slices.Contains(t.cardLengths(at), len(at)) && t.passesLuhn(at) && !t.isExempt(at[0])
 }
 
 // isExempt reports whether a position is in a match of notCard.

@@ -3,6 +3,7 @@ package redact_test
 import (
 	"fmt"
 	"math/big"
+	"math/rand/v2"
 	"strconv"
 	"strings"
 	"testing"
@@ -27,6 +28,25 @@ func TestMask(t *testing.T) {
 		text, want string // # stands for a block; empty = unchanged
 	}{
 		{"expiry date behind it", both.Mask, "4111 1111 1111 1111 12/28", "#### #### #### 1111 12/28"},
+		{"a month that passes as its end", both.Mask, "4242 4242 4242 4242 12/28 123", "#### #### #### 4242 12/28 123"},
+		{"the same beside a word", both.Mask, "Visa 4242 4242 4242 4242 12/28 123", "Visa #### #### #### 4242 12/28 123"},
+		{"expiry date of four digits", both.Mask, "4111 1111 1111 1111 1228", "#### #### #### 1111 1228"},
+		{"expiry date before it", both.Mask, "12/2028 4111 1111 1111 1111", "12/2028 #### #### #### 1111"},
+		{"two cards in fours", both.Mask, "4111 1111 1111 1111 5555 5555 5555 4444", "#### #### #### 1111 #### #### #### 4444"},
+		{"unusual groups", both.Mask, "41111111 11111111", ""},
+		{"word before them", both.Mask, "My card no. is 41111111 11111111", "My card no. is ######## ####1111"},
+		{"word after them", both.Mask, "4111/1111/1111/1111 ist meine Kreditkarte", "####/####/####/1111 ist meine Kreditkarte"},
+		{"word without spaces", both.Mask, "我的卡号是41111111 11111111", "我的卡号是######## ####1111"},
+		{"word with a suffix", both.Mask, "رقم بطاقتي هو 41111111 11111111", "رقم بطاقتي هو ######## ####1111"},
+		{"part of another word", both.Mask, "Discard cardigans 41111111 11111111", ""},
+		{"word in another sentence", both.Mask, "My card failed. Orders 45203880, 45112754. The card is new", ""},
+		{"order numbers", both.Mask, "Orders 45203880, 45112754", ""},
+		{"order number and date", both.Mask, "Order 45842100 12.11.2026", ""},
+		{"phone numbers", both.Mask, "Call 415-555-0147 / 628-555-0137", ""},
+		{"order of a marketplace", both.Mask, "Order 406-3889445-9411007", ""},
+		{"parcel number", both.Mask, "Parcel 9400 1615 3877 6585 4518 35", ""},
+		{"French company number", both.Mask, "SIRET 381 925 186 00078", ""},
+		{"coordinates", both.Mask, "Leave it at 48.09913311568249, 11.17607996577931", ""},
 		{"like an IBAN of Iceland", cards.Mask, "is 4111 1111 1111 1111 exp 10/28 cvv 123", "is #### #### #### 1111 exp 10/28 cvv 123"},
 		{"like an IBAN of Norway", cards.Mask, "card no 4111 1111 1116 7006", "card no #### #### #### 7006"},
 		{"two cards", both.Mask, "5555555555554444 3782-822463-10005", "############4444 ####-######-#0005"},
@@ -44,7 +64,7 @@ func TestMask(t *testing.T) {
 		{"IMEI", both.Mask, "490154203237518", ""},
 		{"article number", both.Mask, "4222222222222", ""},
 		{"part of a longer number", both.Mask, "0041111111111111110000", ""},
-		{"prices", both.Mask, "42.42, 42.42, 42.42, 42.42", ""},
+		{"prices", both.Mask, "By card: 42.42, 42.42, 42.42, 42.42", ""},
 		{"IBAN", both.Mask, "DE89 3704 0044 0532 0130 00 thanks", "#### #### #### #### ##30 00 thanks"},
 		{"IBAN in lower case", both.Mask, "ibangb82west12345698765432", "iban##################5432"},
 		{"IBAN that is not asked for", cards.Mask, "DE89 3704 0044 0532 0130 00", ""},
@@ -109,10 +129,13 @@ func digits(s string) (n int) {
 	return n
 }
 
-func TestAtMostFourDigitsOfACardStay(t *testing.T) {
+func TestACardInAnyGroupsIsMaskedBesideAWord(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		around := rapid.StringMatching(`[xé号 0-9/]{0,12}`)
-		before, number, after := around.Draw(t, "before")+" ", written(t, card(t, 0)), " "+around.Draw(t, "after")
+		before, number, after := around.Draw(t, "before")+" card ", written(t, card(t, 0)), " "+around.Draw(t, "after")
+		if alone := number + after; both.Mask(alone) != alone {
+			t.Skip("the number, or a part of it, is in the usual groups")
+		}
 		got := []rune(both.Mask(before + number + after))
 		if len(got) != utf8.RuneCountInString(before+number+after) || digits(string(got[utf8.RuneCountInString(before):][:utf8.RuneCountInString(number)])) > 4 {
 			t.Fatalf("%q", string(got))
@@ -126,6 +149,62 @@ func TestAtMostFourDigitsOfACardStay(t *testing.T) {
 			}
 		}
 	})
+}
+
+// layout replaces each # of a format by the next digit.
+func layout(format, digits string) string {
+	for _, d := range digits {
+		format = strings.Replace(format, "#", string(d), 1)
+	}
+	return format
+}
+
+func TestACardInTheUsualGroupsKeepsItsLastFourDigits(t *testing.T) {
+	printed := map[int][]string{14: {"#### ###### ####"}, 15: {"#### ###### #####"}, 19: {"###### #############"}}
+	rapid.Check(t, func(t *rapid.T) {
+		number := card(t, 0)
+		n := len(number)
+		formats := append(printed[n], strings.Repeat("#", n))
+		if n <= 16 || cards.Mask(number[:16]) == number[:16] { // otherwise the fifth group counts as a security code
+			formats = append(formats, "#### #### #### #### ###"[:n+(n-1)/4])
+		}
+		separator := rapid.SampledFrom([]string{" ", "  ", "-", ".", " – ", "\u00a0", "\u200b", "** **", "ー"}).Draw(t, "separator")
+		format := rapid.SampledFrom([]string{"", "Use ", "Visa ", "12/28 ", "Order 45203880, "}).Draw(t, "before") +
+			strings.ReplaceAll(rapid.SampledFrom(formats).Draw(t, "format"), " ", separator) +
+			rapid.StringMatching(`( 0[1-9]/[23]\d)?( \d{3})?`).Draw(t, "after")
+		if got, want := cards.Mask(layout(format, number)), layout(format, strings.Repeat("▇", n-4)+number[n-4:]); got != want {
+			t.Fatalf("got %q, want %q", got, want)
+		}
+	})
+}
+
+// All numbers begin as cards do, which is the worst case. Four groups of four digits with only spaces between them cannot be told from a card.
+func TestListsOfShortNumbersStay(t *testing.T) {
+	formats := []string{
+		"###-###-####", "(###) ###-####", "+## ### #######", "## ## ## ## ##", "### ### ###", "#### ####", "####-####", "#### ######",
+		"#### #### ####", "### #### ####", "#### ### ###", "##.##.####", "###.##",
+	}
+	for n := 1; n < 13; n++ {
+		formats = append(formats, strings.Repeat("#", n))
+	}
+	separators := []string{" ", ", ", ",", "; ", " / ", "\n", "\n- "}
+	const lists = 100_000
+	random, touched, total := rand.New(rand.NewPCG(1, 2)), map[string]int{}, 0
+	for range lists {
+		format, separator := formats[random.IntN(len(formats))], separators[random.IntN(len(separators))]
+		numbers := make([]string, 2+random.IntN(7))
+		for i := range numbers {
+			numbers[i] = layout(format, strconv.FormatInt(3e11+random.Int64N(4e11), 10))
+		}
+		if list := "Orders " + strings.Join(numbers, separator); cards.Mask(list) != list {
+			touched[strconv.Quote(format+separator)]++
+			total++
+		}
+	}
+	t.Logf("%d of %d lists were touched: %v", total, lists, touched)
+	if total*1000 >= lists {
+		t.Error("that is 0.1 % or more")
+	}
 }
 
 func TestANumberWithAWrongCheckDigitStays(t *testing.T) {
