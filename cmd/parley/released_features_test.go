@@ -39,7 +39,7 @@ func (r *releasedRead) await(t *testing.T, base, admin string) {
 	for tick := time.Tick(100 * time.Millisecond); ; <-tick {
 		ok, code := r.send(t, base, admin)
 		if r.Cmd == "audit" {
-			dropNewEntries(ok)
+			dropNewEntries(r.OK, ok)
 			useTimesOfNotes(r.OK, ok)
 		}
 		if code == r.Code && len(differences("", r.OK, ok)) == 0 {
@@ -54,11 +54,13 @@ func (r *releasedRead) await(t *testing.T, base, admin string) {
 }
 
 // dropNewEntries removes the entries from a page of the audit log that this version derives from old events, and version 0.2.0 did not.
-func dropNewEntries(got any) {
-	if entries, ok := at(got, "entries").([]any); ok {
-		items(got)["entries"] = slices.DeleteFunc(entries, func(e any) bool {
-			return at(e, "kind") == "sign_in" || at(e, "kind") == "ban" || at(e, "did") == "deleted_message"
-		})
+func dropNewEntries(recorded, got any) {
+	isNew := func(e any) bool {
+		return at(e, "kind") == "sign_in" || at(e, "kind") == "ban" || at(e, "did") == "deleted_message"
+	}
+	was, _ := at(recorded, "entries").([]any)
+	if entries, ok := at(got, "entries").([]any); ok && !slices.ContainsFunc(was, isNew) {
+		items(got)["entries"] = slices.DeleteFunc(entries, isNew)
 	}
 }
 
@@ -170,7 +172,7 @@ func (c *releasedCentre) populateVersion3(t *testing.T, base string, marta *reco
 	// Later activity changes none of these answers: not eva, not timers, and not the erasure of hans's conversation after 30 days.
 	until := time.Now().UnixMilli() + 1
 	anna := contact(c.Customers[0])
-	c.Reads = []*releasedRead{
+	c.Reads = append(c.Reads, []*releasedRead{
 		{Cmd: "audit", Body: map[string]any{"until": until, "limit": 200}},
 		{Cmd: "erasures", Body: map[string]any{"until": until}},
 		{Cmd: "answers", Body: map[string]any{"query": "guarantee"}},
@@ -186,20 +188,21 @@ func (c *releasedCentre) populateVersion3(t *testing.T, base string, marta *reco
 		{Cmd: "history", Body: map[string]any{"conv": iris.Conv}, Auth: iris.auth()},
 		{Cmd: "history", Body: map[string]any{"conv": hans.Conv}, Auth: hans.auth()},
 		{Cmd: "start", Body: map[string]any{"name": "kurt", "email": "kurt@nordlicht.example", "text": "Watches"}, Auth: kurt.auth()},
-	}
+	}...)
 	erased := releasedRead{Cmd: "erasures", Body: map[string]any{}, OK: map[string]any{"erasures": []any{map[string]any{"done": true}}}}
 	erased.await(t, base, admin)
 }
 
 // noteReads records the answers to the reads when they have not changed for some seconds. It leaves out opaque cursors, prose,
-// and what depends on the nodes, the backups or the time. The uses of a canned response are stored later, so the backup lacks them.
+// lists of options, and what depends on the nodes, the backups or the time.
+// The uses of a canned response are stored later, so the backup lacks them.
 func (c *releasedCentre) noteReads(t *testing.T, base string) {
 	admin := c.token(t, base, "lindiwe")
 	for tick, changed := time.Tick(3*time.Second), true; changed; <-tick {
 		changed = false
 		for _, r := range c.Reads {
 			ok, code := r.send(t, base, admin)
-			dropFields(ok, "cursor", "definition", "nodes", "backups", "incomplete", "uses")
+			dropFields(ok, "cursor", "definition", "nodes", "backups", "incomplete", "uses", "acted", "fields", "types", "permissions", "version", "last_used_at")
 			changed = changed || code != r.Code || len(differences("", ok, r.OK)) > 0 || at(ok, "partial") != nil || at(ok, "behind") != nil
 			r.OK, r.Code = ok, code
 		}

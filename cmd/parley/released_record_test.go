@@ -11,6 +11,8 @@ import (
 	"testing"
 	"time"
 
+	"filippo.io/age"
+
 	"parley/bench"
 	"parley/client"
 	"parley/cluster/journal"
@@ -53,12 +55,20 @@ func awaitVersion(t *testing.T, n *program) int {
 // recordCentre records a data folder, a backup, and the answers about them.
 func recordCentre(t *testing.T, r releasedProgram) {
 	dir := filepath.Join(t.TempDir(), "centre")
+	if r.clusterVersion >= 4 {
+		allowLoopback(t)
+	}
 	// The certificates outlast the tests, because a program may refuse a node with an expired one.
 	runProgram(t, *recordWith, "cluster", "init-keys", "--dir", filepath.Join(dir, "keys"), "--name", "a", "--lasts", "876000h")
 	n := startProgram(t, *recordWith, dir, "--join", "", "--demo")
 	c := &releasedCentre{Password: "a long enough password", Files: map[string][]byte{}}
 	awaitVersion(t, n)
-	c.populate(t, n, r)
+	if r.clusterVersion >= 4 {
+		c.recordChunkedBackups(t, n, dir, r, func() { c.populate(t, n, r) })
+		packFolder(t, exportWith(t, *recordWith, n.at.URL, c.Credentials["key"].Token), r.file(releasedExport))
+	} else {
+		c.populate(t, n, r)
+	}
 	backups := t.TempDir()
 	runProgram(t, *recordWith, "backup", "create", "--ops", n.ops(), "--data", dir, "--to", backups)
 	packFolder(t, onlyEntry(t, backups), r.file(releasedBackup))
@@ -80,6 +90,20 @@ func recordCentre(t *testing.T, r releasedProgram) {
 		err = os.WriteFile(r.file(releasedAnswers), append(text, '\n'), 0o644)
 	}
 	do(t, err)
+}
+
+// recordChunkedBackups records an incremental backup before a change, and one after it.
+func (c *releasedCentre) recordChunkedBackups(t *testing.T, n *program, dir string, r releasedProgram, change func()) {
+	key, err := age.GenerateX25519Identity()
+	do(t, err)
+	backups := t.TempDir()
+	create := []string{"backup", "create", "--json", "--ops", n.ops(), "--data", dir, "--to", backups, "--incremental", "--recipient", key.Recipient().String()}
+	runProgram(t, *recordWith, create...)
+	change()
+	var created struct{ Name string }
+	do(t, json.Unmarshal(runProgram(t, *recordWith, create...), &created))
+	c.Backup, c.Identity = filepath.Base(created.Name), key.String()
+	packFolder(t, backups, r.file(releasedChunks))
 }
 
 // populate creates a centre with conversations in every status: anna's is closed and has files and notes, bea's is open,
@@ -115,6 +139,9 @@ func (c *releasedCentre) populate(t *testing.T, n *program, r releasedProgram) {
 	do(t, marta.conn.Do(ctx, "send", map[string]any{"conv": carl.Conv, "text": "We do"}, nil))
 	do(t, marta.conn.Do(ctx, "resolve", map[string]any{"conv": carl.Conv}, nil))
 
+	if r.clusterVersion >= 4 {
+		c.populateVersion4(t, base)
+	}
 	if r.clusterVersion >= 3 {
 		c.populateVersion3(t, base, marta)
 	}

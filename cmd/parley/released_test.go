@@ -20,6 +20,7 @@ import (
 
 	"parley/client"
 	"parley/demo"
+	"parley/engine/entity"
 	"parley/engine/id"
 	"parley/gateway/protocol"
 	"parley/internal/testlevel"
@@ -32,7 +33,7 @@ type releasedProgram struct {
 }
 
 // releases are all releases, the oldest first.
-var releases = []releasedProgram{{"0.1.0", 2}, {"0.2.0", 3}}
+var releases = []releasedProgram{{"0.1.0", 2}, {"0.2.0", 3}, {"0.3.0", 4}}
 
 // file returns the path of one of the release's fixtures.
 func (r releasedProgram) file(name string) string {
@@ -40,9 +41,14 @@ func (r releasedProgram) file(name string) string {
 }
 
 // eachRelease runs a subtest for each release.
-func eachRelease(t *testing.T, test func(*testing.T, releasedProgram)) {
+func eachRelease(t *testing.T, test func(*testing.T, releasedProgram)) { eachReleaseSince(t, 0, test) }
+
+// eachReleaseSince leaves out the releases before a cluster version.
+func eachReleaseSince(t *testing.T, clusterVersion int, test func(*testing.T, releasedProgram)) {
 	for _, r := range releases {
-		t.Run(r.name, func(t *testing.T) { test(t, r) })
+		if r.clusterVersion >= clusterVersion {
+			t.Run(r.name, func(t *testing.T) { test(t, r) })
+		}
 	}
 }
 
@@ -51,6 +57,10 @@ const (
 	releasedFolder  = "folder.tar.gz"
 	releasedBackup  = "backup.tar.gz"
 	releasedAnswers = "answers.json"
+
+	// Since cluster version 4:
+	releasedChunks = "chunked.tar.gz" // a destination with two encrypted incremental backups
+	releasedExport = "export.tar.gz"
 )
 
 // releasedCentre has the answers of the released program about the contact centre in the fixtures.
@@ -60,6 +70,11 @@ type releasedCentre struct {
 	Files     map[string][]byte   `json:"files"` // files by hash
 	Config    map[string]any      `json:"config"`
 	Reads     []*releasedRead     `json:"reads,omitempty"`
+
+	// Since cluster version 4:
+	Credentials map[string]protocol.Credentials `json:"credentials,omitempty"` // of webhook, bot, channel and key
+	Backup      string                          `json:"backup,omitempty"`      // name of the newer chunked backup
+	Identity    string                          `json:"identity,omitempty"`    // private key of the chunked backups
 }
 
 // releasedCustomer is a customer with one conversation.
@@ -118,8 +133,10 @@ func folderGoesOn(t *testing.T, r releasedProgram) {
 	if v := clusterVersion(t, "parley", n); v != r.clusterVersion {
 		t.Errorf("the cluster is at version %d, was at %d", v, r.clusterVersion)
 	}
-	runProgram(t, "parley", "cluster", "raise-version", "--ops", n.ops())
-	c.useVersion3(t, n.at.URL, "frida")
+	if r.clusterVersion < entity.Version {
+		runProgram(t, "parley", "cluster", "raise-version", "--ops", n.ops())
+		c.useVersion3(t, n.at.URL, "frida")
+	}
 	backups := t.TempDir()
 	runProgram(t, "parley", "backup", "create", "--ops", n.ops(), "--data", dir, "--to", backups)
 	runProgram(t, "parley", "backup", "verify", onlyEntry(t, backups))
@@ -153,8 +170,24 @@ func TestReleasedBackupIsRestored(t *testing.T) { eachRelease(t, backupIsRestore
 func backupIsRestored(t *testing.T, r releasedProgram) {
 	c, dir := readReleased(t, r), t.TempDir()
 	unpack(t, r.file(releasedBackup), filepath.Join(dir, "backup"))
-	runProgram(t, "parley", "restore", filepath.Join(dir, "backup"), "--data", filepath.Join(dir, "new"), "--name", "new")
-	n := startProgram(t, "parley", filepath.Join(dir, "new"))
+	c.restore(t, filepath.Join(dir, "backup"))
+}
+
+// So can an encrypted backup that shares its chunks with an earlier one.
+func TestReleasedChunkedBackupIsRestored(t *testing.T) {
+	eachReleaseSince(t, 4, func(t *testing.T, r releasedProgram) {
+		c, dir, identity := readReleased(t, r), t.TempDir(), filepath.Join(t.TempDir(), "identity")
+		unpack(t, r.file(releasedChunks), dir)
+		do(t, os.WriteFile(identity, []byte(c.Identity), 0o600))
+		c.restore(t, filepath.Join(dir, c.Backup), "--identity", identity)
+	})
+}
+
+// restore restores a backup, and compares the result with the recorded centre.
+func (c *releasedCentre) restore(t *testing.T, backup string, flags ...string) {
+	dir := filepath.Join(t.TempDir(), "new")
+	runProgram(t, "parley", append([]string{"restore", backup, "--data", dir, "--name", "new"}, flags...)...)
+	n := startProgram(t, "parley", dir)
 	c.Customers = slices.DeleteFunc(c.Customers, func(v *releasedCustomer) bool { return v.Late })
 	c.compare(t, n.at.URL)
 	n.stop(t)

@@ -27,7 +27,7 @@ func TestMain(m *testing.M) {
 	testscript.Main(m, map[string]func(){
 		"parley":          parley,
 		"parley-next":     func() { next(); parley() },
-		"parley-previous": func() { newestVersion = 2; parley() },
+		"parley-version2": func() { newestVersion = 2; parley() },
 		"parley-pod":      func() { useDNS(os.Getenv("POD_DNS")); parley() },
 		"parley-hour-ahead": func() { // of the machine's clock
 			clock.last.Store(&clockReading{at: time.Now().UTC().Add(time.Hour), ahead: time.Hour})
