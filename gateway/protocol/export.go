@@ -64,7 +64,9 @@ type DataSetAside struct {
 	ID      string `json:"id" doc:"for set_aside_original"`
 	At      int64  `json:"at"`
 	Email   string `json:"email,omitempty" doc:"of the sender"`
+	Name    string `json:"name,omitempty" doc:"of the sender"`
 	Subject string `json:"subject,omitempty"`
+	Preview string `json:"preview,omitempty" doc:"the beginning of the text"`
 	Size    int64  `json:"size" doc:"bytes"`
 }
 

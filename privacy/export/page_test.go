@@ -24,7 +24,7 @@ func TestAPageShowsEverything(t *testing.T) {
 			EarlierNames: []string{v("earlier name")}, EarlierEmails: []string{v("earlier email")}, EarlierAttributes: values("earlier attribute"),
 		},
 		Records:  []protocol.DataRecord{{Relation: "merged", Name: v("merged")}, {Relation: "signed_in", Name: v("signed in")}},
-		SetAside: []protocol.DataSetAside{{At: 1, Email: "ann@example.org", Subject: "Away", Size: 900}},
+		SetAside: []protocol.DataSetAside{{At: 1, Email: "ann@example.org", Name: v("sender"), Subject: "Away", Preview: v("preview"), Size: 900}},
 		Bans:     []protocol.DataBan{{Reason: v("reason"), Range: v("range"), Until: 1}, {EndedAt: 1}},
 		Conversations: []protocol.DataConversation{{Kind: "live"}, {
 			Kind: "ticket", EndedAt: 1, DeletedAt: 1, Inbox: v("inbox"), Queue: v("queue"), Name: v("given name"), Email: v("given email"), Subject: v("subject"), Topic: v("topic"),

@@ -27,7 +27,7 @@ func (c *collector) addSetAside(ctx context.Context) error {
 		}
 		for _, m := range page.GetMails() {
 			c.data.SetAside = append(c.data.SetAside, protocol.DataSetAside{
-				ID: id.Format(id.SetAside, id.FromBytes(m.Id)), At: m.At, Email: m.Address, Subject: m.Subject, Size: m.Size,
+				ID: id.Format(id.SetAside, id.FromBytes(m.Id)), At: m.At, Email: m.Address, Name: m.Name, Subject: m.Subject, Preview: m.Preview, Size: m.Size,
 			})
 			before = m.Seq
 		}

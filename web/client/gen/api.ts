@@ -7610,6 +7610,10 @@ export interface components {
             email?: string;
             /** @description for set_aside_original */
             id: string;
+            /** @description of the sender */
+            name?: string;
+            /** @description the beginning of the text */
+            preview?: string;
             /**
              * Format: int64
              * @description bytes
