@@ -79,11 +79,10 @@ func decodeAnswer(data []byte, reply func() event.Message) actors.Answer {
 // RedactAnswer removes the texts from the reply in a stored answer, and reports whether there were any.
 func RedactAnswer(data []byte, kind *entity.Type) (redacted []byte, changed bool) {
 	a := decodeAnswer(data, kind.Reply)
-	reply, ok := a.Reply.(proto.Message)
-	if !ok || a.Refusal != nil {
+	if _, ok := a.Reply.(proto.Message); !ok || a.Refusal != nil {
 		return data, false
 	}
-	entity.Redact(reply, nil, nil)
+	entity.Redact(a.Reply)
 	redacted = encodeAnswer(a)
 	return redacted, !bytes.Equal(redacted, data)
 }

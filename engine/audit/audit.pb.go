@@ -12,6 +12,7 @@ import (
 	event "parley/engine/event"
 	agt "parley/engine/msg/agt"
 	cfg "parley/engine/msg/cfg"
+	_ "parley/engine/sensitive"
 	reflect "reflect"
 	sync "sync"
 	unsafe "unsafe"
@@ -1104,7 +1105,7 @@ var File_engine_audit_audit_proto protoreflect.FileDescriptor
 
 const file_engine_audit_audit_proto_rawDesc = "" +
 	"\n" +
-	"\x18engine/audit/audit.proto\x12\fparley.audit\x1a\x18engine/event/event.proto\x1a\x18engine/msg/agt/agt.proto\x1a\x18engine/msg/cfg/cfg.proto\"\x93\x04\n" +
+	"\x18engine/audit/audit.proto\x12\fparley.audit\x1a\x18engine/event/event.proto\x1a\x18engine/msg/agt/agt.proto\x1a\x18engine/msg/cfg/cfg.proto\x1a engine/sensitive/sensitive.proto\"\x99\x04\n" +
 	"\x05Entry\x12\x0e\n" +
 	"\x02at\x18\x01 \x01(\x03R\x02at\x12\x16\n" +
 	"\x06entity\x18\x02 \x01(\fR\x06entity\x12\x10\n" +
@@ -1112,8 +1113,8 @@ const file_engine_audit_audit_proto_rawDesc = "" +
 	"\x02by\x18\x04 \x01(\v2\x13.parley.event.ActorR\x02by\x12+\n" +
 	"\x04kind\x18\x05 \x01(\x0e2\x17.parley.audit.EntryKindR\x04kind\x12)\n" +
 	"\x06before\x18\x06 \x01(\v2\x11.parley.cfg.EventR\x06before\x12'\n" +
-	"\x05after\x18\a \x01(\v2\x11.parley.cfg.EventR\x05after\x12\x18\n" +
-	"\asecrets\x18\b \x03(\tR\asecrets\x12)\n" +
+	"\x05after\x18\a \x01(\v2\x11.parley.cfg.EventR\x05after\x12\x1e\n" +
+	"\asecrets\x18\b \x03(\tB\x04\x80\xb5\x18\x01R\asecrets\x12)\n" +
 	"\x05state\x18\t \x01(\v2\x13.parley.audit.StateR\x05state\x12+\n" +
 	"\x04deed\x18\n" +
 	" \x01(\v2\x17.parley.agt.AuditActionR\x04deed\x12/\n" +
@@ -1131,10 +1132,10 @@ const file_engine_audit_audit_proto_rawDesc = "" +
 	"\rMAIL_ACCEPTED\x10\x01\x12\x0f\n" +
 	"\vMAIL_ERASED\x10\x02\x12\x13\n" +
 	"\x0fSENDER_ACCEPTED\x10\x03\x12\x12\n" +
-	"\x0eSENDER_REMOVED\x10\x04\"\x9a\x02\n" +
+	"\x0eSENDER_REMOVED\x10\x04\"\xa0\x02\n" +
 	"\x06SignIn\x12-\n" +
-	"\x04type\x18\x01 \x01(\x0e2\x19.parley.audit.SignIn.TypeR\x04type\x12\x18\n" +
-	"\aaddress\x18\x02 \x01(\tR\aaddress\x12\x1a\n" +
+	"\x04type\x18\x01 \x01(\x0e2\x19.parley.audit.SignIn.TypeR\x04type\x12\x1e\n" +
+	"\aaddress\x18\x02 \x01(\tB\x04\x80\xb5\x18\x04R\aaddress\x12\x1a\n" +
 	"\battempts\x18\x03 \x01(\rR\battempts\"\xaa\x01\n" +
 	"\x04Type\x12\x0e\n" +
 	"\n" +
@@ -1153,11 +1154,11 @@ const file_engine_audit_audit_proto_rawDesc = "" +
 	"\"3\n" +
 	"\x03Ban\x12\x16\n" +
 	"\x06lifted\x18\x01 \x01(\bR\x06lifted\x12\x14\n" +
-	"\x05until\x18\x02 \x01(\x03R\x05until\"\x81\x02\n" +
+	"\x05until\x18\x02 \x01(\x03R\x05until\"\x87\x02\n" +
 	"\aContent\x12.\n" +
 	"\x04type\x18\x01 \x01(\x0e2\x1a.parley.audit.Content.TypeR\x04type\x124\n" +
-	"\x06change\x18\x02 \x01(\x0e2\x1c.parley.audit.Content.ChangeR\x06change\x12\x12\n" +
-	"\x04name\x18\x03 \x01(\tR\x04name\"9\n" +
+	"\x06change\x18\x02 \x01(\x0e2\x1c.parley.audit.Content.ChangeR\x06change\x12\x18\n" +
+	"\x04name\x18\x03 \x01(\tB\x04\x80\xb5\x18\x01R\x04name\"9\n" +
 	"\x04Type\x12\x0e\n" +
 	"\n" +
 	"TYPE_UNSET\x10\x00\x12\v\n" +
@@ -1169,11 +1170,11 @@ const file_engine_audit_audit_proto_rawDesc = "" +
 	"\fCHANGE_UNSET\x10\x00\x12\v\n" +
 	"\aCREATED\x10\x01\x12\v\n" +
 	"\aCHANGED\x10\x02\x12\v\n" +
-	"\aDELETED\x10\x03\"a\n" +
+	"\aDELETED\x10\x03\"g\n" +
 	"\x05State\x12\x0e\n" +
 	"\x02at\x18\x01 \x01(\x03R\x02at\x120\n" +
-	"\bpresence\x18\x02 \x01(\x0e2\x14.parley.agt.PresenceR\bpresence\x12\x16\n" +
-	"\x06reason\x18\x03 \x01(\tR\x06reason\"\xb8\x01\n" +
+	"\bpresence\x18\x02 \x01(\x0e2\x14.parley.agt.PresenceR\bpresence\x12\x1c\n" +
+	"\x06reason\x18\x03 \x01(\tB\x04\x80\xb5\x18\x01R\x06reason\"\xb8\x01\n" +
 	"\x05Query\x12\x16\n" +
 	"\x06shards\x18\x01 \x03(\rR\x06shards\x12-\n" +
 	"\x05kinds\x18\x02 \x03(\x0e2\x17.parley.audit.EntryKindR\x05kinds\x12\x10\n" +

@@ -4,43 +4,36 @@ package audit
 import (
 	"crypto/sha256"
 	"encoding/hex"
+	"maps"
 	"slices"
+	"strings"
 
 	"google.golang.org/protobuf/proto"
 	"google.golang.org/protobuf/reflect/protoreflect"
 
-	"parley/engine/centre"
 	"parley/engine/event"
 	"parley/engine/msg/cfg"
+	"parley/engine/sensitive"
 )
 
 // Configured returns the entry of a change of the configuration. before is what Configured returned as now for the same object earlier,
 // or nil for a new one. Neither the entry nor now contains a secret.
 func Configured(e *event.Event, before *cfg.Event) (entry *Entry, now *cfg.Event) {
 	now = proto.CloneOf(e.Body.(*cfg.Event))
-	for _, secret := range secretsOf(now) {
-		if *secret != "" { // the hash is only compared with others
-			hash := sha256.Sum256([]byte(*secret))
-			*secret = hex.EncodeToString(hash[:])
-		}
-	}
+	replaceSecrets(Object(now), "", func(_, secret string) string {
+		hash := sha256.Sum256([]byte(secret)) // it is only compared with others
+		return hex.EncodeToString(hash[:])
+	})
 	entry = entryOf(e, EntryKind_SETTINGS)
 	entry.Before, entry.After = proto.CloneOf(before), proto.CloneOf(now)
-	old, present := secretsOf(entry.Before), secretsOf(entry.After)
+	old, present := takeSecrets(entry.Before), takeSecrets(entry.After)
 	for name, is := range present {
-		if was := old[name]; *is != "" && (was == nil || *was != *is) || *is == "" && was != nil && *was != "" {
+		if old[name] != is {
 			entry.Secrets = append(entry.Secrets, name)
 		}
+		delete(old, name)
 	}
-	for name, was := range old {
-		if present[name] == nil && *was != "" {
-			entry.Secrets = append(entry.Secrets, name)
-		}
-		*was = ""
-	}
-	for _, secret := range present {
-		*secret = ""
-	}
+	entry.Secrets = slices.AppendSeq(entry.Secrets, maps.Keys(old))
 	slices.Sort(entry.Secrets)
 	changed := onlyChanges(Object(entry.Before), Object(entry.After))
 	if (now.GetAgentPut() != nil || now.GetTeamPut() != nil || now.GetRolePut() != nil) && slices.ContainsFunc(changed, isRight) || now.GetApiKeyPut() != nil || now.GetIntegrationPut() != nil {
@@ -91,44 +84,29 @@ func onlyChanges(before, after protoreflect.Message) (changed []protoreflect.Nam
 	return changed
 }
 
-// secretsOf returns the secrets of an object by their names in the protocol.
-func secretsOf(e *cfg.Event) map[string]*string {
-	all := map[string]*string{}
-	if k := e.GetIdentityKeyPut(); k != nil {
-		all["secret"], all["keys"] = &k.Secret, &k.Keys
-	}
-	if s := e.GetSignInPut(); s != nil {
-		all["client_secret"] = &s.ClientSecret
-	}
-	if k := e.GetApiKeyPut(); k != nil {
-		all["token"] = &k.TokenHash
-	}
-	if i := e.GetIntegrationPut(); i != nil {
-		all["url"] = &i.Url // it may contain a token
-		if w := i.GetConnector().GetWhatsapp(); w != nil {
-			all["connector.whatsapp.access_token"], all["connector.whatsapp.app_secret"] = &w.AccessToken, &w.AppSecret
-		}
-	}
-	if a := e.GetIntegrationPut().GetBot().GetAssistant(); a != nil {
-		all["model.url"], all["model.key"] = &a.Url, &a.Key
-	}
-	m := e.GetMailboxPut()
-	server := func(name string, s *centre.MailServer) {
-		if s == nil {
-			return
-		}
-		all[name+".password"] = &s.Password
-		if o := s.Oauth; o != nil {
-			all[name+".oauth.client_secret"], all[name+".oauth.refresh_token"] = &o.ClientSecret, &o.RefreshToken
-		}
-	}
-	server("smtp", m.GetSmtp().GetServer())
-	server("imap", m.GetImap().GetServer())
-	if s := m.GetSmtp(); s != nil {
-		all["smtp.dkim_key"] = &s.DkimKey
-	}
-	if p := m.GetPush(); p != nil {
-		all["push.secret"] = &p.Secret
-	}
+// protocolNames converts the path of a stored field to that in the protocol.
+var protocolNames = strings.NewReplacer("token_hash", "token", "bot.assistant.", "model.", ".server.", ".")
+
+// takeSecrets removes the secrets from an object, and returns them by their names in the protocol.
+func takeSecrets(e *cfg.Event) map[string]string {
+	all := map[string]string{}
+	replaceSecrets(Object(e), "", func(path, secret string) string {
+		all[protocolNames.Replace(path)] = secret
+		return ""
+	})
 	return all
+}
+
+// replaceSecrets replaces each secret that is set in an object, which may be nil. Lists contain none.
+func replaceSecrets(m protoreflect.Message, prefix string, replace func(path, secret string) string) {
+	if m == nil {
+		return
+	}
+	for f, v := range m.Range {
+		if inner, ok := v.Interface().(protoreflect.Message); ok {
+			replaceSecrets(inner, prefix+string(f.Name())+".", replace)
+		} else if sensitive.Of(f) == sensitive.Class_SECRET {
+			m.Set(f, protoreflect.ValueOfString(replace(prefix+string(f.Name()), v.String())))
+		}
+	}
 }

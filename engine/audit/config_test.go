@@ -1,7 +1,6 @@
 package audit_test
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -14,13 +13,12 @@ import (
 	"parley/engine/centre"
 	"parley/engine/event"
 	"parley/engine/msg/cfg"
+	"parley/engine/sensitive"
 )
-
-var secret = regexp.MustCompile(`password|secret|(refresh|access)_token|_key$|^keys$`)
 
 var integrationKinds = (&centre.Integration{}).ProtoReflect().Descriptor().Oneofs().ByName("kind")
 
-// fill sets everything that is called a secret, also in the messages inside, and returns how much that is. Of an integration's kinds it
+// fill sets every secret, also in the messages inside, and returns their number. Of an integration's kinds it
 // sets only the named one, because each replaces the other.
 func fill(m protoreflect.Message, kind protoreflect.Name, value string) (n int) {
 	fields := m.Descriptor().Fields()
@@ -29,7 +27,7 @@ func fill(m protoreflect.Message, kind protoreflect.Name, value string) (n int) 
 		case f.IsList(), f.ContainingOneof() == integrationKinds && f.Name() != kind:
 		case f.Kind() == protoreflect.MessageKind:
 			n += fill(m.Mutable(f).Message(), kind, value)
-		case f.Kind() == protoreflect.StringKind && (secret.MatchString(string(f.Name())) || f.FullName() == "parley.centre.Assistant.key"):
+		case sensitive.Of(f) == sensitive.Class_SECRET:
 			m.Set(f, protoreflect.ValueOfString(value))
 			n++
 		}

@@ -35,7 +35,7 @@ func Type() entity.Type {
 		EmptyView:  func() event.Message { return &ban.View{} },
 		View:       func(m entity.Machine, _ id.ID, _ *centre.Config) event.Message { return m.(*State).View() },
 		Since:      entity.SinceOf(&ban.Event{}, map[protoreflect.Name]uint32{"banned": 3, "lifted": 3, "redacted": 3}),
-		Redact:     redact,
+		Redact:     entity.Redact,
 	}
 }
 

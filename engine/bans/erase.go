@@ -4,10 +4,8 @@ import (
 	"slices"
 
 	"google.golang.org/protobuf/proto"
-	"google.golang.org/protobuf/reflect/protoreflect"
 
 	"parley/engine/entity"
-	"parley/engine/event"
 	"parley/engine/id"
 	"parley/engine/msg/ban"
 )
@@ -29,8 +27,4 @@ func (s *State) erase(c *ban.Same, env *entity.Env) (out entity.Outcome) {
 	out.Events = append(out.Events, entity.New{Body: &ban.Event{Body: &ban.Event_Redacted{Redacted: &ban.Redacted{}}}})
 	out.Effects = []entity.Send{{Target: id.Ref{Kind: id.Erasure}, Body: &entity.Erase{Upto: env.Seq, Reason: "with a customer"}}}
 	return out
-}
-
-func redact(body event.Message) {
-	entity.Redact(body.(*ban.Event), []protoreflect.FullName{"parley.ban.Ban.range"}, nil)
 }

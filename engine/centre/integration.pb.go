@@ -9,6 +9,7 @@ package centre
 import (
 	protoreflect "google.golang.org/protobuf/reflect/protoreflect"
 	protoimpl "google.golang.org/protobuf/runtime/protoimpl"
+	_ "parley/engine/sensitive"
 	reflect "reflect"
 	sync "sync"
 	unsafe "unsafe"
@@ -716,11 +717,11 @@ var File_engine_centre_integration_proto protoreflect.FileDescriptor
 
 const file_engine_centre_integration_proto_rawDesc = "" +
 	"\n" +
-	"\x1fengine/centre/integration.proto\x12\rparley.centre\"\xf1\x02\n" +
+	"\x1fengine/centre/integration.proto\x12\rparley.centre\x1a engine/sensitive/sensitive.proto\"\xfd\x02\n" +
 	"\vIntegration\x12\x0e\n" +
-	"\x02id\x18\x01 \x01(\fR\x02id\x12\x12\n" +
-	"\x04name\x18\x02 \x01(\tR\x04name\x12\x10\n" +
-	"\x03url\x18\x03 \x01(\tR\x03url\x12\x1a\n" +
+	"\x02id\x18\x01 \x01(\fR\x02id\x12\x18\n" +
+	"\x04name\x18\x02 \x01(\tB\x04\x80\xb5\x18\x01R\x04name\x12\x16\n" +
+	"\x03url\x18\x03 \x01(\tB\x04\x80\xb5\x18\x05R\x03url\x12\x1a\n" +
 	"\bdisabled\x18\x04 \x01(\bR\bdisabled\x12\x18\n" +
 	"\adeleted\x18\x05 \x01(\bR\adeleted\x12*\n" +
 	"\x05salts\x18\x06 \x01(\v2\x14.parley.centre.SaltsR\x05salts\x122\n" +
@@ -733,38 +734,38 @@ const file_engine_centre_integration_proto_rawDesc = "" +
 	"\x05Salts\x12\x18\n" +
 	"\acurrent\x18\x01 \x01(\fR\acurrent\x12\x1a\n" +
 	"\bprevious\x18\x02 \x01(\fR\bprevious\x12%\n" +
-	"\x0eprevious_until\x18\x03 \x01(\x03R\rpreviousUntil\"w\n" +
-	"\aWebhook\x12\x16\n" +
-	"\x06events\x18\x01 \x03(\tR\x06events\x12\x14\n" +
+	"\x0eprevious_until\x18\x03 \x01(\x03R\rpreviousUntil\"\x83\x01\n" +
+	"\aWebhook\x12\x1c\n" +
+	"\x06events\x18\x01 \x03(\tB\x04\x80\xb5\x18\x01R\x06events\x12\x14\n" +
 	"\x05notes\x18\x02 \x01(\bR\x05notes\x12\x1d\n" +
 	"\n" +
-	"stopped_at\x18\x03 \x01(\x03R\tstoppedAt\x12\x1f\n" +
-	"\vstopped_why\x18\x04 \x01(\tR\n" +
+	"stopped_at\x18\x03 \x01(\x03R\tstoppedAt\x12%\n" +
+	"\vstopped_why\x18\x04 \x01(\tB\x04\x80\xb5\x18\x01R\n" +
 	"stoppedWhy\"]\n" +
 	"\x03Bot\x12\x1d\n" +
 	"\n" +
 	"timeout_ms\x18\x01 \x01(\x03R\ttimeoutMs\x127\n" +
-	"\tassistant\x18\xa4\b \x01(\v2\x18.parley.centre.AssistantR\tassistant\"\xcc\x01\n" +
-	"\tAssistant\x12\x10\n" +
-	"\x03url\x18\x01 \x01(\tR\x03url\x12\x14\n" +
-	"\x05model\x18\x02 \x01(\tR\x05model\x12\x10\n" +
-	"\x03key\x18\x03 \x01(\tR\x03key\x12\"\n" +
-	"\finstructions\x18\x04 \x01(\tR\finstructions\x12\x1b\n" +
+	"\tassistant\x18\xa4\b \x01(\v2\x18.parley.centre.AssistantR\tassistant\"\xe4\x01\n" +
+	"\tAssistant\x12\x16\n" +
+	"\x03url\x18\x01 \x01(\tB\x04\x80\xb5\x18\x05R\x03url\x12\x1a\n" +
+	"\x05model\x18\x02 \x01(\tB\x04\x80\xb5\x18\x01R\x05model\x12\x16\n" +
+	"\x03key\x18\x03 \x01(\tB\x04\x80\xb5\x18\x05R\x03key\x12(\n" +
+	"\finstructions\x18\x04 \x01(\tB\x04\x80\xb5\x18\x01R\finstructions\x12\x1b\n" +
 	"\tmax_turns\x18\x05 \x01(\x05R\bmaxTurns\x12!\n" +
 	"\fdaily_tokens\x18\x06 \x01(\x03R\vdailyTokens\x12!\n" +
-	"\fhelps_agents\x18\a \x01(\bR\vhelpsAgents\"\xac\x01\n" +
+	"\fhelps_agents\x18\a \x01(\bR\vhelpsAgents\"\xb2\x01\n" +
 	"\tConnector\x12\x14\n" +
-	"\x05inbox\x18\x01 \x01(\fR\x05inbox\x12\x12\n" +
-	"\x04kind\x18\x02 \x01(\tR\x04kind\x12?\n" +
+	"\x05inbox\x18\x01 \x01(\fR\x05inbox\x12\x18\n" +
+	"\x04kind\x18\x02 \x01(\tB\x04\x80\xb5\x18\x01R\x04kind\x12?\n" +
 	"\fcapabilities\x18\x03 \x01(\v2\x1b.parley.centre.CapabilitiesR\fcapabilities\x124\n" +
-	"\bwhatsapp\x18\xd6\b \x01(\v2\x17.parley.centre.WhatsAppR\bwhatsapp\"\x93\x01\n" +
-	"\bWhatsApp\x12\x1d\n" +
+	"\bwhatsapp\x18\xd6\b \x01(\v2\x17.parley.centre.WhatsAppR\bwhatsapp\"\xab\x01\n" +
+	"\bWhatsApp\x12#\n" +
 	"\n" +
-	"account_id\x18\x01 \x01(\tR\taccountId\x12&\n" +
-	"\x0fphone_number_id\x18\x02 \x01(\tR\rphoneNumberId\x12!\n" +
-	"\faccess_token\x18\x03 \x01(\tR\vaccessToken\x12\x1d\n" +
+	"account_id\x18\x01 \x01(\tB\x04\x80\xb5\x18\x01R\taccountId\x12,\n" +
+	"\x0fphone_number_id\x18\x02 \x01(\tB\x04\x80\xb5\x18\x01R\rphoneNumberId\x12'\n" +
+	"\faccess_token\x18\x03 \x01(\tB\x04\x80\xb5\x18\x05R\vaccessToken\x12#\n" +
 	"\n" +
-	"app_secret\x18\x04 \x01(\tR\tappSecret\"\xd2\x01\n" +
+	"app_secret\x18\x04 \x01(\tB\x04\x80\xb5\x18\x05R\tappSecret\"\xd2\x01\n" +
 	"\fCapabilities\x12\"\n" +
 	"\n" +
 	"max_length\x18\x01 \x01(\rH\x00R\tmaxLength\x88\x01\x01\x12)\n" +

@@ -9,6 +9,7 @@ import (
 
 	"parley/engine/id"
 	"parley/engine/redact"
+	"parley/engine/sensitive"
 )
 
 // Masker returns what masks the texts of an inbox, or nil if it masks nothing. The copy must be indexed.
@@ -31,19 +32,6 @@ func indexMaskers(inboxes map[id.ID]*Inbox, earlier *Config) map[id.ID]*redact.M
 // KeepsOriginal reports whether an e-mail is stored as it arrived. masked tells whether a part of its text was masked.
 func (i *Inbox) KeepsOriginal(masked bool) bool {
 	return i.GetMailOriginals() != "never" && (!masked || i.GetMailOriginals() != "unless_masked")
-}
-
-// freeText has the fields of commands in which people write what they like. Identifiers, addresses and names from the configuration are not
-// among them, because a custom pattern could make them invalid.
-var freeText = map[protoreflect.FullName]bool{
-	"parley.conv.Post.text": true, "parley.conv.Post.quoted": true, "parley.conv.Post.original_text": true,
-	"parley.conv.Attachment.name": true, "parley.conv.Choice.label": true, "parley.conv.Forward.text": true, "parley.conv.MailPeople.from_name": true,
-	"parley.conv.CreateTicket.subject": true, "parley.conv.CreateTicket.text": true, "parley.conv.Rate.comment": true,
-	"parley.conv.Transfer.note": true, "parley.conv.Invite.note": true, "parley.conv.Decline.reason": true,
-	"parley.conv.HandOver.summary": true, "parley.conv.HandOver.text": true, "parley.conv.MailFailed.detail": true, "parley.conv.Delivery.detail": true,
-	"parley.ctc.Start.name": true, "parley.ctc.Start.subject": true, "parley.ctc.Start.page": true,
-	"parley.ctc.CreateTicket.name": true, "parley.ctc.Update.name": true,
-	"parley.conv.Posted.text": true, "parley.conv.Posted.quoted": true, // in imports; wire.ArchiveNames masks the other texts before it shortens them
 }
 
 // Masked returns a copy of a command in which the free text is masked as an inbox requires. It returns the command itself if nothing changes.
@@ -77,7 +65,7 @@ func (w maskWalk) message(m protoreflect.Message) (found bool) {
 			}
 		case f.Message() != nil:
 			found = w.message(v.Message()) || found
-		case freeText[f.FullName()]:
+		case f.Kind() == protoreflect.StringKind && sensitive.Of(f) == sensitive.Class_FREE_TEXT:
 			masked := w.masker.Mask(v.String())
 			if found = found || masked != v.String(); w.write {
 				m.Set(f, protoreflect.ValueOfString(masked))

@@ -9,6 +9,7 @@ package centre
 import (
 	protoreflect "google.golang.org/protobuf/reflect/protoreflect"
 	protoimpl "google.golang.org/protobuf/runtime/protoimpl"
+	_ "parley/engine/sensitive"
 	reflect "reflect"
 	sync "sync"
 	unsafe "unsafe"
@@ -421,45 +422,45 @@ var File_engine_centre_signin_proto protoreflect.FileDescriptor
 
 const file_engine_centre_signin_proto_rawDesc = "" +
 	"\n" +
-	"\x1aengine/centre/signin.proto\x12\rparley.centre\x1a\x1aengine/centre/centre.proto\"\xcb\x03\n" +
-	"\x06SignIn\x12\x16\n" +
-	"\x06issuer\x18\x01 \x01(\tR\x06issuer\x12\x1b\n" +
-	"\tclient_id\x18\x02 \x01(\tR\bclientId\x12#\n" +
-	"\rclient_secret\x18\x03 \x01(\tR\fclientSecret\x12\x16\n" +
-	"\x06scopes\x18\x04 \x01(\tR\x06scopes\x12\x16\n" +
-	"\x06domain\x18\x05 \x01(\tR\x06domain\x12!\n" +
-	"\fgroups_claim\x18\x06 \x01(\tR\vgroupsClaim\x12\x18\n" +
+	"\x1aengine/centre/signin.proto\x12\rparley.centre\x1a\x1aengine/centre/centre.proto\x1a engine/sensitive/sensitive.proto\"\xef\x03\n" +
+	"\x06SignIn\x12\x1c\n" +
+	"\x06issuer\x18\x01 \x01(\tB\x04\x80\xb5\x18\x01R\x06issuer\x12!\n" +
+	"\tclient_id\x18\x02 \x01(\tB\x04\x80\xb5\x18\x01R\bclientId\x12)\n" +
+	"\rclient_secret\x18\x03 \x01(\tB\x04\x80\xb5\x18\x05R\fclientSecret\x12\x1c\n" +
+	"\x06scopes\x18\x04 \x01(\tB\x04\x80\xb5\x18\x01R\x06scopes\x12\x1c\n" +
+	"\x06domain\x18\x05 \x01(\tB\x04\x80\xb5\x18\x01R\x06domain\x12'\n" +
+	"\fgroups_claim\x18\x06 \x01(\tB\x04\x80\xb5\x18\x01R\vgroupsClaim\x12\x18\n" +
 	"\aenabled\x18\a \x01(\bR\aenabled\x12\x1a\n" +
 	"\brequired\x18\b \x01(\bR\brequired\x12'\n" +
 	"\x0fcreate_accounts\x18\t \x01(\bR\x0ecreateAccounts\x127\n" +
 	"\x17emergency_administrator\x18\n" +
 	" \x01(\fR\x16emergencyAdministrator\x127\n" +
 	"\bmappings\x18\v \x03(\v2\x1b.parley.centre.GroupMappingR\bmappings\x12C\n" +
-	"\x13second_factor_roles\x18\f \x03(\x0e2\x13.parley.centre.RoleR\x11secondFactorRoles\"\x9c\x01\n" +
-	"\fGroupMapping\x12\x14\n" +
-	"\x05group\x18\x01 \x01(\tR\x05group\x12'\n" +
+	"\x13second_factor_roles\x18\f \x03(\x0e2\x13.parley.centre.RoleR\x11secondFactorRoles\"\xa2\x01\n" +
+	"\fGroupMapping\x12\x1a\n" +
+	"\x05group\x18\x01 \x01(\tB\x04\x80\xb5\x18\x01R\x05group\x12'\n" +
 	"\x04role\x18\x02 \x01(\x0e2\x13.parley.centre.RoleR\x04role\x12\x14\n" +
 	"\x05teams\x18\x03 \x03(\fR\x05teams\x12\x16\n" +
 	"\x06queues\x18\x04 \x03(\fR\x06queues\x12\x1f\n" +
 	"\vcustom_role\x18\x05 \x01(\fR\n" +
-	"customRole\"\x8e\x02\n" +
+	"customRole\"\xb8\x02\n" +
 	"\x0fExternalAccount\x12\x0e\n" +
-	"\x02id\x18\x01 \x01(\fR\x02id\x12\x16\n" +
-	"\x06issuer\x18\x02 \x01(\tR\x06issuer\x12\x18\n" +
-	"\asubject\x18\x03 \x01(\tR\asubject\x12\x1b\n" +
-	"\tuser_name\x18\x04 \x01(\tR\buserName\x12\x1f\n" +
-	"\vexternal_id\x18\x05 \x01(\tR\n" +
-	"externalId\x12\x1d\n" +
+	"\x02id\x18\x01 \x01(\fR\x02id\x12\x1c\n" +
+	"\x06issuer\x18\x02 \x01(\tB\x04\x80\xb5\x18\x01R\x06issuer\x12\x1e\n" +
+	"\asubject\x18\x03 \x01(\tB\x04\x80\xb5\x18\x04R\asubject\x12!\n" +
+	"\tuser_name\x18\x04 \x01(\tB\x04\x80\xb5\x18\x04R\buserName\x12%\n" +
+	"\vexternal_id\x18\x05 \x01(\tB\x04\x80\xb5\x18\x04R\n" +
+	"externalId\x12#\n" +
 	"\n" +
-	"given_name\x18\x06 \x01(\tR\tgivenName\x12\x1f\n" +
-	"\vfamily_name\x18\a \x01(\tR\n" +
-	"familyName\x12!\n" +
-	"\fdisplay_name\x18\b \x01(\tR\vdisplayName\x12\x18\n" +
-	"\adeleted\x18\t \x01(\bR\adeleted\"\x80\x01\n" +
+	"given_name\x18\x06 \x01(\tB\x04\x80\xb5\x18\x04R\tgivenName\x12%\n" +
+	"\vfamily_name\x18\a \x01(\tB\x04\x80\xb5\x18\x04R\n" +
+	"familyName\x12'\n" +
+	"\fdisplay_name\x18\b \x01(\tB\x04\x80\xb5\x18\x04R\vdisplayName\x12\x18\n" +
+	"\adeleted\x18\t \x01(\bR\adeleted\"\x8c\x01\n" +
 	"\x05Group\x12\x0e\n" +
-	"\x02id\x18\x01 \x01(\fR\x02id\x12\x12\n" +
-	"\x04name\x18\x02 \x01(\tR\x04name\x12\x1f\n" +
-	"\vexternal_id\x18\x03 \x01(\tR\n" +
+	"\x02id\x18\x01 \x01(\fR\x02id\x12\x18\n" +
+	"\x04name\x18\x02 \x01(\tB\x04\x80\xb5\x18\x01R\x04name\x12%\n" +
+	"\vexternal_id\x18\x03 \x01(\tB\x04\x80\xb5\x18\x01R\n" +
 	"externalId\x12\x18\n" +
 	"\amembers\x18\x04 \x03(\fR\amembers\x12\x18\n" +
 	"\adeleted\x18\x05 \x01(\bR\adeletedB\x16Z\x14parley/engine/centreb\x06proto3"

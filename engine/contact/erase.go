@@ -3,8 +3,6 @@ package contact
 import (
 	"slices"
 
-	"google.golang.org/protobuf/reflect/protoreflect"
-
 	"parley/engine/bans"
 	"parley/engine/entity"
 	"parley/engine/erasures"
@@ -112,13 +110,3 @@ func (s *State) applyErased(at int64) {
 	s.trimReceived(at)
 	*s = State{since: s.since, erasedAt: at, verified: s.verified, browsers: s.browsers, joined: s.joined, received: s.received, dirty: s.dirty, dirtyReceived: s.dirtyReceived}
 }
-
-// Fields of events that an erasure treats differently than other fields of their type.
-var (
-	keptTexts     = []protoreflect.FullName{"parley.ctc.StartRefused.code"}
-	droppedFields = []protoreflect.FullName{
-		"parley.centre.Value", "parley.ctc.Starting.device", "parley.ctc.Starting.network", "parley.ctc.SignedIn.device", "parley.ctc.SignedIn.network",
-	}
-)
-
-func redact(body event.Message) { entity.Redact(body.(*ctc.Event), keptTexts, droppedFields) }

@@ -87,7 +87,7 @@ func Type() entity.Type {
 			"erased": 3, "forgotten": 3,
 			"received": 4,
 		}),
-		Redact: redact,
+		Redact: entity.Redact,
 	}
 }
 

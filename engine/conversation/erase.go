@@ -1,8 +1,6 @@
 package conversation
 
 import (
-	"google.golang.org/protobuf/reflect/protoreflect"
-
 	"parley/engine/centre"
 	"parley/engine/entity"
 	"parley/engine/erasures"
@@ -117,17 +115,3 @@ func (c *core) applyErased(at int64) {
 	c.dropSummary()
 	c.record, c.last, c.attributes, c.mentioned, c.invitations, c.unknown = nil, lastMessage{}, nil, nil, nil, nil
 }
-
-// Fields of events that an erasure treats differently than other fields of their type.
-var (
-	keptTexts = []protoreflect.FullName{
-		"parley.conv.Started.topic", "parley.conv.Started.language", "parley.conv.Posted.via", "parley.conv.SeekEnded.code", "parley.conv.Mail.why",
-		"parley.conv.Delivery.code",
-		"parley.conv.ActionRefused.code", "parley.act.Action.status", "parley.act.Action.priority", "parley.centre.Requirement.name",
-	}
-	droppedFields = []protoreflect.FullName{
-		"parley.centre.Value", "parley.conv.Attachment", "parley.conv.Choice", "parley.conv.MessageRef.files", "parley.conv.Original.hash",
-	}
-)
-
-func redact(body event.Message) { entity.Redact(body.(*conv.Event), keptTexts, droppedFields) }

@@ -116,7 +116,7 @@ func texts(m proto.Message) string {
 	for _, field := range quoted.FindAllString(fmt.Sprint(m), -1) {
 		name, value, _ := strings.Cut(field, ":")
 		readable := regexp.MustCompile(`^\s?"[ -~]*"$`).MatchString(value) && !strings.Contains(value, `\`)
-		if readable && name != "topic" && name != "language" && name != "via" && name != "code" && name != "why" && value != `"German"` {
+		if readable && name != "topic" && name != "language" && name != "via" && name != "code" && name != "why" && name != "when" && name != "doubt" && value != `"German"` {
 			out = append(out, field)
 		}
 	}

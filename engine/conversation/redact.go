@@ -14,7 +14,7 @@ import (
 	"parley/engine/id"
 	"parley/engine/msg/conv"
 	"parley/engine/msg/era"
-	textmask "parley/engine/redact"
+	"parley/engine/redact"
 )
 
 // RedactionSince is the cluster version from which a part of a stored message can be masked.
@@ -81,7 +81,7 @@ func (c *core) applyRedacted(r *conv.Redaction) {
 func maskRanges(text string, field conv.TextRange_Field, r *conv.Redaction) string {
 	for _, part := range r.Ranges {
 		if part.Field == field {
-			text = textmask.Range(text, int(part.Start), int(part.End))
+			text = redact.Range(text, int(part.Start), int(part.End))
 		}
 	}
 	return text

@@ -113,7 +113,7 @@ func Type() entity.Type {
 
 			"rule_scheduled": 4, "rule_acted": 4, "customer_attributes_set": 4, "targets_set": 4,
 		}),
-		Redact:      redact,
+		Redact:      entity.Redact,
 		IgnoresDone: ignoresDone,
 		Creates: func(cmd event.Message) bool {
 			c, ok := cmd.(*conv.Command)

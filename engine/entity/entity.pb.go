@@ -9,6 +9,7 @@ package entity
 import (
 	protoreflect "google.golang.org/protobuf/reflect/protoreflect"
 	protoimpl "google.golang.org/protobuf/runtime/protoimpl"
+	_ "parley/engine/sensitive"
 	reflect "reflect"
 	sync "sync"
 	unsafe "unsafe"
@@ -276,19 +277,19 @@ var File_engine_entity_entity_proto protoreflect.FileDescriptor
 
 const file_engine_entity_entity_proto_rawDesc = "" +
 	"\n" +
-	"\x1aengine/entity/entity.proto\x12\rparley.entity\"Z\n" +
+	"\x1aengine/entity/entity.proto\x12\rparley.entity\x1a engine/sensitive/sensitive.proto\"Z\n" +
 	"\x06Effect\x12\x12\n" +
 	"\x04kind\x18\x01 \x01(\rR\x04kind\x12\x0e\n" +
 	"\x02id\x18\x02 \x01(\fR\x02id\x12\x18\n" +
 	"\asubject\x18\x03 \x01(\fR\asubject\x12\x12\n" +
-	"\x04body\x18\x04 \x01(\fR\x04body\"K\n" +
-	"\aVerdict\x12\x12\n" +
-	"\x04code\x18\x01 \x01(\tR\x04code\x12\x16\n" +
-	"\x06detail\x18\x02 \x01(\tR\x06detail\x12\x14\n" +
-	"\x05reply\x18\x03 \x01(\fR\x05reply\"y\n" +
+	"\x04body\x18\x04 \x01(\fR\x04body\"W\n" +
+	"\aVerdict\x12\x18\n" +
+	"\x04code\x18\x01 \x01(\tB\x04\x80\xb5\x18\x01R\x04code\x12\x1c\n" +
+	"\x06detail\x18\x02 \x01(\tB\x04\x80\xb5\x18\x01R\x06detail\x12\x14\n" +
+	"\x05reply\x18\x03 \x01(\fR\x05reply\"\x7f\n" +
 	"\x05Erase\x12\x12\n" +
-	"\x04upto\x18\x01 \x01(\x04R\x04upto\x12\x16\n" +
-	"\x06reason\x18\x02 \x01(\tR\x06reason\x120\n" +
+	"\x04upto\x18\x01 \x01(\x04R\x04upto\x12\x1c\n" +
+	"\x06reason\x18\x02 \x01(\tB\x04\x80\xb5\x18\x01R\x06reason\x120\n" +
 	"\x06passed\x18\x03 \x03(\v2\x18.parley.entity.EntityRefR\x06passed\x12\x12\n" +
 	"\x04only\x18\x04 \x03(\x04R\x04only\"/\n" +
 	"\tEntityRef\x12\x12\n" +

@@ -9,6 +9,7 @@ package event
 import (
 	protoreflect "google.golang.org/protobuf/reflect/protoreflect"
 	protoimpl "google.golang.org/protobuf/runtime/protoimpl"
+	_ "parley/engine/sensitive"
 	reflect "reflect"
 	sync "sync"
 	unsafe "unsafe"
@@ -392,7 +393,7 @@ var File_engine_event_event_proto protoreflect.FileDescriptor
 
 const file_engine_event_event_proto_rawDesc = "" +
 	"\n" +
-	"\x18engine/event/event.proto\x12\fparley.event\"\xb5\x02\n" +
+	"\x18engine/event/event.proto\x12\fparley.event\x1a engine/sensitive/sensitive.proto\"\xbb\x02\n" +
 	"\bEnvelope\x12\x10\n" +
 	"\x03seq\x18\x01 \x01(\x04R\x03seq\x12\x10\n" +
 	"\x03pub\x18\x02 \x01(\x04R\x03pub\x12\x0e\n" +
@@ -402,9 +403,9 @@ const file_engine_event_event_proto_rawDesc = "" +
 	"\x05actor\x18\x06 \x01(\v2\x13.parley.event.ActorR\x05actor\x12\x10\n" +
 	"\x03key\x18\a \x01(\fR\x03key\x12)\n" +
 	"\x05cause\x18\b \x01(\v2\x13.parley.event.CauseR\x05cause\x12\x12\n" +
-	"\x04body\x18\t \x01(\fR\x04body\x12\x16\n" +
+	"\x04body\x18\t \x01(\fR\x04body\x12\x1c\n" +
 	"\x06erased\x18\n" +
-	" \x01(\tR\x06erased\x123\n" +
+	" \x01(\tB\x04\x80\xb5\x18\x01R\x06erased\x123\n" +
 	"\bimported\x18\x8e\f \x01(\v2\x16.parley.event.ImportedR\bimported\"a\n" +
 	"\bImported\x12\x1d\n" +
 	"\n" +

@@ -11,6 +11,7 @@ import (
 	protoimpl "google.golang.org/protobuf/runtime/protoimpl"
 	centre "parley/engine/centre"
 	conv "parley/engine/msg/conv"
+	_ "parley/engine/sensitive"
 	reflect "reflect"
 	sync "sync"
 	unsafe "unsafe"
@@ -743,7 +744,7 @@ var File_engine_listing_listing_proto protoreflect.FileDescriptor
 
 const file_engine_listing_listing_proto_rawDesc = "" +
 	"\n" +
-	"\x1cengine/listing/listing.proto\x12\x0eparley.listing\x1a\x1aengine/centre/centre.proto\x1a\x1aengine/msg/conv/conv.proto\"\xc5\b\n" +
+	"\x1cengine/listing/listing.proto\x12\x0eparley.listing\x1a\x1aengine/centre/centre.proto\x1a\x1aengine/msg/conv/conv.proto\x1a engine/sensitive/sensitive.proto\"\xcb\b\n" +
 	"\x05Query\x12\x16\n" +
 	"\x06viewer\x18\x01 \x01(\fR\x06viewer\x12\x16\n" +
 	"\x06queues\x18\x02 \x03(\fR\x06queues\x12\x14\n" +
@@ -779,8 +780,8 @@ const file_engine_listing_listing_proto_rawDesc = "" +
 	"\n" +
 	"attributes\x18\xa0\x02 \x03(\v2\x14.parley.centre.ValueR\n" +
 	"attributes\x12+\n" +
-	"\x05style\x18\xa1\x02 \x01(\x0e2\x14.parley.centre.StyleR\x05style\x12\x13\n" +
-	"\x04text\x18\xa2\x02 \x01(\tR\x04text\x12\x11\n" +
+	"\x05style\x18\xa1\x02 \x01(\x0e2\x14.parley.centre.StyleR\x05style\x12\x19\n" +
+	"\x04text\x18\xa2\x02 \x01(\tB\x04\x80\xb5\x18\x02R\x04text\x12\x11\n" +
 	"\x03all\x18\xe0\x03 \x01(\bR\x03all\x12\"\n" +
 	"\fended_before\x18\xe1\x03 \x01(\x03R\vendedBefore\x12\x15\n" +
 	"\x05inbox\x18\x88\x04 \x01(\fR\x05inbox\x12\x17\n" +

@@ -10,6 +10,7 @@ import (
 	protoreflect "google.golang.org/protobuf/reflect/protoreflect"
 	protoimpl "google.golang.org/protobuf/runtime/protoimpl"
 	conv "parley/engine/msg/conv"
+	_ "parley/engine/sensitive"
 	reflect "reflect"
 	sync "sync"
 	unsafe "unsafe"
@@ -438,7 +439,7 @@ var File_engine_listing_search_proto protoreflect.FileDescriptor
 
 const file_engine_listing_search_proto_rawDesc = "" +
 	"\n" +
-	"\x1bengine/listing/search.proto\x12\x0eparley.listing\x1a\x1cengine/listing/listing.proto\x1a\x1aengine/msg/conv/conv.proto\"\x90\x02\n" +
+	"\x1bengine/listing/search.proto\x12\x0eparley.listing\x1a\x1cengine/listing/listing.proto\x1a\x1aengine/msg/conv/conv.proto\x1a engine/sensitive/sensitive.proto\"\x90\x02\n" +
 	"\x06Search\x12\x16\n" +
 	"\x06viewer\x18\x01 \x01(\fR\x06viewer\x120\n" +
 	"\aclauses\x18\x02 \x03(\v2\x16.parley.listing.ClauseR\aclauses\x12\x14\n" +
@@ -447,9 +448,9 @@ const file_engine_listing_search_proto_rawDesc = "" +
 	"\x05after\x18\x05 \x01(\v2\x18.parley.listing.PositionR\x05after\x12\x14\n" +
 	"\x05limit\x18\x06 \x01(\rR\x05limit\x12\x16\n" +
 	"\x06shards\x18\a \x03(\rR\x06shards\x122\n" +
-	"\bexcluded\x18\b \x03(\v2\x16.parley.listing.ClauseR\bexcluded\"\xac\x02\n" +
-	"\x06Clause\x12\x12\n" +
-	"\x04text\x18\x01 \x01(\tR\x04text\x12\x14\n" +
+	"\bexcluded\x18\b \x03(\v2\x16.parley.listing.ClauseR\bexcluded\"\xb2\x02\n" +
+	"\x06Clause\x12\x18\n" +
+	"\x04text\x18\x01 \x01(\tB\x04\x80\xb5\x18\x02R\x04text\x12\x14\n" +
 	"\x05begun\x18\x02 \x01(\bR\x05begun\x12\x14\n" +
 	"\x05names\x18\x03 \x01(\bR\x05names\x12\x16\n" +
 	"\x06agents\x18\x04 \x03(\fR\x06agents\x12\x16\n" +
@@ -469,13 +470,13 @@ const file_engine_listing_search_proto_rawDesc = "" +
 	"\x04last\x18\x05 \x01(\v2\x18.parley.listing.PositionR\x04last\x12\x16\n" +
 	"\x06behind\x18\x06 \x01(\x03R\x06behind\x12\x18\n" +
 	"\amissing\x18\a \x01(\x04R\amissing\x12\x17\n" +
-	"\aat_most\x18\b \x01(\bR\x06atMost\"\xa6\x01\n" +
+	"\aat_most\x18\b \x01(\bR\x06atMost\"\xac\x01\n" +
 	"\x03Hit\x12%\n" +
 	"\x04view\x18\x01 \x01(\v2\x11.parley.conv.ViewR\x04view\x12\x12\n" +
 	"\x04rank\x18\x02 \x01(\x03R\x04rank\x12\x10\n" +
 	"\x03seq\x18\x03 \x01(\x04R\x03seq\x12\x0e\n" +
-	"\x02at\x18\x04 \x01(\x03R\x02at\x12\x18\n" +
-	"\asnippet\x18\x05 \x01(\tR\asnippet\x12\x14\n" +
+	"\x02at\x18\x04 \x01(\x03R\x02at\x12\x1e\n" +
+	"\asnippet\x18\x05 \x01(\tB\x04\x80\xb5\x18\x02R\asnippet\x12\x14\n" +
 	"\x05marks\x18\x06 \x03(\rR\x05marks\x12\x12\n" +
 	"\x04note\x18\a \x01(\bR\x04noteB\x17Z\x15parley/engine/listingb\x06proto3"
 

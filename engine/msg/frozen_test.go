@@ -40,6 +40,7 @@ import (
 	"parley/engine/report"
 	"parley/engine/routing"
 	"parley/engine/rules"
+	"parley/engine/sensitive"
 )
 
 var update = flag.Bool("update", false, "add fields that are new to the frozen ones; what stands there is never changed")
@@ -61,9 +62,9 @@ var stored = []protoreflect.FileDescriptor{
 }
 
 // Each file of the engine is listed as stored, because messages that are stored as plain bytes appear in no other message. A
-// file that is not stored would be listed here with its reason.
+// file that is not stored is listed here with its reason.
 func TestEveryFileIsStored(t *testing.T) {
-	known := map[string]bool{}
+	known := map[string]bool{sensitive.File_engine_sensitive_sensitive_proto.Path(): true} // it has only options
 	for _, f := range stored {
 		known[f.Path()] = true
 	}

@@ -10,6 +10,7 @@ import (
 	protoreflect "google.golang.org/protobuf/reflect/protoreflect"
 	protoimpl "google.golang.org/protobuf/runtime/protoimpl"
 	act "parley/engine/msg/act"
+	_ "parley/engine/sensitive"
 	reflect "reflect"
 	sync "sync"
 	unsafe "unsafe"
@@ -324,10 +325,10 @@ var File_engine_rules_rules_proto protoreflect.FileDescriptor
 
 const file_engine_rules_rules_proto_rawDesc = "" +
 	"\n" +
-	"\x18engine/rules/rules.proto\x12\fparley.rules\x1a\x18engine/msg/act/act.proto\"\xdb\x03\n" +
+	"\x18engine/rules/rules.proto\x12\fparley.rules\x1a\x18engine/msg/act/act.proto\x1a engine/sensitive/sensitive.proto\"\xe1\x03\n" +
 	"\x04Rule\x12\x0e\n" +
-	"\x02id\x18\x01 \x01(\fR\x02id\x12\x12\n" +
-	"\x04name\x18\x02 \x01(\tR\x04name\x12%\n" +
+	"\x02id\x18\x01 \x01(\fR\x02id\x12\x18\n" +
+	"\x04name\x18\x02 \x01(\tB\x04\x80\xb5\x18\x01R\x04name\x12%\n" +
 	"\x02on\x18\x03 \x01(\x0e2\x15.parley.rules.TriggerR\x02on\x12\x19\n" +
 	"\bafter_ms\x18\x04 \x01(\x03R\aafterMs\x12)\n" +
 	"\x03all\x18\x05 \x03(\v2\x17.parley.rules.ConditionR\x03all\x12)\n" +
@@ -342,11 +343,11 @@ const file_engine_rules_rules_proto_rawDesc = "" +
 	"\n" +
 	"resolve_ms\x18\r \x01(\x03R\tresolveMs\x12%\n" +
 	"\x0ecalendar_hours\x18\x0e \x01(\bR\rcalendarHours\x12\x17\n" +
-	"\x06author\x18\x84\a \x01(\fR\x06author\"G\n" +
-	"\tCondition\x12\x14\n" +
-	"\x05field\x18\x01 \x01(\tR\x05field\x12\x0e\n" +
-	"\x02op\x18\x02 \x01(\tR\x02op\x12\x14\n" +
-	"\x05value\x18\x03 \x01(\tR\x05value*\xcc\x01\n" +
+	"\x06author\x18\x84\a \x01(\fR\x06author\"Y\n" +
+	"\tCondition\x12\x1a\n" +
+	"\x05field\x18\x01 \x01(\tB\x04\x80\xb5\x18\x01R\x05field\x12\x14\n" +
+	"\x02op\x18\x02 \x01(\tB\x04\x80\xb5\x18\x01R\x02op\x12\x1a\n" +
+	"\x05value\x18\x03 \x01(\tB\x04\x80\xb5\x18\x01R\x05value*\xcc\x01\n" +
 	"\aTrigger\x12\x11\n" +
 	"\rTRIGGER_UNSET\x10\x00\x12\v\n" +
 	"\aSTARTED\x10\x01\x12\x14\n" +

@@ -34,9 +34,7 @@ func Type() entity.Type {
 		Creates:    func(event.Message) bool { return false },
 		Configured: func(_ *centre.Config, i id.ID) bool { return i == All.ID },
 		Since:      entity.SinceOf(&asd.Event{}, map[protoreflect.Name]uint32{"added": Since, "removed": Since, "expired": Since, "sender_added": Since}),
-		Redact: func(body event.Message) {
-			entity.Redact(body.(*asd.Event), nil, []protoreflect.FullName{"parley.asd.Mail.file", "parley.asd.Mail.contacts", "parley.asd.Sender.contact"})
-		},
+		Redact:     entity.Redact,
 	}
 }
 

@@ -4,7 +4,7 @@ package protocol
 type Model struct {
 	URL    string  `json:"url" doc:"such as https://api.openai.com/v1"`
 	Name   string  `json:"name" doc:"as the server calls the model"`
-	Key    *string `json:"key,omitempty" doc:"can be set and never read. Without the field the key stays, unless scheme, host or port of url change. An empty text removes it"`
+	Key    *string `json:"key,omitempty" secret:"true" doc:"can be set and never read. Without the field the key stays, unless scheme, host or port of url change. An empty text removes it"`
 	HasKey bool    `json:"has_key,omitempty" doc:"in answers: a key is stored"`
 }
 

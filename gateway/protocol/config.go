@@ -113,8 +113,8 @@ type PutAttribute struct {
 // PutIdentityKey sets the key with which a site signs who its visitor is. Without secret and keys it removes it.
 type PutIdentityKey struct {
 	Inbox  string `json:"inbox"`
-	Secret string `json:"secret,omitempty" doc:"of HS256: at least 32 bytes, random"`
-	Keys   string `json:"keys,omitempty" doc:"JSON Web Key Set with the public keys of RS256 or ES256"`
+	Secret string `json:"secret,omitempty" secret:"true" doc:"of HS256: at least 32 bytes, random"`
+	Keys   string `json:"keys,omitempty" secret:"true" doc:"JSON Web Key Set with the public keys of RS256 or ES256"`
 	Expected
 }
 
@@ -133,7 +133,7 @@ type MailServer struct {
 	Port     int32      `json:"port,omitempty" doc:"0 = the usual one: 465, 587 or 25 for SMTP, 993 or 143 for IMAP"`
 	Security string     `json:"security,omitempty" enum:"tls,starttls,none" doc:"left out: tls"`
 	User     string     `json:"user,omitempty" doc:"left out: without signing in"`
-	Password string     `json:"password,omitempty" doc:"cannot be read. Left out: as it is, if host and user are the same"`
+	Password string     `json:"password,omitempty" secret:"true" doc:"cannot be read. Left out: as it is, if host and user are the same"`
 	OAuth    *MailOAuth `json:"oauth,omitempty" doc:"instead of the password"`
 }
 
@@ -142,8 +142,8 @@ type MailServer struct {
 type MailOAuth struct {
 	TokenURL     string `json:"token_url"`
 	Client       string `json:"client"`
-	ClientSecret string `json:"client_secret,omitempty"`
-	RefreshToken string `json:"refresh_token,omitempty"`
+	ClientSecret string `json:"client_secret,omitempty" secret:"true"`
+	RefreshToken string `json:"refresh_token,omitempty" secret:"true"`
 	Scope        string `json:"scope,omitempty"`
 }
 
@@ -154,7 +154,7 @@ type SMTP struct {
 	Name         string `json:"name,omitempty" doc:"name of the sender; left out: that of the inbox"`
 	PlainReply   bool   `json:"plain_reply,omitempty" doc:"the server does not deliver addresses with a plus sign, such as help+order@shop.example"`
 	DKIMSelector string `json:"dkim_selector,omitempty" doc:"left out: e-mail is not signed here"`
-	DKIMKey      string `json:"dkim_key,omitempty" doc:"private key in PEM. Cannot be read; left out: as it is, if the selector is the same"`
+	DKIMKey      string `json:"dkim_key,omitempty" secret:"true" doc:"private key in PEM. Cannot be read; left out: as it is, if the selector is the same"`
 }
 
 // IMAP is the mailbox of an inbox.
@@ -166,7 +166,7 @@ type IMAP struct {
 
 // MailPush lets a mail server deliver messages by HTTP.
 type MailPush struct {
-	Secret    string `json:"secret,omitempty" doc:"signs the requests, at least 16 characters. Cannot be read; left out beside checked_by: as before"`
+	Secret    string `json:"secret,omitempty" secret:"true" doc:"signs the requests, at least 16 characters. Cannot be read; left out beside checked_by: as before"`
 	CheckedBy string `json:"checked_by,omitempty" doc:"as in imap"`
 }
 
@@ -178,7 +178,7 @@ type AuthorizeMail struct {
 	User         string `json:"user,omitempty" doc:"who signs in, if the address is a shared mailbox at Microsoft or an alias at Google"`
 	Tenant       string `json:"tenant,omitempty" doc:"at Microsoft: id or domain of the directory; left out: common"`
 	Client       string `json:"client"`
-	ClientSecret string `json:"client_secret,omitempty" doc:"left out: that which the inbox has for this client and tenant"`
+	ClientSecret string `json:"client_secret,omitempty" secret:"true" doc:"left out: that which the inbox has for this client and tenant"`
 	RedirectURI  string `json:"redirect_uri" doc:"to which the provider sends the browser with code and state; it must be registered there"`
 }
 

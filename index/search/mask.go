@@ -4,16 +4,19 @@ import (
 	"slices"
 
 	"google.golang.org/protobuf/proto"
+	"google.golang.org/protobuf/reflect/protoreflect"
 
+	"parley/engine/sensitive"
 	"parley/internal/contactmask"
 )
 
 // hideContact removes the customer's addresses. Otherwise searches would reveal them letter by letter.
 func (d *dialogue) hideContact() {
 	v := proto.CloneOf(d.view)
-	v.Name, v.Email, v.Messaging, v.Copied = contactmask.Text(v.Name), "", nil, nil
+	sensitive.Clear(v.ProtoReflect(), func(f protoreflect.FieldDescriptor) bool { return sensitive.Of(f) == sensitive.Class_CONTACT_DETAIL })
+	v.Name = contactmask.Text(v.Name)
 	if r := v.Record; r != nil {
-		r.Name, r.Email = contactmask.Text(r.Name), ""
+		r.Name = contactmask.Text(r.Name)
 	}
 	d.view = v
 }

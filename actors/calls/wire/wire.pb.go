@@ -11,6 +11,7 @@ import (
 	protoimpl "google.golang.org/protobuf/runtime/protoimpl"
 	centre "parley/engine/centre"
 	rules "parley/engine/rules"
+	_ "parley/engine/sensitive"
 	reflect "reflect"
 	sync "sync"
 	unsafe "unsafe"
@@ -1095,7 +1096,7 @@ var File_actors_calls_wire_wire_proto protoreflect.FileDescriptor
 
 const file_actors_calls_wire_wire_proto_rawDesc = "" +
 	"\n" +
-	"\x1cactors/calls/wire/wire.proto\x12\fparley.calls\x1a\x1aengine/centre/centre.proto\x1a\x1fengine/centre/integration.proto\x1a\x1aengine/centre/signin.proto\x1a\x18engine/rules/rules.proto\"\xea\x02\n" +
+	"\x1cactors/calls/wire/wire.proto\x12\fparley.calls\x1a\x1aengine/centre/centre.proto\x1a\x1fengine/centre/integration.proto\x1a\x1aengine/centre/signin.proto\x1a\x18engine/rules/rules.proto\x1a engine/sensitive/sensitive.proto\"\xea\x02\n" +
 	"\x04Call\x12\x10\n" +
 	"\x03run\x18\x01 \x01(\x04R\x03run\x12\x0e\n" +
 	"\x02id\x18\x02 \x01(\x04R\x02id\x12\x12\n" +
@@ -1114,13 +1115,13 @@ const file_actors_calls_wire_wire_proto_rawDesc = "" +
 	"\x04body\x18\r \x01(\fR\x04body\x12\x1b\n" +
 	"\twithin_ms\x18\x0e \x01(\x04R\bwithinMs\x12\x14\n" +
 	"\x05inner\x18\x0f \x01(\bR\x05inner\x12\x16\n" +
-	"\x06config\x18\x10 \x01(\x04R\x06config\"\xdb\x01\n" +
+	"\x06config\x18\x10 \x01(\x04R\x06config\"\xe7\x01\n" +
 	"\x06Answer\x12\x10\n" +
 	"\x03run\x18\x01 \x01(\x04R\x03run\x12\x0e\n" +
 	"\x02id\x18\x02 \x01(\x04R\x02id\x12\x16\n" +
-	"\x06status\x18\x03 \x01(\rR\x06status\x12\x12\n" +
-	"\x04code\x18\x04 \x01(\tR\x04code\x12\x16\n" +
-	"\x06detail\x18\x05 \x01(\tR\x06detail\x12\x12\n" +
+	"\x06status\x18\x03 \x01(\rR\x06status\x12\x18\n" +
+	"\x04code\x18\x04 \x01(\tB\x04\x80\xb5\x18\x01R\x04code\x12\x1c\n" +
+	"\x06detail\x18\x05 \x01(\tB\x04\x80\xb5\x18\x01R\x06detail\x12\x12\n" +
 	"\x04body\x18\x06 \x01(\fR\x04body\x12\x10\n" +
 	"\x03seq\x18\a \x01(\x04R\x03seq\x12\x19\n" +
 	"\bretry_ms\x18\b \x01(\x04R\aretryMs\x12\x16\n" +
@@ -1178,7 +1179,7 @@ const file_actors_calls_wire_wire_proto_rawDesc = "" +
 	"\fintegrations\x18\r \x03(\v2\x1a.parley.centre.IntegrationR\fintegrations\x12*\n" +
 	"\x05teams\x18\x80\n" +
 	" \x03(\v2\x13.parley.centre.TeamR\x05teams\x120\n" +
-	"\x05roles\x18\xaa\v \x03(\v2\x19.parley.centre.CustomRoleR\x05roles\"\xd6\x03\n" +
+	"\x05roles\x18\xaa\v \x03(\v2\x19.parley.centre.CustomRoleR\x05roles\"\xdc\x03\n" +
 	"\tCandidate\x12\x14\n" +
 	"\x05agent\x18\x01 \x01(\fR\x05agent\x12\x1c\n" +
 	"\tconnected\x18\x02 \x01(\bR\tconnected\x12\x1c\n" +
@@ -1189,8 +1190,8 @@ const file_actors_calls_wire_wire_proto_rawDesc = "" +
 	"idle_since\x18\x06 \x01(\x03R\tidleSince\x12\x18\n" +
 	"\aversion\x18\a \x01(\x04R\aversion\x12 \n" +
 	"\vticket_room\x18\xaa\x01 \x01(\x03R\n" +
-	"ticketRoom\x12;\n" +
-	"\x06skills\x18\b \x03(\v2#.parley.calls.Candidate.SkillsEntryR\x06skills\x12\x16\n" +
+	"ticketRoom\x12A\n" +
+	"\x06skills\x18\b \x03(\v2#.parley.calls.Candidate.SkillsEntryB\x04\x80\xb5\x18\x01R\x06skills\x12\x16\n" +
 	"\x06config\x18\t \x01(\x04R\x06config\x12 \n" +
 	"\vwrapping_up\x18\xb4\x06 \x01(\bR\n" +
 	"wrappingUp\x12)\n" +

@@ -9,6 +9,7 @@ package act
 import (
 	protoreflect "google.golang.org/protobuf/reflect/protoreflect"
 	protoimpl "google.golang.org/protobuf/runtime/protoimpl"
+	_ "parley/engine/sensitive"
 	reflect "reflect"
 	sync "sync"
 	unsafe "unsafe"
@@ -183,13 +184,13 @@ var File_engine_msg_act_act_proto protoreflect.FileDescriptor
 const file_engine_msg_act_act_proto_rawDesc = "" +
 	"\n" +
 	"\x18engine/msg/act/act.proto\x12\n" +
-	"parley.act\"\x80\x01\n" +
+	"parley.act\x1a engine/sensitive/sensitive.proto\"\x92\x01\n" +
 	"\x06Action\x12\x1e\n" +
 	"\x02do\x18\x01 \x01(\x0e2\x0e.parley.act.DoR\x02do\x12\x0e\n" +
-	"\x02id\x18\x02 \x01(\fR\x02id\x12\x16\n" +
-	"\x06status\x18\x03 \x01(\tR\x06status\x12\x1a\n" +
-	"\bpriority\x18\x04 \x01(\tR\bpriority\x12\x12\n" +
-	"\x04text\x18\x05 \x01(\tR\x04text*\xc5\x01\n" +
+	"\x02id\x18\x02 \x01(\fR\x02id\x12\x1c\n" +
+	"\x06status\x18\x03 \x01(\tB\x04\x80\xb5\x18\x01R\x06status\x12 \n" +
+	"\bpriority\x18\x04 \x01(\tB\x04\x80\xb5\x18\x01R\bpriority\x12\x18\n" +
+	"\x04text\x18\x05 \x01(\tB\x04\x80\xb5\x18\x04R\x04text*\xc5\x01\n" +
 	"\x02Do\x12\f\n" +
 	"\bDO_UNSET\x10\x00\x12\r\n" +
 	"\tADD_LABEL\x10\x01\x12\x10\n" +

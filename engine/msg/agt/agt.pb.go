@@ -9,6 +9,7 @@ package agt
 import (
 	protoreflect "google.golang.org/protobuf/reflect/protoreflect"
 	protoimpl "google.golang.org/protobuf/runtime/protoimpl"
+	_ "parley/engine/sensitive"
 	reflect "reflect"
 	sync "sync"
 	unsafe "unsafe"
@@ -4921,7 +4922,7 @@ var File_engine_msg_agt_agt_proto protoreflect.FileDescriptor
 const file_engine_msg_agt_agt_proto_rawDesc = "" +
 	"\n" +
 	"\x18engine/msg/agt/agt.proto\x12\n" +
-	"parley.agt\"\x89\n" +
+	"parley.agt\x1a engine/sensitive/sensitive.proto\"\x89\n" +
 	"\n" +
 	"\aCommand\x12/\n" +
 	"\areserve\x18\x01 \x01(\v2\x13.parley.agt.ReserveH\x00R\areserve\x12/\n" +
@@ -4954,7 +4955,7 @@ const file_engine_msg_agt_agt_proto_rawDesc = "" +
 	"\fread_mention\x18[ \x01(\v2\x17.parley.agt.ReadMentionH\x00R\vreadMention\x127\n" +
 	"\tnote_deed\x18\xf2\x02 \x01(\v2\x17.parley.agt.AuditActionH\x00R\bnoteDeed\x128\n" +
 	"\vend_wrap_up\x18\xb4\x06 \x01(\v2\x15.parley.agt.EndWrapUpH\x00R\tendWrapUpB\x06\n" +
-	"\x04body\"\xe5\x02\n" +
+	"\x04body\"\xeb\x02\n" +
 	"\aReserve\x12\f\n" +
 	"\x01r\x18\x01 \x01(\fR\x01r\x12\"\n" +
 	"\fconversation\x18\x02 \x01(\fR\fconversation\x12\f\n" +
@@ -4968,50 +4969,50 @@ const file_engine_msg_agt_agt_proto_rawDesc = "" +
 	"\rwithin_limits\x18\n" +
 	" \x01(\bR\fwithinLimits\x12!\n" +
 	"\x03ask\x18\v \x01(\x0e2\x0f.parley.agt.AskR\x03ask\x12\x0e\n" +
-	"\x02by\x18\f \x01(\fR\x02by\x12\x12\n" +
-	"\x04note\x18\r \x01(\tR\x04note\x12\x17\n" +
+	"\x02by\x18\f \x01(\fR\x02by\x12\x18\n" +
+	"\x04note\x18\r \x01(\tB\x04\x80\xb5\x18\x02R\x04note\x12\x17\n" +
 	"\x06ticket\x18\xaa\x01 \x01(\bR\x06ticket\"\x17\n" +
 	"\aConfirm\x12\f\n" +
 	"\x01r\x18\x01 \x01(\fR\x01r\"A\n" +
 	"\aRelease\x12\f\n" +
 	"\x01r\x18\x01 \x01(\fR\x01r\x12(\n" +
-	"\x03why\x18\x02 \x01(\x0e2\x16.parley.agt.ReleaseWhyR\x03why\"\x96\x01\n" +
+	"\x03why\x18\x02 \x01(\x0e2\x16.parley.agt.ReleaseWhyR\x03why\"\xa8\x01\n" +
 	"\vSetPresence\x120\n" +
-	"\bpresence\x18\x01 \x01(\x0e2\x14.parley.agt.PresenceR\bpresence\x12\x16\n" +
-	"\x06reason\x18\x02 \x01(\tR\x06reason\x12\x13\n" +
-	"\x04call\x18\xa0\x01 \x01(\tR\x04call\x12\x15\n" +
-	"\x05ended\x18\xa1\x01 \x01(\bR\x05ended\x12\x11\n" +
-	"\x03say\x18\x86\x03 \x01(\tR\x03say\"D\n" +
+	"\bpresence\x18\x01 \x01(\x0e2\x14.parley.agt.PresenceR\bpresence\x12\x1c\n" +
+	"\x06reason\x18\x02 \x01(\tB\x04\x80\xb5\x18\x01R\x06reason\x12\x19\n" +
+	"\x04call\x18\xa0\x01 \x01(\tB\x04\x80\xb5\x18\x01R\x04call\x12\x15\n" +
+	"\x05ended\x18\xa1\x01 \x01(\bR\x05ended\x12\x17\n" +
+	"\x03say\x18\x86\x03 \x01(\tB\x04\x80\xb5\x18\x02R\x03say\"D\n" +
 	"\tConnected\x12\x18\n" +
 	"\asession\x18\x01 \x01(\fR\asession\x12\x1d\n" +
 	"\n" +
 	"token_hash\x18\x02 \x01(\fR\ttokenHash\"A\n" +
 	"\fDisconnected\x12\x18\n" +
 	"\asession\x18\x01 \x01(\fR\asession\x12\x17\n" +
-	"\agone_ms\x18\x02 \x01(\x03R\x06goneMs\"M\n" +
+	"\agone_ms\x18\x02 \x01(\x03R\x06goneMs\"S\n" +
 	"\aSignOut\x12\x1d\n" +
 	"\n" +
 	"token_hash\x18\x01 \x01(\fR\ttokenHash\x12\x10\n" +
-	"\x03all\x18\x02 \x01(\bR\x03all\x12\x11\n" +
-	"\x03say\x18\x86\x03 \x01(\tR\x03say\":\n" +
+	"\x03all\x18\x02 \x01(\bR\x03all\x12\x17\n" +
+	"\x03say\x18\x86\x03 \x01(\tB\x04\x80\xb5\x18\x02R\x03say\":\n" +
 	"\tIssueLink\x12\x12\n" +
 	"\x04hash\x18\x01 \x01(\fR\x04hash\x12\x19\n" +
-	"\bvalid_ms\x18\x02 \x01(\x03R\avalidMs\"u\n" +
+	"\bvalid_ms\x18\x02 \x01(\x03R\avalidMs\"{\n" +
 	"\n" +
 	"RedeemLink\x12\x12\n" +
 	"\x04hash\x18\x01 \x01(\fR\x04hash\x12\x1d\n" +
 	"\n" +
 	"token_hash\x18\x02 \x01(\fR\ttokenHash\x12\x19\n" +
-	"\bvalid_ms\x18\x03 \x01(\x03R\avalidMs\x12\x19\n" +
-	"\aaddress\x18\xa6\x04 \x01(\tR\aaddress\"\x87\x01\n" +
+	"\bvalid_ms\x18\x03 \x01(\x03R\avalidMs\x12\x1f\n" +
+	"\aaddress\x18\xa6\x04 \x01(\tB\x04\x80\xb5\x18\x04R\aaddress\"\x93\x01\n" +
 	"\tOpenToken\x12\x1d\n" +
 	"\n" +
 	"token_hash\x18\x01 \x01(\fR\ttokenHash\x12\x19\n" +
-	"\bvalid_ms\x18\x02 \x01(\x03R\avalidMs\x12\x12\n" +
-	"\x04name\x18\x03 \x01(\tR\x04name\x12\x11\n" +
+	"\bvalid_ms\x18\x02 \x01(\x03R\avalidMs\x12\x18\n" +
+	"\x04name\x18\x03 \x01(\tB\x04\x80\xb5\x18\x01R\x04name\x12\x11\n" +
 	"\x03sso\x18\xf8\n" +
-	" \x01(\bR\x03sso\x12\x19\n" +
-	"\aaddress\x18\xa6\x04 \x01(\tR\aaddress\"+\n" +
+	" \x01(\bR\x03sso\x12\x1f\n" +
+	"\aaddress\x18\xa6\x04 \x01(\tB\x04\x80\xb5\x18\x04R\aaddress\"+\n" +
 	"\n" +
 	"CloseToken\x12\x1d\n" +
 	"\n" +
@@ -5021,9 +5022,9 @@ const file_engine_msg_agt_agt_proto_rawDesc = "" +
 	"\n" +
 	"token_hash\x18\x01 \x01(\fR\ttokenHash\x12\x14\n" +
 	"\x05until\x18\x02 \x01(\x03R\x05until\x12\x19\n" +
-	"\bvalid_ms\x18\x03 \x01(\x03R\avalidMs\";\n" +
-	"\vSetPassword\x12\x18\n" +
-	"\aencoded\x18\x01 \x01(\tR\aencoded\x12\x12\n" +
+	"\bvalid_ms\x18\x03 \x01(\x03R\avalidMs\"A\n" +
+	"\vSetPassword\x12\x1e\n" +
+	"\aencoded\x18\x01 \x01(\tB\x04\x80\xb5\x18\x05R\aencoded\x12\x12\n" +
 	"\x04keep\x18\x02 \x01(\fR\x04keep\"r\n" +
 	"\x06Expect\x12\"\n" +
 	"\fconversation\x18\x01 \x01(\fR\fconversation\x12\x15\n" +
@@ -5031,20 +5032,20 @@ const file_engine_msg_agt_agt_proto_rawDesc = "" +
 	"\x05queue\x18\x03 \x01(\fR\x05queue\x12\x17\n" +
 	"\x06ticket\x18\xaa\x01 \x01(\bR\x06ticket\"Q\n" +
 	"\rSubscribePush\x12@\n" +
-	"\fsubscription\x18\x01 \x01(\v2\x1c.parley.agt.PushSubscriptionR\fsubscription\"L\n" +
+	"\fsubscription\x18\x01 \x01(\v2\x1c.parley.agt.PushSubscriptionR\fsubscription\"R\n" +
 	"\x0fUnsubscribePush\x12\x1d\n" +
 	"\n" +
-	"token_hash\x18\x01 \x01(\fR\ttokenHash\x12\x1a\n" +
-	"\bendpoint\x18\x02 \x01(\tR\bendpoint\"1\n" +
+	"token_hash\x18\x01 \x01(\fR\ttokenHash\x12 \n" +
+	"\bendpoint\x18\x02 \x01(\tB\x04\x80\xb5\x18\x05R\bendpoint\"1\n" +
 	"\vReadMention\x12\"\n" +
 	"\fconversation\x18\x01 \x01(\fR\fconversation\"/\n" +
 	"\tEndWrapUp\x12\"\n" +
-	"\fconversation\x18\x01 \x01(\fR\fconversation\"\x85\x01\n" +
+	"\fconversation\x18\x01 \x01(\fR\fconversation\"\x8b\x01\n" +
 	"\x05Reply\x12\x18\n" +
 	"\aversion\x18\x01 \x01(\x04R\aversion\x12\x18\n" +
 	"\agranted\x18\x02 \x01(\bR\agranted\x120\n" +
-	"\bpresence\x18\x03 \x01(\x0e2\x14.parley.agt.PresenceR\bpresence\x12\x16\n" +
-	"\x06reason\x18\x04 \x01(\tR\x06reason\"\xe4\v\n" +
+	"\bpresence\x18\x03 \x01(\x0e2\x14.parley.agt.PresenceR\bpresence\x12\x1c\n" +
+	"\x06reason\x18\x04 \x01(\tB\x04\x80\xb5\x18\x01R\x06reason\"\xe4\v\n" +
 	"\x05Event\x122\n" +
 	"\breserved\x18\x01 \x01(\v2\x14.parley.agt.ReservedH\x00R\breserved\x125\n" +
 	"\tconfirmed\x18\x02 \x01(\v2\x15.parley.agt.ConfirmedH\x00R\tconfirmed\x122\n" +
@@ -5095,17 +5096,17 @@ const file_engine_msg_agt_agt_proto_rawDesc = "" +
 	"\bReleased\x12\f\n" +
 	"\x01r\x18\x01 \x01(\fR\x01r\x12(\n" +
 	"\x03why\x18\x02 \x01(\x0e2\x16.parley.agt.ReleaseWhyR\x03why\x12,\n" +
-	"\awrap_up\x18\xb4\x06 \x01(\v2\x12.parley.agt.WrapUpR\x06wrapUp\"\xe1\x01\n" +
+	"\awrap_up\x18\xb4\x06 \x01(\v2\x12.parley.agt.WrapUpR\x06wrapUp\"\xed\x01\n" +
 	"\vPresenceSet\x120\n" +
-	"\bpresence\x18\x01 \x01(\x0e2\x14.parley.agt.PresenceR\bpresence\x12\x16\n" +
-	"\x06reason\x18\x02 \x01(\tR\x06reason\x12\x1c\n" +
+	"\bpresence\x18\x01 \x01(\x0e2\x14.parley.agt.PresenceR\bpresence\x12\x1c\n" +
+	"\x06reason\x18\x02 \x01(\tB\x04\x80\xb5\x18\x01R\x06reason\x12\x1c\n" +
 	"\tautomatic\x18\x03 \x01(\bR\tautomatic\x12%\n" +
 	"\x04call\x18\xa0\x01 \x01(\v2\x10.parley.agt.CallR\x04call\x12\x1f\n" +
 	"\n" +
 	"unreported\x18\xa1\x01 \x01(\bR\n" +
 	"unreported\x12\x0f\n" +
-	"\x02by\x18\x86\x03 \x01(\fR\x02by\x12\x11\n" +
-	"\x03say\x18\x87\x03 \x01(\tR\x03say\"K\n" +
+	"\x02by\x18\x86\x03 \x01(\fR\x02by\x12\x17\n" +
+	"\x03say\x18\x87\x03 \x01(\tB\x04\x80\xb5\x18\x02R\x03say\"K\n" +
 	"\x10SessionConnected\x12\x18\n" +
 	"\asession\x18\x01 \x01(\fR\asession\x12\x1d\n" +
 	"\n" +
@@ -5113,32 +5114,32 @@ const file_engine_msg_agt_agt_proto_rawDesc = "" +
 	"\x13SessionDisconnected\x12\x18\n" +
 	"\asession\x18\x01 \x01(\fR\asession\x12\x1f\n" +
 	"\vgrace_until\x18\x02 \x01(\x03R\n" +
-	"graceUntil\"P\n" +
+	"graceUntil\"V\n" +
 	"\vWentOffline\x12\x1d\n" +
 	"\n" +
 	"signed_out\x18\x01 \x01(\bR\tsignedOut\x12\x0f\n" +
-	"\x02by\x18\x86\x03 \x01(\fR\x02by\x12\x11\n" +
-	"\x03say\x18\x87\x03 \x01(\tR\x03say\"6\n" +
+	"\x02by\x18\x86\x03 \x01(\fR\x02by\x12\x17\n" +
+	"\x03say\x18\x87\x03 \x01(\tB\x04\x80\xb5\x18\x02R\x03say\"6\n" +
 	"\n" +
 	"LinkIssued\x12\x12\n" +
 	"\x04hash\x18\x01 \x01(\fR\x04hash\x12\x14\n" +
 	"\x05until\x18\x02 \x01(\x03R\x05until\"\"\n" +
 	"\fLinkRedeemed\x12\x12\n" +
-	"\x04hash\x18\x01 \x01(\fR\x04hash\"\x9a\x01\n" +
+	"\x04hash\x18\x01 \x01(\fR\x04hash\"\xa6\x01\n" +
 	"\vTokenOpened\x12\x1d\n" +
 	"\n" +
 	"token_hash\x18\x01 \x01(\fR\ttokenHash\x12\x14\n" +
 	"\x05until\x18\x02 \x01(\x03R\x05until\x12\x14\n" +
-	"\x05since\x18\x03 \x01(\x03R\x05since\x12\x12\n" +
-	"\x04name\x18\x04 \x01(\tR\x04name\x12\x19\n" +
-	"\aaddress\x18\xa6\x04 \x01(\tR\aaddress\x12\x11\n" +
+	"\x05since\x18\x03 \x01(\x03R\x05since\x12\x18\n" +
+	"\x04name\x18\x04 \x01(\tB\x04\x80\xb5\x18\x01R\x04name\x12\x1f\n" +
+	"\aaddress\x18\xa6\x04 \x01(\tB\x04\x80\xb5\x18\x04R\aaddress\x12\x11\n" +
 	"\x03sso\x18\xf8\n" +
 	" \x01(\bR\x03sso\",\n" +
 	"\vTokenClosed\x12\x1d\n" +
 	"\n" +
-	"token_hash\x18\x01 \x01(\fR\ttokenHash\"'\n" +
-	"\vPasswordSet\x12\x18\n" +
-	"\aencoded\x18\x01 \x01(\tR\aencoded\"5\n" +
+	"token_hash\x18\x01 \x01(\fR\ttokenHash\"-\n" +
+	"\vPasswordSet\x12\x1e\n" +
+	"\aencoded\x18\x01 \x01(\tB\x04\x80\xb5\x18\x05R\aencoded\"5\n" +
 	"\x0fReleasedUnknown\x12\f\n" +
 	"\x01r\x18\x01 \x01(\fR\x01r\x12\x14\n" +
 	"\x05until\x18\x02 \x01(\x03R\x05until\"+\n" +
@@ -5156,19 +5157,18 @@ const file_engine_msg_agt_agt_proto_rawDesc = "" +
 	"\fsubscription\x18\x01 \x01(\v2\x1c.parley.agt.PushSubscriptionR\fsubscription\"1\n" +
 	"\x10PushUnsubscribed\x12\x1d\n" +
 	"\n" +
-	"token_hash\x18\x01 \x01(\fR\ttokenHash\"\xfd\n" +
-	"\n" +
-	"\vAuditAction\x12\x1d\n" +
-	"\bexported\x18\xf2\x02 \x01(\tH\x00R\bexported\x12C\n" +
+	"token_hash\x18\x01 \x01(\fR\ttokenHash\"\x9b\v\n" +
+	"\vAuditAction\x12#\n" +
+	"\bexported\x18\xf2\x02 \x01(\tB\x04\x80\xb5\x18\x01H\x00R\bexported\x12C\n" +
 	"\bobserved\x18\xf3\x02 \x01(\v2$.parley.agt.AuditAction.ConversationH\x00R\bobserved\x12F\n" +
 	"\n" +
 	"taken_over\x18\xf4\x02 \x01(\v2$.parley.agt.AuditAction.ConversationH\x00R\ttakenOver\x12A\n" +
 	"\adeleted\x18\xf5\x02 \x01(\v2$.parley.agt.AuditAction.ConversationH\x00R\adeleted\x12C\n" +
 	"\brestored\x18\xf6\x02 \x01(\v2$.parley.agt.AuditAction.ConversationH\x00R\brestored\x12?\n" +
 	"\x06erased\x18\xf7\x02 \x01(\v2$.parley.agt.AuditAction.ConversationH\x00R\x06erased\x12(\n" +
-	"\x0eerased_contact\x18\xf8\x02 \x01(\fH\x00R\rerasedContact\x12$\n" +
-	"\fdisplay_made\x18\xf9\x02 \x01(\tH\x00R\vdisplayMade\x12&\n" +
-	"\rdisplay_ended\x18\xfa\x02 \x01(\tH\x00R\fdisplayEnded\x12C\n" +
+	"\x0eerased_contact\x18\xf8\x02 \x01(\fH\x00R\rerasedContact\x12*\n" +
+	"\fdisplay_made\x18\xf9\x02 \x01(\tB\x04\x80\xb5\x18\x01H\x00R\vdisplayMade\x12,\n" +
+	"\rdisplay_ended\x18\xfa\x02 \x01(\tB\x04\x80\xb5\x18\x01H\x00R\fdisplayEnded\x12C\n" +
 	"\bresolved\x18\xfb\x02 \x01(\v2$.parley.agt.AuditAction.ConversationH\x00R\bresolved\x12I\n" +
 	"\vtransferred\x18\xfc\x02 \x01(\v2$.parley.agt.AuditAction.ConversationH\x00R\vtransferred\x12C\n" +
 	"\bassigned\x18\xfd\x02 \x01(\v2$.parley.agt.AuditAction.ConversationH\x00R\bassigned\x12\x1c\n" +
@@ -5176,28 +5176,28 @@ const file_engine_msg_agt_agt_proto_rawDesc = "" +
 	"\x0esign_in_failed\x18\xa6\x04 \x01(\v2%.parley.agt.AuditAction.FailedSignInsH\x00R\fsignInFailed\x12P\n" +
 	"\x0fmessage_deleted\x18\xa7\x04 \x01(\v2$.parley.agt.AuditAction.ConversationH\x00R\x0emessageDeleted\x12R\n" +
 	"\x10message_redacted\x18\xdc\v \x01(\v2$.parley.agt.AuditAction.ConversationH\x00R\x0fmessageRedacted\x12I\n" +
-	"\fpanel_button\x18\xea\b \x01(\v2#.parley.agt.AuditAction.PanelButtonH\x00R\vpanelButton\x1a\x9f\x01\n" +
+	"\fpanel_button\x18\xea\b \x01(\v2#.parley.agt.AuditAction.PanelButtonH\x00R\vpanelButton\x1a\xa5\x01\n" +
 	"\vPanelButton\x12\x14\n" +
-	"\x05panel\x18\x01 \x01(\fR\x05panel\x12\x16\n" +
-	"\x06button\x18\x02 \x01(\tR\x06button\x12H\n" +
+	"\x05panel\x18\x01 \x01(\fR\x05panel\x12\x1c\n" +
+	"\x06button\x18\x02 \x01(\tB\x04\x80\xb5\x18\x01R\x06button\x12H\n" +
 	"\fconversation\x18\x03 \x01(\v2$.parley.agt.AuditAction.ConversationR\fconversation\x12\x18\n" +
-	"\aattempt\x18\x04 \x01(\fR\aattempt\x1aE\n" +
+	"\aattempt\x18\x04 \x01(\fR\aattempt\x1aK\n" +
 	"\rFailedSignIns\x12\x1a\n" +
-	"\battempts\x18\x01 \x01(\rR\battempts\x12\x18\n" +
-	"\aaddress\x18\x02 \x01(\tR\aaddress\x1a\\\n" +
+	"\battempts\x18\x01 \x01(\rR\battempts\x12\x1e\n" +
+	"\aaddress\x18\x02 \x01(\tB\x04\x80\xb5\x18\x04R\aaddress\x1a\\\n" +
 	"\fConversation\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\fR\x02id\x12\x16\n" +
 	"\x06number\x18\x02 \x01(\x04R\x06number\x12\x14\n" +
 	"\x05owner\x18\x03 \x01(\fR\x05owner\x12\x0e\n" +
 	"\x02to\x18\x04 \x01(\fR\x02toB\x06\n" +
-	"\x04body\"\xc1\x01\n" +
+	"\x04body\"\xcd\x01\n" +
 	"\x10PushSubscription\x12\x1d\n" +
 	"\n" +
-	"token_hash\x18\x01 \x01(\fR\ttokenHash\x12\x1a\n" +
-	"\bendpoint\x18\x02 \x01(\tR\bendpoint\x12\x16\n" +
+	"token_hash\x18\x01 \x01(\fR\ttokenHash\x12 \n" +
+	"\bendpoint\x18\x02 \x01(\tB\x04\x80\xb5\x18\x05R\bendpoint\x12\x16\n" +
 	"\x06p256dh\x18\x03 \x01(\fR\x06p256dh\x12\x12\n" +
-	"\x04auth\x18\x04 \x01(\fR\x04auth\x12\x12\n" +
-	"\x04site\x18\x05 \x01(\tR\x04site\x12\x16\n" +
+	"\x04auth\x18\x04 \x01(\fR\x04auth\x12\x18\n" +
+	"\x04site\x18\x05 \x01(\tB\x04\x80\xb5\x18\x01R\x04site\x12\x16\n" +
 	"\x06offers\x18\x06 \x01(\bR\x06offers\x12\x1a\n" +
 	"\bmessages\x18\a \x01(\bR\bmessages\"\xcd\x02\n" +
 	"\vReservation\x12\f\n" +
@@ -5226,20 +5226,20 @@ const file_engine_msg_agt_agt_proto_rawDesc = "" +
 	"\x03seq\x18\x03 \x01(\x04R\x03seq\x12\x0e\n" +
 	"\x02by\x18\x04 \x01(\fR\x02by\x12\x0e\n" +
 	"\x02at\x18\x05 \x01(\x03R\x02at\x12\x12\n" +
-	"\x04read\x18\x06 \x01(\bR\x04read\"\x92\x01\n" +
-	"\x04Call\x12\x10\n" +
-	"\x03ids\x18\x01 \x03(\tR\x03ids\x12,\n" +
-	"\x06before\x18\x02 \x01(\x0e2\x14.parley.agt.PresenceR\x06before\x12\x16\n" +
-	"\x06reason\x18\x03 \x01(\tR\x06reason\x12\x1c\n" +
+	"\x04read\x18\x06 \x01(\bR\x04read\"\x9e\x01\n" +
+	"\x04Call\x12\x16\n" +
+	"\x03ids\x18\x01 \x03(\tB\x04\x80\xb5\x18\x01R\x03ids\x12,\n" +
+	"\x06before\x18\x02 \x01(\x0e2\x14.parley.agt.PresenceR\x06before\x12\x1c\n" +
+	"\x06reason\x18\x03 \x01(\tB\x04\x80\xb5\x18\x01R\x06reason\x12\x1c\n" +
 	"\tautomatic\x18\x04 \x01(\bR\tautomatic\x12\x14\n" +
 	"\x05until\x18\x05 \x01(\x03R\x05until\":\n" +
 	"\x04Done\x12\"\n" +
 	"\fconversation\x18\x01 \x01(\fR\fconversation\x12\x0e\n" +
-	"\x02at\x18\x02 \x01(\x03R\x02at\"\xe2\x06\n" +
+	"\x02at\x18\x02 \x01(\x03R\x02at\"\xf4\x06\n" +
 	"\x04View\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\fR\x02id\x120\n" +
-	"\bpresence\x18\x02 \x01(\x0e2\x14.parley.agt.PresenceR\bpresence\x12\x16\n" +
-	"\x06reason\x18\x03 \x01(\tR\x06reason\x12%\n" +
+	"\bpresence\x18\x02 \x01(\x0e2\x14.parley.agt.PresenceR\bpresence\x12\x1c\n" +
+	"\x06reason\x18\x03 \x01(\tB\x04\x80\xb5\x18\x01R\x06reason\x12%\n" +
 	"\x0epresence_since\x18\x04 \x01(\x03R\rpresenceSince\x12\x1c\n" +
 	"\tconnected\x18\x05 \x01(\bR\tconnected\x12\x1c\n" +
 	"\tautomatic\x18\x06 \x01(\bR\tautomatic\x12\x1a\n" +
@@ -5251,8 +5251,8 @@ const file_engine_msg_agt_agt_proto_rawDesc = "" +
 	"\n" +
 	"idle_since\x18\v \x01(\x03R\tidleSince\x12\x18\n" +
 	"\aversion\x18\f \x01(\x04R\aversion\x12\x16\n" +
-	"\x06misses\x18\r \x01(\x05R\x06misses\x12\x1a\n" +
-	"\bpassword\x18\x0e \x01(\tR\bpassword\x12>\n" +
+	"\x06misses\x18\r \x01(\x05R\x06misses\x12 \n" +
+	"\bpassword\x18\x0e \x01(\tB\x04\x80\xb5\x18\x05R\bpassword\x12>\n" +
 	"\rsecond_factor\x18\xf8\n" +
 	" \x01(\v2\x18.parley.agt.SecondFactorR\fsecondFactor\x12)\n" +
 	"\x06tokens\x18\x0f \x03(\v2\x11.parley.agt.TokenR\x06tokens\x12K\n" +
@@ -5263,25 +5263,25 @@ const file_engine_msg_agt_agt_proto_rawDesc = "" +
 	"unreported\x12\x19\n" +
 	"\atickets\x18\xaa\x01 \x01(\x05R\atickets\x12\"\n" +
 	"\fticket_limit\x18\xab\x01 \x01(\x05R\vticketLimit\x12\x0f\n" +
-	"\x02by\x18\x86\x03 \x01(\fR\x02by\x12\x11\n" +
-	"\x03say\x18\x87\x03 \x01(\tR\x03say\x12.\n" +
-	"\bwrap_ups\x18\xb4\x06 \x03(\v2\x12.parley.agt.WrapUpR\awrapUps\"\x81\x01\n" +
+	"\x02by\x18\x86\x03 \x01(\fR\x02by\x12\x17\n" +
+	"\x03say\x18\x87\x03 \x01(\tB\x04\x80\xb5\x18\x02R\x03say\x12.\n" +
+	"\bwrap_ups\x18\xb4\x06 \x03(\v2\x12.parley.agt.WrapUpR\awrapUps\"\x8d\x01\n" +
 	"\x05Token\x12\x1d\n" +
 	"\n" +
 	"token_hash\x18\x01 \x01(\fR\ttokenHash\x12\x14\n" +
 	"\x05until\x18\x02 \x01(\x03R\x05until\x12\x14\n" +
-	"\x05since\x18\x03 \x01(\x03R\x05since\x12\x12\n" +
-	"\x04name\x18\x04 \x01(\tR\x04name\x12\x19\n" +
+	"\x05since\x18\x03 \x01(\x03R\x05since\x12\x18\n" +
+	"\x04name\x18\x04 \x01(\tB\x04\x80\xb5\x18\x01R\x04name\x12\x1f\n" +
 	"\aaddress\x18\xf8\n" +
-	" \x01(\tR\aaddress\"f\n" +
+	" \x01(\tB\x04\x80\xb5\x18\x04R\aaddress\"f\n" +
 	"\fSecondFactor\x12\x12\n" +
 	"\x04salt\x18\x01 \x01(\fR\x04salt\x12\x12\n" +
 	"\x04step\x18\x02 \x01(\x03R\x04step\x12.\n" +
-	"\x13used_recovery_codes\x18\x03 \x01(\rR\x11usedRecoveryCodes\"\xdc\x03\n" +
+	"\x13used_recovery_codes\x18\x03 \x01(\rR\x11usedRecoveryCodes\"\xee\x03\n" +
 	"\x04Head\x12\x18\n" +
 	"\aversion\x18\x01 \x01(\x04R\aversion\x120\n" +
-	"\bpresence\x18\x02 \x01(\x0e2\x14.parley.agt.PresenceR\bpresence\x12\x16\n" +
-	"\x06reason\x18\x03 \x01(\tR\x06reason\x12\x14\n" +
+	"\bpresence\x18\x02 \x01(\x0e2\x14.parley.agt.PresenceR\bpresence\x12\x1c\n" +
+	"\x06reason\x18\x03 \x01(\tB\x04\x80\xb5\x18\x01R\x06reason\x12\x14\n" +
 	"\x05since\x18\x04 \x01(\x03R\x05since\x12\x1c\n" +
 	"\tautomatic\x18\x05 \x01(\bR\tautomatic\x12\x16\n" +
 	"\x06misses\x18\x06 \x01(\x05R\x06misses\x12\x1d\n" +
@@ -5292,14 +5292,14 @@ const file_engine_msg_agt_agt_proto_rawDesc = "" +
 	"\x04lost\x18\t \x01(\bR\x04lost\x12\x12\n" +
 	"\x04done\x18\n" +
 	" \x01(\x04R\x04done\x12%\n" +
-	"\x04call\x18\xa0\x01 \x01(\v2\x10.parley.agt.CallR\x04call\x12 \n" +
-	"\vended_calls\x18\xa1\x01 \x03(\tR\n" +
+	"\x04call\x18\xa0\x01 \x01(\v2\x10.parley.agt.CallR\x04call\x12&\n" +
+	"\vended_calls\x18\xa1\x01 \x03(\tB\x04\x80\xb5\x18\x01R\n" +
 	"endedCalls\x12\x1f\n" +
 	"\n" +
 	"unreported\x18\xa2\x01 \x01(\bR\n" +
 	"unreported\x12\x0f\n" +
-	"\x02by\x18\x86\x03 \x01(\fR\x02by\x12\x11\n" +
-	"\x03say\x18\x87\x03 \x01(\tR\x03say\x12.\n" +
+	"\x02by\x18\x86\x03 \x01(\fR\x02by\x12\x17\n" +
+	"\x03say\x18\x87\x03 \x01(\tB\x04\x80\xb5\x18\x02R\x03say\x12.\n" +
 	"\bwrap_ups\x18\xb4\x06 \x03(\v2\x12.parley.agt.WrapUpR\awrapUps\">\n" +
 	"\aSession\x12\x14\n" +
 	"\x05since\x18\x01 \x01(\x03R\x05since\x12\x1d\n" +

@@ -10,6 +10,7 @@ import (
 	protoreflect "google.golang.org/protobuf/reflect/protoreflect"
 	protoimpl "google.golang.org/protobuf/runtime/protoimpl"
 	act "parley/engine/msg/act"
+	_ "parley/engine/sensitive"
 	reflect "reflect"
 	sync "sync"
 	unsafe "unsafe"
@@ -1237,17 +1238,17 @@ var File_engine_msg_ans_ans_proto protoreflect.FileDescriptor
 const file_engine_msg_ans_ans_proto_rawDesc = "" +
 	"\n" +
 	"\x18engine/msg/ans/ans.proto\x12\n" +
-	"parley.ans\x1a\x18engine/msg/act/act.proto\"\x86\x01\n" +
+	"parley.ans\x1a\x18engine/msg/act/act.proto\x1a engine/sensitive/sensitive.proto\"\x92\x01\n" +
 	"\x06Answer\x12\x0e\n" +
-	"\x02id\x18\x01 \x01(\fR\x02id\x12\x14\n" +
-	"\x05short\x18\x02 \x01(\tR\x05short\x12\x12\n" +
-	"\x04text\x18\x03 \x01(\tR\x04text\x12\x14\n" +
+	"\x02id\x18\x01 \x01(\fR\x02id\x12\x1a\n" +
+	"\x05short\x18\x02 \x01(\tB\x04\x80\xb5\x18\x01R\x05short\x12\x18\n" +
+	"\x04text\x18\x03 \x01(\tB\x04\x80\xb5\x18\x02R\x04text\x12\x14\n" +
 	"\x05queue\x18\x04 \x01(\fR\x05queue\x12,\n" +
-	"\aactions\x18\x05 \x03(\v2\x12.parley.act.ActionR\aactions\"@\n" +
+	"\aactions\x18\x05 \x03(\v2\x12.parley.act.ActionR\aactions\"L\n" +
 	"\x04View\x12\x0e\n" +
-	"\x02id\x18\x01 \x01(\fR\x02id\x12\x12\n" +
-	"\x04name\x18\x02 \x01(\tR\x04name\x12\x14\n" +
-	"\x05query\x18\x03 \x01(\tR\x05query\"\x8e\x03\n" +
+	"\x02id\x18\x01 \x01(\fR\x02id\x12\x18\n" +
+	"\x04name\x18\x02 \x01(\tB\x04\x80\xb5\x18\x02R\x04name\x12\x1a\n" +
+	"\x05query\x18\x03 \x01(\tB\x04\x80\xb5\x18\x02R\x05query\"\x8e\x03\n" +
 	"\aCommand\x12#\n" +
 	"\x03put\x18\x01 \x01(\v2\x0f.parley.ans.PutH\x00R\x03put\x12,\n" +
 	"\x06remove\x18\x02 \x01(\v2\x12.parley.ans.RemoveH\x00R\x06remove\x12#\n" +
@@ -1270,30 +1271,30 @@ const file_engine_msg_ans_ans_proto_rawDesc = "" +
 	"\x04uses\x18\x01 \x03(\v2\x10.parley.ans.UsesR\x04uses\",\n" +
 	"\x04Uses\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\fR\x02id\x12\x14\n" +
-	"\x05count\x18\x02 \x01(\x04R\x05count\"t\n" +
-	"\x04Find\x12\x14\n" +
-	"\x05query\x18\x01 \x01(\tR\x05query\x12'\n" +
+	"\x05count\x18\x02 \x01(\x04R\x05count\"z\n" +
+	"\x04Find\x12\x1a\n" +
+	"\x05query\x18\x01 \x01(\tB\x04\x80\xb5\x18\x02R\x05query\x12'\n" +
 	"\x05after\x18\x02 \x01(\v2\x11.parley.ans.PlaceR\x05after\x12\x14\n" +
 	"\x05limit\x18\x03 \x01(\rR\x05limit\x12\x17\n" +
-	"\aby_name\x18\x04 \x01(\bR\x06byName\"&\n" +
+	"\aby_name\x18\x04 \x01(\bR\x06byName\",\n" +
 	"\n" +
-	"SetColumns\x12\x18\n" +
-	"\acolumns\x18\x01 \x03(\tR\acolumns\"\v\n" +
-	"\tReadViews\"W\n" +
+	"SetColumns\x12\x1e\n" +
+	"\acolumns\x18\x01 \x03(\tB\x04\x80\xb5\x18\x01R\acolumns\"\v\n" +
+	"\tReadViews\"]\n" +
 	"\x05Place\x12\x14\n" +
 	"\x05match\x18\x01 \x01(\rR\x05match\x12\x12\n" +
-	"\x04uses\x18\x02 \x01(\x04R\x04uses\x12\x14\n" +
-	"\x05short\x18\x03 \x01(\tR\x05short\x12\x0e\n" +
-	"\x02id\x18\x04 \x01(\fR\x02id\"\xe0\x01\n" +
+	"\x04uses\x18\x02 \x01(\x04R\x04uses\x12\x1a\n" +
+	"\x05short\x18\x03 \x01(\tB\x04\x80\xb5\x18\x01R\x05short\x12\x0e\n" +
+	"\x02id\x18\x04 \x01(\fR\x02id\"\xec\x01\n" +
 	"\x05Reply\x12\x10\n" +
 	"\x03ids\x18\x01 \x03(\fR\x03ids\x12\x14\n" +
 	"\x05added\x18\x02 \x01(\rR\x05added\x12\x18\n" +
 	"\achanged\x18\x03 \x01(\rR\achanged\x12'\n" +
 	"\x05found\x18\x04 \x03(\v2\x11.parley.ans.FoundR\x05found\x12\x12\n" +
-	"\x04more\x18\x05 \x01(\bR\x04more\x12\x14\n" +
-	"\x05taken\x18\x06 \x01(\tR\x05taken\x12'\n" +
-	"\x05views\x18\xe8\x02 \x03(\v2\x10.parley.ans.ViewR\x05views\x12\x19\n" +
-	"\acolumns\x18\xe9\x02 \x03(\tR\acolumns\"p\n" +
+	"\x04more\x18\x05 \x01(\bR\x04more\x12\x1a\n" +
+	"\x05taken\x18\x06 \x01(\tB\x04\x80\xb5\x18\x01R\x05taken\x12'\n" +
+	"\x05views\x18\xe8\x02 \x03(\v2\x10.parley.ans.ViewR\x05views\x12\x1f\n" +
+	"\acolumns\x18\xe9\x02 \x03(\tB\x04\x80\xb5\x18\x01R\acolumns\"p\n" +
 	"\x05Found\x12*\n" +
 	"\x06answer\x18\x01 \x01(\v2\x12.parley.ans.AnswerR\x06answer\x12'\n" +
 	"\x05place\x18\x02 \x01(\v2\x11.parley.ans.PlaceR\x05place\x12\x12\n" +
@@ -1314,9 +1315,9 @@ const file_engine_msg_ans_ans_proto_rawDesc = "" +
 	"\rAnswerRemoved\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\fR\x02id\"3\n" +
 	"\vAnswersUsed\x12$\n" +
-	"\x04uses\x18\x01 \x03(\v2\x10.parley.ans.UsesR\x04uses\"!\n" +
-	"\x04Head\x12\x19\n" +
-	"\acolumns\x18\xe8\x02 \x03(\tR\acolumnsB\x17Z\x15parley/engine/msg/ansb\x06proto3"
+	"\x04uses\x18\x01 \x03(\v2\x10.parley.ans.UsesR\x04uses\"'\n" +
+	"\x04Head\x12\x1f\n" +
+	"\acolumns\x18\xe8\x02 \x03(\tB\x04\x80\xb5\x18\x01R\acolumnsB\x17Z\x15parley/engine/msg/ansb\x06proto3"
 
 var (
 	file_engine_msg_ans_ans_proto_rawDescOnce sync.Once

@@ -9,6 +9,7 @@ package art
 import (
 	protoreflect "google.golang.org/protobuf/reflect/protoreflect"
 	protoimpl "google.golang.org/protobuf/runtime/protoimpl"
+	_ "parley/engine/sensitive"
 	reflect "reflect"
 	sync "sync"
 	unsafe "unsafe"
@@ -1173,12 +1174,12 @@ var File_engine_msg_art_art_proto protoreflect.FileDescriptor
 const file_engine_msg_art_art_proto_rawDesc = "" +
 	"\n" +
 	"\x18engine/msg/art/art.proto\x12\n" +
-	"parley.art\"u\n" +
+	"parley.art\x1a engine/sensitive/sensitive.proto\"\x87\x01\n" +
 	"\aArticle\x12\x0e\n" +
-	"\x02id\x18\x01 \x01(\fR\x02id\x12\x14\n" +
-	"\x05title\x18\x02 \x01(\tR\x05title\x12\x12\n" +
-	"\x04text\x18\x03 \x01(\tR\x04text\x12\x1a\n" +
-	"\blanguage\x18\x04 \x01(\tR\blanguage\x12\x14\n" +
+	"\x02id\x18\x01 \x01(\fR\x02id\x12\x1a\n" +
+	"\x05title\x18\x02 \x01(\tB\x04\x80\xb5\x18\x02R\x05title\x12\x18\n" +
+	"\x04text\x18\x03 \x01(\tB\x04\x80\xb5\x18\x02R\x04text\x12 \n" +
+	"\blanguage\x18\x04 \x01(\tB\x04\x80\xb5\x18\x01R\blanguage\x12\x14\n" +
 	"\x05inbox\x18\x05 \x01(\fR\x05inbox\"\xd6\x02\n" +
 	"\aCommand\x12#\n" +
 	"\x03put\x18\x01 \x01(\v2\x0f.parley.art.PutH\x00R\x03put\x12,\n" +
@@ -1188,10 +1189,10 @@ const file_engine_msg_art_art_proto_rawDesc = "" +
 	"\asuggest\x18\x05 \x01(\v2\x13.parley.art.SuggestH\x00R\asuggest\x12#\n" +
 	"\x03get\x18\x06 \x01(\v2\x0f.parley.art.GetH\x00R\x03get\x12G\n" +
 	"\x11count_impressions\x18\x84\a \x01(\v2\x17.parley.art.ImpressionsH\x00R\x10countImpressionsB\x06\n" +
-	"\x04body\"L\n" +
+	"\x04body\"R\n" +
 	"\x03Put\x12-\n" +
-	"\aarticle\x18\x01 \x01(\v2\x13.parley.art.ArticleR\aarticle\x12\x16\n" +
-	"\x06expect\x18\x02 \x01(\tR\x06expect\"\x18\n" +
+	"\aarticle\x18\x01 \x01(\v2\x13.parley.art.ArticleR\aarticle\x12\x1c\n" +
+	"\x06expect\x18\x02 \x01(\tB\x04\x80\xb5\x18\x01R\x06expect\"\x18\n" +
 	"\x06Remove\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\fR\x02id\"3\n" +
 	"\x05Count\x12*\n" +
@@ -1207,28 +1208,28 @@ const file_engine_msg_art_art_proto_rawDesc = "" +
 	"Impression\x12\x12\n" +
 	"\x04rule\x18\x01 \x01(\fR\x04rule\x12\x14\n" +
 	"\x05queue\x18\x02 \x01(\fR\x05queue\x12\x14\n" +
-	"\x05count\x18\x03 \x01(\x04R\x05count\"H\n" +
-	"\x04Find\x12\x14\n" +
-	"\x05query\x18\x01 \x01(\tR\x05query\x12\x14\n" +
+	"\x05count\x18\x03 \x01(\x04R\x05count\"N\n" +
+	"\x04Find\x12\x1a\n" +
+	"\x05query\x18\x01 \x01(\tB\x04\x80\xb5\x18\x02R\x05query\x12\x14\n" +
 	"\x05after\x18\x02 \x01(\fR\x05after\x12\x14\n" +
-	"\x05limit\x18\x03 \x01(\rR\x05limit\"f\n" +
-	"\aSuggest\x12\x12\n" +
-	"\x04text\x18\x01 \x01(\tR\x04text\x12\x14\n" +
-	"\x05inbox\x18\x02 \x01(\fR\x05inbox\x12\x1a\n" +
-	"\blanguage\x18\x03 \x01(\tR\blanguage\x12\x15\n" +
+	"\x05limit\x18\x03 \x01(\rR\x05limit\"r\n" +
+	"\aSuggest\x12\x18\n" +
+	"\x04text\x18\x01 \x01(\tB\x04\x80\xb5\x18\x02R\x04text\x12\x14\n" +
+	"\x05inbox\x18\x02 \x01(\fR\x05inbox\x12 \n" +
+	"\blanguage\x18\x03 \x01(\tB\x04\x80\xb5\x18\x01R\blanguage\x12\x15\n" +
 	"\x05broad\x18\xa4\b \x01(\bR\x05broad\"\x15\n" +
 	"\x03Get\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\fR\x02id\"T\n" +
 	"\x05Reply\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\fR\x02id\x12'\n" +
 	"\x05found\x18\x02 \x03(\v2\x11.parley.art.FoundR\x05found\x12\x12\n" +
-	"\x04more\x18\x03 \x01(\bR\x04more\"\x9c\x01\n" +
+	"\x04more\x18\x03 \x01(\bR\x04more\"\xa2\x01\n" +
 	"\x05Found\x12-\n" +
 	"\aarticle\x18\x01 \x01(\v2\x13.parley.art.ArticleR\aarticle\x12\x1c\n" +
 	"\tsuggested\x18\x02 \x01(\x04R\tsuggested\x12\x16\n" +
 	"\x06solved\x18\x03 \x01(\x04R\x06solved\x12\x14\n" +
-	"\x05after\x18\x04 \x01(\fR\x05after\x12\x18\n" +
-	"\aversion\x18\x05 \x01(\tR\aversion\"\xa8\x02\n" +
+	"\x05after\x18\x04 \x01(\fR\x05after\x12\x1e\n" +
+	"\aversion\x18\x05 \x01(\tB\x04\x80\xb5\x18\x01R\aversion\"\xa8\x02\n" +
 	"\x05Event\x129\n" +
 	"\varticle_put\x18\x01 \x01(\v2\x16.parley.art.ArticlePutH\x00R\n" +
 	"articlePut\x12E\n" +

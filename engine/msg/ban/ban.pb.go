@@ -9,6 +9,7 @@ package ban
 import (
 	protoreflect "google.golang.org/protobuf/reflect/protoreflect"
 	protoimpl "google.golang.org/protobuf/runtime/protoimpl"
+	_ "parley/engine/sensitive"
 	reflect "reflect"
 	sync "sync"
 	unsafe "unsafe"
@@ -682,16 +683,16 @@ var File_engine_msg_ban_ban_proto protoreflect.FileDescriptor
 const file_engine_msg_ban_ban_proto_rawDesc = "" +
 	"\n" +
 	"\x18engine/msg/ban/ban.proto\x12\n" +
-	"parley.ban\"\x86\x02\n" +
+	"parley.ban\x1a engine/sensitive/sensitive.proto\"\x98\x02\n" +
 	"\x03Ban\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\fR\x02id\x12\x18\n" +
-	"\acontact\x18\x02 \x01(\fR\acontact\x12\x12\n" +
-	"\x04name\x18\x03 \x01(\tR\x04name\x12\x16\n" +
+	"\acontact\x18\x02 \x01(\fR\acontact\x12\x18\n" +
+	"\x04name\x18\x03 \x01(\tB\x04\x80\xb5\x18\x02R\x04name\x12\x16\n" +
 	"\x06device\x18\x04 \x01(\fR\x06device\x12\x18\n" +
-	"\anetwork\x18\x05 \x01(\fR\anetwork\x12\x14\n" +
-	"\x05range\x18\x06 \x01(\tR\x05range\x12\x14\n" +
-	"\x05until\x18\a \x01(\x03R\x05until\x12\x16\n" +
-	"\x06reason\x18\b \x01(\tR\x06reason\x12\x0e\n" +
+	"\anetwork\x18\x05 \x01(\fR\anetwork\x12\x1a\n" +
+	"\x05range\x18\x06 \x01(\tB\x04\x80\xb5\x18\x01R\x05range\x12\x14\n" +
+	"\x05until\x18\a \x01(\x03R\x05until\x12\x1c\n" +
+	"\x06reason\x18\b \x01(\tB\x04\x80\xb5\x18\x02R\x06reason\x12\x0e\n" +
 	"\x02by\x18\t \x01(\fR\x02by\x12\x0e\n" +
 	"\x02at\x18\n" +
 	" \x01(\x03R\x02at\x12\x13\n" +

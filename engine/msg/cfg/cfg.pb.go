@@ -11,6 +11,7 @@ import (
 	protoimpl "google.golang.org/protobuf/runtime/protoimpl"
 	centre "parley/engine/centre"
 	rules "parley/engine/rules"
+	_ "parley/engine/sensitive"
 	reflect "reflect"
 	sync "sync"
 	unsafe "unsafe"
@@ -1375,7 +1376,7 @@ var File_engine_msg_cfg_cfg_proto protoreflect.FileDescriptor
 const file_engine_msg_cfg_cfg_proto_rawDesc = "" +
 	"\n" +
 	"\x18engine/msg/cfg/cfg.proto\x12\n" +
-	"parley.cfg\x1a\x1aengine/centre/centre.proto\x1a\x1fengine/centre/integration.proto\x1a\x1aengine/centre/signin.proto\x1a\x18engine/rules/rules.proto\"\xa5\n" +
+	"parley.cfg\x1a\x1aengine/centre/centre.proto\x1a\x1fengine/centre/integration.proto\x1a\x1aengine/centre/signin.proto\x1a\x18engine/rules/rules.proto\x1a engine/sensitive/sensitive.proto\"\xb1\n" +
 	"\n" +
 	"\aCommand\x12<\n" +
 	"\fput_settings\x18\x01 \x01(\v2\x17.parley.centre.SettingsH\x00R\vputSettings\x120\n" +
@@ -1404,32 +1405,32 @@ const file_engine_msg_cfg_cfg_proto_rawDesc = "" +
 	"\bput_rule\x18\xf0\x06 \x01(\v2\x12.parley.rules.RuleH\x00R\aputRule\x12F\n" +
 	"\x0fput_integration\x18\xe8\a \x01(\v2\x1a.parley.centre.IntegrationH\x00R\x0eputIntegration\x12O\n" +
 	"\x12change_integration\x18\xe9\a \x01(\v2\x1d.parley.cfg.ChangeIntegrationH\x00R\x11changeIntegration\x12\x16\n" +
-	"\x06expect\x18\x06 \x01(\x04R\x06expect\x12\x14\n" +
-	"\x05given\x18\a \x03(\tR\x05given\x12\x17\n" +
-	"\x06create\x18\x92\x03 \x01(\bR\x06create\x12\x1e\n" +
+	"\x06expect\x18\x06 \x01(\x04R\x06expect\x12\x1a\n" +
+	"\x05given\x18\a \x03(\tB\x04\x80\xb5\x18\x01R\x05given\x12\x17\n" +
+	"\x06create\x18\x92\x03 \x01(\bR\x06create\x12$\n" +
 	"\n" +
-	"token_hash\x18\xea\a \x01(\tR\ttokenHashB\x06\n" +
+	"token_hash\x18\xea\a \x01(\tB\x04\x80\xb5\x18\x05R\ttokenHashB\x06\n" +
 	"\x04body\"\xa5\x01\n" +
 	"\x11ChangeIntegration\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\fR\x02id\x12\x18\n" +
 	"\x06delete\x18\x02 \x01(\bH\x00R\x06delete\x12/\n" +
 	"\x06secret\x18\x03 \x01(\v2\x15.parley.cfg.NewSecretH\x00R\x06secret\x12-\n" +
 	"\x04stop\x18\x04 \x01(\v2\x17.parley.cfg.StopWebhookH\x00R\x04stopB\x06\n" +
-	"\x04what\"1\n" +
-	"\vStopWebhook\x12\x10\n" +
-	"\x03url\x18\x01 \x01(\tR\x03url\x12\x10\n" +
-	"\x03why\x18\x02 \x01(\tR\x03why\">\n" +
+	"\x04what\"=\n" +
+	"\vStopWebhook\x12\x16\n" +
+	"\x03url\x18\x01 \x01(\tB\x04\x80\xb5\x18\x05R\x03url\x12\x16\n" +
+	"\x03why\x18\x02 \x01(\tB\x04\x80\xb5\x18\x01R\x03why\">\n" +
 	"\tNewSecret\x12\x12\n" +
 	"\x04salt\x18\x01 \x01(\fR\x04salt\x12\x1d\n" +
 	"\n" +
-	"overlap_ms\x18\x02 \x01(\x03R\toverlapMs\"\x82\x02\n" +
+	"overlap_ms\x18\x02 \x01(\x03R\toverlapMs\"\x88\x02\n" +
 	"\tProvision\x12.\n" +
 	"\asign_in\x18\x01 \x01(\v2\x15.parley.centre.SignInR\x06signIn\x12*\n" +
 	"\x05group\x18\x02 \x01(\v2\x14.parley.centre.GroupR\x05group\x128\n" +
 	"\aaccount\x18\x03 \x01(\v2\x1e.parley.centre.ExternalAccountR\aaccount\x12*\n" +
 	"\x05agent\x18\x04 \x01(\v2\x14.parley.centre.AgentR\x05agent\x12\x1b\n" +
-	"\tsigned_in\x18\x05 \x01(\bR\bsignedIn\x12\x16\n" +
-	"\x06groups\x18\x06 \x03(\tR\x06groups\"_\n" +
+	"\tsigned_in\x18\x05 \x01(\bR\bsignedIn\x12\x1c\n" +
+	"\x06groups\x18\x06 \x03(\tB\x04\x80\xb5\x18\x01R\x06groups\"_\n" +
 	"\tPutMember\x12\x14\n" +
 	"\x05queue\x18\x01 \x01(\fR\x05queue\x12\x14\n" +
 	"\x05agent\x18\x02 \x01(\fR\x05agent\x12\x12\n" +

@@ -10,6 +10,7 @@ import (
 	protoreflect "google.golang.org/protobuf/reflect/protoreflect"
 	protoimpl "google.golang.org/protobuf/runtime/protoimpl"
 	conv "parley/engine/msg/conv"
+	_ "parley/engine/sensitive"
 	reflect "reflect"
 	sync "sync"
 	unsafe "unsafe"
@@ -888,7 +889,7 @@ var File_engine_msg_era_era_proto protoreflect.FileDescriptor
 const file_engine_msg_era_era_proto_rawDesc = "" +
 	"\n" +
 	"\x18engine/msg/era/era.proto\x12\n" +
-	"parley.era\x1a\x1aengine/msg/conv/conv.proto\"\x9d\x02\n" +
+	"parley.era\x1a\x1aengine/msg/conv/conv.proto\x1a engine/sensitive/sensitive.proto\"\x9d\x02\n" +
 	"\aErasure\x12\"\n" +
 	"\fconversation\x18\x01 \x01(\fR\fconversation\x12\x1a\n" +
 	"\bcontacts\x18\x02 \x03(\fR\bcontacts\x12\x0e\n" +
@@ -898,14 +899,14 @@ const file_engine_msg_era_era_proto_rawDesc = "" +
 	"\x06number\x18\x06 \x01(\x04R\x06number\x12\x14\n" +
 	"\x05since\x18\a \x01(\x03R\x05since\x12$\n" +
 	"\rconversations\x18\b \x01(\rR\rconversations\x125\n" +
-	"\tredaction\x18\xdc\v \x01(\v2\x16.parley.conv.RedactionR\tredaction\"@\n" +
-	"\x06Backup\x12\x12\n" +
-	"\x04name\x18\x01 \x01(\tR\x04name\x12\x0e\n" +
-	"\x02at\x18\x02 \x01(\x03R\x02at\x12\x12\n" +
-	"\x04path\x18\x03 \x01(\tR\x04path\"V\n" +
+	"\tredaction\x18\xdc\v \x01(\v2\x16.parley.conv.RedactionR\tredaction\"L\n" +
+	"\x06Backup\x12\x18\n" +
+	"\x04name\x18\x01 \x01(\tB\x04\x80\xb5\x18\x01R\x04name\x12\x0e\n" +
+	"\x02at\x18\x02 \x01(\x03R\x02at\x12\x18\n" +
+	"\x04path\x18\x03 \x01(\tB\x04\x80\xb5\x18\x01R\x04path\"\\\n" +
 	"\x04Node\x12\x0e\n" +
-	"\x02id\x18\x01 \x01(\fR\x02id\x12\x12\n" +
-	"\x04name\x18\x02 \x01(\tR\x04name\x12\x16\n" +
+	"\x02id\x18\x01 \x01(\fR\x02id\x12\x18\n" +
+	"\x04name\x18\x02 \x01(\tB\x04\x80\xb5\x18\x01R\x04name\x12\x16\n" +
 	"\x06purged\x18\x03 \x01(\x04R\x06purged\x12\x12\n" +
 	"\x04left\x18\x04 \x01(\x04R\x04left\"\x9d\x02\n" +
 	"\aCommand\x12-\n" +

@@ -9,6 +9,7 @@ package mbx
 import (
 	protoreflect "google.golang.org/protobuf/reflect/protoreflect"
 	protoimpl "google.golang.org/protobuf/runtime/protoimpl"
+	_ "parley/engine/sensitive"
 	reflect "reflect"
 	sync "sync"
 	unsafe "unsafe"
@@ -803,7 +804,7 @@ var File_engine_msg_mbx_mbx_proto protoreflect.FileDescriptor
 const file_engine_msg_mbx_mbx_proto_rawDesc = "" +
 	"\n" +
 	"\x18engine/msg/mbx/mbx.proto\x12\n" +
-	"parley.mbx\"\xa5\x02\n" +
+	"parley.mbx\x1a engine/sensitive/sensitive.proto\"\xa5\x02\n" +
 	"\aCommand\x12*\n" +
 	"\x04read\x18\x01 \x01(\v2\x14.parley.mbx.PositionH\x00R\x04read\x120\n" +
 	"\atrouble\x18\x88\x04 \x01(\v2\x13.parley.mbx.TroubleH\x00R\atrouble\x129\n" +
@@ -820,28 +821,28 @@ const file_engine_msg_mbx_mbx_proto_rawDesc = "" +
 	"\n" +
 	"reply_test\x18\xe5\x05 \x01(\v2\x15.parley.mbx.ReplyTestH\x00R\treplyTest\x12@\n" +
 	"\rrefresh_token\x18\xe6\x05 \x01(\v2\x18.parley.mbx.RefreshTokenH\x00R\frefreshTokenB\x06\n" +
-	"\x04body\"\x9a\x01\n" +
+	"\x04body\"\xa0\x01\n" +
 	"\bPosition\x12\x1a\n" +
 	"\bvalidity\x18\x01 \x01(\rR\bvalidity\x12\x10\n" +
-	"\x03uid\x18\x02 \x01(\rR\x03uid\x12\x18\n" +
-	"\aaccount\x18\x03 \x01(\tR\aaccount\x12/\n" +
+	"\x03uid\x18\x02 \x01(\rR\x03uid\x12\x1e\n" +
+	"\aaccount\x18\x03 \x01(\tB\x04\x80\xb5\x18\x01R\aaccount\x12/\n" +
 	"\bleft_out\x18\xc8\x01 \x01(\v2\x13.parley.mbx.LeftOutR\aleftOut\x12\x15\n" +
-	"\x05tried\x18\x9a\x03 \x01(\rR\x05tried\"R\n" +
+	"\x05tried\x18\x9a\x03 \x01(\rR\x05tried\"X\n" +
 	"\aLeftOut\x12\x10\n" +
 	"\x03uid\x18\x01 \x01(\rR\x03uid\x12\x0e\n" +
-	"\x02at\x18\x02 \x01(\x03R\x02at\x12\x10\n" +
-	"\x03why\x18\x03 \x01(\tR\x03why\x12\x13\n" +
-	"\x04held\x18\x9b\x03 \x01(\bR\x04held\"1\n" +
-	"\aTrouble\x12\x10\n" +
-	"\x03why\x18\x01 \x01(\tR\x03why\x12\x14\n" +
-	"\x05since\x18\x02 \x01(\x03R\x05since\"S\n" +
+	"\x02at\x18\x02 \x01(\x03R\x02at\x12\x16\n" +
+	"\x03why\x18\x03 \x01(\tB\x04\x80\xb5\x18\x01R\x03why\x12\x13\n" +
+	"\x04held\x18\x9b\x03 \x01(\bR\x04held\"7\n" +
+	"\aTrouble\x12\x16\n" +
+	"\x03why\x18\x01 \x01(\tB\x04\x80\xb5\x18\x01R\x03why\x12\x14\n" +
+	"\x05since\x18\x02 \x01(\x03R\x05since\"Y\n" +
 	"\tReplyTest\x12\x12\n" +
 	"\x04sent\x18\x01 \x01(\x03R\x04sent\x12\x18\n" +
-	"\aarrived\x18\x02 \x01(\bR\aarrived\x12\x18\n" +
-	"\afailure\x18\x03 \x01(\tR\afailure\"<\n" +
+	"\aarrived\x18\x02 \x01(\bR\aarrived\x12\x1e\n" +
+	"\afailure\x18\x03 \x01(\tB\x04\x80\xb5\x18\x01R\afailure\"B\n" +
 	"\fRefreshToken\x12\x16\n" +
-	"\x06origin\x18\x01 \x01(\fR\x06origin\x12\x14\n" +
-	"\x05token\x18\x02 \x01(\tR\x05token\"\xcb\x02\n" +
+	"\x06origin\x18\x01 \x01(\fR\x06origin\x12\x1a\n" +
+	"\x05token\x18\x02 \x01(\tB\x04\x80\xb5\x18\x05R\x05token\"\xcb\x02\n" +
 	"\x04View\x120\n" +
 	"\bposition\x18\x01 \x01(\v2\x14.parley.mbx.PositionR\bposition\x12/\n" +
 	"\bleft_out\x18\xc8\x01 \x03(\v2\x13.parley.mbx.LeftOutR\aleftOut\x12.\n" +

@@ -9,6 +9,7 @@ package rsd
 import (
 	protoreflect "google.golang.org/protobuf/reflect/protoreflect"
 	protoimpl "google.golang.org/protobuf/runtime/protoimpl"
+	_ "parley/engine/sensitive"
 	reflect "reflect"
 	sync "sync"
 	unsafe "unsafe"
@@ -639,7 +640,7 @@ var File_engine_msg_rsd_rsd_proto protoreflect.FileDescriptor
 const file_engine_msg_rsd_rsd_proto_rawDesc = "" +
 	"\n" +
 	"\x18engine/msg/rsd/rsd.proto\x12\n" +
-	"parley.rsd\"C\n" +
+	"parley.rsd\x1a engine/sensitive/sensitive.proto\"C\n" +
 	"\aCommand\x12\x16\n" +
 	"\x05start\x18\x01 \x01(\x03H\x00R\x05start\x12\x18\n" +
 	"\x06cancel\x18\x02 \x01(\bH\x00R\x06cancelB\x06\n" +
@@ -647,7 +648,7 @@ const file_engine_msg_rsd_rsd_proto_rawDesc = "" +
 	"\x05Reply\"<\n" +
 	"\x05Event\x12+\n" +
 	"\achanged\x18\x01 \x01(\v2\x0f.parley.rsd.RunH\x00R\achangedB\x06\n" +
-	"\x04body\"\xb8\x02\n" +
+	"\x04body\"\xbe\x02\n" +
 	"\x03Run\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\fR\x02id\x12*\n" +
 	"\x06status\x18\x02 \x01(\x0e2\x12.parley.rsd.StatusR\x06status\x12\x14\n" +
@@ -656,14 +657,14 @@ const file_engine_msg_rsd_rsd_proto_rawDesc = "" +
 	"\bprogress\x18\x05 \x01(\v2\x14.parley.rsd.ProgressR\bprogress\x12\x12\n" +
 	"\x04sent\x18\x06 \x01(\x04R\x04sent\x12\x1d\n" +
 	"\n" +
-	"changed_at\x18\a \x01(\x03R\tchangedAt\x12\x14\n" +
-	"\x05error\x18\b \x01(\tR\x05error\x12\x1a\n" +
+	"changed_at\x18\a \x01(\x03R\tchangedAt\x12\x1a\n" +
+	"\x05error\x18\b \x01(\tB\x04\x80\xb5\x18\x01R\x05error\x12\x1a\n" +
 	"\bfailures\x18\t \x01(\rR\bfailures\x12\x17\n" +
 	"\anext_at\x18\n" +
 	" \x01(\x03R\x06nextAt\x12\x19\n" +
-	"\bgiven_up\x18\v \x01(\x04R\agivenUp\"\xb3\x01\n" +
-	"\bProgress\x12\x16\n" +
-	"\x06cursor\x18\x01 \x01(\tR\x06cursor\x12\x19\n" +
+	"\bgiven_up\x18\v \x01(\x04R\agivenUp\"\xb9\x01\n" +
+	"\bProgress\x12\x1c\n" +
+	"\x06cursor\x18\x01 \x01(\tB\x04\x80\xb5\x18\x01R\x06cursor\x12\x19\n" +
 	"\ball_read\x18\x02 \x01(\bR\aallRead\x12*\n" +
 	"\x06unsent\x18\x03 \x03(\v2\x12.parley.rsd.UnsentR\x06unsent\x12\x18\n" +
 	"\areached\x18\x04 \x01(\x03R\areached\x12.\n" +
@@ -674,12 +675,12 @@ const file_engine_msg_rsd_rsd_proto_rawDesc = "" +
 	"\x03seq\x18\x03 \x01(\x04R\x03seq\x12\x1a\n" +
 	"\brefusals\x18\x04 \x01(\rR\brefusals\x12\x1d\n" +
 	"\n" +
-	"refused_at\x18\x05 \x01(\x03R\trefusedAt\"\xdc\x01\n" +
+	"refused_at\x18\x05 \x01(\x03R\trefusedAt\"\xe2\x01\n" +
 	"\x04Step\x12*\n" +
 	"\x06status\x18\x01 \x01(\x0e2\x12.parley.rsd.StatusR\x06status\x120\n" +
 	"\bprogress\x18\x02 \x01(\v2\x14.parley.rsd.ProgressR\bprogress\x12\x12\n" +
-	"\x04sent\x18\x03 \x01(\rR\x04sent\x12\x14\n" +
-	"\x05error\x18\x04 \x01(\tR\x05error\x12\x17\n" +
+	"\x04sent\x18\x03 \x01(\rR\x04sent\x12\x1a\n" +
+	"\x05error\x18\x04 \x01(\tB\x04\x80\xb5\x18\x01R\x05error\x12\x17\n" +
 	"\await_ms\x18\x05 \x01(\x03R\x06waitMs\x12\x18\n" +
 	"\arefused\x18\x06 \x01(\rR\arefused\x12\x19\n" +
 	"\bgiven_up\x18\a \x01(\rR\agivenUp*Q\n" +

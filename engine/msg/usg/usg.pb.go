@@ -9,6 +9,7 @@ package usg
 import (
 	protoreflect "google.golang.org/protobuf/reflect/protoreflect"
 	protoimpl "google.golang.org/protobuf/runtime/protoimpl"
+	_ "parley/engine/sensitive"
 	reflect "reflect"
 	sync "sync"
 	unsafe "unsafe"
@@ -243,18 +244,18 @@ var File_engine_msg_usg_usg_proto protoreflect.FileDescriptor
 const file_engine_msg_usg_usg_proto_rawDesc = "" +
 	"\n" +
 	"\x18engine/msg/usg/usg.proto\x12\n" +
-	"parley.usg\"Z\n" +
+	"parley.usg\x1a engine/sensitive/sensitive.proto\"Z\n" +
 	"\aCommand\x12\x1a\n" +
 	"\areserve\x18\x01 \x01(\x03H\x00R\areserve\x12+\n" +
 	"\acorrect\x18\x02 \x01(\v2\x0f.parley.usg.DayH\x00R\acorrectB\x06\n" +
 	"\x04body\"<\n" +
 	"\x05Event\x12+\n" +
 	"\acounted\x18\x01 \x01(\v2\x0f.parley.usg.DayH\x00R\acountedB\x06\n" +
-	"\x04body\"h\n" +
-	"\x03Day\x12\x12\n" +
-	"\x04date\x18\x01 \x01(\tR\x04date\x12\x16\n" +
-	"\x06tokens\x18\x02 \x01(\x03R\x06tokens\x12\x18\n" +
-	"\afailure\x18\x03 \x01(\tR\afailure\x12\x1b\n" +
+	"\x04body\"t\n" +
+	"\x03Day\x12\x18\n" +
+	"\x04date\x18\x01 \x01(\tB\x04\x80\xb5\x18\x01R\x04date\x12\x16\n" +
+	"\x06tokens\x18\x02 \x01(\x03R\x06tokens\x12\x1e\n" +
+	"\afailure\x18\x03 \x01(\tB\x04\x80\xb5\x18\x01R\afailure\x12\x1b\n" +
 	"\tfailed_at\x18\x04 \x01(\x03R\bfailedAtB\x17Z\x15parley/engine/msg/usgb\x06proto3"
 
 var (

@@ -51,8 +51,6 @@ type values = map[string]any
 // What the types of the protocol do not say about their fields.
 var (
 	notInFiles = []string{"id", "expect", "until", "has_key"}
-	secrets    = []string{"MailServer.password", "MailOAuth.client_secret", "MailOAuth.refresh_token", "SMTP.dkim_key", "MailPush.secret",
-		"PutIdentityKey.secret", "PutIdentityKey.keys", "Model.key"}
 	references = map[string]id.Kind{"queue": id.Queue, "inbox": id.Inbox, "agent": id.Agent, "author": id.Agent}
 	defaults   = map[string]any{"Member.rank": int64(1), "Skill.level": int64(1), "Topic.priority": "normal", "MailServer.security": centre.MailTLS}
 )
@@ -99,7 +97,7 @@ func fieldsOf(t reflect.Type) (all []*shape) {
 			s.words = strings.Split(words, ",")
 		}
 		switch {
-		case slices.Contains(secrets, t.Name()+"."+name):
+		case f.Tag.Get("secret") == "true":
 			s.form = secret
 		case s.form == text:
 			s.refers = references[name]
