@@ -1,6 +1,6 @@
 import type { Who } from '@parley/client';
-import { type ComponentChildren, h } from 'preact';
-import { useEffect, useErrorBoundary, useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { Component, h } from 'preact';
+import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { takesChoice } from '../client/choices';
 import { BLOCK } from '../client/masked';
 import { onlyEmoji } from '../kit/emoji';
@@ -314,8 +314,17 @@ function Skeleton() {
   );
 }
 
-/** Shows only the plain text of a row that fails to render, so that the chat keeps working. */
-function RowBoundary({ item, children }: { item: Line | Note; children: ComponentChildren }) {
-  const [failed] = useErrorBoundary((error) => console.error(error));
-  return failed ? <p dir="auto">{item.text}</p> : children;
+/**
+ * Shows only the plain text of a row that fails to render, so that the chat keeps working. It is a class because
+ * useErrorBoundary would add to the first load.
+ */
+class RowBoundary extends Component<{ item: Line | Note }, { failed?: boolean }> {
+  override componentDidCatch(error: unknown) {
+    console.error(error);
+    this.setState({ failed: true });
+  }
+
+  override render() {
+    return this.state.failed ? <p dir="auto">{this.props.item.text}</p> : this.props.children;
+  }
 }
