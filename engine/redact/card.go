@@ -46,6 +46,7 @@ func (t *text) hideCards() {
 		if len(at) < minCard {
 			continue
 		}
+		at := slices.Clone(at) // parts of it are kept, which would move every short number to the heap too
 		var unusual [][]int
 		groups, rest := t.groups(at), 0 // rest is the index of the first digit after the last card
 		for i, g := range groups {
