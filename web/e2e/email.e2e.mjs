@@ -179,12 +179,12 @@ test('ci: a reply to a ticket is sent, and the answer to the e-mail is in the co
 test('somebody in copy joins a ticket, and gets a reply to all', async () => {
   const { Marta } = centre.agents;
   await account('right');
-// A new account is read from the first e-mail after the node has connected to it.
-await until(async () => {
-await centre.deliver('From: a@posteo.example\r\nSubject: Probe\r\nMessage-ID: <0@posteo.example>\r\n\r\nProbe\r\n');
-return (await Marta.call('list', { text: 'Probe' })).total > 0;
-}, 'the mailbox is read');
-await Marta.connect();
+  // A new account is read from the first e-mail after the node has connected to it.
+  await until(async () => {
+    await centre.deliver('From: a@posteo.example\r\nSubject: Probe\r\nMessage-ID: <0@posteo.example>\r\n\r\nProbe\r\n');
+    return (await Marta.call('list', { text: 'Probe' })).total > 0;
+  }, 'the mailbox is read');
+  await Marta.connect();
   const customer = await centre.customer(inbox);
   const { conv, number } = await customer.call('ticket', { ...ANNA, subject: 'Invoice', text: 'It is missing.' });
   await Marta.call('pick', { conv });

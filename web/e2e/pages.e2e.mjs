@@ -81,9 +81,11 @@ function browse({ page, line }) {
 }
 
 for (const [title, check] of [
-['ci: every page of the console opens', narrow],
-['every page of the console is accessible', accessibleInBothSchemes],
-]) { test(title, async () => { const one = await place.open('/me', { self: 'Lindiwe' });
+  ['ci: every page of the console opens', narrow],
+  ['every page of the console is accessible', accessibleInBothSchemes],
+]) {
+  test(title, async () => {
+    const one = await place.open('/me', { self: 'Lindiwe' });
     const { page } = one;
     const show = browse(one);
     const special = await examples(one);

@@ -5,7 +5,7 @@ const TITLES = { everyday: /^everyday: /, ci: /^ci: /, proofs: /^(?!everyday: |c
 /** The end of the titles of tests that are repeated with a delay of each frame to the console. */
 const DELAYED = /.* \(also delayed\)/;
 /** The first name of the second half of the proofs. */
-const SECOND_HALF = 'e';
+const SECOND_HALF = 'f';
 
 const isBenchmark = (name) => name.includes('bench');
 
@@ -29,7 +29,10 @@ export function rounds(sources, words) {
   const levels = {
     everyday: [of('everyday')],
     ci: [of('ci')],
-    'proofs-1': [of('proofs', (name) => name < SECOND_HALF), { names: tests.filter((name) => DELAYED.test(sources[name])), titles: DELAYED, delay: 300 }],
+    'proofs-1': [
+      of('proofs', (name) => name < SECOND_HALF),
+      { names: tests.filter((name) => DELAYED.test(sources[name])), titles: DELAYED, delay: 300 },
+    ],
     'proofs-2': [of('proofs', (name) => name >= SECOND_HALF)],
   };
   levels.all = Object.values(levels).flat();
