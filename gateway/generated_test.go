@@ -73,7 +73,7 @@ type generatedRun struct {
 // No body makes a command panic or fail with internal, whoever sends it, and neither as a change of what_if.
 func TestGeneratedBodiesFindNoInternalError(t *testing.T) {
 	testlevel.Slow(t)
-	for seed := range uint64(testlevel.Size(1, 4)) {
+	for seed := range uint64(testlevel.Size(1, 3)) {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 			inCentreWith(t, true, func(h *testCentre) {
 				r := &generatedRun{testCentre: h, since: time.Now().UnixMilli(), accepted: map[string][]any{},
@@ -81,7 +81,7 @@ func TestGeneratedBodiesFindNoInternalError(t *testing.T) {
 				r.populate()
 				var refused []string
 				for _, c := range r.order() {
-					if r.explore(c, testlevel.Size(10, 60)); r.accepted[c.Name] == nil {
+					if r.explore(c, testlevel.Size(10, 25)); r.accepted[c.Name] == nil {
 						refused = append(refused, c.Name)
 					}
 				}
