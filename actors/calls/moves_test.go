@@ -11,6 +11,7 @@ import (
 	"parley/actors/internal/threenodes"
 	"parley/engine/event"
 	"parley/engine/id"
+	"parley/internal/testlevel"
 )
 
 // talking runs clients that send texts once with a key on some nodes. It counts the results other than success.
@@ -26,7 +27,7 @@ func talking(c *threenodes.Cluster, on []*threenodes.Node, within time.Duration)
 					select {
 					case <-done:
 						return
-					case <-time.After(7 * time.Millisecond):
+					case <-time.After(time.Duration(testlevel.RaceSize(35, 7)) * time.Millisecond):
 					}
 					began := time.Now()
 					a := n.AskKey(fakeRef(target), event.Customer(numberedID("c", i)), numberedID(fmt.Sprintf("k%d.%d", i, target), k), newText("%d.%d", i, k))

@@ -73,7 +73,7 @@ func (r *report) add(e event) {
 	if r.running[e.Package] == nil {
 		r.running[e.Package] = map[string][]byte{}
 	}
-	tests, name := r.running[e.Package], e.Package+" "+e.Test
+	tests, name := r.running[e.Package], strings.TrimSpace(e.Package+" "+e.Test)
 	switch e.Action {
 	case "build-output":
 		fmt.Fprint(r.out, e.Output)
