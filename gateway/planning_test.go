@@ -143,7 +143,7 @@ func TestSimulationsRefuseWhatMakesNoSense(t *testing.T) {
 			{protocol.WhatIf{Since: -1, Until: now}, protocol.Invalid, "since"},
 			{protocol.WhatIf{Until: now}, protocol.PeriodTooLarge, "31 days"},
 			{with(make([]protocol.ConfigChange, 501)...), protocol.Invalid, "at most 500"},
-			{protocol.WhatIf{Since: now - 1000, Until: now, Queues: make([]string, 21)}, protocol.Invalid, "at most 20"},
+			{protocol.WhatIf{Since: now - 1000, Until: now, Queues: slices.Repeat([]string{sales.ID}, 21)}, protocol.Invalid, "at most 20"},
 			{protocol.WhatIf{Since: now - 1000, Until: now, Queues: []string{"Sales"}}, protocol.Invalid, "queues"},
 			{with(change("put_queue", sales), change("put_queue", wrong)), protocol.Invalid, "change:1 field:priority"},
 			{with(change("put_queue", map[string]int{"colour": 1})), protocol.UnknownField, "colour"},

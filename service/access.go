@@ -154,10 +154,11 @@ func (x *Exec) Row(ctx context.Context, c id.ID) (protocol.Row, *protocol.Error)
 	if err != nil {
 		return protocol.Row{}, err
 	}
-	return x.row(ctx, v), nil
+	return x.RowOf(ctx, v), nil
 }
 
-func (x *Exec) row(ctx context.Context, v *conv.View) protocol.Row {
+// RowOf converts a conversation that the caller may read.
+func (x *Exec) RowOf(ctx context.Context, v *conv.View) protocol.Row {
 	n := backend.Numbers{Backend: x.Backend, View: v}
 	return wire.Row(v, x.Backend.Config(), x.Caller.ID, func(pub uint64) uint64 { return n.Seq(ctx, pub) })
 }

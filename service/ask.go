@@ -59,21 +59,9 @@ func (x *Exec) Wait(ctx context.Context, target id.Ref, body event.Message) (eve
 
 // AskArticles asks the knowledge base for somebody who has no account.
 func AskArticles(ctx context.Context, b backend.Backend, body *art.Command) (*art.Reply, *protocol.Error) {
-	got := make(chan actors.Answer, 1)
-	Submit(ctx, b, actors.Ask{Target: articles.Base, By: event.System, Body: body, Done: func(a actors.Answer) { got <- a }})
-	select {
-	case a := <-got:
-		switch {
-		case a.Refusal != nil:
-			return nil, Fault(a.Refusal)
-		case a.Err != nil:
-			return nil, Fault(a.Err)
-		}
-		reply, _ := a.Reply.(*art.Reply)
-		return reply, nil
-	case <-ctx.Done():
-		return nil, Fault(ctx.Err())
-	}
+	answer, err := (&Env{Backend: b}).AskAsSystem(ctx, articles.Base, id.ID{}, body)
+	reply, _ := answer.(*art.Reply)
+	return reply, err
 }
 
 func VersionOK(reply event.Message) any {
@@ -110,21 +98,9 @@ func ViewOf[V event.Message](ctx context.Context, e *Env, ref id.Ref) (v V, err 
 
 // NoteExport returns when the audit log has the export, so that no data leaves without an entry.
 func (x *Exec) NoteExport(ctx context.Context, file string) *protocol.Error {
-	answered := make(chan actors.Answer, 1)
 	noted := &agt.AuditAction{Body: &agt.AuditAction_Exported{Exported: file}}
-	Submit(ctx, x.Backend, actors.Ask{Target: x.Caller.Own(), By: x.Caller.Author(), Body: &agt.Command{Body: &agt.Command_NoteDeed{NoteDeed: noted}}, Done: func(a actors.Answer) { answered <- a }})
-	select {
-	case a := <-answered:
-		if a.Refusal != nil {
-			return x.Refused(&a)
-		}
-		if a.Err != nil {
-			return Fault(a.Err)
-		}
-		return nil
-	case <-ctx.Done():
-		return Fault(ctx.Err())
-	}
+	_, err := x.Wait(ctx, x.Caller.Own(), &agt.Command{Body: &agt.Command_NoteDeed{NoteDeed: noted}})
+	return err
 }
 
 // AskAsSystem sends a command of the cluster itself, and waits for its answer. key may be zero.

@@ -103,3 +103,7 @@ func (c *Caller) IsChannel() bool { return c.Key.GetUse() == centre.KeyUse_OF_CH
 func ProgramOf(k *centre.APIKey) Caller {
 	return Caller{Role: RoleOf(wire.RoleWord(k.Role)), ID: id.FromBytes(k.Id), Key: k}
 }
+
+// Masked reports whether the contact details of customers are hidden from the caller, who may be nil. A transport then passes all that
+// it sends through contactmask.AppendJSON.
+func (c *Caller) Masked() bool { return c != nil && c.CustomRole.GetMaskContacts() }

@@ -27,7 +27,15 @@ type Command struct {
 	OK        reflect.Type
 	Kind      Kind
 	run       func(ctx context.Context, x *Exec, body any) // calls x.end, at once or later
-	BlocksIf  func(x *Exec, body any) bool
+
+	Scope      Scope
+	Privileges Privileges
+	// Also returns the permission that a body needs, if Needs or Or may not be enough for it. It may be nil, and return nil.
+	Also func(who *Caller, body any) *Permission
+	// Unmasks reports whether a body would send the customer's address elsewhere, replace it, or sort by it. It may be nil.
+	Unmasks func(body any) bool
+	// BlocksIf reports whether the command's function may block for a body, although its kind does not. It may be nil.
+	BlocksIf func(x *Exec, body any) bool
 
 	Within time.Duration // how long it may take; 0 = as long as the transport allows for any command
 	// Waits is set if the command waits for another system or for news. A session limits such commands separately, so that they keep
@@ -71,7 +79,7 @@ func (c *Command) Admit(x *Exec, raw json.RawMessage) (any, *protocol.Error) {
 	if err := protocol.Decode(raw, body.Interface()); err != nil {
 		return nil, Unreadable(err)
 	}
-	return body.Interface(), x.checkRestrictions(c, body.Interface())
+	return body.Interface(), c.checkBody(x.Caller, body.Interface())
 }
 
 // Unreadable is the error of a frame or body that Decode refused.
@@ -114,7 +122,7 @@ func jsonType(t reflect.Type) string {
 
 // Blocks reports whether Run may wait for disk, other nodes or a computation, and therefore needs its own goroutine.
 func (c *Command) Blocks(x *Exec, body any) bool {
-	return c.Kind == Read || c.BlocksIf != nil && c.BlocksIf(x, body)
+	return c.Kind == Read || c.Scope.blocks(body) || c.BlocksIf != nil && c.BlocksIf(x, body)
 }
 
 // Run executes an admitted command. done is called once, possibly from the goroutine of an actor, and must not block. A panic ends
@@ -124,6 +132,10 @@ func (c *Command) Run(ctx context.Context, x *Exec, body any, done Done) {
 	defer x.endOnPanic()
 	if c.Kind == Export || c.Kind != Volatile && c.Blocks(x, body) { // only these can wait for an entity
 		ctx = context.WithValue(ctx, execKey{}, x)
+	}
+	if err := x.checkScope(ctx, body); err != nil {
+		x.end(nil, err)
+		return
 	}
 	c.run(ctx, x, body)
 }

@@ -81,7 +81,7 @@ func (x *Exec) ContactRows(ctx context.Context, v *ctc.View, most, looks int) ([
 			err = mayRead(c)
 		}
 		if err == nil {
-			out = append(out, x.row(ctx, c))
+			out = append(out, x.RowOf(ctx, c))
 		} else if failed == nil {
 			failed = Passing(err)
 		}

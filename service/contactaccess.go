@@ -17,9 +17,9 @@ import (
 // That is checked on each use and not when they do so, because the customer may write to another queue afterwards. Functions with a
 // context may block, and return the errors of the backend.
 
-// MayReadContact decides whether the caller may read and change a contact: customers themselves, others as in mayReadOf. It returns the
+// mayReadContact decides whether the caller may read and change a contact: customers themselves, others as in mayReadOf. It returns the
 // record into which the contact was merged, or the contact itself.
-func (x *Exec) MayReadContact(ctx context.Context, contact id.Ref) (id.Ref, *protocol.Error) {
+func (x *Exec) mayReadContact(ctx context.Context, contact id.Ref) (id.Ref, *protocol.Error) {
 	if x.Caller.Role == Customer {
 		if contact != x.Caller.Own() {
 			return contact, protocol.NewError(protocol.NotFound)
@@ -94,7 +94,7 @@ func (x *Exec) ShownCard(ctx context.Context, card *ctc.View, name, email string
 // CardAccess returns what a new ticket of the caller may do with a card, which need not exist.
 func (x *Exec) CardAccess(ctx context.Context, contact id.Ref) (conv.CardAccess, *protocol.Error) {
 	if !x.unscoped() {
-		if _, err := x.MayReadContact(ctx, contact); err != nil {
+		if _, err := x.mayReadContact(ctx, contact); err != nil {
 			return conv.CardAccess_CARD_ACCESS_NONE, Passing(err)
 		}
 	}

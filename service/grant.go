@@ -1,11 +1,7 @@
 package service
 
 import (
-	"cmp"
-	"reflect"
-
 	"parley/engine/centre"
-	"parley/engine/id"
 	"parley/gateway/protocol"
 )
 
@@ -29,24 +25,4 @@ func (c *Caller) MayManage(a *centre.Agent, config *centre.Config) *protocol.Err
 		return nil
 	}
 	return c.Covers(new(PersonOf(a, config)))
-}
-
-// mayActFor checks a command whose field agent names somebody else. It finds the field by its name, so that each new command about
-// accounts is checked too.
-func (x *Exec) mayActFor(c *Command, body any) *protocol.Error {
-	if c.Needs != AccountUse && c.Needs != AgentManage {
-		return nil
-	}
-	field := reflect.ValueOf(body).Elem().FieldByName("Agent")
-	if field.Kind() != reflect.String {
-		return nil
-	}
-	agent, _ := id.Parse(id.Agent, field.String()) // the command refuses an invalid id
-	switch config := x.Backend.Config(); {
-	case agent.IsZero() || agent == x.Caller.ID:
-		return nil
-	case c.Needs == AgentManage || c.Or == AgentManage:
-		return cmp.Or(x.Caller.Needs(AgentManage), x.Caller.MayManage(config.Agent(agent), config))
-	}
-	return x.Caller.Needs(cmp.Or(c.Or, ConversationAssign)) // leave removes another participant
 }

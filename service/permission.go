@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"parley/engine/centre"
+	"parley/engine/id"
 	"parley/gateway/protocol"
 )
 
@@ -188,3 +189,56 @@ func (c *Command) Starts() bool { return c.Name == "start" || c.Name == "ticket"
 // Streams reports whether the command sends a chunk of a stream. Transports count chunks apart from other commands, so that a bot which
 // streams to many customers can still send its messages.
 func (c *Command) Streams() bool { return c.Name == "stream" }
+
+// checkBody makes the checks of permissions and masking that depend on the body.
+func (c *Command) checkBody(who *Caller, body any) *protocol.Error {
+	if who.Masked() && (c.Kind == Export || c.Unmasks != nil && c.Unmasks(body)) {
+		return protocol.NewError(protocol.Forbidden).With("reason", "masked").Say("This is not possible with a role that masks contact details.")
+	}
+	if c.Also != nil {
+		if p := c.Also(who, body); p != nil {
+			return who.Needs(p)
+		}
+	}
+	return nil
+}
+
+// ForOthers returns a Command.Also that requires a permission if the field agent names somebody other than the caller.
+func ForOthers(p *Permission) func(*Caller, any) *Permission {
+	return func(who *Caller, body any) *Permission {
+		if agent, _ := id.Parse(id.Agent, fieldOf(body, "Agent").String()); agent.IsZero() || agent == who.ID {
+			return nil // the command refuses an invalid id
+		}
+		return p
+	}
+}
+
+// ForContact returns a Command.Also that requires one permission if the body names a contact, and another one if not.
+func ForContact(p, otherwise *Permission) func(*Caller, any) *Permission {
+	return func(_ *Caller, body any) *Permission {
+		if fieldOf(body, "Contact").String() == "" {
+			return otherwise
+		}
+		return p
+	}
+}
+
+// Privilege is a part of a command that only higher roles get.
+type Privilege uint8
+
+// The privileges.
+const (
+	ReadLogins       Privilege = iota // which help to guess passwords
+	ReadMailAccounts                  // their servers and users, in all queues
+	ReadDeletedText
+	BanUnserved // ban customers whom one has not served
+)
+
+// Privileges has the lowest role for each privilege of a command.
+type Privileges map[Privilege]Role
+
+// Has reports whether the row of the command gives the caller a privilege.
+func (x *Exec) Has(p Privilege) bool {
+	lowest, ok := x.command.Privileges[p]
+	return ok && x.Caller.Role >= lowest
+}

@@ -16,7 +16,7 @@ const inviteWithin = 20 * time.Second
 // inviteAgent sends the e-mail itself, and answers when the mail server has taken it. An effect would be repeated after a failure, but
 // it would put the link into the log, and the administrator would not learn that an address is wrong.
 func (svc *Service) inviteAgent(ctx context.Context, x *service.Exec, b *protocol.InviteAgent) (service.Plan, *protocol.Error) {
-	p, err := svc.issueLink(ctx, x, &protocol.IssueLink{Agent: b.Agent, ValidMS: longestMS, Invitation: true})
+	p, err := svc.issueLink(ctx, x, &protocol.IssueLink{ValidMS: longestMS, Invitation: true})
 	if err != nil {
 		return service.Plan{}, err
 	}

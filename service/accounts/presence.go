@@ -16,7 +16,7 @@ func presence(_ context.Context, x *service.Exec, b *protocol.SetPresence) (serv
 	if !ok {
 		r.Fail("state")
 	}
-	target := agentOrSelf(x, &r, b.Agent)
+	target := x.AgentOrSelf(&r, b.Agent)
 	if p != agt.Presence_CALL && (b.Call != "" || b.Ended) {
 		r.Fail("state")
 	}
@@ -37,7 +37,7 @@ func exported(_ context.Context, x *service.Exec, b *protocol.Exported) (service
 
 func signOut(_ context.Context, x *service.Exec, b *protocol.SignOut) (service.Plan, *protocol.Error) {
 	var r service.Reader
-	target := agentOrSelf(x, &r, b.Agent)
+	target := x.AgentOrSelf(&r, b.Agent)
 	c := &agt.SignOut{TokenHash: x.Caller.TokenHash, All: b.All, Say: r.LimitText("say", b.Say, agent.MaxSay)}
 	switch {
 	case target != x.Caller.Own():

@@ -8,6 +8,7 @@ import (
 
 	"parley/engine/centre"
 	"parley/engine/id"
+	"parley/engine/msg/agt"
 	"parley/engine/msg/cfg"
 	"parley/gateway/protocol"
 	"parley/service"
@@ -120,7 +121,7 @@ func (svc *Service) checkSignIn(ctx context.Context, x *service.Exec, s *centre.
 		return nil
 	}
 	if admin := id.FromBytes(s.EmergencyAdministrator); x.Backend.Config().Agent(admin).FullAdministrator() {
-		if v, err := accountView(ctx, x, admin); err != nil || v.GetPassword() != "" {
+		if v, err := service.ViewOf[*agt.View](ctx, x.Env, id.Ref{Kind: id.Agent, ID: admin}); err != nil || v.GetPassword() != "" {
 			return err
 		}
 	}

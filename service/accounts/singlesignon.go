@@ -214,12 +214,9 @@ func (svc *Service) linkSSO(ctx context.Context, x *service.Exec, b *protocol.Li
 	return &protocol.Empty{}, err
 }
 
-func (svc *Service) unlinkSSO(ctx context.Context, x *service.Exec, b *protocol.OfAccount) (*protocol.Empty, *protocol.Error) {
-	agent, err := accountOf(x, b)
-	if err == nil {
-		_, err = svc.Provision(ctx, x.Caller.Author(), func(c *centre.Config) (*cfg.Provision, *protocol.Error) {
-			return &cfg.Provision{Account: linkedAccount(c, agent.ID, "", "")}, nil
-		})
-	}
+func (svc *Service) unlinkSSO(ctx context.Context, x *service.Exec, _ *protocol.OfAccount) (*protocol.Empty, *protocol.Error) {
+	_, err := svc.Provision(ctx, x.Caller.Author(), func(c *centre.Config) (*cfg.Provision, *protocol.Error) {
+		return &cfg.Provision{Account: linkedAccount(c, x.Target.ID, "", "")}, nil
+	})
 	return &protocol.Empty{}, err
 }

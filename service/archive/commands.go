@@ -28,21 +28,22 @@ func New(env *service.Env, o Options) *Service { return &Service{Env: env, Optio
 // Commands returns the rows of this package.
 func (svc *Service) Commands() []*service.Command {
 	return []*service.Command{
-		service.Blocking(service.NewWrite[protocol.Erase, protocol.Empty](service.Command{Name: "erase", Needs: service.ConversationErase, Or: service.ContactErase,
+		service.Blocking(service.NewWrite[protocol.Erase, protocol.Empty](service.Command{Name: "erase", Needs: service.ConversationErase, Or: service.ContactErase, Scope: service.ByResult,
+			Also:    service.ForContact(service.ContactErase, service.ConversationErase),
 			Summary: "Erase a conversation, or a customer with all conversations, for good: texts, names, addresses and files. Open conversations end."}, erase)),
-		service.NewRead(service.Command{Name: "erasures", Needs: service.ConversationErase, Or: service.ContactErase,
+		service.NewRead(service.Command{Name: "erasures", Needs: service.ConversationErase, Or: service.ContactErase, Scope: service.ByResult,
 			Summary: "List the receipts of erasures: which nodes have not finished, and which backups contain the data."}, receipts),
-		service.AsQuery(service.NewExport[protocol.ExportContact, protocol.CustomerData](service.Command{Name: "export_contact", Needs: service.ContactExport,
+		service.AsQuery(service.NewExport[protocol.ExportContact, protocol.CustomerData](service.Command{Name: "export_contact", Needs: service.ContactExport, Scope: service.ByResult,
 			Summary: "Return what is stored about a customer, as JSON or as a page. The audit log records it."}, svc.exportContact)),
-		service.AsQuery(service.NewExport[protocol.ExportPage, protocol.ExportConversationsOK](service.Command{Name: "export_conversations", Needs: service.CentreExport,
+		service.AsQuery(service.NewExport[protocol.ExportPage, protocol.ExportConversationsOK](service.Command{Name: "export_conversations", Needs: service.CentreExport, Scope: service.OnAllQueues,
 			Summary: "Return a page of all conversations with their messages and customers. The audit log records the first page."}, exportConversations)),
-		service.AsQuery(service.NewExport[protocol.ExportPage, protocol.ExportCustomersOK](service.Command{Name: "export_customers", Needs: service.CentreExport,
+		service.AsQuery(service.NewExport[protocol.ExportPage, protocol.ExportCustomersOK](service.Command{Name: "export_customers", Needs: service.CentreExport, Scope: service.OnAllQueues,
 			Summary: "Return a page of all customers who are not anonymous. The audit log records the first page."}, exportCustomers)),
-		service.NewRead(service.Command{Name: "import_customers", Needs: service.CentreImport, Within: 30 * time.Second,
+		service.NewRead(service.Command{Name: "import_customers", Needs: service.CentreImport, Within: 30 * time.Second, Scope: service.OnAllQueues,
 			Summary: "Add customers who have no conversation. Those whom the centre knows stay as they are."}, svc.importCustomers),
-		service.NewRead(service.Command{Name: "import_conversations", Needs: service.CentreImport, Within: 30 * time.Second,
+		service.NewRead(service.Command{Name: "import_conversations", Needs: service.CentreImport, Within: 30 * time.Second, Scope: service.OnAllQueues,
 			Summary: "Add past conversations, or what is new in them. This starts no rule, webhook, e-mail or routing."}, svc.importConversations),
-		service.NewRead(service.Command{Name: "import_file", Needs: service.CentreImport, InlineFiles: true, Within: time.Minute,
+		service.NewRead(service.Command{Name: "import_file", Needs: service.CentreImport, InlineFiles: true, Within: time.Minute, Scope: service.OnAllQueues,
 			Summary: "Store a file of a conversation that is being imported."}, svc.importFile),
 	}
 }

@@ -1,7 +1,6 @@
 package archive
 
 import (
-	"cmp"
 	"context"
 	"slices"
 	"strconv"
@@ -24,17 +23,14 @@ import (
 func erase(ctx context.Context, x *service.Exec, b *protocol.Erase) (service.Plan, *protocol.Error) {
 	var r service.Reader
 	if b.Contact == "" {
-		if err := x.Caller.Needs(service.ConversationErase); err != nil {
-			return service.Plan{}, err
-		}
 		return service.Plan{Target: r.Conv(b.Conv), Body: &conv.Command{Body: &conv.Command_Erase{Erase: &conv.Erase{}}}}, r.Err
 	}
 	target := id.Ref{Kind: id.Contact, ID: r.ID(id.Contact, "contact", b.Contact)}
 	if b.Conv != "" {
 		r.Fail("conv")
 	}
-	if err := cmp.Or(x.Caller.Needs(service.ContactErase), r.Err); err != nil {
-		return service.Plan{}, err
+	if r.Err != nil {
+		return service.Plan{}, r.Err
 	}
 	v, err := x.LoadContact(ctx, target)
 	if err == nil && len(v.Joined) > 0 {

@@ -80,9 +80,7 @@ func exportCustomers(ctx context.Context, x *service.Exec, b *protocol.ExportPag
 
 // begin sets the cursor, and records the first page in the audit log.
 func (p *exportPage) begin(ctx context.Context, kind id.Kind, after, file string) *protocol.Error {
-	switch err := p.NeedsAllQueues(); {
-	case err != nil:
-		return err
+	switch {
 	case after == "":
 		p.cursor.Kind = kind
 		return p.NoteExport(ctx, file)

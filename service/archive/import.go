@@ -30,7 +30,7 @@ func mayImport(x *service.Exec) *protocol.Error {
 	if x.Backend.ClusterVersion() < conversation.ImportSince {
 		return service.Fault(entity.ErrClusterVersion)
 	}
-	return x.NeedsAllQueues()
+	return nil
 }
 
 func (svc *Service) importFile(_ context.Context, x *service.Exec, b *protocol.ImportFile) (*protocol.File, *protocol.Error) {

@@ -187,3 +187,5 @@ func handover(_ context.Context, x *service.Exec, b *protocol.Handover) (service
 	}
 	return service.Plan{Target: target, Body: &conv.Command{Body: &conv.Command_HandOver{HandOver: c}}}, r.Err
 }
+
+func needsReply(*service.Caller, any) *service.Permission { return service.ConversationReply }

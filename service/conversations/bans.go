@@ -1,7 +1,6 @@
 package conversations
 
 import (
-	"cmp"
 	"context"
 	"slices"
 
@@ -16,11 +15,7 @@ import (
 
 func banContact(ctx context.Context, x *service.Exec, b *protocol.PutBan) (service.Plan, *protocol.Error) {
 	var r service.Reader
-	target := id.Ref{Kind: id.Contact, ID: r.ID(id.Contact, "contact", b.Contact)}
-	if r.Err != nil {
-		return service.Plan{}, r.Err
-	}
-	v, err := x.LoadContact(ctx, target)
+	v, err := x.LoadContact(ctx, x.Target)
 	if err != nil {
 		return service.Plan{}, err
 	}
@@ -31,10 +26,10 @@ func banContact(ctx context.Context, x *service.Exec, b *protocol.PutBan) (servi
 		return service.Plan{}, err
 	case len(rows) == 0:
 		return service.Plan{}, protocol.NewError(protocol.NotFound)
-	case x.Caller.Role == service.Agent && x.Caller.Key == nil && !slices.ContainsFunc(rows, func(r protocol.Row) bool { return r.Owner != nil && r.Owner.ID == me }):
+	case !x.Has(service.BanUnserved) && x.Caller.Key == nil && !slices.ContainsFunc(rows, func(r protocol.Row) bool { return r.Owner != nil && r.Owner.ID == me }):
 		return service.Plan{}, protocol.NewError("not_owner")
 	}
-	if err := cmp.Or(x.CheckCard(ctx, v), x.CheckAddress(ctx, v)); err != nil {
+	if err := x.CheckAddress(ctx, v); err != nil {
 		return service.Plan{}, err
 	}
 	put := &ban.Ban{Contact: v.Id, Name: v.Name, Until: b.Until, Reason: b.Reason}

@@ -64,27 +64,18 @@ func findContacts(ctx context.Context, x *service.Exec, b *protocol.FindContacts
 	return ok, nil
 }
 
-func editContact(ctx context.Context, x *service.Exec, b *protocol.EditContact) (service.Plan, *protocol.Error) {
-	var r service.Reader
-	target := id.Ref{Kind: id.Contact, ID: r.ID(id.Contact, "contact", b.Contact)}
-	if r.Err != nil {
-		return service.Plan{}, r.Err
-	}
-	target, err := x.MayReadContact(ctx, target)
-	return service.Plan{Target: target, Body: &ctc.Command{Body: &ctc.Command_Update{Update: &ctc.Update{Name: b.Name, Email: b.Email}}}}, err
+func editContact(_ context.Context, x *service.Exec, b *protocol.EditContact) (service.Plan, *protocol.Error) {
+	return service.Plan{Target: x.Target, Body: &ctc.Command{Body: &ctc.Command_Update{Update: &ctc.Update{Name: b.Name, Email: b.Email}}}}, nil
 }
 
 // mergeContacts takes from the other record what the remaining one does not have, and the fields that the agent has chosen.
 func mergeContacts(ctx context.Context, x *service.Exec, b *protocol.MergeContacts) (service.Plan, *protocol.Error) {
 	var r service.Reader
-	target, with := id.Ref{Kind: id.Contact, ID: r.ID(id.Contact, "contact", b.Contact)}, id.Ref{Kind: id.Contact, ID: r.ID(id.Contact, "with", b.With)}
+	with := id.Ref{Kind: id.Contact, ID: r.ID(id.Contact, "with", b.With)}
 	if r.Err != nil {
 		return service.Plan{}, r.Err
 	}
-	v, err := x.LoadContact(ctx, target)
-	if err == nil {
-		err = x.MayReadOf(ctx, v)
-	}
+	v, err := x.LoadContact(ctx, x.Target)
 	if err != nil {
 		return service.Plan{}, err
 	}
@@ -113,13 +104,8 @@ func mergeContacts(ctx context.Context, x *service.Exec, b *protocol.MergeContac
 	return service.Plan{Target: id.Ref{Kind: id.Contact, ID: id.FromBytes(v.Id)}, Body: &ctc.Command{Body: &ctc.Command_Merge{Merge: m}}}, nil
 }
 
-func separateContacts(ctx context.Context, x *service.Exec, b *protocol.SeparateContacts) (service.Plan, *protocol.Error) {
+func separateContacts(_ context.Context, x *service.Exec, b *protocol.SeparateContacts) (service.Plan, *protocol.Error) {
 	var r service.Reader
-	target := id.Ref{Kind: id.Contact, ID: r.ID(id.Contact, "contact", b.Contact)}
 	c := &ctc.Separate{Contact: r.IDBytes(id.Contact, "from", b.From)}
-	if r.Err != nil {
-		return service.Plan{}, r.Err
-	}
-	target, err := x.MayReadContact(ctx, target)
-	return service.Plan{Target: target, Body: &ctc.Command{Body: &ctc.Command_Separate{Separate: c}}}, err
+	return service.Plan{Target: x.Target, Body: &ctc.Command{Body: &ctc.Command_Separate{Separate: c}}}, r.Err
 }

@@ -215,16 +215,8 @@ func end(_ context.Context, _ *service.Exec, b *protocol.OfConv) (service.Plan, 
 }
 
 // live refuses a queue that does not take live conversations at the moment, as transfer does.
-func live(ctx context.Context, x *service.Exec, b *protocol.OfConv) (service.Plan, *protocol.Error) {
-	var r service.Reader
-	target := r.Conv(b.Conv)
-	if r.Err != nil {
-		return service.Plan{}, r.Err
-	}
-	v, err := x.View(ctx, target.ID)
-	if err != nil {
-		return service.Plan{}, err
-	}
+func live(ctx context.Context, x *service.Exec, _ *protocol.OfConv) (service.Plan, *protocol.Error) {
+	target, v := x.Target, x.Conv
 	if v.Kind == conv.Kind_KIND_TICKET { // otherwise this is a repetition, and the conversation itself may have taken the last place
 		if err := takesLive(ctx, x, id.FromBytes(v.Queue)); err != nil {
 			return service.Plan{}, err
@@ -233,13 +225,15 @@ func live(ctx context.Context, x *service.Exec, b *protocol.OfConv) (service.Pla
 	return service.Plan{Target: target, Body: &conv.Command{Body: &conv.Command_Live{Live: &conv.Live{Session: x.Caller.Session.Bytes()}}}}, nil
 }
 
-// transcript needs the permission to read for an address that the caller chooses, because that address may be the caller's own.
-func transcript(_ context.Context, x *service.Exec, b *protocol.Transcript) (service.Plan, *protocol.Error) {
-	if b.To != "" && b.To != "customer" && b.To != "agent" {
-		if err := x.Caller.Needs(service.ConversationRead); err != nil {
-			return service.Plan{}, err
-		}
+// needsForTranscript requires the permission to read for an address that the caller chooses, because it may be the caller's own.
+func needsForTranscript(_ *service.Caller, body any) *service.Permission {
+	if to := body.(*protocol.Transcript).To; to == "" || to == "customer" || to == "agent" {
+		return nil
 	}
+	return service.ConversationRead
+}
+
+func transcript(_ context.Context, _ *service.Exec, b *protocol.Transcript) (service.Plan, *protocol.Error) {
 	var r service.Reader
 	target := r.Conv(b.Conv)
 	c := &conv.Transcript{To: r.LimitText("to", b.To, 254)}
@@ -270,3 +264,5 @@ func withLastAgent(c *service.Command) *service.Command {
 	c.BlocksIf = func(x *service.Exec, _ any) bool { return x.Backend.Config().AsksLastAgent() }
 	return c
 }
+
+func hasCopies(body any) bool { return len(body.(*protocol.Send).Cc) > 0 }

@@ -17,18 +17,10 @@ import (
 
 // deleteMessage reads the message from the log, because the conversation does not keep it and has to know who wrote it and when.
 func deleteMessage(ctx context.Context, x *service.Exec, b *protocol.OfMessage) (service.Plan, *protocol.Error) {
-	var r service.Reader
-	target := r.Conv(b.Conv)
 	if b.Seq == 0 || b.Seq >= 1<<62 {
-		r.Fail("seq")
+		return service.Plan{}, service.Invalid("seq")
 	}
-	if r.Err != nil {
-		return service.Plan{}, r.Err
-	}
-	v, bad := x.View(ctx, target.ID)
-	if bad != nil {
-		return service.Plan{}, bad
-	}
+	target, v := x.Target, x.Conv
 	events, err := x.Backend.History(ctx, actors.History{Target: target, Public: x.Caller.Role == service.Customer, Before: b.Seq + 1, Limit: 1})
 	if err != nil {
 		return service.Plan{}, service.Fault(err)

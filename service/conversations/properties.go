@@ -1,7 +1,6 @@
 package conversations
 
 import (
-	"cmp"
 	"context"
 	"maps"
 	"slices"
@@ -15,33 +14,20 @@ import (
 	"parley/service/wire"
 )
 
-// ofContact marks a command that blocks when it names a contact, because conversations are read to decide who may.
-func ofContact[B any](c *service.Command, contact func(*B) string) *service.Command {
-	c.BlocksIf = func(_ *service.Exec, body any) bool { return contact(body.(*B)) != "" }
-	return c
-}
-
-// described returns what a body names. Errors: not_found for a contact that the caller may not read.
-func described(ctx context.Context, x *service.Exec, b *protocol.Described) (id.Ref, *protocol.Error) {
-	var r service.Reader
+// described returns the conversation or the contact that a body names. Customers may leave out their own contact.
+func described(x *service.Exec, b *protocol.Described) (id.Ref, *protocol.Error) {
 	switch {
-	case b.Conv != "" && b.Contact != "":
-		r.Fail("contact")
-	case b.Conv == "" && b.Contact == "" && x.Caller.Role == service.Customer:
+	case b.Contact != "":
+		return x.Target, nil
+	case b.Conv == "" && x.Caller.Role == service.Customer:
 		return x.Caller.Own(), nil
-	case b.Contact == "":
-		target := r.Conv(b.Conv)
-		return target, cmp.Or(x.Caller.Needs(service.ConversationLabel), r.Err)
 	}
-	target := id.Ref{Kind: id.Contact, ID: r.ID(id.Contact, "contact", b.Contact)}
-	if err := cmp.Or(x.Caller.Needs(service.ContactEdit), r.Err); err != nil {
-		return target, err
-	}
-	return x.MayReadContact(ctx, target)
+	var r service.Reader
+	return r.Conv(b.Conv), r.Err
 }
 
-func label(ctx context.Context, x *service.Exec, b *protocol.Relabel) (service.Plan, *protocol.Error) {
-	target, err := described(ctx, x, &b.Described)
+func label(_ context.Context, x *service.Exec, b *protocol.Relabel) (service.Plan, *protocol.Error) {
+	target, err := described(x, &b.Described)
 	if err != nil {
 		return service.Plan{}, err
 	}
@@ -82,8 +68,8 @@ func labelNamed(known map[id.ID]*centre.Label, name string) id.ID {
 	return id.ID{}
 }
 
-func setAttributes(ctx context.Context, x *service.Exec, b *protocol.SetAttributes) (service.Plan, *protocol.Error) {
-	target, err := described(ctx, x, &b.Described)
+func setAttributes(_ context.Context, x *service.Exec, b *protocol.SetAttributes) (service.Plan, *protocol.Error) {
+	target, err := described(x, &b.Described)
 	if err != nil {
 		return service.Plan{}, err
 	}

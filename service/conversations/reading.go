@@ -18,7 +18,6 @@ import (
 
 func history(ctx context.Context, x *service.Exec, b *protocol.History) (*protocol.HistoryOK, *protocol.Error) {
 	var r service.Reader
-	target := r.Conv(b.Conv)
 	limit := r.PageLimit(b.Limit)
 	if b.Before > 0 && b.After != nil && *b.After > 0 {
 		r.Fail("after")
@@ -26,10 +25,7 @@ func history(ctx context.Context, x *service.Exec, b *protocol.History) (*protoc
 	if r.Err != nil {
 		return nil, r.Err
 	}
-	v, bad := x.View(ctx, target.ID)
-	if bad != nil {
-		return nil, bad
-	}
+	target, v := x.Target, x.Conv
 	customer := x.Caller.Role == service.Customer
 	h := actors.History{Target: target, Public: customer, Before: b.Before, Limit: limit + 1}
 	switch {
@@ -50,7 +46,7 @@ func history(ctx context.Context, x *service.Exec, b *protocol.History) (*protoc
 		events = events[:limit]
 	}
 	scope := wire.ScopeOf(v, x.Backend.Config())
-	scope.Original, scope.Reader = x.Caller.Role >= service.Supervisor, x.Caller.ID
+	scope.Original, scope.Reader = x.Has(service.ReadDeletedText), x.Caller.ID
 	page, cut := service.Fitting(encodeEvents(scope, events, customer), h.Before > 0)
 	return &protocol.HistoryOK{Events: page, More: more || cut}, nil
 }
@@ -68,17 +64,8 @@ func encodeEvents(s *wire.Scope, events []event.Event, customer bool) []any {
 	return out
 }
 
-func view(ctx context.Context, x *service.Exec, b *protocol.OfConv) (*protocol.RowOK, *protocol.Error) {
-	var r service.Reader
-	target := r.Conv(b.Conv)
-	if r.Err != nil {
-		return nil, r.Err
-	}
-	row, err := x.Row(ctx, target.ID)
-	if err != nil {
-		return nil, err
-	}
-	return &protocol.RowOK{Row: row}, nil
+func view(ctx context.Context, x *service.Exec, _ *protocol.OfConv) (*protocol.RowOK, *protocol.Error) {
+	return &protocol.RowOK{Row: x.RowOf(ctx, x.Conv)}, nil
 }
 
 func find(ctx context.Context, x *service.Exec, b *protocol.Find) (*protocol.RowOK, *protocol.Error) {

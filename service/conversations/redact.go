@@ -20,7 +20,7 @@ var textFields = map[string]conv.TextRange_Field{
 // redactMessage reads the message from the log, because the conversation does not keep it.
 func redactMessage(ctx context.Context, x *service.Exec, b *protocol.RedactMessage) (service.Plan, *protocol.Error) {
 	var r service.Reader
-	target, parts := r.Conv(b.Conv), &conv.Redaction{}
+	target, v, parts := x.Target, x.Conv, &conv.Redaction{}
 	if len(b.Ranges) == 0 || len(b.Ranges) > conversation.MaxRanges {
 		r.Fail("ranges")
 	}
@@ -32,10 +32,6 @@ func redactMessage(ctx context.Context, x *service.Exec, b *protocol.RedactMessa
 	}
 	if x.Backend.ClusterVersion() < conversation.RedactionSince {
 		return service.Plan{}, service.Fault(entity.ErrClusterVersion)
-	}
-	v, bad := x.View(ctx, target.ID)
-	if bad != nil {
-		return service.Plan{}, bad
 	}
 	events, err := x.Backend.History(ctx, actors.History{Target: target, Before: min(b.Seq, v.Seq) + 1, Limit: 1})
 	if err != nil {

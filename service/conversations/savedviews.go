@@ -48,8 +48,6 @@ func putView(_ context.Context, x *service.Exec, b *protocol.PutView) (service.P
 		old := r.ID(id.View, "view", b.View)
 		if home := answers.Home(old, x.Caller.ID); home == p.Target {
 			v.Id = old.Bytes()
-		} else if home == answers.Shared && x.Caller.Role < service.Supervisor {
-			return service.Plan{}, protocol.NewError(protocol.Forbidden)
 		} else {
 			p.Then = moved(x, home, viewRemoval(old))
 		}
@@ -76,4 +74,16 @@ func setColumns(_ context.Context, x *service.Exec, b *protocol.SetColumns) (ser
 		}
 	}
 	return service.Plan{Target: answers.Own(x.Caller.ID), Body: &ans.Command{Body: &ans.Command_SetColumns{SetColumns: &ans.SetColumns{Columns: b.Columns}}}}, r.Err
+}
+
+// needsForView requires queue.manage for a view that is shared, or is to be.
+func needsForView(who *service.Caller, body any) *service.Permission {
+	b, isPut := body.(*protocol.PutView)
+	if !isPut {
+		b = &protocol.PutView{View: body.(*protocol.OfView).View}
+	}
+	if view, err := id.Parse(id.View, b.View); b.Shared || err == nil && answers.Home(view, who.ID) == answers.Shared {
+		return service.QueueManage
+	}
+	return nil
 }

@@ -18,16 +18,12 @@ const (
 )
 
 // stream shows a message while it is being written. It reads the conversation for each chunk, because programs follow none.
-func (svc *Service) stream(ctx context.Context, x *service.Exec, b *protocol.Stream) *protocol.Error {
+func (svc *Service) stream(_ context.Context, x *service.Exec, b *protocol.Stream) *protocol.Error {
 	var r service.Reader
-	c := r.Conv(b.Conv).ID
+	c, v := x.Target.ID, x.Conv
 	r.Text(b.Text, 1, x.MessageLimit())
 	if r.Err != nil {
 		return r.Err
-	}
-	v, err := x.View(ctx, c)
-	if err != nil {
-		return err
 	}
 	if refusal := conversation.CheckStream(v, x.Caller.Author()); refusal != nil {
 		return service.Fault(refusal)

@@ -24,16 +24,12 @@ type assisted struct {
 }
 
 // assist reads a conversation for the assistant, unless r has failed. Errors: no_assistant, and those of reading it.
-func (svc *Service) assist(ctx context.Context, x *service.Exec, r *service.Reader, name string) (*assisted, *protocol.Error) {
-	c := r.Conv(name).ID
+func (svc *Service) assist(ctx context.Context, x *service.Exec, r *service.Reader) (*assisted, *protocol.Error) {
 	if r.Err != nil {
 		return nil, r.Err
 	}
-	v, err := x.View(ctx, c)
-	bot := x.Backend.Config().AgentAssistant()
+	v, bot := x.Conv, x.Backend.Config().AgentAssistant()
 	switch {
-	case err != nil:
-		return nil, err
 	case v.DeletedAt != 0:
 		return nil, protocol.NewError(protocol.NotFound)
 	case bot == nil:
@@ -52,7 +48,7 @@ func noMessages() *protocol.Error {
 func (svc *Service) draftReply(ctx context.Context, x *service.Exec, b *protocol.DraftReply) (*protocol.DraftReplyOK, *protocol.Error) {
 	var r service.Reader
 	r.Text(b.Text, 1, x.TextLimit)
-	a, bad := svc.assist(ctx, x, &r, b.Conv)
+	a, bad := svc.assist(ctx, x, &r)
 	if bad == nil && len(a.lines) == 0 && b.Text == "" {
 		bad = noMessages()
 	}
@@ -74,7 +70,7 @@ func sourcesOf(reply *assistant.Reply) []protocol.Source {
 func (svc *Service) summarize(ctx context.Context, x *service.Exec, b *protocol.Summarize) (*protocol.SummarizeOK, *protocol.Error) {
 	var r service.Reader
 	checkLanguage(&r, b.Language)
-	a, bad := svc.assist(ctx, x, &r, b.Conv)
+	a, bad := svc.assist(ctx, x, &r)
 	if bad == nil && len(a.lines) == 0 {
 		bad = noMessages()
 	}
@@ -93,7 +89,7 @@ func (svc *Service) translate(ctx context.Context, x *service.Exec, b *protocol.
 	} else if b.Text != "" {
 		r.Fail("text")
 	}
-	a, bad := svc.assist(ctx, x, &r, b.Conv)
+	a, bad := svc.assist(ctx, x, &r)
 	text, into := b.Text, b.Language
 	if bad == nil && b.Seq != 0 {
 		text, bad = a.message(ctx, b.Seq)

@@ -31,13 +31,9 @@ var mailFormats = map[string]bool{"": false, "json": false, "eml": true}
 
 func (svc *Service) originalMail(ctx context.Context, x *service.Exec, b *protocol.OriginalMail) (*service.Download, *protocol.Error) {
 	var r service.Reader
-	target, unchanged := r.Conv(b.Conv), service.Word(&r, "format", b.Format, mailFormats)
+	target, v, unchanged := x.Target, x.Conv, service.Word(&r, "format", b.Format, mailFormats)
 	if r.Err != nil {
 		return nil, r.Err
-	}
-	v, err := x.View(ctx, target.ID)
-	if err != nil {
-		return nil, err
 	}
 	if conversation.OnlyInvited(v, x.Backend.Config(), x.Caller.ID) { // the original of a forward has the text of a note
 		return nil, protocol.NewError(protocol.Forbidden).Say("Accept the invitation to read the original.")

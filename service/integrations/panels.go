@@ -118,19 +118,11 @@ type panelCall struct {
 
 // newPanelCall prepares the request for a conversation that the caller may read. It may block.
 func (svc *Service) newPanelCall(ctx context.Context, x *service.Exec, b *protocol.OfPanel) (*panelCall, *protocol.Error) {
-	var r service.Reader
-	target := r.Conv(b.Conv)
-	if r.Err != nil {
-		return nil, r.Err
-	}
 	p, err := findIntegration(x.Env, b.ID, id.Panel)
 	if err != nil {
 		return nil, err
 	}
-	v, err := x.View(ctx, target.ID)
-	if err != nil {
-		return nil, err
-	}
+	v := x.Conv
 	inboxes := p.GetPanel().Inboxes
 	if p.Disabled || v.DeletedAt != 0 || len(inboxes) > 0 && !slices.ContainsFunc(inboxes, func(i []byte) bool { return slices.Equal(i, v.Inbox) }) {
 		return nil, protocol.NewError(protocol.NotFound).Say("This panel is not shown beside this conversation.")

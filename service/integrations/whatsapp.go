@@ -102,27 +102,20 @@ func (svc *Service) testChannel(ctx context.Context, x *service.Exec, b *protoco
 	return &protocol.TestChannelOK{Findings: svc.WhatsApp.Test(ctx, c)}, nil
 }
 
-// whatsAppChannel returns a conversation that the caller may read, and its WhatsApp channel.
-func whatsAppChannel(ctx context.Context, x *service.Exec, given string) (id.Ref, *centre.Integration, *protocol.Error) {
-	var r service.Reader
-	target := r.Conv(given)
-	if r.Err != nil {
-		return target, nil, r.Err
-	}
-	v, err := x.View(ctx, target.ID)
-	c := x.Backend.Config().Channel(v.GetMessaging().GetCustomer().GetChannel())
+// whatsAppChannel returns the WhatsApp channel of the command's conversation.
+func whatsAppChannel(x *service.Exec) (*centre.Integration, *protocol.Error) {
+	c := x.Backend.Config().Channel(x.Conv.Messaging.GetCustomer().GetChannel())
 	switch {
-	case err != nil:
-	case v.Channel != channel.WhatsApp.ID:
-		err = service.Invalid("conv").Say("Only a conversation on WhatsApp has templates.")
+	case x.Conv.Channel != channel.WhatsApp.ID:
+		return nil, service.Invalid("conv").Say("Only a conversation on WhatsApp has templates.")
 	case !c.Active():
-		err = protocol.NewError(string(conversation.ErrChannelGone.Code))
+		return nil, protocol.NewError(string(conversation.ErrChannelGone.Code))
 	}
-	return target, c, err
+	return c, nil
 }
 
-func (svc *Service) listTemplates(ctx context.Context, x *service.Exec, b *protocol.OfConv) (*protocol.TemplatesOK, *protocol.Error) {
-	_, c, err := whatsAppChannel(ctx, x, b.Conv)
+func (svc *Service) listTemplates(ctx context.Context, x *service.Exec, _ *protocol.OfConv) (*protocol.TemplatesOK, *protocol.Error) {
+	c, err := whatsAppChannel(x)
 	if err != nil {
 		return nil, err
 	}
@@ -131,7 +124,7 @@ func (svc *Service) listTemplates(ctx context.Context, x *service.Exec, b *proto
 }
 
 func (svc *Service) sendTemplate(ctx context.Context, x *service.Exec, b *protocol.SendTemplate) (service.Plan, *protocol.Error) {
-	target, c, err := whatsAppChannel(ctx, x, b.Conv)
+	c, err := whatsAppChannel(x)
 	if err != nil {
 		return service.Plan{}, err
 	}
@@ -139,5 +132,5 @@ func (svc *Service) sendTemplate(ctx context.Context, x *service.Exec, b *protoc
 		b.Parameters[name] = x.Backend.Config().Masker(id.FromBytes(c.GetConnector().GetInbox())).Mask(value)
 	}
 	p, err := svc.WhatsApp.Fill(ctx, c, b)
-	return service.Plan{Target: target, Body: &conv.Command{Body: &conv.Command_Post{Post: p}}, OK: x.SendOK}, err
+	return service.Plan{Target: x.Target, Body: &conv.Command{Body: &conv.Command_Post{Post: p}}, OK: x.SendOK}, err
 }

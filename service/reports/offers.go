@@ -26,15 +26,8 @@ const (
 // offersOfAgent returns the offers that an agent got in a period, and how often the agent was passed over. It reads the logs of agents.
 // An index would have to be written for each offer, with a row for each member who was passed over.
 func offersOfAgent(ctx context.Context, x *service.Exec, b *protocol.Offers) (*protocol.OffersOK, *protocol.Error) {
-	var r service.Reader
-	agent, config := id.FromBytes(r.IDBytes(id.Agent, "agent", b.Agent)), x.Backend.Config()
+	agent := x.Target.ID
 	switch {
-	case r.Err != nil:
-		return nil, r.Err
-	case config.Agent(agent) == nil:
-		return nil, protocol.NewError("unknown_agent")
-	case !config.Supervises(x.Caller.ID, agent):
-		return nil, protocol.NewError(protocol.Forbidden)
 	case b.Since < 0:
 		return nil, service.Invalid("since").Say("The value of since is not allowed.")
 	case b.Until <= b.Since:

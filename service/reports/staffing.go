@@ -30,14 +30,10 @@ func (svc *Service) staffing(ctx context.Context, x *service.Exec, b *protocol.S
 	var r service.Reader
 	config, queue, target := x.Backend.Config(), r.ID(id.Queue, "queue", b.Queue), *cmp.Or(b.ServiceLevel, new(defaultServiceLevel))
 	switch {
-	case r.Err != nil:
-		return nil, r.Err
 	case target < 0.5 || target > 0.99:
 		return nil, service.Invalid("service_level").Say("The service level is a share from 0.5 to 0.99.")
 	case b.WithinMS < 0 || b.WithinMS > maxWithin.Milliseconds():
 		return nil, service.Invalid("within_ms")
-	case config.Queue(queue) == nil || !config.Sees(x.Caller.ID, queue):
-		return nil, protocol.NewError(protocol.NotFound)
 	}
 	f := &forecast{Exec: x, queue: queue, hours: config.Hours(queue, zone.OrUTC).Regular(),
 		wrapUp: time.Duration(config.Queue(queue).WrapUpMs) * time.Millisecond, now: x.Now().In(zone.OrUTC(config.Settings.GetZone()))}

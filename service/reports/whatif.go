@@ -59,14 +59,7 @@ func (svc *Service) whatIf(ctx context.Context, x *service.Exec, b *protocol.Wha
 	}
 	r := &replay{Exec: x, table: svc.DraftTable, only: map[id.ID]bool{}, Period: planning.Period{Since: time.UnixMilli(b.Since), Until: time.UnixMilli(until), Zone: zone.OrUTC}}
 	for _, name := range b.Queues {
-		var parse service.Reader
-		config, queue := x.Backend.Config(), parse.ID(id.Queue, "queues", name)
-		switch {
-		case parse.Err != nil:
-			return nil, parse.Err
-		case config.Queue(queue) == nil || !config.Sees(x.Caller.ID, queue):
-			return nil, protocol.NewError(protocol.NotFound)
-		}
+		queue, _ := id.Parse(id.Queue, name) // the scope has checked it
 		r.named = append(r.named, queue)
 	}
 	var ok *protocol.WhatIfOK

@@ -29,16 +29,8 @@ const (
 )
 
 // why explains to whom a conversation was offered, and why it still waits.
-func why(ctx context.Context, x *service.Exec, b *protocol.OfConv) (*protocol.WhyOK, *protocol.Error) {
-	var r service.Reader
-	target := r.Conv(b.Conv)
-	if r.Err != nil {
-		return nil, r.Err
-	}
-	v, bad := x.View(ctx, target.ID)
-	if bad != nil {
-		return nil, bad
-	}
+func why(ctx context.Context, x *service.Exec, _ *protocol.OfConv) (*protocol.WhyOK, *protocol.Error) {
+	target, v := x.Target, x.Conv
 	ok := &protocol.WhyOK{Decisions: []protocol.Decision{}}
 	offers, err := lastOffers(ctx, x, target, v.Seq, ok)
 	if err != nil {

@@ -51,7 +51,7 @@ func (svc *Service) agentPage(x *service.Exec, c *centre.Config, q *protocol.Age
 	if r.Err != nil {
 		return nil, r.Err
 	}
-	details := q.Details && x.Caller.Role >= service.Supervisor // a search would reveal the logins that config hides
+	details := q.Details && x.Has(service.ReadLogins) // a search would reveal the logins that config hides
 	rows, among, number := svc.directories.of(c).rows(), setOf(q.Among), q.Number
 	var found []*searchableAgent
 	for i := range rows {

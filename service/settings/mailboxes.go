@@ -13,7 +13,7 @@ import (
 
 // mailboxes returns what the nodes have stored about the e-mail accounts. Reasons name servers and users, so only administrators get them.
 func mailboxes(ctx context.Context, x *service.Exec, _ *protocol.Empty) (*protocol.MailboxesOK, *protocol.Error) {
-	c, admin := x.Backend.Config(), x.Caller.Role >= service.Administrator
+	c, admin := x.Backend.Config(), x.Has(service.ReadMailAccounts)
 	why := func(text string) string {
 		if admin {
 			return text

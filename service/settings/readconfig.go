@@ -52,12 +52,12 @@ func (svc *Service) config(_ context.Context, x *service.Exec, b *protocol.ReadC
 		ok.Inboxes = slices.DeleteFunc(ok.Inboxes, func(i protocol.InboxConfig) bool { return same(id.Inbox, i.ID) })
 		ok.Teams = slices.DeleteFunc(ok.Teams, func(t protocol.TeamConfig) bool { return same(id.Team, t.ID) })
 	}
-	if x.Caller.Role < service.Supervisor { // login names help to guess passwords
+	if !x.Has(service.ReadLogins) {
 		for i := range ok.Agents {
 			ok.Agents[i].Login, ok.Agents[i].Email = "", nil
 		}
 	}
-	if x.Caller.Role < service.Administrator {
+	if !x.Has(service.ReadMailAccounts) {
 		for inbox, m := range ok.Mail {
 			ok.Mail[inbox] = protocol.Mail{From: m.From}
 		}
