@@ -1,1 +1,0 @@
-import{Kr as e}from"./first-BPUv1ZlK.js";var t=[],n=()=>e(e=>e.properties?.teams)??t;export{n as t};
