@@ -44,11 +44,7 @@ func TestQueriesAboveTheLimitOfACallerWait(t *testing.T) {
 			if waits(boss, "config", protocol.Empty{}) || waits(admin, "note", protocol.Send{Conv: conv, Text: "Seen"}) {
 				t.Error("another caller or a message has waited")
 			}
-			var body any = protocol.Empty{}
-			if cmd == "staffing" { // its scope is checked before it waits
-				body = protocol.Staffing{Queue: id.Format(id.Queue, gatewaytest.Queue)}
-			}
-			if !waits(admin, cmd, body) {
+			if !waits(admin, cmd, protocol.Empty{}) {
 				t.Errorf("%s has not waited", cmd)
 			}
 		}

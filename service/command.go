@@ -79,7 +79,7 @@ func (c *Command) Admit(x *Exec, raw json.RawMessage) (any, *protocol.Error) {
 	if err := protocol.Decode(raw, body.Interface()); err != nil {
 		return nil, Unreadable(err)
 	}
-	return body.Interface(), c.checkBody(x.Caller, body.Interface())
+	return body.Interface(), c.CheckBody(x.Caller, body.Interface())
 }
 
 // Unreadable is the error of a frame or body that Decode refused.
@@ -133,6 +133,14 @@ func (c *Command) Run(ctx context.Context, x *Exec, body any, done Done) {
 	if c.Kind == Export || c.Kind != Volatile && c.Blocks(x, body) { // only these can wait for an entity
 		ctx = context.WithValue(ctx, execKey{}, x)
 	}
+	if !c.Query || x.listsOwnWork(body) {
+		c.runInScope(ctx, x, body)
+	} else if err := x.InTurn(ctx, x.Caller.ID, func(ctx context.Context) { c.runInScope(ctx, x, body) }); err != nil {
+		x.end(nil, err)
+	}
+}
+
+func (c *Command) runInScope(ctx context.Context, x *Exec, body any) {
 	if err := x.checkScope(ctx, body); err != nil {
 		x.end(nil, err)
 		return

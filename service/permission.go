@@ -190,8 +190,8 @@ func (c *Command) Starts() bool { return c.Name == "start" || c.Name == "ticket"
 // streams to many customers can still send its messages.
 func (c *Command) Streams() bool { return c.Name == "stream" }
 
-// checkBody makes the checks of permissions and masking that depend on the body.
-func (c *Command) checkBody(who *Caller, body any) *protocol.Error {
+// CheckBody makes the checks of permissions and masking that depend on the body.
+func (c *Command) CheckBody(who *Caller, body any) *protocol.Error {
 	if who.Masked() && (c.Kind == Export || c.Unmasks != nil && c.Unmasks(body)) {
 		return protocol.NewError(protocol.Forbidden).With("reason", "masked").Say("This is not possible with a role that masks contact details.")
 	}

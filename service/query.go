@@ -17,15 +17,7 @@ const QueryWithin = 30 * time.Second
 // AsQuery marks a command that reads the indexes, or whose cost grows with the centre. It runs in the share of the CPU that queries have.
 // So does its Done, which encodes the answer.
 func AsQuery(c *Command) *Command {
-	run := c.run
 	c.Query, c.Within = true, cmp.Or(c.Within, QueryWithin)
-	c.run = func(ctx context.Context, x *Exec, body any) {
-		if x.listsOwnWork(body) {
-			run(ctx, x, body)
-		} else if err := x.InTurn(ctx, x.Caller.ID, func(ctx context.Context) { run(ctx, x, body) }); err != nil {
-			x.end(nil, err)
-		}
-	}
 	return c
 }
 

@@ -1,6 +1,7 @@
 package integrations
 
 import (
+	"cmp"
 	"context"
 
 	"parley/engine/centre"
@@ -40,7 +41,7 @@ func (svc *Service) AsBot(ctx context.Context, bot id.ID, command string, key id
 		return nil, protocol.NewError(protocol.NotSignedIn)
 	}
 	who, c := service.ProgramOf(k), svc.Table.Find(command)
-	if err := c.Check(&who); err != nil {
+	if err := cmp.Or(c.Check(&who), c.CheckBody(&who, body)); err != nil {
 		return nil, err
 	}
 	return c.Await(ctx, &service.Exec{Env: svc.Env, Caller: &who, Key: key}, body)
