@@ -193,6 +193,9 @@ func (c *cluster) want(on ...*member) {
 		}
 		return true
 	})
+	// Members shows the new voters while the configuration is still joint. Until a replica has applied the entry that ends it, raft
+	// does not let that replica campaign.
+	c.pass(20 * time.Millisecond)
 }
 
 // write appends the entity's next event at the node that leads its shard, and repeats this until it is applied.
