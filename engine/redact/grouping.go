@@ -66,7 +66,7 @@ func beginsWith(groups []group, sizes []int) bool {
 		wrapped = wrapped || i > 0 && g.sign == '\n'
 	}
 	pairs := len(sizes) >= 4 && groups[1].sign == groups[3].sign && groups[1].sign != groups[2].sign // 4123-4567 4123-4568
-	return !pairs
+	return !pairs || groups[1].sign == ' ' && groups[2].sign == '\n'                                 // e-mail programs wrap lines at any space
 }
 
 // continues reports whether a neighbour that a sign separates from a number looks like another one of its groups.

@@ -53,6 +53,8 @@ func TestMask(t *testing.T) {
 		{"between letters", both.Mask, "卡号4111111111111111谢谢", "卡号############1111谢谢"},
 		{"Chinese numerals", both.Mask, "四二四二四二四二四二四二四二四二", "############四二四二"},
 		{"mathematical digits", both.Mask, "𝟒𝟘𝟣𝟮 𝟾𝟾𝟾𝟾 𝟾𝟾𝟾𝟾 𝟷𝟾𝟾𝟷", "#### #### #### 𝟷𝟾𝟾𝟷"},
+		{"wrapped in the middle", both.Mask, "Use 4111 1111\n1111 1111 please", "Use #### ####\n#### 1111 please"},
+		{"a column of phone numbers", both.Mask, "4111 1111\n1111 1111\n4123 4567", ""},
 		{"mixed separators", both.Mask, "4111-1111.1111\n1111", "####-####.####\n1111"},
 		{"invalid UTF-8 stays invalid", both.Mask, "\xff4111111111111111", "\xff############1111"},
 		{"UUID", both.Mask, "47223179-9330-4259-b66c-f2db26efb20c", ""},
