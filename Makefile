@@ -50,9 +50,9 @@ bench: ## 500 conversations, 20 s
 figures: build ## measures for about ten minutes, on a quiet Linux machine; writes docs/reference/performance.md and the figures of README.md
 	go run ./bench/figures --commit $$(git describe --always --dirty --exclude '*')
 
-sim: ## 10,000 rounds of every simulation of the cluster, 50 of a contact centre in storm
+sim: ## 10,000 rounds of every simulation of the cluster, 100 of a contact centre in storm
 	go test ./cluster/... -run '^TestSim' -count=1 -timeout 6h -sim.rounds=10000
-	go test ./actors/internal/loadtest -count=1 -timeout 2h -storm.rounds=50 -storm.seed=$$(date +%s)
+	PARLEY_PROOFS=1 go test ./actors/internal/loadtest -count=1 -timeout 4h -storm.rounds=100 -storm.seed=$$(date +%s)
 
 faults: ## 150 rounds of kills and pauses of replicas, and 40 of whole nodes with people who talk
 	go test ./cluster/internal/faults -run '^TestFaults' -count=1 -v -timeout 30m -faults.rounds=150 -faults.seed=$$(date +%s)

@@ -55,7 +55,7 @@ type shift struct {
 func TestAssignmentsUnderFaults(t *testing.T) {
 	testlevel.Slow(t)
 	each, total, seen := testlevel.RaceSize(40, testlevel.Size(300, 1_200)), 0, map[string]int{}
-	for round := range uint64(testlevel.Size(1, 8)) {
+	for round := range uint64(*roundsFlag) {
 		seed := *seedFlag + round
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 			threenodes.Run(t, threenodes.Options{Seed: seed}, func(c *threenodes.Cluster) {

@@ -17,7 +17,7 @@ import (
 )
 
 var (
-	roundsFlag = flag.Int("storm.rounds", testlevel.Size(1, 10), "seeds for each number of nodes")
+	roundsFlag = flag.Int("storm.rounds", testlevel.Size(1, 8), "seeds of each test, and for each number of nodes")
 	seedFlag   = flag.Uint64("storm.seed", 1, "the first seed")
 )
 
