@@ -96,6 +96,7 @@ test('ci: an invitation from the settings offers single sign-on, and asks for no
   const invite = async () => {
     await press(boss, 'Make an invitation');
     const url = await boss.page.getByRole('textbox', { name: 'The link' }).inputValue();
+    await boss.page.getByText('Works once, within 1 hour').waitFor();
     await press(boss, 'Done');
     return url;
   };

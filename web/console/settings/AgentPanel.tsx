@@ -114,7 +114,7 @@ function Invite({ agent }: { agent: Agent }) {
     }
     setBusy(false);
   };
-  const life = LIVES.find(([ms]) => ms === valid)![1];
+  const life = t(LIVES.find(([ms]) => ms === valid)![1]);
   return (
     <section className="card" aria-labelledby="eff-link">
       <h2 id="eff-link">{t('signInLink')}</h2>

@@ -4,7 +4,7 @@ export const words = {
   secondFactor: 'Zweiter Faktor',
   secondFactorMeans: 'Fragt nach dem Passwort einen Code aus einer Authenticator-App ab',
   scanQr:
-    'Scannen Sie den QR-Code mit einer Authenticator-App oder tippen Sie dort den Schlüssel ein. Geben Sie dann den angezeigten Code ein.',
+    'Scannen Sie den QR-Code mit einer Authenticator-App oder tippen Sie dort den Schlüssel ein. Geben Sie dann den angezeigten Code ein. Ein früher gescannter Schlüssel funktioniert hier nicht.',
   enterCode: 'Geben Sie den Code Ihrer Authenticator-App oder einen Wiederherstellungscode ein.',
   qrCode: 'QR-Code',
   appCode: 'Code',
@@ -16,7 +16,8 @@ export const words = {
   replaceFactor: 'Ersetzen',
   removeFactor: 'Zweiten Faktor entfernen',
   setUpAccount: 'Konto einrichten',
-  choosePassword: 'Ihr Link gilt nur einmal. Wählen Sie ein Passwort, mit dem Sie sich künftig anmelden.',
+  choosePassword:
+    'Ihr Link gilt nur einmal. Wählen Sie ein Passwort, mit dem Sie sich künftig anmelden. Wenn Sie sich vorher abmelden, brauchen Sie eine neue Einladung.',
   revealPassword: 'Passwort anzeigen',
   linkLater: 'Später',
   setupExpired: 'Ihre Sitzung ist beendet. Wenn Sie noch kein Passwort haben, bitten Sie um eine neue Einladung.',

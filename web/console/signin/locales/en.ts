@@ -4,7 +4,8 @@ export const words = {
   signInBack: 'Back',
   secondFactor: 'Second factor',
   secondFactorMeans: 'Asks for a code from an authenticator app after your password',
-  scanQr: 'Scan the QR code with an authenticator app, or type the key into it. Then enter the code that it shows.',
+  scanQr:
+    'Scan the QR code with an authenticator app, or type the key into it. Then enter the code that it shows. A key that you scanned earlier does not work here.',
   enterCode: 'Enter the code of your authenticator app, or a recovery code.',
   qrCode: 'QR code',
   appCode: 'Code',
@@ -15,7 +16,8 @@ export const words = {
   replaceFactor: 'Replace',
   removeFactor: 'Remove the second factor',
   setUpAccount: 'Set up your account',
-  choosePassword: 'Your link works only once. Choose a password to sign in with from now on.',
+  choosePassword:
+    'Your link works only once. Choose a password to sign in with from now on. If you sign out first, you need a new invitation.',
   revealPassword: 'Show password',
   linkLater: 'Later',
   setupExpired: 'Your session has ended. If you have no password yet, ask for a new invitation.',

@@ -4,7 +4,7 @@ export const words = {
   secondFactor: 'Segundo factor',
   secondFactorMeans: 'Pide un código de una aplicación de autenticación tras la contraseña',
   scanQr:
-    'Escanea el código QR con una aplicación de autenticación o escribe en ella la clave. Después, introduce el código que muestra.',
+    'Escanea el código QR con una aplicación de autenticación o escribe en ella la clave. Después, introduce el código que muestra. Una clave escaneada antes no sirve aquí.',
   enterCode: 'Introduce el código de tu aplicación de autenticación o un código de recuperación.',
   qrCode: 'Código QR',
   appCode: 'Código',
@@ -16,7 +16,8 @@ export const words = {
   replaceFactor: 'Sustituir',
   removeFactor: 'Quitar el segundo factor',
   setUpAccount: 'Configura tu cuenta',
-  choosePassword: 'Tu enlace solo funciona una vez. Elige una contraseña para iniciar sesión a partir de ahora.',
+  choosePassword:
+    'Tu enlace solo funciona una vez. Elige una contraseña para iniciar sesión a partir de ahora. Si cierras la sesión antes, necesitarás una nueva invitación.',
   revealPassword: 'Mostrar la contraseña',
   linkLater: 'Más tarde',
   setupExpired: 'Tu sesión ha terminado. Si aún no tienes contraseña, pide una nueva invitación.',

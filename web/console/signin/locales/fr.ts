@@ -4,7 +4,7 @@ export const words = {
   secondFactor: 'Second facteur',
   secondFactorMeans: 'Demande un code d’une application d’authentification après le mot de passe',
   scanQr:
-    'Scannez le code QR avec une application d’authentification, ou saisissez-y la clé. Entrez ensuite le code affiché.',
+    'Scannez le code QR avec une application d’authentification, ou saisissez-y la clé. Entrez ensuite le code affiché. Une clé scannée auparavant ne fonctionne pas ici.',
   enterCode: 'Entrez le code de votre application d’authentification ou un code de récupération.',
   qrCode: 'Code QR',
   appCode: 'Code',
@@ -16,7 +16,8 @@ export const words = {
   replaceFactor: 'Remplacer',
   removeFactor: 'Retirer le second facteur',
   setUpAccount: 'Configurez votre compte',
-  choosePassword: 'Votre lien ne fonctionne qu’une fois. Choisissez un mot de passe pour vos prochaines connexions.',
+  choosePassword:
+    'Votre lien ne fonctionne qu’une fois. Choisissez un mot de passe pour vos prochaines connexions. Si vous vous déconnectez avant, il vous faudra une nouvelle invitation.',
   revealPassword: 'Afficher le mot de passe',
   linkLater: 'Plus tard',
   setupExpired:

@@ -3,7 +3,8 @@ export const words = {
   signInBack: 'Wróć',
   secondFactor: 'Drugi składnik',
   secondFactorMeans: 'Po haśle wymaga kodu z aplikacji uwierzytelniającej',
-  scanQr: 'Zeskanuj kod QR aplikacją uwierzytelniającą lub wpisz w niej klucz. Potem podaj wyświetlony kod.',
+  scanQr:
+    'Zeskanuj kod QR aplikacją uwierzytelniającą lub wpisz w niej klucz. Potem podaj wyświetlony kod. Klucz zeskanowany wcześniej tutaj nie zadziała.',
   enterCode: 'Podaj kod z aplikacji uwierzytelniającej lub kod odzyskiwania.',
   qrCode: 'Kod QR',
   appCode: 'Kod',
@@ -15,7 +16,8 @@ export const words = {
   replaceFactor: 'Zastąp',
   removeFactor: 'Usuń drugi składnik',
   setUpAccount: 'Skonfiguruj konto',
-  choosePassword: 'Twój link działa tylko raz. Wybierz hasło, którym będziesz się logować.',
+  choosePassword:
+    'Twój link działa tylko raz. Wybierz hasło, którym będziesz się logować. Jeśli wcześniej się wylogujesz, potrzebne będzie nowe zaproszenie.',
   revealPassword: 'Pokaż hasło',
   linkLater: 'Później',
   setupExpired: 'Twoja sesja wygasła. Jeśli nie masz jeszcze hasła, poproś o nowe zaproszenie.',
