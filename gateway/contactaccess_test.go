@@ -168,6 +168,38 @@ func TestAMutedEnteredTicketTakesNoEmail(t *testing.T) {
 	})
 }
 
+func TestAChangedAddressIsNotProvenByEarlierEmails(t *testing.T) {
+	withHR(t, func(h *hrCentre) {
+		const ben = "ben@example.org"
+		h.mail(hrInbox, eva, "Eva", nil)
+		own, him := h.mail(gatewaytest.Inbox, ben, "Ben", nil), h.record(ben).String()
+		h.pick(own)
+		h.expect("", h.agent, "edit_contact", protocol.EditContact{Contact: him, Email: eva})
+		h.expect("", h.agent, "mute", protocol.OfConv{Conv: own})
+		if muted := h.sender(gatewaytest.Inbox, eva).Muted; muted != nil {
+			h.t.Errorf("her next e-mail goes to %v", muted)
+		}
+		h.expect("", h.apiKey, "ban", protocol.PutBan{Contact: him, Reason: "Spam"})
+		h.mail(hrInbox, eva, "Eva", nil) // fails if she is banned
+	})
+}
+
+func TestAnUnconfirmedEmailGivesNoAccessToTheCustomer(t *testing.T) {
+	withHR(t, func(h *hrCentre) {
+		hr := h.mail(hrInbox, eva, "Eva", nil)
+		post := &conv.Post{Text: "Hello", Via: channel.Email.Via, Doubt: conv.DoubtForged}
+		own, err := h.sender(gatewaytest.Inbox, eva).Ticket(h.t.Context(), h.newKey(), "Other", "Question", post)
+		if err != nil {
+			h.t.Fatal(err)
+		}
+		h.pick(id.Format(id.Conversation, own))
+		h.expect(protocol.NotFound, h.agent, "history", protocol.History{Conv: hr})
+		if c := h.card(h.admin, eva); c.Name != "Eva" {
+			h.t.Errorf("the card has changed: %+v", c)
+		}
+	})
+}
+
 func TestAnEnteredAddressOfAnotherRecordCannotBeBanned(t *testing.T) {
 	withHR(t, func(h *hrCentre) {
 		browser := fmt.Sprintf("Visitor %s:%s", id.Format(id.Inbox, hrInbox), gatewaytest.Secret(1))

@@ -17,7 +17,7 @@ import (
 // That is checked on each use and not when they do so, because the customer may write to another queue afterwards. Functions with a
 // context may block, and return the errors of the backend.
 
-// mayReadContact decides whether the caller may read and change a contact: customers themselves, others as in mayReadOf. It returns the
+// mayReadContact decides whether the caller may read and change a contact: customers themselves, others as in MayReadOf. It returns the
 // record into which the contact was merged, or the contact itself.
 func (x *Exec) mayReadContact(ctx context.Context, contact id.Ref) (id.Ref, *protocol.Error) {
 	if x.Caller.Role == Customer {
@@ -33,7 +33,7 @@ func (x *Exec) mayReadContact(ctx context.Context, contact id.Ref) (id.Ref, *pro
 	return id.Ref{Kind: id.Contact, ID: id.FromBytes(v.Id)}, x.MayReadOf(ctx, v)
 }
 
-// MayReadOf requires a recent conversation that the caller may read. Errors: not_found, and those of checkCard.
+// MayReadOf requires a recent conversation that the caller may read. Errors: not_found, and those of CheckCard.
 func (x *Exec) MayReadOf(ctx context.Context, v *ctc.View) *protocol.Error {
 	switch rows, err := x.ContactRows(ctx, v, 1, MaxCardLooks); {
 	case err != nil:
@@ -83,7 +83,7 @@ func outsideScope() *protocol.Error {
 	return protocol.NewError(protocol.Forbidden).Say("A ticket that the customer did not begin gives no access to the customer. Ask somebody who sees all queues.")
 }
 
-// ShownCard returns the card, or, if checkCard refuses it, one with only the given values, which the caller knows from a conversation.
+// ShownCard returns the card, or, if CheckCard refuses it, one with only the given values, which the caller knows from a conversation.
 func (x *Exec) ShownCard(ctx context.Context, card *ctc.View, name, email string, since int64) (*ctc.View, *protocol.Error) {
 	if err := x.CheckCard(ctx, card); err != nil {
 		return &ctc.View{Id: card.Id, Name: name, Email: email, Since: since}, Passing(err)

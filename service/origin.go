@@ -65,7 +65,7 @@ func (r originReader) read(ctx context.Context, c id.ID) (o origin, err *protoco
 	case started.GetOrigin() != nil:
 		o, err = r.read(ctx, id.FromBytes(started.Origin.Conversation))
 		o = min(o, delegated)
-	case !by.IsStaff() && !message.GetNote() && !message.GetPeople().Forwarded():
+	case !by.IsStaff() && !message.GetNote() && !message.GetPeople().Forwarded() && message.GetDoubt() != conv.DoubtForged:
 		o = byCustomer
 	}
 	r.known[c] = o

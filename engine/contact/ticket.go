@@ -66,9 +66,9 @@ func (s *State) createTicket(c *ctc.CreateTicket, in entity.Input, env *entity.E
 	}, id.ID{}, in.Key, env)
 }
 
-// cardAccess returns what a start may do with the card. An agent can write any sender into a forwarded e-mail.
+// cardAccess returns what a start may do with the card. A forwarded or unconfirmed e-mail can name any sender.
 func cardAccess(c *ctc.Start) conv.CardAccess {
-	if c.Message.GetPeople().Forwarded() && len(c.After) == 0 {
+	if (c.Message.GetPeople().Forwarded() || c.Message.GetDoubt() == conv.DoubtForged) && len(c.After) == 0 {
 		return conv.CardAccess_CARD_ACCESS_NONE
 	}
 	return c.Created.GetCardAccess()

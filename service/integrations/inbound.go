@@ -2,6 +2,7 @@ package integrations
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"slices"
 
@@ -118,10 +119,13 @@ func (s *Sender) owns(ctx context.Context, v *ctc.View) (proven bool, _ *protoco
 		if c.GetEmail() != s.address {
 			continue
 		}
-		bad := backend.EachEvent(ctx, s.env.Backend, id.FromBytes(l.Conversation), true, func(e *event.Event) bool {
+		address := "" // of the conversation when the event was written; agents can change it
+		bad := backend.EachEvent(ctx, s.env.Backend, id.FromBytes(l.Conversation), false, func(e *event.Event) bool {
 			body, _ := e.Body.(*conv.Event)
 			p := body.GetPosted()
-			proven = channel.Of(p.GetVia()).ProvesAddress && p.GetDoubt() == "" && !p.GetPeople().GetInCopy()
+			address = cmp.Or(body.GetStarted().GetEmail(), body.GetKindSet().GetEmail(), body.GetContactSet().GetEmail(), address)
+			proven = address == s.address && channel.Of(p.GetVia()).ProvesAddress && p.GetDoubt() == "" &&
+				!p.GetNote() && !p.GetPeople().GetInCopy() && !p.GetPeople().Forwarded()
 			return !proven
 		})
 		if bad != nil {

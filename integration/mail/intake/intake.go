@@ -140,7 +140,7 @@ func (t *taken) read() *aside {
 	from.Name = t.mask(from.Name)
 	t.from = from
 	if t.checkedBy != "" && t.forward == nil && !(direct && authentic(m, t.checkedBy)) {
-		t.doubt = "forged"
+		t.doubt = conv.DoubtForged
 	}
 	return nil
 }
@@ -171,7 +171,7 @@ func (t *taken) take(ctx context.Context) (string, error) {
 
 // deliver gives a message that was read to its conversation, or begins a ticket with it. Errors: as take.
 func (t *taken) deliver(ctx context.Context) (string, error) {
-	counted, unconfirmed := t.from.Address, t.doubt == "forged"
+	counted, unconfirmed := t.from.Address, t.doubt == conv.DoubtForged
 	if unconfirmed {
 		counted = "unconfirmed " + counted // so that nobody else can use up what the sender may send
 	}

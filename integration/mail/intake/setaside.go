@@ -11,6 +11,7 @@ import (
 	"parley/engine/contact"
 	"parley/engine/id"
 	"parley/engine/msg/asd"
+	"parley/engine/msg/conv"
 	"parley/engine/setaside"
 	"parley/gateway/protocol"
 	"parley/integration/mail/receive"
@@ -79,7 +80,7 @@ func (t *taken) entry(ctx context.Context, why *aside) (*asd.Mail, error) {
 	e := &asd.Mail{
 		Id: hashed(t.content, t.inbox[:]...).Bytes(), Inbox: t.inbox.Bytes(), Reason: why.reason, Detail: receive.Limit(why.detail, maxDetail),
 		Address: t.from.Address, Name: receive.Limit(t.from.Name, maxTitle), Subject: receive.Limit(m.Subject, maxTitle),
-		Preview: preview(m.Text), Size: int64(len(t.raw)), CheckedBy: t.checkedBy, Unconfirmed: t.doubt == "forged",
+		Preview: preview(m.Text), Size: int64(len(t.raw)), CheckedBy: t.checkedBy, Unconfirmed: t.doubt == conv.DoubtForged,
 	}
 	if e.Address != "" {
 		e.Contacts = append(e.Contacts, contact.ByEmail(t.Service.Backend.Derive, e.Address).Bytes())
