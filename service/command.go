@@ -19,6 +19,7 @@ import (
 type Command struct {
 	Name      string
 	Customers bool        // customers may use it
+	Bots      bool        // bots may use it, for a conversation that they have
 	Needs     *Permission // of agents and programs; nil: they cannot use it
 	Or        *Permission // allows another use of it, such as for a contact or for another agent; the body decides which one is needed
 	Keyed     bool        // it has an idempotency key
@@ -26,6 +27,7 @@ type Command struct {
 	Body      reflect.Type
 	OK        reflect.Type
 	Kind      Kind
+	table     *Table
 	run       func(ctx context.Context, x *Exec, body any) // calls x.end, at once or later
 
 	Scope      Scope
@@ -37,12 +39,17 @@ type Command struct {
 	// BlocksIf reports whether the command's function may block for a body, although its kind does not. It may be nil.
 	BlocksIf func(x *Exec, body any) bool
 
-	Within time.Duration // how long it may take; 0 = as long as the transport allows for any command
+	Within time.Duration // how long it may take; 0 = QueryWithin for a query, otherwise as long as the transport allows
 	// Waits is set if the command waits for another system or for news. A session limits such commands separately, so that they keep
 	// no other one from running.
 	Waits bool
-	// Query is set if the command takes turns with other queries in their share of the CPU.
-	Query bool
+	// Query is set if the command reads the indexes, or its cost grows with the centre. It takes turns with other queries in their share
+	// of the CPU. So does its Done, which encodes the answer.
+	Query  bool
+	Starts bool // it may begin a conversation
+	// Streams is set if the command sends a chunk of a stream. Transports count chunks apart from other commands, so that a bot which
+	// streams to many customers can still send its messages.
+	Streams bool
 	// InlineFiles is set if the body can contain files in Base64, so that it may be larger over REST than that of other commands.
 	InlineFiles bool
 }
@@ -194,18 +201,25 @@ func (p *Plan) finish(x *Exec, reply event.Message) {
 	x.end(ok, nil)
 }
 
+// newRow completes a row with the body B and the answer O.
+func newRow[B, O any](c Command, kind Kind, run func(context.Context, *Exec, any)) *Command {
+	c.Kind, c.Keyed, c.Body, c.OK, c.run = kind, kind == Write, reflect.TypeFor[B](), reflect.TypeFor[O](), run
+	if c.Query {
+		c.Within = cmp.Or(c.Within, QueryWithin)
+	}
+	return &c
+}
+
 // NewWrite makes a row that goes to an entity.
 func NewWrite[B, O any](c Command, make func(ctx context.Context, x *Exec, b *B) (Plan, *protocol.Error)) *Command {
-	c.Kind, c.Keyed, c.Body, c.OK = Write, true, reflect.TypeFor[B](), reflect.TypeFor[O]()
-	c.run = func(ctx context.Context, x *Exec, body any) {
+	return newRow[B, O](c, Write, func(ctx context.Context, x *Exec, body any) {
 		p, err := make(ctx, x, body.(*B))
 		if err != nil {
 			x.end(nil, err)
 			return
 		}
 		(&asking{Plan: p, x: x}).send(p.Body)
-	}
-	return &c
+	})
 }
 
 // asking is a plan that is being executed.
@@ -254,33 +268,25 @@ func (k *asking) tryInstead(refused *actors.Answer) {
 
 // NewRead makes a row that reads.
 func NewRead[B, O any](c Command, do func(ctx context.Context, x *Exec, b *B) (*O, *protocol.Error)) *Command {
-	c.Kind, c.Body, c.OK = Read, reflect.TypeFor[B](), reflect.TypeFor[O]()
-	c.run = func(ctx context.Context, x *Exec, body any) {
+	return newRow[B, O](c, Read, func(ctx context.Context, x *Exec, body any) {
 		x.end(do(ctx, x, body.(*B)))
-	}
-	return &c
+	})
 }
 
 // NewVolatile makes a volatile row.
 func NewVolatile[B any](c Command, do func(ctx context.Context, x *Exec, b *B) *protocol.Error) *Command {
-	c.Kind, c.Body, c.OK = Volatile, reflect.TypeFor[B](), reflect.TypeFor[protocol.Empty]()
-	c.run = func(ctx context.Context, x *Exec, body any) {
+	return newRow[B, protocol.Empty](c, Volatile, func(ctx context.Context, x *Exec, body any) {
 		x.end(protocol.Empty{}, do(ctx, x, body.(*B)))
-	}
-	return &c
+	})
 }
 
 // NewSession makes a row that the session carries out.
 func NewSession[B, O any](c Command) *Command {
-	c.Kind, c.Body, c.OK = Session, reflect.TypeFor[B](), reflect.TypeFor[O]()
-	return &c
+	return newRow[B, O](c, Session, nil)
 }
 
-// Blocking marks a command whose preparation may take a while: it computes, or reads an entity.
-func Blocking(c *Command) *Command {
-	c.BlocksIf = func(*Exec, any) bool { return true }
-	return c
-}
+// Always is the BlocksIf of a command whose preparation may take a while: it computes, or reads an entity.
+func Always(*Exec, any) bool { return true }
 
 // Download is the result of a command of the kind Export: a file.
 type Download struct {
@@ -294,9 +300,7 @@ type Download struct {
 
 // NewExport makes a row that answers with a file.
 func NewExport[B, O any](c Command, do func(ctx context.Context, x *Exec, b *B) (*Download, *protocol.Error)) *Command {
-	c.Kind, c.Body, c.OK = Export, reflect.TypeFor[B](), reflect.TypeFor[O]()
-	c.run = func(ctx context.Context, x *Exec, body any) {
+	return newRow[B, O](c, Export, func(ctx context.Context, x *Exec, body any) {
 		x.end(do(ctx, x, body.(*B)))
-	}
-	return &c
+	})
 }

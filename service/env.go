@@ -63,9 +63,10 @@ type Exec struct {
 	Key    id.ID
 	// Followed finds a conversation for a volatile command; nil when the caller does not follow it.
 	Followed func(conversation id.ID) FollowedConversation
-	// Target and Conv are the object of the command, if its Scope sets them.
+	// Target, Conv and Follow are the object of the command, if its Scope sets them.
 	Target id.Ref
 	Conv   *conv.View
+	Follow FollowedConversation
 
 	Inbound *conv.Post // the message of a Sender; nil for a command of a client
 	Loading bool       // the command loads a saved object into a Draft, so it is not checked again

@@ -75,8 +75,7 @@ var (
 
 // integrationPermissions are the permissions of the tokens of bots and channels.
 var integrationPermissions = map[centre.KeyUse][]*Permission{
-	centre.KeyUse_OF_BOT: {ConversationRead, ConversationReply, ConversationLabel, ConversationResolve, ConversationAssign}, // for botCommands
-
+	centre.KeyUse_OF_BOT:     {ConversationRead, ConversationReply, ConversationLabel, ConversationResolve, ConversationAssign}, // for the rows with Bots
 	centre.KeyUse_OF_CHANNEL: {ChannelUse},
 }
 
@@ -126,12 +125,6 @@ func (c *Caller) Lacks(p *Permission) *protocol.Error {
 	return err.Say("This API key lacks the permission %s.", p.Name)
 }
 
-// MayDownload returns the refusal of a caller who may not download the files of conversations.
-func (c *Caller) MayDownload() *protocol.Error { return c.Needs(ConversationRead) }
-
-// MayDisplay reports whether the links for wall displays that the caller has made are valid.
-func (c *Caller) MayDisplay() bool { return c.Can(DisplayManage) }
-
 // MayUpload returns the refusal of a caller who may write neither messages nor notes.
 func (c *Caller) MayUpload() *protocol.Error {
 	if c.Can(ConversationNote) {
@@ -143,8 +136,8 @@ func (c *Caller) MayUpload() *protocol.Error {
 // Check returns the refusal of a caller who may not use the command at all.
 func (c *Command) Check(who *Caller) *protocol.Error {
 	switch {
-	case who.IsBot() && !slices.Contains(botCommands, c.Name):
-		return protocol.NewError(protocol.Forbidden).Say("A bot can use only these commands: %s.", strings.Join(botCommands, ", "))
+	case who.IsBot() && !c.Bots:
+		return protocol.NewError(protocol.Forbidden).Say("A bot can use only these commands: %s.", strings.Join(c.table.ofBots, ", "))
 	case who.Role == Customer && c.Customers, who.Can(c.Needs), who.Can(c.Or):
 		return nil
 	case who.Role < Agent || c.Needs == nil:
@@ -176,19 +169,6 @@ func Access(c *Command) string {
 	}
 	return text + ")"
 }
-
-// botCommands are the only commands that a bot may use. Each of them names a conversation, which the bot must have at that moment.
-var botCommands = []string{"send", "stream", "history", "view", "label", "set_attributes", "resolve", "handover"}
-
-// MayProvision returns the refusal of a program that may not use SCIM.
-func (c *Caller) MayProvision() *protocol.Error { return c.Needs(SignInManage) }
-
-// Starts reports whether a command may begin a conversation.
-func (c *Command) Starts() bool { return c.Name == "start" || c.Name == "ticket" }
-
-// Streams reports whether the command sends a chunk of a stream. Transports count chunks apart from other commands, so that a bot which
-// streams to many customers can still send its messages.
-func (c *Command) Streams() bool { return c.Name == "stream" }
 
 // CheckBody makes the checks of permissions and masking that depend on the body.
 func (c *Command) CheckBody(who *Caller, body any) *protocol.Error {

@@ -1,7 +1,6 @@
 package service
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"time"
@@ -13,13 +12,6 @@ import (
 
 // QueryWithin is how long a query may take, including the wait for its turn. A report over years needs longer than any other read.
 const QueryWithin = 30 * time.Second
-
-// AsQuery marks a command that reads the indexes, or whose cost grows with the centre. It runs in the share of the CPU that queries have.
-// So does its Done, which encodes the answer.
-func AsQuery(c *Command) *Command {
-	c.Query, c.Within = true, cmp.Or(c.Within, QueryWithin)
-	return c
-}
 
 // listsOwnWork reports whether a body asks for the caller's own open conversations. Such a list reads only these, and every console repeats
 // it. If thousands of them waited for turns while a gateway's clients reconnect, their timeouts would cause further reconnections.

@@ -17,6 +17,8 @@ type Scope uint8
 const (
 	// OnConversation requires that the caller may read the conversation in the field conv. It sets Exec.Target and Exec.Conv.
 	OnConversation Scope = iota + 1
+	// OnFollowed requires that the caller follows the conversation in the field conv. It sets Exec.Target and Exec.Follow.
+	OnFollowed
 	// OnContact requires access to the customer in the field contact, and sets Exec.Target to the record that remains after merges.
 	// If the body has a field conv too, contact is optional, and the conversation checks as in ByEntity.
 	OnContact
@@ -31,8 +33,8 @@ const (
 
 	// ByEntity leaves the check to the entity, because it needs the current state, such as the queue after a transfer.
 	ByEntity
-	// ByFollow relies on the check with which the caller began to follow the conversation.
-	ByFollow
+	// BySession leaves the check to the session, which begins or ends to follow the conversation.
+	BySession
 	// ByResult is for a command that has to find its objects first. It leaves out or refuses those that the caller does not see.
 	ByResult
 )
@@ -54,6 +56,12 @@ func (x *Exec) checkScope(ctx context.Context, body any) *protocol.Error {
 	case OnConversation:
 		if x.Target = r.Conv(fieldOf(body, "Conv").String()); r.Err == nil {
 			x.Conv, r.Err = x.View(ctx, x.Target.ID)
+		}
+	case OnFollowed:
+		if x.Target = r.Conv(fieldOf(body, "Conv").String()); r.Err == nil {
+			if x.Follow = x.Followed(x.Target.ID); x.Follow == nil {
+				return protocol.NewError(protocol.NotFound)
+			}
 		}
 	case OnContact:
 		name := fieldOf(body, "Contact").String()

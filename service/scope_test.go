@@ -12,7 +12,7 @@ import (
 func TestEveryRowDeclaresItsScope(t *testing.T) {
 	fields := map[service.Scope][]string{
 		service.OnConversation: {"Conv"}, service.OnContact: {"Contact"}, service.OnQueues: {"Queue", "Queues"},
-		service.OnAccount: {"Agent"}, service.OnSupervised: {"Agent"},
+		service.OnFollowed: {"Conv"}, service.OnAccount: {"Agent"}, service.OnSupervised: {"Agent"},
 	}
 	for _, c := range commands.Reference.All {
 		has := func(name string) bool { _, ok := c.Body.FieldByName(name); return ok }

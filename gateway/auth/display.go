@@ -15,7 +15,7 @@ import (
 func (a *Auth) Display(ctx context.Context, link string, team *protocol.Team) (maker id.ID, token []byte, err *protocol.Error) {
 	maker, secret, ok := parse(linkPrefix, link)
 	config := a.Backend.Config()
-	if conf := config.Agent(maker); !ok || conf == nil || conf.Deactivated || !new(service.PersonOf(conf, config)).MayDisplay() {
+	if conf := config.Agent(maker); !ok || conf == nil || conf.Deactivated || !new(service.PersonOf(conf, config)).Can(service.DisplayManage) {
 		return id.ID{}, nil, protocol.NewError(protocol.LinkInvalid)
 	}
 	v, err := a.view(ctx, maker)

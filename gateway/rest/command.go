@@ -181,13 +181,13 @@ func (a *API) checkRate(c *service.Command, caller *service.Caller, key id.ID, r
 	now := a.Env.Now()
 	buckets := &a.commands
 	switch {
-	case c.Streams() || caller.IsChannel():
+	case c.Streams || caller.IsChannel():
 		buckets = &a.frequent
 	case caller.IsBot():
 		buckets = &a.bots
 	}
 	wait, ok := buckets.Take(caller.ID, now)
-	if ok && c.Starts() && caller.Role == service.Customer {
+	if ok && c.Starts && caller.Role == service.Customer {
 		if err := a.Env.MayStart(a.Starts, addr, caller.Inbox, key); err != nil {
 			return err
 		}

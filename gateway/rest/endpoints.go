@@ -182,7 +182,7 @@ func (a *API) get(w http.ResponseWriter, r *http.Request) *protocol.Error {
 		caller, err = a.Env.ChannelCustomer(ctx, &caller, c)
 	}
 	if err == nil {
-		err = caller.MayDownload()
+		err = caller.Needs(service.ConversationRead)
 	}
 	if err != nil {
 		return err

@@ -51,7 +51,7 @@ func Handler(svc *accounts.Service, rand io.Reader) http.Handler {
 		_, token, _ := strings.Cut(r.Header.Get("Authorization"), " ")
 		caller, err := svc.Program(token)
 		if err == nil {
-			err = caller.MayProvision()
+			err = caller.Needs(service.SignInManage)
 		}
 		if err == nil {
 			err = prepareBody(w, r)

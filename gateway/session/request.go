@@ -209,7 +209,7 @@ func (s *Session) checkRate(c *service.Command, key id.ID, now time.Time) *proto
 	if s.loopback || c.Kind != service.Write || s.caller.Load().Role != service.Customer {
 		return nil
 	}
-	if c.Starts() {
+	if c.Starts {
 		if err := s.server.Env.MayStart(s.server.Starts, s.addr, s.caller.Load().Inbox, key); err != nil {
 			s.server.metrics.refused.WithLabelValues("starts").Inc()
 			return err

@@ -53,22 +53,16 @@ func expectedOwner(r *service.Reader, c protocol.OwnerCondition) *conv.ExpectOwn
 	return &conv.ExpectOwner{Agent: r.IDBytes(id.Agent, "expect_owner", c.ExpectOwner)}
 }
 
-func deleteConversation(ctx context.Context, x *service.Exec, b *protocol.Delete) (service.Plan, *protocol.Error) {
+func deleteConversation(_ context.Context, _ *service.Exec, b *protocol.Delete) (service.Plan, *protocol.Error) {
 	var r service.Reader
 	c := &conv.Command{Body: &conv.Command_Delete{Delete: &conv.Delete{}}, ExpectOwner: expectedOwner(&r, b.OwnerCondition)}
-	if r.Err != nil {
-		return service.Plan{}, r.Err
-	}
-	return plain(c)(ctx, x, &protocol.OfConv{Conv: b.Conv})
+	return service.Plan{Target: r.Conv(b.Conv), Body: c}, r.Err
 }
 
-func unassign(ctx context.Context, x *service.Exec, b *protocol.Unassign) (service.Plan, *protocol.Error) {
+func unassign(_ context.Context, _ *service.Exec, b *protocol.Unassign) (service.Plan, *protocol.Error) {
 	var r service.Reader
 	c := &conv.Command{Body: &conv.Command_Unassign{Unassign: &conv.Unassign{}}, ExpectOwner: expectedOwner(&r, b.OwnerCondition)}
-	if r.Err != nil {
-		return service.Plan{}, r.Err
-	}
-	return plain(c)(ctx, x, &protocol.OfConv{Conv: b.Conv})
+	return service.Plan{Target: r.Conv(b.Conv), Body: c}, r.Err
 }
 
 func resolve(_ context.Context, x *service.Exec, b *protocol.Resolve) (service.Plan, *protocol.Error) {

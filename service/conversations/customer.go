@@ -194,24 +194,16 @@ func (svc *Service) carry(x *service.Exec, from id.ID, named []*conv.Attachment)
 	}
 }
 
-// withFiles marks a command that blocks when its message has files, a choice or a transfer, because the files, the log and the queue are read.
-func withFiles(c *service.Command) *service.Command {
-	c.BlocksIf = func(_ *service.Exec, body any) bool {
-		b := body.(*protocol.Send)
-		return len(b.Files) > 0 || b.Choice != nil || slices.ContainsFunc(b.Actions, func(a protocol.Action) bool { return a.Do == "transfer" })
-	}
-	return c
+// messageBlocks reports whether a message has files, a choice or a transfer, for which the files, the log and the queue are read.
+func messageBlocks(_ *service.Exec, body any) bool {
+	b := body.(*protocol.Send)
+	return len(b.Files) > 0 || b.Choice != nil || slices.ContainsFunc(b.Actions, func(a protocol.Action) bool { return a.Do == "transfer" })
 }
 
 func giveEmail(_ context.Context, x *service.Exec, b *protocol.GiveEmail) (service.Plan, *protocol.Error) {
 	var r service.Reader
 	c := &ctc.Update{Email: r.LimitText("email", b.Email, 254)}
 	return service.Plan{Target: x.Caller.Own(), Body: &ctc.Command{Body: &ctc.Command_Update{Update: c}}}, r.Err
-}
-
-func end(_ context.Context, _ *service.Exec, b *protocol.OfConv) (service.Plan, *protocol.Error) {
-	var r service.Reader
-	return service.Plan{Target: r.Conv(b.Conv), Body: &conv.Command{Body: &conv.Command_End{End: &conv.End{}}}}, r.Err
 }
 
 // live refuses a queue that does not take live conversations at the moment, as transfer does.
@@ -259,10 +251,6 @@ func newPost(x *service.Exec, text string) *conv.Post {
 	return &conv.Post{Text: text}
 }
 
-// withLastAgent marks a command that calls lastAgent.
-func withLastAgent(c *service.Command) *service.Command {
-	c.BlocksIf = func(x *service.Exec, _ any) bool { return x.Backend.Config().AsksLastAgent() }
-	return c
-}
+func readsLastAgent(x *service.Exec, _ any) bool { return x.Backend.Config().AsksLastAgent() }
 
 func hasCopies(body any) bool { return len(body.(*protocol.Send).Cc) > 0 }

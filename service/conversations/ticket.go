@@ -63,11 +63,8 @@ func (svc *Service) ticket(ctx context.Context, x *service.Exec, b *protocol.Tic
 	return service.Plan{Target: x.Caller.Own(), Body: begin(nil), OK: startOK, Instead: instead}, nil
 }
 
-// blockingForStaff marks the command ticket, which blocks for agents and programs, because the customer is read.
-func blockingForStaff(c *service.Command) *service.Command {
-	c.BlocksIf = func(x *service.Exec, _ any) bool { return x.Caller.Role != service.Customer }
-	return c
-}
+// byStaff reports whether an agent or a program creates the ticket, for which the customer is read.
+func byStaff(x *service.Exec, _ any) bool { return x.Caller.Role != service.Customer }
 
 // createTicket is the command ticket of an agent. The conversation from which the ticket is created decides, or the customer's contact.
 func createTicket(ctx context.Context, x *service.Exec, b *protocol.Ticket) (service.Plan, *protocol.Error) {

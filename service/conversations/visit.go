@@ -11,10 +11,6 @@ import (
 )
 
 func visit(_ context.Context, x *service.Exec, b *protocol.Visit) *protocol.Error {
-	c, _, err := followedConversation(x, b.Conv)
-	if err != nil {
-		return err
-	}
 	var r service.Reader
 	page, _, _ := strings.Cut(r.Page(b.Page), "#")
 	seen := protocol.VisitedPage{Page: page, Title: r.LimitText("title", b.Title, 200), At: x.Now().UnixMilli()}
@@ -27,6 +23,6 @@ func visit(_ context.Context, x *service.Exec, b *protocol.Visit) *protocol.Erro
 	masker := x.Backend.Config().Masker(x.Caller.Inbox)
 	seen.Page, seen.Title = masker.Mask(seen.Page), masker.Mask(seen.Title)
 	text, _ := json.Marshal(seen)
-	x.Backend.Volatile(c, actors.Volatile{By: x.Caller.Author(), Kind: actors.KindVisit, Text: string(text)})
+	x.Backend.Volatile(x.Target.ID, actors.Volatile{By: x.Caller.Author(), Kind: actors.KindVisit, Text: string(text)})
 	return nil
 }

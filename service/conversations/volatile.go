@@ -14,29 +14,11 @@ import (
 // ping only answers. Clients use it as a heartbeat, because pages cannot see WebSocket pings.
 func ping(context.Context, *service.Exec, *protocol.Empty) *protocol.Error { return nil }
 
-// followedConversation returns a conversation that the caller follows. Customers follow only their own.
-func followedConversation(x *service.Exec, s string) (id.ID, service.FollowedConversation, *protocol.Error) {
-	var r service.Reader
-	c := r.Conv(s).ID
-	if r.Err != nil {
-		return c, nil, r.Err
-	}
-	t := x.Followed(c)
-	if t == nil {
-		return c, nil, protocol.NewError(protocol.NotFound)
-	}
-	return c, t, nil
-}
-
 // marks sends the caller's marks to the other participants, in both numberings.
-func marks(ctx context.Context, x *service.Exec, b *protocol.Marks) *protocol.Error {
-	c, t, err := followedConversation(x, b.Conv)
-	if err != nil {
-		return err
-	}
-	delivered, seen, known := translateMarks(x, t, b)
+func marks(ctx context.Context, x *service.Exec, b *protocol.Marks) (err *protocol.Error) {
+	delivered, seen, known := translateMarks(x, x.Follow, b)
 	if !known {
-		if delivered, seen, err = translateMarksFromLog(ctx, x, c, b); err != nil {
+		if delivered, seen, err = translateMarksFromLog(ctx, x, b); err != nil {
 			return err
 		}
 	}
@@ -44,7 +26,7 @@ func marks(ctx context.Context, x *service.Exec, b *protocol.Marks) *protocol.Er
 	if x.Caller.Role == service.Customer {
 		v.Delivered, v.DeliveredPub, v.Seen, v.SeenPub = v.DeliveredPub, v.Delivered, v.SeenPub, v.Seen
 	}
-	x.Backend.Mark(c, v)
+	x.Backend.Mark(x.Target.ID, v)
 	return nil
 }
 
@@ -62,8 +44,8 @@ func translateMarks(x *service.Exec, t service.FollowedConversation, b *protocol
 
 // translateMarksFromLog does the same by reading the log.
 // Errors: busy if the log does not answer, and those of reading the conversation.
-func translateMarksFromLog(ctx context.Context, x *service.Exec, c id.ID, b *protocol.Marks) (delivered, seen uint64, err *protocol.Error) {
-	v, err := x.View(ctx, c)
+func translateMarksFromLog(ctx context.Context, x *service.Exec, b *protocol.Marks) (delivered, seen uint64, err *protocol.Error) {
+	v, err := x.View(ctx, x.Target.ID)
 	if err != nil {
 		return 0, 0, err
 	}
@@ -84,44 +66,30 @@ func translateMarksFromLog(ctx context.Context, x *service.Exec, c id.ID, b *pro
 	return delivered, seen, nil
 }
 
-// readsLog marks a command that blocks when it has to read the log, for positions older than the events kept in memory.
-func readsLog(c *service.Command) *service.Command {
-	c.BlocksIf = func(x *service.Exec, body any) bool {
-		b := body.(*protocol.Marks)
-		_, t, err := followedConversation(x, b.Conv)
-		if err != nil {
-			return false
-		}
-		_, _, known := translateMarks(x, t, b)
-		return !known
+// readsLog reports whether marks has to read the log, for positions older than the events kept in memory.
+func readsLog(x *service.Exec, body any) bool {
+	b := body.(*protocol.Marks)
+	c, _ := id.Parse(id.Conversation, b.Conv)
+	t := x.Followed(c)
+	if t == nil { // the scope refuses the command
+		return false
 	}
-	return c
+	_, _, known := translateMarks(x, t, b)
+	return !known
 }
 
 func typing(_ context.Context, x *service.Exec, b *protocol.Typing) *protocol.Error {
-	c, _, err := followedConversation(x, b.Conv)
-	if err != nil {
-		return err
-	}
-	x.Backend.Volatile(c, actors.Volatile{By: x.Caller.Author(), Kind: "typing", On: b.On, Note: b.Note && x.Caller.Role != service.Customer})
+	x.Backend.Volatile(x.Target.ID, actors.Volatile{By: x.Caller.Author(), Kind: "typing", On: b.On, Note: b.Note && x.Caller.Role != service.Customer})
 	return nil
 }
 
 func viewing(_ context.Context, x *service.Exec, b *protocol.Viewing) *protocol.Error {
-	_, t, err := followedConversation(x, b.Conv)
-	if err != nil {
-		return err
-	}
-	t.Viewing(b.On, x.Caller.Session)
+	x.Follow.Viewing(b.On, x.Caller.Session)
 	return nil
 }
 
 func peek(_ context.Context, x *service.Exec, b *protocol.Peek) *protocol.Error {
-	c, t, err := followedConversation(x, b.Conv)
-	if err != nil {
-		return err
-	}
-	if !t.Peek() {
+	if !x.Follow.Peek() {
 		return protocol.NewError(protocol.Forbidden)
 	}
 	var r service.Reader
@@ -129,7 +97,7 @@ func peek(_ context.Context, x *service.Exec, b *protocol.Peek) *protocol.Error 
 	if r.Err != nil {
 		return r.Err
 	}
-	text := x.Backend.Config().Masker(cmp.Or(t.Inbox(), x.Caller.Inbox)).MaskDraft(b.Text)
-	x.Backend.Volatile(c, actors.Volatile{By: x.Caller.Author(), Kind: "peek", Text: text})
+	text := x.Backend.Config().Masker(cmp.Or(x.Follow.Inbox(), x.Caller.Inbox)).MaskDraft(b.Text)
+	x.Backend.Volatile(x.Target.ID, actors.Volatile{By: x.Caller.Author(), Kind: "peek", Text: text})
 	return nil
 }

@@ -24,17 +24,15 @@ import (
 
 // panelWithin is how long the company's system may take. The whole command ends before the 15 s after which the console gives up its
 // connection.
-const panelWithin = 10 * time.Second
+const (
+	panelWithin        = 10 * time.Second
+	panelCommandWithin = panelWithin + 3*time.Second
+)
 
-func callsPanel(c *service.Command) *service.Command {
-	c.Within, c.Waits = panelWithin+3*time.Second, true
-	return c
-}
-
-// writes turns a row of read into one that has a key, and that goes on when its session ends.
+// writes turns a row of NewRead into one that has a key, and that goes on when its session ends.
 func writes(c *service.Command) *service.Command {
-	c.Kind, c.Keyed = service.Write, true
-	return service.Blocking(c)
+	c.Kind, c.Keyed, c.BlocksIf = service.Write, true, service.Always
+	return c
 }
 
 func (svc *Service) putPanel(ctx context.Context, x *service.Exec, b *protocol.Panel) (service.Plan, *protocol.Error) {
