@@ -2,6 +2,8 @@ package service
 
 import (
 	"cmp"
+	"encoding/base64"
+	"strconv"
 	"strings"
 	"unicode/utf8"
 
@@ -48,10 +50,27 @@ func (r *Reader) Offer(s string) []byte {
 
 // PageLimit reads how many rows of a page are asked for; 0 stands for pageDefault.
 func (r *Reader) PageLimit(limit int) int {
-	if limit < 0 || limit > maxPage {
-		r.Fail("limit")
+	return cmp.Or(InRange(r, "limit", limit, 0, maxPage), PageDefault)
+}
+
+// Cursor reads the field after, which has size bytes in base64url. It returns nil if the field is empty or invalid.
+func (r *Reader) Cursor(after string, size int) []byte {
+	if b, err := base64.RawURLEncoding.DecodeString(after); err == nil && len(b) == size {
+		return b
 	}
-	return cmp.Or(limit, PageDefault)
+	if after != "" {
+		r.Fail("after")
+	}
+	return nil
+}
+
+// SeqCursor reads the field after of a list that is ordered by seq. It returns 0 for the first page.
+func (r *Reader) SeqCursor(after string) uint64 {
+	seq, err := strconv.ParseUint(after, 10, 64)
+	if after != "" && (err != nil || seq == 0) {
+		r.Fail("after")
+	}
+	return seq
 }
 
 // LimitText refuses a text with more than limit code points.
@@ -83,6 +102,23 @@ func Word[V any](r *Reader, field, s string, table map[string]V) V {
 	return v
 }
 
+// Parsed is Word with a function of the package wire in place of a table.
+func Parsed[V any](r *Reader, field, s string, parse func(string) (V, bool)) V {
+	v, ok := parse(s)
+	if !ok {
+		r.Fail(field)
+	}
+	return v
+}
+
+// InRange refuses a number below least or above most.
+func InRange[N int | int64](r *Reader, field string, n, least, most N) N {
+	if n < least || n > most {
+		r.Fail(field)
+	}
+	return n
+}
+
 // Bounds of a search for agents.
 const (
 	maxAgentIDs     = 500 // in a request
@@ -110,13 +146,7 @@ func (r *Reader) Action(a protocol.Action) *act.Action {
 	return does
 }
 
-// AgentIDs reads a list of agents from a field of a request. Errors: invalid.
-func AgentIDs(field string, list []string) ([]id.ID, *protocol.Error) {
-	var r Reader
-	agents := r.AgentIDs(field, list)
-	return agents, r.Err
-}
-
+// AgentIDs reads a list of at most 500 agents.
 func (r *Reader) AgentIDs(field string, list []string) (agents []id.ID) {
 	if len(list) > maxAgentIDs {
 		r.Fail(field)
@@ -128,7 +158,15 @@ func (r *Reader) AgentIDs(field string, list []string) (agents []id.ID) {
 	return agents
 }
 
-func (r *Reader) Filter(k id.Kind, field, s string) []byte {
+// IDs is IDBytes for a list.
+func (r *Reader) IDs(k id.Kind, field string, list []string) (ids [][]byte) {
+	for _, s := range list {
+		ids = append(ids, r.IDBytes(k, field, s))
+	}
+	return ids
+}
+
+func (r *Reader) OptionalID(k id.Kind, field, s string) []byte {
 	if s == "" {
 		return nil
 	}
@@ -136,7 +174,7 @@ func (r *Reader) Filter(k id.Kind, field, s string) []byte {
 }
 
 // Principal reads a filter that names an agent, the API key of a program, or a rule.
-func (r *Reader) Principal(field, s string) []byte { return r.Filter(PrincipalKind(s), field, s) }
+func (r *Reader) Principal(field, s string) []byte { return r.OptionalID(PrincipalKind(s), field, s) }
 
 func PrincipalKind(s string) id.Kind {
 	for _, kind := range [...]id.Kind{id.APIKey, id.Bot, id.Rule} {

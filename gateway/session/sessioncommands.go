@@ -99,7 +99,9 @@ func (s *Session) watchInOrder(c *service.Command, b *protocol.Watch, done servi
 
 func (s *Session) watch(on bool, b *protocol.Watch, done service.Done) {
 	board := s.server.Hub.Board()
-	only, err := service.AgentIDs("agents", b.Agents)
+	var r service.Reader
+	only := r.AgentIDs("agents", b.Agents)
+	err := r.Err
 	if err == nil && b.Wall != nil {
 		err = reports.CheckWall(b.Wall, s.Author().ID, s.server.Env.Backend.Config())
 	}

@@ -26,9 +26,7 @@ func createAPIKey(_ context.Context, x *service.Exec, b *protocol.CreateAPIKey) 
 	token := x.NewToken(i)
 	k := &centre.APIKey{Id: i.Bytes(), Name: strings.TrimSpace(b.Name), Until: b.Until, TokenHash: service.TokenHash(token),
 		Role: service.Word(&r, "role", b.Role, service.StaffRoles), Permissions: slices.Compact(slices.Sorted(slices.Values(b.Permissions)))}
-	for _, q := range slices.Compact(slices.Sorted(slices.Values(b.Queues))) {
-		k.Queues = append(k.Queues, r.IDBytes(id.Queue, "queues", q))
-	}
+	k.Queues = r.IDs(id.Queue, "queues", slices.Compact(slices.Sorted(slices.Values(b.Queues))))
 	switch {
 	case r.Err != nil:
 		return service.Plan{}, r.Err

@@ -12,10 +12,7 @@ import (
 
 func presence(_ context.Context, x *service.Exec, b *protocol.SetPresence) (service.Plan, *protocol.Error) {
 	var r service.Reader
-	p, ok := wire.PresenceOf(b.State)
-	if !ok {
-		r.Fail("state")
-	}
+	p := service.Parsed(&r, "state", b.State, wire.PresenceOf)
 	target := x.AgentOrSelf(&r, b.Agent)
 	if p != agt.Presence_CALL && (b.Call != "" || b.Ended) {
 		r.Fail("state")

@@ -70,9 +70,7 @@ func readSignIn(b *protocol.SignInSettings) (*centre.SignIn, *protocol.Error) {
 		Domain: strings.TrimSpace(b.Domain), GroupsClaim: strings.TrimSpace(b.GroupsClaim),
 		Enabled: b.Enabled, Required: b.Required, CreateAccounts: b.CreateAccounts,
 	}
-	if b.EmergencyAdministrator != "" {
-		s.EmergencyAdministrator = r.IDBytes(id.Agent, "emergency_administrator", b.EmergencyAdministrator)
-	}
+	s.EmergencyAdministrator = r.OptionalID(id.Agent, "emergency_administrator", b.EmergencyAdministrator)
 	for _, role := range b.SecondFactorRoles {
 		s.SecondFactorRoles = append(s.SecondFactorRoles, service.Word(&r, "second_factor_roles", role, service.StaffRoles))
 	}
@@ -84,18 +82,12 @@ func readSignIn(b *protocol.SignInSettings) (*centre.SignIn, *protocol.Error) {
 		if from.Role != "" {
 			m.Role = service.Word(&r, "mappings", from.Role, service.StaffRoles)
 		}
-		if from.CustomRole != "" {
-			m.CustomRole = r.IDBytes(id.Role, "mappings", from.CustomRole)
-		}
+		m.CustomRole = r.OptionalID(id.Role, "mappings", from.CustomRole)
 		if from.Role != "" && from.CustomRole != "" {
 			return nil, service.Invalid("mappings").Say("A mapping has either a role or a custom role.")
 		}
-		for _, team := range from.Teams {
-			m.Teams = append(m.Teams, r.IDBytes(id.Team, "mappings", team))
-		}
-		for _, queue := range from.Queues {
-			m.Queues = append(m.Queues, r.IDBytes(id.Queue, "mappings", queue))
-		}
+		m.Teams = r.IDs(id.Team, "mappings", from.Teams)
+		m.Queues = r.IDs(id.Queue, "mappings", from.Queues)
 		s.Mappings = append(s.Mappings, m)
 	}
 	return s, r.Err

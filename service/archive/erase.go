@@ -86,10 +86,7 @@ func receipts(ctx context.Context, x *service.Exec, b *protocol.Erasures) (*prot
 	var r service.Reader
 	limit, asked, all := r.PageLimit(b.Limit), receiptFilter(&r, b), x.Backend.Config().ManagesAll(x.Caller.ID)
 	wanted := func(e *era.Erasure) bool { return asked(e) && (all || id.FromBytes(e.By) == x.Caller.ID) } // a receipt names no queue
-	before, bad := strconv.ParseUint(b.After, 10, 64)
-	if b.After != "" && (bad != nil || before == 0) {
-		r.Fail("after")
-	}
+	before := r.SeqCursor(b.After)
 	if r.Err != nil {
 		return nil, r.Err
 	}
@@ -132,7 +129,7 @@ func receipts(ctx context.Context, x *service.Exec, b *protocol.Erasures) (*prot
 
 // receiptFilter returns a function that reports whether an erasure, which may be nil, is one of those that are asked for.
 func receiptFilter(r *service.Reader, b *protocol.Erasures) func(*era.Erasure) bool {
-	contact, one, who := r.Filter(id.Contact, "contact", b.Contact), r.Filter(id.Conversation, "conv", b.Conv), r.Principal("who", b.Who)
+	contact, one, who := r.OptionalID(id.Contact, "contact", b.Contact), r.OptionalID(id.Conversation, "conv", b.Conv), r.Principal("who", b.Who)
 	if b.Since < 0 {
 		r.Fail("since")
 	}

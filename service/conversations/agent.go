@@ -67,9 +67,7 @@ func unassign(_ context.Context, _ *service.Exec, b *protocol.Unassign) (service
 
 func resolve(_ context.Context, x *service.Exec, b *protocol.Resolve) (service.Plan, *protocol.Error) {
 	var r service.Reader
-	if b.AfterMS < 0 || b.AfterMS > conversation.MaxUndo.Milliseconds() {
-		r.Fail("after_ms")
-	}
+	service.InRange(&r, "after_ms", b.AfterMS, 0, conversation.MaxUndo.Milliseconds())
 	if b.ReplyToSeq != 0 && !x.Caller.IsBot() {
 		r.Fail("reply_to_seq")
 	}
@@ -84,10 +82,7 @@ func resolve(_ context.Context, x *service.Exec, b *protocol.Resolve) (service.P
 func setStatus(_ context.Context, _ *service.Exec, b *protocol.SetStatus) (service.Plan, *protocol.Error) {
 	var r service.Reader
 	target := r.Conv(b.Conv)
-	status, ok := wire.StatusOf(b.Status)
-	if !ok {
-		r.Fail("status")
-	}
+	status := service.Parsed(&r, "status", b.Status, wire.StatusOf)
 	c := &conv.SetStatus{Status: status, Until: r.LimitText("until", string(b.Until), 40)}
 	return service.Plan{Target: target, Body: &conv.Command{Body: &conv.Command_SetStatus{SetStatus: c}}}, r.Err
 }
@@ -95,10 +90,7 @@ func setStatus(_ context.Context, _ *service.Exec, b *protocol.SetStatus) (servi
 func setPriority(_ context.Context, _ *service.Exec, b *protocol.SetPriority) (service.Plan, *protocol.Error) {
 	var r service.Reader
 	target := r.Conv(b.Conv)
-	priority, ok := wire.PriorityOf(b.Priority)
-	if !ok {
-		r.Fail("priority")
-	}
+	priority := service.Parsed(&r, "priority", b.Priority, wire.PriorityOf)
 	return service.Plan{Target: target, Body: &conv.Command{Body: &conv.Command_SetPriority{SetPriority: &conv.SetPriority{Priority: priority}}}}, r.Err
 }
 
@@ -142,10 +134,7 @@ func invite(_ context.Context, _ *service.Exec, b *protocol.Invite) (service.Pla
 
 func leave(_ context.Context, _ *service.Exec, b *protocol.Leave) (service.Plan, *protocol.Error) {
 	var r service.Reader
-	target, c := r.Conv(b.Conv), &conv.Leave{}
-	if b.Agent != "" {
-		c.Agent = r.IDBytes(id.Agent, "agent", b.Agent)
-	}
+	target, c := r.Conv(b.Conv), &conv.Leave{Agent: r.OptionalID(id.Agent, "agent", b.Agent)}
 	return service.Plan{Target: target, Body: &conv.Command{Body: &conv.Command_Leave{Leave: c}}}, r.Err
 }
 
@@ -176,9 +165,7 @@ func handover(_ context.Context, x *service.Exec, b *protocol.Handover) (service
 	if b.Text != "" && !x.Caller.IsBot() {
 		return service.Plan{}, service.Invalid("text").Say("Only a bot can hand over with a text. Use send instead.")
 	}
-	if b.Queue != "" {
-		c.Queue = r.IDBytes(id.Queue, "queue", b.Queue)
-	}
+	c.Queue = r.OptionalID(id.Queue, "queue", b.Queue)
 	return service.Plan{Target: target, Body: &conv.Command{Body: &conv.Command_HandOver{HandOver: c}}}, r.Err
 }
 

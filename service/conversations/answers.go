@@ -1,6 +1,7 @@
 package conversations
 
 import (
+	"cmp"
 	"context"
 	"encoding/base64"
 	"slices"
@@ -76,9 +77,7 @@ func removal(answer id.ID) *ans.Command {
 func importAnswers(_ context.Context, x *service.Exec, b *protocol.ImportAnswers) (service.Plan, *protocol.Error) {
 	var r service.Reader
 	target, queue := readScope(&r, x, b.AnswerScope)
-	if len(b.Answers) == 0 || len(b.Answers) > maxImported {
-		r.Fail("answers")
-	}
+	service.InRange(&r, "answers", len(b.Answers), 1, maxImported)
 	put := &ans.Put{Replace: true}
 	for _, a := range b.Answers {
 		put.Answers = append(put.Answers, &ans.Answer{Short: shortName(a.Short), Text: a.Text, Queue: queue})
@@ -98,16 +97,11 @@ func deleteAnswer(_ context.Context, x *service.Exec, b *protocol.OfAnswer) (ser
 // findAnswers asks for the shared responses and the caller's own at the same time, and merges them.
 func findAnswers(ctx context.Context, x *service.Exec, b *protocol.FindAnswers) (*protocol.AnswersOK, *protocol.Error) {
 	var r service.Reader
-	find := &ans.Find{Query: r.LimitText("query", b.Query, 200), Limit: service.PageDefault, ByName: b.Sort == "short"}
+	find := &ans.Find{Query: r.LimitText("query", b.Query, 200), ByName: b.Sort == "short"}
 	if b.Sort != "" && b.Sort != "match" && b.Sort != "short" {
 		r.Fail("sort")
 	}
-	if b.Limit < 0 || b.Limit > answers.MaxFound {
-		r.Fail("limit")
-	}
-	if b.Limit > 0 {
-		find.Limit = uint32(b.Limit)
-	}
+	find.Limit = uint32(cmp.Or(service.InRange(&r, "limit", b.Limit, 0, answers.MaxFound), service.PageDefault))
 	if b.After != "" {
 		if find.After = placeOf(b.After); find.After == nil {
 			r.Fail("after")

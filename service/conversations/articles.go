@@ -26,12 +26,8 @@ func (svc *Service) ArticleChanges() uint64 { return svc.articles.Load() }
 func (svc *Service) putArticle(_ context.Context, x *service.Exec, b *protocol.PutArticle) (service.Plan, *protocol.Error) {
 	var r service.Reader
 	a := &art.Article{Title: b.Title, Text: b.Text, Language: b.Language}
-	if b.ID != "" {
-		a.Id = r.IDBytes(id.Articles, "article", b.ID)
-	}
-	if b.Inbox != "" {
-		a.Inbox = r.IDBytes(id.Inbox, "inbox", b.Inbox)
-	}
+	a.Id = r.OptionalID(id.Articles, "article", b.ID)
+	a.Inbox = r.OptionalID(id.Inbox, "inbox", b.Inbox)
 	put := &art.Put{Article: a, Expect: r.LimitText("expect", b.Expect, 40)}
 	return service.Plan{Target: articles.Base, Body: &art.Command{Body: &art.Command_Put{Put: put}}, OK: func(reply event.Message) any {
 		svc.articles.Add(1)

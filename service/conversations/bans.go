@@ -81,10 +81,7 @@ func unban(_ context.Context, _ *service.Exec, b *protocol.Unban) (service.Plan,
 func listBans(ctx context.Context, x *service.Exec, b *protocol.Page) (*protocol.BansOK, *protocol.Error) {
 	var r service.Reader
 	limit := r.PageLimit(b.Limit)
-	var after id.ID
-	if b.After != "" {
-		after = r.ID(id.Ban, "after", b.After)
-	}
+	after := id.FromBytes(r.OptionalID(id.Ban, "after", b.After))
 	if r.Err != nil {
 		return nil, r.Err
 	}

@@ -234,10 +234,7 @@ func transcript(_ context.Context, _ *service.Exec, b *protocol.Transcript) (ser
 
 func rate(_ context.Context, _ *service.Exec, b *protocol.Rate) (service.Plan, *protocol.Error) {
 	var r service.Reader
-	score, ok := wire.ScoreOf(b.Score)
-	if !ok {
-		r.Fail("score")
-	}
+	score := service.Parsed(&r, "score", b.Score, wire.ScoreOf)
 	target := r.Conv(b.Conv)
 	c := &conv.Rate{Score: score, Comment: r.LimitText("comment", b.Comment, 2000)}
 	return service.Plan{Target: target, Body: &conv.Command{Body: &conv.Command_Rate{Rate: c}}}, r.Err

@@ -4,6 +4,7 @@ import (
 	"context"
 	"encoding/base64"
 	"encoding/binary"
+	"math"
 
 	"parley/engine/centre"
 	"parley/engine/id"
@@ -94,64 +95,37 @@ func listQuery(b *protocol.List, config *centre.Config) (*listing.Query, *protoc
 	}
 	r := service.Reader{}
 	q := &listing.Query{
-		Queue: r.Filter(id.Queue, "queue", b.Queue), Owner: r.Filter(id.Agent, "owner", b.Owner), Contact: r.Filter(id.Contact, "contact", b.Contact),
+		Queue: r.OptionalID(id.Queue, "queue", b.Queue), Owner: r.OptionalID(id.Agent, "owner", b.Owner), Contact: r.OptionalID(id.Contact, "contact", b.Contact),
 		Since: b.Since, Until: b.Until, Abandoned: b.Abandoned, RatedSince: b.RatedSince, Sort: service.Word(&r, "sort", b.Sort, sorts), Limit: service.PageDefault,
 		Mine: b.Mine, Unassigned: b.Unassigned, Ended: b.Ended, Deleted: b.Deleted, Text: r.LimitText("text", b.Text, maxListText),
 		Labels: readLabels(&r, b.Labels, config.Labels), Attributes: readValues(&r, b.Attributes), Column: service.Word(&r, "column", b.Column, columns), Descending: b.Descending,
-		Inbox: r.Filter(id.Inbox, "inbox", b.Inbox), Unsent: b.Unsent, Figure: service.Word(&r, "figure", b.Figure, queueFigures),
+		Inbox: r.OptionalID(id.Inbox, "inbox", b.Inbox), Unsent: b.Unsent, Figure: service.Word(&r, "figure", b.Figure, queueFigures),
 		Owners: r.Team(b.Team, config).GetMembers(),
 	}
 	if b.Column != "" && b.Sort != "" || b.Column == "" && b.Descending {
 		r.Fail("column")
 	}
-	style, known := wire.StyleOf(b.Style)
-	if !known {
-		r.Fail("style")
-	}
-	q.Style = style
+	q.Style = service.Parsed(&r, "style", b.Style, wire.StyleOf)
 	if b.Status != "" {
-		status, known := wire.StatusOf(b.Status)
-		if !known {
-			r.Fail("status")
-		}
-		q.Status = status
+		q.Status = service.Parsed(&r, "status", b.Status, wire.StatusOf)
 	}
 	if b.Kind != "" {
-		kind, known := wire.KindOf(b.Kind)
-		if !known {
-			r.Fail("kind")
-		}
-		q.Kind = &kind
+		q.Kind = new(service.Parsed(&r, "kind", b.Kind, wire.KindOf))
 	}
 	if b.Score != "" {
-		score, known := wire.ScoreOf(b.Score)
-		if !known {
-			r.Fail("score")
-		}
-		q.Score = score
+		q.Score = service.Parsed(&r, "score", b.Score, wire.ScoreOf)
 	}
-	if b.RatedSince < 0 {
-		r.Fail("rated_since")
-	}
-	if b.Since < 0 {
-		r.Fail("since")
-	}
-	if b.Until < 0 {
-		r.Fail("until")
-	}
+	service.InRange(&r, "rated_since", b.RatedSince, 0, math.MaxInt64)
+	service.InRange(&r, "since", b.Since, 0, math.MaxInt64)
+	service.InRange(&r, "until", b.Until, 0, math.MaxInt64)
 	if b.Limit != nil {
-		if *b.Limit < 1 || *b.Limit > listing.MaxLimit {
-			r.Fail("limit")
-		}
-		q.Limit = uint32(*b.Limit)
+		q.Limit = uint32(service.InRange(&r, "limit", *b.Limit, 1, listing.MaxLimit))
 	}
 	if q.CountLimit = uint32(b.CountLimit); int(q.CountLimit) != b.CountLimit {
 		r.Fail("count_limit")
 	}
-	if b.After != "" {
-		if !position(q, b.After) {
-			r.Fail("after")
-		}
+	if b.After != "" && !position(q, b.After) {
+		r.Fail("after")
 	}
 	if r.Err != nil {
 		return nil, r.Err.Say("The value of %s is not allowed.", r.Err.Details["field"])

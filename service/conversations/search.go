@@ -11,6 +11,7 @@ import (
 	"unicode/utf8"
 
 	"parley/engine/centre"
+	"parley/engine/id"
 	"parley/engine/listing"
 	"parley/engine/msg/conv"
 	"parley/engine/spelling"
@@ -31,13 +32,9 @@ const (
 func search(ctx context.Context, x *service.Exec, b *protocol.Search) (*protocol.SearchOK, *protocol.Error) {
 	var r service.Reader
 	q := &listing.Search{Viewer: x.Caller.ID.Bytes(), Limit: uint32(r.PageLimit(b.Limit))}
-	if b.Limit > maxHits {
-		r.Fail("limit")
-	}
-	if b.After != "" {
-		if q.After = readNext(b.After); q.After == nil {
-			r.Fail("after")
-		}
+	service.InRange(&r, "limit", b.Limit, 0, maxHits)
+	if after := r.Cursor(b.After, 8+16); after != nil {
+		q.After = &listing.Position{Rank: int64(binary.BigEndian.Uint64(after)), Conversation: after[8:]}
 	}
 	if r.Err != nil {
 		return nil, r.Err
@@ -62,14 +59,6 @@ func search(ctx context.Context, x *service.Exec, b *protocol.Search) (*protocol
 // next encodes the position behind which the next page begins.
 func next(p *listing.Position) string {
 	return base64.RawURLEncoding.EncodeToString(append(binary.BigEndian.AppendUint64(nil, uint64(p.Rank)), p.Conversation...))
-}
-
-func readNext(text string) *listing.Position {
-	b, err := base64.RawURLEncoding.DecodeString(text)
-	if err != nil || len(b) != 8+16 {
-		return nil
-	}
-	return &listing.Position{Rank: int64(binary.BigEndian.Uint64(b)), Conversation: b[8:]}
 }
 
 // queryParser reads what people type: words, phrases in quotes, and filters such as queue:sales or label:"new customer". A minus sign
@@ -185,18 +174,17 @@ func (p *queryParser) clause(t term) (*listing.Clause, *protocol.Error) {
 
 // wordClause finds a word in texts, and as the name of a label or of a mentioned agent.
 func (p *queryParser) wordClause(t term) *listing.Clause {
-	c := &listing.Clause{Text: t.value, Begun: t.begun, Quoted: t.quoted}
-	for _, l := range p.config.Labels {
-		if t.names(l.Name) {
-			c.Labels = append(c.Labels, l.Id)
+	return &listing.Clause{Text: t.value, Begun: t.begun, Quoted: t.quoted, Labels: idsNamed(p.config.Labels, t), Mentioned: idsNamed(p.config.Agents, t)}
+}
+
+// idsNamed returns the ids of the objects for which a term stands.
+func idsNamed[O interface{ GetName() string }](objects map[id.ID]O, t term) (ids [][]byte) {
+	for i, o := range objects {
+		if t.names(o.GetName()) {
+			ids = append(ids, i.Bytes())
 		}
 	}
-	for _, a := range p.config.Agents {
-		if t.names(a.Name) {
-			c.Mentioned = append(c.Mentioned, a.Id)
-		}
-	}
-	return c
+	return ids
 }
 
 // fromClause finds the conversations of a customer or an agent.
@@ -211,12 +199,7 @@ func (p *queryParser) fromClause(t term) *listing.Clause {
 }
 
 func (p *queryParser) queueClause(name string) (*listing.Clause, *protocol.Error) {
-	c := &listing.Clause{}
-	for _, q := range p.config.Queues {
-		if named(q.Name, name) {
-			c.Queues = append(c.Queues, q.Id)
-		}
-	}
+	c := &listing.Clause{Queues: idsNamed(p.config.Queues, term{value: name})}
 	if len(c.Queues) == 0 {
 		return nil, wrongQuery("no_queue", name, "There is no queue with the name %q.", name)
 	}
@@ -224,12 +207,7 @@ func (p *queryParser) queueClause(name string) (*listing.Clause, *protocol.Error
 }
 
 func (p *queryParser) labelClause(name string) (*listing.Clause, *protocol.Error) {
-	c := &listing.Clause{}
-	for _, l := range p.config.Labels {
-		if named(l.Name, name) {
-			c.Labels = append(c.Labels, l.Id)
-		}
-	}
+	c := &listing.Clause{Labels: idsNamed(p.config.Labels, term{value: name})}
 	if len(c.Labels) == 0 {
 		return nil, wrongQuery("no_label", name, "There is no label with the name %q.", name)
 	}

@@ -38,9 +38,7 @@ func (svc *Service) ticket(ctx context.Context, x *service.Exec, b *protocol.Tic
 		Device: x.Caller.Device.Bytes(), Network: x.Caller.Network.Bytes(), Proactive: r.LimitText("proactive", b.Proactive, centre.MaxProactive),
 	}
 	r.Text(b.Text, 1, x.TextLimit) // the contact names it among the missing fields
-	if b.Conv != "" {
-		s.Conversation = r.IDBytes(id.Conversation, "conv", b.Conv)
-	}
+	s.Conversation = r.OptionalID(id.Conversation, "conv", b.Conv)
 	if r.Err != nil {
 		return service.Plan{}, r.Err
 	}
@@ -72,12 +70,8 @@ func createTicket(ctx context.Context, x *service.Exec, b *protocol.Ticket) (ser
 	_, email, err := contact.Clean("", b.Email)
 	subject := strings.TrimSpace(r.LimitText("subject", b.Subject, 200))
 	c := &conv.CreateTicket{Subject: subject, Email: email, Text: r.Text(b.Text, 0, x.TextLimit)}
-	if b.Queue != "" {
-		c.Queue = r.IDBytes(id.Queue, "queue", b.Queue)
-	}
-	if b.Agent != "" {
-		c.Assignee = r.IDBytes(id.Agent, "agent", b.Agent)
-	}
+	c.Queue = r.OptionalID(id.Queue, "queue", b.Queue)
+	c.Assignee = r.OptionalID(id.Agent, "agent", b.Agent)
 	if subject == "" {
 		r.Fail("subject")
 	}

@@ -37,10 +37,7 @@ func writes(c *service.Command) *service.Command {
 
 func (svc *Service) putPanel(ctx context.Context, x *service.Exec, b *protocol.Panel) (service.Plan, *protocol.Error) {
 	var r service.Reader
-	p := &centre.Panel{}
-	for _, inbox := range slices.Compact(slices.Sorted(slices.Values(b.Inboxes))) {
-		p.Inboxes = append(p.Inboxes, r.IDBytes(id.Inbox, "inboxes", inbox))
-	}
+	p := &centre.Panel{Inboxes: r.IDs(id.Inbox, "inboxes", slices.Compact(slices.Sorted(slices.Values(b.Inboxes))))}
 	if r.Err != nil {
 		return service.Plan{}, r.Err
 	}

@@ -54,21 +54,10 @@ func askSetAside(ctx context.Context, x *service.Exec, c *asd.Command) (*asd.Rep
 	return r, err
 }
 
-// readCursor reads the position after which a page of set-aside e-mails or senders begins.
-func readCursor(r *service.Reader, after string) uint64 {
-	seq, err := strconv.ParseUint(after, 10, 64)
-	if after != "" && (err != nil || seq == 0) {
-		r.Fail("after")
-	}
-	return seq
-}
-
 func findSetAside(ctx context.Context, x *service.Exec, b *protocol.FindSetAside) (*protocol.SetAsideOK, *protocol.Error) {
 	var r service.Reader
-	find := &asd.Find{Before: readCursor(&r, b.After), Limit: uint32(r.PageLimit(b.Limit)), Query: strings.TrimSpace(r.LimitText("query", b.Query, 300))}
-	if b.Inbox != "" {
-		find.Inbox = r.IDBytes(id.Inbox, "inbox", b.Inbox)
-	}
+	find := &asd.Find{Before: r.SeqCursor(b.After), Limit: uint32(r.PageLimit(b.Limit)), Query: strings.TrimSpace(r.LimitText("query", b.Query, 300))}
+	find.Inbox = r.OptionalID(id.Inbox, "inbox", b.Inbox)
 	if find.Reason = asd.Reason(asd.Reason_value[strings.ToUpper(b.Reason)]); protocol.Word(find.Reason.String()) != b.Reason {
 		r.Fail("reason")
 	}
@@ -177,10 +166,7 @@ func readRemoval(x *service.Exec, kind id.Kind, b *protocol.OfIDs) (*asd.Remove,
 	case x.Backend.ClusterVersion() < setaside.Since:
 		return nil, protocol.NewError(protocol.NotFound)
 	}
-	remove := &asd.Remove{}
-	for _, name := range b.IDs {
-		remove.Ids = append(remove.Ids, r.IDBytes(kind, "ids", name))
-	}
+	remove := &asd.Remove{Ids: r.IDs(kind, "ids", b.IDs)}
 	return remove, r.Err
 }
 
@@ -196,7 +182,7 @@ func removeAcceptedSenders(_ context.Context, x *service.Exec, b *protocol.OfIDs
 
 func acceptedSenders(ctx context.Context, x *service.Exec, b *protocol.Page) (*protocol.AcceptedSendersOK, *protocol.Error) {
 	var r service.Reader
-	find := &asd.FindSenders{Before: readCursor(&r, b.After), Limit: uint32(r.PageLimit(b.Limit))}
+	find := &asd.FindSenders{Before: r.SeqCursor(b.After), Limit: uint32(r.PageLimit(b.Limit))}
 	if r.Err != nil {
 		return nil, r.Err
 	}

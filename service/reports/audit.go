@@ -34,19 +34,9 @@ func auditQuery(b *protocol.Audit) (*audit.Query, *protocol.Error) {
 	r := service.Reader{}
 	q := &audit.Query{Who: r.Principal("who", b.Who), Since: b.Since, Until: b.Until, Limit: uint32(r.PageLimit(b.Limit)), Kinds: audit.Kinds()}
 	if b.Kind != "" {
-		kind, known := wire.EntryKindOf(b.Kind)
-		if !known {
-			r.Fail("kind")
-		}
-		q.Kinds = []audit.EntryKind{kind}
+		q.Kinds = []audit.EntryKind{service.Parsed(&r, "kind", b.Kind, wire.EntryKindOf)}
 	}
-	if b.After != "" {
-		after, err := base64.RawURLEncoding.DecodeString(b.After)
-		if err != nil || len(after) != audit.PositionSize {
-			r.Fail("after")
-		}
-		q.After = after
-	}
+	q.After = r.Cursor(b.After, audit.PositionSize)
 	switch {
 	case b.Since < 0:
 		r.Fail("since")

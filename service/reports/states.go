@@ -23,7 +23,7 @@ const maxStateMS = int64(31*24*time.Hour/time.Millisecond) + int64(time.Hour/tim
 func states(ctx context.Context, x *service.Exec, b *protocol.States) (*protocol.StatesOK, *protocol.Error) {
 	config := x.Backend.Config()
 	r := service.Reader{}
-	one, queue := id.FromBytes(r.Filter(id.Agent, "agent", b.Agent)), id.FromBytes(r.Filter(id.Queue, "queue", b.Queue))
+	one, queue := id.FromBytes(r.OptionalID(id.Agent, "agent", b.Agent)), id.FromBytes(r.OptionalID(id.Queue, "queue", b.Queue))
 	team := r.Team(b.Team, config)
 	switch {
 	case r.Err != nil:

@@ -19,9 +19,7 @@ func CheckWall(q *protocol.WallQuery, caller id.ID, c *centre.Config) *protocol.
 	var r service.Reader
 	r.Team(q.Team, c)
 	r.LimitText("text", q.Text, service.MaxNameSearched)
-	for _, queue := range q.Queues {
-		r.ID(id.Queue, "queues", queue)
-	}
+	r.IDs(id.Queue, "queues", q.Queues)
 	switch {
 	case q.Team != "" && len(q.Queues) > 0:
 		r.Fail("queues")

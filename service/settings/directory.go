@@ -132,9 +132,7 @@ func (a *listedAgent) servesOneOf(queues map[string]bool) bool {
 func (svc *Service) findAgents(_ context.Context, x *service.Exec, b *protocol.Agents) (*protocol.AgentsOK, *protocol.Error) {
 	var r service.Reader
 	limit, word := r.PageLimit(b.Limit), " "+spelling.Search(r.LimitText("text", b.Text, service.MaxNameSearched))
-	for _, q := range b.Queues {
-		r.ID(id.Queue, "queues", q)
-	}
+	r.IDs(id.Queue, "queues", b.Queues)
 	r.AgentIDs("ids", b.IDs)
 	d, from := svc.directories.of(x.Backend.Config()), 0
 	r.Team(b.Team, d.config)

@@ -115,11 +115,7 @@ func guardInvitationInbox(x *service.Exec, s *protocol.Settings) *protocol.Error
 	if s.InvitationInbox == nil || x.Caller.Can(service.SignInManage) {
 		return nil
 	}
-	present := ""
-	if inbox := id.FromBytes(x.Backend.Config().Settings.GetInvitationInbox()); !inbox.IsZero() {
-		present = id.Format(id.Inbox, inbox)
-	}
-	if *s.InvitationInbox != present {
+	if *s.InvitationInbox != id.Format(id.Inbox, id.FromBytes(x.Backend.Config().Settings.GetInvitationInbox())) {
 		return x.Caller.Lacks(service.SignInManage).With("field", "invitation_inbox").
 			Say("Choosing the inbox that sends sign-in links needs the permission %s.", service.SignInManage.Name)
 	}

@@ -47,10 +47,8 @@ func readRule(b *protocol.Rule) (*rules.Rule, *protocol.Error) {
 		return nil, service.Invalid("on").Say("There is no trigger %.60q.", b.On)
 	}
 	var read service.Reader
-	if b.Author != "" {
-		if r.Author = read.IDBytes(id.Agent, "author", b.Author); read.Err != nil {
-			return nil, read.Err
-		}
+	if r.Author = read.OptionalID(id.Agent, "author", b.Author); read.Err != nil {
+		return nil, read.Err
 	}
 	for i, a := range b.Actions {
 		if r.Actions = append(r.Actions, ruleAction(&read, a)); read.Err != nil {
