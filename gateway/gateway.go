@@ -30,6 +30,7 @@ import (
 	"parley/service"
 	"parley/service/accounts"
 	"parley/service/archive"
+	"parley/service/backend"
 	"parley/service/commands"
 	"parley/service/conversations"
 	"parley/service/integrations"
@@ -228,24 +229,14 @@ func (g *Gateway) IssueLink(ctx context.Context, agent id.ID, valid time.Duratio
 	}
 	key := id.V7(g.options.Now(), r)
 	link, hash := g.auth.Link(agent, key, invitation)
-	got := make(chan actors.Answer, 1)
-	g.options.Backend.Ask(actors.Ask{
+	answer := backend.Await(ctx, g.options.Backend, actors.Ask{
 		Target: id.Ref{Kind: id.Agent, ID: agent}, By: event.Author{Kind: event.Actor_OPERATOR}, Key: key,
 		Body: &agt.Command{Body: &agt.Command_IssueLink{IssueLink: &agt.IssueLink{Hash: hash, ValidMs: valid.Milliseconds()}}},
-		Done: func(a actors.Answer) { got <- a },
 	})
-	select {
-	case a := <-got:
-		switch {
-		case a.Refusal != nil:
-			return "", fmt.Errorf("gateway: link for %s: %w", id.Format(id.Agent, agent), a.Refusal)
-		case a.Err != nil:
-			return "", fmt.Errorf("gateway: link for %s: %w", id.Format(id.Agent, agent), a.Err)
-		}
-		return link, nil
-	case <-ctx.Done():
-		return "", ctx.Err()
+	if err := backend.Failure(answer); err != nil {
+		return "", fmt.Errorf("gateway: link for %s: %w", id.Format(id.Agent, agent), err)
 	}
+	return link, nil
 }
 
 // OpenAPI is the description of the REST API as JSON.

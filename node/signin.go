@@ -13,6 +13,7 @@ import (
 	"parley/engine/id"
 	"parley/engine/msg/cfg"
 	"parley/engine/org"
+	"parley/service/backend"
 )
 
 // linkLife is how long a one-time link is valid.
@@ -74,19 +75,9 @@ func (n *Node) createAdministrator(ctx context.Context) (id.ID, error) {
 
 // configure changes the configuration in the name of the operator, and returns its version with the change.
 func (n *Node) configure(ctx context.Context, c *cfg.Command) (uint64, error) {
-	done := make(chan actors.Answer, 1)
-	n.actors.Ask(actors.Ask{
+	a := backend.Await(ctx, n.actors, actors.Ask{
 		Target: id.Ref{Kind: id.Org}, By: event.Author{Kind: event.Actor_OPERATOR}, Body: c, Deadline: 10 * time.Second,
-		Done: func(a actors.Answer) { done <- a },
 	})
-	select {
-	case a := <-done:
-		if a.Refusal != nil {
-			return 0, a.Refusal
-		}
-		reply, _ := a.Reply.(*cfg.Reply)
-		return reply.GetVersion(), a.Err
-	case <-ctx.Done():
-		return 0, ctx.Err()
-	}
+	reply, _ := a.Reply.(*cfg.Reply)
+	return reply.GetVersion(), backend.Failure(a)
 }

@@ -29,15 +29,7 @@ func (e *Env) Conversation(ctx context.Context, who *Caller, c id.ID) (*conv.Vie
 }
 
 func (e *Env) LoadConversation(ctx context.Context, c id.ID) (*conv.View, *protocol.Error) {
-	m, err := e.Backend.View(ctx, id.Ref{Kind: id.Conversation, ID: c})
-	if err != nil {
-		return nil, Fault(err)
-	}
-	v, ok := m.(*conv.View)
-	if !ok {
-		return nil, protocol.NewError(protocol.Internal)
-	}
-	return v, nil
+	return Load[*conv.View](ctx, e, id.Ref{Kind: id.Conversation, ID: c})
 }
 
 // MayRead decides for every command, file and push whether somebody may read a conversation (docs/internals/rules.md 2.5). It returns
@@ -102,10 +94,7 @@ func (e *Env) tookPart(ctx context.Context, agent, c id.ID) (found bool, _ *prot
 		found = slices.Contains(conversation.Participants(event), agent)
 		return !found
 	})
-	if err != nil {
-		return false, Fault(err)
-	}
-	return found, nil
+	return found, Fault(err)
 }
 
 // hiddenWithin limits how long a refusal waits for the check whether the sender may read the conversation.
@@ -115,7 +104,7 @@ const hiddenWithin = 5 * time.Second
 // refusal would reveal that it exists. This check may block, so it has its own goroutine.
 func (x *Exec) refuse(target id.Ref, a *actors.Answer) {
 	if target.Kind != id.Conversation || x.Caller.Role == Customer || x.Caller.IsBot() { // the conversation itself refuses other customers and bots
-		x.end(nil, x.Refused(a))
+		x.end(nil, x.refused(a))
 		return
 	}
 	go func() {
@@ -126,7 +115,7 @@ func (x *Exec) refuse(target id.Ref, a *actors.Answer) {
 			x.end(nil, err)
 			return
 		}
-		x.end(nil, x.Refused(a))
+		x.end(nil, x.refused(a))
 	}()
 }
 
@@ -146,15 +135,6 @@ func (e *Env) ChannelCustomer(ctx context.Context, connector *Caller, c id.ID) (
 		err = protocol.NewError(protocol.NotFound)
 	}
 	return Caller{Role: Customer, ID: id.FromBytes(v.GetContact())}, err
-}
-
-// Row reads a conversation for an agent.
-func (x *Exec) Row(ctx context.Context, c id.ID) (protocol.Row, *protocol.Error) {
-	v, err := x.View(ctx, c)
-	if err != nil {
-		return protocol.Row{}, err
-	}
-	return x.RowOf(ctx, v), nil
 }
 
 // RowOf converts a conversation that the caller may read.

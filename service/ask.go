@@ -17,44 +17,21 @@ import (
 	"parley/service/backend"
 )
 
-// Result is the reply of an entity, or why there is none.
-type Result struct {
-	Body event.Message
-	Err  *protocol.Error
+// Ask sends a command, and waits for the reply. It records that in the execution to which ctx belongs, if there is one.
+func (x *Exec) Ask(ctx context.Context, a actors.Ask) (event.Message, *protocol.Error) {
+	if running, ok := ctx.Value(execKey{}).(*Exec); ok {
+		running.submitted.Store(true)
+	}
+	answer := backend.Await(ctx, x.Backend, a)
+	if answer.Refusal != nil {
+		return nil, x.refused(&answer)
+	}
+	return answer.Reply, Fault(answer.Err)
 }
 
-func (x *Exec) answered(a *actors.Answer) Result {
-	switch {
-	case a.Refusal != nil:
-		return Result{Err: x.Refused(a)}
-	case a.Err != nil:
-		return Result{Err: Fault(a.Err)}
-	}
-	return Result{Body: a.Reply}
-}
-
-// WaitAll sends one command to several entities and returns their answers in the same order.
-func (x *Exec) WaitAll(ctx context.Context, body event.Message, targets ...id.Ref) []Result {
-	got := make([]chan actors.Answer, len(targets))
-	for i, target := range targets {
-		got[i] = make(chan actors.Answer, 1)
-		Submit(ctx, x.Backend, actors.Ask{Target: target, By: x.Caller.Author(), Body: body, Done: func(a actors.Answer) { got[i] <- a }})
-	}
-	out := make([]Result, len(targets))
-	for i := range got {
-		select {
-		case a := <-got[i]:
-			out[i] = x.answered(&a)
-		case <-ctx.Done():
-			out[i].Err = Fault(ctx.Err())
-		}
-	}
-	return out
-}
-
+// Wait is Ask for a command of the caller that has no key.
 func (x *Exec) Wait(ctx context.Context, target id.Ref, body event.Message) (event.Message, *protocol.Error) {
-	a := x.WaitAll(ctx, body, target)[0]
-	return a.Body, a.Err
+	return x.Ask(ctx, actors.Ask{Target: target, By: x.Caller.Author(), Body: body})
 }
 
 // AskArticles asks the knowledge base for somebody who has no account.
@@ -86,6 +63,19 @@ func (x *Exec) Position(r *conv.Reply) uint64 {
 	return r.GetSeq()
 }
 
+// Load reads the view of an entity. It may block. Errors: not_found, and those of the backend.
+func Load[V event.Message](ctx context.Context, e *Env, ref id.Ref) (v V, _ *protocol.Error) {
+	m, err := e.Backend.View(ctx, ref)
+	if err != nil {
+		return v, Fault(err)
+	}
+	v, ok := m.(V)
+	if !ok {
+		return v, protocol.NewError(protocol.Internal)
+	}
+	return v, nil
+}
+
 // ViewOf reads the view of an entity. It is nil if nobody has used the entity yet.
 func ViewOf[V event.Message](ctx context.Context, e *Env, ref id.Ref) (v V, err *protocol.Error) {
 	m, bad := e.Backend.View(ctx, ref)
@@ -110,13 +100,5 @@ func (e *Env) AskAsSystem(ctx context.Context, target id.Ref, key id.ID, body ev
 
 // AskAs is askAsSystem for any author.
 func (e *Env) AskAs(ctx context.Context, by event.Author, target id.Ref, key id.ID, body event.Message) (event.Message, *protocol.Error) {
-	done := make(chan actors.Answer, 1)
-	Submit(ctx, e.Backend, actors.Ask{Target: target, By: by, Key: key, Body: body, Done: func(a actors.Answer) { done <- a }})
-	select {
-	case a := <-done:
-		got := (&Exec{Env: e, Caller: &Caller{}}).answered(&a)
-		return got.Body, got.Err
-	case <-ctx.Done():
-		return nil, Fault(ctx.Err())
-	}
+	return (&Exec{Env: e, Caller: &Caller{}}).Ask(ctx, actors.Ask{Target: target, By: by, Key: key, Body: body})
 }

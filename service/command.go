@@ -242,7 +242,7 @@ func (k *asking) answered(a actors.Answer) {
 	case a.Refusal != nil:
 		k.x.refuse(k.Target, new(a))
 	case k.refused != nil && errors.Is(a.Err, actors.ErrKeyReused): // by a node of an older release, for which bodies differ
-		k.x.end(nil, k.x.Refused(k.refused))
+		k.x.end(nil, k.x.refused(k.refused))
 	case a.Err != nil:
 		e := Fault(a.Err)
 		if a.RetryAfter > 0 {

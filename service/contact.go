@@ -55,15 +55,7 @@ func (e *Env) LoadContact(ctx context.Context, ref id.Ref) (*ctc.View, *protocol
 
 // LoadRecord reads a contact as it is stored.
 func (e *Env) LoadRecord(ctx context.Context, ref id.Ref) (*ctc.View, *protocol.Error) {
-	m, err := e.Backend.View(ctx, ref)
-	if err != nil {
-		return nil, Fault(err)
-	}
-	v, ok := m.(*ctc.View)
-	if !ok {
-		return nil, protocol.NewError(protocol.Internal)
-	}
-	return v, nil
+	return Load[*ctc.View](ctx, e, ref)
 }
 
 // ContactRows checks the newest looks conversations of a contact and returns those that the caller may read, newest first and not more

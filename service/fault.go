@@ -40,10 +40,12 @@ var faults = []struct {
 	{context.Canceled, protocol.Unknown, RetryAfter},
 }
 
-// Fault converts an error of the backend to an error for the client. An unknown error becomes internal.
+// Fault converts an error of the backend to an error for the client. An unknown error becomes internal, and nil stays nil.
 func Fault(err error) *protocol.Error {
-	var refusal *entity.Refusal
-	if errors.As(err, &refusal) {
+	if err == nil {
+		return nil
+	}
+	if refusal, ok := errors.AsType[*entity.Refusal](err); ok {
 		return protocol.NewError(string(refusal.Code))
 	}
 	for _, f := range faults {
@@ -58,8 +60,8 @@ func Fault(err error) *protocol.Error {
 	return protocol.NewError(protocol.Internal)
 }
 
-// Refused converts a refusal to an error for the client: the row of the table, and the details.
-func (x *Exec) Refused(a *actors.Answer) *protocol.Error {
+// refused converts a refusal to an error for the client: the row of the table, and the details.
+func (x *Exec) refused(a *actors.Answer) *protocol.Error {
 	code := string(a.Refusal.Code)
 	if code == "taken" {
 		code = protocol.OfferTaken

@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"parley/engine/id"
-	"parley/engine/msg/ctc"
 )
 
 // Bounds of the search for a customer's last agent. A customer who starts a conversation must not wait for it.
@@ -23,8 +22,7 @@ func (x *Exec) LastAgent(ctx context.Context) []byte {
 	}
 	ctx, cancel := context.WithTimeout(ctx, lastAgentWithin)
 	defer cancel()
-	view, _ := x.Backend.View(ctx, x.Caller.Own())
-	card, _ := view.(*ctc.View)
+	card, _ := x.LoadRecord(ctx, x.Caller.Own())
 	lines := card.GetConversations()
 	for _, l := range slices.Backward(lines[max(0, len(lines)-lastAgentAmong):]) {
 		if v, err := x.LoadConversation(ctx, id.FromBytes(l.Conversation)); err == nil && len(v.LastAgent) > 0 {

@@ -1,11 +1,8 @@
 package service
 
 import (
-	"context"
-
 	"parley/actors"
 	"parley/gateway/protocol"
-	"parley/service/backend"
 )
 
 // PanicError returns the error of a request that has panicked. internal tells the client that nothing was changed, so it is not used
@@ -22,14 +19,6 @@ func (x *Exec) Submitted() bool { return x.submitted.Load() }
 
 // execKey is the key of the Exec in the context of a command that may block.
 type execKey struct{}
-
-// Submit sends a command to an entity, and records that in the execution to which ctx belongs, if there is one.
-func Submit(ctx context.Context, b backend.Backend, a actors.Ask) {
-	if x, ok := ctx.Value(execKey{}).(*Exec); ok {
-		x.submitted.Store(true)
-	}
-	b.Ask(a)
-}
 
 // endOnPanic ends the command if it panics. Each goroutine and callback of a command defers it, or belongs to a panics.Group.
 func (x *Exec) endOnPanic() {

@@ -220,19 +220,5 @@ func (a *Auth) ask(ctx context.Context, agent, key id.ID, body *agt.Command) *pr
 
 // send sends a command and waits for its answer.
 func (a *Auth) send(ctx context.Context, ask actors.Ask) *protocol.Error {
-	got := make(chan actors.Answer, 1)
-	ask.Done = func(r actors.Answer) { got <- r }
-	a.Backend.Ask(ask)
-	select {
-	case r := <-got:
-		switch {
-		case r.Refusal != nil:
-			return protocol.NewError(string(r.Refusal.Code))
-		case r.Err != nil:
-			return service.Fault(r.Err)
-		}
-		return nil
-	case <-ctx.Done():
-		return service.Fault(ctx.Err())
-	}
+	return service.Fault(backend.Failure(backend.Await(ctx, a.Backend, ask)))
 }

@@ -34,11 +34,12 @@ func (s *Session) open(ctx context.Context, x *service.Exec, c id.ID, done servi
 		done(nil, protocol.NewError(protocol.RateLimited).Say("Close a conversation first: %d are open.", maxOpened))
 		return
 	}
-	row, err := x.Row(ctx, c)
+	v, err := x.View(ctx, c)
 	if err != nil {
 		done(nil, err)
 		return
 	}
+	row := x.RowOf(ctx, v)
 	s.noteObserved(c, row)
 	s.introduce(c, row.Seq, true, func() { done(&protocol.RowOK{Row: row}, nil) })
 	s.wake() // dropHidden has missed this follow if permissions changed after the row was read

@@ -62,38 +62,28 @@ const (
 
 func exportConversations(ctx context.Context, x *service.Exec, b *protocol.ExportPage) (*service.Download, *protocol.Error) {
 	p := &exportPage{Exec: x, conversations: []protocol.ArchivedConversation{}}
-	if err := p.begin(ctx, id.Conversation, b.After, conversationsFile); err != nil {
-		return nil, err
-	}
-	next, err := p.fill(ctx, p.addConversation)
+	next, err := p.fill(ctx, id.Conversation, b.After, conversationsFile, p.addConversation)
 	return &service.Download{Name: conversationsFile, Data: &protocol.ExportConversationsOK{Conversations: p.conversations, Next: next}}, err
 }
 
 func exportCustomers(ctx context.Context, x *service.Exec, b *protocol.ExportPage) (*service.Download, *protocol.Error) {
 	p := &exportPage{Exec: x, customers: []protocol.ArchivedCustomer{}}
-	if err := p.begin(ctx, id.Contact, b.After, customersFile); err != nil {
-		return nil, err
-	}
-	next, err := p.fill(ctx, p.addCustomer)
+	next, err := p.fill(ctx, id.Contact, b.After, customersFile, p.addCustomer)
 	return &service.Download{Name: customersFile, Data: &protocol.ExportCustomersOK{Customers: p.customers, Next: next}}, err
 }
 
-// begin sets the cursor, and records the first page in the audit log.
-func (p *exportPage) begin(ctx context.Context, kind id.Kind, after, file string) *protocol.Error {
+// fill calls add for each entity after the cursor, and returns the cursor of the next page. It pages by id, so each entity that exists when
+// the export begins is read once, and the order is the same in every centre. The audit log records the first page as file.
+func (p *exportPage) fill(ctx context.Context, kind id.Kind, after, file string, add func(context.Context) *protocol.Error) (next string, _ *protocol.Error) {
 	switch {
 	case after == "":
 		p.cursor.Kind = kind
-		return p.NoteExport(ctx, file)
+		if err := p.NoteExport(ctx, file); err != nil {
+			return "", err
+		}
 	case !p.cursor.parse(p.Exec, after) || p.cursor.Kind != kind:
-		return service.Invalid("after")
-	}
-	return nil
-}
-
-// fill calls add for each entity after the cursor, and returns the cursor of the next page. It pages by id, so each entity that exists when
-// the export begins is read once, and the order is the same in every centre.
-func (p *exportPage) fill(ctx context.Context, add func(context.Context) *protocol.Error) (next string, _ *protocol.Error) {
-	if p.cursor.Seq != 0 {
+		return "", service.Invalid("after")
+	case p.cursor.Seq != 0:
 		err := add(ctx)
 		return p.cursor.signed(p.Exec), err
 	}

@@ -52,3 +52,24 @@ type Backend interface {
 	// Files stores attachments.
 	Files() actors.Files
 }
+
+// Await sends a command and waits for its answer. If ctx ends first, the answer has its error.
+func Await(ctx context.Context, b Backend, a actors.Ask) actors.Answer {
+	done := make(chan actors.Answer, 1)
+	a.Done = func(answer actors.Answer) { done <- answer }
+	b.Ask(a)
+	select {
+	case answer := <-done:
+		return answer
+	case <-ctx.Done():
+		return actors.Answer{Err: ctx.Err()}
+	}
+}
+
+// Failure returns the refusal or the error of an answer, or nil if the command was accepted.
+func Failure(a actors.Answer) error {
+	if a.Refusal != nil {
+		return a.Refusal
+	}
+	return a.Err
+}

@@ -12,6 +12,7 @@ import (
 	"parley/engine/id"
 	"parley/engine/msg/ans"
 	"parley/gateway/protocol"
+	"parley/internal/panics"
 	"parley/service"
 	"parley/service/wire"
 )
@@ -94,7 +95,22 @@ func deleteAnswer(_ context.Context, x *service.Exec, b *protocol.OfAnswer) (ser
 	return service.Plan{Target: answers.Home(answer, x.Caller.ID), Body: removal(answer)}, r.Err
 }
 
-// findAnswers asks for the shared responses and the caller's own at the same time, and merges them.
+// askOwnAndShared sends a command to the caller's own responses and to the shared ones at the same time, and returns the replies in this order.
+func askOwnAndShared(ctx context.Context, x *service.Exec, c *ans.Command) (replies [2]*ans.Reply, _ *protocol.Error) {
+	var failed [2]*protocol.Error
+	var both panics.Group
+	for i, home := range []id.Ref{answers.Own(x.Caller.ID), answers.Shared} {
+		both.Go(func() {
+			reply, err := x.Wait(ctx, home, c)
+			replies[i], _ = reply.(*ans.Reply)
+			failed[i] = err
+		})
+	}
+	both.Wait()
+	return replies, cmp.Or(failed[:]...)
+}
+
+// findAnswers merges the shared responses and the caller's own.
 func findAnswers(ctx context.Context, x *service.Exec, b *protocol.FindAnswers) (*protocol.AnswersOK, *protocol.Error) {
 	var r service.Reader
 	find := &ans.Find{Query: r.LimitText("query", b.Query, 200), ByName: b.Sort == "short"}
@@ -110,14 +126,14 @@ func findAnswers(ctx context.Context, x *service.Exec, b *protocol.FindAnswers) 
 	if r.Err != nil {
 		return nil, r.Err
 	}
+	replies, err := askOwnAndShared(ctx, x, &ans.Command{Body: &ans.Command_Find{Find: find}})
+	if err != nil {
+		return nil, err
+	}
 	ok := &protocol.AnswersOK{Answers: []protocol.Canned{}}
 	var found []*ans.Found
 	var end *ans.Place // of the first page that was cut: the next one goes on behind it
-	for _, reply := range x.WaitAll(ctx, &ans.Command{Body: &ans.Command_Find{Find: find}}, answers.Own(x.Caller.ID), answers.Shared) {
-		if reply.Err != nil {
-			return nil, reply.Err
-		}
-		a, _ := reply.Body.(*ans.Reply)
+	for _, a := range replies {
 		found, ok.More = append(found, a.GetFound()...), ok.More || a.GetMore()
 		if n := len(a.GetFound()); a.GetMore() && n > 0 && (end == nil || answers.Compare(a.Found[n-1].Place, end) < 0) {
 			end = a.Found[n-1].Place

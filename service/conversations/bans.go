@@ -85,11 +85,10 @@ func listBans(ctx context.Context, x *service.Exec, b *protocol.Page) (*protocol
 	if r.Err != nil {
 		return nil, r.Err
 	}
-	m, err := x.Backend.View(ctx, bans.All)
+	v, err := service.Load[*ban.View](ctx, x.Env, bans.All)
 	if err != nil {
-		return nil, service.Fault(err)
+		return nil, err
 	}
-	v, _ := m.(*ban.View)
 	config := x.Backend.Config()
 	all := slices.DeleteFunc(slices.Clone(v.GetBans()), func(b *ban.Ban) bool { return !bans.ManagedBy(b, config, x.Caller.ID) })
 	if !after.IsZero() {

@@ -210,7 +210,7 @@ func giveEmail(_ context.Context, x *service.Exec, b *protocol.GiveEmail) (servi
 func live(ctx context.Context, x *service.Exec, _ *protocol.OfConv) (service.Plan, *protocol.Error) {
 	target, v := x.Target, x.Conv
 	if v.Kind == conv.Kind_KIND_TICKET { // otherwise this is a repetition, and the conversation itself may have taken the last place
-		if err := takesLive(ctx, x, id.FromBytes(v.Queue)); err != nil {
+		if err := takesTransfer(ctx, x, id.ID{}, id.FromBytes(v.Queue)); err != nil {
 			return service.Plan{}, err
 		}
 	}

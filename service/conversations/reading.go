@@ -79,11 +79,11 @@ func find(ctx context.Context, x *service.Exec, b *protocol.Find) (*protocol.Row
 	case target.Kind != id.Conversation:
 		return nil, protocol.NewError(protocol.NotFound)
 	}
-	row, bad := x.Row(ctx, target.ID)
+	v, bad := x.View(ctx, target.ID)
 	if bad != nil {
 		return nil, bad
 	}
-	return &protocol.RowOK{Row: row}, nil
+	return &protocol.RowOK{Row: x.RowOf(ctx, v)}, nil
 }
 
 // maxCardConversations is how many conversations a card shows.

@@ -15,12 +15,9 @@ import (
 
 func readSavedViews(ctx context.Context, x *service.Exec, _ *protocol.Empty) (*protocol.ViewsOK, *protocol.Error) {
 	ok := &protocol.ViewsOK{Views: []protocol.SavedView{}, Columns: []string{}}
-	own, leads := answers.Own(x.Caller.ID), x.Caller.Can(service.QueueManage)
-	for i, reply := range x.WaitAll(ctx, &ans.Command{Body: &ans.Command_ReadViews{ReadViews: &ans.ReadViews{}}}, own, answers.Shared) {
-		if reply.Err != nil {
-			return nil, reply.Err
-		}
-		a, _ := reply.Body.(*ans.Reply)
+	leads := x.Caller.Can(service.QueueManage)
+	replies, err := askOwnAndShared(ctx, x, &ans.Command{Body: &ans.Command_ReadViews{ReadViews: &ans.ReadViews{}}})
+	for i, a := range replies {
 		for _, v := range a.GetViews() {
 			ok.Views = append(ok.Views, protocol.SavedView{View: viewID(v), Name: v.Name, Query: v.Query, Shared: i > 0, Editing: i == 0 || leads})
 		}
@@ -29,7 +26,7 @@ func readSavedViews(ctx context.Context, x *service.Exec, _ *protocol.Empty) (*p
 	slices.SortStableFunc(ok.Views, func(a, b protocol.SavedView) int {
 		return strings.Compare(strings.ToLower(a.Name), strings.ToLower(b.Name))
 	})
-	return ok, nil
+	return ok, err
 }
 
 func viewID(v *ans.View) string { return id.Format(id.View, id.FromBytes(v.GetId())) }

@@ -12,13 +12,8 @@ import (
 
 var conditionCodes = map[string]string{"closed": protocol.QueueClosed, "unstaffed": protocol.Unstaffed, "full": protocol.QueueFull}
 
-// takesLive returns an error if a queue is closed or full, or no agent serves it at the moment, unless its overflow takes the conversation.
-func takesLive(ctx context.Context, x *service.Exec, to id.ID) *protocol.Error {
-	return takesTransfer(ctx, x, id.ID{}, to)
-}
-
-// takesTransfer is takesLive for a conversation that comes from another queue. An overflow does not count if it leads back there, or if the
-// conversation is a ticket.
+// takesTransfer returns an error if a queue is closed or full, or no agent serves it at the moment, unless its overflow takes the conversation.
+// conversation is zero unless it comes from another queue. An overflow does not count if it leads back there, or if the conversation is a ticket.
 func takesTransfer(ctx context.Context, x *service.Exec, conversation, to id.ID) *protocol.Error {
 	config := x.Backend.Config()
 	if serving := config.Serving(to); !serving.IsZero() {

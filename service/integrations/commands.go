@@ -20,7 +20,7 @@ type Options struct {
 	Hooks Hooks
 	// WhatsApp calls the Cloud API. It is nil only in tests that have no such channel.
 	WhatsApp WhatsApp
-	// ModelUsed counts a request to a model; nil: they are not counted.
+	// ModelUsed counts a request to a model.
 	ModelUsed func(result string, tokens int)
 	// NextChange returns a channel that is closed when the log on this node gets further events; nil: readers that wait only poll.
 	NextChange func() <-chan struct{}

@@ -141,8 +141,6 @@ func (r *eventReader) start(ctx context.Context, after string) *protocol.Error {
 // streamFault converts an error of the package eventstream, or nil.
 func streamFault(err error) *protocol.Error {
 	switch {
-	case err == nil:
-		return nil
 	case errors.Is(err, eventstream.ErrNoCursor):
 		return service.Invalid("after").Say("This is not a cursor. Send the one of the last answer unchanged.")
 	case errors.Is(err, eventstream.ErrExpired):
@@ -258,14 +256,12 @@ func (s *eventSource) findQueue(ctx context.Context, x *service.Exec, c id.ID) *
 	sees := func(queue []byte) bool {
 		return len(queue) > 0 && x.Backend.Config().Sees(x.Caller.ID, id.FromBytes(queue))
 	}
-	if err := backend.EachEvent(ctx, x.Backend, c, false, func(e *event.Event) bool {
+	err := backend.EachEvent(ctx, x.Backend, c, false, func(e *event.Event) bool {
 		b, _ := e.Body.(*conv.Event)
 		s.known = slices.ContainsFunc([][]byte{b.GetStarted().GetQueue(), b.GetQueued().GetQueue(), b.GetAssigned().GetQueue(), b.GetTransferred().GetQueue()}, sees)
 		return !s.known
-	}); err != nil {
-		return service.Fault(err)
-	}
-	return nil
+	})
+	return service.Fault(err)
 }
 
 // hook returns an event as the caller gets it, or nil.

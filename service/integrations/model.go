@@ -71,9 +71,7 @@ func (r *modelRun) complete(ctx context.Context, req openai.Request) (string, er
 	} else if err != nil {
 		result = "cancelled"
 	}
-	if e.ModelUsed != nil {
-		e.ModelUsed(result, got.Tokens)
-	}
+	e.ModelUsed(result, got.Tokens)
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), correctWithin)
 	defer cancel()
 	_, _ = e.AskAsSystem(ctx, counter, id.ID{}, &usg.Command{Body: &usg.Command_Correct{Correct: correction}})
@@ -117,10 +115,7 @@ const maxPublicEvents = 200
 func publicEvents(ctx context.Context, e *service.Env, v *conv.View) ([]event.Event, *protocol.Error) {
 	h := actors.History{Target: id.Ref{Kind: id.Conversation, ID: id.FromBytes(v.Id)}, Public: true, Before: v.Pub + 1, Limit: maxPublicEvents}
 	events, err := e.Backend.History(ctx, h)
-	if err != nil {
-		return nil, service.Fault(err)
-	}
-	return events, nil
+	return events, service.Fault(err)
 }
 
 // linesOf returns the messages among events as the customer sees them, without names and files. The subject of a ticket comes first, as a line of

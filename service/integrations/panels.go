@@ -148,18 +148,12 @@ func (c *panelCall) record(ctx context.Context, press id.ID, button string) (fir
 	noted := &agt.AuditAction{Body: &agt.AuditAction_PanelButton_{PanelButton: &agt.AuditAction_PanelButton{
 		Panel: c.panel.Id, Button: button, Attempt: c.x.Unique().Bytes(), Conversation: &agt.AuditAction_Conversation{Id: c.view.Id, Number: c.view.Number},
 	}}}
-	answered := make(chan actors.Answer, 1)
-	service.Submit(ctx, c.x.Backend, actors.Ask{Target: c.x.Caller.Own(), By: c.x.Caller.Author(), Key: service.HashedKey(press[:]),
-		Body: &agt.Command{Body: &agt.Command_NoteDeed{NoteDeed: noted}}, Done: func(a actors.Answer) { answered <- a }})
-	switch a := <-answered; {
-	case errors.Is(a.Err, actors.ErrKeyReused):
+	_, err := c.x.Ask(context.WithoutCancel(ctx), actors.Ask{Target: c.x.Caller.Own(), By: c.x.Caller.Author(), Key: service.HashedKey(press[:]),
+		Body: &agt.Command{Body: &agt.Command_NoteDeed{NoteDeed: noted}}})
+	if err != nil && err.Code == protocol.KeyReused {
 		return false, nil
-	case a.Err != nil:
-		return false, service.Fault(a.Err)
-	case a.Refusal != nil:
-		return false, c.x.Refused(&a)
 	}
-	return true, nil
+	return err == nil, err
 }
 
 // send makes the request and checks its answer. It blocks. Errors: panel_failed.

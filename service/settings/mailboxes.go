@@ -26,12 +26,11 @@ func mailboxes(ctx context.Context, x *service.Exec, _ *protocol.Empty) (*protoc
 		if account.Imap == nil && account.Smtp == nil || !admin && !c.Sees(x.Caller.ID, queue) {
 			continue
 		}
-		found, err := x.Backend.View(ctx, id.Ref{Kind: id.Mailbox, ID: inbox})
+		v, err := service.Load[*mbx.View](ctx, x.Env, id.Ref{Kind: id.Mailbox, ID: inbox})
 		if err != nil {
 			ok.Partial = true
 			continue
 		}
-		v := found.(*mbx.View)
 		m := protocol.Mailbox{
 			Inbox: protocol.Named{ID: id.Format(id.Inbox, inbox), Name: c.Inbox(inbox).GetName()}, Queue: id.Format(id.Queue, queue),
 		}
