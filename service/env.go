@@ -34,7 +34,7 @@ type Env struct {
 	// InboxStarts limits how many conversations begin in an inbox that has such a limit.
 	InboxStarts limit.Buckets[id.ID]
 
-	// Logger gets the failures that no client is told about; nil: they are not logged.
+	// Logger gets the failures that no client is told about.
 	Logger *slog.Logger
 	// Panics records the panics of requests; nil: they are not recovered.
 	Panics *panics.Reporter

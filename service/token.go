@@ -10,15 +10,12 @@ import (
 
 // NewToken derives a token for an API key from the key of the command.
 func (x *Exec) NewToken(key id.ID) string {
-	return apiToken(key, x.Derive("api token"), x.Derive("api token, second half"))
+	left, right := x.Derive("api token"), x.Derive("api token, second half")
+	return APITokenPrefix + key.String() + base64.RawURLEncoding.EncodeToString(append(left[:], right[:]...))
 }
 
 // APITokenPrefix begins the token of an API key, so that people and secret scanners can recognise it. The id of the key and a secret follow.
 const APITokenPrefix = "pak_"
-
-func apiToken(key, left, right id.ID) string {
-	return APITokenPrefix + key.String() + base64.RawURLEncoding.EncodeToString(append(left[:], right[:]...))
-}
 
 func TokenHash(token string) string {
 	sum := sha256.Sum256([]byte(token))

@@ -23,7 +23,7 @@ type Options struct {
 	// Errors: password_needed, wrong_password.
 	Confirm func(ctx context.Context, agent id.ID, token []byte, present, next string) *protocol.Error
 	Mail    service.Mail
-	// Outgoing sends requests to integrations.
+	// Outgoing sends requests to the identity provider.
 	Outgoing *outgoing.Client
 	// Push is needed for notifications while no page is open; nil: there are none.
 	Push *Push
@@ -41,7 +41,9 @@ type Service struct {
 }
 
 // New returns a Service.
-func New(env *service.Env, o Options) *Service { return &Service{Env: env, Options: o} }
+func New(env *service.Env, o Options) *Service {
+	return &Service{Env: env, Options: o, keyUses: keyUses{of: map[id.ID]keyUse{}}, provisioning: make(fifoMutex, 1), signingIn: make(fifoMutex, 1)}
+}
 
 // Commands returns the rows of this package.
 func (svc *Service) Commands() []*service.Command {

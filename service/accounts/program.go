@@ -50,9 +50,6 @@ type keyUse struct{ last, noted time.Time }
 
 func (svc *Service) noteUse(key id.ID) {
 	svc.keyUses.Lock()
-	if svc.keyUses.of == nil {
-		svc.keyUses.of = map[id.ID]keyUse{}
-	}
 	use := svc.keyUses.of[key]
 	use.last = svc.Now()
 	due := use.last.Sub(use.noted) >= noteUseEvery

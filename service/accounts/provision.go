@@ -2,7 +2,6 @@ package accounts
 
 import (
 	"context"
-	"sync"
 
 	"parley/engine/centre"
 	"parley/engine/event"
@@ -52,24 +51,20 @@ func (svc *Service) provisionSignIn(ctx context.Context, build func(*centre.Conf
 	return svc.Provision(ctx, event.System, build)
 }
 
-// fifoMutex is a mutex that serves its waiters in order, and lets them give up. The zero value is unlocked.
-type fifoMutex struct {
-	once sync.Once
-	held chan struct{}
-}
+// fifoMutex is a mutex that serves its waiters in order, and lets them give up. Its capacity is 1.
+type fifoMutex chan struct{}
 
 // lock returns busy if ctx ends first.
-func (m *fifoMutex) lock(ctx context.Context) *protocol.Error {
-	m.once.Do(func() { m.held = make(chan struct{}, 1) })
+func (m fifoMutex) lock(ctx context.Context) *protocol.Error {
 	select {
-	case m.held <- struct{}{}:
+	case m <- struct{}{}:
 		return nil
 	case <-ctx.Done():
 		return protocol.NewError(protocol.Busy).After(service.RetryAfter)
 	}
 }
 
-func (m *fifoMutex) unlock() { <-m.held }
+func (m fifoMutex) unlock() { <-m }
 
 // sendProvision sends one command, and waits until this node has the configuration that results from it.
 func sendProvision(ctx context.Context, e *service.Env, by event.Author, p *cfg.Provision, expect uint64) (*centre.Config, *cfg.Reply, *protocol.Error) {

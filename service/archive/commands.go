@@ -17,13 +17,10 @@ type Options struct {
 }
 
 // Service runs the commands. It is safe for concurrent use.
-type Service struct {
-	*service.Env
-	Options
-}
+type Service struct{ Options }
 
 // New returns a Service.
-func New(env *service.Env, o Options) *Service { return &Service{Env: env, Options: o} }
+func New(o Options) *Service { return &Service{o} }
 
 // Commands returns the rows of this package.
 func (svc *Service) Commands() []*service.Command {

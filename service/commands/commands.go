@@ -24,15 +24,13 @@ type Options struct {
 	Archive       archive.Options
 }
 
-// Services are the services of one gateway.
+// Services are the services that a gateway and the channels also use without the table.
 type Services struct {
 	*service.Env
 	Conversations *conversations.Service
-	Reports       *reports.Service
 	Settings      *settings.Service
 	Accounts      *accounts.Service
 	Integrations  *integrations.Service
-	Archive       *archive.Service
 }
 
 // New returns the services, and sets the table of env to their commands.
@@ -45,19 +43,17 @@ func assemble(env *service.Env, o Options) *Services {
 	s := &Services{
 		Env:           env,
 		Conversations: conversations.New(env, o.Conversations),
-		Reports:       reports.New(env, o.Reports),
 		Settings:      settings.New(env, o.Settings),
 		Accounts:      accounts.New(env, o.Accounts),
 		Integrations:  integrations.New(env, o.Integrations),
-		Archive:       archive.New(env, o.Archive),
 	}
 	env.Table = service.NewTable(slices.Concat(
 		s.Conversations.Commands(),
-		s.Reports.Commands(),
+		reports.New(o.Reports).Commands(),
 		s.Settings.Commands(),
 		s.Accounts.Commands(),
 		s.Integrations.Commands(),
-		s.Archive.Commands(),
+		archive.New(o.Archive).Commands(),
 	))
 	return s
 }

@@ -97,7 +97,7 @@ func (svc *Service) suggest(ctx context.Context, x *service.Exec, b *protocol.Su
 		i := id.FromBytes(f.Article.Id)
 		ok.Articles = append(ok.Articles, protocol.Suggested{ID: id.Format(id.Articles, i), Title: f.Article.Title, Text: f.Article.Text})
 		if customer {
-			svc.uses.add(articles.Base, i)
+			svc.addUse(articles.Base, i)
 		}
 	}
 	if customer && len(ok.Articles) > 0 && x.Backend.Config().Inbox(x.Caller.Inbox).GetArticles() {

@@ -25,7 +25,7 @@ type Service struct {
 	Options
 
 	// uses counts how often canned responses are used.
-	uses *uses
+	uses uses
 	// starts limits how many conversations a browser begins.
 	starts limit.Buckets[id.ID]
 	// chunks limits the streams of each conversation.
@@ -35,13 +35,10 @@ type Service struct {
 
 // New returns a Service.
 func New(env *service.Env, o Options) *Service {
-	svc := &Service{Env: env, Options: o, uses: &uses{Backend: env.Backend}}
+	svc := &Service{Env: env, Options: o}
 	svc.starts.Rate, svc.starts.Burst = float64(o.StartsHour)/3600, max(1, o.StartsHour/2)
 	return svc
 }
-
-// FlushUses writes the counts of canned responses and articles that are only in memory.
-func (svc *Service) FlushUses() { svc.uses.Flush() }
 
 // Commands returns the rows of this package.
 func (svc *Service) Commands() []*service.Command {

@@ -12,7 +12,6 @@ import (
 	"parley/engine/msg/ans"
 	"parley/engine/msg/art"
 	"parley/service"
-	"parley/service/backend"
 )
 
 // usesEvery is how long uses are gathered before they are written.
@@ -20,38 +19,36 @@ const usesEvery = 30 * time.Second
 
 // uses counts messages that came from canned responses, and suggested articles. A message costs an addition in memory; see engine/DESIGN.md.
 type uses struct {
-	Backend backend.Backend
-
-	mu struct {
-		sync.Mutex
-		counts map[id.Ref]map[id.ID]uint64 // by the entity that has the response
-		timer  *time.Timer                 // nil: nothing has been counted since the last time
-	}
+	sync.Mutex
+	counts map[id.Ref]map[id.ID]uint64 // by the entity that has the response
+	timer  *time.Timer                 // nil: nothing has been counted since the last time
 }
 
-func (u *uses) add(home id.Ref, answer id.ID) {
-	u.mu.Lock()
-	defer u.mu.Unlock()
-	if u.mu.timer == nil {
-		u.mu.counts, u.mu.timer = map[id.Ref]map[id.ID]uint64{}, time.AfterFunc(usesEvery, u.Flush)
+func (svc *Service) addUse(home id.Ref, answer id.ID) {
+	u := &svc.uses
+	u.Lock()
+	defer u.Unlock()
+	if u.timer == nil {
+		u.counts, u.timer = map[id.Ref]map[id.ID]uint64{}, time.AfterFunc(usesEvery, svc.FlushUses)
 	}
-	if u.mu.counts[home] == nil {
-		u.mu.counts[home] = map[id.ID]uint64{}
+	if u.counts[home] == nil {
+		u.counts[home] = map[id.ID]uint64{}
 	}
-	u.mu.counts[home][answer]++
+	u.counts[home][answer]++
 }
 
-// Flush writes what was counted. Nobody waits for it, and what cannot be written is lost.
-func (u *uses) Flush() {
-	u.mu.Lock()
-	counts := u.mu.counts
-	if u.mu.timer != nil {
-		u.mu.timer.Stop()
+// FlushUses writes what was counted. Nobody waits for it, and what cannot be written is lost.
+func (svc *Service) FlushUses() {
+	u := &svc.uses
+	u.Lock()
+	counts := u.counts
+	if u.timer != nil {
+		u.timer.Stop()
 	}
-	u.mu.counts, u.mu.timer = nil, nil
-	u.mu.Unlock()
+	u.counts, u.timer = nil, nil
+	u.Unlock()
 	for home, of := range counts {
-		u.Backend.Ask(actors.Ask{Target: home, By: event.System, Done: func(actors.Answer) {}, Body: counting(home, of)})
+		svc.Backend.Ask(actors.Ask{Target: home, By: event.System, Done: func(actors.Answer) {}, Body: counting(home, of)})
 	}
 }
 
@@ -74,7 +71,7 @@ func (svc *Service) countUse(x *service.Exec, answer id.ID, ok func(event.Messag
 		return ok
 	}
 	return func(reply event.Message) any {
-		svc.uses.add(answers.Home(answer, x.Caller.ID), answer)
+		svc.addUse(answers.Home(answer, x.Caller.ID), answer)
 		return ok(reply)
 	}
 }

@@ -19,14 +19,13 @@ type Options struct {
 
 // Service runs the commands. It is safe for concurrent use.
 type Service struct {
-	*service.Env
 	Options
 
 	simulator simulator
 }
 
 // New returns a Service.
-func New(env *service.Env, o Options) *Service { return &Service{Env: env, Options: o} }
+func New(o Options) *Service { return &Service{Options: o, simulator: make(simulator, 1)} }
 
 // Commands returns the rows of this package.
 func (svc *Service) Commands() []*service.Command {

@@ -3,7 +3,6 @@ package reports
 import (
 	"context"
 	"errors"
-	"sync"
 	"time"
 
 	"parley/gateway/protocol"
@@ -16,18 +15,14 @@ const (
 	simulatorWait  = 5 * time.Second // for another simulation to end
 )
 
-// simulator lets a node run one simulation at a time.
-type simulator struct {
-	once sync.Once
-	busy chan struct{}
-}
+// simulator lets a node run one simulation at a time. It holds a value while one runs.
+type simulator chan struct{}
 
 // acquire reports whether the simulator has become free within simulatorWait.
-func (s *simulator) acquire(ctx context.Context) (free bool) {
-	s.once.Do(func() { s.busy = make(chan struct{}, 1) })
+func (s simulator) acquire(ctx context.Context) (free bool) {
 	cpushare.Wait(ctx, func() {
 		select {
-		case s.busy <- struct{}{}:
+		case s <- struct{}{}:
 			free = true
 		case <-time.After(simulatorWait):
 		case <-ctx.Done():
@@ -52,7 +47,7 @@ func (svc *Service) simulate(ctx context.Context, x *service.Exec, work func(con
 		}
 		return protocol.NewError(protocol.SimulationRunning).After(simulatorWait)
 	}
-	defer func() { <-svc.simulator.busy }()
+	defer func() { <-svc.simulator }()
 	err := work(ctx)
 	switch refusal, refused := errors.AsType[*protocol.Error](err); {
 	case err == nil:
@@ -63,7 +58,7 @@ func (svc *Service) simulate(ctx context.Context, x *service.Exec, work func(con
 		return refusal
 	}
 	failure := service.Fault(err)
-	if failure.Code == protocol.Internal && x.Logger != nil {
+	if failure.Code == protocol.Internal {
 		x.Logger.Error("a simulation has failed", "err", err)
 	}
 	return failure

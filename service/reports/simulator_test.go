@@ -22,7 +22,7 @@ func endless(ctx context.Context) error {
 
 func TestANodeRunsOneSimulationAtATime(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		svc, x := &Service{}, &service.Exec{Env: &service.Env{Now: time.Now}}
+		svc, x := New(Options{}), &service.Exec{Env: &service.Env{Now: time.Now}}
 		quick := func(context.Context) error { return nil }
 		first, leave := context.WithCancel(t.Context())
 		go svc.simulate(first, x, endless)

@@ -72,7 +72,7 @@ func (svc *Service) FlushImpressions(ctx context.Context) {
 	}
 	ctx, cancel := context.WithTimeout(ctx, impressionsWithin)
 	defer cancel()
-	if _, err := service.AskArticles(ctx, svc.Backend, &art.Command{Body: &art.Command_CountImpressions{CountImpressions: all}}); err != nil && svc.Logger != nil {
+	if _, err := service.AskArticles(ctx, svc.Backend, &art.Command{Body: &art.Command_CountImpressions{CountImpressions: all}}); err != nil {
 		svc.Logger.Warn("the counts of shown proactive messages may be lost", "err", err)
 	}
 }
