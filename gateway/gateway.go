@@ -136,7 +136,7 @@ func New(o Options) *Gateway {
 		Env: env, Hub: g.hub, Auth: g.auth, Rand: o.Rand, Limits: l.Limits, Starts: starts, Logger: o.Logger, Registerer: o.Registerer, Reconnect: l.Reconnect, OtherGateways: o.OtherGateways, PageOrigins: pageOrigins,
 	})
 	g.api = rest.New(rest.Options{
-		Env: env, Accounts: g.service.Accounts, Auth: g.auth, Files: store, Rand: o.Rand, Limits: l.Limits, Starts: starts, Logger: o.Logger, Registerer: o.Registerer, Version: o.Version, PageOrigins: pageOrigins,
+		Env: env, Accounts: g.service.Accounts, Auth: g.auth, Files: store, Rand: o.Rand, Limits: l.Limits, Starts: starts, Registerer: o.Registerer, Version: o.Version, PageOrigins: pageOrigins,
 	})
 	g.mux.Handle("/ws", g.sessions)
 	g.mux.Handle("/api/", g.api)

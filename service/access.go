@@ -29,7 +29,7 @@ func (e *Env) Conversation(ctx context.Context, who *Caller, c id.ID) (*conv.Vie
 }
 
 func (e *Env) LoadConversation(ctx context.Context, c id.ID) (*conv.View, *protocol.Error) {
-	return Load[*conv.View](ctx, e, id.Ref{Kind: id.Conversation, ID: c})
+	return Load[*conv.View](ctx, e.Backend, id.Ref{Kind: id.Conversation, ID: c})
 }
 
 // MayRead decides for every command, file and push whether somebody may read a conversation (docs/internals/rules.md 2.5). It returns

@@ -64,8 +64,8 @@ func (x *Exec) Position(r *conv.Reply) uint64 {
 }
 
 // Load reads the view of an entity. It may block. Errors: not_found, and those of the backend.
-func Load[V event.Message](ctx context.Context, e *Env, ref id.Ref) (v V, _ *protocol.Error) {
-	m, err := e.Backend.View(ctx, ref)
+func Load[V event.Message](ctx context.Context, b backend.Backend, ref id.Ref) (v V, _ *protocol.Error) {
+	m, err := b.View(ctx, ref)
 	if err != nil {
 		return v, Fault(err)
 	}
@@ -77,8 +77,8 @@ func Load[V event.Message](ctx context.Context, e *Env, ref id.Ref) (v V, _ *pro
 }
 
 // ViewOf reads the view of an entity. It is nil if nobody has used the entity yet.
-func ViewOf[V event.Message](ctx context.Context, e *Env, ref id.Ref) (v V, err *protocol.Error) {
-	m, bad := e.Backend.View(ctx, ref)
+func ViewOf[V event.Message](ctx context.Context, b backend.Backend, ref id.Ref) (v V, err *protocol.Error) {
+	m, bad := b.View(ctx, ref)
 	if bad != nil && !errors.Is(bad, entity.ErrUnknownEntity) {
 		return v, Fault(bad)
 	}

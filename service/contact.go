@@ -55,7 +55,7 @@ func (e *Env) LoadContact(ctx context.Context, ref id.Ref) (*ctc.View, *protocol
 
 // LoadRecord reads a contact as it is stored.
 func (e *Env) LoadRecord(ctx context.Context, ref id.Ref) (*ctc.View, *protocol.Error) {
-	return Load[*ctc.View](ctx, e, ref)
+	return Load[*ctc.View](ctx, e.Backend, ref)
 }
 
 // ContactRows checks the newest looks conversations of a contact and returns those that the caller may read, newest first and not more

@@ -15,7 +15,7 @@ func (x *Exec) Conditions(ctx context.Context, config *centre.Config) func(id.ID
 	known := map[id.ID]centre.Condition{}
 	return func(q id.ID) centre.Condition {
 		if _, ok := known[q]; !ok {
-			digest, _ := Load[*que.Digest](ctx, x.Env, id.Ref{Kind: id.Queue, ID: q})
+			digest, _ := Load[*que.Digest](ctx, x.Backend, id.Ref{Kind: id.Queue, ID: q})
 			known[q] = queue.Condition(config.Queue(q), config.Hours(q, zone.OrUTC), digest, x.Now())
 		}
 		return known[q]

@@ -8,7 +8,6 @@ import (
 	"crypto/subtle"
 	"encoding/base64"
 	"encoding/hex"
-	"errors"
 	"fmt"
 	"io"
 	"strings"
@@ -20,7 +19,6 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"parley/actors"
-	"parley/engine/entity"
 	"parley/engine/event"
 	"parley/engine/id"
 	"parley/engine/msg/agt"
@@ -140,15 +138,7 @@ func (a *Auth) Token(ctx context.Context, token string) (service.Caller, *protoc
 
 // view reads an agent; nil for an agent who has never signed in.
 func (a *Auth) view(ctx context.Context, agent id.ID) (*agt.View, *protocol.Error) {
-	m, err := a.Backend.View(ctx, id.Ref{Kind: id.Agent, ID: agent})
-	switch {
-	case errors.Is(err, entity.ErrUnknownEntity):
-		return nil, nil
-	case err != nil:
-		return nil, service.Fault(err)
-	}
-	v, _ := m.(*agt.View)
-	return v, nil
+	return service.ViewOf[*agt.View](ctx, a.Backend, id.Ref{Kind: id.Agent, ID: agent})
 }
 
 // parse reads an agent's secret: prefix, the agent's 32 hex digits, 43 characters of secret. hash is of the secret.

@@ -3,13 +3,11 @@ package auth
 import (
 	"context"
 	"crypto/sha256"
-	"errors"
 	"strings"
 	"time"
 
 	"parley/actors"
 	"parley/engine/contact"
-	"parley/engine/entity"
 	"parley/engine/event"
 	"parley/engine/id"
 	"parley/engine/msg/ctc"
@@ -77,15 +75,7 @@ func (a *Auth) signedIn(ctx context.Context, browser service.Caller, customer st
 
 // card reads a contact; nil if it does not exist.
 func (a *Auth) card(ctx context.Context, c id.ID) (*ctc.View, *protocol.Error) {
-	m, err := a.Backend.View(ctx, id.Ref{Kind: id.Contact, ID: c})
-	switch {
-	case errors.Is(err, entity.ErrUnknownEntity):
-		return nil, nil
-	case err != nil:
-		return nil, service.Fault(err)
-	}
-	v, _ := m.(*ctc.View)
-	return v, nil
+	return service.ViewOf[*ctc.View](ctx, a.Backend, id.Ref{Kind: id.Contact, ID: c})
 }
 
 // SignIn authenticates a customer by a token that the inbox's site has signed (F10), and signs in the browser. former is the anonymous

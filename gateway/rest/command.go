@@ -155,7 +155,7 @@ func (a *API) attach(w http.ResponseWriter, file *service.Download) {
 	h.Set("Content-Type", kind)
 	h.Set("Content-Security-Policy", "default-src 'none'; sandbox")
 	if _, err := w.Write(content); err != nil {
-		a.Logger.Debug("answer not written", "err", err)
+		a.Env.Logger.Debug("answer not written", "err", err)
 	}
 }
 

@@ -16,7 +16,7 @@ func (a *API) page(w http.ResponseWriter, _ *http.Request) {
 	w.Header().Set("Content-Type", "text/html; charset=utf-8")
 	w.Header().Set("Content-Security-Policy", "default-src 'none'; style-src 'unsafe-inline'; frame-ancestors 'none'; base-uri 'none'")
 	if _, err := w.Write(a.reference()); err != nil {
-		a.Logger.Debug("docs not written", "err", err)
+		a.Env.Logger.Debug("docs not written", "err", err)
 	}
 }
 
@@ -24,7 +24,7 @@ func (a *API) renderReference() []byte {
 	var html bytes.Buffer
 	err := pageTemplate.Execute(&html, map[string]any{"Version": a.Version, "Commands": a.Env.Table.All, "Codes": protocol.Codes, "Closes": protocol.Closes})
 	if err != nil {
-		a.Logger.Error("docs not rendered", "err", err)
+		a.Env.Logger.Error("docs not rendered", "err", err)
 	}
 	return html.Bytes()
 }

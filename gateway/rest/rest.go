@@ -3,7 +3,6 @@ package rest
 
 import (
 	"io"
-	"log/slog"
 	"net/http"
 	"net/netip"
 	"net/url"
@@ -37,7 +36,6 @@ type Options struct {
 	Rand        io.Reader // for the keys of commands that bring none
 	Limits      session.Limits
 	Starts      *limit.Buckets[netip.Addr]
-	Logger      *slog.Logger          // nil: messages are discarded
 	Registerer  prometheus.Registerer // nil: metrics are collected but not published
 	Version     string                // version shown in the description
 	PageOrigins func() []string       // origins of the cluster's pages besides this gateway's own, see session.Options; nil: none
@@ -59,9 +57,6 @@ type API struct {
 
 // New creates an API whose routes are built from the command table.
 func New(o Options) *API {
-	if o.Logger == nil {
-		o.Logger = slog.New(slog.DiscardHandler)
-	}
 	if o.PageOrigins == nil {
 		o.PageOrigins = func() []string { return nil }
 	}
@@ -218,13 +213,13 @@ func (a *API) ok(w http.ResponseWriter, v any) {
 	if data, done := v.(encoded); !done {
 		a.encode(w, v)
 	} else if _, err := w.Write(data); err != nil {
-		a.Logger.Debug("answer not written", "err", err)
+		a.Env.Logger.Debug("answer not written", "err", err)
 	}
 }
 
 func (a *API) encode(w io.Writer, v any) {
 	if err := protocol.WriteJSON(w, v); err != nil {
-		a.Logger.Debug("answer not written", "err", err)
+		a.Env.Logger.Debug("answer not written", "err", err)
 	}
 }
 

@@ -69,8 +69,7 @@ func (s *Session) dropHidden(marked []id.ID) {
 // erased reports whether a hidden conversation is erased. An erasure deletes it first, and the follow may have seen only that event.
 func (s *Session) erased(ctx context.Context, v *conv.View) bool {
 	if v.GetDeletedAt() != 0 && v.ErasedAt == 0 {
-		m, _ := s.server.Env.Backend.View(ctx, id.Ref{Kind: id.Conversation, ID: id.FromBytes(v.Id)}) // after an error it counts as deleted
-		v, _ = m.(*conv.View)
+		v, _ = s.server.Env.LoadConversation(ctx, id.FromBytes(v.Id)) // after an error it counts as deleted
 	}
 	return v.GetErasedAt() != 0
 }

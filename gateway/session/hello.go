@@ -1,6 +1,7 @@
 package session
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"slices"
@@ -8,7 +9,6 @@ import (
 
 	"parley/engine/contact"
 	"parley/engine/conversation"
-	"parley/engine/entity"
 	"parley/engine/id"
 	"parley/engine/msg/conv"
 	"parley/engine/msg/ctc"
@@ -18,8 +18,6 @@ import (
 	"parley/service"
 	"parley/service/backend"
 	"parley/service/wire"
-
-	"errors"
 )
 
 // maxHelloConversations is the maximum number of a customer's conversations in the answer to hello. maxResumed is the maximum
@@ -224,15 +222,8 @@ func (s *Session) browser(inbox, secret string) (service.Caller, *protocol.Error
 
 // card reads the contact. A contact who has never started a conversation does not exist; an empty view is returned for it.
 func (s *Session) card(ctx context.Context, ref id.Ref) (*ctc.View, *protocol.Error) {
-	m, err := s.server.Env.Backend.View(ctx, ref)
-	switch {
-	case errors.Is(err, entity.ErrUnknownEntity):
-		return &ctc.View{}, nil
-	case err != nil:
-		return nil, service.Fault(err)
-	}
-	v, _ := m.(*ctc.View)
-	return v, nil
+	v, err := service.ViewOf[*ctc.View](ctx, s.server.Env.Backend, ref)
+	return cmp.Or(v, &ctc.View{}), err
 }
 
 // own reads a customer's newest conversations and those that the client wants to resume, sorted from the newest to the oldest.

@@ -42,16 +42,11 @@ func inParallel(count int, do func(i int)) {
 func (s *Session) views(ctx context.Context, all []id.ID) ([]*conv.View, *protocol.Error) {
 	read, faults := make([]*conv.View, len(all)), make([]*protocol.Error, len(all))
 	inParallel(len(all), func(i int) {
-		m, err := s.server.Env.Backend.View(ctx, id.Ref{Kind: id.Conversation, ID: all[i]})
-		if err != nil {
-			faults[i] = service.Fault(err)
-			return
-		}
-		read[i], _ = m.(*conv.View)
+		read[i], faults[i] = s.server.Env.LoadConversation(ctx, all[i])
 	})
 	var out []*conv.View
 	for i, v := range read {
-		if bad := faults[i]; bad != nil && bad.Row().Do == protocol.Retry {
+		if bad := service.Passing(faults[i]); bad != nil {
 			return nil, bad
 		}
 		if v != nil {

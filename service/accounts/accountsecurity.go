@@ -22,7 +22,7 @@ func (svc *Service) confirmPassword(ctx context.Context, x *service.Exec, presen
 }
 
 func readAccount(ctx context.Context, x *service.Exec, b *protocol.OfAccount) (*protocol.AccountOK, *protocol.Error) {
-	v, err := service.ViewOf[*agt.View](ctx, x.Env, x.Target)
+	v, err := service.ViewOf[*agt.View](ctx, x.Backend, x.Target)
 	if err != nil {
 		return nil, err
 	}

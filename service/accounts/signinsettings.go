@@ -113,7 +113,7 @@ func (svc *Service) checkSignIn(ctx context.Context, x *service.Exec, s *centre.
 		return nil
 	}
 	if admin := id.FromBytes(s.EmergencyAdministrator); x.Backend.Config().Agent(admin).FullAdministrator() {
-		if v, err := service.ViewOf[*agt.View](ctx, x.Env, id.Ref{Kind: id.Agent, ID: admin}); err != nil || v.GetPassword() != "" {
+		if v, err := service.ViewOf[*agt.View](ctx, x.Backend, id.Ref{Kind: id.Agent, ID: admin}); err != nil || v.GetPassword() != "" {
 			return err
 		}
 	}

@@ -102,7 +102,7 @@ func (p *exportPage) fill(ctx context.Context, kind id.Kind, after, file string,
 
 // addCustomer adds the customer of the cursor, unless the card is empty or another one has taken it over.
 func (p *exportPage) addCustomer(ctx context.Context) *protocol.Error {
-	v, err := service.ViewOf[*ctc.View](ctx, p.Env, p.cursor.Ref)
+	v, err := service.ViewOf[*ctc.View](ctx, p.Backend, p.cursor.Ref)
 	if service.HasDetails(v) {
 		p.customers = append(p.customers, wire.ArchivedCustomer(p.cursor.ID, v, p.Backend.Config()))
 		p.size += v.SizeVT()
@@ -114,11 +114,11 @@ func (p *exportPage) addCustomer(ctx context.Context) *protocol.Error {
 func (p *exportPage) addConversation(ctx context.Context) *protocol.Error {
 	ref, after := p.cursor.Ref, p.cursor.Seq
 	p.cursor.Seq = 0
-	v, err := service.ViewOf[*conv.View](ctx, p.Env, ref)
+	v, err := service.ViewOf[*conv.View](ctx, p.Backend, ref)
 	if err != nil || v.GetSeq() == 0 || v.DeletedAt != 0 || v.ErasedAt != 0 {
 		return err
 	}
-	card, err := service.ViewOf[*ctc.View](ctx, p.Env, id.Ref{Kind: id.Contact, ID: id.FromBytes(v.Contact)})
+	card, err := service.ViewOf[*ctc.View](ctx, p.Backend, id.Ref{Kind: id.Contact, ID: id.FromBytes(v.Contact)})
 	if err != nil {
 		return err
 	}

@@ -92,7 +92,7 @@ func (svc *Service) importCustomers(ctx context.Context, x *service.Exec, b *pro
 			return r.Err
 		}
 		details, leftOut := names.ReadCustomer(from)
-		card, err := service.ViewOf[*ctc.View](ctx, x.Env, ref)
+		card, err := service.ViewOf[*ctc.View](ctx, x.Backend, ref)
 		switch {
 		case err != nil:
 		case card.GetErasedAt() != 0:
@@ -165,11 +165,11 @@ func (m *conversationImport) check(ctx context.Context) (err *protocol.Error) {
 	case len(m.from.Events) > maxImportedEvents:
 		return service.Invalid("events")
 	}
-	if m.view, err = service.ViewOf[*conv.View](ctx, m.Env, m.conversation); err != nil {
+	if m.view, err = service.ViewOf[*conv.View](ctx, m.Backend, m.conversation); err != nil {
 		return err
 	}
 	m.customer.ID = cmp.Or(id.FromBytes(m.view.GetContact()), m.customer.ID)
-	if m.card, err = service.ViewOf[*ctc.View](ctx, m.Env, m.customer); err != nil {
+	if m.card, err = service.ViewOf[*ctc.View](ctx, m.Backend, m.customer); err != nil {
 		return err
 	}
 	*m.result = protocol.ImportResult{Outcome: m.outcome(), Conv: m.conversation.String(), Position: strconv.FormatUint(m.view.GetImported().GetPosition(), 10)}

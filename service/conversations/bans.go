@@ -85,7 +85,7 @@ func listBans(ctx context.Context, x *service.Exec, b *protocol.Page) (*protocol
 	if r.Err != nil {
 		return nil, r.Err
 	}
-	v, err := service.Load[*ban.View](ctx, x.Env, bans.All)
+	v, err := service.Load[*ban.View](ctx, x.Backend, bans.All)
 	if err != nil {
 		return nil, err
 	}

@@ -18,10 +18,10 @@ func addWithoutConversation(ctx context.Context, x *service.Exec, ok *protocol.C
 	if address == "" || x.Caller.Masked() || x.NeedsAllQueues() != nil {
 		return nil
 	}
-	claims, err := service.ViewOf[*idn.View](ctx, x.Env, contact.Claimed(x.Backend.Derive, address))
+	claims, err := service.ViewOf[*idn.View](ctx, x.Backend, contact.Claimed(x.Backend.Derive, address))
 	for _, i := range id.ListFromBytes(claims.GetContacts()) {
 		ref := id.Ref{Kind: id.Contact, ID: i}
-		v, err := service.ViewOf[*ctc.View](ctx, x.Env, ref)
+		v, err := service.ViewOf[*ctc.View](ctx, x.Backend, ref)
 		if err != nil || len(ok.Contacts) == limit {
 			return err
 		}

@@ -82,7 +82,7 @@ func assistantUsage(ctx context.Context, x *service.Exec, b *protocol.OfIntegrat
 	if err != nil {
 		return nil, err
 	}
-	day, err := service.ViewOf[*usg.Day](ctx, x.Env, usage.Of(bot.Ref().ID))
+	day, err := service.ViewOf[*usg.Day](ctx, x.Backend, usage.Of(bot.Ref().ID))
 	now := x.Now().In(zone.OrUTC(x.Backend.Config().Settings.GetZone()))
 	return &protocol.AssistantUsageOK{Tokens: usage.On(day, now), Limit: bot.GetBot().GetAssistant().TokenLimit(), Failure: day.GetFailure(), FailedAt: day.GetFailedAt()}, err
 }

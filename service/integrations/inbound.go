@@ -54,7 +54,7 @@ func (svc *Service) Sender(ctx context.Context, inbox id.ID, address string, ans
 			return nil, err
 		}
 	}
-	claims, err := service.ViewOf[*idn.View](ctx, svc.Env, contact.Claimed(svc.Backend.Derive, address))
+	claims, err := service.ViewOf[*idn.View](ctx, svc.Backend, contact.Claimed(svc.Backend.Derive, address))
 	if err != nil {
 		return nil, err
 	}
@@ -69,7 +69,7 @@ func (svc *Service) Sender(ctx context.Context, inbox id.ID, address string, ans
 // consider applies the ban or the muted conversation of a record that has the sender's address, if it is proven to be the sender's.
 // banned is the refusal of that record, or nil.
 func (s *Sender) consider(ctx context.Context, record id.ID, banned *protocol.Error) *protocol.Error {
-	v, err := service.ViewOf[*ctc.View](ctx, s.env, id.Ref{Kind: id.Contact, ID: record})
+	v, err := service.ViewOf[*ctc.View](ctx, s.env.Backend, id.Ref{Kind: id.Contact, ID: record})
 	if err != nil || v == nil {
 		return err
 	}
@@ -140,7 +140,7 @@ func (s *Sender) owns(ctx context.Context, v *ctc.View) (proven bool, _ *protoco
 
 // conversation returns nil if the conversation does not exist: a restored backup may lack one that a record names.
 func (s *Sender) conversation(ctx context.Context, l *ctc.Line) (*conv.View, *protocol.Error) {
-	return service.ViewOf[*conv.View](ctx, s.env, id.Ref{Kind: id.Conversation, ID: id.FromBytes(l.Conversation)})
+	return service.ViewOf[*conv.View](ctx, s.env.Backend, id.Ref{Kind: id.Conversation, ID: id.FromBytes(l.Conversation)})
 }
 
 // Send adds a message to a conversation, as the customer whose conversation it is. The attachments are stored with the conversation

@@ -134,7 +134,7 @@ func contactsOf(ctx context.Context, e *service.Env, from *conv.ExternalAddress,
 		}
 		var identity id.Ref
 		derived, identity = contact.ByExternalID(e.Backend.Derive, id.FromBytes(from.Channel), external)
-		v, err := service.ViewOf[*idn.View](ctx, e, identity)
+		v, err := service.ViewOf[*idn.View](ctx, e.Backend, identity)
 		if err != nil {
 			return nil, err
 		}
@@ -145,7 +145,7 @@ func contactsOf(ctx context.Context, e *service.Env, from *conv.ExternalAddress,
 		}
 	}
 	if aliasMayPass && !ofAlias.IsZero() && (len(unassigned) > 0 || records[0] != ofAlias) {
-		card, err := service.ViewOf[*ctc.View](ctx, e, id.Ref{Kind: id.Contact, ID: ofAlias})
+		card, err := service.ViewOf[*ctc.View](ctx, e.Backend, id.Ref{Kind: id.Contact, ID: ofAlias})
 		if err != nil {
 			return nil, err
 		}
@@ -168,7 +168,7 @@ func contactsOf(ctx context.Context, e *service.Env, from *conv.ExternalAddress,
 
 // admitSender returns the calling customer's open conversation, or zero. Errors: banned, if one of the records is, and those of the backend.
 func admitSender(ctx context.Context, x *service.Exec, records []id.ID) (open id.ID, _ *protocol.Error) {
-	card, err := service.ViewOf[*ctc.View](ctx, x.Env, x.Caller.Own())
+	card, err := service.ViewOf[*ctc.View](ctx, x.Backend, x.Caller.Own())
 	if err != nil {
 		return open, err
 	}

@@ -52,7 +52,7 @@ func latestResends(ctx context.Context, e *service.Env, webhooks []*centre.Integ
 	var reading panics.Group
 	for n, w := range webhooks {
 		reading.Go(func() {
-			if r, _ := service.ViewOf[*rsd.Run](ctx, e, resending.Of(w.Ref().ID)); r.GetStatus() != rsd.Status_NONE {
+			if r, _ := service.ViewOf[*rsd.Run](ctx, e.Backend, resending.Of(w.Ref().ID)); r.GetStatus() != rsd.Status_NONE {
 				all[n] = &protocol.WebhookResend{
 					Status: resendStatuses[r.Status], Since: r.Since, Until: r.Until, Reached: max(r.Since, r.Progress.GetReached()),
 					Sent: r.Sent, GivenUp: r.GivenUp, Error: r.Error, NextAt: r.NextAt,

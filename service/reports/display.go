@@ -77,7 +77,7 @@ func (svc *Service) makeDisplay(ctx context.Context, x *service.Exec, b *protoco
 }
 
 func listDisplays(ctx context.Context, x *service.Exec, _ *protocol.Empty) (*protocol.DisplaysOK, *protocol.Error) {
-	v, err := service.ViewOf[*agt.View](ctx, x.Env, id.Ref{Kind: id.Agent, ID: x.Caller.ID})
+	v, err := service.ViewOf[*agt.View](ctx, x.Backend, id.Ref{Kind: id.Agent, ID: x.Caller.ID})
 	ok := &protocol.DisplaysOK{Displays: []protocol.DisplayLink{}}
 	for _, t := range v.GetTokens() {
 		if bytes.HasPrefix(t.TokenHash, []byte(displayMark)) && t.Until > x.Now().UnixMilli() {
@@ -158,7 +158,7 @@ func displayFigures(ctx context.Context, e *service.Env, maker id.ID, names []st
 		if !slices.ContainsFunc(queues, func(q id.ID) bool { _, member := c.Serves(a, q); return member }) {
 			continue
 		}
-		v, err := service.ViewOf[*agt.View](ctx, e, id.Ref{Kind: id.Agent, ID: a})
+		v, err := service.ViewOf[*agt.View](ctx, e.Backend, id.Ref{Kind: id.Agent, ID: a})
 		if err != nil {
 			return nil, err
 		}
@@ -168,7 +168,7 @@ func displayFigures(ctx context.Context, e *service.Env, maker id.ID, names []st
 		}
 	}
 	for _, q := range queues {
-		d, err := service.ViewOf[*que.Digest](ctx, e, id.Ref{Kind: id.Queue, ID: q})
+		d, err := service.ViewOf[*que.Digest](ctx, e.Backend, id.Ref{Kind: id.Queue, ID: q})
 		if err != nil {
 			return nil, err
 		}

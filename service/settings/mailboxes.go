@@ -26,7 +26,7 @@ func mailboxes(ctx context.Context, x *service.Exec, _ *protocol.Empty) (*protoc
 		if account.Imap == nil && account.Smtp == nil || !admin && !c.Sees(x.Caller.ID, queue) {
 			continue
 		}
-		v, err := service.Load[*mbx.View](ctx, x.Env, id.Ref{Kind: id.Mailbox, ID: inbox})
+		v, err := service.Load[*mbx.View](ctx, x.Backend, id.Ref{Kind: id.Mailbox, ID: inbox})
 		if err != nil {
 			ok.Partial = true
 			continue
