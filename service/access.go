@@ -28,6 +28,7 @@ func (e *Env) Conversation(ctx context.Context, who *Caller, c id.ID) (*conv.Vie
 	return v, nil
 }
 
+// LoadConversation reads a conversation without a check of access. Errors: those of Load.
 func (e *Env) LoadConversation(ctx context.Context, c id.ID) (*conv.View, *protocol.Error) {
 	return Load[*conv.View](ctx, e.Backend, id.Ref{Kind: id.Conversation, ID: c})
 }

@@ -41,6 +41,7 @@ func AskArticles(ctx context.Context, b backend.Backend, body *art.Command) (*ar
 	return reply, err
 }
 
+// VersionOK is the Plan.OK of a change of the configuration.
 func VersionOK(reply event.Message) any {
 	a, _ := reply.(*cfg.Reply)
 	return &protocol.VersionOK{Version: a.GetVersion()}
@@ -56,6 +57,7 @@ func (x *Exec) SendOK(reply event.Message) any {
 	return ok
 }
 
+// Position returns the position of a reply in the numbering of the caller's audience.
 func (x *Exec) Position(r *conv.Reply) uint64 {
 	if x.Caller.Role == Customer {
 		return r.GetPub()
@@ -98,7 +100,7 @@ func (e *Env) AskAsSystem(ctx context.Context, target id.Ref, key id.ID, body ev
 	return e.AskAs(ctx, event.System, target, key, body)
 }
 
-// AskAs is askAsSystem for any author.
+// AskAs is AskAsSystem for any author.
 func (e *Env) AskAs(ctx context.Context, by event.Author, target id.Ref, key id.ID, body event.Message) (event.Message, *protocol.Error) {
 	return (&Exec{Env: e, Caller: &Caller{}}).Ask(ctx, actors.Ask{Target: target, By: by, Key: key, Body: body})
 }

@@ -26,6 +26,7 @@ func (e *Env) Banned(c *Caller) *protocol.Error {
 	return e.BannedBy(e.Bans(), c)
 }
 
+// BannedBy is Banned with the given bans, such as those of StoredBans.
 func (e *Env) BannedBy(all *bans.State, c *Caller) *protocol.Error {
 	b := all.Find(bans.Visitor{Contact: c.ID, Device: c.Device, Network: c.Network, Address: c.Address}, e.Now())
 	if b == nil {

@@ -92,6 +92,7 @@ type FollowedConversation interface {
 	Pub(seq uint64) (uint64, bool)
 }
 
+// StaffRoles are the built-in roles of agents by their words in the protocol.
 var StaffRoles = map[string]centre.Role{"agent": centre.Role_AGENT, "supervisor": centre.Role_SUPERVISOR, "administrator": centre.Role_ADMINISTRATOR}
 
 // IsBot reports whether the caller is a bot. The caller's id is then that of the bot.
@@ -100,6 +101,7 @@ func (c *Caller) IsBot() bool { return c.Key.OfBot() }
 // IsChannel reports whether the caller is the connector of a messaging channel. The caller's id is then that of the channel.
 func (c *Caller) IsChannel() bool { return c.Key.GetUse() == centre.KeyUse_OF_CHANNEL }
 
+// ProgramOf returns the caller who uses an API key.
 func ProgramOf(k *centre.APIKey) Caller {
 	return Caller{Role: RoleOf(wire.RoleWord(k.Role)), ID: id.FromBytes(k.Id), Key: k}
 }

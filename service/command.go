@@ -177,7 +177,7 @@ type Plan struct {
 	Key    id.ID // under which the entity remembers the command; zero: the key of the caller
 	Body   event.Message
 	OK     func(reply event.Message) any
-	// Instead returns another body for the same entity after a refusal, or nil; it may block. instead itself may be nil.
+	// Instead returns another body for the same entity after a refusal, or nil; it may block. Instead itself may be nil.
 	Instead func(refused *actors.Answer) event.Message
 	// Then does what is left before the client gets the answer; it may block. It may be nil.
 	Then func(reply event.Message) func() *protocol.Error

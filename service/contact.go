@@ -17,6 +17,7 @@ func HasDetails(v *ctc.View) bool {
 	return v != nil && len(v.Joined) == 0 && len(v.Name)+len(v.Email)+len(v.Labels)+len(v.Attributes) > 0
 }
 
+// WithoutConversation reports whether a card has details and no conversation, as after an import.
 func WithoutConversation(v *ctc.View) bool { return HasDetails(v) && len(v.Conversations) == 0 }
 
 // ReadsWithoutConversation reports whether a customer has no conversation, as after an import, and the caller may read the card anyway.
@@ -59,7 +60,7 @@ func (e *Env) LoadRecord(ctx context.Context, ref id.Ref) (*ctc.View, *protocol.
 }
 
 // ContactRows checks the newest looks conversations of a contact and returns those that the caller may read, newest first and not more
-// than most. Conversations that cannot be read are left out. If this leaves none, rows returns the first error that may go away when
+// than most. Conversations that cannot be read are left out. If this leaves none, it returns the first error that may go away when
 // the client tries again.
 func (x *Exec) ContactRows(ctx context.Context, v *ctc.View, most, looks int) ([]protocol.Row, *protocol.Error) {
 	out, failed := []protocol.Row{}, (*protocol.Error)(nil)

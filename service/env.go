@@ -39,7 +39,7 @@ type Env struct {
 	// Panics records the panics of requests; nil: they are not recovered.
 	Panics *panics.Reporter
 
-	uniques atomic.Uint64 // counts the calls of unique
+	uniques atomic.Uint64 // counts the calls of Unique
 }
 
 // Mail is what commands need of the part that sends e-mail.

@@ -120,6 +120,7 @@ func (x *Exec) refused(a *actors.Answer) *protocol.Error {
 	return e
 }
 
+// UnknownSkill returns the error for a required skill that no agent has.
 func UnknownSkill(name string) *protocol.Error {
 	return protocol.NewError(string(entity.ErrUnknownSkill.Code)).Say("No agent has the skill %s. Give it to an agent first.", name).With("skill", name)
 }
@@ -141,6 +142,7 @@ func withOwner(e *protocol.Error, agent id.ID, c *centre.Config) *protocol.Error
 	return e.With("agent", id.Format(id.Agent, agent)).With("name", name)
 }
 
+// Invalid returns the error for a field whose value is not allowed.
 func Invalid(field string) *protocol.Error {
 	return protocol.NewError(protocol.Invalid).With("field", field)
 }

@@ -19,7 +19,7 @@ func (c *Caller) Covers(other *Caller) *protocol.Error {
 	return nil
 }
 
-// MayManage is covers for an agent. It passes nil.
+// MayManage is Covers for an agent. It passes nil.
 func (c *Caller) MayManage(a *centre.Agent, config *centre.Config) *protocol.Error {
 	if a == nil {
 		return nil

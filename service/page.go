@@ -11,7 +11,7 @@ const (
 	PageBytes   = 64 << 10
 )
 
-// Fitting shortens a page to pageBytes and reports whether it removed anything. It keeps the newest events if the page was
+// Fitting shortens a page to PageBytes and reports whether it removed anything. It keeps the newest events if the page was
 // requested backwards, otherwise the oldest, and always at least one. Without this limit a page of the longest texts would be
 // larger than the buffer of a session, which is for several answers.
 func Fitting[T any](page []T, backwards bool) (kept []T, cut bool) {

@@ -17,12 +17,14 @@ import (
 // Reader reads the fields of a body and keeps the first error.
 type Reader struct{ Err *protocol.Error }
 
+// Fail records that a field is invalid, unless there is an error already.
 func (r *Reader) Fail(field string) {
 	if r.Err == nil {
 		r.Err = Invalid(field)
 	}
 }
 
+// ID reads a required id of a kind.
 func (r *Reader) ID(k id.Kind, field, s string) id.ID {
 	i, err := id.Parse(k, s)
 	if err != nil || i.IsZero() {
@@ -31,15 +33,18 @@ func (r *Reader) ID(k id.Kind, field, s string) id.ID {
 	return i
 }
 
+// IDBytes is ID for a field of a message to an entity.
 func (r *Reader) IDBytes(k id.Kind, field, s string) []byte {
 	i := r.ID(k, field, s)
 	return i.Bytes()
 }
 
+// Conv reads the field conv.
 func (r *Reader) Conv(s string) id.Ref {
 	return id.Ref{Kind: id.Conversation, ID: r.ID(id.Conversation, "conv", s)}
 }
 
+// Offer reads the field offer.
 func (r *Reader) Offer(s string) []byte {
 	i, err := protocol.ParseOffer(s)
 	if err != nil || i.IsZero() {
@@ -48,7 +53,7 @@ func (r *Reader) Offer(s string) []byte {
 	return i.Bytes()
 }
 
-// PageLimit reads how many rows of a page are asked for; 0 stands for pageDefault.
+// PageLimit reads how many rows of a page are asked for; 0 stands for PageDefault.
 func (r *Reader) PageLimit(limit int) int {
 	return cmp.Or(InRange(r, "limit", limit, 0, maxPage), PageDefault)
 }
@@ -129,6 +134,7 @@ const (
 var actionWords = map[string]act.Do{"add_label": act.Do_ADD_LABEL, "remove_label": act.Do_REMOVE_LABEL, "assign": act.Do_ASSIGN, "set_status": act.Do_SET_STATUS,
 	"transfer": act.Do_TRANSFER, "set_priority": act.Do_SET_PRIORITY}
 
+// Action reads an element of the field actions.
 func (r *Reader) Action(a protocol.Action) *act.Action {
 	does := &act.Action{Do: Word(r, "actions", a.Do, actionWords)}
 	switch does.Do {
@@ -166,6 +172,7 @@ func (r *Reader) IDs(k id.Kind, field string, list []string) (ids [][]byte) {
 	return ids
 }
 
+// OptionalID is IDBytes for a field that may be empty, for which it returns nil.
 func (r *Reader) OptionalID(k id.Kind, field, s string) []byte {
 	if s == "" {
 		return nil
@@ -176,6 +183,7 @@ func (r *Reader) OptionalID(k id.Kind, field, s string) []byte {
 // Principal reads a filter that names an agent, the API key of a program, or a rule.
 func (r *Reader) Principal(field, s string) []byte { return r.OptionalID(PrincipalKind(s), field, s) }
 
+// PrincipalKind returns the kind of an author's id by its prefix: API key, bot or rule, and otherwise agent.
 func PrincipalKind(s string) id.Kind {
 	for _, kind := range [...]id.Kind{id.APIKey, id.Bot, id.Rule} {
 		if strings.HasPrefix(s, kind.Prefix()) {

@@ -90,6 +90,7 @@ func (c *Caller) OwnRole() *protocol.OwnRole {
 	return &protocol.OwnRole{Name: r.Name, Scope: r.Scope, Permissions: permissionNames(held...), MaskContacts: r.MaskContacts}
 }
 
+// RoleOptions is the command role_options.
 func RoleOptions(context.Context, *Exec, *protocol.Empty) (*protocol.RoleOptionsOK, *protocol.Error) {
 	ok := &protocol.RoleOptionsOK{Templates: []protocol.RoleConfig{
 		{Name: "Auditor", Base: Administrator.String(), Scope: centre.ScopeAll,

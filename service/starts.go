@@ -30,6 +30,7 @@ func (e *Env) MayStart(by *limit.Buckets[netip.Addr], address netip.Addr, inbox,
 
 func aMinute(n int) (rate float64, burst int) { return float64(n) / time.Minute.Seconds(), n }
 
+// TooManyStarts returns the refusal of a conversation that may begin after wait.
 func TooManyStarts(wait time.Duration) *protocol.Error {
 	return protocol.NewError(protocol.RateLimited).After(wait).Say("Too many conversations were started in a short time. Wait a moment, or continue in an open one.")
 }

@@ -17,6 +17,7 @@ func (x *Exec) NewToken(key id.ID) string {
 // APITokenPrefix begins the token of an API key, so that people and secret scanners can recognise it. The id of the key and a secret follow.
 const APITokenPrefix = "pak_"
 
+// TokenHash returns the form in which the token of an API key is stored.
 func TokenHash(token string) string {
 	sum := sha256.Sum256([]byte(token))
 	return hex.EncodeToString(sum[:])

@@ -12,7 +12,7 @@ import (
 	"parley/service"
 )
 
-// addWithoutConversation fills the last page of a search with such customers. No index has them, so the query must be their e-mail address.
+// addWithoutConversation fills the last page of a search with customers who have no conversation. No index has them, so the query must be their e-mail address.
 func addWithoutConversation(ctx context.Context, x *service.Exec, ok *protocol.ContactsOK, query string, limit int) *protocol.Error {
 	address, _ := contact.NormaliseEmail(query)
 	if address == "" || x.Caller.Masked() || x.NeedsAllQueues() != nil {
