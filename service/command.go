@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"parley/actors"
+	"parley/engine/entity"
 	"parley/engine/event"
 	"parley/engine/id"
 	"parley/gateway/protocol"
@@ -32,6 +33,7 @@ type Command struct {
 
 	Scope      Scope
 	Privileges Privileges
+	Since      uint32 // the cluster version below which the command is refused; 0 = its function or its entity checks that
 	// Also returns the permission that a body needs, if Needs or Or may not be enough for it. It may be nil, and return nil.
 	Also func(who *Caller, body any) *Permission
 	// Unmasks reports whether a body would send the customer's address elsewhere, replace it, or sort by it. It may be nil.
@@ -148,11 +150,14 @@ func (c *Command) Run(ctx context.Context, x *Exec, body any, done Done) {
 }
 
 func (c *Command) runInScope(ctx context.Context, x *Exec, body any) {
-	if err := x.checkScope(ctx, body); err != nil {
+	switch err := x.checkScope(ctx, body); {
+	case err != nil:
 		x.end(nil, err)
-		return
+	case c.Since > 0 && x.Backend.ClusterVersion() < c.Since:
+		x.end(nil, Fault(entity.ErrClusterVersion))
+	default:
+		c.run(ctx, x, body)
 	}
-	c.run(ctx, x, body)
 }
 
 // Await executes an admitted command and waits for its answer.

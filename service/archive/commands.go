@@ -4,6 +4,7 @@ package archive
 import (
 	"time"
 
+	"parley/engine/conversation"
 	"parley/gateway/protocol"
 	"parley/service"
 )
@@ -40,11 +41,11 @@ func (svc *Service) Commands() []*service.Command {
 		service.NewExport[protocol.ExportPage, protocol.ExportCustomersOK](service.Command{Name: "export_customers", Needs: service.CentreExport, Scope: service.OnAllQueues,
 			Query:   true,
 			Summary: "Return a page of all customers who are not anonymous. The audit log records the first page."}, exportCustomers),
-		service.NewRead(service.Command{Name: "import_customers", Needs: service.CentreImport, Within: 30 * time.Second, Scope: service.OnAllQueues,
+		service.NewRead(service.Command{Name: "import_customers", Needs: service.CentreImport, Since: conversation.ImportSince, Within: 30 * time.Second, Scope: service.OnAllQueues,
 			Summary: "Add customers who have no conversation. Those whom the centre knows stay as they are."}, svc.importCustomers),
-		service.NewRead(service.Command{Name: "import_conversations", Needs: service.CentreImport, Within: 30 * time.Second, Scope: service.OnAllQueues,
+		service.NewRead(service.Command{Name: "import_conversations", Needs: service.CentreImport, Since: conversation.ImportSince, Within: 30 * time.Second, Scope: service.OnAllQueues,
 			Summary: "Add past conversations, or what is new in them. This starts no rule, webhook, e-mail or routing."}, svc.importConversations),
-		service.NewRead(service.Command{Name: "import_file", Needs: service.CentreImport, InlineFiles: true, Within: time.Minute, Scope: service.OnAllQueues,
+		service.NewRead(service.Command{Name: "import_file", Needs: service.CentreImport, Since: conversation.ImportSince, InlineFiles: true, Within: time.Minute, Scope: service.OnAllQueues,
 			Summary: "Store a file of a conversation that is being imported."}, svc.importFile),
 	}
 }

@@ -9,7 +9,6 @@ import (
 
 	"parley/engine/contact"
 	"parley/engine/conversation"
-	"parley/engine/entity"
 	"parley/engine/id"
 	"parley/engine/msg/conv"
 	"parley/engine/msg/ctc"
@@ -26,18 +25,11 @@ const (
 	maxSourceID        = 500 // code points
 )
 
-func mayImport(x *service.Exec) *protocol.Error {
-	if x.Backend.ClusterVersion() < conversation.ImportSince {
-		return service.Fault(entity.ErrClusterVersion)
-	}
-	return nil
-}
-
 func (svc *Service) importFile(_ context.Context, x *service.Exec, b *protocol.ImportFile) (*protocol.File, *protocol.Error) {
 	var r service.Reader
 	c := r.Conv(b.Conv)
-	if err := cmp.Or(mayImport(x), r.Err); err != nil {
-		return nil, err
+	if r.Err != nil {
+		return nil, r.Err
 	}
 	switch a, err := svc.Files.Attach(c.ID, x.Caller.Author(), b.Name, b.Content); {
 	case err != nil:
@@ -53,9 +45,7 @@ func (svc *Service) importFile(_ context.Context, x *service.Exec, b *protocol.I
 // recognise what they have, however long ago they got it.
 func (svc *Service) importEach(x *service.Exec, field string, n int, version uint64, one func(int, *wire.ArchiveNames, *protocol.ImportResult) *protocol.Error) (*protocol.ImportOK, *protocol.Error) {
 	config := x.Backend.Config()
-	switch err := mayImport(x); {
-	case err != nil:
-		return nil, err
+	switch {
 	case n == 0 || n > maxImportedEntries:
 		return nil, service.Invalid(field)
 	case config.Version < version:

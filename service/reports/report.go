@@ -68,15 +68,6 @@ func nextCounted(c *report.Counted) string {
 	return base64.RawURLEncoding.EncodeToString(append(b, c.Conversation...))
 }
 
-// readNextCounted returns nil if the text is not from nextCounted.
-func readNextCounted(text string) *report.Counted {
-	b, err := base64.RawURLEncoding.DecodeString(text)
-	if err != nil || len(b) != 8+8+16 {
-		return nil
-	}
-	return &report.Counted{Value: int64(binary.BigEndian.Uint64(b)), At: int64(binary.BigEndian.Uint64(b[8:])), Conversation: b[16:]}
-}
-
 // Count makes a report of what count returns for its query. partial is as in index.Query.Ask.
 func Count(b *protocol.Report, config *centre.Config, now time.Time, count func(*report.Query) (a *report.Answer, partial bool)) (*protocol.ReportOK, *protocol.Error) {
 	at := zone.OrUTC(config.Settings.GetZone())
@@ -120,7 +111,7 @@ func tooManyRows(n int) *protocol.Error {
 func reportQuery(b *protocol.Report, config *centre.Config, at *time.Location) (*report.Query, *protocol.Error) {
 	r := service.Reader{}
 	q := &report.Query{Metric: b.Metric, By: service.Word(&r, "by", b.By, Groups), Queue: r.OptionalID(id.Queue, "queue", b.Queue), Agent: r.Principal("agent", b.Agent), Within: b.WithinMS,
-		Team: r.Team(b.Team, config).GetId(), Short: b.ShortMS, BusinessHours: b.BusinessHours, Key: b.Key, Conversations: uint32(min(max(b.Conversations, 0), maxCounted)), Missed: b.Missed, After: readNextCounted(b.After)}
+		Team: r.Team(b.Team, config).GetId(), Short: b.ShortMS, BusinessHours: b.BusinessHours, Key: b.Key, Conversations: uint32(min(max(b.Conversations, 0), maxCounted)), Missed: b.Missed}
 	metric := report.Find(b.Metric)
 	switch {
 	case metric == nil || metric == report.ProactiveShown:
@@ -145,8 +136,9 @@ func reportQuery(b *protocol.Report, config *centre.Config, at *time.Location) (
 		r.Fail("conversations")
 	case b.Missed && !metric.HasTarget():
 		r.Fail("missed")
-	case b.After != "" && q.After == nil:
-		r.Fail("after")
+	}
+	if c := r.Cursor(b.After, 8+8+16); c != nil { // from nextCounted
+		q.After = &report.Counted{Value: int64(binary.BigEndian.Uint64(c)), At: int64(binary.BigEndian.Uint64(c[8:])), Conversation: c[16:]}
 	}
 	if !report.HasInterval(b.Interval) || q.By == report.By_HOUR && b.Interval != "" {
 		r.Fail("interval")
