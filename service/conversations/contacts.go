@@ -7,9 +7,11 @@ import (
 	"strings"
 
 	"parley/engine/centre"
+	"parley/engine/contact"
 	"parley/engine/id"
 	"parley/engine/listing"
 	"parley/engine/msg/ctc"
+	"parley/engine/msg/idn"
 	"parley/engine/spelling"
 	"parley/gateway/protocol"
 	"parley/internal/contactmask"
@@ -108,4 +110,25 @@ func separateContacts(_ context.Context, x *service.Exec, b *protocol.SeparateCo
 	var r service.Reader
 	c := &ctc.Separate{Contact: r.IDBytes(id.Contact, "from", b.From)}
 	return service.Plan{Target: x.Target, Body: &ctc.Command{Body: &ctc.Command_Separate{Separate: c}}}, r.Err
+}
+
+// addWithoutConversation fills the last page of a search with customers who have no conversation. No index has them, so the query must be their e-mail address.
+func addWithoutConversation(ctx context.Context, x *service.Exec, ok *protocol.ContactsOK, query string, limit int) *protocol.Error {
+	address, _ := contact.NormaliseEmail(query)
+	if address == "" || x.Caller.Masked() || x.NeedsAllQueues() != nil {
+		return nil
+	}
+	claims, err := service.ViewOf[*idn.View](ctx, x.Backend, contact.Claimed(x.Backend.Derive, address))
+	for _, i := range id.ListFromBytes(claims.GetContacts()) {
+		ref := id.Ref{Kind: id.Contact, ID: i}
+		v, err := service.ViewOf[*ctc.View](ctx, x.Backend, ref)
+		if err != nil || len(ok.Contacts) == limit {
+			return err
+		}
+		listed := slices.ContainsFunc(ok.Contacts, func(r protocol.ContactRow) bool { return r.Contact == ref.String() }) // by a merged record
+		if x.ReadsWithoutConversation(v) && v.Email == address && v.Into == nil && !listed {
+			ok.Contacts = append(ok.Contacts, protocol.ContactRow{Contact: ref.String(), Name: v.Name, Email: v.Email, ActiveAt: v.Since})
+		}
+	}
+	return err
 }
