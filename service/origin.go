@@ -30,6 +30,7 @@ type originReader struct {
 	known map[id.ID]origin
 }
 
+// Origins returns a reader of origins for one decision.
 func (e *Env) Origins() originReader { return originReader{e, map[id.ID]origin{}} }
 
 // Of returns the origin of a conversation. It may block. Errors: those of the backend.

@@ -4,7 +4,7 @@ package service
 type Table struct {
 	All    []*Command // in the order of the reference pages
 	byName map[string]*Command
-ofBots []string // the names of the commands that bots may use
+	ofBots []string // the names of the commands that bots may use
 }
 
 // NewTable returns a table with these rows.
@@ -12,9 +12,9 @@ func NewTable(all []*Command) *Table {
 	t := &Table{All: all, byName: map[string]*Command{}}
 	for _, c := range all {
 		t.byName[c.Name], c.table = c, t
-if c.Bots {
-t.ofBots = append(t.ofBots, c.Name)
-}
+		if c.Bots {
+			t.ofBots = append(t.ofBots, c.Name)
+		}
 	}
 	return t
 }
