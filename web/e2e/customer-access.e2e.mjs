@@ -37,7 +37,6 @@ test('ci: an agent answers an entered ticket and sees nothing else of its custom
   await sheet.getByRole('button', { name: 'Create ticket' }).click();
   await page.getByRole('button', { name: 'Open', exact: true }).click();
   await page.getByRole('button', { name: 'Pick', exact: true }).click();
-  const picked = received.length; // while a new ticket opens, one request may get not_found
   await jonas.say('It is on its way.');
   await jonas.line('It is on its way.').waitFor();
   const { row } = await call('view', { conv });
@@ -46,6 +45,5 @@ test('ci: an agent answers an entered ticket and sees nothing else of its custom
 
   assert.ok(received.includes('"maybe_same"'), 'the card has arrived');
   assert.ok(!received.includes('Secret'), 'the page has received data of HR');
-  assert.ok(!received.includes('"forbidden"'), 'a command was forbidden');
-  assert.ok(!received.slice(picked).includes('"error":'), 'a command was refused');
+  assert.ok(!received.includes('"error":'), 'a command was refused');
 });

@@ -24,6 +24,8 @@ export class Conversations {
   #seen = new Map<string, number>();
   /** Open conversations of other agents. */
   #opened = new RefCounts<string>();
+  /** Those of #opened whose `open` was answered on this connection. */
+  #confirmed = new Set<string>();
   #asking = new Set<string>();
   /** What #findDeleted saw when it last compared the rows. */
   #compared = '';
@@ -118,6 +120,7 @@ export class Conversations {
       conv,
       () => this.#open(conv),
       () => {
+        this.#confirmed.delete(conv);
         const row = this.#row(conv);
         if (row && this.#current(row)) return;
         if (this.#connection.online) void this.#connection.request('close', { conv }).catch(() => {});
@@ -126,6 +129,12 @@ export class Conversations {
         this.#threads.delete(conv);
       },
     );
+  }
+
+  /** Whether the server sends the events of a conversation on this connection. */
+  followed(conv: string): boolean {
+    const row = this.#row(conv);
+    return row !== undefined && (this.#current(row) || this.#confirmed.has(conv));
   }
 
   /** The agent has read up to seq. */
@@ -199,6 +208,7 @@ export class Conversations {
 
   /** A new connection does not know which conversations are open. */
   resumed(): void {
+    this.#confirmed.clear();
     for (const conv of this.#opened.keys()) this.#open(conv);
   }
 
@@ -235,6 +245,7 @@ export class Conversations {
     this.#connection
       .request('open', { conv })
       .then(({ row }) => {
+        if (this.#opened.has(conv)) this.#confirmed.add(conv);
         this.row(row);
         // After an interruption the server sends missed events only for the agent's own work.
         if (!this.#current(row)) this.#connection.streams.reach(conv, row.seq);

@@ -77,6 +77,26 @@ test('what was said during a cut in a conversation of somebody else that is open
   expect([seqs(), live.store.state.rows.get('cnv_1')?.seq]).toEqual([[1, 2, 3, 4], 4]);
 });
 
+test('viewing is sent only after the server has answered open, also on a new connection', async () => {
+  vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] });
+  onTestFinished(() => void (vi.unstubAllGlobals(), live.stop(), vi.useRealTimers()));
+  live.start();
+  vi.stubGlobal('document', { visibilityState: 'visible', hasFocus: () => true, querySelector: () => null });
+  live.store.set({ current: 'cnv_1' });
+  live.follow('cnv_1');
+  for (const connection of ['first', 'second']) {
+    const peer = await world.connect();
+    vi.advanceTimersByTime(1_000);
+    expect(peer.of('viewing'), connection).toEqual([]);
+    await answer('open', { row: row(2, { owner: { id: 'agt_2', name: 'Jonas' } }) });
+    vi.advanceTimersByTime(1_000);
+    expect(peer.of('viewing'), connection).toMatchObject([{ body: { conv: 'cnv_1', on: true } }]);
+    peer.drop();
+    vi.advanceTimersByTime(1_000);
+    await world.pass(2_000);
+  }
+});
+
 test('what was read beside long ago is loaded anew when its customer is back', async () => {
   const peer = await world.connect();
   void live.older('cnv_1');

@@ -619,10 +619,11 @@ export class Live {
     if (conv === old.conv && now < old.until) return;
     if (old.conv && old.conv !== conv && this.connection.online)
       this.connection.tell('viewing', { conv: old.conv, on: false });
-    const next = { conv, until: now + SHOWN_MS };
+    const next = { conv, until: 0 };
     this.#shown = next;
-    // It may not be followed yet.
-    if (conv) this.connection.request('viewing', { conv, on: true }).catch(() => (next.until = now + 2_000));
+    if (!this.conversations.followed(conv)) return; // the server would answer not_found
+    next.until = now + SHOWN_MS;
+    this.connection.request('viewing', { conv, on: true }).catch(() => (next.until = now + 2_000));
   }
 
   /** all: they replace the agents sent earlier. */
