@@ -10,6 +10,10 @@ export default defineConfig({
   resolve: { alias: { '@parley/client': new URL('client/index.ts', import.meta.url).pathname } },
   test: {
     environment: 'node',
+    // Each file gets its own context. A process for each file would take longer than the tests.
+    pool: 'vmForks',
+    maxWorkers: '100%',
+    testTimeout: 60_000, // the speed of a busy machine is not tested
     include: ['{client,kit,loader,widget,console,demo,shop}/**/*.test.{ts,tsx}', '*.test.mjs', 'e2e/lib/*.test.mjs'],
     setupFiles: ['console/i18n.setup.ts'],
   },

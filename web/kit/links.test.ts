@@ -1,3 +1,4 @@
+import { cpuUsage } from 'node:process';
 import { expect, test } from 'vitest';
 import { links } from './links';
 
@@ -29,7 +30,7 @@ test.each<[string, string[]]>([
 });
 
 test('the longest message without an address is looked through in no time', () => {
-  const before = performance.now();
+  const before = cpuUsage();
   for (const text of [
     'a'.repeat(10_000),
     'a.'.repeat(5_000),
@@ -38,5 +39,5 @@ test('the longest message without an address is looked through in no time', () =
     'https://('.repeat(1_100),
   ])
     links(text);
-  expect(performance.now() - before).toBeLessThan(500);
+  expect(cpuUsage(before).user / 1000).toBeLessThan(500);
 });

@@ -1,3 +1,4 @@
+import { cpuUsage } from 'node:process';
 import { expect, test } from 'vitest';
 import naughty from '../e2e/naughty.txt?raw';
 import payloads from '../e2e/scripts.txt?raw';
@@ -81,7 +82,7 @@ test('the longest message takes little time', () => {
     '(*',
     '[a](https://a(',
   ];
-  const before = performance.now();
+  const before = cpuUsage();
   for (const part of parts) markup(part.repeat(10_000 / part.length), html);
-  expect(performance.now() - before).toBeLessThan(1000);
+  expect(cpuUsage(before).user / 1000).toBeLessThan(1000);
 });
