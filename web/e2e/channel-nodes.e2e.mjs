@@ -35,18 +35,24 @@ test('messages that come to every node at once count once, and replies keep thei
   const known = async (node) => (await ask(node, 'channels', {}, `Bearer ${program.token}`)).status === 200;
   for (const node of nodes) await until(() => known(node), 'the configuration');
 
-  /** Repeats a command on the next node until it is accepted, as a connector does. */
-  const insist = (first, { token }, command, body, key) =>
+  let progressAt = 0;
+  /**
+   * Repeats a command on the next node until it is accepted, as a connector does. Hundreds wait at once, so the limit is for
+   * the time in which none of them is accepted.
+   */
+  const insist = (first, { token }, command, body, key, began = Date.now()) =>
     until(
       async () => {
         const headers = { Authorization: `Bearer ${token}`, ...(key && { 'Idempotency-Key': key }) };
         const request = { method: 'POST', headers, body: JSON.stringify(body) };
         const response = await fetch(`${nodes[first++ % nodes.length]}/api/v1/${command}`, request).catch(() => {});
         if (response?.status < 500 && !response.ok) assert.fail(`${command}: ${await response.text()}`);
+        if (response?.ok) progressAt = Date.now();
+        assert.ok(Date.now() - Math.max(began, progressAt) < 60_000, `${command}: ${response?.status} for a minute`);
         return response?.ok && response.json().catch(() => {});
       },
       command,
-      60_000,
+      Infinity,
     );
 
   const talk = async (customer) => {
