@@ -18,7 +18,7 @@ after(() => place.close().finally(bot.close));
 const shot = (page, name) => process.env.SHOTS && page.screenshot({ path: `${process.env.SHOTS}/${name}.png` });
 const written = () => bot.events.filter((e) => e.type === 'message.created').map((e) => e.data);
 
-test('ci: a bot streams and offers buttons, until the customer asks for a person', async () => {
+test('a bot streams and offers buttons, until the customer asks for a person', async () => {
   const anna = await place.visitor({ viewport: { width: 360, height: 700 } });
   const { frame, page } = anna;
   const button = (name) => frame.getByRole('button', { name, exact: true });

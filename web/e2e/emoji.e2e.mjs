@@ -14,7 +14,7 @@ before(async () => {
 });
 after(() => place.close());
 
-test('found by name, chosen with the arrow keys, and inserted where the cursor is', async () => {
+test('ci: found by name, chosen with the arrow keys, and inserted where the cursor is', async () => {
   for (const [one, root] of [
     [anna, anna.frame],
     [marta, marta.page],

@@ -13,7 +13,7 @@ before(async () => {
 });
 after(() => place.close());
 
-test('pictures by keys, the list of attachments, and the conversation as a file', async () => {
+test('ci: pictures by keys, the list of attachments, and the conversation as a file', async () => {
   const { anna, marta } = await place.conversation();
   for (const [i, name] of ['one.png', 'two.png'].entries()) {
     await anna.attach({ name, mimeType: 'image/png', buffer: png(240 + i, 160) });

@@ -82,7 +82,7 @@ test('ci: an invitation leads through password and second factor, also after a r
   assert.equal(next.agent.id, id);
 });
 
-test('ci: an invitation from the settings offers single sign-on, and asks for no password where that is required', async () => {
+test('an invitation from the settings offers single sign-on, and asks for no password where that is required', async () => {
   const centre = await centres.open();
   const { Lindiwe, Jonas } = centre.agents;
   const sso = { issuer: `${centre.url}/provider`, client_id: 'parley', enabled: true };

@@ -12,7 +12,7 @@ import { launch, person } from './lib/browser.mjs';
 const parley = (...args) => JSON.parse(execFileSync(process.env.PARLEY_BINARY, [...args, '--json']));
 const shot = (page, name) => process.env.SHOTS && page.screenshot({ path: `${process.env.SHOTS}/${name}.png` });
 
-test('every page of a restored centre shows the pause, and an administrator ends it for everybody', async (t) => {
+test('ci: every page of a restored centre shows the pause, and an administrator ends it for everybody', async (t) => {
   const dir = mkdtempSync(join(tmpdir(), 'parley-pause-'));
   const browser = await launch();
   const nodes = [];

@@ -11,7 +11,7 @@ before(async () => {
 });
 after(() => place.close());
 
-test('ci: somebody sees their own conversations, then those of their queue, then all', async () => {
+test('somebody sees their own conversations, then those of their queue, then all', async () => {
   const one = await place.open('/all', {
     self: 'Ines',
     before: async ({ centre, jurgen }) => {

@@ -61,7 +61,7 @@ test('a supervisor creates a queue and ranks its members', async () => {
   await one.leave();
 });
 
-test('a supervisor closes a queue from the wall, who waits reads why, and it is opened from its page', async () => {
+test('ci: a supervisor closes a queue from the wall, who waits reads why, and it is opened from its page', async () => {
   const one = await place.open('/wall', { self: 'Ines' });
   const { page, centre } = one;
   const { id } = (await centre.config).inboxes.find((i) => i.name === 'Nordlicht advice');
@@ -109,5 +109,24 @@ test('a supervisor closes a queue from the wall, who waits reads why, and it is 
     .getByText(/^We have a fire drill\./)
     .first()
     .waitFor({ state: 'detached' });
+  await one.leave();
+});
+
+// planning.e2e.mjs checks the figures, which needs weeks of history.
+test('ci: a supervisor replays the chats of a queue with another limit, and nothing is saved', async () => {
+  const one = await place.open((s) => `/settings/queues/${s.ids.support}`, { self: 'Ines' });
+  const { page, centre } = one;
+  const { version } = await centre.config;
+  await page.getByLabel('Limit in this queue').fill('1');
+  const card = page.getByRole('region', { name: 'What if' });
+  await card.getByRole('button', { name: 'Replay' }).click();
+  await card
+    .getByRole('table', { name: /^Chats: [1-9]/ })
+    .getByRole('row', { name: /^Service level/ })
+    .waitFor();
+  assert.equal(await card.getByLabel('Customers of').inputValue(), one.ids.support);
+  await page.getByRole('button', { name: 'Discard' }).click();
+  await card.getByText('Replay again to see their effect.').waitFor();
+  assert.equal((await centre.config).version, version);
   await one.leave();
 });

@@ -96,7 +96,7 @@ const events = async (conv, ev) =>
   (await admin.call('history', { conv })).events.filter((e) => e.ev === ev).map((e) => e.body);
 const nth = (conv, ev, n) => until(async () => (await events(conv, ev))[n], `${ev} ${n}`);
 
-test('a customer on Telegram has a conversation with texts, files and buttons', async () => {
+test('ci: a customer on Telegram has a conversation with texts, files and buttons', async () => {
   const mia = emulator.getClient(BOT, { chatId: 4917, firstName: 'Mia' });
   const says = (text, more) => mia.sendMessage(mia.makeMessage(text, more));
   const got = () => emulator.storage.botMessages.map((m) => m.message);
