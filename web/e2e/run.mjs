@@ -52,15 +52,17 @@ async function* counted(events) {
 }
 
 const usualDelay = process.env.DELAY_MS ?? 0;
-for (const { names, titles, delay, alone } of rounds(sources, positionals)) {
+for (const { names, titles, delay, alone, frugal } of rounds(sources, positionals)) {
   if (delay) console.log(`with a delay of ${delay} ms for each frame to the console:`);
   process.env.DELAY_MS = delay ?? usualDelay;
+  process.env.FRUGAL_BROWSER = frugal ? '1' : '';
   const pattern = values.name ? new RegExp(`^(?=${titles?.source ?? ''}).*(${values.name})`) : titles;
+  // A story waits at times, so it takes three to fill two cores. The times of a benchmark would be those of its neighbour.
+  const concurrency = alone ? 1 : Math.min(frugal ? 3 : 2, availableParallelism() + 1);
   const events = run({
-    files: writeBatches(batches, names, alone ? 1 : 10),
-    // Two files fill two cores. The times of a benchmark would be those of its neighbour.
-    concurrency: alone ? 1 : Math.min(2, availableParallelism()),
-    timeout: 900_000,
+    files: writeBatches(batches, names, alone ? 1 : 10, concurrency),
+    concurrency,
+    timeout: 1_800_000, // of a whole batch
     testNamePatterns: pattern,
   });
   for await (const text of events.compose(counted).compose(spec)) process.stdout.write(text);

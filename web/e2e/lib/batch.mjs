@@ -14,19 +14,22 @@ export function batch(names) {
 }
 
 /**
- * Writes a program for each batch of at most `most` files into the folder, and returns their paths. The last batches are
- * small, so that two processes end at about the same time.
+ * Divides files into batches of at most `most`, of which `atOnce` run at a time. Later batches are smaller, so that the
+ * processes end at about the same time.
  */
-export function writeBatches(folder, names, most) {
-  const rest = [...names];
-  const paths = [];
-  while (rest.length > 0) {
-    const some = rest.splice(0, Math.min(most, Math.ceil(rest.length / 3)));
-    paths.push(join(folder, `from-${some[0]}`));
-    writeFileSync(
-      paths.at(-1),
-      `import { batch } from ${JSON.stringify(import.meta.url)};\nbatch(${JSON.stringify(some)});\n`,
-    );
-  }
-  return paths;
+function divide(names, most, atOnce) {
+  if (names.length === 0) return [];
+  const size = Math.min(most, Math.max(3, Math.ceil(names.length / (atOnce + 1))));
+  const batches = [];
+  for (const [i, name] of names.slice(0, size * atOnce).entries()) (batches[i % atOnce] ??= []).push(name);
+  return [...batches, ...divide(names.slice(size * atOnce), most, atOnce)];
+}
+
+/** Writes a program for each batch into the folder, and returns their paths. */
+export function writeBatches(folder, names, most, atOnce) {
+  return divide(names, most, atOnce).map((some) => {
+    const path = join(folder, `from-${some[0]}`);
+    writeFileSync(path, `import { batch } from ${JSON.stringify(import.meta.url)};\nbatch(${JSON.stringify(some)});\n`);
+    return path;
+  });
 }

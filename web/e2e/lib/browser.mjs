@@ -32,8 +32,20 @@ const args = [
   `--disable-features=${[...PLAYWRIGHT_OFF, ...UNUSED]}`,
 ];
 
+/** These save a tenth of the CPU time or more: fewer processes, and no optimizing compilers for short-lived pages. */
+const FRUGAL = [
+  '--in-process-gpu',
+  '--disable-software-rasterizer',
+  '--enable-features=NetworkServiceInProcess2,CDPScreenshotNewSurface', // the second one is Playwright's
+  '--js-flags=--max-lazy --max-optimized-bytecode-size=0 --no-maglev',
+];
+
 const start = () =>
-  chromium.launch({ executablePath: process.env.CHROMIUM ?? '/usr/bin/chromium', args, headless: true });
+  chromium.launch({
+    executablePath: process.env.CHROMIUM ?? '/usr/bin/chromium',
+    args: process.env.FRUGAL_BROWSER ? [...args, ...FRUGAL] : args,
+    headless: true,
+  });
 
 let shared;
 

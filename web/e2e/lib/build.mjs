@@ -16,7 +16,8 @@ export function build() {
   const scratch = mkdtempSync(join(tmpdir(), 'parley-e2e-'));
   process.env.PARLEY_BINARY = join(scratch, 'parley');
   process.env.PAGETEST_BINARY = join(scratch, 'pagetest');
-  execFileSync('go', ['build', '-trimpath', '-o', scratch, './cmd/parley', './cmd/parley/internal/pagetest'], {
+  const flags = ['-trimpath', '-ldflags=-s -w']; // without debug information they link faster
+  execFileSync('go', ['build', ...flags, '-o', scratch, './cmd/parley', './cmd/parley/internal/pagetest'], {
     cwd: root,
     stdio: 'inherit',
   });

@@ -17,7 +17,7 @@ function mayHave(level, source) {
 }
 
 /**
- * Returns the rounds of a run: `{names, titles, delay, alone}`. sources has the text of each file by its name. words are an
+ * Returns the rounds of a run: `{names, titles, delay, alone, frugal}`. sources has the text of each file by its name. words are an
  * optional level, and parts of the names of files. Without a level, all tests of the named files run.
  */
 export function rounds(sources, words) {
@@ -27,8 +27,9 @@ export function rounds(sources, words) {
     titles: TITLES[level],
   });
   const levels = {
-    everyday: [of('everyday')],
-    ci: [of('ci')],
+    // These are tuned for a short run. Proofs use Chromium as people do, and need spare CPU time for clusters and timers.
+    everyday: [{ ...of('everyday'), frugal: true }],
+    ci: [{ ...of('ci'), frugal: true }],
     'proofs-1': [
       of('proofs', (name) => name < SECOND_HALF),
       { names: tests.filter((name) => DELAYED.test(sources[name])), titles: DELAYED, delay: 300 },

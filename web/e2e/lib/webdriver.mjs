@@ -34,6 +34,9 @@ export async function firefox() {
     'network.proxy.http_port': 9,
     'network.proxy.ssl': '127.0.0.1',
     'network.proxy.ssl_port': 9,
+    // Animations and spare processes only cost CPU time.
+    'ui.prefersReducedMotion': 1,
+    'dom.ipc.processPrelaunch.enabled': false,
   };
   writeFileSync(
     join(profile, 'user.js'),
@@ -102,7 +105,13 @@ export async function webkit() {
   );
   const port = await free();
   const driver = spawn('WebKitWebDriver', [`--port=${port}`], {
-    env: { ...process.env, DISPLAY: `:${screen.found}` },
+    // Without a graphics card, WebKit would draw through an emulated one.
+    env: {
+      ...process.env,
+      DISPLAY: `:${screen.found}`,
+      WEBKIT_DISABLE_COMPOSITING_MODE: '1',
+      WEBKIT_SKIA_ENABLE_CPU_RENDERING: '1',
+    },
     stdio: 'ignore',
   });
   const call = async (path, body, method = 'POST') => {
