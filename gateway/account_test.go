@@ -113,23 +113,6 @@ func TestTheSenderOfSignInLinksNeedsMoreThanConfigEdit(t *testing.T) {
 	})
 }
 
-func TestAgentsEndTheirOwnSessions(t *testing.T) {
-	bubble(t, func(t *testing.T) {
-		r := newRig(t)
-		phone := "Bearer " + r.backend.Token(gatewaytest.Ana, 1, 24*time.Hour)
-		time.Sleep(time.Second)
-		desk, sofia := r.as(service.Agent), r.as(service.Supervisor)
-		sessions := must[protocol.AccountOK](t, r.call(desk, "account", protocol.Empty{})).Sessions
-		if len(sessions) != 2 || !sessions[0].Current || sessions[1].Current {
-			t.Fatalf("the sessions: %+v", sessions)
-		}
-		refusedWith(t, r.call(sofia, "account", protocol.OfAccount{Agent: id.Format(id.Agent, gatewaytest.Ana)}), "forbidden")
-		must[protocol.Empty](t, r.call(desk, "end_session", protocol.EndSession{ID: sessions[1].ID}))
-		refusedWith(t, r.call(phone, "account", protocol.Empty{}), "not_signed_in")
-		must[protocol.AccountOK](t, r.call(desk, "account", protocol.Empty{}))
-	})
-}
-
 func TestPasswordReset(t *testing.T) {
 	bubble(t, func(t *testing.T) {
 		links := make(chan string, 10)

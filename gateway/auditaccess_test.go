@@ -53,7 +53,7 @@ func TestAuditHasSignIns(t *testing.T) {
 		time.Sleep(time.Second)
 		var got []string
 		for _, e := range audited(t, r, admin, "", begin) {
-			got = append(got, fmt.Sprint(said(e), " ", e.Did, " ", e.Address, " ", e.Attempts))
+			got = append(got, fmt.Sprint(gatewaytest.AuditLine(e), " ", e.Did, " ", e.Address, " ", e.Attempts))
 		}
 		want := []string{
 			`sign_in Adam agent "Ana" new=false set_password  0`,
@@ -86,48 +86,6 @@ func TestFailedSignInsAreCountedInFewEntries(t *testing.T) {
 		}
 		if len(entries) != 7 || attempts != 1000 {
 			t.Errorf("%d attempts in %d entries, want 1000 in 7", attempts, len(entries))
-		}
-	})
-}
-
-func TestAuditHasBansAndDeletedMessages(t *testing.T) {
-	withLists(t, func(r *rig) {
-		admin, sofia, ana := r.as(service.Administrator), r.as(service.Supervisor), r.as(service.Agent)
-		r.backend.Connect(gatewaytest.Ana)
-		customer := id.ID{15: 7}
-		c := r.backend.Begin(customer, "canary", "Hello")
-		r.backend.Assign(c, gatewaytest.Ana)
-		conv, contact, begin := id.Format(id.Conversation, c), id.Format(id.Contact, customer), time.Now()
-		act := func(who, cmd string, body any) {
-			t.Helper()
-			time.Sleep(time.Second)
-			if a := r.call(who, cmd, body); a.status != http.StatusOK {
-				t.Fatalf("%s: %s", cmd, a.body)
-			}
-		}
-		act(ana, "delete_message", protocol.OfMessage{Conv: conv, Seq: r.backend.Answer(gatewaytest.Ana, c, "Her own, in time")})
-		act(sofia, "delete_message", protocol.OfMessage{Conv: conv, Seq: r.backend.Answer(gatewaytest.Ana, c, "Rude")})
-		act(sofia, "delete_message", protocol.OfMessage{Conv: conv, Seq: r.backend.Write(c, "A card number")})
-		until := time.Now().Add(time.Hour).UnixMilli()
-		act(ana, "ban", protocol.PutBan{Contact: contact, Reason: "canary", Until: until})
-		audited(t, r, admin, "ban", begin) // the index has stored the ban when it ends
-		act(sofia, "unban", protocol.Unban{Contact: contact})
-		act(sofia, "ban", protocol.PutBan{Contact: contact, Reason: "canary", Until: until})
-		time.Sleep(2 * time.Hour) // its end has no entry
-		var got []string
-		for _, e := range slices.Concat(audited(t, r, admin, "removal", begin), audited(t, r, admin, "ban", begin)) {
-			author := ""
-			if e.Owner != nil {
-				author = e.Owner.Name
-			}
-			got = append(got, fmt.Sprint(e.By.Name, " ", e.Did, " ", e.Conv, e.Contact, " ", author, e.Until == until))
-		}
-		want := []string{
-			"Sofia deleted_message " + conv + " Anafalse", "Sofia deleted_message " + conv + " false",
-			"Ana banned " + contact + " true", "Sofia lifted_ban " + contact + " false", "Sofia banned " + contact + " true",
-		}
-		if !slices.Equal(got, want) {
-			t.Errorf("%s\nwant\n%s", strings.Join(got, "\n"), strings.Join(want, "\n"))
 		}
 	})
 }

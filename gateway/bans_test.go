@@ -78,39 +78,6 @@ func TestABanIncludesTheBrowserThatHasSignedIn(t *testing.T) {
 	})
 }
 
-func TestBansThatAreRefused(t *testing.T) {
-	inCentre(t, func(h *testCentre) {
-		agent, other := h.agent(0), h.agent(1)
-		_, conv := h.talk()
-		done[protocol.Empty](agent, "pick", protocol.OfConv{Conv: conv})
-		contact := done[protocol.RowOK](agent, "view", protocol.OfConv{Conv: conv}).Row.Contact
-		for _, c := range []struct {
-			name string
-			by   *wsClient
-			protocol.PutBan
-			code string
-		}{
-			{"one's own address", agent, protocol.PutBan{Range: "192.0.2.0/24"}, protocol.OwnAddress},
-			{"the customer's address, which is one's own", agent, protocol.PutBan{Range: "last"}, protocol.OwnAddress},
-			{"everybody", agent, protocol.PutBan{Range: "0.0.0.0/0"}, protocol.Invalid},
-			{"no range", agent, protocol.PutBan{Range: "somewhere"}, protocol.Invalid},
-			{"the past", agent, protocol.PutBan{Until: 1}, protocol.Invalid},
-			{"a customer of somebody else", other, protocol.PutBan{}, "not_owner"},
-		} {
-			c.PutBan.Contact, c.PutBan.Reason = contact, "spam"
-			if f := c.by.call("ban", c.PutBan); codeOf(f) != c.code {
-				t.Errorf("%s: %q", c.name, codeOf(f))
-			}
-		}
-		if f := agent.call("ban", protocol.PutBan{Contact: contact}); codeOf(f) != protocol.Invalid {
-			t.Errorf("without a reason: %q", codeOf(f))
-		}
-		if f := agent.call("bans", protocol.Page{}); codeOf(f) != protocol.Forbidden {
-			t.Errorf("an agent lists the bans: %q", codeOf(f))
-		}
-	})
-}
-
 // A start that is refused does not count.
 func TestABrowserBeginsOnlySoManyConversations(t *testing.T) {
 	inCentre(t, func(h *testCentre) {

@@ -1,20 +1,13 @@
 package gateway_test
 
 import (
-	"context"
 	"fmt"
-	"slices"
 	"strings"
 	"testing"
 	"testing/synctest"
 	"time"
 
-	"parley/actors"
-	"parley/engine/event"
 	"parley/engine/id"
-	"parley/engine/listing"
-	"parley/engine/msg/conv"
-	"parley/gateway"
 	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
 	"parley/service"
@@ -44,53 +37,6 @@ func TestACustomerIsFoundAndRenamed(t *testing.T) {
 			if f := agent.call("edit_contact", bad); f.Error == nil {
 				t.Errorf("%+v is accepted", bad)
 			}
-		}
-	})
-}
-
-// many is a backend with a list of 10,000 conversations, each of another customer, the newest first.
-type many struct{ gateway.Backend }
-
-func (many) Shards() uint16 { return id.DefaultShards }
-
-func (many) Query(_ context.Context, list actors.Query) []event.Message {
-	q := list.For(nil).(*listing.Query)
-	from := 0
-	if q.After != nil {
-		from = int(q.After.Rank) + 1
-	}
-	p := &listing.Page{Total: 10_000, Version: listing.FieldsVersion, Shards: make([]uint32, id.DefaultShards-1)}
-	for n := from; n < min(from+int(q.Limit), 10_000); n++ {
-		c := id.ID{14: byte(n >> 8), 15: byte(n), 0: 1}.Bytes()
-		p.Rows = append(p.Rows, &listing.Row{View: &conv.View{Id: c, Contact: c, Name: fmt.Sprintf("Customer %05d", n)}, Rank: int64(n)})
-	}
-	p.More = from+len(p.Rows) < 10_000
-	return []event.Message{p}
-}
-
-func TestTheOldestOf10000CustomersIsFound(t *testing.T) {
-	bubble(t, func(t *testing.T) {
-		n := gatewaytest.Start(t, gatewaytest.Options{})
-		r := newRigOn(t, many{n})
-		r.backend = n
-		find := func(query string) (names []string, requests int) {
-			q := protocol.FindContacts{Query: query}
-			for requests = 1; ; requests++ {
-				time.Sleep(time.Second)
-				page := must[protocol.ContactsOK](t, r.call(r.as(service.Agent), "contacts", q))
-				for _, c := range page.Contacts {
-					names = append(names, c.Name)
-				}
-				if q.After = page.Next; q.After == "" {
-					return names, requests
-				}
-			}
-		}
-		if names, requests := find("customer 09999"); !slices.Equal(names, []string{"Customer 09999"}) || requests > 6 {
-			t.Errorf("%d requests find %v", requests, names)
-		}
-		if names, _ := find("customer 0123"); len(names) != 10 {
-			t.Errorf("found %v", names)
 		}
 	})
 }

@@ -7,7 +7,6 @@ import (
 	"testing"
 	"time"
 
-	"parley/actors"
 	"parley/demo"
 	"parley/engine/event"
 	"parley/engine/id"
@@ -26,84 +25,6 @@ func exportedTexts(d protocol.CustomerData) (all []string) {
 		}
 	}
 	return all
-}
-
-func TestAnExportHasWhatIsStoredAboutACustomer(t *testing.T) {
-	withLists(t, func(r *rig) {
-		customer, agent, supervisor, admin := visitor(1), r.as(service.Agent), r.as(service.Supervisor), r.as(service.Administrator)
-		version := func() protocol.Expected { return protocol.Expected{Expect: r.backend.Config().Version} }
-		must[protocol.VersionOK](t, r.call(admin, "put_label", protocol.PutLabel{Label: protocol.Label{ID: id.Format(id.Label, id.ID{1: 1}), Name: "VIP"}, Expected: version()}))
-		must[protocol.VersionOK](t, r.call(admin, "put_attribute", protocol.PutAttribute{Attribute: protocol.Attribute{ID: id.Format(id.Attribute, id.ID{1: 1}), Key: "plan", Name: "Plan", Type: "text", Subject: "contact"}, Expected: version()}))
-		r.backend.Connect(gatewaytest.Ana)
-		must[protocol.StartOK](t, r.call(visitor(2), "start", protocol.Start{Text: "Somebody else"}))
-		conv := must[protocol.StartOK](t, r.call(customer, "start", protocol.Start{Text: "<script>alert(1)</script>", Name: "Anna", Email: "anna@example.org", Language: "de-AT"})).Conv
-		of := protocol.OfConv{Conv: conv}
-		must[protocol.Empty](t, r.call(agent, "pick", of))
-		contact := must[protocol.RowOK](t, r.call(agent, "view", of)).Row.Contact
-		for _, plan := range []string{"basic", "gold"} {
-			must[protocol.Empty](t, r.call(agent, "set_attributes", map[string]any{"contact": contact, "values": map[string]any{"plan": plan}}))
-		}
-		must[protocol.Empty](t, r.call(agent, "label", protocol.Relabel{Described: protocol.Described{Contact: contact}, Add: []string{"VIP"}}))
-		must[protocol.Empty](t, r.call(agent, "edit_contact", protocol.EditContact{Contact: contact, Name: "Anna Vogel"}))
-		must[protocol.SendOK](t, r.call(agent, "note", protocol.Send{Conv: conv, Text: "Ask @" + id.Format(id.Agent, gatewaytest.Bo)}))
-		for _, m := range [][2]string{{agent, "For another customer"}, {customer, "Taken back"}} {
-			sent := must[protocol.SendOK](t, r.call(m[0], "send", protocol.Send{Conv: conv, Text: m[1]}))
-			must[protocol.Empty](t, r.call(m[0], "delete_message", protocol.OfMessage{Conv: conv, Seq: sent.Seq}))
-		}
-		must[protocol.Empty](t, r.call(customer, "end", of))
-		must[protocol.Empty](t, r.call(customer, "rate", protocol.Rate{Conv: conv, Score: "good", Comment: "Thanks"}))
-		for _, reason := range []string{"spam", "insults"} {
-			time.Sleep(time.Second)
-			must[protocol.BanOK](t, r.call(supervisor, "ban", protocol.PutBan{Contact: contact, Reason: reason}))
-		}
-		must[protocol.Empty](t, r.call(supervisor, "delete", of))
-
-		d := must[protocol.CustomerData](t, r.call(supervisor, "export_contact", protocol.ExportContact{Contact: contact}))
-		c := d.Customer
-		if got := fmt.Sprintln(c.Name, c.Email, c.Labels, c.Attributes, c.EarlierNames, c.EarlierAttributes); got != "Anna Vogel anna@example.org [VIP] [{plan Plan gold}] [Anna] [{plan Plan basic}]\n" {
-			t.Errorf("the record: %s", got)
-		}
-		if len(d.Bans) != 2 || d.Bans[0].Reason != "spam" || d.Bans[0].EndedAt == 0 || d.Bans[1].EndedAt != 0 {
-			t.Errorf("bans: %+v", d.Bans)
-		}
-		if got := exportedTexts(d); !slices.Equal(got, []string{"customer: <script>alert(1)</script>", "agent: ", "customer: Taken back"}) {
-			t.Fatalf("messages: %q", got)
-		}
-		if one := d.Conversations[0]; one.DeletedAt == 0 || len(one.Ratings) != 1 || one.Ratings[0].Comment != "Thanks" {
-			t.Errorf("the conversation: %+v", one)
-		}
-		d = must[protocol.CustomerData](t, r.call(supervisor, "export_contact", protocol.ExportContact{Contact: contact, Notes: true}))
-		if got := exportedTexts(d); len(got) != 4 || got[1] != "agent: Ask @Bo" || got[2] != "agent: For another customer" {
-			t.Errorf("with notes: %q", got)
-		}
-
-		a := r.call(supervisor, "export_contact", protocol.ExportContact{Contact: contact, Format: "html"})
-		if page := string(a.body); !strings.Contains(page, `lang="de"`) || !strings.Contains(page, "&lt;script&gt;") || strings.Contains(page, "<script") ||
-			a.header.Get("Content-Disposition") != "attachment; filename="+contact+".html" {
-			t.Errorf("the page: %v\n%s", a.header, page)
-		}
-		var files []string
-		for _, e := range must[protocol.AuditOK](t, r.call(admin, "audit", protocol.Audit{Kind: "export"})).Entries {
-			files = append(files, e.By.Name+" "+strings.TrimPrefix(e.File, contact))
-		}
-		if slices.Sort(files); !slices.Equal(files, []string{"Sofia -notes.json", "Sofia .html", "Sofia .json"}) {
-			t.Errorf("the audit log has %q", files)
-		}
-
-		for _, bad := range []protocol.ExportContact{{}, {Contact: conv}, {Contact: contact, Format: "pdf"}, {Contact: contact, Language: "xx"}} {
-			if a := r.call(supervisor, "export_contact", bad); a.code() != protocol.Invalid {
-				t.Errorf("%+v: %s", bad, a.body)
-			}
-		}
-		if a := r.call(supervisor, "export_contact", protocol.ExportContact{Contact: id.Format(id.Contact, id.ID{1: 99})}); a.code() != protocol.NotFound {
-			t.Errorf("an unknown customer: %s", a.body)
-		}
-		r.backend.Fail(actors.ErrBusy)
-		if a := r.call(supervisor, "export_contact", protocol.ExportContact{Contact: contact}); a.code() != protocol.Busy {
-			t.Errorf("without an entry in the audit log: %s", a.body)
-		}
-		r.backend.Fail(nil)
-	})
 }
 
 // A card lists 200 conversations. The export has all, and counts those that are erased or that the supervisor may not read.
@@ -145,28 +66,6 @@ func TestAnExportSaysWhatItLeavesOut(t *testing.T) {
 	})
 }
 
-// The erasure of one customer removes the reasons of all bans from their log. The export of another customer still has the one that applies.
-func TestAnExportAfterAnErasure(t *testing.T) {
-	withLists(t, func(r *rig) {
-		supervisor := r.as(service.Supervisor)
-		var contacts []string
-		for n, name := range []string{"Anna", "Berta"} {
-			began := must[protocol.StartOK](t, r.call(visitor(byte(n)), "start", protocol.Start{Text: "I am " + name, Name: name}))
-			contacts = append(contacts, must[protocol.RowOK](t, r.call(supervisor, "view", protocol.OfConv{Conv: began.Conv})).Row.Contact)
-			must[protocol.BanOK](t, r.call(supervisor, "ban", protocol.PutBan{Contact: contacts[n], Reason: name + " sends spam"}))
-		}
-		must[protocol.Empty](t, r.call(supervisor, "erase", protocol.Erase{Contact: contacts[0]}))
-		time.Sleep(time.Minute)
-		a := r.call(supervisor, "export_contact", protocol.ExportContact{Contact: contacts[0], Notes: true})
-		if d := must[protocol.CustomerData](t, a); strings.Contains(string(a.body), "Anna") || d.Erased != 1 || len(d.Bans) != 1 {
-			t.Errorf("the erased customer: %s", a.body)
-		}
-		if d := must[protocol.CustomerData](t, r.call(supervisor, "export_contact", protocol.ExportContact{Contact: contacts[1]})); len(d.Bans) != 1 || d.Bans[0].Reason != "Berta sends spam" {
-			t.Errorf("the other one: %+v", d.Bans)
-		}
-	})
-}
-
 // Each record of the customer leads to the same export. A record whose merge was undone is another person's.
 func TestAnExportHasMergedRecordsAndThoseFromBeforeSigningIn(t *testing.T) {
 	inCentre(t, func(h *testCentre) {
@@ -195,33 +94,12 @@ func TestAnExportHasMergedRecordsAndThoseFromBeforeSigningIn(t *testing.T) {
 				t.Errorf("%s: %s", contact, a.body)
 			}
 		}
+		page := h.rest("export_contact", protocol.ExportContact{Contact: main, Format: "html"}, "", admin)
+		if page.header.Get("Content-Disposition") != "attachment; filename="+main+".html" || !strings.Contains(string(page.body), "<html") {
+			t.Errorf("the page: %v\n%s", page.header, page.body)
+		}
 		if f := agent.call("export_contact", protocol.ExportContact{Contact: main}); codeOf(f) != protocol.UnknownCommand {
 			t.Errorf("over the WebSocket: %+v", f)
-		}
-	})
-}
-
-func TestAnExportLacksTheNameAndAddressOfAMergeThatWasUndone(t *testing.T) {
-	inCentre(t, func(h *testCentre) {
-		inbox, agent := id.Format(id.Inbox, demo.OpenInbox), h.agent(0)
-		ann, _ := h.hello(protocol.Hello{Inbox: inbox, Secret: gatewaytest.Secret(200)})
-		zofia, _ := h.hello(protocol.Hello{Inbox: inbox, Secret: gatewaytest.Secret(201)})
-		first := protocol.OfConv{Conv: done[protocol.StartOK](ann, "start", protocol.Start{Text: "First", Name: "Ann", Email: "ann@example.org"}).Conv}
-		other := protocol.OfConv{Conv: done[protocol.StartOK](zofia, "start", protocol.Start{Text: "Other", Name: "Zofia", Email: "zofia@example.org"}).Conv}
-		done[protocol.Empty](agent, "pick", first)
-		done[protocol.Empty](agent, "pick", other)
-		main, merged := agent.row(first.Conv).Contact, agent.row(other.Conv).Contact
-		done[protocol.Empty](agent, "merge_contacts", protocol.MergeContacts{Contact: main, With: merged, Name: true, Email: true})
-		done[protocol.Empty](ann, "end", first)
-		h.pass(time.Second)
-		done[protocol.StartOK](ann, "start", protocol.Start{Text: "Second"})
-		done[protocol.Empty](agent, "separate_contacts", protocol.SeparateContacts{Contact: main, From: merged})
-		h.pass(time.Second)
-
-		a := h.rest("export_contact", protocol.ExportContact{Contact: main}, "", "Bearer "+h.token(3))
-		all := must[protocol.CustomerData](t, a).Conversations
-		if len(all) != 2 || all[0].Name != "Ann" || all[0].Email != "ann@example.org" || strings.Contains(strings.ToLower(string(a.body)), "zofia") {
-			t.Errorf("%s", a.body)
 		}
 	})
 }

@@ -3,27 +3,32 @@ package gateway_test
 import (
 	"net/http"
 	"net/http/httptest"
+	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"parley/demo"
-	"parley/engine/centre"
 	"parley/engine/id"
+	"parley/gateway/protocol"
 )
 
 // The place and colour of the launcher come with the module for which the loader waits. Links and logos that could run a script are refused.
 func TestAppearanceOfAnInbox(t *testing.T) {
-	atDesk(t, func(d *settingsClient) {
+	inCentre(t, func(h *testCentre) {
+		admin := "Bearer " + h.token(3)
 		key := id.Format(id.Inbox, demo.OpenInbox)
 		module := func(query string) string {
 			w := httptest.NewRecorder()
-			d.gateway.ServeHTTP(w, httptest.NewRequest(http.MethodGet, "http://parley.test/widget-page.js?key="+key+query, nil))
+			h.gateway.ServeHTTP(w, httptest.NewRequest(http.MethodGet, "http://parley.test/widget-page.js?key="+key+query, nil))
 			return w.Body.String()
 		}
 		put := func(name string, value any) int {
-			inbox := d.read(&centre.Inboxes, key)
+			h.pass(time.Second) // the number of commands per second is limited
+			all := must[struct{ Inboxes []map[string]any }](t, h.rest("config", protocol.Empty{}, "", admin)).Inboxes
+			inbox := all[slices.IndexFunc(all, func(i map[string]any) bool { return i["id"] == key })]
 			inbox[name] = value
-			return d.put("inbox", inbox).status
+			return h.rest("put_inbox", inbox, "", admin).status
 		}
 		if status := put("brand", ""); status != http.StatusOK {
 			t.Fatalf("no colour is refused: %d", status)

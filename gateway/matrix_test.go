@@ -346,36 +346,6 @@ func TestWhoMayDoWhatOverREST(t *testing.T) {
 	})
 }
 
-// Only supervisors and administrators get login names, because they help to guess passwords.
-func TestLoginNamesAreForThoseWhoNeedThem(t *testing.T) {
-	bubble(t, func(t *testing.T) {
-		r := newRig(t)
-		for role, told := range map[service.Role]bool{service.Agent: false, service.Supervisor: true, service.Administrator: true} {
-			for _, a := range must[protocol.ConfigOK](t, r.call(r.as(role), "config", protocol.Empty{})).Agents {
-				if a.Name == "" || told != (a.Login != "") {
-					t.Errorf("%s is told %+v", role, a)
-				}
-			}
-		}
-	})
-}
-
-// Agents cannot choose offline as their presence. They become offline by signing out.
-func TestOfflineIsNotChosen(t *testing.T) {
-	bubble(t, func(t *testing.T) {
-		r := newRig(t)
-		asked := r.backend.Asked()
-		for _, state := range []string{"offline", "", "dnd"} {
-			if a := r.call(r.as(service.Agent), "presence", protocol.SetPresence{State: state}); a.code() != protocol.Invalid {
-				t.Errorf("%q: %s", state, a.body)
-			}
-		}
-		if r.backend.Asked() != asked {
-			t.Error("something reached an entity")
-		}
-	})
-}
-
 // An agent can set only their own password, whatever the body contains.
 func TestAnObjectIsCheckedToo(t *testing.T) {
 	bubble(t, func(t *testing.T) {

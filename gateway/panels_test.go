@@ -109,49 +109,6 @@ func TestF88APanelLearnsOnlyWhatIsProvenAsVerified(t *testing.T) {
 	})
 }
 
-func TestF88APressIsSentOnceAndRecorded(t *testing.T) {
-	inCentreWith(t, true, func(h *testCentre) {
-		admin, agent := h.agent(3), h.agent(0)
-		shop := h.panel(admin, "shop", refundable)
-		_, conv := h.talk()
-		_, other := h.talk()
-		of := protocol.OfPanel{ID: shop.ID, Conv: conv}
-		button := done[protocol.PanelOK](agent, "panel", of).Sections[0].Buttons[0]
-		press := protocol.PressPanelButton{OfPanel: of, Button: button.ID, Value: button.Value, Token: button.Token}
-		shop.take()
-
-		changed, elsewhere := press, press
-		changed.Value, elsewhere.Conv = "1043", other
-		for what, f := range map[string]frame{"another value": agent.call("press_panel_button", changed),
-			"another conversation": agent.call("press_panel_button", elsewhere), "another agent": admin.call("press_panel_button", press)} {
-			if codeOf(f) != protocol.Invalid || len(shop.take()) > 0 {
-				t.Errorf("%s: %+v", what, f)
-			}
-		}
-
-		key := h.key()
-		if f := agent.callKey(key, "press_panel_button", press); !strings.Contains(string(f.OK), "Order 1042 is refunded.") {
-			t.Errorf("the press: %s %v", f.OK, f.Error)
-		}
-		if f := h.agent(0).callKey(key, "press_panel_button", press); !strings.Contains(string(f.OK), `"repeated":true`) {
-			t.Errorf("its repetition: %s %v", f.OK, f.Error)
-		}
-		done[protocol.PanelOK](agent, "press_panel_button", press)
-		var types []string
-		for _, r := range shop.take() {
-			types = append(types, r.Type)
-		}
-		if got := strings.Join(types, " "); got != "panel.button_pressed panel.requested panel.button_pressed" {
-			t.Errorf("requests: %s", got)
-		}
-		time.Sleep(time.Second) // the index follows the log
-		log := done[protocol.AuditOK](admin, "audit", protocol.Audit{Kind: "panel"}).Entries
-		if len(log) != 2 || log[0].Button != "refund" || log[0].Conv != conv || log[0].Object.Name != "shop" || log[0].By.Name != demo.People[0].Name {
-			t.Errorf("audit log: %+v", log)
-		}
-	})
-}
-
 func TestF88ASlowPanelDelaysNothing(t *testing.T) {
 	inCentre(t, func(h *testCentre) {
 		agent := h.agent(3)
@@ -170,79 +127,6 @@ func TestF88ASlowPanelDelaysNothing(t *testing.T) {
 		}
 		if f := agent.until(func(f frame) bool { return f.Re == 1000 }); codeOf(f) != protocol.PanelFailed || !strings.Contains(f.Error.Message, "no answer in time") {
 			t.Errorf("after %v: %v", time.Since(began), f.Error)
-		}
-	})
-}
-
-func TestF88BrokenPanelsAreExplained(t *testing.T) {
-	inCentre(t, func(h *testCentre) {
-		admin := h.agent(3)
-		_, conv := h.talk()
-		for name, c := range map[string]struct {
-			status     int
-			body, want string
-		}{
-			"error":    {500, "a secret trace", "the answer has the status 500"},
-			"redirect": {302, "", "the answer has the status 302"},
-			"huge":     {200, strings.Repeat(" ", 1<<20), "the answer is larger than 16 KiB"},
-			"page":     {200, "<html>", "the answer is not a JSON object"},
-		} {
-			p := h.panel(admin, name, func(w http.ResponseWriter, _ *http.Request, _ *protocol.PanelRequest) {
-				w.Header().Set("Location", "/elsewhere")
-				w.WriteHeader(c.status)
-				fmt.Fprint(w, c.body)
-			})
-			if f := admin.call("panel", protocol.OfPanel{ID: p.ID, Conv: conv}); codeOf(f) != protocol.PanelFailed || f.Error.Details["reason"] != c.want {
-				t.Errorf("%s: %v", name, f.Error)
-			}
-		}
-	})
-}
-
-func TestF88WhereAPanelIsShown(t *testing.T) {
-	inCentre(t, func(h *testCentre) {
-		admin := h.agent(3)
-		shop := h.panel(admin, "shop", refundable)
-		_, conv := h.talk()
-		of, put := protocol.OfPanel{ID: shop.ID, Conv: conv}, done[protocol.PanelsOK](admin, "panels", protocol.Empty{}).Panels[0]
-		if config := h.agent(0).call("config", protocol.Empty{}); !strings.Contains(string(config.OK), shop.ID) || strings.Contains(string(config.OK), put.URL) {
-			t.Errorf("an agent's configuration: %s", config.OK)
-		}
-		var otherQueue, otherInbox string
-		config, row := done[protocol.ConfigOK](admin, "config", protocol.Empty{}), admin.row(conv)
-		for _, i := range config.Inboxes {
-			if i.ID != row.Inbox {
-				otherInbox = i.ID
-			}
-		}
-		for _, q := range config.Queues {
-			if q.ID != row.Queue.ID {
-				otherQueue = q.ID
-			}
-		}
-		key := done[protocol.CreateAPIKeyOK](admin, "create_api_key", protocol.CreateAPIKey{Name: "Other", Role: "agent", Queues: []string{otherQueue}})
-		if a := h.rest("panel", of, "", "Bearer "+key.Token); a.code() != protocol.NotFound {
-			t.Errorf("for somebody who may not read the conversation: %s", a.body)
-		}
-		for what, change := range map[string]func(*protocol.Panel){
-			"disabled":         func(p *protocol.Panel) { p.Disabled = true },
-			"of another inbox": func(p *protocol.Panel) { p.Inboxes = []string{otherInbox} },
-		} {
-			p := put
-			change(&p)
-			done[protocol.Credentials](admin, "put_panel", p)
-			if f := admin.call("panel", of); codeOf(f) != protocol.NotFound {
-				t.Errorf("%s: %+v", what, f)
-			}
-		}
-		if got := shop.take(); len(got) > 0 {
-			t.Errorf("requests: %+v", got)
-		}
-		for what, p := range map[string]protocol.Panel{"no URL": {Name: "a"}, "no name": {URL: put.URL}, "not HTTP": {Name: "a", URL: "ftp://shop.test"},
-			"an unknown inbox": {Name: "a", URL: put.URL, Inboxes: []string{id.Format(id.Inbox, id.ID{1: 1})}}} {
-			if f := admin.call("put_panel", p); f.Error == nil {
-				t.Errorf("%s is accepted", what)
-			}
 		}
 	})
 }

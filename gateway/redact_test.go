@@ -2,6 +2,7 @@ package gateway_test
 
 import (
 	"encoding/json"
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
@@ -88,9 +89,7 @@ func TestAKeyDoesNotDependOnMaskedDigits(t *testing.T) {
 func TestAPartOfAStoredMessageIsMasked(t *testing.T) {
 	inCentreWith(t, true, func(h *testCentre) {
 		admin, ana, boss := h.agent(3), h.agent(0), h.agent(2)
-		stream, r := h.streamReader(admin), &rig{t: t, backend: h.node}
-		stream.body.Types = []string{"message.created", "message.redacted"}
-		stream.all("")
+		h.pass(time.Second) // the feeds begin
 		customer, conv := h.talk()
 		done[any](ana, "pick", protocol.OfConv{Conv: conv})
 		seq := done[protocol.SendOK](ana, "send", protocol.Send{Conv: conv, Text: "👋 Use hunter now", OriginalText: "hunter jetzt"}).Seq
@@ -118,7 +117,7 @@ func TestAPartOfAStoredMessageIsMasked(t *testing.T) {
 			t.Fatal(code)
 		}
 		c, _ := id.Parse(id.Conversation, conv)
-		if r.keeps(convRef(c), "hunter") {
+		if h.node.Keeps(convRef(c), "hunter") {
 			t.Error("the conversation has the text")
 		}
 		var told protocol.PublicRedacted
@@ -128,7 +127,14 @@ func TestAPartOfAStoredMessageIsMasked(t *testing.T) {
 		}
 		h.pass(10 * time.Second)
 		const want = "👋 Use ▇▇▇▇▇▇ now"
-		stream.expect(conv, "Hello", want, "message.redacted")
+		type streamEvent struct {
+			Type string
+			Data struct{ Text string }
+		}
+		stream := done[struct{ Events []streamEvent }](admin, "events", protocol.ReadEvents{Types: []string{"message.created", "message.redacted"}})
+		if got := fmt.Sprint(stream.Events); got != "[{message.created {Hello}} {message.created {"+want+"}} {message.redacted {}}]" {
+			t.Errorf("the event stream has %s", got)
+		}
 		if last := done[protocol.ListOK](ana, "list", protocol.List{}).Rows[0].Last; last.Text != want {
 			t.Errorf("the list has %+v", last)
 		}
@@ -141,7 +147,7 @@ func TestAPartOfAStoredMessageIsMasked(t *testing.T) {
 		}
 
 		done[any](admin, "erase", protocol.OfConv{Conv: conv})
-		if h.pass(10 * time.Second); r.keeps(convRef(c), "jetzt") {
+		if h.pass(10 * time.Second); h.node.Keeps(convRef(c), "jetzt") {
 			t.Error("an erasure has left the rest of the message")
 		}
 	})

@@ -4,7 +4,9 @@ import (
 	"context"
 	"net/http"
 	"strings"
+	"sync/atomic"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"parley/demo"
@@ -71,14 +73,22 @@ func TestAnOpenPageStaysSignedIn(t *testing.T) {
 
 // Commands over REST count as use of a session. A session that is not used for twelve hours ends.
 func TestAnUnusedSessionEnds(t *testing.T) {
-	inCentre(t, func(h *testCentre) {
-		bearer := "Bearer " + h.token(0)
+	bubble(t, func(t *testing.T) {
+		var skipped atomic.Int64 // hours of idle timers would take seconds
+		now := func() time.Time { return time.Now().Add(time.Duration(skipped.Load())) }
+		r := newRigOn(t, gatewaytest.Start(t, gatewaytest.Options{Now: now}), func(o *gateway.Options) { o.Now = now })
+		link, err := r.gateway.IssueLink(t.Context(), gatewaytest.Ana, time.Hour, false)
+		if err != nil {
+			t.Fatal(err)
+		}
+		bearer := "Bearer " + must[protocol.TokenOK](t, r.call("", "redeem", protocol.Redeem{Link: link})).Token
 		for _, tt := range []struct {
 			after time.Duration
 			want  int
 		}{{11 * time.Hour, 200}, {11 * time.Hour, 200}, {12 * time.Hour, 401}} {
-			h.pass(tt.after)
-			if code := h.rest("push_key", protocol.Empty{}, "", bearer).status; code != tt.want {
+			synctest.Wait() // for the renewal
+			skipped.Add(int64(tt.after))
+			if code := r.callKey(bearer, "", "config", protocol.Empty{}).status; code != tt.want {
 				t.Fatalf("%v later: %d, want %d", tt.after, code, tt.want)
 			}
 		}

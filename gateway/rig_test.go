@@ -13,7 +13,9 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus"
 
+	"parley/engine/event"
 	"parley/engine/id"
+	"parley/engine/msg/cfg"
 	"parley/gateway"
 	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
@@ -154,3 +156,23 @@ func must[T any](t *testing.T, a answer) T {
 	}
 	return v
 }
+
+// withLists runs a test in a bubble on a node with the index of conversations.
+func withLists(t *testing.T, f func(r *rig)) {
+	t.Helper()
+	bubble(t, func(t *testing.T) { f(newRigWithLists(t)) })
+}
+
+func newRigWithLists(t *testing.T) *rig {
+	t.Helper()
+	n := gatewaytest.Start(t, gatewaytest.Options{Lists: true})
+	r := newRigOn(t, n)
+	r.backend = n
+	return r
+}
+
+func (r *rig) configure(c *cfg.Command) {
+	r.backend.Do(event.Author{Kind: event.Actor_OPERATOR}, id.Ref{Kind: id.Org}, c)
+}
+
+func convRef(c id.ID) id.Ref { return id.Ref{Kind: id.Conversation, ID: c} }

@@ -284,64 +284,6 @@ func TestScopesApplyToOpenSessions(t *testing.T) {
 	})
 }
 
-func TestNobodyGrantsMoreThanTheyHave(t *testing.T) {
-	withRoleHolder(t, func(p *roleHolder) {
-		role := func(name, base string, permissions ...string) protocol.RoleConfig {
-			return protocol.RoleConfig{Name: name, Base: base, Scope: "all", Permissions: &permissions}
-		}
-		p.give(role("Personnel", "administrator", "agent.manage", "api_key.manage", "conversation.note"))
-		key := must[protocol.CreateAPIKeyOK](p.t, p.as(p.admin, "create_api_key", protocol.CreateAPIKey{Name: "Personnel", Role: "administrator",
-			Permissions: append([]string{"config.read", "contact.read", "conversation.read"}, *p.role.Permissions...)}))
-		auditor := must[protocol.VersionOK](p.t, p.as(p.admin, "put_role", p.options().Templates[0])).ID
-		boss := id.Format(id.Agent, demo.People[3].ID)
-		wider, emptied := role("Personnel", "administrator", "agent.manage", "audit.read"), role("Auditor", "administrator", "conversation.note")
-		wider.ID, emptied.ID = p.role.ID, auditor
-		for name, bearer := range map[string]string{"person": p.bearer, "key": "Bearer " + key.Token} {
-			less := must[protocol.VersionOK](p.t, p.as(bearer, "put_role", role(name, "agent", "conversation.note"))).ID
-			hired := must[protocol.VersionOK](p.t, p.as(bearer, "put_agent", protocol.AgentConfig{Name: name, Login: name, Role: "agent", CustomRole: &less})).ID
-			must[protocol.VersionOK](p.t, p.as(bearer, "put_agent", protocol.AgentConfig{ID: hired, Name: "Renamed", Login: name, Role: "agent"}))
-			must[protocol.LinkOK](p.t, p.as(bearer, "issue_link", protocol.IssueLink{Agent: hired}))
-			for _, c := range []protocol.ConfigChange{
-				change("put_role", role("More", "agent", "conversation.reply")), change("put_role", wider), change("put_role", emptied),
-				change("put_agent", protocol.AgentConfig{Name: "New", Login: "new", Role: "supervisor"}),
-				change("put_agent", protocol.AgentConfig{ID: hired, Name: name, Login: name, Role: "agent", CustomRole: new("")}),
-				change("put_agent", protocol.AgentConfig{Name: "New", Login: "new", Role: "administrator", CustomRole: &auditor}),
-				change("put_agent", protocol.AgentConfig{ID: p.self, Name: "Rita", Login: "rita", Role: "administrator", CustomRole: new("")}),
-				change("put_agent", protocol.AgentConfig{ID: boss, Name: "Boss", Login: "boss", Role: "agent", CustomRole: &less}),
-				change("issue_link", protocol.IssueLink{Agent: boss}), change("invite_agent", protocol.IssueLink{Agent: boss}),
-				change("set_password", protocol.SetPassword{Agent: boss, Password: "a long enough password"}),
-				change("create_api_key", protocol.CreateAPIKey{Name: "More", Role: "agent"}),
-			} {
-				if a := p.as(bearer, c.Cmd, c.Body); a.code() != protocol.Forbidden || a.detail("permission") == nil {
-					p.t.Errorf("%s %s by a %s: %s", c.Cmd, c.Body, name, a.body)
-				}
-			}
-		}
-	})
-}
-
-func TestAKeyProvisionsAgentsWithoutEnteringTheirAccounts(t *testing.T) {
-	withRoleHolder(t, func(p *roleHolder) {
-		key := "Bearer " + must[protocol.CreateAPIKeyOK](p.t, p.as(p.admin, "create_api_key",
-			protocol.CreateAPIKey{Name: "Personnel", Role: "administrator", Permissions: []string{"agent.manage"}})).Token
-		tom := must[protocol.VersionOK](p.t, p.as(key, "put_agent", []byte(`{"name":"Tom","login":"tom","role":"agent","email":"tom@shop.example"}`))).ID
-		for _, c := range []struct{ fields, want string }{
-			{`"login":"tom","role":"agent","email":"other@shop.example"`, protocol.Forbidden},
-			{`"login":"other","role":"agent"`, protocol.Forbidden},
-			{`"login":"tom","role":"supervisor"`, protocol.Forbidden},
-			{`"login":"tom","role":"agent","email":"tom@shop.example","deactivated":true`, ""},
-			{`"login":"tom","role":"agent"`, ""},
-		} {
-			if a := p.as(key, "put_agent", []byte(`{"id":"`+tom+`","name":"Tom Weber",`+c.fields+`}`)); a.code() != c.want {
-				p.t.Errorf("%s: %s", c.fields, a.body)
-			}
-		}
-		if a := p.as(key, "issue_link", protocol.IssueLink{Agent: tom}); a.code() != protocol.Forbidden {
-			p.t.Errorf("a link: %s", a.body)
-		}
-	})
-}
-
 func TestARoleThatCannotReplyHasNoConversations(t *testing.T) {
 	withRoleHolder(t, func(p *roleHolder) {
 		colleague := newReader(p.testCentre, 5)
@@ -453,35 +395,6 @@ func TestNotificationsAreMasked(t *testing.T) {
 		if got := phone.heard(); !slices.ContainsFunc(got, func(n pushed) bool { return n.Body == "Zoe •••: Hello" }) ||
 			!slices.ContainsFunc(got, func(n pushed) bool { return n.Title == "Zoe •••" }) {
 			p.t.Errorf("the phone got %+v", got)
-		}
-	})
-}
-
-func TestInvalidRoles(t *testing.T) {
-	withRoleHolder(t, func(p *roleHolder) {
-		p.give(p.options().Templates[1])
-		old := must[protocol.VersionOK](p.t, p.as(p.admin, "put_role", protocol.RoleConfig{Name: "Old", Base: "agent", Scope: "own", Archived: new(true)})).ID
-		auditor := must[protocol.VersionOK](p.t, p.as(p.admin, "put_role", p.options().Templates[0])).ID
-		ids := strings.NewReplacer("ROLE", p.role.ID, "OLD", old, "AUDITOR", auditor, "SELF", p.self, "BOSS", id.Format(id.Agent, demo.People[3].ID))
-		for _, c := range []struct{ cmd, body, want string }{
-			{"put_role", `"base":"agent","scope":"own","permissions":["fly"]`, "no permission"},
-			{"put_role", `"base":"agent","scope":"own","permissions":["report.read"]`, "needs the base supervisor"},
-			{"put_role", `"base":"supervisor","scope":"team","permissions":["queue.manage"]`, "needs the scope"},
-			{"put_role", `"base":"administrator","scope":"all","permissions":["integration.manage"]`, "needs conversation.reply"},
-			{"put_role", `"base":"administrator","scope":"queues"`, "role_scope"},
-			{"put_role", `"id":"ROLE","base":"agent","scope":"own","permissions":["panel.use"]`, "would reveal"},
-			{"put_role", `"id":"ROLE","base":"supervisor","scope":"own"`, "role_base"},
-			{"put_agent", `"id":"SELF","login":"rita","role":"supervisor"`, "role_base"},
-			{"put_agent", `"login":"new","role":"agent","custom_role":"OLD"`, "unknown_reference"},
-			{"put_agent", `"id":"BOSS","login":"boss","role":"administrator","custom_role":"AUDITOR"`, "last_administrator"},
-		} {
-			if a := p.as(p.admin, c.cmd, []byte(`{"name":"New",`+ids.Replace(c.body)+`}`)); !strings.Contains(string(a.body), c.want) {
-				p.t.Errorf("%s %s: %s", c.cmd, c.body, a.body)
-			}
-		}
-		log := string(p.as(p.admin, "audit", protocol.Audit{Kind: "rights"}).body)
-		if !strings.Contains(log, `"mask_contacts"`) || !strings.Contains(log, `"custom_role"`) {
-			p.t.Errorf("the audit log: %s", log)
 		}
 	})
 }

@@ -6,6 +6,7 @@ import (
 	"encoding/base64"
 	"encoding/hex"
 	"fmt"
+	"strings"
 	"sync"
 	"time"
 
@@ -146,6 +147,21 @@ func (n *Node) Conversation(c id.ID) *conv.View {
 		return &conv.View{}
 	}
 	return v.(*conv.View)
+}
+
+// Keeps reports whether the state or an event of an entity contains a text.
+func (n *Node) Keeps(ref id.Ref, text string) bool {
+	n.t.Helper()
+	view, err := n.Node.View(context.Background(), ref)
+	events, herr := n.Node.History(context.Background(), actors.History{Target: ref, Limit: 1000})
+	if err != nil || herr != nil {
+		n.t.Fatalf("%s: %v, %v", ref, err, herr)
+	}
+	all := fmt.Sprint(view)
+	for _, e := range events {
+		all += fmt.Sprint(e.Body)
+	}
+	return strings.Contains(all, text)
 }
 
 // Converse sends a command to a conversation and returns the seq of what it changed.

@@ -1,7 +1,6 @@
-package gateway_test
+package conversations_test
 
 import (
-	"net/http"
 	"slices"
 	"strings"
 	"testing"
@@ -11,6 +10,7 @@ import (
 	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
 	"parley/service"
+	. "parley/service/internal/servicetest"
 )
 
 func canned(short, text, scope string) protocol.PutAnswer {
@@ -22,10 +22,10 @@ func canned(short, text, scope string) protocol.PutAnswer {
 }
 
 // shorts lists what a role finds, with a star behind what it may change.
-func (r *rig) shorts(role service.Role, f protocol.FindAnswers) string {
-	r.t.Helper()
+func shorts(r *Centre, role service.Role, f protocol.FindAnswers) string {
+	r.T.Helper()
 	var all []string
-	for _, a := range must[protocol.AnswersOK](r.t.(*testing.T), r.call(r.as(role), "answers", f)).Answers {
+	for _, a := range Do[protocol.AnswersOK](r.As(role), "answers", f).Answers {
 		if a.Editing {
 			a.Short += "*"
 		}
@@ -36,13 +36,12 @@ func (r *rig) shorts(role service.Role, f protocol.FindAnswers) string {
 
 // Each role and scope: who may write a canned response, and who finds it.
 func TestWhoMayWriteCannedResponses(t *testing.T) {
-	bubble(t, func(t *testing.T) {
-		r := newRig(t)
+	Run(t, func(t *testing.T, r *Centre) {
 		for role, may := range map[service.Role]string{service.Agent: "own", service.Supervisor: "own queue", service.Administrator: "own queue everyone"} {
 			for _, scope := range []string{"own", "queue", "everyone"} {
-				a := r.call(r.as(role), "put_answer", canned(role.String()+"-"+scope, "Hello", scope))
-				if want := strings.Contains(may, scope); want != (a.status == http.StatusOK) || !want && a.code() != protocol.Forbidden {
-					t.Errorf("%s, %s: %d %s", role, scope, a.status, a.body)
+				a := r.As(role).Call("put_answer", canned(role.String()+"-"+scope, "Hello", scope))
+				if want := strings.Contains(may, scope); want != (a.Error == nil) || !want && a.Code() != protocol.Forbidden {
+					t.Errorf("%s, %s: %s", role, scope, a.Body)
 				}
 			}
 		}
@@ -51,7 +50,7 @@ func TestWhoMayWriteCannedResponses(t *testing.T) {
 			service.Supervisor:    "administrator-everyone administrator-queue* supervisor-own* supervisor-queue*",
 			service.Administrator: "administrator-everyone* administrator-own* administrator-queue* supervisor-queue*",
 		} {
-			if got := r.shorts(role, protocol.FindAnswers{Sort: "short"}); got != want {
+			if got := shorts(r, role, protocol.FindAnswers{Sort: "short"}); got != want {
 				t.Errorf("%s finds %s", role, got)
 			}
 		}
@@ -59,43 +58,42 @@ func TestWhoMayWriteCannedResponses(t *testing.T) {
 }
 
 func TestCannedResponses(t *testing.T) {
-	bubble(t, func(t *testing.T) {
-		r := newRig(t)
-		boss := r.as(service.Administrator)
-		hi := must[protocol.OfAnswer](t, r.call(boss, "put_answer", canned("/hi", "Hello {{customer.name|there}}", "own"))).Answer
-		a := r.call(boss, "put_answer", canned("HI", "Hello", "own"))
-		if a.code() != "short_taken" || !strings.Contains(string(a.body), "Another response has the short name HI.") {
-			t.Errorf("a name that is taken: %s", a.body)
+	Run(t, func(t *testing.T, r *Centre) {
+		boss := r.As(service.Administrator)
+		hi := Do[protocol.OfAnswer](boss, "put_answer", canned("/hi", "Hello {{customer.name|there}}", "own")).Answer
+		a := boss.Call("put_answer", canned("HI", "Hello", "own"))
+		if a.Code() != "short_taken" || !strings.Contains(string(a.Body), "Another response has the short name HI.") {
+			t.Errorf("a name that is taken: %s", a.Body)
 		}
 		moved := canned("hi", "Hello", "everyone")
 		moved.Actions = []protocol.Action{{Do: "assign", Value: id.Format(id.Agent, gatewaytest.Ana)}, {Do: "set_status", Value: "pending"}, {Do: "transfer", Value: id.Format(id.Queue, gatewaytest.Queue)}, {Do: "set_priority", Value: "high"}}
 		moved.Answer = hi
-		now := must[protocol.OfAnswer](t, r.call(boss, "put_answer", moved)).Answer
-		read := must[protocol.AnswersOK](t, r.call(boss, "answers", protocol.FindAnswers{})).Answers
+		now := Do[protocol.OfAnswer](boss, "put_answer", moved).Answer
+		read := Do[protocol.AnswersOK](boss, "answers", protocol.FindAnswers{}).Answers
 		if len(read) != 1 || !slices.Equal(read[0].Actions, moved.Actions) {
 			t.Errorf("the actions: %+v", read)
 		}
-		if got := r.shorts(service.Administrator, protocol.FindAnswers{}); got != "hi*" || now == hi {
+		if got := shorts(r, service.Administrator, protocol.FindAnswers{}); got != "hi*" || now == hi {
 			t.Errorf("after it went from own to everyone: %s", got)
 		}
 		in := protocol.ImportAnswers{AnswerScope: protocol.AnswerScope{Scope: "everyone"}, Answers: []protocol.CannedText{{Short: "hi", Text: "Good day"}, {Short: "bye", Text: "Good bye"}}}
-		if got := must[protocol.ImportedOK](t, r.call(boss, "import_answers", in)); got != (protocol.ImportedOK{Added: 1, Changed: 1}) {
+		if got := Do[protocol.ImportedOK](boss, "import_answers", in); got != (protocol.ImportedOK{Added: 1, Changed: 1}) {
 			t.Errorf("imported %+v", got)
 		}
-		page := must[protocol.AnswersOK](t, r.call(boss, "answers", protocol.FindAnswers{Limit: 1}))
+		page := Do[protocol.AnswersOK](boss, "answers", protocol.FindAnswers{Limit: 1})
 		if len(page.Answers) != 1 || !page.More {
 			t.Fatalf("%+v", page)
 		}
-		if got := r.shorts(service.Agent, protocol.FindAnswers{After: page.Answers[0].Cursor}); got != "hi" {
+		if got := shorts(r, service.Agent, protocol.FindAnswers{After: page.Answers[0].Cursor}); got != "hi" {
 			t.Errorf("the next page: %s", got)
 		}
-		must[protocol.Empty](t, r.call(boss, "delete_answer", protocol.OfAnswer{Answer: now}))
-		if got := r.shorts(service.Agent, protocol.FindAnswers{}); got != "bye" {
+		Do[protocol.Empty](boss, "delete_answer", protocol.OfAnswer{Answer: now})
+		if got := shorts(r, service.Agent, protocol.FindAnswers{}); got != "bye" {
 			t.Errorf("after it was deleted: %s", got)
 		}
 		for _, b := range []any{protocol.FindAnswers{Limit: 201}, protocol.FindAnswers{Sort: "x"}, protocol.FindAnswers{After: "x"}, protocol.FindAnswers{Query: strings.Repeat("x", 201)}} {
-			if a := r.call(boss, "answers", b); a.code() != protocol.Invalid {
-				t.Errorf("%+v: %s", b, a.body)
+			if a := boss.Call("answers", b); a.Code() != protocol.Invalid {
+				t.Errorf("%+v: %s", b, a.Body)
 			}
 		}
 	})
@@ -103,30 +101,29 @@ func TestCannedResponses(t *testing.T) {
 
 // A message that came from a canned response counts, and customers do not learn of it.
 func TestUsesAreCounted(t *testing.T) {
-	bubble(t, func(t *testing.T) {
-		r := newRig(t)
-		r.backend.Connect(gatewaytest.Ana)
-		c := must[protocol.StartOK](t, r.call(visitor(1), "start", protocol.Start{Text: "Hello"})).Conv
+	Run(t, func(t *testing.T, r *Centre) {
+		r.Node.Connect(gatewaytest.Ana)
+		c := Do[protocol.StartOK](r.Visitor(1), "start", protocol.Start{Text: "Hello"}).Conv
 		conversation, _ := id.Parse(id.Conversation, c)
-		r.backend.Assign(conversation, gatewaytest.Ana)
-		time.Sleep(time.Second)
-		ana, boss := r.as(service.Agent), r.as(service.Administrator)
-		must[protocol.OfAnswer](t, r.call(ana, "put_answer", canned("a", "Never used", "own")))
-		own := must[protocol.OfAnswer](t, r.call(ana, "put_answer", canned("own", "Hello", "own"))).Answer
-		shared := must[protocol.OfAnswer](t, r.call(boss, "put_answer", canned("shared", "Hello", "everyone"))).Answer
+		r.Node.Assign(conversation, gatewaytest.Ana)
+		r.Pass(time.Second)
+		ana, boss := r.As(service.Agent), r.As(service.Administrator)
+		Do[protocol.OfAnswer](ana, "put_answer", canned("a", "Never used", "own"))
+		own := Do[protocol.OfAnswer](ana, "put_answer", canned("own", "Hello", "own")).Answer
+		shared := Do[protocol.OfAnswer](boss, "put_answer", canned("shared", "Hello", "everyone")).Answer
 		for _, answer := range []string{shared, own, shared} {
-			must[protocol.SendOK](t, r.call(ana, "send", protocol.Send{Conv: c, Text: "Hello", Answer: answer}))
+			Do[protocol.SendOK](ana, "send", protocol.Send{Conv: c, Text: "Hello", Answer: answer})
 		}
-		time.Sleep(time.Minute)
-		if got := r.shorts(service.Agent, protocol.FindAnswers{}); got != "shared own* a*" {
+		r.Pass(time.Minute)
+		if got := shorts(r, service.Agent, protocol.FindAnswers{}); got != "shared own* a*" {
 			t.Errorf("most used first: %s", got)
 		}
-		history := r.call(visitor(1), "history", protocol.History{Conv: c})
-		if history.status != http.StatusOK || strings.Contains(string(history.body), "ans_") {
-			t.Errorf("the customer reads %s", history.body)
+		history := r.Visitor(1).Call("history", protocol.History{Conv: c})
+		if history.Error != nil || strings.Contains(string(history.Body), "ans_") {
+			t.Errorf("the customer reads %s", history.Body)
 		}
-		if a := r.call(visitor(1), "send", protocol.Send{Conv: c, Text: "Hello", Answer: shared}); a.code() != protocol.Invalid {
-			t.Errorf("a customer names a canned response: %s", a.body)
+		if a := r.Visitor(1).Call("send", protocol.Send{Conv: c, Text: "Hello", Answer: shared}); a.Code() != protocol.Invalid {
+			t.Errorf("a customer names a canned response: %s", a.Body)
 		}
 	})
 }

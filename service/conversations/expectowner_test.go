@@ -1,4 +1,4 @@
-package gateway_test
+package conversations_test
 
 import (
 	"maps"
@@ -9,6 +9,7 @@ import (
 	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
 	"parley/service"
+	. "parley/service/internal/servicetest"
 )
 
 // A command that expects an owner leaves a conversation alone that another agent has taken.
@@ -18,24 +19,23 @@ func TestExpectOwner(t *testing.T) {
 		"resolve": nil, "delete": nil, "unassign": nil, "assign": {"agent": sofia}, "transfer": {"queue": id.Format(id.Queue, gatewaytest.Queue), "anyway": true},
 	} {
 		t.Run(cmd, func(t *testing.T) {
-			bubble(t, func(t *testing.T) {
-				r := newRig(t)
-				r.backend.Connect(gatewaytest.Ana)
-				r.backend.Connect(gatewaytest.Sofia)
-				send := func(c id.ID, expect string) answer {
+			Run(t, func(t *testing.T, r *Centre) {
+				r.Node.Connect(gatewaytest.Ana)
+				r.Node.Connect(gatewaytest.Sofia)
+				send := func(c id.ID, expect string) Answer {
 					body := map[string]any{"conv": id.Format(id.Conversation, c), "expect_owner": expect}
 					maps.Copy(body, fields)
-					return r.call(r.as(service.Supervisor), cmd, body)
+					return r.As(service.Supervisor).Call(cmd, body)
 				}
-				waiting, taken := r.backend.Begin(id.ID{15: 7}, "Cy", "Hello"), r.backend.Begin(id.ID{15: 8}, "Di", "Hello")
-				r.backend.Assign(taken, gatewaytest.Ana)
+				waiting, taken := r.Node.Begin(id.ID{15: 7}, "Cy", "Hello"), r.Node.Begin(id.ID{15: 8}, "Di", "Hello")
+				r.Node.Assign(taken, gatewaytest.Ana)
 				for expect, want := range map[string]string{"none": `"owner_changed"`, sofia: `"name":"Ana"`, "Ana": `"field":"expect_owner"`} {
-					if a := send(taken, expect); !strings.Contains(string(a.body), want) {
-						t.Errorf("expecting %s: %s", expect, a.body)
+					if a := send(taken, expect); !strings.Contains(string(a.Body), want) {
+						t.Errorf("expecting %s: %s", expect, a.Body)
 					}
 				}
-				must[protocol.Empty](t, send(taken, ana))
-				must[protocol.Empty](t, send(waiting, "none"))
+				Must[protocol.Empty](t, send(taken, ana))
+				Must[protocol.Empty](t, send(waiting, "none"))
 			})
 		})
 	}

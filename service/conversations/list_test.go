@@ -1,4 +1,4 @@
-package gateway_test
+package conversations_test
 
 import (
 	"fmt"
@@ -14,53 +14,40 @@ import (
 	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
 	"parley/service"
+	. "parley/service/internal/servicetest"
 )
-
-// withLists runs a test in a bubble on a node with the index of conversations.
-func withLists(t *testing.T, f func(r *rig)) {
-	t.Helper()
-	bubble(t, func(t *testing.T) { f(newRigWithLists(t)) })
-}
-
-func newRigWithLists(t *testing.T) *rig {
-	t.Helper()
-	n := gatewaytest.Start(t, gatewaytest.Options{Lists: true})
-	r := newRigOn(t, n)
-	r.backend = n
-	return r
-}
 
 // A value that is not allowed is refused, and the message contains the field.
 func TestListRefusesWhatMakesNoSense(t *testing.T) {
-	withLists(t, func(r *rig) {
-		agent := r.as(service.Agent)
-		must[protocol.StartOK](t, r.call(visitor(1), "start", protocol.Start{Text: "Hello"}))
-		cursor := must[protocol.ListOK](t, r.call(agent, "list", protocol.List{})).Rows[0].Cursor
+	Run(t, func(t *testing.T, r *Centre) {
+		agent := r.As(service.Agent)
+		Do[protocol.StartOK](r.Visitor(1), "start", protocol.Start{Text: "Hello"})
+		cursor := Do[protocol.ListOK](agent, "list", protocol.List{}).Rows[0].Cursor
 		for field, body := range map[string]string{
 			"limit": `{"limit":0}`, "sort": `{"sort":"oldest"}`, "status": `{"status":"status_unset"}`, "queue": `{"queue":"cnv_1"}`, "owner": `{"owner":"ana"}`,
 			"contact": `{"contact":"x"}`, "since": `{"since":-1}`, "count_limit": `{"count_limit":-1}`, "score": `{"score":"great"}`, "rated_since": `{"rated_since":-1}`, "until": `{"until":-1}`, "after": fmt.Sprintf(`{"sort":"started","after":%q}`, cursor),
 		} {
-			if a := r.call(agent, "list", []byte(body)); a.code() != protocol.Invalid || !strings.Contains(string(a.body), "The value of "+field) {
-				t.Errorf("%s: %s", body, a.body)
+			if a := agent.Call("list", []byte(body)); a.Code() != protocol.Invalid || !strings.Contains(string(a.Body), "The value of "+field) {
+				t.Errorf("%s: %s", body, a.Body)
 			}
 		}
-		if a := r.call(agent, "list", []byte(`{"limit":201}`)); a.code() != protocol.Invalid {
-			t.Errorf("a limit of 201: %s", a.body)
+		if a := agent.Call("list", []byte(`{"limit":201}`)); a.Code() != protocol.Invalid {
+			t.Errorf("a limit of 201: %s", a.Body)
 		}
 	})
 }
 
 func TestListInPages(t *testing.T) {
-	withLists(t, func(r *rig) {
+	Run(t, func(t *testing.T, r *Centre) {
 		want := map[string]bool{}
 		for n := range byte(5) {
-			want[must[protocol.StartOK](t, r.call(visitor(n+1), "start", protocol.Start{Text: "Hello", Name: fmt.Sprint("Customer ", n)})).Conv] = true
+			want[Do[protocol.StartOK](r.Visitor(n+1), "start", protocol.Start{Text: "Hello", Name: fmt.Sprint("Customer ", n)}).Conv] = true
 		}
 		for _, sort := range []string{"", "activity", "started", "unanswered"} {
 			q, got, limit := protocol.List{Sort: sort}, map[string]bool{}, 2
 			q.Limit = &limit
 			for more := true; more; {
-				page := must[protocol.ListOK](t, r.call(r.as(service.Agent), "list", q))
+				page := Do[protocol.ListOK](r.As(service.Agent), "list", q)
 				for _, row := range page.Rows {
 					got[row.Conv] = true
 				}
@@ -70,7 +57,7 @@ func TestListInPages(t *testing.T) {
 				q.After = page.Rows[len(page.Rows)-1].Cursor
 			}
 		}
-		page := must[protocol.ListOK](t, r.call(r.as(service.Agent), "list", protocol.List{CountLimit: 3}))
+		page := Do[protocol.ListOK](r.As(service.Agent), "list", protocol.List{CountLimit: 3})
 		if len(page.Rows) != 5 || page.Total != 3 || page.Counts != (protocol.Counts{Unassigned: 3, All: 3}) {
 			t.Errorf("with count_limit 3: %d rows of %d, %+v", len(page.Rows), page.Total, page.Counts)
 		}
@@ -78,13 +65,13 @@ func TestListInPages(t *testing.T) {
 }
 
 func TestListsShowLabelsAndPriority(t *testing.T) {
-	withLists(t, func(r *rig) {
+	Run(t, func(t *testing.T, r *Centre) {
 		label := id.Format(id.Label, id.ID{15: 1})
-		must[protocol.VersionOK](t, r.call(r.as(service.Administrator), "put_label", protocol.PutLabel{Label: protocol.Label{ID: label, Name: "Refund"}}))
-		c := must[protocol.StartOK](t, r.call(visitor(1), "start", protocol.Start{Text: "Hello"})).Conv
-		must[protocol.Empty](t, r.call(r.as(service.Agent), "label", protocol.Relabel{Described: protocol.Described{Conv: c}, Add: []string{label}}))
-		must[protocol.Empty](t, r.call(r.as(service.Agent), "set_priority", protocol.SetPriority{Conv: c, Priority: "urgent"}))
-		row := must[protocol.ListOK](t, r.call(r.as(service.Agent), "list", protocol.List{})).Rows[0]
+		Do[protocol.VersionOK](r.As(service.Administrator), "put_label", protocol.PutLabel{Label: protocol.Label{ID: label, Name: "Refund"}})
+		c := Do[protocol.StartOK](r.Visitor(1), "start", protocol.Start{Text: "Hello"}).Conv
+		Do[protocol.Empty](r.As(service.Agent), "label", protocol.Relabel{Described: protocol.Described{Conv: c}, Add: []string{label}})
+		Do[protocol.Empty](r.As(service.Agent), "set_priority", protocol.SetPriority{Conv: c, Priority: "urgent"})
+		row := Do[protocol.ListOK](r.As(service.Agent), "list", protocol.List{}).Rows[0]
 		if !slices.Equal(row.Labels, []string{label}) || row.Priority != "urgent" {
 			t.Errorf("labels %v, priority %q", row.Labels, row.Priority)
 		}
@@ -94,10 +81,10 @@ func TestListsShowLabelsAndPriority(t *testing.T) {
 // Agents see the conversations of their queues, and supervisors those of all queues or of their own, depending on their
 // access. Every supervisor sees those of a queue without members.
 func TestListsByMembership(t *testing.T) {
-	withLists(t, func(r *rig) {
-		must[protocol.StartOK](t, r.call(visitor(1), "start", protocol.Start{Text: "Hello"}))
+	Run(t, func(t *testing.T, r *Centre) {
+		Do[protocol.StartOK](r.Visitor(1), "start", protocol.Start{Text: "Hello"})
 		listed := func(role service.Role) int {
-			return must[protocol.ListOK](t, r.call(r.as(role), "list", protocol.List{})).Total
+			return Do[protocol.ListOK](r.As(role), "list", protocol.List{}).Total
 		}
 		dismiss := func(who ...id.ID) {
 			for _, a := range gatewaytest.People() {
@@ -107,7 +94,7 @@ func TestListsByMembership(t *testing.T) {
 				if a.Role == centre.Role_ADMINISTRATOR {
 					a.Access = "own_queues"
 				}
-				r.backend.Put(a)
+				r.Node.Put(a)
 			}
 		}
 		for _, c := range []struct {
@@ -130,10 +117,10 @@ func TestListsByMembership(t *testing.T) {
 // Conversations of a queue without members are listed exactly for those who may read them: members of the fallback queue while
 // they are open, and members of the inbox's queue after they have ended.
 func TestListsShowWhatMayBeRead(t *testing.T) {
-	withLists(t, func(r *rig) {
-		ended := must[protocol.StartOK](t, r.call(visitor(1), "start", protocol.Start{Text: "Hello"})).Conv
-		must[protocol.Empty](t, r.call(visitor(1), "end", protocol.OfConv{Conv: ended}))
-		open := must[protocol.StartOK](t, r.call(visitor(2), "start", protocol.Start{Text: "Hello"})).Conv
+	Run(t, func(t *testing.T, r *Centre) {
+		ended := Do[protocol.StartOK](r.Visitor(1), "start", protocol.Start{Text: "Hello"}).Conv
+		Do[protocol.Empty](r.Visitor(1), "end", protocol.OfConv{Conv: ended})
+		open := Do[protocol.StartOK](r.Visitor(2), "start", protocol.Start{Text: "Hello"}).Conv
 
 		fallback, entry := id.ID{1: 2, 15: 2}, id.ID{1: 2, 15: 3}
 		for _, c := range []*cfg.Command{
@@ -142,7 +129,7 @@ func TestListsShowWhatMayBeRead(t *testing.T) {
 			{Body: &cfg.Command_PutQueue{PutQueue: &centre.Queue{Id: gatewaytest.Queue.Bytes(), Name: "Support", Pool: gatewaytest.Pool.Bytes(), Fallback: fallback.Bytes()}}},
 			{Body: &cfg.Command_PutInbox{PutInbox: &centre.Inbox{Id: gatewaytest.Inbox.Bytes(), Name: "Shop", Queue: entry.Bytes(), Anonymous: true, Style: centre.Style_LIVE_RETURN}}},
 		} {
-			r.backend.Do(event.Author{Kind: event.Actor_OPERATOR}, id.Ref{Kind: id.Org}, c)
+			r.Node.Do(event.Author{Kind: event.Actor_OPERATOR}, id.Ref{Kind: id.Org}, c)
 		}
 		people := gatewaytest.People()
 		for i, queue := range []id.ID{fallback, entry, {}, {}} { // Ana and Bo; the others are not members
@@ -151,19 +138,19 @@ func TestListsShowWhatMayBeRead(t *testing.T) {
 				people[i].Queues = []*centre.Member{{Queue: queue.Bytes(), Rank: 1}}
 			}
 		}
-		r.backend.Put(people...)
+		r.Node.Put(people...)
 
 		check := func(when string) {
 			t.Helper()
 			for who, want := range map[id.ID][]string{gatewaytest.Ana: {open}, gatewaytest.Bo: {ended}, gatewaytest.Sofia: {ended, open}} {
-				bearer := "Bearer " + r.token(who)
-				l := must[protocol.ListOK](t, r.call(bearer, "list", protocol.List{}))
+				client := r.SignIn(who)
+				l := Do[protocol.ListOK](client, "list", protocol.List{})
 				if l.Total != len(want) || len(l.Rows) != len(want) {
 					t.Errorf("%s, %v: %d rows of %d, want %d", when, who, len(l.Rows), l.Total, len(want))
 				}
 				for _, c := range []string{ended, open} {
 					listed := slices.ContainsFunc(l.Rows, func(row protocol.ListRow) bool { return row.Conv == c })
-					reads := r.call(bearer, "view", protocol.OfConv{Conv: c}).status == 200
+					reads := client.Call("view", protocol.OfConv{Conv: c}).Error == nil
 					if may := slices.Contains(want, c); listed != may || reads != may {
 						t.Errorf("%s, %v: listed %v, read %v, want %v", when, who, listed, reads, may)
 					}
@@ -171,8 +158,8 @@ func TestListsShowWhatMayBeRead(t *testing.T) {
 			}
 		}
 		check("in memory")
-		time.Sleep(15 * time.Second)
-		must[protocol.SendOK](t, r.call(visitor(2), "send", protocol.Send{Conv: open, Text: "Anybody?"})) // the index is updated with the next change
+		r.Pass(15 * time.Second)
+		Do[protocol.SendOK](r.Visitor(2), "send", protocol.Send{Conv: open, Text: "Anybody?"}) // the index is updated with the next change
 		check("on disk")
 	})
 }
@@ -180,18 +167,18 @@ func TestListsShowWhatMayBeRead(t *testing.T) {
 // Conversations that ended before an agent had them can be listed, and those that a customer left after an agent did are not
 // among them.
 func TestListOfAbandonedConversations(t *testing.T) {
-	withLists(t, func(r *rig) {
+	Run(t, func(t *testing.T, r *Centre) {
 		start := func(customer byte) string {
-			return must[protocol.StartOK](t, r.call(visitor(customer), "start", protocol.Start{Text: "Hello"})).Conv
+			return Do[protocol.StartOK](r.Visitor(customer), "start", protocol.Start{Text: "Hello"}).Conv
 		}
 		abandoned, served := start(1), start(2)
 		start(3)
-		must[protocol.Empty](t, r.call(visitor(1), "end", protocol.OfConv{Conv: abandoned}))
-		r.backend.Connect(gatewaytest.Ana)
-		must[protocol.Empty](t, r.call(r.as(service.Agent), "pick", protocol.OfConv{Conv: served}))
-		must[protocol.Empty](t, r.call(r.as(service.Agent), "unassign", protocol.OfConv{Conv: served}))
-		must[protocol.Empty](t, r.call(visitor(2), "end", protocol.OfConv{Conv: served}))
-		if l := must[protocol.ListOK](t, r.call(r.as(service.Agent), "list", protocol.List{Abandoned: true})); l.Total != 1 || l.Rows[0].Conv != abandoned {
+		Do[protocol.Empty](r.Visitor(1), "end", protocol.OfConv{Conv: abandoned})
+		r.Node.Connect(gatewaytest.Ana)
+		Do[protocol.Empty](r.As(service.Agent), "pick", protocol.OfConv{Conv: served})
+		Do[protocol.Empty](r.As(service.Agent), "unassign", protocol.OfConv{Conv: served})
+		Do[protocol.Empty](r.Visitor(2), "end", protocol.OfConv{Conv: served})
+		if l := Do[protocol.ListOK](r.As(service.Agent), "list", protocol.List{Abandoned: true}); l.Total != 1 || l.Rows[0].Conv != abandoned {
 			t.Errorf("%d listed: %v", l.Total, l.Rows)
 		}
 	})
@@ -200,27 +187,27 @@ func TestListOfAbandonedConversations(t *testing.T) {
 // The wall of supervisors shows the bad ratings of a day, and the share of the good ones. A customer who rates again counts once,
 // with the last score.
 func TestListOfRatedConversations(t *testing.T) {
-	withLists(t, func(r *rig) {
+	Run(t, func(t *testing.T, r *Centre) {
 		rated := func(customer byte, score, comment string) string {
-			c := must[protocol.StartOK](t, r.call(visitor(customer), "start", protocol.Start{Text: "Hello"})).Conv
-			must[protocol.Empty](t, r.call(r.as(service.Agent), "pick", protocol.OfConv{Conv: c}))
-			must[protocol.SendOK](t, r.call(r.as(service.Agent), "send", protocol.Send{Conv: c, Text: "Hello."}))
-			must[protocol.Empty](t, r.call(visitor(customer), "end", protocol.OfConv{Conv: c}))
-			must[protocol.Empty](t, r.call(visitor(customer), "rate", protocol.Rate{Conv: c, Score: score, Comment: comment}))
+			c := Do[protocol.StartOK](r.Visitor(customer), "start", protocol.Start{Text: "Hello"}).Conv
+			Do[protocol.Empty](r.As(service.Agent), "pick", protocol.OfConv{Conv: c})
+			Do[protocol.SendOK](r.As(service.Agent), "send", protocol.Send{Conv: c, Text: "Hello."})
+			Do[protocol.Empty](r.Visitor(customer), "end", protocol.OfConv{Conv: c})
+			Do[protocol.Empty](r.Visitor(customer), "rate", protocol.Rate{Conv: c, Score: score, Comment: comment})
 			return c
 		}
-		r.backend.Connect(gatewaytest.Ana)
+		r.Node.Connect(gatewaytest.Ana)
 		rated(1, "bad", "Yesterday")
-		time.Sleep(time.Hour)
+		r.Pass(time.Hour)
 		today := time.Now().UnixMilli()
-		r.backend.Connect(gatewaytest.Ana)
+		r.Node.Connect(gatewaytest.Ana)
 		rated(2, "good", "")
 		bad := rated(3, "fine", "")
-		must[protocol.Empty](t, r.call(visitor(3), "rate", protocol.Rate{Conv: bad, Score: "bad", Comment: strings.Repeat("é", 300)}))
-		must[protocol.StartOK](t, r.call(visitor(4), "start", protocol.Start{Text: "Hello"}))
+		Do[protocol.Empty](r.Visitor(3), "rate", protocol.Rate{Conv: bad, Score: "bad", Comment: strings.Repeat("é", 300)})
+		Do[protocol.StartOK](r.Visitor(4), "start", protocol.Start{Text: "Hello"})
 
 		for score, want := range map[string]int{"": 2, "good": 1, "fine": 0, "bad": 1} {
-			l := must[protocol.ListOK](t, r.call(r.as(service.Supervisor), "list", protocol.List{Score: score, RatedSince: today}))
+			l := Do[protocol.ListOK](r.As(service.Supervisor), "list", protocol.List{Score: score, RatedSince: today})
 			if l.Total != want {
 				t.Errorf("score %q: %d listed, want %d", score, l.Total, want)
 			}
@@ -228,8 +215,75 @@ func TestListOfRatedConversations(t *testing.T) {
 				t.Errorf("%+v", l.Rows[0])
 			}
 		}
-		if l := must[protocol.ListOK](t, r.call(r.as(service.Supervisor), "list", protocol.List{Score: "bad"})); l.Total != 2 {
+		if l := Do[protocol.ListOK](r.As(service.Supervisor), "list", protocol.List{Score: "bad"}); l.Total != 2 {
 			t.Errorf("%d bad ratings of all days", l.Total)
+		}
+	})
+}
+
+// Equal rows follow by idle time, the least idle first, and the other way round in the opposite order.
+func TestListsByColumnAndFilter(t *testing.T) {
+	Run(t, func(t *testing.T, r *Centre) {
+		agent, supervisor := r.As(service.Agent), r.As(service.Supervisor)
+		vip := id.Format(id.Label, id.ID{15: 1})
+		Do[protocol.VersionOK](r.As(service.Administrator), "put_label", protocol.PutLabel{Label: protocol.Label{ID: vip, Name: "VIP"}})
+		names := map[string]string{}
+		for n, name := range []string{"Zoë", "Anna", "anna", "Émile"} {
+			began := Do[protocol.StartOK](r.Visitor(byte(n+1)), "start", protocol.Start{Text: "Where is my order?", Name: name, Email: name[:1] + "@example.org"})
+			names[began.Conv] = name
+			if name == "Anna" {
+				r.Node.Connect(gatewaytest.Ana)
+				Do[protocol.Empty](agent, "pick", protocol.OfConv{Conv: began.Conv})
+				Do[protocol.Empty](agent, "label", protocol.Relabel{Described: protocol.Described{Conv: began.Conv}, Add: []string{vip}})
+			}
+			r.Pass(2 * time.Second)
+		}
+		list := func(q protocol.List) (got []string) {
+			for limit := 1; ; {
+				q.Limit = &limit
+				l := Do[protocol.ListOK](agent, "list", q)
+				for _, row := range l.Rows {
+					got = append(got, names[row.Conv])
+				}
+				if !l.More {
+					return got
+				}
+				q.After = l.Rows[0].Cursor
+				r.Pass(100 * time.Millisecond)
+			}
+		}
+		no := false
+		for _, c := range []struct {
+			name string
+			q    protocol.List
+			want []string
+		}{
+			{"by name", protocol.List{Column: "name"}, []string{"anna", "Anna", "Émile", "Zoë"}},
+			{"by name, descending", protocol.List{Column: "name", Descending: true}, []string{"Zoë", "Émile", "Anna", "anna"}},
+			{"by start", protocol.List{Column: "started"}, []string{"Zoë", "Anna", "anna", "Émile"}},
+			{"by duration", protocol.List{Column: "duration"}, []string{"Émile", "anna", "Anna", "Zoë"}},
+			{"by idle time", protocol.List{Column: "idle", Descending: true}, []string{"Zoë", "Anna", "anna", "Émile"}},
+			{"by queue and agent", protocol.List{Column: "served"}, []string{"Émile", "anna", "Zoë", "Anna"}},
+			{"text", protocol.List{Text: "emile ORDER"}, []string{"Émile"}},
+			{"label", protocol.List{Labels: []string{"VIP"}}, []string{"Anna"}},
+			{"mine", protocol.List{Mine: true, Ended: &no}, []string{"Anna"}},
+			{"unassigned", protocol.List{Unassigned: true, Column: "name"}, []string{"anna", "Émile", "Zoë"}},
+			{"style", protocol.List{Style: "messaging"}, nil},
+		} {
+			if got := list(c.q); !slices.Equal(got, c.want) {
+				t.Errorf("%s: %q, want %q", c.name, got, c.want)
+			}
+		}
+		if got, want := Do[protocol.ListOK](agent, "list", protocol.List{Mine: true}).Counts, (protocol.Counts{Mine: 1, Unassigned: 3, All: 4}); got != want {
+			t.Errorf("counts %+v, want %+v", got, want)
+		}
+		if got := Do[protocol.ListOK](supervisor, "list", protocol.List{Mine: true}).Counts.Mine; got != 0 {
+			t.Errorf("%d of the supervisor", got)
+		}
+		for _, q := range []protocol.List{{Column: "name", Sort: "started"}, {Descending: true}, {Style: "slow"}, {Column: "shoe size"}, {Labels: []string{"none"}}} {
+			if a := agent.Call("list", q); a.Code() != protocol.Invalid {
+				t.Errorf("%+v: %s", q, a.Body)
+			}
 		}
 	})
 }

@@ -1,12 +1,9 @@
-package gateway_test
+package integrations_test
 
 import (
-	"bytes"
 	"context"
-	"encoding/json"
 	"fmt"
 	"net/http"
-	"net/http/httptest"
 	"slices"
 	"strings"
 	"sync/atomic"
@@ -14,25 +11,24 @@ import (
 	"time"
 
 	"parley/actors"
+	"parley/cluster/journal"
 	"parley/demo"
 	"parley/engine/event"
 	"parley/engine/id"
 	"parley/engine/msg/cfg"
 	"parley/engine/org"
-	"parley/gateway"
-	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
-	"parley/internal/randtest"
 	"parley/service/backend"
+	. "parley/service/internal/servicetest"
 )
 
 // streamReader is a program that reads the event stream.
 type streamReader struct {
-	h    *testCentre
+	h    *Centre
 	key  protocol.CreateAPIKeyOK
 	body protocol.ReadEvents
-	at   *gateway.Gateway // nil: that of the centre
-	raw  string           // the answers of the last call of all
+	at   *Services
+	raw  string // the answers of the last call of all
 }
 
 type streamPage struct {
@@ -48,31 +44,18 @@ type streamPage struct {
 	}
 }
 
-func (h *testCentre) streamReader(admin *wsClient, queues ...string) *streamReader {
-	h.pass(time.Second) // the feeds begin
+func newStreamReader(h *Centre, admin *Client, queues ...string) *streamReader {
+	h.Pass(time.Second) // the feeds begin
 	key := protocol.CreateAPIKey{Name: "Reader", Role: "supervisor", Permissions: []string{"event.read"}, Queues: queues}
-	return &streamReader{h: h, key: done[protocol.CreateAPIKeyOK](admin, "create_api_key", key)}
+	return &streamReader{h: h, at: h.Services, key: Do[protocol.CreateAPIKeyOK](admin, "create_api_key", key)}
 }
 
-// through gives the reader a gateway of its own, which the caller has to close.
-func (r *streamReader) through(b backend.Backend, now func() time.Time) *gateway.Gateway {
-	r.at = gateway.New(gateway.Options{Backend: b, UI: http.NotFoundHandler(), Now: now, Rand: randtest.New(6), NextChange: r.h.node.Feed.NextChange})
-	return r.at
-}
-
-func (r *streamReader) ask() answer {
-	if r.at == nil {
-		return r.h.rest("events", r.body, "", "Bearer "+r.key.Token)
-	}
-	raw, _ := json.Marshal(r.body)
-	req, w := httptest.NewRequest(http.MethodPost, "/api/v1/events", bytes.NewReader(raw)), httptest.NewRecorder()
-	req.Header.Set("Authorization", "Bearer "+r.key.Token)
-	r.at.ServeHTTP(w, req)
-	return answer{w.Code, w.Header(), w.Body.Bytes()}
+func (r *streamReader) ask() Answer {
+	return r.h.WithToken(r.key.Token).At(r.at).Call("events", r.body)
 }
 
 // askDuring returns the answer to a request that waits while a function runs, and the time that it took.
-func (r *streamReader) askDuring(meanwhile func()) (a answer, _ time.Duration) {
+func (r *streamReader) askDuring(meanwhile func()) (a Answer, _ time.Duration) {
 	began, took := time.Now(), make(chan time.Duration, 1)
 	go func() {
 		a = r.ask()
@@ -85,8 +68,8 @@ func (r *streamReader) askDuring(meanwhile func()) (a answer, _ time.Duration) {
 
 // begin starts the conversation of a new customer.
 func (r *streamReader) begin(text string) id.ID {
-	c, err := id.Parse(id.Conversation, done[protocol.StartOK](r.h.customer(), "start", protocol.Start{Text: text}).Conv)
-	r.h.ok(err)
+	c, err := id.Parse(id.Conversation, Do[protocol.StartOK](r.h.Customer(), "start", protocol.Start{Text: text}).Conv)
+	r.h.NoError(err)
 	return c
 }
 
@@ -111,13 +94,13 @@ func (b *streamBackend) View(ctx context.Context, ref id.Ref) (event.Message, er
 
 // all reads to the end, and returns the text or the type of each event of a conversation, or with an empty conv of all events.
 func (r *streamReader) all(conv string) (lines []string) {
-	r.h.t.Helper()
+	r.h.T.Helper()
 	for r.raw = ""; ; {
-		r.h.pass(50 * time.Millisecond)
+		r.h.Pass(50 * time.Millisecond)
 		a := r.ask()
-		page := must[streamPage](r.h.t, a)
+		page := Must[streamPage](r.h.T, a)
 		if r.body.Limit > 0 && len(page.Events) > r.body.Limit {
-			r.h.t.Errorf("%d events in a page", len(page.Events))
+			r.h.T.Errorf("%d events in a page", len(page.Events))
 		}
 		for _, e := range page.Events {
 			if conv == "" || e.Data.Conv == conv {
@@ -126,29 +109,29 @@ func (r *streamReader) all(conv string) (lines []string) {
 				}
 			}
 		}
-		if r.body.After, r.raw = page.Cursor, r.raw+string(a.body); !page.More {
+		if r.body.After, r.raw = page.Cursor, r.raw+string(a.Body); !page.More {
 			return lines
 		}
 	}
 }
 
 func (r *streamReader) expect(conv string, want ...string) {
-	r.h.t.Helper()
+	r.h.T.Helper()
 	if got := r.all(conv); !slices.Equal(got, want) {
-		r.h.t.Errorf("events %q, want %q", got, want)
+		r.h.T.Errorf("events %q, want %q", got, want)
 	}
 }
 
 func TestTheStreamContinuesFromItsCursor(t *testing.T) {
-	inCentreWith(t, true, func(h *testCentre) {
-		admin, agent := h.agent(3), h.agent(0)
-		r := h.streamReader(admin)
+	RunDemo(t, func(t *testing.T, h *Centre) {
+		admin, agent := h.Agent(3), h.Agent(0)
+		r := newStreamReader(h, admin)
 		r.all("")
-		customer, conv := h.talk()
-		done[protocol.Empty](agent, "pick", protocol.OfConv{Conv: conv})
-		done[protocol.SendOK](agent, "note", protocol.Send{Conv: conv, Text: "marker"})
-		done[protocol.SendOK](agent, "send", protocol.Send{Conv: conv, Text: "Welcome"})
-		done[protocol.SendOK](agent, "note", protocol.Send{Conv: conv, Text: "last marker"})
+		customer, conv := h.Talk()
+		Do[protocol.Empty](agent, "pick", protocol.OfConv{Conv: conv})
+		Do[protocol.SendOK](agent, "note", protocol.Send{Conv: conv, Text: "marker"})
+		Do[protocol.SendOK](agent, "send", protocol.Send{Conv: conv, Text: "Welcome"})
+		Do[protocol.SendOK](agent, "note", protocol.Send{Conv: conv, Text: "last marker"})
 		history := []string{"conversation.started", "Hello", "conversation.assigned", "Welcome"}
 		r.expect(conv, history...)
 		if strings.Contains(r.raw, "marker") {
@@ -163,16 +146,16 @@ func TestTheStreamContinuesFromItsCursor(t *testing.T) {
 		r.body = protocol.ReadEvents{After: "now"}
 		r.expect("")
 		for range 4 { // more than a session's answer takes
-			done[protocol.SendOK](customer, "send", protocol.Send{Conv: conv, Text: strings.Repeat("語", 9000)})
+			Do[protocol.SendOK](customer, "send", protocol.Send{Conv: conv, Text: strings.Repeat("語", 9000)})
 		}
-		first := done[streamPage](admin, "events", r.body)
-		rest := done[streamPage](admin, "events", protocol.ReadEvents{After: first.Cursor})
+		first := Do[streamPage](admin, "events", r.body)
+		rest := Do[streamPage](admin, "events", protocol.ReadEvents{After: first.Cursor})
 		if !first.More || rest.More || len(first.Events)+len(rest.Events) != 4 || first.Events[0].ID == rest.Events[0].ID {
 			t.Errorf("long messages come in pages of %d and %d", len(first.Events), len(rest.Events))
 		}
 
 		for field, body := range map[string]protocol.ReadEvents{"after": {After: "17"}, "limit": {Limit: 1001}, "wait_ms": {WaitMs: -1}, "types": {Types: []string{"x"}}} {
-			if f := admin.call("events", body); codeOf(f) != protocol.Invalid || f.Error.Details["field"] != field {
+			if f := admin.Call("events", body); f.Code() != protocol.Invalid || f.Error.Details["field"] != field {
 				t.Errorf("%s: %v", field, f.Error)
 			}
 		}
@@ -180,59 +163,68 @@ func TestTheStreamContinuesFromItsCursor(t *testing.T) {
 }
 
 func TestACursorFromBeforeARestoreHasExpired(t *testing.T) {
-	inCentreWith(t, true, func(h *testCentre) {
-		r := h.streamReader(h.agent(3))
+	RunDemo(t, func(t *testing.T, h *Centre) {
+		r := newStreamReader(h, h.Agent(3))
 		r.all("")
-		h.node.Do(event.Author{Kind: event.Actor_OPERATOR}, org.Self, &cfg.Command{Body: &cfg.Command_Pause{Pause: &cfg.Pause{BackupAt: 1}}})
-		if a := r.ask(); a.status != http.StatusGone || a.code() != protocol.CursorExpired {
-			t.Errorf("%d %s", a.status, a.body)
+		h.Node.Do(event.Author{Kind: event.Actor_OPERATOR}, org.Self, &cfg.Command{Body: &cfg.Command_Pause{Pause: &cfg.Pause{BackupAt: 1}}})
+		if a := r.ask(); a.Code() != protocol.CursorExpired || a.Error.Row().Status != http.StatusGone {
+			t.Errorf("%s", a.Body)
 		}
 	})
 }
 
 func TestTheStreamWaitsForEvents(t *testing.T) {
-	inCentreWith(t, true, func(h *testCentre) {
-		admin := h.agent(3)
-		customer, conv := h.talk()
-		r := h.streamReader(admin)
+	var applied atomic.Int32
+	o := DemoOptions()
+	o.Watch = func(w journal.Watcher) journal.Watcher {
+		next := w.Applied
+		w.Applied = func(shard uint16, e journal.Entry) {
+			applied.Add(1)
+			next(shard, e)
+		}
+		return w
+	}
+	RunWith(t, o, func(t *testing.T, h *Centre) {
+		admin := h.Agent(3)
+		customer, conv := h.Talk()
+		r := newStreamReader(h, admin)
 		r.all("")
 		r.body.WaitMs, r.body.Types = 30_000, []string{"message.created"}
-		g := r.through(h.node, time.Now)
-		wait := func(meanwhile func()) (answer, time.Duration) {
+		wait := func(meanwhile func()) (Answer, time.Duration) {
 			return r.askDuring(func() {
-				h.pass(2500 * time.Millisecond)
+				h.Pass(2500 * time.Millisecond)
 				meanwhile()
 			})
 		}
-		wait(func() {}) // this gateway notes the use of the key
-		entries := len(h.entries())
+		wait(func() {}) // the service notes the use of the key
+		entries := applied.Load()
 		a, took := wait(func() {})
-		if page := must[streamPage](t, a); len(page.Events) > 0 || page.Cursor == "" || took != 30*time.Second || len(h.entries()) != entries {
-			t.Errorf("without events, after %v: %s; the log got %q", took, a.body, h.entries()[entries:])
+		if page := Must[streamPage](t, a); len(page.Events) > 0 || page.Cursor == "" || took != 30*time.Second || applied.Load() != entries {
+			t.Errorf("without events, after %v: %s; the log got %d entries", took, a.Body, applied.Load()-entries)
 		}
-		a, took = wait(func() { done[protocol.SendOK](customer, "send", protocol.Send{Conv: conv, Text: "Anybody?"}) })
-		page := must[streamPage](t, a)
+		a, took = wait(func() { Do[protocol.SendOK](customer, "send", protocol.Send{Conv: conv, Text: "Anybody?"}) })
+		page := Must[streamPage](t, a)
 		if len(page.Events) != 1 || took > 2600*time.Millisecond {
-			t.Errorf("with a message, after %v: %s", took, a.body)
+			t.Errorf("with a message, after %v: %s", took, a.Body)
 		}
 		r.body.After = page.Cursor
-		if a, _ = wait(func() { done[protocol.Empty](admin, "revoke_api_key", protocol.OfAPIKey{ID: r.key.ID}) }); a.code() != protocol.NotSignedIn {
-			t.Errorf("with a revoked key: %s", a.body)
+		if a, _ = wait(func() { Do[protocol.Empty](admin, "revoke_api_key", protocol.OfAPIKey{ID: r.key.ID}) }); a.Code() != protocol.NotSignedIn {
+			t.Errorf("with a revoked key: %s", a.Body)
 		}
-		r.key = h.streamReader(admin).key
-		if a, took = wait(func() { g.Close(h.t.Context()) }); a.status != http.StatusOK || took > 3*time.Second {
-			t.Errorf("at the end of the gateway, after %v: %s", took, a.body)
+		r.key = newStreamReader(h, admin).key
+		if a, took = wait(func() { h.Services.Close() }); a.Error != nil || took > 3*time.Second {
+			t.Errorf("at the end of the services, after %v: %s", took, a.Body)
 		}
 	})
 }
 
 func TestAReaderThatIsWokenInVainBacksOff(t *testing.T) {
-	inCentreWith(t, true, func(h *testCentre) {
-		admin := h.agent(3)
-		_, conv := h.talk()
+	RunDemo(t, func(t *testing.T, h *Centre) {
+		admin := h.Agent(3)
+		_, conv := h.Talk()
 		c, _ := id.Parse(id.Conversation, conv)
-		r, b := h.streamReader(admin), &streamBackend{Backend: h.node}
-		defer r.through(b, time.Now).Close(h.t.Context())
+		r, b := newStreamReader(h, admin), &streamBackend{Backend: h.Node}
+		r.at = h.NewServices(b)
 		r.body.Types = []string{"conversation.started"}
 		for _, quiet := range []struct{ before, latency time.Duration }{{0, 500 * time.Millisecond}, {900 * time.Millisecond, 50 * time.Millisecond}} {
 			r.body.WaitMs = 0
@@ -241,45 +233,45 @@ func TestAReaderThatIsWokenInVainBacksOff(t *testing.T) {
 			b.queries.Store(0)
 			a, took := r.askDuring(func() {
 				for range 150 {
-					h.node.Write(c, "Anybody?")
-					h.pass(20 * time.Millisecond)
+					h.Node.Write(c, "Anybody?")
+					h.Pass(20 * time.Millisecond)
 				}
 				if n := b.queries.Load(); n > 20 {
 					t.Errorf("%d queries in 3 s", n)
 				}
-				h.pass(quiet.before)
-				h.talk()
+				h.Pass(quiet.before)
+				h.Talk()
 			})
-			if latency := took - 3*time.Second - quiet.before; len(must[streamPage](t, a).Events) != 1 || latency > quiet.latency {
-				t.Errorf("%v after a quiet time of %v: %s", latency, quiet.before, a.body)
+			if latency := took - 3*time.Second - quiet.before; len(Must[streamPage](t, a).Events) != 1 || latency > quiet.latency {
+				t.Errorf("%v after a quiet time of %v: %s", latency, quiet.before, a.Body)
 			}
 		}
 	})
 }
 
 func TestAQuarantineHoldsBackOnlyItsShard(t *testing.T) {
-	inCentreWith(t, true, func(h *testCentre) {
-		r := h.streamReader(h.agent(3))
+	RunDemo(t, func(t *testing.T, h *Centre) {
+		r := newStreamReader(h, h.Agent(3))
 		r.body = protocol.ReadEvents{Types: []string{"message.created"}, Limit: 2}
-		shardOf := func(c id.ID) uint16 { return id.ShardOf(id.Conversation, c, h.node.Shards()) }
+		shardOf := func(c id.ID) uint16 { return id.ShardOf(id.Conversation, c, h.Node.Shards()) }
 		broken := r.begin("held")
 		held, others := []string{"held"}, []string(nil)
 		for range 4 { // more than a page, and older than all others
-			h.node.Write(broken, "held")
+			h.Node.Write(broken, "held")
 			held = append(held, "held")
 		}
 		for n := range 20 { // some share its shard
-			h.pass(10 * time.Second)
+			h.Pass(10 * time.Second)
 			if text := fmt.Sprint(n); shardOf(r.begin(text)) == shardOf(broken) {
 				held = append(held, text)
 			} else {
 				others = append(others, text)
 			}
 		}
-		b := &streamBackend{Backend: h.node, quarantined: id.Format(id.Conversation, broken)}
-		defer r.through(b, time.Now).Close(h.t.Context())
+		b := &streamBackend{Backend: h.Node, quarantined: id.Format(id.Conversation, broken)}
+		r.at = h.NewServices(b)
 		r.expect("", others...)
-		if page := must[streamPage](t, r.ask()); !page.Partial || page.More || len(page.Events) > 0 {
+		if page := Must[streamPage](t, r.ask()); !page.Partial || page.More || len(page.Events) > 0 {
 			t.Errorf("during the quarantine: %+v", page)
 		}
 		b.quarantined = ""
@@ -290,36 +282,36 @@ func TestAQuarantineHoldsBackOnlyItsShard(t *testing.T) {
 }
 
 func TestWithoutACursorTheStreamHasSixAndAHalfDays(t *testing.T) {
-	inCentreWith(t, true, func(h *testCentre) {
-		r := h.streamReader(h.agent(3))
+	RunDemo(t, func(t *testing.T, h *Centre) {
+		r := newStreamReader(h, h.Agent(3))
 		r.begin("older")
-		h.pass(4 * time.Minute)
+		h.Pass(4 * time.Minute)
 		r.begin("newer")
-		defer r.through(h.node, func() time.Time { return time.Now().Add(156*time.Hour - time.Second) }).Close(h.t.Context())
+		h.Skip(156*time.Hour - time.Second)
 		r.body.Types = []string{"message.created"}
 		r.expect("", "newer")
 	})
 }
 
 func TestTheStreamHasErasuresAndNoRemovedText(t *testing.T) {
-	inCentreWith(t, true, func(h *testCentre) {
-		admin, agent := h.agent(3), h.agent(0)
-		r, live := h.streamReader(admin), h.streamReader(admin)
+	RunDemo(t, func(t *testing.T, h *Centre) {
+		admin, agent := h.Agent(3), h.Agent(0)
+		r, live := newStreamReader(h, admin), newStreamReader(h, admin)
 		r.body.Types = []string{"message.created", "message.deleted", "conversation.deleted"}
 		var convs [3]string
 		var seqs [3]uint64
 		for n := range convs {
-			convs[n] = done[protocol.StartOK](h.customer(), "start", protocol.Start{Text: "Hello"}).Conv
-			done[protocol.Empty](agent, "pick", protocol.OfConv{Conv: convs[n]})
-			seqs[n] = done[protocol.SendOK](agent, "send", protocol.Send{Conv: convs[n], Text: "marker"}).Seq
+			convs[n] = Do[protocol.StartOK](h.Customer(), "start", protocol.Start{Text: "Hello"}).Conv
+			Do[protocol.Empty](agent, "pick", protocol.OfConv{Conv: convs[n]})
+			seqs[n] = Do[protocol.SendOK](agent, "send", protocol.Send{Conv: convs[n], Text: "marker"}).Seq
 		}
 		live.all("")
-		done[protocol.Empty](admin, "delete_message", protocol.OfMessage{Conv: convs[0], Seq: seqs[0]})
-		done[protocol.Empty](admin, "delete", protocol.OfConv{Conv: convs[1]})
-		if f := admin.call("erase", protocol.OfConv{Conv: convs[2]}); f.Error != nil {
+		Do[protocol.Empty](admin, "delete_message", protocol.OfMessage{Conv: convs[0], Seq: seqs[0]})
+		Do[protocol.Empty](admin, "delete", protocol.OfConv{Conv: convs[1]})
+		if f := admin.Call("erase", protocol.OfConv{Conv: convs[2]}); f.Error != nil {
 			t.Fatal(f.Error)
 		}
-		h.pass(time.Minute)
+		h.Pass(time.Minute)
 		for n, want := range [][]string{{"Hello", "message.created", "message.deleted"}, {"message.created", "message.created", "conversation.deleted"}, {"conversation.erased"}} {
 			r.body.After = ""
 			r.expect(convs[n], want...)
@@ -332,28 +324,27 @@ func TestTheStreamHasErasuresAndNoRemovedText(t *testing.T) {
 }
 
 func TestAKeyForSomeQueuesReadsOnlyTheirEvents(t *testing.T) {
-	inCentreWith(t, true, func(h *testCentre) {
-		admin := h.agent(3)
-		_, own := h.talk()
-		foreign := must[protocol.StartOK](t, h.rest("start", protocol.Start{Text: "marker", Name: "marker", Email: "marker@example.org"}, "",
-			"Visitor "+id.Format(id.Inbox, demo.ShopInbox)+":"+gatewaytest.Secret(99))).Conv
-		r := h.streamReader(admin, admin.row(own).Queue.ID)
+	RunDemo(t, func(t *testing.T, h *Centre) {
+		admin := h.Agent(3)
+		_, own := h.Talk()
+		foreign := Must[protocol.StartOK](t, h.VisitorOf(id.Format(id.Inbox, demo.ShopInbox), 99).Call("start", protocol.Start{Text: "marker", Name: "marker", Email: "marker@example.org"})).Conv
+		r := newStreamReader(h, admin, admin.Row(own).Queue.ID)
 		r.expect(own, "conversation.started", "Hello")
 		if strings.Contains(r.raw, foreign) || strings.Contains(r.raw, "marker") {
 			t.Errorf("%s", r.raw)
 		}
 
-		jonas := h.agent(1)
-		done[protocol.Empty](admin, "transfer", protocol.Transfer{Conv: own, Queue: admin.row(foreign).Queue.ID, Anyway: true})
-		done[protocol.Empty](jonas, "pick", protocol.OfConv{Conv: own})
-		done[protocol.SendOK](jonas, "send", protocol.Send{Conv: own, Text: "marker"})
+		jonas := h.Agent(1)
+		Do[protocol.Empty](admin, "transfer", protocol.Transfer{Conv: own, Queue: admin.Row(foreign).Queue.ID, Anyway: true})
+		Do[protocol.Empty](jonas, "pick", protocol.OfConv{Conv: own})
+		Do[protocol.SendOK](jonas, "send", protocol.Send{Conv: own, Text: "marker"})
 		r.expect(own)
 		for _, conv := range []string{own, foreign} {
-			if f := admin.call("erase", protocol.OfConv{Conv: conv}); f.Error != nil {
+			if f := admin.Call("erase", protocol.OfConv{Conv: conv}); f.Error != nil {
 				t.Fatal(f.Error)
 			}
 		}
-		h.pass(time.Minute)
+		h.Pass(time.Minute)
 		r.expect(own, "conversation.erased") // it has a copy of the first message
 		if strings.Contains(r.raw, foreign) {
 			t.Errorf("%s", r.raw)

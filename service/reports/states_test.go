@@ -1,4 +1,4 @@
-package gateway_test
+package reports_test
 
 import (
 	"fmt"
@@ -9,23 +9,24 @@ import (
 	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
 	"parley/service"
+	. "parley/service/internal/servicetest"
 )
 
 // Supervisors see what agents did, from the beginning of the time that they ask for, and administrators who set it.
 func TestStatesOfAgents(t *testing.T) {
-	withLists(t, func(r *rig) {
-		supervisor, ana := r.as(service.Supervisor), r.as(service.Agent)
-		time.Sleep(time.Second)
+	Run(t, func(t *testing.T, r *Centre) {
+		supervisor, ana := r.As(service.Supervisor), r.As(service.Agent)
+		r.Pass(time.Second)
 		begin := time.Now()
-		r.backend.Connect(gatewaytest.Ana)
+		r.Node.Connect(gatewaytest.Ana)
 		for _, state := range []protocol.SetPresence{{State: "accepting"}, {State: "call"}, {State: "accepting"}} {
-			time.Sleep(time.Second)
-			must[protocol.Empty](t, r.call(ana, "presence", state))
+			r.Pass(time.Second)
+			Do[protocol.Empty](ana, "presence", state)
 		}
 		shown := func(since time.Duration) (all []string) {
 			t.Helper()
 			q := protocol.States{Since: begin.Add(since).UnixMilli(), Until: begin.Add(24 * time.Hour).UnixMilli(), Agent: id.Format(id.Agent, gatewaytest.Ana)}
-			ok := must[protocol.StatesOK](t, r.call(supervisor, "states", q))
+			ok := Do[protocol.StatesOK](supervisor, "states", q)
 			if len(ok.Agents) != 1 || ok.Partial || ok.Until != time.Now().UnixMilli() {
 				t.Fatalf("%+v", ok)
 			}
@@ -40,7 +41,7 @@ func TestStatesOfAgents(t *testing.T) {
 		if got, want := fmt.Sprint(shown(1500*time.Millisecond)), "[1.5s accepting 2s call 3s accepting]"; got != want {
 			t.Errorf("%s, want %s", got, want)
 		}
-		log := must[protocol.AuditOK](t, r.call(r.as(service.Administrator), "audit", protocol.Audit{Kind: "state", Who: id.Format(id.Agent, gatewaytest.Ana), Limit: 3}))
+		log := Do[protocol.AuditOK](r.As(service.Administrator), "audit", protocol.Audit{Kind: "state", Who: id.Format(id.Agent, gatewaytest.Ana), Limit: 3})
 		if e := log.Entries; len(e) != 3 || e[1].State.State != "call" || e[1].By.Name != "Ana" || e[1].Object.Name != "Ana" {
 			t.Errorf("%+v", log)
 		}

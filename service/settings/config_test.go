@@ -1,6 +1,7 @@
-package gateway_test
+package settings_test
 
 import (
+	"bytes"
 	"encoding/json"
 	"fmt"
 	"maps"
@@ -18,27 +19,28 @@ import (
 	"parley/engine/id"
 	"parley/engine/msg/cfg"
 	"parley/engine/org"
+	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
+	. "parley/service/internal/servicetest"
 )
 
-// settingsClient changes and reads objects of the configuration over REST with plain JSON and without types of this
+// settingsClient changes and reads objects of the configuration with plain JSON and without types of this
 // repository, like a script.
 type settingsClient struct {
-	*testCentre
-	bearer string
+	*Centre
+	admin  *Client
 	config protocol.ConfigOK // as it was at first
 }
 
-func (d *settingsClient) put(kind string, body map[string]any) answer {
-	d.t.Helper()
-	d.pass(time.Second) // the number of commands per second is limited
-	return d.rest("put_"+kind, body, "", d.bearer)
+func (d *settingsClient) put(kind string, body map[string]any) Answer {
+	d.T.Helper()
+	return d.admin.Call("put_"+kind, body)
 }
 
 // read returns an object of the configuration.
 func (d *settingsClient) read(o *centre.Object, self any) map[string]any {
-	d.t.Helper()
-	config := must[map[string]any](d.t, d.rest("config", protocol.Empty{}, "", d.bearer))
+	d.T.Helper()
+	config := Do[map[string]any](d.admin, "config", protocol.Empty{})
 	if o.ID == 0 {
 		return config[o.Kind].(map[string]any)
 	}
@@ -59,17 +61,17 @@ var deskBot = id.ID{1: 51}
 
 func atDesk(t *testing.T, f func(d *settingsClient)) {
 	t.Helper()
-	inCentre(t, func(h *testCentre) {
-		bearer := "Bearer " + h.token(3)
-		d := &settingsClient{h, bearer, must[protocol.ConfigOK](t, h.rest("config", protocol.Empty{}, "", bearer))}
+	RunDemo(t, func(t *testing.T, h *Centre) {
+		admin := h.Agent(3)
+		d := &settingsClient{h, admin, Do[protocol.ConfigOK](admin, "config", protocol.Empty{})}
 		for i, key := range []string{"order", "plan"} { // attributes that a queue can require
 			a := map[string]any{"id": id.Format(id.Attribute, id.ID{15: byte(i + 1)}), "key": key, "name": key, "type": "text", "subject": "conversation"}
-			if answer := d.put("attribute", a); answer.status != 200 {
-				t.Fatalf("%s", answer.body)
+			if answer := d.put("attribute", a); answer.Error != nil {
+				t.Fatalf("%s", answer.Body)
 			}
 		}
 		bot := &centre.Integration{Id: deskBot.Bytes(), Name: "Robin", Url: "http://bot.test/", Kind: &centre.Integration_Bot{Bot: &centre.Bot{}}}
-		h.node.Do(event.System, org.Self, &cfg.Command{Body: &cfg.Command_PutIntegration{PutIntegration: bot}, Create: true})
+		h.Node.Do(event.System, org.Self, &cfg.Command{Body: &cfg.Command_PutIntegration{PutIntegration: bot}, Create: true})
 		f(d)
 	})
 }
@@ -192,8 +194,8 @@ func TestEverySettingReadsBackAsItWasPut(t *testing.T) {
 						want[s.Name] = unset(s)
 					}
 				}
-				if a := d.put(o.Kind, body); a.status != 200 {
-					t.Fatalf("%s %v: %s", o.Kind, body, a.body)
+				if a := d.put(o.Kind, body); a.Error != nil {
+					t.Fatalf("%s %v: %s", o.Kind, body, a.Body)
 				}
 				got := d.read(o, body["id"])
 				for name, value := range want {
@@ -288,12 +290,8 @@ func TestValuesOutOfBoundsAreRefused(t *testing.T) {
 					body := d.base(o)
 					body[s.Name] = value
 					a := d.put(o.Kind, body)
-					var refusal struct {
-						Code    string
-						Details struct{ Field string }
-					}
-					if err := json.Unmarshal(a.body, &refusal); err != nil || refusal.Code != protocol.Invalid || refusal.Details.Field != s.Name {
-						t.Errorf("%s.%s of %.40v: %d %s", o.Kind, s.Name, value, a.status, a.body)
+					if a.Code() != protocol.Invalid || a.Detail("field") != s.Name {
+						t.Errorf("%s.%s of %.40v: %s", o.Kind, s.Name, value, a.Body)
 					}
 				}
 			}
@@ -310,8 +308,8 @@ func TestBodiesOfTheFirstRelease(t *testing.T) {
 	atDesk(t, func(d *settingsClient) {
 		pool, queue, agent := d.config.Pools[0].ID, id.Format(id.Queue, id.ID{15: 201}), d.config.Agents[0].ID
 		inbox, person := id.Format(id.Inbox, id.ID{15: 202}), id.Format(id.Agent, id.ID{15: 203})
-		if a := d.put("queue", map[string]any{"id": queue, "name": "Old", "pool": pool, "pull_only": true}); a.status != 200 {
-			t.Fatalf("%s", a.body)
+		if a := d.put("queue", map[string]any{"id": queue, "name": "Old", "pool": pool, "pull_only": true}); a.Error != nil {
+			t.Fatalf("%s", a.Body)
 		}
 		for _, tt := range []struct {
 			cmd, body, want string
@@ -336,18 +334,51 @@ func TestBodiesOfTheFirstRelease(t *testing.T) {
 			{"put_agent", `{"id":"` + person + `","name":"Seat 1","login":"seat1","role":"supervisor","deactivated":true}`,
 				`{"id":"` + person + `","name":"Seat 1","login":"seat1","role":"supervisor","limit":-1,"deactivated":true}`},
 		} {
-			if a := d.rest(tt.cmd, []byte(tt.body), "", d.bearer); a.status != 200 {
-				t.Errorf("%s %s: %s", tt.cmd, tt.body, a.body)
+			if a := d.admin.Call(tt.cmd, []byte(tt.body)); a.Error != nil {
+				t.Errorf("%s %s: %s", tt.cmd, tt.body, a.Body)
 				continue
 			}
 			var want map[string]any
-			d.ok(json.Unmarshal([]byte(tt.want), &want))
+			d.NoError(json.Unmarshal([]byte(tt.want), &want))
 			o := centre.Objects[slices.IndexFunc(centre.Objects, func(o *centre.Object) bool { return "put_"+o.Kind == tt.cmd })]
 			got := d.read(o, want["id"])
 			for i := range o.Settings {
 				if name := o.Settings[i].Name; !same(got[name], want[name]) {
 					t.Errorf("%s %s: %s reads back as %v", tt.cmd, tt.body, name, got[name])
 				}
+			}
+		}
+	})
+}
+
+func TestObjectsWithoutAnID(t *testing.T) {
+	Run(t, func(t *testing.T, r *Centre) {
+		_, bot := r.Program(protocol.CreateAPIKey{Name: "Deployment", Role: "administrator"})
+		put := func(key, cmd, body string) Answer { return bot.CallKey(key, cmd, []byte(body)) }
+		first := Must[protocol.VersionOK](t, put("sales", "put_queue", `{"name":"Sales"}`))
+		if again := Must[protocol.VersionOK](t, put("sales", "put_queue", `{"name":"Sales"}`)); again != first || !strings.HasPrefix(first.ID, "que_") {
+			t.Errorf("%+v, and repeated %+v", first, again)
+		}
+		r.Skip(25 * time.Hour)
+		if a := put("sales", "put_queue", `{"name":"Returns"}`); a.Code() != protocol.KeyReused {
+			t.Errorf("a key that is used again after a day must not replace the first queue: %s", a.Body)
+		}
+		Must[protocol.VersionOK](t, put("", "put_pool", `{"name":"Second"}`))
+		if a := put("", "put_queue", `{"name":"Returns"}`); a.Code() != protocol.Invalid || a.Detail("field") != "pool" {
+			t.Errorf("a new queue without a pool, of which there are two: %s", a.Body)
+		}
+		Must[protocol.VersionOK](t, put("", "put_queue", `{"id":"`+first.ID+`","name":"Shop"}`))
+		queue, _ := id.Parse(id.Queue, first.ID)
+		if c := r.Node.Config(); c.Queue(queue).GetName() != "Shop" || c.PoolOf(queue) != gatewaytest.Pool || len(c.Queues) != 2 {
+			t.Errorf("the queues are %v", c.Queues)
+		}
+		for cmd, body := range map[string]string{
+			"put_inbox": `{"name":"Sales","style":"live","queue":"` + first.ID + `"}`, "put_agent": `{"name":"Di","login":"di","role":"agent"}`,
+			"put_label": `{"name":"VIP"}`, "put_attribute": `{"key":"plan","name":"Plan","type":"text","subject":"contact"}`,
+		} {
+			ok := Must[protocol.VersionOK](t, put("", cmd, body))
+			if config := bot.Call("config", protocol.Empty{}).Body; ok.ID == "" || !bytes.Contains(config, []byte(ok.ID)) {
+				t.Errorf("%s answers %+v, which the configuration lacks", cmd, ok)
 			}
 		}
 	})

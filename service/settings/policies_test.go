@@ -1,4 +1,4 @@
-package gateway_test
+package settings_test
 
 import (
 	"encoding/json"
@@ -7,13 +7,14 @@ import (
 	"time"
 
 	"parley/gateway/protocol"
+	. "parley/service/internal/servicetest"
 )
 
 // targetsMet returns the figure of a target as "met/measured".
-func (l *wsClient) targetsMet(metric string) string {
-	l.h.t.Helper()
-	l.h.pass(time.Second)
-	row := done[protocol.ReportOK](l, "report", protocol.Report{Metric: metric, Since: time.Now().Add(-time.Hour).UnixMilli(), Until: time.Now().UnixMilli()}).Rows[0]
+func targetsMet(l *Client, metric string) string {
+	l.T.Helper()
+	l.Pass(time.Second)
+	row := Do[protocol.ReportOK](l, "report", protocol.Report{Metric: metric, Since: time.Now().Add(-time.Hour).UnixMilli(), Until: time.Now().UnixMilli()}).Rows[0]
 	if row.Of == nil {
 		return "0/0"
 	}
@@ -22,19 +23,19 @@ func (l *wsClient) targetsMet(metric string) string {
 
 // Chatwoot #6409 counted the messages of bots as first responses.
 func TestAProgramsMessageDoesNotEndTheTimeForTheFirstReply(t *testing.T) {
-	inCentreWith(t, true, func(h *testCentre) {
-		admin := h.agent(3)
-		done[protocol.PutRuleOK](admin, "put_policy", protocol.Policy{Name: "All", FirstReplyMS: 20_000, NextReplyMS: 600_000})
-		program := done[struct{ Token string }](admin, "create_api_key", protocol.CreateAPIKey{Name: "Order desk", Role: "agent"}).Token
-		h.pass(time.Second)
-		_, conv := h.talk()
-		due := admin.row(conv).ReplyDue
-		must[protocol.SendOK](t, h.rest("send", protocol.Send{Conv: conv, Text: "An agent will be with you."}, "", "Bearer "+program))
-		if got := admin.row(conv).ReplyDue; got != due {
+	RunDemo(t, func(t *testing.T, h *Centre) {
+		admin := h.Agent(3)
+		Do[protocol.PutRuleOK](admin, "put_policy", protocol.Policy{Name: "All", FirstReplyMS: 20_000, NextReplyMS: 600_000})
+		program := Do[struct{ Token string }](admin, "create_api_key", protocol.CreateAPIKey{Name: "Order desk", Role: "agent"}).Token
+		h.Pass(time.Second)
+		_, conv := h.Talk()
+		due := admin.Row(conv).ReplyDue
+		Do[protocol.SendOK](h.WithToken(program), "send", protocol.Send{Conv: conv, Text: "An agent will be with you."})
+		if got := admin.Row(conv).ReplyDue; got != due {
 			t.Errorf("the reply is due %d ms later", got-due)
 		}
-		h.pass(20 * time.Second)
-		if got := admin.targetsMet("first_reply_target"); got != "0/1" {
+		h.Pass(20 * time.Second)
+		if got := targetsMet(admin, "first_reply_target"); got != "0/1" {
 			t.Errorf("%s met", got)
 		}
 	})
@@ -42,16 +43,16 @@ func TestAProgramsMessageDoesNotEndTheTimeForTheFirstReply(t *testing.T) {
 
 // Zammad #3551 lost the first response, and frappe/helpdesk #3776 counted the pause.
 func TestTargetsAreMetWhenAReplyPausesAndAPauseEndsWithTheResolution(t *testing.T) {
-	inCentreWith(t, true, func(h *testCentre) {
-		admin, jonas := h.agent(3), h.agent(1)
-		done[protocol.PutRuleOK](admin, "put_policy", protocol.Policy{Name: "All", FirstReplyMS: 10_000, ResolveMS: 10_000})
-		h.pass(time.Second)
-		_, conv := h.talk()
-		done[protocol.Empty](jonas, "pick", protocol.OfConv{Conv: conv})
-		done[protocol.SendOK](jonas, "send", protocol.Send{Conv: conv, Text: "Which order?", Actions: actions{{Do: "set_status", Value: "pending"}}})
-		h.pass(20 * time.Second)
-		done[protocol.ResolveOK](jonas, "resolve", protocol.Resolve{Conv: conv})
-		if reply, resolution := admin.targetsMet("first_reply_target"), admin.targetsMet("resolution_target"); reply != "1/1" || resolution != "1/1" {
+	RunDemo(t, func(t *testing.T, h *Centre) {
+		admin, jonas := h.Agent(3), h.Agent(1)
+		Do[protocol.PutRuleOK](admin, "put_policy", protocol.Policy{Name: "All", FirstReplyMS: 10_000, ResolveMS: 10_000})
+		h.Pass(time.Second)
+		_, conv := h.Talk()
+		Do[protocol.Empty](jonas, "pick", protocol.OfConv{Conv: conv})
+		Do[protocol.SendOK](jonas, "send", protocol.Send{Conv: conv, Text: "Which order?", Actions: actions{{Do: "set_status", Value: "pending"}}})
+		h.Pass(20 * time.Second)
+		Do[protocol.ResolveOK](jonas, "resolve", protocol.Resolve{Conv: conv})
+		if reply, resolution := targetsMet(admin, "first_reply_target"), targetsMet(admin, "resolution_target"); reply != "1/1" || resolution != "1/1" {
 			t.Errorf("replies %s, resolutions %s", reply, resolution)
 		}
 	})
@@ -59,34 +60,34 @@ func TestTargetsAreMetWhenAReplyPausesAndAPauseEndsWithTheResolution(t *testing.
 
 // Zammad #4353 went on escalating under a policy that was deleted.
 func TestADeletedPolicyEscalatesNothing(t *testing.T) {
-	inCentre(t, func(h *testCentre) {
-		admin := h.agent(3)
-		policy := done[protocol.PutRuleOK](admin, "put_policy", protocol.Policy{Name: "All", FirstReplyMS: 10_000, ResolveMS: 20_000}).ID
-		admin.putRule(protocol.Rule{On: "target_missed", Actions: replyWith("Sorry")})
-		customer, conv := h.talk()
-		h.pass(11 * time.Second)
-		done[json.RawMessage](admin, "delete_policy", protocol.OfRule{ID: policy})
-		h.pass(time.Second)
-		if row := admin.row(conv); row.ReplyDue != 0 || row.ResolveDue != 0 || row.Policy != "" {
+	RunDemo(t, func(t *testing.T, h *Centre) {
+		admin := h.Agent(3)
+		policy := Do[protocol.PutRuleOK](admin, "put_policy", protocol.Policy{Name: "All", FirstReplyMS: 10_000, ResolveMS: 20_000}).ID
+		putRule(admin, protocol.Rule{On: "target_missed", Actions: replyWith("Sorry")})
+		customer, conv := h.Talk()
+		h.Pass(11 * time.Second)
+		Do[json.RawMessage](admin, "delete_policy", protocol.OfRule{ID: policy})
+		h.Pass(time.Second)
+		if row := admin.Row(conv); row.ReplyDue != 0 || row.ResolveDue != 0 || row.Policy != "" {
 			t.Errorf("%+v", row)
 		}
-		h.pass(10 * time.Second)
-		customer.expectReplies("Sorry")
+		h.Pass(10 * time.Second)
+		expectReplies(customer, conv, "Sorry")
 	})
 }
 
 // osTicket #6739 miscounted a week with one working day, and fivetran/dbt_zendesk #25 ignored daylight saving time.
 func TestALongTargetCountsFewBusinessHoursAcrossAChangeOfTheClocks(t *testing.T) {
-	inCentre(t, func(h *testCentre) {
-		admin := h.agent(3)
-		_, conv := h.talk() // on Saturday, 1 January 2000
-		h.changeQueue("Sales", func(q *protocol.Queue) {
+	RunDemo(t, func(t *testing.T, h *Centre) {
+		admin := h.Agent(3)
+		_, conv := h.Talk() // on Saturday, 1 January 2000
+		h.ChangeQueue("Sales", func(q *protocol.Queue) {
 			q.Hours = &protocol.Hours{Zone: "Europe/Berlin", Week: &protocol.Week{Tue: []string{"09:00-17:00"}}, Holidays: []protocol.Holiday{{Date: "2000-02-01"}}}
 		})
-		done[protocol.PutRuleOK](admin, "put_policy", protocol.Policy{Name: "All", FirstReplyMS: 89 * 3_600_000, ResolveMS: 120 * 3_600_000})
-		h.pass(time.Second)
-		done[json.RawMessage](admin, "set_priority", protocol.SetPriority{Conv: conv, Priority: "high"})
-		row := admin.row(conv)
+		Do[protocol.PutRuleOK](admin, "put_policy", protocol.Policy{Name: "All", FirstReplyMS: 89 * 3_600_000, ResolveMS: 120 * 3_600_000})
+		h.Pass(time.Second)
+		Do[json.RawMessage](admin, "set_priority", protocol.SetPriority{Conv: conv, Priority: "high"})
+		row := admin.Row(conv)
 		for want, due := range map[string]int64{"2000-03-28 08:00:00": row.ReplyDue, "2000-04-18 15:00:00": row.ResolveDue} {
 			if got := time.UnixMilli(due).UTC().Format(time.DateTime); got != want {
 				t.Errorf("due at %s, want %s", got, want)

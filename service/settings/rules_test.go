@@ -1,4 +1,4 @@
-package gateway_test
+package settings_test
 
 import (
 	"encoding/json"
@@ -9,6 +9,7 @@ import (
 
 	"parley/engine/id"
 	"parley/gateway/protocol"
+	. "parley/service/internal/servicetest"
 )
 
 type conditions = []protocol.Condition
@@ -16,54 +17,54 @@ type actions = []protocol.Action
 
 // A rule is tried on the past, saved, acts on a customer's attribute, and is counted and explained.
 func TestARuleFromItsTrialToItsDeletion(t *testing.T) {
-	inCentreWith(t, true, func(h *testCentre) {
-		admin := h.agent(3)
-		done[protocol.VersionOK](admin, "put_attribute", protocol.Attribute{Key: "tier", Name: "Tier", Type: "text", Subject: "contact"})
-		h.pass(time.Second)
+	RunDemo(t, func(t *testing.T, h *Centre) {
+		admin := h.Agent(3)
+		Do[protocol.VersionOK](admin, "put_attribute", protocol.Attribute{Key: "tier", Name: "Tier", Type: "text", Subject: "contact"})
+		h.Pass(time.Second)
 		gold := func(conv string) {
-			contact := done[protocol.RowOK](admin, "view", protocol.OfConv{Conv: conv}).Row.Contact
-			done[json.RawMessage](admin, "set_attributes", map[string]any{"contact": contact, "values": map[string]any{"tier": "Gold"}})
-			h.pass(time.Second)
+			contact := Do[protocol.RowOK](admin, "view", protocol.OfConv{Conv: conv}).Row.Contact
+			Do[json.RawMessage](admin, "set_attributes", map[string]any{"contact": contact, "values": map[string]any{"tier": "Gold"}})
+			h.Pass(time.Second)
 		}
-		asks := func(isGold bool) (*wsClient, string) {
-			customer, conv := h.talk()
+		asks := func(isGold bool) (*Client, string) {
+			customer, conv := h.Talk()
 			if isGold {
 				gold(conv)
 			}
-			done[json.RawMessage](customer, "send", protocol.Send{Conv: conv, Text: "I want a Refund"})
+			Do[json.RawMessage](customer, "send", protocol.Send{Conv: conv, Text: "I want a Refund"})
 			return customer, conv
 		}
 		_, earlier := asks(true)
 		asks(false)
-		h.pass(6 * time.Second)
+		h.Pass(6 * time.Second)
 		rule := protocol.Rule{Name: "Gold refunds", On: "customer_message", AfterMS: 5000,
 			All:     conditions{{Field: "text", Op: "contains", Value: "refund"}, {Field: "attribute.tier", Op: "is", Value: "gold"}},
 			Actions: actions{{Do: "set_priority", Value: "urgent"}, {Do: "reply", Value: "We are on it, {{customer.email|dear customer}}"}}}
-		if got := done[protocol.TryRuleOK](admin, "try_rule", rule); got.Tried != 2 || got.Matched != 1 || got.Examples[0].Conv != earlier {
+		if got := Do[protocol.TryRuleOK](admin, "try_rule", rule); got.Tried != 2 || got.Matched != 1 || got.Examples[0].Conv != earlier {
 			t.Errorf("the trial: %+v", got)
 		}
-		rule.ID = done[protocol.PutRuleOK](admin, "put_rule", rule).ID
-		h.pass(time.Second)
+		rule.ID = Do[protocol.PutRuleOK](admin, "put_rule", rule).ID
+		h.Pass(time.Second)
 
 		customer, conv := asks(true)
-		h.pass(5 * time.Second)
-		var reply protocol.PublicMessage
-		if h.ok(json.Unmarshal(customer.event("message").Body, &reply)); reply.Text != "We are on it, dear customer" || reply.From.Kind != "system" || reply.From.ID != "" || reply.Key != "" {
+		h.Pass(5 * time.Second)
+		read := messages(customer, conv)
+		if reply := read[len(read)-1]; reply.Text != "We are on it, dear customer" || reply.From.Kind != "system" || reply.From.ID != "" || reply.Key != "" {
 			t.Errorf("the customer got %+v", reply)
 		}
-		done[json.RawMessage](customer, "send", protocol.Send{Conv: conv, Text: "refund, please"})
-		h.pass(20 * time.Second)
+		Do[json.RawMessage](customer, "send", protocol.Send{Conv: conv, Text: "refund, please"})
+		h.Pass(20 * time.Second)
 
-		listed := done[protocol.RulesOK](admin, "rules", protocol.Empty{}).Rules
+		listed := Do[protocol.RulesOK](admin, "rules", protocol.Empty{}).Rules
 		if len(listed) != 1 || listed[0].Acted != 2 || listed[0].Order != 500 || fmt.Sprint(listed[0].Actions) != fmt.Sprint(rule.Actions) {
 			t.Errorf("listed %+v", listed)
 		}
-		done[protocol.VersionOK](admin, "delete_rule", protocol.OfRule{ID: rule.ID})
-		h.pass(time.Second)
-		if w := done[protocol.WhyOK](admin, "why", protocol.OfConv{Conv: conv}); len(w.Rules) != 2 || !strings.Contains(w.Text, "“Gold refunds”") {
+		Do[protocol.VersionOK](admin, "delete_rule", protocol.OfRule{ID: rule.ID})
+		h.Pass(time.Second)
+		if w := Do[protocol.WhyOK](admin, "why", protocol.OfConv{Conv: conv}); len(w.Rules) != 2 || !strings.Contains(w.Text, "“Gold refunds”") {
 			t.Errorf("why: %+v", w)
 		}
-		audit := string(done[json.RawMessage](admin, "audit", protocol.Audit{}))
+		audit := string(Do[json.RawMessage](admin, "audit", protocol.Audit{}))
 		if !strings.Contains(audit, `"kind":"rule","id":"`+rule.ID) || !strings.Contains(audit, `"field":"deleted"`) || !strings.Contains(audit, `"do":"set_priority"`) {
 			t.Errorf("the audit log: %s", audit)
 		}
@@ -71,8 +72,8 @@ func TestARuleFromItsTrialToItsDeletion(t *testing.T) {
 }
 
 func TestInvalidRulesAreExplained(t *testing.T) {
-	inCentre(t, func(h *testCentre) {
-		admin, note := h.agent(3), actions{{Do: "note", Value: "Seen"}}
+	RunDemo(t, func(t *testing.T, h *Centre) {
+		admin, note := h.Agent(3), actions{{Do: "note", Value: "Seen"}}
 		for want, r := range map[string]protocol.Rule{
 			`invalid on: There is no trigger "policy"`:                 {On: "policy", Actions: note},
 			`invalid all: Condition 1: there is no field "colour"`:     {All: conditions{{Field: "colour", Op: "is", Value: "red"}}, Actions: note},
@@ -96,7 +97,7 @@ func TestInvalidRulesAreExplained(t *testing.T) {
 			if r.Name = "Wrong"; r.On == "" {
 				r.On = "started"
 			}
-			if e := admin.call("put_rule", r).Error; e == nil || !strings.HasPrefix(fmt.Sprintf("%s %v: %s", e.Code, e.Details["field"], e.Message), want) {
+			if e := admin.Call("put_rule", r).Error; e == nil || !strings.HasPrefix(fmt.Sprintf("%s %v: %s", e.Code, e.Details["field"], e.Message), want) {
 				t.Errorf("%+v, want %s", e, want)
 			}
 		}
@@ -104,24 +105,24 @@ func TestInvalidRulesAreExplained(t *testing.T) {
 }
 
 func TestF75PoliciesOrderListsAndAreReported(t *testing.T) {
-	inCentreWith(t, true, func(h *testCentre) {
-		admin, jonas, began := h.agent(3), h.agent(1), time.Now()
-		done[protocol.PutRuleOK](admin, "put_policy", protocol.Policy{Name: "Urgent", All: conditions{{Field: "priority", Op: "is", Value: "urgent"}}, FirstReplyMS: 10_000})
-		done[protocol.PutRuleOK](admin, "put_policy", protocol.Policy{Name: "Others", FirstReplyMS: 600_000})
-		h.pass(time.Second)
-		_, first := h.talk()
-		_, urgent := h.talk()
-		h.pass(time.Second)
-		h.talk()
-		done[json.RawMessage](admin, "set_priority", protocol.SetPriority{Conv: urgent, Priority: "urgent"})
-		if rows := done[protocol.ListOK](admin, "list", protocol.List{Sort: "due"}).Rows; rows[0].Conv != urgent || rows[0].Policy != "Urgent" || rows[1].Conv != first {
+	RunDemo(t, func(t *testing.T, h *Centre) {
+		admin, jonas, began := h.Agent(3), h.Agent(1), time.Now()
+		Do[protocol.PutRuleOK](admin, "put_policy", protocol.Policy{Name: "Urgent", All: conditions{{Field: "priority", Op: "is", Value: "urgent"}}, FirstReplyMS: 10_000})
+		Do[protocol.PutRuleOK](admin, "put_policy", protocol.Policy{Name: "Others", FirstReplyMS: 600_000})
+		h.Pass(time.Second)
+		_, first := h.Talk()
+		_, urgent := h.Talk()
+		h.Pass(time.Second)
+		h.Talk()
+		Do[json.RawMessage](admin, "set_priority", protocol.SetPriority{Conv: urgent, Priority: "urgent"})
+		if rows := Do[protocol.ListOK](admin, "list", protocol.List{Sort: "due"}).Rows; rows[0].Conv != urgent || rows[0].Policy != "Urgent" || rows[1].Conv != first {
 			t.Errorf("by the time left: %+v", rows)
 		}
-		h.pass(10 * time.Second)
-		done[json.RawMessage](jonas, "pick", protocol.OfConv{Conv: first})
-		done[json.RawMessage](jonas, "send", protocol.Send{Conv: first, Text: "Hello"})
-		h.pass(time.Second)
-		got := done[protocol.ReportOK](admin, "report", protocol.Report{Metric: "first_reply_target", Since: began.UnixMilli(), Until: time.Now().UnixMilli(), Missed: true, Conversations: 5})
+		h.Pass(10 * time.Second)
+		Do[json.RawMessage](jonas, "pick", protocol.OfConv{Conv: first})
+		Do[json.RawMessage](jonas, "send", protocol.Send{Conv: first, Text: "Hello"})
+		h.Pass(time.Second)
+		got := Do[protocol.ReportOK](admin, "report", protocol.Report{Metric: "first_reply_target", Since: began.UnixMilli(), Until: time.Now().UnixMilli(), Missed: true, Conversations: 5})
 		if row := got.Rows[0]; row.Count != 1 || *row.Of != 2 || len(got.Conversations) != 1 || got.Conversations[0].Conv != urgent {
 			t.Errorf("the report: %+v", got)
 		}
@@ -129,22 +130,22 @@ func TestF75PoliciesOrderListsAndAreReported(t *testing.T) {
 }
 
 func TestTheOrderByTimeLeftFollowsAChangedTarget(t *testing.T) {
-	inCentreWith(t, true, func(h *testCentre) {
-		admin := h.agent(3)
+	RunDemo(t, func(t *testing.T, h *Centre) {
+		admin := h.Agent(3)
 		policy := protocol.Policy{Name: "Urgent", All: conditions{{Field: "priority", Op: "is", Value: "urgent"}}, FirstReplyMS: 60_000}
-		policy.ID = done[protocol.PutRuleOK](admin, "put_policy", policy).ID
-		done[protocol.PutRuleOK](admin, "put_policy", protocol.Policy{Name: "Others", FirstReplyMS: 600_000})
-		h.pass(time.Second)
-		_, other := h.talk()
-		_, urgent := h.talk()
-		done[json.RawMessage](admin, "set_priority", protocol.SetPriority{Conv: urgent, Priority: "urgent"})
+		policy.ID = Do[protocol.PutRuleOK](admin, "put_policy", policy).ID
+		Do[protocol.PutRuleOK](admin, "put_policy", protocol.Policy{Name: "Others", FirstReplyMS: 600_000})
+		h.Pass(time.Second)
+		_, other := h.Talk()
+		_, urgent := h.Talk()
+		Do[json.RawMessage](admin, "set_priority", protocol.SetPriority{Conv: urgent, Priority: "urgent"})
 		for _, want := range []string{urgent, other} {
-			if rows := done[protocol.ListOK](admin, "list", protocol.List{Sort: "due"}).Rows; rows[0].Conv != want {
+			if rows := Do[protocol.ListOK](admin, "list", protocol.List{Sort: "due"}).Rows; rows[0].Conv != want {
 				t.Errorf("with %d ms: %+v", policy.FirstReplyMS, rows)
 			}
 			policy.FirstReplyMS = 900_000
-			done[protocol.PutRuleOK](admin, "put_policy", policy)
-			h.pass(time.Second)
+			Do[protocol.PutRuleOK](admin, "put_policy", policy)
+			h.Pass(time.Second)
 		}
 	})
 }
