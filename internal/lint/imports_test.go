@@ -35,6 +35,9 @@ var mayImport = map[string][]string{
 // it. A room that may import gateway may import it too.
 const protocol = "gateway/protocol"
 
+// commandPackages have the commands. Of the packages in service, only service/commands imports them, to assemble the table.
+var commandPackages = strings.Fields(`service/conversations service/settings service/accounts service/integrations service/reports service/archive`)
+
 // roomOf returns the room of a package or a file.
 func roomOf(p string) string {
 	if under(p, protocol) {
@@ -100,6 +103,10 @@ func breach(s source, p string) string {
 		allowed := slices.Contains(mayImport[from], to) || to == protocol && slices.Contains(mayImport[from], "gateway")
 		if to != from && to != "internal" && !allowed {
 			return "imports point one way, and not from " + from + " to " + to
+		}
+		foreign := func(c string) bool { return under(inner, c) && !under(s.path, c) }
+		if from == "service" && !under(s.path, "service/commands") && slices.ContainsFunc(commandPackages, foreign) {
+			return "within service, only service/commands imports the packages of commands"
 		}
 		return ""
 	}
@@ -207,6 +214,10 @@ func TestRulesCatchPlantedBreaches(t *testing.T) {
 		{"service/x.go", `import "parley/gateway/protocol"`, 0},
 		{"service/x.go", `import "parley/gateway/hub"`, 1},
 		{"service/x.go", `import "parley/privacy/export"`, 1},
+		{"service/x.go", `import "parley/service/reports"`, 1},
+		{"service/archive/x.go", `import "parley/service/conversations"`, 1},
+		{"service/archive/x.go", `import "parley/service"`, 0},
+		{"service/commands/x.go", `import "parley/service/archive"`, 0},
 		{"gateway/protocol/x.go", `import "parley/service"`, 1},
 		{"actors/x.go", `import "parley/index"`, 1},
 		{"cmd/parley/x.go", `import "parley/actors"`, 0},
