@@ -20,6 +20,7 @@ test('all that wait in a queue go to another one', async () => {
   const from = await queueOf(tomasz);
   const to = from === 'Sales' ? 'Support' : 'Sales';
   await page.getByRole('link', { name: from }).first().click();
+  await page.getByRole('heading', { level: 1, name: from }).waitFor(); // the wall has the same button
   await page.getByRole('button', { name: `Move all conversations that wait in ${from}` }).click();
   const dialog = page.getByRole('dialog');
   await dialog.getByRole('combobox').selectOption(to);
