@@ -36,6 +36,7 @@ func s3Scripts(t *testing.T, endpoint string) {
 }
 
 func TestBackupInS3(t *testing.T) {
+	t.Parallel()
 	backend := s3mem.New()
 	do(t, backend.CreateBucket("backups"))
 	do(t, backend.CreateBucket("versioned"))

@@ -98,6 +98,7 @@ func (c *mailCentre) until(what string, is func() bool) {
 // The backup has a reply whose e-mail is not sent yet, a mailbox that gets more e-mail afterwards, a browser with Web Push, and a reader
 // of the event stream.
 func TestRestoredCentreIsPaused(t *testing.T) {
+	t.Parallel()
 	testlevel.Slow(t)
 	server, err := mailtest.Start()
 	do(t, err)

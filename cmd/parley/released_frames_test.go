@@ -44,6 +44,7 @@ type recorded struct {
 // recorded with a new demo. The runs are compared together, because a short-lived state is pushed only if the client is slow
 // enough.
 func TestReleasedClientsAreServed(t *testing.T) {
+	t.Parallel()
 	testlevel.Slow(t)
 	eachRelease(t, clientsAreServed)
 }

@@ -67,7 +67,7 @@ func openAPI(t *testing.T, base string) []byte {
 }
 
 // Every command and flag of the released program still exists.
-func TestReleasedFlagsAreTaken(t *testing.T) { eachRelease(t, flagsAreTaken) }
+func TestReleasedFlagsAreTaken(t *testing.T) { eachReleaseSince(t, 0, flagsAreTaken) }
 
 func flagsAreTaken(t *testing.T, r releasedProgram) {
 	var then map[string][]string
@@ -91,7 +91,7 @@ func flagsAreTaken(t *testing.T, r releasedProgram) {
 }
 
 // Every setting of the released program is read from file and environment, with every value that was allowed.
-func TestReleasedSettingsAreRead(t *testing.T) { eachRelease(t, settingsAreRead) }
+func TestReleasedSettingsAreRead(t *testing.T) { eachReleaseSince(t, 0, settingsAreRead) }
 
 func settingsAreRead(t *testing.T, r releasedProgram) {
 	file, err := os.ReadFile(r.file(releasedFile))
@@ -157,7 +157,7 @@ func TestReleasedOperationsAreThere(t *testing.T) {
 	var now map[string]any
 	do(t, json.Unmarshal(openAPI(t, n.at.URL), &now))
 	n.stop(t)
-	eachRelease(t, func(t *testing.T, r releasedProgram) { operationsAreThere(t, r, now) })
+	eachReleaseSince(t, 0, func(t *testing.T, r releasedProgram) { operationsAreThere(t, r, now) })
 }
 
 func operationsAreThere(t *testing.T, r releasedProgram, now map[string]any) {

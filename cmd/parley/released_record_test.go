@@ -30,7 +30,7 @@ func TestRecordReleased(t *testing.T) {
 	if *recordWith == "" {
 		testlevel.Elsewhere(t, "tools/released.sh")
 	}
-	eachRelease(t, func(t *testing.T, r releasedProgram) {
+	eachReleaseSince(t, 0, func(t *testing.T, r releasedProgram) {
 		n := startProgram(t, *recordWith, filepath.Join(t.TempDir(), "centre"), "--join", "")
 		if v := awaitVersion(t, n); v != r.clusterVersion {
 			t.Fatalf("the program has cluster version %d, so it is not release %s", v, r.name)

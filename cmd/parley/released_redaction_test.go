@@ -11,6 +11,7 @@ import (
 
 // A message of a released program is masked after the upgrade, and again when the backup from before the upgrade is restored.
 func TestReleasedMessageIsMasked(t *testing.T) {
+	t.Parallel()
 	testlevel.Proof(t)
 	eachRelease(t, messageIsMasked)
 }

@@ -23,6 +23,7 @@ import (
 	"parley/engine/entity"
 	"parley/engine/id"
 	"parley/gateway/protocol"
+	"parley/internal/testlevel"
 )
 
 // releasedProgram is one release. tools/released.sh has its commit, and records its fixtures.
@@ -39,10 +40,15 @@ func (r releasedProgram) file(name string) string {
 	return filepath.Join("testdata", "released", r.name, name)
 }
 
-// eachRelease runs a subtest for each release.
-func eachRelease(t *testing.T, test func(*testing.T, releasedProgram)) { eachReleaseSince(t, 0, test) }
+// eachRelease runs a parallel subtest for each release, or for the newest under the race detector.
+func eachRelease(t *testing.T, test func(*testing.T, releasedProgram)) {
+	eachReleaseSince(t, testlevel.RaceSize(releases[len(releases)-1].clusterVersion, 0), func(t *testing.T, r releasedProgram) {
+		t.Parallel()
+		test(t, r)
+	})
+}
 
-// eachReleaseSince leaves out the releases before a cluster version.
+// eachReleaseSince runs a subtest for each release from a cluster version on, one after the other.
 func eachReleaseSince(t *testing.T, clusterVersion int, test func(*testing.T, releasedProgram)) {
 	for _, r := range releases {
 		if r.clusterVersion >= clusterVersion {
@@ -174,6 +180,7 @@ func backupIsRestored(t *testing.T, r releasedProgram) {
 
 // So can an encrypted backup that shares its chunks with an earlier one.
 func TestReleasedChunkedBackupIsRestored(t *testing.T) {
+	t.Parallel()
 	eachReleaseSince(t, 4, func(t *testing.T, r releasedProgram) {
 		c, dir, identity := readReleased(t, r), t.TempDir(), filepath.Join(t.TempDir(), "identity")
 		unpack(t, r.file(releasedChunks), dir)

@@ -36,17 +36,22 @@ func TestMain(m *testing.M) {
 	})
 }
 
-func TestScripts(t *testing.T) { scripts(t, "script") }
+func TestScripts(t *testing.T) {
+	t.Parallel()
+	scripts(t, "script")
+}
 
 // TestRepair loses and replaces nodes; `make repair` runs it.
 func TestRepair(t *testing.T) {
 	testlevel.Proof(t)
+	t.Parallel()
 	scripts(t, "repair")
 }
 
 // TestUpgrade upgrades whole clusters from this release to a simulated next one.
 func TestUpgrade(t *testing.T) {
 	testlevel.Proof(t)
+	t.Parallel()
 	scripts(t, "upgrade")
 }
 
