@@ -41,6 +41,7 @@ async function readAll({ page }) {
   for (let still = 0; still < 10;) {
     const moved = await page.locator('.log').evaluate((log) => {
       const earlier = log.scrollTop;
+      log.dispatchEvent(new WheelEvent('wheel', { bubbles: true })); // only a person's scrolling leaves the end
       log.scrollTop -= log.clientHeight * 0.8;
       return log.scrollTop !== earlier;
     });

@@ -112,6 +112,7 @@ test('without the setting the page offers links; with it, one agent is invited o
   await look(one, 'setting');
   await page.getByRole('button', { name: /^Save/ }).click();
   await until(async () => (await centre.config).settings.invitation_inbox, 'the setting');
+  await page.getByRole('region', { name: 'Changes not saved' }).waitFor({ state: 'hidden' });
   await page.goto(`${one.url}/settings/agents/${agent.id}`);
   const invite = page.getByRole('button', { name: 'Invite by e-mail' });
   await invite.click();

@@ -102,6 +102,7 @@ async function gather({ page }, selector, wanted) {
     for (const text of await page.locator(selector).allTextContents()) seen.add(text);
     const more = await page.locator('.log').evaluate((log) => {
       const earlier = log.scrollTop;
+      log.dispatchEvent(new WheelEvent('wheel', { bubbles: true })); // only a person's scrolling leaves the end
       log.scrollTop -= log.clientHeight * 0.8;
       return log.scrollTop !== earlier;
     });
