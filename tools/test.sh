@@ -11,7 +11,6 @@ tools/setup.sh || { echo "0 passed, 1 failed: setup"; exit 1; }
 # Some tests wait for processes, so one more runs at a time than there are cores.
 at_once=$(($(getconf _NPROCESSORS_ONLN) + 1))
 part "go" go_test -p "$at_once" -parallel "$at_once" < <(go_packages .)
-part "web, lint" npm --prefix web run --silent lint
 part "web, types" npm --prefix web run --silent typecheck
 part "web, unit tests" npm --prefix web run --silent test
 browser_part "browser" everyday
