@@ -1,1 +1,0 @@
-import{qr as e}from"./first-DQEH9x8v.js";var t=[],n=()=>e(e=>e.properties?.teams)??t;export{n as t};
