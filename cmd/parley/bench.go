@@ -129,7 +129,7 @@ func (c *reportFlags) tell(s streams, report runner.Report) error {
 		return err
 	}
 	if !report.OK() {
-		return errors.New("bench: messages were lost, duplicated or out of order")
+		return errors.New("bench: messages were lost, too late, duplicated or out of order")
 	}
 	if r, talked := report.(*bench.Report); talked && r.Failed > 0 {
 		return fmt.Errorf("bench: %d conversations or commands have failed, so the figures do not count: %s", r.Failed, r.FirstFault)
