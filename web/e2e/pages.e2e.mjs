@@ -66,7 +66,10 @@ function browse({ page, line }) {
   page.on('request', (request) => loading.add(request));
   for (const end of ['requestfinished', 'requestfailed']) page.on(end, (request) => loading.delete(request));
   const idle = async () => {
-    await page.evaluate(() => new Promise((drawn) => requestAnimationFrame(() => requestAnimationFrame(drawn))));
+    // React renders the next page over several frames, and shows the last one meanwhile.
+    await page.evaluate(
+      () => new Promise((done) => requestAnimationFrame(() => requestIdleCallback(() => done(), { timeout: 1000 }))),
+    );
     return loading.size + line.unanswered.size + (await page.locator('.page-late').count()) === 0;
   };
   return async (address) => {

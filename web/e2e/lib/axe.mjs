@@ -75,10 +75,9 @@ async function setScheme({ page }, colorScheme) {
 export async function narrow({ page }, what) {
   for (const frame of page.frames()) {
     if (!frame.url().startsWith('http')) continue;
-    const [wide, window] = await frame.evaluate(() => [
-      document.documentElement.scrollWidth,
-      document.documentElement.clientWidth,
-    ]);
+    const [wide, window] = await frame
+      .evaluate(() => [document.documentElement.scrollWidth, document.documentElement.clientWidth])
+      .catch((error) => (frame !== page.mainFrame() && frame.isDetached() ? [0, 0] : Promise.reject(error)));
     assert.ok(wide <= window, `${what}: ${wide} px in a window of ${window}`);
   }
 }
