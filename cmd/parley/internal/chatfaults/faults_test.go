@@ -85,7 +85,12 @@ func (c *nodes) inTurn(kinds []string) func(*customerLoad, int, *rand.Rand) hit 
 // play runs the rounds of one cluster and checks what people noticed.
 func play(t *testing.T, c *nodes, rounds int, round func(*customerLoad, int, *rand.Rand) hit) {
 	began := time.Now()
-	k := newCrowd(c, *talksFlag, *paceFlag)
+	talks := *talksFlag
+	if c.net != nil {
+		// A partition stops each conversation at its next line. With few of them, none may be written on the side that is cut off.
+		talks = max(talks, 30)
+	}
+	k := newCrowd(c, talks, *paceFlag)
 	t.Logf("%d talks go on after %v", k.talks, time.Since(began).Round(time.Second))
 	dice := rand.New(rand.NewPCG(*seedFlag, 6))
 	kinds := map[string]bool{}
