@@ -139,7 +139,9 @@ const LAPTOP = { viewport: { width: 1280, height: 800 } };
 
 /** Fails unless all of the inner element is between the sides of the outer one. */
 async function inside(inner, outer, what) {
-  const [a, b] = [await inner.boundingBox(), await outer.boundingBox()];
+  // An element has no box at the moment when the stored message replaces the pending one.
+  const box = (element) => until(() => element.boundingBox(), what);
+  const [a, b] = [await box(inner), await box(outer)];
   assert.ok(a.x >= b.x && a.x + a.width <= b.x + b.width, `${what}: ${JSON.stringify(a)} in ${JSON.stringify(b)}`);
 }
 
