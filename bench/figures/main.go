@@ -34,7 +34,7 @@ func run(program, commit string, quick bool) error {
 	if _, err := os.Stat(program); err != nil {
 		return err
 	}
-	if _, _, err := splitReadme(); err != nil { // before ten minutes are spent
+	if _, _, err := splitReadme(); err != nil { // before the long measurements
 		return err
 	}
 	f := &figures{Commit: commit, Date: time.Now().UTC().Format(time.DateOnly), Machine: machine()}
