@@ -1,6 +1,6 @@
 // Builds the programs once and runs *.e2e.mjs against them in a real Chromium. The last line counts the results.
 //
-// Usage: run.mjs [everyday | ci | proofs-1 | proofs-2 | all] [part of a file's name]... [--name pattern of titles]
+// Usage: run.mjs [everyday | ci | proofs-1 | proofs-2 | proofs-3 | all] [part of a file's name]... [--name pattern of titles]
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { availableParallelism, tmpdir } from 'node:os';
 import { basename, dirname, join } from 'node:path';

@@ -4,8 +4,8 @@
 const TITLES = { everyday: /^everyday: /, ci: /^ci: /, proofs: /^(?!everyday: |ci: |<root>|\S+\.e2e\.mjs)/ };
 /** The end of the titles of tests that are repeated with a delay of each frame to the console. */
 const DELAYED = /.* \(also delayed\)/;
-/** The first name of the second half of the proofs. */
-const SECOND_HALF = 'f';
+/** Where the second and the third part of the proofs begin, by the names of files. The parts take about the same time. */
+const [SECOND_PART, THIRD_PART] = ['console-w', 's'];
 
 const isBenchmark = (name) => name.includes('bench');
 
@@ -31,10 +31,11 @@ export function rounds(sources, words) {
     everyday: [{ ...of('everyday'), frugal: true }],
     ci: [{ ...of('ci'), frugal: true }],
     'proofs-1': [
-      of('proofs', (name) => name < SECOND_HALF),
+      of('proofs', (name) => name < SECOND_PART),
       { names: tests.filter((name) => DELAYED.test(sources[name])), titles: DELAYED, delay: 300 },
     ],
-    'proofs-2': [of('proofs', (name) => name >= SECOND_HALF)],
+    'proofs-2': [of('proofs', (name) => name >= SECOND_PART && name < THIRD_PART)],
+    'proofs-3': [of('proofs', (name) => name >= THIRD_PART)],
   };
   levels.all = Object.values(levels).flat();
   const whole = [{ names: tests }, { names: Object.keys(sources).filter(isBenchmark), alone: true }];

@@ -4,7 +4,7 @@ import { rounds } from './levels.mjs';
 const SOURCES = {
   'audit.e2e.mjs': "test('ci: a', f); /x/.test(text);",
   'console-bench.e2e.mjs': "test('ci: timed', f);",
-  'console-work.e2e.mjs': "test(\n  `ci: b (also delayed)`, f); test('c', f);",
+  'console-desk.e2e.mjs': "test(\n  `ci: b (also delayed)`, f); test('c', f);",
   'made.e2e.mjs': 'stories(table);',
   'pages.e2e.mjs': "for (const set of ['ci: ', '']) test(`${set}d`, f);",
   'walk.e2e.mjs': "test('everyday: e', f); test.skip('f', f);",
@@ -12,12 +12,13 @@ const SOURCES = {
 
 test.each([
   [[], ['walk']],
-  [['ci'], ['audit console-work pages']],
-  [['proofs-1'], ['console-work', 'console-work']],
-  [['proofs-2'], ['made pages walk']],
+  [['ci'], ['audit console-desk pages']],
+  [['proofs-1'], ['console-desk', 'console-desk']],
+  [['proofs-2'], ['made pages']],
+  [['proofs-3'], ['walk']],
   [['ci', 'aud', 'walk'], ['audit']],
-  [['console'], ['console-work', 'console-bench']],
-  [['proofs-3'], []],
+  [['console'], ['console-desk', 'console-bench']],
+  [['proofs-9'], []],
 ])('the files of %j', (words, want) => {
   expect(rounds(SOURCES, words).map(({ names }) => names.join(' ').replaceAll('.e2e.mjs', ''))).toEqual(want);
 });
