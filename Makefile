@@ -52,6 +52,7 @@ figures: build ## measures for about 15 minutes, on a quiet Linux machine; write
 
 sim: ## 10,000 rounds of every simulation of the cluster, 100 of a contact centre in storm
 	go test ./cluster/... -run '^TestSim' -count=1 -timeout 6h -sim.rounds=10000
+	go test ./cluster/journal -count=1 -timeout 1h -rapid.checks=1000
 	PARLEY_PROOFS=1 go test ./actors/internal/loadtest -count=1 -timeout 4h -storm.rounds=100 -storm.seed=$$(date +%s)
 
 faults: ## 150 rounds of kills and pauses of replicas, and 40 of whole nodes with people who talk

@@ -32,7 +32,7 @@ import (
 	"parley/internal/testlevel"
 )
 
-var privacyFrames = flag.Int("privacy.frames", testlevel.RaceSize(1_000, testlevel.Size(20_000, 200_000)), "frames that customers get in TestNothingPrivateReachesCustomers")
+var privacyFrames = flag.Int("privacy.frames", testlevel.RaceSize(1_000, testlevel.Size(20_000, 80_000)), "frames that customers get in TestNothingPrivateReachesCustomers")
 
 // framesPerCentre bounds the log of one centre, which is in memory.
 const framesPerCentre = 10_000

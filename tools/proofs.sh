@@ -6,25 +6,40 @@ cd "$(dirname "$0")/.."
 . tools/lib.sh
 export CGO_ENABLED=0 # as in a release; it needs no C compiler, and links faster
 
-parts=(packages cluster program chats race race-program race-faults browser-1 browser-2 browser-3)
+parts=(program chats packages cluster race-faults race-program race browser-1 browser-2 browser-3)
 commit=$(git rev-parse HEAD) || exit 1
 results=${XDG_STATE_HOME:-$HOME/.local/state}/parley/proofs/$commit
 # Each commit has its own random cases and order of tests, and has the same ones in each run.
 seed=${RAPID_SEED:-$((16#${commit:0:7} + 1))}
 export RAPID_SEED=$seed NO_SKIPS=true PARLEY_CI=1
 
+# with_idle_time PART FILLER runs both at once, the second at the lowest priority. Nodes that are killed and paused leave half of the
+# CPU idle, and tests in simulated time can wait for it.
+with_idle_time() {
+  local status=0
+  (renice -n 19 -p $BASHPID >/dev/null && run_part "$2") &
+  run_part "$1" || status=1
+  wait $! && return $status
+}
+
 run_part() {
   local flags=(-count=1 -shuffle="$seed") program='cmd/parley$' chats=cmd/parley/internal/chatfaults
   local sequential='engine/(planning|simulation)|internal/lint' # long calculations on one goroutine
+  local searches='actors/internal/loadtest|engine/(explorer|planning|simulation)'
+  local simulated='integration/(bot|messaging|webhook|whatsapp)|service'
   case $1 in
-    packages) go_packages . "cluster|$with_processes" | PARLEY_PROOFS=1 go_test "${flags[@]}" ;;
+    packages) go_packages . "cluster|$with_processes|$searches" | PARLEY_PROOFS=1 go_test "${flags[@]}" ;;
     cluster) go_packages cluster | PARLEY_PROOFS=1 go_test "${flags[@]}" ;;
     program) go_packages "$program" | PARLEY_PROOFS=1 go_test -parallel 3 "${flags[@]}" ;;
-    chats) go_packages "$chats" | PARLEY_PROOFS=1 go_test "${flags[@]}" ;;
+    chats) with_idle_time chats-nodes searches ;;
+    searches) go_packages "$searches" | PARLEY_PROOFS=1 go_test "${flags[@]}" ;;
+    chats-nodes) go_packages "$chats" | PARLEY_PROOFS=1 go_test "${flags[@]}" ;;
     race-ci) go_packages "$race_in_ci" "$with_processes" | go_race "${flags[@]}" ;; # for make race; .ci/run has it too
-    race) go_packages . "$race_in_ci|$with_processes|$sequential" | go_race "${flags[@]}" ;;
+    race) go_packages . "$race_in_ci|$with_processes|$sequential|$simulated" | go_race "${flags[@]}" ;;
     race-program) go_packages "$program" | PARLEY_CI='' go_race -parallel 2 "${flags[@]}" ;;
-    race-faults) go_packages "$with_processes" "$program" | PARLEY_PROOFS=1 go_race "${flags[@]}" ;;
+    race-faults) with_idle_time race-nodes race-simulated ;;
+    race-simulated) go_packages "$simulated" | go_race "${flags[@]}" ;;
+    race-nodes) go_packages "$with_processes" "$program" | PARLEY_PROOFS=1 go_race "${flags[@]}" ;;
     browser-*) CHROMIUM=$(browser) npm --prefix web run --silent e2e -- "proofs-${1#browser-}" ;;
   esac
 }

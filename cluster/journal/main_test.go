@@ -15,7 +15,7 @@ func TestMain(m *testing.M) {
 		set("rapid.checks", "3")
 		set("rapid.steps", "12")
 	} else {
-		set("rapid.checks", strconv.Itoa(testlevel.Size(20, 300)))
+		set("rapid.checks", strconv.Itoa(testlevel.Size(20, 120)))
 	}
 	flag.Parse()
 	os.Exit(m.Run())

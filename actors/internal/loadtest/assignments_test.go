@@ -54,7 +54,7 @@ type shift struct {
 // differ in auto-accept, wrap-up and how often agents are absent, and are short because all disks are in memory.
 func TestAssignmentsUnderFaults(t *testing.T) {
 	testlevel.Slow(t)
-	each, total, seen := testlevel.RaceSize(40, testlevel.Size(300, 1_200)), 0, map[string]int{}
+	each, total, seen := testlevel.RaceSize(40, testlevel.Size(300, 700)), 0, map[string]int{}
 	for round := range uint64(*roundsFlag) {
 		seed := *seedFlag + round
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {

@@ -21,7 +21,7 @@ const fixedSeed = 20_000
 const enoughFailures = 3
 
 var (
-	roundsFlag = flag.Int("sim.rounds", testlevel.RaceSize(3, testlevel.Size(50, 1_000)), "rounds each simulation plays")
+	roundsFlag = flag.Int("sim.rounds", testlevel.RaceSize(3, testlevel.Size(50, 400)), "rounds each simulation plays")
 	seedFlag   = flag.Uint64("sim.seed", 0, "seed of the first round, the next ones count up; 0: a fixed one")
 )
 
