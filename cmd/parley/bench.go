@@ -30,6 +30,7 @@ type benchCmd struct {
 	Centre   benchCentreCmd   `cmd:"" help:"Compare CPU time and bytes for each agent in a large centre and in one of a tenth of its size."`
 	Idle     benchIdleCmd     `cmd:"" help:"Measure memory and CPU time for customers who are connected and write nothing."`
 	Storm    benchStormCmd    `cmd:"" help:"Measure customers who all reconnect and resume at once."`
+	Surge    benchSurgeCmd    `cmd:"" help:"Measure running conversations while more new customers arrive than the server can take."`
 	History  benchHistoryCmd  `cmd:"" help:"Measure queries of the list of all conversations after many conversations."`
 
 	Floor benchFloorCmd `cmd:"" hidden:"" help:"Run the reference relay."`

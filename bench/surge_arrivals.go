@@ -1,0 +1,81 @@
+package bench
+
+import (
+	"context"
+	"errors"
+	"runtime"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"parley/client"
+	"parley/internal/dispatch"
+)
+
+// arrivals are the new customers of a rush. They come by a schedule, whatever the server does, and try again when they are told to.
+type arrivals struct {
+	end      time.Time // no attempt begins after it
+	most     int64     // connections that this process can open for them
+	open     atomic.Int64
+	pending  sync.WaitGroup
+	workers  dispatch.Pool
+	started  ledger
+	result   *latencies // from the arrival to the first answer
+	lateness *latencies // from the scheduled arrival to the real one
+
+	arrived, accepted, toldToWait, unanswered, skipped atomic.Int64
+}
+
+// run returns when all attempts have ended.
+func (a *arrivals) run(ctx context.Context, gateways []string, inbox string, begin time.Time, rate float64) {
+	defer a.workers.Close()
+	defer a.pending.Wait()
+	for i := 0; ctx.Err() == nil; i++ {
+		due := begin.Add(time.Duration(float64(i) / rate * float64(time.Second)))
+		if wait := time.Until(due); !due.Before(a.end) || wait > 0 && !pause(ctx, wait) {
+			return
+		}
+		if a.arrived.Add(1)%16 == 0 {
+			runtime.Gosched() // a generator that is behind must not hold up the running conversations
+		}
+		if a.open.Load() >= a.most || time.Since(a.end) > time.Second {
+			a.skipped.Add(1)
+			continue
+		}
+		a.pending.Add(1)
+		a.workers.Go(dispatch.Func(func() {
+			defer a.pending.Done()
+			a.lateness.add(time.Since(due))
+			a.attempt(ctx, newNewcomer(gateways[i%len(gateways)], inbox))
+			a.result.add(time.Since(due))
+		}))
+	}
+}
+
+// attempt tries to start a conversation, and schedules the next attempt if that is refused for now.
+func (a *arrivals) attempt(ctx context.Context, n newcomer) {
+	defer a.open.Add(-1)
+	if a.open.Add(1) > a.most {
+		a.skipped.Add(1)
+		return
+	}
+	conv, err := n.start()
+	switch refusal, refused := errors.AsType[*client.Error](err); {
+	case err == nil:
+		a.started.add(conv, []string{n.key})
+		if time.Now().Before(a.end) {
+			a.accepted.Add(1)
+		}
+	case refused && refusal.Retry():
+		a.toldToWait.Add(1)
+		if wait := max(leastAgain, time.Duration(refusal.RetryAfterMS)*time.Millisecond); wait < time.Until(a.end) {
+			a.pending.Go(func() {
+				if pause(ctx, wait) {
+					a.attempt(ctx, n)
+				}
+			})
+		}
+	default:
+		a.unanswered.Add(1)
+	}
+}
