@@ -213,6 +213,9 @@ func TestSCIMRefusals(t *testing.T) {
 		r.scim("DELETE", group, "", 400, "last administrator")
 		r.has("bo", "ADMINISTRATOR 0 0")
 		r.patch(group, `{"op":"add","path":"members","value":[{"value":"nobody"}]}`, 400, "not a user")
+		many := strings.Repeat(`{"op":"remove","path":"members"},`, 6100) + "{}"
+		r.patch(group, many, 413, "6101 operations")
+		r.scim("PATCH", group, `{"operations":[`+many+`]} x`, 413, "6101 operations")
 		r.scim("POST", "Groups", scimGroup+`"displayName":"Admins"}`, 409)
 		r.scim("POST", "Users", scimUser+`"userName":"x","emails":[{"value":"no address"}]}`, 400, "email")
 		r.scim("POST", "Users", scimUser, 400)

@@ -14,11 +14,19 @@ import (
 
 const maxBody = 2 << 20 // bytes; enough for the largest group
 
+// maxOperations allows a PATCH with one operation for each member of the largest group. The library takes over 100 µs for each.
+const maxOperations = 6100
+
 // prepareBody reads the body of a request, and replaces it by one that the library accepts. Errors: too_large.
 func prepareBody(w http.ResponseWriter, r *http.Request) *protocol.Error {
 	raw, err := io.ReadAll(http.MaxBytesReader(w, r.Body, maxBody))
 	if err != nil {
 		return protocol.NewError(protocol.TooLarge).Say("The request is incomplete, or larger than 2 MiB.")
+	}
+	var patch struct{ Operations []json.RawMessage }         // as in the library, the name may have any case, and more may follow the object
+	_ = json.NewDecoder(bytes.NewReader(raw)).Decode(&patch) // the library reports errors
+	if len(patch.Operations) > maxOperations {
+		return protocol.NewError(protocol.TooLarge).Say("The request has %d operations, and at most %d are allowed. Send several requests.", len(patch.Operations), maxOperations)
 	}
 	var body map[string]any
 	if json.Unmarshal(raw, &body) == nil {
