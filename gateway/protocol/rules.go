@@ -24,7 +24,8 @@ type Rule struct {
 // PutRule creates or replaces a rule.
 type PutRule struct {
 	Rule
-	Expect uint64 `json:"expect,omitempty" doc:"refuse if the configuration has another version"`
+	Expect       uint64 `json:"expect,omitempty" doc:"refuse if the configuration has another version"`
+	RefuseCostly bool   `json:"refuse_costly,omitempty" doc:"refuse instead of giving the warning costly"`
 }
 
 // PutRuleOK answers the saving of a rule or a policy.
@@ -35,10 +36,13 @@ type PutRuleOK struct {
 
 // RuleProblem is why a rule or a policy may not work as intended.
 type RuleProblem struct {
-	Code    string `json:"code" enum:"archived,deactivated,no_members,unknown_skill,skill_not_in_queue,undoes"`
-	Name    string `json:"name" doc:"of the label, attribute, agent, queue, skill or other rule"`
+	Code    string `json:"code" enum:"archived,deactivated,no_members,unknown_skill,skill_not_in_queue,undoes,costly"`
+	Name    string `json:"name" doc:"of the label, attribute, agent, queue, skill or other rule; for costly the estimated CPU time"`
 	Message string `json:"message" doc:"in English"`
 }
+
+// CostlyRule is the code of the RuleProblem of patterns that take too much CPU time.
+const CostlyRule = "costly"
 
 // OfRule names a rule or a policy.
 type OfRule struct {
@@ -115,7 +119,8 @@ type Policy struct {
 // PutPolicy creates or replaces a policy.
 type PutPolicy struct {
 	Policy
-	Expect uint64 `json:"expect,omitempty" doc:"refuse if the configuration has another version"`
+	Expect       uint64 `json:"expect,omitempty" doc:"refuse if the configuration has another version"`
+	RefuseCostly bool   `json:"refuse_costly,omitempty" doc:"refuse instead of giving the warning costly"`
 }
 
 // PoliciesOK lists the policies in their order.

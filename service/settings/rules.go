@@ -30,14 +30,14 @@ func putRule(_ context.Context, x *service.Exec, b *protocol.PutRule) (service.P
 	if err != nil {
 		return service.Plan{}, err
 	}
-	return storeRule(x, r, b.ID, b.Expect)
+	return storeRule(x, r, b.ID, b.Expect, b.RefuseCostly)
 }
 
 func putPolicy(_ context.Context, x *service.Exec, b *protocol.PutPolicy) (service.Plan, *protocol.Error) {
 	return storeRule(x, &rules.Rule{
 		Name: spelling.Clean(b.Name), On: rules.Trigger_POLICY, All: readConditions(b.All), Any: readConditions(b.Any), Order: b.Order, Off: b.Off,
 		FirstReplyMs: b.FirstReplyMS, NextReplyMs: b.NextReplyMS, ResolveMs: b.ResolveMS, CalendarHours: b.CalendarHours,
-	}, b.ID, b.Expect)
+	}, b.ID, b.Expect, b.RefuseCostly)
 }
 
 // readRule returns a rule without its id.
@@ -65,7 +65,7 @@ func readConditions(all []protocol.Condition) (out []*rules.Condition) {
 	return out
 }
 
-func storeRule(x *service.Exec, r *rules.Rule, named string, expect uint64) (service.Plan, *protocol.Error) {
+func storeRule(x *service.Exec, r *rules.Rule, named string, expect uint64, refuseCostly bool) (service.Plan, *protocol.Error) {
 	var read service.Reader
 	if r.Id = x.Derive("new rule").Bytes(); named != "" {
 		r.Id = read.IDBytes(wire.RuleKind(r), "id", named)
@@ -77,6 +77,9 @@ func storeRule(x *service.Exec, r *rules.Rule, named string, expect uint64) (ser
 	var err *protocol.Error
 	if !x.Loading {
 		warnings, err = checkRule(r, x.Backend.Config())
+	}
+	if i := slices.IndexFunc(warnings, func(w protocol.RuleProblem) bool { return w.Code == protocol.CostlyRule }); refuseCostly && i >= 0 {
+		err = protocol.NewError(protocol.Invalid).With("cost", warnings[i].Name).Say("%s", warnings[i].Message)
 	}
 	return service.Plan{Target: org.Self, Body: &cfg.Command{Body: &cfg.Command_PutRule{PutRule: r}, Expect: expect, Create: named == ""}, OK: func(reply event.Message) any {
 		ok := &protocol.PutRuleOK{VersionOK: *service.VersionOK(reply).(*protocol.VersionOK), Warnings: warnings}
@@ -103,7 +106,12 @@ func checkRule(r *rules.Rule, c *centre.Config) ([]protocol.RuleProblem, *protoc
 			return nil, service.UnknownSkill(a.Text).With("field", "actions").With("index", i)
 		}
 	}
-	return wire.RuleProblems(append(c.RuleProblems(r), c.Undoing(r)...)), nil
+	return append(problems(r, c), wire.RuleProblems(c.Undoing(r))...), nil
+}
+
+// problems returns the warnings that lists show with a rule or a policy.
+func problems(r *rules.Rule, c *centre.Config) []protocol.RuleProblem {
+	return append(wire.RuleProblems(c.RuleProblems(r)), costWarnings(r)...)
 }
 
 func deleteRule(kind id.Kind) func(context.Context, *service.Exec, *protocol.OfRule) (service.Plan, *protocol.Error) {
@@ -144,7 +152,7 @@ func (svc *Service) listRules(ctx context.Context, x *service.Exec, _ *protocol.
 	}
 	for _, r := range all {
 		rule := wire.Rule(r)
-		ok.Rules = append(ok.Rules, protocol.ListedRule{Rule: rule, Acted: acted[rule.ID], Shown: shown[rule.ID], Problems: wire.RuleProblems(c.RuleProblems(r))})
+		ok.Rules = append(ok.Rules, protocol.ListedRule{Rule: rule, Acted: acted[rule.ID], Shown: shown[rule.ID], Problems: problems(r, c)})
 	}
 	return ok, nil
 }
@@ -153,7 +161,7 @@ func listPolicies(_ context.Context, x *service.Exec, _ *protocol.Empty) (*proto
 	c := x.Backend.Config()
 	ok := &protocol.PoliciesOK{Version: c.Version, Policies: []protocol.ListedPolicy{}, Fields: wire.RuleFields(true)}
 	for _, r := range ordered(c, true) {
-		ok.Policies = append(ok.Policies, protocol.ListedPolicy{Policy: wire.Policy(r), Problems: wire.RuleProblems(c.RuleProblems(r))})
+		ok.Policies = append(ok.Policies, protocol.ListedPolicy{Policy: wire.Policy(r), Problems: problems(r, c)})
 	}
 	return ok, nil
 }

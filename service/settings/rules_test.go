@@ -3,6 +3,7 @@ package settings_test
 import (
 	"encoding/json"
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -146,6 +147,28 @@ func TestTheOrderByTimeLeftFollowsAChangedTarget(t *testing.T) {
 			policy.FirstReplyMS = 900_000
 			Do[protocol.PutRuleOK](admin, "put_policy", policy)
 			h.Pass(time.Second)
+		}
+	})
+}
+
+func TestCostlyPatterns(t *testing.T) {
+	RunDemo(t, func(t *testing.T, h *Centre) {
+		admin := h.Agent(3)
+		rule := func(patterns int, pattern string) protocol.Rule {
+			return protocol.Rule{Name: fmt.Sprint("Rule ", patterns), On: "customer_message", Actions: actions{{Do: "note", Value: "Found"}},
+				Any: slices.Repeat(conditions{{Field: "text", Op: "matches", Value: pattern}}, patterns)}
+		}
+		costly := rule(50, `.{0,400}\d{6}`)
+		if got := admin.Call("put_rule", protocol.PutRule{Rule: costly, RefuseCostly: true}); got.Code() != protocol.Invalid || got.Detail("cost") != "4440 ms" {
+			t.Errorf("the console gets %s", got)
+		}
+		warnings := Do[protocol.PutRuleOK](admin, "put_rule", costly).Warnings
+		listed := Do[protocol.RulesOK](admin, "rules", protocol.Empty{}).Rules
+		if len(warnings) != 1 || !strings.Contains(warnings[0].Message, "4440 ms") || len(listed) != 1 || !slices.Equal(listed[0].Problems, warnings) {
+			t.Errorf("a program gets %+v, and the list has %+v", warnings, listed)
+		}
+		for _, cheap := range []protocol.Rule{rule(1, `.{0,400}\d{6}`), rule(40, `(?i)\b(refund|money back|chargeback|cancel my order)\b`), rule(30, `[A-Z]{2}-\d{6,10}`)} {
+			Do[protocol.PutRuleOK](admin, "put_rule", protocol.PutRule{Rule: cheap, RefuseCostly: true})
 		}
 	})
 }

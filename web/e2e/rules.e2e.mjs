@@ -111,6 +111,29 @@ for (const [template, reopensAfter, closedAfter] of [
   });
 }
 
+test('a rule whose patterns cost too much is not saved', async () => {
+  const one = await place.open('/settings/rules', {
+    self: 'Lindiwe',
+    before: ({ centre }) => centre.put('label', 'Order', {}),
+  });
+  const { page } = one;
+  await fromTemplate(page, 'Label by keyword');
+  await choose(clause(page, 'Then'), 'Value', 'Order');
+  const any = clause(page, ANY);
+  for (const more of [true, false]) {
+    await choose(any, 'Operator', 'matches the pattern');
+    await control(any, 'Value').fill('.{0,400}\\d{6}');
+    if (!more) break;
+    await any.getByRole('button', { name: /^Add/ }).click();
+    await choose(any, 'Field', 'the message');
+  }
+  await page.getByRole('button', { name: /^Save/ }).click();
+  await page.getByRole('alert').getByText('about 180 ms of CPU time').waitFor();
+  await control(any, 'Value').fill('\\d{6}');
+  await save(page);
+  await one.context.close();
+});
+
 test('ci: a keyword rule is tried, saved, and named in the timeline', async () => {
   const one = await place.open('/settings/rules', {
     self: 'Lindiwe',

@@ -11045,6 +11045,8 @@ export interface components {
              * @description as in a rule
              */
             order?: number;
+            /** @description refuse instead of giving the warning costly */
+            refuse_costly?: boolean;
             /**
              * Format: int64
              * @description from the start or the last reopening, without the time in the status pending
@@ -11291,6 +11293,8 @@ export interface components {
              * @description lower ones run first; left out: a new rule is the last, and another keeps its place
              */
             order?: number;
+            /** @description refuse instead of giving the warning costly */
+            refuse_costly?: boolean;
         };
         PutRuleOK: {
             /** @description of the pool, queue, inbox, agent, label or attribute */
@@ -12353,10 +12357,10 @@ export interface components {
         };
         RuleProblem: {
             /** @enum {string} */
-            code: "archived" | "deactivated" | "no_members" | "unknown_skill" | "skill_not_in_queue" | "undoes";
+            code: "archived" | "deactivated" | "no_members" | "unknown_skill" | "skill_not_in_queue" | "undoes" | "costly";
             /** @description in English */
             message: string;
-            /** @description of the label, attribute, agent, queue, skill or other rule */
+            /** @description of the label, attribute, agent, queue, skill or other rule; for costly the estimated CPU time */
             name: string;
         };
         RuleRun: {

@@ -138,7 +138,9 @@ export class OrderedList<T extends Entry> {
       const content = (e: T | undefined) => e && { ...e, order: undefined };
       if (!same(content(saved), content(opened))) throw new EditConflict(saved);
       const order = saved?.order ?? Math.min((entries.at(-1)?.order ?? 0) + GAP, MAX_ORDER);
-      return [{ ...entry, id: saved?.id, order }];
+      // Nodes of the previous release refuse the field, so it is sent only where it matters.
+      const patterns = [...(entry.all ?? []), ...(entry.any ?? [])].some(({ op }) => op === 'matches');
+      return [{ ...entry, id: saved?.id, order, ...(patterns && { refuse_costly: true }) }];
     });
   }
 

@@ -1,3 +1,4 @@
+import { Refusal } from '@parley/client';
 import { useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
 import { useLive } from '../session/context';
@@ -57,6 +58,10 @@ export function useDraft<T extends Entry>(initial: T, { list }: Loaded<T>, check
         replaces.current = error.saved as T | undefined;
         const theirs = replaces.current;
         report([{ field: '', text: t(theirs ? 'entryChangedMeanwhile' : 'entryDeletedMeanwhile'), theirs }]);
+      } else if (error instanceof Refusal && typeof error.details.cost === 'string') {
+        report([
+          { field: '', text: problemText({ code: 'costly', name: error.details.cost, message: error.message }) },
+        ]);
       } else report([faultOf(error)]);
       return false;
     }

@@ -250,3 +250,17 @@ func TestALargeCentre(t *testing.T) {
 		equal(t, r.printed(r.plan(r.export())), "No changes.\n")
 	})
 }
+
+func TestACostlyRuleIsAppliedWithANote(t *testing.T) {
+	bubble(t, func(t *testing.T) {
+		r := emptyCentre(t)
+		file := "rules:\n  - name: Numbers\n    on: customer_message\n    actions: [{do: note, value: Found}]\n    any:\n" +
+			strings.Repeat("      - {field: text, op: matches, value: '.{0,400}\\d{6}'}\n", 2)
+		if notes := r.plan(file).Notes; len(notes) != 1 || !strings.Contains(notes[0], "Numbers") || !strings.Contains(notes[0], "180 ms") {
+			t.Errorf("the notes are %q", notes)
+		}
+		if r.apply(file); !strings.Contains(r.export(), "Numbers") {
+			t.Error("the rule is not stored")
+		}
+	})
+}

@@ -124,6 +124,13 @@ func (s *scheduler) write(ctx context.Context, c *change, o *object) *protocol.E
 		s.bots[o.id] = ok.(*protocol.Credentials).ID
 		s.Notes = append(s.Notes, fmt.Sprintf("The %s is new. If it is a program, get its token and secret in the settings.", s.title(o)))
 	}
+	if rule, isRule := ok.(*protocol.PutRuleOK); isRule {
+		for _, w := range rule.Warnings {
+			if w.Code == protocol.CostlyRule { // later writes may remove the cause of other warnings
+				s.Notes = append(s.Notes, fmt.Sprintf("The %s is costly. %s", s.title(o), w.Message))
+			}
+		}
+	}
 	if s.exists[c.object().id], c.written, next.versions = true, o, versions; versions > 0 {
 		c.effect, s.steps = true, append(s.steps, next)
 	}

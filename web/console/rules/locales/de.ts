@@ -200,6 +200,8 @@ export const words = {
     no_members: 'Die Warteschlange {name} hat keine Mitglieder.',
     unknown_skill: 'Kein Agent hat die Fähigkeit {name}.',
     skill_not_in_queue: 'Kein Mitglied der Warteschlange hat die Fähigkeit {name}.',
+    costly:
+      'Die Muster können für eine lange Nachricht etwa {name} Rechenzeit brauchen. Verwenden Sie weniger Muster oder kürzere Wiederholungen.',
     undoes: 'Diese Regel und „{name}“ können sich gegenseitig aufheben.',
   },
   ruleTemplates: {

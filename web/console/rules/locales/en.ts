@@ -195,6 +195,8 @@ export const words = {
     no_members: 'The queue {name} has no members.',
     unknown_skill: 'No agent has the skill {name}.',
     skill_not_in_queue: 'No member of the queue has the skill {name}.',
+    costly:
+      'The patterns can take about {name} of CPU time for one long message. Use fewer patterns, or shorter repetitions.',
     undoes: 'This rule and “{name}” can undo each other.',
   } as Record<string, string>,
   ruleTemplates: {

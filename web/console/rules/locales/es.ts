@@ -199,6 +199,8 @@ export const words = {
     no_members: 'La cola {name} no tiene miembros.',
     unknown_skill: 'Ningún agente tiene la habilidad {name}.',
     skill_not_in_queue: 'Ningún miembro de la cola tiene la habilidad {name}.',
+    costly:
+      'Los patrones pueden necesitar unos {name} de CPU para un mensaje largo. Use menos patrones o repeticiones más cortas.',
     undoes: 'Esta regla y «{name}» pueden anularse entre sí.',
   },
   ruleTemplates: {

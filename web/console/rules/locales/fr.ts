@@ -199,6 +199,8 @@ export const words = {
     no_members: 'La file d’attente {name} n’a aucun membre.',
     unknown_skill: 'Aucun conseiller n’a la compétence {name}.',
     skill_not_in_queue: 'Aucun membre de la file d’attente n’a la compétence {name}.',
+    costly:
+      'Les motifs peuvent prendre environ {name} de temps de calcul pour un long message. Utilisez moins de motifs ou des répétitions plus courtes.',
     undoes: 'Cette règle et « {name} » peuvent s’annuler l’une l’autre.',
   },
   ruleTemplates: {

@@ -195,6 +195,8 @@ export const words = {
     no_members: 'Kolejka {name} nie ma członków.',
     unknown_skill: 'Żaden konsultant nie ma umiejętności {name}.',
     skill_not_in_queue: 'Żaden członek kolejki nie ma umiejętności {name}.',
+    costly:
+      'Wzorce mogą zająć około {name} czasu procesora przy jednej długiej wiadomości. Użyj mniej wzorców lub krótszych powtórzeń.',
     undoes: 'Ta reguła i „{name}” mogą się wzajemnie znosić.',
   },
   ruleTemplates: {
