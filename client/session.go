@@ -77,7 +77,7 @@ type Session struct {
 }
 
 // Open connects to the first gateway and signs in. The answer to hello is decoded into ok unless nil. A session ends with
-// Close, with the context, or when the server refuses it permanently.
+// Close, with the context, or when the server refuses it permanently. While the server is busy, Open waits as told, for up to a minute.
 func Open(ctx context.Context, o SessionOptions, ok any) (*Session, error) {
 	if o.Answer == 0 {
 		o.Answer = 15 * time.Second
@@ -94,6 +94,9 @@ func Open(ctx context.Context, o SessionOptions, ok any) (*Session, error) {
 	s.mu.up = make(chan struct{})
 	s.mu.cursors = map[string]uint64{}
 	conn, raw, err := s.dial()
+	for late := time.Now().Add(2 * longestWait); busyFor(err) > 0 && busyFor(err) < time.Until(late) && backoff.Sleep(ctx, busyFor(err)); {
+		conn, raw, err = s.dial()
+	}
 	if err != nil {
 		s.cancel()
 		return nil, err
@@ -210,8 +213,9 @@ func (s *Session) again(from string, lost time.Time) *Conn {
 		back, s.mu.moved = Moved, false
 	}
 	s.mu.Unlock()
+	var least time.Duration
 	for tries := 0; ; tries++ {
-		if !s.pause(tries) {
+		if !s.pause(tries, least) {
 			return nil
 		}
 		conn, _, err := s.dial()
@@ -226,7 +230,16 @@ func (s *Session) again(from string, lost time.Time) *Conn {
 		}
 		s.o.Noted(Note{What: Lost, Gateway: s.Gateway()})
 		back = Resumed // it is not where Move said
+		least = busyFor(err)
 	}
+}
+
+// busyFor returns how long a server that has refused a hello as busy has asked to wait, and 0 for any other result.
+func busyFor(err error) time.Duration {
+	if refusal, ok := errors.AsType[*Error](err); ok && refusal.Code == protocol.Busy {
+		return ms(refusal.RetryAfterMS)
+	}
+	return 0
 }
 
 // The delay before the next connection doubles from first to longest. Its upper half is random, as in the browsers' client.
@@ -237,7 +250,7 @@ const (
 
 // pause selects the gateway that is tried next and waits. A gateway that has stopped, is stopping or does not answer is
 // skipped; after a lost connection the same one is tried once more.
-func (s *Session) pause(tries int) bool {
+func (s *Session) pause(tries int, least time.Duration) bool {
 	wait := backoff.Jitter(backoff.Delay(firstWait, longestWait, tries), rand.Int64N)
 	s.mu.Lock()
 	if tries > 0 || s.mu.left || s.mu.silent {
@@ -248,7 +261,7 @@ func (s *Session) pause(tries int) bool {
 	}
 	s.mu.left, s.mu.silent, s.mu.bye = false, false, 0
 	s.mu.Unlock()
-	return backoff.Sleep(s.ctx, wait)
+	return backoff.Sleep(s.ctx, max(wait, least))
 }
 
 // dial makes one connection and signs in. Events are delivered only after the answer to hello was processed.

@@ -29,6 +29,7 @@ import (
 	"parley/privacy/export"
 	"parley/service"
 	"parley/service/accounts"
+	"parley/service/admission"
 	"parley/service/archive"
 	"parley/service/backend"
 	"parley/service/commands"
@@ -68,6 +69,7 @@ type Options struct {
 	OtherGateways   func() []string           // public URLs of the cluster's other gateways that are running; nil: there are none
 	ClusterGateways func() []string           // public URLs of gateways whose pages are ours, also of those that are gone; nil: OtherGateways
 	Queries         *cpushare.Scheduler       // as in service.Env
+	Admission       *admission.Controller     // nil: one of its own
 	Faults          hub.Faults                // planted faults of tests
 	Push            Push                      // zero: there are no notifications
 	Proxies         []netip.Prefix            // reverse proxies whose X-Forwarded-For is used
@@ -117,6 +119,9 @@ func New(o Options) *Gateway {
 	if o.Logger == nil {
 		o.Logger = slog.New(slog.DiscardHandler)
 	}
+	if o.Admission == nil {
+		o.Admission = admission.New(admission.Options{Now: o.Now, Logger: o.Logger, Registerer: o.Registerer})
+	}
 	if o.OtherGateways == nil {
 		o.OtherGateways = func() []string { return nil }
 	}
@@ -158,6 +163,7 @@ func (g *Gateway) newServices(store *files.Store) *commands.Services {
 	env := &service.Env{
 		Backend: o.Backend, Now: o.Now, TextLimit: o.Limits.Text, PublicURL: o.PublicURL, Queries: o.Queries, Logger: o.Logger,
 		Panics: panicReporter(o.Logger, o.Registerer), Bans: func() *bans.State { return g.hub.Bans() },
+		Admission: o.Admission,
 	}
 	env.InboxStarts.Rate, env.InboxStarts.Burst = 1, 1 // only inboxes with a limit of their own are counted
 	closing, stop := context.WithCancel(context.Background())

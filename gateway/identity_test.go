@@ -57,6 +57,7 @@ func TestConversationsFollowASignedInCustomer(t *testing.T) {
 		conv := done[protocol.StartOK](visitor, "start", protocol.Start{Text: "Where is my order?"}).Conv
 		h.ends = append(h.ends, func() {})
 
+		calm := gatewaytest.Overload(&h.gateway.Service().Env.Admission) // a customer with an open conversation gets in nevertheless
 		signedIn := protocol.Hello{Inbox: inbox, Secret: phone, Former: former, Identity: token}
 		l, _, err := h.dial("")
 		h.ok(err)
@@ -67,9 +68,6 @@ func TestConversationsFollowASignedInCustomer(t *testing.T) {
 		}
 		done[protocol.SendOK](l, "send", protocol.Send{Conv: conv, Text: "It is me"})
 		visitor.until(func(f frame) bool { return f.Ev == "bye" }) // its secret has expired
-		if _, f := h.hello(protocol.Hello{Inbox: inbox, Secret: former}); f.Error == nil || f.Error.Code != "identity_joined" {
-			t.Errorf("the former secret: %+v", f.Error)
-		}
 
 		// The browser comes back without a token, and uses the same token again.
 		for what, again := range map[string]protocol.Hello{"signed in": {Inbox: inbox, Secret: ok.Self.ID + "." + phone}, "same token": signedIn} {
@@ -77,7 +75,9 @@ func TestConversationsFollowASignedInCustomer(t *testing.T) {
 				t.Errorf("%s: %v", what, f.Error)
 			}
 		}
+		calm()
 		for what, other := range map[string]protocol.Hello{
+			"identity_joined":  {Inbox: inbox, Secret: former},
 			"identity_used":    {Inbox: inbox, Secret: laptop, Identity: token},
 			"not_signed_in":    {Inbox: inbox, Secret: ok.Self.ID + "." + laptop},
 			"identity_invalid": {Inbox: inbox, Secret: laptop, Identity: identity(t, "inb_x", "u-1842", 2)},

@@ -142,6 +142,11 @@ func (c *Command) Run(ctx context.Context, x *Exec, body any, done Done) {
 	if c.Kind == Export || c.Kind != Volatile && c.Blocks(x, body) { // only these can wait for an entity
 		ctx = context.WithValue(ctx, execKey{}, x)
 	}
+	if c.Starts && needsSlot(x.Caller, body) {
+		c.runStart(ctx, x, body)
+		return
+	}
+	c.yieldToCustomers(ctx, x)
 	if !c.Query || x.listsOwnWork(body) {
 		c.runInScope(ctx, x, body)
 	} else if err := x.InTurn(ctx, x.Caller.ID, func(ctx context.Context) { c.runInScope(ctx, x, body) }); err != nil {

@@ -16,6 +16,7 @@ import (
 	"parley/gateway/protocol"
 	"parley/internal/cpushare"
 	"parley/internal/panics"
+	"parley/service/admission"
 	"parley/service/backend"
 	"parley/service/limit"
 )
@@ -29,6 +30,8 @@ type Env struct {
 	PublicURL string // under which customers reach the node, for links
 	// Queries limits the CPU time of queries; nil: it is not limited.
 	Queries *cpushare.Scheduler
+	// Admission limits new work while the cluster is overloaded; nil: it is not limited.
+	Admission *admission.Controller
 	// Bans returns the customers, browsers and addresses that are refused.
 	Bans func() *bans.State
 	// InboxStarts limits how many conversations begin in an inbox that has such a limit.
@@ -75,6 +78,7 @@ type Exec struct {
 	ended     atomic.Bool
 	command   *Command
 	done      Done
+	slot      *admission.Slot // of a start that has not ended
 }
 
 // View reads a conversation that the caller may read.

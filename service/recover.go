@@ -36,6 +36,10 @@ func (x *Exec) end(ok any, err *protocol.Error) {
 	if err != nil {
 		ok = nil
 	}
+	if x.slot != nil {
+		x.slot.Release(err == nil)
+		x.slot = nil
+	}
 	defer func() {
 		if cause := recover(); cause != nil {
 			x.Panics.Report(x.command.Name, cause)

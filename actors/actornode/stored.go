@@ -8,6 +8,7 @@ import (
 	"parley/actors/shardactor"
 	"parley/cluster/journal"
 	"parley/engine/entity"
+	"parley/engine/event"
 	"parley/engine/id"
 )
 
@@ -27,6 +28,25 @@ func (n *Node) Stored(r id.Ref) (*Stored, error) {
 		return nil, actors.ErrNotHere
 	}
 	return &Stored{Type: n.types[r.Kind], node: n, shard: l, ref: r}, nil
+}
+
+// LocalView returns the view of an entity as this node's replica has it, or nil if the entity is not there. Its kind must have a function
+// View. Errors: those of the journal, also if this node has no replica of the shard.
+func (n *Node) LocalView(r id.Ref) (event.Message, error) {
+	shard, known := n.shardOf(r)
+	if !known {
+		return nil, nil
+	}
+	stored, err := n.journal.Load(shard, r, entityactor.HeadSeq)
+	if err != nil || stored.Version == 0 {
+		return nil, err
+	}
+	kind := n.types[r.Kind]
+	state, err := entityactor.Restore(stored, kind)
+	if err != nil {
+		return nil, err
+	}
+	return kind.View(state, r.ID, n.Config()), nil
 }
 
 // Load reads the entity's state. Errors: those of the journal.

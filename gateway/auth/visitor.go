@@ -88,7 +88,7 @@ func (a *Auth) SignIn(ctx context.Context, browser service.Caller, former id.ID,
 		return browser, protocol.NewError(protocol.IdentityInvalid).With("why", why)
 	}
 	c := browser
-	c.ID = a.Backend.Derive("customer", append(browser.Inbox.Bytes(), who.Subject...))
+	c.ID = a.customerOf(browser.Inbox, who.Subject)
 	used := sha256.Sum256([]byte(token))
 	err := a.asCustomer(ctx, c.ID, &ctc.Command{Body: &ctc.Command_SignIn{SignIn: &ctc.SignIn{
 		Browser: browser.ID.Bytes(), Token: used[:], TokenUntil: who.Until.UnixMilli(), ValidMs: signedInFor.Milliseconds(), Name: who.Name, Email: who.Email,
@@ -98,6 +98,36 @@ func (a *Auth) SignIn(ctx context.Context, browser service.Caller, former id.ID,
 		err = a.join(ctx, former, c.ID)
 	}
 	return c, err
+}
+
+// customerOf returns the contact of the subject of a site's token.
+func (a *Auth) customerOf(inbox id.ID, subject string) id.ID {
+	return a.Backend.Derive("customer", append(inbox.Bytes(), subject...))
+}
+
+// Claimed returns the contacts whose conversations a customer gets if the hello is accepted. It reads no entity, so it authenticates nobody.
+func (a *Auth) Claimed(h *protocol.Hello) (contacts []id.ID) {
+	if customer, _, signedIn := strings.Cut(h.Secret, "."); signedIn {
+		if c, err := id.Parse(id.Contact, customer); err == nil {
+			return []id.ID{c}
+		}
+		return nil
+	}
+	browser, err := a.Browser(h.Inbox, h.Secret)
+	switch {
+	case err != nil:
+		return nil
+	case h.Identity == "":
+		return []id.ID{browser.ID}
+	}
+	config := a.Backend.Config()
+	if who, why := identitytoken.Read(config.Inbox(browser.Inbox), config.Identities[browser.Inbox], h.Identity, a.Now()); why == "" {
+		contacts = append(contacts, a.customerOf(browser.Inbox, who.Subject))
+	}
+	if former, err := a.Browser(h.Inbox, h.Former); err == nil {
+		contacts = append(contacts, former.ID)
+	}
+	return contacts
 }
 
 // join hands what an anonymous visitor has over to the customer as whom they have signed in. A visitor who has never written has nothing.

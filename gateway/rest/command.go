@@ -49,6 +49,10 @@ func (a *API) run(c *service.Command, w http.ResponseWriter, r *http.Request) (f
 			failure = service.PanicError(x.Submitted())
 		}
 	}()
+	if c.Kind == service.Write {
+		began := a.Env.Now()
+		defer func() { a.writes.Observe(a.Env.Now().Sub(began).Seconds()) }()
+	}
 	wait := cmp.Or(c.Within, readWait)
 	if c.Kind == service.Export {
 		wait = exportWait

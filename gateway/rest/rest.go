@@ -53,6 +53,7 @@ type API struct {
 	bots      limit.Buckets[id.ID] // by bot: the commands of all its conversations, apart from chunks, which could otherwise crowd out its answers
 	messages  limit.Buckets[id.ID] // by customer
 	answers   *prometheus.CounterVec
+	writes    prometheus.Histogram
 }
 
 // New creates an API whose routes are built from the command table.
@@ -67,8 +68,10 @@ func New(o Options) *API {
 	a.messages.Rate, a.messages.Burst = o.Limits.Messages, o.Limits.Burst
 	a.answers = prometheus.NewCounterVec(prometheus.CounterOpts{
 		Name: "parley_rest_answers_total", Help: "Answers over REST by operation and how they ended: ok or the code of the error."}, []string{"operation", "result"})
+	a.writes = prometheus.NewHistogram(prometheus.HistogramOpts{
+		Name: "parley_rest_write_seconds", Help: "From a request over REST to its answer, for the commands that are sent to an entity."})
 	if o.Registerer != nil {
-		o.Registerer.MustRegister(a.answers)
+		o.Registerer.MustRegister(a.writes, a.answers)
 	}
 	a.reference = sync.OnceValue(a.renderReference)
 	a.describe()

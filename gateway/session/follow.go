@@ -115,6 +115,7 @@ func (s *Session) connect(ref id.Ref) {
 	known := s.state.notified[ref] || s.state.ended
 	if !known {
 		s.state.notified[ref] = true
+		s.updateVisitors()
 	}
 	s.state.Unlock()
 	if !known {
@@ -129,6 +130,7 @@ func (s *Session) markNotified(ref id.Ref) {
 	defer s.state.Unlock()
 	if !s.state.ended {
 		s.state.notified[ref] = true
+		s.updateVisitors()
 	}
 }
 
@@ -174,6 +176,7 @@ func (s *Session) leave() {
 	s.state.ended = true
 	follows, live, listener := s.state.follows, s.state.notified, s.state.listener
 	s.state.follows, s.state.notified, s.state.listener = nil, nil, nil
+	s.server.visitors.set(s, false)
 	s.state.Unlock()
 	if listener != nil {
 		listener.Close()
@@ -201,6 +204,7 @@ func (s *Session) pairs(into []actors.SessionPair) []actors.SessionPair {
 	for ref := range s.state.notified {
 		if p := s.state.follows[ref.ID]; p != nil && p.follow.View().GetStatus() == conv.Status_CLOSED {
 			delete(s.state.notified, ref)
+			s.updateVisitors()
 			continue
 		}
 		into = append(into, actors.SessionPair{Entity: ref, Session: s.id})

@@ -28,8 +28,9 @@ const (
 )
 
 // hello processes the first frame. It may block, because the session reads no other frames until it has returned.
-func (s *Session) hello(data []byte) {
+func (s *Session) hello(data []byte, read time.Time) {
 	defer close(s.ready)
+	defer func() { s.server.metrics.hello.Observe(s.now().Sub(read).Seconds()) }()
 	var r protocol.Request
 	defer s.answerPanic("hello", func(_ any, err *protocol.Error) {
 		s.answer(r.ID, nil, err)
@@ -64,13 +65,20 @@ func closeOf(e *protocol.Error) int {
 	}
 }
 
-func (s *Session) welcome(r *protocol.Request) *protocol.Error {
+func (s *Session) welcome(r *protocol.Request) (refusal *protocol.Error) {
 	var h protocol.Hello
 	if err := decodeBody(r.Body, &h); err != nil {
 		return err
 	}
 	if len(h.Resume) > maxResumed {
 		return protocol.NewError(protocol.Invalid).With("field", "resume")
+	}
+	if h.Role == "customer" {
+		slot, err := s.server.admitCustomer(&h)
+		if err != nil {
+			return err
+		}
+		defer func() { slot.Release(refusal == nil) }()
 	}
 	if !s.server.acquireHello() {
 		return protocol.NewError(protocol.Busy).After(s.server.Limits.Hello)

@@ -1,6 +1,9 @@
 package session
 
-import "sync"
+import (
+	"sync"
+	"time"
+)
 
 // laneCap is the maximum number of frames in a lane's queue. While the queue is full, nothing is read from the sessions of the
 // lane.
@@ -16,6 +19,7 @@ type lanes struct {
 type queuedFrame struct {
 	s    *Session
 	data []byte
+	read time.Time
 }
 
 func newLanes(n int) *lanes {
@@ -25,7 +29,7 @@ func newLanes(n int) *lanes {
 		l.of[i] = c
 		l.done.Go(func() {
 			for j := range c {
-				j.s.frame(j.data)
+				j.s.frame(j.data, j.read)
 			}
 		})
 	}
@@ -33,8 +37,8 @@ func newLanes(n int) *lanes {
 }
 
 // put queues a frame. It blocks while the lane is full.
-func (l *lanes) put(s *Session, data []byte) {
-	l.of[int(s.lane)%len(l.of)] <- queuedFrame{s, data}
+func (l *lanes) put(s *Session, data []byte, read time.Time) {
+	l.of[int(s.lane)%len(l.of)] <- queuedFrame{s, data, read}
 }
 
 // close waits until all queued frames are dispatched. put must not be called after it.

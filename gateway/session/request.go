@@ -50,7 +50,7 @@ func readAll(r io.Reader, limit int) ([]byte, error) {
 }
 
 // frame processes one frame, in the session's lane.
-func (s *Session) frame(data []byte) {
+func (s *Session) frame(data []byte, read time.Time) {
 	if s.ended.Load() || s.caller.Load() == nil {
 		return
 	}
@@ -63,6 +63,7 @@ func (s *Session) frame(data []byte) {
 		return
 	}
 	now := s.now()
+	s.server.metrics.frameWait.Observe(now.Sub(read).Seconds())
 	if wait, ok := s.frames.Take(now, float64(s.server.Limits.Commands), 2*s.server.Limits.Commands); !ok && !s.loopback {
 		s.server.metrics.refused.WithLabelValues("rate").Inc()
 		s.answer(r.ID, nil, protocol.NewError(protocol.RateLimited).After(wait))

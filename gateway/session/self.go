@@ -62,6 +62,7 @@ func (s *Session) listen(ref id.Ref, card *ctc.View) {
 		s.state.started[id.FromBytes(line.Conversation)] = true
 	}
 	s.state.listener = s.server.Hub.Listen(ref, s.wake)
+	s.updateVisitors()
 	s.state.Unlock()
 	s.wake()
 }
@@ -124,6 +125,10 @@ func (s *Session) showPublic(marked []id.ID) {
 func (s *Session) beginStart() {
 	s.state.Lock()
 	s.state.self.pendingStarts++
+	if len(s.state.notified) == 0 { // a visitor who writes is the last to be evicted
+		s.server.visitors.set(s, false)
+		s.updateVisitors()
+	}
 	s.state.Unlock()
 }
 

@@ -40,11 +40,13 @@ type Server struct {
 	lanes       *lanes
 	flushers    *flushers
 	refreshes   dispatch.Pool
+	greeters    dispatch.Pool // answer hellos
 	wheel       *wheel
 	metrics     *metrics
 	seed        maphash.Seed
 	customers   addresses
 	handshakes  handshakes
+	visitors    visitors
 	refusals    atomic.Int64 // connections that limits have refused since the last log line
 	refusalLog  rate.Sometimes
 	hellos      chan struct{} // one element for each client that is being signed in
@@ -204,27 +206,33 @@ func (s *Server) admit(n *Session, r *http.Request) string {
 			return protocol.TooManyConns
 		}
 	}
-	code := s.count()
+	evicted, code := s.count()
+	if evicted != nil {
+		evicted.evict()
+	}
 	if code == protocol.TooManyConns {
 		s.logRefusal("limits.connections", n.addr)
 	}
 	return code
 }
 
-// count counts a connection among those of the node, or returns the code of the reason why it is refused.
-func (s *Server) count() string {
+// count counts a connection among those of the node, or returns the code of the reason why it is refused. On a full node it takes
+// the place of a visitor, whom the caller has to evict.
+func (s *Server) count() (evicted *Session, code string) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	switch {
 	case s.mu.draining:
-		return protocol.Draining
+		return nil, protocol.Draining
 	case s.mu.n >= s.Limits.Connections:
-		return protocol.TooManyConns
+		if evicted = s.visitors.takeOldest(); evicted == nil {
+			return nil, protocol.TooManyConns
+		}
 	}
 	s.mu.n++
 	s.mu.gone.Add(1)
 	s.metrics.sessions.WithLabelValues("new").Inc()
-	return ""
+	return evicted, ""
 }
 
 // ownOrigin is the origin of a session whose page comes from this cluster.
@@ -435,6 +443,7 @@ func (s *Server) Close(ctx context.Context) {
 	s.heartbeat.Wait()
 	s.wheel.close()
 	s.lanes.close()
+	s.greeters.Close()
 	s.refreshes.Close()
 	s.flushers.close()
 }

@@ -1,6 +1,7 @@
 package session
 
 import (
+	"container/list"
 	"context"
 	"errors"
 	"net/netip"
@@ -15,6 +16,7 @@ import (
 	"parley/gateway/frame"
 	"parley/gateway/hub"
 	"parley/gateway/protocol"
+	"parley/internal/dispatch"
 	"parley/service"
 	"parley/service/limit"
 )
@@ -30,9 +32,10 @@ type Session struct {
 	taken         int64         // bytes that the socket had accepted at the last tick
 	addr          netip.Addr
 	loopback      bool
-	counted       bool   // among the customers of its address
-	handshake     func() // frees its slot among the handshakes of its address; nil: it has none
-	origin        string // as sent by the browser; empty if the client is not a browser
+	counted       bool          // among the customers of its address
+	handshake     func()        // frees its slot among the handshakes of its address; nil: it has none
+	amongVisitors *list.Element // nil: it is not listed; guarded by the lock of the list
+	origin        string        // as sent by the browser; empty if the client is not a browser
 	ws            *websocket.Conn
 	ready         chan struct{} // closed when hello has been answered
 	helloReceived atomic.Bool   // hello was received
@@ -84,7 +87,8 @@ func (s *Session) serve() {
 			s.linger()
 			return
 		}
-		s.seen.Store(s.now().UnixMilli())
+		now := s.now()
+		s.seen.Store(now.UnixMilli())
 		switch {
 		case s.ended.Load(): // frames after a close are discarded
 		case kind != websocket.TextMessage:
@@ -92,11 +96,11 @@ func (s *Session) serve() {
 		case first:
 			first = false
 			s.helloReceived.Store(true)
-			go s.hello(data)
+			s.server.greeters.Go(dispatch.Func(func() { s.hello(data, now) }))
 			<-s.ready
 			s.ready = nil
 		default:
-			s.server.lanes.put(s, data)
+			s.server.lanes.put(s, data, now)
 		}
 	}
 }

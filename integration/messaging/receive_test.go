@@ -232,3 +232,22 @@ func TestAnInboxHasOneChannel(t *testing.T) {
 		}
 	})
 }
+
+func TestARushDefersOnlyNewConversations(t *testing.T) {
+	inRig(t, unlimited, func(r *rig) {
+		running, first := r.receive(message("one")), message("new")
+		first.From.ID = "43"
+		calm := gatewaytest.Overload(&r.gateway.Service().Env.Admission)
+		r.receive(message("two"))
+		if w := r.call(r.channel.Token, "receive", first); w.Code != http.StatusServiceUnavailable || w.Header().Get("Retry-After") == "" {
+			t.Errorf("a new customer gets %d %s", w.Code, w.Body)
+		}
+		began := time.Now()
+		if done[any](r, "list", protocol.List{}); time.Since(began) < time.Second {
+			t.Error("the query of a program has not waited")
+		}
+		calm()
+		r.expectMessages(r.receive(first), "new")
+		r.expectMessages(running, "one", "two")
+	})
+}

@@ -57,7 +57,7 @@ var owners = map[string][]string{
 	"github.com/alecthomas/kong":            {"cmd/parley"},
 	"github.com/gorilla/websocket":          {"gateway", "client", "bench/floor", "bench/peers"},
 	"github.com/goccy/go-yaml":              {"node/config", "cmd/parley/internal/centrefile"},
-	"github.com/prometheus/client_golang":   {"actors", "cluster", "gateway", "integration", "node"},
+	"github.com/prometheus/client_golang":   {"actors", "cluster", "gateway", "integration", "node", "service/admission"},
 	"github.com/danielgtaylor/huma":         {"gateway"},
 	"github.com/SherClockHolmes/webpush-go": {"gateway/webpush"},
 	"github.com/alexedwards/argon2id":       {"gateway"},

@@ -18,6 +18,8 @@ type Backend interface {
 	// View reads an entity's committed View (conv.View, agt.View, que.Digest, ctc.View); it may block, so never from Done
 	// or a Sink. Errors: a *entity.Refusal not_found for an entity that does not exist, the sentinels of actors, the context's.
 	View(ctx context.Context, ref id.Ref) (event.Message, error)
+	// LocalView is like View, but reads this node's replica, which may be behind, and involves no actor. It fails without a replica.
+	LocalView(ref id.Ref) (event.Message, error)
 	// Mark stores how far a participant has received and read (v.By, in both numberings) and sends it to all followers of the
 	// conversation, like Volatile.
 	Mark(conv id.ID, v actors.Volatile)

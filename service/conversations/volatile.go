@@ -81,6 +81,9 @@ func readsLog(x *service.Exec, body any) bool {
 }
 
 func typing(_ context.Context, x *service.Exec, b *protocol.Typing) *protocol.Error {
+	if b.On && x.Admission.Overloaded() {
+		return nil
+	}
 	x.Backend.Volatile(x.Target.ID, actors.Volatile{By: x.Caller.Author(), Kind: "typing", On: b.On, Note: b.Note && x.Caller.Role != service.Customer})
 	return nil
 }
@@ -96,7 +99,7 @@ func peek(_ context.Context, x *service.Exec, b *protocol.Peek) *protocol.Error 
 	}
 	var r service.Reader
 	r.LimitText("text", b.Text, x.TextLimit)
-	if r.Err != nil {
+	if r.Err != nil || b.Text != "" && x.Admission.Overloaded() {
 		return r.Err
 	}
 	text := x.Backend.Config().Masker(cmp.Or(x.Follow.Inbox(), x.Caller.Inbox)).MaskDraft(b.Text)

@@ -18,6 +18,7 @@ import (
 	"parley/engine/msg/idn"
 	"parley/gateway/protocol"
 	"parley/service"
+	"parley/service/admission"
 )
 
 // Limits of a message in a messaging channel, in code points.
@@ -58,7 +59,7 @@ type IncomingFile struct {
 //
 // Errors: banned; invalid, text_empty, text_too_long, too_many_attachments, too_large and file_refused for a message that will never be
 // accepted; and those of the backend, after which it should come again.
-func (svc *Service) Receive(ctx context.Context, channel *centre.Integration, m *Incoming) (id.ID, *protocol.Error) {
+func (svc *Service) Receive(ctx context.Context, channel *centre.Integration, m *Incoming) (_ id.ID, failure *protocol.Error) {
 	start, err := m.start(channel)
 	if err != nil {
 		return id.ID{}, err
@@ -75,6 +76,11 @@ func (svc *Service) Receive(ctx context.Context, channel *centre.Integration, m 
 	}
 	receive := &ctc.Receive{Start: start}
 	if open.IsZero() {
+		slot, err := svc.Admission.Acquire(ctx, admission.Start)
+		if err != nil {
+			return id.ID{}, err
+		}
+		defer func() { slot.Release(failure == nil) }()
 		start.LastAgent = x.LastAgent(ctx)
 	}
 	if err := svc.storeFiles(x, receive, open, m.Files); err != nil {

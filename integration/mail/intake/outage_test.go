@@ -92,3 +92,21 @@ func (r *rig) contents(address string) (all []string) {
 	}
 	return all
 }
+
+// The attempts do not count against what a sender may send in an hour.
+func TestAnEmailIsTakenOnceAfterARush(t *testing.T) {
+	in(t, func(t *testing.T, r *rig) {
+		calm := gatewaytest.Overload(&r.Service.Admission)
+		raw := r.mail(ann, "help@shop.example", "Is the shop down?")
+		for range 200 {
+			if r.Take(t.Context(), gatewaytest.Inbox, raw, "") == nil {
+				t.Fatal("it was taken or set aside in the rush")
+			}
+		}
+		calm()
+		r.take(raw, "")
+		if got := r.contents(ann); !slices.Equal(got, []string{"Is the shop down?"}) {
+			t.Fatalf("got %q", got)
+		}
+	})
+}
