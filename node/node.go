@@ -39,6 +39,7 @@ import (
 	"parley/node/listen"
 	"parley/node/ops"
 	"parley/privacy"
+	"parley/service/admission"
 	"parley/web"
 )
 
@@ -58,6 +59,7 @@ type Node struct {
 	outgoing *outgoing.Client
 	hooks    *webhook.Sender
 
+	admission  *admission.Controller
 	assistants bot.Assistants
 
 	replies   *messaging.Sender
@@ -65,6 +67,7 @@ type Node struct {
 	checks    ops.Checks
 	probes    *ops.Probes
 	server    *http.Server
+	opsServer *ops.Server
 	stopOps   func() error
 	stopSweep context.CancelFunc
 	stopMail  func()
@@ -99,11 +102,15 @@ func Start(ctx context.Context, o Options) (*Node, error) {
 			return nil, errors.Join(err, closeListeners(o.Clients, o.Ops))
 		}
 	}
+	registry := ops.NewRegistry(o.Version)
+	n.admission = admission.New(admission.Options{Now: o.Now, Logger: n.log, Registerer: registry})
+	n.starting("it opens its data folder and looks for the other nodes")
 	n.serveClients()
-	if err = n.start(ctx, m); err == nil {
+	n.serveOps()
+	if err = n.start(ctx, registry, m); err == nil {
 		return n, nil
 	}
-	err = errors.Join(err, n.server.Close())
+	err = errors.Join(err, n.server.Close(), n.stopOps())
 	if m != nil {
 		err = errors.Join(err, closeListeners(m.listener))
 	}
@@ -124,7 +131,7 @@ func closeListeners(all ...net.Listener) (errs error) {
 }
 
 // start starts all parts. m is how the node finds the others of its cluster, nil for one that is alone.
-func (n *Node) start(ctx context.Context, m *discovery) error {
+func (n *Node) start(ctx context.Context, registry *prometheus.Registry, m *discovery) error {
 	o := &n.opts
 	proxies, err := n.conf.TrustedProxies()
 	if err != nil {
@@ -142,13 +149,12 @@ func (n *Node) start(ctx context.Context, m *discovery) error {
 	if err := n.drawOperatorKey(); err != nil {
 		return err
 	}
-	registry := ops.NewRegistry(o.Version)
 	n.queries = n.queryScheduler(registry)
 	if err := n.startCore(ctx, registry, m); err != nil {
 		return err
 	}
 	n.gateway = gateway.New(changed(gateway.Options{
-		NextChange: n.core.Feed.NextChange, PublicURL: n.url(), Queries: n.queries,
+		NextChange: n.core.Feed.NextChange, PublicURL: n.url(), Queries: n.queries, Admission: n.admission,
 		Backend: n.actors, UI: web.Handler(), Now: o.Now, Rand: o.Rand, Limits: limits(n.conf), Logger: n.log, Registerer: registry, Version: o.Version,
 		OtherGateways: n.otherGateways(), ClusterGateways: n.clusterGateways(), Push: gateway.Push{Subscribed: n.subscribed, Services: webpush.ParseServices(n.conf.PushServices)},
 		WhatsApp: n.whatsapp,
@@ -156,7 +162,8 @@ func (n *Node) start(ctx context.Context, m *discovery) error {
 	}, o.Gateway))
 	n.assistants.Start(n.gateway.Service().Integrations)
 	n.registerBackupMetrics(registry)
-	n.serveOps(registry)
+	n.starting("it prepares to serve clients")
+	n.startAdmin(registry)
 	if err := n.pauseRestored(ctx, restored); err != nil {
 		return errors.Join(fmt.Errorf("pause the restored centre: %w", err), n.Stop())
 	}
@@ -179,6 +186,7 @@ func (n *Node) start(ctx context.Context, m *discovery) error {
 	if o.Middleware != nil {
 		handler = o.Middleware(mux)
 	}
+	n.starting("")
 	n.probes.Started(handler)
 	return nil
 }
@@ -192,13 +200,13 @@ func (n *Node) serveClients() {
 		ErrorLog: slog.NewLogLogger(n.log.Handler(), slog.LevelDebug),
 	}
 	go func() {
-		if err := n.server.Serve(n.opts.Clients); !errors.Is(err, http.ErrServerClosed) {
+		if err := n.server.Serve(listen.Paced(n.opts.Clients, n.admission.ObserveBacklog)); !errors.Is(err, http.ErrServerClosed) {
 			n.log.Error("the server for clients has stopped", "err", err)
 		}
 	}()
 }
 
-// startCore opens the data folder and waits until every shard has a leader, here or on another node, and the configuration
+// startCore opens the data folder and waits until the shards have leaders, here or on another node, and the configuration
 // is known.
 func (n *Node) startCore(ctx context.Context, registry prometheus.Registerer, m *discovery) error {
 	store, err := n.openLog(ctx, registry, m)
@@ -239,26 +247,8 @@ func (n *Node) startCore(ctx context.Context, registry prometheus.Registerer, m 
 	go n.sweepFiles(sweeping)
 	n.watchFileStore(sweeping, registry)
 	n.retention.Go(func() { n.core.Eraser.RunRetention(sweeping) })
-	n.checks.Add("shards", n.actors.Ready)
-	n.checks.Add("journal", func(context.Context) error { return n.replicas.Stats().Failed })
+	n.addChecks()
 	return nil
-}
-
-// readyWithin is how long a node waits until all shards have a leader.
-const readyWithin = 30 * time.Second
-
-// awaitShards waits until all shards have a leader. With Options.Expect it does not give up: nodes that are restarted after growing
-// pauses, as Kubernetes does, might never run at the same time.
-func (n *Node) awaitShards(ctx context.Context) error {
-	for {
-		opening, cancel := context.WithTimeout(ctx, readyWithin)
-		err := n.actors.Ready(opening)
-		cancel()
-		if err == nil || ctx.Err() != nil || !n.opts.Expect {
-			return err
-		}
-		n.log.Warn("some shards have no leader: this node waits for the other nodes")
-	}
 }
 
 // openCore creates actors, replicas and indexes on a store. The indexes are stored beside the log that they are derived from.
@@ -333,8 +323,8 @@ func LogFailure(log *slog.Logger, err error) {
 	log.Error("the log of this node has failed and the process ends. Check the disk, then start the node again", "err", err)
 }
 
-// serveOps serves metrics, health and the pages for operators.
-func (n *Node) serveOps(registry *prometheus.Registry) {
+// startAdmin adds metrics and the pages for operators to the operations port.
+func (n *Node) startAdmin(registry *prometheus.Registry) {
 	o := admin.Options{
 		Core: n.core, Replicas: n.replicas, FileStore: n.fileStore, Erasures: n.core.Eraser.Erasures, Version: n.opts.Version, ClusterVersion: n.clusterVersion,
 		Now: n.opts.Now, Rand: n.opts.Rand, Logger: n.log,
@@ -348,20 +338,26 @@ func (n *Node) serveOps(registry *prometheus.Registry) {
 		}
 	}
 	n.admin = admin.New(o)
+	n.opsServer.Metrics, n.opsServer.More = registry, n.admin.Pages()
+	for pattern, page := range n.opsServer.More {
+		n.opsServer.More[pattern] = n.gateway.Recovering(page).ServeHTTP
+	}
+	close(n.opsServer.Started)
+}
+
+// serveOps answers on the operations port, at first only with health and profiles.
+func (n *Node) serveOps() {
+	n.opsServer = &ops.Server{Checks: &n.checks, Log: n.log, Version: n.opts.Version, Token: n.conf.OpsToken, Started: make(chan struct{})}
 	if n.opts.Ops == nil {
 		return
 	}
-	server := &ops.Server{Metrics: registry, Checks: &n.checks, Log: n.log, Version: n.opts.Version, Token: n.conf.OpsToken, More: n.admin.Pages()}
-	for pattern, page := range server.More {
-		server.More[pattern] = n.gateway.Recovering(page).ServeHTTP
-	}
 	ctx, cancel := context.WithCancel(context.Background())
 	ended := make(chan error, 1)
-	go func() { ended <- server.Serve(ctx, n.opts.Ops) }()
-	n.stopOps = func() error {
+	go func() { ended <- n.opsServer.Serve(ctx, n.opts.Ops) }()
+	n.stopOps = sync.OnceValue(func() error {
 		cancel()
 		return <-ended
-	}
+	})
 }
 
 // Addresses tells where a node is found.

@@ -80,16 +80,28 @@ func cmdServe(ts *testscript.TestScript, _ bool, args []string) {
 			ts.Fatalf("node %s answers %q with %s, want 404", args[1], args[2:], resp.Status)
 		}
 	case "ready":
-		resp, err := http.Get("http://" + ts.Getenv("OPS_"+args[1]) + "/readyz?verbose")
+		awaitReadiness(ts, args[1], args[2], regexp.MustCompile(strings.Join(args[3:], " ")))
+	default:
+		ts.Fatalf("serve: unknown %q", args[0])
+	}
+}
+
+// awaitReadiness probes a node until it answers with a status and a text.
+func awaitReadiness(ts *testscript.TestScript, name, status string, text *regexp.Regexp) {
+	tick := time.NewTicker(100 * time.Millisecond)
+	defer tick.Stop()
+	for late := time.Now().Add(settleWithin); ; <-tick.C {
+		resp, err := http.Get("http://" + ts.Getenv("OPS_"+name) + "/readyz?verbose")
 		ts.Check(err)
 		body, err := io.ReadAll(resp.Body)
 		ts.Check(err)
 		_ = resp.Body.Close()
-		if strconv.Itoa(resp.StatusCode) != args[2] || !regexp.MustCompile(strings.Join(args[3:], " ")).Match(body) {
-			ts.Fatalf("node %s is ready with %d, want %q\n%s", args[1], resp.StatusCode, args[2:], body)
+		if strconv.Itoa(resp.StatusCode) == status && text.Match(body) {
+			return
 		}
-	default:
-		ts.Fatalf("serve: unknown %q", args[0])
+		if time.Now().After(late) {
+			ts.Fatalf("node %s is ready with %d, want %s and %q\n%s", name, resp.StatusCode, status, text, body)
+		}
 	}
 }
 

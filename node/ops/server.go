@@ -9,6 +9,8 @@ import (
 	"net/http"
 	"net/http/pprof"
 	"runtime"
+	"strings"
+	"sync"
 	"time"
 
 	"github.com/prometheus/client_golang/prometheus"
@@ -23,6 +25,8 @@ type Server struct {
 	Version string                      // shown on the first page
 	Token   string                      // required for all pages except metrics and health; empty: none
 	More    map[string]http.HandlerFunc // further pages by their pattern
+	// Started is closed when Metrics and More are set; nil: they are.
+	Started chan struct{}
 }
 
 // Serve serves requests on the listener until the context ends, and then waits 2 s for those under way. It closes the
@@ -51,11 +55,64 @@ func (s *Server) Serve(ctx context.Context, listener net.Listener) error {
 
 // Handler returns the handler of all pages.
 func (s *Server) Handler() http.Handler {
-	mux := http.NewServeMux()
+	early, all := s.earlyPages(), sync.OnceValue(s.allPages)
+	pages := http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if _, pattern := early.Handler(r); pattern != "" {
+			early.ServeHTTP(w, r)
+		} else if s.awaitStart(r.Context()) {
+			all().ServeHTTP(w, r)
+		} else {
+			http.Error(w, s.whyNotStarted(r.Context()), http.StatusServiceUnavailable)
+		}
+	})
+	if s.Token != "" {
+		return requireToken(s.Token, pages)
+	}
+	return pages
+}
+
+// pagesWithin is how long a request waits for a node that starts. Prometheus and the commands of parley wait 10 s.
+const pagesWithin = 7 * time.Second
+
+func (s *Server) awaitStart(ctx context.Context) bool {
+	if s.Started == nil {
+		return true
+	}
+	select {
+	case <-s.Started:
+		return true
+	case <-ctx.Done():
+	case <-time.After(pagesWithin):
+	}
+	return false
+}
+
+func (s *Server) whyNotStarted(ctx context.Context) string {
+	why := []string{"the node is starting"}
+	for _, result := range s.Checks.Run(ctx) {
+		if result.Error != "" {
+			why = append(why, result.Error)
+		}
+	}
+	return strings.Join(why, ": ")
+}
+
+func (s *Server) allPages() *http.ServeMux {
+	mux := s.earlyPages()
 	mux.Handle("GET /metrics", promhttp.HandlerFor(s.Metrics, promhttp.HandlerOpts{
 		ErrorLog:      slog.NewLogLogger(s.Log.Handler(), slog.LevelError),
 		ErrorHandling: promhttp.ContinueOnError,
 	}))
+	for pattern, page := range s.More {
+		mux.HandleFunc(pattern, page)
+	}
+	return mux
+}
+
+// earlyPages returns the pages that a node has from the start of its process. Metrics are not among them, so that a node which cannot start
+// counts as down.
+func (s *Server) earlyPages() *http.ServeMux {
+	mux := http.NewServeMux()
 	mux.HandleFunc("GET /livez", func(w http.ResponseWriter, _ *http.Request) { fmt.Fprintln(w, "ok") })
 	mux.HandleFunc("GET /readyz", s.readyz)
 	mux.HandleFunc("GET /debug/pprof/", pprof.Index)
@@ -65,15 +122,9 @@ func (s *Server) Handler() http.Handler {
 	mux.HandleFunc("GET /debug/pprof/trace", pprof.Trace)
 	mux.HandleFunc("GET /debug/pprof/mutex", recording("mutex", func(on int) { runtime.SetMutexProfileFraction(100 * on) }))
 	mux.HandleFunc("GET /debug/pprof/block", recording("block", func(on int) { runtime.SetBlockProfileRate(100_000 * on) }))
-	for pattern, page := range s.More {
-		mux.HandleFunc(pattern, page)
-	}
 	mux.HandleFunc("GET /{$}", func(w http.ResponseWriter, _ *http.Request) {
 		fmt.Fprintf(w, "parley %s\n/metrics\n/livez\n/readyz?verbose\n/debug/pprof/\n", s.Version)
 	})
-	if s.Token != "" {
-		return requireToken(s.Token, mux)
-	}
 	return mux
 }
 

@@ -11,6 +11,8 @@ import (
 	"net/http/httptest"
 	"strings"
 	"testing"
+	"testing/synctest"
+	"time"
 
 	"go.uber.org/goleak"
 
@@ -97,4 +99,28 @@ func TestServeReportsABrokenListener(t *testing.T) {
 	if err := newServer().Serve(t.Context(), l); err == nil {
 		t.Error("no error")
 	}
+}
+
+func TestANodeThatStartsSaysWhatItWaitsFor(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		s := newServer()
+		s.Started = make(chan struct{})
+		s.Checks.Add("start", func(context.Context) error { return errors.New("no majority") })
+		h := s.Handler()
+		expect := func(target string, status int, text string) {
+			t.Helper()
+			w := httptest.NewRecorder()
+			if h.ServeHTTP(w, httptest.NewRequest("GET", target, nil)); w.Code != status || !strings.Contains(w.Body.String(), text) {
+				t.Errorf("%s: %d %s", target, w.Code, w.Body)
+			}
+		}
+		expect("/livez", 200, "ok")
+		expect("/readyz?verbose", 503, "[-] start: no majority")
+		expect("/metrics", 503, "the node is starting: no majority")
+		time.AfterFunc(time.Second, func() {
+			s.More = map[string]http.HandlerFunc{"GET /cluster": func(w http.ResponseWriter, _ *http.Request) { _, _ = io.WriteString(w, "three nodes") }}
+			close(s.Started)
+		})
+		expect("/cluster", 200, "three nodes")
+	})
 }

@@ -8,7 +8,7 @@ spec:
   replicas: {{ .Values.replicas }}
   serviceName: {{ include "parley.name" . }}-headless
   podManagementPolicy: Parallel # no pod is ready without the others
-  minReadySeconds: 30 # the replicas of a restarted pod catch up before the next pod stops
+  minReadySeconds: 30 # a pause in which clients reconnect; some releases of Kubernetes ignore it, so readiness is what waits for the replicas
   selector:
     matchLabels: {{- include "parley.selector" . | nindent 6 }}
   template:
