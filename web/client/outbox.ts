@@ -35,6 +35,8 @@ export interface Item extends Draft {
   state: 'waiting' | 'sending' | 'failed';
   /** It was sent at least once, so the server may have executed it although its key is now too old. */
   tried: boolean;
+  /** The server was too busy at the last attempt. */
+  delayed?: boolean;
   /** details are what the server said besides, such as the wrong fields. */
   error?: { code: string; message: string; details?: Record<string, unknown> };
 }
@@ -237,7 +239,7 @@ export class Outbox extends Emitter<Heard> {
   #refused(item: Item, refusal: Refusal): number {
     if (!this.#items.some((i) => i.key === item.key)) return 0;
     if (refusal.do === 'retry') {
-      this.#put(item, { state: 'waiting' });
+      this.#put(item, { state: 'waiting', delayed: refusal.code === 'busy' || undefined });
       return this.#connection.online ? Math.max(refusal.retryAfter, 500) : 0;
     }
     if (refusal.code === 'key_in_future') {

@@ -73,6 +73,27 @@ test('storage that is refused: the chat works, and says what a reload will do', 
   await leave(one);
 });
 
+test('in a rush the customer reads that it is busy, keeps the text, and gets in without a click', async () => {
+  let busy = true;
+  const start = ({ id }, game) =>
+    game.say({
+      re: id,
+      ...(busy
+        ? { error: { code: 'busy', message: '', retry_after_ms: 600 } }
+        : { ok: { conv: 'cnv_1', number: 1, seq: 2, at: Date.now() } }),
+    });
+  const one = await guest(browser, site, { script: { inbox: { ...INBOX, anonymous: true }, answers: { start } } });
+  await one.frame.getByLabel('How can we help?').fill('Is the shop down?');
+  await one.frame.getByRole('button', { name: 'Start the chat' }).click();
+  const notice = one.frame.getByText('It is very busy');
+  await notice.waitFor();
+  await one.frame.getByText('Is the shop down?').first().waitFor();
+  busy = false;
+  await notice.waitFor({ state: 'detached' });
+  assert.equal(new Set(one.game.of('start').map(({ key }) => key)).size, 1);
+  await leave(one);
+});
+
 test('storage that is full: drafts and lines go on, and nothing is lost while the page stands', async () => {
   const one = await guest(browser, site, {
     script: { ...talks, answers: echo },

@@ -1,4 +1,5 @@
-import { check, cutoff, refresh } from '../kit/icons';
+import type { WireError } from '@parley/client';
+import { check, clock, cutoff, refresh } from '../kit/icons';
 import { Icon } from './icon';
 import { useClock } from './hooks';
 import { Notice } from './notice';
@@ -15,6 +16,12 @@ export function Strip({ session }: { session: Session }) {
   );
 }
 
+/** The text of `busy` asks the customer to try again, which the connection does by itself. */
+function why(error?: WireError): string {
+  if (!error) return t('offline');
+  return errorText(error.code === 'busy' ? 'too_many_connections' : error.code, error.message);
+}
+
 /**
  * The state of the connection, shown if there is a problem. Screen readers announce the problem once, but not the
  * countdown.
@@ -23,20 +30,27 @@ function State({ session }: { session: Session }) {
   const { state, caughtUp } = session;
   const away = state.kind === 'waiting' || state.kind === 'connecting';
   const now = useClock(250, away);
-  if (away && now - state.since >= OUTAGE_MS) {
+  if (away && (state.why || now - state.since >= OUTAGE_MS)) {
     const seconds = state.kind === 'waiting' ? Math.max(1, Math.ceil((state.retryAt - now) / 1000)) : 0;
     return (
       <div class="strip">
         <Icon of={cutoff} />
         <span>
-          <span role="status">{state.why ? errorText(state.why.code, state.why.message) : t('offline')}</span>{' '}
-          {seconds > 0 ? count('tryingIn', seconds) : t('tryingNow')}
+          <span role="status">{why(state.why)}</span> {seconds > 0 ? count('tryingIn', seconds) : t('tryingNow')}
         </span>
         {state.kind === 'waiting' && (
           <button type="button" onClick={() => session.connection.retry()}>
             {t('now')}
           </button>
         )}
+      </div>
+    );
+  }
+  if (session.outbox.items.some((item) => item.delayed && item.state !== 'failed')) {
+    return (
+      <div class="strip info" role="status">
+        <Icon of={clock} />
+        {t('delayed')}
       </div>
     );
   }

@@ -168,6 +168,7 @@ export const de = {
   newMessages: { one: '{n} neue Nachricht', other: '{n} neue Nachrichten' },
   youSay: 'Sie:',
   sending: 'Wird gesendet',
+  delayed: 'Gerade ist sehr viel los. Ihre Nachricht bleibt erhalten und wird automatisch gesendet.',
   goesOut: 'Geht hinaus, sobald Sie wieder verbunden sind',
   kept: 'Für unser Team aufbewahrt',
   sent: 'Gesendet',

@@ -171,6 +171,7 @@ export const en = {
   newMessages: { one: '{n} new message', other: '{n} new messages' },
   youSay: 'You:',
   sending: 'Sending',
+  delayed: 'It is very busy. Your message is kept and will be sent automatically.',
   goesOut: 'Goes out when you are back',
   kept: 'Kept for the agent',
   sent: 'Sent',

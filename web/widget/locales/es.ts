@@ -167,6 +167,7 @@ export const es = {
   newMessages: { one: '{n} mensaje nuevo', other: '{n} mensajes nuevos' },
   youSay: 'Usted:',
   sending: 'Enviando',
+  delayed: 'Hay mucha demanda. Su mensaje se conserva y se enviará automáticamente.',
   goesOut: 'Saldrá cuando vuelva la conexión',
   kept: 'Guardado para el agente',
   sent: 'Enviado',

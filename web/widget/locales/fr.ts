@@ -168,6 +168,7 @@ export const fr = {
   newMessages: { one: '{n} nouveau message', other: '{n} nouveaux messages' },
   youSay: 'Vous :',
   sending: 'Envoi',
+  delayed: 'Il y a beaucoup de monde. Votre message est conservé et partira automatiquement.',
   goesOut: 'Partira dès votre retour',
   kept: 'Gardé pour le conseiller',
   sent: 'Envoyé',

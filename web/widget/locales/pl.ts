@@ -188,6 +188,7 @@ export const pl = {
   },
   youSay: 'Ty:',
   sending: 'Wysyłanie',
+  delayed: 'Mamy bardzo duży ruch. Wiadomość jest zachowana i zostanie wysłana automatycznie.',
   goesOut: 'Wyjdzie, gdy wróci połączenie',
   kept: 'Czeka na konsultanta',
   sent: 'Wysłano',
