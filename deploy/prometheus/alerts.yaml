@@ -35,7 +35,24 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "One of 100 commands on {{ $labels.instance }} takes {{ $value | humanizeDuration }}"
-          description: Compare the time of a synced commit in the dashboard. If that is high too, the disk is the cause.
+          description: See "When answers are slow" in docs/operate/overload.md.
+      - alert: ParleySlowRequests
+        expr: >-
+          label_replace(histogram_quantile(0.99, sum by (instance, le) (rate(parley_session_hello_seconds_bucket[5m]))), "requests", "hellos", "", "") > 1
+          or label_replace(histogram_quantile(0.99, sum by (instance, le) (rate(parley_session_frame_wait_seconds_bucket[5m]))), "requests", "frames", "", "") > 1
+          or label_replace(histogram_quantile(0.99, sum by (instance, le) (rate(parley_rest_write_seconds_bucket[5m]))), "requests", "REST commands", "", "") > 1
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "One of 100 {{ $labels.requests }} on {{ $labels.instance }} waits {{ $value | humanizeDuration }}"
+          description: See "When answers are slow" in docs/operate/overload.md.
+      - alert: ParleyShedding
+        expr: sum by (instance) (rate(parley_admission_refused_total[2m])) > 1
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} tells {{ $value | humanize }} new customers a second to wait"
+          description: See "When new customers have to wait" in docs/operate/overload.md.
       - alert: ParleySlowDisk
         expr: histogram_quantile(0.99, sum by (instance, le) (rate(parley_journal_fsync_seconds_bucket[5m]))) > 0.25
         for: 5m

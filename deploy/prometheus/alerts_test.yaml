@@ -54,7 +54,30 @@ tests:
           - exp_labels: {severity: warning, instance: a}
             exp_annotations:
               summary: One of 100 commands on a takes 1.85s
-              description: Compare the time of a synced commit in the dashboard. If that is high too, the disk is the cause.
+              description: See "When answers are slow" in docs/operate/overload.md.
+  - name: a rush of visitors, in which hellos are slow
+    interval: 1m
+    input_series:
+      - {series: 'parley_admission_refused_total{instance="a", class="visit"}', values: "0+6000x20 120000x10"}
+      - {series: 'parley_session_hello_seconds_bucket{instance="a", le="0.5"}', values: "0+90x30"}
+      - {series: 'parley_session_hello_seconds_bucket{instance="a", le="2"}', values: "0+100x30"}
+      - {series: 'parley_session_hello_seconds_bucket{instance="a", le="+Inf"}', values: "0+100x30"}
+    alert_rule_test:
+      - eval_time: 10m
+        alertname: ParleyShedding
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a}
+            exp_annotations:
+              summary: a tells 100 new customers a second to wait
+              description: See "When new customers have to wait" in docs/operate/overload.md.
+      - {eval_time: 25m, alertname: ParleyShedding}
+      - eval_time: 20m
+        alertname: ParleySlowRequests
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a, requests: hellos}
+            exp_annotations:
+              summary: One of 100 hellos on a waits 1.85s
+              description: See "When answers are slow" in docs/operate/overload.md.
   - name: replies fail in one kind of channel, and only now and then in the other
     interval: 1m
     input_series:
