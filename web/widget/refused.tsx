@@ -1,13 +1,10 @@
 import './refused.css';
 import type { WireError } from '@parley/client';
-import { ban, clock, refresh } from '../kit/icons';
+import { ban, refresh } from '../kit/icons';
 import { format } from './format';
 import { Icon } from './icon';
 import type { Session } from './session';
 import { t } from './i18n';
-
-/** Errors caused by overload, after which trying again later helps. */
-const FULL = new Set(['too_many_connections', 'rate_limited', 'busy', 'draining', 'disk_full']);
 
 /** Refusals that the visitor is told about. */
 const OWN: Record<string, 'banned' | 'signIn'> = { banned: 'banned', identity_required: 'signIn' };
@@ -15,12 +12,12 @@ const OWN: Record<string, 'banned' | 'signIn'> = { banned: 'banned', identity_re
 /** Explains why the server refused the connection and what the visitor can do. It shows no error codes. */
 export function Refused({ error, session }: { error: WireError; session: Session }) {
   // A server that cannot read our messages has been upgraded since this frame was loaded.
-  const kind = error.code === 'broken_frames' ? 'old' : FULL.has(error.code) ? 'busy' : (OWN[error.code] ?? 'gone');
+  const kind = error.code === 'broken_frames' ? 'old' : (OWN[error.code] ?? 'gone');
   const end = error.details?.until;
   return (
     <div class="pad refused">
       <span class="av anon" aria-hidden="true">
-        <Icon of={kind === 'old' ? refresh : kind === 'busy' ? clock : ban} />
+        <Icon of={kind === 'old' ? refresh : ban} />
       </span>
       <h2>{t(`${kind}Title`)}</h2>
       <p>

@@ -201,9 +201,6 @@ export const de = {
   youRated: 'Ihre Bewertung: {score}',
   hasEnded: 'Dieser Chat ist beendet',
 
-  busyTitle: 'Gerade ist viel los',
-  busyText:
-    'Im Moment können wir Sie nicht verbinden. Was Sie geschrieben haben, bleibt in diesem Fenster. Schauen Sie in einer Minute wieder.',
   signInTitle: 'Melden Sie sich an, um zu chatten',
   signInText: 'Dieser Chat ist für Kunden, die auf dieser Website angemeldet sind.',
   goneTitle: 'Der Chat ist hier nicht verfügbar',

@@ -204,8 +204,6 @@ export const en = {
   youRated: 'You rated this: {score}',
   hasEnded: 'This chat has ended',
 
-  busyTitle: 'A lot is going on right now',
-  busyText: 'We can not connect you at the moment. What you wrote stays in this window. Look again in a minute.',
   signInTitle: 'Sign in to chat',
   signInText: 'This chat is for customers who are signed in on this site.',
   goneTitle: 'The chat is not available here',

@@ -200,9 +200,6 @@ export const es = {
   youRated: 'Su valoración: {score}',
   hasEnded: 'Este chat ha terminado',
 
-  busyTitle: 'Ahora hay mucho movimiento',
-  busyText:
-    'En este momento no podemos conectarle. Lo que escribió queda en esta ventana. Vuelva a mirar en un minuto.',
   signInTitle: 'Inicie sesión para chatear',
   signInText: 'Este chat es para clientes que han iniciado sesión en este sitio.',
   goneTitle: 'El chat no está disponible aquí',

@@ -201,9 +201,6 @@ export const fr = {
   youRated: 'Votre avis : {score}',
   hasEnded: 'Ce chat est terminé',
 
-  busyTitle: 'Il y a beaucoup de monde',
-  busyText:
-    'Nous ne pouvons pas vous connecter pour le moment. Ce que vous avez écrit reste dans cette fenêtre. Revenez dans une minute.',
   signInTitle: 'Connectez-vous pour discuter',
   signInText: 'Ce chat est réservé aux clients connectés sur ce site.',
   goneTitle: 'Le chat n’est pas disponible ici',

@@ -221,8 +221,6 @@ export const pl = {
   youRated: 'Twoja ocena: {score}',
   hasEnded: 'Ten czat się zakończył',
 
-  busyTitle: 'Teraz dużo się dzieje',
-  busyText: 'W tej chwili nie możemy Cię połączyć. To, co napisano, zostaje w tym oknie. Zajrzyj ponownie za minutę.',
   signInTitle: 'Zaloguj się, aby rozmawiać',
   signInText: 'Ten czat jest dla klientów zalogowanych na tej stronie.',
   goneTitle: 'Czat nie jest tu dostępny',
