@@ -47,6 +47,7 @@ export function ConversationView({ session, back }: { session: Session; back?: (
   const [sound, setSound] = useState(session.tick.on);
   const [mailing, setMailing] = useState(false);
   const mail = over && inbox?.mail ? () => setMailing(true) : undefined;
+  const delayed = session.outbox.of(conv?.conv ?? NEW).some((item) => item.delayed && item.state !== 'failed');
   const waiting = waitsForAgent(session);
   const ratable =
     over && conv.survey === true && inbox?.rating !== false && session.connection.now() - endOf(conv) < RATABLE_MS;
@@ -172,6 +173,11 @@ export function ConversationView({ session, back }: { session: Session; back?: (
         }
       />
       <Strip session={session} />
+      {delayed && (
+        <div class="strip info" role="status">
+          {t('delayed')}
+        </div>
+      )}
       {ending && (
         <div class="strip ask" role="alertdialog" aria-label={t('endThis')}>
           <span>

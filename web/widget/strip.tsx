@@ -1,5 +1,5 @@
 import type { WireError } from '@parley/client';
-import { check, clock, cutoff, refresh } from '../kit/icons';
+import { check, cutoff, refresh } from '../kit/icons';
 import { Icon } from './icon';
 import { useClock } from './hooks';
 import { Notice } from './notice';
@@ -43,14 +43,6 @@ function State({ session }: { session: Session }) {
             {t('now')}
           </button>
         )}
-      </div>
-    );
-  }
-  if (session.outbox.items.some((item) => item.delayed && item.state !== 'failed')) {
-    return (
-      <div class="strip info" role="status">
-        <Icon of={clock} />
-        {t('delayed')}
       </div>
     );
   }

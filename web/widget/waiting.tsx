@@ -1,3 +1,4 @@
+import { NEW } from '@parley/client';
 import type { ComponentChildren } from 'preact';
 import { estimate } from './amounts';
 import { inLine } from './format';
@@ -12,8 +13,9 @@ const CELLS = 5;
 const FIRST_EVENTS = 2;
 
 /** Whether the conversation on screen waits for an agent. A new one does not if the inbox's bot is about to get it. */
-export function waitsForAgent({ conv, inbox, place, ticket }: Session): boolean {
+export function waitsForAgent({ conv, inbox, outbox, place, ticket }: Session): boolean {
   if (conv && conv.status !== 'new') return false;
+  if (!conv && outbox.of(NEW)[0]?.delayed) return false; // a start that was refused has no place in the queue
   return !inbox?.bot || ticket || place !== null || (conv?.seq ?? 0) > FIRST_EVENTS;
 }
 
