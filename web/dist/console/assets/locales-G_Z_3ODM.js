@@ -1,0 +1,1 @@
+import{_ as e}from"./i18n-Be_y5E3a.js";var{t,count:n,list:r}=e();export{t};

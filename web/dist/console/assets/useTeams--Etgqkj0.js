@@ -1,1 +1,0 @@
-import{qr as e}from"./first-pPKT9x6a.js";var t=[],n=()=>e(e=>e.properties?.teams)??t;export{n as t};
