@@ -8,6 +8,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -204,7 +205,11 @@ func TestCleanEndsWhenAFileCannotBeWritten(t *testing.T) {
 			if err := x.open.store.clean(t.Context(), stale{all: true}, x.refresh); !errors.Is(err, errNotCleaned) {
 				t.Fatalf("%v, want %v", err, errNotCleaned)
 			}
-			if merges := x.open.store.Index.(*scorch.Scorch).StatsMap()["TotFileMergePlanTasksErr"].(uint64); (merges > 0) != (step == "merging") {
+			if x.Status().Bytes == 0 {
+				t.Error("the status has no size")
+			}
+			stats := x.open.store.Index.(*scorch.Scorch).Stats().(*scorch.Stats)
+			if merges := atomic.LoadUint64(&stats.TotFileMergePlanTasksErr); (merges > 0) != (step == "merging") {
 				t.Errorf("%d merges have failed", merges)
 			}
 		})

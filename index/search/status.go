@@ -3,7 +3,7 @@ package search
 import (
 	"time"
 
-	"github.com/blevesearch/bleve/v2/index/scorch"
+	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"parley/engine/id"
 	"parley/engine/listing"
@@ -30,7 +30,7 @@ func (x *Index) Status() (s Status) {
 				return nil
 			})
 		}
-		s.Bytes, _ = x.open.store.Index.(*scorch.Scorch).StatsMap()["CurOnDiskBytes"].(uint64)
+		s.Bytes = folderBytes(x.opts.Dir)
 	}
 	x.open.RUnlock()
 	found, all := listing.Found{}, make([]uint32, id.MaxShards)
@@ -47,4 +47,15 @@ func (x *Index) Status() (s Status) {
 		s.Since = time.UnixMilli(found.Behind).UTC()
 	}
 	return s
+}
+
+// folderBytes returns the size of the files that can be read. bleve's StatsMap has it too, but races with a counter of ForceMerge.
+func folderBytes(dir string) (sum uint64) {
+	names, _ := vfs.Default.List(dir)
+	for _, name := range names {
+		if info, err := vfs.Default.Stat(vfs.Default.PathJoin(dir, name)); err == nil && !info.IsDir() {
+			sum += uint64(info.Size())
+		}
+	}
+	return sum
 }
