@@ -25,12 +25,14 @@ with_idle_time() {
 run_part() {
   local flags=(-count=1 -shuffle="$seed") program='cmd/parley$' chats=cmd/parley/internal/chatfaults
   local sequential='engine/(planning|simulation)|internal/lint' # long calculations on one goroutine
-  local searches='actors/internal/loadtest|engine/(explorer|planning|simulation)'
+  local searches='actors/internal/loadtest|engine|cmd/parley/internal/centrefile|service'
   local simulated='integration/(bot|messaging|webhook|whatsapp)|service'
   case $1 in
-    packages) go_packages . "cluster|$with_processes|$searches" | PARLEY_PROOFS=1 go_test "${flags[@]}" ;;
+    packages) go_packages . "cluster|$with_processes|$searches|gateway$" | PARLEY_PROOFS=1 go_test "${flags[@]}" ;;
     cluster) go_packages cluster | PARLEY_PROOFS=1 go_test "${flags[@]}" ;;
-    program) go_packages "$program" | PARLEY_PROOFS=1 go_test -parallel 3 "${flags[@]}" ;;
+    program) with_idle_time program-nodes gateway ;;
+    gateway) go_packages 'gateway$' | PARLEY_PROOFS=1 go_test "${flags[@]}" ;;
+    program-nodes) go_packages "$program" | PARLEY_PROOFS=1 go_test -parallel 3 "${flags[@]}" ;;
     chats) with_idle_time chats-nodes searches ;;
     searches) go_packages "$searches" | PARLEY_PROOFS=1 go_test "${flags[@]}" ;;
     chats-nodes) go_packages "$chats" | PARLEY_PROOFS=1 go_test "${flags[@]}" ;;
