@@ -18,16 +18,18 @@ const (
 type wheel struct {
 	now  func() time.Time
 	stop chan struct{}
+	wake chan struct{} // signals that a slot has been filled
 	done sync.WaitGroup
 	mu   struct {
 		sync.Mutex
 		at    int
+		used  int // slots that are not nil
 		slots [spokes]map[*Session]struct{}
 	}
 }
 
 func newWheel(now func() time.Time) *wheel {
-	w := &wheel{now: now, stop: make(chan struct{})}
+	w := &wheel{now: now, stop: make(chan struct{}), wake: make(chan struct{}, 1)}
 	w.done.Go(w.run)
 	return w
 }
@@ -44,6 +46,11 @@ func (w *wheel) put(s *Session, delay time.Duration) {
 	s.slot = (w.mu.at + n) % spokes
 	if w.mu.slots[s.slot] == nil {
 		w.mu.slots[s.slot] = map[*Session]struct{}{}
+		w.mu.used++
+		select {
+		case w.wake <- struct{}{}:
+		default:
+		}
 	}
 	w.mu.slots[s.slot][s] = struct{}{}
 }
@@ -55,17 +62,32 @@ func (w *wheel) remove(s *Session) {
 	delete(w.mu.slots[s.slot], s)
 }
 
+// run turns the wheel while it has sessions.
 func (w *wheel) run() {
 	for pace.Wait(w.stop, w.now(), spoke) {
-		w.turn()
+		if w.turn(); w.empty() {
+			select {
+			case <-w.wake:
+			case <-w.stop:
+			}
+		}
 	}
+}
+
+func (w *wheel) empty() bool {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	return w.mu.used == 0
 }
 
 func (w *wheel) turn() {
 	w.mu.Lock()
 	w.mu.at = (w.mu.at + 1) % spokes
 	due := w.mu.slots[w.mu.at]
-	w.mu.slots[w.mu.at] = nil
+	if due != nil {
+		w.mu.slots[w.mu.at] = nil
+		w.mu.used--
+	}
 	w.mu.Unlock()
 	now := w.now()
 	for s := range due {
