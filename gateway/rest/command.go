@@ -25,7 +25,7 @@ const exportWait = 2 * time.Minute
 
 // command adds the route for a command of the table.
 func (a *API) command(c *service.Command) {
-	a.operation(a.about(c), func(w http.ResponseWriter, r *http.Request) *protocol.Error { return explained(c, a.run(c, w, r)) })
+	a.handle("POST /api/v1/"+c.Name, c.Name, func(w http.ResponseWriter, r *http.Request) *protocol.Error { return explained(c, a.run(c, w, r)) })
 }
 
 // explained adds the description of a field to an error that says only that its value is not allowed.

@@ -7,6 +7,7 @@ import (
 	"net/http"
 	"reflect"
 	"slices"
+	"sync"
 
 	"github.com/danielgtaylor/huma/v2"
 	"github.com/danielgtaylor/huma/v2/adapters/humago"
@@ -37,13 +38,31 @@ func (a *API) describe() {
 		},
 		OpenAPIPath: "/api/openapi", Formats: huma.DefaultFormats, DefaultFormat: "application/json",
 	}
-	a.doc = humago.New(a.mux, config)
+	files := http.NewServeMux()
+	a.doc = humago.New(files, config)
+	complete := sync.OnceFunc(a.describeProtocol)
+	for _, format := range []string{".json", ".yaml", "-3.0.json", "-3.0.yaml"} {
+		a.mux.HandleFunc("GET "+config.OpenAPIPath+format, func(w http.ResponseWriter, r *http.Request) {
+			complete()
+			files.ServeHTTP(w, r)
+		})
+	}
+}
+
+// describeProtocol completes the document. That takes longer than the rest of a gateway's start, so it waits for the first reader.
+func (a *API) describeProtocol() {
 	for _, t := range frames {
 		a.schema(t)
 	}
 	a.union(reflect.TypeFor[protocol.Event](), protocol.Events)
 	a.union(reflect.TypeFor[protocol.Push](), protocol.Pushes)
 	a.webhooks()
+	for _, c := range a.Env.Table.All {
+		if c.Kind != service.Session {
+			op := a.about(c)
+			a.doc.OpenAPI().AddOperation(&op)
+		}
+	}
 }
 
 // webhooks describes the requests that webhooks and connectors get.
@@ -195,5 +214,6 @@ func (a *API) download() huma.Operation {
 // OpenAPI returns only the OpenAPI document, for code generators.
 func OpenAPI(version string) ([]byte, error) {
 	a := New(Options{Version: version, Env: &service.Env{Table: commands.Reference}, Limits: session.DefaultLimits()})
+	a.describeProtocol()
 	return json.MarshalIndent(a.doc.OpenAPI(), "", "  ")
 }

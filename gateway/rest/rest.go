@@ -13,7 +13,6 @@ import (
 	"time"
 
 	"github.com/danielgtaylor/huma/v2"
-	"github.com/danielgtaylor/huma/v2/adapters/humago"
 	"github.com/prometheus/client_golang/prometheus"
 
 	"parley/engine/id"
@@ -150,27 +149,19 @@ func (a *API) isOwnPage(r *http.Request) bool {
 
 // handle adds a route. An error is returned as a Problem.
 func (a *API) handle(pattern, name string, do func(http.ResponseWriter, *http.Request) *protocol.Error) {
-	a.mux.HandleFunc(pattern, a.wrap(name, do))
-}
-
-func (a *API) wrap(name string, do func(http.ResponseWriter, *http.Request) *protocol.Error) http.HandlerFunc {
-	return func(w http.ResponseWriter, r *http.Request) {
+	a.mux.HandleFunc(pattern, func(w http.ResponseWriter, r *http.Request) {
 		if err := do(w, r); err != nil {
 			a.problem(w, name, err)
 			return
 		}
 		a.answers.WithLabelValues(name, "ok").Inc()
-	}
+	})
 }
 
 // operation adds a route that is part of the OpenAPI document.
 func (a *API) operation(op huma.Operation, do func(http.ResponseWriter, *http.Request) *protocol.Error) {
 	a.doc.OpenAPI().AddOperation(&op)
-	handler := a.wrap(op.OperationID, do)
-	a.doc.Adapter().Handle(&op, func(ctx huma.Context) {
-		r, w := humago.Unwrap(ctx)
-		handler(w, r)
-	})
+	a.handle(op.Method+" "+op.Path, op.OperationID, do)
 }
 
 // Problem is an error over REST (RFC 9457).
