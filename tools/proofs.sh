@@ -24,9 +24,9 @@ with_idle_time() {
 
 run_part() {
   local flags=(-count=1 -shuffle="$seed") program='cmd/parley$' chats=cmd/parley/internal/chatfaults
-  local sequential='engine/(planning|simulation)|internal/lint' # long calculations on one goroutine
+  local sequential='engine/(explorer|planning|redact|simulation)|internal/lint' # long calculations on one goroutine
   local searches='actors/internal/loadtest|engine|cmd/parley/internal/centrefile|service'
-  local simulated='integration/(bot|messaging|webhook|whatsapp)|service'
+  local simulated='integration/(bot|mail/intake|messaging|webhook|whatsapp)|service'
   case $1 in
     packages) go_packages . "cluster|$with_processes|$searches|gateway$" | PARLEY_PROOFS=1 go_test "${flags[@]}" ;;
     cluster) go_packages cluster | PARLEY_PROOFS=1 go_test "${flags[@]}" ;;
@@ -37,8 +37,10 @@ run_part() {
     searches) go_packages "$searches" | PARLEY_PROOFS=1 go_test "${flags[@]}" ;;
     chats-nodes) go_packages "$chats" | PARLEY_PROOFS=1 go_test "${flags[@]}" ;;
     race-ci) go_packages "$race_in_ci" "$with_processes" | go_race "${flags[@]}" ;; # for make race; .ci/run has it too
-    race) go_packages . "$race_in_ci|$with_processes|$sequential|$simulated" | go_race "${flags[@]}" ;;
-    race-program) go_packages "$program" | PARLEY_CI='' go_race -parallel 2 "${flags[@]}" ;;
+    race) go_packages . "$race_in_ci|$with_processes|$sequential|$simulated|engine" | go_race "${flags[@]}" ;;
+    race-program) with_idle_time race-commands race-engine ;;
+    race-engine) go_packages engine "$sequential" | go_race "${flags[@]}" ;;
+    race-commands) go_packages "$program" | PARLEY_CI='' go_race -parallel 2 "${flags[@]}" ;;
     race-faults) with_idle_time race-nodes race-simulated ;;
     race-simulated) go_packages "$simulated" | go_race "${flags[@]}" ;;
     race-nodes) go_packages "$with_processes" "$program" | PARLEY_PROOFS=1 go_race "${flags[@]}" ;;

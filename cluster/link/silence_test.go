@@ -72,7 +72,7 @@ func (w writer) Write(b []byte) (int, error) {
 // A peer whose machine acknowledges packets but whose process does not answer is down after 13 s and not earlier, because a
 // frozen process may continue. Raft has its own timeouts.
 func TestSilentPeerGoesDown(t *testing.T) {
-	testlevel.Slow(t)
+	testlevel.CI(t)
 	t.Parallel() // nothing to do but wait
 	ca := newAuthority(t, cluster)
 	told := newTurns()

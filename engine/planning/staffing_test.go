@@ -23,7 +23,7 @@ func erlangAgents(s *planning.Staffing, perHour float64) int {
 }
 
 func TestStaffingAgreesWithErlangC(t *testing.T) {
-	testlevel.Slow(t)
+	testlevel.CI(t)
 	for _, test := range []struct {
 		name     string
 		staffing planning.Staffing

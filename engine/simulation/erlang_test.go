@@ -50,7 +50,7 @@ func erlangA(n int, load float64, patience, threshold time.Duration) figures {
 // Consecutive waits are correlated, so the confidence intervals are those of independent replications. The nearer the load is to 1,
 // the longer the queue takes to forget its past, and the longer the replications and their warm-up are.
 func TestAgreesWithErlang(t *testing.T) {
-	testlevel.Slow(t)
+	testlevel.CI(t)
 	const (
 		agents       = 10
 		replications = 10

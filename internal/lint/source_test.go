@@ -13,6 +13,7 @@ import (
 	"path/filepath"
 	"strconv"
 	"strings"
+	"sync"
 	"testing"
 )
 
@@ -100,6 +101,14 @@ func (s source) importsTesting() bool {
 // parseAll reads every Go file that is no test.
 func parseAll(t *testing.T) []source {
 	t.Helper()
+	all, err := parseOnce()
+	if err != nil {
+		t.Fatal(err)
+	}
+	return all
+}
+
+var parseOnce = sync.OnceValues(func() ([]source, error) {
 	const top = "../.."
 	var all []source
 	err := filepath.WalkDir(top, func(name string, d fs.DirEntry, err error) error {
@@ -130,8 +139,5 @@ func parseAll(t *testing.T) []source {
 		all = append(all, s)
 		return nil
 	})
-	if err != nil {
-		t.Fatal(err)
-	}
-	return all
-}
+	return all, err
+})

@@ -238,6 +238,7 @@ func (r *reader) awaitPosition(t *testing.T, uid int) {
 }
 
 func TestEachMessageIsTakenOnce(t *testing.T) {
+	t.Parallel()
 	n, s := gatewaytest.Start(t, gatewaytest.Options{}), newServer(t)
 	in := &inbox{news: make(chan struct{}, 100), fail: map[string]error{}}
 	s.deliver("from before the account was added")
@@ -382,6 +383,7 @@ func TestDeletedMessagesAreNotTaken(t *testing.T) {
 }
 
 func TestOldMailBeginsNoTickets(t *testing.T) {
+	t.Parallel()
 	n, s := gatewaytest.Start(t, gatewaytest.Options{}), newServer(t)
 	in := &inbox{news: make(chan struct{}, 100)}
 	configure(n, s.address)

@@ -113,6 +113,7 @@ func TestServersThatDoNotWork(t *testing.T) {
 
 // Whatever fails meanwhile, each message begins one ticket.
 func TestNothingIsLostOrTakenTwice(t *testing.T) {
+	t.Parallel()
 	const messages = 120
 	n, s := gatewaytest.Start(t, gatewaytest.Options{}), newServer(t)
 	configure(n, s.address)
