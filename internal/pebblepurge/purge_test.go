@@ -13,7 +13,6 @@ import (
 
 	"parley/internal/freshfs"
 	"parley/internal/pebblepurge"
-	"parley/internal/testlevel"
 )
 
 func must(t *testing.T, err error) {
@@ -44,8 +43,7 @@ func (quiet) Infof(string, ...any) {}
 // Keys are overwritten at random, so that their old values are in all levels, the memtable and the write-ahead log. A purge removes
 // all old values of a key and no other value, and leaves most files as they are.
 func TestPurge(t *testing.T) {
-	const keys = 40_000
-	rounds := testlevel.RaceSize(9, 30)
+	const keys, rounds = 40_000, 30
 	fs := vfs.NewMem()
 	o := &pebble.Options{FS: freshfs.FS{FS: fs}, MemTableSize: 256 << 10, LBaseMaxBytes: 256 << 10, Logger: quiet{pebble.DefaultLogger}}
 	p := pebblepurge.New(o, "db", 32<<10)
@@ -64,7 +62,7 @@ func TestPurge(t *testing.T) {
 	for n := range keys {
 		set(n)
 	}
-	erased := make([]int, rounds)
+	var erased [rounds]int
 	for i := range erased {
 		erased[i] = dice.IntN(keys)
 	}
