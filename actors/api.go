@@ -8,6 +8,7 @@ import (
 	"io"
 	"time"
 
+	"parley/actors/stages"
 	"parley/cluster/journal"
 	"parley/engine/entity"
 	"parley/engine/event"
@@ -22,6 +23,7 @@ type Ask struct {
 	Key      id.ID         // the client's key; zero = none, so that a repeated command is executed again
 	Body     event.Message // a Command of the target
 	Deadline time.Duration // how long the caller waits, zero = 5 s; after that the answer is ErrUnknown
+	Timer    *stages.Timer // measures the stages of the command; may be nil
 	Done     func(Answer)
 }
 

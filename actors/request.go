@@ -4,6 +4,7 @@ import (
 	"errors"
 	"time"
 
+	"parley/actors/stages"
 	"parley/engine/entity"
 	"parley/engine/event"
 	"parley/engine/id"
@@ -57,9 +58,10 @@ type Request struct {
 	Cause  event.Source // the effect that is sent with this request; zero = none
 	Body   []byte       // depends on Kind
 	Within time.Duration
-	Doubt  bool   // an earlier attempt may have been executed; not sent to other nodes
-	Query  bool   // Kind is that of a Query; not sent to other nodes
-	Config uint64 // version of the configuration that the sender used; a node with an older one answers ErrBehind
+	Doubt  bool          // an earlier attempt may have been executed; not sent to other nodes
+	Query  bool          // Kind is that of a Query; not sent to other nodes
+	Config uint64        // version of the configuration that the sender used; a node with an older one answers ErrBehind
+	Timer  *stages.Timer // measures the stages of the request; may be nil
 	Done   func(Response)
 }
 

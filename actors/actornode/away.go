@@ -7,6 +7,7 @@ import (
 
 	"parley/actors"
 	"parley/actors/entityactor"
+	"parley/actors/stages"
 	"parley/engine/entity"
 	"parley/internal/cpushare"
 	"parley/internal/dispatch"
@@ -27,7 +28,7 @@ var errStays = errors.New("actors: this call does not travel")
 
 func (n *Node) request(c *entityactor.Call, shard uint16) (actors.Request, error) {
 	r := actors.Request{Kind: actors.Command, Shard: shard, Target: c.Target, Inner: c.Class != entityactor.ClientCall, By: c.Input.By, Key: c.Input.Key, Cause: c.Input.Cause,
-		Within: defaultWait, Config: n.Config().Version, Doubt: c.InDoubt}
+		Within: defaultWait, Config: n.Config().Version, Doubt: c.InDoubt, Timer: c.Timer}
 	if !c.Deadline.IsZero() {
 		r.Within = c.Deadline.Sub(n.now())
 	}
@@ -70,6 +71,11 @@ func (n *Node) call(ctx context.Context, r actors.Request) (actors.Response, err
 		return actors.Response{}, actors.ErrNotHere
 	}
 	r.Within, r.Config = cmp.Or(r.Within, defaultWait), n.Config().Version
+	if !r.Query { // a query asks all nodes at once, and works here meanwhile
+		var after stages.Stage
+		r.Timer, after = stages.BeginCall(ctx)
+		defer r.Timer.Enter(after)
+	}
 	got := make(chan actors.Response, 1)
 	r.Done = func(a actors.Response) { got <- a }
 	n.options.Calls.Call(r)

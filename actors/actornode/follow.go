@@ -6,6 +6,7 @@ import (
 	"parley/actors"
 	"parley/actors/entityactor"
 	"parley/actors/shardactor"
+	"parley/actors/stages"
 	"parley/engine/entity"
 	"parley/engine/event"
 	"parley/engine/id"
@@ -22,13 +23,17 @@ func (n *Node) View(ctx context.Context, ref id.Ref) (event.Message, error) {
 		err  error
 	}
 	got := make(chan shown, 1)
-	n.route(entityactor.ViewCall(entityactor.ClientCall, ref, n.now().Add(defaultWait), func(v event.Message, _ uint64, a actors.Answer) {
+	c := entityactor.ViewCall(entityactor.ClientCall, ref, n.now().Add(defaultWait), func(v event.Message, _ uint64, a actors.Answer) {
 		err := a.Err
 		if a.Refusal != nil {
 			err = a.Refusal
 		}
 		got <- shown{v, err}
-	}))
+	})
+	timer, after := stages.BeginCall(ctx)
+	defer timer.Enter(after)
+	c.Timer = timer
+	n.route(c)
 	select {
 	case s := <-got:
 		return s.view, s.err

@@ -16,6 +16,7 @@ import (
 	"parley/actors/entityactor"
 	"parley/actors/mailbox"
 	"parley/actors/shardactor"
+	"parley/actors/stages"
 	"parley/cluster/journal"
 	"parley/engine/centre"
 	"parley/engine/entity"
@@ -148,7 +149,7 @@ func (n *Node) Ask(a actors.Ask) {
 	}
 	n.asks.Add(1)
 	start, kind, done := n.clock(), a.Target.Kind, a.Done
-	c := &entityactor.Call{Class: entityactor.ClientCall, Target: a.Target, Deadline: start.Add(within), Input: entity.Input{By: a.By, Key: a.Key, Body: a.Body}}
+	c := &entityactor.Call{Class: entityactor.ClientCall, Target: a.Target, Deadline: start.Add(within), Timer: a.Timer, Input: entity.Input{By: a.By, Key: a.Key, Body: a.Body}}
 	if !a.Key.IsZero() {
 		c.BodyHash = entityactor.BodyHash(a.Body)
 	}
@@ -211,6 +212,7 @@ func (n *Node) route(c *entityactor.Call) {
 	if n.options.Calls != nil {
 		c.Reroute = func() { n.forwardToLeader(c.Copy(), shard) }
 	}
+	c.Timer.Send(stages.Mailbox, stages.Route{Entity: c.Target, Shard: shard, Local: true})
 	l.Take(c)
 }
 

@@ -103,7 +103,7 @@ func (n *Node) serveCommand(l *shardactor.Shard, r actors.Request) error {
 
 // callOf converts a request of another node to a call.
 func (n *Node) callOf(r actors.Request) *entityactor.Call {
-	c := &entityactor.Call{Class: entityactor.ClientCall, Target: r.Target, Deadline: n.now().Add(r.Within)}
+	c := &entityactor.Call{Class: entityactor.ClientCall, Target: r.Target, Deadline: n.now().Add(r.Within), Timer: r.Timer}
 	if r.Inner {
 		c.Class = entityactor.InternalCall
 	}

@@ -6,6 +6,8 @@ import (
 	"time"
 
 	"parley/actors"
+	"parley/actors/calls/wire"
+	"parley/actors/stages"
 	"parley/cluster/link"
 	"parley/engine/id"
 )
@@ -22,17 +24,23 @@ type peer struct {
 	inFlight  int // number of unanswered calls to the peer
 	bytes     int // their size in bytes
 
-	serving      map[call]int // sizes of the peer's calls that this node is executing
-	servingBytes int          // their total size
+	serving      map[call]*servedCall // the peer's calls that this node is executing
+	servingBytes int                  // their total size
 }
 
 // call identifies a call of a peer.
 type call struct{ run, id uint64 }
 
+// servedCall is a call of a peer with its timer, in one allocation.
+type servedCall struct {
+	wire.Call
+	timer stages.Timer // not started for the cluster's own calls
+}
+
 func (c *Calls) peer(node id.ID) *peer {
 	p := c.mu.peers[node]
 	if p == nil {
-		p = &peer{serving: map[call]int{}}
+		p = &peer{serving: map[call]*servedCall{}}
 		c.mu.peers[node] = p
 	}
 	return p
@@ -79,7 +87,8 @@ func (c *Calls) send(a *pendingRequest, now time.Time) (then func(), sent bool) 
 	}
 	p.inFlight++
 	p.bytes += a.size
-	a.to, a.sent = node, now
+	a.to, a.sent, a.reported = node, now, stages.Report{}
+	a.enter(stages.Link, stages.Route{Leader: node})
 	c.metrics.sent.Inc()
 	return nil, true
 }
@@ -117,9 +126,10 @@ func (c *Calls) beginAttempt(a *pendingRequest) {
 func (c *Calls) sendHere(a *pendingRequest, now time.Time) func() {
 	c.beginAttempt(a)
 	a.to, a.sent = c.opts.Node, now
+	a.enter(stages.Mailbox, stages.Route{Local: true})
 	r, attempt := a.request, a.attempt
 	r.Within = a.due.Sub(now)
-	r.Done = func(answer actors.Response) { c.answered(c.opts.Node, attempt, answer) }
+	r.Done = func(answer actors.Response) { c.answered(c.opts.Node, attempt, answer, stages.Report{}) }
 	return func() { c.server.Serve(r) }
 }
 

@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"parley/actors"
+	"parley/actors/stages"
 	"parley/engine/id"
 )
 
@@ -17,6 +18,20 @@ type pendingRequest struct {
 	sent    time.Time // time of the current attempt
 	doubt   bool      // an earlier attempt may have been executed
 	size    int
+
+	reported stages.Report // the leader's times for the current attempt
+}
+
+// enter begins a stage in which the request is at the leader of the route, or at none.
+func (a *pendingRequest) enter(s stages.Stage, r stages.Route) {
+	r.Entity, r.Shard = a.request.Target, a.request.Shard
+	a.request.Timer.Send(s, r)
+}
+
+// report takes over the times that the leader has measured so far. The lock must be held.
+func (a *pendingRequest) report(r stages.Report) {
+	a.request.Timer.Merge(a.reported, r)
+	a.reported = r
 }
 
 // begin sends a new request, or queues it behind other requests that wait for the same shard. The lock must be held.

@@ -38,12 +38,25 @@ func (c *Calls) pong(to id.ID, w *wire.Ping) {
 	c.mu.Lock()
 	p := c.peer(to)
 	for _, n := range w.Ids {
-		if _, under := p.serving[call{w.Run, n}]; !under {
+		if served, under := p.serving[call{w.Run, n}]; !under {
 			out.Gone = append(out.Gone, n)
+		} else if !served.Inner {
+			out.Running = append(out.Running, withReport(served.timer.Report(), &wire.Answer{Id: n}))
 		}
 	}
 	c.mu.Unlock()
 	c.links.Send(to, link.Command, encode(kindPong, &out)) // if the pong is lost, the peer asks again
+}
+
+// noteProgress takes over the times of the calls that a peer is still executing. A call that times out gets no others.
+func (c *Calls) noteProgress(from id.ID, w *wire.Pong) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	for _, running := range w.Running {
+		if a := c.mu.asks[running.Id]; a != nil && a.to == from && w.Run == c.run {
+			a.report(reportOf(running))
+		}
+	}
 }
 
 // endLostAttempts ends the attempts that a peer is not executing any more and whose answers were lost, because an answer would

@@ -5,6 +5,7 @@ import (
 
 	"parley/actors"
 	"parley/actors/calls/wire"
+	"parley/actors/stages"
 	"parley/cluster/link"
 	"parley/engine/id"
 )
@@ -16,26 +17,27 @@ func (c *Calls) Receive(from id.ID, msg []byte) {
 		return // the peer repeats the request
 	}
 	c.mu.Lock()
-	c.peer(from).lastHeard = c.opts.Now()
+	now := c.opts.Now()
+	c.peer(from).lastHeard = now
 	c.mu.Unlock()
-	if what := c.receive(from, msg); what != "" {
+	if what := c.receive(from, msg, now); what != "" {
 		c.metrics.broken.WithLabelValues(what).Inc()
 		c.opts.Logger.Debug("a message from a peer cannot be decoded", "node", from.String(), "what", what)
 	}
 }
 
 // receive returns the reason why a message was dropped, or an empty string if it was not dropped.
-func (c *Calls) receive(from id.ID, msg []byte) string {
+func (c *Calls) receive(from id.ID, msg []byte, now time.Time) string {
 	if len(msg) < 2 || msg[0] != format {
 		return "format"
 	}
 	switch msg[1] {
 	case kindCall:
-		var w wire.Call
+		var w servedCall
 		if w.UnmarshalVT(msg[2:]) != nil {
 			return "call"
 		}
-		c.serve(from, &w, len(msg))
+		c.serve(from, &w, len(msg), now)
 	case kindAnswer:
 		var w wire.Answer
 		if w.UnmarshalVT(msg[2:]) != nil {
@@ -53,6 +55,7 @@ func (c *Calls) receive(from id.ID, msg []byte) string {
 		if w.UnmarshalVT(msg[2:]) != nil {
 			return "pong"
 		}
+		c.noteProgress(from, &w)
 		c.endLostAttempts(from, &w)
 	default:
 		return "kind"
@@ -61,13 +64,17 @@ func (c *Calls) receive(from id.ID, msg []byte) string {
 }
 
 // serve executes the request of a peer and sends the answer.
-func (c *Calls) serve(from id.ID, w *wire.Call, size int) {
+func (c *Calls) serve(from id.ID, w *servedCall, size int, now time.Time) {
 	c.metrics.served.Inc()
-	r := c.decode(w)
+	r := c.decode(&w.Call)
 	if w.Id == 0 {
 		r.Done = nil
 		c.server.Serve(r)
 		return
+	}
+	if !r.Inner {
+		r.Timer = &w.timer
+		r.Timer.Start(c.opts.Now, stages.Mailbox, now)
 	}
 	c.mu.Lock()
 	p := c.peer(from)
@@ -77,7 +84,7 @@ func (c *Calls) serve(from id.ID, w *wire.Call, size int) {
 	_, twice := p.serving[name]
 	full := len(p.serving) >= 2*bound(c.opts.InFlight, r.Inner) || p.servingBytes+size > 2*bound(c.opts.InFlightBytes, r.Inner)
 	if !full && !twice {
-		p.serving[name] = size
+		p.serving[name] = w
 		p.servingBytes += size
 	}
 	c.mu.Unlock()
@@ -94,7 +101,7 @@ func (c *Calls) serve(from id.ID, w *wire.Call, size int) {
 	r.Done = func(answer actors.Response) {
 		c.reply(from, w, answer) // before the call is removed, so that a peer that asks about it does not receive "gone" first
 		c.mu.Lock()
-		p.servingBytes -= p.serving[name]
+		p.servingBytes -= size
 		delete(p.serving, name)
 		c.mu.Unlock()
 	}
@@ -102,16 +109,17 @@ func (c *Calls) serve(from id.ID, w *wire.Call, size int) {
 }
 
 // reply sends an answer. If it is lost, the peer notices this with a ping.
-func (c *Calls) reply(to id.ID, w *wire.Call, r actors.Response) {
+func (c *Calls) reply(to id.ID, w *servedCall, r actors.Response) {
 	var leader id.ID
 	var term uint64
 	if r.Err == actors.ErrNotHere {
 		leader, term = c.directory.leader(uint16(min(w.Shard, id.MaxShards-1)))
 	}
-	msg := encodeAnswer(w, r, leader, term)
+	times := w.timer.Report()
+	msg := encodeAnswer(&w.Call, r, leader, term, times)
 	if len(msg) > link.MaxMessage {
 		c.opts.Logger.Error("an answer is too large for another node", "what", w.What, "bytes", len(msg))
-		msg = encodeAnswer(w, actors.Response{Err: actors.ErrInternal}, leader, term)
+		msg = encodeAnswer(&w.Call, actors.Response{Err: actors.ErrInternal}, leader, term, times)
 	}
 	c.links.Send(to, link.Command, msg)
 }
@@ -128,7 +136,7 @@ func (c *Calls) answer(from id.ID, w *wire.Answer) {
 			c.claimFor(w.Id, w.Term, leader)
 		}
 	}
-	c.answered(from, w.Id, r)
+	c.answered(from, w.Id, r, reportOf(w))
 }
 
 // claimFor records the leader of the shard to which the request was sent.
@@ -142,7 +150,7 @@ func (c *Calls) claimFor(attempt, term uint64, leader id.ID) {
 }
 
 // answered ends an attempt. The request is completed, or sent again if it was certainly not executed.
-func (c *Calls) answered(from id.ID, attempt uint64, r actors.Response) {
+func (c *Calls) answered(from id.ID, attempt uint64, r actors.Response, times stages.Report) {
 	now := c.opts.Now()
 	c.mu.Lock()
 	a := c.mu.asks[attempt]
@@ -151,6 +159,7 @@ func (c *Calls) answered(from id.ID, attempt uint64, r actors.Response) {
 		c.metrics.late.Inc()
 		return
 	}
+	a.report(times)
 	var then func()
 	switch {
 	case r.Err == actors.ErrUnknown && a.request.Repeatable() && now.Sub(a.sent) < unknownAfter:

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"parley/actors"
+	"parley/actors/stages"
 	"parley/internal/backoff"
 )
 
@@ -18,6 +19,7 @@ type shardQueue struct {
 // enqueue adds a request at its position in the order. The lock must be held.
 func (c *Calls) enqueue(a *pendingRequest, now time.Time) {
 	c.endAttempt(a)
+	a.enter(stages.Election, stages.Route{})
 	shard := a.request.Shard
 	l := &c.queues[shard]
 	if len(l.asks) == 0 {

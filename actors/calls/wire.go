@@ -5,6 +5,7 @@ import (
 
 	"parley/actors"
 	"parley/actors/calls/wire"
+	"parley/actors/stages"
 	"parley/engine/entity"
 	"parley/engine/event"
 	"parley/engine/id"
@@ -86,13 +87,22 @@ func decodeCall(w *wire.Call) actors.Request {
 // longest is the maximum time that a call may wait, whatever the peer requests.
 const longest = 5 * time.Minute
 
-func encodeAnswer(w *wire.Call, r actors.Response, leader id.ID, term uint64) []byte {
+func encodeAnswer(w *wire.Call, r actors.Response, leader id.ID, term uint64, times stages.Report) []byte {
 	status, known := statuses[r.Err]
 	if !known {
 		status = statusInternal
 	}
-	return encode(kindAnswer, &wire.Answer{Run: w.Run, Id: w.Id, Status: status, Code: string(r.Code), Detail: r.Detail, Body: r.Body, Seq: r.Seq,
-		RetryMs: uint64(r.RetryAfter.Milliseconds()), Leader: leader.Bytes(), Term: term})
+	return encode(kindAnswer, withReport(times, &wire.Answer{Run: w.Run, Id: w.Id, Status: status, Code: string(r.Code), Detail: r.Detail, Body: r.Body, Seq: r.Seq,
+		RetryMs: uint64(r.RetryAfter.Milliseconds()), Leader: leader.Bytes(), Term: term}))
+}
+
+func withReport(r stages.Report, w *wire.Answer) *wire.Answer {
+	w.MailboxUs, w.DecisionUs, w.CommitUs, w.EffectUs = r[0], r[1], r[2], r[3]
+	return w
+}
+
+func reportOf(w *wire.Answer) stages.Report {
+	return stages.Report{w.MailboxUs, w.DecisionUs, w.CommitUs, w.EffectUs}
 }
 
 func decodeAnswer(w *wire.Answer) actors.Response {

@@ -8,6 +8,7 @@ import (
 
 	"parley/actors"
 	"parley/actors/calls/wire"
+	"parley/actors/stages"
 	"parley/engine/event"
 	"parley/engine/id"
 )
@@ -18,7 +19,7 @@ func TestGoldenBytes(t *testing.T) {
 		Cause: event.Source{Ref: id.Ref{Kind: id.Contact, ID: id.ID{7, 15: 8}}, Seq: 9}, Body: []byte("body"), Within: 1500 * time.Millisecond, Config: 10}
 	call := encodeCall(&r, 11, 12, r.Within)
 	w := &wire.Call{Run: 11, Id: 12}
-	answer := encodeAnswer(w, actors.Response{Code: "no", Detail: "why", Body: []byte("reply"), Seq: 13, Err: actors.ErrNotHere, RetryAfter: 140 * time.Millisecond}, id.ID{14, 15: 15}, 16)
+	answer := encodeAnswer(w, actors.Response{Code: "no", Detail: "why", Body: []byte("reply"), Seq: 13, Err: actors.ErrNotHere, RetryAfter: 140 * time.Millisecond}, id.ID{14, 15: 15}, 16, stages.Report{})
 	for _, c := range []struct {
 		name string
 		got  []byte
@@ -26,6 +27,7 @@ func TestGoldenBytes(t *testing.T) {
 	}{
 		{"call", call, goldenCall},
 		{"answer", answer, goldenAnswer},
+		{"answer with times", encodeAnswer(w, actors.Response{}, id.ID{}, 0, stages.Report{1, 2, 3, 4}), "0102080b100c5801600268037004"},
 		{"ping", encode(kindPing, &wire.Ping{Run: 11, Ids: []uint64{12, 300}}), "0103080b12030cac02"},
 		{"pong", encode(kindPong, &wire.Pong{Run: 11, Gone: []uint64{300}}), "0104080b1202ac02"},
 	} {

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"parley/actors"
+	"parley/actors/stages"
 	"parley/engine/entity"
 	"parley/engine/id"
 )
@@ -26,10 +27,11 @@ type Call struct {
 	Class    Class
 	Target   id.Ref
 	Input    entity.Input
-	BodyHash uint64    // hash of the body, for a call with a client's key
-	Read     *Read     // a read of the committed state; it decides nothing
-	mark     *mark     // raises marks; it decides nothing, and is written later
-	Deadline time.Time // time until which the caller waits; zero = no deadline
+	BodyHash uint64        // hash of the body, for a call with a client's key
+	Read     *Read         // a read of the committed state; it decides nothing
+	mark     *mark         // raises marks; it decides nothing, and is written later
+	Deadline time.Time     // time until which the caller waits; zero = no deadline
+	Timer    *stages.Timer // may be nil
 	Done     func(actors.Answer)
 	Reroute  func() // sends the call to the current leader of the shard; nil = the caller does so itself
 	InDoubt  bool   // an earlier attempt may have been executed
@@ -68,6 +70,13 @@ const busyFor = 100 * time.Millisecond
 // Answered reports whether the call was already answered because its deadline has passed.
 func (c *Call) Answered() bool { return c.ended.Load() }
 
+// enter begins a stage of the call. After the answer, the timer belongs to the caller again.
+func (c *Call) enter(s stages.Stage) {
+	if c.Timer != nil && !c.Answered() {
+		c.Timer.Enter(s)
+	}
+}
+
 // Bound returns how much of a queue of the given length the class may use.
 func (k Class) Bound(limit int) int {
 	if k == ClientCall {
@@ -98,5 +107,5 @@ func (c *Call) IgnoreDeadLetterLogging() {}
 
 // Copy returns an unanswered copy of the call.
 func (c *Call) Copy() *Call {
-	return &Call{Class: c.Class, Target: c.Target, Input: c.Input, BodyHash: c.BodyHash, Read: c.Read, mark: c.mark, Deadline: c.Deadline, Done: c.Done, InDoubt: c.InDoubt}
+	return &Call{Class: c.Class, Target: c.Target, Input: c.Input, BodyHash: c.BodyHash, Read: c.Read, mark: c.mark, Deadline: c.Deadline, Timer: c.Timer, Done: c.Done, InDoubt: c.InDoubt}
 }

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"parley/actors"
+	"parley/actors/stages"
 	"parley/cluster/journal"
 	"parley/engine/entity"
 	"parley/engine/event"
@@ -21,6 +22,7 @@ const (
 
 // consider decides a call on the current state.
 func (e *entityActor) consider(c *Call) {
+	c.enter(stages.Decision)
 	e.mask(c)
 	switch {
 	case c.Read != nil:
@@ -65,6 +67,7 @@ func (e *entityActor) decide(c *Call) {
 	out, err := e.guard(c, &env)
 	if starved {
 		// Decide has changed nothing, so it can be called again when the shard has reserved a block of numbers.
+		c.enter(stages.Commit)
 		e.lease.parent.AwaitNumber(c)
 		return
 	}
@@ -151,11 +154,13 @@ func (e *entityActor) accept(c *Call, out entity.Outcome, now time.Time) {
 		e.await(c, out.Await)
 	}
 	e.remember(c, f, a, &out, now)
+	c.enter(stages.Commit)
 	e.launch(f)
 }
 
 // await keeps a call until the answer to an effect of this entity has been handled.
 func (e *entityActor) await(c *Call, effect uint64) {
+	c.enter(stages.Effect)
 	if e.awaits == nil {
 		e.awaits = map[uint64][]*Call{}
 	}

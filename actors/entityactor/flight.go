@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"parley/actors"
+	"parley/actors/stages"
 	"parley/cluster/journal"
 	"parley/engine/entity"
 	"parley/engine/routing"
@@ -209,6 +210,8 @@ func (e *entityActor) endFlight(f *flight) {
 		for _, i := range f.items {
 			if i.awaits == 0 {
 				i.call.Finish(i.answer)
+			} else {
+				i.call.enter(stages.Effect)
 			}
 		}
 		f.committed()

@@ -10,6 +10,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"parley/actors"
+	"parley/actors/stages"
 	"parley/cluster/journal"
 	"parley/engine/entity"
 	"parley/engine/event"
@@ -139,9 +140,11 @@ func (e *entityActor) repeat(c *Call) bool {
 	case m.awaits != 0:
 		e.await(c, m.awaits)
 		if m.flight != nil {
+			c.enter(stages.Commit)
 			m.flight.items = append(m.flight.items, item{call: c, awaits: m.awaits})
 		}
 	case m.flight != nil:
+		c.enter(stages.Commit)
 		m.flight.items = append(m.flight.items, item{call: c, answer: decodeAnswer(m.answer, e.kind().Reply)})
 	default:
 		e.answer(c, decodeAnswer(m.answer, e.kind().Reply))

@@ -1,6 +1,9 @@
 package entityactor
 
-import "parley/actors"
+import (
+	"parley/actors"
+	"parley/actors/stages"
+)
 
 // reads contains answers that depend on a state with no batches in flight. They are sent after the end of a ReadIndex of this
 // term that was started after their decision. Only one ReadIndex runs at a time; the next one covers all answers that have
@@ -25,6 +28,7 @@ func (e *entityActor) answer(c *Call, a actors.Answer) {
 		c.Finish(a)
 		return
 	}
+	c.enter(stages.Commit)
 	if n := len(e.flights); n > 0 {
 		f := e.flights[n-1]
 		f.items = append(f.items, item{call: c, answer: a})

@@ -191,17 +191,22 @@ func (x *Call) GetConfig() uint64 {
 
 // Answer ends a call.
 type Answer struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Run           uint64                 `protobuf:"varint,1,opt,name=run,proto3" json:"run,omitempty"`       // of the call
-	Id            uint64                 `protobuf:"varint,2,opt,name=id,proto3" json:"id,omitempty"`         // of the call
-	Status        uint32                 `protobuf:"varint,3,opt,name=status,proto3" json:"status,omitempty"` // how it ended, 0 = decided
-	Code          string                 `protobuf:"bytes,4,opt,name=code,proto3" json:"code,omitempty"`      // of a refusal, empty = done
-	Detail        string                 `protobuf:"bytes,5,opt,name=detail,proto3" json:"detail,omitempty"`
-	Body          []byte                 `protobuf:"bytes,6,opt,name=body,proto3" json:"body,omitempty"`                       // as of what
-	Seq           uint64                 `protobuf:"varint,7,opt,name=seq,proto3" json:"seq,omitempty"`                        // of the state that was read
-	RetryMs       uint64                 `protobuf:"varint,8,opt,name=retry_ms,json=retryMs,proto3" json:"retry_ms,omitempty"` // with busy
-	Leader        []byte                 `protobuf:"bytes,9,opt,name=leader,proto3" json:"leader,omitempty"`                   // with not here: who leads, as far as is known there
-	Term          uint64                 `protobuf:"varint,10,opt,name=term,proto3" json:"term,omitempty"`
+	state   protoimpl.MessageState `protogen:"open.v1"`
+	Run     uint64                 `protobuf:"varint,1,opt,name=run,proto3" json:"run,omitempty"`       // of the call
+	Id      uint64                 `protobuf:"varint,2,opt,name=id,proto3" json:"id,omitempty"`         // of the call
+	Status  uint32                 `protobuf:"varint,3,opt,name=status,proto3" json:"status,omitempty"` // how it ended, 0 = decided
+	Code    string                 `protobuf:"bytes,4,opt,name=code,proto3" json:"code,omitempty"`      // of a refusal, empty = done
+	Detail  string                 `protobuf:"bytes,5,opt,name=detail,proto3" json:"detail,omitempty"`
+	Body    []byte                 `protobuf:"bytes,6,opt,name=body,proto3" json:"body,omitempty"`                       // as of what
+	Seq     uint64                 `protobuf:"varint,7,opt,name=seq,proto3" json:"seq,omitempty"`                        // of the state that was read
+	RetryMs uint64                 `protobuf:"varint,8,opt,name=retry_ms,json=retryMs,proto3" json:"retry_ms,omitempty"` // with busy
+	Leader  []byte                 `protobuf:"bytes,9,opt,name=leader,proto3" json:"leader,omitempty"`                   // with not here: who leads, as far as is known there
+	Term    uint64                 `protobuf:"varint,10,opt,name=term,proto3" json:"term,omitempty"`
+	// The stages.Report of a client's call, in microseconds. Nodes of 0.3.0 send none. A message or a list would cost an allocation.
+	MailboxUs     uint32 `protobuf:"varint,11,opt,name=mailbox_us,json=mailboxUs,proto3" json:"mailbox_us,omitempty"`
+	DecisionUs    uint32 `protobuf:"varint,12,opt,name=decision_us,json=decisionUs,proto3" json:"decision_us,omitempty"`
+	CommitUs      uint32 `protobuf:"varint,13,opt,name=commit_us,json=commitUs,proto3" json:"commit_us,omitempty"`
+	EffectUs      uint32 `protobuf:"varint,14,opt,name=effect_us,json=effectUs,proto3" json:"effect_us,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -306,6 +311,34 @@ func (x *Answer) GetTerm() uint64 {
 	return 0
 }
 
+func (x *Answer) GetMailboxUs() uint32 {
+	if x != nil {
+		return x.MailboxUs
+	}
+	return 0
+}
+
+func (x *Answer) GetDecisionUs() uint32 {
+	if x != nil {
+		return x.DecisionUs
+	}
+	return 0
+}
+
+func (x *Answer) GetCommitUs() uint32 {
+	if x != nil {
+		return x.CommitUs
+	}
+	return 0
+}
+
+func (x *Answer) GetEffectUs() uint32 {
+	if x != nil {
+		return x.EffectUs
+	}
+	return 0
+}
+
 // Ping asks whether a peer lives, and what it still has under way of these calls.
 type Ping struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -364,6 +397,7 @@ type Pong struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Run           uint64                 `protobuf:"varint,1,opt,name=run,proto3" json:"run,omitempty"`          // of the ping
 	Gone          []uint64               `protobuf:"varint,2,rep,packed,name=gone,proto3" json:"gone,omitempty"` // those calls that are not under way: answered before, or never heard of
+	Running       []*Answer              `protobuf:"bytes,3,rep,name=running,proto3" json:"running,omitempty"`   // the calls of clients that are under way, with only their id and their times so far
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -408,6 +442,13 @@ func (x *Pong) GetRun() uint64 {
 func (x *Pong) GetGone() []uint64 {
 	if x != nil {
 		return x.Gone
+	}
+	return nil
+}
+
+func (x *Pong) GetRunning() []*Answer {
+	if x != nil {
+		return x.Running
 	}
 	return nil
 }
@@ -1115,7 +1156,7 @@ const file_actors_calls_wire_wire_proto_rawDesc = "" +
 	"\x04body\x18\r \x01(\fR\x04body\x12\x1b\n" +
 	"\twithin_ms\x18\x0e \x01(\x04R\bwithinMs\x12\x14\n" +
 	"\x05inner\x18\x0f \x01(\bR\x05inner\x12\x16\n" +
-	"\x06config\x18\x10 \x01(\x04R\x06config\"\xe7\x01\n" +
+	"\x06config\x18\x10 \x01(\x04R\x06config\"\xe1\x02\n" +
 	"\x06Answer\x12\x10\n" +
 	"\x03run\x18\x01 \x01(\x04R\x03run\x12\x0e\n" +
 	"\x02id\x18\x02 \x01(\x04R\x02id\x12\x16\n" +
@@ -1127,13 +1168,20 @@ const file_actors_calls_wire_wire_proto_rawDesc = "" +
 	"\bretry_ms\x18\b \x01(\x04R\aretryMs\x12\x16\n" +
 	"\x06leader\x18\t \x01(\fR\x06leader\x12\x12\n" +
 	"\x04term\x18\n" +
-	" \x01(\x04R\x04term\"*\n" +
+	" \x01(\x04R\x04term\x12\x1d\n" +
+	"\n" +
+	"mailbox_us\x18\v \x01(\rR\tmailboxUs\x12\x1f\n" +
+	"\vdecision_us\x18\f \x01(\rR\n" +
+	"decisionUs\x12\x1b\n" +
+	"\tcommit_us\x18\r \x01(\rR\bcommitUs\x12\x1b\n" +
+	"\teffect_us\x18\x0e \x01(\rR\beffectUs\"*\n" +
 	"\x04Ping\x12\x10\n" +
 	"\x03run\x18\x01 \x01(\x04R\x03run\x12\x10\n" +
-	"\x03ids\x18\x02 \x03(\x04R\x03ids\",\n" +
+	"\x03ids\x18\x02 \x03(\x04R\x03ids\"\\\n" +
 	"\x04Pong\x12\x10\n" +
 	"\x03run\x18\x01 \x01(\x04R\x03run\x12\x12\n" +
-	"\x04gone\x18\x02 \x03(\x04R\x04gone\"4\n" +
+	"\x04gone\x18\x02 \x03(\x04R\x04gone\x12.\n" +
+	"\arunning\x18\x03 \x03(\v2\x14.parley.calls.AnswerR\arunning\"4\n" +
 	"\x06Events\x12\x16\n" +
 	"\x06events\x18\x01 \x03(\fR\x06events\x12\x12\n" +
 	"\x04more\x18\x02 \x01(\bR\x04more\"c\n" +
@@ -1253,30 +1301,31 @@ var file_actors_calls_wire_wire_proto_goTypes = []any{
 	(*centre.CustomRole)(nil),      // 29: parley.centre.CustomRole
 }
 var file_actors_calls_wire_wire_proto_depIdxs = []int32{
-	13, // 0: parley.calls.Configuration.settings:type_name -> parley.centre.Settings
-	14, // 1: parley.calls.Configuration.inboxes:type_name -> parley.centre.Inbox
-	15, // 2: parley.calls.Configuration.queues:type_name -> parley.centre.Queue
-	16, // 3: parley.calls.Configuration.pools:type_name -> parley.centre.Pool
-	17, // 4: parley.calls.Configuration.agents:type_name -> parley.centre.Agent
-	18, // 5: parley.calls.Configuration.labels:type_name -> parley.centre.Label
-	19, // 6: parley.calls.Configuration.attributes:type_name -> parley.centre.Attribute
-	20, // 7: parley.calls.Configuration.identities:type_name -> parley.centre.IdentityKey
-	21, // 8: parley.calls.Configuration.sign_in:type_name -> parley.centre.SignIn
-	22, // 9: parley.calls.Configuration.accounts:type_name -> parley.centre.ExternalAccount
-	23, // 10: parley.calls.Configuration.groups:type_name -> parley.centre.Group
-	24, // 11: parley.calls.Configuration.mailboxes:type_name -> parley.centre.Mailbox
-	25, // 12: parley.calls.Configuration.api_keys:type_name -> parley.centre.APIKey
-	26, // 13: parley.calls.Configuration.rules:type_name -> parley.rules.Rule
-	27, // 14: parley.calls.Configuration.integrations:type_name -> parley.centre.Integration
-	28, // 15: parley.calls.Configuration.teams:type_name -> parley.centre.Team
-	29, // 16: parley.calls.Configuration.roles:type_name -> parley.centre.CustomRole
-	11, // 17: parley.calls.Candidate.places:type_name -> parley.calls.Place
-	12, // 18: parley.calls.Candidate.skills:type_name -> parley.calls.Candidate.SkillsEntry
-	19, // [19:19] is the sub-list for method output_type
-	19, // [19:19] is the sub-list for method input_type
-	19, // [19:19] is the sub-list for extension type_name
-	19, // [19:19] is the sub-list for extension extendee
-	0,  // [0:19] is the sub-list for field type_name
+	1,  // 0: parley.calls.Pong.running:type_name -> parley.calls.Answer
+	13, // 1: parley.calls.Configuration.settings:type_name -> parley.centre.Settings
+	14, // 2: parley.calls.Configuration.inboxes:type_name -> parley.centre.Inbox
+	15, // 3: parley.calls.Configuration.queues:type_name -> parley.centre.Queue
+	16, // 4: parley.calls.Configuration.pools:type_name -> parley.centre.Pool
+	17, // 5: parley.calls.Configuration.agents:type_name -> parley.centre.Agent
+	18, // 6: parley.calls.Configuration.labels:type_name -> parley.centre.Label
+	19, // 7: parley.calls.Configuration.attributes:type_name -> parley.centre.Attribute
+	20, // 8: parley.calls.Configuration.identities:type_name -> parley.centre.IdentityKey
+	21, // 9: parley.calls.Configuration.sign_in:type_name -> parley.centre.SignIn
+	22, // 10: parley.calls.Configuration.accounts:type_name -> parley.centre.ExternalAccount
+	23, // 11: parley.calls.Configuration.groups:type_name -> parley.centre.Group
+	24, // 12: parley.calls.Configuration.mailboxes:type_name -> parley.centre.Mailbox
+	25, // 13: parley.calls.Configuration.api_keys:type_name -> parley.centre.APIKey
+	26, // 14: parley.calls.Configuration.rules:type_name -> parley.rules.Rule
+	27, // 15: parley.calls.Configuration.integrations:type_name -> parley.centre.Integration
+	28, // 16: parley.calls.Configuration.teams:type_name -> parley.centre.Team
+	29, // 17: parley.calls.Configuration.roles:type_name -> parley.centre.CustomRole
+	11, // 18: parley.calls.Candidate.places:type_name -> parley.calls.Place
+	12, // 19: parley.calls.Candidate.skills:type_name -> parley.calls.Candidate.SkillsEntry
+	20, // [20:20] is the sub-list for method output_type
+	20, // [20:20] is the sub-list for method input_type
+	20, // [20:20] is the sub-list for extension type_name
+	20, // [20:20] is the sub-list for extension extendee
+	0,  // [0:20] is the sub-list for field type_name
 }
 
 func init() { file_actors_calls_wire_wire_proto_init() }
