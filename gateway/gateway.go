@@ -37,6 +37,7 @@ import (
 	"parley/service/integrations"
 	"parley/service/reports"
 	"parley/service/settings"
+	"parley/service/tracing"
 )
 
 // Limits bound what clients may do.
@@ -70,6 +71,8 @@ type Options struct {
 	ClusterGateways func() []string           // public URLs of gateways whose pages are ours, also of those that are gone; nil: OtherGateways
 	Queries         *cpushare.Scheduler       // as in service.Env
 	Admission       *admission.Controller     // nil: one of its own
+	Traces          tracing.Exporter          // nil: traces are off
+	NodeName        func(id.ID) string        // as in tracing.Options
 	Faults          hub.Faults                // planted faults of tests
 	Push            Push                      // zero: there are no notifications
 	Proxies         []netip.Prefix            // reverse proxies whose X-Forwarded-For is used
@@ -164,6 +167,7 @@ func (g *Gateway) newServices(store *files.Store) *commands.Services {
 		Backend: o.Backend, Now: o.Now, TextLimit: o.Limits.Text, PublicURL: o.PublicURL, Queries: o.Queries, Logger: o.Logger,
 		Panics: panicReporter(o.Logger, o.Registerer), Bans: func() *bans.State { return g.hub.Bans() },
 		Admission: o.Admission,
+		Tracer:    tracing.New(tracing.Options{Now: o.Now, Rand: o.Rand, Logger: o.Logger, NodeName: o.NodeName, Exporter: o.Traces}),
 	}
 	env.InboxStarts.Rate, env.InboxStarts.Burst = 1, 1 // only inboxes with a limit of their own are counted
 	closing, stop := context.WithCancel(context.Background())

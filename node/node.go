@@ -157,8 +157,8 @@ func (n *Node) start(ctx context.Context, registry *prometheus.Registry, m *disc
 		NextChange: n.core.Feed.NextChange, PublicURL: n.url(), Queries: n.queries, Admission: n.admission,
 		Backend: n.actors, UI: web.Handler(), Now: o.Now, Rand: o.Rand, Limits: limits(n.conf), Logger: n.log, Registerer: registry, Version: o.Version,
 		OtherGateways: n.otherGateways(), ClusterGateways: n.clusterGateways(), Push: gateway.Push{Subscribed: n.subscribed, Services: webpush.ParseServices(n.conf.PushServices)},
-		WhatsApp: n.whatsapp,
-		Proxies:  proxies, Outgoing: n.outgoing, Hooks: n.hooks, Mail: mail.Accounts(n.sender, o.Rand), Format: markup.HTML, PausedMail: n.pausedEffects, Upgrading: func() bool { return n.clusterVersion() < uint32(o.NewestVersion) },
+		WhatsApp: n.whatsapp, Traces: o.Traces, NodeName: n.nodeName,
+		Proxies: proxies, Outgoing: n.outgoing, Hooks: n.hooks, Mail: mail.Accounts(n.sender, o.Rand), Format: markup.HTML, PausedMail: n.pausedEffects, Upgrading: func() bool { return n.clusterVersion() < uint32(o.NewestVersion) },
 	}, o.Gateway))
 	n.assistants.Start(n.gateway.Service().Integrations)
 	n.registerBackupMetrics(registry)

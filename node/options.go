@@ -15,6 +15,7 @@ import (
 	"parley/gateway"
 	"parley/integration/mail/send"
 	"parley/node/config"
+	"parley/service/tracing"
 )
 
 // Options configures a Node. Config, Clients, Now, Rand and Logger are required.
@@ -42,6 +43,7 @@ type Options struct {
 	Rand   io.Reader // safe for use from several goroutines
 	FS     vfs.FS    // for log and indexes of a node that is not clustered; nil: the machine's file system
 	Logger *slog.Logger
+	Traces tracing.Exporter // nil: traces are off
 
 	// Exit ends the process when the node's log has failed, or its cluster refuses it. The reason was logged before. Exit must not return, and outside
 	// of tests it must not panic, because the supervisor of an actor could recover. nil: panics.

@@ -10,10 +10,12 @@ import (
 	"time"
 
 	"parley/actors"
+	"parley/actors/stages"
 	"parley/engine/entity"
 	"parley/engine/event"
 	"parley/engine/id"
 	"parley/gateway/protocol"
+	"parley/service/tracing"
 )
 
 // Command is one row of the table.
@@ -142,6 +144,9 @@ func (c *Command) Run(ctx context.Context, x *Exec, body any, done Done) {
 	if c.Kind == Export || c.Kind != Volatile && c.Blocks(x, body) { // only these can wait for an entity
 		ctx = context.WithValue(ctx, execKey{}, x)
 	}
+	if c.Query {
+		x.Timer.Enter(stages.Admission)
+	}
 	if c.Starts && needsSlot(x.Caller, body) {
 		c.runStart(ctx, x, body)
 		return
@@ -155,6 +160,7 @@ func (c *Command) Run(ctx context.Context, x *Exec, body any, done Done) {
 }
 
 func (c *Command) runInScope(ctx context.Context, x *Exec, body any) {
+	x.Timer.Enter(stages.Service)
 	switch err := x.checkScope(ctx, body); {
 	case err != nil:
 		x.end(nil, err)
@@ -166,7 +172,12 @@ func (c *Command) runInScope(ctx context.Context, x *Exec, body any) {
 }
 
 // Await executes an admitted command and waits for its answer.
-func (c *Command) Await(ctx context.Context, x *Exec, body any) (any, *protocol.Error) {
+func (c *Command) Await(ctx context.Context, x *Exec, body any) (_ any, failure *protocol.Error) {
+	if x.Tracer != nil {
+		c.BeginTrace(x, x.Now())
+		ctx = stages.NewContext(ctx, &x.Timer)
+		defer func() { c.EndTrace(x, tracing.Request{Transport: tracing.Internal}, failure) }()
+	}
 	type result struct {
 		ok  any
 		err *protocol.Error
@@ -201,6 +212,7 @@ func (p *Plan) finish(x *Exec, reply event.Message) {
 	}
 	if p.Then != nil {
 		if rest := p.Then(reply); rest != nil {
+			x.Timer.Enter(stages.Service)
 			go func() {
 				defer x.endOnPanic()
 				x.end(ok, rest())
@@ -241,11 +253,14 @@ type asking struct {
 
 func (k *asking) send(body event.Message) {
 	k.x.submitted.Store(true)
-	k.x.Backend.Ask(actors.Ask{Target: k.Target, By: k.x.Caller.Author(), Key: cmp.Or(k.Key, k.x.Key), Body: body, Done: k.answered})
+	k.x.Backend.Ask(actors.Ask{Target: k.Target, By: k.x.Caller.Author(), Key: cmp.Or(k.Key, k.x.Key), Body: body, Timer: &k.x.Timer, Done: k.answered})
 }
 
 func (k *asking) answered(a actors.Answer) {
 	defer k.x.endOnPanic()
+	if a.Refusal != nil {
+		k.x.Timer.Enter(stages.Service)
+	}
 	switch {
 	case a.Refusal != nil && k.Instead != nil:
 		go k.tryInstead(new(a))

@@ -6,6 +6,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"parley/actors/stages"
 	"parley/engine/bans"
 	"parley/engine/centre"
 	"parley/engine/conversation"
@@ -19,6 +20,7 @@ import (
 	"parley/service/admission"
 	"parley/service/backend"
 	"parley/service/limit"
+	"parley/service/tracing"
 )
 
 // Env is what all commands need; a gateway has one. The packages of the commands get their other dependencies in their constructors.
@@ -39,6 +41,8 @@ type Env struct {
 
 	// Logger gets the failures that no client is told about.
 	Logger *slog.Logger
+	// Tracer logs slow commands and exports traces; nil: commands are not measured.
+	Tracer *tracing.Tracer
 	// Panics records the panics of requests; nil: they are not recovered.
 	Panics *panics.Reporter
 
@@ -73,6 +77,8 @@ type Exec struct {
 
 	Inbound *conv.Post // the message of a Sender; nil for a command of a client
 	Loading bool       // the command loads a saved object into a Draft, so it is not checked again
+
+	Timer stages.Timer // started by Command.BeginTrace
 
 	submitted atomic.Bool
 	ended     atomic.Bool

@@ -4,6 +4,7 @@ import (
 	"context"
 	"time"
 
+	"parley/actors/stages"
 	"parley/gateway/protocol"
 	"parley/internal/backoff"
 	"parley/service/admission"
@@ -33,6 +34,7 @@ func (c *Command) runStart(ctx context.Context, x *Exec, body any) {
 		x.slot = &slot
 		c.runInScope(ctx, x, body)
 	}
+	x.Timer.Enter(stages.Admission)
 	switch slot, free := x.Admission.TryAcquire(admission.Start); {
 	case free:
 		run(slot, nil)
@@ -47,6 +49,7 @@ func (c *Command) runStart(ctx context.Context, x *Exec, body any) {
 func (c *Command) yieldToCustomers(ctx context.Context, x *Exec) {
 	background := c.Needs == CentreImport || c.Needs == CentreExport || c.Query && !x.Caller.atConsole() && !x.Caller.IsBot()
 	if background && x.Admission.Overloaded() {
+		x.Timer.Enter(stages.Admission)
 		backoff.Sleep(ctx, backgroundPause)
 	}
 }

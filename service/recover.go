@@ -2,6 +2,7 @@ package service
 
 import (
 	"parley/actors"
+	"parley/actors/stages"
 	"parley/gateway/protocol"
 )
 
@@ -33,6 +34,7 @@ func (x *Exec) end(ok any, err *protocol.Error) {
 	if x.ended.Swap(true) {
 		return
 	}
+	x.Timer.Enter(stages.Delivery)
 	if err != nil {
 		ok = nil
 	}

@@ -13,11 +13,13 @@ import (
 	"strings"
 	"time"
 
+	"parley/actors/stages"
 	"parley/engine/id"
 	"parley/engine/msg/conv"
 	"parley/gateway/protocol"
 	"parley/gateway/session"
 	"parley/service"
+	"parley/service/tracing"
 )
 
 // exportWait limits an export, which reads each conversation of a customer from the node that leads it.
@@ -42,7 +44,14 @@ func explained(c *service.Command, err *protocol.Error) *protocol.Error {
 }
 
 func (a *API) run(c *service.Command, w http.ResponseWriter, r *http.Request) (failure *protocol.Error) {
-	x := &service.Exec{Env: a.Env}
+	wait := cmp.Or(c.Within, readWait)
+	if c.Kind == service.Export {
+		wait = exportWait
+	}
+	x, began := &service.Exec{Env: a.Env}, a.Env.Now()
+	c.BeginTrace(x, began)
+	traced := tracing.Request{Transport: tracing.REST, ID: w.Header().Get(requestIDHeader), Traceparent: r.Header.Get("Traceparent"), Within: wait}
+	defer func() { c.EndTrace(x, traced, failure) }()
 	defer func() {
 		if cause := recover(); cause != nil {
 			a.Env.Panics.Report(c.Name, cause)
@@ -50,14 +59,9 @@ func (a *API) run(c *service.Command, w http.ResponseWriter, r *http.Request) (f
 		}
 	}()
 	if c.Kind == service.Write {
-		began := a.Env.Now()
 		defer func() { a.writes.Observe(a.Env.Now().Sub(began).Seconds()) }()
 	}
-	wait := cmp.Or(c.Within, readWait)
-	if c.Kind == service.Export {
-		wait = exportWait
-	}
-	ctx, cancel := context.WithTimeout(r.Context(), wait)
+	ctx, cancel := context.WithTimeout(stages.NewContext(r.Context(), &x.Timer), wait)
 	defer cancel()
 	caller, err := a.caller(r.WithContext(ctx))
 	if err != nil {

@@ -3,6 +3,7 @@ package rest
 
 import (
 	"io"
+	"maps"
 	"net/http"
 	"net/netip"
 	"net/url"
@@ -24,6 +25,7 @@ import (
 	"parley/service/accounts"
 	"parley/service/limit"
 	"parley/service/reports"
+	"parley/service/tracing"
 )
 
 // Options configures an API. Env, Auth, Files, Rand and Starts have no default.
@@ -32,7 +34,7 @@ type Options struct {
 	Accounts    *accounts.Service
 	Auth        *auth.Auth
 	Files       *files.Store
-	Rand        io.Reader // for the keys of commands that bring none
+	Rand        io.Reader // for request ids, and the keys of commands that bring none
 	Limits      session.Limits
 	Starts      *limit.Buckets[netip.Addr]
 	Registerer  prometheus.Registerer // nil: metrics are collected but not published
@@ -94,8 +96,12 @@ func New(o Options) *API {
 	return a
 }
 
+// requestIDHeader has the id under which a request is found in the log of slow commands and in traces.
+const requestIDHeader = "X-Request-Id"
+
 // ServeHTTP implements http.Handler.
 func (a *API) ServeHTTP(w http.ResponseWriter, r *http.Request) {
+	w.Header().Set(requestIDHeader, tracing.NewRequestID(a.Rand))
 	w.Header().Set("Cache-Control", "no-store")
 	w.Header().Set("X-Content-Type-Options", "nosniff")
 	if !a.isOwnPage(r) {
@@ -198,7 +204,7 @@ func (a *API) AnswerPanic(w http.ResponseWriter, r *http.Request) {
 	if cause == http.ErrAbortHandler || w.Header().Get("Content-Type") != "" {
 		panic(http.ErrAbortHandler) // an answer may have begun, and must not look complete
 	}
-	clear(w.Header())
+	maps.DeleteFunc(w.Header(), func(name string, _ []string) bool { return name != requestIDHeader })
 	a.problem(w, "unknown", service.PanicError(r.Method != http.MethodGet && r.Method != http.MethodHead))
 }
 

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"time"
 
+	"parley/actors/stages"
 	"parley/engine/contact"
 	"parley/engine/conversation"
 	"parley/engine/id"
@@ -17,6 +18,7 @@ import (
 	"parley/internal/backoff"
 	"parley/service"
 	"parley/service/backend"
+	"parley/service/tracing"
 	"parley/service/wire"
 )
 
@@ -45,7 +47,7 @@ func (s *Session) hello(data []byte, read time.Time) {
 		s.end(protocol.CloseBroken)
 		return
 	}
-	if err := s.welcome(&r); err != nil {
+	if err := s.welcome(&r, read); err != nil {
 		s.answer(r.ID, nil, err)
 		s.end(closeOf(err))
 	}
@@ -65,7 +67,10 @@ func closeOf(e *protocol.Error) int {
 	}
 }
 
-func (s *Session) welcome(r *protocol.Request) (refusal *protocol.Error) {
+func (s *Session) welcome(r *protocol.Request, read time.Time) (refusal *protocol.Error) {
+	tracer, timer := s.server.Env.Tracer, new(stages.Timer)
+	tracer.Begin(timer, read)
+	defer func() { tracer.End(timer, tracing.Request{Command: "hello", Transport: tracing.WebSocket}, refusal) }()
 	var h protocol.Hello
 	if err := decodeBody(r.Body, &h); err != nil {
 		return err
@@ -73,6 +78,7 @@ func (s *Session) welcome(r *protocol.Request) (refusal *protocol.Error) {
 	if len(h.Resume) > maxResumed {
 		return protocol.NewError(protocol.Invalid).With("field", "resume")
 	}
+	timer.Enter(stages.Admission)
 	if h.Role == "customer" {
 		slot, err := s.server.admitCustomer(&h)
 		if err != nil {
@@ -86,6 +92,8 @@ func (s *Session) welcome(r *protocol.Request) (refusal *protocol.Error) {
 	defer func() { <-s.server.hellos }()
 	ctx, cancel := s.ctx()
 	defer cancel()
+	timer.Enter(stages.Service)
+	ctx = stages.NewContext(ctx, timer)
 	switch h.Role {
 	case "customer":
 		return s.customer(ctx, r.ID, &h)

@@ -8,9 +8,11 @@ import (
 	"sync"
 	"time"
 
+	"parley/actors/stages"
 	"parley/engine/id"
 	"parley/gateway/protocol"
 	"parley/service"
+	"parley/service/tracing"
 )
 
 // errTooLarge is returned for a frame that is larger than the limit.
@@ -82,11 +84,13 @@ func (s *Session) frame(data []byte, read time.Time) {
 		s.endWithError(protocol.NewError(protocol.Invalid).With("field", "id"))
 		return
 	}
-	s.request(&r, c, now)
+	s.request(&r, c, read, now)
 }
 
 // request checks and executes a command.
-func (s *Session) request(r *protocol.Request, c *service.Command, now time.Time) {
+func (s *Session) request(r *protocol.Request, c *service.Command, read, now time.Time) {
+	x := &service.Exec{Env: s.server.Env, Followed: s.followed}
+	c.BeginTrace(x, read)
 	done := func(ok any, err *protocol.Error) {
 		result := "ok"
 		if err != nil {
@@ -97,6 +101,7 @@ func (s *Session) request(r *protocol.Request, c *service.Command, now time.Time
 			return // a volatile command that requested no answer
 		}
 		s.answer(r.ID, ok, err)
+		c.EndTrace(x, tracing.Request{Transport: tracing.WebSocket}, err)
 	}
 	defer s.answerPanic(c.Name, done)
 	key, bad := protocol.ParseKey(r.Key)
@@ -107,7 +112,7 @@ func (s *Session) request(r *protocol.Request, c *service.Command, now time.Time
 	if !s.refreshed() {
 		return
 	}
-	x := s.exec(key)
+	x.Caller, x.Key = s.caller.Load(), key
 	body, err := c.Admit(x, r.Body)
 	if err == nil {
 		err = s.checkRate(c, key, now)
@@ -119,7 +124,9 @@ func (s *Session) request(r *protocol.Request, c *service.Command, now time.Time
 		s.watchInOrder(c, watch, done)
 	case c.Kind == service.Session || c.Blocks(x, body):
 		s.runBlocking(c, func(ctx context.Context) {
+			ctx = stages.NewContext(ctx, &x.Timer)
 			if c.Kind == service.Session {
+				x.Timer.Enter(stages.Service)
 				s.openOrClose(ctx, x, c, body.(*protocol.OfConv), done)
 				return
 			}
@@ -238,10 +245,6 @@ func (s *Session) refreshed() bool {
 	}
 	s.updateRole()
 	return true
-}
-
-func (s *Session) exec(key id.ID) *service.Exec {
-	return &service.Exec{Env: s.server.Env, Caller: s.caller.Load(), Key: key, Followed: s.followed}
 }
 
 // after wraps done for commands that may start a conversation: the conversation is followed from its first event before the

@@ -5,6 +5,7 @@ import (
 	"context"
 
 	"parley/actors"
+	"parley/actors/stages"
 	"parley/engine/centre"
 	"parley/engine/event"
 	"parley/engine/id"
@@ -59,6 +60,9 @@ type Backend interface {
 func Await(ctx context.Context, b Backend, a actors.Ask) actors.Answer {
 	done := make(chan actors.Answer, 1)
 	a.Done = func(answer actors.Answer) { done <- answer }
+	timer, after := stages.BeginCall(ctx)
+	defer timer.Enter(after)
+	a.Timer = timer
 	b.Ask(a)
 	select {
 	case answer := <-done:
