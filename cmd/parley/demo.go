@@ -60,6 +60,8 @@ func (c *demoCmd) Run(ctx context.Context, s streams) (err error) {
 			return errors.Join(err, o.Clients.Close(), o.Ops.Close())
 		}
 	}
+	stopTraces := startTraces(&o)
+	defer stopTraces()
 	n, err := node.Start(ctx, o)
 	if err != nil {
 		return err

@@ -16,6 +16,7 @@ import (
 	"parley/node"
 	"parley/node/config"
 	"parley/node/ops"
+	"parley/node/otlp"
 )
 
 // Only this file uses the clock, the environment and the files of the machine. Everything below main gets them as
@@ -103,6 +104,12 @@ var (
 	newestVersion = entity.Version
 	entityTypes   = entities.Types
 )
+
+// startTraces gives a node the exporter that the environment asks for. stop is called after the node has stopped.
+func startTraces(o *node.Options) (stop func()) {
+	o.Traces, stop = otlp.Start(os.Getenv, version, o.Logger)
+	return stop
+}
 
 // nodeOptions returns the options of a node in this process, without its listeners. Its log is written to stderr.
 func nodeOptions(conf config.Config, stderr io.Writer) (node.Options, error) {

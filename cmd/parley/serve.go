@@ -75,6 +75,8 @@ func (c *serveCmd) Run(ctx context.Context, s streams) error {
 	if o.Clients, o.Ops, err = listen.Both(conf.Bind, conf.Port, conf.OpsBind, conf.OpsPort, false, false); err != nil {
 		return err
 	}
+	stopTraces := startTraces(&o)
+	defer stopTraces()
 	n, err := node.Start(ctx, o)
 	if ctx.Err() != nil && errors.Is(err, context.Canceled) { // it was stopped while it waited for other nodes
 		return nil

@@ -64,6 +64,7 @@ var owners = map[string][]string{
 	"github.com/HdrHistogram/hdrhistogram":  {"bench"},
 	"github.com/yuin/goldmark":              {"web/help"},
 	"google.golang.org/grpc":                {"cluster/link"},
+	"go.opentelemetry.io":                   {"node/otlp"},
 	"github.com/minio/minio-go":             {"internal/objectstore"},
 	"github.com/jhillyerd/enmime":           {"integration/mail/receive"},
 	"github.com/microcosm-cc/bluemonday":    {"integration/mail/receive"},

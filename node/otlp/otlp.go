@@ -1,0 +1,93 @@
+// Package otlp sends the traces of commands to an OpenTelemetry collector. Only cmd/parley imports it, which keeps the exporters out
+// of the tests of other packages.
+package otlp
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"log/slog"
+	"net/url"
+	"strings"
+	"time"
+
+	"github.com/go-logr/logr/funcr"
+	"go.opentelemetry.io/otel"
+	"go.opentelemetry.io/otel/attribute"
+	"go.opentelemetry.io/otel/exporters/otlp/otlptrace/otlptracegrpc"
+	"go.opentelemetry.io/otel/exporters/otlp/otlptrace/otlptracehttp"
+	"go.opentelemetry.io/otel/sdk/resource"
+	sdktrace "go.opentelemetry.io/otel/sdk/trace"
+	"golang.org/x/time/rate"
+
+	"parley/service/tracing"
+)
+
+// flushWithin is how long a collector can delay the end of the process.
+const flushWithin = time.Second
+
+// Start returns the exporter that the variables OTEL_* ask for, or nil, and a function that sends its last spans. getenv must read
+// the environment of the process, from which the SDK takes the other variables. Invalid variables are logged and do not keep a node
+// from starting, because platforms set them for all of their programs.
+func Start(getenv func(string) string, version string, log *slog.Logger) (_ tracing.Exporter, stop func()) {
+	out, err := open(getenv, log)
+	if err != nil {
+		log.Warn("traces are off", "err", err)
+	}
+	if err != nil || out == nil {
+		return nil, func() {}
+	}
+	service, err := resource.New(context.Background(), resource.WithTelemetrySDK(),
+		resource.WithAttributes(attribute.String("service.name", "parley"), attribute.String("service.version", version)), resource.WithFromEnv())
+	if err != nil {
+		otel.Handle(err) // the valid attributes are used
+	}
+	provider := sdktrace.NewTracerProvider(sdktrace.WithBatcher(out), sdktrace.WithResource(service))
+	seldom := &rate.Sometimes{Interval: time.Minute}
+	failed := func(err error) {
+		seldom.Do(func() { log.Warn("traces cannot be sent to the collector and are dropped", "err", err) })
+	}
+	otel.SetErrorHandler(otel.ErrorHandlerFunc(failed))
+	return exporter{provider.Tracer("parley")}, func() {
+		ctx, cancel := context.WithTimeout(context.Background(), flushWithin)
+		defer cancel()
+		if err := provider.Shutdown(ctx); err != nil {
+			failed(err)
+		}
+	}
+}
+
+// open reads the variables that the SDK leaves to its caller. It returns nil if they ask for no traces, and does not connect yet.
+func open(getenv func(string) string, log *slog.Logger) (sdktrace.SpanExporter, error) {
+	option := func(name string) string {
+		return strings.TrimSpace(cmp.Or(getenv("OTEL_EXPORTER_OTLP_TRACES_"+name), getenv("OTEL_EXPORTER_OTLP_"+name)))
+	}
+	kind := strings.ToLower(getenv("OTEL_TRACES_EXPORTER"))
+	endpoint, err := url.Parse(option("ENDPOINT"))
+	switch {
+	case strings.EqualFold(getenv("OTEL_SDK_DISABLED"), "true"), kind == "none", kind == "" && option("ENDPOINT") == "":
+		return nil, nil
+	case kind != "" && kind != "otlp":
+		return nil, fmt.Errorf("OTEL_TRACES_EXPORTER must be otlp or none, not %q", kind)
+	case err != nil || endpoint.Host == "" || endpoint.Scheme != "http" && endpoint.Scheme != "https":
+		return nil, errors.New("OTEL_EXPORTER_OTLP_ENDPOINT or OTEL_EXPORTER_OTLP_TRACES_ENDPOINT must be a URL such as http://collector:4318")
+	}
+	protocol := cmp.Or(strings.ToLower(option("PROTOCOL")), "http/protobuf")
+	if protocol != "http/protobuf" && protocol != "grpc" {
+		return nil, fmt.Errorf("OTEL_EXPORTER_OTLP_PROTOCOL must be http/protobuf or grpc, not %q", protocol)
+	}
+	logInvalidVariables(log)
+	log.Info("traces are on", "collector", endpoint.Host, "protocol", protocol)
+	if protocol == "grpc" {
+		return otlptracegrpc.New(context.Background())
+	}
+	return otlptracehttp.New(context.Background())
+}
+
+// logInvalidVariables passes on what the SDK reports while it is configured, without the values, because headers contain secrets.
+func logInvalidVariables(log *slog.Logger) {
+	ignored := func(err any) { log.Warn("an OTEL variable is invalid and is ignored", "err", err) }
+	otel.SetErrorHandler(otel.ErrorHandlerFunc(func(err error) { ignored(err) }))
+	otel.SetLogger(funcr.New(func(_, text string) { ignored(text) }, funcr.Options{RenderArgsHook: func([]any) []any { return nil }}))
+}
