@@ -59,6 +59,7 @@ const (
 	firstPause = time.Second      // before the next attempt; doubled up to longPause
 	longPause  = 5 * time.Minute  // of an account that does not work
 	retryPause = 10 * time.Second // before a message is taken again
+	busyFor    = 15 * time.Minute // a message that is shed for longer makes its mailbox count as failing
 	heldPause  = time.Minute      // before those that are held are taken again; doubled up to an hour
 	heldFor    = 5 * 24 * time.Hour
 	messageIn  = 10 * time.Minute // 36 MB at 500 kbit/s

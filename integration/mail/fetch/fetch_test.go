@@ -30,6 +30,7 @@ import (
 	"parley/engine/msg/era"
 	"parley/engine/msg/mbx"
 	"parley/gateway/gatewaytest"
+	"parley/gateway/protocol"
 	"parley/integration/mail/fetch"
 )
 
@@ -278,6 +279,27 @@ func TestEachMessageIsTakenOnce(t *testing.T) {
 	if !strings.Contains(b.Status(), "refused") {
 		t.Errorf("the next leader does not know what was left out: %q", b.Status())
 	}
+}
+
+func TestAShedMessageIsNoFailure(t *testing.T) {
+	t.Parallel()
+	n, s := gatewaytest.Start(t, gatewaytest.Options{}), newServer(t)
+	configure(n, s.address)
+	var attempts, ahead atomic.Int64
+	a := read(t, n, func(context.Context, id.ID, []byte, string) error {
+		attempts.Add(1)
+		return protocol.NewError(protocol.Busy).After(time.Millisecond)
+	}, true, func(o *fetch.Options) {
+		o.Now = func() time.Time { return time.Now().Add(time.Duration(ahead.Load())) }
+	})
+	until(t, "the mailbox is not read", a.begun)
+	s.deliver("1")
+	until(t, "the message is not tried again when it was told to", func() bool { return attempts.Load() > 5 })
+	if status := a.Status(); status != "" {
+		t.Errorf("status: %q", status)
+	}
+	ahead.Store(int64(time.Hour))
+	until(t, "a mailbox that is stuck is not reported", func() bool { return a.Status() != "" })
 }
 
 // A message whose conversation cannot be used does not hold up the others. It is taken later, also by the next leader.

@@ -19,6 +19,7 @@ import (
 	"parley/engine/mailbox"
 	"parley/engine/msg/era"
 	"parley/engine/msg/mbx"
+	"parley/gateway/protocol"
 	"parley/integration/mail/mailstate"
 	"parley/internal/backoff"
 )
@@ -366,7 +367,7 @@ func (s *session) takeOne(ctx context.Context, uid imap.UID) (refused, err error
 		s.Logger.Warn("an e-mail was left out", "inbox", id.Format(id.Inbox, s.inbox), "uid", uid, "err", errMayBeErased)
 		return errMayBeErased, nil
 	}
-	for {
+	for began := s.Now(); ; {
 		err := s.Take(ctx, s.inbox, m.raw, s.config.CheckedBy)
 		switch {
 		case err == nil:
@@ -379,6 +380,10 @@ func (s *session) takeOne(ctx context.Context, uid imap.UID) (refused, err error
 		case s.Held(err) && room:
 			s.Logger.Warn("an e-mail is held, and tried again later", "inbox", id.Format(id.Inbox, s.inbox), "uid", uid, "err", err)
 			return err, nil
+		}
+		if shed, ok := errors.AsType[*protocol.Error](err); ok && shed.Code == protocol.Busy && s.Now().Sub(began) < busyFor {
+			backoff.Sleep(ctx, cmp.Or(time.Duration(shed.RetryAfterMS)*time.Millisecond, retryPause))
+			continue
 		}
 		s.Logger.Warn("an e-mail has to wait", "inbox", id.Format(id.Inbox, s.inbox), "uid", uid, "err", err)
 		s.report(ctx, s.account, fmt.Errorf("take message %d: %w", uid, err))
