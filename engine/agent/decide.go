@@ -163,7 +163,7 @@ func (m *Machine) wake(env *entity.Env) entity.Outcome {
 		if len(o.Events) > 0 {
 			return o.Outcome
 		}
-	case m.head.GraceUntil > 0 && m.head.GraceUntil <= now:
+	case m.head.GraceUntil > 0 && m.head.GraceUntil <= now && !m.extendGrace(o):
 		m.offline(o, &agt.WentOffline{})
 		return o.Outcome
 	case a != nil:

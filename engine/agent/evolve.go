@@ -57,7 +57,7 @@ func (m *Machine) apply(body *agt.Event, at int64) {
 		m.head.GraceUntil = 0
 	case *agt.Event_SessionDisconnected:
 		m.dropSession(id.FromBytes(ev.SessionDisconnected.Session))
-		m.head.GraceUntil = ev.SessionDisconnected.GraceUntil
+		m.head.GraceUntil, m.head.GraceLimit = ev.SessionDisconnected.GraceUntil, ev.SessionDisconnected.GraceLimit
 	case *agt.Event_WentOffline:
 		m.wentOffline(ev.WentOffline, at)
 	case *agt.Event_Mentioned:

@@ -128,11 +128,32 @@ func (m *Machine) disconnected(c *agt.Disconnected, env *entity.Env) (entity.Out
 	}
 	ev := &agt.SessionDisconnected{Session: c.Session}
 	if len(m.sessions) == 1 && m.head.Presence != agt.Presence_OFFLINE {
-		left := env.Config.AgentGrace().Milliseconds() - max(0, c.GoneMs)
-		ev.GraceUntil = env.Now.UnixMilli() + max(0, left)
+		g := env.BeginGrace(env.Config.AgentGrace(), c.GoneMs)
+		ev.GraceUntil, ev.GraceLimit = g.Until, g.Limit
 	}
 	o.event(&agt.Event{Body: &agt.Event_SessionDisconnected{SessionDisconnected: ev}})
 	return o.Outcome, nil
+}
+
+// extendGrace continues a grace period that is due if an outage has kept the agent away, and reports whether it did.
+func (m *Machine) extendGrace(o *outcome) bool {
+	g, goesOn := o.env.ExtendGrace(entity.Grace{Until: m.head.GraceUntil, Limit: m.head.GraceLimit}, o.env.Config.AgentGrace())
+	if goesOn {
+		o.event(&agt.Event{Body: &agt.Event_SessionDisconnected{SessionDisconnected: &agt.SessionDisconnected{GraceUntil: g.Until, GraceLimit: g.Limit}}})
+	}
+	return goesOn
+}
+
+// couldAnswer reports whether the agent has a session that no outage has kept from answering an offer.
+func (m *Machine) couldAnswer(offer *agt.Reservation, o entity.Outage) bool {
+	for _, s := range m.sessions {
+		interrupted := min(s.Since, offer.Since) < o.Interrupted && o.HidesOffer(offer.Since)
+		cameLate := s.Since > offer.Since && (o.HidesOffer(offer.Since) || offer.Since <= o.TurnedAway)
+		if !interrupted && !cameLate {
+			return true
+		}
+	}
+	return false
 }
 
 // offline ends the agent's presence and informs every conversation that is assigned or offered to the agent. The conversations

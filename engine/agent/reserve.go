@@ -270,10 +270,10 @@ func (m *Machine) releasedBefore(r id.ID, env *entity.Env) bool {
 }
 
 // free ends a reservation, so that the next conversation that expects the agent can use the capacity. After several consecutive
-// lapses the agent is put on a break. An offer does not count as lapsed if the agent had no connected session, because nobody saw
+// lapses the agent is put on a break. An offer does not count as lapsed if the agent had no connected session or an outage has hidden
 // it, or if it arrived while the agent was starting another conversation.
 func (m *Machine) free(o *outcome, row *agt.Reservation, why agt.ReleaseWhy) {
-	if why == agt.ReleaseWhy_LAPSED && (!m.present() || m.starting(row)) {
+	if why == agt.ReleaseWhy_LAPSED && (!m.couldAnswer(row, o.env.Outage) || m.starting(row)) {
 		why = agt.ReleaseWhy_GONE
 	}
 	wrapUp := m.wrapUpAfter(row, why, o.env)

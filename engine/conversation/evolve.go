@@ -218,7 +218,7 @@ func (c *core) applySession(body *conv.Event) {
 		c.graceUntil, c.activity = 0, conv.Activity_ACTIVE
 	case *conv.Event_CustomerDisconnected:
 		c.sessions = without(c.sessions, id.FromBytes(b.CustomerDisconnected.Session))
-		c.graceUntil = b.CustomerDisconnected.GraceUntil
+		c.graceUntil, c.graceLimit = b.CustomerDisconnected.GraceUntil, b.CustomerDisconnected.GraceLimit
 	case *conv.Event_CustomerLeft:
 		c.graceUntil, c.activity = 0, conv.Activity_CUSTOMER_GONE
 	case *conv.Event_NotHeld:

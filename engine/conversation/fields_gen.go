@@ -37,6 +37,7 @@ type fields struct {
 	waitUntil       int64
 	returnUntil     int64
 	graceUntil      int64
+	graceLimit      int64
 	closeAt         int64
 	comment         string
 	ratedAt         int64
@@ -130,6 +131,7 @@ func (f *fields) toState() *conv.State {
 		WaitUntil:       f.waitUntil,
 		ReturnUntil:     f.returnUntil,
 		GraceUntil:      f.graceUntil,
+		GraceLimit:      f.graceLimit,
 		CloseAt:         f.closeAt,
 		ReturnWaited:    f.returnWaited,
 		Lost:            f.lost,
@@ -217,6 +219,7 @@ func (f *fields) fromState(m *conv.State) {
 	f.waitUntil = m.WaitUntil
 	f.returnUntil = m.ReturnUntil
 	f.graceUntil = m.GraceUntil
+	f.graceLimit = m.GraceLimit
 	f.closeAt = m.CloseAt
 	f.returnWaited = m.ReturnWaited
 	f.lost = m.Lost

@@ -149,8 +149,14 @@ func (d *draft) withdraw(r, agent id.ID) error {
 }
 
 // lapse handles the end of the lease: the conversation is offered to the next agent, and this one is excluded for a moment
-// (T9).
+// (T9). After an outage nobody is excluded, because the agent would get a customer who came later.
 func (d *draft) lapse() {
+	made := d.offerUntil - d.env.Config.Queue(d.queue).OfferLease().Milliseconds()
+	if o := d.env.Outage; d.rank.SinceMs < o.Interrupted && o.HidesOffer(made) {
+		d.endOffer(conv.OfferEnd_WITHDRAWN)
+		d.enqueue(enqueueOptions{again: true})
+		return
+	}
 	agent := d.offeredTo
 	d.endOffer(conv.OfferEnd_LAPSED)
 	d.enqueue(enqueueOptions{exclude: agent, missed: true, again: true})

@@ -1,8 +1,6 @@
 package conversation
 
 import (
-	"time"
-
 	"parley/engine/centre"
 	"parley/engine/entity"
 	"parley/engine/id"
@@ -35,8 +33,8 @@ func (d *draft) disconnected(c *conv.Disconnected) error {
 	}
 	ev := &conv.CustomerDisconnected{Session: c.Session}
 	if len(d.sessions) == 1 {
-		gone := time.Duration(max(0, c.GoneMs)) * time.Millisecond
-		ev.GraceUntil = d.after(max(0, d.env.Config.CustomerGrace()-gone))
+		g := d.env.BeginGrace(d.env.Config.CustomerGrace(), c.GoneMs)
+		ev.GraceUntil, ev.GraceLimit = g.Until, g.Limit
 	}
 	d.emit(&conv.Event{Body: &conv.Event_CustomerDisconnected{CustomerDisconnected: ev}})
 	return nil
@@ -45,6 +43,10 @@ func (d *draft) disconnected(c *conv.Disconnected) error {
 // graceOver handles a customer who did not come back. A conversation that waits is abandoned, unless its style lasts for
 // days or the queue had no agents meanwhile (T11).
 func (d *draft) graceOver() {
+	if g, goesOn := d.env.ExtendGrace(entity.Grace{Until: d.graceUntil, Limit: d.graceLimit}, d.env.Config.CustomerGrace()); goesOn {
+		d.emit(&conv.Event{Body: &conv.Event_CustomerDisconnected{CustomerDisconnected: &conv.CustomerDisconnected{GraceUntil: g.Until, GraceLimit: g.Limit}}})
+		return
+	}
 	abandoned := d.status == conv.Status_NEW && d.style != centre.Style_MESSAGING
 	if abandoned && d.env.ClusterVersion < 3 {
 		d.shut(conv.CloseReason_ABANDONED, false)

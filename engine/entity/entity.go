@@ -55,6 +55,7 @@ type Env struct {
 	ClusterVersion uint32
 	Seq            uint64 // of the entity's last event
 	NextEffect     uint64 // seq the first effect of this outcome will get
+	Outage         Outage
 }
 
 // Location returns a time zone, or UTC for an unknown name.

@@ -2576,6 +2576,7 @@ type SessionDisconnected struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Session       []byte                 `protobuf:"bytes,1,opt,name=session,proto3" json:"session,omitempty"`
 	GraceUntil    int64                  `protobuf:"varint,2,opt,name=grace_until,json=graceUntil,proto3" json:"grace_until,omitempty"` // when no session is left
+	GraceLimit    int64                  `protobuf:"varint,3,opt,name=grace_limit,json=graceLimit,proto3" json:"grace_limit,omitempty"` // up to which outages extend the grace; 0 = none has
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2620,6 +2621,13 @@ func (x *SessionDisconnected) GetSession() []byte {
 func (x *SessionDisconnected) GetGraceUntil() int64 {
 	if x != nil {
 		return x.GraceUntil
+	}
+	return 0
+}
+
+func (x *SessionDisconnected) GetGraceLimit() int64 {
+	if x != nil {
+		return x.GraceLimit
 	}
 	return 0
 }
@@ -4469,6 +4477,7 @@ type Head struct {
 	Misses        int32                  `protobuf:"varint,6,opt,name=misses,proto3" json:"misses,omitempty"` // lapses in a row
 	IdleSince     int64                  `protobuf:"varint,7,opt,name=idle_since,json=idleSince,proto3" json:"idle_since,omitempty"`
 	GraceUntil    int64                  `protobuf:"varint,8,opt,name=grace_until,json=graceUntil,proto3" json:"grace_until,omitempty"`  // no session lives; offline at this moment. 0 = none runs
+	GraceLimit    int64                  `protobuf:"varint,11,opt,name=grace_limit,json=graceLimit,proto3" json:"grace_limit,omitempty"` // as in SessionDisconnected
 	Lost          bool                   `protobuf:"varint,9,opt,name=lost,proto3" json:"lost,omitempty"`                                // the last going offline was a lost connection (T21)
 	Done          uint64                 `protobuf:"varint,10,opt,name=done,proto3" json:"done,omitempty"`                               // conversations the agent had, ever
 	Call          *Call                  `protobuf:"bytes,160,opt,name=call,proto3" json:"call,omitempty"`                               // with presence CALL
@@ -4563,6 +4572,13 @@ func (x *Head) GetIdleSince() int64 {
 func (x *Head) GetGraceUntil() int64 {
 	if x != nil {
 		return x.GraceUntil
+	}
+	return 0
+}
+
+func (x *Head) GetGraceLimit() int64 {
+	if x != nil {
+		return x.GraceLimit
 	}
 	return 0
 }
@@ -5110,11 +5126,13 @@ const file_engine_msg_agt_agt_proto_rawDesc = "" +
 	"\x10SessionConnected\x12\x18\n" +
 	"\asession\x18\x01 \x01(\fR\asession\x12\x1d\n" +
 	"\n" +
-	"token_hash\x18\x02 \x01(\fR\ttokenHash\"P\n" +
+	"token_hash\x18\x02 \x01(\fR\ttokenHash\"q\n" +
 	"\x13SessionDisconnected\x12\x18\n" +
 	"\asession\x18\x01 \x01(\fR\asession\x12\x1f\n" +
 	"\vgrace_until\x18\x02 \x01(\x03R\n" +
-	"graceUntil\"V\n" +
+	"graceUntil\x12\x1f\n" +
+	"\vgrace_limit\x18\x03 \x01(\x03R\n" +
+	"graceLimit\"V\n" +
 	"\vWentOffline\x12\x1d\n" +
 	"\n" +
 	"signed_out\x18\x01 \x01(\bR\tsignedOut\x12\x0f\n" +
@@ -5277,7 +5295,7 @@ const file_engine_msg_agt_agt_proto_rawDesc = "" +
 	"\fSecondFactor\x12\x12\n" +
 	"\x04salt\x18\x01 \x01(\fR\x04salt\x12\x12\n" +
 	"\x04step\x18\x02 \x01(\x03R\x04step\x12.\n" +
-	"\x13used_recovery_codes\x18\x03 \x01(\rR\x11usedRecoveryCodes\"\xee\x03\n" +
+	"\x13used_recovery_codes\x18\x03 \x01(\rR\x11usedRecoveryCodes\"\x8f\x04\n" +
 	"\x04Head\x12\x18\n" +
 	"\aversion\x18\x01 \x01(\x04R\aversion\x120\n" +
 	"\bpresence\x18\x02 \x01(\x0e2\x14.parley.agt.PresenceR\bpresence\x12\x1c\n" +
@@ -5288,7 +5306,9 @@ const file_engine_msg_agt_agt_proto_rawDesc = "" +
 	"\n" +
 	"idle_since\x18\a \x01(\x03R\tidleSince\x12\x1f\n" +
 	"\vgrace_until\x18\b \x01(\x03R\n" +
-	"graceUntil\x12\x12\n" +
+	"graceUntil\x12\x1f\n" +
+	"\vgrace_limit\x18\v \x01(\x03R\n" +
+	"graceLimit\x12\x12\n" +
 	"\x04lost\x18\t \x01(\bR\x04lost\x12\x12\n" +
 	"\x04done\x18\n" +
 	" \x01(\x04R\x04done\x12%\n" +

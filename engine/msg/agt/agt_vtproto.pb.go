@@ -2671,6 +2671,11 @@ func (m *SessionDisconnected) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 		i -= len(m.unknownFields)
 		copy(dAtA[i:], m.unknownFields)
 	}
+	if m.GraceLimit != 0 {
+		i = protohelpers.EncodeVarint(dAtA, i, uint64(m.GraceLimit))
+		i--
+		dAtA[i] = 0x18
+	}
 	if m.GraceUntil != 0 {
 		i = protohelpers.EncodeVarint(dAtA, i, uint64(m.GraceUntil))
 		i--
@@ -4790,6 +4795,11 @@ func (m *Head) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 		i--
 		dAtA[i] = 0x82
 	}
+	if m.GraceLimit != 0 {
+		i = protohelpers.EncodeVarint(dAtA, i, uint64(m.GraceLimit))
+		i--
+		dAtA[i] = 0x58
+	}
 	if m.Done != 0 {
 		i = protohelpers.EncodeVarint(dAtA, i, uint64(m.Done))
 		i--
@@ -6168,6 +6178,9 @@ func (m *SessionDisconnected) SizeVT() (n int) {
 	if m.GraceUntil != 0 {
 		n += 1 + protohelpers.SizeOfVarint(uint64(m.GraceUntil))
 	}
+	if m.GraceLimit != 0 {
+		n += 1 + protohelpers.SizeOfVarint(uint64(m.GraceLimit))
+	}
 	n += len(m.unknownFields)
 	return n
 }
@@ -7055,6 +7068,9 @@ func (m *Head) SizeVT() (n int) {
 	}
 	if m.Done != 0 {
 		n += 1 + protohelpers.SizeOfVarint(uint64(m.Done))
+	}
+	if m.GraceLimit != 0 {
+		n += 1 + protohelpers.SizeOfVarint(uint64(m.GraceLimit))
 	}
 	if m.Call != nil {
 		l = m.Call.SizeVT()
@@ -12725,6 +12741,25 @@ func (m *SessionDisconnected) UnmarshalVT(dAtA []byte) error {
 					break
 				}
 			}
+		case 3:
+			if wireType != 0 {
+				return fmt.Errorf("proto: wrong wireType = %d for field GraceLimit", wireType)
+			}
+			m.GraceLimit = 0
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				m.GraceLimit |= int64(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
 		default:
 			iNdEx = preIndex
 			skippy, err := protohelpers.Skip(dAtA[iNdEx:])
@@ -17651,6 +17686,25 @@ func (m *Head) UnmarshalVT(dAtA []byte) error {
 				b := dAtA[iNdEx]
 				iNdEx++
 				m.Done |= uint64(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+		case 11:
+			if wireType != 0 {
+				return fmt.Errorf("proto: wrong wireType = %d for field GraceLimit", wireType)
+			}
+			m.GraceLimit = 0
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				m.GraceLimit |= int64(b&0x7F) << shift
 				if b < 0x80 {
 					break
 				}

@@ -9162,6 +9162,7 @@ type CustomerDisconnected struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Session       []byte                 `protobuf:"bytes,1,opt,name=session,proto3" json:"session,omitempty"`
 	GraceUntil    int64                  `protobuf:"varint,2,opt,name=grace_until,json=graceUntil,proto3" json:"grace_until,omitempty"` // when no session is left; 0 = others live
+	GraceLimit    int64                  `protobuf:"varint,3,opt,name=grace_limit,json=graceLimit,proto3" json:"grace_limit,omitempty"` // up to which outages extend the grace; 0 = none has
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -9206,6 +9207,13 @@ func (x *CustomerDisconnected) GetSession() []byte {
 func (x *CustomerDisconnected) GetGraceUntil() int64 {
 	if x != nil {
 		return x.GraceUntil
+	}
+	return 0
+}
+
+func (x *CustomerDisconnected) GetGraceLimit() int64 {
+	if x != nil {
+		return x.GraceLimit
 	}
 	return 0
 }
@@ -11061,6 +11069,7 @@ type State struct {
 	WaitUntil       int64                  `protobuf:"varint,26,opt,name=wait_until,json=waitUntil,proto3" json:"wait_until,omitempty"`       // longest wait; counts while queued
 	ReturnUntil     int64                  `protobuf:"varint,27,opt,name=return_until,json=returnUntil,proto3" json:"return_until,omitempty"` // a returning customer waits for an owner who is on a break
 	GraceUntil      int64                  `protobuf:"varint,28,opt,name=grace_until,json=graceUntil,proto3" json:"grace_until,omitempty"`    // of the customer
+	GraceLimit      int64                  `protobuf:"varint,51,opt,name=grace_limit,json=graceLimit,proto3" json:"grace_limit,omitempty"`    // of the last CustomerDisconnected
 	CloseAt         int64                  `protobuf:"varint,29,opt,name=close_at,json=closeAt,proto3" json:"close_at,omitempty"`
 	ReturnWaited    bool                   `protobuf:"varint,30,opt,name=return_waited,json=returnWaited,proto3" json:"return_waited,omitempty"` // this return has waited for a break once
 	Lost            bool                   `protobuf:"varint,31,opt,name=lost,proto3" json:"lost,omitempty"`                                     // the owner is lost; the customer's next message takes the conversation from them (T21)
@@ -11372,6 +11381,13 @@ func (x *State) GetReturnUntil() int64 {
 func (x *State) GetGraceUntil() int64 {
 	if x != nil {
 		return x.GraceUntil
+	}
+	return 0
+}
+
+func (x *State) GetGraceLimit() int64 {
+	if x != nil {
+		return x.GraceLimit
 	}
 	return 0
 }
@@ -12589,11 +12605,13 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x01r\x18\x02 \x01(\fR\x01r\x12'\n" +
 	"\x03why\x18\x03 \x01(\x0e2\x15.parley.conv.OfferEndR\x03why\"-\n" +
 	"\x11CustomerConnected\x12\x18\n" +
-	"\asession\x18\x01 \x01(\fR\asession\"Q\n" +
+	"\asession\x18\x01 \x01(\fR\asession\"r\n" +
 	"\x14CustomerDisconnected\x12\x18\n" +
 	"\asession\x18\x01 \x01(\fR\asession\x12\x1f\n" +
 	"\vgrace_until\x18\x02 \x01(\x03R\n" +
-	"graceUntil\"\x0e\n" +
+	"graceUntil\x12\x1f\n" +
+	"\vgrace_limit\x18\x03 \x01(\x03R\n" +
+	"graceLimit\"\x0e\n" +
 	"\fCustomerLeft\"=\n" +
 	"\x05Rated\x12\x14\n" +
 	"\x05score\x18\x01 \x01(\x05R\x05score\x12\x1e\n" +
@@ -12761,7 +12779,7 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\n" +
 	"deleted_at\x18\x98\x02 \x01(\x03R\tdeletedAt\x12\x1c\n" +
 	"\terased_at\x18\xfc\x02 \x01(\x03R\berasedAt\x12/\n" +
-	"\atargets\x18\xf0\x06 \x01(\v2\x14.parley.conv.TargetsR\atargets\"\xca\x15\n" +
+	"\atargets\x18\xf0\x06 \x01(\v2\x14.parley.conv.TargetsR\atargets\"\xeb\x15\n" +
 	"\x05State\x12\x10\n" +
 	"\x03seq\x18\x01 \x01(\x04R\x03seq\x12\x10\n" +
 	"\x03pub\x18\x02 \x01(\x04R\x03pub\x12\x16\n" +
@@ -12801,7 +12819,9 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"wait_until\x18\x1a \x01(\x03R\twaitUntil\x12!\n" +
 	"\freturn_until\x18\x1b \x01(\x03R\vreturnUntil\x12\x1f\n" +
 	"\vgrace_until\x18\x1c \x01(\x03R\n" +
-	"graceUntil\x12\x19\n" +
+	"graceUntil\x12\x1f\n" +
+	"\vgrace_limit\x183 \x01(\x03R\n" +
+	"graceLimit\x12\x19\n" +
 	"\bclose_at\x18\x1d \x01(\x03R\acloseAt\x12#\n" +
 	"\rreturn_waited\x18\x1e \x01(\bR\freturnWaited\x12\x12\n" +
 	"\x04lost\x18\x1f \x01(\bR\x04lost\x12\x1a\n" +

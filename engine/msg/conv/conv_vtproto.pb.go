@@ -9058,6 +9058,11 @@ func (m *CustomerDisconnected) MarshalToSizedBufferVT(dAtA []byte) (int, error) 
 		i -= len(m.unknownFields)
 		copy(dAtA[i:], m.unknownFields)
 	}
+	if m.GraceLimit != 0 {
+		i = protohelpers.EncodeVarint(dAtA, i, uint64(m.GraceLimit))
+		i--
+		dAtA[i] = 0x18
+	}
 	if m.GraceUntil != 0 {
 		i = protohelpers.EncodeVarint(dAtA, i, uint64(m.GraceUntil))
 		i--
@@ -11278,6 +11283,13 @@ func (m *State) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 			i--
 			dAtA[i] = 0xe2
 		}
+	}
+	if m.GraceLimit != 0 {
+		i = protohelpers.EncodeVarint(dAtA, i, uint64(m.GraceLimit))
+		i--
+		dAtA[i] = 0x3
+		i--
+		dAtA[i] = 0x98
 	}
 	if m.Channel != 0 {
 		i = protohelpers.EncodeVarint(dAtA, i, uint64(m.Channel))
@@ -15817,6 +15829,9 @@ func (m *CustomerDisconnected) SizeVT() (n int) {
 	if m.GraceUntil != 0 {
 		n += 1 + protohelpers.SizeOfVarint(uint64(m.GraceUntil))
 	}
+	if m.GraceLimit != 0 {
+		n += 1 + protohelpers.SizeOfVarint(uint64(m.GraceLimit))
+	}
 	n += len(m.unknownFields)
 	return n
 }
@@ -16699,6 +16714,9 @@ func (m *State) SizeVT() (n int) {
 	}
 	if m.Channel != 0 {
 		n += 2 + protohelpers.SizeOfVarint(uint64(m.Channel))
+	}
+	if m.GraceLimit != 0 {
+		n += 2 + protohelpers.SizeOfVarint(uint64(m.GraceLimit))
 	}
 	if len(m.Labels) > 0 {
 		for _, b := range m.Labels {
@@ -36946,6 +36964,25 @@ func (m *CustomerDisconnected) UnmarshalVT(dAtA []byte) error {
 					break
 				}
 			}
+		case 3:
+			if wireType != 0 {
+				return fmt.Errorf("proto: wrong wireType = %d for field GraceLimit", wireType)
+			}
+			m.GraceLimit = 0
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				m.GraceLimit |= int64(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
 		default:
 			iNdEx = preIndex
 			skippy, err := protohelpers.Skip(dAtA[iNdEx:])
@@ -42797,6 +42834,25 @@ func (m *State) UnmarshalVT(dAtA []byte) error {
 				b := dAtA[iNdEx]
 				iNdEx++
 				m.Channel |= Channel(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+		case 51:
+			if wireType != 0 {
+				return fmt.Errorf("proto: wrong wireType = %d for field GraceLimit", wireType)
+			}
+			m.GraceLimit = 0
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				m.GraceLimit |= int64(b&0x7F) << shift
 				if b < 0x80 {
 					break
 				}
