@@ -100,6 +100,10 @@ type History struct {
 	Limit  int    // 1 to 1,000
 }
 
+// TurnedAway, in a list of sessions, tells the leaders of all shards that a gateway has sent a client away or could not let it in.
+// It belongs to no kind of entity, so older releases ignore it.
+var TurnedAway = SessionPair{Session: id.ID{15: 1}}
+
 // SessionPair is a connected session of an entity. Each gateway lists its sessions every 5 s.
 type SessionPair struct {
 	Entity  id.Ref

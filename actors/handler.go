@@ -37,6 +37,10 @@ type Handler struct {
 	// at once. 0 = the effects on all targets of this kind share 64 slots.
 	Parallel int
 
+	// Window is how many effects on one target a shard keeps in memory and repeats. Further ones wait on disk until earlier ones have
+	// ended, so it must be far above the number that can fail while the target works. 0 = no limit.
+	Window int
+
 	// Detached is set if sources get no verdicts. A refusal then ends the effect as success does.
 	Detached bool
 

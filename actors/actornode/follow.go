@@ -95,7 +95,11 @@ func (n *Node) remotePushes(r id.Ref) actors.Pushes {
 func (n *Node) Beat(live []actors.SessionPair) {
 	of := map[uint16][]actors.SessionPair{}
 	for _, p := range live {
-		if shard, ok := n.shardOf(p.Entity); ok {
+		if p == actors.TurnedAway {
+			for shard := range n.Shards() {
+				of[shard] = append(of[shard], p)
+			}
+		} else if shard, ok := n.shardOf(p.Entity); ok {
 			of[shard] = append(of[shard], p)
 		}
 	}

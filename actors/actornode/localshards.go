@@ -70,6 +70,15 @@ func (h LocalShards) Mark(conv id.ID, v actors.Volatile) {
 	h.node.mark(conv, v)
 }
 
+// NodeLost tells the shards that the clients of another node may have lost their connections.
+func (h LocalShards) NodeLost() {
+	for i := range h.node.shards {
+		if l := h.node.shards[i].Load(); l != nil {
+			l.NoteInterruption()
+		}
+	}
+}
+
 // Beat receives the sessions of a shard that a gateway has listed.
 func (h LocalShards) Beat(shard uint16, live []actors.SessionPair) {
 	if int(shard) >= len(h.node.shards) {

@@ -37,7 +37,7 @@ func TestPresence(t *testing.T) {
 		want(t, "listed after a crash", s.agent(0).Presence, agt.Presence_ACCEPTING)
 		stop()
 		s.kill()
-		time.Sleep(time.Minute)
+		time.Sleep(time.Minute + time.Second)
 		want(t, "not listed after a crash", s.agent(0).Presence, agt.Presence_OFFLINE)
 	})
 }

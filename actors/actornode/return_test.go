@@ -217,10 +217,10 @@ func TestReturnsWithAHigherLimit(t *testing.T) { // T15
 func TestAgentLost(t *testing.T) { // T21, and T9 for what was only offered
 	centreBubble(t, 2, func(s *testCentre) {
 		waits, answered, offered := s.inHand()
-		s.kill() // nobody is listed any more: 10 s of silence, then the rest of the grace period
+		s.kill() // nobody is listed any more: 30 s for clients to connect, then the grace period
 		stop := s.beat(pair(id.Conversation, waits.ID, key(5001)), pair(id.Conversation, answered.ID, key(5002)), pair(id.Conversation, offered.ID, key(5003)))
 		defer stop()
-		time.Sleep(29 * time.Second)
+		time.Sleep(59 * time.Second)
 		want(t, "within the grace", s.owner(waits), agentID(0))
 		s.eventually("given up", 3*time.Second, func() bool { v := s.talk(waits); return v.Route == conv.Route_QUEUED && v.Rank.Head })
 		want(t, "the answered one stays", s.owner(answered), agentID(0))
@@ -250,7 +250,7 @@ func TestCustomerGone(t *testing.T) { // T11
 		c := s.begin(1)
 		s.kill()
 		defer s.beat(pair(id.Agent, agentID(0), key(9000)))()
-		time.Sleep(59 * time.Second)
+		time.Sleep(89 * time.Second) // clients have 30 s to connect after the restart
 		want(t, "within the grace", s.talk(c).Status, conv.Status_NEW)
 		s.eventually("closed", 4*time.Second, func() bool { return s.talk(c).Status == conv.Status_CLOSED })
 		want(t, "reason", s.talk(c).CloseReason, conv.CloseReason_ABANDONED)

@@ -63,7 +63,8 @@ func (e *entityActor) decide(c *Call) {
 	now := e.moment()
 	starved := false
 	env := entity.Env{Self: e.ref, Now: now, NewID: func() id.ID { return h.IDs.next(now) }, Derive: h.Derive, Zone: zone.OrUTC,
-		Number: func() uint64 { return e.number(&starved) }, Config: h.Node.Config(), ClusterVersion: h.Node.ClusterVersion(), Seq: e.log.seq, NextEffect: e.log.effect + 1}
+		Number: func() uint64 { return e.number(&starved) }, Config: h.Node.Config(), ClusterVersion: h.Node.ClusterVersion(), Seq: e.log.seq, NextEffect: e.log.effect + 1,
+		Outage: entity.Outage{Interrupted: e.lease.Interrupted.Load(), TurnedAway: e.lease.TurnedAway.Load()}}
 	out, err := e.guard(c, &env)
 	if starved {
 		// Decide has changed nothing, so it can be called again when the shard has reserved a block of numbers.
@@ -81,7 +82,7 @@ func (e *entityActor) decide(c *Call) {
 		e.verdict(c, out, refusal, now)
 	case refused:
 		e.answer(c, actors.Answer{Refusal: refusal, Reply: replyOf(refusal)})
-	default:
+	case !e.shed(c, &out):
 		e.accept(c, out, now)
 	}
 }

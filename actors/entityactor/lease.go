@@ -36,6 +36,9 @@ type Lease struct {
 	Rechecked atomic.Bool // its deadlines were already rechecked because a clock was ahead
 	Ended     atomic.Bool // the node does not lead the shard any more, although its actors may still be running
 
+	Interrupted, TurnedAway atomic.Int64 // as in entity.Outage
+	BacklogSince            atomic.Int64 // since when the shard has too many unfinished effects, in Unix milliseconds; 0 = it has not
+
 	mu struct {
 		sync.Mutex
 		flying  map[id.Ref]int    // number of proposed batches that have not ended

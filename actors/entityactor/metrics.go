@@ -16,6 +16,7 @@ type metrics struct {
 	batches      func(journal.Outcome) prometheus.Counter
 	repeats      prometheus.Counter
 	held         prometheus.Counter
+	shed         prometheus.Counter
 	reloads      prometheus.Counter
 	loads        prometheus.Histogram
 	loadFailures prometheus.Counter
@@ -45,6 +46,7 @@ func newMetrics(r prometheus.Registerer) *metrics {
 		batches:      labelled.Cache(func(o journal.Outcome) prometheus.Counter { return batches.WithLabelValues(outcomeName(o)) }),
 		repeats:      counter("parley_repeats_total", "Commands and effects answered from memory."),
 		held:         counter("parley_batches_held_total", "Batches the log had no room for at once."),
+		shed:         counter("parley_backlog_refused_total", "New conversations that were told to try again, because their shard has a backlog of effects."),
 		reloads:      counter("parley_reloads_total", "States read anew after a batch was lost."),
 		loads:        f.NewHistogram(prometheus.HistogramOpts{Name: "parley_load_seconds", Help: "Time to read an entity from its rows.", Buckets: DurationBuckets}),
 		loadFailures: counter("parley_load_failures_total", "Entities that could not be read."),

@@ -108,3 +108,32 @@ func TestWhoIsListedAgainIsThereAgain(t *testing.T) {
 		want(t, "still accepting", agentOn(t, x, 0).Presence, agt.Presence_ACCEPTING)
 	})
 }
+
+// The leader of the agent's shard learns of an outage that another node has, and the grace begins again 30 s after it.
+func TestAnOutageElsewhereExtendsTheGrace(t *testing.T) {
+	for name, outage := range map[string]func(c *threenodes.Cluster){
+		"a killed gateway": func(c *threenodes.Cluster) { c.Nodes[1].Kill() },
+		"refused hellos":   func(c *threenodes.Cluster) { c.Nodes[1].Actors.Beat([]actors.SessionPair{actors.TurnedAway}) },
+		"a lost majority": func(c *threenodes.Cluster) {
+			c.Nodes[1].Kill()
+			c.Nodes[2].Kill()
+			time.Sleep(40 * time.Second)
+			c.Nodes[1].Start()
+			c.Settle()
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			threenodes.Run(t, threenodes.Options{Seed: 9}, func(c *threenodes.Cluster) {
+				x := c.Nodes[0]
+				x.Seed(1)
+				leadOn(c, threenodes.AgentRef(0), x)
+				signIn(c.Nodes[1], 0, threenodes.Named("one"))
+				outage(c)
+				time.Sleep(55 * time.Second)
+				want(t, "after 55 s", agentOn(t, x, 0).Presence, agt.Presence_ACCEPTING)
+				time.Sleep(15 * time.Second)
+				want(t, "after 70 s", agentOn(t, x, 0).Presence, agt.Presence_OFFLINE)
+			})
+		})
+	}
+}

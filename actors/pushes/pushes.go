@@ -42,6 +42,7 @@ type LocalShards interface {
 	Volatile(conv id.ID, v actors.Volatile)
 	Mark(conv id.ID, v actors.Volatile)
 	Beat(shard uint16, live []actors.SessionPair)
+	NodeLost()
 	DecodeEvents(k id.Kind, data [][]byte) (actors.EventBatch, error)
 	View(k id.Kind, data []byte) (event.Message, error)
 }
@@ -151,6 +152,9 @@ func (p *Pushes) Down(node id.ID) {
 	o := p.peer(node)
 	o.disconnected("down")
 	o.remote.end()
+	if p.begun.Load() {
+		p.localShards.NodeLost()
+	}
 }
 
 // peer returns the state of another node. It creates the state if necessary.

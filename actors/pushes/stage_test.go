@@ -107,6 +107,8 @@ func meet(t testing.TB, a, b *testNode) {
 func (s *testNode) Shard(id.Ref) (uint16, error)      { return 1, nil }
 func (s *testNode) Mark(id.ID, actors.Volatile)       {}
 func (s *testNode) Beat(uint16, []actors.SessionPair) {}
+
+func (s *testNode) NodeLost() {}
 func (s *testNode) Volatile(_ id.ID, v actors.Volatile) {
 	s.heard.Add(1)
 	s.log.tell(func(e actors.Listener) { e.Volatile(v) })

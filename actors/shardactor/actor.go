@@ -156,7 +156,9 @@ func (l *Shard) read() (o opening, err error) {
 	if o.sessions, err = j.Sessions(l.Shard); err != nil {
 		return o, err
 	}
-	o.wake, _ = j.NextWake(l.Shard)
+	if wake, ok := j.NextWake(l.Shard); ok {
+		o.wake = wake
+	}
 	loaded, err := j.Load(l.Shard, id.Ref{Kind: id.Shard}, func([]journal.Row) uint64 { return 0 })
 	o.nextK = loadNumbers(loaded.Rows)
 	return o, err
@@ -171,6 +173,9 @@ func (s *shardActor) open(o opening, err error) {
 		h.Log.Error("a shard cannot be read", "shard", s.lease.Shard, "err", err)
 		s.after(time.Second, (*shardActor).start)
 		return
+	}
+	if len(o.sessions) > 0 || !o.wake.IsZero() { // the log does not tell for how long the shard had no leader
+		s.lease.NoteInterruption()
 	}
 	s.ready = true
 	s.nextK = o.nextK

@@ -36,6 +36,8 @@ func (s *shardActor) setBack(by time.Duration) {
 		h.last = h.last.Add(-by)
 	}
 	s.presence.due = s.presence.due.Add(-by)
+	s.lease.Interrupted.Store(0)
+	s.lease.TurnedAway.Store(0)
 	for _, t := range s.publisher.topics {
 		t.shown = time.Time{}
 	}

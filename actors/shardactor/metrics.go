@@ -15,6 +15,7 @@ type Metrics struct {
 	retries       prometheus.Counter
 	parked        prometheus.Gauge
 	paused        prometheus.Gauge
+	onDisk        prometheus.Gauge
 	wakeLate      prometheus.Histogram
 	wakeFailures  *prometheus.CounterVec // result
 	viewFailures  *prometheus.CounterVec // result
@@ -44,6 +45,7 @@ func NewMetrics(r prometheus.Registerer) *Metrics {
 		retries:       counter("parley_effect_retries_total", "Effects sent again."),
 		parked:        gauge("parley_effects_parked", "Effects given up until an operator retries them."),
 		paused:        gauge("parley_effects_paused", "Effects, such as e-mails, that wait until a restored centre is resumed."),
+		onDisk:        gauge("parley_effects_on_disk", "E-mails and replies in channels that are not tried yet, because too many earlier ones are unfinished."),
 		wakeLate:      seconds("parley_wake_late_seconds", "How late entities are woken after their deadline."),
 		wakeFailures:  results("parley_wake_failures_total", "Wake-ups that came to nothing and were sent again."),
 		viewFailures:  results("parley_view_failures_total", "Views for followers that could not be made."),

@@ -36,6 +36,8 @@ type outbox struct {
 	hurriable map[lane][]*effect              // those whose handler has Hurried, by source and target
 	gathering bool                            // a flush is scheduled or in progress
 	paused    []*effect                       // wait until their handler is not paused; a check is scheduled while there are any
+	windows   map[id.Ref]*window              // by target
+	pressing  int                             // number of effects that count towards a backlog
 }
 
 type lane struct {
@@ -58,6 +60,7 @@ type effect struct {
 	failing  time.Time // time since which the target answers with internal errors or quarantine; zero = it does not
 	parked   bool
 	answered bool
+	pressing bool      // it counts towards a backlog
 	why      string    // reason why the last answer was not a verdict
 	copying  time.Time // time since which its attachments are being copied; zero = they are not being copied
 	copied   time.Time // time at which all attachments were at the target
@@ -65,7 +68,7 @@ type effect struct {
 
 func (o *outbox) init(s *shardActor) {
 	o.s, o.effects, o.lanes, o.gathered = s, map[journal.EffectRef]*effect{}, map[lane][]*effect{}, map[journal.EffectRef]time.Time{}
-	o.hurriable = map[lane][]*effect{}
+	o.hurriable, o.windows = map[lane][]*effect{}, map[id.Ref]*window{}
 }
 
 // open sends the effects that were not finished when the shard was last open.
@@ -81,11 +84,7 @@ func (o *outbox) follow(b *journal.Batch) {
 		o.remove(f)
 	}
 	for _, x := range b.Effects {
-		ref := journal.EffectRef{Entity: b.Entity, Seq: x.Seq}
-		o.add(ref, x.Data)
-		if fresh := o.effects[ref]; fresh != nil {
-			o.hurry(fresh)
-		}
+		o.hurry(o.add(journal.EffectRef{Entity: b.Entity, Seq: x.Seq}, x.Data))
 	}
 }
 
@@ -113,24 +112,35 @@ func (o *outbox) hurry(fresh *effect) {
 	}
 }
 
-func (o *outbox) add(ref journal.EffectRef, data []byte) {
-	if o.effects[ref] != nil {
-		return
+// add takes an effect of the log, and returns it.
+func (o *outbox) add(ref journal.EffectRef, data []byte) *effect {
+	x := o.decode(ref, data)
+	if o.effects[ref] == nil && !o.leaveOnDisk(x) {
+		o.enter(x)
 	}
+	return x
+}
+
+func (o *outbox) decode(ref journal.EffectRef, data []byte) *effect {
 	x := &effect{ref: ref}
 	x.send, x.err = o.s.lease.host.decodeEffect(data)
 	x.lane = lane{source: ref.Entity, target: x.send.Target, subject: x.send.Subject}
+	return x
+}
+
+// enter keeps an effect in memory, and sends it if it is the first of its lane.
+func (o *outbox) enter(x *effect) {
 	h := o.handler(x)
 	if q := o.lanes[x.lane]; len(q) >= mergeFrom && h != nil && h.Merge != nil && x.err == nil && q[len(q)-1].err == nil {
 		last := q[len(q)-1]
 		h.Merge(last.send.Body, x.send.Body)
-		last.merged = append(last.merged, ref.Seq)
+		last.merged = append(last.merged, x.ref.Seq)
 		return
 	}
 	if h != nil && h.Hurried != nil {
 		o.hurriable[x.lane.anySubject()] = append(o.hurriable[x.lane.anySubject()], x)
 	}
-	o.effects[ref] = x
+	o.effects[x.ref] = x
 	o.count(x, 1)
 	o.lanes[x.lane] = append(o.lanes[x.lane], x)
 	if len(o.lanes[x.lane]) == 1 {
@@ -141,8 +151,16 @@ func (o *outbox) add(ref journal.EffectRef, data []byte) {
 // count notes that an effect enters or leaves the outbox.
 func (o *outbox) count(x *effect, by int) {
 	o.s.lease.host.Metrics.effects.Add(float64(by))
-	if h := o.handler(x); h != nil && h.Waiting != nil {
+	h := o.handler(x)
+	if h == nil {
+		o.setPressing(x, by > 0)
+		return
+	}
+	if h.Waiting != nil {
 		h.Waiting(x.send.Target, by)
+	}
+	if w := o.window(x); w != nil {
+		w.room -= by
 	}
 }
 
@@ -182,6 +200,7 @@ func (o *outbox) send(x *effect) {
 	}
 	l := o.s.lease
 	if x.needsFiles(l.host.Now()) {
+		o.setPressing(x, false)
 		o.copyFiles(x)
 		return
 	}
@@ -257,6 +276,7 @@ func (o *outbox) answer(x *effect, a actors.Answer) {
 	switch {
 	case a.Refusal != nil && a.Refusal.Code == entity.ErrUnknownCommand.Code && o.s.lease.host.upgrading():
 		x.why = "a node of an older version leads the target and does not know the command"
+		o.setPressing(x, false)
 		x.failing = time.Time{}
 	case a.Err == nil:
 		x.answered = true
@@ -322,6 +342,7 @@ func (o *outbox) park(x *effect) {
 		return
 	}
 	x.parked, x.due = true, time.Time{}
+	o.setPressing(x, false)
 	o.s.lease.host.Metrics.parked.Inc()
 	o.s.log().Error("an effect is parked", "source", x.ref.Entity, "seq", x.ref.Seq, "target", x.send.Target)
 	o.next(x)
@@ -391,6 +412,7 @@ func (o *outbox) told(x *effect, c *entityactor.Call, a actors.Answer, tries int
 
 // finish has a later batch of the shard mark an effect whose verdict has led to nothing.
 func (o *outbox) finish(x *effect, now time.Time) {
+	o.setPressing(x, false)
 	o.gathered[x.ref] = now
 	for _, seq := range x.merged {
 		o.gathered[journal.EffectRef{Entity: x.ref.Entity, Seq: seq}] = now
@@ -438,6 +460,7 @@ func (o *outbox) remove(ref journal.EffectRef) {
 	delete(o.gathered, ref)
 	x := o.effects[ref]
 	if x == nil {
+		o.finishedOnDisk(ref)
 		return
 	}
 	delete(o.effects, ref)
@@ -451,6 +474,9 @@ func (o *outbox) remove(ref journal.EffectRef) {
 	}
 	o.count(x, -1)
 	o.next(x)
+	if w := o.window(x); w != nil {
+		o.refill(w)
+	}
 }
 
 // close removes all effects from memory. They remain in the log.
@@ -463,5 +489,8 @@ func (o *outbox) close() {
 		}
 	}
 	o.countPaused(-len(o.paused))
-	o.effects, o.paused = nil, nil
+	for _, w := range o.windows {
+		m.onDisk.Sub(float64(len(w.waiting)))
+	}
+	o.effects, o.paused, o.windows = nil, nil, nil
 }

@@ -132,6 +132,8 @@ func (p *presence) beat(live []actors.SessionPair) {
 		key := session{entity: pair.Entity, id: pair.Session}
 		if h := p.sessions[key]; h != nil {
 			h.last = now
+		} else if pair == actors.TurnedAway {
+			p.s.lease.TurnedAway.Store(now.UnixMilli())
 		} else if p.mustTell(key, now) && left > 0 {
 			left--
 			p.tell(key)
@@ -177,6 +179,7 @@ func (p *presence) reportSilent() {
 	now := p.s.lease.host.Now()
 	l := p.s.lease
 	if now.Sub(p.due) > presenceLate {
+		l.NoteInterruption()
 		for _, h := range p.sessions {
 			h.last = now
 		}

@@ -35,7 +35,7 @@ func (l *Shard) Status(r id.Ref, done func(actors.EntityStatus, error)) {
 
 func (l *Shard) stored(r id.Ref, t *actors.EntityStatus) error {
 	h := l.host
-	loaded, err := h.ShardJournal.Load(l.Shard, r, func([]journal.Row) uint64 { return ^uint64(0) - 1 })
+	loaded, err := l.loadRows(r)
 	if err != nil {
 		return actors.ErrInternal
 	}
@@ -46,7 +46,7 @@ func (l *Shard) stored(r id.Ref, t *actors.EntityStatus) error {
 	for _, e := range loaded.Effects {
 		send, err := h.decodeEffect(e.Data)
 		i := slices.IndexFunc(t.Effects, func(p actors.PendingEffect) bool { return p.Seq == e.Seq })
-		if i < 0 { // on its way to the outbox, or merged into an earlier one
+		if i < 0 { // on its way to the outbox, outside of its window, or merged into an earlier one
 			i, t.Effects = len(t.Effects), append(t.Effects, actors.PendingEffect{Seq: e.Seq, Target: send.Target.String(), State: "waiting"})
 		}
 		if err == nil {

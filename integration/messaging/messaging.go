@@ -59,6 +59,9 @@ const giveUpAfter = 24 * time.Hour
 // parallel is how many replies a node sends to one channel at a time.
 const parallel = 64
 
+// window is how many replies to one channel a shard repeats. Their conversations stay in memory, because each attempt reads them.
+const window = 1000
+
 // Sender executes the effects on channels. Its fields must be set before the first effect.
 type Sender struct {
 	Backend backend.Backend
@@ -80,7 +83,7 @@ func (s *Sender) Handler() actors.Handler {
 		}
 	}
 	return actors.Handler{
-		Kind: id.Channel, Command: func() event.Message { return &conv.Delivery{} }, Do: s.do, Parallel: parallel,
+		Kind: id.Channel, Command: func() event.Message { return &conv.Delivery{} }, Do: s.do, Parallel: parallel, Window: window,
 		Retry: actors.RetryPolicy{Timeout: 2 * time.Minute, First: time.Second, Most: time.Minute, Deadline: 2 * giveUpAfter},
 	}
 }

@@ -33,6 +33,7 @@ const (
 	tellAfter = 5 * time.Minute    // the conversation shows an e-mail whose next attempt is later than this; many servers refuse the first attempt
 	mostFiles = 10 << 20           // bytes in one e-mail; further files are listed by name only
 	page      = 1000               // events read at a time
+	window    = 2000               // e-mails of one inbox that a shard repeats; a full mailbox may defer one for days
 )
 
 // Backend runs the entities.
@@ -83,7 +84,7 @@ func New(o Options) *Sender {
 // Handler executes the effects by which conversations request e-mails. They are repeated after 1 min to 4 h, for five days.
 func (s *Sender) Handler() actors.Handler {
 	return actors.Handler{
-		Kind: id.Mail, Command: func() event.Message { return &conv.Mail{} }, Do: s.do, Delayed: s.delayed, Hurried: s.hurried,
+		Kind: id.Mail, Command: func() event.Message { return &conv.Mail{} }, Do: s.do, Delayed: s.delayed, Hurried: s.hurried, Window: window,
 		Retry: actors.RetryPolicy{Timeout: connectIn + attemptIn, First: time.Minute, Most: 4 * time.Hour, Deadline: 2 * giveUp},
 	}
 }

@@ -1,0 +1,145 @@
+package actornode_test
+
+import (
+	"testing"
+	"time"
+
+	"parley/actors"
+	"parley/engine/centre"
+	"parley/engine/event"
+	"parley/engine/id"
+	"parley/engine/msg/agt"
+	"parley/engine/msg/cfg"
+	"parley/engine/msg/conv"
+)
+
+func (r *rig) downFor(d time.Duration) {
+	r.stop()
+	time.Sleep(d)
+	r.start()
+}
+
+func (s *testCentre) disconnects(n int) {
+	s.t.Helper()
+	s.must(ref(id.Agent, n), event.Agent(agentID(n)), &agt.Command{Body: &agt.Command_Disconnected{Disconnected: &agt.Disconnected{Session: key(9000 + n).Bytes()}}})
+}
+
+func (s *testCentre) closesTab(c id.Ref, customer int) {
+	s.t.Helper()
+	s.must(c, event.Customer(ref(id.Contact, customer).ID), &conv.Command{Body: &conv.Command_Disconnected{Disconnected: &conv.Disconnected{Session: key(5000 + customer).Bytes()}}})
+}
+
+func (s *testCentre) queueHas(q *centre.Queue) {
+	s.t.Helper()
+	q.Id, q.Name, q.Pool = s.queue.Bytes(), "support", s.pool.Bytes()
+	s.org(&cfg.Command{Body: &cfg.Command_PutQueue{PutQueue: q}})
+}
+
+// Clients pause for up to 30 s between their attempts, and the grace follows that.
+func TestGraceBeginsAgainAfterAnOutage(t *testing.T) {
+	for name, reported := range map[string]bool{"the sessions ended unnoticed": false, "the graces were running": true} {
+		t.Run(name, func(t *testing.T) {
+			centreBubble(t, 1, func(s *testCentre) {
+				s.accepting(0)
+				c := s.begin(1)
+				s.accepts(c, 0)
+				if reported {
+					s.disconnects(0)
+					s.closesTab(c, 1)
+				}
+				s.downFor(time.Hour)
+				time.Sleep(59 * time.Second)
+				want(t, "presence after 59 s", s.agent(0).Presence, agt.Presence_ACCEPTING)
+				want(t, "owner", s.owner(c), agentID(0))
+				time.Sleep(2 * time.Second)
+				want(t, "presence after 61 s", s.agent(0).Presence, agt.Presence_OFFLINE)
+				time.Sleep(28 * time.Second)
+				want(t, "customer after 89 s", s.talk(c).Activity, conv.Activity_ACTIVE)
+				time.Sleep(2 * time.Second)
+				want(t, "customer after 91 s", s.talk(c).Activity, conv.Activity_CUSTOMER_GONE)
+			})
+		})
+	}
+}
+
+func TestLeavingAfterAnOutageHasTheUsualGrace(t *testing.T) {
+	centreBubble(t, 1, func(s *testCentre) {
+		s.accepting(0)
+		s.downFor(time.Minute)
+		time.Sleep(time.Second)
+		s.disconnects(0)
+		time.Sleep(31 * time.Second)
+		want(t, "presence", s.agent(0).Presence, agt.Presence_OFFLINE)
+	})
+}
+
+func TestAnOutageMissesNoOfferAndKeepsTheTurn(t *testing.T) {
+	centreBubble(t, 1, func(s *testCentre) {
+		s.queueHas(&centre.Queue{Misses: 1})
+		s.accepting(0)
+		first := s.begin(1)
+		time.Sleep(time.Second)
+		s.begin(2)
+		s.downFor(time.Minute)
+		defer s.everybody(1, first, 1)()
+		time.Sleep(2 * time.Second)
+		want(t, "presence", s.agent(0).Presence, agt.Presence_ACCEPTING)
+		want(t, "the first customer is offered to", id.FromBytes(s.talk(first).OfferedTo), agentID(0))
+		time.Sleep(time.Minute)
+		want(t, "presence after a later offer has lapsed", s.agent(0).Presence, agt.Presence_BREAK)
+	})
+}
+
+func TestAnOutageEndsNoWaitAndParksNobody(t *testing.T) {
+	centreBubble(t, 1, func(s *testCentre) {
+		s.queueHas(&centre.Queue{MaxWaitMs: 120_000, InactiveMs: 120_000})
+		s.accepting(0)
+		time.Sleep(2 * time.Second) // the queue learns that it is staffed
+		_, answered, _ := s.inHand()
+		s.begin(4) // may get the next offer, which would keep it too
+		time.Sleep(time.Second)
+		waiting := s.begin(5)
+		s.downFor(3 * time.Minute)
+		time.Sleep(5 * time.Second)
+		want(t, "the waiting conversation", s.talk(waiting).Status, conv.Status_NEW)
+		want(t, "the answered conversation", s.talk(answered).Status, conv.Status_OPEN)
+	})
+}
+
+func TestAnOutageAddsAtMostFiveMinutes(t *testing.T) {
+	centreBubble(t, 2, func(s *testCentre) {
+		s.accepting(0)
+		c := s.begin(1)
+		s.accepts(c, 0)
+		s.accepting(1)
+		s.disconnects(0)
+		s.closesTab(c, 1)
+		defer s.beat(actors.TurnedAway, pair(id.Agent, agentID(1), key(9001)))()
+		time.Sleep(3*time.Minute + 2*time.Second)
+		want(t, "owner", s.owner(c), agentID(0))
+		want(t, "offers of the unattended conversation", len(s.talk(c).Invitations), 1)
+		time.Sleep(2*time.Minute + 27*time.Second)
+		want(t, "the connected agent who ignores them", s.agent(1).Presence, agt.Presence_BREAK)
+		want(t, "presence before the limit", s.agent(0).Presence, agt.Presence_ACCEPTING)
+		time.Sleep(2 * time.Second)
+		want(t, "presence after it", s.agent(0).Presence, agt.Presence_OFFLINE)
+		want(t, "customer before the limit", s.talk(c).Activity, conv.Activity_ACTIVE)
+		time.Sleep(30 * time.Second)
+		want(t, "customer after it", s.talk(c).Activity, conv.Activity_CUSTOMER_GONE)
+	})
+}
+
+func TestAnAgentWhomAnOutageLetsInLateMissesNoOffer(t *testing.T) {
+	centreBubble(t, 1, func(s *testCentre) {
+		s.accepting(0)
+		s.begin(1)
+		time.Sleep(time.Second)
+		s.disconnects(0)
+		s.node.Beat([]actors.SessionPair{actors.TurnedAway})
+		time.Sleep(28 * time.Second)
+		s.connects(0)
+		time.Sleep(2 * time.Second)
+		want(t, "open offers", len(s.agent(0).Reservations), 0)
+		want(t, "missed offers", s.agent(0).Misses, 0)
+	})
+}
