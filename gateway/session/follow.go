@@ -148,6 +148,9 @@ func (s *Session) notify(ref id.Ref, gone bool, tries int) {
 			return
 		}
 		time.AfterFunc(notifyRetry, func() {
+			if !gone {
+				s.server.turnedAway()
+			}
 			if gone || !s.ended.Load() {
 				s.notify(ref, gone, tries-1)
 			}
@@ -188,7 +191,11 @@ func (s *Session) leave() {
 	for _, p := range follows {
 		p.follow.Close()
 	}
-	if s.server.causesOutage() {
+	draining, outage := s.server.draining()
+	if draining && len(live) > 0 {
+		s.server.turnedAway()
+	}
+	if outage {
 		return // a grace period that began here would end before anybody can come back; the shards notice sessions that stay away
 	}
 	for ref := range live {

@@ -86,6 +86,8 @@ func (s *Session) welcome(r *protocol.Request, read time.Time) (refusal *protoco
 		}
 		defer func() { slot.Release(refusal == nil) }()
 	}
+	began := s.now()
+	defer func() { s.server.helloEnded(began, refusal) }()
 	if !s.server.acquireHello() {
 		return protocol.NewError(protocol.Busy).After(s.server.Limits.Hello)
 	}

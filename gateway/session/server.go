@@ -49,6 +49,7 @@ type Server struct {
 	visitors    visitors
 	refusals    atomic.Int64 // connections that limits have refused since the last log line
 	refusalLog  rate.Sometimes
+	outages     rate.Sometimes
 	hellos      chan struct{} // one element for each client that is being signed in
 	heartbeat   sync.WaitGroup
 	unsubscribe func() // ends the subscription to the configuration
@@ -88,7 +89,7 @@ func New(o Options) *Server {
 	}
 	s := &Server{Options: o, lanes: newLanes(o.Lanes), wheel: newWheel(o.Env.Now), metrics: newMetrics(o.Registerer), seed: maphash.MakeSeed()}
 	s.flushers = newFlushers(runtime.GOMAXPROCS(0))
-	s.refusalLog.Interval = logRefusalEvery
+	s.refusalLog.Interval, s.outages.Interval = logRefusalEvery, reportOutageEvery
 	s.hellos = make(chan struct{}, o.Hellos)
 	s.ctx, s.cancel = context.WithCancel(context.Background())
 	s.mu.sessions = map[*Session]struct{}{}
@@ -212,6 +213,7 @@ func (s *Server) admit(n *Session, r *http.Request) string {
 	}
 	if code == protocol.TooManyConns {
 		s.logRefusal("limits.connections", n.addr)
+		s.turnedAway()
 	}
 	return code
 }
@@ -339,6 +341,9 @@ func (s *Server) heartbeats() {
 		case <-s.ctx.Done():
 			return
 		}
+		if s.Env.Admission.TakeStalled() {
+			s.turnedAway()
+		}
 		var live []actors.SessionPair
 		for _, n := range s.all() {
 			live = n.pairs(live)
@@ -409,10 +414,11 @@ func (s *Server) Resume() {
 	s.mu.draining, s.mu.outage = false, false
 }
 
-func (s *Server) causesOutage() bool {
+// draining reports whether the server sends its clients away, and whether they have no other gateway.
+func (s *Server) draining() (draining, outage bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	return s.mu.outage
+	return s.mu.draining, s.mu.outage
 }
 
 // Close drains the server, waits until all sessions have ended or the context is done, and stops the server. The drain takes at

@@ -14,23 +14,32 @@ import (
 
 // admitCustomer has a visitor wait for a slot. A customer with an open conversation needs none. Errors: busy.
 func (s *Server) admitCustomer(h *protocol.Hello) (admission.Slot, *protocol.Error) {
-	if slot, free := s.Env.Admission.TryAcquire(admission.Visit); free || s.returns(h) {
+	if slot, free := s.Env.Admission.TryAcquire(admission.Visit); free {
 		return slot, nil
 	}
-	return s.Env.Admission.Acquire(s.ctx, admission.Visit)
+	returns, unsure := s.returns(h)
+	if returns {
+		return admission.Slot{}, nil
+	}
+	slot, err := s.Env.Admission.Acquire(s.ctx, admission.Visit)
+	if err != nil && unsure {
+		s.turnedAway()
+	}
+	return slot, err
 }
 
 // returns reports whether a hello is that of a customer with an open conversation. It asks no actor and no other node, because these are
-// overloaded. A node without a replica of the contact has to believe the client's cursors.
-func (s *Server) returns(h *protocol.Hello) bool {
+// overloaded. A node without a replica of the contact has to believe the client's cursors, and is unsure if there are none.
+func (s *Server) returns(h *protocol.Hello) (returns, unsure bool) {
 	for _, customer := range s.Auth.Claimed(h) {
 		view, err := s.Env.Backend.LocalView(id.Ref{Kind: id.Contact, ID: customer})
 		card, _ := view.(*ctc.View)
 		if err != nil && len(h.Resume) > 0 || slices.ContainsFunc(card.GetConversations(), func(l *ctc.Line) bool { return !l.Ended }) {
-			return true
+			return true, false
 		}
+		unsure = unsure || err != nil
 	}
-	return false
+	return false, unsure
 }
 
 // evictedFor is the time after which a visitor who had to make room may connect again. Clients add up to half of it at random.

@@ -9,6 +9,7 @@ import (
 	"log/slog"
 	"math/rand/v2"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/prometheus/client_golang/prometheus"
@@ -46,6 +47,8 @@ const (
 	// then. A longer wait counts for backlogLasts, or until a shorter one.
 	maxBacklogTime = 20 * time.Millisecond
 	backlogLasts   = 200 * time.Millisecond
+	// stalledFrom is the wait in the backlog from which the kernel may be dropping connections.
+	stalledFrom = time.Second
 	// overdueAfter is when a slot is taken back, so that requests for a shard without a leader do not keep out all others.
 	overdueAfter = 500 * time.Millisecond
 	logEvery     = 10 * time.Second
@@ -64,6 +67,7 @@ type Controller struct {
 	opts    Options
 	metrics metrics
 	log     rate.Sometimes
+	stalled atomic.Bool
 	mu      struct {
 		sync.Mutex
 		limit   concurrencyLimit
@@ -106,6 +110,9 @@ func (c *Controller) newSlot(class Class, now time.Time) Slot {
 // ObserveBacklog takes the time for which a connection has waited to be accepted. Agents wait in the same backlog as visitors, and only
 // refusing visitors empties it.
 func (c *Controller) ObserveBacklog(waited time.Duration) {
+	if waited >= stalledFrom {
+		c.stalled.Store(true)
+	}
 	now := c.opts.Now()
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -116,6 +123,9 @@ func (c *Controller) ObserveBacklog(waited time.Duration) {
 	}
 	c.grant(now)
 }
+
+// TakeStalled reports whether connections may have failed to get through the backlog since the last call.
+func (c *Controller) TakeStalled() bool { return c != nil && c.stalled.Swap(false) }
 
 // resume admits the visits that have waited for a backlog which was not seen again.
 func (c *Controller) resume() {
