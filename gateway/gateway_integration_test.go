@@ -78,7 +78,7 @@ func (h *testCentre) start() {
 			o.ReserveBytes = 1 << 20
 			o.FreeBytes = func() (int64, error) {
 				if h.full.Load() {
-					return 0, nil
+					return o.ReserveBytes / 2, nil
 				}
 				return 1 << 40, nil
 			}

@@ -5,6 +5,8 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"io/fs"
+	"path/filepath"
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 	"github.com/prometheus/client_golang/prometheus"
@@ -14,6 +16,7 @@ import (
 	"parley/cluster/rebalancer"
 	"parley/engine/id"
 	"parley/node/keystore"
+	"parley/node/ops/probe"
 )
 
 // openLog opens the data folder and connects to the other nodes. An existing folder identifies the node. With a new one the
@@ -32,6 +35,9 @@ func (n *Node) openLog(ctx context.Context, registry prometheus.Registerer, m *d
 	}
 	made, err := n.renew(m)
 	if err != nil {
+		return nil, err
+	}
+	if err := n.checkSpace(); err != nil {
 		return nil, err
 	}
 	if !made && m.must {
@@ -67,6 +73,22 @@ func (n *Node) openLog(ctx context.Context, registry prometheus.Registerer, m *d
 		return nil, errors.Join(err, store.Close())
 	}
 	return store, nil
+}
+
+// spaceToStart is the least free space with which a node starts.
+const spaceToStart = 16 << 20
+
+// checkSpace keeps a node from starting on a full disk, where it would take its indexes for damaged, and end at one of its first writes.
+func (n *Node) checkSpace() error {
+	free, err := probe.FreeBytes(n.conf.Data)
+	if errors.Is(err, fs.ErrNotExist) {
+		free, err = probe.FreeBytes(filepath.Dir(n.conf.Data))
+	}
+	if err != nil || free >= spaceToStart {
+		return nil
+	}
+	return fmt.Errorf("the disk of %s is full: %d MiB are free. Enlarge it or remove other files, until more than limits.disk_reserve (%s) is free. "+
+		"Of the data folder, only %s may be deleted, which the node rebuilds", n.conf.Data, free>>20, n.conf.Limits.DiskReserve, filepath.Join(n.conf.Data, journal.IndexName))
 }
 
 // renew empties a folder that was condemned: its contents must not be served, and the other nodes will send them again. It

@@ -41,7 +41,11 @@ func (n *Node) link(ctx context.Context, agent id.ID, invitation bool) (string, 
 func (n *Node) FirstAdministrator(ctx context.Context) (string, error) {
 	c := n.actors.Config()
 	if first := c.ByLogin(firstLogin); first != nil && len(c.Agents) == 1 {
-		return n.SignInLink(ctx, id.FromBytes(first.Id))
+		link, err := n.SignInLink(ctx, id.FromBytes(first.Id))
+		if err != nil && n.replicas.DiskFull() { // the node can still serve reads
+			return "", nil
+		}
+		return link, err
 	}
 	if len(c.Agents) > 0 {
 		return "", nil

@@ -76,11 +76,12 @@ func (s *Stored) Pending(effects []journal.Effect) (outside []journal.EffectRef,
 	return outside, onEntities
 }
 
-// Commit proposes a batch for the entity, and waits until it is applied. It sets the batch's Shard, Entity and Epoch.
+// Commit proposes a batch for the entity, and waits until it is applied. It sets the batch's Shard, Entity and Epoch, and lets it use
+// the disk reserve.
 //
 // Errors: actors.ErrBusy if the batch has to be decided again, those of the journal and those of ctx.
 func (s *Stored) Commit(ctx context.Context, b *journal.Batch) error {
-	b.Shard, b.Entity, b.Epoch = s.shard.Lease.Shard, s.ref, s.shard.Term
+	b.Shard, b.Entity, b.Epoch, b.Essential = s.shard.Lease.Shard, s.ref, s.shard.Term, true
 	got := make(chan error, 1)
 	if err := s.shard.Propose(b, func(r journal.Result) { got <- busyUnlessApplied(r) }); err != nil {
 		return err

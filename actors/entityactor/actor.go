@@ -133,7 +133,7 @@ func (e *entityActor) take(c *Call) {
 		c.Fail(actors.ErrQuarantined)
 	case e.phase == shut:
 		c.Fail(actors.ErrBusy)
-	case c.Class == ClientCall && c.Read == nil && e.lease.host.full.active(e.lease.host.Now()):
+	case c.Class == ClientCall && c.Read == nil && e.lease.host.full.active(e.lease.host.Now()) && !essential(&c.Input):
 		c.Fail(actors.ErrDiskFull)
 	case c.Class != VerdictCall && len(e.queue) >= c.Class.Bound(e.lease.host.EntityCap):
 		c.Fail(actors.ErrBusy)

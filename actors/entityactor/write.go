@@ -31,6 +31,7 @@ func (e *entityActor) write(c *Call, out entity.Outcome, f *flight, now time.Tim
 		}
 	}()
 	b, events := f.batch, make([]event.Event, len(out.Events))
+	b.Essential = essential(&c.Input)
 	for i := range events {
 		if err := e.event(c, &out.Events[i], &events[i], b, now); err != nil {
 			e.discardState(c, err)

@@ -67,6 +67,9 @@ type Received struct {
 // Batch is one entry of the log: a decision of one entity, or of the shard itself (id.Shard). It is applied completely or not at
 // all. It has at most 256 KB, 256 events and 256 effects.
 type Batch struct {
+	// Essential lets the batch use the disk reserve: see Store.HasRoom. It is not in the log.
+	Essential bool
+
 	Shard    uint16
 	Entity   id.Ref
 	Epoch    uint64 // the term in which it was decided; in another term it is refused

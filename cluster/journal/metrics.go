@@ -31,7 +31,10 @@ func newMetrics(reg prometheus.Registerer, disk *diskProbe) *metrics {
 	}
 	free := prometheus.NewGaugeFunc(prometheus.GaugeOpts{
 		Name: "parley_journal_disk_free_bytes", Help: "Free space of the data folder's disk."}, func() float64 { return float64(disk.bytes()) })
-	m.all = []prometheus.Collector{m.fsync, m.entries, m.applied, m.refused, free}
+	reserve := prometheus.NewGauge(prometheus.GaugeOpts{
+		Name: "parley_journal_disk_reserve_bytes", Help: "Free space below which commands are refused."})
+	reserve.Set(float64(max(0, disk.reserve)))
+	m.all = []prometheus.Collector{m.fsync, m.entries, m.applied, m.refused, free, reserve}
 	if reg != nil {
 		reg.MustRegister(m.all...)
 	}

@@ -8,6 +8,8 @@ import (
 	"time"
 
 	"github.com/cockroachdb/pebble/v2/vfs"
+
+	"parley/engine/id"
 )
 
 // diskEvery is the maximum age of the last measurement of the free space.
@@ -74,9 +76,14 @@ func (s *Store) Stats() Stats {
 	return st
 }
 
-// DiskFull reports whether the free space is below the reserve. Commands are refused in this case, but not batches of the shard
-// itself.
+// DiskFull reports whether the free space is below the reserve.
 func (s *Store) DiskFull() bool { return s.disk.full() }
+
+// HasRoom reports whether a batch may be proposed. Below the reserve, that is true for batches of the shard itself, which free space,
+// and for essential ones. These leave an eighth of the reserve, at most 64 MiB, because a write that fails ends the process.
+func (s *Store) HasRoom(b *Batch) bool {
+	return b.Entity.Kind == id.Shard || !s.DiskFull() || b.Essential && s.disk.bytes() >= min(s.disk.reserve, DefaultReserve)/8
+}
 
 // DiskLow reports whether the free space is below twice the reserve. Uploads are refused in this case, and unsent ones are
 // removed earlier.

@@ -6,6 +6,7 @@ import (
 	"io"
 	"sync"
 	"sync/atomic"
+	"syscall"
 
 	"github.com/cockroachdb/errors/oserror"
 	"github.com/cockroachdb/pebble/v2"
@@ -90,7 +91,15 @@ func (s *Store) openDB(state folderState) error {
 	}
 	options := s.pebbleOptions()
 	s.purger = pebblepurge.New(options, dir, tableBytes)
+	var opened atomic.Bool
+	options.EventListener.BackgroundError = func(err error) {
+		if !opened.Load() && errors.Is(err, syscall.ENOSPC) { // Open would repeat its flush forever
+			s.fatal(fmt.Errorf("journal: the disk of %s is too full to open the database. Free disk space: %w", s.opts.Dir, err))
+		}
+		options.Logger.Errorf("background error: %s", err)
+	}
 	db, err := pebble.Open(dir, options)
+	opened.Store(true)
 	if err != nil {
 		return openError(s.opts.Dir, err)
 	}

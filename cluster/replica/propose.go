@@ -27,8 +27,7 @@ func (p *proposal) end(out journal.Outcome) {
 // Unknown.
 //
 // Errors, which mean that nothing was queued: ErrNotLeader (this node does not lead the shard), ErrBusy (Options.ShardBatches,
-// ShardBytes or NodeBytes is reached: try again a little later), ErrDiskFull (the free space is below the reserve; the shard's
-// own batches are still accepted, because they free space), ErrTooLarge, ErrStopped.
+// ShardBytes or NodeBytes is reached: try again a little later), ErrDiskFull (see journal.Store.HasRoom), ErrTooLarge, ErrStopped.
 func (h *Host) Propose(p journal.Proposal) error {
 	b := p.Batch
 	if h.stopped() {
@@ -37,7 +36,7 @@ func (h *Host) Propose(p journal.Proposal) error {
 	if int(b.Shard) >= id.MaxShards || h.shards[b.Shard].led.Load() == 0 {
 		return journal.ErrNotLeader
 	}
-	if b.Entity.Kind != id.Shard && h.Store.DiskFull() {
+	if !h.Store.HasRoom(b) {
 		return journal.ErrDiskFull
 	}
 	payload, err := journal.EncodeBatch(b)

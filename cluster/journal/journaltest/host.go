@@ -166,7 +166,7 @@ func (h *Host) Propose(p journal.Proposal) error {
 	if int(b.Shard) >= id.MaxShards {
 		return journal.ErrNotLeader
 	}
-	if b.Entity.Kind != id.Shard && h.DiskFull() {
+	if !h.HasRoom(b) {
 		return journal.ErrDiskFull
 	}
 	payload, err := journal.EncodeBatch(b)
