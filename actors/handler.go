@@ -48,8 +48,9 @@ type Handler struct {
 	// source, not for each effect. It needs Detached. nil = effects are not merged.
 	Merge func(earlier, later event.Message)
 
-	// Waiting is told by how much the number of a target's effects changes that this node has to finish. It must not block. nil = not called.
-	Waiting func(target id.Ref, by int)
+	// Waiting is told by how much the number of a target's effects changes that this node has to finish. Those that were merged into
+	// others are counted separately. It must not block. nil = not called.
+	Waiting func(target id.Ref, by, merged int)
 }
 
 // RetryError is an error of Handler.Do that replaces the handler's policy: the effect is repeated after this time, and is not parked.

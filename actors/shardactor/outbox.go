@@ -135,6 +135,9 @@ func (o *outbox) enter(x *effect) {
 		last := q[len(q)-1]
 		h.Merge(last.send.Body, x.send.Body)
 		last.merged = append(last.merged, x.ref.Seq)
+		if h.Waiting != nil {
+			h.Waiting(x.send.Target, 0, 1)
+		}
 		return
 	}
 	if h != nil && h.Hurried != nil {
@@ -157,7 +160,7 @@ func (o *outbox) count(x *effect, by int) {
 		return
 	}
 	if h.Waiting != nil {
-		h.Waiting(x.send.Target, by)
+		h.Waiting(x.send.Target, by, by*len(x.merged))
 	}
 	if w := o.window(x); w != nil {
 		w.room -= by

@@ -24,7 +24,9 @@ type recent struct {
 
 type receiver struct {
 	succeeded, failed []protocol.Attempt // the oldest first
-	waiting           int
+	waiting           int                // deliveries
+	events            int                // in these deliveries
+	warnedAt          time.Time          // when its backlog was last logged
 	stoppedAt         time.Time
 	limitedUntil      time.Time // it has asked for a pause
 	limitedURL        string    // at this address
@@ -75,14 +77,6 @@ func (r *recent) mayStop(i id.ID, now time.Time) bool {
 	}
 	to.stoppedAt = now
 	return true
-}
-
-// CountWaiting is actors.Handler.Waiting for effects on an integration.
-func (s *Sender) CountWaiting(target id.Ref, by int) {
-	s.metrics.waiting.WithLabelValues(target.Kind.String()).Add(float64(by))
-	s.recent.Lock()
-	defer s.recent.Unlock()
-	s.recent.receiver(target.ID).waiting += by
 }
 
 func (s *Sender) record(to *centre.Integration, a protocol.Attempt) {

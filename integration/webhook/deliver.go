@@ -42,7 +42,7 @@ func (s *Sender) Handler() actors.Handler {
 	return actors.Handler{
 		Kind: id.Webhook, Command: func() event.Message { return &hook.Delivery{} }, Do: s.deliver,
 		Retry:    actors.RetryPolicy{Timeout: 10 * time.Minute, First: 100 * time.Millisecond, Most: time.Minute, Deadline: retryFor},
-		Detached: true, Parallel: 1024, Merge: merge, Waiting: s.CountWaiting,
+		Detached: true, Parallel: 1024, Merge: merge, Waiting: s.countWaiting,
 	}
 }
 

@@ -12,6 +12,7 @@ type metrics struct {
 	requests *prometheus.CounterVec
 	seconds  *prometheus.HistogramVec
 	waiting  *prometheus.GaugeVec
+	events   prometheus.Gauge
 	givenUp  prometheus.Counter
 }
 
@@ -26,13 +27,16 @@ func newMetrics(r prometheus.Registerer) *metrics {
 		waiting: prometheus.NewGaugeVec(prometheus.GaugeOpts{
 			Name: "parley_webhook_deliveries_waiting", Help: "Deliveries of the shards that this node leads which are not done.",
 		}, []string{"kind"}),
+		events: prometheus.NewGauge(prometheus.GaugeOpts{
+			Name: "parley_webhook_events_waiting", Help: "Events in the deliveries that are not done. Those of one command count once.",
+		}),
 		givenUp: prometheus.NewCounter(prometheus.CounterOpts{
 			Name: "parley_webhook_events_given_up_total", Help: "Events that a webhook has not accepted within three days.",
 		}),
 	}
 	m.waiting.WithLabelValues(id.Webhook.String()) // the alert needs it from the start
 	if r != nil {
-		r.MustRegister(m.requests, m.seconds, m.waiting, m.givenUp)
+		r.MustRegister(m.requests, m.seconds, m.waiting, m.events, m.givenUp)
 	}
 	return m
 }
