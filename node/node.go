@@ -235,6 +235,7 @@ func (n *Node) startCore(ctx context.Context, registry prometheus.Registerer, m 
 			return errors.Join(err, n.stopCore())
 		}
 	}
+	started := n.opts.Now()
 	if err := n.awaitShards(ctx); err != nil {
 		return errors.Join(fmt.Errorf("open the shards: %w", err), n.stopCore())
 	}
@@ -247,7 +248,7 @@ func (n *Node) startCore(ctx context.Context, registry prometheus.Registerer, m 
 	go n.sweepFiles(sweeping)
 	n.watchFileStore(sweeping, registry)
 	n.retention.Go(func() { n.core.Eraser.RunRetention(sweeping) })
-	n.addChecks()
+	n.addChecks(started)
 	return nil
 }
 

@@ -56,8 +56,8 @@ func (n *Node) inAMajority() bool {
 }
 
 // addChecks defines when the node is ready. It stays ready while some shards have no leader, because no other node could serve these, and
-// load balancers would be left without any.
-func (n *Node) addChecks() {
+// load balancers would be left without any. started is when the node began to wait for leaders.
+func (n *Node) addChecks(started time.Time) {
 	n.checks.Add("journal", func(context.Context) error { return n.replicas.Stats().Failed })
 	n.checks.Add("shards", func(ctx context.Context) error {
 		if n.inAMajority() {
@@ -66,7 +66,7 @@ func (n *Node) addChecks() {
 		return n.actors.Ready(ctx)
 	})
 	if n.peers != nil {
-		n.checks.Add("replicas", n.caughtUp())
+		n.checks.Add("replicas", n.caughtUp(started))
 		n.checks.Note("leaders", n.leadersNote)
 	}
 }
@@ -87,9 +87,8 @@ func (n *Node) leadersNote() string {
 
 // caughtUp returns a check that fails until this node's replicas vote and have caught up, so that a rolling restart does not stop the next
 // node before. Once it has passed, it asks nobody any more.
-func (n *Node) caughtUp() func(context.Context) error {
+func (n *Node) caughtUp(started time.Time) func(context.Context) error {
 	var passed atomic.Bool
-	started := n.opts.Now()
 	return func(ctx context.Context) error {
 		if passed.Load() {
 			return nil

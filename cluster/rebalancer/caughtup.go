@@ -6,6 +6,7 @@ import (
 
 	"parley/cluster/member"
 	"parley/cluster/placement"
+	"parley/cluster/replica"
 	"parley/engine/id"
 )
 
@@ -14,18 +15,18 @@ import (
 // count as behind instead. It takes at most two seconds.
 func (s *Rebalancer) Behind(ctx context.Context, asks *member.PeerRequests) (behind, unknown int) {
 	view, reports := s.gather(ctx, asks)
-	current, running := map[id.ID]bool{}, 0 // a node with a new disk may not know the id that it had before
+	members, running := map[id.ID]member.Member{}, 0
 	for _, m := range view.Members {
-		if current[m.ID] = !m.Replaced; m.Alive && m.State != member.Joining {
+		if members[m.ID] = m; m.Alive && m.State != member.Joining {
 			running++
 		}
 	}
 	led := leaders(reports)
 	for _, l := range led {
-		voters := slices.DeleteFunc(slices.Clone(l.Replicas), func(r ReplicaReport) bool { return r.Learner || !current[r.Node] })
+		voters := slices.DeleteFunc(slices.Clone(l.Replicas), func(r ReplicaReport) bool { return r.Learner || s.mayReplace(r, members[r.Node]) })
 		switch own := slices.IndexFunc(voters, func(r ReplicaReport) bool { return r.Node == s.self }); {
 		case l.by == s.self:
-		case own >= 0 && voters[own].Active && voters[own].Lag <= closeBy:
+		case own >= 0 && !l.Estimated && voters[own].Active && voters[own].Lag <= closeBy:
 		case own < 0 && len(voters) >= placement.Copies:
 		default:
 			behind++
@@ -35,4 +36,21 @@ func (s *Rebalancer) Behind(ctx context.Context, asks *member.PeerRequests) (beh
 		return behind + unknown, 0
 	}
 	return behind, unknown
+}
+
+// mayReplace reports whether this node may be meant to take the place of a replica. m is the replica's node, or zero if it is unknown.
+// A node that began empty assumes that of all nodes that were lost before it came, because it may have another name than they had.
+func (s *Rebalancer) mayReplace(r ReplicaReport, m member.Member) bool {
+	return m.Replaced || s.beganEmpty && !(m.Alive && r.Active) && m.Since.Sub(s.began) < s.opts.Limits.Settled
+}
+
+// votes reports whether this node has a vote in any shard.
+func (s *Rebalancer) votes() bool {
+	for shard := range s.opts.Host.Shards() {
+		all, _ := s.opts.Host.Members(shard) // none if the shard is not held
+		if slices.ContainsFunc(all, func(m replica.Member) bool { return m.Node == s.self && !m.Learner }) {
+			return true
+		}
+	}
+	return false
 }

@@ -4,6 +4,7 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
+	"maps"
 	"slices"
 	"sync"
 	"time"
@@ -36,10 +37,10 @@ func (s *Rebalancer) Status(ctx context.Context, asks *member.PeerRequests) Stat
 	return Combine(s.opts.Host.Shards(), view, reports, s.opts.Now())
 }
 
-// While the leadership of a shard is transferred, neither node reports the shard for a moment. If a shard is missing, the nodes
-// are asked again, up to looks times with this interval.
+// While the leadership of a shard is transferred, neither node reports the shard for a moment, and then the new leader only
+// estimates. In both cases the nodes are asked again, up to looks times with this interval.
 const (
-	looks     = 4
+	looks     = 6
 	lookAgain = 150 * time.Millisecond
 )
 
@@ -49,7 +50,7 @@ func (s *Rebalancer) gather(ctx context.Context, asks *member.PeerRequests) (mem
 	defer cancel()
 	view, reports := s.collectReports(ctx, asks)
 	for range looks - 1 {
-		if len(leaders(reports)) == int(s.opts.Host.Shards()) {
+		if len(measured(reports)) == int(s.opts.Host.Shards()) {
 			break
 		}
 		if !backoff.Sleep(ctx, lookAgain) {
@@ -61,13 +62,20 @@ func (s *Rebalancer) gather(ctx context.Context, asks *member.PeerRequests) (mem
 	return view, reports
 }
 
-// fill adds the shards to reports that are contained only in the later reports.
+// measured returns the leaders that know the progress of their replicas.
+func measured(reports []Report) map[uint16]reportedLeader {
+	all := leaders(reports)
+	maps.DeleteFunc(all, func(_ uint16, l reportedLeader) bool { return l.Estimated })
+	return all
+}
+
+// fill adds the shards of later reports that are missing or estimated in reports.
 func fill(reports, later []Report) []Report {
-	known := leaders(reports)
+	known := measured(reports)
 	for _, r := range later {
 		missing := slices.DeleteFunc(slices.Clone(r.Shards), func(l LedShard) bool { _, led := known[l.Shard]; return led })
 		if i := slices.IndexFunc(reports, func(old Report) bool { return old.Node == r.Node }); i >= 0 {
-			reports[i].Shards = append(reports[i].Shards, missing...)
+			reports[i].Shards = append(missing, reports[i].Shards...) // of two claims for one term, the first counts
 		} else {
 			r.Shards = missing
 			reports = append(reports, r)

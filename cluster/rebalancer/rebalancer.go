@@ -32,6 +32,7 @@ type Rebalancer struct {
 	beyond map[uint16]int // shards led by this node that need a newer version, with that version; 0: unknown
 
 	established established
+	beganEmpty  bool // this node had no vote in any shard when it started
 }
 
 // cached is a plan, with the nodes for which it was created. A new plan is created only when the nodes change.
@@ -58,6 +59,7 @@ func New(opts Options) (*Rebalancer, error) {
 		records: records{host: opts.Host, members: opts.Members, newest: opts.Newest},
 	}
 	s.mu.seen.shards = make([]shard, opts.Host.Shards())
+	s.beganEmpty = !s.votes()
 	return s, nil
 }
 

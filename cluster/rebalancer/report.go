@@ -33,6 +33,8 @@ type LedShard struct {
 	Shard    uint16          `json:"shard"`
 	Term     uint64          `json:"term"`
 	Replicas []ReplicaReport `json:"replicas"`
+	// Estimated is true in a leader's first half second, when it does not know yet how far the replicas are behind.
+	Estimated bool `json:"estimated,omitempty"`
 }
 
 // ReplicaReport is one replica of a shard.
@@ -55,7 +57,7 @@ func (s *Rebalancer) Report() Report {
 			r.Held++
 		}
 		if led := (LedShard{Shard: uint16(n), Term: s.opts.Host.Term(uint16(n))}); led.Term != 0 {
-			led.Replicas = s.copies(&seen, uint16(n))
+			led.Replicas, led.Estimated = s.copies(&seen, uint16(n))
 			r.Shards = append(r.Shards, led)
 		}
 	}
@@ -63,7 +65,7 @@ func (s *Rebalancer) Report() Report {
 }
 
 // copies returns a shard's replicas as known to its leader, or, in the first half second, as known from gossip.
-func (s *Rebalancer) copies(seen *observation, shard uint16) (all []ReplicaReport) {
+func (s *Rebalancer) copies(seen *observation, shard uint16) (all []ReplicaReport, estimated bool) {
 	p, looked := s.opts.Host.Progress(shard)
 	for _, c := range p.Replicas {
 		all = append(all, ReplicaReport{c.Node, c.Learner, c.Lag, c.Active})
@@ -73,5 +75,5 @@ func (s *Rebalancer) copies(seen *observation, shard uint16) (all []ReplicaRepor
 			all = append(all, ReplicaReport{Node: node, Active: node == s.self || seen.alive(node)})
 		}
 	}
-	return all
+	return all, !looked
 }
