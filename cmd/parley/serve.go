@@ -6,6 +6,8 @@ import (
 	"fmt"
 	"io"
 	"log/slog"
+	"os"
+	"runtime/debug"
 	"slices"
 	"strings"
 	"time"
@@ -47,6 +49,9 @@ func (c *serveCmd) Run(ctx context.Context, s streams) error {
 	}
 	if environ()["GOGC"] == "" {
 		heap.KeepHeadroom()
+	}
+	if environ()["GOMEMLIMIT"] == "" {
+		debug.SetMemoryLimit(heap.Limit(os.DirFS("/")))
 	}
 	conf := loaded.Config
 	if c.Demo {
