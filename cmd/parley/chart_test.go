@@ -5,6 +5,8 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"net/http"
+	"net/http/httptest"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -32,7 +34,7 @@ func helm(t *testing.T, args ...string) (stdout []byte, err error) {
 	}
 	var stderr bytes.Buffer
 	cmd := exec.CommandContext(t.Context(), program, append(args, "--kube-version", "1.30.0")...)
-	cmd.Stderr = &stderr
+	cmd.Stderr, cmd.Env = &stderr, append(os.Environ(), "KUBECACHEDIR="+t.TempDir())
 	if stdout, err = cmd.Output(); err != nil {
 		err = fmt.Errorf("helm %q: %w\n%s%s", args, err, stdout, &stderr)
 	}
@@ -124,6 +126,8 @@ func TestChartObjects(t *testing.T) {
 		{plain, statefulSet, "spec.selector.matchLabels", selector},
 		{plain, statefulSet, "spec.template.metadata.labels", selector},
 		{plain, statefulSet, podSpec + "enableServiceLinks", "false"},
+		{plain, statefulSet, podSpec + "affinity.podAntiAffinity.preferredDuringSchedulingIgnoredDuringExecution[*].podAffinityTerm.topologyKey",
+			"[kubernetes.io/hostname topology.kubernetes.io/zone]"},
 		{plain, statefulSet, podSpec + "securityContext.runAsNonRoot", "true"},
 		{plain, statefulSet, container + "securityContext.readOnlyRootFilesystem", "true"},
 		{plain, statefulSet, container + "image", "parley:" + strings.TrimSuffix(version, "-dev")},
@@ -184,4 +188,46 @@ func TestChartRefusesWrongValues(t *testing.T) {
 			t.Errorf("%s: %v", value, err)
 		}
 	}
+}
+
+func TestChartRefusesAnUpgradeWhileAPodIsDown(t *testing.T) {
+	t.Parallel()
+	for _, tt := range []struct {
+		status, set string
+		refused     bool
+	}{
+		{`{"readyReplicas":2}`, "image.tag=next", true},
+		{`{"readyReplicas":2}`, "allowUnsafeUpgrade=true", false},
+		{`{"readyReplicas":2}`, "replicas=0", false},
+		{`{"readyReplicas":3}`, "replicas=4", false},
+		{`{}`, "image.tag=next", false},
+	} {
+		_, err := helm(t, "template", "parley", chart, "--namespace", "support", "--is-upgrade", "--dry-run=server", "--set", tt.set,
+			"--set", "podDisruptionBudget.enabled=false", "--disable-openapi-validation", "--kubeconfig", serveStatefulSet(t, tt.status))
+		if (err != nil) != tt.refused || err != nil && !strings.Contains(err.Error(), "only 2 of 3 pods are ready") {
+			t.Errorf("%s with %s: %v", tt.status, tt.set, err)
+		}
+	}
+}
+
+// serveStatefulSet returns the kubeconfig of a mock API server that has a StatefulSet of three pods.
+func serveStatefulSet(t *testing.T, status string) string {
+	mux := http.NewServeMux()
+	for path, body := range map[string]string{
+		"/version":      `{"gitVersion":"v1.30.0","major":"1","minor":"30"}`,
+		"/api":          `{"versions":["v1"]}`,
+		"/api/v1":       `{"resources":[{"name":"services","kind":"Service"},{"name":"configmaps","kind":"ConfigMap"}]}`,
+		"/apis":         `{"groups":[{"name":"apps","versions":[{"groupVersion":"apps/v1","version":"v1"}]}]}`,
+		"/apis/apps/v1": `{"resources":[{"name":"statefulsets","kind":"StatefulSet","namespaced":true}]}`,
+
+		"/apis/apps/v1/namespaces/support/statefulsets/parley": `{"apiVersion":"apps/v1","kind":"StatefulSet","spec":{"replicas":3},"status":` + status + `}`,
+	} {
+		mux.HandleFunc(path, func(w http.ResponseWriter, _ *http.Request) {
+			w.Header().Set("Content-Type", "application/json")
+			_, _ = io.WriteString(w, body)
+		})
+	}
+	server := httptest.NewServer(mux)
+	t.Cleanup(server.Close)
+	return configFile(t, fmt.Sprintf("current-context: c\ncontexts: [{name: c, context: {cluster: c}}]\nclusters: [{name: c, cluster: {server: %q}}]", server.URL))
 }

@@ -35,7 +35,7 @@ func TestChartPodWaits(t *testing.T) {
 // startAlone starts the last pod without the others, checks its probes, and stops it.
 func startAlone(k *kubelet) {
 	k.start(2)
-	k.await("parley-2 is alive", func() bool { return k.probe(2, k.spec.StartupProbe) == 200 })
+	eventually(k.t, "parley-2 is alive", func() bool { return k.probe(2, k.spec.StartupProbe) == 200 })
 	if live, ready := k.probe(2, k.spec.LivenessProbe), k.probe(2, k.spec.ReadinessProbe); live != 200 || ready != 503 {
 		k.t.Errorf("the probes of a pod that waits answer %d and %d", live, ready)
 	}
@@ -70,7 +70,7 @@ func TestChartPods(t *testing.T) {
 	volume := filepath.Join(k.dir, "parley-0", "data")
 	do(t, os.RemoveAll(volume))
 	k.start(0)
-	k.await("parley-0 waits for the others", func() bool {
+	eventually(k.t, "parley-0 waits for the others", func() bool {
 		log, _ := os.ReadFile(k.pods[0].log)
 		return strings.Contains(string(log), "waits for its cluster")
 	})
@@ -270,25 +270,14 @@ func (k *kubelet) get(i int, port, path string) int {
 
 func (k *kubelet) probe(i int, p probeSpec) int { return k.get(i, p.Get.Port, p.Get.Path) }
 
-func (k *kubelet) await(what string, is func() bool) {
-	k.t.Helper()
-	tick := time.NewTicker(250 * time.Millisecond)
-	defer tick.Stop()
-	for late := time.Now().Add(settleWithin); !is(); <-tick.C {
-		if time.Now().After(late) {
-			k.t.Fatalf("it does not happen that %s", what)
-		}
-	}
-}
-
 // awaitCluster waits until all pods are ready and one of them can be lost. It returns the ids of the nodes by their names.
 func (k *kubelet) awaitCluster() map[string]string {
 	k.t.Helper()
 	for i := range k.pods {
-		k.await(fmt.Sprintf("parley-%d is ready", i), func() bool { return k.probe(i, k.spec.ReadinessProbe) == 200 })
+		eventually(k.t, fmt.Sprintf("parley-%d is ready", i), func() bool { return k.probe(i, k.spec.ReadinessProbe) == 200 })
 	}
 	nodes := map[string]string{}
-	k.await("a node can be lost", func() bool {
+	eventually(k.t, "a node can be lost", func() bool {
 		var status rebalancer.Status
 		do(k.t, json.Unmarshal([]byte(k.exec(0, "cluster", "status", "--json", "--ops", k.address(0, "ops"))), &status))
 		clear(nodes)

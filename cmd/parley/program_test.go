@@ -9,6 +9,7 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+	"time"
 
 	"parley/internal/testlevel"
 )
@@ -69,4 +70,21 @@ func runProgram(t *testing.T, path string, args ...string) []byte {
 	}
 	do(t, err)
 	return out
+}
+
+// configFile returns the name of a new file with this text.
+func configFile(t *testing.T, text string) string {
+	name := filepath.Join(t.TempDir(), "config.yaml")
+	do(t, os.WriteFile(name, []byte(text), 0o600))
+	return name
+}
+
+// eventually waits for a condition, which it checks four times a second.
+func eventually(t *testing.T, what string, is func() bool) {
+	t.Helper()
+	for tick, late := time.Tick(250*time.Millisecond), time.Now().Add(settleWithin); !is(); <-tick {
+		if time.Now().After(late) {
+			t.Fatalf("it does not happen that %s", what)
+		}
+	}
 }

@@ -83,6 +83,9 @@ metrics:
 podDisruptionBudget:
   enabled: true
 
+# Lets helm upgrade begin while some pods are not ready.
+allowUnsafeUpgrade: false
+
 podAnnotations: {}
 podLabels: {}
 serviceAccountName: ""
@@ -90,7 +93,7 @@ priorityClassName: ""
 nodeSelector: {}
 tolerations: []
 topologySpreadConstraints: []
-affinity: {} # empty: the pods prefer different machines
+affinity: {} # empty: the pods prefer different machines and zones
 
 podSecurityContext:
   runAsNonRoot: true

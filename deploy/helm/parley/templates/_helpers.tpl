@@ -45,3 +45,15 @@ http://localhost:8080
 {{- define "parley.metrics" -}}
 {{- if or .Values.metrics.enabled .Values.metrics.serviceMonitor.enabled }}true{{ end -}}
 {{- end -}}
+
+{{/* With the policy Parallel, a rollout stops the last pod although another one is down. If none is ready, it can do no harm. */}}
+{{- define "parley.checkUpgrade" -}}
+{{- if and .Release.IsUpgrade .Values.replicas (not .Values.allowUnsafeUpgrade) -}}
+{{- $running := lookup "apps/v1" "StatefulSet" .Release.Namespace (include "parley.name" .) -}}
+{{- $all := dig "spec" "replicas" 0 $running | int -}}
+{{- $ready := dig "status" "readyReplicas" 0 $running | int -}}
+{{- if and (gt $ready 0) (lt $ready $all) -}}
+{{- fail (printf "only %d of %d pods are ready, so restarting another one can stop the centre. Wait for them, or add --set allowUnsafeUpgrade=true if this upgrade repairs them" $ready $all) -}}
+{{- end -}}
+{{- end -}}
+{{- end -}}

@@ -1,3 +1,4 @@
+{{- include "parley.checkUpgrade" . -}}
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
@@ -32,11 +33,13 @@ spec:
       affinity:
         podAntiAffinity:
           preferredDuringSchedulingIgnoredDuringExecution:
+            {{- range list "kubernetes.io/hostname" "topology.kubernetes.io/zone" }}
             - weight: 100
               podAffinityTerm:
-                topologyKey: kubernetes.io/hostname
+                topologyKey: {{ . }}
                 labelSelector:
-                  matchLabels: {{- include "parley.selector" . | nindent 20 }}
+                  matchLabels: {{- include "parley.selector" $ | nindent 20 }}
+            {{- end }}
       {{- end }}
       containers:
         - name: parley
