@@ -117,7 +117,12 @@ func (a *actor) propose(o *op, e *ent, epoch, version uint64, answer func(bool))
 	f := &flight{op: o, node: n, life: n.life}
 	err := n.host.Propose(journal.Proposal{Batch: b, Done: func(r journal.Result) { a.ended(f, e, r, answer) }})
 	if err != nil {
-		if !errors.Is(err, journal.ErrNotLeader) {
+		switch {
+		case errors.Is(err, journal.ErrDiskFull) && w.now.Before(n.fullUntil.Add(time.Second)): // the store measures once a second
+			w.saw("full disk")
+		case errors.Is(err, journal.ErrBusy) && n.host.budget.shardBatches == 1:
+			w.saw("overload")
+		case !errors.Is(err, journal.ErrNotLeader):
 			w.bad("propose at node %d: %v", n.n, err)
 		}
 		o.refused = o.rogue

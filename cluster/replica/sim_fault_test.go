@@ -53,6 +53,9 @@ func planOf(seed uint64) plan {
 		p.lull, p.length, p.every = 10*time.Second, 20*time.Second, between(r, time.Second, 3*time.Second)
 		p.loss, p.late, p.voterCrash, p.faults = p.loss/2, p.late/2, 2, append([]fault{freezeOne, freezeOne, powerLoss}, allFaults...)
 	}
+	if seed%8 == 0 {
+		p.faults = append([]fault{slowDisk, slowCPU, fullDisk, overload}, p.faults...)
+	}
 	return p
 }
 
@@ -143,6 +146,26 @@ func freezeOne(w *world, r *rand.Rand) {
 			w.saw("quiet leader frozen")
 		}
 		n.freeze(between(r, 20*time.Millisecond, simPause))
+	}
+}
+
+// soon draws the end of a fault.
+func (w *world) soon(r *rand.Rand) time.Time {
+	return w.now.Add(between(r, 200*time.Millisecond, simPause))
+}
+
+func slowDisk(w *world, r *rand.Rand) { w.nodes[r.IntN(len(w.nodes))].slowDiskUntil = w.soon(r) }
+
+func slowCPU(w *world, r *rand.Rand) { w.nodes[r.IntN(len(w.nodes))].slowCPUUntil = w.soon(r) }
+
+func fullDisk(w *world, r *rand.Rand) { w.nodes[r.IntN(len(w.nodes))].fullUntil = w.soon(r) }
+
+// overload uses up the budget of a node's proposals for a while.
+func overload(w *world, r *rand.Rand) {
+	if n := w.pick(r); n != nil {
+		b := &n.host.budget
+		b.shardBatches = 1
+		w.at(w.soon(r).Sub(w.now), func() { b.shardBatches = n.host.opts.ShardBatches })
 	}
 }
 

@@ -30,11 +30,14 @@ type node struct {
 	actors  map[uint16]*actor
 	lastEnd map[uint16]uint64  // index of the last end told, by shard
 	starved map[[2]uint64]bool // (shard, term) of which an Unknown was told
+
+	slowDiskUntil, slowCPUUntil, fullUntil time.Time
 }
 
 // step is one of the host's step functions and whether it is planned.
 type step struct {
 	planned bool
+	syncs   bool
 	waiting func() bool
 	delay   func() time.Duration
 	do      func()
@@ -43,10 +46,17 @@ type step struct {
 const simDir = "/parley"
 
 func (n *node) storeOptions() journal.Options {
-	return journal.Options{Dir: simDir, FS: n.disk, Now: func() time.Time { return n.w.now }, ReserveBytes: -1,
+	return journal.Options{Dir: simDir, FS: n.disk, Now: func() time.Time { return n.w.now }, ReserveBytes: 1, FreeBytes: n.freeBytes,
 		Rand:          rand.NewChaCha8([32]byte{byte(n.n), byte(n.life), byte(n.w.seed), byte(n.w.seed >> 8)}),
 		MemTableBytes: 4 << 20, CacheBytes: 256 << 10, NoCompactions: true, Faults: n.w.plan.store,
 		Fatal: func(err error) { panic(fmt.Errorf("node %d ends: %w", n.n, err)) }}
+}
+
+func (n *node) freeBytes() (int64, error) {
+	if n.w.now.Before(n.fullUntil) {
+		return 0, nil
+	}
+	return 1 << 40, nil
 }
 
 // start runs the node on its disk.
@@ -115,6 +125,7 @@ func (n *node) steps() {
 		add(func() bool { return a.waiting() > 0 }, 0, time.Millisecond, a.run)
 	}
 	add(func() bool { return h.writer.waiting() > 0 }, 100*time.Microsecond, 3*time.Millisecond, n.write)
+	n.pumped[len(n.pumped)-1].syncs = true
 	add(func() bool { return h.maintenance.waiting() > 0 }, 0, 30*time.Millisecond, func() {
 		n.midway(n.w.plan.choreCrash, 12)
 		todo, _ := h.maintenance.take()
@@ -178,7 +189,16 @@ func (n *node) pump() {
 func (n *node) planStep(s *step) {
 	s.planned = true
 	life := n.life
-	n.w.at(s.delay(), func() { n.alive(life, func() { n.perform(s) }) })
+	delay := s.delay()
+	if s.syncs && n.w.now.Before(n.slowDiskUntil) {
+		n.w.saw("slow disk")
+		delay += between(n.w.dice.step, 50*time.Millisecond, 800*time.Millisecond)
+	}
+	if n.w.now.Before(n.slowCPUUntil) {
+		n.w.saw("slow CPU")
+		delay += between(n.w.dice.step, 0, 200*time.Millisecond)
+	}
+	n.w.at(delay, func() { n.alive(life, func() { n.perform(s) }) })
 }
 
 func (n *node) perform(s *step) {

@@ -5,6 +5,7 @@ import (
 	"encoding/binary"
 	"fmt"
 	"math/rand/v2"
+	"sync/atomic"
 	"time"
 
 	"parley/actors"
@@ -87,6 +88,7 @@ type customer struct {
 	at       int
 	where    id.Ref // the conversation
 	recorder *recorder
+	sent     atomic.Int64 // acknowledged lines
 }
 
 func newCustomer(s *loadRound, n int) *customer {
@@ -109,6 +111,7 @@ func (c *customer) talk() {
 			c.T.Errorf("%s refused: %v", text, a.Refusal)
 		}
 		c.acked(c.where, text)
+		c.sent.Add(1)
 		pass(time.Duration(c.dice.IntN(3000)) * time.Millisecond)
 	}
 }

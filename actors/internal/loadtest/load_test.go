@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"runtime"
+	"slices"
 	"sync"
 	"testing"
 	"time"
@@ -68,7 +69,7 @@ func TestStorm(t *testing.T) {
 		}
 	}
 	t.Log(seen)
-	for _, kind := range faultNames {
+	for _, kind := range slices.Concat(faultNames, degradations, []string{"refused as busy"}) {
 		if *roundsFlag >= 10 && seen[kind] == 0 {
 			t.Errorf("never happened: %s", kind)
 		}
@@ -113,7 +114,11 @@ func (s *loadRound) play() {
 		case <-s.done:
 			over = true
 		case <-time.After(time.Duration(200+s.dice.IntN(1500)) * time.Millisecond):
-			s.fault()
+			if s.dice.IntN(4) == 0 {
+				s.degrade()
+			} else {
+				s.fault()
+			}
 		}
 	}
 	s.Settle()

@@ -22,6 +22,37 @@ func (c *Cluster) CutOff(n *Node, d time.Duration) {
 	}
 }
 
+// SlowDisk delays each write of the node's log for a while.
+func (n *Node) SlowDisk(delay, d time.Duration) {
+	n.writeDelay.Store(int64(delay))
+	time.Sleep(d)
+	n.writeDelay.Store(0)
+}
+
+// FillDisk leaves the node less free space than its reserve for a while.
+func (n *Node) FillDisk(d time.Duration) {
+	n.diskFull.Store(true)
+	time.Sleep(d)
+	n.diskFull.Store(false)
+}
+
+func (n *Node) freeBytes() (int64, error) {
+	if n.diskFull.Load() {
+		return 0, nil
+	}
+	return 1 << 40, nil
+}
+
+// Starve makes the node look to the others as if it were stopped for four fifths of each period, for a while.
+func (n *Node) Starve(period, d time.Duration) {
+	for range d / period {
+		n.Net.Freeze(n.ID)
+		time.Sleep(period * 4 / 5)
+		n.Net.Thaw(n.ID)
+		time.Sleep(period / 5)
+	}
+}
+
 // HandOver transfers a shard to a random node, unless it has no leader.
 func (c *Cluster) HandOver(shard uint16, dice *rand.Rand) {
 	if l := c.Leader(shard); l != nil {
@@ -32,7 +63,7 @@ func (c *Cluster) HandOver(shard uint16, dice *rand.Rand) {
 // Again reports whether a client repeats a command with the same key after an error.
 func Again(err error) bool {
 	switch err {
-	case actors.ErrBusy, actors.ErrNotHere, actors.ErrUnknown, actors.ErrStopped:
+	case actors.ErrBusy, actors.ErrNotHere, actors.ErrUnknown, actors.ErrStopped, actors.ErrDiskFull:
 		return true
 	}
 	return false

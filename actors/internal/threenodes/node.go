@@ -3,6 +3,7 @@ package threenodes
 import (
 	"io"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/cockroachdb/pebble/v2/vfs"
@@ -42,6 +43,8 @@ type Node struct {
 	starts         uint64
 	members        *members // nil without Options.Placed
 	stopRebalancer func()
+	writeDelay     atomic.Int64 // a time.Duration
+	diskFull       atomic.Bool
 	mu             struct {
 		sync.Mutex
 		open     map[uint16]uint64 // terms by shard
@@ -77,6 +80,8 @@ func (n *Node) Start() {
 	// Each sync of a disk that can crash copies the whole log of the memtable, which is slow under the race detector.
 	jo.MemTableBytes = testlevel.RaceSize(128<<10, jo.MemTableBytes)
 	jo.Now, jo.Rand = time.Now, random
+	jo.ReserveBytes, jo.FreeBytes = 1, n.freeBytes
+	jo.Faults.BeforeCommit = func() { time.Sleep(time.Duration(n.writeDelay.Load())) }
 	if n.wiped {
 		h := n.runs().Host
 		jo.Cluster, jo.Key, n.wiped = h.ClusterID(), h.ClusterKey(), false
