@@ -1,24 +1,57 @@
 package node
 
-import "parley/cluster/member"
+import (
+	"sync"
 
-// drain makes this node hand over its shards and clients, or take part again.
+	"parley/cluster/health"
+	"parley/cluster/member"
+)
+
+// drainState has the reasons for which a node hands over its shards and clients.
+type drainState struct {
+	sync.Mutex
+	ordered bool // by an operator
+	health  health.State
+}
+
+// refusal returns why the node with this name serves no clients, or the empty string if it does.
+func (d *drainState) refusal(name string) string {
+	switch {
+	case d.ordered:
+		return "the node is drained; parley cluster drain --undo " + name + " ends this"
+	case d.health.Eviction == health.LeadershipAndClients:
+		return "the node is degraded: " + d.health.Describe()
+	}
+	return ""
+}
+
+// drain makes this node hand over its shards and clients, or take part again. That also ends the calm period after a fault.
 func (n *Node) drain(on bool) error {
+	if !on {
+		n.peers.health.Reset()
+	}
+	return n.changeDrain(func(d *drainState) { d.ordered = on })
+}
+
+// changeDrain applies a change to readiness, the gateway and the gossip. After an error the other nodes learn of it later.
+func (n *Node) changeDrain(change func(*drainState)) error {
+	d, name := &n.peers.drain, n.peers.keys.Identity.Name()
+	d.Lock()
+	defer d.Unlock()
+	before := d.refusal(name)
+	change(d)
+	refusal := d.refusal(name)
+	n.checks.Drain(refusal)
+	if refusal == "" {
+		n.gateway.Resume()
+	} else if before == "" {
+		n.gateway.Drain()
+	}
 	state := member.Serving
-	if on {
+	if d.ordered || d.health.Eviction != health.None {
 		state = member.Draining
 	}
-	if err := n.peers.members.Load().Set(func(i *member.Info) { i.State = state }); err != nil {
-		return err
-	}
-	if !on {
-		n.checks.Drain("")
-		n.gateway.Resume()
-		return nil
-	}
-	n.checks.Drain("the node is drained; parley cluster drain --undo " + n.peers.keys.Identity.Name() + " ends this")
-	n.gateway.Drain()
-	return nil
+	return n.peers.members.Load().Set(func(i *member.Info) { i.State, i.Health = state, d.health.Health })
 }
 
 // otherGateways returns the public URLs of the other nodes that clients may connect to; nil for a node that is alone.

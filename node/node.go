@@ -163,6 +163,9 @@ func (n *Node) start(ctx context.Context, registry *prometheus.Registry, m *disc
 	n.assistants.Start(n.gateway.Service().Integrations)
 	n.registerBackupMetrics(registry)
 	n.starting("it prepares to serve clients")
+	if n.peers != nil {
+		n.watchHealth(registry)
+	}
 	n.startAdmin(registry)
 	if err := n.pauseRestored(ctx, restored); err != nil {
 		return errors.Join(fmt.Errorf("pause the restored centre: %w", err), n.Stop())
@@ -395,6 +398,9 @@ func (n *Node) Replicas() *replica.Host { return n.replicas }
 // Stop reports that the node is not ready, transfers the leadership of its shards, tells clients when to reconnect, refuses
 // new commands, waits for those under way, and closes the log last, so that everything acknowledged is on disk.
 func (n *Node) Stop() error {
+	if n.peers != nil {
+		n.peers.stopHealth() // a recovery must not undo the next steps
+	}
 	n.checks.Drain("the node is stopping")
 	n.stopBackups()
 	n.admin.Close()

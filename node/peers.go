@@ -14,6 +14,7 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 
 	"parley/actors/calls"
+	"parley/cluster/health"
 	"parley/cluster/link"
 	"parley/cluster/member"
 	"parley/cluster/placement"
@@ -41,6 +42,9 @@ type peers struct {
 	members    atomic.Pointer[member.Cluster] // nil before it has joined the gossip
 	requests   *member.PeerRequests
 	rebalancer *rebalancer.Rebalancer
+	health     *health.Monitor
+	stopHealth func()
+	drain      drainState
 	stop       []context.CancelFunc
 }
 

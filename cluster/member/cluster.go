@@ -256,7 +256,7 @@ func (c *Cluster) Addr() string { return c.list.LocalNode().Address() }
 // Admit accepts or refuses a node that connects; see link.Options.Admit.
 func (c *Cluster) Admit(node id.ID, name string) error { return c.register.admit(node, name) }
 
-// Set changes what this node reports about itself: State, Skewed, Birth and Client. It waits for a short time until the change
+// Set changes what this node reports about itself: State, Health, Skewed, Birth and Client. It waits for a short time until the change
 // was sent.
 func (c *Cluster) Set(change func(*Info)) error {
 	if _, err := c.register.set(change).encode(); err != nil {

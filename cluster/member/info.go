@@ -19,7 +19,7 @@ type State uint8
 const (
 	Joining  State = iota // has no store yet and receives no requests
 	Serving               // holds and leads shards
-	Draining              // will soon be stopped and leads no shards
+	Draining              // leads no shards, because it will soon be stopped or is degraded
 	Leaving               // leaves permanently, and neither leads nor holds shards
 )
 
@@ -58,6 +58,7 @@ type Info struct {
 	Version int
 	// Recovered is the number of times that its cluster was recovered from one node. Nodes with a lower number are refused.
 	Recovered uint64
+	Health
 }
 
 // meta is the encoded form of Info. Unknown fields are ignored, so a newer node may send additional ones.
@@ -74,12 +75,13 @@ type meta struct {
 
 	Version   int    `json:"v,omitempty"`
 	Recovered uint64 `json:"e,omitempty"`
+	Health
 }
 
 var errMeta = errors.New("member: the description of the node cannot be read")
 
 func (i Info) encode() ([]byte, error) {
-	b, err := json.Marshal(meta{i.ID.String(), i.Link, i.Client, i.Oldest, i.Newest, i.Run, i.Birth, i.State, i.Skewed, i.Version, i.Recovered})
+	b, err := json.Marshal(meta{i.ID.String(), i.Link, i.Client, i.Oldest, i.Newest, i.Run, i.Birth, i.State, i.Skewed, i.Version, i.Recovered, i.Health})
 	if err == nil && len(b) > maxMeta {
 		err = fmt.Errorf("member: the addresses %s and %s are together longer than %d bytes", i.Link, i.Client, maxMeta)
 	}
@@ -96,7 +98,7 @@ func decode(name string, b []byte) (Info, error) {
 	if err != nil || node.IsZero() {
 		return Info{}, fmt.Errorf("%s: %w", name, errMeta)
 	}
-	return Info{node, name, m.Link, m.Client, m.Oldest, m.Newest, m.Run, m.Birth, m.State, m.Skewed, m.Version, m.Recovered}, nil
+	return Info{node, name, m.Link, m.Client, m.Oldest, m.Newest, m.Run, m.Birth, m.State, m.Skewed, m.Version, m.Recovered, m.Health}, nil
 }
 
 // Member is a node as known to this node.

@@ -21,7 +21,7 @@ type Status struct {
 	Led    int            `json:"led"`              // shards whose leader has answered
 	Moves  []MoveStatus   `json:"moves,omitempty"`  // sorted by shard
 	Fewer  []ReplicaCount `json:"fewer,omitempty"`  // number of shards that have too few up-to-date replicas, by the number of these replicas
-	Safe   bool           `json:"safe"`             // any single node can fail without a shard becoming unavailable
+	Safe   bool           `json:"safe"`             // any single node can fail without a shard becoming unavailable or depending on a degraded node
 	Stands []string       `json:"stands,omitempty"` // reasons why this is not the case, as sentences
 
 	Version int            `json:"version"`           // cluster version, which determines the newest kinds of events that may be written
@@ -53,6 +53,7 @@ type NodeStatus struct {
 	Lag     uint64 `json:"lag"`              // entries that its replica that is furthest behind is missing
 	Skewed  bool   `json:"skewed,omitempty"` // its clock differs from the others
 	Silent  bool   `json:"silent,omitempty"` // alive, but has not answered the request for this status
+	member.Health
 
 	Newest  int    `json:"newest"`            // newest cluster version that it supports; 0: unknown
 	Release string `json:"release,omitempty"` // its release of parley
@@ -122,11 +123,12 @@ type statusBuilder struct {
 	at      map[id.ID]int  // positions in s.Nodes
 	keeping map[int]int    // number of shards by the number of their up-to-date replicas
 	weak    map[string]int // number of shards that become unavailable if the node with this name fails
+	exposed map[string]int // number of shards that need a degraded node in that case
 	detours map[pair][]id.ID
 }
 
 func (b *statusBuilder) nodes(view member.View, reports []Report, now time.Time) {
-	b.keeping, b.weak = map[int]int{}, map[string]int{}
+	b.keeping, b.weak, b.exposed = map[int]int{}, map[string]int{}, map[string]int{}
 	for _, m := range view.Members {
 		n := NodeStatus{
 			ID: m.ID, Node: m.ID.String(), Name: m.Name, State: m.State.String(), Seconds: int(now.Sub(m.Since) / time.Second),
@@ -139,6 +141,7 @@ func (b *statusBuilder) nodes(view member.View, reports []Report, now time.Time)
 		case !m.Alive:
 			n.State = "gone"
 		default:
+			n.Health = m.Health
 			n.Silent = m.State != member.Joining && !slices.ContainsFunc(reports, func(r Report) bool { return r.Node == m.ID })
 		}
 		b.at[m.ID], b.names[m.ID] = len(b.s.Nodes), m.Name
@@ -179,6 +182,8 @@ func (b *statusBuilder) shard(l reportedLeader) {
 	for _, node := range keep {
 		if !b.stays(keep, node, voters) {
 			b.weak[b.names[node]]++
+		} else if !b.stays(b.healthy(keep), node, voters) {
+			b.exposed[b.names[node]]++
 		}
 	}
 }
@@ -217,6 +222,9 @@ func (b *statusBuilder) done() Status {
 		if shards := b.weak[n.Name]; shards > 0 {
 			s.Stands = append(s.Stands, fmt.Sprintf("%d shards would stop without %s", shards, n.Name))
 		}
+		if shards := b.exposed[n.Name]; shards > 0 {
+			s.Stands = append(s.Stands, fmt.Sprintf("%d shards would depend on a degraded node without %s", shards, n.Name))
+		}
 		if n.Silent {
 			s.Stands = append(s.Stands, n.Name+" did not answer, so it is not known which shards it leads")
 		}
@@ -239,6 +247,9 @@ func (s *Status) Text(w io.Writer) error {
 	var skewed []string
 	for _, n := range s.Nodes {
 		state := n.State
+		if n.Degraded != "" {
+			state += ", " + n.Describe()
+		}
 		if n.Skewed {
 			state += ", clock off"
 			skewed = append(skewed, n.Name)
@@ -265,6 +276,7 @@ func (s *Status) Text(w io.Writer) error {
 	}
 	s.textVersion(w)
 	s.textDetours(w)
+	s.textHealth(w)
 	if len(skewed) > 0 {
 		fmt.Fprintf(w, "clock off: %s. Synchronise these clocks with NTP; /readyz?verbose of the node shows the difference\n", strings.Join(skewed, ", "))
 	}

@@ -152,3 +152,35 @@ func TestDetoursOfOthers(t *testing.T) {
 		}
 	})
 }
+
+func TestStatusOfADegradedNode(t *testing.T) {
+	for _, tt := range []struct {
+		name   string
+		health member.Health
+		want   string
+	}{
+		{"full", member.Health{Degraded: member.DiskFull}, `b is degraded: disk full. Free space on its disk, or enlarge it
+the cluster cannot lose a node now: 1 shards would depend on a degraded node without a
+the cluster cannot lose a node now: 1 shards would depend on a degraded node without d
+`},
+		{"recovering", member.Health{Degraded: member.CPUStarved, Recovering: true},
+			`b is recovering (CPU starved). It returns after a calm period, or at once with parley cluster drain --undo b
+the cluster can lose any one node now
+`},
+	} {
+		t.Run(tt.name, func(t *testing.T) {
+			view := three()
+			view.Members[1].Health, view.Members[2].Health = tt.health, tt.health // c is gone, so its report is outdated
+			good := func(n byte) rebalancer.ReplicaReport { return rebalancer.ReplicaReport{Node: nodeID(n), Active: true} }
+			led := []rebalancer.LedShard{reportedLeader(0, 1, good(1), good(2), good(4))}
+			s := rebalancer.Combine(1, view, []rebalancer.Report{{Node: nodeID(1), Shards: led}, {Node: nodeID(2)}, {Node: nodeID(4)}}, statusNow)
+			var text strings.Builder
+			if err := s.Text(&text); err != nil {
+				t.Fatal(err)
+			}
+			if got := text.String(); !strings.HasSuffix(got, tt.want) || !strings.Contains(got, "draining, "+tt.health.Describe()) {
+				t.Errorf("got\n%s\nwant at its end\n%s", got, tt.want)
+			}
+		})
+	}
+}

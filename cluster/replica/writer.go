@@ -23,6 +23,7 @@ type writer struct {
 	h *Host
 	jobList[logJob]
 	writes []journal.LogWrite // reused between rounds
+	times  writeTimes
 }
 
 // run writes the jobs that wait.
@@ -55,10 +56,12 @@ func (w *writer) round(jobs []logJob) {
 	}
 	w.cuts(jobs)
 	began := w.h.opts.Now()
+	w.times.begin(began)
 	if err := w.h.Store.Write(w.writes, sync); err != nil {
 		w.h.fatal(err)
 		return
 	}
+	w.times.end(w.h.opts.Now())
 	if w.h.failed() {
 		return
 	}

@@ -1,0 +1,307 @@
+package health_test
+
+import (
+	"context"
+	"fmt"
+	"log/slog"
+	"strings"
+	"sync"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"github.com/prometheus/client_golang/prometheus"
+
+	"parley/cluster/health"
+	"parley/cluster/member"
+)
+
+const ms = time.Millisecond
+
+// machine is the condition of a node. The zero value is healthy and writes all the time.
+type machine struct {
+	stopped, period time.Duration // the process is stopped at the start of each period
+	write           time.Duration
+	full, busy      bool
+	idle, dead      bool
+	old             bool // it reports no delays
+}
+
+var (
+	starved  = machine{stopped: 400 * ms, period: 500 * ms, write: 400 * ms}
+	slowDisk = machine{write: 60 * ms}
+	fullDisk = machine{full: true}
+)
+
+// cluster is monitors in a bubble, with gossip that takes half a second.
+type cluster struct {
+	t     *testing.T
+	mu    sync.Mutex // guards the fields of the nodes
+	nodes []*node
+}
+
+type node struct {
+	*cluster
+	machine
+	name            string
+	since           time.Time // of the machine's condition
+	monitor         *health.Monitor
+	metrics         *prometheus.Registry
+	state, gossiped health.State
+	evictions       int
+	woke            []time.Time
+}
+
+func run(t *testing.T, nodes int, test func(*cluster)) {
+	synctest.Test(t, func(t *testing.T) {
+		c := &cluster{t: t}
+		for i := range nodes {
+			n := &node{cluster: c, name: string(rune('a' + i)), metrics: prometheus.NewRegistry()}
+			n.monitor = health.New(health.Options{
+				Name: n.name, Disk: n, CPUTime: n.cpuTime, View: c.view, AskOthers: n.askOthers, Apply: n.apply,
+				Now: n.now, Logger: slog.New(slog.DiscardHandler), Registerer: n.metrics,
+			})
+			c.nodes = append(c.nodes, n)
+		}
+		var running sync.WaitGroup
+		t.Cleanup(running.Wait)
+		for _, n := range c.nodes {
+			running.Go(func() { n.monitor.Run(t.Context()) })
+		}
+		time.Sleep(10*time.Second + time.Microsecond) // the test never acts at the same moment as a monitor
+		test(c)
+	})
+}
+
+func (n *node) snapshot() node {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	return *n
+}
+
+// now returns when the process runs.
+func (n *node) now() time.Time {
+	if s := n.snapshot(); s.period > 0 {
+		time.Sleep(s.stopped - time.Since(s.since)%s.period)
+	}
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	if n.idle {
+		n.woke = append(n.woke, time.Now())
+	}
+	return time.Now()
+}
+
+func (n *node) cpuTime() time.Duration {
+	if s := n.snapshot(); s.busy {
+		return time.Since(s.since)
+	}
+	return 0
+}
+
+func (n *node) DiskFull() bool { return n.snapshot().full }
+
+func (n *node) TakeWriteTime() (time.Duration, bool) {
+	s := n.snapshot()
+	return s.write + ms, !s.idle
+}
+
+func (n *node) askOthers(context.Context) (all []health.Delays) {
+	for _, other := range n.nodes {
+		if s := other.snapshot(); other != n && !s.dead && !s.old {
+			all = append(all, other.monitor.Delays())
+		}
+	}
+	return all
+}
+
+func (n *node) apply(s health.State) {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	if n.state.Eviction == health.None && s.Eviction != health.None {
+		n.evictions++
+	}
+	n.state = s
+	time.AfterFunc(500*ms, func() {
+		n.mu.Lock()
+		defer n.mu.Unlock()
+		n.gossiped = s
+	})
+}
+
+func (c *cluster) view() (v member.View, _ <-chan struct{}) {
+	for _, n := range c.nodes {
+		s := n.snapshot()
+		m := member.Member{Info: member.Info{Name: s.name, State: member.Serving, Health: s.gossiped.Health}, Alive: !s.dead}
+		if s.gossiped.Eviction != health.None {
+			m.State = member.Draining
+		}
+		v.Members = append(v.Members, m)
+	}
+	return v, nil
+}
+
+// pass lets time pass while the first nodes have these conditions, and the others are healthy.
+func (c *cluster) pass(d time.Duration, machines ...machine) {
+	c.mu.Lock()
+	for i, n := range c.nodes {
+		if n.machine, n.since = (machine{}), time.Now().Truncate(ms); i < len(machines) {
+			n.machine = machines[i]
+		}
+	}
+	c.mu.Unlock()
+	time.Sleep(d)
+}
+
+// want checks the nodes that are not healthy, and what they give up.
+func (c *cluster) want(want string) {
+	c.t.Helper()
+	var all []string
+	for _, n := range c.nodes {
+		if s := n.snapshot().state; s != (health.State{}) {
+			all = append(all, fmt.Sprintf("%s %s: %s", n.name, s.Describe(), s.Eviction))
+		}
+	}
+	if got := strings.Join(all, "; "); got != want {
+		c.t.Errorf("got %q, want %q", got, want)
+	}
+}
+
+func (c *cluster) evicted() (times int) {
+	for _, n := range c.nodes {
+		times += n.snapshot().evictions
+	}
+	return times
+}
+
+func TestFaults(t *testing.T) {
+	const aStarved = "a CPU starved: leadership and clients"
+	for _, tt := range []struct {
+		name     string
+		machines []machine
+		want     string
+	}{
+		{"full disk", []machine{fullDisk, {}, {}}, "a disk full: leadership and clients"},
+		{"slow disk", []machine{slowDisk, {}, {}}, "a disk slow: leadership and clients"},
+		{"slow disk of a busy node", []machine{{write: time.Second, busy: true}, {}, {}}, "a disk slow: leadership and clients"},
+		{"stopped four fifths of the time", []machine{starved, {}, {}}, aStarved},
+		{"in short periods", []machine{{stopped: 80 * ms, period: 100 * ms}, {}, {}}, aStarved},
+		{"in long periods", []machine{{stopped: 2400 * ms, period: 3000 * ms}, {}, {}}, aStarved},
+		{"while idle", []machine{{stopped: 200 * ms, period: 250 * ms, idle: true}, {}, {}}, aStarved},
+		{"busy", []machine{{stopped: 400 * ms, period: 500 * ms, busy: true}, {}, {}}, ""},
+		{"one pause", []machine{{stopped: 11 * time.Second, period: time.Hour}, {}, {}}, ""},
+		{"a pause every ten seconds", []machine{{stopped: time.Second, period: 10 * time.Second}, {}, {}}, ""},
+		{"a slower disk that is fast enough", []machine{{write: 30 * ms}, {}, {}}, ""},
+		{"just over the limit", []machine{slowDisk, {write: 20 * ms}, {write: 20 * ms}}, ""},
+		{"all starved", []machine{starved, starved, starved}, ""},
+		{"all disks slow", []machine{slowDisk, slowDisk, slowDisk}, ""},
+		{"two of three starved", []machine{starved, starved, {}}, "a CPU starved: nothing; b CPU starved: nothing"},
+		{"two of three full", []machine{fullDisk, fullDisk, {}}, "a disk full: leadership; b disk full: leadership"},
+		{"all full", []machine{fullDisk, fullDisk, fullDisk}, "a disk full: nothing; b disk full: nothing; c disk full: nothing"},
+		{"full and slow", []machine{fullDisk, slowDisk, {}}, "a disk full: leadership and clients; b disk slow: nothing"},
+		{"slow and dead", []machine{slowDisk, {dead: true}, {}}, "a disk slow: nothing"},
+		{"two of five slow", []machine{slowDisk, slowDisk, {}, {}, {}}, "a disk slow: leadership and clients; b disk slow: nothing"},
+		{"beside an older release", []machine{slowDisk, {old: true}, {old: true}}, ""},
+		{"alone", []machine{fullDisk}, "a disk full: nothing"},
+	} {
+		t.Run(tt.name, func(t *testing.T) {
+			run(t, len(tt.machines), func(c *cluster) {
+				c.pass(12*time.Second, tt.machines...)
+				c.want(tt.want)
+				evicted := c.evicted()
+				time.Sleep(2 * time.Minute)
+				c.want(tt.want)
+				c.pass(45 * time.Second)
+				c.want("")
+				if c.evicted() != evicted || tt.want == "" && evicted > 0 {
+					c.t.Errorf("%d evictions at first, and %d in the end", evicted, c.evicted())
+				}
+			})
+		})
+	}
+}
+
+func TestANodeThatIsSickEveryOtherMinuteStaysAway(t *testing.T) {
+	run(t, 3, func(c *cluster) {
+		for range 10 {
+			c.pass(time.Minute, starved)
+			c.pass(time.Minute)
+		}
+		c.want("a recovering (CPU starved): leadership and clients")
+		if c.evicted() != 2 {
+			c.t.Errorf("evicted %d times, want 2", c.evicted())
+		}
+	})
+}
+
+func TestTheCalmPeriodGrowsAndIsForgotten(t *testing.T) {
+	run(t, 3, func(c *cluster) {
+		idle := machine{idle: true}
+		returnsAfter := func(calm time.Duration) {
+			c.pass(3*time.Second, fullDisk)
+			c.pass(calm-2*time.Second, idle, idle, idle)
+			c.want("a recovering (disk full): leadership and clients")
+			time.Sleep(4 * time.Second)
+			c.want("")
+		}
+		for _, seconds := range []time.Duration{30, 60, 120, 240, 480, 960, 960} {
+			returnsAfter(seconds * time.Second)
+		}
+		time.Sleep(time.Hour)
+		returnsAfter(30 * time.Second)
+	})
+}
+
+func TestEvictionsDoNotCascade(t *testing.T) {
+	for _, nodes := range []int{3, 5} {
+		run(t, nodes, func(c *cluster) {
+			c.pass(12*time.Second, machine{}, starved)
+			c.pass(20*time.Second, starved) // the load has moved
+			c.want("a CPU starved: nothing; b recovering (CPU starved): leadership and clients")
+		})
+	}
+}
+
+func TestAnEvictedNodeReturnsWhenItIsNeeded(t *testing.T) {
+	run(t, 3, func(c *cluster) {
+		c.pass(12*time.Second, slowDisk)
+		c.pass(2*time.Second, slowDisk, machine{dead: true})
+		c.want("a disk slow: nothing")
+		c.pass(12*time.Second, fullDisk)
+		c.pass(5*time.Second, machine{}, fullDisk, fullDisk)
+		c.want("b disk full: leadership; c disk full: leadership")
+	})
+}
+
+func TestResetEndsTheCalmPeriod(t *testing.T) {
+	run(t, 3, func(c *cluster) {
+		gauges := func() (set string) {
+			families, _ := c.nodes[0].metrics.Gather()
+			for _, m := range families[1].GetMetric() { // parley_node_degraded
+				set += strings.Repeat(m.GetLabel()[0].GetValue(), int(m.GetGauge().GetValue()))
+			}
+			return set
+		}
+		c.pass(12*time.Second, slowDisk)
+		c.pass(10 * time.Second)
+		before := gauges()
+		c.nodes[0].monitor.Reset()
+		c.pass(2 * time.Second)
+		c.want("")
+		if before != "disk_slow" || gauges() != "" {
+			c.t.Errorf("the gauge has the reason %q before, and %q afterwards", before, gauges())
+		}
+	})
+}
+
+func TestAnIdleNodeWakesOnlyAtFullSeconds(t *testing.T) {
+	run(t, 1, func(c *cluster) {
+		c.pass(time.Minute, machine{idle: true})
+		woke := c.nodes[0].snapshot().woke
+		for _, at := range woke[len(woke)/2:] {
+			if at.Nanosecond() != 0 {
+				c.t.Fatalf("woke at %v", at)
+			}
+		}
+	})
+}

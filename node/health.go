@@ -1,0 +1,53 @@
+package node
+
+import (
+	"context"
+	"encoding/json"
+	"runtime"
+	"sync"
+	"time"
+
+	"github.com/prometheus/client_golang/prometheus"
+
+	"parley/cluster/health"
+	"parley/engine/id"
+	"parley/node/ops/probe"
+)
+
+// questionDelays asks a node for its health.Delays.
+const questionDelays = "delays"
+
+// watchHealth drains this node of a cluster while it is degraded, until peers.stopHealth is called.
+func (n *Node) watchHealth(registry prometheus.Registerer) {
+	p, members := n.peers, n.peers.members.Load()
+	cores := time.Duration(runtime.GOMAXPROCS(0))
+	p.health = health.New(health.Options{
+		Name: p.keys.Identity.Name(), Disk: n.replicas, CPUTime: func() time.Duration { return probe.CPUTime() / cores },
+		View: members.View, AskOthers: n.askDelays, Apply: n.applyHealth,
+		Now: n.opts.Now, Logger: n.log, Registerer: registry,
+	})
+	p.requests.Answer(questionDelays, func(id.ID, []byte) ([]byte, error) { return json.Marshal(p.health.Delays()) })
+	ctx, cancel := context.WithCancel(context.Background())
+	var running sync.WaitGroup
+	running.Go(func() { p.health.Run(ctx) })
+	p.stopHealth = func() {
+		cancel()
+		running.Wait()
+	}
+}
+
+func (n *Node) askDelays(ctx context.Context) (all []health.Delays) {
+	for _, answer := range n.askOthers(ctx, questionDelays, nil) {
+		var d health.Delays
+		if json.Unmarshal(answer, &d) == nil {
+			all = append(all, d)
+		}
+	}
+	return all
+}
+
+func (n *Node) applyHealth(s health.State) {
+	if err := n.changeDrain(func(d *drainState) { d.health = s }); err != nil {
+		n.log.Warn("the other nodes may learn late of the health of this node", "err", err)
+	}
+}
