@@ -55,9 +55,9 @@ sim: ## 10,000 rounds of every simulation of the cluster, 100 of a contact centr
 	go test ./cluster/journal -count=1 -timeout 1h -rapid.checks=1000
 	PARLEY_PROOFS=1 go test ./actors/internal/loadtest -count=1 -timeout 4h -storm.rounds=100 -storm.seed=$$(date +%s)
 
-faults: ## 150 rounds of kills and pauses of replicas, and 40 of whole nodes with people who talk
+faults: ## 150 rounds of kills and pauses of replicas, and 52 of whole nodes with people who talk; as root, with strace
 	go test ./cluster/internal/faults -run '^TestFaults' -count=1 -v -timeout 30m -faults.rounds=150 -faults.seed=$$(date +%s)
-	go test ./cmd/parley/internal/chatfaults -run '^TestChats(Processes|Network)$$' -count=1 -v -timeout 30m -chats.rounds=20 -chats.seed=$$(date +%s)
+	go test ./cmd/parley/internal/chatfaults -run '^TestChats(Processes|Network)$$' -count=1 -v -timeout 40m -chats.rounds=26 -chats.seed=$$(date +%s)
 
 mail: ## 10,000 e-mails through Postfix and Dovecot, which restart while nodes are killed; as root, with the Debian packages postfix and dovecot-imapd
 	go test ./cmd/parley/internal/chatfaults -run '^TestChatsMail$$' -count=1 -v -timeout 60m -chats.mails=10000

@@ -5,6 +5,7 @@ package chatfaults_test
 import (
 	"context"
 	"fmt"
+	"slices"
 	"strings"
 	"sync"
 	"testing"
@@ -18,6 +19,7 @@ import (
 // they notice.
 type customerLoad struct {
 	t     *testing.T
+	token string // of the administrator
 	talks int
 	stop  chan struct{}
 	ended chan struct{}
@@ -51,11 +53,11 @@ const (
 // newCrowd connects customers to the first node and agents to the second, and waits until all of them chat.
 func newCrowd(c *nodes, talks int, pace time.Duration) *customerLoad {
 	c.t.Helper()
-	k := &customerLoad{t: c.t, talks: talks, stop: make(chan struct{}), ended: make(chan struct{})}
+	k := &customerLoad{t: c.t, token: c.token(), talks: talks, stop: make(chan struct{}), ended: make(chan struct{})}
 	k.mu.last, k.mu.who = map[int]time.Time{}, map[string][]*client.Session{}
 	corpus, err := bench.Corpus("")
 	must(c.t, err)
-	run := bench.Chats{URL: c.all[0].at.URL, Token: c.token(), Conversations: talks, Duration: 24 * time.Hour, Corpus: corpus, Dir: c.dir,
+	run := bench.Chats{URL: c.all[0].at.URL, Token: k.token, Conversations: talks, Duration: 24 * time.Hour, Corpus: corpus, Dir: c.dir,
 		Pace: pace, Patience: patience, Answer: answerWithin, Silence: silentFor, Audit: true,
 		Stop: k.stop, Opened: k.opened, Watch: k.watch, Fault: k.fault, Noted: k.noted}
 	for _, n := range c.all[1:] {
@@ -88,6 +90,13 @@ func (k *customerLoad) sit(customers, agents string) {
 		}
 	}
 	k.lively(patience, time.Now())
+}
+
+// uses reports whether a message of the last second was sent or received through a node.
+func (k *customerLoad) uses(n *node) bool {
+	return slices.ContainsFunc(k.between(time.Now().Add(-time.Second), time.Now()), func(l bench.Message) bool {
+		return l.From == n.at.URL || l.To == n.at.URL
+	})
 }
 
 func (k *customerLoad) watch(l bench.Message) {

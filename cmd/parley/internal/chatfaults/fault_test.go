@@ -7,6 +7,8 @@ import (
 	"math/rand/v2"
 	"net/http"
 	"time"
+
+	"parley/cluster/member"
 )
 
 // The kinds of fault.
@@ -21,12 +23,21 @@ const (
 	twoBlind = "non-transitive"
 	flapping = "flapping"
 	slowWay  = "slow"
+
+	starved     = "cpu_starved"
+	slowDisk    = "disk_slow"
+	fullDisk    = "disk_full"
+	twoStarved  = "two starved"
+	rushed      = "rush"
+	rushAndKill = "rush and kill"
 )
 
 // Faults of processes, which need no control over the network, and faults of the network.
 var (
-	ofProcesses = []string{killed, paused, drained, stopped, killed, paused, killAll}
+	ofProcesses = []string{killed, paused, drained, stopped, killed, paused, killAll, starved}
 	ofNetwork   = []string{isolated, oneWay, twoBlind, flapping, slowWay}
+	// ofLongRuns follow ofProcesses if there are more rounds than in the proofs. Those of disks need strace.
+	ofLongRuns = []string{slowDisk, fullDisk, twoStarved, rushed, rushAndKill}
 )
 
 // round connects customers to one node and agents to another, and causes one fault on a random node.
@@ -34,7 +45,7 @@ func (c *nodes) round(k *customerLoad, what string, dice *rand.Rand) hit {
 	c.t.Helper()
 	victim := dice.IntN(len(c.all))
 	seats := dice.Perm(len(c.all))
-	if what == isolated && seats[2] == victim { // somebody must try to write there
+	if (what == isolated || what == starved) && seats[2] == victim { // somebody must try to write there
 		seats[0], seats[2] = seats[2], seats[0]
 	}
 	k.sit(c.all[seats[0]].at.URL, c.all[seats[1]].at.URL)
@@ -87,6 +98,25 @@ func (c *nodes) strike(k *customerLoad, what string, victim int, dice *rand.Rand
 	case stopped:
 		h.node.stop()
 		h.node.start()
+	case starved, slowDisk, fullDisk:
+		c.evict(k, h.node, c.all[other-1], member.Fault(what))
+	case twoStarved:
+		c.starveOthers(k, victim)
+	case rushed:
+		end := c.rush(k, h.node.at.URL)
+		wait(15 * time.Second)
+		c.wantNoneDegraded()
+		end()
+	case rushAndKill:
+		end := c.rush(k, c.gateways()...)
+		c.until(patience, "the node leads a shard", func() bool { return len(c.leads(h.node)) > 0 }, func() string { return h.node.name })
+		wait(hold)
+		h.node.kill()
+		k.lively(patience, time.Now())
+		h.node.start()
+		wait(10 * time.Second)
+		c.wantNoneDegraded()
+		end()
 	case isolated:
 		c.net.isolate(victim + 1)
 		wait(3 * hold)

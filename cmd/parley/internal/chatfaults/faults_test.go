@@ -6,17 +6,18 @@ import (
 	"math/rand/v2"
 	"os"
 	"os/exec"
+	"slices"
 	"strings"
 	"syscall"
 	"testing"
 	"time"
 )
 
-// TestChatsProcesses kills, pauses, drains and stops nodes of a cluster on loopback while people chat.
+// TestChatsProcesses kills, pauses, drains, stops, degrades and overloads nodes of a cluster on loopback while people chat.
 func TestChatsProcesses(t *testing.T) {
 	rounds := roundsOr(t, len(ofProcesses))
 	c := newNodes(t, 3, nil)
-	play(t, c, rounds, c.inTurn(ofProcesses))
+	play(t, c, rounds, c.inTurn(slices.Concat(ofProcesses, ofLongRuns)))
 }
 
 // TestChatsRolling restarts all nodes one after the other while people chat, as for an upgrade. In one round each node is
@@ -74,10 +75,10 @@ func TestChatsNetwork(t *testing.T) {
 
 const leftOut = "LEFT OUT"
 
-// inTurn causes each kind of fault in turn, or only the requested one, on random nodes and for random times.
+// inTurn causes each kind of fault in turn, or only the requested ones, on random nodes and for random times.
 func (c *nodes) inTurn(kinds []string) func(*customerLoad, int, *rand.Rand) hit {
 	if *onlyFlag != "" {
-		kinds = []string{*onlyFlag}
+		kinds = strings.Split(*onlyFlag, ",")
 	}
 	return func(k *customerLoad, i int, dice *rand.Rand) hit { return c.round(k, kinds[i%len(kinds)], dice) }
 }

@@ -14,7 +14,7 @@ import (
 var (
 	roundsFlag      = flag.Int("chats.rounds", 0, "rounds of faults; 0: one of each kind in the proofs, and otherwise none")
 	seedFlag        = flag.Uint64("chats.seed", 1, "seed of the faults")
-	onlyFlag        = flag.String("chats.only", "", "the one kind of fault that is done, by its name in fault_test.go; empty: each in turn")
+	onlyFlag        = flag.String("chats.only", "", "the kinds of fault that are done, by their names in fault_test.go, with commas; empty: each in turn")
 	talksFlag       = flag.Int("chats.talks", size(200, 100, 6), "conversations at the same time")
 	paceFlag        = flag.Duration("chats.pace", 1600*time.Millisecond, "between two lines of a conversation, by chance from half to one and a half of it")
 	sessionsFlag    = flag.Int("chats.sessions", size(5000, 2000, 30), "customers at the node that TestChatsReturn kills")
