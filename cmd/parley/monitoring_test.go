@@ -5,15 +5,20 @@ import (
 	"fmt"
 	"io"
 	"net/http"
+	"net/http/httptest"
 	"os"
 	"os/exec"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
+	"github.com/goccy/go-yaml"
+
 	"parley/client"
 	"parley/internal/testlevel"
+	"parley/web"
 )
 
 const alertRules = "../../deploy/prometheus/alerts.yaml"
@@ -50,6 +55,35 @@ func TestMonitoring(t *testing.T) {
 		if out, err := exec.Command(promtool, args...).CombinedOutput(); err != nil {
 			t.Errorf("promtool %v: %v\n%s", args, err, out)
 		}
+	}
+}
+
+func TestEachAlertLinksToItsRunbook(t *testing.T) {
+	text, err := os.ReadFile(alertRules)
+	do(t, err)
+	var file struct {
+		Groups []struct {
+			Rules []struct {
+				Alert       string
+				Annotations map[string]string
+			}
+		}
+	}
+	do(t, yaml.Unmarshal(text, &file))
+	const address = "https://chat.example.org/help/operate/alerts"
+	page := httptest.NewRecorder()
+	web.Handler().ServeHTTP(page, httptest.NewRequest(http.MethodGet, address, nil))
+	var links, runbooks []string
+	for _, group := range file.Groups {
+		for _, rule := range group.Rules {
+			links = append(links, rule.Alert+" "+rule.Annotations["runbook_url"])
+		}
+	}
+	for _, heading := range regexp.MustCompile(`<h2 id="(parley\w+)">(\w+)`).FindAllStringSubmatch(page.Body.String(), -1) {
+		runbooks = append(runbooks, heading[2]+" "+address+"#"+heading[1])
+	}
+	if len(links) == 0 || !slices.Equal(links, runbooks) {
+		t.Errorf("the alerts link to\n%s\nand the runbooks are\n%s", strings.Join(links, "\n"), strings.Join(runbooks, "\n"))
 	}
 }
 

@@ -1,4 +1,5 @@
 # Alerts for nodes of parley that Prometheus scrapes at their operations port. docs/operate/operations.md has the scrape configuration.
+# The runbooks are in docs/operate/alerts.md, which every node serves: replace https://chat.example.org with your public_url.
 groups:
   - name: parley
     rules:
@@ -8,34 +9,58 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.instance }} does not answer"
-          description: With three nodes the others serve all customers. Start it again before another one fails. See "Lose a node" in docs/operate/cluster.md.
+          description: With three nodes the others serve all customers. Start it again before another one fails.
+          runbook_url: https://chat.example.org/help/operate/alerts#parleynodedown
+      - alert: ParleyNodeDegraded
+        # The range bridges the time between two relapses.
+        expr: max_over_time(parley_node_degraded[2m]) == 1
+        for: 3m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} is degraded: {{ $labels.reason }}"
+          description: Its disk is full, or it is much slower than the other nodes. Do not stop another node.
+          runbook_url: https://chat.example.org/help/operate/alerts#parleynodedegraded
       - alert: ParleyShardsWithoutLeader
         expr: sum(parley_replica_leaders) < (max(parley_cluster_shards) or vector(128)) # nodes of the previous release have no such metric
         for: 1m
         labels: {severity: critical}
         annotations:
           summary: "Only {{ $value }} shards have a leader"
-          description: Conversations of the other shards accept no messages. `parley cluster status` names the reason.
+          description: Conversations of the other shards accept no messages.
+          runbook_url: https://chat.example.org/help/operate/alerts#parleyshardswithoutleader
+      - alert: ParleyLeaderChurn
+        # Three replicas count each change. A rolling restart causes two or three for each shard.
+        expr: sum(increase(parley_replica_term_changes_total[15m])) / (3 * max(parley_cluster_shards)) > 4
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "The shards have changed their leaders {{ $value | humanize }} times each in 15 minutes"
+          description: Commands wait during each election.
+          runbook_url: https://chat.example.org/help/operate/alerts#parleyleaderchurn
       - alert: ParleyDiskFull
-        expr: parley_journal_disk_free_bytes < 512 * 1024 * 1024
+        # Nodes of the previous release do not report their reserve.
+        expr: parley_journal_disk_free_bytes < (parley_journal_disk_reserve_bytes or 0 * parley_journal_disk_free_bytes + 512 * 1024 * 1024)
         labels: {severity: critical}
         annotations:
-          summary: "{{ $labels.instance }} refuses messages: its disk is full"
-          description: Below limits.disk_reserve (512 MiB by default) the node only reads. Commands are accepted again as soon as there is room.
+          summary: "The disk of {{ $labels.instance }} is full"
+          description: The shards that it leads refuse messages until there is room.
+          runbook_url: https://chat.example.org/help/operate/alerts#parleydiskfull
       - alert: ParleyDiskAlmostFull
         expr: parley_journal_disk_free_bytes < 5 * 1024 * 1024 * 1024 or predict_linear(parley_journal_disk_free_bytes[6h], 2 * 86400) < 0
         for: 15m
         labels: {severity: warning}
         annotations:
           summary: "The disk of {{ $labels.instance }} is almost full, or will be in two days"
-          description: See "When the disk is full" in docs/operate/operations.md.
+          description: Uploads are refused first, and then messages.
+          runbook_url: https://chat.example.org/help/operate/alerts#parleydiskalmostfull
       - alert: ParleySlowAnswers
         expr: histogram_quantile(0.99, sum by (instance, le) (rate(parley_session_ack_seconds_bucket[5m]))) > 1
         for: 5m
         labels: {severity: warning}
         annotations:
           summary: "One of 100 commands on {{ $labels.instance }} takes {{ $value | humanizeDuration }}"
-          description: See "When answers are slow" in docs/operate/overload.md.
+          description: Customers and agents wait for the acknowledgement of their messages.
+          runbook_url: https://chat.example.org/help/operate/alerts#parleyslowanswers
       - alert: ParleySlowRequests
         expr: >-
           label_replace(histogram_quantile(0.99, sum by (instance, le) (rate(parley_session_hello_seconds_bucket[5m]))), "requests", "hellos", "", "") > 1
@@ -45,21 +70,46 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "One of 100 {{ $labels.requests }} on {{ $labels.instance }} waits {{ $value | humanizeDuration }}"
-          description: See "When answers are slow" in docs/operate/overload.md.
+          description: Clients wait to connect, or for their commands.
+          runbook_url: https://chat.example.org/help/operate/alerts#parleyslowrequests
       - alert: ParleyShedding
-        expr: sum by (instance) (rate(parley_admission_refused_total[2m])) > 1
+        expr: sum by (instance) (rate(parley_admission_refused_total[2m])) > 1 or sum by (instance) (rate(parley_backlog_refused_total[2m])) > 1
         for: 1m
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} tells {{ $value | humanize }} new customers a second to wait"
-          description: See "When new customers have to wait" in docs/operate/overload.md.
+          description: Agents and running conversations come first.
+          runbook_url: https://chat.example.org/help/operate/alerts#parleyshedding
+      - alert: ParleyCPUSaturated
+        expr: >-
+          avg_over_time(parley_node_cpu_wait_seconds[2m]) > 0.02
+          or rate(process_cpu_seconds_total{job="parley"}[2m]) / go_sched_gomaxprocs_threads > 0.85
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} lacks CPU time"
+          description: Everything on this node is slower, also the syncs that it measures.
+          runbook_url: https://chat.example.org/help/operate/alerts#parleycpusaturated
       - alert: ParleySlowDisk
-        expr: histogram_quantile(0.99, sum by (instance, le) (rate(parley_journal_fsync_seconds_bucket[5m]))) > 0.25
+        # The time of a sync includes the wait for a CPU. ALERTS has pending alerts too.
+        expr: >-
+          histogram_quantile(0.99, sum by (instance, le) (rate(parley_journal_fsync_seconds_bucket[5m]))) > 0.25
+          unless on (instance) max_over_time(ALERTS{alertname="ParleyCPUSaturated"}[5m])
         for: 5m
         labels: {severity: warning}
         annotations:
           summary: "The disk of {{ $labels.instance }} takes {{ $value | humanizeDuration }} to sync"
-          description: Every message waits for one sync. `parley doctor` measures the disk without load.
+          description: Every message waits for one sync.
+          runbook_url: https://chat.example.org/help/operate/alerts#parleyslowdisk
+      - alert: ParleyMemoryHigh
+        # The resident size would include mapped files of the search index, which the system can drop.
+        expr: (go_memstats_sys_bytes{job="parley"} - go_memstats_heap_released_bytes) / go_gc_gomemlimit_bytes > 0.9
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} uses {{ $value | humanizePercentage }} of its memory limit"
+          description: It collects garbage more often, and the system may kill it.
+          runbook_url: https://chat.example.org/help/operate/alerts#parleymemoryhigh
       - alert: ParleyReplicaBehind
         expr: parley_replica_lag_entries > 10000
         for: 10m
@@ -67,39 +117,54 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} is {{ $value }} log entries behind"
           description: Until it has caught up, losing another node stops a part of the shards.
+          runbook_url: https://chat.example.org/help/operate/alerts#parleyreplicabehind
       - alert: ParleyReplicasDiffer
         expr: parley_replica_unlike_shards > 0
         labels: {severity: critical}
         annotations:
           summary: "Replicas of {{ $value }} shards led by {{ $labels.instance }} differ"
-          description: See docs/operate/repair.md before you restart or remove a node.
+          description: No majority of them agrees. Do not restart or remove a node yet.
+          runbook_url: https://chat.example.org/help/operate/alerts#parleyreplicasdiffer
       - alert: ParleyQuarantine
         expr: parley_quarantined > 0
         labels: {severity: warning}
         annotations:
           summary: "{{ $value }} conversations, agents or queues on {{ $labels.instance }} are in quarantine"
-          description: They accept no commands. `parley entity quarantined` lists them; see docs/operate/repair.md.
+          description: They accept no commands.
+          runbook_url: https://chat.example.org/help/operate/alerts#parleyquarantine
       - alert: ParleyEffectsParked
         expr: parley_effects_parked > 0
         for: 5m
         labels: {severity: warning}
         annotations:
           summary: "{{ $value }} effects on {{ $labels.instance }} were given up"
-          description: For example an agent's slot that was not released. `parley entity retry` sends them again; see docs/operate/repair.md.
+          description: For example, an agent's slot was not released.
+          runbook_url: https://chat.example.org/help/operate/alerts#parleyeffectsparked
       - alert: ParleyWebhooksBehind
-        expr: parley_webhook_deliveries_waiting > 10000
+        # Nodes of the previous release count only deliveries, each of which may have many events.
+        expr: (parley_webhook_events_waiting or on (instance) parley_webhook_deliveries_waiting) > 1000
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $value }} deliveries on {{ $labels.instance }} wait for their receiver"
-          description: At 500,000 a webhook is disabled. Its settings page shows the latest answers; see docs/integrate/webhooks.md.
+          summary: "{{ $value }} events on {{ $labels.instance }} wait for their receiver"
+          description: A webhook fails or is too slow. Events are given up after three days.
+          runbook_url: https://chat.example.org/help/operate/alerts#parleywebhooksbehind
+      - alert: ParleyMailboxesFail
+        expr: parley_mailboxes_failing > 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} cannot read {{ $value }} mailboxes"
+          description: E-mails of customers wait on the mail server.
+          runbook_url: https://chat.example.org/help/operate/alerts#parleymailboxesfail
       - alert: ParleyChannelRepliesFail
         expr: sum by (kind) (increase(parley_channel_replies_total{result!="sent"}[15m])) > 2 + sum by (kind) (increase(parley_channel_replies_total{result="sent"}[15m]))
         for: 5m
         labels: {severity: warning}
         annotations:
           summary: "Most attempts to send a reply in channels of the kind {{ $labels.kind }} fail"
-          description: For example, a connector is down or an access token has expired. The reason is shown below each reply; see docs/integrate/channels.md.
+          description: Customers do not get these replies.
+          runbook_url: https://chat.example.org/help/operate/alerts#parleychannelrepliesfail
       - alert: ParleyListsBehind
         expr: max by (instance, consumer) (parley_feed_lag_entries) > 100000
         for: 15m
@@ -107,6 +172,7 @@ groups:
         annotations:
           summary: "{{ $labels.consumer }} on {{ $labels.instance }} is {{ $value }} log entries behind"
           description: Lists, search and reports are incomplete until it has caught up.
+          runbook_url: https://chat.example.org/help/operate/alerts#parleylistsbehind
       - alert: ParleyBackupTooOld
         # Two intervals of the schedule. Without one, two days, if a backup was ever made.
         expr: >-
@@ -116,7 +182,8 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: The last good backup is too old, or there is none
-          description: The log of the node that leads shard 0 says why scheduled backups fail. See "On a schedule" in docs/operate/backup.md.
+          description: A restore would lose everything since then.
+          runbook_url: https://chat.example.org/help/operate/alerts#parleybackuptooold
       - alert: ParleyAttachmentStoreFails
         # A node checks its store once a minute, so a lasting failure shows without uploads too.
         expr: sum by (instance) (increase(parley_attachment_store_failures_total[5m])) > 0
@@ -124,10 +191,12 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "Requests of {{ $labels.instance }} to the store of attachments fail"
-          description: Uploads are refused, and e-mails and erasures wait. See "When the store fails" in docs/operate/attachments.md.
+          description: Uploads are refused, and e-mails and erasures wait.
+          runbook_url: https://chat.example.org/help/operate/alerts#parleyattachmentstorefails
       - alert: ParleyCertificateEnds
         expr: parley_link_certificate_ends_seconds - time() < 14 * 86400
         labels: {severity: warning}
         annotations:
           summary: "The certificate of {{ $labels.instance }} ends in {{ $value | humanizeDuration }}"
-          description: Without it the node leaves the cluster. docs/operate/cluster.md says how to renew it.
+          description: After that, the other nodes refuse its new connections.
+          runbook_url: https://chat.example.org/help/operate/alerts#parleycertificateends

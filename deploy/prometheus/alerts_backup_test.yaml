@@ -17,7 +17,8 @@ tests:
           - exp_labels: {severity: warning}
             exp_annotations:
               summary: The last good backup is too old, or there is none
-              description: The log of the node that leads shard 0 says why scheduled backups fail. See "On a schedule" in docs/operate/backup.md.
+              description: A restore would lose everything since then.
+              runbook_url: https://chat.example.org/help/operate/alerts#parleybackuptooold
   - name: a schedule has never made a backup
     interval: 5m
     input_series:
@@ -32,7 +33,8 @@ tests:
           - exp_labels: {severity: warning}
             exp_annotations:
               summary: The last good backup is too old, or there is none
-              description: The log of the node that leads shard 0 says why scheduled backups fail. See "On a schedule" in docs/operate/backup.md.
+              description: A restore would lose everything since then.
+              runbook_url: https://chat.example.org/help/operate/alerts#parleybackuptooold
   - name: backups by hand stop
     interval: 5m
     input_series:
@@ -47,7 +49,8 @@ tests:
           - exp_labels: {severity: warning}
             exp_annotations:
               summary: The last good backup is too old, or there is none
-              description: The log of the node that leads shard 0 says why scheduled backups fail. See "On a schedule" in docs/operate/backup.md.
+              description: A restore would lose everything since then.
+              runbook_url: https://chat.example.org/help/operate/alerts#parleybackuptooold
   - name: nobody makes backups with parley
     interval: 5m
     input_series:

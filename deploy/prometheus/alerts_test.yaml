@@ -19,14 +19,16 @@ tests:
           - exp_labels: {severity: critical, job: parley, instance: a}
             exp_annotations:
               summary: a does not answer
-              description: With three nodes the others serve all customers. Start it again before another one fails. See "Lose a node" in docs/operate/cluster.md.
+              description: With three nodes the others serve all customers. Start it again before another one fails.
+              runbook_url: https://chat.example.org/help/operate/alerts#parleynodedown
       - eval_time: 10m
         alertname: ParleyShardsWithoutLeader
         exp_alerts:
           - exp_labels: {severity: critical}
             exp_annotations:
               summary: Only 5 shards have a leader
-              description: Conversations of the other shards accept no messages. `parley cluster status` names the reason.
+              description: Conversations of the other shards accept no messages.
+              runbook_url: https://chat.example.org/help/operate/alerts#parleyshardswithoutleader
   - name: a disk that fills up is told before it is full
     interval: 10m
     input_series:
@@ -40,7 +42,8 @@ tests:
           - exp_labels: {severity: warning, instance: a}
             exp_annotations:
               summary: The disk of a is almost full, or will be in two days
-              description: See "When the disk is full" in docs/operate/operations.md.
+              description: Uploads are refused first, and then messages.
+              runbook_url: https://chat.example.org/help/operate/alerts#parleydiskalmostfull
   - name: one command of 100 takes long
     interval: 1m
     input_series:
@@ -54,7 +57,8 @@ tests:
           - exp_labels: {severity: warning, instance: a}
             exp_annotations:
               summary: One of 100 commands on a takes 1.85s
-              description: See "When answers are slow" in docs/operate/overload.md.
+              description: Customers and agents wait for the acknowledgement of their messages.
+              runbook_url: https://chat.example.org/help/operate/alerts#parleyslowanswers
   - name: a rush of visitors, in which hellos are slow
     interval: 1m
     input_series:
@@ -69,7 +73,8 @@ tests:
           - exp_labels: {severity: warning, instance: a}
             exp_annotations:
               summary: a tells 100 new customers a second to wait
-              description: See "When new customers have to wait" in docs/operate/overload.md.
+              description: Agents and running conversations come first.
+              runbook_url: https://chat.example.org/help/operate/alerts#parleyshedding
       - {eval_time: 25m, alertname: ParleyShedding}
       - eval_time: 20m
         alertname: ParleySlowRequests
@@ -77,7 +82,8 @@ tests:
           - exp_labels: {severity: warning, instance: a, requests: hellos}
             exp_annotations:
               summary: One of 100 hellos on a waits 1.85s
-              description: See "When answers are slow" in docs/operate/overload.md.
+              description: Clients wait to connect, or for their commands.
+              runbook_url: https://chat.example.org/help/operate/alerts#parleyslowrequests
   - name: replies fail in one kind of channel, and only now and then in the other
     interval: 1m
     input_series:
@@ -93,4 +99,86 @@ tests:
           - exp_labels: {severity: warning, kind: whatsapp}
             exp_annotations:
               summary: Most attempts to send a reply in channels of the kind whatsapp fail
-              description: For example, a connector is down or an access token has expired. The reason is shown below each reply; see docs/integrate/channels.md.
+              description: Customers do not get these replies.
+              runbook_url: https://chat.example.org/help/operate/alerts#parleychannelrepliesfail
+  - name: slow syncs are blamed on the disk only if the node has enough CPU time
+    interval: 1m
+    input_series:
+      - {series: 'parley_journal_fsync_seconds_bucket{instance="disk", le="0.5"}', values: "0x20"}
+      - {series: 'parley_journal_fsync_seconds_bucket{instance="disk", le="+Inf"}', values: "0+100x20"}
+      - {series: 'parley_journal_fsync_seconds_bucket{instance="busy", le="0.5"}', values: "0x20"}
+      - {series: 'parley_journal_fsync_seconds_bucket{instance="busy", le="+Inf"}', values: "0+100x20"}
+      - {series: 'parley_journal_fsync_seconds_bucket{instance="starved", le="0.5"}', values: "0x20"}
+      - {series: 'parley_journal_fsync_seconds_bucket{instance="starved", le="+Inf"}', values: "0+100x20"}
+      - {series: 'parley_node_cpu_wait_seconds{instance="disk"}', values: "0.001x20"}
+      - {series: 'parley_node_cpu_wait_seconds{instance="starved"}', values: "0.2x20"}
+      - {series: 'process_cpu_seconds_total{job="parley", instance="busy"}', values: "0+115x20"}
+      - {series: 'go_sched_gomaxprocs_threads{job="parley", instance="busy"}', values: "2x20"}
+    alert_rule_test:
+      - eval_time: 15m
+        alertname: ParleySlowDisk
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: disk}
+            exp_annotations:
+              summary: The disk of disk takes 500ms to sync
+              description: Every message waits for one sync.
+              runbook_url: https://chat.example.org/help/operate/alerts#parleyslowdisk
+      - eval_time: 15m
+        alertname: ParleyCPUSaturated
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: starved}
+            exp_annotations:
+              summary: starved lacks CPU time
+              description: Everything on this node is slower, also the syncs that it measures.
+              runbook_url: https://chat.example.org/help/operate/alerts#parleycpusaturated
+          - exp_labels: {severity: warning, job: parley, instance: busy}
+            exp_annotations:
+              summary: busy lacks CPU time
+              description: Everything on this node is slower, also the syncs that it measures.
+              runbook_url: https://chat.example.org/help/operate/alerts#parleycpusaturated
+  - name: a rolling restart, and later elections that go on
+    interval: 1m
+    input_series:
+      - {series: 'parley_cluster_shards{instance="a"}', values: "10x60"}
+      - {series: 'parley_replica_term_changes_total{instance="a"}', values: "0+10x3 30x20 30+10x30"}
+      - {series: 'parley_replica_term_changes_total{instance="b"}', values: "0+10x3 30x20 30+10x30"}
+      - {series: 'parley_replica_term_changes_total{instance="c"}', values: "0+10x3 30x20 30+10x30"}
+    alert_rule_test:
+      - {eval_time: 10m, alertname: ParleyLeaderChurn}
+      - eval_time: 50m
+        alertname: ParleyLeaderChurn
+        exp_alerts:
+          - exp_labels: {severity: warning}
+            exp_annotations:
+              summary: The shards have changed their leaders 15 times each in 15 minutes
+              description: Commands wait during each election.
+              runbook_url: https://chat.example.org/help/operate/alerts#parleyleaderchurn
+  - name: memory that was released does not count
+    interval: 1m
+    input_series:
+      - {series: 'go_gc_gomemlimit_bytes{job="parley", instance="a"}', values: "1000x30"}
+      - {series: 'go_memstats_sys_bytes{job="parley", instance="a"}', values: "1000x30"}
+      - {series: 'go_memstats_heap_released_bytes{job="parley", instance="a"}', values: "500x10 50x19"}
+    alert_rule_test:
+      - {eval_time: 10m, alertname: ParleyMemoryHigh}
+      - eval_time: 20m
+        alertname: ParleyMemoryHigh
+        exp_alerts:
+          - exp_labels: {severity: warning, job: parley, instance: a}
+            exp_annotations:
+              summary: a uses 95% of its memory limit
+              description: It collects garbage more often, and the system may kill it.
+              runbook_url: https://chat.example.org/help/operate/alerts#parleymemoryhigh
+  - name: a node is degraded every other minute
+    interval: 1m
+    input_series:
+      - {series: 'parley_node_degraded{instance="a", reason="disk_slow"}', values: "1 0 1 0 1 0 1"}
+    alert_rule_test:
+      - eval_time: 5m
+        alertname: ParleyNodeDegraded
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a, reason: disk_slow}
+            exp_annotations:
+              summary: "a is degraded: disk_slow"
+              description: Its disk is full, or it is much slower than the other nodes. Do not stop another node.
+              runbook_url: https://chat.example.org/help/operate/alerts#parleynodedegraded

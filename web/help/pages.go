@@ -12,7 +12,7 @@ var folders = []struct {
 		"sign-in", "roles", "privacy", "redaction", "centre-files", "moving",
 	}},
 	{"integrate", "Integrate", []string{"api", "page-api", "sdk", "webhooks", "bots", "channels", "panels"}},
-	{"operate", "Operate", []string{"operations", "cluster", "sizing", "overload", "kubernetes", "backup", "attachments", "repair", "troubleshooting"}},
+	{"operate", "Operate", []string{"operations", "cluster", "sizing", "overload", "tracing", "kubernetes", "backup", "attachments", "alerts", "repair", "troubleshooting"}},
 	{"reference", "Reference", []string{"configuration", "performance"}},
 	{"internals", "Internals", []string{"architecture", "development", "rules", "formats", "fault-tests", "benchmarks"}},
 }
