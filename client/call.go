@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"math/rand/v2"
 	"slices"
 	"strings"
 	"time"
@@ -12,8 +13,21 @@ import (
 	"parley/internal/backoff"
 )
 
-// leastAgain is the shortest delay before a refused command is sent again.
-const leastAgain = 250 * time.Millisecond
+// longestRetry bounds the growth of the delay before a refused request is sent again.
+const longestRetry = 4 * time.Second
+
+// retryDelay returns the delay after a refusal that follows tries earlier ones. It is at least what the server has asked for.
+func retryDelay(err error, tries int) time.Duration {
+	return max(retryAfter(err), backoff.Jitter(backoff.Delay(firstWait, longestRetry, tries), rand.Int64N))
+}
+
+// retryAfter returns how long the server has asked to wait, or 0.
+func retryAfter(err error) time.Duration {
+	if refusal, ok := errors.AsType[*Error](err); ok {
+		return ms(refusal.RetryAfterMS)
+	}
+	return 0
+}
 
 // Key makes a fresh command key in the server's time.
 func (s *Session) Key() string {
@@ -37,7 +51,7 @@ func (s *Session) DoKey(ctx context.Context, cmd, key string, body, ok any) erro
 // DoVia is DoKey that also returns the gateway that answered, or that of the last attempt: the session may have connected to
 // another one meanwhile.
 func (s *Session) DoVia(ctx context.Context, cmd, key string, body, ok any) (gateway string, err error) {
-	for {
+	for refusals := 0; ; {
 		conn, err := s.connected(ctx)
 		if err != nil {
 			return gateway, fmt.Errorf("%s: %w", cmd, err)
@@ -57,9 +71,10 @@ func (s *Session) DoVia(ctx context.Context, cmd, key string, body, ok any) (gat
 				return gateway, err
 			}
 			s.o.Noted(Note{What: Refused, Gateway: gateway, Code: refusal.Code})
-			if !backoff.Sleep(ctx, max(leastAgain, ms(refusal.RetryAfterMS))) {
+			if !backoff.Sleep(ctx, retryDelay(err, refusals)) {
 				return gateway, ctx.Err()
 			}
+			refusals++
 		case errors.Is(err, ErrClosed), errors.Is(err, context.DeadlineExceeded):
 			if errors.Is(err, context.DeadlineExceeded) {
 				s.giveUp(conn)

@@ -94,7 +94,10 @@ func Open(ctx context.Context, o SessionOptions, ok any) (*Session, error) {
 	s.mu.up = make(chan struct{})
 	s.mu.cursors = map[string]uint64{}
 	conn, raw, err := s.dial()
-	for late := time.Now().Add(2 * longestWait); busyFor(err) > 0 && busyFor(err) < time.Until(late) && backoff.Sleep(ctx, busyFor(err)); {
+	for tries, late := 0, time.Now().Add(2*longestWait); isBusy(err); tries++ {
+		if wait := retryDelay(err, tries); wait >= time.Until(late) || !backoff.Sleep(ctx, wait) {
+			break
+		}
 		conn, raw, err = s.dial()
 	}
 	if err != nil {
@@ -230,16 +233,13 @@ func (s *Session) again(from string, lost time.Time) *Conn {
 		}
 		s.o.Noted(Note{What: Lost, Gateway: s.Gateway()})
 		back = Resumed // it is not where Move said
-		least = busyFor(err)
+		least = retryAfter(err)
 	}
 }
 
-// busyFor returns how long a server that has refused a hello as busy has asked to wait, and 0 for any other result.
-func busyFor(err error) time.Duration {
-	if refusal, ok := errors.AsType[*Error](err); ok && refusal.Code == protocol.Busy {
-		return ms(refusal.RetryAfterMS)
-	}
-	return 0
+func isBusy(err error) bool {
+	refusal, ok := errors.AsType[*Error](err)
+	return ok && refusal.Code == protocol.Busy
 }
 
 // The delay before the next connection doubles from first to longest. Its upper half is random, as in the browsers' client.

@@ -14,6 +14,13 @@ const NEAR_TRIES = 15;
  */
 export function backoff(env: Env, tries: number, reached: boolean): number {
   const steps = reached ? tries : Math.min(tries, Math.max(1, tries - NEAR_TRIES));
-  const full = Math.min(LONGEST_MS, FIRST_MS * 2 ** Math.min(steps, 10));
-  return Math.round(full / 2 + (fraction(env) * full) / 2);
+  const full = Math.min(LONGEST_MS, FIRST_MS * 2 ** steps);
+  return Math.round((full * (1 + fraction(env))) / 2);
 }
+
+/**
+ * Returns the pause before a command is sent again that was refused `tries` times before, in ms. It is at least what the
+ * server has asked for. Otherwise it grows only to 4 s, because somebody waits for the result.
+ */
+export const retryDelay = (env: Env, tries: number, asked: number): number =>
+  Math.max(asked, backoff(env, Math.min(tries, 3), true));

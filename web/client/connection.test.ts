@@ -163,6 +163,7 @@ describe('reconnecting', () => {
     const peer = world.opened();
     peer.refuse(peer.frames[0]!, 'too_many_connections', 8_000);
     await settle();
+    connection.probe(); // a page that comes to the front does not shorten the wait
     expect(connection.state).toMatchObject({
       kind: 'waiting',
       why: { code: 'too_many_connections', message: 'too_many_connections' },

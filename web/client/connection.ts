@@ -1,4 +1,4 @@
-import { backoff, LONGEST_MS } from './backoff';
+import { backoff, LONGEST_MS, retryDelay } from './backoff';
 import { Emitter } from './emitter';
 import { type Env, fraction, type Socket, system } from './env';
 import { afterClose, DISCONNECTED, NO_ANSWER, OFFLINE, Refusal } from './errors';
@@ -102,7 +102,7 @@ export class Connection extends Emitter<Heard> {
     this.streams = new Streams(
       (conv, after) => this.request('history', { conv, after, limit: 200 }),
       (event) => this.emit('event', event),
-      (ms, run) => this.env.after(ms, run),
+      this.env,
     );
   }
 
@@ -143,7 +143,8 @@ export class Connection extends Emitter<Heard> {
 
   /** Checks a connection that seems to work. Call it when the page becomes visible or the device is online again. */
   probe(): void {
-    this.retry();
+    // A server that has given a reason has also said when to come back.
+    if (!('why' in this.state)) this.retry();
     if (this.online) this.#alive(LOOK_MS);
   }
 
@@ -167,12 +168,13 @@ export class Connection extends Emitter<Heard> {
     key = this.key(),
   ): Promise<AnswerOf<C>> {
     const until = this.env.now() + patience;
-    for (;;) {
+    for (let tries = 0; ;) {
       try {
         return await this.request(cmd, body, key);
       } catch (error) {
         const refusal = error as Refusal;
-        const wait = Math.max(refusal.retryAfter, 250);
+        // An attempt without a connection reaches no server, so it need not back off.
+        const wait = this.online ? retryDelay(this.env, tries++, refusal.retryAfter) : 250;
         if (refusal.do !== 'retry' || this.state.kind === 'stopped' || this.env.now() + wait > until) throw refusal;
         await new Promise<void>((resolve) => void this.env.after(wait, resolve));
       }
@@ -198,7 +200,7 @@ export class Connection extends Emitter<Heard> {
       const late = this.env.after(ANSWER_MS, () => {
         this.#asked.delete(id);
         reject(refused(NO_ANSWER, 'No answer'));
-        this.#lost(SILENT, 'no answer');
+        this.#lost(SILENT);
       });
       this.#asked.set(id, { resolve: resolve as (ok: never) => void, reject, cancel: () => (calm(), late()) });
       this.#write({ id, cmd, key, body });
@@ -223,7 +225,7 @@ export class Connection extends Emitter<Heard> {
     const before = this.#frames;
     this.#write({ id: this.#nextId++, cmd: 'ping' });
     this.env.after(within, () => {
-      if (this.#socket === socket && this.#frames === before) this.#lost(SILENT, 'no sign of life');
+      if (this.#socket === socket && this.#frames === before) this.#lost(SILENT);
     });
   }
 
@@ -239,11 +241,11 @@ export class Connection extends Emitter<Heard> {
     } catch {
       // Some browsers throw an exception if the page's policy forbids the address, such as that of a gateway that
       // joined later.
-      return this.#lost(SILENT, 'not allowed');
+      return this.#lost(SILENT);
     }
     this.#socket = socket;
     // If packets are dropped, no error is ever reported, so the client stops waiting itself.
-    const cancel = this.env.after(ANSWER_MS, () => this.#socket === socket && this.#lost(SILENT, 'no connection'));
+    const cancel = this.env.after(ANSWER_MS, () => this.#socket === socket && this.#lost(SILENT));
     this.#cancelRetry = cancel;
     this.#reached = false;
     socket.onopen = () => {
@@ -286,7 +288,7 @@ export class Connection extends Emitter<Heard> {
       },
       (refusal: Refusal) => {
         if (this.#socket !== socket) return;
-        if (refusal.do === 'retry') this.#lost(SILENT, refusal.message, refusal);
+        if (refusal.do === 'retry') this.#lost(SILENT, '', refusal);
         else this.#halt({ code: refusal.code, message: refusal.message, details: refusal.details });
       },
     );
@@ -329,7 +331,7 @@ export class Connection extends Emitter<Heard> {
   }
 
   /** The current socket is no longer used. */
-  #lost(code: number, reason: string, refusal?: Refusal): void {
+  #lost(code: number, reason = '', refusal?: Refusal): void {
     this.#drop(code >= 4000 ? code : 1000);
     const what = afterClose(code);
     if (what === 'fix') this.#broken++;

@@ -172,3 +172,20 @@ test('what an older page left broken is dropped', () => {
   expect(client(new World(), store).outbox.items).toEqual([]);
   expect(store.names('out:')).toEqual([]);
 });
+
+test.each(['send', 'end'])('%s backs off with jitter while the server is busy', async (cmd) => {
+  const { world, connection, outbox } = client();
+  const peer = await world.connect();
+  if (cmd === 'send') outbox.post('cnv_1', { text: 'a' });
+  else void connection.call('end', { conv: 'cnv_1' }, 60_000);
+  const pauses: number[] = [];
+  for (const [n, most] of [500, 1000, 2000, 4000, 4000, 4000].entries()) {
+    peer.refuse(peer.of(cmd)[n]!, 'busy', 500);
+    const refusedAt = world.now();
+    while (!peer.of(cmd)[n + 1] && world.now() - refusedAt <= most) await world.pass(100);
+    pauses.push(world.now() - refusedAt);
+    expect(pauses[n]).toBeGreaterThanOrEqual(Math.max(500, most / 2));
+    expect(pauses[n]).toBeLessThanOrEqual(most);
+  }
+  expect(new Set(pauses.slice(3)).size).toBeGreaterThan(1);
+});

@@ -1,3 +1,4 @@
+import { retryDelay } from './backoff';
 import type { Connection } from './connection';
 import { Emitter } from './emitter';
 import type { Store } from './env';
@@ -37,6 +38,8 @@ export interface Item extends Draft {
   tried: boolean;
   /** The server was too busy at the last attempt. */
   delayed?: boolean;
+  /** How many attempts have had a temporary error. */
+  tries?: number;
   /** details are what the server said besides, such as the wrong fields. */
   error?: { code: string; message: string; details?: Record<string, unknown> };
 }
@@ -239,8 +242,9 @@ export class Outbox extends Emitter<Heard> {
   #refused(item: Item, refusal: Refusal): number {
     if (!this.#items.some((i) => i.key === item.key)) return 0;
     if (refusal.do === 'retry') {
-      this.#put(item, { state: 'waiting', delayed: refusal.code === 'busy' || undefined });
-      return this.#connection.online ? Math.max(refusal.retryAfter, 500) : 0;
+      const { tries = 0 } = item;
+      this.#put(item, { state: 'waiting', tries: tries + 1, delayed: refusal.code === 'busy' || undefined });
+      return this.#connection.online ? retryDelay(this.#connection.env, tries, refusal.retryAfter) : 0;
     }
     if (refusal.code === 'key_in_future') {
       // The key was made before hello returned the server's time and was refused only for that, so the command was

@@ -1,3 +1,4 @@
+import { backoff } from './backoff';
 import type { Env } from './env';
 import type { Event, HistoryOK } from './wire';
 
@@ -15,10 +16,6 @@ interface Stream {
   cancel: () => void;
 }
 
-/** After an attempt to fill a gap that failed, the next one follows after this time, which doubles up to the second. */
-const AGAIN_MS = 1000;
-const LAST_AGAIN_MS = 30_000;
-
 /** Loads the events after a cursor, at most 200. */
 export type Fill = (conv: string, after: number) => Promise<HistoryOK>;
 
@@ -30,11 +27,11 @@ export class Streams {
   #streams = new Map<string, Stream>();
   #fill: Fill;
   #deliver: (event: Event) => void;
-  #after: Env['after'];
+  #env: Env;
 
-  constructor(fill: Fill, deliver: (event: Event) => void, after: Env['after']) {
+  constructor(fill: Fill, deliver: (event: Event) => void, env: Env) {
     this.#fill = fill;
-    this.#after = after;
+    this.#env = env;
     this.#deliver = deliver;
   }
 
@@ -119,8 +116,8 @@ export class Streams {
       s.tries = 0;
       this.#drain(conv, s);
     } else if (s.ahead.size > 0 || s.newest > s.cursor) {
-      s.cancel = this.#after(
-        Math.min(AGAIN_MS * 2 ** s.tries++, LAST_AGAIN_MS),
+      s.cancel = this.#env.after(
+        backoff(this.#env, ++s.tries, true),
         () => this.#streams.get(conv) === s && this.#drain(conv, s),
       );
     }
