@@ -78,3 +78,24 @@ test('a save is refused only if the same entry was changed or deleted, and keeps
   await list.save({ ...b, name: 'B' }, undefined);
   expect(server.names()).toBe('AB');
 });
+
+test.each([
+  { code: 'unknown_field', result: 'saved' },
+  { code: 'invalid', result: 'refused' },
+])('an entry is $result if refuse_costly is answered with $code', async ({ code, result }) => {
+  const list = new OrderedList<Entry>({
+    load: async () => ({ version: 1, fields: [], rows: [] }),
+    put: async (entry) => {
+      if (JSON.stringify(entry).includes('refuse_costly')) throw new Refusal({ code, message: '' });
+      return { version: 2 };
+    },
+    remove: async () => {},
+  });
+  await list.load();
+  expect(
+    await list.save({ name: 'a' }, undefined).then(
+      () => 'saved',
+      () => 'refused',
+    ),
+  ).toBe(result);
+});

@@ -138,9 +138,7 @@ export class OrderedList<T extends Entry> {
       const content = (e: T | undefined) => e && { ...e, order: undefined };
       if (!same(content(saved), content(opened))) throw new EditConflict(saved);
       const order = saved?.order ?? Math.min((entries.at(-1)?.order ?? 0) + GAP, MAX_ORDER);
-      // Nodes of the previous release refuse the field, so it is sent only where it matters.
-      const patterns = [...(entry.all ?? []), ...(entry.any ?? [])].some(({ op }) => op === 'matches');
-      return [{ ...entry, id: saved?.id, order, ...(patterns && { refuse_costly: true }) }];
+      return [{ ...entry, id: saved?.id, order, refuse_costly: true }];
     });
   }
 
@@ -175,6 +173,14 @@ export class OrderedList<T extends Entry> {
     for (const changed of this.#watchers) changed();
   }
 
+  /** Saves one entry. A node of release 0.3 does not know `refuse_costly`, and gets the entry again without it. */
+  #put(entry: T, expect: number): Promise<Saved> {
+    return this.#commands.put(entry, expect).catch((error: unknown) => {
+      if (!(error instanceof Refusal) || error.code !== 'unknown_field') throw error;
+      return this.#commands.put({ ...entry, refuse_costly: undefined }, expect);
+    });
+  }
+
   /** Saves the entries that `plan` returns. A put replaces a whole entry, so it is planned again if the list is outdated. */
   #change(plan: (entries: readonly T[]) => T[]): Promise<Saved> {
     return this.#inTurn(async () => {
@@ -182,7 +188,7 @@ export class OrderedList<T extends Entry> {
         let saved: Saved = { version: this.#state.snapshot!.version };
         try {
           for (const entry of plan(this.#state.snapshot!.rows.map((row) => row.entry)))
-            saved = await this.#commands.put(entry, saved.version);
+            saved = await this.#put(entry, saved.version);
           return saved;
         } catch (error) {
           if (attempt === ATTEMPTS || !(error instanceof Refusal) || !OUTDATED.has(error.code)) throw error;
