@@ -41,7 +41,7 @@ var allowed = map[string]string{
 	"original_mail": "asd", "set_aside_mails": "sd", "set_aside_original": "sd", "accept_mail": "sd", "erase_set_aside_mails": "sd", "accepted_senders": "sd", "remove_accepted_senders": "sd",
 	"test_channel": "d", "templates": "asd", "send_template": "asd",
 	"pause_status": "d", "resume_outbound": "d",
-	"stream":  "asd",
+	"stream": "asd", "announce": "asd",
 	"put_bot": "d", "bots": "d", "handover": "asd", "request_agent": "c",
 	"end_wrap_up": "asd", "offers": "sd",
 	"ban": "asd", "unban": "sd", "bans": "sd",
@@ -62,6 +62,8 @@ func bodyOf(cmd, conv, contact string) any {
 		return protocol.Ticket{Conv: conv, Email: "cy@example.org", Subject: "Invoice", Text: "Again, please"}
 	case "send", "note":
 		return protocol.Send{Conv: conv, Text: "Hello"}
+	case "announce":
+		return protocol.Announce{Convs: []string{conv}, Text: "Hello"}
 	case "stream":
 		return protocol.Stream{Conv: conv, Text: "Hel"}
 	case "translate":

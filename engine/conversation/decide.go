@@ -208,6 +208,8 @@ func (d *draft) effect(cmd *conv.Command) error {
 		return d.eraseFor(c.Erase.Why)
 	case *conv.Command_RedactMessage:
 		return d.redactMessage(c.RedactMessage)
+	case *conv.Command_Announce:
+		return d.announce(c.Announce)
 	case *conv.Command_Receive:
 		return d.receive(c.Receive)
 	case *conv.Command_ReportDelivery:

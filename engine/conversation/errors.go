@@ -16,6 +16,7 @@ var (
 	ErrNotOwner  = entity.Refuse("not_owner", "only who the conversation is assigned to, or a supervisor, may do this")
 	ErrNotMember = entity.Refuse("not_member", "the agent does not serve the conversation's queue")
 
+	ErrTicketInternal = entity.Refuse("ticket_internal", "the customer does not know of the ticket")
 	ErrCannotReply    = entity.Refuse("cannot_reply", "the agent's role does not allow answering customers")
 	ErrNotAuthor      = entity.Refuse("not_author", "only its author or a supervisor may delete a message")
 	ErrDeleteOver     = entity.Refuse("delete_over", "a message can be deleted by its author for 15 minutes")

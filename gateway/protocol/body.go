@@ -116,6 +116,25 @@ type Moved struct {
 	Number uint64 `json:"number"`
 }
 
+// Announce is the body of announce.
+type Announce struct {
+	Convs []string `json:"convs" doc:"1 to 50 conversations. If the caller sees none of them, the answer is not_found"`
+	Text  string   `json:"text"`
+}
+
+// AnnounceOK is the answer to announce.
+type AnnounceOK struct {
+	Sent     int         `json:"sent"`
+	Repeated int         `json:"repeated" doc:"how many conversations got the same text in the last 24 hours, and did not get it again"`
+	Failed   []ConvError `json:"failed,omitempty"`
+}
+
+// ConvError is the error of one conversation among several.
+type ConvError struct {
+	Index int   `json:"index" doc:"its position in convs, from 0"`
+	Error Error `json:"error"`
+}
+
 // OfConv is the body of commands that need only a conversation.
 type OfConv struct {
 	Conv string `json:"conv"`

@@ -208,6 +208,7 @@ var Codes = []Code{
 	{"reply_window_closed", http.StatusConflict, Stop, "The reply window of this channel is closed. It opens when the customer writes again."},
 	{"channel_gone", http.StatusConflict, Stop, "The channel of this conversation was deleted, so no reply can be sent."},
 	{ChannelFailed, http.StatusBadGateway, Stop, "The messaging channel has not answered, or has refused the request."},
+	{"ticket_internal", http.StatusConflict, Stop, "This ticket is internal until an agent writes to the customer."},
 	{"not_failed", http.StatusConflict, Stop, "Only a reply that has failed, or whose delivery is unknown, can be sent again."},
 
 	// Bans.

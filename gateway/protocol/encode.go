@@ -146,6 +146,7 @@ func (w *writer) body(body any, set []byte) {
 			w.int(`,"sent_at":`, m.SentAt)
 		}
 		w.flag(`,"notice":`, m.Notice)
+		w.named(`,"sent_by":`, m.SentBy)
 		if m.People != nil {
 			w.value(`,"people":`, m.People)
 		}

@@ -216,3 +216,27 @@ test('Shift selects a range, and a conversation that leaves the list leaves the 
   await marta.page.goto(`${place.demo.base}/search?q=nothing`);
   await marta.page.getByText(/of your queues/).waitFor();
 });
+
+test('everybody who waits gets a reply once, also if it is repeated after a reload', async () => {
+  const { page } = ines;
+  const text = 'We know about the outage.';
+  const inbox = (await admin.call('config')).inboxes.find((i) => i.name === 'Nordlicht Outdoor').id;
+  const replyAfterArrival = async (waiting) => {
+    await stranger(place.demo.base, inbox)('start', { name: `Rush ${waiting}`, email: 'r@example.org', text: 'Down?' });
+    await until(async () => (await admin.call('list', { status: 'new' })).total === waiting, 'in the list');
+    await page.goto(`${place.demo.base}/all?status=new`);
+    await page.getByRole('button', { name: `Select all ${waiting}` }).click();
+    await page.getByRole('button', { name: 'Reply', exact: true }).click();
+  };
+  await replyAfterArrival(1);
+  await page.getByLabel('Message to the customers').fill(text);
+  await accessible(ines, 'a bulk reply');
+  await page.getByRole('button', { name: 'Send', exact: true }).click();
+  await page.getByText('Replies sent: 1').waitFor();
+  await replyAfterArrival(2);
+  await page.getByRole('button', { name: 'Send', exact: true }).click();
+  await page.getByText('Replies sent: 1. Already sent earlier: 1').waitFor();
+  await page.getByRole('link', { name: /Rush 1/ }).click();
+  await page.getByText(/^Ines.* \(bulk reply\)$/).waitFor();
+  assert.equal(await page.getByText(text, { exact: true }).count(), 1);
+});

@@ -991,7 +991,7 @@ func (x TextRange_Field) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use TextRange_Field.Descriptor instead.
 func (TextRange_Field) EnumDescriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{104, 0}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{105, 0}
 }
 
 type Attachment struct {
@@ -1416,6 +1416,7 @@ type Command struct {
 	//	*Command_Transcript
 	//	*Command_MailFailed
 	//	*Command_SendMail
+	//	*Command_Announce
 	//	*Command_Receive
 	//	*Command_ReportDelivery
 	//	*Command_Resend
@@ -1812,6 +1813,15 @@ func (x *Command) GetSendMail() *SendMail {
 	return nil
 }
 
+func (x *Command) GetAnnounce() *Announce {
+	if x != nil {
+		if x, ok := x.Body.(*Command_Announce); ok {
+			return x.Announce
+		}
+	}
+	return nil
+}
+
 func (x *Command) GetReceive() *Receive {
 	if x != nil {
 		if x, ok := x.Body.(*Command_Receive); ok {
@@ -2074,6 +2084,10 @@ type Command_SendMail struct {
 	SendMail *SendMail `protobuf:"bytes,520,opt,name=send_mail,json=sendMail,proto3,oneof"` // agent
 }
 
+type Command_Announce struct {
+	Announce *Announce `protobuf:"bytes,1620,opt,name=announce,proto3,oneof"` // the cluster, for a supervisor or a program (F93)
+}
+
 type Command_Receive struct {
 	Receive *Receive `protobuf:"bytes,1080,opt,name=receive,proto3,oneof"` // from contact: a message of a messaging channel
 }
@@ -2193,6 +2207,8 @@ func (*Command_Transcript) isCommand_Body() {}
 func (*Command_MailFailed) isCommand_Body() {}
 
 func (*Command_SendMail) isCommand_Body() {}
+
+func (*Command_Announce) isCommand_Body() {}
 
 func (*Command_Receive) isCommand_Body() {}
 
@@ -5485,6 +5501,66 @@ func (*SendMail) Descriptor() ([]byte, []int) {
 	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{55}
 }
 
+type Announce struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Text          string                 `protobuf:"bytes,1,opt,name=text,proto3" json:"text,omitempty"`
+	By            []byte                 `protobuf:"bytes,2,opt,name=by,proto3" json:"by,omitempty"`           // the supervisor or the program
+	Attempt       []byte                 `protobuf:"bytes,3,opt,name=attempt,proto3" json:"attempt,omitempty"` // differs in each repetition, so that the sender learns which one was the first
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Announce) Reset() {
+	*x = Announce{}
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[56]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Announce) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Announce) ProtoMessage() {}
+
+func (x *Announce) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[56]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Announce.ProtoReflect.Descriptor instead.
+func (*Announce) Descriptor() ([]byte, []int) {
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{56}
+}
+
+func (x *Announce) GetText() string {
+	if x != nil {
+		return x.Text
+	}
+	return ""
+}
+
+func (x *Announce) GetBy() []byte {
+	if x != nil {
+		return x.By
+	}
+	return nil
+}
+
+func (x *Announce) GetAttempt() []byte {
+	if x != nil {
+		return x.Attempt
+	}
+	return nil
+}
+
 type MailFailed struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	To            string                 `protobuf:"bytes,1,opt,name=to,proto3" json:"to,omitempty"`
@@ -5496,7 +5572,7 @@ type MailFailed struct {
 
 func (x *MailFailed) Reset() {
 	*x = MailFailed{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[56]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[57]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5508,7 +5584,7 @@ func (x *MailFailed) String() string {
 func (*MailFailed) ProtoMessage() {}
 
 func (x *MailFailed) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[56]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[57]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5521,7 +5597,7 @@ func (x *MailFailed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MailFailed.ProtoReflect.Descriptor instead.
 func (*MailFailed) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{56}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{57}
 }
 
 func (x *MailFailed) GetTo() string {
@@ -5566,7 +5642,7 @@ type Mail struct {
 
 func (x *Mail) Reset() {
 	*x = Mail{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[57]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[58]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5578,7 +5654,7 @@ func (x *Mail) String() string {
 func (*Mail) ProtoMessage() {}
 
 func (x *Mail) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[57]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[58]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5591,7 +5667,7 @@ func (x *Mail) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Mail.ProtoReflect.Descriptor instead.
 func (*Mail) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{57}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{58}
 }
 
 func (x *Mail) GetKind() MailKind {
@@ -5691,7 +5767,7 @@ type Banned struct {
 
 func (x *Banned) Reset() {
 	*x = Banned{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[58]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[59]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5703,7 +5779,7 @@ func (x *Banned) String() string {
 func (*Banned) ProtoMessage() {}
 
 func (x *Banned) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[58]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[59]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5716,7 +5792,7 @@ func (x *Banned) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Banned.ProtoReflect.Descriptor instead.
 func (*Banned) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{58}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{59}
 }
 
 func (x *Banned) GetAgent() []byte {
@@ -5757,7 +5833,7 @@ type Rate struct {
 
 func (x *Rate) Reset() {
 	*x = Rate{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[59]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[60]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5769,7 +5845,7 @@ func (x *Rate) String() string {
 func (*Rate) ProtoMessage() {}
 
 func (x *Rate) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[59]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[60]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5782,7 +5858,7 @@ func (x *Rate) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Rate.ProtoReflect.Descriptor instead.
 func (*Rate) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{59}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{60}
 }
 
 func (x *Rate) GetScore() int32 {
@@ -5808,7 +5884,7 @@ type Connected struct {
 
 func (x *Connected) Reset() {
 	*x = Connected{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[60]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[61]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5820,7 +5896,7 @@ func (x *Connected) String() string {
 func (*Connected) ProtoMessage() {}
 
 func (x *Connected) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[60]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[61]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5833,7 +5909,7 @@ func (x *Connected) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Connected.ProtoReflect.Descriptor instead.
 func (*Connected) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{60}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{61}
 }
 
 func (x *Connected) GetSession() []byte {
@@ -5853,7 +5929,7 @@ type Disconnected struct {
 
 func (x *Disconnected) Reset() {
 	*x = Disconnected{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[61]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[62]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5865,7 +5941,7 @@ func (x *Disconnected) String() string {
 func (*Disconnected) ProtoMessage() {}
 
 func (x *Disconnected) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[61]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[62]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5878,7 +5954,7 @@ func (x *Disconnected) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Disconnected.ProtoReflect.Descriptor instead.
 func (*Disconnected) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{61}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{62}
 }
 
 func (x *Disconnected) GetSession() []byte {
@@ -5916,7 +5992,7 @@ type Reply struct {
 
 func (x *Reply) Reset() {
 	*x = Reply{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[62]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[63]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5928,7 +6004,7 @@ func (x *Reply) String() string {
 func (*Reply) ProtoMessage() {}
 
 func (x *Reply) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[62]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[63]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5941,7 +6017,7 @@ func (x *Reply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reply.ProtoReflect.Descriptor instead.
 func (*Reply) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{62}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{63}
 }
 
 func (x *Reply) GetSeq() uint64 {
@@ -6094,7 +6170,7 @@ type Event struct {
 
 func (x *Event) Reset() {
 	*x = Event{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[63]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[64]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6106,7 +6182,7 @@ func (x *Event) String() string {
 func (*Event) ProtoMessage() {}
 
 func (x *Event) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[63]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[64]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6119,7 +6195,7 @@ func (x *Event) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Event.ProtoReflect.Descriptor instead.
 func (*Event) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{63}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{64}
 }
 
 func (x *Event) GetBody() isEvent_Body {
@@ -6972,7 +7048,7 @@ type BotAssigned struct {
 
 func (x *BotAssigned) Reset() {
 	*x = BotAssigned{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[64]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[65]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6984,7 +7060,7 @@ func (x *BotAssigned) String() string {
 func (*BotAssigned) ProtoMessage() {}
 
 func (x *BotAssigned) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[64]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[65]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6997,7 +7073,7 @@ func (x *BotAssigned) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BotAssigned.ProtoReflect.Descriptor instead.
 func (*BotAssigned) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{64}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{65}
 }
 
 func (x *BotAssigned) GetBot() []byte {
@@ -7046,7 +7122,7 @@ type HandedOver struct {
 
 func (x *HandedOver) Reset() {
 	*x = HandedOver{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[65]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[66]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7058,7 +7134,7 @@ func (x *HandedOver) String() string {
 func (*HandedOver) ProtoMessage() {}
 
 func (x *HandedOver) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[65]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[66]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7071,7 +7147,7 @@ func (x *HandedOver) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HandedOver.ProtoReflect.Descriptor instead.
 func (*HandedOver) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{65}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{66}
 }
 
 func (x *HandedOver) GetBot() []byte {
@@ -7113,7 +7189,7 @@ type BotState struct {
 
 func (x *BotState) Reset() {
 	*x = BotState{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[66]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[67]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7125,7 +7201,7 @@ func (x *BotState) String() string {
 func (*BotState) ProtoMessage() {}
 
 func (x *BotState) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[66]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[67]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7138,7 +7214,7 @@ func (x *BotState) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BotState.ProtoReflect.Descriptor instead.
 func (*BotState) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{66}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{67}
 }
 
 func (x *BotState) GetId() []byte {
@@ -7265,7 +7341,7 @@ type RuleTimer struct {
 
 func (x *RuleTimer) Reset() {
 	*x = RuleTimer{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[67]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[68]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7277,7 +7353,7 @@ func (x *RuleTimer) String() string {
 func (*RuleTimer) ProtoMessage() {}
 
 func (x *RuleTimer) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[67]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[68]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7290,7 +7366,7 @@ func (x *RuleTimer) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RuleTimer.ProtoReflect.Descriptor instead.
 func (*RuleTimer) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{67}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{68}
 }
 
 func (x *RuleTimer) GetRule() []byte {
@@ -7323,7 +7399,7 @@ type RuleActed struct {
 
 func (x *RuleActed) Reset() {
 	*x = RuleActed{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[68]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[69]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7335,7 +7411,7 @@ func (x *RuleActed) String() string {
 func (*RuleActed) ProtoMessage() {}
 
 func (x *RuleActed) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[68]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[69]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7348,7 +7424,7 @@ func (x *RuleActed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RuleActed.ProtoReflect.Descriptor instead.
 func (*RuleActed) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{68}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{69}
 }
 
 func (x *RuleActed) GetRule() []byte {
@@ -7371,7 +7447,7 @@ type RuleState struct {
 
 func (x *RuleState) Reset() {
 	*x = RuleState{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[69]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[70]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7383,7 +7459,7 @@ func (x *RuleState) String() string {
 func (*RuleState) ProtoMessage() {}
 
 func (x *RuleState) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[69]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[70]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7396,7 +7472,7 @@ func (x *RuleState) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RuleState.ProtoReflect.Descriptor instead.
 func (*RuleState) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{69}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{70}
 }
 
 func (x *RuleState) GetTimers() []*RuleTimer {
@@ -7441,7 +7517,7 @@ type Clock struct {
 
 func (x *Clock) Reset() {
 	*x = Clock{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[70]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[71]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7453,7 +7529,7 @@ func (x *Clock) String() string {
 func (*Clock) ProtoMessage() {}
 
 func (x *Clock) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[70]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[71]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7466,7 +7542,7 @@ func (x *Clock) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Clock.ProtoReflect.Descriptor instead.
 func (*Clock) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{70}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{71}
 }
 
 func (x *Clock) GetTarget() Target {
@@ -7517,7 +7593,7 @@ type Targets struct {
 
 func (x *Targets) Reset() {
 	*x = Targets{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[71]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[72]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7529,7 +7605,7 @@ func (x *Targets) String() string {
 func (*Targets) ProtoMessage() {}
 
 func (x *Targets) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[71]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[72]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7542,7 +7618,7 @@ func (x *Targets) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Targets.ProtoReflect.Descriptor instead.
 func (*Targets) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{71}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{72}
 }
 
 func (x *Targets) GetPolicy() []byte {
@@ -7583,7 +7659,7 @@ type TargetsSet struct {
 
 func (x *TargetsSet) Reset() {
 	*x = TargetsSet{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[72]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[73]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7595,7 +7671,7 @@ func (x *TargetsSet) String() string {
 func (*TargetsSet) ProtoMessage() {}
 
 func (x *TargetsSet) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[72]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[73]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7608,7 +7684,7 @@ func (x *TargetsSet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TargetsSet.ProtoReflect.Descriptor instead.
 func (*TargetsSet) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{72}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{73}
 }
 
 func (x *TargetsSet) GetTargets() *Targets {
@@ -7658,7 +7734,7 @@ type Started struct {
 
 func (x *Started) Reset() {
 	*x = Started{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[73]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[74]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7670,7 +7746,7 @@ func (x *Started) String() string {
 func (*Started) ProtoMessage() {}
 
 func (x *Started) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[73]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[74]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7683,7 +7759,7 @@ func (x *Started) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Started.ProtoReflect.Descriptor instead.
 func (*Started) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{73}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{74}
 }
 
 func (x *Started) GetContact() []byte {
@@ -7876,7 +7952,7 @@ type KindSet struct {
 
 func (x *KindSet) Reset() {
 	*x = KindSet{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[74]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[75]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7888,7 +7964,7 @@ func (x *KindSet) String() string {
 func (*KindSet) ProtoMessage() {}
 
 func (x *KindSet) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[74]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[75]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7901,7 +7977,7 @@ func (x *KindSet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KindSet.ProtoReflect.Descriptor instead.
 func (*KindSet) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{74}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{75}
 }
 
 func (x *KindSet) GetKind() Kind {
@@ -7950,7 +8026,7 @@ type Unattended struct {
 
 func (x *Unattended) Reset() {
 	*x = Unattended{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[75]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[76]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7962,7 +8038,7 @@ func (x *Unattended) String() string {
 func (*Unattended) ProtoMessage() {}
 
 func (x *Unattended) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[75]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[76]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7975,7 +8051,7 @@ func (x *Unattended) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Unattended.ProtoReflect.Descriptor instead.
 func (*Unattended) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{75}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{76}
 }
 
 func (x *Unattended) GetN() uint64 {
@@ -8002,7 +8078,7 @@ type UnreadChecked struct {
 
 func (x *UnreadChecked) Reset() {
 	*x = UnreadChecked{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[76]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[77]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8014,7 +8090,7 @@ func (x *UnreadChecked) String() string {
 func (*UnreadChecked) ProtoMessage() {}
 
 func (x *UnreadChecked) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[76]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[77]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8027,7 +8103,7 @@ func (x *UnreadChecked) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use UnreadChecked.ProtoReflect.Descriptor instead.
 func (*UnreadChecked) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{76}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{77}
 }
 
 func (x *UnreadChecked) GetUnread() bool {
@@ -8047,7 +8123,7 @@ type SilenceTimed struct {
 
 func (x *SilenceTimed) Reset() {
 	*x = SilenceTimed{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[77]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[78]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8059,7 +8135,7 @@ func (x *SilenceTimed) String() string {
 func (*SilenceTimed) ProtoMessage() {}
 
 func (x *SilenceTimed) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[77]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[78]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8072,7 +8148,7 @@ func (x *SilenceTimed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SilenceTimed.ProtoReflect.Descriptor instead.
 func (*SilenceTimed) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{77}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{78}
 }
 
 func (x *SilenceTimed) GetUntil() int64 {
@@ -8087,11 +8163,12 @@ type Posted struct {
 	Text          string                 `protobuf:"bytes,1,opt,name=text,proto3" json:"text,omitempty"`
 	Attachments   []*Attachment          `protobuf:"bytes,2,rep,name=attachments,proto3" json:"attachments,omitempty"`
 	Note          bool                   `protobuf:"varint,3,opt,name=note,proto3" json:"note,omitempty"`
-	By            []byte                 `protobuf:"bytes,4,opt,name=by,proto3" json:"by,omitempty"`              // last line of a state or view only: the agent who wrote it; events have their actor
-	Answer        []byte                 `protobuf:"bytes,5,opt,name=answer,proto3" json:"answer,omitempty"`      // the canned response that the text came from; customers never get it
-	Choices       []*Choice              `protobuf:"bytes,1040,rep,name=choices,proto3" json:"choices,omitempty"` // as in Post, since cluster version 4
-	Value         string                 `protobuf:"bytes,1041,opt,name=value,proto3" json:"value,omitempty"`     // as in Post, since cluster version 4
-	Via           string                 `protobuf:"bytes,130,opt,name=via,proto3" json:"via,omitempty"`          // as in Post; customers get none of the four
+	By            []byte                 `protobuf:"bytes,4,opt,name=by,proto3" json:"by,omitempty"`                          // last line of a state or view only: the agent who wrote it; events have their actor
+	SentBy        []byte                 `protobuf:"bytes,1620,opt,name=sent_by,json=sentBy,proto3" json:"sent_by,omitempty"` // of a bulk reply, whose actor is the system: who has sent it. It changes no state, so it needs no cluster version
+	Answer        []byte                 `protobuf:"bytes,5,opt,name=answer,proto3" json:"answer,omitempty"`                  // the canned response that the text came from; customers never get it
+	Choices       []*Choice              `protobuf:"bytes,1040,rep,name=choices,proto3" json:"choices,omitempty"`             // as in Post, since cluster version 4
+	Value         string                 `protobuf:"bytes,1041,opt,name=value,proto3" json:"value,omitempty"`                 // as in Post, since cluster version 4
+	Via           string                 `protobuf:"bytes,130,opt,name=via,proto3" json:"via,omitempty"`                      // as in Post; customers get none of the four
 	Quoted        string                 `protobuf:"bytes,131,opt,name=quoted,proto3" json:"quoted,omitempty"`
 	Doubt         string                 `protobuf:"bytes,132,opt,name=doubt,proto3" json:"doubt,omitempty"`
 	OriginalText  string                 `protobuf:"bytes,1060,opt,name=original_text,json=originalText,proto3" json:"original_text,omitempty"` // as in Post; customers never get it. Since cluster version 4
@@ -8115,7 +8192,7 @@ type Posted struct {
 
 func (x *Posted) Reset() {
 	*x = Posted{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[78]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[79]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8127,7 +8204,7 @@ func (x *Posted) String() string {
 func (*Posted) ProtoMessage() {}
 
 func (x *Posted) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[78]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[79]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8140,7 +8217,7 @@ func (x *Posted) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Posted.ProtoReflect.Descriptor instead.
 func (*Posted) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{78}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{79}
 }
 
 func (x *Posted) GetText() string {
@@ -8167,6 +8244,13 @@ func (x *Posted) GetNote() bool {
 func (x *Posted) GetBy() []byte {
 	if x != nil {
 		return x.By
+	}
+	return nil
+}
+
+func (x *Posted) GetSentBy() []byte {
+	if x != nil {
+		return x.SentBy
 	}
 	return nil
 }
@@ -8334,7 +8418,7 @@ type Queued struct {
 
 func (x *Queued) Reset() {
 	*x = Queued{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[79]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[80]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8346,7 +8430,7 @@ func (x *Queued) String() string {
 func (*Queued) ProtoMessage() {}
 
 func (x *Queued) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[79]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[80]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8359,7 +8443,7 @@ func (x *Queued) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Queued.ProtoReflect.Descriptor instead.
 func (*Queued) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{79}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{80}
 }
 
 func (x *Queued) GetN() uint64 {
@@ -8428,7 +8512,7 @@ type Overflow struct {
 
 func (x *Overflow) Reset() {
 	*x = Overflow{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[80]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[81]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8440,7 +8524,7 @@ func (x *Overflow) String() string {
 func (*Overflow) ProtoMessage() {}
 
 func (x *Overflow) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[80]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[81]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8453,7 +8537,7 @@ func (x *Overflow) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Overflow.ProtoReflect.Descriptor instead.
 func (*Overflow) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{80}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{81}
 }
 
 func (x *Overflow) GetFrom() []byte {
@@ -8482,7 +8566,7 @@ type Offered struct {
 
 func (x *Offered) Reset() {
 	*x = Offered{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[81]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[82]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8494,7 +8578,7 @@ func (x *Offered) String() string {
 func (*Offered) ProtoMessage() {}
 
 func (x *Offered) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[81]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[82]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8507,7 +8591,7 @@ func (x *Offered) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Offered.ProtoReflect.Descriptor instead.
 func (*Offered) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{81}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{82}
 }
 
 func (x *Offered) GetR() []byte {
@@ -8549,7 +8633,7 @@ type OfferEnded struct {
 
 func (x *OfferEnded) Reset() {
 	*x = OfferEnded{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[82]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[83]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8561,7 +8645,7 @@ func (x *OfferEnded) String() string {
 func (*OfferEnded) ProtoMessage() {}
 
 func (x *OfferEnded) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[82]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[83]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8574,7 +8658,7 @@ func (x *OfferEnded) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OfferEnded.ProtoReflect.Descriptor instead.
 func (*OfferEnded) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{82}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{83}
 }
 
 func (x *OfferEnded) GetR() []byte {
@@ -8614,7 +8698,7 @@ type Assigned struct {
 
 func (x *Assigned) Reset() {
 	*x = Assigned{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[83]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[84]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8626,7 +8710,7 @@ func (x *Assigned) String() string {
 func (*Assigned) ProtoMessage() {}
 
 func (x *Assigned) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[83]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[84]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8639,7 +8723,7 @@ func (x *Assigned) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Assigned.ProtoReflect.Descriptor instead.
 func (*Assigned) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{83}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{84}
 }
 
 func (x *Assigned) GetR() []byte {
@@ -8714,7 +8798,7 @@ type Seeking struct {
 
 func (x *Seeking) Reset() {
 	*x = Seeking{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[84]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[85]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8726,7 +8810,7 @@ func (x *Seeking) String() string {
 func (*Seeking) ProtoMessage() {}
 
 func (x *Seeking) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[84]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[85]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8739,7 +8823,7 @@ func (x *Seeking) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Seeking.ProtoReflect.Descriptor instead.
 func (*Seeking) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{84}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{85}
 }
 
 func (x *Seeking) GetR() []byte {
@@ -8808,7 +8892,7 @@ type SeekEnded struct {
 
 func (x *SeekEnded) Reset() {
 	*x = SeekEnded{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[85]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[86]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8820,7 +8904,7 @@ func (x *SeekEnded) String() string {
 func (*SeekEnded) ProtoMessage() {}
 
 func (x *SeekEnded) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[85]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[86]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8833,7 +8917,7 @@ func (x *SeekEnded) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SeekEnded.ProtoReflect.Descriptor instead.
 func (*SeekEnded) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{85}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{86}
 }
 
 func (x *SeekEnded) GetR() []byte {
@@ -8863,7 +8947,7 @@ type Resolved struct {
 
 func (x *Resolved) Reset() {
 	*x = Resolved{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[86]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[87]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8875,7 +8959,7 @@ func (x *Resolved) String() string {
 func (*Resolved) ProtoMessage() {}
 
 func (x *Resolved) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[86]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[87]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8888,7 +8972,7 @@ func (x *Resolved) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Resolved.ProtoReflect.Descriptor instead.
 func (*Resolved) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{86}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{87}
 }
 
 func (x *Resolved) GetBy() CloseReason {
@@ -8938,7 +9022,7 @@ type Reopened struct {
 
 func (x *Reopened) Reset() {
 	*x = Reopened{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[87]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[88]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8950,7 +9034,7 @@ func (x *Reopened) String() string {
 func (*Reopened) ProtoMessage() {}
 
 func (x *Reopened) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[87]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[88]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8963,7 +9047,7 @@ func (x *Reopened) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reopened.ProtoReflect.Descriptor instead.
 func (*Reopened) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{87}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{88}
 }
 
 func (x *Reopened) GetByCustomer() bool {
@@ -9005,7 +9089,7 @@ type Closed struct {
 
 func (x *Closed) Reset() {
 	*x = Closed{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[88]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[89]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9017,7 +9101,7 @@ func (x *Closed) String() string {
 func (*Closed) ProtoMessage() {}
 
 func (x *Closed) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[88]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[89]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9030,7 +9114,7 @@ func (x *Closed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Closed.ProtoReflect.Descriptor instead.
 func (*Closed) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{88}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{89}
 }
 
 func (x *Closed) GetReason() CloseReason {
@@ -9065,7 +9149,7 @@ type Unassigned struct {
 
 func (x *Unassigned) Reset() {
 	*x = Unassigned{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[89]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[90]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9077,7 +9161,7 @@ func (x *Unassigned) String() string {
 func (*Unassigned) ProtoMessage() {}
 
 func (x *Unassigned) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[89]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[90]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9090,7 +9174,7 @@ func (x *Unassigned) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Unassigned.ProtoReflect.Descriptor instead.
 func (*Unassigned) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{89}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{90}
 }
 
 func (x *Unassigned) GetAgent() []byte {
@@ -9123,7 +9207,7 @@ type CustomerConnected struct {
 
 func (x *CustomerConnected) Reset() {
 	*x = CustomerConnected{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[90]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[91]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9135,7 +9219,7 @@ func (x *CustomerConnected) String() string {
 func (*CustomerConnected) ProtoMessage() {}
 
 func (x *CustomerConnected) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[90]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[91]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9148,7 +9232,7 @@ func (x *CustomerConnected) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CustomerConnected.ProtoReflect.Descriptor instead.
 func (*CustomerConnected) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{90}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{91}
 }
 
 func (x *CustomerConnected) GetSession() []byte {
@@ -9169,7 +9253,7 @@ type CustomerDisconnected struct {
 
 func (x *CustomerDisconnected) Reset() {
 	*x = CustomerDisconnected{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[91]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[92]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9181,7 +9265,7 @@ func (x *CustomerDisconnected) String() string {
 func (*CustomerDisconnected) ProtoMessage() {}
 
 func (x *CustomerDisconnected) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[91]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[92]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9194,7 +9278,7 @@ func (x *CustomerDisconnected) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CustomerDisconnected.ProtoReflect.Descriptor instead.
 func (*CustomerDisconnected) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{91}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{92}
 }
 
 func (x *CustomerDisconnected) GetSession() []byte {
@@ -9226,7 +9310,7 @@ type CustomerLeft struct {
 
 func (x *CustomerLeft) Reset() {
 	*x = CustomerLeft{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[92]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[93]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9238,7 +9322,7 @@ func (x *CustomerLeft) String() string {
 func (*CustomerLeft) ProtoMessage() {}
 
 func (x *CustomerLeft) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[92]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[93]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9251,7 +9335,7 @@ func (x *CustomerLeft) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CustomerLeft.ProtoReflect.Descriptor instead.
 func (*CustomerLeft) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{92}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{93}
 }
 
 type Rated struct {
@@ -9264,7 +9348,7 @@ type Rated struct {
 
 func (x *Rated) Reset() {
 	*x = Rated{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[93]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[94]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9276,7 +9360,7 @@ func (x *Rated) String() string {
 func (*Rated) ProtoMessage() {}
 
 func (x *Rated) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[93]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[94]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9289,7 +9373,7 @@ func (x *Rated) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Rated.ProtoReflect.Descriptor instead.
 func (*Rated) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{93}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{94}
 }
 
 func (x *Rated) GetScore() int32 {
@@ -9315,7 +9399,7 @@ type NotHeld struct {
 
 func (x *NotHeld) Reset() {
 	*x = NotHeld{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[94]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[95]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9327,7 +9411,7 @@ func (x *NotHeld) String() string {
 func (*NotHeld) ProtoMessage() {}
 
 func (x *NotHeld) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[94]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[95]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9340,7 +9424,7 @@ func (x *NotHeld) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NotHeld.ProtoReflect.Descriptor instead.
 func (*NotHeld) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{94}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{95}
 }
 
 func (x *NotHeld) GetR() []byte {
@@ -9359,7 +9443,7 @@ type ReturnWaits struct {
 
 func (x *ReturnWaits) Reset() {
 	*x = ReturnWaits{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[95]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[96]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9371,7 +9455,7 @@ func (x *ReturnWaits) String() string {
 func (*ReturnWaits) ProtoMessage() {}
 
 func (x *ReturnWaits) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[95]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[96]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9384,7 +9468,7 @@ func (x *ReturnWaits) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReturnWaits.ProtoReflect.Descriptor instead.
 func (*ReturnWaits) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{95}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{96}
 }
 
 func (x *ReturnWaits) GetUntil() int64 {
@@ -9403,7 +9487,7 @@ type ResolveScheduled struct {
 
 func (x *ResolveScheduled) Reset() {
 	*x = ResolveScheduled{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[96]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[97]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9415,7 +9499,7 @@ func (x *ResolveScheduled) String() string {
 func (*ResolveScheduled) ProtoMessage() {}
 
 func (x *ResolveScheduled) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[96]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[97]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9428,7 +9512,7 @@ func (x *ResolveScheduled) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ResolveScheduled.ProtoReflect.Descriptor instead.
 func (*ResolveScheduled) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{96}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{97}
 }
 
 func (x *ResolveScheduled) GetAt() int64 {
@@ -9446,7 +9530,7 @@ type ResolveCancelled struct {
 
 func (x *ResolveCancelled) Reset() {
 	*x = ResolveCancelled{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[97]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[98]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9458,7 +9542,7 @@ func (x *ResolveCancelled) String() string {
 func (*ResolveCancelled) ProtoMessage() {}
 
 func (x *ResolveCancelled) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[97]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[98]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9471,7 +9555,7 @@ func (x *ResolveCancelled) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ResolveCancelled.ProtoReflect.Descriptor instead.
 func (*ResolveCancelled) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{97}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{98}
 }
 
 type StatusSet struct {
@@ -9486,7 +9570,7 @@ type StatusSet struct {
 
 func (x *StatusSet) Reset() {
 	*x = StatusSet{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[98]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[99]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9498,7 +9582,7 @@ func (x *StatusSet) String() string {
 func (*StatusSet) ProtoMessage() {}
 
 func (x *StatusSet) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[98]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[99]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9511,7 +9595,7 @@ func (x *StatusSet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StatusSet.ProtoReflect.Descriptor instead.
 func (*StatusSet) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{98}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{99}
 }
 
 func (x *StatusSet) GetStatus() Status {
@@ -9551,7 +9635,7 @@ type PrioritySet struct {
 
 func (x *PrioritySet) Reset() {
 	*x = PrioritySet{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[99]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[100]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9563,7 +9647,7 @@ func (x *PrioritySet) String() string {
 func (*PrioritySet) ProtoMessage() {}
 
 func (x *PrioritySet) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[99]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[100]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9576,7 +9660,7 @@ func (x *PrioritySet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PrioritySet.ProtoReflect.Descriptor instead.
 func (*PrioritySet) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{99}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{100}
 }
 
 func (x *PrioritySet) GetPriority() int32 {
@@ -9597,7 +9681,7 @@ type ActionRefused struct {
 
 func (x *ActionRefused) Reset() {
 	*x = ActionRefused{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[100]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[101]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9609,7 +9693,7 @@ func (x *ActionRefused) String() string {
 func (*ActionRefused) ProtoMessage() {}
 
 func (x *ActionRefused) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[100]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[101]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9622,7 +9706,7 @@ func (x *ActionRefused) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ActionRefused.ProtoReflect.Descriptor instead.
 func (*ActionRefused) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{100}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{101}
 }
 
 func (x *ActionRefused) GetAction() *act.Action {
@@ -9650,7 +9734,7 @@ type Muted struct {
 
 func (x *Muted) Reset() {
 	*x = Muted{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[101]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[102]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9662,7 +9746,7 @@ func (x *Muted) String() string {
 func (*Muted) ProtoMessage() {}
 
 func (x *Muted) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[101]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[102]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9675,7 +9759,7 @@ func (x *Muted) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Muted.ProtoReflect.Descriptor instead.
 func (*Muted) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{101}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{102}
 }
 
 func (x *Muted) GetOff() bool {
@@ -9707,7 +9791,7 @@ type MessageRef struct {
 
 func (x *MessageRef) Reset() {
 	*x = MessageRef{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[102]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[103]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9719,7 +9803,7 @@ func (x *MessageRef) String() string {
 func (*MessageRef) ProtoMessage() {}
 
 func (x *MessageRef) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[102]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[103]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9732,7 +9816,7 @@ func (x *MessageRef) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MessageRef.ProtoReflect.Descriptor instead.
 func (*MessageRef) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{102}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{103}
 }
 
 func (x *MessageRef) GetSeq() uint64 {
@@ -9781,7 +9865,7 @@ type Redaction struct {
 
 func (x *Redaction) Reset() {
 	*x = Redaction{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[103]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[104]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9793,7 +9877,7 @@ func (x *Redaction) String() string {
 func (*Redaction) ProtoMessage() {}
 
 func (x *Redaction) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[103]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[104]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9806,7 +9890,7 @@ func (x *Redaction) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Redaction.ProtoReflect.Descriptor instead.
 func (*Redaction) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{103}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{104}
 }
 
 func (x *Redaction) GetMessage() *MessageRef {
@@ -9835,7 +9919,7 @@ type TextRange struct {
 
 func (x *TextRange) Reset() {
 	*x = TextRange{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[104]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[105]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9847,7 +9931,7 @@ func (x *TextRange) String() string {
 func (*TextRange) ProtoMessage() {}
 
 func (x *TextRange) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[104]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[105]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9860,7 +9944,7 @@ func (x *TextRange) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TextRange.ProtoReflect.Descriptor instead.
 func (*TextRange) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{104}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{105}
 }
 
 func (x *TextRange) GetField() TextRange_Field {
@@ -9894,7 +9978,7 @@ type OwnerLost struct {
 
 func (x *OwnerLost) Reset() {
 	*x = OwnerLost{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[105]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[106]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9906,7 +9990,7 @@ func (x *OwnerLost) String() string {
 func (*OwnerLost) ProtoMessage() {}
 
 func (x *OwnerLost) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[105]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[106]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9919,7 +10003,7 @@ func (x *OwnerLost) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OwnerLost.ProtoReflect.Descriptor instead.
 func (*OwnerLost) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{105}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{106}
 }
 
 func (x *OwnerLost) GetAgent() []byte {
@@ -9954,7 +10038,7 @@ type Invitation struct {
 
 func (x *Invitation) Reset() {
 	*x = Invitation{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[106]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[107]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9966,7 +10050,7 @@ func (x *Invitation) String() string {
 func (*Invitation) ProtoMessage() {}
 
 func (x *Invitation) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[106]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[107]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9979,7 +10063,7 @@ func (x *Invitation) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Invitation.ProtoReflect.Descriptor instead.
 func (*Invitation) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{106}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{107}
 }
 
 func (x *Invitation) GetR() []byte {
@@ -10058,7 +10142,7 @@ type InvitationEnded struct {
 
 func (x *InvitationEnded) Reset() {
 	*x = InvitationEnded{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[107]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[108]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10070,7 +10154,7 @@ func (x *InvitationEnded) String() string {
 func (*InvitationEnded) ProtoMessage() {}
 
 func (x *InvitationEnded) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[107]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[108]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10083,7 +10167,7 @@ func (x *InvitationEnded) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use InvitationEnded.ProtoReflect.Descriptor instead.
 func (*InvitationEnded) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{107}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{108}
 }
 
 func (x *InvitationEnded) GetR() []byte {
@@ -10131,7 +10215,7 @@ type MailPlanned struct {
 
 func (x *MailPlanned) Reset() {
 	*x = MailPlanned{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[108]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[109]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10143,7 +10227,7 @@ func (x *MailPlanned) String() string {
 func (*MailPlanned) ProtoMessage() {}
 
 func (x *MailPlanned) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[108]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[109]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10156,7 +10240,7 @@ func (x *MailPlanned) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MailPlanned.ProtoReflect.Descriptor instead.
 func (*MailPlanned) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{108}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{109}
 }
 
 func (x *MailPlanned) GetAt() int64 {
@@ -10176,7 +10260,7 @@ type Joined struct {
 
 func (x *Joined) Reset() {
 	*x = Joined{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[109]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[110]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10188,7 +10272,7 @@ func (x *Joined) String() string {
 func (*Joined) ProtoMessage() {}
 
 func (x *Joined) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[109]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[110]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10201,7 +10285,7 @@ func (x *Joined) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Joined.ProtoReflect.Descriptor instead.
 func (*Joined) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{109}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{110}
 }
 
 func (x *Joined) GetR() []byte {
@@ -10229,7 +10313,7 @@ type Left struct {
 
 func (x *Left) Reset() {
 	*x = Left{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[110]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[111]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10241,7 +10325,7 @@ func (x *Left) String() string {
 func (*Left) ProtoMessage() {}
 
 func (x *Left) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[110]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[111]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10254,7 +10338,7 @@ func (x *Left) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Left.ProtoReflect.Descriptor instead.
 func (*Left) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{110}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{111}
 }
 
 func (x *Left) GetR() []byte {
@@ -10287,7 +10371,7 @@ type Transferred struct {
 
 func (x *Transferred) Reset() {
 	*x = Transferred{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[111]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[112]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10299,7 +10383,7 @@ func (x *Transferred) String() string {
 func (*Transferred) ProtoMessage() {}
 
 func (x *Transferred) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[111]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[112]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10312,7 +10396,7 @@ func (x *Transferred) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Transferred.ProtoReflect.Descriptor instead.
 func (*Transferred) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{111}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{112}
 }
 
 func (x *Transferred) GetQueue() []byte {
@@ -10331,7 +10415,7 @@ type Marks struct {
 
 func (x *Marks) Reset() {
 	*x = Marks{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[112]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[113]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10343,7 +10427,7 @@ func (x *Marks) String() string {
 func (*Marks) ProtoMessage() {}
 
 func (x *Marks) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[112]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[113]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10356,7 +10440,7 @@ func (x *Marks) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Marks.ProtoReflect.Descriptor instead.
 func (*Marks) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{112}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{113}
 }
 
 func (x *Marks) GetOf() map[string]*Mark {
@@ -10376,7 +10460,7 @@ type Mark struct {
 
 func (x *Mark) Reset() {
 	*x = Mark{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[113]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[114]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10388,7 +10472,7 @@ func (x *Mark) String() string {
 func (*Mark) ProtoMessage() {}
 
 func (x *Mark) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[113]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[114]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10401,7 +10485,7 @@ func (x *Mark) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Mark.ProtoReflect.Descriptor instead.
 func (*Mark) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{113}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{114}
 }
 
 func (x *Mark) GetDelivered() uint64 {
@@ -10499,7 +10583,7 @@ type View struct {
 
 func (x *View) Reset() {
 	*x = View{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[114]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[115]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10511,7 +10595,7 @@ func (x *View) String() string {
 func (*View) ProtoMessage() {}
 
 func (x *View) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[114]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[115]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10524,7 +10608,7 @@ func (x *View) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use View.ProtoReflect.Descriptor instead.
 func (*View) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{114}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{115}
 }
 
 func (x *View) GetId() []byte {
@@ -11126,7 +11210,7 @@ type State struct {
 
 func (x *State) Reset() {
 	*x = State{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[115]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[116]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11138,7 +11222,7 @@ func (x *State) String() string {
 func (*State) ProtoMessage() {}
 
 func (x *State) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[115]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[116]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11151,7 +11235,7 @@ func (x *State) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use State.ProtoReflect.Descriptor instead.
 func (*State) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{115}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{116}
 }
 
 func (x *State) GetSeq() uint64 {
@@ -11763,7 +11847,7 @@ type MailLedger struct {
 
 func (x *MailLedger) Reset() {
 	*x = MailLedger{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[116]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[117]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11775,7 +11859,7 @@ func (x *MailLedger) String() string {
 func (*MailLedger) ProtoMessage() {}
 
 func (x *MailLedger) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[116]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[117]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11788,7 +11872,7 @@ func (x *MailLedger) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MailLedger.ProtoReflect.Descriptor instead.
 func (*MailLedger) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{116}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{117}
 }
 
 func (x *MailLedger) GetDue() int64 {
@@ -11886,7 +11970,7 @@ type MailRange struct {
 
 func (x *MailRange) Reset() {
 	*x = MailRange{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[117]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[118]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11898,7 +11982,7 @@ func (x *MailRange) String() string {
 func (*MailRange) ProtoMessage() {}
 
 func (x *MailRange) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[117]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[118]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11911,7 +11995,7 @@ func (x *MailRange) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MailRange.ProtoReflect.Descriptor instead.
 func (*MailRange) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{117}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{118}
 }
 
 func (x *MailRange) GetAfter() uint64 {
@@ -11970,7 +12054,7 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"last_agent\x18\x05 \x01(\fR\tlastAgent\x12(\n" +
 	"\x10last_agent_until\x18\x06 \x01(\x03R\x0elastAgentUntil\x12\x1d\n" +
 	"\n" +
-	"rank_until\x18\a \x01(\x03R\trankUntil\"\x87\x15\n" +
+	"rank_until\x18\a \x01(\x03R\trankUntil\"\xbd\x15\n" +
 	"\aCommand\x12*\n" +
 	"\x05start\x18\x01 \x01(\v2\x12.parley.conv.StartH\x00R\x05start\x12.\n" +
 	"\x06import\x18\x8e\f \x01(\v2\x13.parley.conv.ImportH\x00R\x06import\x12'\n" +
@@ -12018,7 +12102,8 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"transcript\x12:\n" +
 	"\vmail_failed\x18y \x01(\v2\x17.parley.conv.MailFailedH\x00R\n" +
 	"mailFailed\x125\n" +
-	"\tsend_mail\x18\x88\x04 \x01(\v2\x15.parley.conv.SendMailH\x00R\bsendMail\x121\n" +
+	"\tsend_mail\x18\x88\x04 \x01(\v2\x15.parley.conv.SendMailH\x00R\bsendMail\x124\n" +
+	"\bannounce\x18\xd4\f \x01(\v2\x15.parley.conv.AnnounceH\x00R\bannounce\x121\n" +
 	"\areceive\x18\xb8\b \x01(\v2\x14.parley.conv.ReceiveH\x00R\areceive\x12G\n" +
 	"\x0freport_delivery\x18\xb9\b \x01(\v2\x1b.parley.conv.DeliveryReportH\x00R\x0ereportDelivery\x12.\n" +
 	"\x06resend\x18\xba\b \x01(\v2\x13.parley.conv.ResendH\x00R\x06resend\x12=\n" +
@@ -12283,7 +12368,11 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"Transcript\x12\x14\n" +
 	"\x02to\x18\x01 \x01(\tB\x04\x80\xb5\x18\x03R\x02to\"\n" +
 	"\n" +
-	"\bSendMail\"U\n" +
+	"\bSendMail\"N\n" +
+	"\bAnnounce\x12\x18\n" +
+	"\x04text\x18\x01 \x01(\tB\x04\x80\xb5\x18\x02R\x04text\x12\x0e\n" +
+	"\x02by\x18\x02 \x01(\fR\x02by\x12\x18\n" +
+	"\aattempt\x18\x03 \x01(\fR\aattempt\"U\n" +
 	"\n" +
 	"MailFailed\x12\x14\n" +
 	"\x02to\x18\x01 \x01(\tB\x04\x80\xb5\x18\x03R\x02to\x12\x1c\n" +
@@ -12508,12 +12597,13 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\rUnreadChecked\x12\x16\n" +
 	"\x06unread\x18\x01 \x01(\bR\x06unread\"$\n" +
 	"\fSilenceTimed\x12\x14\n" +
-	"\x05until\x18\x01 \x01(\x03R\x05until\"\xa6\x06\n" +
+	"\x05until\x18\x01 \x01(\x03R\x05until\"\xc0\x06\n" +
 	"\x06Posted\x12\x18\n" +
 	"\x04text\x18\x01 \x01(\tB\x04\x80\xb5\x18\x02R\x04text\x129\n" +
 	"\vattachments\x18\x02 \x03(\v2\x17.parley.conv.AttachmentR\vattachments\x12\x12\n" +
 	"\x04note\x18\x03 \x01(\bR\x04note\x12\x0e\n" +
-	"\x02by\x18\x04 \x01(\fR\x02by\x12\x16\n" +
+	"\x02by\x18\x04 \x01(\fR\x02by\x12\x18\n" +
+	"\asent_by\x18\xd4\f \x01(\fR\x06sentBy\x12\x16\n" +
 	"\x06answer\x18\x05 \x01(\fR\x06answer\x12.\n" +
 	"\achoices\x18\x90\b \x03(\v2\x13.parley.conv.ChoiceR\achoices\x12\x1b\n" +
 	"\x05value\x18\x91\b \x01(\tB\x04\x80\xb5\x18\x04R\x05value\x12\x17\n" +
@@ -13035,7 +13125,7 @@ func file_engine_msg_conv_conv_proto_rawDescGZIP() []byte {
 }
 
 var file_engine_msg_conv_conv_proto_enumTypes = make([]protoimpl.EnumInfo, 17)
-var file_engine_msg_conv_conv_proto_msgTypes = make([]protoimpl.MessageInfo, 119)
+var file_engine_msg_conv_conv_proto_msgTypes = make([]protoimpl.MessageInfo, 120)
 var file_engine_msg_conv_conv_proto_goTypes = []any{
 	(Status)(0),                  // 0: parley.conv.Status
 	(Route)(0),                   // 1: parley.conv.Route
@@ -13110,79 +13200,80 @@ var file_engine_msg_conv_conv_proto_goTypes = []any{
 	(*Mute)(nil),                 // 70: parley.conv.Mute
 	(*Transcript)(nil),           // 71: parley.conv.Transcript
 	(*SendMail)(nil),             // 72: parley.conv.SendMail
-	(*MailFailed)(nil),           // 73: parley.conv.MailFailed
-	(*Mail)(nil),                 // 74: parley.conv.Mail
-	(*Banned)(nil),               // 75: parley.conv.Banned
-	(*Rate)(nil),                 // 76: parley.conv.Rate
-	(*Connected)(nil),            // 77: parley.conv.Connected
-	(*Disconnected)(nil),         // 78: parley.conv.Disconnected
-	(*Reply)(nil),                // 79: parley.conv.Reply
-	(*Event)(nil),                // 80: parley.conv.Event
-	(*BotAssigned)(nil),          // 81: parley.conv.BotAssigned
-	(*HandedOver)(nil),           // 82: parley.conv.HandedOver
-	(*BotState)(nil),             // 83: parley.conv.BotState
-	(*RuleTimer)(nil),            // 84: parley.conv.RuleTimer
-	(*RuleActed)(nil),            // 85: parley.conv.RuleActed
-	(*RuleState)(nil),            // 86: parley.conv.RuleState
-	(*Clock)(nil),                // 87: parley.conv.Clock
-	(*Targets)(nil),              // 88: parley.conv.Targets
-	(*TargetsSet)(nil),           // 89: parley.conv.TargetsSet
-	(*Started)(nil),              // 90: parley.conv.Started
-	(*KindSet)(nil),              // 91: parley.conv.KindSet
-	(*Unattended)(nil),           // 92: parley.conv.Unattended
-	(*UnreadChecked)(nil),        // 93: parley.conv.UnreadChecked
-	(*SilenceTimed)(nil),         // 94: parley.conv.SilenceTimed
-	(*Posted)(nil),               // 95: parley.conv.Posted
-	(*Queued)(nil),               // 96: parley.conv.Queued
-	(*Overflow)(nil),             // 97: parley.conv.Overflow
-	(*Offered)(nil),              // 98: parley.conv.Offered
-	(*OfferEnded)(nil),           // 99: parley.conv.OfferEnded
-	(*Assigned)(nil),             // 100: parley.conv.Assigned
-	(*Seeking)(nil),              // 101: parley.conv.Seeking
-	(*SeekEnded)(nil),            // 102: parley.conv.SeekEnded
-	(*Resolved)(nil),             // 103: parley.conv.Resolved
-	(*Reopened)(nil),             // 104: parley.conv.Reopened
-	(*Closed)(nil),               // 105: parley.conv.Closed
-	(*Unassigned)(nil),           // 106: parley.conv.Unassigned
-	(*CustomerConnected)(nil),    // 107: parley.conv.CustomerConnected
-	(*CustomerDisconnected)(nil), // 108: parley.conv.CustomerDisconnected
-	(*CustomerLeft)(nil),         // 109: parley.conv.CustomerLeft
-	(*Rated)(nil),                // 110: parley.conv.Rated
-	(*NotHeld)(nil),              // 111: parley.conv.NotHeld
-	(*ReturnWaits)(nil),          // 112: parley.conv.ReturnWaits
-	(*ResolveScheduled)(nil),     // 113: parley.conv.ResolveScheduled
-	(*ResolveCancelled)(nil),     // 114: parley.conv.ResolveCancelled
-	(*StatusSet)(nil),            // 115: parley.conv.StatusSet
-	(*PrioritySet)(nil),          // 116: parley.conv.PrioritySet
-	(*ActionRefused)(nil),        // 117: parley.conv.ActionRefused
-	(*Muted)(nil),                // 118: parley.conv.Muted
-	(*MessageRef)(nil),           // 119: parley.conv.MessageRef
-	(*Redaction)(nil),            // 120: parley.conv.Redaction
-	(*TextRange)(nil),            // 121: parley.conv.TextRange
-	(*OwnerLost)(nil),            // 122: parley.conv.OwnerLost
-	(*Invitation)(nil),           // 123: parley.conv.Invitation
-	(*InvitationEnded)(nil),      // 124: parley.conv.InvitationEnded
-	(*MailPlanned)(nil),          // 125: parley.conv.MailPlanned
-	(*Joined)(nil),               // 126: parley.conv.Joined
-	(*Left)(nil),                 // 127: parley.conv.Left
-	(*Transferred)(nil),          // 128: parley.conv.Transferred
-	(*Marks)(nil),                // 129: parley.conv.Marks
-	(*Mark)(nil),                 // 130: parley.conv.Mark
-	(*View)(nil),                 // 131: parley.conv.View
-	(*State)(nil),                // 132: parley.conv.State
-	(*MailLedger)(nil),           // 133: parley.conv.MailLedger
-	(*MailRange)(nil),            // 134: parley.conv.MailRange
-	nil,                          // 135: parley.conv.Marks.OfEntry
-	(*centre.Requirement)(nil),   // 136: parley.centre.Requirement
-	(*centre.LabelChange)(nil),   // 137: parley.centre.LabelChange
-	(*centre.ValueChange)(nil),   // 138: parley.centre.ValueChange
-	(*event.Actor)(nil),          // 139: parley.event.Actor
-	(*centre.Value)(nil),         // 140: parley.centre.Value
-	(centre.Style)(0),            // 141: parley.centre.Style
-	(*act.Action)(nil),           // 142: parley.act.Action
+	(*Announce)(nil),             // 73: parley.conv.Announce
+	(*MailFailed)(nil),           // 74: parley.conv.MailFailed
+	(*Mail)(nil),                 // 75: parley.conv.Mail
+	(*Banned)(nil),               // 76: parley.conv.Banned
+	(*Rate)(nil),                 // 77: parley.conv.Rate
+	(*Connected)(nil),            // 78: parley.conv.Connected
+	(*Disconnected)(nil),         // 79: parley.conv.Disconnected
+	(*Reply)(nil),                // 80: parley.conv.Reply
+	(*Event)(nil),                // 81: parley.conv.Event
+	(*BotAssigned)(nil),          // 82: parley.conv.BotAssigned
+	(*HandedOver)(nil),           // 83: parley.conv.HandedOver
+	(*BotState)(nil),             // 84: parley.conv.BotState
+	(*RuleTimer)(nil),            // 85: parley.conv.RuleTimer
+	(*RuleActed)(nil),            // 86: parley.conv.RuleActed
+	(*RuleState)(nil),            // 87: parley.conv.RuleState
+	(*Clock)(nil),                // 88: parley.conv.Clock
+	(*Targets)(nil),              // 89: parley.conv.Targets
+	(*TargetsSet)(nil),           // 90: parley.conv.TargetsSet
+	(*Started)(nil),              // 91: parley.conv.Started
+	(*KindSet)(nil),              // 92: parley.conv.KindSet
+	(*Unattended)(nil),           // 93: parley.conv.Unattended
+	(*UnreadChecked)(nil),        // 94: parley.conv.UnreadChecked
+	(*SilenceTimed)(nil),         // 95: parley.conv.SilenceTimed
+	(*Posted)(nil),               // 96: parley.conv.Posted
+	(*Queued)(nil),               // 97: parley.conv.Queued
+	(*Overflow)(nil),             // 98: parley.conv.Overflow
+	(*Offered)(nil),              // 99: parley.conv.Offered
+	(*OfferEnded)(nil),           // 100: parley.conv.OfferEnded
+	(*Assigned)(nil),             // 101: parley.conv.Assigned
+	(*Seeking)(nil),              // 102: parley.conv.Seeking
+	(*SeekEnded)(nil),            // 103: parley.conv.SeekEnded
+	(*Resolved)(nil),             // 104: parley.conv.Resolved
+	(*Reopened)(nil),             // 105: parley.conv.Reopened
+	(*Closed)(nil),               // 106: parley.conv.Closed
+	(*Unassigned)(nil),           // 107: parley.conv.Unassigned
+	(*CustomerConnected)(nil),    // 108: parley.conv.CustomerConnected
+	(*CustomerDisconnected)(nil), // 109: parley.conv.CustomerDisconnected
+	(*CustomerLeft)(nil),         // 110: parley.conv.CustomerLeft
+	(*Rated)(nil),                // 111: parley.conv.Rated
+	(*NotHeld)(nil),              // 112: parley.conv.NotHeld
+	(*ReturnWaits)(nil),          // 113: parley.conv.ReturnWaits
+	(*ResolveScheduled)(nil),     // 114: parley.conv.ResolveScheduled
+	(*ResolveCancelled)(nil),     // 115: parley.conv.ResolveCancelled
+	(*StatusSet)(nil),            // 116: parley.conv.StatusSet
+	(*PrioritySet)(nil),          // 117: parley.conv.PrioritySet
+	(*ActionRefused)(nil),        // 118: parley.conv.ActionRefused
+	(*Muted)(nil),                // 119: parley.conv.Muted
+	(*MessageRef)(nil),           // 120: parley.conv.MessageRef
+	(*Redaction)(nil),            // 121: parley.conv.Redaction
+	(*TextRange)(nil),            // 122: parley.conv.TextRange
+	(*OwnerLost)(nil),            // 123: parley.conv.OwnerLost
+	(*Invitation)(nil),           // 124: parley.conv.Invitation
+	(*InvitationEnded)(nil),      // 125: parley.conv.InvitationEnded
+	(*MailPlanned)(nil),          // 126: parley.conv.MailPlanned
+	(*Joined)(nil),               // 127: parley.conv.Joined
+	(*Left)(nil),                 // 128: parley.conv.Left
+	(*Transferred)(nil),          // 129: parley.conv.Transferred
+	(*Marks)(nil),                // 130: parley.conv.Marks
+	(*Mark)(nil),                 // 131: parley.conv.Mark
+	(*View)(nil),                 // 132: parley.conv.View
+	(*State)(nil),                // 133: parley.conv.State
+	(*MailLedger)(nil),           // 134: parley.conv.MailLedger
+	(*MailRange)(nil),            // 135: parley.conv.MailRange
+	nil,                          // 136: parley.conv.Marks.OfEntry
+	(*centre.Requirement)(nil),   // 137: parley.centre.Requirement
+	(*centre.LabelChange)(nil),   // 138: parley.centre.LabelChange
+	(*centre.ValueChange)(nil),   // 139: parley.centre.ValueChange
+	(*event.Actor)(nil),          // 140: parley.event.Actor
+	(*centre.Value)(nil),         // 141: parley.centre.Value
+	(centre.Style)(0),            // 142: parley.centre.Style
+	(*act.Action)(nil),           // 143: parley.act.Action
 }
 var file_engine_msg_conv_conv_proto_depIdxs = []int32{
-	136, // 0: parley.conv.Rank.skills:type_name -> parley.centre.Requirement
+	137, // 0: parley.conv.Rank.skills:type_name -> parley.centre.Requirement
 	20,  // 1: parley.conv.Rank.wait:type_name -> parley.conv.Wait
 	27,  // 2: parley.conv.Command.start:type_name -> parley.conv.Start
 	22,  // 3: parley.conv.Command.import:type_name -> parley.conv.Import
@@ -13198,13 +13289,13 @@ var file_engine_msg_conv_conv_proto_depIdxs = []int32{
 	57,  // 13: parley.conv.Command.end:type_name -> parley.conv.End
 	61,  // 14: parley.conv.Command.assign:type_name -> parley.conv.Assign
 	62,  // 15: parley.conv.Command.unassign:type_name -> parley.conv.Unassign
-	76,  // 16: parley.conv.Command.rate:type_name -> parley.conv.Rate
-	77,  // 17: parley.conv.Command.connected:type_name -> parley.conv.Connected
-	78,  // 18: parley.conv.Command.disconnected:type_name -> parley.conv.Disconnected
+	77,  // 16: parley.conv.Command.rate:type_name -> parley.conv.Rate
+	78,  // 17: parley.conv.Command.connected:type_name -> parley.conv.Connected
+	79,  // 18: parley.conv.Command.disconnected:type_name -> parley.conv.Disconnected
 	53,  // 19: parley.conv.Command.owner_back:type_name -> parley.conv.OwnerBack
 	54,  // 20: parley.conv.Command.reroute:type_name -> parley.conv.Reroute
-	137, // 21: parley.conv.Command.label:type_name -> parley.centre.LabelChange
-	138, // 22: parley.conv.Command.set_attributes:type_name -> parley.centre.ValueChange
+	138, // 21: parley.conv.Command.label:type_name -> parley.centre.LabelChange
+	139, // 22: parley.conv.Command.set_attributes:type_name -> parley.centre.ValueChange
 	63,  // 23: parley.conv.Command.transfer:type_name -> parley.conv.Transfer
 	64,  // 24: parley.conv.Command.hand_over:type_name -> parley.conv.HandOver
 	67,  // 25: parley.conv.Command.set_status:type_name -> parley.conv.SetStatus
@@ -13215,204 +13306,205 @@ var file_engine_msg_conv_conv_proto_depIdxs = []int32{
 	65,  // 30: parley.conv.Command.invite:type_name -> parley.conv.Invite
 	66,  // 31: parley.conv.Command.leave:type_name -> parley.conv.Leave
 	34,  // 32: parley.conv.Command.set_contact:type_name -> parley.conv.SetContact
-	119, // 33: parley.conv.Command.delete_message:type_name -> parley.conv.MessageRef
-	120, // 34: parley.conv.Command.redact_message:type_name -> parley.conv.Redaction
-	75,  // 35: parley.conv.Command.banned:type_name -> parley.conv.Banned
+	120, // 33: parley.conv.Command.delete_message:type_name -> parley.conv.MessageRef
+	121, // 34: parley.conv.Command.redact_message:type_name -> parley.conv.Redaction
+	76,  // 35: parley.conv.Command.banned:type_name -> parley.conv.Banned
 	32,  // 36: parley.conv.Command.ticket:type_name -> parley.conv.Ticket
 	71,  // 37: parley.conv.Command.transcript:type_name -> parley.conv.Transcript
-	73,  // 38: parley.conv.Command.mail_failed:type_name -> parley.conv.MailFailed
+	74,  // 38: parley.conv.Command.mail_failed:type_name -> parley.conv.MailFailed
 	72,  // 39: parley.conv.Command.send_mail:type_name -> parley.conv.SendMail
-	39,  // 40: parley.conv.Command.receive:type_name -> parley.conv.Receive
-	41,  // 41: parley.conv.Command.report_delivery:type_name -> parley.conv.DeliveryReport
-	42,  // 42: parley.conv.Command.resend:type_name -> parley.conv.Resend
-	18,  // 43: parley.conv.Command.keep_original:type_name -> parley.conv.Original
-	31,  // 44: parley.conv.Command.link:type_name -> parley.conv.Link
-	29,  // 45: parley.conv.Command.create_ticket:type_name -> parley.conv.CreateTicket
-	58,  // 46: parley.conv.Command.delete:type_name -> parley.conv.Delete
-	59,  // 47: parley.conv.Command.restore:type_name -> parley.conv.Restore
-	33,  // 48: parley.conv.Command.live:type_name -> parley.conv.Live
-	60,  // 49: parley.conv.Command.erase:type_name -> parley.conv.Erase
-	28,  // 50: parley.conv.Command.customer_attributes:type_name -> parley.conv.CustomerAttributes
-	26,  // 51: parley.conv.Command.expect_owner:type_name -> parley.conv.ExpectOwner
-	90,  // 52: parley.conv.Import.started:type_name -> parley.conv.Started
-	23,  // 53: parley.conv.Import.events:type_name -> parley.conv.PastEvent
-	24,  // 54: parley.conv.Import.end:type_name -> parley.conv.ImportEnd
-	139, // 55: parley.conv.PastEvent.by:type_name -> parley.event.Actor
-	80,  // 56: parley.conv.PastEvent.event:type_name -> parley.conv.Event
-	140, // 57: parley.conv.ImportEnd.attributes:type_name -> parley.centre.Value
-	110, // 58: parley.conv.ImportEnd.rated:type_name -> parley.conv.Rated
-	141, // 59: parley.conv.Start.style:type_name -> parley.centre.Style
-	36,  // 60: parley.conv.Start.message:type_name -> parley.conv.Post
-	140, // 61: parley.conv.Start.attributes:type_name -> parley.centre.Value
-	4,   // 62: parley.conv.Start.kind:type_name -> parley.conv.Kind
-	30,  // 63: parley.conv.Start.created:type_name -> parley.conv.Creation
-	140, // 64: parley.conv.Start.form:type_name -> parley.centre.Value
-	140, // 65: parley.conv.Start.customer_attributes:type_name -> parley.centre.Value
-	140, // 66: parley.conv.CustomerAttributes.values:type_name -> parley.centre.Value
-	8,   // 67: parley.conv.CreateTicket.card_access:type_name -> parley.conv.CardAccess
-	31,  // 68: parley.conv.Creation.origin:type_name -> parley.conv.Link
-	8,   // 69: parley.conv.Creation.card_access:type_name -> parley.conv.CardAccess
-	4,   // 70: parley.conv.Link.kind:type_name -> parley.conv.Kind
-	0,   // 71: parley.conv.Link.status:type_name -> parley.conv.Status
-	36,  // 72: parley.conv.Ticket.message:type_name -> parley.conv.Post
-	140, // 73: parley.conv.Ticket.attributes:type_name -> parley.centre.Value
-	140, // 74: parley.conv.Ticket.form:type_name -> parley.centre.Value
-	35,  // 75: parley.conv.SetContact.record:type_name -> parley.conv.Record
-	17,  // 76: parley.conv.Post.attachments:type_name -> parley.conv.Attachment
-	37,  // 77: parley.conv.Post.choices:type_name -> parley.conv.Choice
-	38,  // 78: parley.conv.Post.from:type_name -> parley.conv.ExternalAddress
-	44,  // 79: parley.conv.Post.people:type_name -> parley.conv.MailPeople
-	45,  // 80: parley.conv.Post.forward:type_name -> parley.conv.Forward
-	36,  // 81: parley.conv.Receive.message:type_name -> parley.conv.Post
-	9,   // 82: parley.conv.Delivery.state:type_name -> parley.conv.DeliveryState
-	40,  // 83: parley.conv.DeliveryReport.delivery:type_name -> parley.conv.Delivery
-	38,  // 84: parley.conv.Messaging.customer:type_name -> parley.conv.ExternalAddress
-	40,  // 85: parley.conv.Messaging.deliveries:type_name -> parley.conv.Delivery
-	36,  // 86: parley.conv.PostWithActions.post:type_name -> parley.conv.Post
-	142, // 87: parley.conv.PostWithActions.actions:type_name -> parley.act.Action
-	117, // 88: parley.conv.PostWithActions.refused:type_name -> parley.conv.ActionRefused
-	10,  // 89: parley.conv.Erase.why:type_name -> parley.conv.EraseWhy
-	0,   // 90: parley.conv.SetStatus.status:type_name -> parley.conv.Status
-	136, // 91: parley.conv.Skills.required:type_name -> parley.centre.Requirement
-	11,  // 92: parley.conv.Mail.kind:type_name -> parley.conv.MailKind
-	12,  // 93: parley.conv.Mail.state:type_name -> parley.conv.MailState
-	142, // 94: parley.conv.Reply.action:type_name -> parley.act.Action
-	90,  // 95: parley.conv.Event.started:type_name -> parley.conv.Started
-	95,  // 96: parley.conv.Event.posted:type_name -> parley.conv.Posted
-	96,  // 97: parley.conv.Event.queued:type_name -> parley.conv.Queued
-	98,  // 98: parley.conv.Event.offered:type_name -> parley.conv.Offered
-	99,  // 99: parley.conv.Event.offer_ended:type_name -> parley.conv.OfferEnded
-	100, // 100: parley.conv.Event.assigned:type_name -> parley.conv.Assigned
-	101, // 101: parley.conv.Event.seeking:type_name -> parley.conv.Seeking
-	102, // 102: parley.conv.Event.seek_ended:type_name -> parley.conv.SeekEnded
-	103, // 103: parley.conv.Event.resolved:type_name -> parley.conv.Resolved
-	104, // 104: parley.conv.Event.reopened:type_name -> parley.conv.Reopened
-	105, // 105: parley.conv.Event.closed:type_name -> parley.conv.Closed
-	106, // 106: parley.conv.Event.unassigned:type_name -> parley.conv.Unassigned
-	107, // 107: parley.conv.Event.customer_connected:type_name -> parley.conv.CustomerConnected
-	108, // 108: parley.conv.Event.customer_disconnected:type_name -> parley.conv.CustomerDisconnected
-	109, // 109: parley.conv.Event.customer_left:type_name -> parley.conv.CustomerLeft
-	110, // 110: parley.conv.Event.rated:type_name -> parley.conv.Rated
-	111, // 111: parley.conv.Event.not_held:type_name -> parley.conv.NotHeld
-	112, // 112: parley.conv.Event.return_waits:type_name -> parley.conv.ReturnWaits
-	122, // 113: parley.conv.Event.owner_lost:type_name -> parley.conv.OwnerLost
-	113, // 114: parley.conv.Event.resolve_scheduled:type_name -> parley.conv.ResolveScheduled
-	114, // 115: parley.conv.Event.resolve_cancelled:type_name -> parley.conv.ResolveCancelled
-	137, // 116: parley.conv.Event.labelled:type_name -> parley.centre.LabelChange
-	138, // 117: parley.conv.Event.attributes_set:type_name -> parley.centre.ValueChange
-	115, // 118: parley.conv.Event.status_set:type_name -> parley.conv.StatusSet
-	116, // 119: parley.conv.Event.priority_set:type_name -> parley.conv.PrioritySet
-	117, // 120: parley.conv.Event.action_refused:type_name -> parley.conv.ActionRefused
-	69,  // 121: parley.conv.Event.skills_set:type_name -> parley.conv.Skills
-	118, // 122: parley.conv.Event.muted:type_name -> parley.conv.Muted
-	123, // 123: parley.conv.Event.invited:type_name -> parley.conv.Invitation
-	124, // 124: parley.conv.Event.invitation_ended:type_name -> parley.conv.InvitationEnded
-	126, // 125: parley.conv.Event.joined:type_name -> parley.conv.Joined
-	127, // 126: parley.conv.Event.left:type_name -> parley.conv.Left
-	81,  // 127: parley.conv.Event.bot_assigned:type_name -> parley.conv.BotAssigned
-	82,  // 128: parley.conv.Event.handed_over:type_name -> parley.conv.HandedOver
-	128, // 129: parley.conv.Event.transferred:type_name -> parley.conv.Transferred
-	34,  // 130: parley.conv.Event.contact_set:type_name -> parley.conv.SetContact
-	119, // 131: parley.conv.Event.message_deleted:type_name -> parley.conv.MessageRef
-	120, // 132: parley.conv.Event.message_redacted:type_name -> parley.conv.Redaction
-	75,  // 133: parley.conv.Event.banned:type_name -> parley.conv.Banned
-	91,  // 134: parley.conv.Event.kind_set:type_name -> parley.conv.KindSet
-	125, // 135: parley.conv.Event.mail_planned:type_name -> parley.conv.MailPlanned
-	74,  // 136: parley.conv.Event.mail:type_name -> parley.conv.Mail
-	40,  // 137: parley.conv.Event.delivery:type_name -> parley.conv.Delivery
-	18,  // 138: parley.conv.Event.original_kept:type_name -> parley.conv.Original
-	31,  // 139: parley.conv.Event.linked:type_name -> parley.conv.Link
-	92,  // 140: parley.conv.Event.unattended:type_name -> parley.conv.Unattended
-	94,  // 141: parley.conv.Event.silence_timed:type_name -> parley.conv.SilenceTimed
-	93,  // 142: parley.conv.Event.unread_checked:type_name -> parley.conv.UnreadChecked
-	58,  // 143: parley.conv.Event.deleted:type_name -> parley.conv.Delete
-	59,  // 144: parley.conv.Event.restored:type_name -> parley.conv.Restore
-	60,  // 145: parley.conv.Event.erased:type_name -> parley.conv.Erase
-	28,  // 146: parley.conv.Event.customer_attributes_set:type_name -> parley.conv.CustomerAttributes
-	84,  // 147: parley.conv.Event.rule_scheduled:type_name -> parley.conv.RuleTimer
-	85,  // 148: parley.conv.Event.rule_acted:type_name -> parley.conv.RuleActed
-	89,  // 149: parley.conv.Event.targets_set:type_name -> parley.conv.TargetsSet
-	13,  // 150: parley.conv.HandedOver.why:type_name -> parley.conv.Handover
-	13,  // 151: parley.conv.BotState.handover:type_name -> parley.conv.Handover
-	84,  // 152: parley.conv.RuleState.timers:type_name -> parley.conv.RuleTimer
-	140, // 153: parley.conv.RuleState.customer_attributes:type_name -> parley.centre.Value
-	14,  // 154: parley.conv.Clock.target:type_name -> parley.conv.Target
-	15,  // 155: parley.conv.Clock.result:type_name -> parley.conv.Result
-	87,  // 156: parley.conv.Targets.reply:type_name -> parley.conv.Clock
-	87,  // 157: parley.conv.Targets.resolution:type_name -> parley.conv.Clock
-	88,  // 158: parley.conv.TargetsSet.targets:type_name -> parley.conv.Targets
-	87,  // 159: parley.conv.TargetsSet.results:type_name -> parley.conv.Clock
-	141, // 160: parley.conv.Started.style:type_name -> parley.centre.Style
-	4,   // 161: parley.conv.Started.kind:type_name -> parley.conv.Kind
-	31,  // 162: parley.conv.Started.origin:type_name -> parley.conv.Link
-	5,   // 163: parley.conv.Started.channel:type_name -> parley.conv.Channel
-	4,   // 164: parley.conv.KindSet.kind:type_name -> parley.conv.Kind
-	141, // 165: parley.conv.KindSet.style:type_name -> parley.centre.Style
-	17,  // 166: parley.conv.Posted.attachments:type_name -> parley.conv.Attachment
-	37,  // 167: parley.conv.Posted.choices:type_name -> parley.conv.Choice
-	38,  // 168: parley.conv.Posted.from:type_name -> parley.conv.ExternalAddress
-	44,  // 169: parley.conv.Posted.people:type_name -> parley.conv.MailPeople
-	19,  // 170: parley.conv.Queued.rank:type_name -> parley.conv.Rank
-	97,  // 171: parley.conv.Queued.overflow:type_name -> parley.conv.Overflow
-	6,   // 172: parley.conv.OfferEnded.why:type_name -> parley.conv.OfferEnd
-	7,   // 173: parley.conv.Assigned.how:type_name -> parley.conv.How
-	7,   // 174: parley.conv.Seeking.how:type_name -> parley.conv.How
-	3,   // 175: parley.conv.Resolved.by:type_name -> parley.conv.CloseReason
-	3,   // 176: parley.conv.Closed.reason:type_name -> parley.conv.CloseReason
-	6,   // 177: parley.conv.Unassigned.why:type_name -> parley.conv.OfferEnd
-	0,   // 178: parley.conv.StatusSet.status:type_name -> parley.conv.Status
-	142, // 179: parley.conv.ActionRefused.action:type_name -> parley.act.Action
-	119, // 180: parley.conv.Redaction.message:type_name -> parley.conv.MessageRef
-	121, // 181: parley.conv.Redaction.ranges:type_name -> parley.conv.TextRange
-	16,  // 182: parley.conv.TextRange.field:type_name -> parley.conv.TextRange.Field
-	6,   // 183: parley.conv.InvitationEnded.why:type_name -> parley.conv.OfferEnd
-	6,   // 184: parley.conv.Left.why:type_name -> parley.conv.OfferEnd
-	135, // 185: parley.conv.Marks.of:type_name -> parley.conv.Marks.OfEntry
-	141, // 186: parley.conv.View.style:type_name -> parley.centre.Style
-	0,   // 187: parley.conv.View.status:type_name -> parley.conv.Status
-	1,   // 188: parley.conv.View.route:type_name -> parley.conv.Route
-	2,   // 189: parley.conv.View.activity:type_name -> parley.conv.Activity
-	3,   // 190: parley.conv.View.close_reason:type_name -> parley.conv.CloseReason
-	25,  // 191: parley.conv.View.imported:type_name -> parley.conv.ImportState
-	95,  // 192: parley.conv.View.last:type_name -> parley.conv.Posted
-	4,   // 193: parley.conv.View.kind:type_name -> parley.conv.Kind
-	31,  // 194: parley.conv.View.links:type_name -> parley.conv.Link
-	19,  // 195: parley.conv.View.rank:type_name -> parley.conv.Rank
-	129, // 196: parley.conv.View.marks:type_name -> parley.conv.Marks
-	140, // 197: parley.conv.View.attributes:type_name -> parley.centre.Value
-	5,   // 198: parley.conv.View.channel:type_name -> parley.conv.Channel
-	43,  // 199: parley.conv.View.messaging:type_name -> parley.conv.Messaging
-	83,  // 200: parley.conv.View.bot:type_name -> parley.conv.BotState
-	123, // 201: parley.conv.View.invitations:type_name -> parley.conv.Invitation
-	35,  // 202: parley.conv.View.record:type_name -> parley.conv.Record
-	88,  // 203: parley.conv.View.targets:type_name -> parley.conv.Targets
-	141, // 204: parley.conv.State.style:type_name -> parley.centre.Style
-	4,   // 205: parley.conv.State.kind:type_name -> parley.conv.Kind
-	31,  // 206: parley.conv.State.links:type_name -> parley.conv.Link
-	25,  // 207: parley.conv.State.imported:type_name -> parley.conv.ImportState
-	0,   // 208: parley.conv.State.status:type_name -> parley.conv.Status
-	1,   // 209: parley.conv.State.route:type_name -> parley.conv.Route
-	2,   // 210: parley.conv.State.activity:type_name -> parley.conv.Activity
-	3,   // 211: parley.conv.State.reason:type_name -> parley.conv.CloseReason
-	19,  // 212: parley.conv.State.rank:type_name -> parley.conv.Rank
-	101, // 213: parley.conv.State.seek:type_name -> parley.conv.Seeking
-	95,  // 214: parley.conv.State.last:type_name -> parley.conv.Posted
-	140, // 215: parley.conv.State.attributes:type_name -> parley.centre.Value
-	5,   // 216: parley.conv.State.channel:type_name -> parley.conv.Channel
-	43,  // 217: parley.conv.State.messaging:type_name -> parley.conv.Messaging
-	83,  // 218: parley.conv.State.bot:type_name -> parley.conv.BotState
-	123, // 219: parley.conv.State.invitations:type_name -> parley.conv.Invitation
-	35,  // 220: parley.conv.State.record:type_name -> parley.conv.Record
-	133, // 221: parley.conv.State.mail:type_name -> parley.conv.MailLedger
-	88,  // 222: parley.conv.State.targets:type_name -> parley.conv.Targets
-	86,  // 223: parley.conv.State.rule_state:type_name -> parley.conv.RuleState
-	134, // 224: parley.conv.MailLedger.unsent:type_name -> parley.conv.MailRange
-	130, // 225: parley.conv.Marks.OfEntry.value:type_name -> parley.conv.Mark
-	226, // [226:226] is the sub-list for method output_type
-	226, // [226:226] is the sub-list for method input_type
-	226, // [226:226] is the sub-list for extension type_name
-	226, // [226:226] is the sub-list for extension extendee
-	0,   // [0:226] is the sub-list for field type_name
+	73,  // 40: parley.conv.Command.announce:type_name -> parley.conv.Announce
+	39,  // 41: parley.conv.Command.receive:type_name -> parley.conv.Receive
+	41,  // 42: parley.conv.Command.report_delivery:type_name -> parley.conv.DeliveryReport
+	42,  // 43: parley.conv.Command.resend:type_name -> parley.conv.Resend
+	18,  // 44: parley.conv.Command.keep_original:type_name -> parley.conv.Original
+	31,  // 45: parley.conv.Command.link:type_name -> parley.conv.Link
+	29,  // 46: parley.conv.Command.create_ticket:type_name -> parley.conv.CreateTicket
+	58,  // 47: parley.conv.Command.delete:type_name -> parley.conv.Delete
+	59,  // 48: parley.conv.Command.restore:type_name -> parley.conv.Restore
+	33,  // 49: parley.conv.Command.live:type_name -> parley.conv.Live
+	60,  // 50: parley.conv.Command.erase:type_name -> parley.conv.Erase
+	28,  // 51: parley.conv.Command.customer_attributes:type_name -> parley.conv.CustomerAttributes
+	26,  // 52: parley.conv.Command.expect_owner:type_name -> parley.conv.ExpectOwner
+	91,  // 53: parley.conv.Import.started:type_name -> parley.conv.Started
+	23,  // 54: parley.conv.Import.events:type_name -> parley.conv.PastEvent
+	24,  // 55: parley.conv.Import.end:type_name -> parley.conv.ImportEnd
+	140, // 56: parley.conv.PastEvent.by:type_name -> parley.event.Actor
+	81,  // 57: parley.conv.PastEvent.event:type_name -> parley.conv.Event
+	141, // 58: parley.conv.ImportEnd.attributes:type_name -> parley.centre.Value
+	111, // 59: parley.conv.ImportEnd.rated:type_name -> parley.conv.Rated
+	142, // 60: parley.conv.Start.style:type_name -> parley.centre.Style
+	36,  // 61: parley.conv.Start.message:type_name -> parley.conv.Post
+	141, // 62: parley.conv.Start.attributes:type_name -> parley.centre.Value
+	4,   // 63: parley.conv.Start.kind:type_name -> parley.conv.Kind
+	30,  // 64: parley.conv.Start.created:type_name -> parley.conv.Creation
+	141, // 65: parley.conv.Start.form:type_name -> parley.centre.Value
+	141, // 66: parley.conv.Start.customer_attributes:type_name -> parley.centre.Value
+	141, // 67: parley.conv.CustomerAttributes.values:type_name -> parley.centre.Value
+	8,   // 68: parley.conv.CreateTicket.card_access:type_name -> parley.conv.CardAccess
+	31,  // 69: parley.conv.Creation.origin:type_name -> parley.conv.Link
+	8,   // 70: parley.conv.Creation.card_access:type_name -> parley.conv.CardAccess
+	4,   // 71: parley.conv.Link.kind:type_name -> parley.conv.Kind
+	0,   // 72: parley.conv.Link.status:type_name -> parley.conv.Status
+	36,  // 73: parley.conv.Ticket.message:type_name -> parley.conv.Post
+	141, // 74: parley.conv.Ticket.attributes:type_name -> parley.centre.Value
+	141, // 75: parley.conv.Ticket.form:type_name -> parley.centre.Value
+	35,  // 76: parley.conv.SetContact.record:type_name -> parley.conv.Record
+	17,  // 77: parley.conv.Post.attachments:type_name -> parley.conv.Attachment
+	37,  // 78: parley.conv.Post.choices:type_name -> parley.conv.Choice
+	38,  // 79: parley.conv.Post.from:type_name -> parley.conv.ExternalAddress
+	44,  // 80: parley.conv.Post.people:type_name -> parley.conv.MailPeople
+	45,  // 81: parley.conv.Post.forward:type_name -> parley.conv.Forward
+	36,  // 82: parley.conv.Receive.message:type_name -> parley.conv.Post
+	9,   // 83: parley.conv.Delivery.state:type_name -> parley.conv.DeliveryState
+	40,  // 84: parley.conv.DeliveryReport.delivery:type_name -> parley.conv.Delivery
+	38,  // 85: parley.conv.Messaging.customer:type_name -> parley.conv.ExternalAddress
+	40,  // 86: parley.conv.Messaging.deliveries:type_name -> parley.conv.Delivery
+	36,  // 87: parley.conv.PostWithActions.post:type_name -> parley.conv.Post
+	143, // 88: parley.conv.PostWithActions.actions:type_name -> parley.act.Action
+	118, // 89: parley.conv.PostWithActions.refused:type_name -> parley.conv.ActionRefused
+	10,  // 90: parley.conv.Erase.why:type_name -> parley.conv.EraseWhy
+	0,   // 91: parley.conv.SetStatus.status:type_name -> parley.conv.Status
+	137, // 92: parley.conv.Skills.required:type_name -> parley.centre.Requirement
+	11,  // 93: parley.conv.Mail.kind:type_name -> parley.conv.MailKind
+	12,  // 94: parley.conv.Mail.state:type_name -> parley.conv.MailState
+	143, // 95: parley.conv.Reply.action:type_name -> parley.act.Action
+	91,  // 96: parley.conv.Event.started:type_name -> parley.conv.Started
+	96,  // 97: parley.conv.Event.posted:type_name -> parley.conv.Posted
+	97,  // 98: parley.conv.Event.queued:type_name -> parley.conv.Queued
+	99,  // 99: parley.conv.Event.offered:type_name -> parley.conv.Offered
+	100, // 100: parley.conv.Event.offer_ended:type_name -> parley.conv.OfferEnded
+	101, // 101: parley.conv.Event.assigned:type_name -> parley.conv.Assigned
+	102, // 102: parley.conv.Event.seeking:type_name -> parley.conv.Seeking
+	103, // 103: parley.conv.Event.seek_ended:type_name -> parley.conv.SeekEnded
+	104, // 104: parley.conv.Event.resolved:type_name -> parley.conv.Resolved
+	105, // 105: parley.conv.Event.reopened:type_name -> parley.conv.Reopened
+	106, // 106: parley.conv.Event.closed:type_name -> parley.conv.Closed
+	107, // 107: parley.conv.Event.unassigned:type_name -> parley.conv.Unassigned
+	108, // 108: parley.conv.Event.customer_connected:type_name -> parley.conv.CustomerConnected
+	109, // 109: parley.conv.Event.customer_disconnected:type_name -> parley.conv.CustomerDisconnected
+	110, // 110: parley.conv.Event.customer_left:type_name -> parley.conv.CustomerLeft
+	111, // 111: parley.conv.Event.rated:type_name -> parley.conv.Rated
+	112, // 112: parley.conv.Event.not_held:type_name -> parley.conv.NotHeld
+	113, // 113: parley.conv.Event.return_waits:type_name -> parley.conv.ReturnWaits
+	123, // 114: parley.conv.Event.owner_lost:type_name -> parley.conv.OwnerLost
+	114, // 115: parley.conv.Event.resolve_scheduled:type_name -> parley.conv.ResolveScheduled
+	115, // 116: parley.conv.Event.resolve_cancelled:type_name -> parley.conv.ResolveCancelled
+	138, // 117: parley.conv.Event.labelled:type_name -> parley.centre.LabelChange
+	139, // 118: parley.conv.Event.attributes_set:type_name -> parley.centre.ValueChange
+	116, // 119: parley.conv.Event.status_set:type_name -> parley.conv.StatusSet
+	117, // 120: parley.conv.Event.priority_set:type_name -> parley.conv.PrioritySet
+	118, // 121: parley.conv.Event.action_refused:type_name -> parley.conv.ActionRefused
+	69,  // 122: parley.conv.Event.skills_set:type_name -> parley.conv.Skills
+	119, // 123: parley.conv.Event.muted:type_name -> parley.conv.Muted
+	124, // 124: parley.conv.Event.invited:type_name -> parley.conv.Invitation
+	125, // 125: parley.conv.Event.invitation_ended:type_name -> parley.conv.InvitationEnded
+	127, // 126: parley.conv.Event.joined:type_name -> parley.conv.Joined
+	128, // 127: parley.conv.Event.left:type_name -> parley.conv.Left
+	82,  // 128: parley.conv.Event.bot_assigned:type_name -> parley.conv.BotAssigned
+	83,  // 129: parley.conv.Event.handed_over:type_name -> parley.conv.HandedOver
+	129, // 130: parley.conv.Event.transferred:type_name -> parley.conv.Transferred
+	34,  // 131: parley.conv.Event.contact_set:type_name -> parley.conv.SetContact
+	120, // 132: parley.conv.Event.message_deleted:type_name -> parley.conv.MessageRef
+	121, // 133: parley.conv.Event.message_redacted:type_name -> parley.conv.Redaction
+	76,  // 134: parley.conv.Event.banned:type_name -> parley.conv.Banned
+	92,  // 135: parley.conv.Event.kind_set:type_name -> parley.conv.KindSet
+	126, // 136: parley.conv.Event.mail_planned:type_name -> parley.conv.MailPlanned
+	75,  // 137: parley.conv.Event.mail:type_name -> parley.conv.Mail
+	40,  // 138: parley.conv.Event.delivery:type_name -> parley.conv.Delivery
+	18,  // 139: parley.conv.Event.original_kept:type_name -> parley.conv.Original
+	31,  // 140: parley.conv.Event.linked:type_name -> parley.conv.Link
+	93,  // 141: parley.conv.Event.unattended:type_name -> parley.conv.Unattended
+	95,  // 142: parley.conv.Event.silence_timed:type_name -> parley.conv.SilenceTimed
+	94,  // 143: parley.conv.Event.unread_checked:type_name -> parley.conv.UnreadChecked
+	58,  // 144: parley.conv.Event.deleted:type_name -> parley.conv.Delete
+	59,  // 145: parley.conv.Event.restored:type_name -> parley.conv.Restore
+	60,  // 146: parley.conv.Event.erased:type_name -> parley.conv.Erase
+	28,  // 147: parley.conv.Event.customer_attributes_set:type_name -> parley.conv.CustomerAttributes
+	85,  // 148: parley.conv.Event.rule_scheduled:type_name -> parley.conv.RuleTimer
+	86,  // 149: parley.conv.Event.rule_acted:type_name -> parley.conv.RuleActed
+	90,  // 150: parley.conv.Event.targets_set:type_name -> parley.conv.TargetsSet
+	13,  // 151: parley.conv.HandedOver.why:type_name -> parley.conv.Handover
+	13,  // 152: parley.conv.BotState.handover:type_name -> parley.conv.Handover
+	85,  // 153: parley.conv.RuleState.timers:type_name -> parley.conv.RuleTimer
+	141, // 154: parley.conv.RuleState.customer_attributes:type_name -> parley.centre.Value
+	14,  // 155: parley.conv.Clock.target:type_name -> parley.conv.Target
+	15,  // 156: parley.conv.Clock.result:type_name -> parley.conv.Result
+	88,  // 157: parley.conv.Targets.reply:type_name -> parley.conv.Clock
+	88,  // 158: parley.conv.Targets.resolution:type_name -> parley.conv.Clock
+	89,  // 159: parley.conv.TargetsSet.targets:type_name -> parley.conv.Targets
+	88,  // 160: parley.conv.TargetsSet.results:type_name -> parley.conv.Clock
+	142, // 161: parley.conv.Started.style:type_name -> parley.centre.Style
+	4,   // 162: parley.conv.Started.kind:type_name -> parley.conv.Kind
+	31,  // 163: parley.conv.Started.origin:type_name -> parley.conv.Link
+	5,   // 164: parley.conv.Started.channel:type_name -> parley.conv.Channel
+	4,   // 165: parley.conv.KindSet.kind:type_name -> parley.conv.Kind
+	142, // 166: parley.conv.KindSet.style:type_name -> parley.centre.Style
+	17,  // 167: parley.conv.Posted.attachments:type_name -> parley.conv.Attachment
+	37,  // 168: parley.conv.Posted.choices:type_name -> parley.conv.Choice
+	38,  // 169: parley.conv.Posted.from:type_name -> parley.conv.ExternalAddress
+	44,  // 170: parley.conv.Posted.people:type_name -> parley.conv.MailPeople
+	19,  // 171: parley.conv.Queued.rank:type_name -> parley.conv.Rank
+	98,  // 172: parley.conv.Queued.overflow:type_name -> parley.conv.Overflow
+	6,   // 173: parley.conv.OfferEnded.why:type_name -> parley.conv.OfferEnd
+	7,   // 174: parley.conv.Assigned.how:type_name -> parley.conv.How
+	7,   // 175: parley.conv.Seeking.how:type_name -> parley.conv.How
+	3,   // 176: parley.conv.Resolved.by:type_name -> parley.conv.CloseReason
+	3,   // 177: parley.conv.Closed.reason:type_name -> parley.conv.CloseReason
+	6,   // 178: parley.conv.Unassigned.why:type_name -> parley.conv.OfferEnd
+	0,   // 179: parley.conv.StatusSet.status:type_name -> parley.conv.Status
+	143, // 180: parley.conv.ActionRefused.action:type_name -> parley.act.Action
+	120, // 181: parley.conv.Redaction.message:type_name -> parley.conv.MessageRef
+	122, // 182: parley.conv.Redaction.ranges:type_name -> parley.conv.TextRange
+	16,  // 183: parley.conv.TextRange.field:type_name -> parley.conv.TextRange.Field
+	6,   // 184: parley.conv.InvitationEnded.why:type_name -> parley.conv.OfferEnd
+	6,   // 185: parley.conv.Left.why:type_name -> parley.conv.OfferEnd
+	136, // 186: parley.conv.Marks.of:type_name -> parley.conv.Marks.OfEntry
+	142, // 187: parley.conv.View.style:type_name -> parley.centre.Style
+	0,   // 188: parley.conv.View.status:type_name -> parley.conv.Status
+	1,   // 189: parley.conv.View.route:type_name -> parley.conv.Route
+	2,   // 190: parley.conv.View.activity:type_name -> parley.conv.Activity
+	3,   // 191: parley.conv.View.close_reason:type_name -> parley.conv.CloseReason
+	25,  // 192: parley.conv.View.imported:type_name -> parley.conv.ImportState
+	96,  // 193: parley.conv.View.last:type_name -> parley.conv.Posted
+	4,   // 194: parley.conv.View.kind:type_name -> parley.conv.Kind
+	31,  // 195: parley.conv.View.links:type_name -> parley.conv.Link
+	19,  // 196: parley.conv.View.rank:type_name -> parley.conv.Rank
+	130, // 197: parley.conv.View.marks:type_name -> parley.conv.Marks
+	141, // 198: parley.conv.View.attributes:type_name -> parley.centre.Value
+	5,   // 199: parley.conv.View.channel:type_name -> parley.conv.Channel
+	43,  // 200: parley.conv.View.messaging:type_name -> parley.conv.Messaging
+	84,  // 201: parley.conv.View.bot:type_name -> parley.conv.BotState
+	124, // 202: parley.conv.View.invitations:type_name -> parley.conv.Invitation
+	35,  // 203: parley.conv.View.record:type_name -> parley.conv.Record
+	89,  // 204: parley.conv.View.targets:type_name -> parley.conv.Targets
+	142, // 205: parley.conv.State.style:type_name -> parley.centre.Style
+	4,   // 206: parley.conv.State.kind:type_name -> parley.conv.Kind
+	31,  // 207: parley.conv.State.links:type_name -> parley.conv.Link
+	25,  // 208: parley.conv.State.imported:type_name -> parley.conv.ImportState
+	0,   // 209: parley.conv.State.status:type_name -> parley.conv.Status
+	1,   // 210: parley.conv.State.route:type_name -> parley.conv.Route
+	2,   // 211: parley.conv.State.activity:type_name -> parley.conv.Activity
+	3,   // 212: parley.conv.State.reason:type_name -> parley.conv.CloseReason
+	19,  // 213: parley.conv.State.rank:type_name -> parley.conv.Rank
+	102, // 214: parley.conv.State.seek:type_name -> parley.conv.Seeking
+	96,  // 215: parley.conv.State.last:type_name -> parley.conv.Posted
+	141, // 216: parley.conv.State.attributes:type_name -> parley.centre.Value
+	5,   // 217: parley.conv.State.channel:type_name -> parley.conv.Channel
+	43,  // 218: parley.conv.State.messaging:type_name -> parley.conv.Messaging
+	84,  // 219: parley.conv.State.bot:type_name -> parley.conv.BotState
+	124, // 220: parley.conv.State.invitations:type_name -> parley.conv.Invitation
+	35,  // 221: parley.conv.State.record:type_name -> parley.conv.Record
+	134, // 222: parley.conv.State.mail:type_name -> parley.conv.MailLedger
+	89,  // 223: parley.conv.State.targets:type_name -> parley.conv.Targets
+	87,  // 224: parley.conv.State.rule_state:type_name -> parley.conv.RuleState
+	135, // 225: parley.conv.MailLedger.unsent:type_name -> parley.conv.MailRange
+	131, // 226: parley.conv.Marks.OfEntry.value:type_name -> parley.conv.Mark
+	227, // [227:227] is the sub-list for method output_type
+	227, // [227:227] is the sub-list for method input_type
+	227, // [227:227] is the sub-list for extension type_name
+	227, // [227:227] is the sub-list for extension extendee
+	0,   // [0:227] is the sub-list for field type_name
 }
 
 func init() { file_engine_msg_conv_conv_proto_init() }
@@ -13459,6 +13551,7 @@ func file_engine_msg_conv_conv_proto_init() {
 		(*Command_Transcript)(nil),
 		(*Command_MailFailed)(nil),
 		(*Command_SendMail)(nil),
+		(*Command_Announce)(nil),
 		(*Command_Receive)(nil),
 		(*Command_ReportDelivery)(nil),
 		(*Command_Resend)(nil),
@@ -13471,7 +13564,7 @@ func file_engine_msg_conv_conv_proto_init() {
 		(*Command_Erase)(nil),
 		(*Command_CustomerAttributes)(nil),
 	}
-	file_engine_msg_conv_conv_proto_msgTypes[63].OneofWrappers = []any{
+	file_engine_msg_conv_conv_proto_msgTypes[64].OneofWrappers = []any{
 		(*Event_Started)(nil),
 		(*Event_Posted)(nil),
 		(*Event_Queued)(nil),
@@ -13534,7 +13627,7 @@ func file_engine_msg_conv_conv_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_engine_msg_conv_conv_proto_rawDesc), len(file_engine_msg_conv_conv_proto_rawDesc)),
 			NumEnums:      17,
-			NumMessages:   119,
+			NumMessages:   120,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

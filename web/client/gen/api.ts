@@ -104,6 +104,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/announce": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Send an automatic message to several conversations, as a supervisor or a program. It counts as no answer, and each conversation gets the same text once in 24 hours.
+         * @description Who: agent (conversation.reply).
+         */
+        post: operations["announce"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/answers": {
         parameters: {
             query?: never;
@@ -5966,6 +5986,8 @@ export interface webhooks {
                              * @description when the customer sent it in a messaging channel, if that was before it arrived
                              */
                             sent_at?: number;
+                            /** @description who has sent it with announce; from is the system */
+                            sent_by?: components["schemas"]["Named"];
                             /**
                              * Format: int64
                              * @description ascends in a conversation, with gaps
@@ -6540,6 +6562,21 @@ export interface components {
             team?: components["schemas"]["WallTeam"];
             /** @description after a watch with wall, and then at most once a second if it has changed */
             wall?: components["schemas"]["WallSummary"];
+        };
+        Announce: {
+            /** @description 1 to 50 conversations. If the caller sees none of them, the answer is not_found */
+            convs: string[];
+            text: string;
+        };
+        AnnounceOK: {
+            failed?: components["schemas"]["ConvError"][];
+            /**
+             * Format: int64
+             * @description how many conversations got the same text in the last 24 hours, and did not get it again
+             */
+            repeated: number;
+            /** Format: int64 */
+            sent: number;
         };
         AnswersOK: {
             answers: components["schemas"]["Canned"][];
@@ -7412,6 +7449,14 @@ export interface components {
              * @description ascends in a conversation, with gaps
              */
             seq: number;
+        };
+        ConvError: {
+            error: components["schemas"]["Error"];
+            /**
+             * Format: int64
+             * @description its position in convs, from 0
+             */
+            index: number;
         };
         ConvPush: {
             conv: components["schemas"]["Conv"];
@@ -10032,6 +10077,8 @@ export interface components {
              * @description when the customer sent it in a messaging channel, if that was before it arrived
              */
             sent_at?: number;
+            /** @description who has sent it with announce; from is the system */
+            sent_by?: components["schemas"]["Named"];
             text: string;
             /** @description of a note that only this agent and supervisors read; all others get the event as other, without its author */
             to?: components["schemas"]["Named"];
@@ -13731,6 +13778,39 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["AgentsOK"];
+                };
+            };
+            /** @description An error with a code of the one table. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    announce: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["Announce"];
+            };
+        };
+        responses: {
+            /** @description Done. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["AnnounceOK"];
                 };
             };
             /** @description An error with a code of the one table. */

@@ -14,7 +14,7 @@ const OLD_MS = 15_000;
 const last = new WeakMap<Live, { key: string; listing: Listing }>();
 
 /** Returns a function that sends commands, and asks for lists whose counts stop at a number. */
-export function countingTo(live: Live, most: number): Ask {
+function countingTo(live: Live, most: number): Ask {
   return (cmd, body) => live.connection.request(cmd, cmd === 'list' ? { ...body, ...live.countLimit(most) } : body);
 }
 

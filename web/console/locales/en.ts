@@ -346,6 +346,7 @@ export const words = {
   firstReplyMissed: 'The target for the first reply was missed.',
   nextReplyMissed: 'The target for the next reply was missed.',
   resolutionMissed: 'The target for the resolution was missed.',
+  bulkReplyNamed: '{name} (bulk reply)',
   programNamed: '{name} (program)',
   email: 'E-mail',
   goesOnEarlier: 'Continues an earlier conversation',

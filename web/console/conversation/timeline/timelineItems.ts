@@ -187,6 +187,7 @@ function itemOf(
     const own = from.kind === 'agent' && from.id === look.self;
     // It keeps the key that it had while it was being sent, so that its element is reused.
     const key = own && body.key ? body.key : `e${seq}`;
+    const name = body.sent_by ? t('bulkReplyNamed', { name: body.sent_by.name }) : authorName(from);
     return [
       {
         kind: 'line',
@@ -194,7 +195,7 @@ function itemOf(
         seq,
         at,
         side,
-        who: from.kind === 'system' || from.kind === 'bot' ? { ...from, name: authorName(from) } : from,
+        who: from.kind === 'system' || from.kind === 'bot' ? { ...from, name } : from,
         own,
         text,
         files: files ?? [],
@@ -289,6 +290,7 @@ function group(items: TimelineItem[]): void {
       before &&
       before.side === item.side &&
       before.who.id === item.who.id &&
+      (item.who.kind !== 'system' || before.who.name === item.who.name) &&
       before.people?.from === item.people?.from &&
       item.at - before.at < GROUP_MS &&
       before.writtenAt === undefined &&

@@ -14,9 +14,11 @@ import { Sheet } from '../../ui/Sheet';
 import { COUNT_LIMIT, everyRow } from '../listing';
 import type { ListQuery, ListRow } from '../listTypes';
 import { count, t } from '../locales';
-import { countingTo, useListed } from '../useListing';
+import { useListed } from '../useListing';
 import { ANYWAY, asRead, byReason, each, inTurn, type Outcome, summary } from './bulk';
 import { DeleteSome, ResolveSome } from './BulkConfirm';
+import type { ReplyResult } from './reply';
+import { ReplySheet } from './ReplySheet';
 import { type Picked, useStillListed } from './selection';
 
 const EraseSome = lazyComponent(
@@ -48,7 +50,7 @@ export function ListActions({
   const [progress, setProgress] = useState<{ done: number; of: number } | null>(null);
   const [menu, setMenu] = useState<'queues' | 'agents' | null>(null);
   const [labels, setLabels] = useState(false);
-  const [asks, setAsks] = useState<'resolve' | 'delete' | null>(null);
+  const [asks, setAsks] = useState<'reply' | 'resolve' | 'delete' | null>(null);
   const [erases, setErases] = useState(false);
   const [refused, setRefused] = useState<{ of: Outcome['not']; anyway?: () => void; way?: string } | null>(null);
   const n = picked.size;
@@ -57,7 +59,8 @@ export function ListActions({
   const pickAll = async () => {
     setProgress({ done: 0, of: total });
     try {
-      pick(new Map((await everyRow(countingTo(live, 1), query)).map((row) => [row.conv, row])));
+      const all = await everyRow((cmd, body) => live.command(cmd, { ...body, ...live.countLimit(1) }), query);
+      pick(new Map(all.map((row) => [row.conv, row])));
     } catch {
       live.toast(t('listNotLoaded'), { bad: true });
     }
@@ -104,6 +107,15 @@ export function ListActions({
     pick(left);
     listing.refresh();
   };
+  const replied = ({ sent, repeated, failed }: ReplyResult) => {
+    const left = rows.filter((r) => failed.has(r.conv));
+    setAsks(null);
+    if (left.length > 0)
+      setRefused({ of: left.map((r) => ({ number: r.number, why: errorText(failed.get(r.conv)) })) });
+    live.toast(t(repeated > 0 ? 'someRepliedBefore' : 'someReplied', { n: sent, repeated }), { bad: left.length > 0 });
+    // After Cancel the selection stays, so that the rest can follow.
+    if (sent + repeated + left.length === going.length) pick(new Map(left.map((r) => [r.conv, r])));
+  };
   const relabel = (change: LabelChange) =>
     void run((k) => count('add' in change ? 'someLabelled' : 'someUnlabelled', k), 'label', change);
   const give = (agent: Named, forced: boolean) => {
@@ -126,7 +138,7 @@ export function ListActions({
     </button>
   );
   const busy = progress !== null;
-  useStillListed(listing, state, picked, pick, busy);
+  useStillListed(listing, state, picked, pick, busy || asks === 'reply');
   return (
     <div className="selacts" role="toolbar" aria-label={t('forSelected')}>
       <span className="grow" role="status">
@@ -154,6 +166,16 @@ export function ListActions({
       )}
       {n > 0 && !query.deleted && (
         <>
+          {allowsSupervisor('conversation.reply') && (
+            <button
+              type="button"
+              className="btn sm"
+              disabled={busy || going.length === 0}
+              onClick={() => setAsks('reply')}
+            >
+              {main('reply')}
+            </button>
+          )}
           {allows('conversation.assign') && (
             <PopMenu
               open={menu === 'queues'}
@@ -217,6 +239,7 @@ export function ListActions({
         </button>
       )}
       {labels && <ManyLabels of={rows} run={relabel} close={() => setLabels(false)} />}
+      {asks === 'reply' && <ReplySheet rows={rows} close={() => setAsks(null)} done={replied} />}
       {asks === 'resolve' && (
         <ResolveSome
           rows={going}

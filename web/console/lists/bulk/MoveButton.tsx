@@ -65,7 +65,7 @@ function MoveSheet({
     setProblem('');
     setProgress({ done: 0, of: 0 });
     const query: ListQuery = 'queue' in from ? { ...from, status: 'new' } : { ...from, ended: false };
-    const rows = await everyRow((cmd, body) => live.connection.request(cmd, body), query).catch(() => null);
+    const rows = await everyRow((cmd, body) => live.command(cmd, body), query).catch(() => null);
     if (!rows?.length) {
       setProgress(null);
       return setProblem(t(rows ? 'noneToMove' : 'listNotLoaded'));

@@ -258,6 +258,13 @@ export const words = {
   someUnanswered: 'Kunden, die noch auf eine Antwort warten: {n}',
   resolveSomeMeans: 'Die Kunden erfahren es sofort. Live-Chats lassen sich nicht wieder öffnen.',
   resolveSomeAsk: { one: '{n} Gespräch lösen?', other: '{n} Gespräche lösen?' },
+  replySome: { one: 'Auf {n} Gespräch antworten', other: 'Auf {n} Gespräche antworten' },
+  replyText: 'Nachricht an die Kunden',
+  replySomeMeans:
+    'Die Kunden erhalten eine automatische Nachricht, bei Tickets per E-Mail. Sie behalten ihre Position oder ihren Agenten, und die Nachricht zählt nicht als Antwort.',
+  replySomeOnce: 'Ein Gespräch erhält denselben Text nur einmal in 24 Stunden. Sie können ihn also erneut senden.',
+  someReplied: 'Gesendete Antworten: {n}',
+  someRepliedBefore: 'Gesendete Antworten: {n}. Schon früher gesendet: {repeated}',
   notDoneFor: 'Bei diesen Gesprächen nicht ausgeführt',
   moveAll: 'Alle verschieben',
   moveWaitingOf: 'Alle wartenden Gespräche aus {name} verschieben',

@@ -256,6 +256,13 @@ export const words = {
   someUnanswered: 'Customers who still wait for an answer: {n}',
   resolveSomeMeans: 'The customers are told at once. Live chats cannot be reopened.',
   resolveSomeAsk: { one: 'Resolve {n} conversation?', other: 'Resolve {n} conversations?' },
+  replySome: { one: 'Reply to {n} conversation', other: 'Reply to {n} conversations' },
+  replyText: 'Message to the customers',
+  replySomeMeans:
+    'Customers get an automatic message, by e-mail if they have a ticket. They keep their place or their agent, and it does not count as an answer.',
+  replySomeOnce: 'A conversation gets the same text only once in 24 hours, so you can safely send it again.',
+  someReplied: 'Replies sent: {n}',
+  someRepliedBefore: 'Replies sent: {n}. Already sent earlier: {repeated}',
   notDoneFor: 'Not done for these conversations',
   moveAll: 'Move all',
   moveWaitingOf: 'Move all conversations that wait in {name}',

@@ -257,6 +257,13 @@ export const words = {
   someUnanswered: 'Clientes que aún esperan respuesta: {n}',
   resolveSomeMeans: 'Los clientes lo sabrán al instante. Los chats en directo no se pueden reabrir.',
   resolveSomeAsk: { one: '¿Resolver {n} conversación?', other: '¿Resolver {n} conversaciones?' },
+  replySome: { one: 'Responder a {n} conversación', other: 'Responder a {n} conversaciones' },
+  replyText: 'Mensaje para los clientes',
+  replySomeMeans:
+    'Los clientes reciben un mensaje automático, por correo en el caso de los tickets. Conservan su turno o su agente, y el mensaje no cuenta como respuesta.',
+  replySomeOnce: 'Una conversación recibe el mismo texto solo una vez en 24 horas, así que puedes volver a enviarlo.',
+  someReplied: 'Respuestas enviadas: {n}',
+  someRepliedBefore: 'Respuestas enviadas: {n}. Ya enviadas antes: {repeated}',
   notDoneFor: 'No se ha hecho en estas conversaciones',
   moveAll: 'Mover todas',
   moveWaitingOf: 'Mover todas las conversaciones que esperan en {name}',

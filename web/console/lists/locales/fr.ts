@@ -258,6 +258,14 @@ export const words = {
   someUnanswered: 'Clients qui attendent encore une réponse : {n}',
   resolveSomeMeans: 'Les clients en sont informés aussitôt. Les chats en direct ne peuvent pas être rouverts.',
   resolveSomeAsk: { one: 'Résoudre {n} conversation ?', other: 'Résoudre {n} conversations ?' },
+  replySome: { one: 'Répondre à {n} conversation', other: 'Répondre à {n} conversations' },
+  replyText: 'Message aux clients',
+  replySomeMeans:
+    'Les clients reçoivent un message automatique, par e-mail pour les tickets. Ils gardent leur place ou leur conseiller, et ce message ne compte pas comme une réponse.',
+  replySomeOnce:
+    'Une conversation ne reçoit le même texte qu’une fois en 24 heures. Vous pouvez donc le renvoyer sans risque.',
+  someReplied: 'Réponses envoyées : {n}',
+  someRepliedBefore: 'Réponses envoyées : {n}. Déjà envoyées auparavant : {repeated}',
   notDoneFor: 'Non effectué pour ces conversations',
   moveAll: 'Tout déplacer',
   moveWaitingOf: 'Déplacer toutes les conversations en attente dans {name}',

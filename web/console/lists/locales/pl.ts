@@ -261,6 +261,13 @@ export const words = {
   someUnanswered: 'Klienci, którzy nadal czekają na odpowiedź: {n}',
   resolveSomeMeans: 'Klienci dowiedzą się o tym od razu. Czatów na żywo nie można otworzyć ponownie.',
   resolveSomeAsk: { other: 'Rozwiązać rozmowy ({n})?' },
+  replySome: { other: 'Odpowiedz w rozmowach ({n})' },
+  replyText: 'Wiadomość do klientów',
+  replySomeMeans:
+    'Klienci otrzymają wiadomość automatyczną, w zgłoszeniach e-mailem. Zachowają miejsce w kolejce lub konsultanta, a wiadomość nie liczy się jako odpowiedź.',
+  replySomeOnce: 'Ten sam tekst trafia do rozmowy tylko raz na 24 godziny, więc możesz wysłać go ponownie.',
+  someReplied: 'Wysłane odpowiedzi: {n}',
+  someRepliedBefore: 'Wysłane odpowiedzi: {n}. Wysłane już wcześniej: {repeated}',
   notDoneFor: 'Nie wykonano dla tych rozmów',
   moveAll: 'Przenieś wszystkie',
   moveWaitingOf: 'Przenieś wszystkie rozmowy czekające w kolejce {name}',
