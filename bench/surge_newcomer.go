@@ -28,7 +28,7 @@ func newNewcomer(gateway, inbox string) newcomer {
 	return newcomer{strings.TrimPrefix(gateway, "http://"), inbox, client.NewSecret(), uuid.Must(uuid.NewV7()).String()}
 }
 
-const upgradeRequest = "GET /ws HTTP/1.1\r\nHost: %s\r\nUpgrade: websocket\r\nConnection: Upgrade\r\nSec-WebSocket-Version: 13\r\n" +
+const upgradeRequest = "GET /ws?visitor=1 HTTP/1.1\r\nHost: %s\r\nUpgrade: websocket\r\nConnection: Upgrade\r\nSec-WebSocket-Version: 13\r\n" +
 	"Sec-WebSocket-Key: AAAAAAAAAAAAAAAAAAAAAA==\r\nSec-WebSocket-Protocol: " + client.Subprotocol + "\r\n\r\n"
 
 // newcomerReaders have room for the largest frame that a new customer gets.

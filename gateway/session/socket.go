@@ -12,7 +12,8 @@ import (
 // passed to the queue of the session, so that they never interrupt another frame.
 type socket struct {
 	net.Conn
-	out *out // nil during the handshake
+	out   *out   // nil during the handshake
+	first []byte // frames that are written together with the answer to the handshake
 }
 
 // SetWriteDeadline does nothing after the handshake. The library sets a deadline for each control frame and never removes it,
@@ -27,7 +28,8 @@ func (s *socket) SetWriteDeadline(t time.Time) error {
 // Write sends one complete control frame.
 func (s *socket) Write(p []byte) (int, error) {
 	if s.out == nil {
-		return s.Conn.Write(p)
+		n, err := s.Conn.Write(append(p[:len(p):len(p)], s.first...))
+		return min(n, len(p)), err
 	}
 	s.out.control(append([]byte(nil), p...))
 	return len(p), nil
@@ -47,6 +49,7 @@ func (s *socket) raw() syscall.RawConn {
 type hijacker struct {
 	http.ResponseWriter
 	socket *socket
+	first  []byte // for the socket
 }
 
 // Hijack implements http.Hijacker.
@@ -55,6 +58,6 @@ func (h *hijacker) Hijack() (net.Conn, *bufio.ReadWriter, error) {
 	if err != nil {
 		return nil, nil, err
 	}
-	h.socket = &socket{Conn: c}
+	h.socket = &socket{Conn: c, first: h.first}
 	return h.socket, rw, nil
 }

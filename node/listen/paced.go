@@ -25,10 +25,12 @@ type paced struct {
 
 // Accept implements net.Listener.
 func (l *paced) Accept() (net.Conn, error) {
-	if l.accepted++; l.accepted%l.every != 0 {
+	if l.accepted++; l.accepted%acceptsInARow != 0 {
 		return l.Listener.Accept()
 	}
-	runtime.Gosched()
+	if l.accepted%l.every == 0 {
+		runtime.Gosched()
+	}
 	conn, err := l.Listener.Accept()
 	if tcp, ok := conn.(*net.TCPConn); ok && err == nil {
 		l.waited(backlogTime(tcp))

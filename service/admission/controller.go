@@ -49,6 +49,8 @@ const (
 	backlogLasts   = 200 * time.Millisecond
 	// stalledFrom is the wait in the backlog from which the kernel may be dropping connections.
 	stalledFrom = time.Second
+	// invitesPerVisit is how many further visitors may connect in an overload for each one who was admitted. The surplus finds free capacity.
+	invitesPerVisit = 1.2
 	// overdueAfter is when a slot is taken back, so that requests for a shard without a leader do not keep out all others.
 	overdueAfter = 500 * time.Millisecond
 	logEvery     = 10 * time.Second
@@ -70,14 +72,16 @@ type Controller struct {
 	stalled atomic.Bool
 	mu      struct {
 		sync.Mutex
-		limit   concurrencyLimit
-		retries retrySchedule
-		running int
-		waiting [classes]list.List // of chan struct{}, which is closed with the grant
-		backlog time.Time          // at which connections were found to wait too long; zero: they do not
-		begun   [classes]time.Time // the latest admission
-		grants  uint
-		refused [classes]time.Time // the latest refusal
+		limit    concurrencyLimit
+		retries  retrySchedule
+		running  int
+		waiting  [classes]list.List // of chan struct{}, which is closed with the grant
+		backlog  time.Time          // at which connections were found to wait too long; zero: they do not
+		begun    [classes]time.Time // the latest admission
+		grants   uint
+		invited  float64            // visitors who may still connect in an overload
+		expected time.Time          // when the latest of them has
+		refused  [classes]time.Time // the latest refusal
 	}
 }
 
@@ -153,9 +157,34 @@ func (c *Controller) TryAcquire(class Class) (Slot, bool) {
 	if !c.hasRoom(class, now) {
 		return Slot{}, false
 	}
+	c.begin(class, now)
+	return c.newSlot(class, now), true
+}
+
+// begin counts a request as running. The lock must be held.
+func (c *Controller) begin(class Class, now time.Time) {
 	c.mu.running++
 	c.mu.begun[class] = now
-	return c.newSlot(class, now), true
+	if class == Visit {
+		c.mu.invited = min(c.mu.invited+invitesPerVisit, float64(maxWaiting[Visit]))
+	}
+}
+
+// ExpectVisit decides whether a visitor may connect and send a hello, which then needs a slot. Its refusals do not prolong the overload, so
+// they end a second after Acquire has refused its last request. Errors: as Acquire.
+func (c *Controller) ExpectVisit() *protocol.Error {
+	if !c.Overloaded() {
+		return nil
+	}
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	now := c.opts.Now()
+	if c.mu.invited >= 1 || now.Sub(c.mu.expected).Abs() >= maxBacklogTime { // some always get in
+		c.mu.invited, c.mu.expected = max(0, c.mu.invited-1), now
+		return nil
+	}
+	c.metrics.refused.WithLabelValues(classNames[Visit]).Inc()
+	return protocol.NewError(protocol.Busy).After(c.mu.retries.next(now, c.mu.limit.timePerCustomer()))
 }
 
 // Acquire waits for a slot, for less than a second. Errors: busy, with the time after which to try again.
@@ -222,8 +251,7 @@ func (c *Controller) grant(now time.Time) {
 		if c.mu.grants++; !mayBegin(Start) || mayBegin(Visit) && c.mu.grants%visitEvery == 0 {
 			class = Visit
 		}
-		c.mu.running++
-		c.mu.begun[class] = now
+		c.begin(class, now)
 		next := &c.mu.waiting[class]
 		close(next.Remove(next.Front()).(chan struct{}))
 	}

@@ -47,6 +47,8 @@ export interface Options {
   url: string;
   /** Returns the first frame for each connection; resume is added here. */
   hello: () => Omit<HelloBody, 'resume'>;
+  /** Reports whether the customer has no conversation. An overloaded gateway then refuses with the handshake. */
+  visitor?: () => boolean;
   env?: Env;
 }
 
@@ -237,7 +239,7 @@ export class Connection extends Emitter<Heard> {
     this.#set({ kind: 'connecting', since: this.#lostAt, ...(why && { why }) });
     let socket: Socket;
     try {
-      socket = this.env.open(this.#addresses[0]!, PROTOCOL);
+      socket = this.env.open(this.address + (this.#options.visitor?.() ? `?visitor=${this.#nextId}` : ''), PROTOCOL);
     } catch {
       // Some browsers throw an exception if the page's policy forbids the address, such as that of a gateway that
       // joined later.

@@ -177,7 +177,7 @@ test('a chat without a form opens in the message field; a closed tab leaves its 
   await centre.put('inbox', 'Nordlicht advice', { no_form: true });
   const other = await context.newPage();
   let cut = false;
-  await other.routeWebSocket(/\/ws$/, (socket) => {
+  await other.routeWebSocket(/\/ws\b/, (socket) => {
     const server = socket.connectToServer();
     socket.onMessage((frame) => cut || server.send(frame));
   });

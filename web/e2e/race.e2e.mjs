@@ -24,7 +24,7 @@ after(() => place.close());
 /** Gives the page a line that can fall behind: while `late` is set it gets answers, but no events and no pushes. */
 async function behind(one) {
   one.late = false;
-  await one.page.routeWebSocket(/\/ws$/, (socket) => {
+  await one.page.routeWebSocket(/\/ws\b/, (socket) => {
     const server = socket.connectToServer();
     server.onMessage((text) => {
       if (!one.late || 're' in JSON.parse(text)) socket.send(text);

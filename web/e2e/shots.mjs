@@ -683,7 +683,7 @@ shot('widget-list', async (page) => {
   await frame.getByRole('navigation', { name: 'Your conversations' }).waitFor();
 });
 shot('widget-refused', async (page) => {
-  await page.routeWebSocket(/\/ws$/, (socket) => socket.close({ code: 4403 }));
+  await page.routeWebSocket(/\/ws\b/, (socket) => socket.close({ code: 4403 }));
   await page.goto(site.base);
   await page.getByRole('button', { name: 'Open chat' }).click();
   await page

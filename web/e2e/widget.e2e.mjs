@@ -322,7 +322,7 @@ test('phone: full screen, the page behind is out of reach; unread shows on the l
 
 test('refused: what happened and a way on', async () => {
   const one = await person(browser);
-  await one.page.routeWebSocket(/\/ws$/, (socket) => socket.close({ code: 4403 }));
+  await one.page.routeWebSocket(/\/ws\b/, (socket) => socket.close({ code: 4403 }));
   await one.page.goto(site.base);
   await one.page.getByRole('button', { name: 'Open chat' }).click();
   const frame = one.page.frameLocator('iframe[title=Chat]');

@@ -37,6 +37,13 @@ test('the secret is made once and kept', async () => {
   expect(second.frames[0]!.body.secret).toBe(secret);
 });
 
+test('only a browser without a conversation announces its hello, which a busy gateway answers unread', async () => {
+  const { world, store } = visitor();
+  const peer = await world.connect({ inbox: INBOX, conversations: [conv()] });
+  expect(world.urls).toEqual([`ws://x/ws?visitor=${peer.frames[0]!.id}`]);
+  expect(visitor(store).world.urls).toEqual(['ws://x/ws']);
+});
+
 test('a first line starts a conversation that is on screen before the server knows it', async () => {
   const { world, session } = visitor();
   const peer = await world.connect({ inbox: INBOX });

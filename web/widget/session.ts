@@ -175,6 +175,8 @@ export class Session extends Emitter<{ change: null; say: string }> {
     const connection = new Connection({
       url: `${origin.replace(/^http/, 'ws')}/ws`,
       hello: () => ({ role: 'customer', inbox: key, ...this.#who.hello }),
+      // A signed-in customer may have begun a conversation on another device.
+      visitor: () => !this.#store.get(`${this.#prefix}last`) && !this.#store.get(`${this.#prefix}subject`),
       env,
     });
     this.connection = connection;

@@ -99,7 +99,7 @@ export async function play(
   game.push = (ev, conv, body) => say({ ev, conv, body });
   game.of = (cmd) => game.frames.filter((f) => f.cmd === cmd);
   game.wait = (cmd, n = 1) => until(() => game.of(cmd)[n - 1], `${cmd} number ${n}`);
-  await page.routeWebSocket(/\/ws$/, (socket) => {
+  await page.routeWebSocket(/\/ws\b/, (socket) => {
     if (game.refuse) return void socket.close({ code: 1001 });
     game.socket = socket;
     socket.onMessage((text) => {

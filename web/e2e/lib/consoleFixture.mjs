@@ -140,7 +140,7 @@ async function wire(context, hold = {}) {
       line.unanswered.clear();
     },
   };
-  await context.routeWebSocket(/\/ws$/, (page) => {
+  await context.routeWebSocket(/\/ws\b/, (page) => {
     if (line.down) return void page.close({ code: 4408 });
     const server = page.connectToServer();
     line.sockets.add(() => {
