@@ -143,3 +143,22 @@ func TestAnAgentWhomAnOutageLetsInLateMissesNoOffer(t *testing.T) {
 		want(t, "missed offers", s.agent(0).Misses, 0)
 	})
 }
+
+// A hand-over is an interruption too, so it must not make a short limit a long one, or double a long one.
+func TestAnInterruptedWaitStillEnds(t *testing.T) {
+	for longest, added := range map[time.Duration]time.Duration{time.Minute: time.Minute, 8 * time.Minute: 5 * time.Minute} {
+		centreBubble(t, 1, func(s *testCentre) {
+			s.queueHas(&centre.Queue{MaxWaitMs: longest.Milliseconds(), PullOnly: true})
+			s.accepting(0)
+			time.Sleep(2 * time.Second) // the queue learns that it is staffed
+			c := s.begin(1)
+			defer s.everybody(1, c, 1)()
+			time.Sleep(longest - time.Second)
+			s.node.LocalShards().NodeLost()
+			time.Sleep(added)
+			want(t, "before the added time is over", s.talk(c).Status, conv.Status_NEW)
+			time.Sleep(3 * time.Second)
+			want(t, "after it", s.talk(c).Status, conv.Status_CLOSED)
+		})
+	}
+}

@@ -139,6 +139,7 @@ type enqueueOptions struct {
 	head    bool  // at the head of the queue (T15, T21)
 	again   bool  // the same wait continues (T9): its longest wait ends at the same time, unless the queue changes
 	renewed bool  // the longest wait begins anew, and lasts renewedWait at least
+	outage  bool  // it is renewed because of an interruption, and lasts as entity.WaitAfterOutage says
 	queue   id.ID // zero = the queue that serves the conversation
 	prefer  id.ID // is asked before all others; zero = at the head of the queue an agent who takes part or the last agent, otherwise nobody
 
@@ -182,7 +183,9 @@ func (d *draft) enqueue(w enqueueOptions) {
 	if d.ticket() || d.messaging != nil { // the customer would not learn that the wait is over
 		m = 0
 	}
-	if m > 0 && w.renewed {
+	if m > 0 && w.outage {
+		m = entity.WaitAfterOutage(m)
+	} else if m > 0 && w.renewed {
 		m = max(m, renewedWait)
 	}
 	if m > 0 && (!goesOn || d.env.TooFar(d.waitUntil, max(m, renewedWait))) {

@@ -47,7 +47,7 @@ func (d *draft) retimeSilence() {
 // silenceOver reminds the customer or parks the conversation.
 func (d *draft) silenceOver() {
 	switch reminder := d.render(d.env.Config.Queue(d.queue).GetReminder()); {
-	case d.silenceStep() == 0, d.env.Outage.Spoils(d.silentUntil, d.silenceStep()):
+	case d.silenceStep() == 0, d.env.Outage.Interrupts(d.silentUntil, d.silenceStep()):
 		d.retimeSilence()
 	case reminder != "" && !d.reminded:
 		p := &conv.Posted{Text: reminder, SilentUntil: d.silentBy()}

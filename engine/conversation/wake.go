@@ -120,9 +120,9 @@ func (d *draft) waitOver() {
 		d.shut(conv.CloseReason_MAX_WAIT, false)
 		return
 	}
-	began, spoilt := d.waitUntil-longest.Milliseconds(), d.env.Outage.Spoils(d.waitUntil, longest)
-	d.enqueue(enqueueOptions{again: true, renewed: true})
-	if longest > 0 && !spoilt { // 0: the queue has no limit any more
+	began, outage := d.waitUntil-longest.Milliseconds(), d.env.Outage.Interrupts(d.waitUntil, longest)
+	d.enqueue(enqueueOptions{again: true, renewed: true, outage: outage})
+	if longest > 0 && !outage { // 0: the queue has no limit any more
 		d.send(id.Queue, d.queue, &que.Command{Body: &que.Command_Abandon{Abandon: &que.Abandon{SinceMs: began, MaxWait: true, N: d.n}}})
 	}
 }

@@ -7,7 +7,7 @@ import "time"
 const (
 	reconnectWithin = 30 * time.Second // the longest pause of a client between two attempts to connect
 	noticedWithin   = 15 * time.Second // the host has reported the sessions that an interruption has ended
-	maxExtension    = 5 * time.Minute  // of one grace period
+	maxExtension    = 5 * time.Minute  // of one grace period or wait
 )
 
 // Outage has the latest times at which people may have been unable to reach parley, in unix milliseconds; 0 = never.
@@ -21,9 +21,14 @@ func (o Outage) HidesOffer(made int64) bool {
 	return made < o.Interrupted+noticedWithin.Milliseconds()
 }
 
-// Spoils reports whether a period was running at the interruption, and ends before everybody can be back.
-func (o Outage) Spoils(until int64, length time.Duration) bool {
+// Interrupts reports whether a period was running at the interruption, and ends before everybody can be back.
+func (o Outage) Interrupts(until int64, length time.Duration) bool {
 	return until-length.Milliseconds() < o.Interrupted && until < o.Interrupted+reconnectWithin.Milliseconds()
+}
+
+// WaitAfterOutage returns for how long an interrupted wait of this length goes on.
+func WaitAfterOutage(length time.Duration) time.Duration {
+	return min(max(length, reconnectWithin), maxExtension)
 }
 
 // Grace is the period in which somebody without a session can come back. The times are unix milliseconds.
