@@ -162,3 +162,26 @@ func TestAnInterruptedWaitStillEnds(t *testing.T) {
 		})
 	}
 }
+
+func TestOffersLapseAlthoughALinkKeepsFlapping(t *testing.T) {
+	centreBubble(t, 1, func(s *testCentre) {
+		s.queueHas(&centre.Queue{Misses: 1})
+		s.accepting(0)
+		defer s.everybody(1, s.begin(1), 1)()
+		flap := func(d time.Duration) {
+			for range d / (10 * time.Second) {
+				time.Sleep(10 * time.Second)
+				s.node.LocalShards().NodeLost()
+			}
+		}
+		flap(5 * time.Minute)
+		want(t, "presence after five minutes", s.agent(0).Presence, agt.Presence_ACCEPTING)
+		flap(2 * time.Minute)
+		want(t, "presence after seven", s.agent(0).Presence, agt.Presence_BREAK)
+
+		time.Sleep(time.Minute)
+		s.accepting(0)
+		flap(time.Minute)
+		want(t, "presence in the next series", s.agent(0).Presence, agt.Presence_ACCEPTING)
+	})
+}

@@ -55,6 +55,8 @@ type Host struct {
 	Subscribers pushSubscribers
 	Live        [256]atomic.Int32 // number of entities in memory by kind
 	Paused      atomic.Int64      // number of effects that wait for a paused handler
+
+	interruptions interruptions
 }
 
 // count adds to the number of entities in memory.

@@ -114,9 +114,6 @@ func (l *Shard) Beat(live []actors.SessionPair) {
 	l.tell(func(s *shardActor) { s.presence.beat(live) })
 }
 
-// NoteInterruption records that sessions may have ended unnoticed until now (entity.Outage).
-func (l *Shard) NoteInterruption() { l.Interrupted.Store(l.host.Now().UnixMilli()) }
-
 // AgentChanged passes the state of an agent to the distributor of a pool.
 func (l *Shard) AgentChanged(pool id.ID, c routing.Candidate) {
 	l.tell(func(s *shardActor) {
