@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"parley/actors"
+	"parley/cluster/journal"
 	"parley/engine/centre"
 	"parley/engine/event"
 	"parley/engine/id"
@@ -183,5 +184,21 @@ func TestOffersLapseAlthoughALinkKeepsFlapping(t *testing.T) {
 		s.accepting(0)
 		flap(time.Minute)
 		want(t, "presence in the next series", s.agent(0).Presence, agt.Presence_ACCEPTING)
+	})
+}
+
+func TestAFullDiskMissesNoOffer(t *testing.T) {
+	centreBubble(t, 1, func(s *testCentre) {
+		s.queueHas(&centre.Queue{Misses: 1, MaxWaitMs: 45_000})
+		s.accepting(0)
+		c := s.begin(1)
+		defer s.everybody(1, c, 1)()
+		time.Sleep(time.Second)
+		s.proxy.set(func(journal.Proposal, func(journal.Proposal) error) error { return journal.ErrDiskFull })
+		time.Sleep(time.Minute)
+		s.proxy.set(nil)
+		time.Sleep(5 * time.Second)
+		want(t, "presence", s.agent(0).Presence, agt.Presence_ACCEPTING)
+		want(t, "the customer is offered to", id.FromBytes(s.talk(c).OfferedTo), agentID(0))
 	})
 }

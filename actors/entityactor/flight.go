@@ -75,6 +75,7 @@ func (e *entityActor) propose(f *flight) {
 		e.runAfter(heldFor, (*entityActor).relaunch)
 	case errors.Is(err, journal.ErrDiskFull):
 		l.host.full.set(l.host.Now())
+		l.Interrupted.Store(l.host.Now().UnixMilli()) // nobody can accept an offer or write meanwhile
 		e.abandon(actors.ErrDiskFull)
 	case errors.Is(err, journal.ErrTooLarge):
 		e.tooLarge(f)
