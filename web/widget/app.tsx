@@ -1,5 +1,5 @@
 import { NEW } from '@parley/client';
-import { useEffect, useLayoutEffect, useState } from 'preact/hooks';
+import { useEffect, useState } from 'preact/hooks';
 import { bright } from '../kit/contrast';
 import { Head } from './head';
 import type { Host } from './host';
@@ -31,10 +31,15 @@ export function App({ session, host }: Props) {
   // What is shown next is loaded while the chat connects: the form first, because new visitors wait for it.
   useEffect(() => void Form.early().then(ConversationView.early).then(Refused.early), []);
   useEffect(() => {
-    const keys = (event: KeyboardEvent) => event.key === 'Escape' && host.close();
-    const looked = () => session.looked();
-    const awake = () => document.visibilityState === 'visible' && session.connection.probe();
+    const awake = () => {
+      session.markSeen();
+      if (document.visibilityState === 'visible') session.connection.probe();
+    };
     const wake = () => session.tick.wake();
+    const keys = (event: KeyboardEvent) => {
+      if (event.key === 'Escape') host.close();
+      wake();
+    };
     // Dates such as "Today" change at midnight.
     let midnight: ReturnType<typeof setTimeout>;
     const tomorrow = () => {
@@ -43,17 +48,13 @@ export function App({ session, host }: Props) {
     };
     tomorrow();
     document.addEventListener('keydown', keys);
-    document.addEventListener('keydown', wake);
     document.addEventListener('pointerdown', wake);
-    document.addEventListener('visibilitychange', looked);
     document.addEventListener('visibilitychange', awake);
     window.addEventListener('online', awake);
     return () => {
       clearTimeout(midnight);
       document.removeEventListener('keydown', keys);
-      document.removeEventListener('keydown', wake);
       document.removeEventListener('pointerdown', wake);
-      document.removeEventListener('visibilitychange', looked);
       document.removeEventListener('visibilitychange', awake);
       window.removeEventListener('online', awake);
     };
@@ -148,7 +149,6 @@ const Skeleton = ({ late }: { late: boolean }) => (
 function useTheme(session: Session, host: Host): void {
   const wanted = new URLSearchParams(location.search).get('theme') ?? host.mode.theme;
   const brand = session.inbox?.brand;
-  useLayoutEffect(() => host.on('mode', () => session.emit('change', null)), [session, host]);
   useEffect(() => {
     const dark = matchMedia('(prefers-color-scheme: dark)');
     const apply = () => {

@@ -44,6 +44,19 @@ test('only a browser without a conversation announces its hello, which a busy ga
   expect(visitor(store).world.urls).toEqual(['ws://x/ws']);
 });
 
+test('a customer whose start has no answer yet is no visitor after a reload', async () => {
+  const { world, session, store } = visitor();
+  await world.connect({ inbox: INBOX });
+  session.begin({ name: '', email: '' }, 'Is the shop down?');
+  expect(visitor(store).world.urls).toEqual(['ws://x/ws']);
+});
+
+test('a customer whom the site signs in on a new device connects again at once, and not as a visitor', () => {
+  const { world, session } = visitor();
+  session.setUser({ id: 'u-1', token: `x.${btoa('{"sub":"u-1"}')}.x` });
+  expect(world.urls).toEqual(['ws://x/ws?visitor=1', 'ws://x/ws']);
+});
+
 test('a first line starts a conversation that is on screen before the server knows it', async () => {
   const { world, session } = visitor();
   const peer = await world.connect({ inbox: INBOX });

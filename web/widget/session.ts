@@ -122,6 +122,8 @@ export class Session extends Emitter<{ change: null; say: string }> {
   redrafted = 0;
   /** Number of attached files that a reload would lose. */
   holding = 0;
+  /** Whether there has been an outage since the frame was loaded. */
+  lostOnce = false;
   readonly lasting: boolean;
   readonly view: View;
   readonly reload: () => void;
@@ -146,7 +148,6 @@ export class Session extends Emitter<{ change: null; say: string }> {
   #told = false;
   /** Local time at which the connection was lost; 0 while connected. */
   #lostAt = 0;
-  #lostEver = false;
   #started = false;
   #status: CustomerStatus = 'browsing';
   /** What the page was last told about the availability, as JSON. */
@@ -175,8 +176,10 @@ export class Session extends Emitter<{ change: null; say: string }> {
     const connection = new Connection({
       url: `${origin.replace(/^http/, 'ws')}/ws`,
       hello: () => ({ role: 'customer', inbox: key, ...this.#who.hello }),
-      // A signed-in customer may have begun a conversation on another device.
-      visitor: () => !this.#store.get(`${this.#prefix}last`) && !this.#store.get(`${this.#prefix}subject`),
+      // A signed-in customer may have begun a conversation on another device, and a start without an answer may have
+      // been accepted.
+      visitor: () =>
+        !this.current && !this.#store.get(`${this.#prefix}last`) && !this.#store.get(`${this.#prefix}subject`),
       env,
     });
     this.connection = connection;
@@ -275,11 +278,6 @@ export class Session extends Emitter<{ change: null; say: string }> {
     return this.#store.get(`${this.#prefix}user`) ?? '';
   }
 
-  /** Whether there has been an outage since the frame was loaded. */
-  get lostOnce(): boolean {
-    return this.#lostEver;
-  }
-
   draft(conv: string): string {
     const kept = this.#store.get(`${this.#prefix}draft:${conv}`) ?? '';
     return conv === NEW ? (this.#formText ??= kept) : kept;
@@ -317,7 +315,7 @@ export class Session extends Emitter<{ change: null; say: string }> {
     this.current = conv;
     if (conv && conv !== NEW) this.#load(conv);
     this.removed = false;
-    this.#seen();
+    this.markSeen();
     this.#change();
   }
 
@@ -411,11 +409,6 @@ export class Session extends Emitter<{ change: null; say: string }> {
       );
   }
 
-  /** Marks the current conversation as read, because the customer is looking at it. */
-  looked(): void {
-    this.#seen();
-  }
-
   /**
    * Fills in the form with what the page knows about its visitor. If the visitor is a different person than before,
    * everything stored for the previous one is deleted.
@@ -489,7 +482,7 @@ export class Session extends Emitter<{ change: null; say: string }> {
       if (key !== `${this.#prefix}read` || !newValue) return;
       const [conv, seq] = newValue.split(' ');
       this.#read = { conv: conv!, seq: Number(seq) };
-      this.#seen();
+      this.markSeen();
       this.#change();
     });
   }
@@ -530,7 +523,7 @@ export class Session extends Emitter<{ change: null; say: string }> {
     connection.on('state', (state) => {
       if (state.kind === 'waiting' && this.#started) {
         this.#lostAt = state.since;
-        this.#lostEver = true;
+        this.lostOnce = true;
       }
       if (state.kind === 'stopped') this.#stopped(state.error);
       if (state.kind !== 'online') this.#availability(); // hello follows
@@ -557,7 +550,7 @@ export class Session extends Emitter<{ change: null; say: string }> {
       this.show(NEW);
     });
     host.on('mode', () => {
-      this.#seen();
+      this.markSeen();
       this.#tellHost();
       this.#change();
     });
@@ -591,7 +584,10 @@ export class Session extends Emitter<{ change: null; say: string }> {
     const { env } = this.connection;
     if (this.#lostAt > 0 && env.now() - this.#lostAt >= OUTAGE_MS) {
       this.caughtUp = 0;
-      env.after(BACK_MS, () => this.#strip());
+      env.after(BACK_MS, () => {
+        this.caughtUp = null;
+        this.#change();
+      });
     }
     this.#lostAt = 0;
     // A running chat comes before a newer ticket.
@@ -612,7 +608,7 @@ export class Session extends Emitter<{ change: null; say: string }> {
     for (const [conv, { shown }] of this.#places) if (shown === 0) this.#places.delete(conv);
     for (const { conv, position } of this.convs) if (position) this.#queue(conv, position);
     this.#tellHost();
-    this.#seen();
+    this.markSeen();
     this.#change();
     this.#describe();
   }
@@ -638,11 +634,6 @@ export class Session extends Emitter<{ change: null; say: string }> {
     ));
   }
 
-  #strip(): void {
-    this.caughtUp = null;
-    this.#change();
-  }
-
   #event(event: Event): void {
     const known = this.convs.find((c) => c.conv === event.conv);
     const conv = known ?? fresh(event);
@@ -665,7 +656,7 @@ export class Session extends Emitter<{ change: null; say: string }> {
     if (event.ev === 'started' && event.body.greeting)
       this.#tellEvent('greeting_displayed', { conversation: event.conv });
     this.#tellEvent('new_event', { kind: event.ev, conversation: event.conv });
-    this.#seen();
+    this.markSeen();
     this.#tellHost();
     this.#change();
   }
@@ -816,7 +807,7 @@ export class Session extends Emitter<{ change: null; say: string }> {
     if (thread.loaded || !this.connection.online) return;
     const done = () => {
       this.#count(thread);
-      this.#seen();
+      this.markSeen();
       this.#change();
     };
     void thread.older().then(done, done);
@@ -866,7 +857,7 @@ export class Session extends Emitter<{ change: null; say: string }> {
   }
 
   /** Marks the current conversation as read if it is visible. */
-  #seen(): void {
+  markSeen(): void {
     const { conv: there, seq } = this.#read;
     if (this.convs.some((c) => c.conv === there && c.seq <= seq && c.unread)) this.#none(there);
     const conv = this.conv;
