@@ -5,7 +5,7 @@ import "parley/cluster/member"
 // Eviction is what a degraded node gives up. It keeps its replicas and their votes in any case.
 type Eviction uint8
 
-// The evictions.
+// The evictions, in ascending order.
 const (
 	None Eviction = iota
 	Leadership
@@ -50,14 +50,11 @@ func countOthers(view member.View, self string) (o others) {
 // majority returns the majority of the running nodes, including this one.
 func (o others) majority() int { return (o.running+1)/2 + 1 }
 
-// suffice reports whether an evicted node can stay away.
-func (o others) suffice() bool { return o.serving >= o.majority() }
-
 // eviction returns what a node with a fault gives up. faster is the number of nodes that are much faster than a slow one.
 func (o others) eviction(fault member.Fault, faster int, current Eviction) Eviction {
 	full := fault == member.DiskFull
 	switch {
-	case current == LeadershipAndClients && o.suffice() && (full || !o.precedes):
+	case current == LeadershipAndClients && o.serving >= o.majority() && (full || !o.precedes):
 		return current
 	case o.healthy >= o.majority() && (full || faster >= o.majority() && !o.slowEvicted):
 		return LeadershipAndClients

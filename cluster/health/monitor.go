@@ -119,15 +119,19 @@ func (m *Monitor) decide(passed time.Duration) State {
 		m.calm = 0
 		return State{member.Health{Degraded: fault}, m.others().eviction(fault, m.slowness.faster, m.state.Eviction)}
 	}
-	m.calm += passed
+	if !m.slowness.undecided {
+		m.calm += passed
+	}
 	switch {
 	case m.calm >= forgetAfter:
 		m.required = firstCalm
 	case m.state.Eviction == None:
 	case m.calm >= m.required:
 		m.required = min(2*m.required, maxCalm)
-	case m.others().suffice():
-		return State{member.Health{Degraded: m.state.Degraded, Recovering: true}, m.state.Eviction}
+	default: // a recovering node takes back what the others need it for, and gives up nothing more
+		if e := min(m.state.Eviction, m.others().eviction(m.state.Degraded, 0, m.state.Eviction)); e != None {
+			return State{member.Health{Degraded: m.state.Degraded, Recovering: true}, e}
+		}
 	}
 	return State{}
 }

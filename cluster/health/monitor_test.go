@@ -189,6 +189,9 @@ func TestFaults(t *testing.T) {
 		{"in long periods", []machine{{stopped: 2400 * ms, period: 3000 * ms}, {}, {}}, aStarved},
 		{"while idle", []machine{{stopped: 200 * ms, period: 250 * ms, idle: true}, {}, {}}, aStarved},
 		{"busy", []machine{{stopped: 400 * ms, period: 500 * ms, busy: true}, {}, {}}, ""},
+		{"busy, and stopped during writes", []machine{{stopped: 400 * ms, period: 500 * ms, write: 400 * ms, busy: true}, {}, {}}, ""},
+		{"busy up to a CPU limit", []machine{{stopped: 50 * ms, period: 100 * ms, write: 50 * ms, busy: true}, {}, {}}, ""},
+		{"short pauses during writes", []machine{{stopped: 70 * ms, period: 250 * ms, write: 70 * ms}, {}, {}}, ""},
 		{"one pause", []machine{{stopped: 11 * time.Second, period: time.Hour}, {}, {}}, ""},
 		{"a pause every ten seconds", []machine{{stopped: time.Second, period: 10 * time.Second}, {}, {}}, ""},
 		{"a slower disk that is fast enough", []machine{{write: 30 * ms}, {}, {}}, ""},
@@ -249,6 +252,40 @@ func TestTheCalmPeriodGrowsAndIsForgotten(t *testing.T) {
 		}
 		time.Sleep(time.Hour)
 		returnsAfter(30 * time.Second)
+	})
+}
+
+func TestSlowTimeIsNotCalm(t *testing.T) {
+	for name, relapse := range map[string]machine{"starved": starved, "slow disk": slowDisk, "one pause": {stopped: 11 * time.Second, period: time.Hour}} {
+		run(t, 3, func(c *cluster) {
+			c.pass(3*time.Second, fullDisk)
+			c.pass(26 * time.Second)
+			c.pass(12*time.Second, relapse)
+			if c.evicted() != 1 || c.nodes[0].snapshot().state.Eviction == health.None {
+				c.t.Errorf("%s: the node has returned", name)
+			}
+		})
+	}
+}
+
+func TestAnEvictedNodeReturnsIfAllBecomeSlow(t *testing.T) {
+	run(t, 3, func(c *cluster) {
+		c.pass(12*time.Second, slowDisk)
+		c.pass(45*time.Second, slowDisk, slowDisk, slowDisk)
+		c.want("")
+	})
+}
+
+// Nodes store the same, so they reach the reserve together, and each compaction takes one of them above it for a moment.
+func TestADiskAtItsReserveDoesNotFlapBesideAFullOne(t *testing.T) {
+	run(t, 3, func(c *cluster) {
+		for range 5 {
+			c.pass(5*time.Second, fullDisk, fullDisk)
+			c.pass(5*time.Second, machine{}, fullDisk)
+			c.want("a recovering (disk full): leadership; b disk full: leadership")
+		}
+		time.Sleep(30 * time.Second)
+		c.want("b disk full: leadership and clients")
 	})
 }
 

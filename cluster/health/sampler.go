@@ -17,6 +17,8 @@ const (
 	timerStep = 61 * time.Millisecond
 	// queuesPerWrite is a generous estimate of how often a write of the log waits in the run queue of Go's scheduler.
 	queuesPerWrite = 8
+	// pauseFactor estimates a pause of the process from the longest delay of a timer, which includes only the end of the pause.
+	pauseFactor = 4
 )
 
 // Delays are the times for which a node waits for its machine. Nodes send them to each other as JSON.
@@ -29,7 +31,7 @@ type Delays struct {
 type sample struct {
 	Delays
 	length time.Duration
-	queued time.Duration // the part of Disk that the load of this process may have caused
+	queued time.Duration // the part of Disk that may have been a wait for a CPU
 	wrote  bool          // false: Disk is unknown
 	busy   bool          // the process has used more than a third of its cores, so it is late because of its own work
 }
@@ -47,7 +49,7 @@ type sampler struct {
 // process is awake anyway.
 func (p *sampler) next(ctx context.Context, suspected bool) (s sample, ok bool) {
 	idle, used := !p.wrote && !suspected, p.cpuTime()
-	var timers, queued time.Duration
+	var timers, queued, longest time.Duration
 	for s.length < sampleEvery {
 		p.spread = (p.spread + timerStep) % minTimer
 		began, wait := p.now(), minTimer+p.spread
@@ -60,6 +62,7 @@ func (p *sampler) next(ctx context.Context, suspected bool) (s sample, ok bool) 
 		woke := p.now()
 		late := max(0, woke.Sub(began)-wait)
 		s.CPU, s.length, timers = s.CPU+late, s.length+wait+late, timers+1
+		longest = max(longest, late)
 		if idle {
 			break
 		}
@@ -67,7 +70,7 @@ func (p *sampler) next(ctx context.Context, suspected bool) (s sample, ok bool) 
 		queued += max(0, p.now().Sub(woke))
 	}
 	s.Disk, s.wrote = p.disk.TakeWriteTime()
-	s.CPU, s.queued = s.CPU/timers, queuesPerWrite*queued/timers
+	s.CPU, s.queued = s.CPU/timers, queuesPerWrite*queued/timers+pauseFactor*longest
 	s.busy, p.wrote = p.cpuTime()-used > s.length/3, s.wrote
 	return s, true
 }

@@ -53,6 +53,7 @@ func (g *signal) median() time.Duration {
 type slowness struct {
 	cpu, disk signal
 	compareIn time.Duration
+	undecided bool         // the last sample was slow, but the node has not been slow for long enough to be compared
 	fault     member.Fault // empty: it is not
 	faster    int          // number of faster nodes at the last comparison
 }
@@ -60,18 +61,20 @@ type slowness struct {
 // add takes a sample, and reports whether the node should be compared with the others now.
 func (w *slowness) add(s sample) bool {
 	starved := s.CPU > slowCPU && !s.busy
+	slowWrites := s.Disk-s.queued > slowDisk && s.wrote && !starved
 	w.cpu.add(s.CPU, s.length, starved)
 	if s.wrote {
-		// A write also takes long if the process is stopped meanwhile.
-		w.disk.add(s.Disk, s.length, s.Disk-s.queued > slowDisk && !starved)
+		w.disk.add(s.Disk, s.length, slowWrites)
 	} else {
 		w.disk.score = max(0, w.disk.score-s.length/idleDiscount)
 	}
 	if w.fault == member.CPUStarved && w.cpu.score == 0 || w.fault == member.DiskSlow && w.disk.score == 0 {
 		w.fault = ""
 	}
+	suspected := max(w.cpu.score, w.disk.score) == suspectAfter
+	w.undecided = (starved || slowWrites) && !suspected
 	w.compareIn = max(0, w.compareIn-s.length)
-	return w.compareIn == 0 && max(w.cpu.score, w.disk.score) == suspectAfter
+	return suspected && w.compareIn == 0
 }
 
 // compare finds a fault if at least half of the other nodes are faster. It compares this node's median with their means, so that a
