@@ -12,7 +12,7 @@ import (
 // of a container.
 func (n *Node) queryScheduler(r prometheus.Registerer) *cpushare.Scheduler {
 	cores := float64(runtime.GOMAXPROCS(0)*n.conf.Limits.QueryCPU) / 100
-	s := cpushare.New(cpushare.Options{Cores: cores, PerCaller: n.conf.Limits.Queries, Now: n.opts.Now})
+	s := cpushare.New(cpushare.Options{Cores: cores, PerCaller: n.conf.Limits.Queries, Now: n.opts.Now, Overloaded: n.admission.Overloaded})
 	counter := func(name, help string, value func() float64) {
 		r.MustRegister(prometheus.NewCounterFunc(prometheus.CounterOpts{Name: name, Help: help}, value))
 	}

@@ -23,7 +23,8 @@ func (n *Node) sweepFiles(ctx context.Context) {
 	defer tick.Stop()
 	var last time.Time
 	for {
-		if now := n.opts.Now(); now.Sub(last) >= sweepEvery || n.replicas.DiskLow() {
+		now := n.opts.Now()
+		if late := now.Sub(last) - sweepEvery; late >= 0 && !n.queries.Postpones(late) || n.replicas.DiskLow() {
 			last = now
 			n.sweep(now)
 		}

@@ -11,6 +11,7 @@ import (
 	"parley/actors/actornode"
 	"parley/engine/listing"
 	"parley/engine/msg/era"
+	"parley/internal/cpushare"
 )
 
 // Options configures an Eraser. Now has no default.
@@ -23,6 +24,8 @@ type Options struct {
 	// Purged asks all nodes whether their files may still contain text that was erased before the call: Purges.Check.
 	// nil: receipts wait for no node.
 	Purged func(ctx context.Context) (done, waiting []*era.Node, err error)
+	// CPU slows the erasures by retention periods on an overloaded node. nil: they are not slowed.
+	CPU *cpushare.Scheduler
 }
 
 // Eraser carries out the erasures of the entities that one node leads.

@@ -76,7 +76,11 @@ const expireWait = time.Minute
 // expire erases a page of conversations, and waits for that, so that years of conversations do not fill the outboxes.
 func (x *Eraser) expire(ctx context.Context, rows []*listing.Row) (erased int, err error) {
 	var begun []id.Ref
+	pacer := x.opts.CPU.NewPacer()
 	for _, row := range rows {
+		if err := pacer.Yield(ctx); err != nil {
+			return len(begun), err
+		}
 		r := id.Ref{Kind: id.Conversation, ID: id.FromBytes(row.View.Id)}
 		switch err := x.node.Do(ctx, r, eraseConversation(conv.EraseWhy_RETENTION)); {
 		case err == nil:

@@ -84,13 +84,14 @@ func (x *Index) Erasing() bool {
 // clean removes the words of old documents from the files when that is due. Without it they would stay in large files for months.
 func (x *Index) clean() error {
 	began := x.opts.Now()
+	daily := !began.Before(x.cleanAt) && !x.opts.CPU.Postpones(began.Sub(x.cleanAt))
 	x.changes.Lock()
-	due := x.changes.erased || !began.Before(x.cleanAt)
+	due := x.changes.erased || daily
 	x.changes.Unlock()
 	if !due || began.Before(x.restUntil) {
 		return nil
 	}
-	x.vocabulary, x.stale.all = vocabulary{}, x.stale.all || !began.Before(x.cleanAt)
+	x.vocabulary, x.stale.all = vocabulary{}, x.stale.all || daily
 	if x.opts.Dir != "" {
 		if err := x.open.store.clean(x.ctx, x.stale, x.refresh); err != nil {
 			if x.ctx.Err() == nil { // failed knows whether the index is damaged

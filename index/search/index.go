@@ -40,6 +40,8 @@ type Options struct {
 	CatchUp func(ctx context.Context) (behind []uint16)
 	// Plain removes the formatting marks of a message for its snippet. nil: they stay.
 	Plain func(string) string
+	// CPU slows the writer on an overloaded node. nil: it is not slowed.
+	CPU *cpushare.Scheduler
 }
 
 // Name is the index's name in the feed.

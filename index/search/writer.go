@@ -12,6 +12,7 @@ import (
 
 	"parley/cluster/journal"
 	"parley/engine/id"
+	"parley/internal/cpushare"
 )
 
 // writer writes one round of changes.
@@ -19,6 +20,7 @@ type writer struct {
 	x       *Index
 	batch   *index.Batch
 	began   time.Time
+	pacer   cpushare.Pacer
 	written []written // in the batch
 }
 
@@ -66,7 +68,7 @@ func (w *writer) shard(shard uint16) error {
 	count := 0
 	// In the order of ids, the log is read in sequence, and the documents of a period stay together.
 	for _, c := range slices.SortedFunc(maps.Keys(taken.waiting), func(a, b id.ID) int { return bytes.Compare(a[:], b[:]) }) {
-		if err := w.x.ctx.Err(); err != nil {
+		if err := w.pacer.Yield(w.x.ctx); err != nil {
 			return err
 		}
 		events, err := w.x.opts.Events(shard, id.Ref{Kind: id.Conversation, ID: c}, 1, 0)
@@ -150,6 +152,9 @@ func (w *writer) flush() error {
 		})
 	}
 	w.written = nil
+	if err := w.pacer.Yield(w.x.ctx); err != nil {
+		return err
+	}
 	w.rest()
 	w.begin()
 	return nil
@@ -157,7 +162,7 @@ func (w *writer) flush() error {
 
 // begin starts to measure a batch: its time, and the conversations that arrive meanwhile.
 func (w *writer) begin() {
-	w.began = w.x.opts.Now()
+	w.began, w.pacer = w.x.opts.Now(), w.x.opts.CPU.NewPacer()
 	w.x.changes.Lock()
 	defer w.x.changes.Unlock()
 	w.x.changes.arrived = 0

@@ -14,6 +14,7 @@ import (
 	"parley/engine/event"
 	"parley/engine/id"
 	"parley/engine/msg/conv"
+	"parley/internal/cpushare"
 )
 
 func encoded(t *testing.T, bodies ...*conv.Event) (all []journal.Event) {
@@ -35,16 +36,19 @@ func TestTheWriterKeepsUpAndOtherwiseRests(t *testing.T) {
 	tests := []struct {
 		name          string
 		backlog, rate int // conversations at the start, and those that end each second
+		overloaded    bool
 		least, most   int64
 	}{
-		{"a rebuild at a moderate load", 20_000, 20, 8000, 10_000},
-		{"a full load", 0, 800, 800 * (seconds - 8), 800 * seconds},
+		{"a rebuild at a moderate load", 20_000, 20, false, 8000, 10_000},
+		{"a full load", 0, 800, false, 800 * (seconds - 8), 800 * seconds},
+		{"an overload", 0, 800, true, 2000, 3000},
 	}
 	for _, tt := range tests {
 		t.Run(tt.name, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
 				var written atomic.Int64
 				x, err := Open(Options{Now: time.Now, Config: func() *centre.Config { return nil },
+					CPU: cpushare.New(cpushare.Options{Cores: 1, Now: time.Now, Overloaded: func() bool { return tt.overloaded }}),
 					Events: func(uint16, id.Ref, uint64, int) ([]journal.Event, error) {
 						time.Sleep(time.Millisecond)
 						written.Add(1)

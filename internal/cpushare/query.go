@@ -3,6 +3,8 @@ package cpushare
 import (
 	"context"
 	"runtime"
+	"sync/atomic"
+	"time"
 )
 
 // query is one call of Run. Several goroutines may use its context, but they count as one.
@@ -10,6 +12,8 @@ type query struct {
 	scheduler *Scheduler
 	caller    *caller
 	done      <-chan struct{} // of the context of Run
+
+	worked, rested atomic.Int64 // in ns
 
 	// Guarded by Scheduler.mu.
 	granted chan struct{} // closed when the wait for a slot ends; nil while the query does not wait
@@ -28,7 +32,7 @@ func queryOf(ctx context.Context) *query {
 // waits for the next turn. It must not be called with a lock that other queries wait for. Outside of a query it only returns ctx.Err().
 func Yield(ctx context.Context) error {
 	if q := queryOf(ctx); q != nil && q.sliceUsed() {
-		q.release()
+		q.restIfHeavy(ctx, q.release())
 		q.acquire()
 	}
 	return ctx.Err()
@@ -76,18 +80,29 @@ func (q *query) acquire() {
 		}
 	}
 	runtime.Gosched() // Go has no priorities, but this puts the query behind the goroutines that are ready to run
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if q.turn != nil {
+		q.turn.resumed = s.opts.Now()
+	}
 }
 
-func (q *query) release() {
+// release ends the turn, and returns for how long the query has worked in it.
+func (q *query) release() (worked time.Duration) {
 	s := q.scheduler
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if t := q.turn; t != nil {
+		if !t.resumed.IsZero() {
+			worked = min(s.opts.Now().Sub(t.resumed).Abs(), overdueAfter)
+			q.worked.Add(int64(worked))
+		}
 		q.turn = nil
 		q.caller.working--
 		s.toBack(q.caller)
 		s.endTurn(t)
 	}
+	return worked
 }
 
 func (q *query) end() {

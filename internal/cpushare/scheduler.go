@@ -8,6 +8,7 @@ import (
 	"math"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"time"
 )
 
@@ -28,11 +29,14 @@ var ErrTooMany = errors.New("cpushare: too many queries of one caller")
 // Caller identifies who has sent a query: an agent, a program, a customer or a network address.
 type Caller [16]byte
 
-// Options configures a Scheduler. No field has a default.
+// Options configures a Scheduler. Only Overloaded is optional.
 type Options struct {
 	Cores     float64 // that all queries together may use; more than 0
 	PerCaller int     // queries of one caller that run at the same time
 	Now       func() time.Time
+
+	// Overloaded reports whether the node refuses new work, so that heavy queries and background work have to yield.
+	Overloaded func() bool
 }
 
 // Scheduler has a slot for each core that queries may use. A query works only while it has a slot. A nil Scheduler limits nothing.
@@ -48,6 +52,8 @@ type Scheduler struct {
 		callers map[Caller]*caller
 		line    list.List // of the callers with a query that waits for a slot
 	}
+
+	overloadedAt atomic.Pointer[time.Time] // when an overload was last seen
 }
 
 // Stats are the figures of a Scheduler since its start.
@@ -221,9 +227,10 @@ func (s *Scheduler) dispatch() {
 
 // turn is the time for which a query has a slot.
 type turn struct {
-	began time.Time
-	timer *time.Timer // ends an overdue turn
-	ended bool
+	began   time.Time
+	resumed time.Time   // when its goroutine got a processor, which is much later on an overloaded node
+	timer   *time.Timer // ends an overdue turn
+	ended   bool
 }
 
 // endTurn frees the slot of a turn after its rest, unless the turn has ended before.

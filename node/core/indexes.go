@@ -83,7 +83,7 @@ func (c *Core) openIndexes(o *Indexes, a *actornode.Options) (err error) {
 
 	texts := search.Options{
 		Log: o.Log, Now: a.Now, Logger: a.Logger, Config: config, Restart: func() { c.Feed.Restart(search.Name) },
-		Events: events, CatchUp: catchUp(search.Name), Plain: markup.Plain,
+		Events: events, CatchUp: catchUp(search.Name), Plain: markup.Plain, CPU: a.QueryCPU,
 	}
 	if o.FS == nil {
 		texts.Dir = dir(search.Name)

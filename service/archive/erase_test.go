@@ -15,12 +15,16 @@ import (
 	"parley/engine/erasures"
 	"parley/engine/event"
 	"parley/engine/id"
+	"parley/engine/listing"
 	"parley/engine/msg/cfg"
 	"parley/engine/msg/conv"
 	"parley/engine/msg/ctc"
 	"parley/engine/msg/era"
 	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
+	"parley/index"
+	"parley/internal/cpushare"
+	"parley/privacy"
 	"parley/service"
 	. "parley/service/internal/servicetest"
 )
@@ -153,6 +157,30 @@ func TestT36RetentionPeriod(t *testing.T) {
 			if r.Node.Keeps(ref, "Zofia") != want {
 				t.Errorf("%s: kept is not %v", ref, want)
 			}
+		}
+	})
+}
+
+func TestRetentionYieldsInAnOverload(t *testing.T) {
+	Run(t, func(t *testing.T, r *Centre) {
+		ends(r, contactRef(1), begins(r, contactRef(1), 0, "Zofia"))
+		ends(r, contactRef(2), begins(r, contactRef(2), 0, "Zofia"))
+		r.Skip(50 * time.Hour)
+		inbox := proto.CloneOf(r.Node.Config().Inbox(gatewaytest.Inbox))
+		inbox.RetentionDays = 1
+		r.Configure(&cfg.Command{Body: &cfg.Command_PutInbox{PutInbox: inbox}})
+		var clock time.Time // by which each step takes 100 ms
+		cpu := cpushare.New(cpushare.Options{Cores: 1, Overloaded: func() bool { return true },
+			Now: func() time.Time { clock = clock.Add(100 * time.Millisecond); return clock }})
+		list := func(ctx context.Context, q *listing.Query) (*listing.Page, error) {
+			page, _ := index.List.Ask(ctx, r.Node, q)
+			return page, nil
+		}
+		eraser := privacy.New(privacy.Options{Now: r.Services.Env.Now, List: list, CPU: cpu})
+		eraser.Use(r.Node.Node)
+		began := time.Now()
+		if erased, err := eraser.EraseExpired(t.Context()); erased != 2 || err != nil || time.Since(began) < 1800*time.Millisecond {
+			t.Errorf("%d are erased in %v: %v", erased, time.Since(began), err)
 		}
 	})
 }
