@@ -21,6 +21,7 @@ import (
 	"parley/cluster/replica"
 	"parley/gateway"
 	"parley/gateway/protocol"
+	"parley/gateway/session"
 	"parley/gateway/webpush"
 	"parley/integration/bot"
 	"parley/integration/mail"
@@ -202,8 +203,9 @@ func (n *Node) serveClients() {
 		ReadHeaderTimeout: time.Duration(n.conf.Limits.Hello), ReadTimeout: readWithin, IdleTimeout: idleWithin, MaxHeaderBytes: 16 << 10,
 		ErrorLog: slog.NewLogLogger(n.log.Handler(), slog.LevelDebug),
 	}
+	shed := func(request []byte) []byte { return session.ShedVisitor(request, n.admission.ExpectVisit) }
 	go func() {
-		if err := n.server.Serve(listen.Paced(n.opts.Clients, n.admission.ObserveBacklog)); !errors.Is(err, http.ErrServerClosed) {
+		if err := n.server.Serve(listen.Paced(n.opts.Clients, n.admission, shed)); !errors.Is(err, http.ErrServerClosed) {
 			n.log.Error("the server for clients has stopped", "err", err)
 		}
 	}()

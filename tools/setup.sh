@@ -54,5 +54,5 @@ npm_packages tools
 npm_packages examples/telegram
 [ "$level" != ci ] || exit 0
 
-debian postfix dovecot-imapd e2fsprogs
+debian postfix dovecot-imapd e2fsprogs strace
 conda_forge weed seaweedfs=4.18

@@ -117,9 +117,6 @@ func (s *Server) randomWord() uint32 {
 
 // ServeHTTP upgrades the request to a session and returns; the session continues.
 func (s *Server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
-	if s.shedVisitor(w, r) {
-		return
-	}
 	addr, loopback := AddressOf(r.RemoteAddr)
 	session := &Session{server: s, addr: addr, loopback: loopback, origin: r.Header.Get("Origin"), ready: make(chan struct{})}
 	if code := s.admit(session, r); code != "" {

@@ -12,8 +12,7 @@ import (
 // passed to the queue of the session, so that they never interrupt another frame.
 type socket struct {
 	net.Conn
-	out   *out   // nil during the handshake
-	first []byte // frames that are written together with the answer to the handshake
+	out *out // nil during the handshake
 }
 
 // SetWriteDeadline does nothing after the handshake. The library sets a deadline for each control frame and never removes it,
@@ -28,8 +27,7 @@ func (s *socket) SetWriteDeadline(t time.Time) error {
 // Write sends one complete control frame.
 func (s *socket) Write(p []byte) (int, error) {
 	if s.out == nil {
-		n, err := s.Conn.Write(append(p[:len(p):len(p)], s.first...))
-		return min(n, len(p)), err
+		return s.Conn.Write(p)
 	}
 	s.out.control(append([]byte(nil), p...))
 	return len(p), nil
@@ -49,7 +47,6 @@ func (s *socket) raw() syscall.RawConn {
 type hijacker struct {
 	http.ResponseWriter
 	socket *socket
-	first  []byte // for the socket
 }
 
 // Hijack implements http.Hijacker.
@@ -58,6 +55,6 @@ func (h *hijacker) Hijack() (net.Conn, *bufio.ReadWriter, error) {
 	if err != nil {
 		return nil, nil, err
 	}
-	h.socket = &socket{Conn: c, first: h.first}
+	h.socket = &socket{Conn: c}
 	return h.socket, rw, nil
 }

@@ -2,42 +2,15 @@ package session
 
 import (
 	"container/list"
-	"net/http"
 	"slices"
-	"strconv"
-	"strings"
 	"sync"
 	"time"
 
 	"parley/engine/id"
 	"parley/engine/msg/ctc"
-	"parley/gateway/frame"
 	"parley/gateway/protocol"
 	"parley/service/admission"
 )
-
-// shedVisitor refuses a visitor in an overload without reading the hello, and reports whether it has. The query visitor=ID announces the
-// hello of a customer without a conversation. The answer is a frame, because browsers hide the status of a refused handshake.
-func (s *Server) shedVisitor(w http.ResponseWriter, r *http.Request) bool {
-	number, announced := strings.CutPrefix(r.URL.RawQuery, "visitor=")
-	if !announced {
-		return false
-	}
-	hello, err := strconv.ParseUint(number, 10, 53)
-	if err != nil || hello == 0 {
-		return false
-	}
-	refusal := s.Env.Admission.ExpectVisit()
-	if refusal == nil {
-		return false
-	}
-	answer, _ := frame.Of(protocol.Answer{Re: hello, Error: refusal}.AppendJSON) // it has no details that could fail
-	first := append(answer, frame.Close(protocol.CloseDraining, reasonOf(protocol.CloseDraining))...)
-	if ws, err := s.upgrader.Upgrade(&hijacker{ResponseWriter: w, first: first}, r, nil); err == nil {
-		_ = ws.Close() // the client sends nothing before it has these frames, so no reset can overtake them
-	}
-	return true
-}
 
 // admitCustomer has a visitor wait for a slot. A customer with an open conversation needs none. Errors: busy.
 func (s *Server) admitCustomer(h *protocol.Hello) (admission.Slot, *protocol.Error) {

@@ -2,13 +2,10 @@ package session_test
 
 import (
 	"errors"
-	"net"
 	"net/http"
 	"testing"
 	"testing/synctest"
 	"time"
-
-	"github.com/gorilla/websocket"
 
 	"parley/engine/event"
 	"parley/engine/id"
@@ -82,38 +79,6 @@ func TestARushLeavesRunningConversationsAlone(t *testing.T) {
 		}
 		if pass(time.Second); !typingArrives() {
 			t.Error("typing is not shown after the rush")
-		}
-	})
-}
-
-func TestAnAnnouncedVisitorIsRefusedWithTheHandshake(t *testing.T) {
-	bubble(t, func(t *testing.T, r *rig) {
-		dialer := websocket.Dialer{NetDial: func(string, string) (net.Conn, error) { return r.listener.Dial(gatewaytest.Remote) }}
-		isShed := func(query string) bool {
-			ws, _, err := dialer.Dial("ws://parley.test/ws?"+query, nil)
-			if err != nil {
-				t.Fatal(err)
-			}
-			defer ws.Close()
-			_ = ws.SetReadDeadline(time.Now().Add(time.Millisecond))
-			var g got
-			return ws.ReadJSON(&g) == nil && g.Re == 7 && isBusy(g)
-		}
-		gatewaytest.Overload(&r.server.Env.Admission)
-		if isShed("visitor=7") || isShed("visitor=7") {
-			t.Error("a visitor is shed before any request has waited in vain")
-		}
-		r.customerAt(gatewaytest.Remote, 1)
-		if first, second := isShed("visitor=7"), isShed("visitor=7"); first || !second {
-			t.Errorf("in an overload two visitors are shed: %v and %v, want only the second", first, second)
-		}
-		for _, query := range []string{"", "7", "visitor=", "visitor=7x", "visitor=-7"} {
-			if isShed(query) {
-				t.Errorf("%q is shed", query)
-			}
-		}
-		if pass(time.Second); isShed("visitor=7") || isShed("visitor=7") {
-			t.Error("a visitor is shed after the overload")
 		}
 	})
 }

@@ -8,3 +8,7 @@ import (
 )
 
 func backlogTime(*net.TCPConn) time.Duration { return 0 }
+
+func deferAccept(*net.TCPListener, bool) {}
+
+func answerAtOnce(*net.TCPConn, []byte, func([]byte) []byte) bool { return false }

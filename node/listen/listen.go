@@ -18,6 +18,10 @@ import (
 // TCP opens an address. When next is set and the port is taken, it tries the following hundred: a demo should start, but
 // a server should use the configured port. Errors name the port and the remedy.
 func TCP(bind string, port int, flag string, next bool) (net.Listener, error) {
+	return open(net.ListenConfig{}, bind, port, flag, next)
+}
+
+func open(with net.ListenConfig, bind string, port int, flag string, next bool) (net.Listener, error) {
 	tries := 1
 	if next && port != 0 {
 		tries = 100
@@ -25,7 +29,7 @@ func TCP(bind string, port int, flag string, next bool) (net.Listener, error) {
 	var err error
 	for i := range tries {
 		var l net.Listener
-		if l, err = net.Listen("tcp", net.JoinHostPort(bind, strconv.Itoa(port+i))); err == nil {
+		if l, err = with.Listen(context.Background(), "tcp", net.JoinHostPort(bind, strconv.Itoa(port+i))); err == nil {
 			return l, nil
 		}
 		if !errors.Is(err, syscall.EADDRINUSE) {
@@ -83,7 +87,10 @@ func Try(bind string, port int, networks ...string) error {
 
 // Both opens the listeners for clients and for operators. After an error neither is open.
 func Both(bind string, port int, opsBind string, opsPort int, next, nextOps bool) (clients, ops net.Listener, err error) {
-	if clients, err = TCP(bind, port, "--port", next); err != nil {
+	// Both options cost CPU time for each connection, also one that is shed. Paced turns keepalive on for the others.
+	plain := net.ListenConfig{KeepAlive: -1}
+	plain.SetMultipathTCP(false)
+	if clients, err = open(plain, bind, port, "--port", next); err != nil {
 		return nil, nil, err
 	}
 	if ops, err = TCP(opsBind, opsPort, "--ops-port", nextOps); err != nil {

@@ -6,34 +6,75 @@ import (
 	"time"
 )
 
-// acceptsInARow is the number of connections for each processor after which a Paced listener lets other goroutines run.
-const acceptsInARow = 32
+const (
+	// acceptsInARow is the number of connections for each processor after which a Paced listener lets other goroutines run.
+	acceptsInARow = 32
+	// servingCost is how many shed connections count as one of these.
+	servingCost = 4
+	// maxShedRequest is the size up to which a request can be shed. Cookies take most of it.
+	maxShedRequest = 8 << 10
+)
+
+// Load is the admission control of a node.
+type Load interface {
+	Overloaded() bool
+	// ObserveBacklog is called for some connections with the time that they have spent in the backlog. That is 0 except on Linux.
+	ObserveBacklog(time.Duration)
+}
 
 // Paced returns a listener for one accepting goroutine that leaves a flood of connections in the backlog of the kernel. Accepting is much
 // cheaper than serving, so net/http would start thousands of goroutines, and each step of a message would wait behind them.
 //
-// waited is called for some connections with the time that they have spent in the backlog. That is 0 except on Linux.
-func Paced(l net.Listener, waited func(time.Duration)) net.Listener {
-	return &paced{Listener: l, waited: waited, every: acceptsInARow * runtime.GOMAXPROCS(0)}
+// In an overload on Linux, shed sees what has arrived on a new connection. If it returns an answer, the connection ends with it and is not
+// returned. That takes less than half of the CPU time of a handler.
+func Paced(l net.Listener, load Load, shed func(request []byte) (answer []byte)) net.Listener {
+	tcp, ok := l.(*net.TCPListener)
+	if !ok {
+		return l
+	}
+	return &paced{TCPListener: tcp, load: load, shed: shed, budget: servingCost * acceptsInARow * runtime.GOMAXPROCS(0)}
 }
 
 type paced struct {
-	net.Listener
-	waited          func(time.Duration)
-	every, accepted int
+	*net.TCPListener
+	load          Load
+	shed          func([]byte) []byte
+	accepted      int
+	spent, budget int // between two pauses, in shed connections
+	shedding      bool
+	request       [maxShedRequest]byte
 }
 
 // Accept implements net.Listener.
 func (l *paced) Accept() (net.Conn, error) {
-	if l.accepted++; l.accepted%acceptsInARow != 0 {
-		return l.Listener.Accept()
+	for {
+		conn, err := l.next()
+		if err != nil {
+			return nil, err
+		}
+		if l.shedding != l.load.Overloaded() {
+			l.shedding = !l.shedding
+			deferAccept(l.TCPListener, l.shedding)
+		}
+		if !l.shedding || !answerAtOnce(conn, l.request[:], l.shed) {
+			_ = conn.SetKeepAliveConfig(net.KeepAliveConfig{Enable: true}) // Both leaves it off; package net ignores this error too
+			l.spent += servingCost
+			return conn, nil
+		}
+		l.spent++
+		_ = conn.Close()
 	}
-	if l.accepted%l.every == 0 {
+}
+
+func (l *paced) next() (*net.TCPConn, error) {
+	if l.spent >= l.budget {
+		l.spent = 0
 		runtime.Gosched()
 	}
-	conn, err := l.Listener.Accept()
-	if tcp, ok := conn.(*net.TCPConn); ok && err == nil {
-		l.waited(backlogTime(tcp))
+	l.accepted++
+	conn, err := l.AcceptTCP()
+	if err == nil && l.accepted%acceptsInARow == 0 {
+		l.load.ObserveBacklog(backlogTime(conn))
 	}
 	return conn, err
 }

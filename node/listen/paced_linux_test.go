@@ -8,6 +8,11 @@ import (
 	"parley/node/listen"
 )
 
+type waits []time.Duration
+
+func (*waits) Overloaded() bool                 { return false }
+func (w *waits) ObserveBacklog(d time.Duration) { *w = append(*w, d) }
+
 func TestPacedReportsTheWaitInTheBacklog(t *testing.T) {
 	const connections, wait = 32, 50 * time.Millisecond
 	must := func(err error) {
@@ -29,8 +34,8 @@ func TestPacedReportsTheWaitInTheBacklog(t *testing.T) {
 	if _, err := last.Read(make([]byte, 1)); err == nil {
 		t.Fatal("a connection was answered before it was accepted")
 	}
-	var reported []time.Duration
-	paced := listen.Paced(l, func(d time.Duration) { reported = append(reported, d) })
+	var reported waits
+	paced := listen.Paced(l, &reported, nil)
 	for range connections {
 		conn, err := paced.Accept()
 		must(err)

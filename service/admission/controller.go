@@ -45,12 +45,12 @@ const (
 	visitEvery = 8
 	// maxBacklogTime is how long connections may wait to be accepted before visits yield to them: only one begins in that time
 	// then. A longer wait counts for backlogLasts, or until a shorter one.
-	maxBacklogTime = 20 * time.Millisecond
+	maxBacklogTime = 40 * time.Millisecond
 	backlogLasts   = 200 * time.Millisecond
 	// stalledFrom is the wait in the backlog from which the kernel may be dropping connections.
 	stalledFrom = time.Second
 	// invitesPerVisit is how many further visitors may connect in an overload for each one who was admitted. The surplus finds free capacity.
-	invitesPerVisit = 1.2
+	invitesPerVisit = 1.1
 	// overdueAfter is when a slot is taken back, so that requests for a shard without a leader do not keep out all others.
 	overdueAfter = 500 * time.Millisecond
 	logEvery     = 10 * time.Second
@@ -166,7 +166,7 @@ func (c *Controller) begin(class Class, now time.Time) {
 	c.mu.running++
 	c.mu.begun[class] = now
 	if class == Visit {
-		c.mu.invited = min(c.mu.invited+invitesPerVisit, float64(maxWaiting[Visit]))
+		c.mu.invited = min(c.mu.invited+invitesPerVisit, firstSlots)
 	}
 }
 

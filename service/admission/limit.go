@@ -3,15 +3,15 @@ package admission
 import "time"
 
 const (
-	// targetDelay is the mean queueing delay above which the limit falls. A start passes two commits, and may wait 20 ms for each.
-	targetDelay = 40 * time.Millisecond
+	// targetDelay is the mean queueing delay above which the limit falls. A start passes two commits, and may wait 15 ms for each.
+	targetDelay = 30 * time.Millisecond
 	// maxSample bounds what one request adds to the mean, so that a few which have waited for an election do not outweigh all others.
 	maxSample = 5 * targetDelay
 	// window is the least time between two changes of the limit.
 	window = 100 * time.Millisecond
 
-	minSlots   = 8 // so that new work never stops
-	firstSlots = 64
+	minSlots   = 4 // so that new work never stops
+	firstSlots = 32
 	maxSlots   = 1024
 
 	// The base follows other durations within about so many requests. It is not simply the shortest one, because a repeated command is
@@ -67,7 +67,7 @@ func (l *concurrencyLimit) adjust() {
 	case l.delay > targetDelay, l.congested:
 		l.slots = max(minSlots, l.slots*3/4)
 	default:
-		l.slots = min(maxSlots, l.slots+l.slots/minSlots)
+		l.slots = min(maxSlots, l.slots+max(1, l.slots/8))
 	}
 }
 
