@@ -63,6 +63,9 @@ func TestARushLeavesRunningConversationsAlone(t *testing.T) {
 		if g := newcomer.callKey("start", key, protocol.Start{Text: "Hello"}); !isBusy(g) || r.backend.Asked() != asked {
 			t.Errorf("a start gets %s, after %d commands to entities", g.raw, r.backend.Asked()-asked)
 		}
+		if g := r.connect().call("hello", protocol.Hello{Role: "agent", Token: "pst_" + gatewaytest.Secret(4)}); g.Error == nil || r.backend.Asked() != asked {
+			t.Errorf("a visitor who claims to be an agent gets %s, after %d commands to entities", g.raw, r.backend.Asked()-asked)
+		}
 		typingArrives := func() bool {
 			must[protocol.Empty](a, "typing", protocol.Typing{Conv: running.Conv, On: true})
 			synctest.Wait()

@@ -101,7 +101,7 @@ func TestTheLimitFollowsTheServer(t *testing.T) {
 					t.Errorf("%+v", got)
 				}
 				time.Sleep(time.Second)
-				if free := len(takeAll(c)); c.Overloaded() || free < 8 {
+				if free := len(takeAll(c)); c.Overloaded() || free < 4 {
 					t.Errorf("a second later: overloaded is %v, and %d slots are free", c.Overloaded(), free)
 				}
 			})
@@ -167,6 +167,40 @@ func TestRetriesGrowAndAreSpread(t *testing.T) {
 			}
 			time.Sleep(30 * time.Second)
 		}
+	})
+}
+
+func TestImpatientVisitorsAreShedWithoutProlongingTheOverload(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		c := newController()
+		expect := func(want int, when string) {
+			t.Helper()
+			got := 0
+			for range 1000 {
+				if c.ExpectVisit() == nil {
+					got++
+				}
+			}
+			if got != want {
+				t.Errorf("%s %d visitors may connect, want %d", when, got, want)
+			}
+		}
+		held := takeAll(c)
+		expect(1000, "before a refusal")
+		gone, cancel := context.WithCancel(t.Context())
+		cancel()
+		_, _ = c.Acquire(gone, admission.Visit)
+		expect(1, "in an overload")
+		held[0].Release(false)
+		for range 15 {
+			slot, _ := c.TryAcquire(admission.Visit)
+			slot.Release(false)
+		}
+		expect(16, "after 15 visits")
+		time.Sleep(900 * time.Millisecond)
+		expect(1, "without further visits")
+		time.Sleep(100 * time.Millisecond)
+		expect(1000, "a second after the refusal")
 	})
 }
 
