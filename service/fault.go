@@ -70,7 +70,7 @@ func (x *Exec) refused(a *actors.Answer) *protocol.Error {
 		code = protocol.NotFound // does not reveal whether the conversation exists
 	}
 	if a.Refusal.Code == entity.ErrUnknownCommand.Code { // the entity runs on a node of an older release
-		code = string(entity.ErrClusterVersion.Code)
+		return Fault(entity.ErrClusterVersion).Say("A node still runs an older release. Try again when all nodes are upgraded.")
 	}
 	e := protocol.NewError(code)
 	if code == "not_owner" && x.Caller.Key != nil { // a program is refused so only if it parks a conversation that waits

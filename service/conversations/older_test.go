@@ -3,6 +3,7 @@ package conversations_test
 import (
 	"context"
 	"encoding/json"
+	"strings"
 	"testing"
 	"time"
 
@@ -83,7 +84,7 @@ func TestMessageWithActionsToAnOlderNode(t *testing.T) {
 	body := &protocol.Send{Conv: id.Format(id.Conversation, id.ID{3}), Text: "Done", Actions: []protocol.Action{{Do: "set_status", Value: "pending"}}}
 	answered := make(chan *protocol.Error, 1)
 	commands.New(x.Env, commands.Options{}).Table.Find("send").Run(t.Context(), x, body, func(_ any, err *protocol.Error) { answered <- err })
-	if err := <-answered; err == nil || err.Code != "cluster_version" {
-		t.Errorf("answered %+v, want cluster_version", err)
+	if err := <-answered; err == nil || err.Code != "cluster_version" || !strings.Contains(err.Message, "all nodes are upgraded") {
+		t.Errorf("answered %+v, want cluster_version with the advice to upgrade", err)
 	}
 }

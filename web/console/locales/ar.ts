@@ -169,7 +169,7 @@ export const words = {
     push_off: 'الإشعارات عند إغلاق parley معطّلة على هذا الخادم',
     push_service_unknown:
       'لا يرسل هذا الخادم إشعارات إلى متصفحات هذه الشركة. يمكن للمشغّل السماح بذلك عبر push_services',
-    cluster_version: 'يتاح هذا بعد اكتمال ترقية الخادم: ينهيها المشغّل بالأمر parley cluster raise-version',
+    cluster_version: 'يتاح هذا بعد اكتمال ترقية الخادم: يرقّي المشغّل جميع العُقد ثم يراجع parley cluster status',
     rate_limited: 'كان ذلك كثيرًا دفعة واحدة. انتظر لحظة',
     too_many_connections: 'اتصالات كثيرة من هنا. أغلق أحدها أو انتظر لحظة',
     busy: 'الضغط كبير الآن',

@@ -177,7 +177,7 @@ export const words = {
     push_service_unknown:
       'Dieser Server sendet an Browser dieses Herstellers keine Mitteilungen. Der Betreiber kann es mit push_services erlauben',
     cluster_version:
-      'Das geht erst, wenn das Upgrade dieses Servers abgeschlossen ist: Ein Betreiber beendet es mit parley cluster raise-version',
+      'Das geht erst, wenn das Upgrade dieses Servers abgeschlossen ist: Ein Betreiber aktualisiert alle Knoten und prüft dann parley cluster status',
     rate_limited: 'Das war viel auf einmal. Warten Sie einen Moment',
     too_many_connections: 'Zu viele Verbindungen von hier. Schließen Sie eine, oder warten Sie einen Moment',
     busy: 'Gerade ist viel los',

@@ -173,7 +173,7 @@ export const words = {
     push_service_unknown:
       'Este servidor no envía notificaciones a navegadores de este fabricante. El operador puede permitirlo con push_services',
     cluster_version:
-      'Será posible cuando termine la actualización del servidor: el operador la completa con parley cluster raise-version',
+      'Será posible cuando termine la actualización del servidor: el operador actualiza todos los nodos y después consulta parley cluster status',
     rate_limited: 'Demasiadas cosas a la vez. Espera un momento',
     too_many_connections: 'Demasiadas conexiones desde aquí. Cierra una o espera un momento',
     busy: 'Hay mucha actividad en este momento',

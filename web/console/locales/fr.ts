@@ -176,7 +176,7 @@ export const words = {
     push_service_unknown:
       'Ce serveur n’envoie pas de notifications aux navigateurs de cet éditeur. L’exploitant peut l’autoriser avec push_services',
     cluster_version:
-      'Possible une fois la mise à niveau du serveur terminée : l’exploitant la termine avec parley cluster raise-version',
+      'Possible une fois la mise à niveau du serveur terminée : l’exploitant met à niveau tous les nœuds, puis consulte parley cluster status',
     rate_limited: 'C’était beaucoup à la fois. Patientez un instant',
     too_many_connections: 'Trop de connexions depuis ici. Fermez-en une ou patientez un instant',
     busy: 'Le serveur est très sollicité en ce moment',

@@ -173,7 +173,7 @@ export const words = {
     push_service_unknown:
       'Ten serwer nie wysyła powiadomień do przeglądarek tego producenta. Operator może na to zezwolić opcją push_services',
     cluster_version:
-      'To będzie możliwe po zakończeniu aktualizacji serwera: operator kończy ją poleceniem parley cluster raise-version',
+      'To będzie możliwe po zakończeniu aktualizacji serwera: operator aktualizuje wszystkie węzły, a potem sprawdza parley cluster status',
     rate_limited: 'Za dużo naraz. Odczekaj chwilę',
     too_many_connections: 'Zbyt wiele połączeń z tego miejsca. Zamknij jedno albo odczekaj chwilę',
     busy: 'Serwer jest teraz bardzo obciążony',
