@@ -125,7 +125,7 @@ type Announce struct {
 // AnnounceOK is the answer to announce.
 type AnnounceOK struct {
 	Sent     int         `json:"sent"`
-	Repeated int         `json:"repeated" doc:"how many conversations got the same text in the last 24 hours, and did not get it again"`
+	Repeated int         `json:"repeated" doc:"how many conversations were left out, because their customers got the same text in the last 24 hours"`
 	Failed   []ConvError `json:"failed,omitempty"`
 }
 

@@ -48,6 +48,23 @@ func TestAnnounceReachesEachConversationOnce(t *testing.T) {
 	})
 }
 
+func TestAnnounceReachesEachCustomerOnce(t *testing.T) {
+	Run(t, func(t *testing.T, r *Centre) {
+		customer, sofia := r.Visitor(1), r.As(service.Supervisor)
+		ticket := Do[protocol.StartOK](customer, "ticket", protocol.Ticket{Email: "cy@example.org", Subject: "Down", Text: "Hello"}).Conv
+		chat := Do[protocol.StartOK](customer, "start", protocol.Start{Text: "Hello"}).Conv
+		expectAnnounced(t, "1 sent, 1 repeated", sofia, outage, chat, ticket)
+		expectAnnounced(t, "0 sent, 2 repeated", sofia, outage, chat, ticket)
+		expectAnnounced(t, "0 sent, 2 repeated", sofia, outage, ticket, chat)
+		Do[protocol.Empty](customer, "end", protocol.OfConv{Conv: chat})
+		expectAnnounced(t, "0 sent, 1 repeated", sofia, outage, ticket)
+		if got := customer.Call("history", protocol.History{Conv: ticket}).String(); strings.Count(got, `"ev":"message"`) != 1 {
+			t.Errorf("the ticket has %s", got)
+		}
+		expectAnnounced(t, "1 sent, 0 repeated, 0: conversation_ended", sofia, "It works again.", chat, ticket)
+	})
+}
+
 func TestAnnounceIsRefused(t *testing.T) {
 	Run(t, func(t *testing.T, r *Centre) {
 		sofia, sales := r.As(service.Supervisor), id.ID{1: 2, 15: 9}

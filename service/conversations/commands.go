@@ -53,7 +53,7 @@ func (svc *Service) Commands() []*service.Command {
 			BlocksIf: messageBlocks,
 			Summary:  "Send a message. A message to a closed conversation starts a new one that is linked to it."}, svc.send),
 		service.NewRead(service.Command{Name: "announce", Needs: service.ConversationReply, Scope: service.ByResult, Within: announceWithin,
-			Summary: "Send an automatic message to several conversations, as a supervisor or a program. It counts as no answer, and each conversation gets the same text once in 24 hours."}, announce),
+			Summary: "Send an automatic message to several conversations, as a supervisor or a program. It counts as no answer, and each customer gets the same text once in 24 hours, in the first of their conversations that accepts it."}, announce),
 		service.NewWrite[protocol.OfMessage, protocol.Empty](service.Command{Name: "delete_message", Customers: true, Needs: service.MessageDelete, Scope: service.OnConversation,
 			Summary: "Delete a message for both sides: one's own for 15 minutes, supervisors any."}, deleteMessage),
 		service.NewWrite[protocol.RedactMessage, protocol.Empty](service.Command{Name: "redact_message", Needs: service.MessageRedact, Scope: service.OnConversation,

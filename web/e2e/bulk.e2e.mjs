@@ -235,7 +235,7 @@ test('everybody who waits gets a reply once, also if it is repeated after a relo
   await page.getByText('Replies sent: 1').waitFor();
   await replyAfterArrival(2);
   await page.getByRole('button', { name: 'Send', exact: true }).click();
-  await page.getByText('Replies sent: 1. Already sent earlier: 1').waitFor();
+  await page.getByText('Replies sent: 1. Already had it: 1').waitFor();
   await page.getByRole('link', { name: /Rush 1/ }).click();
   await page.getByText(/^Ines.* \(bulk reply\)$/).waitFor();
   assert.equal(await page.getByText(text, { exact: true }).count(), 1);

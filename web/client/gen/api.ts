@@ -114,7 +114,7 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Send an automatic message to several conversations, as a supervisor or a program. It counts as no answer, and each conversation gets the same text once in 24 hours.
+         * Send an automatic message to several conversations, as a supervisor or a program. It counts as no answer, and each customer gets the same text once in 24 hours, in the first of their conversations that accepts it.
          * @description Who: agent (conversation.reply).
          */
         post: operations["announce"];
@@ -6572,7 +6572,7 @@ export interface components {
             failed?: components["schemas"]["ConvError"][];
             /**
              * Format: int64
-             * @description how many conversations got the same text in the last 24 hours, and did not get it again
+             * @description how many conversations were left out, because their customers got the same text in the last 24 hours
              */
             repeated: number;
             /** Format: int64 */

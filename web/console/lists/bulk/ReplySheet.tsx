@@ -1,4 +1,3 @@
-import { ended } from '@parley/client';
 import { type FormEvent, useRef, useState } from 'react';
 import { t as main } from '../../i18n';
 import { useLive, useLiveState } from '../../session/context';
@@ -6,7 +5,7 @@ import { local } from '../../session/storage';
 import { Sheet } from '../../ui/Sheet';
 import type { ListRow } from '../listTypes';
 import { count, t } from '../locales';
-import { type ReplyResult, replyToAll } from './reply';
+import { replyOrder, type ReplyResult, replyToAll } from './reply';
 import '../../supervise/supervise.css';
 
 /**
@@ -28,7 +27,7 @@ export function ReplySheet({
   const [text, setText] = useState(() => local().get(stored) ?? '');
   const [progress, setProgress] = useState<number | null>(null);
   const sending = useRef<AbortController>(null);
-  const convs = rows.filter((r) => !ended(r)).map((r) => r.conv);
+  const convs = replyOrder(rows);
   const title = count('replySome', convs.length);
   const send = async (e: FormEvent) => {
     e.preventDefault();

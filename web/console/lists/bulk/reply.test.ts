@@ -1,6 +1,6 @@
 import { type AnswerOf, Refusal } from '@parley/client';
 import { expect, test } from 'vitest';
-import { replyToAll } from './reply';
+import { replyOrder, replyToAll } from './reply';
 
 /** Replies to the conversations 0 to 119. codeOf returns the error of a conversation in the nth command, or throws. */
 async function reply(codeOf: (conv: string, n: number) => string | false, signal = new AbortController().signal) {
@@ -17,6 +17,15 @@ async function reply(codeOf: (conv: string, n: number) => string | false, signal
   const { sent, failed } = await replyToAll(server as never, all, 'We know', signal, () => {});
   return { sizes, sent, failed: [...failed.keys()] };
 }
+
+test('chats come before tickets, and ended conversations are left out', () => {
+  const rows = [
+    { conv: 'ticket', status: 'new', kind: 'ticket' },
+    { conv: 'ended', status: 'closed' },
+    { conv: 'chat', status: 'new' },
+  ];
+  expect(replyOrder(rows as never)).toEqual(['chat', 'ticket']);
+});
 
 test('only a temporary error is tried again, once', async () => {
   expect(await reply((conv, n) => ['conversation_ended', 'busy', n === 1 && 'busy'][Number(conv)] ?? false)).toEqual({

@@ -1,14 +1,23 @@
-import { Refusal, type SendCommand } from '@parley/client';
+import { ended, Refusal, type SendCommand } from '@parley/client';
+import type { ListRow } from '../listTypes';
 
 /** The most conversations that one `announce` takes. */
 const BATCH = 50;
 
 export interface ReplyResult {
   sent: number;
-  /** How many conversations had the text already. */
+  /** How many conversations were left out, because their customers had the text already. */
   repeated: number;
   /** The errors by conversation. */
   failed: Map<string, unknown>;
+}
+
+/** Returns the conversations that can get a reply. Chats come first, so a customer who also has a ticket reads it at once. */
+export function replyOrder(rows: readonly ListRow[]): string[] {
+  return rows
+    .filter((r) => !ended(r))
+    .toSorted((a, b) => Number(a.kind === 'ticket') - Number(b.kind === 'ticket'))
+    .map((r) => r.conv);
 }
 
 /**

@@ -262,9 +262,9 @@ export const words = {
   replyText: 'Nachricht an die Kunden',
   replySomeMeans:
     'Die Kunden erhalten eine automatische Nachricht, bei Tickets per E-Mail. Sie behalten ihre Position oder ihren Agenten, und die Nachricht zählt nicht als Antwort.',
-  replySomeOnce: 'Ein Gespräch erhält denselben Text nur einmal in 24 Stunden. Sie können ihn also erneut senden.',
+  replySomeOnce: 'Ein Kunde erhält denselben Text nur einmal in 24 Stunden. Sie können ihn also erneut senden.',
   someReplied: 'Gesendete Antworten: {n}',
-  someRepliedBefore: 'Gesendete Antworten: {n}. Schon früher gesendet: {repeated}',
+  someRepliedBefore: 'Gesendete Antworten: {n}. Bereits erhalten: {repeated}',
   notDoneFor: 'Bei diesen Gesprächen nicht ausgeführt',
   moveAll: 'Alle verschieben',
   moveWaitingOf: 'Alle wartenden Gespräche aus {name} verschieben',

@@ -260,9 +260,9 @@ export const words = {
   replyText: 'Message to the customers',
   replySomeMeans:
     'Customers get an automatic message, by e-mail if they have a ticket. They keep their place or their agent, and it does not count as an answer.',
-  replySomeOnce: 'A conversation gets the same text only once in 24 hours, so you can safely send it again.',
+  replySomeOnce: 'A customer gets the same text only once in 24 hours, so you can safely send it again.',
   someReplied: 'Replies sent: {n}',
-  someRepliedBefore: 'Replies sent: {n}. Already sent earlier: {repeated}',
+  someRepliedBefore: 'Replies sent: {n}. Already had it: {repeated}',
   notDoneFor: 'Not done for these conversations',
   moveAll: 'Move all',
   moveWaitingOf: 'Move all conversations that wait in {name}',

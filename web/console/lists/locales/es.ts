@@ -261,9 +261,9 @@ export const words = {
   replyText: 'Mensaje para los clientes',
   replySomeMeans:
     'Los clientes reciben un mensaje automático, por correo en el caso de los tickets. Conservan su turno o su agente, y el mensaje no cuenta como respuesta.',
-  replySomeOnce: 'Una conversación recibe el mismo texto solo una vez en 24 horas, así que puedes volver a enviarlo.',
+  replySomeOnce: 'Un cliente recibe el mismo texto solo una vez en 24 horas, así que puedes volver a enviarlo.',
   someReplied: 'Respuestas enviadas: {n}',
-  someRepliedBefore: 'Respuestas enviadas: {n}. Ya enviadas antes: {repeated}',
+  someRepliedBefore: 'Respuestas enviadas: {n}. Ya la tenían: {repeated}',
   notDoneFor: 'No se ha hecho en estas conversaciones',
   moveAll: 'Mover todas',
   moveWaitingOf: 'Mover todas las conversaciones que esperan en {name}',

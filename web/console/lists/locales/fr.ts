@@ -263,9 +263,9 @@ export const words = {
   replySomeMeans:
     'Les clients reçoivent un message automatique, par e-mail pour les tickets. Ils gardent leur place ou leur conseiller, et ce message ne compte pas comme une réponse.',
   replySomeOnce:
-    'Une conversation ne reçoit le même texte qu’une fois en 24 heures. Vous pouvez donc le renvoyer sans risque.',
+    'Un client ne reçoit le même texte qu’une fois en 24 heures. Vous pouvez donc le renvoyer sans risque.',
   someReplied: 'Réponses envoyées : {n}',
-  someRepliedBefore: 'Réponses envoyées : {n}. Déjà envoyées auparavant : {repeated}',
+  someRepliedBefore: 'Réponses envoyées : {n}. Déjà reçues : {repeated}',
   notDoneFor: 'Non effectué pour ces conversations',
   moveAll: 'Tout déplacer',
   moveWaitingOf: 'Déplacer toutes les conversations en attente dans {name}',

@@ -265,9 +265,9 @@ export const words = {
   replyText: 'Wiadomość do klientów',
   replySomeMeans:
     'Klienci otrzymają wiadomość automatyczną, w zgłoszeniach e-mailem. Zachowają miejsce w kolejce lub konsultanta, a wiadomość nie liczy się jako odpowiedź.',
-  replySomeOnce: 'Ten sam tekst trafia do rozmowy tylko raz na 24 godziny, więc możesz wysłać go ponownie.',
+  replySomeOnce: 'Ten sam tekst trafia do klienta tylko raz na 24 godziny, więc możesz wysłać go ponownie.',
   someReplied: 'Wysłane odpowiedzi: {n}',
-  someRepliedBefore: 'Wysłane odpowiedzi: {n}. Wysłane już wcześniej: {repeated}',
+  someRepliedBefore: 'Wysłane odpowiedzi: {n}. Już otrzymane: {repeated}',
   notDoneFor: 'Nie wykonano dla tych rozmów',
   moveAll: 'Przenieś wszystkie',
   moveWaitingOf: 'Przenieś wszystkie rozmowy czekające w kolejce {name}',
