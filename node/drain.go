@@ -27,7 +27,10 @@ func (d *drainState) refusal(name string) string {
 
 // drain makes this node hand over its shards and clients, or take part again. That also ends the calm period after a fault.
 func (n *Node) drain(on bool) error {
-	if !on {
+	if on {
+		n.log.Info("an operator drains this node")
+	} else {
+		n.log.Info("an operator ends the drain of this node")
 		n.peers.health.Reset()
 	}
 	return n.changeDrain(func(d *drainState) { d.ordered = on })

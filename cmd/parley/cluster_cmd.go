@@ -8,7 +8,9 @@ import (
 	"strings"
 	"time"
 
+	"parley/cluster/member"
 	"parley/cluster/rebalancer"
+	"parley/internal/backoff"
 	"parley/node/admin"
 	"parley/node/config"
 )
@@ -57,6 +59,9 @@ func (c *statusCmd) Run(ctx context.Context, s streams) error {
 	return status.Text(s.Out)
 }
 
+// drainPoll is the time between two requests for the status during a drain.
+const drainPoll = 500 * time.Millisecond
+
 // drainCmd is `parley cluster drain`.
 type drainCmd struct {
 	opsClient
@@ -67,16 +72,15 @@ type drainCmd struct {
 
 // Run sends the request and waits until the node leads no shard.
 func (c *drainCmd) Run(ctx context.Context, s streams) error {
-	if err := c.call(ctx, http.MethodPost, "/cluster/drain", admin.DrainRequest{Node: c.Node, Undo: c.Undo}, nil); err != nil {
-		return err
-	}
 	if c.Undo {
-		fmt.Fprintf(s.Out, "%s leads again\n", c.Node)
-		return nil
+		return c.undo(ctx, s)
+	}
+	if err := c.call(ctx, http.MethodPost, "/cluster/drain", admin.DrainRequest{Node: c.Node}, nil); err != nil {
+		return err
 	}
 	ctx, cancel := context.WithTimeout(ctx, c.Within)
 	defer cancel()
-	tick := time.NewTicker(500 * time.Millisecond)
+	tick := time.NewTicker(drainPoll)
 	defer tick.Stop()
 	left := -1
 	for {
@@ -85,13 +89,14 @@ func (c *drainCmd) Run(ctx context.Context, s streams) error {
 			return err
 		}
 		for _, n := range status.Nodes {
-			if n.Name == c.Node && n.Leads != left {
+			// A node that has lost its folder is listed with its predecessor of the same name.
+			if n.Name == c.Node && n.State != "replaced" && n.Leads != left {
 				left = n.Leads
 				fmt.Fprintf(s.Out, "%s leads %d shards\n", c.Node, left)
 			}
 		}
 		if left == 0 {
-			fmt.Fprintf(s.Out, "it can be stopped now\n")
+			fmt.Fprintln(s.Out, c.stopAdvice(ctx, status))
 			return nil
 		}
 		select {
@@ -100,4 +105,44 @@ func (c *drainCmd) Run(ctx context.Context, s streams) error {
 		case <-tick.C:
 		}
 	}
+}
+
+// stopAdvice says whether the drained node can be stopped. Its replicas still vote, and the other nodes may need them.
+func (c *drainCmd) stopAdvice(ctx context.Context, status rebalancer.Status) string {
+	if !status.Safe { // a new leader may not have heard from its followers yet
+		backoff.Sleep(ctx, drainPoll)
+		var later rebalancer.Status
+		if c.call(ctx, http.MethodGet, "/cluster", nil, &later) == nil {
+			status = later
+		}
+	}
+	for _, reason := range status.Stands {
+		if strings.HasSuffix(reason, " without "+c.Node) {
+			return "it is not safe to stop it: " + reason + ". See parley cluster status"
+		}
+	}
+	return "it can be stopped now"
+}
+
+// undo ends the drain. It reads the status first, because the request makes the node forget that it is slow.
+func (c *drainCmd) undo(ctx context.Context, s streams) error {
+	var status rebalancer.Status
+	if err := c.call(ctx, http.MethodGet, "/cluster", nil, &status); err != nil {
+		return err
+	}
+	if err := c.call(ctx, http.MethodPost, "/cluster/drain", admin.DrainRequest{Node: c.Node, Undo: true}, nil); err != nil {
+		return err
+	}
+	result := "leads again"
+	for _, n := range status.Nodes {
+		switch {
+		case n.Name != c.Node || n.Recovering:
+		case n.Degraded == member.DiskFull:
+			result = "is still degraded: disk full. It returns by itself when there is free space"
+		case n.Degraded != "":
+			result = "leads again, but may drain itself if its fault lasts: " + n.Describe()
+		}
+	}
+	fmt.Fprintln(s.Out, c.Node, result)
+	return nil
 }

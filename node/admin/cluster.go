@@ -79,6 +79,9 @@ func (s *Server) requestDrain(ctx context.Context, o DrainRequest) error {
 		ctx, cancel := context.WithTimeout(ctx, 5*time.Second)
 		defer cancel()
 		_, err := s.opts.Cluster.Requests.Ask(ctx, m.ID, questionDrain, body)
+		if err != nil && !m.Alive {
+			return fmt.Errorf("%s is gone: start it, or see parley cluster replace", m.Name)
+		}
 		return err
 	}
 	return fmt.Errorf("%w: %s; the nodes are %s", rebalancer.ErrNoSuchNode, o.Node, strings.Join(names, ", "))
