@@ -84,6 +84,20 @@ tests:
               summary: One of 100 hellos on a waits 1.85s
               description: Clients wait to connect, or for their commands.
               runbook_url: https://chat.example.org/help/operate/alerts#parleyslowrequests
+  - name: a leader refuses starts because of its backlog, while its gateway admits all
+    interval: 1m
+    input_series:
+      - {series: 'parley_admission_refused_total{instance="a", class="start"}', values: "0x10"}
+      - {series: 'parley_backlog_refused_total{instance="a"}', values: "0+300x10"}
+    alert_rule_test:
+      - eval_time: 5m
+        alertname: ParleyShedding
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a}
+            exp_annotations:
+              summary: a tells 5 new customers a second to wait
+              description: Agents and running conversations come first.
+              runbook_url: https://chat.example.org/help/operate/alerts#parleyshedding
   - name: replies fail in one kind of channel, and only now and then in the other
     interval: 1m
     input_series:
