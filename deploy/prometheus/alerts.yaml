@@ -64,6 +64,7 @@ groups:
       - alert: ParleySlowRequests
         expr: >-
           label_replace(histogram_quantile(0.99, sum by (instance, le) (rate(parley_session_hello_seconds_bucket[5m]))), "requests", "hellos", "", "") > 1
+          or label_replace(histogram_quantile(0.99, sum by (instance, le) (rate(parley_admission_accept_wait_seconds_bucket[5m]))), "requests", "connections", "", "") > 1
           or label_replace(histogram_quantile(0.99, sum by (instance, le) (rate(parley_session_frame_wait_seconds_bucket[5m]))), "requests", "frames", "", "") > 1
           or label_replace(histogram_quantile(0.99, sum by (instance, le) (rate(parley_rest_write_seconds_bucket[5m]))), "requests", "REST commands", "", "") > 1
         for: 5m

@@ -114,6 +114,7 @@ func (c *Controller) newSlot(class Class, now time.Time) Slot {
 // ObserveBacklog takes the time for which a connection has waited to be accepted. Agents wait in the same backlog as visitors, and only
 // refusing visitors empties it.
 func (c *Controller) ObserveBacklog(waited time.Duration) {
+	c.metrics.backlog.Observe(waited.Seconds())
 	if waited >= stalledFrom {
 		c.stalled.Store(true)
 	}
