@@ -12,6 +12,7 @@ import (
 	"parley/engine/msg/agt"
 	"parley/engine/msg/cfg"
 	"parley/engine/msg/conv"
+	"parley/engine/routing"
 )
 
 func (r *rig) downFor(d time.Duration) {
@@ -89,6 +90,32 @@ func TestAnOutageMissesNoOfferAndKeepsTheTurn(t *testing.T) {
 		time.Sleep(time.Minute)
 		want(t, "presence after a later offer has lapsed", s.agent(0).Presence, agt.Presence_BREAK)
 	})
+}
+
+func TestTheTurnIsKeptIfTheQueueLearnsLastOfAHiddenOffer(t *testing.T) {
+	for _, late := range []time.Duration{time.Second, 10 * time.Second} {
+		centreBubble(t, 1, func(s *testCentre) {
+			s.accepting(0)
+			next := s.begin(1)
+			defer s.everybody(1, next, 1)()
+			time.Sleep(time.Second)
+			if second := s.begin(2); late > routing.OfferWithin { // the agent does not wait for ever
+				next = second
+			}
+			s.node.LocalShards().NodeLost()
+			time.Sleep(28 * time.Second)
+			s.proxy.set(func(p journal.Proposal, pass func(journal.Proposal) error) error {
+				if p.Batch.Entity.Kind == id.Queue {
+					return journal.ErrBusy
+				}
+				return pass(p)
+			})
+			time.Sleep(time.Second + late)
+			s.proxy.set(nil)
+			time.Sleep(time.Second)
+			want(t, "the next customer is offered to", id.FromBytes(s.talk(next).OfferedTo), agentID(0))
+		})
+	}
 }
 
 func TestAnOutageEndsNoWaitAndParksNobody(t *testing.T) {

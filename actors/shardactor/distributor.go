@@ -29,6 +29,8 @@ type distributor struct {
 	queues  map[id.ID]*queueState
 	agents  map[id.ID]*agentState // members of the pool
 	waiting map[id.ID]time.Time   // by conversation: the time since which it can be assigned
+	offerOf map[id.ID]*openOffer  // by conversation
+	offerTo map[id.ID]*openOffer  // the latest by agent
 	planned time.Time             // time of the next run; zero = none is scheduled
 	heard   time.Time             // time of the last message from an agent
 	silent  time.Duration
@@ -55,7 +57,7 @@ type agentState struct {
 
 func newDistributor(s *shardActor, pool id.ID) *distributor {
 	return &distributor{s: s, pool: pool, index: routing.NewPool(), queues: map[id.ID]*queueState{}, agents: map[id.ID]*agentState{},
-		waiting: map[id.ID]time.Time{}, silent: rosterAgain}
+		waiting: map[id.ID]time.Time{}, offerOf: map[id.ID]*openOffer{}, offerTo: map[id.ID]*openOffer{}, silent: rosterAgain}
 }
 
 func (d *distributor) now() time.Time { return d.s.lease.host.Now() }
@@ -75,7 +77,12 @@ func (d *distributor) follow(q id.ID, list []event.Event) {
 		if !ok || list[i].Seq <= l.seq {
 			continue
 		}
-		if conversation, waits := d.index.Apply(q, body); waits {
+		conversation, waits := d.index.Apply(q, body)
+		if conversation.IsZero() {
+			continue
+		}
+		d.followOffer(q, conversation, body)
+		if waits {
 			d.waiting[conversation] = d.s.lease.host.Clock()
 		} else {
 			delete(d.waiting, conversation)
@@ -87,6 +94,7 @@ func (d *distributor) follow(q id.ID, list []event.Event) {
 func (d *distributor) put(w routing.Waiting) {
 	d.waiting[w.Conversation] = d.s.lease.host.Clock()
 	d.index.PutWaiting(w)
+	d.noteOffer(w.Conversation, id.FromBytes(w.Agent), time.Time{})
 }
 
 // run assigns all conversations for which there is an agent, and schedules the next run.
@@ -96,6 +104,11 @@ func (d *distributor) run() {
 		p, ok := d.index.Next(now)
 		if !ok {
 			break
+		}
+		if d.awaitsRequeue(p.Agent, now) {
+			d.index.Unanswered(p.Waiting.Conversation, p.Agent)
+			d.readLater(p.Agent)
+			continue
 		}
 		d.reserve(p)
 	}

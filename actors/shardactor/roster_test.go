@@ -19,6 +19,7 @@ import (
 // left must not stay in the distributor, and one with an open offer must not be offered again.
 func TestNewsDuringRead(t *testing.T) {
 	s := newShardActor(newTestShard(), mailbox.New(nil, 16))
+	s.lease.host.ShardNode = configuredNode{config: &centre.Config{}}
 	defer s.agenda.end()
 	queue, left, offered, came := id.ID{1}, id.ID{2}, id.ID{3}, id.ID{4}
 	d := newDistributor(s, id.ID{5})
