@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"sync/atomic"
 	"testing"
 	"time"
@@ -54,6 +55,32 @@ func TestABacklogOfEffectsRefusesNewConversations(t *testing.T) {
 		}
 		want(t, "the repetition of an accepted start", s.starts(1).Err, nil)
 		s.writes(running, 1000, "still here")
+		s.proxy.set(nil)
+		s.eventually("the refused customer gets in", 30*time.Second, func() bool { return s.starts(200).Err == nil })
+	})
+}
+
+// All effects are answered, but their sources cannot write what follows from the answers.
+func TestABacklogOfVerdictsRefusesNewConversations(t *testing.T) {
+	options := func(o *actornode.Options) {
+		realKinds(o)
+		o.Types[slices.IndexFunc(o.Types, func(k entity.Type) bool { return k.Kind == id.Identity })] = fakeType(id.Identity, 1)
+		o.ShardCap = 32
+	}
+	shopBubble(t, 0, options, func(s *testCentre) {
+		s.proxy.set(func(p journal.Proposal, pass func(journal.Proposal) error) error {
+			if b := p.Batch; b.Entity.Kind == id.Identity && len(b.Finished) > 0 && b.Finished[0].Entity == b.Entity {
+				return journal.ErrBusy
+			}
+			return pass(p)
+		})
+		for n := range 120 {
+			s.reply(fakeRef(n), "tell %d %s add one", id.Identity, fakeRef(1000+n))
+		}
+		time.Sleep(2 * time.Second)
+		want(t, "a target", s.reply(fakeRef(1000), "none"), "ok: have 1")
+		want(t, "a further start", s.starts(200).Err, actors.ErrBusy)
+		want(t, "refusals", s.metric("parley_backlog_refused_total"), 1)
 		s.proxy.set(nil)
 		s.eventually("the refused customer gets in", 30*time.Second, func() bool { return s.starts(200).Err == nil })
 	})

@@ -72,7 +72,13 @@ func TestARushLeavesRunningConversationsAlone(t *testing.T) {
 			must[protocol.Empty](reloaded, "ping", protocol.Empty{})
 			return count(reloaded.pushes, "typing") > 0
 		}
-		if typingArrives() {
+		previewArrives := func() bool {
+			must[protocol.Empty](c, "peek", protocol.Peek{Conv: running.Conv, Text: "Hmm"})
+			synctest.Wait()
+			must[protocol.Empty](a, "ping", protocol.Empty{})
+			return count(a.pushes, "peek") > 0
+		}
+		if typingArrives() || previewArrives() {
 			t.Error("typing is shown in the rush")
 		}
 
@@ -80,7 +86,7 @@ func TestARushLeavesRunningConversationsAlone(t *testing.T) {
 		if g := newcomer.callKey("start", key, protocol.Start{Text: "Hello"}); g.Error != nil {
 			t.Errorf("a start that has waited for a slot gets %s", g.raw)
 		}
-		if pass(time.Second); !typingArrives() {
+		if pass(time.Second); !typingArrives() || !previewArrives() {
 			t.Error("typing is not shown after the rush")
 		}
 	})

@@ -9,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
 	meta "parley/integration/whatsapp/whatsapptest"
 )
@@ -220,5 +221,16 @@ func TestNoProgramActsForWhatsApp(t *testing.T) {
 		r.refused("rotate_token", protocol.OfIntegration{ID: channel.ID}, "invalid", "no token")
 		r.reply(protocol.Send{Conv: r.begin(mia), Text: "Hi"})
 		r.refused("report_delivery", protocol.ReportDelivery{ID: r.expectSent("Hi")[0].Reference, Status: "read"}, "not_found", "kind api")
+	})
+}
+
+func TestAMessageIsTakenOnceAfterARush(t *testing.T) {
+	inRig(t, func(r *rig) {
+		calm := gatewaytest.Overload(&r.gateway.Service().Env.Admission)
+		both := []meta.Object{mia.Text("wamid.1", "one"), mia.Text("wamid.2", "two")}
+		r.post(http.StatusServiceUnavailable, both...)
+		calm()
+		r.post(http.StatusOK, both...)
+		r.expectMessages(r.only().Conv, "one", "two")
 	})
 }

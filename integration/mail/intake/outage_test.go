@@ -1,9 +1,13 @@
 package intake_test
 
 import (
+	"bytes"
 	"fmt"
 	"io"
+	"net/http"
+	"net/http/httptest"
 	"slices"
+	"strconv"
 	"testing"
 	"time"
 
@@ -14,6 +18,7 @@ import (
 	"parley/engine/msg/cfg"
 	"parley/engine/msg/conv"
 	"parley/gateway/gatewaytest"
+	"parley/integration/mail/intake"
 )
 
 // storeDown is a node whose store of attachments fails.
@@ -102,6 +107,13 @@ func TestAnEmailIsTakenOnceAfterARush(t *testing.T) {
 			if r.Take(t.Context(), gatewaytest.Inbox, raw, "") == nil {
 				t.Fatal("it was taken or set aside in the rush")
 			}
+		}
+		req, w := httptest.NewRequest(http.MethodPost, "/", bytes.NewReader(raw)), httptest.NewRecorder()
+		req.SetPathValue("inbox", id.Format(id.Inbox, gatewaytest.Inbox))
+		req.Header.Set("Parley-Time", strconv.FormatInt(time.Now().Unix(), 10))
+		req.Header.Set("Parley-Signature", intake.Sign(secret, time.Now().Unix(), raw))
+		if r.Push().ServeHTTP(w, req); w.Code != http.StatusServiceUnavailable || w.Header().Get("Retry-After") == "" {
+			t.Errorf("a mail server gets %d %s", w.Code, w.Body)
 		}
 		calm()
 		r.take(raw, "")
