@@ -44,8 +44,9 @@ type Handler struct {
 	// Detached is set if sources get no verdicts. A refusal then ends the effect as success does.
 	Detached bool
 
-	// Merge adds the work of an effect to the one before it, which has not begun. A target that is down for days then takes memory for each
-	// source, not for each effect. It needs Detached. nil = effects are not merged.
+	// Merge adds the work of an effect to the one before it, which has not begun. Such effects are also kept encoded while they wait for
+	// a slot or after a RetryError, with the changes that Do has made to their bodies. It needs Detached and small bodies, and excludes
+	// Hurried and Window. nil = effects are not merged.
 	Merge func(earlier, later event.Message)
 
 	// Waiting is told by how much the number of a target's effects changes that this node has to finish. Those that were merged into

@@ -108,6 +108,30 @@ func TestEffectsWaitWhileTheirHandlerIsPaused(t *testing.T) {
 	})
 }
 
+func TestPausedEffectsIncludeThoseOnDisk(t *testing.T) {
+	var resumed atomic.Bool
+	handler := actors.Handler{Kind: id.Inbox, Command: func() event.Message { return &textMessage{} }, Window: 3,
+		Paused: func() bool { return !resumed.Load() },
+		Do: func(context.Context, id.Ref, uint64, entity.Send) (event.Message, error) {
+			return nil, errors.New("nobody answers")
+		},
+		Retry: actors.RetryPolicy{Timeout: time.Second, First: time.Second, Most: time.Second, Deadline: time.Hour}}
+	bubble(t, func(o *actornode.Options) { o.Handlers = []actors.Handler{handler} }, func(r *rig) {
+		for n := range 10 {
+			r.reply(inShard(1, 1000*n+1), "tell %d %s hello", id.Inbox, id.Format(id.Inbox, named("mail")))
+		}
+		synctest.Wait()
+		want(t, "paused", r.metric("parley_effects_paused"), 10)
+		r.kill()
+		time.Sleep(2 * time.Second)
+		want(t, "paused after a restart", r.node.PausedEffects(), 10)
+		resumed.Store(true)
+		time.Sleep(2 * time.Second)
+		want(t, "paused after the end", r.metric("parley_effects_paused"), 0)
+		want(t, "on disk", r.metric("parley_effects_on_disk"), 7)
+	})
+}
+
 // The effect that waits is repeated at once, and keeps its schedule if that fails.
 func TestANewEffectHurriesThoseThatWait(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {

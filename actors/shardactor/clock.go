@@ -32,6 +32,9 @@ func (s *shardActor) setBack(by time.Duration) {
 	for ref, since := range s.outbox.gathered {
 		s.outbox.gathered[ref] = since.Add(-by)
 	}
+	for _, q := range s.outbox.packed {
+		q.epoch = q.epoch.Add(-by)
+	}
 	for _, h := range s.presence.sessions {
 		h.last = h.last.Add(-by)
 	}

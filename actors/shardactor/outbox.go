@@ -37,6 +37,7 @@ type outbox struct {
 	gathering bool                            // a flush is scheduled or in progress
 	paused    []*effect                       // wait until their handler is not paused; a check is scheduled while there are any
 	windows   map[id.Ref]*window              // by target
+	packed    map[id.Ref]*packedQueue         // by target
 	pressing  int                             // number of effects that count towards a backlog
 }
 
@@ -66,9 +67,15 @@ type effect struct {
 	copied   time.Time // time at which all attachments were at the target
 }
 
+// absorb takes over the work of a later effect of the lane.
+func (x *effect) absorb(h *actors.Handler, later *effect) {
+	h.Merge(x.send.Body, later.send.Body)
+	x.merged = append(x.merged, later.ref.Seq)
+}
+
 func (o *outbox) init(s *shardActor) {
 	o.s, o.effects, o.lanes, o.gathered = s, map[journal.EffectRef]*effect{}, map[lane][]*effect{}, map[journal.EffectRef]time.Time{}
-	o.hurriable, o.windows = map[lane][]*effect{}, map[id.Ref]*window{}
+	o.hurriable, o.windows, o.packed = map[lane][]*effect{}, map[id.Ref]*window{}, map[id.Ref]*packedQueue{}
 }
 
 // open sends the effects that were not finished when the shard was last open.
@@ -96,6 +103,11 @@ func (o *outbox) retryOn(changed []id.Ref) {
 			o.send(x)
 		}
 	}
+	for _, target := range changed {
+		if q := o.packed[target]; q != nil {
+			o.retryPacked(q)
+		}
+	}
 }
 
 // hurry repeats at once the effects that have the source and the target of a new one, if their handler wants that.
@@ -115,7 +127,7 @@ func (o *outbox) hurry(fresh *effect) {
 // add takes an effect of the log, and returns it.
 func (o *outbox) add(ref journal.EffectRef, data []byte) *effect {
 	x := o.decode(ref, data)
-	if o.effects[ref] == nil && !o.leaveOnDisk(x) {
+	if o.effects[ref] == nil && !o.leaveOnDisk(x) && !o.addToPacked(x) {
 		o.enter(x)
 	}
 	return x
@@ -132,9 +144,7 @@ func (o *outbox) decode(ref journal.EffectRef, data []byte) *effect {
 func (o *outbox) enter(x *effect) {
 	h := o.handler(x)
 	if q := o.lanes[x.lane]; len(q) >= mergeFrom && h != nil && h.Merge != nil && x.err == nil && q[len(q)-1].err == nil {
-		last := q[len(q)-1]
-		h.Merge(last.send.Body, x.send.Body)
-		last.merged = append(last.merged, x.ref.Seq)
+		q[len(q)-1].absorb(h, x)
 		if h.Waiting != nil {
 			h.Waiting(x.send.Target, 0, 1)
 		}
@@ -207,15 +217,35 @@ func (o *outbox) send(x *effect) {
 		o.copyFiles(x)
 		return
 	}
+	if h := o.handler(x); h != nil {
+		o.attempt(h, x)
+		return
+	}
 	done := func(a actors.Answer) {
 		l.tell(func(s *shardActor) { s.outbox.answer(x, a) })
 	}
-	if h := o.handler(x); h != nil {
-		l.host.Handlers.do(l.lasts, h, x, done)
-		return
-	}
 	l.host.ShardNode.Route(&entityactor.Call{Class: entityactor.InternalCall, Target: x.send.Target, Deadline: l.host.Now().Add(entityRetry.Timeout), Done: done,
 		Input: entity.Input{By: event.Entity(x.ref.Entity), Cause: event.Source{Ref: x.ref.Entity, Seq: x.ref.Seq}, Body: x.send.Body}})
+}
+
+// attempt passes an effect to its handler, or packs it until there is a free slot.
+func (o *outbox) attempt(h *actors.Handler, x *effect) {
+	l, q := o.s.lease, o.packedQueue(x)
+	if q != nil {
+		if q.full() && o.pack(x, 0) {
+			return
+		}
+		q.running++
+	}
+	l.host.Handlers.do(l.lasts, h, x, func(a actors.Answer) {
+		l.tell(func(s *shardActor) {
+			if q != nil { // before the answer, so that a busy lane does not keep the slot
+				q.running--
+				o.sendDue(q)
+			}
+			s.outbox.answer(x, a)
+		})
+	})
 }
 
 // pause keeps an effect until its handler is not paused any more.
@@ -239,6 +269,9 @@ func (o *outbox) checkPaused() {
 		return true
 	})
 	o.countPaused(-len(resumed))
+	for _, w := range o.windows {
+		o.countPausedOnDisk(w)
+	}
 	if len(o.paused) > 0 {
 		o.s.after(pausedEvery, func(s *shardActor) { s.outbox.checkPaused() })
 	}
@@ -325,8 +358,12 @@ func (o *outbox) again(x *effect, retry actors.RetryPolicy) {
 		return
 	}
 	x.tries++
-	due := o.s.lease.host.Now().Add(retry.Backoff(x.tries))
+	wait := retry.Backoff(x.tries)
+	due := o.s.lease.host.Now().Add(wait)
 	x.due = due
+	if o.pack(x, wait) {
+		return
+	}
 	o.s.at(due, func(s *shardActor) {
 		if !x.due.Equal(due) { // it was parked
 			return
@@ -491,9 +528,11 @@ func (o *outbox) close() {
 			m.parked.Dec()
 		}
 	}
+	o.closePacked()
 	o.countPaused(-len(o.paused))
 	for _, w := range o.windows {
 		m.onDisk.Sub(float64(len(w.waiting)))
+		o.countPaused(-w.paused)
 	}
 	o.effects, o.paused, o.windows = nil, nil, nil
 }

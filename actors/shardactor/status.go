@@ -114,6 +114,15 @@ func (o *outbox) pending(r id.Ref) (all []actors.PendingEffect) {
 		}
 		all = append(all, p)
 	}
+	for _, q := range o.packed {
+		if p := q.bySource[r]; p != nil {
+			state := "sent"
+			for _, x := range q.unpack(p) {
+				all = append(all, actors.PendingEffect{Seq: x.ref.Seq, Target: q.target.String(), Tries: x.tries, State: state, Why: x.why})
+				state = "waiting"
+			}
+		}
+	}
 	slices.SortFunc(all, func(a, b actors.PendingEffect) int { return cmp.Compare(a.Seq, b.Seq) })
 	return all
 }

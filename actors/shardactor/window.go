@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"parley/actors"
 	"parley/cluster/journal"
 	"parley/engine/id"
 )
@@ -14,8 +15,10 @@ const readAtOnce = 16
 // window limits the effects on one target that a shard has in memory and repeats (actors.Handler.Window). The others wait in the log,
 // and enter in their order when there is room.
 type window struct {
+	handler  *actors.Handler
 	room     int
 	waiting  []journal.EffectRef
+	paused   int                        // how many of them are counted as paused
 	finished map[journal.EffectRef]bool // since the present read began; nil = there is no read
 }
 
@@ -26,7 +29,7 @@ func (o *outbox) window(x *effect) *window {
 		return nil
 	}
 	if o.windows[x.lane.target] == nil {
-		o.windows[x.lane.target] = &window{room: h.Window}
+		o.windows[x.lane.target] = &window{handler: h, room: h.Window}
 	}
 	return o.windows[x.lane.target]
 }
@@ -39,7 +42,17 @@ func (o *outbox) leaveOnDisk(x *effect) bool {
 	}
 	w.waiting = append(w.waiting, x.ref)
 	o.s.lease.host.Metrics.onDisk.Inc()
+	o.countPausedOnDisk(w)
 	return true
+}
+
+// countPausedOnDisk counts the effects that wait in the log as paused while those in memory are.
+func (o *outbox) countPausedOnDisk(w *window) {
+	before := w.paused
+	if w.paused = 0; len(o.paused) > 0 && w.handler.Paused != nil && w.handler.Paused() {
+		w.paused = len(w.waiting)
+	}
+	o.countPaused(w.paused - before)
 }
 
 // refill reads the next effects for which a window has room.
