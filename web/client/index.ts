@@ -10,7 +10,7 @@ export { DISCONNECTED, NO_ANSWER, OFFLINE, Refusal } from './errors';
 export { download, type FileAccess, upload } from './files';
 export { makeKey, makeSecret } from './key';
 export { Lane } from './lane';
-export { type Draft, type Item, NEW, Outbox, type Sent } from './outbox';
+export { type Draft, type Item, NEW, Outbox, type Sent, settled } from './outbox';
 export { Streams } from './streams';
 export { PAGE, Thread } from './thread';
 export { ended, lineText, take } from './view';

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { Connection } from './connection';
 import { memory } from './env';
 import { settle, World } from './fake';
-import { NEW, Outbox } from './outbox';
+import { NEW, Outbox, settled } from './outbox';
 
 function client(world = new World(), store = memory()) {
   const connection = new Connection({ url: 'ws://x/ws', hello: () => ({ role: 'customer' }), env: world });
@@ -119,9 +119,9 @@ test('a refusal stays until its person says so', async () => {
 test('who has something to do behind a line waits for its answer', async () => {
   const { world, outbox } = client();
   const peer = await world.connect();
-  expect(await outbox.settled('cnv_1')).toBe(true);
+  expect(await settled(outbox, 'cnv_1')).toBe(true);
   const done: boolean[] = [];
-  const wait = () => void outbox.settled('cnv_1').then((ok) => done.push(ok));
+  const wait = () => void settled(outbox, 'cnv_1').then((ok) => done.push(ok));
   outbox.post('cnv_1', { text: 'a' });
   outbox.post('cnv_1', { text: 'b' });
   wait();
@@ -138,7 +138,7 @@ test('who has something to do behind a line waits for its answer', async () => {
   peer.refuse(peer.of('send')[3]!, 'not_allowed');
   await settle();
   expect(done).toEqual([true, false]);
-  expect(await outbox.settled('cnv_1')).toBe(true); // one that was refused before is no reason to wait
+  expect(await settled(outbox, 'cnv_1')).toBe(true); // one that was refused before is no reason to wait
 });
 
 test('a key from a clock that runs ahead is made anew', async () => {

@@ -159,26 +159,6 @@ export class Outbox extends Emitter<Heard> {
     this.#changed();
   }
 
-  /** Waits until the messages of a conversation that are being sent are answered; false if one of them was refused. */
-  settled(conv: string): Promise<boolean> {
-    const keys = new Set(
-      this.of(conv)
-        .filter((item) => item.state !== 'failed')
-        .map((item) => item.key),
-    );
-    return new Promise((done) => {
-      const look = () => {
-        const left = this.#items.filter((item) => keys.has(item.key));
-        const refused = left.some((item) => item.state === 'failed');
-        if (left.length > 0 && !refused) return;
-        off();
-        done(!refused);
-      };
-      const off = this.on('change', look);
-      look();
-    });
-  }
-
   /** Removes everything, for a visitor who logs out. */
   clear(): void {
     for (const { key } of this.#items) this.#remove(key);
@@ -279,6 +259,27 @@ export class Outbox extends Emitter<Heard> {
   #changed(): void {
     this.emit('change', this.#items);
   }
+}
+
+/** Waits until the messages of a conversation that are being sent are answered; false if one of them was refused. */
+export function settled(outbox: Outbox, conv: string): Promise<boolean> {
+  const keys = new Set(
+    outbox
+      .of(conv)
+      .filter((item) => item.state !== 'failed')
+      .map((item) => item.key),
+  );
+  return new Promise((done) => {
+    const look = () => {
+      const left = outbox.items.filter((item) => keys.has(item.key));
+      const refused = left.some((item) => item.state === 'failed');
+      if (left.length > 0 && !refused) return;
+      off();
+      done(!refused);
+    };
+    const off = outbox.on('change', look);
+    look();
+  });
 }
 
 /** What the author wrote, without the state of the attempts to send it. */

@@ -3,7 +3,7 @@ import { Credentials, subjectOf } from '../credentials';
 import { Emitter } from '../emitter';
 import { OFFLINE, Refusal } from '../errors';
 import { Lane } from '../lane';
-import { type Draft, type Item, NEW, Outbox, type Sent } from '../outbox';
+import { type Draft, type Item, NEW, Outbox, type Sent, settled } from '../outbox';
 import { watchStreams } from '../streamed';
 import type { Availability, Event, HelloOK, Inbox, Limits, Push, Start, Who } from '../wire';
 import { type Context, Conversation } from './conversation';
@@ -217,7 +217,7 @@ export class Client extends Emitter<ClientEvents> {
   #firstMessage(): Promise<void> {
     return new Promise((resolve, reject) => {
       const cancel = this.#connection.env.after(PATIENCE_MS, () => reject(offline()));
-      void this.#outbox.settled(NEW).then(cancel).then(resolve);
+      void settled(this.#outbox, NEW).then(cancel).then(resolve);
     });
   }
 

@@ -20,6 +20,7 @@ import {
   system,
   type Thread,
   upload,
+  settled,
 } from '@parley/client';
 import { watchStreams } from '../../client/streamed';
 import { originOf } from '../../kit/gateway';
@@ -219,7 +220,7 @@ export class Live {
       timer = setTimeout(() => refuse(new Refusal({ code: 'line_waits', message: '' })), LATE_MS);
     });
     try {
-      if (!(await Promise.race([this.outbox.settled(conv), late])))
+      if (!(await Promise.race([settled(this.outbox, conv), late])))
         throw new Refusal({ code: 'line_refused', message: '' });
     } finally {
       clearTimeout(timer);
