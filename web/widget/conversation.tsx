@@ -115,7 +115,7 @@ export function ConversationView({ session, back }: { session: Session; back?: (
     ? t('endedAt', { when: when(endOf(conv), session.connection.now()) })
     : waiting
       ? session.wait.title
-      : (inbox?.centre ?? '');
+      : (conv && inbox?.centre) || '';
   return (
     <>
       <Head
