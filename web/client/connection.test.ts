@@ -399,3 +399,15 @@ describe('streams', () => {
     }
   });
 });
+
+test('a refusal of which Firefox reports only the close counts as busy, and the pauses grow', async () => {
+  const { world, connection } = client();
+  let pause = 0;
+  for (let i = 0; i < 7; i++) {
+    await world.pass(pause);
+    world.peer.drop(1001, 'draining');
+    expect(connection.state).toMatchObject({ kind: 'waiting', why: { code: 'busy' } });
+    pause = (connection.state as { retryAt: number }).retryAt - world.time;
+  }
+  expect(pause).toBeGreaterThanOrEqual(15_000);
+});

@@ -260,7 +260,11 @@ export class Connection extends Emitter<Heard> {
       if (this.#socket === socket && typeof data === 'string') this.#frame(data);
     };
     socket.onclose = ({ code, reason }) => {
-      if (this.#socket === socket) this.#lost(code, reason);
+      if (this.#socket !== socket) return;
+      // Of a refusal that comes with the handshake, Firefox often reports only the close frame.
+      if (this.#reached || code !== 1001 || !reason) return this.#lost(code, reason);
+      this.#reached = true;
+      this.#lost(SILENT, '', refused('busy', 'Busy'));
     };
   }
 

@@ -41,8 +41,8 @@ export class Peer {
     this.say({ re: frame.id, error: { code, message: code, retry_after_ms } });
   }
 
-  drop(code = 1006): void {
-    this.#socket.onclose?.({ code, reason: '' });
+  drop(code = 1006, reason = ''): void {
+    this.#socket.onclose?.({ code, reason });
   }
 }
 

@@ -3,6 +3,7 @@
 import { execSync } from 'node:child_process';
 import { test } from 'node:test';
 import { firefox, webkit } from './lib/webdriver.mjs';
+import { startProxy } from './lib/proxy.mjs';
 import { startDemo } from './lib/server.mjs';
 import { ANNA } from './lib/visitor.mjs';
 
@@ -16,6 +17,17 @@ for (const [launch, program] of [
     t.after(() => demo.stop());
     const page = await launch();
     t.after(() => page.close());
+
+    // Browsers differ in what they report of a connection that is closed with its handshake.
+    const proxy = await startProxy(demo.base);
+    t.after(() => proxy.stop());
+    proxy.shed();
+    await page.open(proxy.via(demo.shop_url));
+    await page.within('').click('Open chat');
+    await page.within('').sees('A lot is going on');
+    proxy.heal();
+    await page.within('').sees('How can we help?');
+
     const [anna, marta] = [page.within('The shop'), page.within('The console')];
     await page.open(`${demo.demo_url}side-by-side/`);
     await anna.click('Open chat');
