@@ -1,0 +1,1 @@
+import{qr as e}from"./first-BdWgtan3.js";var t=[],n=()=>e(e=>e.properties?.teams)??t;export{n as t};
