@@ -45,7 +45,7 @@ const (
 	visitEvery = 8
 	// maxBacklogTime is how long connections may wait to be accepted before visits yield to them: only one begins in that time
 	// then. A longer wait counts for backlogLasts, or until a shorter one.
-	maxBacklogTime = 40 * time.Millisecond
+	maxBacklogTime = 20 * time.Millisecond
 	backlogLasts   = 200 * time.Millisecond
 	// stalledFrom is the wait in the backlog from which the kernel may be dropping connections.
 	stalledFrom = time.Second
