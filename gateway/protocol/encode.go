@@ -1,6 +1,7 @@
 package protocol
 
 import (
+	"encoding/binary"
 	"strconv"
 	"unicode/utf8"
 )
@@ -247,12 +248,22 @@ func (w *writer) text(before, s string) {
 
 // plain reports whether encoding/json writes a string as it is.
 func plain(s string) bool {
+	for len(s) >= 8 && plainASCII(binary.LittleEndian.Uint64([]byte(s[:8]))) {
+		s = s[8:]
+	}
 	for _, r := range s {
 		if r < ' ' || r == '"' || r == '\\' || r == '\u2028' || r == '\u2029' || r == utf8.RuneError {
 			return false
 		}
 	}
 	return true
+}
+
+// plainASCII is plain for eight ASCII bytes at once. A byte that is less than what is subtracted from it gets its highest bit set.
+func plainASCII(word uint64) bool {
+	const each = 0x0101010101010101
+	control, quote, backslash := word-each*' ', (word^each*'"')-each, (word^each*'\\')-each
+	return (word|control|quote|backslash)&(each*utf8.RuneSelf) == 0
 }
 
 // value appends any value by reflection.

@@ -120,6 +120,8 @@ type scanner struct {
 	// direct is the struct to decode into, as long as the scanner has set all fields itself. That is so for a request and for the
 	// body of most messages, and saves the two passes of encoding/json.
 	direct reflect.Value
+	// unchecked is the end of the last number, literal or short escape. The scanner checks all other syntax.
+	unchecked int
 }
 
 // assign sets a field of the outermost struct if its value is a string without escapes, a plain number or a raw message.
@@ -138,7 +140,7 @@ func (s *scanner) assign(m member, raw []byte) {
 				return
 			}
 		case *json.RawMessage:
-			if json.Valid(raw) {
+			if s.unchecked <= s.pos-len(raw) || json.Valid(raw) {
 				*to = bytes.Clone(raw)
 				return
 			}
@@ -193,6 +195,7 @@ func (s *scanner) value(t *shape, depth int) error {
 	if s.pos == start {
 		return s.broken("unexpected character")
 	}
+	s.unchecked = s.pos
 	return nil
 }
 
@@ -302,6 +305,7 @@ func (s *scanner) text() ([]byte, error) {
 func (s *scanner) escape() error {
 	if s.pos+1 < len(s.data) && s.data[s.pos+1] != 'u' {
 		s.pos += 2
+		s.unchecked = s.pos
 		return nil
 	}
 	unit := s.unit()
