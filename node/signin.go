@@ -42,10 +42,10 @@ func (n *Node) FirstAdministrator(ctx context.Context) (string, error) {
 	c := n.actors.Config()
 	if first := c.ByLogin(firstLogin); first != nil && len(c.Agents) == 1 {
 		link, err := n.SignInLink(ctx, id.FromBytes(first.Id))
-		if err != nil && n.replicas.DiskFull() { // the node can still serve reads
-			return "", nil
+		if err != nil { // such as a full disk, or a shard without a leader: the node can still serve the rest
+			n.log.Warn("no sign-in link was made for the administrator; parley admin link makes one", "err", err)
 		}
-		return link, err
+		return link, nil
 	}
 	if len(c.Agents) > 0 {
 		return "", nil

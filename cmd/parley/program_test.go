@@ -26,7 +26,7 @@ func startProgram(t *testing.T, path, dir string, args ...string) *program {
 	testlevel.Slow(t)
 	args = append([]string{"serve", "--json", "--data", dir, "--port", "0", "--ops-port", "0", "--gossip-port", "0", "--link-port", "0", "--log-level", "warn"}, args...)
 	p := exec.Command(path, args...)
-	p.Stderr = os.Stderr
+	p.Stderr = t.Output()
 	out, err := p.StdoutPipe()
 	do(t, err)
 	do(t, p.Start())
