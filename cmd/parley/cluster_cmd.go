@@ -90,7 +90,7 @@ func (c *drainCmd) Run(ctx context.Context, s streams) error {
 		}
 		for _, n := range status.Nodes {
 			// A node that has lost its folder is listed with its predecessor of the same name.
-			if n.Name == c.Node && n.State != "replaced" && n.Leads != left {
+			if n.Name == c.Node && n.State != "replaced" && !n.Silent && n.Leads != left {
 				left = n.Leads
 				fmt.Fprintf(s.Out, "%s leads %d shards\n", c.Node, left)
 			}
@@ -101,6 +101,9 @@ func (c *drainCmd) Run(ctx context.Context, s streams) error {
 		}
 		select {
 		case <-ctx.Done():
+			if left < 0 {
+				return fmt.Errorf("%s has not reported its shards within %s: see parley cluster status", c.Node, c.Within)
+			}
 			return fmt.Errorf("%s still leads %d shards after %s: check with parley cluster status that another node has up-to-date replicas", c.Node, left, c.Within)
 		case <-tick.C:
 		}
@@ -120,6 +123,9 @@ func (c *drainCmd) stopAdvice(ctx context.Context, status rebalancer.Status) str
 		if strings.HasSuffix(reason, " without "+c.Node) {
 			return "it is not safe to stop it: " + reason + ". See parley cluster status"
 		}
+	}
+	if status.Led < status.Shards {
+		return "it may not be safe to stop it: some shards have no leader that answered. See parley cluster status"
 	}
 	return "it can be stopped now"
 }
