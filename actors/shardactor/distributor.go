@@ -27,12 +27,12 @@ type distributor struct {
 	pool    id.ID
 	index   *routing.Pool
 	queues  map[id.ID]*queueState
-	agents  map[id.ID]*agentState // members of the pool
-	waiting map[id.ID]time.Time   // by conversation: the time since which it can be assigned
-	offerOf map[id.ID]*openOffer  // by conversation
-	offerTo map[id.ID]*openOffer  // the latest by agent
-	planned time.Time             // time of the next run; zero = none is scheduled
-	heard   time.Time             // time of the last message from an agent
+	agents  map[id.ID]*agentState  // members of the pool
+	waiting map[id.ID]time.Time    // by conversation: the time since which it can be assigned
+	offerOf map[id.ID]*openOffer   // by conversation
+	offerTo map[id.ID][]*openOffer // by agent
+	planned time.Time              // time of the next run; zero = none is scheduled
+	heard   time.Time              // time of the last message from an agent
 	silent  time.Duration
 	asking  bool // a request for the state of the members is scheduled
 	looking bool // a check of the staffing of the queues is scheduled
@@ -57,7 +57,7 @@ type agentState struct {
 
 func newDistributor(s *shardActor, pool id.ID) *distributor {
 	return &distributor{s: s, pool: pool, index: routing.NewPool(), queues: map[id.ID]*queueState{}, agents: map[id.ID]*agentState{},
-		waiting: map[id.ID]time.Time{}, offerOf: map[id.ID]*openOffer{}, offerTo: map[id.ID]*openOffer{}, silent: rosterAgain}
+		waiting: map[id.ID]time.Time{}, offerOf: map[id.ID]*openOffer{}, offerTo: map[id.ID][]*openOffer{}, silent: rosterAgain}
 }
 
 func (d *distributor) now() time.Time { return d.s.lease.host.Now() }

@@ -1,6 +1,7 @@
 package shardactor
 
 import (
+	"slices"
 	"time"
 
 	"parley/engine/id"
@@ -19,7 +20,8 @@ type openOffer struct {
 func (d *distributor) noteOffer(conversation, agent id.ID, mayLapse time.Time) {
 	if old := d.offerOf[conversation]; old != nil {
 		delete(d.offerOf, conversation)
-		if d.offerTo[old.agent] == old {
+		d.offerTo[old.agent] = slices.DeleteFunc(d.offerTo[old.agent], func(o *openOffer) bool { return o == old })
+		if len(d.offerTo[old.agent]) == 0 {
 			delete(d.offerTo, old.agent)
 		}
 		if !old.awaitUntil.IsZero() {
@@ -28,7 +30,7 @@ func (d *distributor) noteOffer(conversation, agent id.ID, mayLapse time.Time) {
 	}
 	if !agent.IsZero() {
 		o := &openOffer{agent: agent, mayLapse: mayLapse}
-		d.offerOf[conversation], d.offerTo[agent] = o, o
+		d.offerOf[conversation], d.offerTo[agent] = o, append(d.offerTo[agent], o)
 	}
 }
 
@@ -43,13 +45,12 @@ func (d *distributor) followOffer(q, conversation id.ID, e *que.Event) {
 
 // awaitsRequeue reports whether a free agent has to wait for the conversation of an offer that may have lapsed. After an outage
 // that conversation keeps its turn, but the agent and the queue learn of the end of its offer in any order.
-func (d *distributor) awaitsRequeue(agent id.ID, now time.Time) bool {
-	o := d.offerTo[agent]
-	if o == nil || now.Before(o.mayLapse) {
-		return false
+func (d *distributor) awaitsRequeue(agent id.ID, now time.Time) (awaits bool) {
+	for _, o := range d.offerTo[agent] {
+		if o.awaitUntil.IsZero() && !now.Before(o.mayLapse) {
+			o.awaitUntil = now.Add(routing.OfferWithin)
+		}
+		awaits = awaits || now.Before(o.awaitUntil)
 	}
-	if o.awaitUntil.IsZero() {
-		o.awaitUntil = now.Add(routing.OfferWithin)
-	}
-	return now.Before(o.awaitUntil)
+	return awaits
 }
