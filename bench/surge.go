@@ -192,7 +192,7 @@ func (r *surgeRun) checkDeliveries(ctx context.Context, chat runningChat, acknow
 		case err != nil || n > acknowledged[0]:
 			r.note(&r.lost, "message %d of a running conversation has not reached the agent in its turn", acknowledged[0])
 			return
-		case n == last:
+		case n <= last:
 			r.note(&r.duplicated, "message %d of a running conversation has reached the agent twice", n)
 		case n == acknowledged[0]:
 			last, acknowledged = n, acknowledged[1:]
