@@ -221,6 +221,12 @@ func (s *State) touch(conversation id.ID) {
 // Wake returns zero, because a card has no deadlines.
 func (s *State) Wake() time.Time { return time.Time{} }
 
+// Dormant reports whether further commands are unlikely, so that the host may remove the contact from memory first. Only messages of a
+// messaging channel pass through a contact.
+func (s *State) Dormant() bool {
+	return s.external == nil || !slices.ContainsFunc(s.conversations, func(l *ctc.Line) bool { return !l.Ended })
+}
+
 // Dirty returns the rows that changed since the last call.
 func (s *State) Dirty() []entity.Row {
 	var rows []entity.Row

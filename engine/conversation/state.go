@@ -150,6 +150,9 @@ func (c *core) waitDeadline() int64 {
 	return c.waitUntil
 }
 
+// Dormant reports whether further commands are unlikely, so that the host may remove the conversation from memory first.
+func (s *State) Dormant() bool { return s.ended() }
+
 // ended reports whether the conversation is resolved or closed.
 func (c *core) ended() bool {
 	return c.status == conv.Status_RESOLVED || c.status == conv.Status_CLOSED
