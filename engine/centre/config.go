@@ -47,6 +47,9 @@ type Config struct {
 	lastAgentFirst bool // a queue has the setting last_agent_ms
 }
 
+// IsLarge reports whether there are too many agents to send all of them to each console.
+func (c *Config) IsLarge() bool { return len(c.Agents) > 200 }
+
 // Index prepares the copy for lookups by login name, by queue, by skill and by team, and for ActiveRules. It must be called before a version is shared.
 func (c *Config) Index() *Config {
 	return c.IndexAfter(&Config{active: c.active, proactive: c.proactive})
