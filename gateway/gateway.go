@@ -20,6 +20,7 @@ import (
 	"parley/gateway/auth"
 	"parley/gateway/files"
 	"parley/gateway/hub"
+	"parley/gateway/live"
 	"parley/gateway/rest"
 	"parley/gateway/scim"
 	"parley/gateway/session"
@@ -100,6 +101,7 @@ type Gateway struct {
 	mux      *http.ServeMux
 	auth     *auth.Auth
 	hub      *hub.Hub
+	live     *live.Registry
 	sessions *session.Server
 	api      *rest.API
 	service  *commands.Services
@@ -140,8 +142,9 @@ func New(o Options) *Gateway {
 	env := g.service.Env
 	starts := session.StartsAMinute(l.StartsMinute)
 	g.hub = hub.New(hub.Options{Backend: o.Backend, Now: o.Now, Logger: o.Logger, Registerer: o.Registerer, Faults: o.Faults})
+	g.live = live.New(env, o.Registerer)
 	g.sessions = session.New(session.Options{
-		Env: env, Hub: g.hub, Auth: g.auth, Rand: o.Rand, Limits: l.Limits, Starts: starts, Logger: o.Logger, Registerer: o.Registerer, Reconnect: l.Reconnect, OtherGateways: o.OtherGateways, PageOrigins: pageOrigins,
+		Env: env, Hub: g.hub, Live: g.live, Auth: g.auth, Rand: o.Rand, Limits: l.Limits, Starts: starts, Logger: o.Logger, Registerer: o.Registerer, Reconnect: l.Reconnect, OtherGateways: o.OtherGateways, PageOrigins: pageOrigins,
 	})
 	g.api = rest.New(rest.Options{
 		Env: env, Accounts: g.service.Accounts, Auth: g.auth, Files: store, Rand: o.Rand, Limits: l.Limits, Starts: starts, Registerer: o.Registerer, Version: o.Version, PageOrigins: pageOrigins,
@@ -164,7 +167,7 @@ func New(o Options) *Gateway {
 func (g *Gateway) newServices(store *files.Store) *commands.Services {
 	o := &g.options
 	env := &service.Env{
-		Backend: o.Backend, Now: o.Now, TextLimit: o.Limits.Text, PublicURL: o.PublicURL, Queries: o.Queries, Logger: o.Logger,
+		Backend: backend.Recording{Backend: o.Backend}, Now: o.Now, TextLimit: o.Limits.Text, PublicURL: o.PublicURL, Queries: o.Queries, Logger: o.Logger,
 		Panics: panicReporter(o.Logger, o.Registerer), Bans: func() *bans.State { return g.hub.Bans() },
 		Admission: o.Admission,
 		Tracer:    tracing.New(tracing.Options{Now: o.Now, Rand: o.Rand, Logger: o.Logger, NodeName: o.NodeName, Exporter: o.Traces}),
@@ -224,6 +227,7 @@ func (g *Gateway) Close(ctx context.Context) {
 		g.notifier.Close()
 	}
 	g.sessions.Close(ctx)
+	g.live.Close()
 	g.service.Conversations.FlushUses()
 	g.service.Settings.FlushImpressions(context.WithoutCancel(ctx)) // the sessions may have used up the time
 	g.auth.Close()

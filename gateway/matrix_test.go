@@ -20,7 +20,7 @@ var allowed = map[string]string{
 	"unassign": "asd", "transfer": "asd", "invite": "asd", "leave": "asd", "set_status": "asd", "set_priority": "asd", "set_skills": "asd", "why": "sd", "mute": "asd", "unmute": "asd", "pick": "asd", "assign": "asd", "presence": "asd", "sign_out": "asd", "history": "casd", "view": "asd", "find": "asd", "card": "asd", "list": "asd", "report": "sd", "states": "sd", "search": "asd",
 	"what_if": "sd", "staffing": "sd",
 	"delete": "sd", "restore": "sd", "erase": "sd", "erasures": "sd",
-	"open": "asd", "close": "asd", "watch": "asd", "unwatch": "asd", "marks": "casd", "typing": "casd", "peek": "c", "viewing": "asd", "visit": "c", "delete_message": "casd", "redact_message": "asd", "read_mention": "asd", "exported": "asd", "ping": "casd",
+	"open": "asd", "close": "asd", "watch": "asd", "unwatch": "asd", "subscribe": "asd", "unsubscribe": "asd", "marks": "casd", "typing": "casd", "peek": "c", "viewing": "asd", "visit": "c", "delete_message": "casd", "redact_message": "asd", "read_mention": "asd", "exported": "asd", "ping": "casd",
 	"put_settings": "d", "put_pool": "d", "put_queue": "sd", "put_member": "sd", "shut_queue": "sd", "make_display": "sd", "displays": "sd", "end_display": "sd", "put_inbox": "d", "put_agent": "d", "config": "asd", "short_config": "asd", "agents": "asd", "audit": "d", "issue_link": "d", "set_password": "asd",
 	"put_team": "d",
 	"put_role": "d", "role_options": "d",
@@ -190,6 +190,10 @@ func bodyOf(cmd, conv, contact string) any {
 		return protocol.OfContact{Contact: contact}
 	case "watch", "unwatch":
 		return protocol.Watch{View: "queues"}
+	case "subscribe":
+		return protocol.Subscribe{Sub: 1, Cmd: "list"}
+	case "unsubscribe":
+		return protocol.Unsubscribe{Sub: 1}
 	case "marks":
 		return protocol.Marks{Conv: conv, Seen: 1}
 	case "typing":

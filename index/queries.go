@@ -21,6 +21,13 @@ var List = &Query[*listing.Query, *listing.Page]{
 	},
 }
 
+// Changes returns the entities that have changed lately. It is answered by index/list.
+var Changes = &Query[*listing.ChangesQuery, *listing.Changes]{
+	name: "changes", kind: 1600, firstShard: 1, within: 2 * time.Second,
+	empty: empty[listing.ChangesQuery, listing.Changes],
+	merge: listing.MergeChanges,
+}
+
 // Search returns a page of the conversations that contain a text. It is answered by index/search.
 var Search = &Query[*listing.Search, *listing.Found]{
 	name: "search", kind: 26, firstShard: 1, within: 2 * time.Second,

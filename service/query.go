@@ -13,11 +13,17 @@ import (
 // QueryWithin is how long a query may take, including the wait for its turn. A report over years needs longer than any other read.
 const QueryWithin = 30 * time.Second
 
-// listsOwnWork reports whether a body asks for the caller's own open conversations. Such a list reads only these, and every console repeats
-// it. If thousands of them waited for turns while a gateway's clients reconnect, their timeouts would cause further reconnections.
-func (x *Exec) listsOwnWork(body any) bool {
+// TakesTurns reports whether a command waits for its turn among the queries. A list of the caller's own open conversations does not: it reads
+// only these, and every console asks for it. If thousands of them waited while a gateway's clients reconnect, their timeouts would cause further
+// reconnections.
+func (c *Command) TakesTurns(x *Exec, body any) bool {
 	b, ok := body.(*protocol.List)
-	return ok && b.Ended != nil && !*b.Ended && b.Sort == "" && b.Owner == id.Format(id.Agent, x.Caller.ID)
+	if !ok {
+		return c.Query
+	}
+	self := id.Format(id.Agent, x.Caller.ID)
+	ownWork := b.ReturnsTo == self || b.Owner == self && b.Sort == "" && (b.Parked || b.Ended != nil && !*b.Ended)
+	return !ownWork
 }
 
 // InTurn runs work as a query of a caller, who is named by an id or a network address. Errors: rate_limited and busy; work has not run then.

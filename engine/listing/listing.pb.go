@@ -230,6 +230,8 @@ type Query struct {
 	Figure        Figure                 `protobuf:"varint,620,opt,name=figure,proto3,enum=parley.listing.Figure" json:"figure,omitempty"` // only those that it counts; queue is then the one that counted them, wherever they are
 	Owners        [][]byte               `protobuf:"bytes,1330,rep,name=owners,proto3" json:"owners,omitempty"`                            // one of them is the owner
 	CountLimit    uint32                 `protobuf:"varint,1331,opt,name=count_limit,json=countLimit,proto3" json:"count_limit,omitempty"` // the counts of the page stop there; 0 = they are exact
+	Parked        bool                   `protobuf:"varint,1332,opt,name=parked,proto3" json:"parked,omitempty"`                           // pending, on hold or snoozed
+	ReturnsTo     []byte                 `protobuf:"bytes,1333,opt,name=returns_to,json=returnsTo,proto3" json:"returns_to,omitempty"`     // waits, and this agent had it last
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -509,6 +511,20 @@ func (x *Query) GetCountLimit() uint32 {
 	return 0
 }
 
+func (x *Query) GetParked() bool {
+	if x != nil {
+		return x.Parked
+	}
+	return false
+}
+
+func (x *Query) GetReturnsTo() []byte {
+	if x != nil {
+		return x.ReturnsTo
+	}
+	return nil
+}
+
 // Position is a place in the order of a list, also when no conversation is there any more.
 type Position struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -744,7 +760,7 @@ var File_engine_listing_listing_proto protoreflect.FileDescriptor
 
 const file_engine_listing_listing_proto_rawDesc = "" +
 	"\n" +
-	"\x1cengine/listing/listing.proto\x12\x0eparley.listing\x1a\x1aengine/centre/centre.proto\x1a\x1aengine/msg/conv/conv.proto\x1a engine/sensitive/sensitive.proto\"\xcb\b\n" +
+	"\x1cengine/listing/listing.proto\x12\x0eparley.listing\x1a\x1aengine/centre/centre.proto\x1a\x1aengine/msg/conv/conv.proto\x1a engine/sensitive/sensitive.proto\"\x84\t\n" +
 	"\x05Query\x12\x16\n" +
 	"\x06viewer\x18\x01 \x01(\fR\x06viewer\x12\x16\n" +
 	"\x06queues\x18\x02 \x03(\fR\x06queues\x12\x14\n" +
@@ -791,7 +807,12 @@ const file_engine_listing_listing_proto_rawDesc = "" +
 	" \x03(\fR\x06owners\x12 \n" +
 	"\vcount_limit\x18\xb3\n" +
 	" \x01(\rR\n" +
-	"countLimitB\a\n" +
+	"countLimit\x12\x17\n" +
+	"\x06parked\x18\xb4\n" +
+	" \x01(\bR\x06parked\x12\x1e\n" +
+	"\n" +
+	"returns_to\x18\xb5\n" +
+	" \x01(\fR\treturnsToB\a\n" +
 	"\x05_kindB\b\n" +
 	"\x06_ended\"U\n" +
 	"\bPosition\x12\x12\n" +

@@ -51,6 +51,27 @@ func (m *Query) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 		i -= len(m.unknownFields)
 		copy(dAtA[i:], m.unknownFields)
 	}
+	if len(m.ReturnsTo) > 0 {
+		i -= len(m.ReturnsTo)
+		copy(dAtA[i:], m.ReturnsTo)
+		i = protohelpers.EncodeVarint(dAtA, i, uint64(len(m.ReturnsTo)))
+		i--
+		dAtA[i] = 0x53
+		i--
+		dAtA[i] = 0xaa
+	}
+	if m.Parked {
+		i--
+		if m.Parked {
+			dAtA[i] = 1
+		} else {
+			dAtA[i] = 0
+		}
+		i--
+		dAtA[i] = 0x53
+		i--
+		dAtA[i] = 0xa0
+	}
 	if m.CountLimit != 0 {
 		i = protohelpers.EncodeVarint(dAtA, i, uint64(m.CountLimit))
 		i--
@@ -754,6 +775,13 @@ func (m *Query) SizeVT() (n int) {
 	}
 	if m.CountLimit != 0 {
 		n += 2 + protohelpers.SizeOfVarint(uint64(m.CountLimit))
+	}
+	if m.Parked {
+		n += 3
+	}
+	l = len(m.ReturnsTo)
+	if l > 0 {
+		n += 2 + l + protohelpers.SizeOfVarint(uint64(l))
 	}
 	n += len(m.unknownFields)
 	return n
@@ -1781,6 +1809,60 @@ func (m *Query) UnmarshalVT(dAtA []byte) error {
 					break
 				}
 			}
+		case 1332:
+			if wireType != 0 {
+				return fmt.Errorf("proto: wrong wireType = %d for field Parked", wireType)
+			}
+			var v int
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				v |= int(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+			m.Parked = bool(v != 0)
+		case 1333:
+			if wireType != 2 {
+				return fmt.Errorf("proto: wrong wireType = %d for field ReturnsTo", wireType)
+			}
+			var byteLen int
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				byteLen |= int(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+			if byteLen < 0 {
+				return protohelpers.ErrInvalidLength
+			}
+			postIndex := iNdEx + byteLen
+			if postIndex < 0 {
+				return protohelpers.ErrInvalidLength
+			}
+			if postIndex > l {
+				return io.ErrUnexpectedEOF
+			}
+			m.ReturnsTo = append(m.ReturnsTo[:0], dAtA[iNdEx:postIndex]...)
+			if m.ReturnsTo == nil {
+				m.ReturnsTo = []byte{}
+			}
+			iNdEx = postIndex
 		default:
 			iNdEx = preIndex
 			skippy, err := protohelpers.Skip(dAtA[iNdEx:])

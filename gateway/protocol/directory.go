@@ -3,6 +3,7 @@ package protocol
 // ShortConfig asks for the part of the configuration that an agent's console shows.
 type ShortConfig struct {
 	ETag string `json:"etag,omitempty" doc:"of the previous answer"`
+	Part string `json:"part,omitempty" enum:"shared,own" doc:"for subscriptions, instead of etag. own: only supervised_teams and, in a centre with more than 200, agents. shared: all else"`
 }
 
 // ShortConfigOK is the answer to short_config.

@@ -19,6 +19,8 @@ type List struct {
 	Mine       bool   `json:"mine,omitempty" doc:"open ones that one has or takes part in, and ended ones in which one took part"`
 	Unassigned bool   `json:"unassigned,omitempty" doc:"open ones that no agent and no bot has"`
 	Ended      *bool  `json:"ended,omitempty" doc:"true: resolved or closed; false: all others"`
+	Parked     bool   `json:"parked,omitempty" doc:"only those that are pending, on hold or snoozed"`
+	ReturnsTo  string `json:"returns_to,omitempty" doc:"only those that wait, and that this agent had last"`
 	Deleted    bool   `json:"deleted,omitempty" doc:"only those that were deleted in the last 30 days, which are in no other list; for supervisors"`
 	Style      string `json:"style,omitempty" enum:"live,live_return,messaging"`
 	Text       string `json:"text,omitempty" doc:"each word occurs in the name, e-mail address, number, subject or last message; at most 200 characters"`

@@ -187,6 +187,7 @@ type HiddenPush struct {
 var Pushes = []Kind{
 	{"queue", QueuePush{}, "To customers, with `conv`: the place in the queue. Position 0 without other fields means that the wait is over."},
 	{"availability", Availability{}, "To customers, within 2 s of a change, also before a conversation begins. `chat`: an agent or the inbox's bot can answer at once; `wait`: the customer waits; `message`: the queue is closed, or nobody is available and it takes tickets. With topics, the first fields are those of the topic with the best state."},
+	{"inbox", Inbox{}, "To customers, within 2 s of a change: the form, the topics and the appearance of the inbox. It replaces the one from hello."},
 	{"typing", TypingPush{}, "To the other side. Customers get it only from agents who answer them, and not for notes."},
 	{"stream", StreamPush{}, "To both sides, with `conv`: a message that is still being written. It ends with the next message of its author, with a change of the status, or after 10 s without another one."},
 	{"viewing", ViewingPush{}, "To agents: a colleague has the conversation on the screen. It ends after 60 s without another one."},
@@ -195,6 +196,7 @@ var Pushes = []Kind{
 	{"marks", MarksPush{}, "To the other side, in the receiver's numbers, and to an agent's own other pages. Customers get only those of their own agent."},
 	{"online", OnlinePush{}, "To agents, with `conv`: whether the customer is connected."},
 	{"me", Me{}, "To an agent: the own state, right after hello and on every change, at most 4 times a second."},
+	{"result", ResultPush{}, "To agents: see [Subscriptions](#subscriptions)."},
 	{"role", RolePush{}, "To an agent whose role or custom role has changed. It already applies, so the client should drop what it has loaded."},
 	{"row", RowOK{}, "To agents: the conversation was offered or assigned, has changed without an event, or its events were read from the log."},
 	{"conv", ConvPush{}, "To customers, with `conv`: the events of the conversation were read from the log."},

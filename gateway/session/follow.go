@@ -78,6 +78,9 @@ func (s *Session) resendPushes() {
 		return
 	}
 	s.server.Hub.Board().Show(s)
+	if client := s.subscriptions.Load(); client != nil {
+		client.Resend()
+	}
 }
 
 // followAvailability sends the changes of the inbox's availability to a customer, until leave is called.
@@ -185,6 +188,9 @@ func (s *Session) leave() {
 		listener.Close()
 	}
 	s.unwatch()
+	if client := s.subscriptions.Load(); client != nil {
+		client.Close()
+	}
 	if c := s.caller.Load(); c != nil && c.Role == service.Customer {
 		s.server.Hub.UnfollowAvailability(c.Inbox, s)
 	}

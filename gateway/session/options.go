@@ -13,6 +13,7 @@ import (
 
 	"parley/engine/id"
 	"parley/gateway/hub"
+	"parley/gateway/live"
 	"parley/gateway/protocol"
 	"parley/service"
 	"parley/service/limit"
@@ -82,6 +83,7 @@ type Auth interface {
 type Options struct {
 	Env        *service.Env
 	Hub        *hub.Hub
+	Live       *live.Registry
 	Auth       Auth
 	Starts     *limit.Buckets[netip.Addr] // conversations that an address may start; shared with REST; nil: 20 a minute
 	Rand       io.Reader                  // must be safe for concurrent use

@@ -55,16 +55,17 @@ type out struct {
 
 	mu struct {
 		sync.Mutex
-		wait    fifo.Queue[item]
-		size    int
-		behind  []*hub.Follow
-		due     bool // the session is in the list of its flusher
-		writing bool
-		closing bool // the close frame was written or is queued
-		closed  bool
-		slow    time.Time // start of the period in which progress is measured; zero if the session is not behind
-		took    int64     // bytes accepted before that period
-		dropped bool      // pushes were discarded
+		wait     fifo.Queue[item]
+		size     int
+		behind   []*hub.Follow
+		due      bool // the session is in the list of its flusher
+		writing  bool
+		closing  bool // the close frame was written or is queued
+		closed   bool
+		slow     time.Time // start of the period in which progress is measured; zero if the session is not behind
+		took     int64     // bytes accepted before that period
+		dropped  bool      // pushes were discarded
+		discards uint32    // how many were, ever
 	}
 }
 
@@ -166,6 +167,7 @@ func (o *out) discard() {
 			o.fallBehind(it.follow)
 		default:
 			o.mu.dropped = true
+			o.mu.discards++
 		}
 	}
 	o.mu.wait.Truncate(len(keep))

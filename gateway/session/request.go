@@ -120,6 +120,8 @@ func (s *Session) request(r *protocol.Request, c *service.Command, read, now tim
 	switch watch, watches := body.(*protocol.Watch); {
 	case err != nil:
 		done(nil, err)
+	case c.Name == "subscribe" || c.Name == "unsubscribe":
+		s.subscribe(body, done)
 	case watches:
 		s.watchInOrder(c, watch, done)
 	case c.Kind == service.Session || c.Blocks(x, body):

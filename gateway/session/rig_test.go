@@ -19,6 +19,7 @@ import (
 	"parley/gateway/auth"
 	"parley/gateway/gatewaytest"
 	"parley/gateway/hub"
+	"parley/gateway/live"
 	"parley/gateway/protocol"
 	"parley/gateway/session"
 	"parley/internal/randtest"
@@ -55,6 +56,8 @@ func newRig(t *testing.T, options ...option) *rig {
 	}
 	r.hub = hub.New(ho)
 	so.Hub, so.Env.Bans = r.hub, r.hub.Bans
+	so.Live = live.New(so.Env, nil)
+	t.Cleanup(so.Live.Close)
 	r.server = session.New(so)
 	r.http = &http.Server{Handler: r.server, ErrorLog: slog.NewLogLogger(slog.DiscardHandler, 0)}
 	go r.http.Serve(r.listener)

@@ -15,6 +15,7 @@ import (
 	"parley/engine/id"
 	"parley/gateway/frame"
 	"parley/gateway/hub"
+	"parley/gateway/live"
 	"parley/gateway/protocol"
 	"parley/internal/dispatch"
 	"parley/service"
@@ -46,9 +47,10 @@ type Session struct {
 	frames        limit.Bucket // used only by the lane
 	messages      limit.Pace
 	reading       atomic.Int32
-	waiting       atomic.Int32             // as reading, for commands that wait for another system or for news
-	querying      atomic.Int32             // likewise, for queries, which may wait for their turns
-	life          atomic.Pointer[lifetime] // nil before the first read
+	waiting       atomic.Int32                // as reading, for commands that wait for another system or for news
+	querying      atomic.Int32                // likewise, for queries, which may wait for their turns
+	life          atomic.Pointer[lifetime]    // nil before the first read
+	subscriptions atomic.Pointer[live.Client] // nil before the first one
 	state         followState
 }
 

@@ -14,6 +14,7 @@ type entry struct {
 	id, contact  id.ID
 	times        listing.Times
 	queue, owner uint32   // numbers of the dictionary
+	returnsTo    uint32   // likewise; of one that waits, the agent who had it last
 	inbox, topic uint32   // likewise; see topicID
 	agents       []uint32 // all who took part
 	present      []uint32 // those who take part now or are invited
@@ -39,14 +40,16 @@ func hasEnded(s conv.Status) bool { return s == conv.Status_RESOLVED || s == con
 
 // tracked is a conversation that has not ended, or has changed since the index was written.
 type tracked struct {
-	id     id.ID
-	state  *conversation.State
-	seq    uint64  // of the last event
-	agents []id.ID // who had it or wrote in it, sorted
-	wait   firstWait
-	entry  entry  // as of the last look
-	text   []byte // likewise, see textOf
-	place  int    // in its group, from 1; 0 = it is in none yet
+	id       id.ID
+	state    *conversation.State
+	seq      uint64  // of the last event
+	agents   []id.ID // who had it or wrote in it, sorted
+	wait     firstWait
+	entry    entry  // as of the last look
+	text     []byte // likewise, see textOf
+	topic    string // likewise
+	lostText bool   // since the last look
+	place    int    // in its group, from 1; 0 = it is in none yet
 
 	posted *entry // by which it has postings, if it has changed after it was written
 }
@@ -61,6 +64,9 @@ func (t *tracked) apply(e *event.Event) {
 	}
 	t.state.Evolve(e)
 	t.wait.apply(e)
+	if m, ok := e.Body.(*conv.Event); ok && (m.GetMessageDeleted() != nil || m.GetMessageRedacted() != nil) {
+		t.lostText = true
+	}
 	t.seq = e.Seq
 	for _, a := range conversation.Participants(e) {
 		t.agents = including(t.agents, a)
@@ -95,13 +101,16 @@ func (t *tracked) refresh(x *Index) {
 		present: x.ids.numbers(present(v)), labels: x.ids.numbers(id.ListFromBytes(v.Labels)), lasted: uint32(max(0, v.EndedAt-v.StartedAt) / 1000),
 		topic: x.ids.number(topicID(v.Topic)), queueByRule: v.QueueByRule,
 	}
+	if v.Status == conv.Status_NEW {
+		t.entry.returnsTo = x.ids.number(id.FromBytes(v.LastAgent))
+	}
 	if x.opts.Config != nil {
 		t.entry.due = listing.Due(v, x.opts.Config(), zone.OrUTC)
 	}
 	for n, queues := range t.wait.counted {
 		t.entry.counted[n] = x.ids.numbers(queues)
 	}
-	t.text = textOf(v)
+	t.text, t.topic = textOf(v), v.Topic
 }
 
 // erased is the time of deletion of an erased conversation. It counts as deleted long ago, so no list has it.

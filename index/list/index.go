@@ -28,6 +28,9 @@ type Options struct {
 	Now    func() time.Time
 	Logger *slog.Logger // nil: discarded
 
+	// Instance names the change log. It is not zero, and differs for each start of each node.
+	Instance uint64
+
 	// CatchUp waits until the index has what this node has applied, or until ctx ends, and returns the shards that still lack something:
 	// Feed.CatchUp. nil: queries read the index as it is.
 	CatchUp func(ctx context.Context) (behind []uint16)
@@ -73,7 +76,8 @@ type Index struct {
 	saved   time.Time
 	erased  [][]byte // keys with the texts that some of them have lost
 
-	purger purger
+	purger  purger
+	changes changeLog
 }
 
 var _ feed.Index = (*Index)(nil)
@@ -117,8 +121,8 @@ func (x *Index) Close() error {
 // Name implements feed.Index.
 func (x *Index) Name() string { return Name }
 
-// Kinds implements feed.Index.
-func (x *Index) Kinds() []id.Kind { return []id.Kind{id.Conversation} }
+// Kinds implements feed.Index. Of other entities than conversations, the change log records that they have changed.
+func (x *Index) Kinds() []id.Kind { return nil }
 
 // Cursor implements feed.Index: it reads the shard from disk, so that what a failed write has left in memory is gone.
 func (x *Index) Cursor(shard uint16) (uint64, error) { return x.shards[shard].load() }
@@ -160,6 +164,7 @@ func (x *Index) Reset(shard uint16, at feed.Pinned) error {
 		}
 	}
 	s.setIndex(at.Index())
+	x.changes.add(shard, nil)
 	return x.saveIfDue()
 }
 
@@ -167,7 +172,9 @@ func (x *Index) Reset(shard uint16, at feed.Pinned) error {
 func (x *Index) Apply(shard uint16, upTo uint64, changes []feed.Change) error {
 	s := &x.shards[shard]
 	for _, c := range changes {
-		if err := s.apply(c.Entity.ID, c.Events); err != nil {
+		if c.Entity.Kind != id.Conversation {
+			s.recordEntity(c)
+		} else if err := s.apply(c.Entity.ID, c.Events); err != nil {
 			return err
 		}
 	}
@@ -208,6 +215,7 @@ func (x *Index) save() error {
 		x.shards[n].written(growth[n])
 	}
 	x.ids.saved = numbered
+	x.changes.trim(x.opts.Now())
 	x.changed, x.saved, x.erased = 0, x.opts.Now(), nil
 	return nil
 }

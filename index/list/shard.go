@@ -130,6 +130,7 @@ func (s *shard) apply(c id.ID, events []journal.Event) error {
 		erased = erased || e.Erased != ""
 	}
 	if erased {
+		t.lostText = true
 		keys, err := s.textKeys(t)
 		if err != nil {
 			return err
@@ -222,7 +223,9 @@ func (s *shard) update() {
 	}
 	for _, t := range s.mu.stale {
 		s.mu.groups.remove(t)
+		before := t.entry
 		t.refresh(s.index)
+		s.recordConversation(t, &before)
 		s.mu.groups.add(t)
 	}
 	s.mu.stale = map[id.ID]*tracked{} // clear would keep its largest size, which each iteration pays for

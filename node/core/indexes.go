@@ -3,6 +3,7 @@ package core
 import (
 	"cmp"
 	"context"
+	"encoding/binary"
 	"errors"
 	"fmt"
 	"hash/fnv"
@@ -63,14 +64,18 @@ func (c *Core) openIndexes(o *Indexes, a *actornode.Options) (err error) {
 	add := func(i storedIndex, queries ...actors.QueryHandler) {
 		c.indexes, a.Queries = append(c.indexes, i), append(a.Queries, queries...)
 	}
+	var instance uint64
+	if err := binary.Read(a.Rand, binary.BigEndian, &instance); err != nil {
+		return err
+	}
 	c.List, err = list.Open(list.Options{
 		Dir: dir(list.Name), FS: o.FS, Log: o.Log, Now: a.Now, Logger: a.Logger, Config: config, ClusterVersion: a.ClusterVersion, CatchUp: catchUp(list.Name),
-		Cache: o.ListCache,
+		Cache: o.ListCache, Instance: instance | 1,
 	})
 	if err != nil {
 		return err
 	}
-	add(c.List, index.List.Handler(c.List.Query))
+	add(c.List, index.List.Handler(c.List.Query), index.Changes.Handler(c.List.Changes))
 
 	reports, err := report.Open(report.Options{
 		Dir: dir(report.Name), FS: o.FS, Log: o.Log, Logger: a.Logger, Config: config, ClusterVersion: a.ClusterVersion, CatchUp: catchUp(report.Name),

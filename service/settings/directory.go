@@ -16,8 +16,8 @@ import (
 )
 
 const (
-	smallCentre   = 200 // the number of agents up to which short_config has all
-	maxColleagues = 50  // in short_config of a larger centre
+	maxColleagues = 50  // in short_config of a large centre
+	fewAgents     = 100 // if more have changed, sorting all is cheaper than inserting them
 	maxMentions   = 100 // that are looked up in a text
 )
 
@@ -25,14 +25,15 @@ const (
 type directory struct {
 	config  *centre.Config
 	shared  protocol.ConsoleConfig   // with agents only in a small centre
-	parts   configParts              // of shared
-	agents  []listedAgent            // by name
+	parts   func() configParts       // of shared; made for the first request that needs an etag
+	agents  []*listedAgent           // by name
 	members map[string][]int         // by queue, the indexes of its first active members in agents
 	rows    func() []searchableAgent // made when the settings first ask for a page
 }
 
 type listedAgent struct {
 	protocol.Colleague
+	id    id.ID
 	words string // the name as it is searched, after a space
 }
 
@@ -46,11 +47,7 @@ func (all *directories) of(c *centre.Config) *directory {
 	all.mu.Lock()
 	defer all.mu.Unlock()
 	if all.newest == nil || all.newest.config != c {
-		d := &directory{config: c, shared: wire.ConsoleConfig(c)}
-		for _, a := range c.Agents {
-			d.agents = append(d.agents, listedAgent{wire.Colleague(a, c), " " + spelling.Search(a.Name)})
-		}
-		slices.SortFunc(d.agents, func(a, b listedAgent) int { return cmp.Or(cmp.Compare(a.words, b.words), cmp.Compare(a.ID, b.ID)) })
+		d := &directory{config: c, shared: wire.ConsoleConfig(c), agents: listAgents(c, all.newest)}
 		d.rows = sync.OnceValue(func() []searchableAgent { return agentRows(c) })
 		d.index()
 		all.newest = d
@@ -58,11 +55,37 @@ func (all *directories) of(c *centre.Config) *directory {
 	return all.newest
 }
 
-func (d *directory) index() {
-	if d.shared.MoreAgents = len(d.agents) > smallCentre; !d.shared.MoreAgents {
-		d.shared.Agents, _ = d.find(0, smallCentre, func(*listedAgent) bool { return true })
+// listAgents returns the agents by name. It takes those who have not changed from an earlier directory, which may be nil.
+func listAgents(c *centre.Config, earlier *directory) (agents []*listedAgent) {
+	listed := func(a id.ID) *listedAgent {
+		return &listedAgent{wire.Colleague(c.Agents[a], c), a, " " + spelling.Search(c.Agents[a].Name)}
 	}
-	d.parts, d.members = sharedParts(d.shared), map[string][]int{}
+	byName := func(a, b *listedAgent) int { return cmp.Or(cmp.Compare(a.words, b.words), cmp.Compare(a.ID, b.ID)) }
+	if earlier != nil {
+		if d := centre.Diff(earlier.config, c); !d.Settings && !d.Roles && len(d.Teams) == 0 && len(d.Agents) <= fewAgents {
+			agents = slices.DeleteFunc(slices.Clone(earlier.agents), func(a *listedAgent) bool { return slices.Contains(d.Agents, a.id) })
+			for _, a := range d.Agents {
+				if c.Agents[a] != nil {
+					changed := listed(a)
+					at, _ := slices.BinarySearchFunc(agents, changed, byName)
+					agents = slices.Insert(agents, at, changed)
+				}
+			}
+			return agents
+		}
+	}
+	for a := range c.Agents {
+		agents = append(agents, listed(a))
+	}
+	slices.SortFunc(agents, byName)
+	return agents
+}
+
+func (d *directory) index() {
+	if d.shared.MoreAgents = d.config.IsLarge(); !d.shared.MoreAgents {
+		d.shared.Agents, _ = d.find(0, len(d.agents), func(*listedAgent) bool { return true })
+	}
+	d.parts, d.members = sync.OnceValue(func() configParts { return sharedParts(d.shared) }), map[string][]int{}
 	for i, a := range d.agents {
 		for _, q := range a.Queues {
 			if !a.Deactivated && len(d.members[q]) <= maxColleagues {
@@ -76,7 +99,7 @@ func (d *directory) index() {
 func (d *directory) find(from, limit int, matches func(*listedAgent) bool) (found []protocol.Colleague, more bool) {
 	found = []protocol.Colleague{}
 	for i := from; i < len(d.agents); i++ {
-		if !matches(&d.agents[i]) {
+		if !matches(d.agents[i]) {
 			continue
 		}
 		if len(found) == limit {
@@ -88,17 +111,32 @@ func (d *directory) find(from, limit int, matches func(*listedAgent) bool) (foun
 }
 
 func (svc *Service) shortConfig(_ context.Context, x *service.Exec, b *protocol.ShortConfig) (*protocol.ShortConfigOK, *protocol.Error) {
-	if len(b.ETag) > maxETagChars {
+	if len(b.ETag) > maxETagChars || b.ETag != "" && b.Part != "" {
 		return nil, service.Invalid("etag")
 	}
 	d := svc.directories.of(x.Backend.Config())
 	config := d.shared
+	switch b.Part {
+	case "":
+	case "shared":
+		if config.MoreAgents {
+			config.Agents = []protocol.Colleague{}
+		}
+		return &protocol.ShortConfigOK{Config: &config}, nil
+	case "own":
+		config = protocol.ConsoleConfig{Agents: []protocol.Colleague{}, MoreAgents: config.MoreAgents}
+	default:
+		return nil, service.Invalid("part")
+	}
 	if config.MoreAgents {
 		config.Agents = d.colleaguesOf(x.Caller.ID)
 	}
 	config.SupervisedTeams = wire.SupervisedTeams(d.config, x.Caller.ID)
+	if b.Part == "own" {
+		return &protocol.ShortConfigOK{Config: &config}, nil
+	}
 	ok := &protocol.ShortConfigOK{}
-	if ok.ETag, ok.Changes = d.parts.compare(config, b.ETag); b.ETag == "" {
+	if ok.ETag, ok.Changes = d.parts().compare(config, b.ETag); b.ETag == "" {
 		ok.Config, ok.Changes = &config, nil
 	}
 	return ok, nil
@@ -137,7 +175,7 @@ func (svc *Service) findAgents(_ context.Context, x *service.Exec, b *protocol.A
 	d, from := svc.directories.of(x.Backend.Config()), 0
 	r.Team(b.Team, d.config)
 	if b.After != "" {
-		if from = 1 + slices.IndexFunc(d.agents, func(a listedAgent) bool { return a.ID == b.After }); from == 0 {
+		if from = 1 + slices.IndexFunc(d.agents, func(a *listedAgent) bool { return a.ID == b.After }); from == 0 {
 			r.Fail("after")
 		}
 	}

@@ -9610,12 +9610,16 @@ export interface components {
             mine?: boolean;
             /** @description the agent who has the conversation, or had it when it ended */
             owner?: string;
+            /** @description only those that are pending, on hold or snoozed */
+            parked?: boolean;
             queue?: string;
             /**
              * Format: int64
              * @description rated at that time or later; only whole seconds count
              */
             rated_since?: number;
+            /** @description only those that wait, and that this agent had last */
+            returns_to?: string;
             /**
              * @description of the customer's rating
              * @enum {string}
@@ -10573,6 +10577,11 @@ export interface components {
             /** @enum {string} */
             ev: "availability";
         } | {
+            body: components["schemas"]["Inbox"];
+            conv?: string;
+            /** @enum {string} */
+            ev: "inbox";
+        } | {
             body: components["schemas"]["TypingPush"];
             conv?: string;
             /** @enum {string} */
@@ -10612,6 +10621,11 @@ export interface components {
             conv?: string;
             /** @enum {string} */
             ev: "me";
+        } | {
+            body: components["schemas"]["ResultPush"];
+            conv?: string;
+            /** @enum {string} */
+            ev: "result";
         } | {
             body: components["schemas"]["RolePush"];
             conv?: string;
@@ -12105,6 +12119,16 @@ export interface components {
              */
             resolve_at?: number;
         };
+        ResultPush: {
+            /** @description the subscription stays, and may get a value later */
+            error?: components["schemas"]["Error"];
+            /** @description the change since the previous push */
+            patch?: unknown;
+            /** Format: int32 */
+            sub: number;
+            /** @description the whole answer */
+            value?: unknown;
+        };
         ResumeOutbound: {
             /** @description do not send the e-mails that were waiting in the backup: they fail with mail_withheld, and send_mail sends replies again */
             withhold?: boolean;
@@ -12726,6 +12750,11 @@ export interface components {
         ShortConfig: {
             /** @description of the previous answer */
             etag?: string;
+            /**
+             * @description for subscriptions, instead of etag. own: only supervised_teams and, in a centre with more than 200, agents. shared: all else
+             * @enum {string}
+             */
+            part?: "shared" | "own";
         };
         ShortConfigOK: {
             /** @description if it has one: the parts that have changed since */

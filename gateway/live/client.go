@@ -1,0 +1,190 @@
+package live
+
+import (
+	"encoding/json"
+	"fmt"
+	"time"
+
+	"parley/engine/id"
+	"parley/gateway/frame"
+	"parley/gateway/protocol"
+	"parley/service"
+)
+
+// MaxSubscriptions is how many subscriptions a connection may have.
+const MaxSubscriptions = 100
+
+// Sink is the connection of a client. Its methods must not block, or call the registry.
+type Sink interface {
+	// SendValue sends a frame that does not depend on earlier ones. It returns how often the sink has discarded frames before.
+	SendValue(frame []byte) (discards uint32)
+	// SendPatch sends a frame unless others were discarded since SendValue returned discards. A sink that discards frames calls
+	// Client.Resend later.
+	SendPatch(frame []byte, discards uint32)
+}
+
+// Client has the subscriptions of one connection of an agent.
+type Client struct {
+	registry *Registry
+	agent    id.ID
+	sink     Sink
+
+	// The lock of the registry guards these.
+	caller        *service.Caller // nil if the agent is deactivated; replaced whenever the agent's permissions may have changed
+	subscriptions map[uint32]*subscription
+	closed        bool
+}
+
+type subscription struct {
+	*request
+	client *Client
+	number uint32
+
+	query     *query // nil while the caller may not send the request
+	firstRead uint64 // of the query; earlier reads began before the subscription
+	hasResult bool   // it was sent the query's present result
+	discards  uint32 // see Sink
+}
+
+// NewClient returns a client without subscriptions. It must be closed.
+func (r *Registry) NewClient(agent id.ID, sink Sink) *Client {
+	return &Client{registry: r, agent: agent, sink: sink, subscriptions: map[uint32]*subscription{}}
+}
+
+// Subscribe adds or replaces a subscription. It does not block.
+func (c *Client) Subscribe(b *protocol.Subscribe) *protocol.Error {
+	r := c.registry
+	request, err := parseRequest(r.env.Table, b)
+	if err != nil {
+		return err
+	}
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if c.closed {
+		return nil
+	}
+	if c.remove(b.Sub); len(c.subscriptions) == MaxSubscriptions {
+		return service.Invalid("sub").With("most", MaxSubscriptions).Say("A connection can have %d subscriptions. End one first.", MaxSubscriptions)
+	}
+	r.applyConfig()
+	if len(c.subscriptions) == 0 {
+		r.mu.clients.add(c.agent, c)
+		c.updateCaller()
+	}
+	s := &subscription{request: request, client: c, number: b.Sub}
+	c.subscriptions[s.number] = s
+	r.metrics.subscriptions.Inc()
+	s.join(r.env.Now())
+	return nil
+}
+
+// Unsubscribe ends a subscription, if there is one with this number.
+func (c *Client) Unsubscribe(number uint32) {
+	c.registry.mu.Lock()
+	defer c.registry.mu.Unlock()
+	c.remove(number)
+}
+
+// Close ends all subscriptions.
+func (c *Client) Close() {
+	r := c.registry
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	c.closed = true
+	for number := range c.subscriptions {
+		c.remove(number)
+	}
+	r.mu.clients.remove(c.agent, c)
+}
+
+// Resend sends the whole result of each subscription.
+func (c *Client) Resend() {
+	c.registry.mu.Lock()
+	defer c.registry.mu.Unlock()
+	for _, s := range c.subscriptions {
+		if s.hasResult {
+			s.send(s.query.result)
+		}
+	}
+}
+
+func (c *Client) remove(number uint32) {
+	if s := c.subscriptions[number]; s != nil {
+		s.leave()
+		delete(c.subscriptions, number)
+		c.registry.metrics.subscriptions.Dec()
+	}
+}
+
+func (c *Client) updateCaller() {
+	config := c.registry.mu.config
+	c.caller = nil
+	if a := config.Agent(c.agent); a != nil && !a.Deactivated {
+		c.caller = new(service.PersonOf(a, config))
+	}
+}
+
+// join assigns the subscription to the query that its caller's present permissions select. A necessary read begins at the given time.
+func (s *subscription) join(at time.Time) {
+	r, who := s.client.registry, s.client.caller
+	if who == nil { // the session is ending
+		s.leave()
+		return
+	}
+	if err := s.check(who); err != nil {
+		s.leave()
+		s.send(refusal(err))
+		return
+	}
+	key := queryKey{request: s.text, role: who.Role, masked: who.Masked()}
+	if !isShared(s.request, who, r.mu.config) {
+		key.viewer = who.ID
+	}
+	if s.query == nil || s.query.key != key {
+		s.leave()
+		s.query = r.queryFor(key, s.request)
+		s.request, s.firstRead = s.query.request, s.query.reads+1
+		s.query.subscriptions[s] = struct{}{}
+	} else if key.viewer.IsZero() {
+		return // the result does not depend on the caller
+	}
+	if q := s.query; key.viewer.IsZero() && q.isCurrent() {
+		s.send(q.result)
+	} else {
+		q.outdated = true
+		q.schedule(at)
+	}
+}
+
+func (s *subscription) leave() {
+	if q := s.query; q != nil {
+		if delete(q.subscriptions, s); len(q.subscriptions) == 0 {
+			q.close()
+		}
+	}
+	s.query, s.hasResult = nil, false
+}
+
+func (s *subscription) send(r result) {
+	s.discards, s.hasResult = s.client.sink.SendValue(s.frame(r)), s.query != nil
+}
+
+// frame returns a protocol.ResultPush.
+func (s *subscription) frame(r result) []byte {
+	f, _ := frame.Of(func(b []byte) ([]byte, error) {
+		b = fmt.Appendf(b, `{"ev":"result","body":{"sub":%d,"%s":`, s.number, r.field)
+		return append(append(b, r.json...), "}}"...), nil
+	})
+	return f
+}
+
+// result is an encoded field of a protocol.ResultPush.
+type result struct {
+	field string // value, patch or error
+	json  []byte
+}
+
+func refusal(err *protocol.Error) result {
+	encoded, _ := json.Marshal(err) // the types of the protocol can be encoded
+	return result{"error", encoded}
+}

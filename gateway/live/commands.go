@@ -1,0 +1,92 @@
+package live
+
+import (
+	"slices"
+	"strings"
+	"time"
+
+	"parley/engine/centre"
+	"parley/gateway/protocol"
+	"parley/service"
+)
+
+// policy says when the answer to a command is read again.
+type policy struct {
+	pause  time.Duration // between two reads, at least
+	maxAge time.Duration // after which it is read although nothing has changed; 0 = it depends only on events
+	// byMention is set if changed agents, queues and labels concern the answer only if it, or the request, has their id. Otherwise it is
+	// read after each change of the configuration.
+	byMention bool
+	// ignoresMinor is set if changes such as a message do not cause a read.
+	ignoresMinor bool
+}
+
+var (
+	ofConfig = policy{pause: time.Second}
+	ofEntity = policy{pause: time.Second, byMention: true}
+	ofStatus = policy{pause: time.Second, maxAge: 5 * time.Second}
+)
+
+// policies has the commands that can be subscribed to. None of them changes anything or calls another system.
+var policies = map[string]policy{
+	"list":   {pause: 2 * time.Second, byMention: true},
+	"search": {pause: 10 * time.Second, maxAge: time.Minute}, // its index may be behind
+	"report": {pause: 15 * time.Second, maxAge: time.Minute},
+
+	"view": ofEntity, "views": ofEntity, "articles": ofEntity,
+	"card":    {pause: time.Second, byMention: true, ignoresMinor: true},      // it is open beside each chat
+	"answers": {pause: time.Second, byMention: true, maxAge: 5 * time.Minute}, // their order depends on uses, which are no changes
+
+	"short_config": ofConfig, "config": ofConfig, "agents": ofConfig, "policies": ofConfig, "panels": ofConfig,
+	"rules": {pause: 15 * time.Second}, // with the counts of their runs
+
+	"why":      {pause: 2 * time.Second, maxAge: 5 * time.Second},
+	"webhooks": {pause: time.Second, maxAge: 2 * time.Second},
+	"attempts": ofStatus, "bots": ofStatus, "channels": ofStatus, "mailboxes": ofStatus, "pause_status": ofStatus, "erasures": ofStatus, "bans": ofStatus,
+	"set_aside_mails": ofStatus, "accepted_senders": ofStatus, "api_keys": ofStatus, "assistant_usage": ofStatus,
+}
+
+// policyFor adapts the policy of a command to a request.
+func policyFor(r *request) policy {
+	p := policies[r.command.Name]
+	switch b := r.body.(type) {
+	case *protocol.List:
+		p.byMention = b.Sort != "due" && b.Column != "served"
+		if b.Figure == "late" {
+			p.maxAge = p.pause
+		} else if r.window > 0 || b.Unsent || b.Deleted || b.Column == "duration" {
+			p.maxAge = 15 * time.Second
+		}
+	case *protocol.Report:
+		if strings.HasSuffix(b.Metric, "satisfaction") {
+			p.pause = 5 * time.Second
+		}
+		if r.window > 0 {
+			p.maxAge = 15 * time.Second
+		}
+	case *protocol.ShortConfig:
+		p.byMention = b.Part == "own"
+	case *protocol.Agents:
+		p.byMention = len(b.IDs) > 0
+	}
+	if r.onlyRemovals {
+		return ofEntity
+	}
+	return p
+}
+
+// isShared reports whether a caller gets the same answer as all others with the same role for whom it is true.
+func isShared(r *request, who *service.Caller, c *centre.Config) bool {
+	seesAll := who.CustomRole == nil && c.SeesAll(c.Agent(who.ID))
+	switch b := r.body.(type) {
+	case *protocol.List:
+		return seesAll && !b.Mine && len(r.fields) > 0 && !slices.Contains(r.fields, "counts")
+	case *protocol.Report:
+		return seesAll
+	case *protocol.ShortConfig:
+		return b.Part == "shared"
+	case *protocol.Agents:
+		return true
+	}
+	return false
+}

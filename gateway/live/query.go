@@ -1,0 +1,244 @@
+package live
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"slices"
+	"time"
+
+	"parley/engine/id"
+	"parley/gateway/protocol"
+	"parley/service"
+	"parley/service/backend"
+)
+
+const (
+	readWithin = 5 * time.Second // unless the command has its own limit
+
+	// The pause after a read grows with its duration, and with the number of sockets to which its change is written.
+	pausePerDuration   = 5
+	pausePerSubscriber = time.Millisecond
+	maxPause           = time.Minute
+
+	// A read that has failed for a passing reason, or was partial, is repeated after a delay that doubles.
+	firstRetry    = 500 * time.Millisecond
+	maxRetry      = 8 * time.Second
+	silentRetries = 3 // before subscribers get the error
+)
+
+// queryKey is equal for the subscriptions that have the same result.
+type queryKey struct {
+	request string
+	role    service.Role
+	masked  bool
+	viewer  id.ID // zero: see isShared
+}
+
+// query is the read that equal subscriptions share. The lock of the registry guards it.
+type query struct {
+	*request
+	policy
+	registry      *Registry
+	key           queryKey
+	subscriptions map[*subscription]struct{}
+
+	result       result
+	dependencies dependencies
+	outdated     bool // by a change since the last read began
+
+	reads     uint64             // how many have begun
+	failures  int                // of the last reads
+	cancel    context.CancelFunc // of the read under way, or nil
+	missed    []batch            // since that read began; its dependencies are not known yet
+	notBefore time.Time          // end of the pause
+	due       time.Time          // of the next read; zero: none is planned
+	timer     *time.Timer
+}
+
+func (r *Registry) queryFor(key queryKey, request *request) *query {
+	q := r.mu.queries[key]
+	if q == nil {
+		q = &query{request: request, policy: policyFor(request), registry: r, key: key, subscriptions: map[*subscription]struct{}{}, outdated: true}
+		r.mu.queries[key] = q
+	}
+	if !r.mu.following && r.ctx.Err() == nil {
+		r.mu.following = true
+		r.tasks.Go(r.followChanges)
+	}
+	return q
+}
+
+func (q *query) close() {
+	delete(q.registry.mu.queries, q.key)
+	q.setDependencies(dependencies{})
+	if q.timer != nil {
+		q.timer.Stop()
+	}
+	if q.cancel != nil {
+		q.cancel()
+	}
+}
+
+// isCurrent reports whether a read would return the present result. That is known only if it depends on nothing but the configuration.
+func (q *query) isCurrent() bool {
+	_, ofLog := q.dependencies.topics[topic{kind: changeLog}]
+	return !ofLog && q.cancel == nil && q.due.IsZero() && !q.outdated
+}
+
+// outdate plans a read at a time, or when the pause ends.
+func (q *query) outdate(at time.Time) {
+	q.outdated = true
+	if q.cancel == nil {
+		q.schedule(slices.MaxFunc([]time.Time{at, q.notBefore}, time.Time.Compare))
+	}
+}
+
+// schedule plans a read at a time, unless an earlier one is planned.
+func (q *query) schedule(at time.Time) {
+	if q.due.IsZero() || at.Before(q.due) {
+		q.due = at
+	}
+	if delay := q.due.Sub(q.registry.env.Now()); q.timer == nil {
+		q.timer = time.AfterFunc(delay, q.run)
+	} else {
+		q.timer.Reset(delay)
+	}
+}
+
+// run reads the query as one of its subscribers, and sends the result.
+func (q *query) run() {
+	r := q.registry
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if r.ctx.Err() != nil || q.cancel != nil || q.due.IsZero() || len(q.subscriptions) == 0 {
+		return
+	}
+	r.tasks.Add(1)
+	defer r.tasks.Done()
+	var reader *Client
+	for s := range q.subscriptions {
+		reader = s.client
+		break
+	}
+	ctx, cancel := context.WithCancel(r.ctx)
+	defer cancel()
+	q.cancel, q.outdated, q.due, r.mu.reading[q] = cancel, false, time.Time{}, struct{}{}
+	q.reads++
+	who, previous := reader.caller, q.result
+
+	r.mu.Unlock()
+	o := q.read(ctx, who, previous)
+	r.mu.Lock()
+
+	r.applyConfig()
+	missed := q.missed
+	q.cancel, q.missed = nil, nil
+	delete(r.mu.reading, q)
+	switch {
+	case ctx.Err() != nil:
+	case reader.caller != who || reader.closed: // the result may not be the one that the subscribers' permissions allow
+		q.schedule(r.env.Now())
+	default:
+		q.setDependencies(o.dependencies)
+		q.outdated = q.outdated || slices.ContainsFunc(missed, o.dependencies.touchedBy)
+		q.publish(&o)
+		q.planNext(&o)
+	}
+}
+
+// outcome is what one read has found.
+type outcome struct {
+	result       result
+	patch        []byte // from the previous result; nil: there is none
+	incomplete   bool   // a repeat may give a better result
+	dependencies dependencies
+	took         time.Duration
+}
+
+// read runs the command. It is called without the lock.
+func (q *query) read(ctx context.Context, who *service.Caller, previous result) (o outcome) {
+	r := q.registry
+	defer func() {
+		if cause := recover(); cause != nil {
+			r.env.Panics.Report("subscribe", cause)
+			o = outcome{result: refusal(service.PanicError(false)), incomplete: true}
+		}
+	}()
+	x, body := &service.Exec{Env: r.env, Caller: who}, q.bodyAt(r.env.Now())
+	if !q.command.TakesTurns(x, body) {
+		r.slots <- struct{}{}
+		defer func() { <-r.slots }()
+	}
+	ctx, cancel := context.WithTimeout(ctx, cmp.Or(q.command.Within, readWithin))
+	defer cancel()
+	ctx, read := backend.WithReadSet(ctx)
+	began := r.env.Now()
+	r.metrics.reads.WithLabelValues(q.command.Name).Inc()
+	answer, err := q.command.Await(ctx, x, body)
+	o.took = r.env.Now().Sub(began)
+	if err != nil {
+		o.result, o.incomplete = refusal(err), service.Passing(err) != nil || err.Code == protocol.Internal
+	} else {
+		encoded, _ := protocol.AppendJSON(nil, answer) // the types of the protocol can be encoded
+		o.result.field = "value"
+		o.result.json, o.incomplete = selectFields(encoded, q.fields)
+	}
+	if err == nil && previous.field == "value" {
+		if patch, ok := appendPatch(nil, previous.json, o.result.json); ok {
+			o.patch = patch
+		}
+	}
+	o.dependencies = dependenciesOf(q, who.ID, read, o.result.json, r.env.Backend.Config())
+	return o
+}
+
+func (q *query) setDependencies(d dependencies) {
+	dependents := q.registry.mu.dependents
+	for t := range q.dependencies.topics {
+		if _, kept := d.topics[t]; !kept {
+			dependents.remove(t, q)
+		}
+	}
+	for t := range d.topics {
+		if _, had := q.dependencies.topics[t]; !had {
+			dependents.add(t, q)
+		}
+	}
+	q.dependencies = d
+}
+
+func (q *query) publish(o *outcome) {
+	if o.incomplete && o.result.field == "error" && q.failures < silentRetries {
+		return
+	}
+	changed := q.onlyRemovals || !bytes.Equal(q.result.json, o.result.json)
+	q.result = o.result
+	for s := range q.subscriptions {
+		switch {
+		case s.firstRead > q.reads, s.hasResult && !changed:
+		case s.hasResult && o.patch != nil:
+			s.client.sink.SendPatch(s.frame(result{"patch", o.patch}), s.discards)
+		default:
+			s.send(o.result)
+		}
+	}
+}
+
+func (q *query) planNext(o *outcome) {
+	now := q.registry.env.Now()
+	pause := min(maxPause, max(q.minPause, pausePerDuration*o.took, time.Duration(len(q.subscriptions))*pausePerSubscriber))
+	q.notBefore = now.Add(max(pause, q.pause))
+	if o.incomplete {
+		q.schedule(now.Add(max(o.took, min(firstRetry<<min(q.failures, 16), maxRetry))))
+		q.failures++
+		return
+	}
+	q.failures = 0
+	switch {
+	case q.outdated:
+		q.schedule(q.notBefore)
+	case q.maxAge > 0:
+		q.schedule(now.Add(max(pause, q.maxAge)))
+	}
+}

@@ -1,0 +1,108 @@
+// Package live keeps the answers to read commands current for the clients that subscribe to them.
+package live
+
+import (
+	"context"
+	"sync"
+	"time"
+
+	"github.com/prometheus/client_golang/prometheus"
+
+	"parley/engine/centre"
+	"parley/engine/id"
+	"parley/service"
+)
+
+// readsAtOnce limits the reads that do not wait for a turn as queries, because thousands of them may ask the same entity.
+const readsAtOnce = 64
+
+// staggerBy is the time between the reads of queries that one change has outdated, so that messages are not delayed by thousands of them.
+const staggerBy = 250 * time.Microsecond
+
+// Registry has the subscriptions of one gateway. It is safe for concurrent use.
+type Registry struct {
+	env     *service.Env
+	ctx     context.Context
+	stop    context.CancelFunc
+	tasks   sync.WaitGroup
+	slots   chan struct{} // see readsAtOnce
+	metrics metrics
+
+	mu struct {
+		sync.Mutex
+		config     *centre.Config // by which subscriptions are assigned to queries
+		clients    multimap[id.ID, *Client]
+		queries    map[queryKey]*query
+		dependents multimap[topic, *query]
+		reading    map[*query]struct{}
+		following  bool // followChanges runs
+	}
+}
+
+// New returns a registry that runs the commands of env, whose backend must be a backend.Recording. Close ends it.
+func New(env *service.Env, registerer prometheus.Registerer) *Registry {
+	r := &Registry{env: env, slots: make(chan struct{}, readsAtOnce), metrics: newMetrics(registerer)}
+	r.ctx, r.stop = context.WithCancel(context.Background())
+	r.mu.clients, r.mu.dependents = multimap[id.ID, *Client]{}, multimap[topic, *query]{}
+	r.mu.queries, r.mu.reading = map[queryKey]*query{}, map[*query]struct{}{}
+	r.tasks.Go(r.followConfig)
+	return r
+}
+
+// Close stops all reads and waits for them.
+func (r *Registry) Close() {
+	r.mu.Lock()
+	r.stop()
+	r.mu.Unlock()
+	r.tasks.Wait()
+}
+
+// invalidate schedules the queries that a batch concerns. The lock must be held.
+func (r *Registry) invalidate(b batch) {
+	for q := range r.mu.reading {
+		q.missed = append(q.missed, b)
+	}
+	at := r.env.Now()
+	for t, changes := range b {
+		for q := range r.mu.dependents[t] {
+			if !q.outdated && q.dependencies.selectsAny(t, changes) {
+				q.outdate(at)
+				at = at.Add(staggerBy)
+			}
+		}
+	}
+}
+
+// multimap has a set of values for each key.
+type multimap[K, V comparable] map[K]map[V]struct{}
+
+func (m multimap[K, V]) add(key K, value V) {
+	if m[key] == nil {
+		m[key] = map[V]struct{}{}
+	}
+	m[key][value] = struct{}{}
+}
+
+func (m multimap[K, V]) remove(key K, value V) {
+	if delete(m[key], value); len(m[key]) == 0 {
+		delete(m, key)
+	}
+}
+
+type metrics struct {
+	subscriptions prometheus.Gauge
+	reads         *prometheus.CounterVec
+}
+
+func newMetrics(r prometheus.Registerer) metrics {
+	m := metrics{
+		subscriptions: prometheus.NewGauge(prometheus.GaugeOpts{
+			Name: "parley_gateway_subscriptions", Help: "Subscriptions of the sessions of this node."}),
+		reads: prometheus.NewCounterVec(prometheus.CounterOpts{
+			Name: "parley_gateway_subscription_reads_total", Help: "Reads for subscriptions. Equal subscriptions share them."}, []string{"command"}),
+	}
+	if r != nil {
+		r.MustRegister(m.subscriptions, m.reads)
+	}
+	return m
+}

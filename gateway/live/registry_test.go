@@ -1,0 +1,235 @@
+package live
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"strings"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"github.com/prometheus/client_golang/prometheus/testutil"
+
+	"parley/actors"
+	"parley/engine/centre"
+	"parley/engine/event"
+	"parley/engine/id"
+	"parley/gateway/gatewaytest"
+	"parley/gateway/live/livetest"
+	"parley/gateway/protocol"
+	"parley/index"
+	"parley/service"
+	"parley/service/backend"
+	"parley/service/commands"
+)
+
+type rig struct {
+	*Registry
+	t    *testing.T
+	node *gatewaytest.Node
+}
+
+// queryHook calls before ahead of each query. If it returns false, no node answers.
+type queryHook struct {
+	backend.Backend
+	before func(actors.RequestKind) bool
+}
+
+func (h queryHook) Query(ctx context.Context, q actors.Query) []event.Message {
+	if h.before != nil && !h.before(q.Kind) {
+		return nil
+	}
+	return h.Backend.Query(ctx, q)
+}
+
+func run(t *testing.T, beforeQuery func(actors.RequestKind) bool, test func(*testing.T, *rig)) {
+	t.Parallel()
+	synctest.Test(t, func(t *testing.T) {
+		n := gatewaytest.Start(t, gatewaytest.Options{Lists: true})
+		env := &service.Env{Backend: backend.Recording{Backend: queryHook{n, beforeQuery}}, Now: time.Now}
+		r := &rig{New(commands.New(env, commands.Options{}).Env, nil), t, n}
+		defer r.Close()
+		time.Sleep(5 * time.Second) // the feed begins
+		test(t, r)
+	})
+}
+
+// open returns a page with the subscription number 1.
+func (r *rig) open(agent id.ID, b protocol.Subscribe) *livetest.Page {
+	r.t.Helper()
+	page := &livetest.Page{}
+	b.Sub = 1
+	if err := r.NewClient(agent, page).Subscribe(&b); err != nil {
+		r.t.Fatal(err)
+	}
+	return page
+}
+
+func (r *rig) readsOf(cmd string) int {
+	return int(testutil.ToFloat64(r.metrics.reads.WithLabelValues(cmd)))
+}
+
+func (r *rig) shows(page *livetest.Page, want string) {
+	r.t.Helper()
+	if got := fmt.Sprint(page.Result(1)); got != want {
+		r.t.Fatalf("the page has %s, want %s", got, want)
+	}
+}
+
+func total(body string, args ...any) protocol.Subscribe {
+	return protocol.Subscribe{Cmd: "list", Body: fmt.Appendf(nil, body, args...), Fields: []string{"total"}}
+}
+
+func TestEqualSubscriptionsShareOneRead(t *testing.T) {
+	run(t, nil, func(t *testing.T, r *rig) {
+		other := &centre.Agent{Id: id.ID{1: 9}.Bytes(), Name: "Sam", Login: "sam", Role: centre.Role_SUPERVISOR}
+		r.node.Put(other)
+		var pages []*livetest.Page
+		for range 2500 {
+			pages = append(pages, r.open(gatewaytest.Sofia, total(`{}`)), r.open(id.FromBytes(other.Id), total(` { } `)))
+		}
+		time.Sleep(20 * time.Second)
+		before := r.readsOf("list")
+		r.node.Begin(id.ID{1: 7}, "Cora", "Hello")
+		time.Sleep(time.Second)
+		if n := r.readsOf("list") - before; n != 1 {
+			t.Errorf("%d reads for one change", n)
+		}
+		for _, p := range pages {
+			r.shows(p, "map[total:1]")
+		}
+	})
+}
+
+func TestOnlyConcernedSubscriptionsAreRead(t *testing.T) {
+	run(t, nil, func(t *testing.T, r *rig) {
+		c := r.node.Begin(id.ID{1: 7}, "Cora", "Hello")
+		r.open(gatewaytest.Ana, total(`{"owner":%q,"parked":true}`, id.Format(id.Agent, gatewaytest.Ana)))
+		r.open(gatewaytest.Bo, total(`{"owner":%q}`, id.Format(id.Agent, gatewaytest.Bo)))
+		r.open(gatewaytest.Sofia, total(`{"kind":"ticket"}`))
+		r.open(gatewaytest.Sofia, protocol.Subscribe{Cmd: "list", OnlyRemovals: true})
+		r.open(gatewaytest.Ana, protocol.Subscribe{Cmd: "views"})
+		time.Sleep(5 * time.Second)
+		before := r.readsOf("list") + r.readsOf("views")
+		r.node.Connect(gatewaytest.Ana)
+		r.node.Assign(c, gatewaytest.Ana)
+		r.node.Write(c, "Anybody there?")
+		r.node.Put(&centre.Agent{Id: id.ID{1: 9}.Bytes(), Name: "Sam", Login: "sam", Role: centre.Role_AGENT})
+		time.Sleep(70 * time.Second)
+		if n := r.readsOf("list") + r.readsOf("views") - before; n != 0 {
+			t.Errorf("%d reads", n)
+		}
+	})
+}
+
+func TestPermissionsApplyAtOnce(t *testing.T) {
+	run(t, nil, func(t *testing.T, r *rig) {
+		r.node.Begin(id.ID{1: 7}, "Cora", "Hello")
+		time.Sleep(time.Second)
+		list := r.open(gatewaytest.Sofia, total(`{}`))
+		report := r.open(gatewaytest.Sofia, protocol.Subscribe{Cmd: "report", Body: []byte(`{"metric":"volume"}`), WindowMS: 60_000, Fields: []string{"partial"}})
+		supervisor := r.node.Config().Agent(gatewaytest.Sofia)
+		time.Sleep(100 * time.Millisecond)
+		r.node.Put(&centre.Agent{Id: supervisor.Id, Name: supervisor.Name, Login: supervisor.Login, Role: centre.Role_AGENT})
+		time.Sleep(100 * time.Millisecond)
+		r.shows(list, "map[total:0]")
+		r.shows(report, protocol.Forbidden)
+		r.node.Put(supervisor)
+		time.Sleep(100 * time.Millisecond)
+		r.shows(list, "map[total:1]")
+		r.shows(report, "map[]")
+	})
+}
+
+func TestSearchResultsLoseErasedText(t *testing.T) {
+	run(t, nil, func(t *testing.T, r *rig) {
+		c := r.node.Begin(id.ID{1: 7}, "Cora", "My diagnosis")
+		time.Sleep(15 * time.Second)
+		page := r.open(gatewaytest.Sofia, protocol.Subscribe{Cmd: "search", Body: []byte(`{"query":"diagnosis"}`), OnlyRemovals: true, Fields: []string{"hits"}})
+		if time.Sleep(5 * time.Second); !strings.Contains(fmt.Sprint(page.Result(1)), "My diagnosis") {
+			t.Fatalf("not found: %v", page.Result(1))
+		}
+		config := r.node.Config()
+		x := &service.Exec{Env: r.env, Caller: new(service.PersonOf(config.Agent(gatewaytest.Adam), config)), Key: id.V7(time.Now(), [10]byte{})}
+		if _, err := r.env.Table.Find("erase").Await(t.Context(), x, &protocol.Erase{Conv: id.Format(id.Conversation, c)}); err != nil {
+			t.Fatal(err)
+		}
+		time.Sleep(2 * time.Second)
+		r.shows(page, "map[hits:[]]")
+	})
+}
+
+func TestALeaderWithoutAChangeLog(t *testing.T) {
+	older := func(kind actors.RequestKind) bool { return kind != index.Changes.Handler(nil).Kind }
+	run(t, older, func(t *testing.T, r *rig) {
+		page := r.open(gatewaytest.Sofia, total(`{}`))
+		time.Sleep(time.Second)
+		r.node.Begin(id.ID{1: 7}, "Cora", "Hello")
+		time.Sleep(blindEvery)
+		r.shows(page, "map[total:1]")
+	})
+}
+
+func TestASlowListIsReadLessOften(t *testing.T) {
+	slow := func(kind actors.RequestKind) bool {
+		if kind == index.List.Handler(nil).Kind {
+			time.Sleep(5 * time.Second)
+		}
+		return true
+	}
+	run(t, slow, func(t *testing.T, r *rig) {
+		c := r.node.Begin(id.ID{1: 7}, "Cora", "Hello")
+		r.open(gatewaytest.Sofia, total(`{}`))
+		for range 50 {
+			r.node.Write(c, "Anybody there?")
+			time.Sleep(time.Second)
+		}
+		if n := r.readsOf("list"); n != 2 {
+			t.Errorf("%d reads in 50 s, want 2", n)
+		}
+	})
+}
+
+func TestInvalidSubscriptions(t *testing.T) {
+	run(t, nil, func(t *testing.T, r *rig) {
+		client := r.NewClient(gatewaytest.Ana, &livetest.Page{})
+		for body, field := range map[string]string{
+			`{"cmd":"list"}`:                               "sub",
+			`{"sub":1,"cmd":"send"}`:                       "cmd",
+			`{"sub":1,"cmd":"list","body":{"colour":1}}`:   "colour",
+			`{"sub":1,"cmd":"list","fields":["sum"]}`:      "fields",
+			`{"sub":1,"cmd":"views","window_ms":1}`:        "window_ms",
+			`{"sub":1,"cmd":"views","pause_ms":-1}`:        "pause_ms",
+			`{"sub":1,"cmd":"views","only_removals":true}`: "only_removals",
+		} {
+			var b protocol.Subscribe
+			if err := json.Unmarshal([]byte(body), &b); err != nil {
+				t.Fatal(err)
+			}
+			if err := client.Subscribe(&b); err == nil || err.Details["field"] != field {
+				t.Errorf("%s: %v", body, err)
+			}
+		}
+		for n := range uint32(1000) {
+			b := total(`{"since":%d}`, n)
+			b.Sub = n + 1
+			if err := client.Subscribe(&b); (err == nil) != (n < MaxSubscriptions) {
+				t.Fatalf("subscription %d: %v", b.Sub, err)
+			}
+		}
+		time.Sleep(time.Second)
+		client.Close()
+		time.Sleep(time.Second)
+		r.mu.Lock()
+		defer r.mu.Unlock()
+		if left := len(r.mu.queries) + len(r.mu.dependents) + len(r.mu.clients); left > 0 || r.mu.following {
+			t.Errorf("%d entries are left; still following: %t", left, r.mu.following)
+		}
+		for name := range policies {
+			if c := r.env.Table.Find(name); c == nil || c.Kind != service.Read {
+				t.Errorf("%s is no read", name)
+			}
+		}
+	})
+}

@@ -1,0 +1,189 @@
+package live
+
+import (
+	"bytes"
+	"slices"
+
+	"parley/engine/centre"
+	"parley/engine/id"
+	"parley/engine/listing"
+	"parley/engine/msg/conv"
+	"parley/gateway/protocol"
+	"parley/service/backend"
+)
+
+// topic is something that a change touches and that an answer depends on.
+type topic struct {
+	kind   topicKind
+	entity id.Kind // of oneEntity
+	id     id.ID
+}
+
+type topicKind uint8
+
+const (
+	changeLog topicKind = iota // changes may have been missed
+	oneEntity
+	anyConversation
+	ofOwner // the conversations of an agent; likewise the next three
+	ofParticipant
+	ofContact
+	ofQueue
+
+	anyConfig
+	oneObject     // an agent, a queue, a team or a label of the configuration
+	membersOf     // any of the agents who serve a queue
+	anyMembership // an agent has joined or left a queue
+)
+
+// batch has the topics that were touched. Those of entities have their changes, by which queries narrow them.
+type batch map[topic][]*listing.Change
+
+func (b batch) touch(kind topicKind, ids ...id.ID) {
+	for _, i := range ids {
+		b[topic{kind: kind, id: i}] = nil
+	}
+}
+
+func (b batch) add(c *listing.Change) {
+	entity := topic{oneEntity, id.Kind(c.Kind), id.FromBytes(c.Id)}
+	b[entity] = append(b[entity], c)
+	if id.Kind(c.Kind) != id.Conversation {
+		return
+	}
+	under := func(kind topicKind, ids ...[]byte) {
+		for _, i := range ids {
+			t := topic{kind: kind, id: id.FromBytes(i)}
+			b[t] = append(b[t], c)
+		}
+	}
+	under(anyConversation, nil)
+	under(ofOwner, c.Owner)
+	under(ofContact, c.Contact)
+	under(ofParticipant, c.Agents...)
+	under(ofQueue, c.Queues...)
+}
+
+// dependencies say which changes may change an answer.
+type dependencies struct {
+	topics       map[topic]struct{}
+	list         *listing.Query // if it was the only query to an index
+	onlyRemovals bool
+	ignoresMinor bool
+}
+
+// dependenciesOf derives them from one read of a query.
+func dependenciesOf(q *query, viewer id.ID, read *backend.ReadSet, answer []byte, c *centre.Config) dependencies {
+	d := dependencies{topics: map[topic]struct{}{}, onlyRemovals: q.onlyRemovals, ignoresMinor: q.ignoresMinor}
+	if len(read.Entities)+len(read.Queries) > 0 {
+		d.on(changeLog, nil)
+	}
+	for _, ref := range read.Entities {
+		d.topics[topic{oneEntity, ref.Kind, ref.ID}] = struct{}{}
+	}
+	if len(read.Queries) == 1 {
+		d.list, _ = read.Queries[0].(*listing.Query)
+	}
+	if d.list != nil {
+		d.onList(viewer, c)
+	} else if len(read.Queries) > 0 {
+		d.on(anyConversation, nil)
+	}
+	switch _, ofColleagues := q.body.(*protocol.ShortConfig); {
+	case !q.byMention:
+		d.on(anyConfig, nil)
+	case ofColleagues:
+		for _, m := range c.Agent(viewer).GetQueues() {
+			d.on(membersOf, m.Queue)
+		}
+	case !q.onlyRemovals:
+		d.onMentions([]byte(q.text))
+		d.onMentions(answer)
+	}
+	return d
+}
+
+func (d *dependencies) on(kind topicKind, ids ...[]byte) {
+	for _, i := range ids {
+		d.topics[topic{kind: kind, id: id.FromBytes(i)}] = struct{}{}
+	}
+}
+
+// onList adds topics of which each conversation of the list has at least one.
+func (d *dependencies) onList(viewer id.ID, c *centre.Config) {
+	q, seesAll := d.list, c.SeesAll(c.Agent(viewer))
+	if q.SelectsEnded() && !seesAll && id.FromBytes(q.Owner) != viewer {
+		d.on(anyMembership, nil) // an ended conversation belongs to another queue when its owner leaves
+	}
+	switch {
+	case len(q.Contact) > 0:
+		d.on(ofContact, q.Contact)
+	case len(q.Owner) > 0:
+		d.on(ofOwner, q.Owner)
+	case len(q.ReturnsTo) > 0:
+		d.on(ofOwner, q.ReturnsTo)
+	case len(q.Queue) > 0 && q.Figure == 0:
+		d.on(ofQueue, q.Queue)
+	case len(q.Owners) > 0:
+		d.on(ofOwner, q.Owners...)
+	case seesAll || c.Settings.GetOpenConversations():
+		d.on(anyConversation, nil)
+	default:
+		d.on(ofParticipant, viewer[:])
+		d.on(ofOwner, viewer[:])
+		for queue := range c.Queues {
+			if c.Sees(viewer, queue) {
+				d.on(ofQueue, queue[:])
+			}
+		}
+		for _, t := range c.Teams {
+			if c.SeesTeam(viewer, t) {
+				d.on(ofOwner, t.Members...)
+			}
+		}
+	}
+}
+
+// onMentions adds the objects of the configuration whose ids are in a JSON text.
+func (d *dependencies) onMentions(text []byte) {
+	for _, kind := range [...]id.Kind{id.Agent, id.Queue, id.Team, id.Label} {
+		prefix := []byte(kind.Prefix() + "_")
+		length := len(prefix) + 2*len(id.ID{})
+		for rest := text; ; rest = rest[len(prefix):] {
+			at := bytes.Index(rest, prefix)
+			if at < 0 || len(rest) < at+length {
+				break
+			}
+			rest = rest[at:]
+			if i, err := id.Parse(kind, string(rest[:length])); err == nil {
+				d.on(oneObject, i[:])
+			}
+		}
+	}
+}
+
+// touchedBy reports whether a batch may change the answer.
+func (d *dependencies) touchedBy(b batch) bool {
+	for t := range d.topics {
+		if changes, touched := b[t]; touched && d.selectsAny(t, changes) {
+			return true
+		}
+	}
+	return false
+}
+
+// selectsAny reports whether the changes under one of the topics may change the answer.
+func (d *dependencies) selectsAny(t topic, changes []*listing.Change) bool {
+	return changes == nil || slices.ContainsFunc(changes, func(c *listing.Change) bool {
+		return (c.Removal || !d.onlyRemovals) && (!c.Minor || !d.ignoresMinor) && (d.list == nil || t.kind == oneEntity || maySelect(d.list, c))
+	})
+}
+
+// maySelect reports whether a list may show or count a conversation. It checks only the filters that a change has the fields for.
+func maySelect(q *listing.Query, c *listing.Change) bool {
+	ended := c.Status == conv.Status_RESOLVED || c.Status == conv.Status_CLOSED
+	parked := c.Status == conv.Status_PENDING || c.Status == conv.Status_ON_HOLD || c.Status == conv.Status_SNOOZED
+	return (q.Status == 0 || q.Status == c.Status) && (q.Ended == nil || *q.Ended == ended) && (!q.Parked || parked) &&
+		(q.Kind == nil || c.Ticket == (*q.Kind == conv.Kind_KIND_TICKET)) && (q.All || q.Deleted == c.Deleted) && (!q.Unsent || c.Unsent) &&
+		(q.Score == 0 || q.Score == c.Score)
+}

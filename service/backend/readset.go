@@ -1,0 +1,58 @@
+package backend
+
+import (
+	"context"
+	"sync"
+
+	"parley/actors"
+	"parley/engine/event"
+	"parley/engine/id"
+)
+
+// ReadSet collects what a command reads beside the configuration. Its fields may be used when the command has ended.
+type ReadSet struct {
+	mu       sync.Mutex
+	Entities []id.Ref
+	Queries  []event.Message // requests to the indexes, such as a *listing.Query
+}
+
+type readSetKey struct{}
+
+// WithReadSet returns a context whose reads are recorded by Await and by a Recording.
+func WithReadSet(ctx context.Context) (context.Context, *ReadSet) {
+	s := &ReadSet{}
+	return context.WithValue(ctx, readSetKey{}, s), s
+}
+
+func recordEntity(ctx context.Context, ref id.Ref) {
+	if s, ok := ctx.Value(readSetKey{}).(*ReadSet); ok {
+		s.mu.Lock()
+		defer s.mu.Unlock()
+		s.Entities = append(s.Entities, ref)
+	}
+}
+
+// Recording is a Backend that adds each read to the ReadSet of its context, if there is one.
+type Recording struct{ Backend }
+
+// View implements Backend.
+func (r Recording) View(ctx context.Context, ref id.Ref) (event.Message, error) {
+	recordEntity(ctx, ref)
+	return r.Backend.View(ctx, ref)
+}
+
+// History implements Backend.
+func (r Recording) History(ctx context.Context, h actors.History) ([]event.Event, error) {
+	recordEntity(ctx, h.Target)
+	return r.Backend.History(ctx, h)
+}
+
+// Query implements Backend.
+func (r Recording) Query(ctx context.Context, q actors.Query) []event.Message {
+	if s, ok := ctx.Value(readSetKey{}).(*ReadSet); ok {
+		s.mu.Lock()
+		s.Queries = append(s.Queries, q.For(nil))
+		s.mu.Unlock()
+	}
+	return r.Backend.Query(ctx, q)
+}
