@@ -9,7 +9,7 @@ import (
 	"testing/synctest"
 	"time"
 
-	"github.com/prometheus/client_golang/prometheus/testutil"
+	"github.com/prometheus/client_golang/prometheus"
 
 	"parley/actors"
 	"parley/engine/centre"
@@ -26,8 +26,9 @@ import (
 
 type rig struct {
 	*Registry
-	t    *testing.T
-	node *gatewaytest.Node
+	t        *testing.T
+	node     *gatewaytest.Node
+	gatherer prometheus.Gatherer
 }
 
 // queryHook calls before ahead of each query. If it returns false, no node answers.
@@ -48,7 +49,8 @@ func run(t *testing.T, beforeQuery func(actors.RequestKind) bool, test func(*tes
 	synctest.Test(t, func(t *testing.T) {
 		n := gatewaytest.Start(t, gatewaytest.Options{Lists: true})
 		env := &service.Env{Backend: backend.Recording{Backend: queryHook{n, beforeQuery}}, Now: time.Now}
-		r := &rig{New(commands.New(env, commands.Options{}).Env, nil), t, n}
+		metrics := prometheus.NewRegistry()
+		r := &rig{New(commands.New(env, commands.Options{}).Env, metrics), t, n, metrics}
 		defer r.Close()
 		time.Sleep(5 * time.Second) // the feed begins
 		test(t, r)
@@ -66,8 +68,14 @@ func (r *rig) open(agent id.ID, b protocol.Subscribe) *livetest.Page {
 	return page
 }
 
-func (r *rig) readsOf(cmd string) int {
-	return int(testutil.ToFloat64(r.metrics.reads.WithLabelValues(cmd)))
+func (r *rig) reads() (n int) {
+	families, _ := r.gatherer.Gather()
+	for _, f := range families {
+		for _, m := range f.Metric {
+			n += int(m.GetCounter().GetValue())
+		}
+	}
+	return n
 }
 
 func (r *rig) shows(page *livetest.Page, want string) {
@@ -90,10 +98,10 @@ func TestEqualSubscriptionsShareOneRead(t *testing.T) {
 			pages = append(pages, r.open(gatewaytest.Sofia, total(`{}`)), r.open(id.FromBytes(other.Id), total(` { } `)))
 		}
 		time.Sleep(20 * time.Second)
-		before := r.readsOf("list")
+		before := r.reads()
 		r.node.Begin(id.ID{1: 7}, "Cora", "Hello")
 		time.Sleep(time.Second)
-		if n := r.readsOf("list") - before; n != 1 {
+		if n := r.reads() - before; n != 1 {
 			t.Errorf("%d reads for one change", n)
 		}
 		for _, p := range pages {
@@ -111,13 +119,13 @@ func TestOnlyConcernedSubscriptionsAreRead(t *testing.T) {
 		r.open(gatewaytest.Sofia, protocol.Subscribe{Cmd: "list", OnlyRemovals: true})
 		r.open(gatewaytest.Ana, protocol.Subscribe{Cmd: "views"})
 		time.Sleep(5 * time.Second)
-		before := r.readsOf("list") + r.readsOf("views")
+		before := r.reads()
 		r.node.Connect(gatewaytest.Ana)
 		r.node.Assign(c, gatewaytest.Ana)
 		r.node.Write(c, "Anybody there?")
 		r.node.Put(&centre.Agent{Id: id.ID{1: 9}.Bytes(), Name: "Sam", Login: "sam", Role: centre.Role_AGENT})
 		time.Sleep(70 * time.Second)
-		if n := r.readsOf("list") + r.readsOf("views") - before; n != 0 {
+		if n := r.reads() - before; n != 0 {
 			t.Errorf("%d reads", n)
 		}
 	})
@@ -185,7 +193,7 @@ func TestASlowListIsReadLessOften(t *testing.T) {
 			r.node.Write(c, "Anybody there?")
 			time.Sleep(time.Second)
 		}
-		if n := r.readsOf("list"); n != 2 {
+		if n := r.reads(); n != 2 {
 			t.Errorf("%d reads in 50 s, want 2", n)
 		}
 	})
