@@ -101,6 +101,19 @@ interface Commands extends Omit<RestCommands, 'history' | 'upload' | 'download' 
     answer: Server['Empty'];
   };
   unwatch: Commands['watch'];
+  subscribe: {
+    body: {
+      sub: number;
+      cmd: string;
+      body: object;
+      fields?: string[];
+      window_ms?: number;
+      pause_ms?: number;
+      only_removals?: boolean;
+    };
+    answer: Server['Empty'];
+  };
+  unsubscribe: { body: { sub: number }; answer: Server['Empty'] };
 }
 
 export type CommandName = keyof Commands;

@@ -54,6 +54,7 @@ import { applyRole } from './role';
 import type { Session } from './session';
 import { local } from './storage';
 import { Store, type Toast } from './store';
+import { Subscriptions } from './subscriptions';
 import { volatile } from './volatile';
 import { Watches } from './watches';
 
@@ -76,6 +77,7 @@ const PARKED_MS = 20_000;
 export class Live {
   readonly session: Session;
   readonly connection: Connection;
+  readonly subscriptions: Subscriptions;
   readonly access: FileAccess;
   readonly lane: Lane;
   readonly outbox: Outbox;
@@ -139,6 +141,7 @@ export class Live {
     const hello = () => ({ role: 'agent' as const, token: session.token, ...(this.#short && { short: true }) });
     const connection = new Connection({ url, hello, env });
     this.connection = connection;
+    this.subscriptions = new Subscriptions(connection);
     this.directory = new Directory(connection, this.store);
     this.access = {
       get origin() {

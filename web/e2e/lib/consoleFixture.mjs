@@ -113,7 +113,8 @@ export async function enter(
  * - `delay` is the time in ms that each frame takes to the page. It is DELAY_MS of the environment at first, or 0.
  * - After `lag()` the pages get answers only, until the function that it returns is called.
  *
- * hold: by command, what its frames wait for.
+ * hold: by command, what its frames wait for. For `sent`, `refuse`, `amend` and `hold`, a subscription also counts as the command that it
+ * reads; of its results, only whole values are amended.
  */
 async function wire(context, hold = {}) {
   let late;
@@ -126,7 +127,7 @@ async function wire(context, hold = {}) {
     down: false,
     delay: Number(process.env.DELAY_MS ?? 0),
     sockets: new Set(),
-    sent: (cmd) => line.said.filter((f) => f.cmd === cmd).map((f) => f.body),
+    sent: (cmd) => line.said.flatMap(commandsOf).filter((f) => f.cmd === cmd).map((f) => f.body),
     lag() {
       late = [];
       return () => {
@@ -147,11 +148,14 @@ async function wire(context, hold = {}) {
       void page.close({ code: 4408 });
       void server.close();
     });
+    const subscribed = new Map();
     let earlier = Promise.resolve();
     server.onMessage(async (text) => {
       line.bytes += Buffer.byteLength(text);
       await (earlier = Promise.all([earlier, line.delay > 0 && setTimeout(line.delay)]));
       const frame = JSON.parse(text);
+      const amendValue = frame.ev === 'result' && frame.body.value && line.amend.get(subscribed.get(frame.body.sub));
+      if (amendValue) text = JSON.stringify({ ...frame, body: { ...frame.body, value: amendValue(frame.body.value) } });
       if (!('re' in frame)) return late ? late.push(() => page.send(text)) : page.send(text);
       const amend = frame.ok && line.amend.get(line.unanswered.get(frame.re));
       line.unanswered.delete(frame.re);
@@ -160,9 +164,13 @@ async function wire(context, hold = {}) {
     page.onMessage(async (text) => {
       const frame = JSON.parse(text);
       line.said.push(frame);
-      if (hold[frame.cmd]) await hold[frame.cmd]();
-      const refusal = line.refuse.get(frame.cmd);
-      const error = typeof refusal === 'function' ? refusal(frame.body) : refusal;
+      if (frame.cmd === 'subscribe') subscribed.set(frame.body.sub, frame.body.cmd);
+      let error;
+      for (const { cmd, body } of commandsOf(frame)) {
+        if (hold[cmd]) await hold[cmd]();
+        const refusal = line.refuse.get(cmd);
+        error ||= typeof refusal === 'function' ? refusal(body) : refusal;
+      }
       if (frame.id && error) page.send(JSON.stringify({ re: frame.id, error }));
       if (frame.id && !error) line.unanswered.set(frame.id, frame.cmd);
       if (!error) server.send(text);
@@ -170,6 +178,8 @@ async function wire(context, hold = {}) {
   });
   return line;
 }
+
+const commandsOf = (frame) => (frame.cmd === 'subscribe' ? [frame, frame.body] : [frame]);
 
 /** The address of a conversation of the scene. */
 export const talk = (who) => (s) => `/c/${s.numbers[who]}?id=${s[who]}`;

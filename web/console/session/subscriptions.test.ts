@@ -1,0 +1,80 @@
+import { Connection } from '@parley/client';
+import { expect, test } from 'vitest';
+import { settle, World } from '../../client/fake';
+import { POLL_MS, type Result, type SubscribeOptions, Subscriptions } from './subscriptions';
+
+async function connected() {
+  const world = new World();
+  const connection = new Connection({ url: 'ws://node', hello: () => ({ role: 'agent' }), env: world });
+  const subscriptions = new Subscriptions(connection);
+  connection.start();
+  const peer = await world.connect();
+  const subscribe = (body = {}, options?: SubscribeOptions<'total'>) => {
+    const results: Result<unknown>[] = [];
+    return { results, ...subscriptions.subscribe('list', body, (r) => results.push(r), options) };
+  };
+  const push = (body: object) => world.peer.say({ ev: 'result', body: { sub: 1, ...body } });
+  const reconnect = async () => (world.peer.drop(), await world.pass(1_000), world.connect());
+  return { world, peer, subscribe, push, reconnect };
+}
+
+test('equal requests share a subscription, which ends with the last of them', async () => {
+  const { peer, subscribe, push } = await connected();
+  const first = subscribe();
+  push({ value: { total: 1, more: false } });
+  const second = subscribe();
+  first.close();
+  await settle();
+  push({ patch: { total: 2 } });
+  expect(first.results).toHaveLength(1);
+  expect(second.results).toEqual([{ value: { total: 1, more: false } }, { value: { total: 2, more: false } }]);
+  second.close();
+  await settle();
+  expect(peer.frames.map((f) => f.cmd)).toEqual(['hello', 'subscribe', 'unsubscribe']);
+});
+
+test('a refusal removes the value unless it is temporary', async () => {
+  const { subscribe, push } = await connected();
+  const { results } = subscribe();
+  push({ value: { total: 1 } });
+  push({ error: { code: 'busy' } });
+  push({ error: { code: 'forbidden' } });
+  push({ value: { total: 2 } });
+  expect(results.map((r) => [r.value, r.error?.code])).toEqual([
+    [{ total: 1 }, undefined],
+    [{ total: 1 }, 'busy'],
+    [undefined, 'forbidden'],
+    [{ total: 2 }, undefined],
+  ]);
+});
+
+test.each(['busy', 'rate_limited'])('a renewal that is refused as %s is repeated until it is closed', async (code) => {
+  const { world, subscribe, push, reconnect } = await connected();
+  const { results, close } = subscribe();
+  push({ value: { total: 1 } });
+  const peer = await reconnect();
+  peer.refuse(peer.of('subscribe')[0]!, code, 3_000);
+  await world.pass(2_999);
+  expect(peer.of('subscribe')).toHaveLength(1);
+  await world.pass(1);
+  peer.refuse(peer.of('subscribe')[1]!, code);
+  close();
+  await world.pass(10_000);
+  expect(peer.of('subscribe')).toHaveLength(2);
+  expect(results).toEqual([{ value: { total: 1 } }]);
+});
+
+test('a node without subscriptions is polled until the next connection', async () => {
+  const { world, peer, subscribe, reconnect } = await connected();
+  const { results } = subscribe({ parked: true }, { windowMs: 5_000 });
+  peer.refuse(peer.of('subscribe')[0]!, 'unknown_command');
+  await settle();
+  expect(peer.of('list')[0]!.body).toEqual({ ended: false, since: world.time - 5_000, until: world.time + 1_000 });
+  peer.ok(peer.of('list')[0]!, { total: 1 });
+  await world.pass(POLL_MS);
+  peer.ok(peer.of('list')[1]!, { total: 2 });
+  const next = await reconnect();
+  await world.pass(POLL_MS);
+  expect(results).toEqual([{ value: { total: 1 } }, { value: { total: 2 } }]);
+  expect([next.of('subscribe').length, next.of('list').length]).toEqual([1, 0]);
+});

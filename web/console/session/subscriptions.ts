@@ -1,0 +1,194 @@
+import { type AnswerOf, type BodyOf, type CommandName, type Connection, Refusal, type WireError } from '@parley/client';
+import { retryDelay } from '../../client/backoff';
+import { applyPatch } from './patch';
+
+/** The current answer to a read. It is empty until the first one arrives, and stays while there is no connection. */
+export interface Result<T> {
+  value?: T;
+  /** Why the read is refused now. The value stays only if the reason is temporary. */
+  error?: Refusal;
+}
+
+export interface SubscribeOptions<Field = string> {
+  /** The fields of the answer that are needed; `partial` is always included. */
+  fields?: readonly Field[];
+  /** Selects the period of this length that ends now. */
+  windowMs?: number;
+  /** The answer is read again only when a conversation is deleted, restored or erased, or loses text. */
+  onlyRemovals?: boolean;
+  /** The least time between two reads, up to a minute. */
+  pauseMs?: number;
+}
+
+/** The chosen fields of a command's answer. */
+export type Selected<C extends CommandName, F extends keyof AnswerOf<C>> = Pick<
+  AnswerOf<C>,
+  F | ('partial' & keyof AnswerOf<C>)
+>;
+
+export interface Subscription {
+  close(): void;
+  /** Requests an answer that includes all writes acknowledged so far. */
+  refresh(): void;
+}
+
+type Request = Omit<BodyOf<'subscribe'>, 'sub'>;
+type Listener = (result: Result<never>) => void;
+
+interface Entry {
+  sub: number;
+  request: Request;
+  result: Result<unknown>;
+  listeners: Set<Listener>;
+  /** Cancels the next attempt, and ignores the answer to the current one. */
+  cancel: () => void;
+}
+
+/** How often a read is repeated at a node without subscriptions, and how often an expensive one. */
+export const POLL_MS = 10_000;
+const SLOW_POLL_MS = 60_000;
+
+const PENDING: Result<never> = {};
+
+/** Returns a text that is the same for equal requests. */
+export function requestKey(cmd: CommandName, body: unknown, options: SubscribeOptions<PropertyKey> = {}): string {
+  const { fields, windowMs, onlyRemovals, pauseMs } = options;
+  return JSON.stringify({ cmd, body, fields, window_ms: windowMs, only_removals: onlyRemovals, pause_ms: pauseMs });
+}
+
+/** The reads whose answers the server keeps current. Equal requests share a subscription, which outlasts reconnects. */
+export class Subscriptions {
+  readonly #connection: Connection;
+  /** By requestKey. */
+  #entries = new Map<string, Entry>();
+  #nextSub = 1;
+  /** Whether the connection is to a node of release 0.3.0, which has no subscriptions. */
+  #polling = false;
+
+  constructor(connection: Connection) {
+    this.#connection = connection;
+    connection.on('hello', () => {
+      this.#polling = false;
+      for (const entry of this.#entries.values()) void this.#send(entry);
+    });
+    connection.on('push', ({ ev, body }) => (ev as string) === 'result' && this.#receive(body as never));
+  }
+
+  /** Calls listener with each result, but never before this function has returned. */
+  subscribe<C extends CommandName, F extends keyof AnswerOf<C> = keyof AnswerOf<C>>(
+    cmd: C,
+    body: BodyOf<C>,
+    listener: (result: Result<Selected<C, F>>) => void,
+    options?: SubscribeOptions<F>,
+  ): Subscription {
+    const key = requestKey(cmd, body, options);
+    return { close: this.listen(key, listener), refresh: () => this.refresh(key) };
+  }
+
+  /** Subscribes by requestKey. The returned function ends it. */
+  listen(key: string, listener: Listener): () => void {
+    const entry = this.#entries.get(key) ?? this.#add(key);
+    const own: Listener = (result) => listener(result);
+    entry.listeners.add(own);
+    if (entry.result !== PENDING) queueMicrotask(() => entry.listeners.has(own) && own(this.result(key)));
+    return () => {
+      entry.listeners.delete(own);
+      // An effect that runs again, or the next page, may make the same request at once.
+      queueMicrotask(() => this.#removeUnused(key));
+    };
+  }
+
+  result<T>(key: string): Result<T> {
+    return (this.#entries.get(key)?.result ?? PENDING) as Result<T>;
+  }
+
+  refresh(key: string): void {
+    const entry = this.#entries.get(key);
+    if (entry) void this.#send(entry);
+  }
+
+  #add(key: string): Entry {
+    const request = JSON.parse(key) as Request;
+    const entry: Entry = { sub: this.#nextSub++, request, result: PENDING, listeners: new Set(), cancel: () => {} };
+    this.#entries.set(key, entry);
+    void this.#send(entry);
+    return entry;
+  }
+
+  #removeUnused(key: string): void {
+    const entry = this.#entries.get(key);
+    if (!entry || entry.listeners.size > 0) return;
+    this.#entries.delete(key);
+    entry.cancel();
+    if (this.#connection.online && !this.#polling)
+      this.#connection.call('unsubscribe', { sub: entry.sub }).catch(() => {});
+  }
+
+  async #send(entry: Entry, tries = 0): Promise<void> {
+    const connection = this.#connection;
+    const { sub, request } = entry;
+    entry.cancel();
+    if (!connection.online) return;
+    let cancelled = false;
+    entry.cancel = () => (cancelled = true);
+    const repeat = (ms: number, failures: number) =>
+      void (entry.cancel = connection.env.after(ms, () => void this.#send(entry, failures)));
+    const polling = this.#polling;
+    const result: Result<unknown> = {};
+    try {
+      if (!polling) return void (await connection.request('subscribe', { sub, ...request }));
+      result.value = await readOnce(connection, request);
+    } catch (error) {
+      result.error = error as Refusal;
+    }
+    if (cancelled) return;
+    if (result.error?.do === 'retry') {
+      repeat(retryDelay(connection.env, tries, result.error.retryAfter), tries + 1);
+      // Only a page that has nothing to show needs to say why.
+      if (entry.result.value || !connection.online || result.error.code === 'rate_limited') return;
+    } else if (polling) repeat(pollDelay(request), 0);
+    else if (result.error?.code === 'unknown_command') {
+      this.#polling = true;
+      return this.#send(entry);
+    }
+    this.#publish(entry, result);
+  }
+
+  #receive({ sub, value, patch, error }: { sub: number; value?: unknown; patch?: unknown; error?: WireError }): void {
+    const entry = [...this.#entries.values()].find((e) => e.sub === sub);
+    if (!entry) return;
+    const old = entry.result.value;
+    const refusal = error && new Refusal(error);
+    if (refusal) this.#publish(entry, { error: refusal, ...(refusal.do === 'retry' && { value: old }) });
+    else if (value ?? old) this.#publish(entry, { value: value ?? applyPatch(old, patch ?? {}) });
+  }
+
+  #publish(entry: Entry, result: Result<unknown>): void {
+    entry.result = result;
+    // A listener that is added meanwhile gets the result from `listen`.
+    for (const listener of Array.from(entry.listeners))
+      if (entry.listeners.has(listener)) listener(result as Result<never>);
+  }
+}
+
+function pollDelay({ cmd, only_removals, pause_ms = 0 }: Request): number {
+  return only_removals || cmd === 'short_config' ? SLOW_POLL_MS : Math.max(POLL_MS, pause_ms);
+}
+
+/** Sends the read as a plain command, without the fields that release 0.3.0 refuses. The answer may thus have more. */
+async function readOnce(connection: Connection, { cmd, body, window_ms }: Request): Promise<unknown> {
+  const { part: _part, returns_to: _agent, parked, ...plain } = body as Record<string, unknown>;
+  if (parked) plain.ended = false;
+  if (window_ms) {
+    const now = Math.round(connection.now());
+    const since = now - window_ms;
+    Object.assign(plain, plain.score ? { rated_since: since } : { since, until: now + 1_000 });
+  }
+  const read = (fields: object) => connection.request(cmd as CommandName, fields as never);
+  try {
+    return await read(plain);
+  } catch (error) {
+    if ((error as Refusal).code !== 'unknown_field' || !plain.count_limit) throw error;
+    return read({ ...plain, count_limit: undefined }); // release 0.2
+  }
+}
