@@ -112,7 +112,6 @@ func TestEqualSubscriptionsShareOneRead(t *testing.T) {
 
 func TestOnlyConcernedSubscriptionsAreRead(t *testing.T) {
 	run(t, nil, func(t *testing.T, r *rig) {
-		c := r.node.Begin(id.ID{1: 7}, "Cora", "Hello")
 		r.open(gatewaytest.Ana, total(`{"owner":%q,"parked":true}`, id.Format(id.Agent, gatewaytest.Ana)))
 		r.open(gatewaytest.Bo, total(`{"owner":%q}`, id.Format(id.Agent, gatewaytest.Bo)))
 		r.open(gatewaytest.Sofia, total(`{"kind":"ticket"}`))
@@ -120,11 +119,13 @@ func TestOnlyConcernedSubscriptionsAreRead(t *testing.T) {
 		r.open(gatewaytest.Ana, protocol.Subscribe{Cmd: "views"})
 		time.Sleep(5 * time.Second)
 		before := r.reads()
+		time.Sleep(70 * time.Second)
+		c := r.node.Begin(id.ID{1: 7}, "Cora", "Hello")
 		r.node.Connect(gatewaytest.Ana)
 		r.node.Assign(c, gatewaytest.Ana)
 		r.node.Write(c, "Anybody there?")
 		r.node.Put(&centre.Agent{Id: id.ID{1: 9}.Bytes(), Name: "Sam", Login: "sam", Role: centre.Role_AGENT})
-		time.Sleep(70 * time.Second)
+		time.Sleep(5 * time.Second)
 		if n := r.reads() - before; n != 0 {
 			t.Errorf("%d reads", n)
 		}

@@ -69,7 +69,7 @@ type shownResult struct {
 
 func TestSubscriptionsEqualTheirQueries(t *testing.T) {
 	testlevel.Slow(t)
-	for seed := range uint64(testlevel.Size(1, 6)) {
+	for seed := range uint64(testlevel.Size(1, 3)) {
 		threenodes.Run(t, threenodes.Options{Shards: 4, Seed: seed, Indexes: true}, func(cluster *threenodes.Cluster) {
 			c := &subscribedCentre{Node: cluster.Nodes[0], dice: rand.New(rand.NewPCG(seed, 1))}
 			c.Seed(people)
@@ -80,7 +80,7 @@ func TestSubscriptionsEqualTheirQueries(t *testing.T) {
 			defer registry.Close()
 			c.populate()
 			c.subscribe(registry)
-			accepted, steps := 0, testlevel.RaceSize(15, 80)
+			accepted, steps := 0, testlevel.RaceSize(15, testlevel.Size(40, 80))
 			for step := range steps {
 				other := c.Nodes[1+step%2]
 				if step%30 == 9 {

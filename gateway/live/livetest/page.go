@@ -55,7 +55,7 @@ func (p *Page) Result(sub uint32) any {
 
 // Decoded returns a value as a client decodes its JSON.
 func Decoded(value any) (decoded any) {
-	data, err := json.Marshal(value)
+	data, err := protocol.AppendJSON(nil, value)
 	if err == nil {
 		err = json.Unmarshal(data, &decoded)
 	}
