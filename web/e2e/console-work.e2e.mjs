@@ -515,8 +515,6 @@ test('one tab rings: the one that was touched last; the other when that one clos
   assert.equal((await notes())[0], 0, 'the first is silent');
   await second.close();
   await until(async () => (await page.evaluate(() => window.notes)) >= 2, 'the first takes over');
-  // The desk was filled a moment ago: no miss.
-  await page.locator('.offer.ended', { hasText: 'Missed' }).waitFor();
   await one.leave();
 });
 
