@@ -1,6 +1,7 @@
 package live
 
 import (
+	"slices"
 	"time"
 
 	"parley/engine/id"
@@ -11,8 +12,8 @@ import (
 
 const (
 	changesEvery = 400 * time.Millisecond
-	// blindEvery is how often everything is read again while some leader tells no changes, as one of release 0.3.0.
-	blindEvery = 5 * time.Second
+	// fallbackInterval is how often a shard counts as changed while its leader reports no changes, as one of release 0.3.0.
+	fallbackInterval = 5 * time.Second
 )
 
 // changeCursor is the position of a gateway in the change logs of the nodes.
@@ -29,10 +30,13 @@ func (r *Registry) followChanges() {
 		b, more := cursor.advance(changes.Pages)
 		r.mu.Lock()
 		// Reading everything may take a tenth of the time.
-		blindFor := max(blindEvery, 10*staggerBy*time.Duration(len(r.mu.queries)))
-		if now := r.env.Now(); !partial || now.Sub(complete) >= blindFor {
-			if complete = now; partial {
-				b.touch(changeLog, id.ID{})
+		interval := max(fallbackInterval, 10*staggerBy*time.Duration(len(r.mu.queries)))
+		if now := r.env.Now(); !partial || now.Sub(complete) >= interval {
+			complete = now
+			for shard := uint16(1); partial && shard < r.env.Backend.Shards(); shard++ {
+				if !slices.Contains(changes.Shards, uint32(shard)) {
+					b.addGap(shard)
+				}
 			}
 		}
 		r.invalidate(b)
@@ -61,14 +65,13 @@ func (c *changeCursor) advance(pages []*listing.ChangePage) (b batch, more bool)
 		}
 	}
 	for _, p := range pages {
-		gap := p.Gap
 		for _, shard := range p.Shards {
-			if shard < id.MaxShards {
-				gap, c.logs[shard] = gap || before[shard] != p.Log, p.Log
+			if shard >= id.MaxShards {
+				continue
 			}
-		}
-		if gap {
-			b.touch(changeLog, id.ID{})
+			if c.logs[shard] = p.Log; p.Gap || before[shard] != p.Log {
+				b.addGap(uint16(shard))
+			}
 		}
 		for _, change := range p.Changes {
 			b.add(change)

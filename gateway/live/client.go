@@ -43,6 +43,7 @@ type subscription struct {
 	query     *query // nil while the caller may not send the request
 	firstRead uint64 // of the query; earlier reads began before the subscription
 	hasResult bool   // it was sent the query's present result
+	patched   bool   // since the last whole result
 	discards  uint32 // see Sink
 }
 
@@ -97,13 +98,15 @@ func (c *Client) Close() {
 	r.mu.clients.remove(c.agent, c)
 }
 
-// Resend sends the whole result of each subscription.
+// Resend sends the whole result of each subscription that may have lost a patch, if it is current. The others get it with their next read.
 func (c *Client) Resend() {
 	c.registry.mu.Lock()
 	defer c.registry.mu.Unlock()
+	c.registry.applyConfig()
 	for _, s := range c.subscriptions {
-		if s.hasResult {
-			s.send(s.query.result)
+		q, lost := s.query, s.hasResult && s.patched
+		if s.hasResult = false; lost && !q.outdated && q.cancel == nil && q.failures == 0 {
+			s.send(q.result)
 		}
 	}
 }
@@ -166,7 +169,7 @@ func (s *subscription) leave() {
 }
 
 func (s *subscription) send(r result) {
-	s.discards, s.hasResult = s.client.sink.SendValue(s.frame(r)), s.query != nil
+	s.discards, s.hasResult, s.patched = s.client.sink.SendValue(s.frame(r)), s.query != nil, false
 }
 
 // frame returns a protocol.ResultPush.

@@ -38,7 +38,6 @@ var policies = map[string]policy{
 	"answers": {pause: time.Second, byMention: true, maxAge: 5 * time.Minute}, // their order depends on uses, which are no changes
 
 	"short_config": ofConfig, "config": ofConfig, "agents": ofConfig, "policies": ofConfig, "panels": ofConfig,
-	"rules": {pause: 15 * time.Second}, // with the counts of their runs
 
 	"why":      {pause: 2 * time.Second, maxAge: 5 * time.Second},
 	"webhooks": {pause: time.Second, maxAge: 2 * time.Second},

@@ -24,7 +24,7 @@ const (
 	// A read that has failed for a passing reason, or was partial, is repeated after a delay that doubles.
 	firstRetry    = 500 * time.Millisecond
 	maxRetry      = 8 * time.Second
-	silentRetries = 3 // before subscribers get the error
+	silentRetries = 3 // before subscribers get the error, or a partial value in place of a complete one
 )
 
 // queryKey is equal for the subscriptions that have the same result.
@@ -82,8 +82,7 @@ func (q *query) close() {
 
 // isCurrent reports whether a read would return the present result. That is known only if it depends on nothing but the configuration.
 func (q *query) isCurrent() bool {
-	_, ofLog := q.dependencies.topics[topic{kind: changeLog}]
-	return !ofLog && q.cancel == nil && q.due.IsZero() && !q.outdated
+	return q.dependencies.onlyConfig && q.cancel == nil && q.due.IsZero() && !q.outdated
 }
 
 // outdate plans a read at a time, or when the pause ends.
@@ -167,8 +166,12 @@ func (q *query) read(ctx context.Context, who *service.Caller, previous result) 
 	}()
 	x, body := &service.Exec{Env: r.env, Caller: who}, q.bodyAt(r.env.Now())
 	if !q.command.TakesTurns(x, body) {
-		r.slots <- struct{}{}
-		defer func() { <-r.slots }()
+		select {
+		case r.slots <- struct{}{}:
+			defer func() { <-r.slots }()
+		case <-ctx.Done():
+			return o
+		}
 	}
 	ctx, cancel := context.WithTimeout(ctx, cmp.Or(q.command.Within, readWithin))
 	defer cancel()
@@ -189,7 +192,8 @@ func (q *query) read(ctx context.Context, who *service.Caller, previous result) 
 			o.patch = patch
 		}
 	}
-	o.dependencies = dependenciesOf(q, who.ID, read, o.result.json, r.env.Backend.Config())
+	o.incomplete = o.incomplete || read.Failed
+	o.dependencies = dependenciesOf(q, who.ID, read, o.result.json, r.env.Backend)
 	return o
 }
 
@@ -209,7 +213,7 @@ func (q *query) setDependencies(d dependencies) {
 }
 
 func (q *query) publish(o *outcome) {
-	if o.incomplete && o.result.field == "error" && q.failures < silentRetries {
+	if o.incomplete && (o.result.field == "error" || q.result.field == "value") && q.failures < silentRetries {
 		return
 	}
 	changed := q.onlyRemovals || !bytes.Equal(q.result.json, o.result.json)
@@ -218,6 +222,7 @@ func (q *query) publish(o *outcome) {
 		switch {
 		case s.firstRead > q.reads, s.hasResult && !changed:
 		case s.hasResult && o.patch != nil:
+			s.patched = true
 			s.client.sink.SendPatch(s.frame(result{"patch", o.patch}), s.discards)
 		default:
 			s.send(o.result)
@@ -230,7 +235,7 @@ func (q *query) planNext(o *outcome) {
 	pause := min(maxPause, max(q.minPause, pausePerDuration*o.took, time.Duration(len(q.subscriptions))*pausePerSubscriber))
 	q.notBefore = now.Add(max(pause, q.pause))
 	if o.incomplete {
-		q.schedule(now.Add(max(o.took, min(firstRetry<<min(q.failures, 16), maxRetry))))
+		q.schedule(q.registry.stagger().Add(max(o.took, min(firstRetry<<min(q.failures, 16), maxRetry))))
 		q.failures++
 		return
 	}

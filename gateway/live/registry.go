@@ -3,6 +3,7 @@ package live
 
 import (
 	"context"
+	"slices"
 	"sync"
 	"time"
 
@@ -35,7 +36,8 @@ type Registry struct {
 		queries    map[queryKey]*query
 		dependents multimap[topic, *query]
 		reading    map[*query]struct{}
-		following  bool // followChanges runs
+		staggered  time.Time // the last result of stagger
+		following  bool      // followChanges runs
 	}
 }
 
@@ -71,6 +73,12 @@ func (r *Registry) invalidate(b batch) {
 			}
 		}
 	}
+}
+
+// stagger returns the time from which the delay of a repeat counts. Many reads fail together.
+func (r *Registry) stagger() time.Time {
+	r.mu.staggered = slices.MaxFunc([]time.Time{r.mu.staggered.Add(staggerBy), r.env.Now()}, time.Time.Compare)
+	return r.mu.staggered
 }
 
 // multimap has a set of values for each key.

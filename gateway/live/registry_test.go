@@ -175,7 +175,7 @@ func TestALeaderWithoutAChangeLog(t *testing.T) {
 		page := r.open(gatewaytest.Sofia, total(`{}`))
 		time.Sleep(time.Second)
 		r.node.Begin(id.ID{1: 7}, "Cora", "Hello")
-		time.Sleep(blindEvery)
+		time.Sleep(fallbackInterval)
 		r.shows(page, "map[total:1]")
 	})
 }

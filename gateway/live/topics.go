@@ -22,7 +22,8 @@ type topic struct {
 type topicKind uint8
 
 const (
-	changeLog topicKind = iota // changes may have been missed
+	anyGap     topicKind = iota // changes may have been missed
+	gapInShard                  // see gapIn
 	oneEntity
 	anyConversation
 	ofOwner // the conversations of an agent; likewise the next three
@@ -36,6 +37,11 @@ const (
 	anyMembership // an agent has joined or left a queue
 )
 
+// gapIn returns the topic that is touched if changes of a shard may have been missed.
+func gapIn(shard uint16) topic {
+	return topic{kind: gapInShard, id: id.ID{byte(shard >> 8), byte(shard)}}
+}
+
 // batch has the topics that were touched. Those of entities have their changes, by which queries narrow them.
 type batch map[topic][]*listing.Change
 
@@ -44,6 +50,8 @@ func (b batch) touch(kind topicKind, ids ...id.ID) {
 		b[topic{kind: kind, id: i}] = nil
 	}
 }
+
+func (b batch) addGap(shard uint16) { b[gapIn(shard)], b[topic{kind: anyGap}] = nil, nil }
 
 func (b batch) add(c *listing.Change) {
 	entity := topic{oneEntity, id.Kind(c.Kind), id.FromBytes(c.Id)}
@@ -70,16 +78,19 @@ type dependencies struct {
 	list         *listing.Query // if it was the only query to an index
 	onlyRemovals bool
 	ignoresMinor bool
+	onlyConfig   bool
 }
 
 // dependenciesOf derives them from one read of a query.
-func dependenciesOf(q *query, viewer id.ID, read *backend.ReadSet, answer []byte, c *centre.Config) dependencies {
+func dependenciesOf(q *query, viewer id.ID, read *backend.ReadSet, answer []byte, cluster backend.Backend) dependencies {
+	c := cluster.Config()
 	d := dependencies{topics: map[topic]struct{}{}, onlyRemovals: q.onlyRemovals, ignoresMinor: q.ignoresMinor}
-	if len(read.Entities)+len(read.Queries) > 0 {
-		d.on(changeLog, nil)
+	if d.onlyConfig = len(read.Entities)+len(read.Queries) == 0; len(read.Queries) > 0 {
+		d.on(anyGap, nil)
 	}
 	for _, ref := range read.Entities {
 		d.topics[topic{oneEntity, ref.Kind, ref.ID}] = struct{}{}
+		d.topics[gapIn(id.ShardOf(ref.Kind, ref.ID, cluster.Shards()))] = struct{}{}
 	}
 	if len(read.Queries) == 1 {
 		d.list, _ = read.Queries[0].(*listing.Query)

@@ -9,7 +9,7 @@ import (
 func (s *Session) subscribe(body any, done service.Done) {
 	client := s.subscriptions.Load()
 	if client == nil {
-		client = s.server.Live.NewClient(s.caller.Load().ID, &s.out)
+		client = s.server.Live.NewClient(s.caller.Load().ID, s)
 		if s.subscriptions.Store(client); s.hasLeft() {
 			client.Close()
 		}
@@ -33,19 +33,20 @@ func (s *Session) hasLeft() bool {
 }
 
 // SendValue implements live.Sink. The frame is kept like an answer.
-func (o *out) SendValue(frame []byte) (discards uint32) {
-	o.mu.Lock()
-	defer o.mu.Unlock()
-	discards = o.mu.discards
-	o.put(item{data: frame})
+func (s *Session) SendValue(frame []byte) (discards uint32) {
+	s.updateRole() // by which the frame is masked
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	discards = s.mu.discards
+	s.put(item{data: frame})
 	return discards
 }
 
 // SendPatch implements live.Sink.
-func (o *out) SendPatch(frame []byte, discards uint32) {
-	o.mu.Lock()
-	defer o.mu.Unlock()
-	if discards == o.mu.discards {
-		o.put(item{data: frame, push: true})
+func (s *Session) SendPatch(frame []byte, discards uint32) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if discards == s.mu.discards {
+		s.put(item{data: frame, push: true})
 	}
 }

@@ -126,21 +126,21 @@ func (s *shard) recordEntity(c feed.Change) {
 // recordConversation records that the entry of a conversation has replaced another one, which is empty if there was none in memory.
 func (s *shard) recordConversation(t *tracked, before *entry) {
 	l, lostText := &s.index.changes, t.lostText
-	if t.lostText = false; !l.recording.Load() {
+	if t.lostText = false; !l.recording.Load() || before.seq == t.entry.seq && !lostText {
 		return
 	}
 	if before.id.IsZero() && t.posted != nil {
 		before = t.posted
 	}
 	c := s.index.changeOf(&t.entry, t.topic, lostText || before.deleted != t.entry.deleted)
-	if c.Minor = !c.Removal && sameChange(before, &t.entry); !c.Minor && !before.id.IsZero() {
+	if c.Minor = !c.Removal && sameTopics(before, &t.entry); !c.Minor && !before.id.IsZero() {
 		l.add(s.number, s.index.changeOf(before, t.topic, c.Removal))
 	}
 	l.add(s.number, c)
 }
 
-// sameChange reports whether changeOf(b) names all that changeOf(a) does, where b is the later entry.
-func sameChange(a, b *entry) bool {
+// sameTopics reports whether changeOf(b) names all that changeOf(a) does, where b is the later entry.
+func sameTopics(a, b *entry) bool {
 	return a.status == b.status && a.owner == b.owner && a.queue == b.queue && a.inbox == b.inbox && a.contact == b.contact && a.ticket == b.ticket &&
 		a.returnsTo == b.returnsTo && a.deleted == b.deleted && a.unsent == b.unsent && a.score == b.score && slices.Equal(a.present, b.present)
 }

@@ -2,9 +2,11 @@ package backend
 
 import (
 	"context"
+	"errors"
 	"sync"
 
 	"parley/actors"
+	"parley/engine/entity"
 	"parley/engine/event"
 	"parley/engine/id"
 )
@@ -14,6 +16,7 @@ type ReadSet struct {
 	mu       sync.Mutex
 	Entities []id.Ref
 	Queries  []event.Message // requests to the indexes, such as a *listing.Query
+	Failed   bool            // an entity could not be reached, and the command may have left it out
 }
 
 type readSetKey struct{}
@@ -24,11 +27,12 @@ func WithReadSet(ctx context.Context) (context.Context, *ReadSet) {
 	return context.WithValue(ctx, readSetKey{}, s), s
 }
 
-func recordEntity(ctx context.Context, ref id.Ref) {
+func recordEntity(ctx context.Context, ref id.Ref, err error) {
 	if s, ok := ctx.Value(readSetKey{}).(*ReadSet); ok {
 		s.mu.Lock()
 		defer s.mu.Unlock()
-		s.Entities = append(s.Entities, ref)
+		_, refused := errors.AsType[*entity.Refusal](err)
+		s.Entities, s.Failed = append(s.Entities, ref), s.Failed || err != nil && !refused
 	}
 }
 
@@ -37,14 +41,16 @@ type Recording struct{ Backend }
 
 // View implements Backend.
 func (r Recording) View(ctx context.Context, ref id.Ref) (event.Message, error) {
-	recordEntity(ctx, ref)
-	return r.Backend.View(ctx, ref)
+	view, err := r.Backend.View(ctx, ref)
+	recordEntity(ctx, ref, err)
+	return view, err
 }
 
 // History implements Backend.
 func (r Recording) History(ctx context.Context, h actors.History) ([]event.Event, error) {
-	recordEntity(ctx, h.Target)
-	return r.Backend.History(ctx, h)
+	events, err := r.Backend.History(ctx, h)
+	recordEntity(ctx, h.Target, err)
+	return events, err
 }
 
 // Query implements Backend.

@@ -110,6 +110,12 @@ func (d *directory) find(from, limit int, matches func(*listedAgent) bool) (foun
 	return found, false
 }
 
+// emptyConfig has no nil slices, with which an answer would be encoded twice.
+var emptyConfig = protocol.ConsoleConfig{
+	Centre: protocol.Centre{Queues: []protocol.Named{}, Agents: []protocol.Person{}, BreakReasons: []protocol.Named{}},
+	Agents: []protocol.Colleague{}, Labels: []protocol.Label{}, Attributes: []protocol.Attribute{}, Skills: []string{}, Required: map[string][]string{},
+}
+
 func (svc *Service) shortConfig(_ context.Context, x *service.Exec, b *protocol.ShortConfig) (*protocol.ShortConfigOK, *protocol.Error) {
 	if len(b.ETag) > maxETagChars || b.ETag != "" && b.Part != "" {
 		return nil, service.Invalid("etag")
@@ -124,7 +130,8 @@ func (svc *Service) shortConfig(_ context.Context, x *service.Exec, b *protocol.
 		}
 		return &protocol.ShortConfigOK{Config: &config}, nil
 	case "own":
-		config = protocol.ConsoleConfig{Agents: []protocol.Colleague{}, MoreAgents: config.MoreAgents}
+		config = emptyConfig
+		config.MoreAgents = d.shared.MoreAgents
 	default:
 		return nil, service.Invalid("part")
 	}
