@@ -11,12 +11,6 @@ before(async () => {
 });
 after(() => place.close());
 
-/** Shortens the 20 s after which the page looks for parked and deleted conversations. */
-const pollSooner = () => {
-  const every = window.setInterval;
-  window.setInterval = (run, ms) => every(run, ms === 20_000 ? 500 : ms);
-};
-
 test('ci: a conversation is snoozed until tomorrow, found after a reload, and opened again', async () => {
   const one = await place.open(talk('anna'), { timezoneId: 'Asia/Tokyo' });
   const { page, line } = one;
@@ -53,11 +47,10 @@ test('the end of a snooze is entered in the time of the browser', async () => {
 test('a parked conversation that a colleague assigns arrives with a notice, and its messages follow', async () => {
   const one = await place.open('/work', {
     self: 'Jonas',
-    init: pollSooner,
     before: (s) => s.centre.agents.Marta.call('set_status', { conv: s.anna, status: 'on_hold' }),
   });
   const { page, line } = one;
-  await until(() => line.sent('list').some((q) => q.ended === false), 'the page has looked once');
+  await until(() => line.settled(), 'the first results');
   await one.give(one.anna, 'Jonas');
   await page
     .getByText(/Ines assigned you/)
@@ -97,7 +90,7 @@ test('a ticket that the agent creates for herself is on hold, and shows her repl
 });
 
 test('the end of a snooze, a new name and a deletion reach an open page', async () => {
-  const one = await place.open(talk('anna'), { init: pollSooner });
+  const one = await place.open(talk('anna'));
   const { page, centre } = one;
   const { Marta, Ines } = centre.agents;
   await Marta.call('send', { conv: one.anna, text: 'I will ask the warehouse.' });

@@ -103,7 +103,7 @@ test('filters are explained and completed, and a wrong one is named', async () =
   await results.getByText('For example:').waitFor();
 });
 
-test('a part that does not answer, a lost line, and the next page', async () => {
+test('a part that does not answer, a failure, the next page, and erasures on both pages', async () => {
   const one = await place.open('/search', {
     before: async ({ centre, ids, begins }) => {
       for (let n = 0; n <= PAGE; n++)
@@ -122,7 +122,7 @@ test('a part that does not answer, a lost line, and the next page', async () => 
   await results
     .getByText(/51 conversations\. A part of the cluster does not answer.* Messages since .* may be missing\./)
     .waitFor();
-  line.refuse.set('search', { code: 'busy', message: 'busy' });
+  line.refuse.set('search', { code: 'internal', message: 'It failed.' });
   await results.getByRole('button', { name: 'Show more' }).click();
   await results.getByRole('alert').waitFor();
   assert.equal(await results.getByRole('link').count(), PAGE, 'what was found stays');
@@ -131,6 +131,16 @@ test('a part that does not answer, a lost line, and the next page', async () => 
   await results.getByRole('button', { name: 'Try again' }).click();
   await results.getByRole('link').nth(PAGE).waitFor();
   assert.equal(await results.getByRole('button', { name: 'Show more' }).count(), 0);
+
+  for (const [at, left] of [
+    [PAGE, PAGE],
+    [0, PAGE - 1],
+  ]) {
+    const conv = /cnv_\w+/.exec(await results.getByRole('link').nth(at).getAttribute('href'))[0];
+    await centre.agents.Ines.call('erase', { conv });
+    await results.locator(`a[href*=${conv}]`).waitFor({ state: 'detached' });
+    assert.equal(await results.getByRole('link').count(), left);
+  }
   await one.leave();
 });
 

@@ -39,7 +39,6 @@ export function BotForm({ bot, saved }: Props) {
     if (!f.isAssistant) return saved(await live.connection.call('put_bot', { ...common, url: f.programUrl }));
     const { id } = await live.connection.call('put_bot', { ...common, ...assistantBody(f) });
     saved({ id, secret: '' }); // an assistant needs no credentials
-    void live.refresh(0).catch(() => {}); // this console shows or hides its help at once
   };
   return (
     <IntegrationForm isNew={!bot} draft={draft} put={put}>

@@ -1,5 +1,6 @@
 import type { Canned } from '@parley/client';
 import { expect, test, vi } from 'vitest';
+import { fakeSubscriptions } from '../session/fakeSubscriptions';
 import { CannedList, matching, slashWord } from './cannedList';
 import { filled, missingVariables, unfilled } from './variables';
 
@@ -65,23 +66,21 @@ test('short names come before texts, and the order of the server stays', () => {
   expect(matching(all, '')).toEqual(all);
 });
 
-test('a centre with few responses is asked once a minute, one with many for each word', async () => {
-  let now = 0;
-  let more = false;
-  const call = vi.fn(async () => ({ answers: [answer('hello'), answer('bye')], more }));
-  const list = new CannedList({ call: call as never, now: () => now });
+test('few responses are known from the subscription, and many are searched for each word', async () => {
+  let first = { answers: [answer('hello'), answer('bye')], more: false };
+  const { subscriptions, push } = fakeSubscriptions(() => first);
+  const call = vi.fn(async () => first);
+  const list = new CannedList({ call: call as never }, subscriptions);
   expect(list.known('he')).toBeUndefined();
-  await list.find('');
-  expect(list.known('he')?.map((a) => a.short)).toEqual(['hello']);
-  await list.find('by');
-  expect(call).toHaveBeenCalledTimes(1);
-  now = 61_000;
-  more = true;
-  await list.find('');
+  list.watch(() => {})();
+  await push();
+  expect((await list.find('he')).map((a) => a.short)).toEqual(['hello']);
+  first = { ...first, more: true };
+  await push();
   expect(list.known('he')).toBeUndefined();
   await list.find('he');
   await list.find('HE');
-  expect(call).toHaveBeenCalledTimes(3);
+  expect(call).toHaveBeenCalledTimes(1);
 });
 
 test.each([

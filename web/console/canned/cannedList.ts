@@ -1,8 +1,6 @@
 import type { Canned, Connection } from '@parley/client';
 import { fold } from '../format/text';
-
-/** For how long what was read is good enough to choose from. */
-const FRESH_MS = 60_000;
+import type { Subscription, Subscriptions } from '../session/subscriptions';
 
 /** Whoever writes waits for it. */
 const PATIENCE_MS = 2_000;
@@ -29,23 +27,36 @@ export function matching(all: readonly Canned[], word: string): Canned[] {
     .map(([, a]) => a);
 }
 
-/** The canned responses as one agent finds them. What was read a moment ago is there at once. */
+/** The canned responses as one agent finds them. From their first use on, the first page is a subscription. */
 export class CannedList {
-  #connection: Pick<Connection, 'call' | 'now'>;
-  #read = new Map<string, { at: number; list: readonly Canned[]; more: boolean }>();
+  readonly #connection: Pick<Connection, 'call'>;
+  readonly #subscriptions: Subscriptions;
+  #subscription: Subscription | undefined;
+  #first: { answers: readonly Canned[]; more: boolean } | undefined;
+  /** What the server has found for words. */
+  #found = new Map<string, readonly Canned[]>();
+  #watchers = new Set<() => void>();
 
-  constructor(connection: Pick<Connection, 'call' | 'now'>) {
+  constructor(connection: Pick<Connection, 'call'>, subscriptions: Subscriptions) {
     this.#connection = connection;
+    this.#subscriptions = subscriptions;
+  }
+
+  /** Reports changes until the returned function is called, which also forgets what was found for words. */
+  watch(changed: () => void): () => void {
+    this.#watchers.add(changed);
+    this.#subscription ??= this.#subscriptions.subscribe('answers', { limit: PAGE }, ({ value }) => {
+      this.#first = value;
+      this.#found.clear();
+      for (const watcher of this.#watchers) watcher();
+    });
+    return () => (this.#watchers.delete(changed), this.#found.clear());
   }
 
   /** Those that match, if that can be said without the server. */
   known(word: string): readonly Canned[] | undefined {
-    const fresh = (query: string) => {
-      const read = this.#read.get(query);
-      return read && this.#connection.now() - read.at < FRESH_MS ? read : undefined;
-    };
-    const all = fresh('');
-    return all && !all.more ? matching(all.list, word) : fresh(folded(word))?.list;
+    const first = this.#first;
+    return first && (!first.more || word === '') ? matching(first.answers, word) : this.#found.get(folded(word));
   }
 
   /** Errors: Refusal. */
@@ -53,18 +64,16 @@ export class CannedList {
     const known = this.known(word);
     if (known) return known;
     const query = folded(word);
-    const { answers, more } = await this.#connection.call(
-      'answers',
-      { query, limit: query === '' ? PAGE : 20 },
-      PATIENCE_MS,
-    );
-    this.#read.set(query, { at: this.#connection.now(), list: answers, more });
-    return answers;
+    const { answers } = await this.#connection.call('answers', { query, limit: 20 }, PATIENCE_MS);
+    this.#found.set(query, answers);
+    return this.known(word) ?? answers;
   }
 
-  /** Something was changed: all is read anew. */
+  /** The agent has changed a response, and may use it before the subscription tells of it. */
   forget(): void {
-    this.#read.clear();
+    this.#first = undefined;
+    this.#found.clear();
+    this.#subscription?.refresh();
   }
 }
 

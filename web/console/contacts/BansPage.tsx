@@ -1,47 +1,30 @@
-import type { Ban } from '@parley/client';
+import type { AnswerOf } from '@parley/client';
 import { useEffect, useState } from 'react';
 import { Link } from 'react-router';
 import { moment } from '../format/clock';
 import { t } from '../lists/locales';
-import { useLive, useNow } from '../session/context';
+import { useLive } from '../session/context';
 import { refusal } from '../session/errorText';
+import { subscribePages } from '../session/subscribePages';
 import { Strips } from '../shell/Strips';
 import { Empty, Skeleton } from '../ui/Placeholders';
 
-/**
- * How often the list is loaded again, because colleagues add and lift bans, and bans expire. For each page the server
- * reads all bans from one entity.
- */
-const RELOAD_MS = 15_000;
+const next = ({ bans, more }: AnswerOf<'bans'>) => (more ? bans.at(-1)?.ban : undefined);
 
 /** The customers who are banned. Supervisors lift bans here. */
 export function BansPage() {
   const live = useLive();
-  const [bans, setBans] = useState<Ban[] | null>(null);
-  const [more, setMore] = useState(false);
-  const [pages, setPages] = useState(1);
-  const [lifted, setLifted] = useState(0);
-  const now = useNow(RELOAD_MS);
-  useEffect(() => {
-    let gone = false;
-    const load = async () => {
-      const all: Ban[] = [];
-      let further = true;
-      for (let n = 0; n < pages && further; n++) {
-        const page = await live.command('bans', { after: all.at(-1)?.ban });
-        all.push(...page.bans);
-        further = page.more;
-      }
-      if (!gone) void (setBans(all), setMore(further));
-    };
-    load().catch(() => {});
-    return () => {
-      gone = true;
-    };
-  }, [live, pages, lifted, now]);
+  const [pages, setPages] = useState<AnswerOf<'bans'>[]>();
+  const [count, setCount] = useState(1);
+  const [lifted, setLifted] = useState<readonly string[]>([]);
+  useEffect(
+    () => subscribePages(live.subscriptions, 'bans', {}, ({ value }) => setPages(value), { count, next }).close,
+    [live, count],
+  );
+  const bans = pages?.flatMap((page) => page.bans).filter((b) => !lifted.includes(b.ban));
   const lift = (ban: string) =>
     void live.command('unban', { ban }).then(
-      () => (setBans((old) => old!.filter((b) => b.ban !== ban)), setLifted((n) => n + 1)),
+      () => setLifted((old) => [...old, ban]),
       (error) => live.toast(`${t('notLifted')}. ${refusal(error).said}`, { bad: true }),
     );
   return (
@@ -50,7 +33,7 @@ export function BansPage() {
         <h1 className="grow cut">{t('bans')}</h1>
       </div>
       <Strips />
-      {bans === null ? (
+      {!bans ? (
         <Skeleton rows={5} height={60} />
       ) : bans.length === 0 ? (
         <Empty icon="ban" title={t('noBans')}>
@@ -87,8 +70,8 @@ export function BansPage() {
               </button>
             </section>
           ))}
-          {more && (
-            <button type="button" className="btn" onClick={() => setPages(pages + 1)}>
+          {pages?.at(-1)?.more && (
+            <button type="button" className="btn" onClick={() => setCount(pages.length + 1)}>
               {t('more')}
             </button>
           )}

@@ -15,6 +15,7 @@ import { t } from '../lists/locales';
 import { languageName } from '../offers/Offers';
 import { useLive, useLiveState } from '../session/context';
 import { allows, allowsSupervisor, hidesQueues, masksContacts } from '../session/role';
+import { useCurrentRow } from '../session/useCurrentRow';
 import { Why } from '../skills/lazySkills';
 import { Avatar } from '../ui/Avatar';
 import { Copy } from '../ui/Copy';
@@ -520,9 +521,6 @@ export function Page({ page, title }: { page: string; title?: string }) {
   );
 }
 
-/** How often supervisors read the row of a listed conversation that has not ended. */
-const PAST_MS = 3_000;
-
 /**
  * One of the customer's conversations in two lines: its subject and its outcome. One that has not ended stays up to
  * date.
@@ -532,13 +530,10 @@ export function Past({ row: read, open }: { row: Row; open: (conv: string) => vo
   const followed = useLiveState((s) => s.rows.get(read.conv));
   const row = followed && followed.seq >= read.seq ? followed : read;
   const goesOn = !ended(read);
-  useEffect(() => {
-    if (!goesOn) return;
-    if (live.session.agent.role === 'agent') return live.follow(read.conv);
-    // The audit log would say that a supervisor who follows it has opened it.
-    const timer = setInterval(() => void live.view(read.conv).catch(() => {}), PAST_MS);
-    return () => clearInterval(timer);
-  }, [goesOn, live, read.conv]);
+  // The audit log would say that a supervisor who follows it has opened it.
+  const follows = goesOn && live.session.agent.role === 'agent';
+  useEffect(() => (follows ? live.follow(read.conv) : undefined), [follows, live, read.conv]);
+  useCurrentRow(goesOn && !follows ? read.conv : null);
   const wrote = useSubject(row.conv);
   const about = row.subject || wrote;
   // An ended conversation has no owner, and its row does not contain the previous one.

@@ -38,7 +38,7 @@ const MOST = 20;
 export function ContactPage() {
   const { id = '' } = useParams();
   const navigate = useNavigate();
-  const { card, problem, missing, again } = useCard(id, '');
+  const { card, problem, missing, again } = useCard(id);
   const [editing, setEditing] = useState(false);
   const { deleted, forget } = useDeleted(id, allowsSupervisor('conversation.delete') && missing);
   const known = card?.contact ?? deleted[0];

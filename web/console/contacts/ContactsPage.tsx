@@ -1,4 +1,4 @@
-import { type FormEvent, useEffect, useState } from 'react';
+import { type FormEvent, useEffect, useEffectEvent, useState } from 'react';
 import { Link } from 'react-router';
 import type { ListRow } from '../lists/listTypes';
 import { t } from '../lists/locales';
@@ -16,6 +16,8 @@ export { BansPage } from './BansPage';
 
 /** A search waits until nobody has typed for this long. */
 const PAUSE_MS = 250;
+/** The least time between two searches that removals cause. A retention period removes conversations all day. */
+const REMOVALS_MS = 5_000;
 
 /**
  * The customers whose conversations this agent may read, the most recent first. For supervisors those of deleted
@@ -58,6 +60,26 @@ export function ContactsPage() {
       clearTimeout(timer);
     };
   }, [live, query, after]);
+  // Customers whose conversations are deleted or erased leave the loaded pages.
+  const reload = useEffectEvent(async () => {
+    if (!found) return;
+    const fresh = await findCustomers(live, query);
+    while (fresh.next && fresh.contacts.length < found.contacts.length) {
+      const page = await findCustomers(live, query, fresh.next);
+      fresh.contacts.push(...page.contacts.filter((c) => !fresh.contacts.some((b) => b.contact === c.contact)));
+      fresh.next = page.next;
+      fresh.partial ||= page.partial;
+    }
+    setFound((old) => (old === found ? fresh : old));
+    if (live.session.agent.role === 'agent') return;
+    const rows = await findDeleted(live, { text: query.trim() });
+    setDeleted((old) => (old === deleted ? customersOf(rows, query) : old));
+  });
+  useEffect(() => {
+    const options = { fields: ['total'], onlyRemovals: true, pauseMs: REMOVALS_MS } as const;
+    const changed = () => void reload().catch(() => {});
+    return live.subscriptions.subscribe('list', { limit: 1, count_limit: 1 }, changed, options).close;
+  }, [live]);
   const others = deleted.filter((d) => !found?.contacts.some((c) => c.contact === d.contact));
   return (
     <>

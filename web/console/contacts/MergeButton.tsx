@@ -124,7 +124,7 @@ function Compare({ card, other, done, close }: Props & { other: string; close: (
   const live = useLive();
   const navigate = useNavigate();
   const { pathname } = useLocation();
-  const { card: second, problem: unread } = useCard(other, '');
+  const { card: second, problem: unread } = useCard(other);
   const { attributes } = useProperties();
   const now = useNow(60_000);
   const [fromSecond, setFromSecond] = useState<readonly string[]>([]);

@@ -1,37 +1,25 @@
 import type { AnswerOf } from '@parley/client';
-import { useEffect, useState } from 'react';
-import { useLive, useLiveState } from '../session/context';
+import { useEffect, useRef } from 'react';
 import { errorText } from '../session/errorText';
+import { useSubscription } from '../session/useSubscription';
 
 export type CardOK = AnswerOf<'card'>;
 
-export function useCard(contact: string, stamp: string) {
-  const live = useLive();
-  const online = useLiveState((s) => s.net.kind === 'online');
-  const [card, setCard] = useState<CardOK | null>(null);
-  const [asked, setAsked] = useState('');
-  const [problem, setProblem] = useState('');
-  const [missing, setMissing] = useState('');
-  const [reads, setReads] = useState(0);
+/**
+ * Returns the current card of a customer. stamp stands for the state of their conversations, which the subscription
+ * does not follow: the card is read again when it changes.
+ */
+export function useCard(contact: string, stamp = '') {
+  const { value, error, refresh } = useSubscription('card', { contact });
+  const last = useRef({ contact, stamp });
   useEffect(() => {
-    if (!online) return;
-    let gone = false;
-    live.connection.request('card', { contact }).then(
-      (ok) => gone || (setCard(ok), setAsked(contact), setProblem(''), setMissing('')),
-      (e: unknown) =>
-        gone ||
-        (setProblem(errorText(e)),
-        (e as { code?: string }).code === 'not_found' && (setCard(null), setMissing(contact))),
-    );
-    return () => {
-      gone = true;
-    };
-  }, [contact, stamp, reads, online, live]);
-  // Until the response arrives, do not show the previous customer.
+    if (last.current.contact === contact && last.current.stamp !== stamp) refresh();
+    last.current = { contact, stamp };
+  }, [contact, stamp, refresh]);
   return {
-    card: asked === contact ? card : null,
-    problem,
-    missing: missing === contact,
-    again: () => setReads((n) => n + 1),
+    card: value ?? null,
+    problem: error ? errorText(error) : '',
+    missing: error?.code === 'not_found',
+    again: refresh,
   };
 }

@@ -92,8 +92,6 @@ async function undo(live: Live, row: Row, from: Named): Promise<void> {
   }
 }
 
-/** How old the list of a queue's members may be when the menu opens. */
-const MEMBERS_MS = 5_000;
 /** The menu lists at most so many members. Its search finds the others. */
 const MEMBERS_MOST = 200;
 
@@ -143,8 +141,6 @@ interface Giving {
 
 /** The agents who can get the conversations. Choosing one who is on a break, not accepting or at the limit asks for confirmation first. */
 export function AgentList({ rows, choose, instead, below }: Giving) {
-  const live = useLive();
-  useEffect(() => void live.refresh(MEMBERS_MS).catch(() => {}), [live]);
   const [asked, setAsked] = useState<{ agent: Named; why: Obstacle; full: boolean } | null>(null);
   useAgentStates(asked ? [asked.agent] : []);
   if (asked) return <Ask {...asked} rows={rows} instead={instead} choose={choose} back={() => setAsked(null)} />;

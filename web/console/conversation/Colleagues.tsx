@@ -1,5 +1,5 @@
 import type { Named, Refusal, Row } from '@parley/client';
-import { type KeyboardEvent, type ReactNode, Suspense, useEffect, useRef, useState } from 'react';
+import { type KeyboardEvent, type ReactNode, Suspense, useRef, useState } from 'react';
 import { composes } from '../../kit/composition';
 import { SummaryButton, useAssisted } from '../assistant/lazyAssistant';
 import { fold } from '../format/text';
@@ -50,7 +50,6 @@ function Choose({ row, close, invites }: Props & { invites: boolean }) {
   const [chosen, setChosen] = useState<Target | null>(null);
   const [error, setError] = useState<Refusal | null>(null);
   const [busy, setBusy] = useState(false);
-  useEffect(() => void live.refresh().catch(() => {}), [live]);
 
   const found = <T extends Named>(all: readonly T[]) => all.filter((x) => fold(x.name).includes(fold(search.trim())));
   const taken = new Set([

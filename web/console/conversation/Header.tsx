@@ -458,7 +458,6 @@ function useActs(row: Row, own: boolean, write: () => void) {
   const partakes = takesPart(row, live.session.agent.id);
   const parks = own || (leads && held && may);
   const handles = !row.deleted_at && (own || leads || may);
-  useEffect(() => void live.refresh().catch(() => {}), [live]);
   const hasBot = useLiveState((s) => s.properties?.botInboxes?.includes(row.inbox));
   const ownerless = row.status === 'new' || row.status === 'bot';
   const acts = {

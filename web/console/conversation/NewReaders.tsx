@@ -1,7 +1,6 @@
 import type { Named, Row } from '@parley/client';
-import { useEffect } from 'react';
 import { t } from '../i18n';
-import { useLive, useLiveState } from '../session/context';
+import { useLiveState } from '../session/context';
 import { useAgents } from '../session/useAgents';
 import { useTeams } from '../session/useTeams';
 import { Icon } from '../ui/Icon';
@@ -17,9 +16,7 @@ interface Props {
 
 /** Names those of the agents who do not see the conversation's queue, and so get access to the conversation. */
 export function NewReaders({ row, agents, invited }: Props) {
-  const live = useLive();
   const properties = useLiveState((s) => s.properties);
-  useEffect(() => void live.refresh().catch(() => {}), [live]);
   if (!properties) return null;
   const readers = [properties.seeAll, properties.members[row.queue.id] ?? []];
   const present = [row.owner, ...(row.participants ?? [])];

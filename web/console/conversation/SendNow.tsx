@@ -1,51 +1,34 @@
-import { useEffect, useRef, useState } from 'react';
+import { useMemo, useRef, useState } from 'react';
 import { t } from '../i18n';
-import { useLive, useLiveState, useNow } from '../session/context';
+import { useLive } from '../session/context';
 import { allows } from '../session/role';
-import { type MailState, mailState, type Scope, sendNow } from './mailState';
+import { useSubscription } from '../session/useSubscription';
+import { type MailState, mailState, type Scope, sendNow, unsentQuery } from './mailState';
 
-/** How often the state is loaded. No counter of a queue tells of it. */
-const AGAIN_MS = 15_000;
-/** The same while somebody waits for the result of "Send now". */
-const SOON_MS = 1_000;
-
-/**
- * Returns what is wrong with e-mail, null until it is loaded, and a function to call after e-mails were sent by hand.
- */
-export function useMailState({ inbox, queues }: Scope): [MailState | null, () => void] {
-  const live = useLive();
-  const online = useLiveState((s) => s.net.kind === 'online');
-  const [soonUntil, setSoonUntil] = useState(0);
-  const now = useNow(SOON_MS);
-  const round = Math.floor(now / (now < soonUntil ? SOON_MS : AGAIN_MS));
-  const [state, set] = useState<MailState | null>(null);
-  const last = useRef(state);
-  useEffect(() => {
-    let outdated = false;
-    if (online && allows('queue.manage'))
-      void mailState(live, { inbox, queues }, last.current).then(
-        (s) => outdated || set((last.current = s)),
-        () => {},
-      );
-    return () => {
-      outdated = true;
-    };
-  }, [live, online, round, inbox, queues]);
-  return [state, () => setSoonUntil(live.connection.now() + AGAIN_MS)];
+/** Returns what is wrong with e-mail; null until it is loaded. */
+export function useMailState({ inbox, queues }: Scope): MailState | null {
+  const allowed = allows('queue.manage');
+  const list = useSubscription('list', allowed ? unsentQuery(inbox) : null, { fields: ['rows', 'more'] }).value;
+  const boxes = useSubscription('mailboxes', allowed ? {} : null).value;
+  const last = useRef<MailState>(null);
+  last.current = useMemo(
+    () => (list && boxes ? mailState(list, boxes, { inbox, queues }, last.current) : null),
+    [list, boxes, inbox, queues],
+  );
+  return last.current;
 }
 
 /**
  * The button that sends the e-mails of a conversation, or of all in a scope. about names the conversation for screen
  * readers.
  */
-export function SendNow({ what, about, sent }: { what: { conv: string } | Scope; about?: string; sent?: () => void }) {
+export function SendNow({ what, about }: { what: { conv: string } | Scope; about?: string }) {
   const live = useLive();
   const [busy, setBusy] = useState(false);
   const send = async () => {
     setBusy(true);
     await sendNow(live, what);
     setBusy(false);
-    sent?.();
   };
   if (!allows('conversation.reply')) return null;
   return (

@@ -1,5 +1,5 @@
 import type { Refusal, Row } from '@parley/client';
-import { useEffect, useState } from 'react';
+import { useState } from 'react';
 import { t as main } from '../i18n';
 import { t } from '../lists/locales';
 import { useLive, useLiveState } from '../session/context';
@@ -63,7 +63,6 @@ export function TicketSheet({ row, customer, close }: { row?: Row; customer?: Cu
   };
   const [error, setError] = useState<Refusal | null>(null);
   const [busy, setBusy] = useState(false);
-  useEffect(() => void live.refresh().catch(() => {}), [live]);
   const field = (name: keyof typeof form) => ({
     value: form[name],
     onChange: (e: { target: { value: string } }) => change({ [name]: e.target.value }),

@@ -1,5 +1,6 @@
 import { afterEach, expect, test, vi } from 'vitest';
 import { t } from '../i18n';
+import { fakeSubscriptions } from '../session/fakeSubscriptions';
 import type { Live } from '../session/live';
 
 vi.mock('@parley/client', () => import('../../client'));
@@ -13,32 +14,23 @@ const box = (id: string) => ({ inbox: { id }, queue: 'q', failing_since: 1 });
 
 /** Answers each command with the next of its answers, and then with the last one. */
 function server(answers: Record<string, object[]>) {
-  const request = (cmd: string) => Promise.resolve(answers[cmd]!.length > 1 ? answers[cmd]!.shift() : answers[cmd]![0]);
+  const next = (cmd: string) => (answers[cmd]!.length > 1 ? answers[cmd]!.shift() : answers[cmd]![0]);
+  const { subscriptions, push, open } = fakeSubscriptions((_, cmd) => next(cmd));
+  const connection = { request: async (cmd: string) => next(cmd), call: async () => ({}), now: () => NOW };
   const toast = vi.fn();
-  return {
-    toast,
-    live: { toast, connection: { request, call: () => Promise.resolve({}), now: () => NOW } } as unknown as Live,
-  };
+  return { toast, push, open, live: { toast, subscriptions, connection } as unknown as Live };
 }
 
-test('problems stay while a part of the cluster does not answer', async () => {
-  const { live } = server({
-    list: [{ rows: [row('a'), row('b')] }, { rows: [row('b'), row('c')], partial: true }, { rows: [row('c')] }],
-    mailboxes: [
-      { mailboxes: [box('i')] },
-      { mailboxes: [box('i')] },
-      { mailboxes: [], partial: true },
-      { mailboxes: [] },
-    ],
-  });
-  let state = await mailState(live, {});
-  const next = async () => {
-    state = await mailState(live, {}, state);
+test('problems stay while a part of the cluster does not answer', () => {
+  let state: ReturnType<typeof mailState> | undefined;
+  const next = (list: object, boxes: object) => {
+    state = mailState(list as never, boxes as never, {}, state);
     return [state.unsent.map((r) => r.conv).join(''), state.mailboxes.length, state.partial];
   };
-  expect(await next()).toEqual(['abc', 1, true]);
-  expect(await next()).toEqual(['c', 1, true]);
-  expect(await next()).toEqual(['c', 0, false]);
+  next({ rows: [row('a'), row('b')] }, { mailboxes: [box('i')] });
+  expect(next({ rows: [row('b'), row('c')], partial: true }, { mailboxes: [box('i')] })).toEqual(['abc', 1, true]);
+  expect(next({ rows: [row('c')] }, { mailboxes: [], partial: true })).toEqual(['c', 1, true]);
+  expect(next({ rows: [row('c')] }, { mailboxes: [] })).toEqual(['c', 0, false]);
 });
 
 test.each([
@@ -48,8 +40,12 @@ test.each([
   ['sendNowUnknown', { mail_next: NOW }],
 ] as const)('Send now says %s after %o', async (said, end) => {
   vi.useFakeTimers();
-  const { live, toast } = server({ view: [{ row: { mail_next: NOW } }, { row: end }] });
-  await Promise.all([sendNow(live, { conv: 'a' }), vi.runAllTimersAsync()]);
+  const { live, toast, push, open } = server({ view: [{ row: { mail_next: NOW } }, { row: end }] });
+  const sent = sendNow(live, { conv: 'a' });
+  await vi.advanceTimersByTimeAsync(0);
+  await push();
+  await Promise.all([sent, vi.runAllTimersAsync()]);
+  expect(open()).toEqual([]);
   expect(toast.mock.calls).toEqual([said === 'sendNowDone' ? [t(said)] : [t(said), { bad: true }]]);
 });
 

@@ -1,4 +1,4 @@
-import type { Named } from '@parley/client';
+import type { AnswerOf, BodyOf, Named } from '@parley/client';
 import { t } from '../i18n';
 import type { ListRow } from '../lists/listTypes';
 import { errorText } from '../session/errorText';
@@ -49,43 +49,35 @@ export interface MailState {
 }
 
 const PAGE = 200;
-/** How often and at which interval "Send now" looks for its result. */
-const LOOKS = 20;
-const LOOK_MS = 500;
+/** How long "Send now" waits for the result of an attempt. */
+const RESULT_MS = 10_000;
 /** An attempt that is due within this time counts as being in progress, because clocks differ. */
 const DUE_MS = 2_000;
 
-async function unsent(live: Live, { inbox, queues }: Scope, after?: string) {
-  const {
-    rows,
-    more,
-    partial = false,
-  } = await live.connection.request('list', {
-    unsent: true,
-    inbox,
-    column: 'started',
-    limit: PAGE,
-    after,
-  });
-  return {
-    rows: rows.filter((r) => !queues || queues.has(r.queue.id)),
-    next: more ? rows.at(-1)?.cursor : undefined,
-    partial,
-  };
-}
+/** Returns the request for the conversations with unsent replies. */
+export const unsentQuery = (inbox?: string): BodyOf<'list'> => ({
+  unsent: true,
+  inbox,
+  column: 'started',
+  limit: PAGE,
+});
 
-/** Loads the state. If a part of the cluster does not answer, the entries of `before` that are missing stay. */
-export async function mailState(live: Live, scope: Scope, before?: MailState | null): Promise<MailState> {
-  const [list, boxes] = await Promise.all([unsent(live, scope), live.connection.request('mailboxes', {})]);
+/** Combines two answers. If a part of the cluster does not answer, the entries of `before` that are missing stay. */
+export function mailState(
+  list: Pick<AnswerOf<'list'>, 'rows' | 'more' | 'partial'>,
+  boxes: AnswerOf<'mailboxes'>,
+  scope: Scope,
+  before?: MailState | null,
+): MailState {
   const rows = list.partial ? united(before?.unsent, list.rows, (r) => r.conv) : list.rows;
   const mailboxes = boxes.partial ? united(before?.mailboxes, boxes.mailboxes, (m) => m.inbox.id) : boxes.mailboxes;
   const within = (inbox: string, queue: string) =>
     (!scope.inbox || inbox === scope.inbox) && (!scope.queues || scope.queues.has(queue));
   return {
     unsent: rows.filter((r) => within(r.inbox, r.queue.id)),
-    more: list.next !== undefined,
+    more: list.more,
     mailboxes: mailboxes.filter((m) => within(m.inbox.id, m.queue)),
-    partial: list.partial || boxes.partial === true,
+    partial: list.partial === true || boxes.partial === true,
   };
 }
 
@@ -93,20 +85,33 @@ function united<T>(old: readonly T[] | undefined, fresh: readonly T[], key: (of:
   return [...new Map([...(old ?? []), ...fresh].map((of) => [key(of), of])).values()];
 }
 
-/**
- * Waits for the attempts that "Send now" has begun, until one has failed. During an attempt, `mail_next` is not in the
- * future.
- */
-async function result(live: Live, convs: readonly string[]) {
-  let looks = 0;
+type Outcome = 'sendNowDone' | 'sendNowFailed' | 'sendNowUnknown';
+
+/** Waits for the attempt that "Send now" has begun. During an attempt, `mail_next` is not in the future. */
+function attempt({ subscriptions, connection }: Live, conv: string): Promise<Outcome> {
+  return new Promise((resolve) => {
+    const end = (outcome: Outcome) => (clearTimeout(timer), close(), resolve(outcome));
+    const timer = setTimeout(() => end('sendNowUnknown'), RESULT_MS);
+    // With `fields`, it does not share the subscription of a row on the page, whose value is older than the attempt.
+    const { close } = subscriptions.subscribe(
+      'view',
+      { conv },
+      ({ value }) => {
+        if (!value) return end('sendNowUnknown');
+        const { mail_next: next, mail_failed_at: failed } = value.row;
+        if (failed !== undefined || (next !== undefined && next > connection.now() + DUE_MS)) end('sendNowFailed');
+        else if (next === undefined) end('sendNowDone');
+      },
+      { fields: ['row'] },
+    );
+  });
+}
+
+/** Waits for the attempts until one does not succeed. */
+async function result(live: Live, convs: readonly string[]): Promise<Outcome> {
   for (const conv of convs) {
-    for (;;) {
-      const { mail_next: next, mail_failed_at: failed } = (await live.connection.request('view', { conv })).row;
-      if (failed !== undefined || (next !== undefined && next > live.connection.now() + DUE_MS)) return 'sendNowFailed';
-      if (next === undefined) break;
-      if (++looks > LOOKS) return 'sendNowUnknown';
-      await new Promise((done) => setTimeout(done, LOOK_MS));
-    }
+    const outcome = await attempt(live, conv);
+    if (outcome !== 'sendNowDone') return outcome;
   }
   return 'sendNowDone';
 }
@@ -121,18 +126,19 @@ export async function sendNow(live: Live, what: { conv: string } | Scope): Promi
   const begun: string[] = [];
   let partial = false;
   const send = (conv: string) => live.connection.call('send_mail', { conv }).then(() => void begun.push(conv), refused);
-  const all = async (scope: Scope) => {
+  const all = async ({ inbox, queues }: Scope) => {
     let after: string | undefined;
     do {
-      const page = await unsent(live, scope, after);
-      for (const { conv } of page.rows.filter(hasUnsentMail)) await send(conv);
-      after = page.next;
-      partial ||= page.partial;
+      const page = await live.connection.request('list', { ...unsentQuery(inbox), after });
+      for (const { conv, queue } of page.rows.filter(hasUnsentMail))
+        if (!queues || queues.has(queue.id)) await send(conv);
+      after = page.more ? page.rows.at(-1)?.cursor : undefined;
+      partial ||= page.partial === true;
     } while (after);
   };
   await ('conv' in what ? send(what.conv) : all(what).catch(refused));
   if (refusals.length > 0) return live.toast(errorText(refusals[0]), { bad: true });
-  const said = await result(live, begun).catch(() => 'sendNowUnknown' as const);
+  const said = await result(live, begun);
   if (said === 'sendNowDone' && !partial) live.toast(t(said));
   else live.toast(t(said === 'sendNowDone' ? 'mailPartial' : said), { bad: true });
 }

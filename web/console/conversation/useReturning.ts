@@ -1,14 +1,7 @@
 import type { Row } from '@parley/client';
-import { useEffect, useState } from 'react';
-import { grouped } from '../lists/groups';
 import type { ListRow } from '../lists/listTypes';
-import { useLive, useLiveState, useNow, useToday } from '../session/context';
-
-/**
- * A customer who comes back to a resolved conversation changes nothing that this page follows, so the list is read this
- * often.
- */
-const AGAIN_MS = 30_000;
+import { useLive, useLiveState } from '../session/context';
+import { useSubscription } from '../session/useSubscription';
 
 /** Whether a conversation is in no queue, because it waits for this agent alone. */
 export const waitsForAgent = (row: ListRow, self: string): boolean =>
@@ -31,31 +24,17 @@ export function useAwaited({ conv, status, route }: Row): string | undefined {
   });
 }
 
-/**
- * How many customers wait for the end of this agent's break. Their conversations have no owner meanwhile, so no push
- * tells of them.
- */
+/** Returns the waiting conversations that this agent had last; undefined until they have arrived, or unless wanted. */
+export function useReturned(wanted: boolean): ListRow[] | undefined {
+  const self = useLive().session.agent.id;
+  const query = { status: 'new', returns_to: self, sort: 'unanswered', limit: 200 } as const;
+  const { value } = useSubscription('list', wanted ? query : null, { fields: ['rows'] });
+  return value?.rows.filter((r) => r.returns_to?.id === self); // a node of 0.3.0 does not filter them
+}
+
+/** Returns how many customers wait for the end of this agent's break. */
 export function useReturning(): number {
-  const live = useLive();
-  const self = live.session.agent.id;
-  const today = useToday();
-  const onBreak = useLiveState((s) => s.net.kind === 'online' && s.me?.presence === 'break');
-  const parked = useLiveState((s) =>
-    onBreak ? grouped(s.rows, self, s.me, today).find((g) => g.name === 'parked')?.rows.length : 0,
-  );
-  const work = useLiveState((s) => s.me?.work?.length);
-  const now = useNow(AGAIN_MS);
-  const [n, set] = useState(0);
-  useEffect(() => {
-    if (!onBreak) return set(0);
-    let gone = false;
-    void live.connection.request('list', { status: 'new', sort: 'activity', limit: 200 }).then(
-      ({ rows }) => gone || set(rows.filter((r) => waitsForAgent(r, self)).length),
-      () => {},
-    );
-    return () => {
-      gone = true;
-    };
-  }, [live, self, onBreak, parked, work, now]);
-  return n;
+  const self = useLive().session.agent.id;
+  const onBreak = useLiveState((s) => s.me?.presence === 'break');
+  return useReturned(onBreak)?.filter((r) => waitsForAgent(r, self)).length ?? 0;
 }

@@ -26,7 +26,7 @@ import { writeOn } from './listHooks';
 import type { ListRow } from './listTypes';
 import { t } from './locales';
 import { PagedList } from './PagedList';
-import { useListed } from './useListing';
+import { useListing } from './useListing';
 import { SaveView, useView } from './ViewPage';
 import { VisibilityHint } from './VisibilityHint';
 
@@ -77,7 +77,7 @@ function All({ current }: { current?: string }) {
   const [search] = useSearchParams();
   const open = (row: ListRow) => void navigate(allPath(search, row), { state: { stay: true } });
   const query = useQuery(search);
-  const [, { counts, total, rows, gone }] = useListed(query);
+  const [, { counts, total, rows, gone }] = useListing(query);
   const key = JSON.stringify(query);
   const [selection, setSelection] = useState<{ key: string; picked: Picked }>({ key, picked: new Map() });
   // A selection belongs to the list in which it was made.

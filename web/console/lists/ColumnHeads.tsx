@@ -62,17 +62,21 @@ export function ColumnHeads({ columns }: { columns: readonly Column[] }) {
  * Chooses the columns and their order: those of the address if it has some, as that of a view does, otherwise the
  * agent's own.
  */
-function Choose({ columns, close }: { columns: readonly Column[]; close: () => void }) {
+function Choose({ columns: initial, close }: { columns: readonly Column[]; close: () => void }) {
   const live = useLive();
   const [search] = useSearchParams();
   const change = useChange();
+  // While the agent chooses, the result of an earlier click must not undo a later one.
+  const [columns, setColumns] = useState(initial);
   const set = (next: readonly Column[]) => {
+    setColumns(next);
     const ids = next.map((c) => c.id);
     if (search.has('columns')) return change({ columns: ids.join() });
     const before = live.store.state.saved;
     live.store.set({ saved: { views: before?.views ?? [], columns: ids } });
     live.connection.call('set_columns', { columns: ids }).catch((error: unknown) => {
       live.store.set({ saved: before });
+      setColumns(columns);
       live.toast(`${t('columnsNotSaved')}. ${errorText(error)}`, { bad: true });
     });
   };

@@ -3,23 +3,20 @@ import { useEffect, useRef, useState } from 'react';
 import { Link } from 'react-router';
 import { leftAt, lookedAt } from '../conversation/lastViewed';
 import { nameOf } from '../conversation/rows';
-import { useReturning, waitsForAgent } from '../conversation/useReturning';
+import { useReturned, waitsForAgent } from '../conversation/useReturning';
 import { oneLine } from '../format/text';
 import { t as main } from '../i18n';
-import { useLive, useLiveState, useNow } from '../session/context';
+import { useLive, useLiveState } from '../session/context';
 import type { Mention, QueueView } from '../session/me';
+import { useSubscription } from '../session/useSubscription';
 import { Avatar } from '../ui/Avatar';
 import { Empty, Skeleton } from '../ui/Placeholders';
 import { When } from '../ui/When';
-import { needsAgent, takes } from './groups';
+import { needsAgent, owns, takes } from './groups';
 import type { ListQuery, ListRow } from './listTypes';
 import { t } from './locales';
 import { useStableRows } from './useStableRows';
 
-/**
- * The lists are read when the number of tickets or the agent's own work changes, and so often for what neither shows.
- */
-const AGAIN_MS = 60_000;
 /** The most rows that the server gives at once. */
 const PAGE = 200;
 
@@ -116,54 +113,33 @@ function Lines({ of, more, empty = false }: All & { empty?: boolean }) {
   );
 }
 
+/** Returns a page of tickets, once it has arrived. */
+function useTickets(query: ListQuery | null): { rows: ListRow[]; more: boolean } | undefined {
+  const { value } = useSubscription('list', query && { kind: 'ticket', ...query, sort: 'unanswered', limit: PAGE }, {
+    fields: ['rows', 'more'],
+  });
+  return value;
+}
+
 function useWaits(): All {
   const live = useLive();
   const self = live.session.agent.id;
-  const online = useLiveState((s) => s.net.kind === 'online');
   const me = useLiveState((s) => s.me);
   const queues = useLiveState((s) => s.queues);
-  const now = useNow(AGAIN_MS);
   useEffect(() => live.watch('queues'), [live]);
-  const changes = JSON.stringify([
-    queues?.map((q) => [q.id, q.tickets, q.oldest_ticket]),
-    me?.work?.map((w) => w.conv),
-    useReturning(),
-  ]);
-  const [pages, setPages] = useState<{ rows: ListRow[]; more: boolean }[] | null>(null);
-  useEffect(() => {
-    if (!online) return;
-    let gone = false;
-    const list = (query: ListQuery) =>
-      live.connection.request('list', {
-        sort: 'unanswered',
-        limit: PAGE,
-        ...query,
-      });
-    void Promise.all([
-      list({ kind: 'ticket', status: 'new' }),
-      list({ kind: 'ticket', owner: self, status: 'open' }),
-      list({ kind: 'ticket', owner: self, status: 'on_hold' }),
-      list({ kind: 'live', status: 'new' }),
-    ]).then(
-      (read) => gone || setPages(read),
-      () => {},
-    );
-    return () => {
-      gone = true;
-    };
-  }, [live, self, online, now, changes]);
+  const hasTickets = useLiveState((s) => [...s.rows.values()].some((r) => r.kind === 'ticket' && owns(r, self)));
+  const tickets = [
+    useTickets({ status: 'new' }),
+    useTickets(hasTickets ? { owner: self, status: 'open' } : null),
+    useTickets(hasTickets ? { owner: self, status: 'on_hold' } : null),
+  ];
+  const returned = useReturned(true)?.filter((r) => r.kind !== 'ticket');
+  if (!tickets[0] || !returned) return { of: null, more: false };
+  // A ticket whose status changes can be in two lists for a moment.
+  const rows = new Map([...tickets.flatMap((page) => page?.rows ?? []), ...returned].map((r) => [r.conv, r]));
   return {
-    of:
-      pages &&
-      waits(
-        pages.flatMap((p) => p.rows),
-        me?.mentions ?? [],
-        self,
-        queues,
-        lookedAt(live),
-        leftAt(live),
-      ),
-    more: pages?.slice(0, -1).some((p) => p.more) ?? false,
+    of: waits([...rows.values()], me?.mentions ?? [], self, queues, lookedAt(live), leftAt(live)),
+    more: tickets.some((page) => page?.more),
   };
 }
 

@@ -28,6 +28,7 @@ import { type Filter, FilterButton, FilterChips, useFilter } from './FilterButto
 import { type Group, grouped, inNoQueue, ticketsToPick } from './groups';
 import { toggle, useHeld, usePicked, useStep } from './listHooks';
 import { ListRow } from './ListRow';
+import { useDeletedWork } from './useDeletedWork';
 import { ReadOnlyHint } from './ReadOnlyHint';
 
 const bulkBar = () => import('./bulk/BulkBar');
@@ -66,8 +67,7 @@ export function List({ current, quiet }: { current: string | undefined; quiet: b
   useCommand('apply', changes > 0 ? apply : null);
   // Loaded before a row is selected, because the keys pressed next apply to the whole selection.
   useEffect(() => void preload('lists', bulkBar), []);
-  const online = useLiveState((s) => s.net.kind === 'online');
-  useEffect(() => (online ? live.conversations.watchDeleted(bucket === 'done') : undefined), [live, online, bucket]);
+  useDeletedWork(mineNow, bucket === 'done');
   const open = rowsOf(shown);
   const loading = me === null || (me.work ?? []).some(({ conv }) => !rows.has(conv));
   return (

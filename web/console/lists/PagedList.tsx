@@ -13,6 +13,8 @@ const AHEAD = 15;
 
 interface Props {
   query: ListQuery;
+  /** As for `useListing`. */
+  counted?: boolean;
   /**
    * Conversations that come first, in this order. It takes effect when the list itself changes, so that no row moves
    * under the pointer.
@@ -30,8 +32,8 @@ interface Props {
 }
 
 /** A list of conversations from the server, in the server's order. */
-export function PagedList({ query, first, children, empty, beside }: Props) {
-  const [listing, { rows: listed, more, partial, failed, gone }] = useListing(query);
+export function PagedList({ query, counted, first, children, empty, beside }: Props) {
+  const [listing, { rows: listed, more, partial, failed, gone }] = useListing(query, counted);
   const latest = useRef(first);
   latest.current = first;
   const rows = useMemo(() => listed && headed(listed, latest.current), [listed]);

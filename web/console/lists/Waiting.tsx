@@ -11,6 +11,7 @@ import type { Question } from '../offers/subjects';
 import { useLive, useLiveState, useNow } from '../session/context';
 import { waitingIn } from '../session/me';
 import { allowsSupervisor } from '../session/role';
+import { useCurrentRow } from '../session/useCurrentRow';
 import { Avatar } from '../ui/Avatar';
 import { FileName } from '../ui/FileName';
 import { Icon } from '../ui/Icon';
@@ -50,6 +51,7 @@ export function Waiting({
     <div className={plain ? 'plainq' : ''}>
       <PagedList
         query={{ status: 'new', kind: 'live', sort: 'unanswered', ...(queue === undefined ? {} : { queue }) }}
+        counted={false}
         first={first?.map((w) => w.conv)}
         beside={{ current, open: (row) => look(row, { stay: true }) }}
         empty={
@@ -82,9 +84,6 @@ export function Waiting({
   );
 }
 
-/** Maximum age of a waiting customer's last message and online state. */
-const AGAIN_MS = 15_000;
-
 interface WaiterProps {
   listed: ListRow;
   place: number;
@@ -105,13 +104,7 @@ function Waiter({ listed, place, queue, plain, gone, current, look }: WaiterProp
   const may = useLiveState((s) => takes(s.queues, listed));
   const [busy, setBusy] = useState(false);
   const [problem, setProblem] = useState('');
-  // Consoles receive no events of waiting conversations, so the row is requested again while it is visible. Each row
-  // does this at its own time, because otherwise all consoles would send their requests at once.
-  const [phase] = useState(() => Math.random() * AGAIN_MS);
-  const turn = Math.floor((now + phase) / AGAIN_MS);
-  useEffect(() => {
-    if (live.connection.online) void live.view(conv).catch(() => {});
-  }, [turn, conv, live]);
+  useCurrentRow(conv); // the list does not say whether the customer is online
   const press = (e: MouseEvent) =>
     (e.target as Element).closest('button, [popover]') === null && getSelection()?.isCollapsed !== false && look();
   const pick = async () => {

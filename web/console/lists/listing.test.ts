@@ -1,6 +1,7 @@
 import type { SendCommand } from '@parley/client';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { AGAIN_MS, Listing } from './listing';
+import { fakeSubscriptions } from '../session/fakeSubscriptions';
+import { Listing, SCROLL_MS } from './listing';
 import type { ListQuery, ListRow } from './listTypes';
 
 const row = (n: number) =>
@@ -8,16 +9,14 @@ const row = (n: number) =>
 
 /** A server with conversations in their order. */
 class Server {
-  asked: { limit: number; after?: string }[] = [];
-  fails = false;
+  refusal: object | undefined;
   /** Those that are not in the list. */
   others: ListRow[] = [];
   constructor(public all: number[]) {}
-  ask = async (cmd: string, body: object) => {
+  read = (body: object, cmd: string) => {
+    if (this.refusal) throw this.refusal;
     const { limit, after, conv } = body as { limit: number; after?: string; conv?: string };
     if (cmd === 'view') return { row: this.others.find((r) => r.conv === conv) };
-    this.asked.push({ limit, after });
-    if (this.fails) throw new Error('offline');
     const from = this.all.filter((n) => after === undefined || n > Number(after));
     return { rows: from.slice(0, limit).map(row), more: from.length > limit, total: this.all.length };
   };
@@ -31,13 +30,15 @@ beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
 function open(server: Server, query: ListQuery = {}) {
-  const list = new Listing(server.ask as SendCommand, query, 'me', () => Date.now());
-  return { list, close: list.watch(() => {}) };
+  const { subscriptions, push, open: windows } = fakeSubscriptions(server.read);
+  const ask = (async (cmd: string, body: object) => server.read(body, cmd)) as SendCommand;
+  const list = new Listing({ ask, subscriptions, query, counted: true, self: 'me' });
+  return { list, push, windows, close: list.watch(() => {}) };
 }
 
-test('pages are loaded as it is scrolled, and what is in sight is read again', async () => {
+test('pages are loaded as it is scrolled, and what is in sight stays current', async () => {
   const server = new Server(upTo(120));
-  const { list } = open(server);
+  const { list, push, windows, close } = open(server);
   await settled();
   expect(shown(list)).toEqual(upTo(50));
   list.further();
@@ -46,50 +47,47 @@ test('pages are loaded as it is scrolled, and what is in sight is read again', a
   await settled();
   expect(shown(list)).toEqual(upTo(120));
   expect(list.state().more).toBe(false);
-  list.further();
-  expect(server.asked).toHaveLength(3);
   server.all.shift();
-  await vi.advanceTimersByTimeAsync(AGAIN_MS);
-  list.refresh();
-  await settled();
+  await push();
   expect(shown(list)).toEqual(upTo(120).slice(1));
   list.look(90, 100);
   server.all = server.all.filter((n) => n !== 95 && n !== 3);
-  await vi.advanceTimersByTimeAsync(AGAIN_MS);
+  await vi.advanceTimersByTimeAsync(SCROLL_MS);
   expect(shown(list)).toEqual(upTo(120).filter((n) => n !== 1 && n !== 95));
-  expect(server.asked.at(-1)).toEqual({ limit: 50, after: '76' });
+  expect(windows()).toMatchObject([{ limit: 50, after: '76' }]);
   list.look(0, 10);
-  await vi.advanceTimersByTimeAsync(AGAIN_MS);
+  await vi.advanceTimersByTimeAsync(SCROLL_MS);
   expect(shown(list)).toEqual(server.all);
+  list.look(90, 100);
+  close();
+  await vi.advanceTimersByTimeAsync(SCROLL_MS);
+  expect(windows()).toEqual([]);
 });
 
-test('many changes are one request in two seconds, and none when nobody watches', async () => {
-  const server = new Server(upTo(3));
-  const { list, close } = open(server);
+test('a page that is loaded while the list is held does not lose the held changes', async () => {
+  const server = new Server(upTo(60));
+  const { list, push } = open(server);
   await settled();
-  for (let i = 0; i < 10; i++) list.refresh();
-  await vi.advanceTimersByTimeAsync(AGAIN_MS - 1);
-  expect(server.asked).toHaveLength(1);
-  await vi.advanceTimersByTimeAsync(1);
-  expect(server.asked).toHaveLength(2);
-  close();
-  list.refresh();
-  await vi.advanceTimersByTimeAsync(10 * AGAIN_MS);
-  expect(server.asked).toHaveLength(2);
+  list.hold(true);
+  server.all.shift();
+  await push();
+  list.further();
+  await settled();
+  expect(shown(list)).toEqual(upTo(60));
+  list.hold(false);
+  expect(shown(list)).toEqual(server.all);
 });
 
 test.each<ListQuery>([{ status: 'new' }, { ended: false }, { unassigned: true }])(
   'while it is held nothing moves, and a row that went says what became of it: %j',
   async (query) => {
     const server = new Server([1, 2, 3]);
-    const { list } = open(server, query);
+    const { list, push } = open(server, query);
     await settled();
     list.hold(true);
     server.all = [0, 2];
     server.others = [{ ...row(1), status: 'resolved', ended_at: 1 }, row(3)];
-    await vi.advanceTimersByTimeAsync(AGAIN_MS);
-    list.refresh();
-    await settled();
+    await push();
     expect([shown(list), list.state().rows![0]!.status, [...list.state().gone]]).toEqual([
       [1, 2, 3],
       'resolved',
@@ -100,18 +98,19 @@ test.each<ListQuery>([{ status: 'new' }, { ended: false }, { unassigned: true }]
   },
 );
 
-test('a request that fails leaves the rows, and is repeated', async () => {
+test.each([
+  ['retry', [1]],
+  ['stop', undefined],
+])('a refusal with the advice to %s leaves the rows %j until the next answer', async (advice, rows) => {
   const server = new Server([1]);
-  const { list } = open(server);
+  const { list, push } = open(server);
   await settled();
-  server.fails = true;
-  await vi.advanceTimersByTimeAsync(AGAIN_MS);
-  list.refresh();
-  await settled();
-  expect([shown(list), list.state().failed]).toEqual([[1], true]);
-  server.fails = false;
+  server.refusal = { do: advice };
+  await push();
+  expect([shown(list), list.state().failed]).toEqual([rows, true]);
+  server.refusal = undefined;
   server.all = [1, 2];
-  await vi.advanceTimersByTimeAsync(AGAIN_MS);
+  await push();
   expect([shown(list), list.state().failed]).toEqual([[1, 2], false]);
 });
 
@@ -119,35 +118,8 @@ test.each([
   ['not_found', ['c1']],
   ['busy', []],
 ])('whether a row has left the list if reading it fails with %s', async (code, left) => {
-  const list = new Listing(
-    () => Promise.reject(Object.assign(new Error(code), { code })),
-    {},
-    'me',
-    () => Date.now(),
-  );
+  const server = new Server([]);
+  server.refusal = { code };
+  const { list } = open(server);
   expect([...(await list.left([row(1)]))]).toEqual(left);
-});
-
-test('a list that is opened before the connection reports no failure, and loads at once when it is there', async () => {
-  const server = new Server(upTo(3));
-  const ask = vi.spyOn(server, 'ask').mockRejectedValueOnce({ code: 'no_connection' });
-  const { list } = open(server);
-  await settled();
-  expect([list.state().failed, ask.mock.calls.length]).toEqual([false, 1]);
-  list.refresh();
-  await settled();
-  expect(shown(list)).toEqual(upTo(3));
-});
-
-test('a list that is slow to read is read again after a longer pause', async () => {
-  const server = new Server(upTo(3));
-  const answer = server.ask;
-  server.ask = (cmd, body) => new Promise((done) => setTimeout(() => done(answer(cmd, body)), 3_000));
-  const { list } = open(server);
-  await vi.advanceTimersByTimeAsync(3_000);
-  list.refresh();
-  await vi.advanceTimersByTimeAsync(14_999);
-  expect(server.asked).toHaveLength(1);
-  await vi.advanceTimersByTimeAsync(1);
-  expect(server.asked).toHaveLength(2);
 });

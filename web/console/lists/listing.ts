@@ -1,4 +1,5 @@
 import type { AnswerOf, Refusal, SendCommand } from '@parley/client';
+import type { Result, Subscription, Subscriptions } from '../session/subscriptions';
 import type { Became, ListQuery, ListRow } from './listTypes';
 import { matchesQuery } from './matchesQuery';
 
@@ -23,93 +24,87 @@ const NONE: ReadonlySet<string> = new Set();
 const MISSING_MOST = 20;
 const PAGE = 50;
 const PAGE_MOST = 200;
-/** The number of rows around the visible ones that are loaded again with them. */
+/** The number of rows around the visible ones that are kept current with them. */
 const AROUND = 15;
-/** Lists are snapshots. They are loaded again when something may have changed, but not more often than this. */
-export const AGAIN_MS = 2_000;
-/** A list that takes longer, such as one that reads the texts of years, pauses so many times as long as it took. */
-const SLOW_PAUSE = 5;
-const PAUSE_MOST_MS = 60_000;
+/** While the list is scrolled, its window follows at this interval. */
+export const SCROLL_MS = 300;
 /** Counts stop here, because the server would otherwise read all that a list selects. */
 export const COUNT_LIMIT = 10_000;
 
 /** Sends a command. Errors: Refusal. */
 export type Ask = SendCommand<'list' | 'view'>;
 
+type Page = Pick<AnswerOf<'list'>, 'rows' | 'more'> & Partial<AnswerOf<'list'>>;
+
+interface Options {
+  ask: Ask;
+  subscriptions: Subscriptions;
+  query: ListQuery;
+  /** Whether total and counts are needed. Without them, the server can share the list between agents. */
+  counted: boolean;
+  /** The id of the agent who reads the list. */
+  self: string;
+}
+
 /**
- * A list of conversations, as far as it was scrolled. The visible part is kept up to date. While it is frozen no row
- * moves, and rows show what has happened to their conversations.
+ * A list of conversations, as far as it was scrolled. A window around the visible rows is a subscription. While the
+ * list is frozen no row moves, and rows show what has happened to their conversations.
  */
 export class Listing {
-  readonly #ask: Ask;
-  readonly #query: ListQuery;
-  readonly #self: string;
-  readonly #now: () => number;
+  readonly #options: Options;
   #state: Listed = { rows: null, total: 0, more: false, partial: false, failed: false, gone: NONE };
   /** The newest state, shown when the list is no longer frozen. */
   #next: Listed | null = null;
   #held = false;
   #reading = false;
-  #wanted = false;
   #sight = { first: 0, last: 0 };
-  /** The rows that were loaded last, by index; `last` is exclusive. */
-  #fresh = { first: 0, last: 0 };
-  /** The earliest time of the next refresh. */
-  #notBefore = Number.NEGATIVE_INFINITY;
+  /** from is the index of the window's first row, and page its last answer. */
+  #window: { from: number; limit: number; subscription: Subscription; page?: Page } | undefined;
   #timer: ReturnType<typeof setTimeout> | undefined;
   #watchers = new Set<() => void>();
 
-  /** self: the id of the agent who reads the list. */
-  constructor(ask: Ask, query: ListQuery, self: string, now: () => number = () => performance.now()) {
-    this.#ask = ask;
-    this.#query = query;
-    this.#self = self;
-    this.#now = now;
+  constructor(options: Options) {
+    this.#options = options;
   }
 
   readonly state = (): Listed => this.#state;
 
-  /** Loads the list while somebody watches it. */
+  /** Keeps the list current while somebody watches it. */
   readonly watch = (changed: () => void): (() => void) => {
     this.#watchers.add(changed);
-    this.refresh();
+    if (!this.#window) this.#moveWindow();
     return () => {
       this.#watchers.delete(changed);
-      if (this.#watchers.size === 0) clearTimeout(this.#timer);
+      if (this.#watchers.size === 0) this.#closeWindow();
     };
   };
 
-  /** Something may have changed: the visible part is loaded again soon. */
-  readonly refresh = (): void => {
-    clearTimeout(this.#timer);
-    if (this.#watchers.size === 0) return;
-    if (this.#reading) {
-      this.#wanted = true;
-      return;
-    }
-    const wait = this.#notBefore - this.#now();
-    if (wait > 0) this.#timer = setTimeout(this.refresh, wait);
-    else void this.#load(() => this.#again());
-  };
+  /** Reads the window again at once. */
+  readonly refresh = (): void => this.#window?.subscription.refresh();
 
   /** Sets which rows are visible, by index. */
   readonly look = (first: number, last: number): void => {
     this.#sight = { first, last };
-    if (first < this.#fresh.first || last > this.#fresh.last) this.refresh();
+    if (this.#window && (first < this.#window.from || last >= this.#window.from + this.#window.limit))
+      this.#timer ??= setTimeout(() => this.#moveWindow(), SCROLL_MS);
   };
 
   /** The last rows are visible: the next page is loaded. */
   readonly further = (): void => {
-    const last = this.#state.rows?.at(-1);
-    if (this.#reading || !this.#state.more || !last) return;
-    void this.#load(async () => {
-      // Whoever scrolls far goes on, so pages grow with the list.
-      const page = await this.#page(Math.min(PAGE_MOST, this.#state.rows!.length), last.cursor);
-      const rows = merged(this.#state.rows!, page.rows, []);
-      if (this.#fresh.last === this.#state.rows!.length) this.#fresh.last = rows.length;
-      this.#wanted ||= this.#next !== null; // The frozen state does not contain the new page.
-      this.#set({ ...this.#state, ...page, rows });
-    });
+    const { rows, more } = this.#state;
+    if (this.#reading || !more || !rows?.length) return;
+    this.#reading = true;
+    const { ask, query } = this.#options;
+    // Whoever scrolls far goes on, so pages grow with the list.
+    ask('list', { ...query, limit: Math.min(PAGE_MOST, rows.length), after: rows.at(-1)!.cursor }).then(
+      (page) => {
+        this.#reading = false;
+        const heldBack = this.#next && this.#window?.page;
+        this.#set({ ...this.#state, rows: merged(this.#state.rows ?? [], page.rows, []), more: page.more });
+        if (heldBack) this.#receive({ value: heldBack });
+      },
+      () => (this.#reading = false), // the next scroll tries again
+    );
   };
 
   /** Freezes the list while the pointer or the focus is on a row. Afterwards the server's last answer is shown. */
@@ -124,59 +119,49 @@ export class Listing {
     return new Set(now.filter((r) => r.left).map((r) => r.row.conv));
   }
 
-  async #load(read: () => Promise<void>): Promise<void> {
-    this.#reading = true;
-    const began = this.#now();
-    this.#notBefore = began + AGAIN_MS;
-    try {
-      await read();
-      const took = this.#now() - began;
-      if (took > AGAIN_MS) this.#notBefore = began + Math.min(SLOW_PAUSE * took, PAUSE_MOST_MS);
-    } catch (error) {
-      // A page that has just been loaded is not connected yet. The list is refreshed as soon as it is.
-      if (this.#state.rows === null && (error as Refusal).code === 'no_connection') {
-        this.#reading = this.#wanted = false;
-        this.#notBefore = Number.NEGATIVE_INFINITY;
-        return;
-      }
-      this.#set({ ...this.#state, failed: true });
-    }
-    this.#reading = false;
-    // After a restart of a server its conversations may be missing for some seconds.
-    if (this.#wanted || this.#state.partial || this.#state.failed) {
-      this.#wanted = false;
-      this.refresh();
-    }
+  #closeWindow(): void {
+    clearTimeout(this.#timer);
+    this.#window?.subscription.close();
+    this.#timer = this.#window = undefined;
   }
 
-  async #page(limit: number, after?: string): Promise<Omit<Listed, 'gone'> & { rows: ListRow[] }> {
-    const {
-      rows,
-      total,
-      more,
-      counts,
-      partial = false,
-    } = await this.#ask('list', { ...this.#query, limit, ...(after === undefined ? {} : { after }) });
-    return { rows, total, more, counts, partial, failed: false };
-  }
-
-  /** Loads the visible part again. The rows before and after it stay, except those that are now in this part. */
-  async #again(): Promise<void> {
-    const old = (this.#next ?? this.#state).rows ?? [];
+  #moveWindow(): void {
+    const { subscriptions, query, counted } = this.#options;
+    const rows = (this.#next ?? this.#state).rows ?? [];
     const { first, last } = this.#sight;
-    const from = last < PAGE ? 0 : Math.min(Math.max(0, first - AROUND), old.length);
-    const page = await this.#page(Math.min(PAGE_MOST, Math.max(PAGE, last + AROUND - from)), old[from - 1]?.cursor);
+    const from = last < PAGE ? 0 : Math.min(Math.max(0, first - AROUND), rows.length);
+    const limit = Math.min(PAGE_MOST, Math.max(PAGE, last + AROUND - from));
+    this.#closeWindow();
+    const subscription = subscriptions.subscribe(
+      'list',
+      { ...query, limit, after: rows[from - 1]?.cursor, count_limit: counted ? COUNT_LIMIT : 1 },
+      (result) => this.#receive(result),
+      counted ? {} : { fields: ['rows', 'more'] },
+    );
+    this.#window = { from, limit, subscription };
+  }
+
+  /** Replaces the rows of the window. The rows before and after it stay, except those that are now in it. */
+  #receive({ value: page, error }: Result<Page>): void {
+    const current = this.#window!;
+    current.page = page;
+    if (!page) return this.#set({ ...this.#state, failed: true, ...(error?.do !== 'retry' && { rows: null }) });
+    const old = (this.#next ?? this.#state).rows ?? [];
+    const { from } = current;
     const read = new Set(page.rows.map((r) => r.conv));
     const end = page.more ? old.findLastIndex((r, i) => i >= from && read.has(r.conv)) + 1 : old.length;
     const rest = end === 0 ? [] : old.slice(end);
     const rows = merged(old.slice(0, from), page.rows, rest);
-    this.#fresh = { first: from, last: rows.length - rest.length };
-    await this.#show({ ...page, rows, more: rest.length > 0 ? this.#state.more : page.more, gone: NONE });
+    current.from = rows.length - rest.length - page.rows.length;
+    const { total = 0, counts, partial = false } = page;
+    const more = rest.length > 0 ? this.#state.more : page.more;
+    void this.#show({ rows, total, counts, partial, more, failed: false, gone: NONE });
   }
 
   async #show(next: Omit<Listed, 'rows'> & { rows: ListRow[] }): Promise<void> {
     const old = this.#state.rows;
     if (!this.#held || !old?.length) return this.#set(next);
+    this.#next = next;
     const now = new Map(next.rows.map((r) => [r.conv, r]));
     const gone = new Set<string>();
     const missing = old.filter((r) => !now.has(r.conv)).slice(0, MISSING_MOST);
@@ -184,7 +169,7 @@ export class Listing {
       now.set(row.conv, row);
       if (left) gone.add(row.conv);
     }
-    if (!this.#held) return this.#set(next);
+    if (this.#next !== next) return; // it is shown already, or a newer one has come
     this.#set({ ...next, rows: old.map((r) => now.get(r.conv) ?? r), gone });
     this.#next = next;
   }
@@ -195,14 +180,14 @@ export class Listing {
    */
   async #become(old: ListRow): Promise<{ row: ListRow; left: boolean }> {
     try {
-      const { row } = await this.#ask('view', { conv: old.conv });
+      const { row } = await this.#options.ask('view', { conv: old.conv });
       const now: Became = {
         ...row,
         active_at: row.last?.at ?? old.active_at,
         rated_at: old.rated_at,
         cursor: old.cursor,
       };
-      return { row: now, left: !matchesQuery(this.#query, now, this.#self) };
+      return { row: now, left: !matchesQuery(this.#options.query, now, this.#options.self) };
     } catch (error) {
       return { row: old, left: (error as Refusal).code === 'not_found' };
     }

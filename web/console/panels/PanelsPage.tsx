@@ -15,8 +15,6 @@ type Panel = components['schemas']['Panel'];
 /** The panels, and for each its settings, a test and its secret. */
 export function PanelsPage() {
   const live = useLive();
-  // The customer card of this console shows a change at once. Other consoles follow within a minute.
-  const changed = () => void live.refresh(0).catch(() => {});
   return (
     <IntegrationsPage
       path="/settings/panels"
@@ -30,11 +28,11 @@ export function PanelsPage() {
           {disabled && <span className="chip">{t('panelHidden')}</span>}
         </>
       )}
-      form={({ entry, saved }) => <PanelForm panel={entry} saved={(credentials) => (changed(), saved(credentials))} />}
-      details={({ id, name }, { replaced, deleted }) => (
+      form={({ entry, saved }) => <PanelForm panel={entry} saved={saved} />}
+      details={({ id, name }, events) => (
         <>
           <PanelTest id={id} />
-          <Manage id={id} name={name} replaced={replaced} deleted={() => (changed(), deleted())} />
+          <Manage id={id} name={name} {...events} />
         </>
       )}
     />

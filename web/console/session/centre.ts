@@ -38,20 +38,6 @@ export interface Properties {
   botInboxes?: readonly string[];
 }
 
-/** Returns the configuration with the changes that `short_config` has answered. */
-export function withChanges(config: ConsoleConfig, changes: AnswerOf<'short_config'>['changes'] = []): ConsoleConfig {
-  const fields: Record<string, unknown> = { ...config, queues: config.centre.queues };
-  for (const { field, id_ending, value } of changes) {
-    if (id_ending === undefined) fields[field] = value;
-    else {
-      const others = ((fields[field] ?? []) as Named[]).filter((one) => !one.id.endsWith(id_ending));
-      fields[field] = [...others, ...(value as Named[])].sort((a, b) => (a.name < b.name ? -1 : +(a.name > b.name)));
-    }
-  }
-  const { queues, ...changed } = fields as ConsoleConfig & Pick<Centre, 'queues'>;
-  return { ...changed, centre: { ...changed.centre, queues } };
-}
-
 /** The parts of the state that follow from the configuration and the agents that are known. */
 export function namesOf(
   config: ConsoleConfig,

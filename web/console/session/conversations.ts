@@ -1,13 +1,8 @@
-import { type Connection, ended, type Event, type Lane, type Refusal, type Row, take, Thread } from '@parley/client';
+import { type Connection, type Event, type Lane, type Refusal, type Row, take, Thread } from '@parley/client';
 import { unread } from '../conversation/unread';
 import { asked, owns, takesPart } from '../lists/groups';
-import { pollInterval } from './pollInterval';
 import { RefCounts } from './refCounts';
 import type { Store } from './store';
-
-/** How often watchDeleted checks, and how many checks all consoles that show another list make together. */
-const DELETED_MS = 20_000;
-const DELETED_PER_SECOND = 0.5;
 
 /**
  * The conversations that this agent has, is offered or has open: their rows, their loaded messages, how far they are
@@ -27,8 +22,6 @@ export class Conversations {
   /** Those of #opened whose `open` was answered on this connection. */
   #confirmed = new Set<string>();
   #asking = new Set<string>();
-  /** What #findDeleted saw when it last compared the rows. */
-  #compared = '';
 
   /** self: the agent's id. */
   constructor(connection: Connection, lane: Lane, store: Store, self: string) {
@@ -76,35 +69,6 @@ export class Conversations {
     } finally {
       this.#asking.delete(conv);
     }
-  }
-
-  /**
-   * Removes the agent's ended conversations that were deleted, until the returned function is called. They are not
-   * followed, so no push tells of it. Each check scans all closed conversations, so checks are rare in a large centre
-   * unless the agent has opened Done today.
-   */
-  watchDeleted(opened: boolean): () => void {
-    const check = () => void this.#findDeleted().catch(() => {});
-    const every = opened ? DELETED_MS : pollInterval(this.#store.state, DELETED_MS, DELETED_PER_SECOND);
-    const timer = setInterval(check, every);
-    if (opened) check();
-    return () => clearInterval(timer);
-  }
-
-  /** Only the number of the conversations is loaded until it changes. Errors: Refusal. */
-  async #findDeleted(): Promise<void> {
-    const rows = [...this.#store.state.rows.values()].filter(
-      (r) => r.owner?.id === this.#self && ended(r) && !r.deleted_at,
-    );
-    if (rows.length === 0 || !this.#connection.online || globalThis.document?.hidden) return;
-    const since = rows.reduce((first, r) => Math.min(first, r.started_at), Infinity);
-    const query = { owner: this.#self, ended: true, since };
-    const { total, partial } = await this.#connection.request('list', { ...query, limit: 1 });
-    const seen = `${total} ${rows.length}`;
-    if (partial || seen === this.#compared) return;
-    const listed = (await this.#connection.request('list', { ...query, limit: 200 })).rows;
-    this.#compared = seen;
-    for (const { conv } of rows) if (!listed.some((r) => r.conv === conv)) await this.view(conv).catch(() => {});
   }
 
   /** Finds a conversation by its number; undefined: there is none that this agent may read. Errors: Refusal. */

@@ -1,23 +1,30 @@
 import type { Connection } from '@parley/client';
 import { afterEach, expect, test, vi } from 'vitest';
 import { Directory } from './directory';
+import { fakeSubscriptions } from './fakeSubscriptions';
 import { Store } from './store';
 
 afterEach(() => void vi.useRealTimers());
 
-test('a refresh forgets the agents of old answers, unless a page uses them', async () => {
+test('a large centre has the own colleagues, and forgets the agents of old answers unless a page uses them', async () => {
   vi.useFakeTimers();
-  const config = { centre: { queues: [] }, agents: [], more_agents: true };
-  const call = async (cmd: string, { text, etag }: { text?: string; etag?: string }) =>
-    cmd === 'agents' ? { agents: [{ id: text, name: text }] } : { etag: 'one', ...(!etag && { config }) };
+  const agents = (name?: string) => [{ id: name, name }];
+  const { subscriptions, push } = fakeSubscriptions(({ part, text }: { part?: string; text?: string }) => {
+    if (part === 'shared') return { config: { centre: { queues: [] }, agents: [], more_agents: true } };
+    return part === 'own' ? { config: { agents: agents('Cy') } } : { agents: agents(text) };
+  });
   const store = new Store();
-  const directory = new Directory({ call } as Pick<Connection, 'call'>, store);
+  const directory = new Directory({} as Connection, subscriptions, store);
   const known = () => store.state.centre?.agents.map((a) => a.name);
-  directory.keep({ text: 'Ana' });
-  await directory.find({ text: 'Bo' });
-  await directory.refresh(0);
-  expect(known()).toEqual(['Ana', 'Bo']);
+  await directory.loaded();
+  expect(known()).toEqual(['Cy']);
+  directory.watch({ text: 'Ana' }, () => {});
+  const close = directory.watch({ text: 'Bo' }, () => {});
+  await push();
+  close();
+  await push();
+  expect(known()).toEqual(['Ana', 'Bo', 'Cy']);
   vi.advanceTimersByTime(60_000);
-  await directory.refresh(0);
-  expect(known()).toEqual(['Ana']);
+  await push();
+  expect(known()).toEqual(['Ana', 'Cy']);
 });

@@ -1,12 +1,10 @@
 import type { BodyOf, Connection, Named } from '@parley/client';
-import { type Colleague, type ConsoleConfig, namesOf, withChanges } from './centre';
+import { type Colleague, type ConsoleConfig, namesOf } from './centre';
 import { RefCounts } from './refCounts';
 import type { Store } from './store';
+import type { Subscriptions } from './subscriptions';
 
-export type AgentQuery = Omit<BodyOf<'agents'>, 'after'> & {
-  /** Loads every page. */
-  all?: boolean;
-};
+export type AgentQuery = Omit<BodyOf<'agents'>, 'after'>;
 
 /** How many answers are kept that no page uses any more. */
 const UNUSED_MOST = 10;
@@ -21,68 +19,64 @@ const CONFIG = '';
  */
 export class Directory {
   readonly #connection: Pick<Connection, 'call'>;
+  readonly #subscriptions: Subscriptions;
   readonly #store: Store;
+  readonly #loaded: Promise<unknown>;
+  #parts: { shared?: ConsoleConfig; own?: ConsoleConfig } = {};
   #config: ConsoleConfig | undefined;
-  #etag = '';
   /** By query, the newest last. */
   #answers = new Map<string, { agents: readonly Colleague[]; at: number }>();
   #used = new RefCounts<string>();
-  #refreshed = -Infinity;
-  #reading = Promise.resolve();
 
-  constructor(connection: Pick<Connection, 'call'>, store: Store) {
+  constructor(connection: Pick<Connection, 'call'>, subscriptions: Subscriptions, store: Store) {
     this.#connection = connection;
+    this.#subscriptions = subscriptions;
     this.#store = store;
+    this.#loaded = Promise.all([this.#subscribe('shared'), this.#subscribe('own')]);
   }
 
-  /** Loads what has changed, unless that was done within maxAge ms. Errors: Refusal. */
-  refresh(maxAge: number): Promise<void> {
-    if (performance.now() - this.#refreshed >= maxAge) {
-      this.#refreshed = performance.now();
-      this.#reading = this.#read();
-      this.#reading.catch(() => (this.#refreshed = -Infinity));
-    }
-    return this.#reading;
+  /** Waits until the store has the configuration, or the server has refused it. */
+  async loaded(): Promise<void> {
+    await this.#loaded;
   }
 
-  /** Keeps the answer to a query, and loads it again with each refresh, until the returned function is called. */
-  keep(query: AgentQuery): () => void {
-    return this.#used.look(JSON.stringify(query));
-  }
-
-  /** Adds the agents that match to the store, and returns whether there are more. Errors: Refusal. */
-  async find(query: AgentQuery): Promise<boolean> {
-    const { all: _, ...body } = query;
-    let page = await this.#connection.call('agents', body);
-    const found = page.agents;
-    while (query.all && page.more) {
-      page = await this.#connection.call('agents', { ...body, after: found.at(-1)!.id });
-      found.push(...page.agents);
-    }
-    this.#add(JSON.stringify(query), found);
-    return page.more === true;
+  /**
+   * Keeps the agents that match in the store until the returned function is called. With each answer, listener is told
+   * whether there may be more.
+   */
+  watch(query: AgentQuery, listener: (more: boolean) => void): () => void {
+    const key = JSON.stringify(query);
+    const release = this.#used.look(key);
+    const { close } = this.#subscriptions.subscribe('agents', query, ({ value }) => {
+      if (value) this.#add(key, value.agents);
+      listener(!value || value.more === true);
+    });
+    return () => (close(), release());
   }
 
   /** Returns agents and teams among which are all that a text mentions by name. Errors: Refusal. */
   async mentionable(text: string): Promise<readonly Named[]> {
     if (!text.includes('@')) return [];
-    if (!this.#store.state.centre?.agents.length) await this.refresh(60_000);
-    if (this.#config?.more_agents) await this.find({ mentioned_in: text });
+    if (!this.#store.state.centre?.agents.length) await this.#loaded;
+    if (this.#config?.more_agents) {
+      const query = { mentioned_in: text };
+      this.#add(JSON.stringify(query), (await this.#connection.call('agents', query)).agents);
+    }
     return [...(this.#store.state.centre?.agents ?? []), ...(this.#config?.teams ?? [])];
   }
 
-  async #read(): Promise<void> {
-    const used = this.#used.keys().map((key) => this.find(JSON.parse(key) as AgentQuery));
-    const before = this.#config;
-    const [{ etag, config: whole, changes }] = await Promise.all([
-      this.#connection.call('short_config', { etag: this.#etag }),
-      ...used,
-    ]);
-    // The changes belong to the etag that was sent, and another answer may have arrived meanwhile.
-    const config = whole ?? (before && changes && withChanges(before, changes));
-    if (!config) return this.#publish();
-    [this.#etag, this.#config] = [etag, config];
-    this.#add(CONFIG, config.agents);
+  /** The promise is resolved by the first answer. */
+  #subscribe(part: 'shared' | 'own'): Promise<void> {
+    return new Promise((resolve) => {
+      this.#subscriptions.subscribe('short_config', { part }, ({ value, error }) => {
+        if (error?.do !== 'retry') resolve();
+        if (value) this.#parts[part] = value.config;
+        const { shared, own } = this.#parts;
+        if (!shared || !own) return;
+        this.#config = { ...shared, supervised_teams: own.supervised_teams };
+        this.#add(CONFIG, (shared.more_agents ? own : shared).agents ?? []);
+      });
+    });
   }
 
   #add(key: string, agents: readonly Colleague[]): void {

@@ -306,12 +306,10 @@ test('a conversation that somebody gave by hand says who, once; what one took on
 test('a parked conversation that a colleague has assigned is found in the list, and says who, once', async () => {
   const peer = await world.connect();
   const held = row(2, { status: 'on_hold' });
-  const look = async () => {
-    const done = live.findParked();
-    await answer('list', { rows: [held, row(1, { conv: 'cnv_2' })] });
-    return { done };
-  };
-  await look();
+  const { sub } = peer.of('subscribe').find((f) => f.body.cmd === 'list')!.body;
+  const list = (rows: Row[]) => (peer.say({ ev: 'result', body: { sub, value: { rows } } }), settle());
+  await list([]);
+  await list([held, row(1, { conv: 'cnv_2' })]);
   await answer('view', { row: held });
   peer.say({ ev: 'me', body: offered });
   await answer('history', {
@@ -321,9 +319,7 @@ test('a parked conversation that a colleague has assigned is found in the list, 
   expect([...live.store.state.rows.keys()]).toEqual(['cnv_1']);
   expect(live.store.state.toast?.words).toMatch(/^Ines assigned you /);
   live.store.set({ toast: null });
-  await (
-    await look()
-  ).done;
+  await list([held]);
   expect([peer.of('view').length, live.store.state.toast]).toEqual([1, null]);
 });
 
@@ -613,33 +609,4 @@ test('whatever the order of events, rows and answers, the row is as the server h
     while (await reply());
     expect([seed, live.store.state.rows.get('cnv_1')]).toMatchObject([seed, { seq: log.length - 1, ...log.at(-1) }]);
   }
-});
-
-test('in a large centre, only the page Done today looks often for deleted conversations', async () => {
-  vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] });
-  onTestFinished(() => void (live.stop(), vi.useRealTimers()));
-  live.start();
-  const peer = await world.connect();
-  peer.say({ ev: 'row', body: { row: row(3, { status: 'closed' }) } });
-  await settle();
-  const scansAfter = async (ms: number) => {
-    vi.advanceTimersByTime(ms);
-    await settle();
-    return peer.of('list').filter((f) => f.body.ended).length;
-  };
-  live.store.set({ centre: { agent_count: 5_000 } as never });
-  const rarely = live.conversations.watchDeleted(false);
-  expect(await scansAfter(60_000)).toBe(0);
-  rarely();
-
-  const end = live.conversations.watchDeleted(true);
-  await answer('list', { rows: [], total: 0 });
-  await answer('list', { rows: [], total: 0 });
-  await answer('view', { row: row(4, { status: 'closed', deleted_at: 1 }) });
-  expect(live.store.state.rows.get('cnv_1')?.deleted_at).toBe(1);
-
-  peer.say({ ev: 'row', body: { row: row(3, { conv: 'cnv_2', status: 'closed' }) } });
-  expect(await scansAfter(20_000)).toBe(3);
-  end();
-  expect(await scansAfter(60_000)).toBe(3);
 });

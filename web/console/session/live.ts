@@ -32,6 +32,7 @@ import { conversationLabel, firstName } from '../conversation/rows';
 import { t } from '../i18n';
 import { Keymap } from '../keyboard/keymap';
 import { asked, mine, parked, takesPart } from '../lists/groups';
+import type { ListRow } from '../lists/listTypes';
 import { SeenBuckets } from '../lists/seenBuckets';
 import { Desktop, PUSH_OWNER } from '../notifications/desktop';
 import { Leader, type Locks } from '../notifications/leader';
@@ -69,9 +70,6 @@ const SHOWN_MS = 25_000;
  * the next step.
  */
 const LATE_MS = 8_000;
-
-/** How often the page looks for parked conversations that a colleague has assigned to the agent. */
-const PARKED_MS = 20_000;
 
 /** The state of one agent's console: updates from the server go to the store, and the agent's actions to the server. */
 export class Live {
@@ -118,7 +116,7 @@ export class Live {
   #wasOnline = false;
   #readNow = new Set<string>();
   #shown = { conv: '', until: 0 };
-  #timers: ReturnType<typeof setInterval>[] = [];
+  #timer: ReturnType<typeof setInterval> | undefined;
   #toasts = 0;
 
   constructor(session: Session, kept: Kept, url: string, env: Env = system()) {
@@ -142,7 +140,7 @@ export class Live {
     const connection = new Connection({ url, hello, env });
     this.connection = connection;
     this.subscriptions = new Subscriptions(connection);
-    this.directory = new Directory(connection, this.store);
+    this.directory = new Directory(connection, this.subscriptions, this.store);
     this.access = {
       get origin() {
         return originOf(connection.address);
@@ -175,6 +173,7 @@ export class Live {
     this.store.set({ self: session.agent, outbox: [...this.outbox.items], notes: [...this.notes.items] });
     clearWithCause(this.store);
     this.#listen();
+    this.#followParked();
   }
 
   #open(row: Row | undefined): void {
@@ -191,14 +190,11 @@ export class Live {
     // A page that was used before it was reloaded may play sounds at once.
     void this.bell.wake();
     this.connection.start();
-    this.#timers.push(
-      setInterval(() => this.#sweep(), 1_000),
-      setInterval(() => void this.findParked().catch(() => {}), PARKED_MS),
-    );
+    this.#timer = setInterval(() => this.#sweep(), 1_000);
   }
 
   stop(): void {
-    for (const timer of this.#timers) clearInterval(timer);
+    clearInterval(this.#timer);
     this.bell.ring(false);
     this.leader.stop();
     this.connection.stop();
@@ -230,11 +226,6 @@ export class Live {
     }
   }
 
-  /** Loads the names of the centre again if they are older than maxAge ms. Errors: Refusal. */
-  refresh(maxAge = 60_000): Promise<void> {
-    return this.directory.refresh(maxAge);
-  }
-
   thread(conv: string): Thread {
     return this.conversations.thread(conv);
   }
@@ -253,28 +244,6 @@ export class Live {
 
   find(number: number): Promise<Row | undefined> {
     return this.conversations.find(number);
-  }
-
-  /**
-   * Fetches parked conversations that a colleague has assigned to this agent. They take no capacity, so no push tells
-   * of them. The server follows each from its `view` on. Errors: Refusal.
-   */
-  async findParked(): Promise<void> {
-    if (!this.connection.online) return;
-    const self = this.session.agent.id;
-    const has = (conv: string) => this.store.state.rows.get(conv)?.owner?.id === self;
-    const { rows } = await this.connection.request('list', {
-      owner: self,
-      ended: false,
-      limit: 200,
-    });
-    for (const { conv } of rows.filter(parked)) {
-      if (has(conv)) continue;
-      await this.view(conv);
-      if (!has(conv)) continue; // the list was behind
-      this.#given.parked(conv);
-      this.#gave(conv);
-    }
   }
 
   follow(conv: string): () => void {
@@ -390,6 +359,38 @@ export class Live {
     this.notes.on('change', put('notes'));
   }
 
+  /**
+   * Fetches parked conversations that a colleague assigns to this agent. They take no capacity, so `me` does not tell of
+   * them. The server follows each from its `view` on. Those of the first complete answer are not announced.
+   */
+  #followParked(): void {
+    const owner = this.session.agent.id;
+    const has = (conv: string) => this.store.state.rows.get(conv)?.owner?.id === owner;
+    const load = async (rows: readonly ListRow[], announce: boolean) => {
+      for (const { conv } of rows.filter(parked)) {
+        const view = has(conv) ? undefined : await this.connection.call('view', { conv }).catch(() => undefined);
+        if (!view) continue;
+        this.conversations.row(view.row);
+        if (!announce || !has(conv)) continue;
+        this.#given.parked(conv);
+        this.#gave(conv);
+      }
+    };
+    let complete = false;
+    let loading = Promise.resolve();
+    this.subscriptions.subscribe(
+      'list',
+      { owner, parked: true, limit: 200 },
+      ({ value }) => {
+        if (!value) return;
+        const announce = complete;
+        complete ||= !value.partial;
+        loading = loading.then(() => load(value.rows, announce));
+      },
+      { fields: ['rows'] },
+    );
+  }
+
   #hello(ok: HelloOK): void {
     const { centre, limits } = this.store.state;
     this.store.set({
@@ -397,7 +398,6 @@ export class Live {
       centre: (this.#short && centre) || (ok.centre ?? null),
       limits: { ...limits, ...ok.limits },
     });
-    this.refresh(0).catch(() => {});
     this.conversations.resumed();
     this.#watches.resume();
     if (this.#wasOnline) {

@@ -1,4 +1,4 @@
-import { type AnswerOf, type BodyOf, type CommandName, type Connection, Refusal, type WireError } from '@parley/client';
+import { type AnswerOf, type BodyOf, type CommandName, type Connection, type Push, Refusal } from '@parley/client';
 import { retryDelay } from '../../client/backoff';
 import { applyPatch } from './patch';
 
@@ -27,9 +27,9 @@ export type Selected<C extends CommandName, F extends keyof AnswerOf<C>> = Pick<
 >;
 
 export interface Subscription {
-  close(): void;
+  close: () => void;
   /** Requests an answer that includes all writes acknowledged so far. */
-  refresh(): void;
+  refresh: () => void;
 }
 
 type Request = Omit<BodyOf<'subscribe'>, 'sub'>;
@@ -71,7 +71,7 @@ export class Subscriptions {
       this.#polling = false;
       for (const entry of this.#entries.values()) void this.#send(entry);
     });
-    connection.on('push', ({ ev, body }) => (ev as string) === 'result' && this.#receive(body as never));
+    connection.on('push', ({ ev, body }) => ev === 'result' && this.#receive(body));
   }
 
   /** Calls listener with each result, but never before this function has returned. */
@@ -154,7 +154,7 @@ export class Subscriptions {
     this.#publish(entry, result);
   }
 
-  #receive({ sub, value, patch, error }: { sub: number; value?: unknown; patch?: unknown; error?: WireError }): void {
+  #receive({ sub, value, patch, error }: Extract<Push, { ev: 'result' }>['body']): void {
     const entry = [...this.#entries.values()].find((e) => e.sub === sub);
     if (!entry) return;
     const old = entry.result.value;

@@ -29,12 +29,10 @@ export function useAgents(query: AgentQuery | null): { agents: Centre['agents'];
   useEffect(() => {
     if (key === '') return;
     const asked = JSON.parse(key) as AgentQuery;
-    let current = true;
-    const done = (more: boolean) => current && setAnswer({ key, more });
-    const find = () => void directory.find(asked).then(done, () => done(true));
-    const timer = setTimeout(find, asked.text || asked.mentioned_in ? TYPING_MS : 0);
-    const release = directory.keep(asked);
-    return () => ((current = false), clearTimeout(timer), release());
+    let close = () => {};
+    const watch = () => (close = directory.watch(asked, (more) => setAnswer({ key, more })));
+    const timer = setTimeout(watch, asked.text || asked.mentioned_in ? TYPING_MS : 0);
+    return () => (clearTimeout(timer), close());
   }, [directory, key]);
   return { agents, loaded: key === '' || answer.key === key, more: key !== '' && answer.more };
 }

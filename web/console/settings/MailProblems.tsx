@@ -13,7 +13,7 @@ const UNSENT_MOST = 10;
 
 /** The e-mails of an inbox that were not sent or not taken, and why its account cannot send or be read. */
 export function MailProblems({ inbox }: { inbox: string }) {
-  const [state, sent] = useMailState({ inbox });
+  const state = useMailState({ inbox });
   const unsent = state?.unsent.filter(hasUnsentMail) ?? [];
   const { failing_since: since, why, held = [], left_out: leftOut = [] } = state?.mailboxes[0] ?? {};
   const { not_sending_since: paused, not_sending_why: whyPaused } = state?.mailboxes[0] ?? {};
@@ -37,12 +37,12 @@ export function MailProblems({ inbox }: { inbox: string }) {
             <Incoming key={m.uid} bad words={t('mailHeld', { time: moment(m.at) })} why={m.why} />
           ))}
           {unsent.slice(0, UNSENT_MOST).map((row) => (
-            <Unsent key={row.conv} row={row} sent={sent} />
+            <Unsent key={row.conv} row={row} />
           ))}
           {unsent.length > 1 && (
             <li>
               <span>{unsent.length > UNSENT_MOST && t('mailMoreUnsent')}</span>
-              <SendNow what={{ inbox }} sent={sent} />
+              <SendNow what={{ inbox }} />
             </li>
           )}
           {leftOut.toReversed().map((m) => (
@@ -70,7 +70,7 @@ function Incoming({ words, why, bad }: { words: string; why: string | undefined;
   );
 }
 
-function Unsent({ row: { conv, number, mail_next: next, ...row }, sent }: { row: ListRow; sent: () => void }) {
+function Unsent({ row: { conv, number, mail_next: next, ...row } }: { row: ListRow }) {
   const about = row.name || row.email || `#${number}`;
   const words =
     next === undefined ? t('mailNotSent', { name: '{name}' }) : t('mailLate', { name: '{name}', time: time(next) });
@@ -85,7 +85,7 @@ function Unsent({ row: { conv, number, mail_next: next, ...row }, sent }: { row:
           ),
         })}
       </span>
-      <SendNow what={{ conv }} about={about} sent={sent} />
+      <SendNow what={{ conv }} about={about} />
     </li>
   );
 }

@@ -35,8 +35,6 @@ export function useSave(): [save: () => Promise<boolean>, question: ReactNode] {
     }
     const n = edits.count;
     const done = await editor.save();
-    // The names are loaded even after an error, because the other changes were written.
-    live.refresh(0).catch(() => {});
     if (done === 'saved') live.toast(count('changesSaved', n));
     const left = editor.state.edits.count;
     if (done === 'refused' && left < n)

@@ -23,7 +23,7 @@ export function EditorProvider({ children }: { children: ReactNode }) {
         self: live.session.agent.id,
         supervisor: !allowsAdministrator('agent.manage'),
         large: async () => {
-          if (!live.store.state.properties) await live.refresh().catch(() => {}); // an older node refuses it
+          await live.directory.loaded();
           return live.store.state.properties?.partial === true;
         },
       }),

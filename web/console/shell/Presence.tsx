@@ -79,7 +79,6 @@ export function Presence({ pill = false }: { pill?: boolean }) {
   const stands = useRef(false);
   const [refused, setRefused] = useState<{ why: string; choice: Choice } | null>(null);
   const setOpen = (on: boolean) => {
-    if (on) void live.refresh().catch(() => {});
     show(on);
     stands.current = on;
     setRefused(null);

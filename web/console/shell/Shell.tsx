@@ -79,10 +79,9 @@ export function Shell({ leave }: { leave: (why: string) => void }) {
   useEffect(() => {
     document.documentElement.dataset.density = prefs.density;
   }, [prefs.density]);
-  const online = useLiveState((s) => s.net.kind === 'online');
   const hasThresholds = useLiveState((s) => opens('/wall') && s.queues?.some((q) => q.thresholds));
   const declining = useLiveState((s) => s.declining);
-  useEffect(() => (online ? followViews(live) : undefined), [live, online]);
+  useEffect(() => followViews(live), [live]);
   const paused = useLiveState((s) => s.me?.paused);
   // On a phone the list is hidden while a conversation is open.
   const floats = !work || (phone && talk);

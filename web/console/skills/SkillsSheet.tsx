@@ -1,5 +1,5 @@
 import type { Row } from '@parley/client';
-import { useEffect, useState } from 'react';
+import { useState } from 'react';
 import { useLive, useLiveState } from '../session/context';
 import { errorText } from '../session/errorText';
 import { Sheet, SheetTitle } from '../ui/Sheet';
@@ -10,7 +10,6 @@ import { activeRequirements, skillsText } from './skills';
 /** Changes the skills that a conversation requires. */
 export function SkillsSheet({ row, close }: { row: Row; close: () => void }) {
   const live = useLive();
-  useEffect(() => void live.refresh(5_000).catch(() => {}), [live]);
   const names = useLiveState((s) => s.properties?.skills) ?? [];
   const [required, setRequired] = useState(() => activeRequirements(row.skills, live.now()));
   const [problem, setProblem] = useState('');

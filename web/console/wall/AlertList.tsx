@@ -68,7 +68,7 @@ export function AlertList({
   const hinted = useRef<Hint[]>([]);
   const breached = useRef(breaches);
   if (!held) breached.current = breaches;
-  const [mailNow, sent] = useMailState({ queues: scope?.queues });
+  const mailNow = useMailState({ queues: scope?.queues });
   const mailShown = useRef(mailNow);
   if (!held) mailShown.current = mailNow;
   const agents = useLiveState((s) => s.agents);
@@ -84,7 +84,7 @@ export function AlertList({
   const late = shown.current.filter((of) => !rest.has(of));
   const others = hinted.current;
   const figures = breached.current;
-  const mail = mailAlerts(mailShown.current, scope, administrator, sent);
+  const mail = mailAlerts(mailShown.current, scope, administrator);
   const hands = useStableRows(hold, [...figures, ...mail, ...late, ...others].map((of) => of.key).join());
   const unnamed = summary.more_alerts ?? 0;
   const urgent = unnamed + figures.length + late.length + mail.length + others.filter((of) => of.tone !== '').length;

@@ -1,7 +1,6 @@
-import { useEffect, useState } from 'react';
+import { useState } from 'react';
 import { agentsFor } from '../conversation/mentions';
 import { t as main } from '../i18n';
-import { useLive } from '../session/context';
 import { allows } from '../session/role';
 import { useTeams } from '../session/useTeams';
 import { Icon } from '../ui/Icon';
@@ -35,8 +34,6 @@ export function ScopeButton({ scope, show }: Props) {
 }
 
 function ScopeSheet({ scope, show, close }: Props & { close: () => void }) {
-  const live = useLive();
-  useEffect(() => void live.refresh(0).catch(() => {}), [live]);
   const teams = useTeams();
   const [text, setText] = useState('');
   const { shown, pager } = usePaged(agentsFor(teams, text.trim()), PAGE, t('teamWall'), { reset: text });

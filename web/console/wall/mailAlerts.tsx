@@ -20,16 +20,8 @@ const UNSENT_MOST = 5;
 /** The page formats the name. */
 const name = '{name}';
 
-/**
- * Accounts that cannot send, cannot be read or hold messages, then conversations whose replies are not sent. sent:
- * called after "Send now".
- */
-export function mailAlerts(
-  state: MailState | null,
-  scope: Scope | undefined,
-  administrator: boolean,
-  sent: () => void,
-): MailNeed[] {
+/** Accounts that cannot send, cannot be read or hold messages, then conversations whose replies are not sent. */
+export function mailAlerts(state: MailState | null, scope: Scope | undefined, administrator: boolean): MailNeed[] {
   const out: MailNeed[] = [];
   if (!state) return out;
   for (const { inbox, failing_since: since, not_sending_since: paused, held } of state.mailboxes) {
@@ -71,7 +63,7 @@ export function mailAlerts(
       icon: 'mail',
       about,
       to: convPath(number, undefined, undefined, conv),
-      act: <SendNow what={{ conv }} about={about} sent={sent} />,
+      act: <SendNow what={{ conv }} about={about} />,
     };
     if (!hasUnsentMail(row)) {
       out.push({ ...unsent, icon: 'oct', act: undefined, tone: 'bad', words: t('needReplyFailed', { name }) });
@@ -90,7 +82,7 @@ export function mailAlerts(
       icon: 'mail',
       about: '',
       words: t('moreUnsent'),
-      act: state.unsent.some(hasUnsentMail) && <SendNow what={{ queues: scope?.queues }} sent={sent} />,
+      act: state.unsent.some(hasUnsentMail) && <SendNow what={{ queues: scope?.queues }} />,
     });
   }
   if (state.partial) out.push({ key: 'mail-partial', tone: 'warn', icon: 'mail', about: '', words: t('mailPartial') });

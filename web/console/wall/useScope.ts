@@ -1,12 +1,9 @@
 import type { Presence, Row } from '@parley/client';
-import { useEffect, useMemo } from 'react';
+import { useMemo } from 'react';
 import { useSearchParams } from 'react-router';
 import { useLive, useLiveState } from '../session/context';
 import type { WallQuery } from '../session/me';
 import { t } from './locales';
-
-/** How often the names of the centre are read. A wallboard stays open for days. */
-const EVERY_MS = 5 * 60_000;
 
 /** The part of the centre that a wallboard shows: a team and the queues of its members, or some queues and their members. */
 export interface Scope {
@@ -33,20 +30,11 @@ export function useDefaultTeam(): string | undefined {
  * queues in place of the default team. Bookmarks of earlier releases have `queues`, and in `team` a name for them.
  */
 export function useScope(search: URLSearchParams): Scope | undefined {
-  const live = useLive();
-  const online = useLiveState((s) => s.net.kind === 'online');
   const ids = search.get('queues');
   const own = useDefaultTeam();
   const asked = search.get('team') ?? (ids ? undefined : own);
   const teams = useLiveState((s) => s.properties?.teams);
   const sent = useLiveState((s) => (s.wallTeam?.id === asked ? s.wallTeam : undefined));
-  useEffect(() => {
-    if (!online) return;
-    const read = () => void live.refresh().catch(() => {});
-    read();
-    const timer = setInterval(read, EVERY_MS);
-    return () => clearInterval(timer);
-  }, [live, online]);
   return useMemo(() => {
     if (ids) {
       const queues = ids.split(',').filter((id) => /^que_[\da-f]{32}$/.test(id));
@@ -64,6 +52,8 @@ export function useScope(search: URLSearchParams): Scope | undefined {
     return { name: team.name, team: asked, queues, agents: sent && new Set(sent.members), query };
   }, [asked, ids, teams, sent]);
 }
+
+export const showsQueue = (scope: Scope | undefined, queue: string): boolean => !scope || scope.queues.has(queue);
 
 /** The wall of a team shows the conversations of its members, and those that wait in its queues. */
 export function showsConversation(scope: Scope | undefined, { owner, queue }: Pick<Row, 'owner' | 'queue'>): boolean {

@@ -106,6 +106,7 @@ export async function enter(
  * Stands between a browser's pages and their gateway. It makes up no event and no push, which a real one could overwrite.
  *
  * - `said` has what the pages sent, and `unanswered` the commands that wait for their answer, by id.
+ * - `settled()` says whether the newest page has subscribed, and has all its answers and first results.
  * - `bytes` counts what the server has sent.
  * - `refuse` maps a command to an error, or to a function of its body that may return one. The server does not get the command.
  * - `amend` maps a command to a function that changes the server's answer, for what only a cluster of several nodes reports.
@@ -118,6 +119,8 @@ export async function enter(
  */
 async function wire(context, hold = {}) {
   let late;
+  /** The commands and subscriptions of the newest socket that have no answer yet. */
+  let newest;
   const line = {
     said: [],
     bytes: 0,
@@ -127,7 +130,12 @@ async function wire(context, hold = {}) {
     down: false,
     delay: Number(process.env.DELAY_MS ?? 0),
     sockets: new Set(),
-    sent: (cmd) => line.said.flatMap(commandsOf).filter((f) => f.cmd === cmd).map((f) => f.body),
+    sent: (cmd) =>
+      line.said
+        .flatMap(commandsOf)
+        .filter((f) => f.cmd === cmd)
+        .map((f) => f.body),
+    settled: () => newest?.subscribed.size > 0 && newest.awaited.size === 0,
     lag() {
       late = [];
       return () => {
@@ -149,11 +157,14 @@ async function wire(context, hold = {}) {
       void server.close();
     });
     const subscribed = new Map();
+    const awaited = new Set();
+    newest = { subscribed, awaited };
     let earlier = Promise.resolve();
     server.onMessage(async (text) => {
       line.bytes += Buffer.byteLength(text);
       await (earlier = Promise.all([earlier, line.delay > 0 && setTimeout(line.delay)]));
       const frame = JSON.parse(text);
+      awaited.delete(frame.ev === 'result' ? `sub ${frame.body.sub}` : frame.re);
       const amendValue = frame.ev === 'result' && frame.body.value && line.amend.get(subscribed.get(frame.body.sub));
       if (amendValue) text = JSON.stringify({ ...frame, body: { ...frame.body, value: amendValue(frame.body.value) } });
       if (!('re' in frame)) return late ? late.push(() => page.send(text)) : page.send(text);
@@ -173,6 +184,9 @@ async function wire(context, hold = {}) {
       }
       if (frame.id && error) page.send(JSON.stringify({ re: frame.id, error }));
       if (frame.id && !error) line.unanswered.set(frame.id, frame.cmd);
+      if (frame.cmd === 'subscribe' && !error) awaited.add(`sub ${frame.body.sub}`);
+      if (frame.id && !error) awaited.add(frame.id);
+      if (frame.cmd === 'unsubscribe') awaited.delete(`sub ${frame.body.sub}`);
       if (!error) server.send(text);
     });
   });

@@ -164,7 +164,7 @@ const lists = new WeakMap<Live, CannedList>();
 
 function listOf(live: Live): CannedList {
   let list = lists.get(live);
-  if (!list) lists.set(live, (list = new CannedList(live.connection)));
+  if (!list) lists.set(live, (list = new CannedList(live.connection, live.subscriptions)));
   return list;
 }
 
@@ -226,10 +226,14 @@ function useCanned(
     if (!typed) return;
     let shown = true;
     const show = (found: readonly Canned[]) => shown && setList(found.slice(0, SHOWN));
-    const known = source.known(typed.word);
-    if (known) show(known);
-    else source.find(typed.word).then(show, () => {});
-    return () => void (shown = false);
+    const update = () => {
+      const known = source.known(typed.word);
+      if (known) show(known);
+      else source.find(typed.word).then(show, () => {});
+    };
+    const unwatch = source.watch(update);
+    update();
+    return () => ((shown = false), unwatch());
   }, [source, typed]);
 
   const put = (a: Canned, from: number, to: number) => {

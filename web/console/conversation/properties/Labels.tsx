@@ -32,8 +32,6 @@ const NONE: Properties = {
 
 /** Returns the labels and attributes of the centre; empty until they are loaded. */
 export function useProperties(): Properties {
-  const live = useLive();
-  useEffect(() => void live.refresh().catch(() => {}), [live]);
   return useLiveState((s) => s.properties) ?? NONE;
 }
 

@@ -4,10 +4,9 @@ import type { Live } from '../../session/live';
 import { conversationLabel } from '../rows';
 
 /** Reports which attributes are required to resolve a conversation, with a button that opens them. */
-export async function reportRequired(live: Live, row: Row, { details }: Refusal): Promise<void> {
+export function reportRequired(live: Live, row: Row, { details }: Refusal): void {
   const { conv, number } = row;
   const keys = details.attributes as string[];
-  await live.refresh().catch(() => {});
   const names = keys
     .map((key) => `\u2068${live.store.state.properties?.attributes.find((a) => a.key === key)?.name ?? key}\u2069`)
     .join(', ');

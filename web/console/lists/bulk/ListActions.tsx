@@ -14,7 +14,7 @@ import { Sheet } from '../../ui/Sheet';
 import { COUNT_LIMIT, everyRow } from '../listing';
 import type { ListQuery, ListRow } from '../listTypes';
 import { count, t } from '../locales';
-import { useListed } from '../useListing';
+import { useListing } from '../useListing';
 import { ANYWAY, asRead, byReason, each, inTurn, type Outcome, summary } from './bulk';
 import { DeleteSome, ResolveSome } from './BulkConfirm';
 import type { ReplyResult } from './reply';
@@ -44,7 +44,7 @@ export function ListActions({
   pick: (next: Picked) => void;
 }) {
   const live = useLive();
-  const [listing, state] = useListed(query);
+  const [listing, state] = useListing(query);
   const { total } = state;
   const queues = useActiveQueues();
   const [progress, setProgress] = useState<{ done: number; of: number } | null>(null);

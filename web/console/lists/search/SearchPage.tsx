@@ -143,7 +143,7 @@ function Results({ current }: { current?: string | undefined }) {
           <Skeleton rows={5} height={60} />
         ) : (
           <>
-            <Summary found={found} again={found.hits === null ? search.load : search.more} />
+            <Summary found={found} again={search.refresh} />
             {found.hits?.length === 0 && !found.next && !found.error && (
               <Empty icon="search" title={t('noneContains')}>
                 <VisibilityHint />
@@ -159,7 +159,7 @@ function Results({ current }: { current?: string | undefined }) {
               ))}
             </ol>
             {found.next && !found.error && (
-              <button type="button" className="btn more" onClick={() => void search.more()}>
+              <button type="button" className="btn more" onClick={search.more}>
                 {t('moreCustomers')}
               </button>
             )}
@@ -171,7 +171,7 @@ function Results({ current }: { current?: string | undefined }) {
 }
 
 /** The number of results, what may be missing among them, and why a search was refused. */
-function Summary({ found, again }: { found: Found; again: () => Promise<void> }) {
+function Summary({ found, again }: { found: Found; again: () => void }) {
   const now = useNow(60_000);
   const { error } = found;
   const details = error instanceof Refusal ? error.details : {};
@@ -195,7 +195,7 @@ function Summary({ found, again }: { found: Found; again: () => Promise<void> })
         <div className="lnote row" role="alert">
           <Icon name="warn" />
           <span className="grow">{refusal(error).said}</span>
-          <button type="button" className="btn sm" onClick={() => void again()}>
+          <button type="button" className="btn sm" onClick={again}>
             {main('tryAgain')}
           </button>
         </div>

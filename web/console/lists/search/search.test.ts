@@ -1,5 +1,6 @@
-import type { Hit, SearchOK } from '@parley/client';
+import type { Hit } from '@parley/client';
 import { describe, expect, test } from 'vitest';
+import { fakeSubscriptions } from '../../session/fakeSubscriptions';
 import { atMatches, type Filter, Search, valuesFor, withFilter, withValue } from './search';
 
 const hit = (conv: string) =>
@@ -16,45 +17,45 @@ const hit = (conv: string) =>
   }) as Hit;
 
 describe('pages of a search', () => {
-  test('the next page follows the first, and a conversation that moved is listed once', async () => {
-    const asked: object[] = [];
-    const pages: SearchOK[] = [
-      { hits: [hit('a'), hit('b')], total: 3, next: 'n1' },
-      { hits: [hit('b'), hit('c')], total: 3 },
-    ];
-    const search = new Search((_, body) => (asked.push(body), Promise.resolve(pages.shift()!)), 'refund');
-    await search.load();
-    await search.more();
-    expect(asked).toEqual([
-      { query: 'refund', after: undefined },
-      { query: 'refund', after: 'n1' },
-    ]);
-    expect(search.state().hits!.map((h) => h.conv)).toEqual(['a', 'b', 'c']);
-    expect(search.state().next).toBeUndefined();
+  /** Returns a search that has loaded two pages of two hits. Each letter of `server.all` is a conversation. */
+  async function loaded(all: string) {
+    const server = { all, fails: false };
+    const { subscriptions, push, open } = fakeSubscriptions(({ after }: { after?: string }) => {
+      if (server.fails && after) throw new Error('refused');
+      const rest = server.all.slice(after ? server.all.indexOf(after) + 1 : 0).split('');
+      return { hits: rest.slice(0, 2).map(hit), total: server.all.length, next: rest[2] && rest[1] };
+    });
+    const search = new Search(subscriptions, 'refund');
+    const close = search.watch(() => {});
+    await push();
+    search.more();
+    const shown = async () => (await push(), search.state().hits!.reduce((text, h) => text + h.conv, ''));
+    await push();
+    return { server, search, shown, open, close };
+  }
+
+  test('a conversation that moved is listed once', async () => {
+    expect(await (await loaded('abbc')).shown()).toBe('abc');
   });
 
-  test('an error keeps what was found, and a success removes the error', async () => {
-    const answers = [
-      Promise.resolve({ hits: [hit('a')], total: 9, next: 'n1' }),
-      Promise.reject(new Error('cut')),
-      Promise.resolve({ hits: [hit('b')], total: 9 }),
-    ];
-    const search = new Search(() => answers.shift()!, 'refund');
-    await search.load();
-    await search.more();
-    expect(search.state()).toMatchObject({ hits: [hit('a')], next: 'n1', error: new Error('cut') });
-    await search.more();
-    expect(search.state()).toEqual({ hits: [hit('a'), hit('b')], total: 9 });
+  test('a removed conversation leaves any page, and the others keep their order', async () => {
+    const { server, shown, open, close } = await loaded('abcdef');
+    expect(await shown()).toBe('abcd');
+    server.all = 'abdef';
+    expect(await shown()).toBe('abde');
+    server.all = 'edbf';
+    expect(await shown()).toBe('bdef');
+    expect(open().map((body) => body.after)).toEqual([undefined, 'd']);
+    close();
+    expect(open()).toEqual([]);
   });
 
-  test('an answer that a later one has overtaken is ignored', async () => {
-    const waiting: ((page: SearchOK) => void)[] = [];
-    const search = new Search(() => new Promise((resolve) => waiting.push(resolve)), 'refund');
-    const both = [search.load(), search.load()];
-    waiting[1]!({ hits: [hit('new')], total: 1 });
-    waiting[0]!({ hits: [hit('old')], total: 1 });
-    await Promise.all(both);
-    expect(search.state().hits!.map((h) => h.conv)).toEqual(['new']);
+  test('an error keeps the pages before it, and a success removes the error', async () => {
+    const { server, search, shown } = await loaded('abc');
+    server.fails = true;
+    expect([await shown(), search.state().error]).toEqual(['ab', new Error('refused')]);
+    server.fails = false;
+    expect([await shown(), search.state().error]).toEqual(['abc', undefined]);
   });
 });
 

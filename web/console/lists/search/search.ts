@@ -1,4 +1,6 @@
-import type { BodyOf, Hit, SearchOK } from '@parley/client';
+import type { Hit, SearchOK } from '@parley/client';
+import { subscribePages } from '../../session/subscribePages';
+import type { Result, Subscription, Subscriptions } from '../../session/subscriptions';
 
 export interface Found extends Partial<Omit<SearchOK, 'hits'>> {
   /** Null until the first answer. */
@@ -7,19 +9,20 @@ export interface Found extends Partial<Omit<SearchOK, 'hits'>> {
   error?: unknown;
 }
 
-/** Sends a command. Errors: Refusal. */
-type Ask = (cmd: 'search', body: BodyOf<'search'>) => Promise<SearchOK>;
-
-/** The conversations that contain a text, as far as they were loaded. */
+/**
+ * The conversations that contain a text, as far as they were loaded. While somebody watches, all pages are read again
+ * when a conversation or a text is removed.
+ */
 export class Search {
   readonly query: string;
-  readonly #ask: Ask;
+  readonly #subscriptions: Subscriptions;
   #state: Found = { hits: null };
-  #latest = 0;
+  #pages = { wanted: 1, loaded: 0 };
+  #subscription: Subscription | undefined;
   #watchers = new Set<() => void>();
 
-  constructor(ask: Ask, query: string) {
-    this.#ask = ask;
+  constructor(subscriptions: Subscriptions, query: string) {
+    this.#subscriptions = subscriptions;
     this.query = query;
   }
 
@@ -27,30 +30,47 @@ export class Search {
 
   readonly watch = (changed: () => void): (() => void) => {
     this.#watchers.add(changed);
-    return () => void this.#watchers.delete(changed);
+    if (this.#watchers.size === 1 && this.query !== '') this.#subscribe();
+    return () => {
+      this.#watchers.delete(changed);
+      if (this.#watchers.size === 0) this.#subscription?.close();
+    };
   };
 
-  /** Searches again from the first page. */
-  readonly load = (): Promise<void> => this.#page([]);
+  /** Reads all pages again. */
+  readonly refresh = (): void => this.#subscription?.refresh();
 
   /** Loads the next page. */
-  readonly more = (): Promise<void> => this.#page(this.#state.hits ?? [], this.#state.next);
+  readonly more = (): void => {
+    this.#pages.wanted = this.#pages.loaded + 1;
+    this.#subscribe();
+  };
 
-  async #page(before: readonly Hit[], after?: string): Promise<void> {
-    const request = ++this.#latest;
-    let next: Found;
-    try {
-      const page = await this.#ask('search', { query: this.query, after });
-      // A conversation with a newer message moves to another page.
-      const hits = [...before, ...page.hits.filter((h) => !before.some((b) => b.conv === h.conv))];
-      next = { ...page, hits, ...(page.at_least && { total: hits.length, at_least: page.next !== undefined }) };
-    } catch (error) {
-      next = { ...this.#state, error };
-    }
-    if (request !== this.#latest) return;
-    this.#state = next;
-    for (const changed of this.#watchers) changed();
+  #subscribe(): void {
+    this.#subscription?.close();
+    this.#subscription = subscribePages(this.#subscriptions, 'search', { query: this.query }, this.#receive, {
+      count: this.#pages.wanted,
+      next: (page) => page.next,
+      onlyRemovals: true,
+    });
   }
+
+  readonly #receive = ({ value: pages = [], error }: Result<SearchOK[]>): void => {
+    // A conversation with a newer message moves to another page.
+    const found = new Map(pages.flatMap((page) => page.hits).map((hit) => [hit.conv, hit]));
+    // Somebody reads one hit after the other, so those that were shown keep their order.
+    const shown = this.#state.partial ? [] : (this.#state.hits ?? []).map((hit) => hit.conv);
+    const hits = [...new Set([...shown, ...found.keys()])].flatMap((conv) => found.get(conv) ?? []);
+    const last = pages.at(-1);
+    this.#pages.loaded = pages.length;
+    this.#state = {
+      ...last,
+      ...(last?.at_least && { total: hits.length, at_least: last.next !== undefined }),
+      hits: last ? hits : null,
+      error,
+    };
+    for (const changed of this.#watchers) changed();
+  };
 }
 
 /** Cuts a snippet at its matches. Every second part, beginning with the second one, is a match. */

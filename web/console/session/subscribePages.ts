@@ -1,0 +1,48 @@
+import type { AnswerOf, BodyOf, CommandName } from '@parley/client';
+import type { Result, SubscribeOptions, Subscription, Subscriptions } from './subscriptions';
+
+interface Options<Page> extends Omit<SubscribeOptions, 'fields'> {
+  /** The number of pages that are wanted. */
+  count: number;
+  /** Returns the field `after` of the following page, if there is one. */
+  next: (page: Page) => string | undefined;
+}
+
+/**
+ * Subscribes to the first pages of a read. When the end of a page moves, the following pages are read from there, and
+ * listener is called once they have arrived. With an error it gets the pages before the refused one.
+ */
+export function subscribePages<C extends CommandName>(
+  subscriptions: Pick<Subscriptions, 'subscribe'>,
+  cmd: C,
+  body: BodyOf<C>,
+  listener: (result: Result<AnswerOf<C>[]>) => void,
+  { count, next, ...options }: Options<AnswerOf<C>>,
+): Subscription {
+  const pages: { after: string | undefined; result: Result<unknown>; subscription: Subscription }[] = [];
+  const closeFrom = (index: number) => {
+    for (const page of pages.splice(index)) page.subscription.close();
+  };
+  const open = (after?: string) => {
+    const index = pages.length;
+    const receive = (result: Result<unknown>) => {
+      pages[index]!.result = result;
+      const cursor = result.value && index + 1 < count ? next(result.value as AnswerOf<C>) : undefined;
+      if (cursor !== pages[index + 1]?.after) {
+        closeFrom(index + 1);
+        if (cursor !== undefined) open(cursor);
+      }
+      const error = pages.find((page) => page.result.error)?.result.error;
+      const values = pages.flatMap((page) => page.result.value ?? []) as AnswerOf<C>[];
+      if (error || values.length === pages.length) listener({ value: values.length > 0 ? values : undefined, error });
+    };
+    pages.push({ after, result: {}, subscription: subscriptions.subscribe(cmd, { ...body, after }, receive, options) });
+  };
+  open();
+  return {
+    close: () => closeFrom(0),
+    refresh() {
+      for (const page of pages) page.subscription.refresh();
+    },
+  };
+}

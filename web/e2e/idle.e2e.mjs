@@ -1,0 +1,106 @@
+// Pages that stay open send no reads, and still show what others change.
+import assert from 'node:assert/strict';
+import { after, before, test } from 'node:test';
+import { desk, talk } from './lib/consoleFixture.mjs';
+import { until } from './lib/listen.mjs';
+
+let place;
+before(async () => {
+  place = await desk();
+});
+after(() => place.close());
+
+/** These commands only tell the server that the page is still there. */
+const KEEPALIVE = new Set(['ping', 'viewing']);
+/** It is shorter than the time for which a page waits for the answer to a ping. */
+const STEP_MS = 4_000;
+
+/** Opens a page with a fake clock, and returns the commands that it sends in 70 idle seconds and on getting the focus. */
+async function sentWhileIdle({ page, line, url }, path, loaded) {
+  const pass = async (ms) => {
+    for (let passed = 0; passed < ms; passed += STEP_MS) {
+      await page.clock.fastForward(STEP_MS);
+      await until(line.settled, 'the answers');
+    }
+  };
+  await page.goto(url + path);
+  await page.locator(loaded).first().waitFor();
+  await page.waitForLoadState('networkidle');
+  await pass(2 * STEP_MS);
+  const from = line.said.length;
+  await page.evaluate(() => {
+    document.dispatchEvent(new Event('visibilitychange'));
+    window.dispatchEvent(new Event('focus'));
+  });
+  await pass(70_000);
+  return line.said.slice(from).filter(({ cmd }) => !KEEPALIVE.has(cmd));
+}
+
+/** Gives the centre a zone in which it is noon, because the wall subscribes to the next day at midnight. */
+async function noon({ centre }) {
+  const behind = new Date().getUTCHours() - 12;
+  const zone = `Etc/GMT${behind < 0 ? '' : '+'}${behind}`;
+  await centre.agents.Lindiwe.call('put_settings', { ...(await centre.config).settings, zone });
+}
+
+test('the idle pages of an agent send no reads', async () => {
+  const one = await place.open('/me', { past: true });
+  await one.page.clock.install();
+  assert.deepEqual(await sentWhileIdle(one, '/work', 'a.cv'), []);
+  assert.deepEqual(await sentWhileIdle(one, talk('anna')(one), 'text=Wrong size of hiking boots'), []);
+  assert.deepEqual(await sentWhileIdle(one, `/queues/${one.ids.sales}`, '.qrow'), []);
+  await one.leave();
+});
+
+test('an idle wall and idle settings send no reads', async () => {
+  const one = await place.open('/me', { self: 'Lindiwe', before: noon });
+  await one.page.clock.install();
+  assert.deepEqual(await sentWhileIdle(one, '/wall', '.agc'), []);
+  assert.deepEqual(await sentWhileIdle(one, '/settings/queues', 'main >> text=Sales'), []);
+  await one.leave();
+});
+
+test('ci: an open page gets a new label, time zone, canned response and view, also after a reconnect', async () => {
+  const one = await place.open(talk('anna'), { timezoneId: 'UTC' });
+  const { page, line, centre } = one;
+  const { Lindiwe } = centre.agents;
+  await page.getByRole('button', { name: 'Change labels' }).last().click();
+  await centre.put('label', 'Warranty', {});
+  await page.getByRole('option', { name: 'Warranty' }).waitFor();
+  await page.keyboard.press('Escape');
+
+  await page.getByRole('button', { name: 'Set status' }).click();
+  await page.getByRole('menuitem', { name: 'Snooze' }).click();
+  await page.getByRole('button', { name: /^Until tomorrow.*9:00/ }).waitFor();
+  await Lindiwe.call('put_settings', { ...(await centre.config).settings, zone: 'Asia/Kolkata' });
+  await page.getByRole('button', { name: /^Until tomorrow.*3:30/ }).waitFor();
+  await page.keyboard.press('Escape');
+
+  await one.box.pressSequentially('/warr');
+  await until(() => line.sent('answers').length > 0 && line.settled(), 'the responses');
+  line.cut();
+  await until(() => line.sent('views').length === 2 && line.settled(), 'the renewal');
+  await Lindiwe.call('put_answer', { short: 'warranty', text: 'It lasts two years.', scope: 'everyone' });
+  await page.getByRole('option', { name: /two years/ }).waitFor();
+  await Lindiwe.call('put_view', { name: 'Open ones', query: 'status=open', shared: true });
+  await page.getByRole('link', { name: 'Open ones' }).waitFor();
+  await one.leave();
+});
+
+test('what is erased leaves the open card and the list of customers', async () => {
+  const one = await place.open(talk('anna'), { past: true });
+  const { page, centre } = one;
+  const { Ines } = centre.agents;
+  const earlier = page.getByRole('region', { name: 'Customer card' }).getByText('Invoice for the company');
+  await earlier.waitFor();
+  const contactOf = async (conv) => (await Ines.call('view', { conv })).row.contact;
+  const { conversations } = await Ines.call('card', { contact: await contactOf(one.anna) });
+  await Ines.call('erase', { conv: conversations.at(-1).conv });
+  await earlier.waitFor({ state: 'detached' });
+
+  await page.goto(`${one.url}/contacts`);
+  await page.getByText('Lucía Fernández').waitFor();
+  await Ines.call('erase', { contact: await contactOf(one.done) });
+  await page.getByText('Lucía Fernández').waitFor({ state: 'detached' });
+  await one.leave();
+});
