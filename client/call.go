@@ -89,6 +89,16 @@ func (s *Session) DoVia(ctx context.Context, cmd, key string, body, ok any) (gat
 	}
 }
 
+// Tell sends a volatile command, which is not answered. Without a connection it is dropped.
+func (s *Session) Tell(cmd string, body any) {
+	s.mu.Lock()
+	conn := s.mu.conn
+	s.mu.Unlock()
+	if conn != nil {
+		_ = conn.Tell(cmd, body) // the reader notices a broken connection
+	}
+}
+
 // connected waits for a connection.
 func (s *Session) connected(ctx context.Context) (*Conn, error) {
 	for {

@@ -32,3 +32,20 @@ func TestRetryDelay(t *testing.T) {
 		}
 	}
 }
+
+func TestReconnectDelayGrowsLateWhileNoGatewayIsReached(t *testing.T) {
+	for _, tt := range []struct {
+		tries   int
+		failure error
+		want    time.Duration
+	}{
+		{0, nil, firstWait},
+		{4, ErrClosed, 8 * time.Second},
+		{4, unreachedError{ErrClosed}, time.Second},
+		{30, unreachedError{ErrClosed}, longestWait},
+	} {
+		if got := reconnectDelay(tt.tries, tt.failure); got != tt.want {
+			t.Errorf("after %d attempts and %T: %v, want %v", tt.tries, tt.failure, got, tt.want)
+		}
+	}
+}

@@ -61,11 +61,20 @@ func (e *Error) Error() string { return e.Code + ": " + e.Message }
 // ErrClosed is returned once the connection is gone.
 var ErrClosed = errors.New("client: connection closed")
 
+// unreachedError is the error of a WebSocket that could not be opened.
+type unreachedError struct{ error }
+
+func (e unreachedError) Unwrap() error { return e.error }
+
+// writeBuffers are shared by all connections.
+var writeBuffers sync.Pool
+
 // Conn is one signed-in connection. Its methods may be called from several goroutines.
 type Conn struct {
 	ws     *websocket.Conn
 	base   string // URL of the gateway
 	events func(Frame)
+	sent   func([]byte) // may be nil
 	next   atomic.Uint64
 	offset atomic.Int64 // server's clock minus ours, ms
 	heard  atomic.Int64 // when the last data arrived, pings included, unix ms
@@ -82,20 +91,20 @@ type Conn struct {
 // Dial connects to the base URL (http://host:port) and says hello with body; hello's answer is decoded into ok unless nil.
 // events gets every event and push from the reader's goroutine and must not block for long.
 func Dial(ctx context.Context, base string, hello any, ok any, events func(Frame)) (*Conn, error) {
-	return dial(ctx, base, hello, ok, events, nil)
+	return dial(ctx, base, hello, ok, SessionOptions{Events: events})
 }
 
-// dial is Dial with SessionOptions.Received.
-func dial(ctx context.Context, base string, hello any, ok any, events func(Frame), received func(Frame, int)) (*Conn, error) {
-	d := websocket.Dialer{Subprotocols: []string{Subprotocol}, HandshakeTimeout: 10 * time.Second, ReadBufferSize: 4096, WriteBufferSize: 4096}
+// dial is Dial with the options Events, Received and Sent.
+func dial(ctx context.Context, base string, hello any, ok any, o SessionOptions) (*Conn, error) {
+	d := websocket.Dialer{Subprotocols: []string{Subprotocol}, HandshakeTimeout: 10 * time.Second, ReadBufferSize: 4096, WriteBufferPool: &writeBuffers}
 	ws, resp, err := d.DialContext(ctx, "ws"+strings.TrimPrefix(base, "http")+"/ws", http.Header{"Origin": {base}})
 	if err != nil {
 		if resp != nil {
-			return nil, fmt.Errorf("connect to %s: %s: %w", base, resp.Status, err)
+			return nil, unreachedError{fmt.Errorf("connect to %s: %s: %w", base, resp.Status, err)}
 		}
-		return nil, fmt.Errorf("connect to %s: %w", base, err)
+		return nil, unreachedError{fmt.Errorf("connect to %s: %w", base, err)}
 	}
-	c := &Conn{ws: ws, base: base, events: events, done: make(chan struct{})}
+	c := &Conn{ws: ws, base: base, events: o.Events, sent: o.Sent, done: make(chan struct{})}
 	c.mu.waiting = make(map[uint64]chan Frame)
 	c.heard.Store(time.Now().UnixMilli())
 	pong := ws.PingHandler()
@@ -103,7 +112,7 @@ func dial(ctx context.Context, base string, hello any, ok any, events func(Frame
 		c.heard.Store(time.Now().UnixMilli())
 		return pong(data)
 	})
-	go c.read(received)
+	go c.read(o.Received)
 	sent := time.Now()
 	var greeting struct {
 		Now int64 `json:"now"`
@@ -227,6 +236,9 @@ func (c *Conn) send(frame any) error {
 	data, err := json.Marshal(frame)
 	if err != nil {
 		return err
+	}
+	if c.sent != nil {
+		c.sent(data)
 	}
 	c.write.Lock()
 	defer c.write.Unlock()

@@ -25,6 +25,8 @@ type SessionOptions struct {
 
 	// Received is called with every frame, answers included, and its size in bytes, for statistics. It may be nil.
 	Received func(f Frame, size int)
+	// Sent is called with every frame before it is written, from any goroutine. It may be nil.
+	Sent func(frame []byte)
 }
 
 // Note is something that happened to a session.
@@ -174,7 +176,7 @@ func (s *Session) stay(conn *Conn) {
 
 // watch waits until a connection has ended and returns when that was.
 func (s *Session) watch(conn *Conn) time.Time {
-	tick := time.NewTicker(s.o.Silence / 8)
+	tick := time.NewTimer(s.o.Silence / 2)
 	defer tick.Stop()
 	var asked int64 // when the last thing had come before it was asked
 	for {
@@ -184,7 +186,9 @@ func (s *Session) watch(conn *Conn) time.Time {
 			return time.Now()
 		case <-tick.C:
 			heard := conn.heard.Load()
-			switch silent := time.Since(time.UnixMilli(heard)); {
+			silent := max(0, time.Since(time.UnixMilli(heard)))
+			tick.Reset(s.o.Silence/2 - silent%(s.o.Silence/2))
+			switch {
 			case silent >= s.o.Silence:
 				s.giveUp(conn)
 			case silent >= s.o.Silence/2 && asked != heard:
@@ -216,9 +220,9 @@ func (s *Session) again(from string, lost time.Time) *Conn {
 		back, s.mu.moved = Moved, false
 	}
 	s.mu.Unlock()
-	var least time.Duration
+	var failure error
 	for tries := 0; ; tries++ {
-		if !s.pause(tries, least) {
+		if !s.pause(tries, failure) {
 			return nil
 		}
 		conn, _, err := s.dial()
@@ -233,7 +237,7 @@ func (s *Session) again(from string, lost time.Time) *Conn {
 		}
 		s.o.Noted(Note{What: Lost, Gateway: s.Gateway()})
 		back = Resumed // it is not where Move said
-		least = retryAfter(err)
+		failure = err
 	}
 }
 
@@ -248,10 +252,21 @@ const (
 	longestWait = 30 * time.Second
 )
 
+// nearTries is how often a gateway that cannot be reached is tried about once a second, because such attempts cost no server anything.
+const nearTries = 15
+
+// reconnectDelay returns the longest delay after so many attempts, of which the last one ended with failure.
+func reconnectDelay(tries int, failure error) time.Duration {
+	if _, unreached := errors.AsType[unreachedError](failure); unreached {
+		tries = max(1, tries-nearTries)
+	}
+	return backoff.Delay(firstWait, longestWait, tries)
+}
+
 // pause selects the gateway that is tried next and waits. A gateway that has stopped, is stopping or does not answer is
 // skipped; after a lost connection the same one is tried once more.
-func (s *Session) pause(tries int, least time.Duration) bool {
-	wait := backoff.Jitter(backoff.Delay(firstWait, longestWait, tries), rand.Int64N)
+func (s *Session) pause(tries int, failure error) bool {
+	wait := backoff.Jitter(reconnectDelay(tries, failure), rand.Int64N)
 	s.mu.Lock()
 	if tries > 0 || s.mu.left || s.mu.silent {
 		s.mu.gateways = append(s.mu.gateways[1:], s.mu.gateways[0])
@@ -261,7 +276,7 @@ func (s *Session) pause(tries int, least time.Duration) bool {
 	}
 	s.mu.left, s.mu.silent, s.mu.bye = false, false, 0
 	s.mu.Unlock()
-	return backoff.Sleep(s.ctx, max(wait, least))
+	return backoff.Sleep(s.ctx, max(wait, retryAfter(failure)))
 }
 
 // dial makes one connection and signs in. Events are delivered only after the answer to hello was processed.
@@ -283,7 +298,8 @@ func (s *Session) dial() (*Conn, json.RawMessage, error) {
 	known, welcomed := make(chan struct{}), false
 	defer close(known)
 	var raw json.RawMessage
-	conn, err := dial(ctx, base, body, &raw, func(f Frame) {
+	o := s.o
+	o.Events = func(f Frame) {
 		if f.Ev == "bye" {
 			s.dismissed(f)
 			select {
@@ -296,7 +312,8 @@ func (s *Session) dial() (*Conn, json.RawMessage, error) {
 		if welcomed { // otherwise the next connection resumes from the same cursors
 			s.event(f)
 		}
-	}, s.o.Received)
+	}
+	conn, err := dial(ctx, base, body, &raw, o)
 	if err != nil {
 		return nil, nil, err
 	}
