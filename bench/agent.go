@@ -16,6 +16,7 @@ type agent struct {
 	id       string
 	conn     *client.Session
 	registry *registry
+	console  *console                  // may be nil
 	freed    atomic.Pointer[time.Time] // when it resolved a conversation, until the next offer
 
 	mu struct {

@@ -12,7 +12,7 @@ type CentreReport struct {
 	Commit   string     `json:"commit"`
 	Started  time.Time  `json:"started"`
 	Settings Settings   `json:"settings"`
-	Small    CentreSize `json:"small"`
+	Small    CentreSize `json:"small,omitzero"`
 	Large    CentreSize `json:"large"`
 
 	CPUOfSmall   float64 `json:"cpu_of_small,omitempty"`
@@ -44,6 +44,18 @@ type CentreSize struct {
 	Ack             Quantiles `json:"ack_ms"` // before the kill
 	LoadAverage     float64   `json:"load_average"`
 
+	// These are measured before the kill. Cores are those of all nodes, and client cores those of the benchmark itself.
+	Open        int       `json:"open_conversations"`
+	Rate        float64   `json:"rate_per_s"`
+	Offer       Quantiles `json:"offer_ms"`
+	Cores       float64   `json:"cores,omitempty"`
+	ClientCores float64   `json:"client_cores,omitempty"`
+
+	// These are measured from the kill until all consoles are back.
+	RestartSeconds    float64 `json:"restart_seconds,omitempty"` // of a single node
+	ResumeCores       float64 `json:"resume_cores,omitempty"`
+	ResumeClientCores float64 `json:"resume_client_cores,omitempty"`
+
 	Lost       int64  `json:"lost"`
 	Duplicated int64  `json:"duplicated"`
 	OutOfOrder int64  `json:"out_of_order"`
@@ -74,9 +86,13 @@ func (r *CentreReport) OK() bool {
 // Write prints the report for people.
 func (r *CentreReport) Write(w io.Writer) {
 	s, l := r.Small, r.Large
-	fmt.Fprintf(w, "%s: %d agents in %d queues against %d in %d, load %.2f, commit %s\n",
-		r.Settings.heading(r.Scenario), l.Agents, l.Queues, s.Agents, s.Queues, l.LoadAverage, r.Commit)
-	fmt.Fprintf(w, "  %-46s %9d %9d  ratio\n", "agents", s.Agents, l.Agents)
+	sizes, against, columns := []CentreSize{l}, "", ""
+	if s.Agents > 0 {
+		sizes, against = []CentreSize{s, l}, fmt.Sprintf(" against %d in %d", s.Agents, s.Queues)
+		columns = fmt.Sprintf("  %-46s %9d %9d  ratio\n", "agents", s.Agents, l.Agents)
+	}
+	fmt.Fprintf(w, "%s: %d agents in %d queues%s, load %.2f, commit %s\n%s",
+		r.Settings.heading(r.Scenario), l.Agents, l.Queues, against, l.LoadAverage, r.Commit, columns)
 	for _, row := range []struct {
 		name         string
 		small, large float64
@@ -84,6 +100,10 @@ func (r *CentreReport) Write(w io.Writer) {
 	}{
 		{"CPU for each agent, ms", s.CPU, l.CPU, 1000},
 		{"  before the kill", s.CPUBeforeKill, l.CPUBeforeKill, 1000},
+		{"cores of the nodes before the kill", s.Cores, l.Cores, 1},
+		{"  of the simulated people", s.ClientCores, l.ClientCores, 1},
+		{"open conversations", float64(s.Open), float64(l.Open), 1},
+		{"messages a second", s.Rate, l.Rate, 1},
 		{"bytes for each agent, KB", s.Bytes, l.Bytes, 1024},
 		{"  an agent's console receives", s.AgentBytes, l.AgentBytes, 1024},
 		{"  that of a queue's supervisor", s.SupervisorBytes, l.SupervisorBytes, 1024},
@@ -91,7 +111,12 @@ func (r *CentreReport) Write(w io.Writer) {
 		{"messages for each agent", s.Messages, l.Messages, 1},
 		{"measured for, s", s.Seconds, l.Seconds, 1},
 		{"from the kill until all consoles are back, s", s.ResumeSeconds, l.ResumeSeconds, 1},
+		{"  until the node has started again", s.RestartSeconds, l.RestartSeconds, 1},
+		{"  cores of the nodes meanwhile", s.ResumeCores, l.ResumeCores, 1},
+		{"  cores of the simulated people", s.ResumeClientCores, l.ResumeClientCores, 1},
 		{"send to ack before the kill, p99, ms", s.Ack.P99, l.Ack.P99, 1},
+		{"  p50", s.Ack.P50, l.Ack.P50, 1},
+		{"start to offer before the kill, p99, ms", s.Offer.P99, l.Offer.P99, 1},
 		{"hello, KB", s.HelloBytes, l.HelloBytes, 1024},
 		{"peak memory of a node, MB", s.PeakRSS, l.PeakRSS, 1e6},
 		{"hello, ms of CPU", s.HelloCPU, l.HelloCPU, 1000},
@@ -99,11 +124,13 @@ func (r *CentreReport) Write(w io.Writer) {
 		{"sign-in of a wall, KB", s.WallSignInBytes, l.WallSignInBytes, 1024},
 		{"a deactivation, KB for each watcher", s.DeactivationBytes, l.DeactivationBytes, 1024},
 	} {
-		if row.large > 0 {
+		if row.large > 0 && s.Agents == 0 {
+			fmt.Fprintf(w, "  %-46s %9.2f\n", row.name, row.large/row.unit)
+		} else if row.large > 0 {
 			fmt.Fprintf(w, "  %-46s %9.2f %9.2f %6.2f\n", row.name, row.small/row.unit, row.large/row.unit, ratio(row.large, row.small))
 		}
 	}
-	for _, size := range []CentreSize{s, l} {
+	for _, size := range sizes {
 		fmt.Fprintf(w, "  %d agents: lost %d, duplicated %d, out of order %d, failed %d; %d conversations read again\n",
 			size.Agents, size.Lost, size.Duplicated, size.OutOfOrder, size.Failed, size.Audited)
 		if size.FirstFault != "" {

@@ -1,8 +1,10 @@
 package bench
 
 import (
+	"cmp"
 	"context"
 	"fmt"
+	"io"
 	"slices"
 	"sync"
 	"time"
@@ -17,15 +19,21 @@ const (
 	changeEvery = time.Second // between two changes of the settings, whatever its size is
 )
 
+// fillPaces is the warm-up of a given number of conversations, in paces. At a real pace it is longer than searchedAfter.
+const fillPaces = 6
+
 // wallsSettle is the time in which walls get all pushes about a change.
 const wallsSettle = 2 * time.Second
 
-// Centre is the scenario of a whole centre. Every agent has a console and, on average, one conversation as in Chats.Mixed. Each queue has a
+// Centre is the scenario of a whole centre. Every agent has a console, and conversations as in Chats.Mixed. Each queue has a
 // supervisor, whose team its members are. The settings change, and after half of the time a gateway is killed.
 type Centre struct {
-	// Chats has the addresses, Token, PIDs, Agents, Queues, Duration, Corpus and Progress. Begun and Ended are called before and after the first half.
+	// Chats has the addresses, Token, PIDs, Agents, Queues, Duration, Corpus and Progress. Begun and Ended are called before and after the time
+	// before the kill. Conversations are open at all times. If that is 0, there is a place for each agent, which is empty between two customers.
 	Chats
-	Speed float64 // how many times faster than real people everybody acts
+	Speed  float64 // how many times faster than real people everybody acts
+	NoKill bool
+	Record io.Writer // gets each frame that a console sends as a line of JSON, from many goroutines; may be nil
 
 	// KillGateway kills the last node. It returns the id of the process that replaces it, or 0.
 	KillGateway func() (pid int, err error)
@@ -33,12 +41,26 @@ type Centre struct {
 
 // Tenth returns the centre with which c is compared.
 func (c Centre) Tenth() Centre {
-	c.Agents, c.Queues = c.Agents/10, max(1, c.Queues/10)
+	c.Agents, c.Queues, c.Conversations = c.Agents/10, max(1, c.Queues/10), (c.Conversations+9)/10
+	c.Conversations = min(c.Conversations, c.MaxConversations())
 	return c
 }
 
 // Connections returns how many connections the scenario has at a time.
-func (c Centre) Connections() int { return 2*c.Agents + c.Queues + centreWalls + 1 }
+func (c Centre) Connections() int {
+	return c.Agents + cmp.Or(c.Conversations, c.Agents) + c.Queues + centreWalls + 1
+}
+
+// MaxConversations returns how many conversations the agents can hold if each queue gets the same number.
+func (c Centre) MaxConversations() int { return c.Agents / c.Queues * c.Queues * mixedPerAgent }
+
+// BeforeKill returns how long the centre is measured while all nodes run.
+func (c Centre) BeforeKill() time.Duration {
+	if c.NoKill {
+		return c.Duration
+	}
+	return c.Duration / 2
+}
 
 // centreRun is the state of one run.
 type centreRun struct {
@@ -46,6 +68,7 @@ type centreRun struct {
 	fixture                    Fixture
 	registry                   *registry
 	agents, supervisors, walls consoles
+	noGap                      bool   // as in mix
 	leaver                     string // a further agent, who is deactivated
 	report                     CentreSize
 }
@@ -54,10 +77,16 @@ type centreRun struct {
 func (c Centre) Run(ctx context.Context) (CentreSize, error) {
 	ctx, abort := context.WithCancelCause(ctx)
 	defer abort(nil)
-	c.WarmUp, c.Patience, c.Watch = time.Duration(float64(MixedPace)/c.Speed), time.Minute, func(Message) {}
-	c.Conversations, c.Rate, c.Mixed, c.Audit = c.Agents, float64(c.Agents)/c.WarmUp.Seconds(), true, true
+	pace, noGap := time.Duration(float64(MixedPace)/c.Speed), c.Conversations > 0
+	c.WarmUp, c.Patience, c.Watch = pace, time.Minute, func(Message) {}
+	if noGap {
+		c.WarmUp *= fillPaces
+	} else {
+		c.Conversations = c.Agents
+	}
+	c.Rate, c.Mixed, c.Audit = float64(c.Conversations)/pace.Seconds(), true, true
 	all := &counters{abort: abort}
-	r := &centreRun{Centre: c, registry: newRegistry(all, c.Chats), report: CentreSize{Agents: c.Agents, Queues: c.Queues}}
+	r := &centreRun{Centre: c, noGap: noGap, registry: newRegistry(all, c.Chats), report: CentreSize{Agents: c.Agents, Queues: c.Queues}}
 	defer r.registry.closeAgents()
 	for _, step := range []func(context.Context) error{r.signIn, r.deactivate, r.work} {
 		if err := step(ctx); err != nil {
@@ -138,14 +167,17 @@ func (r *centreRun) signIn(ctx context.Context) error {
 		return err
 	}
 	people, before := r.everybody(), r.cpu()
-	if err := forAll("connecting agents", len(people), r.Progress, func(i int) error { return people[i].open(ctx, r.registry, tokens[i]) }); err != nil {
+	if err := forAll("connecting agents", len(people), r.Progress, func(i int) error { return people[i].open(ctx, r, tokens[i]) }); err != nil {
 		return fmt.Errorf("connect an agent: %w", err)
 	}
 	r.report.HelloCPU, r.report.HelloBytes = microseconds(r.cpu()-before)/float64(len(people)), float64(r.agents[0].helloBytes.Load())
 	if err := forAll("loading consoles", len(people), r.Progress, func(i int) error { return people[i].signIn(ctx) }); err != nil {
 		return fmt.Errorf("load a console: %w", err)
 	}
-	if err := people.await(ctx, "the first push of a watch", (*console).shown); err != nil {
+	if fault := r.registry.tally.firstFault(); fault != "" {
+		return fmt.Errorf("load a console: %s", fault)
+	}
+	if err := people.await(ctx, "the first value of a subscription", (*console).shown); err != nil {
 		return err
 	}
 	r.report.SignInBytes, r.report.WallSignInBytes = r.agents.bytes()/float64(r.Agents), r.walls.bytes()/centreWalls
@@ -191,13 +223,10 @@ func (r *centreRun) work(ctx context.Context) error {
 		}
 	}()
 	for _, t := range talks {
-		t.mix.midway, t.mix.outage = true, true
+		t.mix.midway, t.mix.outage, t.mix.noGap = true, true, r.noGap
 	}
 	finished := r.talk(ctx, working, talks, nil, all)
 	wg.Go(func() { <-finished })
-	for _, c := range r.everybody() {
-		c.work(ctx, working, r.Speed, &wg)
-	}
 	wg.Go(func() { r.changeSettings(ctx, working) })
 	rest(ctx, r.WarmUp, "warming up", r.Progress)
 	if err := r.measure(ctx, talks[0]); err != nil {
@@ -240,6 +269,31 @@ func (r *centreRun) changeSettings(ctx, working context.Context) {
 // cpu returns the CPU time of the nodes that run.
 func (r *centreRun) cpu() time.Duration { return readUsages(r.PIDs).sum().cpu }
 
+// kill kills the last node, and measures the time until its consoles are back.
+func (r *centreRun) kill(ctx context.Context) error {
+	last, rep := len(r.PIDs)-1, &r.report
+	for _, c := range r.everybody() {
+		if c.conn.Gateway() == r.Gateways()[last] {
+			c.lost()
+		}
+	}
+	r.Progress("killing a gateway", 0, 0)
+	killed, others, own := time.Now(), readUsages(r.PIDs[:last]).sum().cpu, OwnCPU()
+	pid, err := r.KillGateway()
+	if err != nil {
+		return err
+	}
+	if r.PIDs = append(slices.Clone(r.PIDs[:last]), pid); pid != 0 {
+		rep.RestartSeconds = time.Since(killed).Seconds()
+	}
+	if err := r.everybody().await(ctx, "the return of a console", (*console).shown); err != nil {
+		return err
+	}
+	rep.ResumeSeconds = time.Since(killed).Seconds()
+	rep.ResumeCores, rep.ResumeClientCores = (r.cpu()-others).Seconds()/rep.ResumeSeconds, (OwnCPU()-own).Seconds()/rep.ResumeSeconds
+	return nil
+}
+
 // measure measures the first half of the duration, kills a gateway, and measures the second half, or until its consoles are back. t has the
 // figures of all customers.
 func (r *centreRun) measure(ctx context.Context, t *customer) error {
@@ -249,32 +303,25 @@ func (r *centreRun) measure(ctx context.Context, t *customer) error {
 	t.discardFigures()
 	rep, n := &r.report, float64(r.Agents)
 	began, cpu, agents, supervisors, walls := time.Now(), r.cpu(), r.agents.bytes(), r.supervisors.bytes(), r.walls.bytes()
-	rest(ctx, r.Duration/2, "working", r.Progress)
-	rep.Ack = t.ack.quantiles()
-	if r.Ended != nil {
-		r.Ended()
-	}
-	last := len(r.PIDs) - 1
-	atKill, ofKilled, killed := r.cpu(), readUsages(r.PIDs[last:]).sum().cpu, time.Now()
-	rep.CPUBeforeKill = microseconds(atKill-cpu) / n
+	own := OwnCPU()
+	rest(ctx, r.BeforeKill(), "working", r.Progress)
+	used, seconds := r.cpu()-cpu, time.Since(began).Seconds()
+	rep.CPUBeforeKill, rep.Cores, rep.ClientCores = microseconds(used)/n, used.Seconds()/seconds, (OwnCPU()-own).Seconds()/seconds
+	rep.Ack, rep.Offer = t.ack.quantiles(), t.offer.quantiles()
+	rep.Open, rep.Rate = int(r.registry.assigned.Load()), float64(t.messages.Load())/seconds
 	for _, pid := range r.PIDs {
 		rep.PeakRSS = max(rep.PeakRSS, float64(peakRSS(pid)))
 	}
-	for _, c := range r.everybody() {
-		if c.conn.Gateway() == r.Gateways()[last] {
-			c.away.Store(true)
+	if r.Ended != nil {
+		r.Ended()
+	}
+	var ofKilled time.Duration
+	if !r.NoKill {
+		ofKilled = readUsages(r.PIDs)[len(r.PIDs)-1].cpu
+		if err := r.kill(ctx); err != nil {
+			return fmt.Errorf("%w (before the kill: %.2f cores, p99 of an acknowledgement %.0f ms)", err, rep.Cores, rep.Ack.P99)
 		}
 	}
-	r.Progress("killing a gateway", 0, 0)
-	pid, err := r.KillGateway()
-	if err != nil {
-		return err
-	}
-	r.PIDs = append(slices.Clone(r.PIDs[:last]), pid)
-	if err := r.everybody().await(ctx, "the return of a console", func(c *console) bool { return !c.away.Load() }); err != nil {
-		return err
-	}
-	rep.ResumeSeconds = time.Since(killed).Seconds()
 	rest(ctx, max(0, r.Duration-time.Since(began)), "working", r.Progress)
 	rep.Seconds, rep.Messages, rep.CPU = time.Since(began).Seconds(), float64(t.messages.Load())/n, microseconds(r.cpu()+ofKilled-cpu)/n
 	agents, supervisors, walls = r.agents.bytes()-agents, r.supervisors.bytes()-supervisors, r.walls.bytes()-walls

@@ -28,6 +28,7 @@ type Chats struct {
 	Borrowed      bool          // the server is used afterwards, so its settings are restored
 	PIDs          []int         // of all nodes, for CPU and memory; none = unknown
 	Ops           []string      // addresses of their operations ports, for memory and log entries; none = unknown
+	Folders       []string      // their data folders, for the size on disk; none = unknown
 	Replicas      int           // how many nodes apply each log entry; 0 = 1
 	Conversations int           // at the same time
 	Duration      time.Duration // of the measurement, after all agents have signed in
@@ -55,6 +56,7 @@ type Chats struct {
 	Patience        time.Duration                 // how long a command, a message, an offer or an end may take before it counts as failed or lost; 0 = 20 s
 	Answer, Silence time.Duration                 // as client.SessionOptions
 	Begun           func()                        // called when the measurement begins; may be nil
+	Trend           bool                          // record how memory, disk and delays change during the measurement
 	Indexes         bool                          // afterwards, measure the work of the indexes; ignored without PIDs and Ops
 	Ended           func()                        // called when the measurement has ended, with that work; may be nil
 	Audit           bool                          // read every finished conversation again at the end, from each node in turn
@@ -325,6 +327,10 @@ func (c Chats) measure(ctx context.Context, rep *Report, talks []*customer, watc
 	ticks := time.NewTicker(time.Second)
 	defer ticks.Stop()
 	t, counted := talks[0], int64(0)
+	var sampler sync.WaitGroup
+	if c.Trend {
+		sampler.Go(func() { rep.Trend = c.recordTrend(talking, begin, t.ack, t.registry.queries) })
+	}
 	for running, stopped := true, c.Stop; running; {
 		select {
 		case <-stopped:
@@ -339,6 +345,8 @@ func (c Chats) measure(ctx context.Context, rep *Report, talks []*customer, watc
 		}
 	}
 	rep.Seconds = time.Since(begin).Seconds()
+	stop()
+	sampler.Wait()
 	c.Progress("talking", int(c.Duration.Seconds()), int(c.Duration.Seconds()))
 	rep.Messages, rep.Finished = t.messages.Load(), t.finished.Load()
 	rep.Rate = float64(rep.Messages) / rep.Seconds

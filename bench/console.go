@@ -2,157 +2,205 @@ package bench
 
 import (
 	"context"
+	"encoding/json"
 	"fmt"
-	"math/rand/v2"
+	"slices"
+	"strconv"
 	"sync"
 	"sync/atomic"
 	"time"
 
 	"parley/client"
 	"parley/gateway/protocol"
+	"parley/internal/jsonscan"
 )
 
-// How often the console repeats its requests (web/console), before the time is compressed.
-const (
-	parkedEvery = 20 * time.Second
-	namesEvery  = time.Minute // at most, while an agent opens conversations
-	alertsEvery = 2 * time.Second
-	reportEvery = 15 * time.Second
-)
-
-// console is a simulated agent or supervisor who also watches and requests what the console does.
+// console is a simulated agent or supervisor who also sends what the console does. It counts the results of its subscriptions, and does
+// not decode them.
 type console struct {
 	*agent
-	supervises bool
-	queue      string // to which a supervisor is limited; empty: all queues
-	team       string // of the members of that queue
+	supervises   bool
+	queue        string // to which a supervisor is limited; empty: all queues
+	team         string // of the members of that queue
+	viewingEvery time.Duration
 
-	agentBytes               atomic.Int64 // of the pushes of agents
-	bytes, helloBytes        atomic.Int64
-	queuePushes, agentPushes atomic.Int64 // how many have arrived
-	away                     atomic.Bool  // the connection was lost, and the watches are not renewed yet
-	back                     chan struct{}
+	agentBytes        atomic.Int64 // of the pushes of agents
+	bytes, helloBytes atomic.Int64
 
-	names struct {
+	// page is locked until the requests of a change are answered, so the reader of the connection must not lock it.
+	page struct {
 		sync.Mutex
-		etag string
+		shell, pane []protocol.Subscribe // those of the pane end when another conversation is opened
+		lastSub     uint32
+		conv        string // that is shown; empty: none
+		viewing     *time.Timer
+		hasEnded    bool // whether one of the agent's conversations has ended
 	}
+	mu struct {
+		sync.Mutex
+		awaited map[string]bool // the views and the numbers of subscriptions that load waits for; nil until load runs on this connection
+	}
+}
+
+type request struct {
+	cmd  string
+	body any
 }
 
 // open says hello.
-func (c *console) open(ctx context.Context, d *registry, token string) (err error) {
-	c.back = make(chan struct{}, 1)
-	o := d.options(d.agentsAt(), map[string]any{"role": "agent", "token": token, "short": true}, nil)
-	o.Received, o.Noted = c.received, func(n client.Note) {
+func (c *console) open(ctx context.Context, r *centreRun, token string) (err error) {
+	d := r.registry
+	o := d.options(d.agentsAt(), object{"role": "agent", "token": token, "short": true}, nil)
+	o.Received = func(f client.Frame, size int) { c.received(f, size, d.tally) }
+	o.Noted = func(n client.Note) {
 		d.noted(n)
 		switch n.What {
 		case client.Lost:
-			c.away.Store(true)
+			c.lost()
 		case client.Resumed:
-			select {
-			case c.back <- struct{}{}:
-			default:
-			}
+			go c.load(ctx) // it ends with the session
 		}
 	}
-	c.agent, err = d.openAgent(ctx, o)
-	return err
+	if r.Record != nil {
+		o.Sent = func(frame []byte) { fmt.Fprintf(r.Record, "{\"page\":%q,\"frame\":%s}\n", c.kind(), frame) }
+	}
+	c.page.Lock()
+	defer c.page.Unlock()
+	if c.agent, err = d.openAgent(ctx, o); err != nil {
+		return err
+	}
+	c.agent.console, c.viewingEvery = c, time.Duration(float64(viewingEvery)/r.Speed)
+	if c.page.shell = c.number(shellSubscriptions(c.id)...); c.supervises {
+		c.page.pane = c.number(wallSubscriptions(c.team)...)
+	} else {
+		c.page.pane = c.number(homeSubscriptions(c.id)...)
+	}
+	return nil
 }
 
-func (c *console) received(f client.Frame, size int) {
+func (c *console) kind() string {
+	switch {
+	case c.team != "":
+		return "supervisor"
+	case c.supervises:
+		return "wall"
+	}
+	return "agent"
+}
+
+func (c *console) received(f client.Frame, size int, all *counters) {
 	c.bytes.Add(int64(size))
 	c.helloBytes.CompareAndSwap(0, int64(size))
 	switch f.Ev {
-	case "queues":
-		c.queuePushes.Add(1)
 	case "agents":
-		c.agentPushes.Add(1)
 		c.agentBytes.Add(int64(size))
-	}
-}
-
-func (c *console) ask(ctx context.Context, cmd string, body, ok any) error {
-	_, err := c.registry.do(ctx, c.conn, cmd, c.conn.Key(), body, ok)
-	return err
-}
-
-// signIn requests what the first page needs, and has an agent accept work.
-func (c *console) signIn(ctx context.Context) error {
-	if err := c.subscribe(ctx); err != nil {
-		return err
-	}
-	if err := c.ask(ctx, "views", protocol.Empty{}, nil); err != nil || c.supervises {
-		return err
-	}
-	return c.ask(ctx, "presence", map[string]any{"state": "accepting"}, nil)
-}
-
-// subscribe is what follows each hello.
-func (c *console) subscribe(ctx context.Context) error {
-	if err := c.readNames(ctx); err != nil {
-		return err
-	}
-	if err := c.ask(ctx, "watch", protocol.Watch{View: "queues"}, nil); err != nil || !c.supervises {
-		return err
-	}
-	return c.ask(ctx, "watch", protocol.Watch{View: "agents", Wall: &protocol.WallQuery{Team: c.team}}, nil)
-}
-
-// shown reports whether the first push of each watch has arrived.
-func (c *console) shown() bool {
-	return c.queuePushes.Load() > 0 && (!c.supervises || c.agentPushes.Load() > 0)
-}
-
-func (c *console) readNames(ctx context.Context) error {
-	c.names.Lock()
-	defer c.names.Unlock()
-	var ok struct {
-		ETag string `json:"etag"`
-	}
-	err := c.ask(ctx, "short_config", protocol.ShortConfig{ETag: c.names.etag}, &ok)
-	c.names.etag = ok.ETag
-	return err
-}
-
-// work repeats the console's requests, and renews its watches after a lost connection, until working ends.
-func (c *console) work(ctx, working context.Context, speed float64, wg *sync.WaitGroup) {
-	note := func(err error) {
-		if err != nil && ctx.Err() == nil {
-			c.registry.tally.note(&c.registry.tally.failed, "%v", fmt.Errorf("console of %s: %w", c.id, err))
-		}
-	}
-	repeat := func(every time.Duration, request func() error) {
-		every = time.Duration(float64(every) / speed)
-		wg.Go(func() {
-			for wait := rand.N(every); pause(working, wait); wait = every {
-				note(request())
+		c.arrived(f.Ev)
+	case "queues":
+		c.arrived(f.Ev)
+	case "result":
+		var sub string
+		var refusal client.Error
+		jsonscan.Members(f.Body, func(name, value []byte) bool {
+			if string(name) == "sub" {
+				sub = string(value)
 			}
+			return string(name) != "error" || json.Unmarshal(value, &refusal) == nil
 		})
-	}
-	repeat(namesEvery, func() error { return c.readNames(ctx) })
-	repeat(parkedEvery, func() error {
-		return c.ask(ctx, "list", protocol.List{Owner: c.id, Ended: new(false), Limit: new(200)}, nil)
-	})
-	if c.supervises {
-		repeat(alertsEvery, func() error {
-			return c.ask(ctx, "list", protocol.List{Sort: "unanswered", Kind: "live", CountLimit: consoleCountLimit}, nil)
-		})
-		repeat(reportEvery, func() error {
-			now := time.Now()
-			return c.ask(ctx, "report", map[string]any{"metric": "service_level", "by": "queue", "since": now.Add(-time.Hour).UnixMilli(), "until": now.UnixMilli()}, nil)
-		})
-	}
-	wg.Go(func() {
-		for {
-			select {
-			case <-c.back:
-				note(c.subscribe(ctx))
-				c.away.Store(false)
-			case <-working.Done():
+		if refusal.Code != "" {
+			if refusal.Retry() {
 				return
 			}
+			all.note(&all.failed, "subscription %s of the page %q: %v", sub, c.kind(), &refusal)
 		}
-	})
+		c.arrived(sub)
+	}
+}
+
+// ask sends requests at the same time, as a page does, and waits for their answers. A refusal counts as a failure of the run.
+func (c *console) ask(ctx context.Context, requests ...request) {
+	if ctx.Err() != nil {
+		return
+	}
+	var wg sync.WaitGroup
+	for _, r := range requests {
+		wg.Go(func() {
+			if _, err := c.registry.do(ctx, c.conn, r.cmd, "", r.body, nil); err != nil && ctx.Err() == nil {
+				c.registry.tally.note(&c.registry.tally.failed, "console of %s: %v", c.id, err)
+			}
+		})
+	}
+	wg.Wait()
+}
+
+// number gives new subscriptions their numbers. The page must be locked.
+func (c *console) number(subs ...protocol.Subscribe) []protocol.Subscribe {
+	for i := range subs {
+		c.page.lastSub++
+		subs[i].Sub = c.page.lastSub
+	}
+	return subs
+}
+
+func subscribe(subs []protocol.Subscribe) (requests []request) {
+	for _, s := range subs {
+		requests = append(requests, request{"subscribe", s})
+	}
+	return requests
+}
+
+// unsubscribe returns the requests that end subscriptions, whose values are no longer awaited.
+func (c *console) unsubscribe(subs []protocol.Subscribe) (requests []request) {
+	for _, s := range subs {
+		c.arrived(strconv.Itoa(int(s.Sub)))
+		requests = append(requests, request{"unsubscribe", protocol.Unsubscribe{Sub: s.Sub}})
+	}
+	return requests
+}
+
+// signIn loads the first page, and has an agent accept work.
+func (c *console) signIn(ctx context.Context) error {
+	if c.load(ctx); c.supervises {
+		return nil
+	}
+	return c.registry.command(ctx, c.conn, "presence", object{"state": "accepting"})
+}
+
+// load sends what follows each hello.
+func (c *console) load(ctx context.Context) {
+	c.page.Lock()
+	defer c.page.Unlock()
+	subs, awaited := slices.Concat(c.page.shell, c.page.pane), map[string]bool{"queues": true}
+	for _, s := range subs {
+		awaited[strconv.Itoa(int(s.Sub))] = true
+	}
+	requests := append(subscribe(subs), request{"watch", protocol.Watch{View: "queues"}})
+	if c.supervises {
+		awaited["agents"] = true
+		requests = append(requests, request{"watch", protocol.Watch{View: "agents", Wall: &protocol.WallQuery{Team: c.team}}})
+	}
+	c.mu.Lock()
+	c.mu.awaited = awaited
+	c.mu.Unlock()
+	c.ask(ctx, requests...)
+}
+
+func (c *console) lost() {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.mu.awaited = nil
+}
+
+func (c *console) arrived(what string) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	delete(c.mu.awaited, what)
+}
+
+// shown reports whether each watch and subscription of load has had its first value on the present connection.
+func (c *console) shown() bool {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return c.mu.awaited != nil && len(c.mu.awaited) == 0
 }
 
 // consoles is a group of them.

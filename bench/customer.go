@@ -18,6 +18,7 @@ import (
 // customer is one simulated customer, who has one conversation after the other.
 type customer struct {
 	number   int
+	contact  string
 	topic    string // empty = none
 	registry *registry
 	conn     *client.Session
@@ -53,11 +54,14 @@ type customer struct {
 func (t *customer) dial(ctx context.Context, inbox string) error {
 	t.lines, t.assigned, t.closed = make(chan delivery, 64), make(chan string, 4), make(chan bool, 4)
 	hello := map[string]any{"role": "customer", "inbox": inbox, "secret": client.NewSecret()}
-	conn, err := client.Open(ctx, t.registry.options(t.registry.customersAt(), hello, t.event), nil)
+	var ok struct {
+		Self actor `json:"self"`
+	}
+	conn, err := client.Open(ctx, t.registry.options(t.registry.customersAt(), hello, t.event), &ok)
 	if err != nil {
 		return err
 	}
-	t.conn = conn
+	t.conn, t.contact = conn, ok.Self.ID
 	t.registry.opened(conn, "customer")
 	return nil
 }
@@ -168,6 +172,8 @@ func (t *customer) replay(ctx, talking context.Context, d Dialogue) error {
 		return fmt.Errorf("assignment of %s: %w", started.Conv, err)
 	}
 	t.agent = agent
+	t.registry.assigned.Add(1)
+	defer t.registry.assigned.Add(-1)
 	s := t.registry.agent(agent)
 	if s == nil {
 		return fmt.Errorf("%s went to %s, who is not ours", started.Conv, agent)
@@ -177,6 +183,8 @@ func (t *customer) replay(ctx, talking context.Context, d Dialogue) error {
 			return err
 		}
 	}
+	s.console.offered(talking, t.contact)
+	s.console.show(talking, started.Conv, t.contact)
 	for _, w := range t.watchers {
 		if err := w.open(ctx, started.Conv, s, t.seen); err != nil {
 			return fmt.Errorf("watch %s: %w", started.Conv, err)
@@ -186,6 +194,9 @@ func (t *customer) replay(ctx, talking context.Context, d Dialogue) error {
 	for _, turn := range d.Turns[1:] {
 		if t.rest(talking); talking.Err() != nil {
 			break
+		}
+		if turn.By == "agent" {
+			s.console.show(talking, started.Conv, t.contact)
 		}
 		if err := t.say(ctx, s, slot, started.Conv, turn); err != nil {
 			return fmt.Errorf("%s: %w; %s", started.Conv, err, t.registry.heard(started.Conv))
@@ -199,6 +210,7 @@ func (t *customer) replay(ctx, talking context.Context, d Dialogue) error {
 	if err := t.end(ctx, s, started.Conv); err != nil {
 		return err
 	}
+	s.console.ended(talking, started.Conv)
 	t.conn.Forget(started.Conv)
 	t.audit(started.Conv, slices.Clone(t.said))
 	t.finished.Add(1)

@@ -71,15 +71,16 @@ var charted = []struct {
 	{"Memory for each", "bytes", regexp.MustCompile(`^per_(\w+\.\w+)_bytes$`), 0},
 }
 
+// series is the line of a figure over time.
 type series struct {
-	Name   string
-	Points string // of a polyline in a box of 100 by 100
-	Most   string
-	Count  int
+	Name             string
+	Points           string  // of a polyline in a box of 100 by 100
+	Top, Middle, End string  // labels of the axes, which begin at 0
+	Baseline         float64 // where baselineMinute ends; 0 = the run is too short
 }
 
 // WriteHTML writes a report as a page that needs no other file. The page follows from the report's JSON: quantiles and the charted figures
-// are bars, lists of numbers are lines, and all else is a table.
+// are bars, a trend and lists of numbers are lines, and all else is a table.
 func WriteHTML(w io.Writer, report interface{ Write(io.Writer) }) error {
 	data, err := json.Marshal(report)
 	if err != nil {
@@ -93,6 +94,10 @@ func WriteHTML(w io.Writer, report interface{ Write(io.Writer) }) error {
 	report.Write(&summary)
 	p := &page{Scenario: fmt.Sprint(fields["scenario"])}
 	p.Heading, p.Summary, _ = strings.Cut(summary.String(), "\n")
+	if r, ok := report.(*Report); ok {
+		p.addTrend(r.Trend)
+		delete(fields, "trend")
+	}
 	p.add("", fields)
 	p.addCharts()
 	return reportPage.Execute(w, p)
@@ -110,7 +115,7 @@ func (p *page) add(name string, value any) {
 			p.add(below(key), v[key])
 		}
 	case []any:
-		if strings.HasSuffix(name, "rounds") || p.addSeries(name, v) { // the summary has the range of the rounds
+		if strings.HasSuffix(name, "rounds") || p.addEachSecond(name, v) { // the summary has the range of the rounds
 			return
 		}
 		for i, item := range v {
@@ -167,23 +172,53 @@ func (p *page) addLatency(name string, quantiles map[string]any) {
 	}
 }
 
-// addSeries reports whether the values are numbers, and adds their line.
-func (p *page) addSeries(name string, values []any) bool {
-	most := 1.0
-	for _, v := range values {
+func (p *page) addTrend(trend Trend) {
+	for _, f := range trendFigures {
+		var points []point
+		for _, s := range trend {
+			if value := f.of(s); value > 0 {
+				points = append(points, point{s.Seconds, value})
+			}
+		}
+		p.addSeries(f.name, points)
+	}
+}
+
+// addEachSecond reports whether the values are numbers, and adds their line.
+func (p *page) addEachSecond(name string, values []any) bool {
+	var points []point
+	for i, v := range values {
 		n, ok := v.(float64)
 		if !ok {
 			return false
 		}
-		most = max(most, n)
+		points = append(points, point{float64(i), n}, point{float64(i + 1), n})
 	}
-	var points strings.Builder
-	for i, v := range values {
-		y, width := 100-100*v.(float64)/most, 100/float64(len(values))
-		fmt.Fprintf(&points, "%.2f,%.2f %.2f,%.2f ", float64(i)*width, y, float64(i+1)*width, y)
-	}
-	p.Series = append(p.Series, series{name, points.String(), number(most), len(values)})
+	p.addSeries(name, points)
 	return true
+}
+
+type point struct{ seconds, value float64 }
+
+func (p *page) addSeries(name string, points []point) {
+	if len(points) < 2 {
+		return
+	}
+	most, end := 1.0, points[len(points)-1].seconds
+	for _, at := range points {
+		most = max(most, at.value)
+	}
+	step := math.Pow(10, math.Floor(math.Log10(most)))
+	top := math.Ceil(most/step) * step
+	var line strings.Builder
+	for _, at := range points {
+		fmt.Fprintf(&line, "%.2f,%.2f ", 100*at.seconds/end, 100-100*at.value/top)
+	}
+	s := series{Name: name, Points: line.String(), Top: number(top), Middle: number(top / 2), End: number(end) + " s"}
+	if minutes := end / 60; minutes >= baselineMinute+1 {
+		s.End, s.Baseline = fmt.Sprintf("%.0f min", minutes), 100*baselineMinute/minutes
+	}
+	p.Series = append(p.Series, s)
 }
 
 // number has two decimals, and below 1 three digits.

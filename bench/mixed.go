@@ -32,6 +32,7 @@ type mix struct {
 	within time.Duration // the next customer arrives within this time
 	chance *rand.Rand
 	midway bool // the first dialogue is shortened, so that dialogues end at an even rate from the beginning
+	noGap  bool // the next customer arrives as soon as the last one has left
 	outage bool // a gateway may be away, so a customer who cannot connect tries again
 }
 
@@ -42,7 +43,9 @@ func (t *customer) arrive(ctx, talking context.Context) (bool, error) {
 	if !pause(talking, time.Duration(t.mix.chance.Int64N(int64(t.mix.within)+1))) {
 		return false, nil
 	}
-	t.mix.within = 2 * mixedGap * t.every
+	if t.mix.within = 2 * mixedGap * t.every; t.mix.noGap {
+		t.mix.within = 0
+	}
 	t.conn.Close()
 	for late := time.Now().Add(t.patience); ; {
 		if err := t.dial(ctx, t.mix.inbox); err == nil || !t.mix.outage || time.Now().After(late) || !pause(ctx, time.Second) {

@@ -60,7 +60,8 @@ func (p *Profiles) Start(ctx context.Context, d time.Duration) {
 	}
 	seconds := max(1, int(d.Seconds()))
 	kinds := map[string]string{"cpu": "profile", "mutex": "mutex", "block": "block"}
-	p.saved = make(chan error, len(p.Ops)*len(kinds)+1)
+	p.saved = make(chan error, len(p.Ops)*len(kinds)+2)
+	go func() { p.saved <- p.saveClients(ctx, time.Duration(seconds)*time.Second) }()
 	for node := range p.Ops {
 		for name, page := range kinds {
 			go func() { p.saved <- p.save(ctx, node, name, fmt.Sprintf("%s?seconds=%d", page, seconds)) }()
@@ -74,6 +75,17 @@ func (p *Profiles) Start(ctx context.Context, d time.Duration) {
 		}
 		p.saved <- err
 	}()
+}
+
+// saveClients saves a CPU profile of this process.
+func (p *Profiles) saveClients(ctx context.Context, d time.Duration) error {
+	var cpu bytes.Buffer
+	if pprof.StartCPUProfile(&cpu) != nil {
+		return nil // that of an aborted measurement is still being taken
+	}
+	pause(ctx, d)
+	pprof.StopCPUProfile()
+	return errors.Join(os.MkdirAll(p.Dir, 0o755), os.WriteFile(filepath.Join(p.Dir, "clients.pprof"), cpu.Bytes(), 0o644))
 }
 
 // Finish waits for the profiles, and adds that of the memory. The result is that of all nodes together.

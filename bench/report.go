@@ -81,6 +81,8 @@ type Report struct {
 	Recovered *Quantiles `json:"kill_to_ack_ms,omitempty"`    // of each conversation: to the acknowledgement of the first message that was sent after the kill
 	Queries   *Quantiles `json:"query_ms,omitempty"`          // lists, searches and reports of supervisors
 
+	Trend Trend `json:"trend,omitempty"`
+
 	LogEntries float64 `json:"log_entries_per_conversation,omitempty"` // of all entities, with all messages of the conversation
 	Entities   int     `json:"entities_in_memory,omitempty"`           // at the end
 	PerOpen    *Memory `json:"per_open_conversation,omitempty"`        // of those that wait in addition, with contact and place in the queue
@@ -207,6 +209,7 @@ func (r *Report) Write(w io.Writer) {
 		}
 		fmt.Fprintln(w)
 	}
+	r.Trend.write(w)
 	r.Profile.Write(w)
 	if r.FirstFault != "" {
 		fmt.Fprintf(w, "  first fault: %s\n", r.FirstFault)
@@ -217,20 +220,39 @@ func (r *Report) Write(w io.Writer) {
 type latencies struct {
 	mu struct {
 		sync.Mutex
-		h *hdrhistogram.Histogram
+		h      *hdrhistogram.Histogram
+		recent *hdrhistogram.Histogram // since the last lap; nil before the first
 	}
 }
 
 func newLatencies() *latencies {
 	c := &latencies{}
-	c.mu.h = hdrhistogram.New(1, int64(100*time.Second/time.Microsecond), 3)
+	c.mu.h = newHistogram()
 	return c
+}
+
+func newHistogram() *hdrhistogram.Histogram {
+	return hdrhistogram.New(1, int64(100*time.Second/time.Microsecond), 3)
 }
 
 func (c *latencies) add(d time.Duration) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	_ = c.mu.h.RecordValue(max(1, d.Microseconds())) // more than 100 s counts as lost elsewhere
+	if c.mu.recent != nil {
+		_ = c.mu.recent.RecordValue(max(1, d.Microseconds()))
+	}
+}
+
+// lap returns the quantiles since its previous call.
+func (c *latencies) lap() (q Quantiles) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if c.mu.recent != nil {
+		q = quantilesOf(c.mu.recent)
+	}
+	c.mu.recent = newHistogram()
+	return q
 }
 
 func (c *latencies) reset() {
@@ -242,7 +264,11 @@ func (c *latencies) reset() {
 func (c *latencies) quantiles() Quantiles {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	ms := func(q float64) float64 { return float64(c.mu.h.ValueAtQuantile(q)) / 1000 }
+	return quantilesOf(c.mu.h)
+}
+
+func quantilesOf(h *hdrhistogram.Histogram) Quantiles {
+	ms := func(q float64) float64 { return float64(h.ValueAtQuantile(q)) / 1000 }
 	return Quantiles{P50: ms(50), P99: ms(99), P999: ms(99.9)}
 }
 

@@ -2,6 +2,7 @@ package runner
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -11,12 +12,17 @@ import (
 	"parley/bench"
 )
 
-// Centre measures a tenth of a centre and then the whole, each on a new server or cluster.
-func (r Runner) Centre(ctx context.Context, run bench.Centre) (*bench.CentreReport, error) {
+// returnProfile is how long the nodes are profiled after the kill, at most.
+const returnProfile = 8 * time.Second
+
+// Centre measures a centre, and with tenth a tenth of it before, each on a new server or cluster.
+func (r Runner) Centre(ctx context.Context, run bench.Centre, tenth bool) (_ *bench.CentreReport, err error) {
 	started := time.Now()
-	small, err := r.measureCentre(ctx, run.Tenth())
-	if err != nil {
-		return nil, err
+	var small bench.CentreSize
+	if tenth {
+		if small, err = r.measureCentre(ctx, run.Tenth()); err != nil {
+			return nil, err
+		}
 	}
 	large, err := r.measureCentre(ctx, run)
 	if err != nil {
@@ -25,7 +31,8 @@ func (r Runner) Centre(ctx context.Context, run bench.Centre) (*bench.CentreRepo
 	return run.Compare(started, small, large), nil
 }
 
-// measureCentre kills the last node. A single one is started again. The profiles end before the kill.
+// measureCentre kills the last node. A single one is started again. The profiles end before the kill, and those of the time
+// after it are in the folder "return".
 func (r Runner) measureCentre(ctx context.Context, run bench.Centre) (size bench.CentreSize, err error) {
 	run.Progress(fmt.Sprintf("the centre of %d agents:", run.Agents), 0, 0)
 	if r.Profile != "" {
@@ -44,14 +51,23 @@ func (r Runner) measureCentre(ctx context.Context, run bench.Centre) (size bench
 		}()
 		last := nodes[len(nodes)-1]
 		run.Chats = across(nodes, run.Chats)
+		var afterKill *bench.Profiles
+		profileReturn := func(nodes ...*child) {
+			if afterKill = r.profilesOf(nodes...); afterKill != nil {
+				afterKill.Dir = filepath.Join(r.Profile, "return")
+				afterKill.Start(ctx, min(returnProfile, run.Duration/2))
+			}
+		}
 		run.KillGateway = func() (pid int, err error) {
 			last.Kill()
 			if <-last.Exited(); len(nodes) > 1 {
+				profileReturn(nodes[:len(nodes)-1]...)
 				return 0, nil
 			}
 			if restarted, err = r.restart(last); err != nil {
 				return 0, err
 			}
+			profileReturn(restarted)
 			return restarted.PID(), nil
 		}
 		return whileRunning(ctx, nodes[:len(nodes)-1], func(ctx context.Context) (err error) {
@@ -61,13 +77,14 @@ func (r Runner) measureCentre(ctx context.Context, run bench.Centre) (size bench
 			var profile bench.Profile
 			var unsaved error
 			profiles := r.profilesOf(nodes...)
-			run.Begun = func() { profiles.Start(ctx, run.Duration/2) }
+			run.Begun = func() { profiles.Start(ctx, run.BeforeKill()) }
 			run.Ended = func() { profile, unsaved = profiles.Finish(ctx) }
 			if size, err = run.Run(ctx); err != nil {
 				return err
 			}
 			size.Profile = profile
-			return unsaved
+			_, err = afterKill.Finish(ctx)
+			return errors.Join(unsaved, err)
 		})
 	})
 	return size, err

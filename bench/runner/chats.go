@@ -76,6 +76,7 @@ func (r Runner) measureNew(ctx context.Context, run bench.Chats) (report *bench.
 func across(nodes []*child, run bench.Chats) bench.Chats {
 	run.URL, run.Balanced, run.Replicas = nodes[0].URL, true, min(len(nodes), placement.Copies)
 	for i, n := range nodes {
+		run.Folders = append(run.Folders, n.Data)
 		if run.PIDs, run.Ops = append(run.PIDs, n.PID()), append(run.Ops, n.OpsURL); i > 0 {
 			run.Others = append(run.Others, n.URL)
 		}

@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"os"
 	"time"
 
 	"parley/bench"
@@ -16,6 +17,12 @@ type benchCentreCmd struct {
 	Queues   int           `default:"200" help:"Queues of the large centre, each with a supervisor."`
 	Duration time.Duration `default:"40s" help:"How long each centre is measured, after its warm-up. A gateway is killed after half of it."`
 	Speed    float64       `default:"1" help:"How many times faster than real people everybody acts."`
+
+	Conversations int    `help:"Conversations that are open at all times, at most 4 for each agent. Default: up to one for each agent, with pauses between customers." placeholder:"N"`
+	Corpus        string `help:"Dialogues to replay, as NDJSON, optionally gzipped. Default: twelve built-in ones." placeholder:"FILE"`
+	NoSmall       bool   `help:"Measure only the large centre."`
+	NoKill        bool   `help:"Kill no gateway."`
+	Record        string `hidden:"" help:"Write what the consoles send to this file, for the test that compares them with the real one."`
 	nodesFlag
 	reportFlags
 }
@@ -39,7 +46,17 @@ func (c *benchCentreCmd) check() error {
 	case c.Nodes == 2:
 		return errors.New("--nodes must be 1, or 3 or more, because two nodes do not survive the loss of one")
 	}
+	if most := c.scenario().MaxConversations(); c.Conversations < 0 || c.Conversations > most {
+		return fmt.Errorf("--conversations must be from 1 to %d, which these agents can hold", most)
+	}
 	return nil
+}
+
+func (c *benchCentreCmd) scenario() bench.Centre {
+	return bench.Centre{Speed: c.Speed, NoKill: c.NoKill, Chats: bench.Chats{
+		Agents: c.Agents, Queues: c.Queues, Conversations: c.Conversations, Duration: c.Duration, Commit: benchCommit(),
+		Settings: bench.Settings{Speed: c.Speed, Corpus: c.Corpus, Profile: c.Profile},
+	}}
 }
 
 func (c *benchCentreCmd) Run(ctx context.Context, s streams) error {
@@ -48,16 +65,23 @@ func (c *benchCentreCmd) Run(ctx context.Context, s streams) error {
 	}
 	if c.Quick {
 		agents := min(c.Agents, quickAgents)
+		c.Conversations = c.Conversations * agents / c.Agents
 		c.Agents, c.Queues, c.Duration, c.Speed = agents, max(1, c.Queues*agents/c.Agents), min(c.Duration, 2*quickDuration), max(c.Speed, quickSpeed)
 	}
-	corpus, err := bench.Corpus("")
+	corpus, err := bench.Corpus(c.Corpus)
 	if err != nil {
 		return err
 	}
-	run := bench.Centre{Speed: c.Speed, Chats: bench.Chats{
-		Agents: c.Agents, Queues: c.Queues, Duration: c.Duration, Corpus: corpus, Commit: benchCommit(),
-		Settings: bench.Settings{Speed: c.Speed, Profile: c.Profile}, Progress: bench.ProgressOn(s.Err),
-	}}
+	run := c.scenario()
+	run.Corpus, run.Progress = corpus, bench.ProgressOn(s.Err)
+	if c.Record != "" {
+		file, err := os.Create(c.Record)
+		if err != nil {
+			return err
+		}
+		defer file.Close()
+		run.Record = file
+	}
 	r, err := c.cluster(runner.Runner{Profile: c.Profile, Stderr: s.Err}, "centre", &run.Settings)
 	if err != nil {
 		return err
@@ -69,7 +93,7 @@ func (c *benchCentreCmd) Run(ctx context.Context, s streams) error {
 		return err
 	}
 	keepHeadroom()
-	report, err := r.Centre(ctx, run)
+	report, err := r.Centre(ctx, run, !c.NoSmall)
 	if err != nil {
 		return err
 	}

@@ -279,7 +279,7 @@ func (c *benchMixedCmd) Run(ctx context.Context, s streams) error {
 	if c.Quick {
 		run.Duration = min(c.Duration, 4*quickDuration) // a conversation takes several seconds
 	}
-	run.Mixed, run.Rate = true, float64(run.Conversations)*c.Speed/bench.MixedPace.Seconds()
+	run.Mixed, run.Trend, run.Rate = true, true, float64(run.Conversations)*c.Speed/bench.MixedPace.Seconds()
 	r, err := c.cluster(c.runner(s), "mixed", &run.Settings)
 	if err != nil {
 		return err

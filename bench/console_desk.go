@@ -1,0 +1,64 @@
+package bench
+
+import (
+	"context"
+	"slices"
+	"time"
+)
+
+// viewingEvery is how often a page repeats which conversation it shows, before the time is compressed.
+const viewingEvery = 25 * time.Second
+
+// The methods in this file send what an agent's page adds to the agent's actions. They do nothing for an agent without a console.
+
+// offered reads what the card of an offer shows.
+func (c *console) offered(ctx context.Context, contact string) {
+	if c != nil {
+		c.ask(ctx, request{"card", object{"contact": contact}})
+	}
+}
+
+// show opens a conversation, unless the page shows it already.
+func (c *console) show(ctx context.Context, conv, contact string) {
+	if c == nil {
+		return
+	}
+	c.page.Lock()
+	defer c.page.Unlock()
+	if c.page.conv == conv {
+		return
+	}
+	if c.page.conv == "" {
+		c.page.viewing = time.AfterFunc(c.viewingEvery, func() { c.repeatViewing(ctx) })
+	} else {
+		c.conn.Tell("viewing", object{"conv": c.page.conv, "on": false})
+		c.page.viewing.Reset(c.viewingEvery)
+	}
+	left := c.page.pane
+	c.page.conv, c.page.pane = conv, c.number(cardSubscription(contact))
+	c.ask(ctx, slices.Concat(c.unsubscribe(left), subscribe(c.page.pane), []request{{"viewing", object{"conv": conv, "on": true}}})...)
+}
+
+func (c *console) repeatViewing(ctx context.Context) {
+	c.page.Lock()
+	defer c.page.Unlock()
+	if ctx.Err() == nil {
+		c.page.viewing.Reset(c.viewingEvery)
+		// As in the console, a refusal is ignored: the conversation may have ended.
+		_ = c.registry.command(ctx, c.conn, "viewing", object{"conv": c.page.conv, "on": true})
+	}
+}
+
+// ended follows the end of one of the agent's conversations.
+func (c *console) ended(ctx context.Context, conv string) {
+	if c == nil {
+		return
+	}
+	c.page.Lock()
+	defer c.page.Unlock()
+	if !c.page.hasEnded {
+		added := c.number(endedSubscription(c.id))
+		c.page.hasEnded, c.page.shell = true, append(c.page.shell, added...)
+		c.ask(ctx, subscribe(added)...)
+	}
+}
