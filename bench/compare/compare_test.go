@@ -13,10 +13,10 @@ import (
 
 func TestRatiosAreThoseWithinThePairs(t *testing.T) {
 	cpu := func(before, after float64) pair {
-		return pair{&bench.Report{ServerCPU: before}, &bench.Report{ServerCPU: after}}
+		return pair{&report{Report: bench.Report{ServerCPU: before}}, &report{Report: bench.Report{ServerCPU: after}}}
 	}
 	var out strings.Builder
-	if err := write(&out, []pair{cpu(100, 90), cpu(400, 200), cpu(200, 160)}); err != nil {
+	if err := write(&out, costs, []pair{cpu(100, 90), cpu(400, 200), cpu(200, 160)}); err != nil {
 		t.Fatal(err)
 	}
 	const want = "3 pairs old new new to old range CPU us a message 200.0 160.0 0.800 0.500 to 0.900"
@@ -26,23 +26,48 @@ func TestRatiosAreThoseWithinThePairs(t *testing.T) {
 }
 
 func TestIndexWorkIsAddedOnlyIfBothRunsHaveIt(t *testing.T) {
-	indexed := &bench.Report{ServerCPU: 90, IndexWork: &bench.IndexWork{ServerCPU: 10}}
+	indexed := &report{Report: bench.Report{ServerCPU: 90, IndexWork: &bench.IndexWork{ServerCPU: 10}}}
 	tests := []struct {
-		before *bench.Report
+		before *report
 		want   string
 	}{
-		{&bench.Report{ServerCPU: 100, IndexWork: &bench.IndexWork{ServerCPU: 25}}, "125.0 100.0 0.800 0.800 to 0.800"},
-		{&bench.Report{ServerCPU: 50, Scenario: "relay"}, "50.0 100.0 2.000 2.000 to 2.000"},
-		{&bench.Report{ServerCPU: 100}, ""},
+		{&report{Report: bench.Report{ServerCPU: 100, IndexWork: &bench.IndexWork{ServerCPU: 25}}}, "125.0 100.0 0.800 0.800 to 0.800"},
+		{&report{Report: bench.Report{ServerCPU: 50, Scenario: "relay"}}, "50.0 100.0 2.000 2.000 to 2.000"},
+		{&report{Report: bench.Report{ServerCPU: 100}}, ""},
 	}
 	for _, tt := range tests {
 		var out strings.Builder
-		if err := write(&out, []pair{{tt.before, indexed}}); err != nil {
+		if err := write(&out, costs, []pair{{tt.before, indexed}}); err != nil {
 			t.Fatal(err)
 		}
 		if _, got, _ := strings.Cut(strings.Join(strings.Fields(out.String()), " "), "index work after "); got != tt.want {
 			t.Errorf("got %q, want %q", got, tt.want)
 		}
+	}
+}
+
+func TestEachBuildRunsItsOwnCentre(t *testing.T) {
+	t.Chdir(t.TempDir())
+	for name, script := range map[string]string{
+		"old": `[ "$3" = --json ] && echo '{"large":{"cpu_us_per_agent_before_kill":6000,"ack_ms":{"p99":200},"resume_seconds":20}}'`,
+		"new": `[ "$3" != --no-small ] && echo --no-small || echo '{"large":{"cpu_us_per_agent_before_kill":3000,"ack_ms":{"p99":20},"resume_seconds":5}}'`,
+		"bad": `echo {}; echo messages were lost >&2; exit 1`,
+	} {
+		if err := os.WriteFile(name, []byte("#!/bin/sh\n"+script), 0o755); err != nil {
+			t.Fatal(err)
+		}
+	}
+	reports, err := inSequence(t.Context(), "./new", []string{"centre"}, "./old", "./new")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for i, want := range []float64{0.5, 0.1, 0.25} {
+		if f := centreFigures[i]; f.of(reports[1])/f.of(reports[0]) != want {
+			t.Errorf("%s: %v and %v, want the ratio %v", f.name, f.of(reports[0]), f.of(reports[1]), want)
+		}
+	}
+	if _, err := inSequence(t.Context(), "./new", []string{"centre"}, "./bad"); err == nil || !strings.HasSuffix(err.Error(), "messages were lost") {
+		t.Errorf("a failed run gives %v", err)
 	}
 }
 

@@ -4,7 +4,8 @@
 //
 //	go run ./bench/compare OLD NEW chats --conversations 500 --lines 400
 //
-// The speed of a shared machine changes by a fifth within seconds. So both runs last for the same time, and take turns.
+// The speed of a shared machine changes by a fifth within seconds. So both runs last for the same time, and take turns. Scenarios
+// whose people keep a pace would be overloaded in half of the time, so their runs follow each other.
 package main
 
 import (
@@ -25,7 +26,7 @@ import (
 func main() {
 	pairs := flag.Int("pairs", 5, "Compare so many times, each with new servers.")
 	flag.Usage = func() {
-		fmt.Fprintln(os.Stderr, "Usage: compare [--pairs N] OLD NEW SCENARIO [flags of parley bench SCENARIO]\n\nOLD and NEW are programs, and OLD may be the word relay for the reference relay. The clients are those of NEW.")
+		fmt.Fprintln(os.Stderr, "Usage: compare [--pairs N] OLD NEW SCENARIO [flags of parley bench SCENARIO]\n\nOLD and NEW are programs, and OLD may be the word relay for the reference relay. The clients are those of NEW, except in centre.")
 		flag.PrintDefaults()
 	}
 	flag.Parse()
@@ -41,13 +42,16 @@ func main() {
 	}
 }
 
-// withRelay has the scenarios that can be compared, and whether they would measure the reference relay too.
-var withRelay = map[string]bool{"chats": true, "routing": true, "fanout": true, "mixed": false}
-
 func compare(ctx context.Context, pairs int, before, after string, scenario []string) error {
-	relay, known := withRelay[scenario[0]]
-	if !known {
-		return fmt.Errorf("the scenario %q cannot be compared; choose chats, routing, fanout or mixed", scenario[0])
+	measure, figures, relay := inSequence, mixedFigures, false
+	switch scenario[0] {
+	case "chats", "routing", "fanout":
+		measure, figures, relay = inTurns, costs, true
+	case "centre":
+		figures = centreFigures
+	case "mixed":
+	default:
+		return fmt.Errorf("the scenario %q cannot be compared; choose chats, routing, fanout, mixed or centre", scenario[0])
 	}
 	if !relay && before == runner.Relay {
 		return fmt.Errorf("the reference relay cannot play the scenario %s", scenario[0])
@@ -63,7 +67,7 @@ func compare(ctx context.Context, pairs int, before, after string, scenario []st
 		// Each is first in every second pair, in case that the order matters.
 		first, second := i%2, 1-i%2
 		programs := []string{before, after}
-		reports, err := inTurns(ctx, after, scenario, programs[first], programs[second])
+		reports, err := measure(ctx, after, scenario, programs[first], programs[second])
 		if ctx.Err() != nil {
 			return errors.New("interrupted, so there are no figures")
 		}
@@ -73,10 +77,10 @@ func compare(ctx context.Context, pairs int, before, after string, scenario []st
 		p := pair{reports[first], reports[second]}
 		all = append(all, p)
 		unit := figures[0]
-		if p.after.Messages == 0 {
+		if unit.of(p.after) == 0 {
 			unit = figures[1]
 		}
 		fmt.Fprintf(os.Stderr, "pair %d of %d: %.0f and %.0f us %s\n", i+1, pairs, unit.of(p.before), unit.of(p.after), strings.TrimPrefix(unit.name, "CPU us "))
 	}
-	return write(os.Stdout, all)
+	return write(os.Stdout, figures, all)
 }

@@ -3,6 +3,7 @@
 package main
 
 import (
+	"cmp"
 	"fmt"
 	"io"
 	"math"
@@ -13,24 +14,44 @@ import (
 	"parley/bench/runner"
 )
 
-// pair has the reports of two runs that have taken turns.
-type pair struct{ before, after *bench.Report }
+// report is the report of any scenario. That of centre has only Large.
+type report struct {
+	bench.Report
+	Large bench.CentreSize `json:"large"`
+}
 
-// figures are those that the pauses do not distort. Delays and rates include the turns of the other run.
-var figures = []struct {
+// pair has the reports of two runs that are compared.
+type pair struct{ before, after *report }
+
+type figure struct {
 	name string
-	of   func(*bench.Report) float64
-}{
-	{"CPU us a message", func(r *bench.Report) float64 { return r.ServerCPU }},
-	{"CPU us a conversation", func(r *bench.Report) float64 { return r.ConversationCPU }},
-	{"CPU us a message, with the index work after", func(r *bench.Report) float64 { return r.ServerCPU + indexWork(r).ServerCPU }},
-	{"CPU us a conversation, with the index work after", func(r *bench.Report) float64 { return r.ConversationCPU + indexWork(r).ConversationCPU }},
-	{"peak memory of a node, MB", func(r *bench.Report) float64 { return float64(r.PeakRSS) / (1 << 20) }},
-	{"log entries a conversation", func(r *bench.Report) float64 { return r.LogEntries }},
+	of   func(*report) float64
+}
+
+// costs are the figures that taking turns does not distort.
+var costs = []figure{
+	{"CPU us a message", func(r *report) float64 { return r.ServerCPU }},
+	{"CPU us a conversation", func(r *report) float64 { return r.ConversationCPU }},
+	{"CPU us a message, with the index work after", func(r *report) float64 { return r.ServerCPU + indexWork(r).ServerCPU }},
+	{"CPU us a conversation, with the index work after", func(r *report) float64 { return r.ConversationCPU + indexWork(r).ConversationCPU }},
+	{"peak memory of a node, MB", func(r *report) float64 { return float64(r.PeakRSS) / (1 << 20) }},
+	{"log entries a conversation", func(r *report) float64 { return r.LogEntries }},
+}
+
+var mixedFigures = slices.Concat(costs, []figure{
+	{"acknowledgement p99, ms", func(r *report) float64 { return r.Ack.P99 }},
+	{"query p50, ms", func(r *report) float64 { return cmp.Or(r.Queries, &bench.Quantiles{}).P50 }},
+})
+
+var centreFigures = []figure{
+	{"CPU us an agent before the kill", func(r *report) float64 { return r.Large.CPUBeforeKill }},
+	{"acknowledgement p99, ms", func(r *report) float64 { return r.Large.Ack.P99 }},
+	{"until all consoles are back, s", func(r *report) float64 { return r.Large.ResumeSeconds }},
+	{"peak memory of a node, MB", func(r *report) float64 { return r.Large.PeakRSS / (1 << 20) }},
 }
 
 // indexWork returns the work after a run. If it was not measured, its figures are not numbers, which leaves out their rows. The relay has none.
-func indexWork(r *bench.Report) bench.IndexWork {
+func indexWork(r *report) bench.IndexWork {
 	switch {
 	case r.IndexWork != nil:
 		return *r.IndexWork
@@ -41,7 +62,7 @@ func indexWork(r *bench.Report) bench.IndexWork {
 }
 
 // write prints the medians of each figure, and the median and range of its ratios within the pairs.
-func write(w io.Writer, pairs []pair) error {
+func write(w io.Writer, figures []figure, pairs []pair) error {
 	table := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
 	fmt.Fprintf(table, "%d pairs\told\tnew\tnew to old\trange\n", len(pairs))
 	for _, f := range figures {

@@ -87,14 +87,14 @@ func (r *run) failure() error {
 }
 
 // report waits for the end of a run, and returns its figures.
-func (r *run) report(ctx context.Context) (*bench.Report, error) {
+func (r *run) report(ctx context.Context) (*report, error) {
 	select {
 	case <-r.Exited():
 	case <-ctx.Done():
 		return nil, ctx.Err()
 	}
 	<-r.waits
-	var report bench.Report
+	var report report
 	if err := json.Unmarshal(r.stdout, &report); err != nil || !report.OK() || report.Failed > 0 {
 		return nil, r.failure()
 	}
@@ -103,7 +103,7 @@ func (r *run) report(ctx context.Context) (*bench.Report, error) {
 
 // inTurns runs a scenario of the program client against each of some servers. The measurements begin together when all are ready, and
 // during them only one is running at any time.
-func inTurns(ctx context.Context, client string, scenario []string, servers ...string) (reports []*bench.Report, err error) {
+func inTurns(ctx context.Context, client string, scenario []string, servers ...string) (reports []*report, err error) {
 	var runs []*run
 	for _, server := range servers {
 		r, err := start(client, scenario, server)
