@@ -47,7 +47,7 @@ demo: ## a contact centre on loopback
 bench: ## 500 conversations, 20 s
 	go run ./cmd/parley bench chats --conversations 500 --duration 20s
 
-figures: build ## measures for about 15 minutes, on a quiet Linux machine; writes docs/reference/performance.md and the figures of README.md
+figures: build ## measures for about 20 minutes, on a quiet Linux machine; writes docs/reference/performance.md and the figures of README.md and sizing.md
 	go run ./bench/figures --commit $$(git describe --always --dirty --exclude '*')
 
 sim: ## 10,000 rounds of every simulation of the cluster, 100 of a contact centre in storm

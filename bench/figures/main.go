@@ -1,6 +1,7 @@
 //go:build linux
 
-// Command figures runs scenarios of parley bench, and writes docs/reference/performance.md, its chart, and the figures of README.md.
+// Command figures runs scenarios of parley bench, and writes docs/reference/performance.md, its chart, and the figures of README.md
+// and docs/operate/sizing.md.
 // make figures runs it in the root of the repository. If a scenario fails, the page says so and the command ends with 1.
 package main
 
@@ -34,8 +35,10 @@ func run(program, commit string, quick bool) error {
 	if _, err := os.Stat(program); err != nil {
 		return err
 	}
-	if _, _, err := splitReadme(); err != nil { // before the long measurements
-		return err
+	for _, file := range markedFiles { // before the long measurements
+		if _, _, err := split(file); err != nil {
+			return err
+		}
 	}
 	f := &figures{Commit: commit, Date: time.Now().UTC().Format(time.DateOnly), Machine: machine()}
 	f.measure(quick, func(args string, report any) error { return runScenario(ctx, program, args, report) })

@@ -8,8 +8,10 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
+	"math"
 	"os"
 	"os/exec"
+	"slices"
 	"strings"
 	"time"
 
@@ -20,6 +22,7 @@ import (
 type figures struct {
 	Commit, Date, Machine string
 
+	Capacity                 *centre // agents who hold several conversations each
 	Centres                  []centre
 	Chats, Webhook, Failover *bench.Report
 	Idle                     *bench.CrowdReport
@@ -35,8 +38,7 @@ type failure struct{ Command, Reason string }
 type centre struct {
 	bench.CentreSize
 	Nodes    int
-	Cores    float64 // that all nodes used before the kill
-	NoResult bool    // the scenario has failed
+	NoResult bool // the scenario has failed
 }
 
 func (c centre) Name() string {
@@ -48,6 +50,24 @@ func (c centre) Name() string {
 
 // Overloaded applies the limit of parley bench capacity, which the page names.
 func (c centre) Overloaded() bool { return c.Ack.P99 > 100 }
+
+// Advice returns what to give a node: three times the measured cores and twice the memory, rounded up to powers of two.
+func (c centre) Advice() string {
+	roundUp := func(x float64) float64 { return math.Exp2(math.Ceil(math.Log2(x))) }
+	return fmt.Sprintf("%.0f cores and %.0f GB", roundUp(max(2, 3*c.Cores)), roundUp(max(2, 2*c.PeakRSS/1e9)))
+}
+
+// SingleNodes returns the centres that were measured on one node.
+func (f *figures) SingleNodes() []centre {
+	all := slices.DeleteFunc(slices.Clone(f.Centres), func(c centre) bool { return c.Nodes > 1 || c.NoResult })
+	if f.Capacity != nil {
+		all = append(all, *f.Capacity)
+	}
+	return all
+}
+
+// recordedFile has dialogues of real people.
+const recordedFile = "bench/figures/recorded.ndjson.gz"
 
 // measure runs all scenarios with run, which decodes the report of a scenario only if it has succeeded.
 func (f *figures) measure(quick bool, run func(args string, report any) error) {
@@ -73,6 +93,11 @@ func (f *figures) measure(quick bool, run func(args string, report any) error) {
 	if quick {
 		most, duration = 100, 4*time.Second
 	}
+	var busy bench.CentreReport
+	if scenario(fmt.Sprintf("centre --agents %d --queues %d --conversations %d --corpus %s --duration 60s --no-small --no-kill",
+		most, most/25, most*5/2, recordedFile), &busy) {
+		f.Capacity = &centre{CentreSize: busy.Large, Nodes: 1}
+	}
 	for _, nodes := range []int{1, 3} {
 		for _, agents := range []int{most, most / 10} { // a machine that fails with the first size still gets figures
 			var r bench.CentreReport
@@ -81,8 +106,7 @@ func (f *figures) measure(quick bool, run func(args string, report any) error) {
 				continue
 			}
 			for _, size := range []bench.CentreSize{r.Small, r.Large} {
-				cores := size.CPUBeforeKill * float64(size.Agents) / float64((duration / 2).Microseconds())
-				f.Centres = append(f.Centres, centre{CentreSize: size, Nodes: nodes, Cores: cores})
+				f.Centres = append(f.Centres, centre{CentreSize: size, Nodes: nodes})
 			}
 			break
 		}
@@ -90,7 +114,7 @@ func (f *figures) measure(quick bool, run func(args string, report any) error) {
 }
 
 // scenarioTimeout is about twice the time of the longest scenario.
-const scenarioTimeout = 7 * time.Minute
+const scenarioTimeout = 10 * time.Minute
 
 // runScenario runs parley bench and decodes its report. The error of a failed run is one line without temporary paths, for the page.
 func runScenario(ctx context.Context, program, args string, report any) error {

@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"math"
 	"os"
+	"slices"
 	"strconv"
 	"strings"
 	"text/template"
@@ -18,10 +19,14 @@ import (
 const (
 	pageFile   = "docs/reference/performance.md"
 	chartFile  = "docs/pictures/performance.svg"
+	sizingFile = "docs/operate/sizing.md"
 	readmeFile = "README.md"
 
 	beginMark, endMark = "<!-- figures -->\n", "<!-- /figures -->\n"
 )
+
+// markedFiles are written only between the marks.
+var markedFiles = []string{readmeFile, sizingFile}
 
 //go:embed *.tmpl
 var templateFiles embed.FS
@@ -29,14 +34,17 @@ var templateFiles embed.FS
 var templates = template.Must(template.New("").Funcs(template.FuncMap{
 	"number": number,
 	"count":  func(n int) string { return number(float64(n)) },
+	"whole":  func(n int) string { return rounded(float64(n), 3) },
 	"ms":     milliseconds,
 	"MB":     func(bytes float64) string { return number(bytes/1e6) + " MB" },
 	"memory": func(m bench.Memory) string { return number((m.Heap+m.Stacks)/1024) + " KB" },
 }).ParseFS(templateFiles, "*.tmpl"))
 
 // number rounds to two significant digits, because no figure is more exact, and separates thousands.
-func number(x float64) string {
-	x, _ = strconv.ParseFloat(fmt.Sprintf("%.2g", x), 64)
+func number(x float64) string { return rounded(x, 2) }
+
+func rounded(x float64, digits int) string {
+	x, _ = strconv.ParseFloat(fmt.Sprintf("%.*g", digits, x), 64)
 	text := strconv.FormatFloat(x, 'f', -1, 64)
 	for i := len(text) - 3; x >= 1000 && i > 0; i -= 3 {
 		text = text[:i] + "," + text[i:]
@@ -99,35 +107,33 @@ func (f *figures) Chart() (c chart) {
 	return c
 }
 
-// splitReadme returns the README before and after its figures.
-func splitReadme() (before, after string, err error) {
-	text, err := os.ReadFile(readmeFile)
+// split returns the text of a file before and after its figures.
+func split(file string) (before, after string, err error) {
+	text, err := os.ReadFile(file)
 	if err != nil {
 		return "", "", err
 	}
 	before, rest, _ := strings.Cut(string(text), beginMark)
 	_, after, found := strings.Cut(rest, endMark)
 	if !found {
-		return "", "", fmt.Errorf("%s lacks the lines %q and %q", readmeFile, beginMark, endMark)
+		return "", "", fmt.Errorf("%s lacks the lines %q and %q", file, beginMark, endMark)
 	}
 	return before + beginMark, endMark + after, nil
 }
 
-func (f *figures) write() error {
-	before, after, err := splitReadme()
-	if err != nil {
-		return err
-	}
-	for _, file := range []struct{ name, template, before, after string }{
-		{chartFile, "chart.tmpl", "", ""},
-		{pageFile, "page.tmpl", "", ""},
-		{readmeFile, "readme.tmpl", before, after},
-	} {
-		text := bytes.NewBufferString(file.before)
-		if err := templates.ExecuteTemplate(text, file.template, f); err != nil {
+func (f *figures) write() (err error) {
+	for file, name := range map[string]string{chartFile: "chart.tmpl", pageFile: "page.tmpl", readmeFile: "readme.tmpl", sizingFile: "sizing.tmpl"} {
+		var before, after string
+		if slices.Contains(markedFiles, file) {
+			if before, after, err = split(file); err != nil {
+				return err
+			}
+		}
+		text := bytes.NewBufferString(before)
+		if err := templates.ExecuteTemplate(text, name, f); err != nil {
 			return err
 		}
-		if err := os.WriteFile(file.name, append(text.Bytes(), file.after...), 0o644); err != nil {
+		if err := os.WriteFile(file, append(text.Bytes(), after...), 0o644); err != nil {
 			return err
 		}
 	}
