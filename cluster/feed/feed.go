@@ -18,6 +18,7 @@ import (
 
 	"parley/cluster/journal"
 	"parley/engine/id"
+	"parley/internal/cpushare"
 )
 
 // Log is the log of this node. It is implemented by replica.Host.
@@ -135,16 +136,18 @@ func (f *Feed) Start() {
 
 // CatchUp waits until an index includes everything that this node had applied before the call, or until ctx ends. It does not
 // wait for a shard whose last step has failed or that has no feed. It returns the shards of which the index still lacks changes.
+// A query gives up its turn only if it has to wait.
 func (f *Feed) CatchUp(ctx context.Context, index string) (behind []uint16) {
-	var changed [id.MaxShards]uint64
-	for shard := range changed {
-		changed[shard] = f.opts.Log.Feed(uint16(shard)).Changed
-	}
 	for _, r := range f.indexes {
-		if r.name() == index {
-			r.catchUp(ctx)
-			behind = r.behind(&changed)
+		if r.name() != index || r.upToDate() {
+			continue
 		}
+		var changed [id.MaxShards]uint64
+		for shard := range changed {
+			changed[shard] = f.opts.Log.Feed(uint16(shard)).Changed
+		}
+		cpushare.Wait(ctx, func() { r.catchUp(ctx) })
+		behind = r.behind(&changed)
 	}
 	return behind
 }

@@ -35,6 +35,8 @@ type indexRunner struct {
 	asked  chan chan struct{}      // each channel is closed when the index has caught up
 
 	restarted atomic.Bool // the cursors in at are those of an index that was emptied since
+	idle      atomic.Bool // no round is running, and the last one has left nothing to do
+	stopped   bool        // the log has stopped, so steps were left undone
 
 	mu struct {
 		sync.Mutex
@@ -79,7 +81,9 @@ func (r *indexRunner) loop(ctx context.Context) {
 			waiting = append(waiting, done)
 		case <-due:
 		}
+		r.idle.Store(false)
 		next := r.round(ctx)
+		r.idle.Store(next.IsZero() && !r.stopped)
 		now := r.f.opts.Now()
 		if !next.IsZero() && !next.After(now) {
 			due, woken = atOnce, nil
@@ -95,6 +99,10 @@ func (r *indexRunner) loop(ctx context.Context) {
 		}
 	}
 }
+
+// upToDate reports whether the index includes everything that was applied before the call. The set is read first, because a round that has
+// emptied it has cleared idle before.
+func (r *indexRunner) upToDate() bool { return r.shards.empty() && r.idle.Load() }
 
 // catchUp waits until the index includes everything that was applied before the call, or until ctx ends.
 func (r *indexRunner) catchUp(ctx context.Context) {
@@ -155,7 +163,9 @@ func (r *indexRunner) step(shard uint16, now time.Time) time.Time {
 	again, err := r.advance(shard, &at, now)
 	if at.err = err; err == nil {
 		at.fails = 0
-	} else if !errors.Is(err, journal.ErrStopped) {
+	} else if errors.Is(err, journal.ErrStopped) {
+		r.stopped = true
+	} else {
 		again = now.Add(backoff.Delay(failFirst, maxFailDelay, at.fails))
 		at.fails++
 		at.known = false

@@ -28,7 +28,6 @@ import (
 	"parley/index/report"
 	"parley/index/search"
 	"parley/integration/markup"
-	"parley/internal/cpushare"
 )
 
 // Indexes configures the indexes of a node.
@@ -52,10 +51,7 @@ func (c *Core) openIndexes(o *Indexes, a *actornode.Options) (err error) {
 	dir := func(name string) string { return filepath.Join(o.Dir, name) }
 	config := func() *centre.Config { return c.Actors.Config() }
 	catchUp := func(name string) func(context.Context) []uint16 {
-		return func(ctx context.Context) (behind []uint16) {
-			cpushare.Wait(ctx, func() { behind = c.Feed.CatchUp(ctx, name) })
-			return behind
-		}
+		return func(ctx context.Context) []uint16 { return c.Feed.CatchUp(ctx, name) }
 	}
 	events := func(shard uint16, e id.Ref, fromSeq uint64, limit int) ([]journal.Event, error) {
 		return c.host.Events(shard, e, fromSeq, limit)
