@@ -17,7 +17,7 @@ import (
 	"parley/index/store"
 )
 
-// Options configures an Index. Dir and Config have no default.
+// Options configures an Index. Dir, Config and Now have no default.
 type Options struct {
 	Dir    string                // a folder of its own, created when missing
 	FS     vfs.FS                // nil: the machine's own
@@ -25,7 +25,7 @@ type Options struct {
 	Config func() *centre.Config // decides which queues an agent sees
 	Logger *slog.Logger          // nil: discarded
 
-	// Now returns the time up to which the present activity of an agent counts. Only occupancy needs it.
+	// Now returns the time up to which the present activity of an agent counts, and before which periods have summaries.
 	Now func() time.Time
 	// CatchUp waits until the index has what this node has applied, or until ctx ends, and returns the shards that still lack something:
 	// Feed.CatchUp. nil: queries read the index as it is.
@@ -61,8 +61,9 @@ func timeKey(shard uint16, kind report.Kind, at int64) []byte {
 // Index measures the conversations of all shards that this node holds. It implements feed.Index, whose methods are called by one
 // goroutine; Report is safe for concurrent use.
 type Index struct {
-	opts  Options
-	store *store.Sharded
+	opts      Options
+	store     *store.Sharded
+	summaries summaries
 }
 
 var _ feed.Index = (*Index)(nil)
@@ -164,4 +165,7 @@ func (x *Index) Apply(shard uint16, upTo uint64, changes []feed.Change) error {
 }
 
 // Drop implements feed.Index.
-func (x *Index) Drop(shard uint16) error { return x.store.Drop(shard, keyTimeline) }
+func (x *Index) Drop(shard uint16) error {
+	defer x.summaries.clear()
+	return x.store.Drop(shard, keyTimeline)
+}

@@ -114,7 +114,7 @@ func TestFiguresAreThoseOfTheRecount(t *testing.T) {
 		l := &centreLog{shard: 7, now: begin, events: map[id.ID][]event.Event{}}
 		fs, version := vfs.NewCrashableMem(), uint32(feed.Version)
 		open := func() *reportindex.Index {
-			x, err := reportindex.Open(reportindex.Options{Dir: "reports", FS: fs, Log: "test", Config: func() *centre.Config { return config }, ClusterVersion: func() uint32 { return version }})
+			x, err := reportindex.Open(reportindex.Options{Dir: "reports", FS: fs, Log: "test", Now: func() time.Time { return l.now }, Config: func() *centre.Config { return config }, ClusterVersion: func() uint32 { return version }})
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -186,7 +186,7 @@ func (l *centreLog) recount(q *report.Query) []*report.Row {
 // An answer names the shards that it covers, so that figures which may be too low are recognised.
 func TestAnswersNameTheShardsThatAreComplete(t *testing.T) {
 	var behind []uint16
-	x, err := reportindex.Open(reportindex.Options{Dir: "reports", FS: vfs.NewMem(), Config: func() *centre.Config { return config }, CatchUp: func(context.Context) []uint16 { return behind }})
+	x, err := reportindex.Open(reportindex.Options{Dir: "reports", FS: vfs.NewMem(), Now: time.Now, Config: func() *centre.Config { return config }, CatchUp: func(context.Context) []uint16 { return behind }})
 	if err != nil {
 		t.Fatal(err)
 	}

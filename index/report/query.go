@@ -17,24 +17,25 @@ func (x *Index) Report(ctx context.Context, q *report.Query) (*report.Answer, er
 	if len(q.Bounds) < 2 || q.By == report.By_HOUR && len(q.Hours) != len(q.Bounds)-1 {
 		return a, nil
 	}
-	err := x.store.Query(ctx, func(held *store.Query) error { return x.report(q, held, a) })
+	err := x.store.Query(ctx, func(held *store.Query) error { return x.report(ctx, q, held, a) })
 	if err != nil {
 		return nil, err
 	}
 	return a, nil
 }
 
-func (x *Index) report(q *report.Query, held *store.Query, a *report.Answer) error {
+func (x *Index) report(ctx context.Context, q *report.Query, held *store.Query, a *report.Answer) error {
 	config, viewer := x.opts.Config(), id.FromBytes(q.Viewer)
 	labels := map[id.ID][]id.ID{} // of the shard that is being counted
 	table := report.NewTable(q, report.Scope{Config: config, Zone: zone.OrUTC, Sees: func(queue id.ID) bool { return config.Sees(viewer, queue) },
 		Labels: func(conversation id.ID) []id.ID { return labels[conversation] }})
-	for _, n := range q.Shards {
-		if !held.Has(n) {
-			continue
-		}
+	shards := slices.DeleteFunc(slices.Clone(q.Shards), func(n uint32) bool { return !held.Has(n) })
+	summed, rest, err := x.sumRecent(ctx, held, q.CloneFor(shards), config)
+	if err != nil {
+		return err
+	}
+	for _, n := range shards {
 		if q.By == report.By_LABEL {
-			var err error
 			if labels, err = labelsOf(held, uint16(n)); err != nil {
 				return err
 			}
@@ -44,8 +45,8 @@ func (x *Index) report(q *report.Query, held *store.Query, a *report.Answer) err
 				return err
 			}
 		}
-		for _, kind := range report.Find(q.Metric).Kinds() {
-			if err := count(held, uint16(n), kind, q.Bounds, table); err != nil {
+		for _, p := range rest {
+			if err := measurements(held, uint16(n), report.Find(q.Metric), p, table.Add); err != nil {
 				return err
 			}
 		}
@@ -57,6 +58,9 @@ func (x *Index) report(q *report.Query, held *store.Query, a *report.Answer) err
 		}
 	}
 	counted := table.Answer()
+	if len(summed) > 0 {
+		counted = report.Merge(q, counted, &report.Answer{Rows: summed})
+	}
 	a.Conversations = counted.Conversations
 	a.Rows = counted.Rows[:min(len(counted.Rows), report.MaxRows+1)] // one more shows that there are too many
 	return nil
@@ -74,17 +78,21 @@ func labelsOf(held *store.Query, shard uint16) (map[id.ID][]id.ID, error) {
 	return of, nil
 }
 
-func count(held *store.Query, shard uint16, kind report.Kind, bounds []int64, table *report.Table) error {
-	conversationAt := len(timeKey(shard, kind, 0))
-	for e, err := range held.Range(timeKey(shard, kind, bounds[0]), timeKey(shard, kind, bounds[len(bounds)-1])) {
-		if err != nil {
-			return err
+// measurements passes those of a shard and a period that a metric needs to add, which must not keep them.
+func measurements(held *store.Query, shard uint16, metric *report.Metric, p period, add func(conversation id.ID, m *report.Measurement)) error {
+	m := &report.Measurement{}
+	for _, kind := range metric.Kinds() {
+		from := timeKey(shard, kind, p.from)
+		for e, err := range held.Range(from, timeKey(shard, kind, p.before)) {
+			if err != nil {
+				return err
+			}
+			*m = report.Measurement{Queue: m.Queue[:0], Agent: m.Agent[:0]}
+			if err := m.UnmarshalVT(e.Value); err != nil {
+				return err
+			}
+			add(id.FromBytes(e.Key[len(from):len(from)+16]), m)
 		}
-		m := &report.Measurement{}
-		if err := m.UnmarshalVT(e.Value); err != nil {
-			return err
-		}
-		table.Add(id.FromBytes(e.Key[conversationAt:conversationAt+16]), m)
 	}
 	return nil
 }

@@ -116,5 +116,6 @@ func (w *writer) commit(upTo uint64) error {
 		}
 	}
 	w.putWorkloads(b)
+	defer w.x.summaries.invalidate(w.measured)
 	return w.x.store.CommitUpTo(b, w.shard, upTo)
 }

@@ -1,0 +1,194 @@
+package report
+
+import (
+	"context"
+	"maps"
+	"slices"
+	"sync"
+	"time"
+
+	"parley/engine/centre"
+	"parley/engine/id"
+	"parley/engine/report"
+	"parley/internal/cpushare"
+)
+
+const (
+	// keepUnused is how long a summary stays after its last use.
+	keepUnused = 2 * time.Minute
+	// maxSummaryBytes is the size at which all summaries are dropped.
+	maxSummaryBytes = 32 << 20
+	// The estimated sizes of a summary or a cell, and of a bucket of a histogram.
+	cellBytes, bucketBytes = 320, 96
+)
+
+// series identifies what a summary counts.
+type series struct {
+	metric        *report.Metric
+	within, short int64
+	byTeam        bool
+	shards        [id.MaxShards / 64]uint64
+}
+
+func seriesOf(q *report.Query) series {
+	s := series{metric: report.Find(q.Metric), within: q.Within, short: q.Short, byTeam: len(q.Team) > 0}
+	for _, n := range q.Shards {
+		s.shards[n/64] |= 1 << (n % 64)
+	}
+	return s
+}
+
+// cell identifies a row of a summary. The team is zero unless the series is by team.
+type cell struct{ team, queue id.ID }
+
+type cells map[cell]*report.Row
+
+// summary is the count of a series in a period.
+type summary struct {
+	ready chan struct{} // closed when the counting has ended
+	cells cells         // nil if it has failed
+
+	// Guarded by summaries.mu.
+	used  int64 // unix ms
+	bytes int
+}
+
+// summaries caches summaries for all viewers. A summary is entered before its measurements are read, and measurements invalidate it after they
+// are written, so none that stays can lack one.
+type summaries struct {
+	mu struct {
+		sync.Mutex
+		of     map[period]map[series]*summary
+		config *centre.Config // by which they are counted
+		queues []id.ID        // of all cells so far; only appended to
+		known  map[id.ID]bool // the same as a set
+		bytes  int
+		swept  int64 // unix ms
+	}
+}
+
+// get returns a summary. It calls count unless the summary is cached or another query is counting it. Errors: those of count and of ctx.
+func (c *summaries) get(ctx context.Context, of series, p period, config *centre.Config, now int64, count func() (cells, error)) (*summary, error) {
+	for ctx.Err() == nil {
+		s, isNew := c.enter(of, p, config, now)
+		if isNew {
+			defer c.finish(of, p, s)
+			var err error
+			s.cells, err = count()
+			return s, err
+		}
+		if s.await(ctx) && s.cells != nil {
+			return s, nil
+		}
+	}
+	return nil, ctx.Err()
+}
+
+// await reports whether the counting has ended before ctx.
+func (s *summary) await(ctx context.Context) (ended bool) {
+	select {
+	case <-s.ready:
+		return true
+	default:
+	}
+	cpushare.Wait(ctx, func() {
+		select {
+		case <-s.ready:
+			ended = true
+		case <-ctx.Done():
+		}
+	})
+	return ended
+}
+
+func (c *summaries) enter(of series, p period, config *centre.Config, now int64) (s *summary, isNew bool) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if c.mu.of == nil || c.mu.bytes > maxSummaryBytes || !countAlike(c.mu.config, config) {
+		c.mu.of, c.mu.bytes = map[period]map[series]*summary{}, 0
+	}
+	if c.mu.config = config; now-c.mu.swept >= shortestPeriod {
+		c.mu.swept = now
+		for p := range c.mu.of {
+			c.remove(p, func(_ series, s *summary) bool { return now-s.used > keepUnused.Milliseconds() })
+		}
+	}
+	if s = c.mu.of[p][of]; s == nil {
+		if c.mu.of[p] == nil {
+			c.mu.of[p] = map[series]*summary{}
+		}
+		s, isNew = &summary{ready: make(chan struct{})}, true
+		c.mu.of[p][of] = s
+	}
+	s.used = now
+	return s, isNew
+}
+
+// countAlike reports whether two configurations have the same teams and limits of the service level.
+func countAlike(a, b *centre.Config) bool {
+	return a == b || maps.Equal(a.Teams, b.Teams) && maps.EqualFunc(a.Queues, b.Queues, func(a, b *centre.Queue) bool { return a.ReplyLimit() == b.ReplyLimit() })
+}
+
+// finish ends the counting of a summary.
+func (c *summaries) finish(of series, p period, s *summary) {
+	defer close(s.ready)
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if s.cells == nil {
+		c.remove(p, func(_ series, other *summary) bool { return other == s })
+		return
+	}
+	if c.mu.known == nil {
+		c.mu.known = map[id.ID]bool{}
+	}
+	s.bytes = cellBytes
+	for at, r := range s.cells {
+		if s.bytes += cellBytes + bucketBytes*len(r.Histogram); !c.mu.known[at.queue] {
+			c.mu.known[at.queue], c.mu.queues = true, append(c.mu.queues, at.queue)
+		}
+	}
+	if c.mu.of[p][of] == s {
+		c.mu.bytes += s.bytes
+	}
+}
+
+// remove drops some summaries of a period. The caller holds the lock.
+func (c *summaries) remove(p period, drops func(series, *summary) bool) {
+	all := c.mu.of[p]
+	for of, s := range all {
+		if drops(of, s) {
+			c.mu.bytes -= s.bytes
+			if delete(all, of); len(all) == 0 {
+				delete(c.mu.of, p)
+			}
+		}
+	}
+}
+
+// queues returns the queues of all summaries that get has returned.
+func (c *summaries) queues() []id.ID {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return c.mu.queues
+}
+
+// invalidate drops the summaries to which measurements belong that were just written. A changed rating has the time of the first one.
+func (c *summaries) invalidate(written []measurement) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if len(c.mu.of) == 0 {
+		return
+	}
+	for _, m := range written {
+		for _, length := range periodLengths {
+			from := m.At - m.At%length
+			c.remove(period{from, from + length}, func(of series, _ *summary) bool { return slices.Contains(of.metric.Kinds(), m.Kind) })
+		}
+	}
+}
+
+func (c *summaries) clear() {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.mu.of = nil
+}
