@@ -27,9 +27,9 @@ func (x *Query) CloneFor(shards []uint32) *Query {
 }
 
 // FieldsVersion counts the releases that added fields to Query. Older nodes ignore those that they do not know.
-const FieldsVersion = 4
+const FieldsVersion = 5
 
-// Understood reports whether a page of another node follows all fields of the query.
+// Understood reports whether a page of another node follows all fields of the query, apart from Parked and ReturnsTo, which Merge applies.
 func (x *Query) Understood(p *Page) bool {
 	newer := x.Column != 0 || x.Mine || x.Unassigned || x.Ended != nil || x.Deleted || len(x.Labels) > 0 || len(x.Attributes) > 0 || x.Style != 0 || x.Text != "" ||
 		len(x.Inbox) > 0 || x.Unsent || x.All || x.EndedBefore != 0
@@ -57,7 +57,7 @@ func (x *Query) ByScopeOnly() bool {
 
 // SelectsEnded reports whether a resolved or closed conversation can match.
 func (x *Query) SelectsEnded() bool {
-	return (x.Status == 0 || x.Status == conv.Status_RESOLVED || x.Status == conv.Status_CLOSED) && (x.Ended == nil || *x.Ended)
+	return !x.Parked && (x.Status == 0 || x.Status == conv.Status_RESOLVED || x.Status == conv.Status_CLOSED) && (x.Ended == nil || *x.Ended)
 }
 
 // SortsByTime reports whether ended conversations are in the order of their start or of their last activity.
@@ -165,6 +165,9 @@ func (x *Row) Position() *Position {
 func Merge(q *Query, pages ...*Page) *Page {
 	all, limit := &Page{}, int(q.Limit)
 	for _, p := range pages {
+		if (q.Parked || len(q.ReturnsTo) > 0) && p.Version < parkedVersion {
+			p = filterOlder(q, p)
+		}
 		all.Rows = append(all.Rows, p.Rows...)
 		all.Shards = append(all.Shards, p.Shards...)
 		all.Total += p.Total

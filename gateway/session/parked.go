@@ -9,7 +9,6 @@ import (
 	"parley/engine/id"
 	"parley/engine/listing"
 	"parley/engine/msg/agt"
-	"parley/engine/msg/conv"
 	"parley/gateway/protocol"
 	"parley/index"
 )
@@ -24,12 +23,18 @@ func (s *Session) findParked(again time.Duration) {
 	ctx, cancel := s.ctx()
 	defer cancel()
 	self := s.caller.Load().ID.Bytes()
-	for _, status := range [...]conv.Status{conv.Status_PENDING, conv.Status_ON_HOLD, conv.Status_SNOOZED} {
-		page, partial := index.List.Ask(ctx, s.server.Env.Backend, &listing.Query{Viewer: self, Owner: self, Status: status, Limit: listing.MaxLimit, Readable: true})
+	q := &listing.Query{Viewer: self, Owner: self, Limit: listing.MaxLimit, Readable: true}
+	q.SetParked()
+	for range parkedPages {
+		page, partial := index.List.Ask(ctx, s.server.Env.Backend, q)
 		missing = missing || partial
 		for _, r := range page.Rows {
 			s.mayBeParked(id.FromBytes(r.View.Id))
 		}
+		if !page.More || len(page.Rows) == 0 {
+			break
+		}
+		q.After = listing.After(page)
 	}
 	s.wake()
 	if missing {
@@ -40,6 +45,9 @@ func (s *Session) findParked(again time.Duration) {
 		})
 	}
 }
+
+// parkedPages bounds the parked conversations that a session follows from its start.
+const parkedPages = 3
 
 // parkedRetry is the first delay after which findParked is repeated.
 const parkedRetry = 5 * time.Second

@@ -56,20 +56,24 @@ func (f *filter) seesScope(e *entry) (some, all bool) {
 
 func (f *filter) decide(p readScope) decision {
 	d := f.seen[p]
-	if d.known {
-		return d
+	if !d.known {
+		d = f.decideAnew(p)
+		f.seen[p] = d
 	}
-	inbox := f.index.ids.id(p.inbox)
-	v := &conv.View{Queue: f.index.ids.id(p.queue).Bytes(), Inbox: inbox.Bytes(), Status: conv.Status_OPEN}
+	return d
+}
+
+func (f *filter) decideAnew(p readScope) decision {
+	queue, inbox := f.index.ids.id(p.queue), f.index.ids.id(p.inbox)
+	v := &conv.View{Queue: queue[:], Inbox: inbox[:], Status: conv.Status_OPEN}
 	for _, t := range f.config.Inbox(inbox).GetTopics() {
-		if topicID(t.Name) == f.index.ids.id(p.topic) {
+		if p.topic != 0 && topicID(t.Name) == f.index.ids.id(p.topic) {
 			v.Topic = t.Name
 		}
 	}
-	d = decision{readScope: p, known: true, stays: conversation.SeenBy(v, f.config, f.viewer)}
+	d := decision{readScope: p, known: true, stays: conversation.SeenBy(v, f.config, f.viewer)}
 	v.Status = conv.Status_CLOSED
 	d.returns = conversation.SeenBy(v, f.config, f.viewer)
-	f.seen[p] = d
 	return d
 }
 

@@ -45,11 +45,14 @@ type tracked struct {
 	seq      uint64  // of the last event
 	agents   []id.ID // who had it or wrote in it, sorted
 	wait     firstWait
-	entry    entry  // as of the last look
-	text     []byte // likewise, see textOf
-	topic    string // likewise
-	lostText bool   // since the last look
-	place    int    // in its group, from 1; 0 = it is in none yet
+	entry    entry      // as of the last look
+	text     []byte     // likewise, see searchText
+	row      *conv.View // likewise, made when a page first has it; shared with the callers of Query
+	topic    string     // likewise
+	lostText bool       // since the last look
+
+	places  []place // in the groups
+	scanned uint64  // the last scan of the shard that has tested it
 
 	posted *entry // by which it has postings, if it has changed after it was written
 }
@@ -110,7 +113,15 @@ func (t *tracked) refresh(x *Index) {
 	for n, queues := range t.wait.counted {
 		t.entry.counted[n] = x.ids.numbers(queues)
 	}
-	t.text, t.topic = textOf(v), v.Topic
+	t.text, t.row, t.topic = nil, nil, v.Topic
+}
+
+// searchText returns the result of textOf, which few queries need. The entry must be up to date.
+func (t *tracked) searchText() []byte {
+	if t.text == nil {
+		t.text = textOf(t.state.View())
+	}
+	return t.text
 }
 
 // erased is the time of deletion of an erased conversation. It counts as deleted long ago, so no list has it.

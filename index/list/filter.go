@@ -22,6 +22,7 @@ type filter struct {
 	self         uint32          // the viewer's number
 	queues       map[uint32]bool // the viewer sees the conversations of these
 	queue, owner uint32
+	returnsTo    uint32
 	owners       map[uint32]bool // nil = any
 	inbox        uint32
 	unsentAt     int64 // listed as unsent at that time, in seconds; 0 = all
@@ -31,6 +32,7 @@ type filter struct {
 	status       conv.Status
 	since, until int64
 	abandoned    bool
+	parked       bool
 	kind         *conv.Kind // nil = both
 	ratedSince   int64      // in seconds
 	score        uint8
@@ -48,6 +50,7 @@ type filter struct {
 
 	config  *centre.Config         // decides what the viewer may read; if it is nil, queues does
 	members map[uint32]bool        // of the teams that the viewer supervises, unless they see all queues anyway
+	team    []term                 // see teamTerms
 	seen    map[readScope]decision // by config, for the conversations checked so far
 	recent  [256]decision          // some of these by a hash, because the map would take a third of the time of a query
 }
@@ -74,7 +77,7 @@ func (x *Index) filter(q *listing.Query) filter {
 		index: x, viewer: id.FromBytes(q.Viewer), self: number(q.Viewer), queue: number(q.Queue), owner: number(q.Owner),
 		contact: id.FromBytes(q.Contact), status: q.Status, since: q.Since, until: cmp.Or(q.Until, math.MaxInt64), abandoned: q.Abandoned, kind: q.Kind,
 		ratedSince: q.RatedSince / 1000, score: uint8(q.Score), inbox: number(q.Inbox), everything: q.All, endedBefore: q.EndedBefore,
-		ended: q.Ended, style: uint8(q.Style), onlyMine: q.Mine, onlyUnassigned: q.Unassigned,
+		ended: q.Ended, parked: q.Parked, returnsTo: number(q.ReturnsTo), style: uint8(q.Style), onlyMine: q.Mine, onlyUnassigned: q.Unassigned,
 		sortsByText: q.Column == listing.Column_NAME || q.Column == listing.Column_EMAIL,
 	}
 	if q.Figure != 0 {
@@ -136,7 +139,7 @@ func (f *filter) relation(e *entry) (readable, mine bool) {
 }
 
 func (f *filter) matchesStatus(s conv.Status) bool {
-	return (f.status == 0 || f.status == s) && (f.ended == nil || *f.ended == hasEnded(s))
+	return (f.status == 0 || f.status == s) && (f.ended == nil || *f.ended == hasEnded(s)) && (!f.parked || listing.IsParked(s))
 }
 
 func (f *filter) matchesOwner(n uint32) bool {
@@ -152,7 +155,7 @@ func (f *filter) matchesScope(e *entry) bool {
 func (f *filter) matches(e *entry, w *firstWait) bool {
 	return f.matchesScope(e) && f.matchesOwner(e.owner) && (f.contact.IsZero() || f.contact == e.contact) &&
 		f.since <= e.times.Started && e.times.Started < f.until && f.ratedSince <= int64(e.rated) && (f.score == 0 || f.score == e.score) &&
-		(!f.abandoned || e.abandoned) && f.unsentAt <= int64(e.unsent) &&
+		(!f.abandoned || e.abandoned) && f.unsentAt <= int64(e.unsent) && (f.returnsTo == 0 || f.returnsTo == e.returnsTo) &&
 		(f.everything || (e.deleted != 0) == (f.deletedFor != 0) && f.deletedFor <= int64(e.deleted)) &&
 		(f.endedBefore == 0 || e.deleted != erased && e.times.Started+(int64(e.lasted)+1)*1000 < f.endedBefore) &&
 		containsAll(e.labels, f.labels) && f.figure.selects(e, w)

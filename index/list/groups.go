@@ -2,56 +2,141 @@ package list
 
 import (
 	"iter"
+	"slices"
 
-	"parley/engine/msg/conv"
+	"parley/engine/id"
 )
 
-// groups divides the tracked conversations of a shard by status and owner, so that the lists which every console asks for read only their own.
-type groups map[conv.Status]map[uint32][]*tracked
+// groups files the tracked conversations of a shard under their terms, as postings file those on disk.
+type groups [termKinds]map[id.ID][]*tracked
 
-// add files a conversation by its entry.
-func (g groups) add(t *tracked) {
-	byOwner := g[t.entry.status]
-	if byOwner == nil {
-		byOwner = map[uint32][]*tracked{}
-		g[t.entry.status] = byOwner
-	}
-	group := append(byOwner[t.entry.owner], t)
-	byOwner[t.entry.owner], t.place = group, len(group)
+// place is the position of a tracked conversation in the group of a term.
+type place struct {
+	term
+	at int32
 }
 
-// remove undoes add, before the entry changes.
-func (g groups) remove(t *tracked) {
-	if t.place == 0 {
-		return
+func (g *groups) of(t term) []*tracked { return g[t.kind][t.of] }
+
+func (g *groups) size(terms []term) (n int) {
+	for _, t := range terms {
+		n += len(g.of(t))
 	}
-	byOwner := g[t.entry.status]
-	group := byOwner[t.entry.owner]
-	last := len(group) - 1
-	group[t.place-1], group[last].place = group[last], t.place
-	group[last], t.place = nil, 0
-	if byOwner[t.entry.owner] = group[:last]; last == 0 {
-		delete(byOwner, t.entry.owner)
-	}
+	return n
 }
 
-// matching returns the groups whose status and owner a filter allows.
-func (g groups) matching(f *filter) iter.Seq[[]*tracked] {
+// appendTerms appends the terms of a tracked conversation, each once.
+func (t *tracked) appendTerms(all []term) []term {
+	e := &t.entry
+	all = appendListedTerms(append(all, term{byContact, e.contact}), e)
+	for _, a := range e.present {
+		if guest := numbered(byGuest, a); !slices.Contains(all, guest) {
+			all = append(all, guest)
+		}
+	}
+	if e.returnsTo != 0 {
+		all = append(all, numbered(byReturnsTo, e.returnsTo))
+	}
+	if e.deleted != 0 {
+		all = append(all, term{kind: deleted})
+	}
+	if t.posted != nil {
+		all = append(all, term{kind: superseded})
+	}
+	return all
+}
+
+// file moves a conversation to the groups of its entry, and reports whether these have changed. Most events change none.
+func (g *groups) file(t *tracked) bool {
+	terms := t.appendTerms(make([]term, 0, 8))
+	if slices.EqualFunc(terms, t.places, func(t term, p place) bool { return t == p.term }) {
+		return false
+	}
+	g.remove(t)
+	t.places = slices.Grow(t.places, len(terms))
+	for _, to := range terms {
+		if g[to.kind] == nil {
+			g[to.kind] = map[id.ID][]*tracked{}
+		}
+		group := g.of(to)
+		g[to.kind][to.of], t.places = append(group, t), append(t.places, place{to, int32(len(group))})
+	}
+	return true
+}
+
+// remove takes a conversation out of its groups. The last one of each group takes its place.
+func (g *groups) remove(t *tracked) {
+	for _, p := range t.places {
+		group := g.of(p.term)
+		last := len(group) - 1
+		moved := group[last]
+		moved.places[slices.Index(moved.places, place{p.term, int32(last)})].at = p.at
+		group[p.at], group[last] = moved, nil
+		if g[p.kind][p.of] = group[:last]; last == 0 {
+			delete(g[p.kind], p.of)
+		}
+	}
+	t.places = t.places[:0]
+}
+
+// fewTracked is the number of conversations of a shard that are tested without looking for a better plan.
+const fewTracked = 8
+
+// matching returns groups that contain all conversations which a scan selects. A conversation may be in several of them.
+func (g *groups) matching(s *scan) iter.Seq[[]*tracked] {
 	return func(yield func([]*tracked) bool) {
-		for status, byOwner := range g {
-			switch {
-			case !f.matchesStatus(status):
-			case f.owner != 0:
-				if !yield(byOwner[f.owner]) {
+		if terms, ok := g.choose(s); ok {
+			for _, t := range terms {
+				if !yield(g.of(t)) {
 					return
 				}
-			default:
-				for _, group := range byOwner {
-					if !yield(group) {
-						return
-					}
-				}
+			}
+			return
+		}
+		for scope, group := range g[byScope] {
+			if e := inScope(scope); s.matchesScope(&e) && !yield(group) {
+				return
 			}
 		}
 	}
+}
+
+// choose returns the terms with the fewest conversations that contain all which a scan selects. It returns false if only the scopes tell.
+func (g *groups) choose(s *scan) (best []term, ok bool) {
+	fewest := 0
+	consider := func(terms []term) {
+		if n := g.size(terms); !ok || n < fewest {
+			best, fewest, ok = terms, n, true
+		}
+	}
+	for _, terms := range s.narrowed {
+		consider(terms)
+	}
+	if !ok || fewest > fewTracked {
+		if terms, narrows := s.queueTerms(); narrows {
+			consider(terms)
+		}
+	}
+	return best, ok
+}
+
+// queueTerms returns the matching scopes of the filter's queue, or else those of the viewer's queues with the terms of what the viewer sees
+// elsewhere. It returns false if that leaves out no queue. The terms are valid until the next call.
+func (s *scan) queueTerms() ([]term, bool) {
+	queues := []uint32{s.queue}
+	if s.terms = s.terms[:0]; s.queue == 0 {
+		var all bool
+		if queues, all = s.index.scopes.visibleTo(&s.filter); all {
+			return nil, false
+		}
+		s.terms = append(s.terms, s.teamTerms()...)
+	}
+	for _, queue := range queues {
+		for _, scope := range s.index.scopes.of(queue) {
+			if e := inScope(scope); s.matchesScope(&e) {
+				s.terms = append(s.terms, term{byScope, scope})
+			}
+		}
+	}
+	return s.terms, true
 }

@@ -65,6 +65,7 @@ type Index struct {
 	opts   Options
 	store  *store.Store
 	ids    dictionary
+	scopes scopes
 	shards [id.MaxShards]shard
 
 	open struct {

@@ -147,7 +147,7 @@ func (c *centre) happen(t *rapid.T) {
 		return
 	}
 	by, body := event.System, &conv.Event{}
-	switch rapid.IntRange(0, 12).Draw(t, "what") {
+	switch rapid.IntRange(0, 13).Draw(t, "what") {
 	case 0, 1:
 		by, body.Body = event.Customer(contact), &conv.Event_Posted{Posted: &conv.Posted{Text: "Hello?"}}
 	case 2:
@@ -174,6 +174,8 @@ func (c *centre) happen(t *rapid.T) {
 		body.Body = &conv.Event_Mail{Mail: rapid.SampledFrom([]*conv.Mail{
 			{State: conv.MailState_MAIL_DELAYED, Next: c.now}, {Kind: conv.MailKind_UNREAD, State: conv.MailState_MAIL_FAILED}, {Kind: conv.MailKind_UNREAD, Again: true},
 		}).Draw(t, "mail")}
+	case 13:
+		body.Body = &conv.Event_StatusSet{StatusSet: &conv.StatusSet{Status: rapid.SampledFrom([]conv.Status{conv.Status_PENDING, conv.Status_ON_HOLD, conv.Status_SNOOZED}).Draw(t, "parked")}}
 	}
 	c.write(on, by, body)
 }
@@ -229,7 +231,7 @@ func (c *centre) query(t *rapid.T) *listing.Query {
 	if rapid.IntRange(0, 2).Draw(t, "column?") == 0 {
 		q.Column, q.Descending, q.Now = listing.Column(rapid.IntRange(1, 6).Draw(t, "column")), rapid.Bool().Draw(t, "descending"), c.now
 	}
-	switch rapid.IntRange(0, 16).Draw(t, "filter") {
+	switch rapid.IntRange(0, 18).Draw(t, "filter") {
 	case 0:
 		q.Mine = true
 	case 1:
@@ -252,6 +254,10 @@ func (c *centre) query(t *rapid.T) *listing.Query {
 		q.Owners = [][]byte{pick(t, "an owner", anAgent, 4).Bytes(), pick(t, "another owner", anAgent, 4).Bytes()}
 	case 12:
 		q.All, q.EndedBefore = true, rapid.SampledFrom([]int64{0, begin + (c.now-begin)/2}).Draw(t, "ended before")
+	case 13:
+		q.Parked = true
+	case 14:
+		q.ReturnsTo = pick(t, "returns to", anAgent, 4).Bytes()
 	case 9, 10:
 		q.Figure = listing.Figure(rapid.IntRange(1, 3).Draw(t, "figure"))
 	}

@@ -109,7 +109,7 @@ func (m *model) list(q *listing.Query) []*listing.Row {
 			sees = conversation.SeenBy(place, config, viewer)
 		}
 		owner, ended := v.Agent, v.Status == conv.Status_RESOLVED || v.Status == conv.Status_CLOSED
-		if ended {
+		if ended || conversation.Parked(v) {
 			owner = v.LastAgent
 		}
 		sees = sees || q.Readable && config.SupervisesMember(viewer, id.FromBytes(owner))
@@ -131,8 +131,9 @@ func (m *model) list(q *listing.Query) []*listing.Row {
 			v.RatedAt < q.RatedSince || q.Score != 0 && q.Score != v.Score ||
 			q.Abandoned && (!ended || v.AssignedAt != 0 || v.Kind != conv.Kind_KIND_LIVE) || q.Kind != nil && *q.Kind != v.Kind ||
 			q.Unsent && int64(listing.UnsentUntil(v)) < m.now/1000 || q.Inbox != nil && !bytes.Equal(q.Inbox, v.Inbox) ||
+			q.ReturnsTo != nil && (v.Status != conv.Status_NEW || !bytes.Equal(q.ReturnsTo, v.LastAgent)) ||
 			v.StartedAt < q.Since || q.Until != 0 && v.StartedAt >= q.Until ||
-			q.Ended != nil && *q.Ended != ended || !deleted || q.Style != 0 && q.Style != v.Style ||
+			q.Ended != nil && *q.Ended != ended || q.Parked && !conversation.Parked(v) || !deleted || q.Style != 0 && q.Style != v.Style ||
 			!strings.Contains(strings.ToLower(v.Name), strings.ToLower(q.Text)) || slices.ContainsFunc(q.Labels, func(l []byte) bool {
 			return !slices.ContainsFunc(v.Labels, func(x []byte) bool { return bytes.Equal(x, l) })
 		}) {

@@ -1,6 +1,7 @@
 package list
 
 import (
+	"math"
 	"slices"
 
 	"parley/engine/id"
@@ -41,17 +42,22 @@ func (p *plan) include(o plan) {
 // instead of a plan that leaves out less than this share of them, and all texts instead of a plan that needs more than this share.
 const share = 16
 
-// choose returns the cheapest plan. scoped is the plan of the scopes. With mine, only the viewer's own conversations are needed.
-func (f *filter) choose(s *sizes, scoped plan, mine bool) plan {
+// choose returns the cheapest plan. scoped returns the plan of the scopes. With mine, only the viewer's own conversations are needed.
+func (f *filter) choose(s *sizes, scoped func() plan, mine bool) plan {
 	switch {
 	case !f.contact.IsZero():
-		return plan{terms: []sizedTerm{{term{byContact, f.contact}, size{newest: endOfTime}}}}
+		return plan{terms: []sizedTerm{{term{byContact, f.contact}, size{newest: endOfTime, classes: allClasses}}}}
 	case f.deletedFor != 0 && !f.everything:
 		return s.plan(term{kind: deleted})
 	}
-	best := scoped
+	best := plan{postings: math.MaxInt64}
 	for _, terms := range f.narrowing(mine) {
 		if p := s.plan(terms...); p.postings < best.postings {
+			best = p
+		}
+	}
+	if best.postings >= int64(len(s[byScope])) { // fewer postings are read sooner than the scopes
+		if p := scoped(); p.postings <= best.postings {
 			best = p
 		}
 	}
@@ -78,6 +84,7 @@ func (f *filter) narrowing(mine bool) (groups [][]term) {
 		}
 	}
 	one(f.owner != 0, numbered(byOwner, f.owner))
+	one(f.returnsTo != 0, numbered(byReturnsTo, f.returnsTo))
 	one(f.score != 0, numbered(byScore, uint32(f.score)))
 	one(f.abandoned, term{kind: abandoned})
 	one(f.unsentAt != 0, term{kind: unsent})
@@ -111,6 +118,14 @@ func (f *filter) own(others map[uint32]bool) []term {
 	return terms
 }
 
+// teamTerms returns the terms of the conversations that the viewer may see in any queue: their own and those of their teams.
+func (f *filter) teamTerms() []term {
+	if f.team == nil {
+		f.team = f.own(f.members)
+	}
+	return f.team
+}
+
 // repeats reports whether the posting of a term belongs to a conversation that another term of the plan has too.
 func (f *filter) repeats(p *plan, t term, e *entry) bool {
 	return p.scopes != nil && (t.kind == byOwner || t.kind == byGuest) && (p.scopes[scopeOf(e)] || t.kind == byGuest && f.members[e.owner])
@@ -120,21 +135,27 @@ func (f *filter) repeats(p *plan, t term, e *entry) bool {
 // conversations of the viewer and of their teams, if these are fewer. partly is that plan without the scopes that the viewer sees wholly.
 func (f *filter) scoped(s *sizes) (p, partly plan) {
 	var hidden plan
+	own := s.plan(f.teamTerms()...)
+	visible, anyQueue := f.index.scopes.visibleTo(f)
 	for scope, size := range s[byScope] {
 		e := inScope(scope)
 		if !f.matchesScope(&e) {
 			continue
 		}
-		switch some, all := f.seesScope(&e); {
+		some, all := false, false
+		if _, found := slices.BinarySearch(visible, e.queue); found || anyQueue {
+			some, all = f.seesScope(&e)
+		}
+		switch {
 		case all:
 			p.add(term{byScope, scope}, size)
 		case some:
 			partly.add(term{byScope, scope}, size)
-		default:
+		case hidden.postings <= own.postings:
 			hidden.add(term{byScope, scope}, size)
 		}
 	}
-	if own := s.plan(f.own(f.members)...); own.postings < hidden.postings {
+	if own.postings < hidden.postings {
 		hidden, partly.scopes = own, map[id.ID]bool{}
 		for _, t := range slices.Concat(p.terms, partly.terms) {
 			partly.scopes[t.of] = true

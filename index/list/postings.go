@@ -1,6 +1,7 @@
 package list
 
 import (
+	"cmp"
 	"encoding/binary"
 	"math"
 	"slices"
@@ -39,6 +40,10 @@ const (
 	byScore
 	abandoned
 	unsent
+
+	// Only tracked conversations have these.
+	byReturnsTo
+	superseded // it also has postings
 
 	termKinds
 )
@@ -81,7 +86,11 @@ func termsOf(e *entry) []term {
 	default:
 		return append(all, term{kind: deleted})
 	}
-	all = append(all, term{kind: listed}, term{byScope, scopeOf(e)})
+	return appendListedTerms(append(all, term{kind: listed}), e)
+}
+
+func appendListedTerms(all []term, e *entry) []term {
+	all = append(all, term{byScope, scopeOf(e)})
 	if e.owner != 0 {
 		all = append(all, numbered(byOwner, e.owner))
 	}
@@ -135,9 +144,24 @@ func conversationOf(posting []byte) id.ID { return id.ID(posting[postingPrefixBy
 type size struct {
 	postings int64
 	newest   int64 // no posting was active later
+	classes  uint8 // a bit for each class that has or had postings
 }
 
-func (s size) plus(o size) size { return size{s.postings + o.postings, max(s.newest, o.newest)} }
+const allClasses = 1<<len(spans) - 1
+
+func (s size) plus(o size) size {
+	return size{s.postings + o.postings, max(s.newest, o.newest), s.classes | o.classes}
+}
+
+func (s size) encode() []byte {
+	return append(binary.AppendUvarint(binary.AppendUvarint(nil, uint64(s.postings)), uint64(s.newest)), s.classes)
+}
+
+// decodeSize also reads the sizes of 0.3.0, which have no classes.
+func decodeSize(b []byte) size {
+	r := reader{b}
+	return size{int64(r.uvarint()), int64(r.uvarint()), cmp.Or(r.take(1)[0], allClasses)}
+}
 
 // sizes has the size of each term, except those of contacts. So it grows with the centre, and not with its history.
 type sizes [termKinds]map[id.ID]size
@@ -188,7 +212,7 @@ func (p *postings) each(e *entry, growth int64, write func(term)) {
 	for _, t := range termsOf(e) {
 		p.key = appendPosting(p.key[:0], p.shard, t, classOf(e), e.times.Active, e.id)
 		if write(t); t.kind != byContact {
-			p.growth[t] = p.growth[t].plus(size{growth, e.times.Active})
+			p.growth[t] = p.growth[t].plus(size{growth, e.times.Active, 1 << classOf(e)})
 		}
 	}
 }

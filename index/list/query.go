@@ -10,7 +10,7 @@ import (
 )
 
 // Query returns a page, and the shards of the query that this index contains completely. The result is a snapshot of each shard.
-// Counts may go beyond the limit of the query, which listing.Merge applies.
+// Counts may go beyond the limit of the query, which listing.Merge applies. The views of the rows must not be modified.
 // Errors: those of the store and of ctx. A closed index contains nothing.
 func (x *Index) Query(ctx context.Context, q *listing.Query) (*listing.Page, error) {
 	waiting, cancel := context.WithTimeout(ctx, catchUpWithin)

@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"math"
+	"slices"
 
 	"parley/engine/id"
 	"parley/engine/listing"
@@ -18,17 +19,27 @@ type scan struct {
 	filter
 	page        *page
 	byScopeOnly bool
+	narrowed    [][]term // each has all tracked conversations that the filter selects
+	terms       []term   // the buffer of queueTerms
 
 	// What is selected: without regard to who has it, of the viewer, of nobody, and of both at once.
 	all, mine, unassigned, both uint64
 	countLimit                  uint64
 
 	read, steps int // postings; these and the seeks
+	tested      int // tracked conversations
 }
 
 func (x *Index) newScan(q *listing.Query) *scan {
 	s := &scan{filter: x.filter(q), page: x.newPage(q), countLimit: uint64(q.CountLimit)}
 	s.byScopeOnly = q.SelectsEnded() && q.ByScopeOnly()
+	s.narrowed = s.narrowing(false)
+	if !s.contact.IsZero() {
+		s.narrowed = append(s.narrowed, []term{{byContact, s.contact}})
+	}
+	if s.deletedFor != 0 && !s.everything {
+		s.narrowed = append(s.narrowed, []term{{kind: deleted}})
+	}
 	if s.countLimit == 0 {
 		s.countLimit = math.MaxUint64
 	}
@@ -53,7 +64,7 @@ func (s *scan) shard(ctx context.Context, sh *shard) (known bool, err error) {
 	if c == nil {
 		return known, err
 	}
-	defer func() { err = errors.Join(err, c.postings.Close(), c.texts.Close()) }()
+	defer func() { err = errors.Join(err, c.close()) }()
 	for _, p := range c.passes {
 		for _, t := range p.terms {
 			for class := range spans {
@@ -74,56 +85,87 @@ func (s *scan) inMemory(sh *shard) (c *postingScan, known bool, err error) {
 		return nil, false, nil
 	}
 	sh.update()
-	for group := range sh.mu.groups.matching(&s.filter) {
+	sh.mu.scans++
+	for group := range sh.mu.groups.matching(s) {
 		for _, t := range group {
-			if s.matches(&t.entry, &t.wait) && s.matchesText(t.text) {
-				s.take(sh.number, &t.entry, t.text)
+			if t.scanned == sh.mu.scans {
+				continue
+			}
+			t.scanned = sh.mu.scans
+			s.tested++
+			if s.matches(&t.entry, &t.wait) {
+				s.take(sh.number, t)
 			}
 		}
 	}
 	if !s.page.query.SelectsEnded() {
 		return nil, true, nil
 	}
-	c = s.planPostings(sh)
+	passes := s.planPostings(sh)
+	if !slices.ContainsFunc(passes, s.needs) {
+		return nil, true, nil
+	}
+	c = &postingScan{scan: s, shard: sh.number, passes: passes, inMemory: map[id.ID]bool{}, entry: entry{contact: s.contact}}
+	for self, t := range sh.mu.changed {
+		if t.posted != nil || t.entry.ended() { // it has postings, or gets them before it leaves memory
+			c.inMemory[self] = true
+		}
+	}
 	if c.postings, err = sh.index.store.Iterator(key(keyPosting, sh.number)); err != nil {
 		return nil, false, err
-	}
-	if c.texts, err = c.postings.Clone(); err != nil {
-		return nil, false, errors.Join(err, c.postings.Close())
 	}
 	return c, true, nil
 }
 
 // planPostings chooses the passes over a shard's postings, and counts what the sizes of its terms tell. The caller holds the shard's lock.
-func (s *scan) planPostings(sh *shard) *postingScan {
-	c := &postingScan{scan: s, shard: sh.number, inMemory: map[id.ID]bool{}, entry: entry{contact: s.contact}}
-	scoped, partly := s.scoped(&sh.mu.sizes)
-	c.passes = []pass{{plan: s.choose(&sh.mu.sizes, scoped, false), count: &s.all, lists: s.lists(false)}}
-	if s.byScopeOnly { // only what the sizes do not tell is counted
-		s.all += uint64(scoped.postings - partly.postings)
-		c.passes[0].count = nil
-		c.passes = append(c.passes, pass{plan: partly, count: &s.all})
+func (s *scan) planPostings(sh *shard) (passes []pass) {
+	var whole, partly plan
+	planned := false
+	scoped := func() plan {
+		if !planned {
+			whole, partly = s.scoped(&sh.mu.sizes)
+			planned = true
+		}
+		return whole
 	}
-	for self, t := range sh.mu.changed {
-		if t.posted != nil || t.entry.ended() { // it has postings, or gets them before it leaves memory
-			c.inMemory[self] = true
+	add := func(p pass) {
+		if p.lists = s.lists(p.mine); p.lists || s.counts(&p) {
+			p.plan = s.choose(&sh.mu.sizes, scoped, p.mine)
+			passes = append(passes, p)
 		}
-		if s.byScopeOnly && t.posted != nil && s.matches(t.posted, nil) {
-			_, all := s.seesScope(t.posted)
-			s.all -= uint64(bit(all))
+	}
+	if s.byScopeOnly && s.all < s.countLimit { // only what the sizes do not tell is counted
+		scoped()
+		s.all += uint64(whole.postings - partly.postings)
+		for _, t := range sh.mu.groups.of(term{kind: superseded}) {
+			if s.matches(t.posted, nil) {
+				_, all := s.seesScope(t.posted)
+				s.all -= uint64(bit(all))
+			}
 		}
+		add(pass{})
+		passes = append(passes, pass{plan: partly, count: &s.all})
+	} else {
+		add(pass{count: &s.all})
 	}
 	if !s.everything {
-		c.passes = append(c.passes, pass{plan: s.choose(&sh.mu.sizes, scoped, true), count: &s.mine, mine: true, lists: s.lists(true)})
+		add(pass{count: &s.mine, mine: true})
 	}
-	return c
+	return passes
 }
 
-// take counts a tracked conversation that matches, and offers it to the page.
-func (s *scan) take(shard uint16, e *entry, text []byte) {
+// take counts a tracked conversation that matches and offers it to the page, if the viewer may read it and its text matches too.
+func (s *scan) take(shard uint16, t *tracked) {
+	e := &t.entry
 	readable, mine := s.relation(e)
 	if !readable {
 		return
+	}
+	var text []byte
+	if s.needsText(true) {
+		if text = t.searchText(); !s.matchesText(text) {
+			return
+		}
 	}
 	unassigned := !e.ended() && e.owner == 0 && e.status != conv.Status_BOT
 	s.all++
@@ -141,10 +183,17 @@ type postingScan struct {
 	shard           uint16
 	passes          []pass
 	inMemory        map[id.ID]bool // conversations whose postings are skipped
-	postings, texts store.Iterator
+	postings, texts store.Iterator // texts is opened when it is needed
 
 	entry        entry
 	key, textKey []byte
+}
+
+func (c *postingScan) close() error {
+	if c.texts.Iterator == nil {
+		return c.postings.Close()
+	}
+	return errors.Join(c.postings.Close(), c.texts.Close())
 }
 
 // pass finds either all conversations or the viewer's own, because each of the two has a count and a cheapest plan.
@@ -155,20 +204,39 @@ type pass struct {
 	lists bool    // it offers what it finds to the page
 }
 
-// walk reads the postings of a term and class in the direction of the page. When counting is over, it reads only those that can enter the page.
-func (c *postingScan) walk(ctx context.Context, p *pass, t sizedTerm, class int) error {
-	selected, newestFirst := c.activeIn(spans[class]).within(period{0, t.newest}), !c.page.oldestFirst
-	ok := false
-	for first := true; first || ok; first = false {
-		counts, wanted := p.count != nil && *p.count < c.countLimit, selected
-		switch {
-		case counts:
-		case p.lists:
-			wanted = wanted.within(c.page.activeIn(spans[class]))
-		default:
-			return nil
+func (s *scan) counts(p *pass) bool { return p.count != nil && *p.count < s.countLimit }
+
+// wanted returns the period in which a pass still needs the postings of a term and class. When counting is over, it needs only those that
+// can enter the page.
+func (s *scan) wanted(p *pass, t *sizedTerm, class int) period {
+	if t.classes&(1<<class) == 0 || !p.lists && !s.counts(p) {
+		return period{1, 0}
+	}
+	selected := s.activeIn(spans[class]).within(period{0, t.newest})
+	if s.counts(p) {
+		return selected
+	}
+	return selected.within(s.page.activeIn(spans[class]))
+}
+
+// needs reports whether a pass would read anything.
+func (s *scan) needs(p pass) bool {
+	for _, t := range p.terms {
+		for class := range spans {
+			if !s.wanted(&p, &t, class).empty() {
+				return true
+			}
 		}
-		if wanted.from > wanted.to {
+	}
+	return false
+}
+
+// walk reads the postings of a term and class in the direction of the page.
+func (c *postingScan) walk(ctx context.Context, p *pass, t sizedTerm, class int) error {
+	newestFirst, ok := !c.page.oldestFirst, false
+	for first := true; first || ok; first = false {
+		counts, wanted := c.counts(p), c.wanted(p, &t, class)
+		if wanted.empty() {
 			return nil
 		}
 		if !first && !bytes.HasPrefix(c.postings.Key(), c.key[:postingPrefixBytes]) {
@@ -232,6 +300,12 @@ func (c *postingScan) visit(p *pass, t term, class int, counts bool) error {
 	}
 	if t.kind != withText && c.needsText(p.lists) {
 		c.textKey = appendPosting(c.textKey[:0], c.shard, term{kind: withText}, class, e.times.Active, e.id)
+		if c.texts.Iterator == nil {
+			var err error
+			if c.texts, err = c.postings.Clone(); err != nil {
+				return err
+			}
+		}
 		if !c.texts.SeekGE(c.textKey) || !bytes.Equal(c.texts.Key(), c.textKey) {
 			return errors.Join(errRecord, c.texts.Error())
 		}
@@ -250,6 +324,8 @@ func (c *postingScan) visit(p *pass, t term, class int, counts bool) error {
 
 // period is a range of unix milliseconds that includes both ends.
 type period struct{ from, to int64 }
+
+func (p period) empty() bool { return p.from > p.to }
 
 func (p period) within(o period) period { return period{max(p.from, o.from), min(p.to, o.to)} }
 

@@ -50,6 +50,7 @@ type shard struct {
 		stale   map[id.ID]*tracked // changed since their entries were made
 		groups  groups
 		sizes   sizes
+		scans   uint64 // of the groups so far
 
 		dueVersion uint64 // of the configuration at the last query by the time left
 	}
@@ -94,10 +95,15 @@ func (s *shard) read() (uint64, error) {
 		if err != nil {
 			return 0, err
 		}
-		r := reader{e.Value}
-		s.mu.sizes.set(term{termKind(e.Key[3]), id.FromBytes(e.Key[4:])}, size{int64(r.uvarint()), int64(r.uvarint())})
+		s.setSize(term{termKind(e.Key[3]), id.FromBytes(e.Key[4:])}, decodeSize(e.Value))
 	}
 	return binary.BigEndian.Uint64(cursor), nil
+}
+
+func (s *shard) setSize(t term, to size) {
+	if s.mu.sizes.set(t, to); t.kind == byScope {
+		s.index.scopes.add(t.of)
+	}
 }
 
 // drop removes the shard from memory and from the store.
@@ -222,11 +228,12 @@ func (s *shard) update() {
 		return
 	}
 	for _, t := range s.mu.stale {
-		s.mu.groups.remove(t)
 		before := t.entry
 		t.refresh(s.index)
 		s.recordConversation(t, &before)
-		s.mu.groups.add(t)
+		if s.mu.groups.file(t) {
+			s.index.scopes.add(scopeOf(&t.entry))
+		}
 	}
 	s.mu.stale = map[id.ID]*tracked{} // clear would keep its largest size, which each iteration pays for
 }
@@ -251,11 +258,10 @@ func (s *shard) save(b *store.Batch) (growth map[term]size) {
 		}
 		b.Delete(key(keyOpen, s.number, c))
 		b.Set(key(keyEnded, s.number, c), t.record(&t.entry))
-		p.add(&t.entry, t.text)
+		p.add(&t.entry, t.searchText())
 	}
 	for t, n := range p.growth {
-		n = n.plus(s.mu.sizes.of(t))
-		b.Set(sizeKey(s.number, t), binary.AppendUvarint(binary.AppendUvarint(nil, uint64(n.postings)), uint64(n.newest)))
+		b.Set(sizeKey(s.number, t), n.plus(s.mu.sizes.of(t)).encode())
 	}
 	if s.mu.at > 0 {
 		b.Set(key(keyCursor, s.number), binary.BigEndian.AppendUint64(nil, s.mu.at))
@@ -271,10 +277,13 @@ func (s *shard) written(growth map[term]size) {
 		if t.posted = nil; t.entry.ended() {
 			s.mu.groups.remove(t)
 			delete(s.mu.tracked, c)
+			delete(s.mu.stale, c)
+		} else {
+			s.mu.groups.file(t)
 		}
 	}
 	for t, n := range growth {
-		s.mu.sizes.set(t, n.plus(s.mu.sizes.of(t)))
+		s.setSize(t, n.plus(s.mu.sizes.of(t)))
 	}
 	clear(s.mu.changed)
 	s.mu.dirty = false
@@ -286,7 +295,10 @@ func (s *shard) view(c id.ID) (*conv.View, error) {
 	t := s.mu.tracked[c]
 	if t != nil {
 		defer s.mu.Unlock()
-		return t.view(), nil
+		if s.update(); t.row == nil {
+			t.row = t.view()
+		}
+		return t.row, nil
 	}
 	s.mu.Unlock()
 	data, err := s.index.store.Get(key(keyEnded, s.number, c))

@@ -102,12 +102,18 @@ func listQuery(b *protocol.List, config *centre.Config) (*listing.Query, *protoc
 		Inbox: r.OptionalID(id.Inbox, "inbox", b.Inbox), Unsent: b.Unsent, Figure: service.Word(&r, "figure", b.Figure, queueFigures),
 		Owners: r.Team(b.Team, config).GetMembers(),
 	}
+	if b.Parked {
+		q.SetParked()
+	}
 	if b.Column != "" && b.Sort != "" || b.Column == "" && b.Descending {
 		r.Fail("column")
 	}
 	q.Style = service.Parsed(&r, "style", b.Style, wire.StyleOf)
 	if b.Status != "" {
 		q.Status = service.Parsed(&r, "status", b.Status, wire.StatusOf)
+	}
+	if b.ReturnsTo != "" {
+		q.SetReturnsTo(r.OptionalID(id.Agent, "returns_to", b.ReturnsTo))
 	}
 	if b.Kind != "" {
 		q.Kind = new(service.Parsed(&r, "kind", b.Kind, wire.KindOf))
