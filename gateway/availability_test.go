@@ -2,6 +2,7 @@ package gateway_test
 
 import (
 	"encoding/json"
+	"slices"
 	"testing"
 	"time"
 
@@ -94,6 +95,35 @@ func TestAvailabilityOfALaterQueue(t *testing.T) {
 		h.pass(5 * time.Second)
 		if got := page.available(); got.State != "chat" {
 			t.Errorf("an agent is free, and the page shows %+v", got)
+		}
+	})
+}
+
+// An open page gets its inbox again when that has changed, and not for other changes of the configuration.
+func TestChangedInboxReachesOpenPages(t *testing.T) {
+	inCentre(t, func(h *testCentre) {
+		page, hello := h.visitor(demo.OpenInbox, 77)
+		h.changeQueue("Sales", func(q *protocol.Queue) { q.MaxWaiting = new(int32(50)) })
+		h.pass(2 * time.Second)
+		admin := h.agent(3)
+		for _, inbox := range done[struct{ Inboxes []map[string]any }](admin, "config", protocol.Empty{}).Inboxes {
+			inbox["notice"] = inbox["id"]
+			done[protocol.VersionOK](admin, "put_inbox", inbox)
+		}
+		later, _ := h.visitor(demo.OpenInbox, 78)
+		h.pass(2 * time.Second)
+		for client, want := range map[*wsClient][]string{page: {hello.Inbox.ID}, later: nil} {
+			var notices []string
+			for _, f := range client.frames() {
+				if f.Ev == "inbox" {
+					var inbox protocol.Inbox
+					h.ok(json.Unmarshal(f.Body, &inbox))
+					notices = append(notices, inbox.Notice)
+				}
+			}
+			if !slices.Equal(notices, want) {
+				t.Errorf("pushed notices are %q, want %q", notices, want)
+			}
 		}
 	})
 }

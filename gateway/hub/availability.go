@@ -3,6 +3,7 @@ package hub
 import (
 	"bytes"
 	"context"
+	"reflect"
 	"sync"
 	"time"
 
@@ -17,6 +18,7 @@ import (
 	"parley/gateway/protocol"
 	"parley/internal/backoff"
 	"parley/internal/zone"
+	"parley/service/wire"
 )
 
 const (
@@ -25,8 +27,9 @@ const (
 	availableLast  = time.Minute            // the availability is checked at least this often, in case the clock was changed
 )
 
-// availability tells the customers of this node whether somebody answers them, also before they have a conversation (F16). The node has one
-// subscription to each queue in which its customers could wait. A change is encoded once for all customers of an inbox.
+// availability tells the customers of this node whether somebody answers them, also before they have a conversation (F16), and sends them
+// the changes of their inbox. The node has one subscription to each queue in which its customers could wait.
+// A change is encoded once for all customers of an inbox.
 type availability struct {
 	hub     *Hub
 	changed chan struct{} // holds one element if a queue or the configuration has changed
@@ -41,7 +44,29 @@ type availability struct {
 // audience are the customers of one inbox.
 type audience struct {
 	sessions map[Subscriber]struct{}
-	told     []byte // the frame that was sent last
+	told     []byte // the frame with the availability that was sent last
+
+	config     *centre.Config // from which inbox was made
+	inbox      *protocol.Inbox
+	inboxFrame []byte
+}
+
+func (all *audience) push(f []byte) {
+	for s := range all.sessions {
+		s.Push(nil, f)
+	}
+}
+
+// sendInbox sends the inbox if the configuration has changed what customers see of it.
+func (all *audience) sendInbox(c *centre.Config, inbox id.ID) {
+	if c == all.config || c.Inbox(inbox) == nil {
+		return
+	}
+	all.config = c
+	if now := wire.Inbox(c.Inbox(inbox), c); !reflect.DeepEqual(now, all.inbox) {
+		all.inbox, all.inboxFrame = now, audienceFrame("inbox", now)
+		all.push(all.inboxFrame)
+	}
 }
 
 func newAvailability(h *Hub) *availability {
@@ -78,10 +103,10 @@ func (a *availability) run() {
 
 // send sends what has changed, and returns the time until a queue opens or closes.
 func (a *availability) send() time.Duration {
-	c, now := a.hub.Backend.Config(), a.hub.Now()
-	wait := availableLast
 	a.mu.Lock()
 	defer a.mu.Unlock()
+	c, now := a.hub.Backend.Config(), a.hub.Now() // under the lock, so that no older inbox follows a newer one
+	wait := availableLast
 	for inbox, all := range a.mu.inboxes {
 		for _, q := range c.Entries(inbox) {
 			a.hub.queueStates.keep(q) // the inbox may have got another queue
@@ -89,20 +114,17 @@ func (a *availability) send() time.Duration {
 				wait = min(wait, at.Sub(now))
 			}
 		}
-		f := availabilityFrame(a.of(c, inbox, now))
-		if bytes.Equal(f, all.told) {
-			continue
-		}
-		all.told = f
-		for s := range all.sessions {
-			s.Push(nil, f)
+		all.sendInbox(c, inbox)
+		if f := audienceFrame("availability", a.of(c, inbox, now)); !bytes.Equal(f, all.told) {
+			all.told = f
+			all.push(f)
 		}
 	}
 	return wait
 }
 
-func availabilityFrame(now protocol.Availability) []byte {
-	f, err := frame.JSON(protocol.Push{Ev: "availability", Body: now})
+func audienceFrame(ev string, body any) []byte {
+	f, err := frame.JSON(protocol.Push{Ev: ev, Body: body})
 	if err != nil {
 		panic(err) // it consists of texts and numbers
 	}
@@ -172,9 +194,9 @@ func (h *Hub) Availability(ctx context.Context, inbox id.ID) protocol.Availabili
 	return h.availability.of(c, inbox, h.Now())
 }
 
-// FollowAvailability sends each later change of an inbox's availability to a session. told is what the session knows.
-func (h *Hub) FollowAvailability(inbox id.ID, s Subscriber, told protocol.Availability) {
-	a, f := h.availability, availabilityFrame(told)
+// FollowAvailability sends each later change of an inbox and of its availability to a session. hello is what the session knows.
+func (h *Hub) FollowAvailability(inbox id.ID, s Subscriber, hello *protocol.HelloOK) {
+	a, f := h.availability, audienceFrame("availability", hello.Availability)
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	if !a.mu.running && h.ctx.Err() == nil {
@@ -183,22 +205,27 @@ func (h *Hub) FollowAvailability(inbox id.ID, s Subscriber, told protocol.Availa
 	}
 	all := a.mu.inboxes[inbox]
 	if all == nil {
-		all = &audience{sessions: map[Subscriber]struct{}{}, told: f}
+		all = &audience{sessions: map[Subscriber]struct{}{}, told: f, inbox: hello.Inbox, inboxFrame: audienceFrame("inbox", hello.Inbox)}
 		a.mu.inboxes[inbox] = all
 		a.check() // it may have changed since, and has to be sent when a queue opens or closes
 	}
+	all.sendInbox(h.Backend.Config(), inbox)
 	all.sessions[s] = struct{}{}
+	if !reflect.DeepEqual(hello.Inbox, all.inbox) {
+		s.Push(nil, all.inboxFrame)
+	}
 	if !bytes.Equal(f, all.told) {
 		s.Push(nil, all.told)
 	}
 }
 
-// ShowAvailability sends the present availability again.
+// ShowAvailability sends the inbox and its availability again.
 func (h *Hub) ShowAvailability(inbox id.ID, s Subscriber) {
 	a := h.availability
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	if all := a.mu.inboxes[inbox]; all != nil {
+		s.Push(nil, all.inboxFrame)
 		s.Push(nil, all.told)
 	}
 }

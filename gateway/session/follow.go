@@ -83,12 +83,12 @@ func (s *Session) resendPushes() {
 	}
 }
 
-// followAvailability sends the changes of the inbox's availability to a customer, until leave is called.
-func (s *Session) followAvailability(inbox id.ID, told protocol.Availability) {
+// followAvailability sends the changes of the inbox and of its availability to a customer, until leave is called.
+func (s *Session) followAvailability(inbox id.ID, hello *protocol.HelloOK) {
 	s.state.Lock()
 	defer s.state.Unlock()
 	if !s.state.ended {
-		s.server.Hub.FollowAvailability(inbox, s, told)
+		s.server.Hub.FollowAvailability(inbox, s, hello)
 	}
 }
 

@@ -206,7 +206,7 @@ func (s *Session) customer(ctx context.Context, re uint64, h *protocol.Hello) *p
 		s.followSilently(id.FromBytes(v.Id))
 	}
 	s.listen(caller.Own(), card)
-	s.followAvailability(caller.Inbox, available)
+	s.followAvailability(caller.Inbox, ok)
 	return nil
 }
 

@@ -151,15 +151,21 @@ test('two tabs with the form: what was typed in one is in the text field of the 
   await end();
 });
 
-test('a form that was changed meanwhile says why it is refused, and loses nothing', async () => {
-  const { page, centre, text, button, end } = await closed({ nobody: 'ticket' }, {});
+test('an open form follows the settings of its inbox, and loses nothing', async () => {
+  const { page, centre, text, button, end } = await closed(
+    { nobody: 'ticket' },
+    { brand: '#7353a6', consent: 'Store it' },
+  );
+  await page.getByLabel('Store it').check();
   await page.getByLabel('E-mail').fill('anna@posteo.example');
   await page.getByLabel('Subject').fill('Tent');
   await text.fill('The poles are missing');
   const required = { ticket_form: ['name', 'email'], ticket_required: ['name'], name_label: 'Company' };
-  await centre.put('inbox', 'Nordlicht advice', required);
-  await button('Send the message').click();
-  await page.getByRole('alert').getByText('Not sent.').waitFor();
+  await centre.put('inbox', 'Nordlicht advice', { ...required, brand: '', consent: 'Share it' });
+  assert.equal(await page.getByLabel('Share it').isChecked(), false);
+  await text.and(page.locator(':focus')).waitFor();
+  await page.locator('html:not([style*="--b-brand"])').waitFor();
+  await page.getByLabel('Share it').check();
   await page.getByLabel('Company').fill('Nordwind');
   assert.equal(await text.inputValue(), 'The poles are missing');
   await button('Send the message').click();

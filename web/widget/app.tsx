@@ -160,8 +160,8 @@ function useTheme(session: Session, host: Host): void {
   }, [wanted]);
   useEffect(() => {
     // The default colour already has a shade for the dark scheme.
-    if (!brand || !/^#[0-9a-f]{6}$/iu.test(brand) || brand.toLowerCase() === OWN) return;
-    document.documentElement.style.setProperty('--b-brand', brand);
-    document.documentElement.style.setProperty('--b-brand-ink', bright(brand) ? '#121a1c' : '#ffffff');
+    const custom = brand && /^#[0-9a-f]{6}$/iu.test(brand) && brand.toLowerCase() !== OWN ? brand : '';
+    document.documentElement.style.setProperty('--b-brand', custom);
+    document.documentElement.style.setProperty('--b-brand-ink', custom && (bright(custom) ? '#121a1c' : '#ffffff'));
   }, [brand]);
 }

@@ -84,12 +84,18 @@ export function Form({ session }: { session: Session }) {
   ];
   const direct = inbox?.no_form && keys.length === 1 && !ticket;
   const textOf = (key: string) => (key === TEXT ? session.draft('new') : String(typed[key] ?? ''));
-  // The server may have refused the form because it has changed. A new connection brings the present one.
+  // The server may have refused the form because it has changed. A node of release 0.3 sends it only in hello.
   useEffect(() => {
     if (!told(session.formFault)[FORM]) return;
     session.connection.stop();
     session.start();
   }, [session]);
+  // The visitor has not agreed to a text that replaces the one they ticked.
+  const consent = useRef(inbox?.consent);
+  if (consent.current !== inbox?.consent) {
+    consent.current = inbox?.consent;
+    put(CONSENT, false);
+  }
   const wasOnly = useRef(false);
   wasOnly.current ||= only;
   // The page may identify the visitor while they are typing; this fills in only the empty fields.

@@ -30,8 +30,6 @@ const CONV = 'cnv_preview';
 const MARTA = { id: 'agt_preview', name: 'Marta' };
 const CUSTOMER = { kind: 'customer' as const, id: 'ctc_preview', name: 'Anna' };
 const LIMITS = { text: 10_000, file_bytes: 25 * 2 ** 20, files: 10, ping_ms: 25_000, frame_bytes: 65_536 };
-/** Value of --b-brand in kit/tokens.css. */
-const OWN = '#0b6c80';
 /** How long the simulated connection lasts before it is lost. */
 const CUT_AFTER_MS = 200;
 
@@ -71,7 +69,7 @@ export function stage(
         for (const run of waiting.splice(0)) run();
         launcher?.view.tint(look.inbox.brand || undefined);
         launcher?.move(look.place);
-        dress(session, look, self.document.documentElement);
+        dress(session, look);
       });
     },
   };
@@ -96,13 +94,9 @@ function shut(page: Document) {
 }
 
 /** Applies a changed appearance to the chat on screen. */
-function dress(session: Session, { inbox, greeting }: Look, root: HTMLElement): void {
+function dress(session: Session, { inbox, greeting }: Look): void {
   if (!session.inbox) return; // hello will contain it
   session.inbox = inbox;
-  // The frame sets the brand colour and never removes it, because outside of the preview it does not change. The
-  // default colour has its own shades for light and dark.
-  if (!inbox.brand || inbox.brand === OWN)
-    for (const name of ['--b-brand', '--b-brand-ink']) root.style.removeProperty(name);
   const begun = session.thread?.events.find((e) => e.ev === 'started');
   if (begun) begun.body.greeting = greeting;
   session.emit('change', null);

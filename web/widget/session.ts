@@ -685,9 +685,12 @@ export class Session extends Emitter<{ change: null; say: string }> {
     if (ev === 'availability') {
       this.availability = body;
       this.#availability();
-      return this.#change();
+    } else if (ev === 'inbox') {
+      // A visitor who is already writing has not read that agents see unsent text.
+      this.inbox = { ...body, peek: body.peek && this.inbox!.peek };
+      this.#tellHost();
     }
-    if (!conv) return;
+    if (!conv) return this.#change();
     if (ev === 'queue') {
       if (body.unstaffed || body.return_until || body.closed || body.say) {
         const { closed, say, unstaffed, opens_at: opensAt, return_until: returnUntil } = body;

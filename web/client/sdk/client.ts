@@ -269,6 +269,10 @@ export class Client extends Emitter<ClientEvents> {
     if (push.ev === 'availability') {
       this.availability = push.body;
       this.emit('change', null);
+    } else if (push.ev === 'inbox') {
+      // A customer who is already writing has not read that agents see unsent text.
+      this.inbox = { ...push.body, peek: push.body.peek && this.inbox!.peek };
+      this.emit('change', null);
     } else if (push.ev === 'hidden') this.#remove(push.conv!);
     else if (push.conv) this.conversation(push.conv)?.push(push);
   }
