@@ -1,9 +1,12 @@
 package gateway_test
 
 import (
+	"net"
 	"strings"
 	"testing"
 	"time"
+
+	"github.com/gorilla/websocket"
 
 	"parley/engine/id"
 	"parley/gateway/gatewaytest"
@@ -55,6 +58,52 @@ func TestWallDisplay(t *testing.T) {
 		if a := r.call(supervisor, "make_display", team); a.code() != protocol.Invalid {
 			t.Errorf("an eleventh link: %s", a.body)
 		}
+	})
+}
+
+// A connected display gets changes, and otherwise only a sign of life, for as long as its link is valid.
+func TestWallDisplayGetsChanges(t *testing.T) {
+	inCentreWith(t, true, func(h *testCentre) {
+		admin, queues := h.agent(3), []string{h.queueNamed("Sales").ID}
+		link := done[protocol.LinkOK](admin, "make_display", protocol.Team{Queues: queues}).Link
+		dialer := websocket.Dialer{NetDial: func(string, string) (net.Conn, error) { return h.listener.Dial(gatewaytest.Remote) }}
+		connect := func(request any) *websocket.Conn {
+			ws, _, err := dialer.Dial("ws://parley.test/api/v1/display", nil)
+			h.ok(err)
+			if request != nil {
+				h.ok(ws.WriteJSON(request))
+			}
+			return ws
+		}
+		expectEnd := func(why string, ws *websocket.Conn) {
+			t.Helper()
+			defer ws.Close()
+			began := time.Now()
+			if _, data, err := ws.ReadMessage(); err == nil || time.Since(began) > 5*time.Second {
+				t.Errorf("%s: got %q after %v, want the end", why, data, time.Since(began))
+			}
+		}
+		expectEnd("no request", connect(nil))
+		expectEnd("no object", connect(7))
+		expectEnd("no link", connect(protocol.Display{Queues: queues}))
+
+		ws := connect(protocol.Display{Link: link, Queues: queues})
+		began := time.Now()
+		expect := func(waiting int, at time.Duration) {
+			t.Helper()
+			var ok protocol.DisplayOK
+			h.ok(ws.ReadJSON(&ok))
+			if ok.Queues[0].Waiting != waiting || time.Since(began).Round(time.Second) != at {
+				t.Errorf("%+v after %v, want %d waiting after %v", ok, time.Since(began), waiting, at)
+			}
+		}
+		expect(0, 0)
+		expect(0, 20*time.Second)
+		h.talk()
+		expect(1, 25*time.Second)
+		made := done[protocol.DisplaysOK](admin, "displays", protocol.Empty{}).Displays[0]
+		done[protocol.Empty](admin, "end_display", protocol.EndDisplay{ID: made.ID})
+		expectEnd("an ended link", ws)
 	})
 }
 

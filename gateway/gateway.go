@@ -223,6 +223,7 @@ func (g *Gateway) Resume() { g.sessions.Resume() }
 // Close drains, waits for the sessions to end until the context is done, and stops. The backend must be stopped after it.
 func (g *Gateway) Close(ctx context.Context) {
 	g.endWaits()
+	g.api.Close()
 	if g.notifier != nil {
 		g.notifier.Close()
 	}

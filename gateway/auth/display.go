@@ -10,23 +10,22 @@ import (
 	"parley/service/reports"
 )
 
-// Display checks a link for wall displays. It returns the supervisor who made it and its token. Errors: link_invalid, and those of the
-// backend.
-func (a *Auth) Display(ctx context.Context, link string, team *protocol.Team) (maker id.ID, token []byte, err *protocol.Error) {
+// Display checks a link for wall displays. It returns the supervisor who made it. Errors: link_invalid, and those of the backend.
+func (a *Auth) Display(ctx context.Context, link string, team *protocol.Team) (maker id.ID, err *protocol.Error) {
 	maker, secret, ok := parse(linkPrefix, link)
 	config := a.Backend.Config()
 	if conf := config.Agent(maker); !ok || conf == nil || conf.Deactivated || !new(service.PersonOf(conf, config)).Can(service.DisplayManage) {
-		return id.ID{}, nil, protocol.NewError(protocol.LinkInvalid)
+		return id.ID{}, protocol.NewError(protocol.LinkInvalid)
 	}
 	v, err := a.view(ctx, maker)
 	if err != nil {
-		return id.ID{}, nil, err
+		return id.ID{}, err
 	}
-	token = reports.DisplayToken(secret, team)
+	token := reports.DisplayToken(secret, team)
 	for _, t := range v.GetTokens() {
 		if subtle.ConstantTimeCompare(t.TokenHash, token) == 1 && t.Until > a.Now().UnixMilli() {
-			return maker, token, nil
+			return maker, nil
 		}
 	}
-	return id.ID{}, nil, protocol.NewError(protocol.LinkInvalid)
+	return id.ID{}, protocol.NewError(protocol.LinkInvalid)
 }

@@ -32,8 +32,9 @@ func (a *API) addOtherRoutes() {
 	a.operation(a.plain("redeem", http.MethodPost, "/api/v1/redeem", "Sign in with a one-time link.",
 		reflect.TypeFor[protocol.Redeem](), reflect.TypeFor[protocol.TokenOK]()), a.redeem)
 	a.addSignInRoutes()
-	a.operation(a.plain("display", http.MethodPost, "/api/v1/display", "The figures of some queues, for a wall display with a link.",
+	a.operation(a.plain("display", http.MethodPost, displayPath, "The figures of some queues, for a wall display with a link.",
 		reflect.TypeFor[protocol.Display](), reflect.TypeFor[protocol.DisplayOK]()), a.display)
+	a.handle("GET "+displayPath, "display_socket", a.displaySocket)
 	a.operation(a.upload(), a.put)
 	a.operation(a.download(), a.get)
 	inbox := a.plain("inbox", http.MethodGet, inboxPath+"{inbox}", "An entry point, for the loader. No sign-in.", nil, reflect.TypeFor[protocol.Inbox]())
@@ -72,24 +73,6 @@ func (a *API) redeem(w http.ResponseWriter, r *http.Request) *protocol.Error {
 	ctx, cancel := context.WithTimeout(r.Context(), readWait)
 	defer cancel()
 	ok, err := a.Auth.Redeem(ctx, network(r), b.Link)
-	if err == nil {
-		a.ok(w, ok)
-	}
-	return err
-}
-
-func (a *API) display(w http.ResponseWriter, r *http.Request) *protocol.Error {
-	var b protocol.Display
-	if err := a.read(w, r, &b); err != nil {
-		return err
-	}
-	ctx, cancel := context.WithTimeout(r.Context(), readWait)
-	defer cancel()
-	maker, token, err := a.Auth.Display(ctx, b.Link, &protocol.Team{Name: b.Name, Queues: b.Queues})
-	if err != nil {
-		return err
-	}
-	ok, err := a.displays.Show(ctx, maker, token, b.Queues)
 	if err == nil {
 		a.ok(w, ok)
 	}

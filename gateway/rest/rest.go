@@ -2,6 +2,7 @@
 package rest
 
 import (
+	"context"
 	"io"
 	"maps"
 	"net/http"
@@ -15,6 +16,7 @@ import (
 
 	"github.com/danielgtaylor/huma/v2"
 	"github.com/prometheus/client_golang/prometheus"
+	"golang.org/x/sync/semaphore"
 
 	"parley/engine/id"
 	"parley/gateway/auth"
@@ -55,6 +57,10 @@ type API struct {
 	messages  limit.Buckets[id.ID] // by customer
 	answers   *prometheus.CounterVec
 	writes    prometheus.Histogram
+
+	displaySockets *semaphore.Weighted
+	closing        context.Context // done after Close
+	cancel         context.CancelFunc
 }
 
 // New creates an API whose routes are built from the command table.
@@ -63,6 +69,8 @@ func New(o Options) *API {
 		o.PageOrigins = func() []string { return nil }
 	}
 	a := &API{Options: o, mux: http.NewServeMux(), displays: reports.Displays{Env: o.Env}}
+	a.displaySockets = semaphore.NewWeighted(maxDisplaySockets)
+	a.closing, a.cancel = context.WithCancel(context.Background())
 	a.commands.Rate, a.commands.Burst = float64(o.Limits.Commands), 2*o.Limits.Commands
 	a.frequent.Rate, a.frequent.Burst = 10*a.commands.Rate, 10*a.commands.Burst
 	a.bots.Rate, a.bots.Burst = a.frequent.Rate, a.frequent.Burst

@@ -102,7 +102,7 @@ type Displays struct {
 	Env *service.Env
 	mu  struct {
 		sync.Mutex
-		shown map[string]*shown // by token
+		shown map[string]*shown // by the ids of the queues, in their order
 	}
 }
 
@@ -116,15 +116,23 @@ type shown struct {
 const maxShown = 1_000
 
 // Show returns the figures of queues that the maker of a link sees, at most displayEvery old. Errors: those of the backend.
-func (s *Displays) Show(ctx context.Context, maker id.ID, token []byte, queues []string) (*protocol.DisplayOK, *protocol.Error) {
+func (s *Displays) Show(ctx context.Context, maker id.ID, names []string) (*protocol.DisplayOK, *protocol.Error) {
+	c := s.Env.Backend.Config()
+	var queues []id.ID
+	var key []byte
+	for _, name := range names {
+		if q, err := id.Parse(id.Queue, name); err == nil && c.Queue(q) != nil && c.Sees(maker, q) {
+			queues, key = append(queues, q), append(key, q.Bytes()...)
+		}
+	}
 	s.mu.Lock()
 	if s.mu.shown == nil || len(s.mu.shown) >= maxShown {
 		s.mu.shown = map[string]*shown{}
 	}
-	last := s.mu.shown[string(token)]
+	last := s.mu.shown[string(key)]
 	if last == nil {
 		last = &shown{}
-		s.mu.shown[string(token)] = last
+		s.mu.shown[string(key)] = last
 	}
 	s.mu.Unlock()
 	last.Lock()
@@ -144,15 +152,9 @@ func (s *Displays) Show(ctx context.Context, maker id.ID, token []byte, queues [
 	return ok, err
 }
 
-func displayFigures(ctx context.Context, e *service.Env, maker id.ID, names []string, now time.Time) (*protocol.DisplayOK, *protocol.Error) {
+func displayFigures(ctx context.Context, e *service.Env, maker id.ID, queues []id.ID, now time.Time) (*protocol.DisplayOK, *protocol.Error) {
 	c := e.Backend.Config()
 	ok := &protocol.DisplayOK{At: now.UnixMilli(), Queues: []protocol.DisplayQueue{}}
-	var queues []id.ID
-	for _, name := range names {
-		if q, err := id.Parse(id.Queue, name); err == nil && c.Queue(q) != nil && c.Sees(maker, q) {
-			queues = append(queues, q)
-		}
-	}
 	agents := map[id.ID]*agt.View{}
 	for a := range c.Agents {
 		if !slices.ContainsFunc(queues, func(q id.ID) bool { _, member := c.Serves(a, q); return member }) {

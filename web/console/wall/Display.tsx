@@ -6,17 +6,14 @@ import { t as main, tag } from '../i18n';
 import { lateness } from '../lists/ListRow';
 import { Bell } from '../notifications/sound';
 import { useNow } from '../session/context';
-import { ask } from '../session/rest';
 import { linkOf } from '../session/session';
 import { Icon } from '../ui/Icon';
 import { Empty, Skeleton } from '../ui/Placeholders';
+import { followDisplay } from './followDisplay';
 import { count, t } from './locales';
 import { MARK, type Tone, WORD } from './Queues';
 import { lastHour, percentOrNone } from './Tables';
 import { useLateSound } from './useLateSound';
-
-/** How often the figures are read. */
-const EVERY_MS = 5_000;
 
 const share = (s: DisplayOK['today']) => percentOrNone(s.of ? s.count / s.of : undefined);
 
@@ -33,24 +30,15 @@ export function Display() {
   const [bell] = useState(() => new Bell());
   const [sound, setSound] = useState(false);
   const now = useNow(1_000) + (shown?.ahead ?? 0);
-  useEffect(() => {
-    let timer: ReturnType<typeof setTimeout> | undefined;
-    let gone = false;
-    const read = async () => {
-      try {
-        const ok = await ask('display', { link: linkOf(hash) ?? '', name: title, queues: ids.split(',') });
-        if (!gone) void (set({ ok, ahead: ok.at - Date.now() }), setProblem(''));
-      } catch (error) {
-        if (!gone) setProblem((error as { code?: string }).code === 'link_invalid' ? 'ended' : 'lost');
-      }
-      if (!gone) timer = setTimeout(() => void read(), EVERY_MS);
-    };
-    void read();
-    return () => {
-      gone = true;
-      clearTimeout(timer);
-    };
-  }, [hash, title, ids]);
+  useEffect(
+    () =>
+      followDisplay(
+        { link: linkOf(hash) ?? '', name: title, queues: ids.split(',') },
+        (ok) => (set({ ok, ahead: ok.at - Date.now() }), setProblem('')),
+        setProblem,
+      ),
+    [hash, title, ids],
+  );
   const ok = shown?.ok;
   const queues = (ok?.queues ?? []).map((q) => {
     const wait = q.oldest_since === undefined ? 0 : now - q.oldest_since;
