@@ -125,7 +125,6 @@ test('somebody else saved the same field: both side by side, one is picked, the 
   await page.locator('.tbl').getByRole('link', { name: 'Support' }).click();
   await one.field('An offer lasts').fill('25');
   await boss.changeQueue('Support', { offer_ms: 45_000, priority: 7 });
-  await one.save();
   const clash = page.getByRole('alert').filter({ hasText: 'was saved meanwhile' });
   await clash.getByRole('cell', { name: /^45 seconds/ }).waitFor();
   await clash.getByRole('cell', { name: /^25 seconds/ }).waitFor();

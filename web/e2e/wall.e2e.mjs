@@ -68,18 +68,9 @@ test('everyday: conversations that need action: the longest wait first, taken ov
   await one.leave();
 });
 
-test('a change of a queue loads one list again, and an agent who missed offers is there at once', async () => {
+test('an agent who missed offers is there at once', async () => {
   const one = await place.open('/wall', { self: 'Ines', calm: true });
-  const { page, centre, line } = one;
-  const lists = (kind) => line.sent('list').filter((q) => q.sort === 'unanswered' && q.kind === kind).length;
-  await until(() => lists('ticket') > 0, 'the lists are loaded');
-  const first = { live: lists('live'), ticket: lists('ticket') };
-  for (let n = 1; n <= 4; n++) {
-    await centre.put('queue', 'Support', { reply_ms: 60_000 * (n + 5) });
-    await until(() => lists('live') >= first.live + n, `change ${n}`);
-  }
-  assert.ok(lists('ticket') - first.ticket < 4, 'tickets do not follow each change');
-
+  const { page } = one;
   await page.locator('.agc').first().waitFor();
   await one.missOffer();
   const tile = page.locator('.agc', { hasText: 'missed offers' });
@@ -281,6 +272,8 @@ test('ci: a wall display shows the figures of a queue without signing in, until 
 
   const screen = await context.browser().newContext({ viewport: { width: 1920, height: 1080 }, locale: 'en-GB' });
   const display = await screen.newPage();
+  let requests = 0;
+  display.on('request', (request) => request.url().endsWith('/api/v1/display') && requests++);
   await display.goto(address);
   await display.getByRole('heading', { name: 'Shop & Sales' }).waitFor();
   await display.getByRole('row', { name: /Sales.* 3 / }).waitFor();
@@ -297,6 +290,10 @@ test('ci: a wall display shows the figures of a queue without signing in, until 
   await display.setViewportSize({ width: 360, height: 740 });
   await narrow({ page: display }, 'a wall display');
   assert.doesNotMatch(await display.locator('body').textContent(), /Tomasz|Marta/);
+
+  await one.centre.put('queue', 'Sales', { name: 'Orders' });
+  await display.getByText('Orders').first().waitFor();
+  assert.equal(requests, 1, 'the server has sent the change');
 
   await page.getByRole('button', { name: /^End / }).click();
   await page.getByRole('button', { name: /^End / }).waitFor({ state: 'detached' });
@@ -359,11 +356,6 @@ test('a supervisor sets a threshold, and is alerted on the wall and on other pag
   if (process.env.SHOTS) await page.screenshot({ path: `${process.env.SHOTS}/wall-alert.png` });
   await centre.put('queue', 'Sales', { alert_waiting: 4, alert_service_level: 1 });
   await alert.waitFor({ state: 'detached' });
-  const loads = one.line
-    .sent('report')
-    .filter((r) => r.metric === 'abandoned')
-    .map((r) => r.until);
-  assert.deepEqual(loads, [...new Set(loads)], 'the wall and the alerts share the figures of today');
   await one.leave();
 });
 

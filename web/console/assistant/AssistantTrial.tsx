@@ -6,8 +6,7 @@ import { markup } from '../../kit/markup';
 import { withSeconds } from '../format/clock';
 import { number } from '../i18n';
 import { TextField } from '../integrations/IntegrationForm';
-import { useLoaded } from '../integrations/useLoaded';
-import { useLive } from '../session/context';
+import { useSubscription } from '../session/useSubscription';
 import { useEditorState } from '../settings/editorContext';
 import { useScrollIntoView } from '../ui/useScrollIntoView';
 import { t } from './locales';
@@ -17,14 +16,12 @@ import { useModel } from './useModel';
 type Result = AnswerOf<'test_assistant'>;
 
 const OUTCOMES = { answer: 'trialAnswer', handover: 'trialHandover', failed: 'trialFailed' } as const;
-const USAGE_MS = 10_000;
 
 /** The tokens that a saved assistant has used today, and a question to try it with. */
 export function AssistantTrial({ id }: { id: string }) {
-  const { connection } = useLive();
   const { config } = useEditorState();
   const inboxes = config?.inboxes ?? [];
-  const usage = useLoaded(() => connection.call('assistant_usage', { id }), config?.version, USAGE_MS);
+  const usage = useSubscription('assistant_usage', { id });
   const model = useModel();
   const select = useId();
   const [chosen, setChosen] = useState<string>();
@@ -36,7 +33,7 @@ export function AssistantTrial({ id }: { id: string }) {
   const ask = () => {
     if (!ready) return;
     setResult(undefined);
-    model.ask('test_assistant', { id, inbox, text }, (ok) => (setResult(ok), usage.reload()));
+    model.ask('test_assistant', { id, inbox, text }, (ok) => (setResult(ok), usage.refresh()));
   };
   return (
     <section className="integration-part" aria-label={t('tryAssistant')}>

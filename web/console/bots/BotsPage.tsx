@@ -6,7 +6,7 @@ import { Attempts } from '../integrations/Attempts';
 import { IntegrationsPage } from '../integrations/IntegrationsPage';
 import { Manage } from '../integrations/Manage';
 import { withoutPassword } from '../integrations/withoutPassword';
-import { useLive } from '../session/context';
+import { useSubscription } from '../session/useSubscription';
 import { useEditorState } from '../settings/editorContext';
 import { t as settingsText } from '../settings/locales';
 import { BotForm } from './BotForm';
@@ -16,13 +16,13 @@ type Bot = components['schemas']['Bot'];
 
 /** The bots, and for each its settings, its inboxes, its latest requests and its credentials. */
 export function BotsPage() {
-  const { connection } = useLive();
+  const bots = useSubscription('bots', {});
   return (
     <IntegrationsPage
       path="/settings/bots"
       help="integrate/bots"
       texts={{ title: settingsText('botsPage'), hint: t('botsHint'), create: t('newBot'), none: t('noBots') }}
-      load={() => connection.call('bots', {})}
+      subscription={bots}
       entries={(list) => list.bots}
       summary={(bot) => <Summary bot={bot} />}
       form={({ entry, saved }) => <BotForm bot={entry} saved={saved} />}

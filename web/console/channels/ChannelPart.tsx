@@ -3,10 +3,10 @@ import type { components } from '../../client/gen/api';
 import { Attempts } from '../integrations/Attempts';
 import { Credentials, type Secrets } from '../integrations/Credentials';
 import { Manage } from '../integrations/Manage';
-import { useLoaded } from '../integrations/useLoaded';
 import { address } from '../root';
 import { useLive } from '../session/context';
-import { useEditorState } from '../settings/editorContext';
+import { errorText } from '../session/errorText';
+import { useSubscription } from '../session/useSubscription';
 import { Copy } from '../ui/Copy';
 import { Skeleton } from '../ui/Placeholders';
 import { WhatsAppForm } from '../whatsapp/WhatsAppForm';
@@ -24,18 +24,17 @@ const KINDS: Record<Kind, { name: Key; Form: ComponentType<ChannelFormProps> }> 
 /** The tab "Channel" of a saved inbox. Its form has its own button in place of the save bar. */
 export function ChannelPart({ inbox }: { inbox: string }) {
   const { connection } = useLive();
-  const load = () => connection.call('channels', {});
-  const { value, error, reload } = useLoaded(load, useEditorState().config?.version);
+  const { value, error, refresh } = useSubscription('channels', {});
   const [chosen, setChosen] = useState<Kind | ''>('');
   const [created, setCreated] = useState<Secrets | null>(null);
   const kindId = useId();
   const channel = value?.channels.find((one) => one.inbox === inbox);
-  const reread = async () => (await load()).channels.find((one) => one.inbox === inbox);
+  const reread = async () => (await connection.call('channels', {})).channels.find((one) => one.inbox === inbox);
   const kind = channel?.kind ?? chosen;
   const Form = kind && KINDS[kind].Form;
   const saved = (credentials: Secrets) => {
     if (credentials.token) setCreated(credentials);
-    reload();
+    refresh();
   };
   return (
     <div className="integration">
@@ -47,7 +46,7 @@ export function ChannelPart({ inbox }: { inbox: string }) {
       </p>
       {error && (
         <p className="fault" role="alert">
-          {error}
+          {errorText(error)}
         </p>
       )}
       {!value ? (
@@ -96,7 +95,7 @@ export function ChannelPart({ inbox }: { inbox: string }) {
           secret={channel.kind === 'api'}
           token={channel.kind === 'api'}
           replaced={(secrets) => setCreated({ ...created, ...secrets })}
-          deleted={() => (setChosen(''), setCreated(null), reload())}
+          deleted={() => (setChosen(''), setCreated(null), refresh())}
         />
       )}
     </div>

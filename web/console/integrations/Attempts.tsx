@@ -4,18 +4,16 @@ import { withSeconds } from '../format/clock';
 import { number } from '../i18n';
 import { useLive, useNow } from '../session/context';
 import { errorText } from '../session/errorText';
+import { useSubscription } from '../session/useSubscription';
 import { Icon } from '../ui/Icon';
 import { Skeleton } from '../ui/Placeholders';
 import { fullDateTooltip } from '../ui/When';
 import { useScrollIntoView } from '../ui/useScrollIntoView';
 import { RowBoundary } from '../ui/RowBoundary';
 import { count, t } from './locales';
-import { useLoaded } from './useLoaded';
 import './integrations.css';
 
 type Attempt = components['schemas']['Attempt'];
-
-const REFRESH_MS = 5000;
 
 /** For so long the result of a test stands above the list, which has it too. */
 const TEST_SHOWN_MS = 20_000;
@@ -23,7 +21,7 @@ const TEST_SHOWN_MS = 20_000;
 /** The latest requests to an integration. `testable` adds the button that sends a test, and `actions` stand beside it. */
 export function Attempts({ id, testable = false, actions }: { id: string; testable?: boolean; actions?: ReactNode }) {
   const { connection } = useLive();
-  const { value, error, reload } = useLoaded(() => connection.call('attempts', { id }), id, REFRESH_MS);
+  const { value, error, refresh } = useSubscription('attempts', { id });
   const [failedOnly, setFailedOnly] = useState(false);
   const [test, setTest] = useState<Attempt | 'sending' | { refused: string } | null>(null);
   useEffect(() => {
@@ -32,14 +30,14 @@ export function Attempts({ id, testable = false, actions }: { id: string; testab
     return () => clearTimeout(timer);
   }, [test]);
   const status = useScrollIntoView<HTMLParagraphElement>(test);
-  const now = useNow(REFRESH_MS);
+  const now = useNow(5_000);
   const awaitsNext = (a: Attempt) =>
     (a.next_at ?? 0) > now && !value?.attempts.some((other) => other.id === a.id && other.at > a.at);
   const send = () => {
     if (test === 'sending') return;
     setTest('sending');
     connection.call('test_webhook', { id }).then(
-      (result) => (setTest(result), reload()),
+      (result) => (setTest(result), refresh()),
       (refusal: unknown) => setTest({ refused: errorText(refusal) }),
     );
   };
@@ -68,7 +66,7 @@ export function Attempts({ id, testable = false, actions }: { id: string; testab
       </p>
       {error && (
         <p className="fault" role="alert">
-          {error}
+          {errorText(error)}
         </p>
       )}
       {!shown ? (

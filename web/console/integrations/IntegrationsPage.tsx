@@ -1,7 +1,8 @@
 import { type ReactNode, useState } from 'react';
 import { Link, Navigate, useNavigate, useParams } from 'react-router';
 import { address } from '../root';
-import { useEditorState } from '../settings/editorContext';
+import { errorText } from '../session/errorText';
+import type { Result } from '../session/subscriptions';
 import { t as settingsText } from '../settings/locales';
 import { Gone, Page } from '../settings/Page';
 import { Icon } from '../ui/Icon';
@@ -9,7 +10,6 @@ import { Empty, Skeleton } from '../ui/Placeholders';
 import { Credentials, type Secrets } from './Credentials';
 import { t } from './locales';
 import type { ManageEvents } from './Manage';
-import { useLoaded } from './useLoaded';
 import './integrations.css';
 
 export interface Entry {
@@ -30,7 +30,7 @@ interface Props<T, L> {
   /** The page of the manual. */
   help: string;
   texts: { title: string; hint: string; create: string; none: string };
-  load: () => Promise<L>;
+  subscription: Result<L> & { refresh: () => void };
   entries: (list: L) => T[];
   /** What the list shows below the name of an entry. */
   summary: (entry: T) => ReactNode;
@@ -39,14 +39,12 @@ interface Props<T, L> {
   details: (entry: T & { id: string }, events: ManageEvents) => ReactNode;
 }
 
-const REFRESH_MS = 10_000;
-
 /** The list of one kind of integrations, and the page of each. A form has its own button in place of the save bar. */
 export function IntegrationsPage<T extends Entry, L>(props: Props<T, L>) {
   const { path, texts } = props;
   const { id } = useParams();
   const navigate = useNavigate();
-  const { value: list, error, reload } = useLoaded(props.load, useEditorState().config?.version, REFRESH_MS);
+  const { value: list, error, refresh } = props.subscription;
   const [created, setCreated] = useState<(Secrets & { id: string }) | null>(null);
   const [deletedId, setDeletedId] = useState('');
   const entries = list === undefined ? undefined : props.entries(list);
@@ -54,8 +52,8 @@ export function IntegrationsPage<T extends Entry, L>(props: Props<T, L>) {
   const home = [settingsText('settings'), '/settings'] as const;
   const fault = error && (
     <p className="fault" role="alert">
-      {error}{' '}
-      <button type="button" className="btn sm" onClick={reload}>
+      {errorText(error)}{' '}
+      <button type="button" className="btn sm" onClick={refresh}>
         {settingsText('tryAgain')}
       </button>
     </p>
@@ -105,14 +103,14 @@ export function IntegrationsPage<T extends Entry, L>(props: Props<T, L>) {
   const fresh = created?.id === id ? created : null;
   if (entries && !entry && id !== 'new' && !fresh) return <Gone what={t('anIntegration')} to={path} icon="link" />;
   const saved: FormProps<T, L>['saved'] = (credentials) => {
-    reload();
+    refresh();
     if (entry) return;
     setCreated(credentials);
     void navigate(`${path}/${credentials.id}`, { replace: true });
   };
   const events: ManageEvents = {
     replaced: (secrets) => setCreated({ ...fresh, ...secrets, id }),
-    deleted: () => (reload(), setDeletedId(id)),
+    deleted: () => (refresh(), setDeletedId(id)),
   };
   return (
     <Page crumbs={[home, [texts.title, path]]} title={id === 'new' ? texts.create : (entry?.name ?? texts.title)} full>

@@ -1,23 +1,22 @@
-import { useCallback } from 'react';
 import { useLive } from '../session/context';
 import { errorText } from '../session/errorText';
 import { Empty } from '../ui/Placeholders';
 import { rich } from '../ui/rich';
+import { usePages } from '../ui/usePages';
 import { When } from '../ui/When';
 import { t } from './locales';
 import { Paged } from './Paged';
-import { usePages } from './usePages';
 
 /** The senders whose e-mails are not set aside. */
 export function AcceptedSenders() {
   const live = useLive();
-  const list = usePages(useCallback((after?: string) => live.command('accepted_senders', { after }), [live]));
+  const list = usePages('accepted_senders', {});
   const senders = list.pages?.flatMap((page) => page.senders) ?? [];
   const remove = (id: string) =>
     void live
       .command('remove_accepted_senders', { ids: [id] })
       .catch((error: unknown) => live.toast(errorText(error), { bad: true }))
-      .then(list.reload);
+      .then(list.refresh);
   const none = senders.length === 0 && (
     <Empty icon="mail" title={t('acceptedSendersNone')}>
       {t('acceptedSendersNoneWhy')}

@@ -1,4 +1,5 @@
 import type { ReactNode } from 'react';
+import { refusal } from '../session/errorText';
 import { Icon } from '../ui/Icon';
 import { Skeleton } from '../ui/Placeholders';
 import { t } from './locales';
@@ -11,15 +12,15 @@ export function Paged({
   children,
 }: {
   label: string;
-  list: { pages: unknown[] | null; problem: string; more?: () => void };
+  list: { pages?: unknown[]; error?: Error; more?: () => void };
   none: ReactNode;
   children: ReactNode;
 }) {
   return (
     <>
-      {list.problem && <Warning text={list.problem} />}
-      {list.pages === null
-        ? !list.problem && <Skeleton rows={4} height={120} />
+      {list.error && <Warning text={t('setAsideFailed', { why: refusal(list.error).said })} />}
+      {!list.pages
+        ? !list.error && <Skeleton rows={4} height={120} />
         : none || (
             <div className="page set-aside" role="region" aria-label={label} tabIndex={0}>
               {children}

@@ -1,5 +1,5 @@
 import type { SetAsideMail } from '@parley/client';
-import { useCallback, useState } from 'react';
+import { useState } from 'react';
 import { useSearchParams } from 'react-router';
 import { useLive } from '../session/context';
 import { errorText } from '../session/errorText';
@@ -8,6 +8,7 @@ import { Empty } from '../ui/Placeholders';
 import { rich } from '../ui/rich';
 import { Sheet } from '../ui/Sheet';
 import { useChange, useTyped } from '../ui/useTyped';
+import { usePages } from '../ui/usePages';
 import { When } from '../ui/When';
 import { RowBoundary } from '../ui/RowBoundary';
 import { AcceptedSenders } from './AcceptedSenders';
@@ -16,7 +17,6 @@ import { count, type Key, t } from './locales';
 import './mail.css';
 import { OriginalSheet } from './OriginalSheet';
 import { Paged, Warning } from './Paged';
-import { usePages } from './usePages';
 
 type Reason = SetAsideMail['reason'];
 
@@ -99,9 +99,7 @@ type Dialog = { kind: 'original' | 'accept'; mail: SetAsideMail } | { kind: 'era
 
 function Mails({ reason, query }: { reason?: Reason; query?: string }) {
   const live = useLive();
-  const list = usePages(
-    useCallback((after?: string) => live.command('set_aside_mails', { reason, query, after }), [live, reason, query]),
-  );
+  const list = usePages('set_aside_mails', { reason, query });
   const [dialog, setDialog] = useState<Dialog | null>(null);
   const close = () => setDialog(null);
   const mails = list.pages?.flatMap((page) => page.mails) ?? [];
@@ -115,7 +113,7 @@ function Mails({ reason, query }: { reason?: Reason; query?: string }) {
   };
   const accepted = (conv: string) => {
     close();
-    list.reload();
+    list.refresh();
     live.toast(t('acceptMailDone'), { action: { name: t('open'), run: () => open(conv) } });
   };
   const none =
@@ -156,7 +154,7 @@ function Mails({ reason, query }: { reason?: Reason; query?: string }) {
       {dialog?.kind === 'erase' && (
         <EraseSheet
           n={dialog.ids.length}
-          run={() => void erase(dialog.ids).catch(fail).then(list.reload)}
+          run={() => void erase(dialog.ids).catch(fail).then(list.refresh)}
           close={close}
         />
       )}

@@ -5,6 +5,7 @@ import { Manage } from '../integrations/Manage';
 import { useDraft } from '../integrations/useDraft';
 import { withoutPassword } from '../integrations/withoutPassword';
 import { useLive } from '../session/context';
+import { useSubscription } from '../session/useSubscription';
 import { useEditorState } from '../settings/editorContext';
 import { t as settingsText } from '../settings/locales';
 import { t } from './locales';
@@ -14,13 +15,13 @@ type Panel = components['schemas']['Panel'];
 
 /** The panels, and for each its settings, a test and its secret. */
 export function PanelsPage() {
-  const live = useLive();
+  const panels = useSubscription('panels', {});
   return (
     <IntegrationsPage
       path="/settings/panels"
       help="integrate/panels"
       texts={{ title: settingsText('panelsPage'), hint: t('panelsHint'), create: t('newPanel'), none: t('noPanels') }}
-      load={() => live.connection.call('panels', {})}
+      subscription={panels}
       entries={(list) => list.panels}
       summary={({ url, disabled }) => (
         <>

@@ -1,57 +1,25 @@
 import type { Erasure } from '@parley/client';
-import { useEffect, useState } from 'react';
 import { useSearchParams } from 'react-router';
 import { full } from '../format/clock';
 import { number } from '../i18n';
-import { useLive, useLiveState } from '../session/context';
+import { useLiveState } from '../session/context';
 import { refusal } from '../session/errorText';
 import { Strips } from '../shell/Strips';
 import { DayField } from '../ui/DayField';
 import { useAgentSearch } from '../ui/FindAgent';
 import { Icon } from '../ui/Icon';
 import { Empty, Skeleton } from '../ui/Placeholders';
+import { usePages } from '../ui/usePages';
 import { useChange, useTyped } from '../ui/useTyped';
-import { readErasures, type Receipts, type Wanted, wantedOf } from './erasures';
+import { type Wanted, wantedOf } from './erasures';
 import { type Key, t } from './locales';
 import './privacy.css';
 
-/**
- * Receipts are read again after this time while one is not complete, and otherwise for new ones and for backups that
- * were destroyed.
- */
-const [RUNNING_MS, RESTING_MS] = [2_000, 30_000];
-/**
- * The receipt of a conversation appears some moments after its erasure, so the first reads follow each other quickly.
- */
-const QUICK_READS = 5;
-
-/** The first pages of the receipts. */
-export function useErasures(wanted: Wanted, pages: number) {
-  const query = JSON.stringify(wanted);
-  const live = useLive();
-  const online = useLiveState((s) => s.net.kind === 'online');
-  const [receipts, setReceipts] = useState<Receipts | null>(null);
-  const [problem, setProblem] = useState('');
-  useEffect(() => {
-    if (!online) return;
-    let gone = false;
-    let reads = 0;
-    let timer: ReturnType<typeof setTimeout>;
-    const again = (soon: boolean) => void (timer = setTimeout(read, soon ? RUNNING_MS : RESTING_MS));
-    const read = () =>
-      void readErasures(live.connection, JSON.parse(query) as Wanted, pages).then(
-        (ok) =>
-          gone || (setReceipts(ok), setProblem(''), again(++reads < QUICK_READS || ok.erasures.some((e) => !e.done))),
-        (error: unknown) =>
-          gone || (setProblem(t('erasuresFailed', { why: refusal(error).said })), again(refusal(error).again)),
-      );
-    read();
-    return () => {
-      gone = true;
-      clearTimeout(timer);
-    };
-  }, [live, online, query, pages]);
-  return { receipts, problem };
+/** The first pages of the receipts; undefined until they are loaded. */
+export function useErasures(wanted: Wanted) {
+  const { pages, error, more } = usePages('erasures', wanted);
+  const problem = error && t('erasuresFailed', { why: refusal(error).said });
+  return { receipts: pages?.flatMap((page) => page.erasures), problem, more };
 }
 
 /** The receipts of all erasures, the newest first. The filters stand in the address. */
@@ -115,8 +83,7 @@ function NoneFound() {
 }
 
 function Found({ wanted }: { wanted: Wanted }) {
-  const [pages, setPages] = useState(1);
-  const { receipts, problem } = useErasures(wanted, pages);
+  const { receipts, problem, more } = useErasures(wanted);
   const none =
     Object.keys(wanted).length > 0 ? (
       <NoneFound />
@@ -135,17 +102,17 @@ function Found({ wanted }: { wanted: Wanted }) {
           </div>
         </div>
       )}
-      {receipts === null ? (
+      {!receipts ? (
         !problem && <Skeleton rows={4} height={120} />
-      ) : receipts.erasures.length === 0 ? (
+      ) : receipts.length === 0 ? (
         none
       ) : (
         <div className="page" role="region" aria-label={t('erasures')} tabIndex={0}>
-          {receipts.erasures.map((e) => (
+          {receipts.map((e) => (
             <Receipt key={`${e.contact ?? e.conv} ${e.at}`} of={e} />
           ))}
-          {receipts.more && (
-            <button type="button" className="btn" onClick={() => setPages(pages + 1)}>
+          {more && (
+            <button type="button" className="btn" onClick={more}>
               {t('more')}
             </button>
           )}

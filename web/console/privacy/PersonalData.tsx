@@ -75,8 +75,8 @@ export function PersonalData({ contact, who, others, erased }: Props) {
 
 /** The receipts of a customer who has written again after an erasure, and so has the same identifier. */
 function ErasedEarlier({ contact }: { contact: string }) {
-  return useErasures({ contact }, 1)
-    .receipts?.erasures.filter((e) => e.contact)
+  return useErasures({ contact })
+    .receipts?.filter((e) => e.contact)
     .map((e) => <Receipt key={e.at} of={e} title={t('erasedEarlier')} />);
 }
 
@@ -85,9 +85,9 @@ function ErasedEarlier({ contact }: { contact: string }) {
  * written again since.
  */
 function Erased({ contact, children }: { contact: string; children: ReactNode }) {
-  const { receipts, problem } = useErasures({ contact }, 1);
+  const { receipts, problem } = useErasures({ contact });
   const [more, setMore] = useState(false);
-  const newest = receipts?.erasures[0];
+  const newest = receipts?.[0];
   if (!newest) return receipts || problem ? children : null;
   return (
     <>

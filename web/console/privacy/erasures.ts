@@ -1,10 +1,4 @@
-import type { Connection, Erasure } from '@parley/client';
 import { daysAsked } from '../reports/report';
-
-export interface Receipts {
-  erasures: Erasure[];
-  more: boolean;
-}
 
 /** Which receipts are wanted: the filters of the command `erasures`. */
 export interface Wanted {
@@ -34,21 +28,4 @@ export function wantedOf(search: URLSearchParams, zone: string): Wanted | null {
           ? { contact: find }
           : null;
   return which && (days.since ?? 0) < (days.until ?? Infinity) ? { ...which, ...days, ...(who && { who }) } : null;
-}
-
-/** Reads the first pages of the receipts. Errors: Refusal. */
-export async function readErasures(
-  connection: Pick<Connection, 'request'>,
-  wanted: Wanted,
-  pages: number,
-): Promise<Receipts> {
-  const erasures: Erasure[] = [];
-  let after: string | undefined;
-  do {
-    const page = await connection.request('erasures', { ...wanted, after });
-    erasures.push(...page.erasures);
-    after = page.after;
-    if (page.erasures.length > 0) pages--; // the server reads a bounded part of the register, in which a filter may find nothing
-  } while (after && pages > 0);
-  return { erasures, more: Boolean(after) };
 }

@@ -22,7 +22,7 @@ export function useOrderedList<T extends Entry>(
 ): { loaded?: Loaded<T>; error?: unknown; again: () => void } {
   const live = useLive();
   const { config: latest, membersOf } = useEditorState();
-  // The settings read the configuration every 15 s. Only another version or more agents are a reason to render all entries again.
+  // Only another version or more agents are a reason to render all entries again.
   const [config, setConfig] = useState(latest);
   if (latest?.version !== config?.version || latest?.agents.length !== config?.agents.length) setConfig(latest);
   const readOnly = !allowsAdministrator('config.edit');

@@ -6,6 +6,8 @@ interface Options<Page> extends Omit<SubscribeOptions, 'fields'> {
   count: number;
   /** Returns the field `after` of the following page, if there is one. */
   next: (page: Page) => string | undefined;
+  /** For reads that search a bounded part for each page. Empty pages do not count, and only the first stays current. */
+  isEmpty?: (page: Page) => boolean;
 }
 
 /**
@@ -17,9 +19,10 @@ export function subscribePages<C extends CommandName>(
   cmd: C,
   body: BodyOf<C>,
   listener: (result: Result<AnswerOf<C>[]>) => void,
-  { count, next, ...options }: Options<AnswerOf<C>>,
+  { count, next, isEmpty, ...options }: Options<AnswerOf<C>>,
 ): Subscription {
   const pages: { after: string | undefined; result: Result<unknown>; subscription: Subscription }[] = [];
+  const counts = ({ result: { value } }: (typeof pages)[number]) => !(value && isEmpty?.(value as AnswerOf<C>));
   const closeFrom = (index: number) => {
     for (const page of pages.splice(index)) page.subscription.close();
   };
@@ -27,7 +30,9 @@ export function subscribePages<C extends CommandName>(
     const index = pages.length;
     const receive = (result: Result<unknown>) => {
       pages[index]!.result = result;
-      const cursor = result.value && index + 1 < count ? next(result.value as AnswerOf<C>) : undefined;
+      if (index > 0 && !counts(pages[index]!)) pages[index]!.subscription.close();
+      const wantsMore = pages.slice(0, index + 1).filter(counts).length < count;
+      const cursor = result.value && wantsMore ? next(result.value as AnswerOf<C>) : undefined;
       if (cursor !== pages[index + 1]?.after) {
         closeFrom(index + 1);
         if (cursor !== undefined) open(cursor);

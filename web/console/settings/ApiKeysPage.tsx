@@ -4,6 +4,7 @@ import { tag } from '../i18n';
 import { address } from '../root';
 import { useLive, useNow } from '../session/context';
 import { errorText } from '../session/errorText';
+import { useSubscription } from '../session/useSubscription';
 import { useHold } from '../shell/Upgrade';
 import { Confirm } from '../ui/Confirm';
 import { Copy } from '../ui/Copy';
@@ -22,21 +23,10 @@ type ApiKey = components['schemas']['APIKey'];
 /** The keys with which programs use the API. Creating and revoking take effect at once, without the save bar. */
 export function ApiKeysPage() {
   const live = useLive();
-  const [list, setList] = useState<components['schemas']['APIKeysOK'] | null>(null);
-  const [error, setError] = useState('');
-  const [changes, setChanges] = useState(0);
+  const { value: list, error, refresh } = useSubscription('api_keys', {});
   const [creating, setCreating] = useState(false);
   const [created, setCreated] = useState<CreatedKey | null>(null);
   const [revoking, setRevoking] = useState<ApiKey | null>(null);
-  const version = useEditorState().config?.version;
-  useEffect(() => {
-    let current = true;
-    live.connection.call('api_keys', {}).then(
-      (answer) => current && (setList(answer), setError('')),
-      (refusal: unknown) => current && setError(errorText(refusal)),
-    );
-    return () => void (current = false);
-  }, [live, changes, version]);
   // The control that ends a step is removed, so the focus moves to "New API key", or to "Done" while a token is shown.
   const next = useRef<HTMLButtonElement>(null);
   const [steps, setSteps] = useState(0);
@@ -44,13 +34,12 @@ export function ApiKeysPage() {
     if (steps > 0) next.current?.focus();
   }, [steps]);
   const endStep = () => setSteps((n) => n + 1);
-  const reload = () => setChanges((n) => n + 1);
   const revoke = ({ id, name }: ApiKey) =>
     live.connection.call('revoke_api_key', { id }).then(
       () => {
         live.toast(t('apiKeyRevoked', { name }));
         setCreated((shown) => (shown?.id === id ? null : shown));
-        reload();
+        refresh();
         endStep();
       },
       (refusal: unknown) => live.toast(errorText(refusal), { bad: true }),
@@ -79,8 +68,8 @@ export function ApiKeysPage() {
       </p>
       {error && (
         <p className="fault" role="alert">
-          {error}{' '}
-          <button type="button" className="btn sm" onClick={reload}>
+          {errorText(error)}{' '}
+          <button type="button" className="btn sm" onClick={refresh}>
             {t('tryAgain')}
           </button>
         </p>
@@ -91,7 +80,7 @@ export function ApiKeysPage() {
       ) : creating ? (
         <ApiKeyForm
           permissions={list.permissions}
-          close={(key) => (setCreating(false), key ? setCreated(key) : endStep(), reload())}
+          close={(key) => (setCreating(false), key ? setCreated(key) : endStep(), refresh())}
         />
       ) : list.keys.length === 0 ? (
         !created && <Empty icon="lock" title={t('noApiKeys')} />

@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react';
-import { useLive } from '../session/context';
+import { useSubscription } from '../session/useSubscription';
 import { useScrollIntoView } from '../ui/useScrollIntoView';
 import { type Key as Text, t } from './locales';
 import type { MailFinding } from './model/config';
@@ -40,9 +40,8 @@ export const FINDINGS: Record<MailFinding['code'], Text> = {
   reply_waiting: 'mail_reply_waiting',
 };
 
-/** How often and at which interval the page looks whether the e-mail to the reply address has arrived: for 3 min. */
-const LOOKS = 60;
-const LOOK_MS = 3_000;
+/** The e-mail to the reply address counts as missing after this time. */
+const REPLY_WAIT_MS = 3 * 60_000;
 
 /** The results of the test of an account. */
 export function MailFindings({ inbox, found }: { inbox: string; found: readonly MailFinding[] }) {
@@ -86,21 +85,17 @@ function Finding({ check, bad, text, detail }: Result & Pick<MailFinding, 'check
 
 /** Waits for an e-mail to the reply address that was still on its way when the test ended. */
 function AwaitedReply({ inbox }: { inbox: string }) {
-  const live = useLive();
   const [result, setResult] = useState<Result>();
-  const [looks, setLooks] = useState(0);
+  const [late, setLate] = useState(false);
   useEffect(() => {
-    if (result || looks === LOOKS) return;
-    const next = setTimeout(async () => {
-      const answer = await live.connection.request('mailboxes', {}).catch(() => undefined);
-      const test = answer?.mailboxes.find((m) => m.inbox.id === inbox)?.reply_test;
-      if (test?.arrived) setResult({ bad: false, text: 'mail_reply_arrived' });
-      else if (test?.failure) setResult({ bad: true, text: 'mail_reply_refused', detail: test.failure });
-      else setLooks(looks + 1);
-    }, LOOK_MS);
-    return () => clearTimeout(next);
-  }, [live, inbox, result, looks]);
-  const late = looks === LOOKS;
+    const timer = setTimeout(() => setLate(true), REPLY_WAIT_MS);
+    return () => clearTimeout(timer);
+  }, []);
+  // Its fields make this a new subscription. The one that the page has may still show an earlier test.
+  const { value } = useSubscription('mailboxes', result ? null : {}, { fields: ['mailboxes'] });
+  const test = value?.mailboxes.find((m) => m.inbox.id === inbox)?.reply_test;
+  if (test?.arrived) setResult({ bad: false, text: 'mail_reply_arrived' });
+  else if (test?.failure) setResult({ bad: true, text: 'mail_reply_refused', detail: test.failure });
   return (
     <Finding check="reply" {...(result ?? { bad: late, text: late ? 'mailReplyMissing' : 'mail_reply_waiting' })} />
   );

@@ -1,14 +1,10 @@
 import { createContext, type ReactNode, useContext, useEffect, useState, useSyncExternalStore } from 'react';
 import { useLive } from '../session/context';
 import { allowsAdministrator } from '../session/role';
+import { useSubscription } from '../session/useSubscription';
 import { type EditorState, SettingsEditor } from './model/editor';
 
 const Context = createContext<SettingsEditor | null>(null);
-
-/**
- * How often the configuration is read again while the page is visible, because the server does not push changes of it.
- */
-const AGAIN_MS = 15_000;
 
 /**
  * Provides one SettingsEditor to all pages of the settings, so that unsaved changes are kept when moving between them.
@@ -28,20 +24,14 @@ export function EditorProvider({ children }: { children: ReactNode }) {
         },
       }),
   );
-  useEffect(() => {
-    const seen = () => document.visibilityState === 'visible' && void editor.load();
-    void editor.load();
-    const off = live.connection.on('hello', seen);
-    const timer = setInterval(seen, AGAIN_MS);
-    document.addEventListener('visibilitychange', seen);
-    window.addEventListener('focus', seen);
-    return () => {
-      off();
-      clearInterval(timer);
-      document.removeEventListener('visibilitychange', seen);
-      window.removeEventListener('focus', seen);
-    };
-  }, [editor, live]);
+  useEffect(() => void editor.load(), [editor]);
+  const { value: latest } = useSubscription('config', { only: {} }, { fields: ['version'] });
+  // A save makes versions that the editor knows without reading them.
+  const outdated = useSyncExternalStore(editor.subscribe, () => {
+    const { config, broken, saving } = editor.state;
+    return latest !== undefined && !saving && (config ? config.version < latest.version : broken !== '');
+  });
+  useEffect(() => void (outdated && editor.load()), [editor, outdated, latest]);
   return <Context.Provider value={editor}>{children}</Context.Provider>;
 }
 

@@ -5,11 +5,12 @@ import { overflowText } from '../conversation/overflow';
 import { t as common } from '../i18n';
 import { Icon, type IconName } from '../ui/Icon';
 import { Skeleton } from '../ui/Placeholders';
+import { errorText } from '../session/errorText';
+import { useSubscription } from '../session/useSubscription';
 import { rich } from '../ui/rich';
 import { When } from '../ui/When';
 import { list, t } from './locales';
 import { skillsText } from './skills';
-import { useWhy } from './useWhy';
 import './skills.css';
 
 type Decision = components['schemas']['Decision'];
@@ -17,14 +18,14 @@ type Passed = components['schemas']['Passed'];
 
 /** Explains to whom a conversation was offered, why not to the others, and why it still waits. */
 export function Why({ row }: { row: Row }) {
-  const { why, problem, again } = useWhy(row);
-  if (problem)
+  const { value: why, error, refresh } = useSubscription('why', { conv: row.conv });
+  if (error)
     return (
       <div className="why-here">
         <p className="t-bad" role="alert">
-          {problem}
+          {errorText(error)}
         </p>
-        <button type="button" className="btn sm" onClick={again}>
+        <button type="button" className="btn sm" onClick={refresh}>
           {t('tryAgain')}
         </button>
       </div>

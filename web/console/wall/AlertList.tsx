@@ -1,4 +1,4 @@
-import { type ReactNode, useEffect, useRef, useState } from 'react';
+import { type ReactNode, useRef, useState } from 'react';
 import { Link, useNavigate, useSearchParams } from 'react-router';
 import { pickRow } from '../conversation/actions';
 import { loaded, type People } from '../conversation/Header';
@@ -6,9 +6,7 @@ import { useMailState } from '../conversation/SendNow';
 import { clock } from '../format/clock';
 import { convPath } from '../lists/buckets';
 import { takes } from '../lists/groups';
-import type { Listed } from '../lists/listing';
 import type { ListQuery } from '../lists/listTypes';
-import { useListing } from '../lists/useListing';
 import { useStableRows } from '../lists/useStableRows';
 import { useLive, useLiveState } from '../session/context';
 import { errorText } from '../session/errorText';
@@ -23,16 +21,19 @@ import { rich } from '../ui/rich';
 import { type Alert, type Hint, hints, type Unattended, unattended } from './alerts';
 import { t } from './locales';
 import { mailAlerts } from './mailAlerts';
+import { useRows } from './useRows';
 import { presenceLink, type Scope, showsConversation } from './useScope';
 import { statesOf, useAlsoWatched } from './useWallAgents';
 
-const CHATS: ListQuery = { sort: 'unanswered', kind: 'live' };
-const TICKETS: ListQuery = { sort: 'unanswered', kind: 'ticket' };
+const CHATS: ListQuery = { sort: 'unanswered', kind: 'live', ended: false };
+const TICKETS: ListQuery = { sort: 'unanswered', kind: 'ticket', ended: false };
 /**
  * The oldest first, because only the first page is read: those that should have been resolved, also if nobody waits for
  * an answer.
  */
 const UNRESOLVED: ListQuery = { ended: false, column: 'started' };
+/** Tickets get old within a day, and the times for resolving are long, so these lists need not follow each message. */
+const SLOW = { pauseMs: 15_000 };
 
 /** Old tickets that are named; a link leads to the others. */
 const TICKETS_MOST = 5;
@@ -57,11 +58,11 @@ export function AlertList({
   breaches: readonly Hint[];
   now: number;
 }) {
-  const [chats, { rows, failed }] = useListing(CHATS);
-  // Tickets get old within a day, and the times for resolving are long: these two do not follow each change of a queue.
-  const [tickets, { rows: ofTickets }] = useListing(TICKETS, true);
-  const [, { rows: unresolved }] = useListing(UNRESOLVED, true);
-  const [ofTeam, setOfTeam] = useState<Listed['rows']>(null);
+  const chats = useRows(CHATS);
+  const tickets = useRows(TICKETS, SLOW);
+  const unresolved = useRows(UNRESOLVED, SLOW);
+  // The supervisor of a team gets its conversations in other queues only with this filter.
+  const ofTeam = useRows(scope?.team ? { sort: 'unanswered', ended: false, team: scope.team } : null, SLOW);
   const administrator = allowsAdministrator('config.edit');
   const [held, hold] = useState(false);
   const shown = useRef<Unattended[]>([]);
@@ -74,7 +75,7 @@ export function AlertList({
   const agents = useLiveState((s) => s.agents);
   const [search] = useSearchParams();
   if (!held) hinted.current = hints(queues, statesOf(summary.alerts, agents), (p) => presenceLink(search, p));
-  const listed = [...(ofTeam ?? []), ...(unresolved ?? []), ...(rows ?? []), ...(ofTickets ?? [])];
+  const listed = [ofTeam, unresolved, chats, tickets].flatMap((list) => list.value?.rows ?? []);
   const inScope = [...new Map(listed.map((r) => [r.conv, r])).values()].filter((r) => showsConversation(scope, r));
   const owners = inScope.flatMap((r) => (r.owner && r.unanswered_since !== undefined ? r.owner.id : []));
   useAlsoWatched(owners);
@@ -140,7 +141,6 @@ export function AlertList({
   const page = usePaged(lines, PAGE, t('needsYou'));
   return (
     <section className="card feed" aria-labelledby="wf">
-      {scope?.team && <LoadTeam team={scope.team} got={setOfTeam} />}
       <div className="hd2">
         <h2 id="wf" className="grow">
           {t('needsYou')}
@@ -153,7 +153,7 @@ export function AlertList({
         {page.pager}
       </div>
       {lines.length === 0 ? (
-        rows !== null || failed ? (
+        chats.value || chats.error ? (
           <p className="meta" style={{ padding: 16 }}>
             {t('nothingNeedsYou')}
           </p>
@@ -272,11 +272,4 @@ function Acts({
       )}
     </>
   );
-}
-
-/** Loads the open conversations of a team. Its supervisor gets those of other queues only with this filter. */
-function LoadTeam({ team, got }: { team: string; got: (rows: Listed['rows']) => void }) {
-  const [, { rows }] = useListing({ sort: 'unanswered', ended: false, team }, true);
-  useEffect(() => (got(rows), () => got(null)), [rows, got]);
-  return null;
 }

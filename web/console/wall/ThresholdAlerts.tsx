@@ -16,8 +16,7 @@ export function ThresholdAlerts() {
   const queues = useLiveState((s) => s.queues) ?? [];
   const online = useLiveState((s) => s.net.kind === 'online');
   const wall = useLocation().pathname === '/wall';
-  // The leading tab shows the desktop notifications, so it needs the figures also while it is hidden.
-  const today = useTodaysFigures(queues.some(needsTodaysFigures), live.leader.leads);
+  const today = useTodaysFigures(queues.some(needsTodaysFigures));
   const now = useNow(1_000);
   const lastSeen = useRef(new Map<string, number>());
   const since = useRef(new Map<string, number>());

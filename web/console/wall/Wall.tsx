@@ -62,7 +62,7 @@ export function Wall() {
   const tip = useTip();
   const ratings = useRatings(scope);
   const sound = search.has('sound');
-  const service = useServiceLevel(scope, sound);
+  const service = useServiceLevel(scope);
   const breaches = findBreaches(queues, service?.queues, now);
   const save = useEffectEvent(() => {
     saveTables(live, queues, statesOf(summary?.export, live.store.state.agents), service, now);

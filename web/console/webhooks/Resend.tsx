@@ -5,16 +5,15 @@ import { full } from '../format/clock';
 import { wallTime } from '../format/snooze';
 import { number } from '../i18n';
 import { TextField } from '../integrations/IntegrationForm';
-import { useLoaded } from '../integrations/useLoaded';
 import { t as listsText } from '../lists/locales';
 import { useLive } from '../session/context';
 import { errorText } from '../session/errorText';
+import { useSubscription } from '../session/useSubscription';
 import { Sheet } from '../ui/Sheet';
 import { t } from './locales';
 
 type Run = components['schemas']['WebhookResend'];
 
-const REFRESH_MS = 2000;
 const HOUR_MS = 3_600_000;
 
 const STATES = {
@@ -29,32 +28,26 @@ const STATES = {
 export function Resend({ id, disabled }: { id: string; disabled: boolean }) {
   const live = useLive();
   const [asking, setAsking] = useState(false);
-  const [running, setRunning] = useState(false);
-  const load = async () => {
-    const { webhooks } = await live.connection.call('webhooks', {});
-    const latest = webhooks.find((w) => w.id === id)?.resend;
-    if (latest) setRunning(latest.status === 'running'); // it is missing while its shard has no leader
-    return latest;
-  };
-  const { value: run, reload } = useLoaded(load, id, running ? REFRESH_MS : 0);
+  const { value, refresh } = useSubscription('webhooks', {});
+  const run = value?.webhooks.find((w) => w.id === id)?.resend;
   const cancel = () =>
     live.connection
       .call('cancel_webhook_resend', { id })
-      .then(reload, (refusal: unknown) => live.toast(errorText(refusal), { bad: true }));
+      .then(refresh, (refusal: unknown) => live.toast(errorText(refusal), { bad: true }));
   return (
     <section className="integration-part" aria-label={t('resendTitle')}>
       <div className="row">
         <button type="button" className="btn sm" disabled={disabled} onClick={() => setAsking(true)}>
           {t('resendSince')}
         </button>
-        {running && (
+        {run?.status === 'running' && (
           <button type="button" className="btn sm" onClick={() => void cancel()}>
             {t('resendStop')}
           </button>
         )}
       </div>
       {run && <Progress run={run} />}
-      {asking && <ResendSheet id={id} started={reload} close={() => setAsking(false)} />}
+      {asking && <ResendSheet id={id} started={refresh} close={() => setAsking(false)} />}
     </section>
   );
 }

@@ -5,7 +5,7 @@ import { IntegrationsPage } from '../integrations/IntegrationsPage';
 import { count } from '../integrations/locales';
 import { Manage } from '../integrations/Manage';
 import { withoutPassword } from '../integrations/withoutPassword';
-import { useLive } from '../session/context';
+import { useSubscription } from '../session/useSubscription';
 import { t as settingsText } from '../settings/locales';
 import { When } from '../ui/When';
 import { t } from './locales';
@@ -16,7 +16,7 @@ type Webhook = components['schemas']['Webhook'];
 
 /** The webhooks, and for each its settings, its latest requests and its secret. */
 export function WebhooksPage() {
-  const { connection } = useLive();
+  const webhooks = useSubscription('webhooks', {});
   return (
     <IntegrationsPage
       path="/settings/webhooks"
@@ -27,7 +27,7 @@ export function WebhooksPage() {
         create: t('newWebhook'),
         none: t('noWebhooks'),
       }}
-      load={() => connection.call('webhooks', {})}
+      subscription={webhooks}
       entries={(list) => list.webhooks}
       summary={(webhook) => <Summary webhook={webhook} />}
       form={({ entry, list, saved }) => (
