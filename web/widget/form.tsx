@@ -90,12 +90,6 @@ export function Form({ session }: { session: Session }) {
     session.connection.stop();
     session.start();
   }, [session]);
-  // The visitor has not agreed to a text that replaces the one they ticked.
-  const consent = useRef(inbox?.consent);
-  if (consent.current !== inbox?.consent) {
-    consent.current = inbox?.consent;
-    put(CONSENT, false);
-  }
   const wasOnly = useRef(false);
   wasOnly.current ||= only;
   // The page may identify the visitor while they are typing; this fills in only the empty fields.
@@ -151,7 +145,7 @@ export function Form({ session }: { session: Session }) {
     if (blank(textOf(TEXT))) found[TEXT] = t('textMissing');
     else if ([...text].length > session.limits.text) found[TEXT] = t('textLong', { n: number(session.limits.text) });
     if (topics.length > 0 && !topics.includes(textOf(TOPIC))) found[TOPIC] = t('topicMissing');
-    if (inbox?.consent && typed[CONSENT] !== true) found[CONSENT] = t('consentMissing');
+    if (inbox?.consent && typed[CONSENT] !== inbox.consent) found[CONSENT] = t('consentMissing');
     setFaults(found);
     const first = keys.find((key) => found[key]);
     if (first) return document.getElementById(idOf(first))?.focus();
@@ -327,10 +321,11 @@ export function Form({ session }: { session: Session }) {
           <input
             type="checkbox"
             name="consent"
-            checked={typed[CONSENT] === true}
+            // The text is stored, so that the tick does not count for a changed one.
+            checked={typed[CONSENT] === inbox.consent}
             required
             {...control(CONSENT)}
-            onChange={(e) => put(CONSENT, e.currentTarget.checked)}
+            onChange={(e) => put(CONSENT, e.currentTarget.checked && inbox.consent!)}
           />
         </Box>
       )}
