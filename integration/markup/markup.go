@@ -340,6 +340,9 @@ func first(s string) string {
 
 // nextAddress finds the next address in a part of a line. Without one it returns the end of the part and no target.
 func nextAddress(line string, from, to int) (at [2]int, href string) {
+	if s := line[from:to]; !strings.ContainsAny(s, ":@") && !strings.Contains(s, "w.") && !strings.Contains(s, "W.") {
+		return [2]int{to, to}, "" // bare is slow on ordinary words
+	}
 	for m := bare.FindStringIndex(line[from:to]); m != nil; m = bare.FindStringIndex(line[from:to]) {
 		start := from + m[0]
 		found := trimmed(line[start : from+m[1]])
