@@ -92,6 +92,7 @@ func (x *Index) clean() error {
 		return nil
 	}
 	x.vocabulary, x.stale.all = vocabulary{}, x.stale.all || daily
+	x.spare.forget()
 	if x.opts.Dir != "" {
 		if err := x.open.store.clean(x.ctx, x.stale, x.refresh); err != nil {
 			if x.ctx.Err() == nil { // failed knows whether the index is damaged

@@ -270,6 +270,8 @@ func TestErasedWordsLeaveTheVocabulary(t *testing.T) {
 			if said(1, "Zanzibar").document(1, x.vocabulary); len(x.vocabulary) == 0 {
 				t.Fatal("the word is not remembered")
 			}
+			borrowed, giveBack := x.spare.borrow()
+			borrowed.lookUp("en", "Zanzibar")
 			erase(t, x)
 			step := x.round
 			if rebuild {
@@ -278,6 +280,10 @@ func TestErasedWordsLeaveTheVocabulary(t *testing.T) {
 			}
 			if err := step(); err != nil || x.Erasing() || len(x.vocabulary) > 0 {
 				t.Errorf("erasing is %v, and the vocabulary is %v: %v", x.Erasing(), x.vocabulary, err)
+			}
+			giveBack()
+			if next, _ := x.spare.borrow(); len(next) > 0 {
+				t.Errorf("searches have the vocabulary %v", next)
 			}
 		})
 	}

@@ -26,6 +26,7 @@ type dialogue struct {
 	agents   []id.ID // agents who had it or wrote in it
 	mentions []id.ID // agents whom notes mention
 	messages []message
+	lostText bool // a message was deleted, erased or redacted
 
 	masked bool // it is read for a viewer from whom contact details are hidden
 }
@@ -71,10 +72,10 @@ func (d *dialogue) replay(events []journal.Event, config *centre.Config) {
 			continue
 		}
 		d.state.Evolve(&e)
-		all = append(all, e)
+		all, d.lostText = append(all, e), d.lostText || e.Erased != ""
 	}
 	d.view = d.state.View()
-	d.view.Id = d.id.Bytes()
+	d.view.Id, d.lostText = d.id.Bytes(), d.lostText || len(d.view.Deleted) > 0
 	if d.masked {
 		d.hideContact()
 	}

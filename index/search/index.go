@@ -51,7 +51,7 @@ const Name = "search"
 const format = 6
 
 const (
-	// A conversation is written as a whole, so not at each message: when it has ended (see urgent), when it has not changed for
+	// A conversation is written as a whole, so not at each message: when it has ended (see weight), when it has not changed for
 	// quietFor, or when its oldest change has waited for writeWithin.
 	quietFor    = time.Minute
 	writeWithin = 5 * time.Minute
@@ -71,6 +71,8 @@ const (
 	idleAfter = 30 * time.Second
 	// behindAfter is how long changes may wait before searches report that the index is behind.
 	behindAfter = 20 * time.Second
+	// releaseEvery is how often the pages of the files leave the memory of the process.
+	releaseEvery = time.Minute
 	// loadWait is how long a search waits for the scopes after a start. It is shorter than other nodes wait for the answer.
 	loadWait = 1500 * time.Millisecond
 )
@@ -85,12 +87,14 @@ type Index struct {
 	loaded chan struct{} // closed when load has ended
 	hurry  chan struct{} // has an element after changes.arrived has reached hurryAfter
 
-	// Only the loop uses these three.
+	// Only the loop uses these.
+	releaseAt          time.Time // of the mapped pages
 	cleanAt, restUntil time.Time // the files are cleaned at the latest, and not before
 	stale              stale
 	vocabulary         vocabulary // is emptied when the files are cleaned or replaced, so that it keeps no erased words
 
-	drafting chan struct{} // has an element while a search brings the drafts up to date
+	drafting chan struct{}   // has an element while a search brings the drafts up to date
+	spare    spareVocabulary // of searches; is emptied with the writer's
 
 	open struct {
 		sync.RWMutex        // held for reading while a search uses the view
@@ -308,7 +312,7 @@ func (x *Index) Apply(shard uint16, upTo uint64, all []feed.Change) error {
 		}
 		for n, f := range all {
 			i := f.Entity.ID
-			c.touch(i, weights[n], now)
+			c.touch(f, weights[n], now, now.Sub(x.changes.caughtUp) < searchingFor)
 			if _, waits := c.waiting[i]; waits || weights[n] == irrelevant {
 				continue
 			}
@@ -317,7 +321,7 @@ func (x *Index) Apply(shard uint16, upTo uint64, all []feed.Change) error {
 				l.index, l.first = f.Index, now
 				x.arrive()
 			}
-			if weights[n] == urgent {
+			if weights[n] >= ending {
 				c.wait(now, i)
 				continue
 			}
@@ -349,13 +353,16 @@ type weight uint8
 const (
 	irrelevant weight = iota // changes nothing that is found: the customer has connected or disconnected
 	ordinary
-	urgent // ends the conversation, or changes what others may find of it
+	ending // ends the conversation, which keeps its words
+	urgent // changes what others may find of the conversation
 )
 
 func weigh(h feed.Header) weight {
 	switch {
 	case h.Erased || h.Kind == 0 || slices.Contains(urgentKinds, h.Kind):
 		return urgent
+	case slices.Contains(endingKinds, h.Kind):
+		return ending
 	case slices.Contains(irrelevantKinds, h.Kind):
 		return irrelevant
 	}
@@ -363,7 +370,8 @@ func weigh(h feed.Header) weight {
 }
 
 var (
-	urgentKinds     = feed.EventKinds(&conv.Event{}, "resolved", "closed", "transferred", "contact_set", "message_deleted", "deleted", "restored")
+	endingKinds     = feed.EventKinds(&conv.Event{}, "resolved", "closed")
+	urgentKinds     = feed.EventKinds(&conv.Event{}, "transferred", "contact_set", "message_deleted", "deleted", "restored")
 	irrelevantKinds = feed.EventKinds(&conv.Event{}, "customer_connected", "customer_disconnected")
 )
 
@@ -445,6 +453,7 @@ func (x *Index) renew() error {
 	}
 	x.opts.Logger.Info("the search index is built again", "reason", reason)
 	x.vocabulary = vocabulary{}
+	x.spare.forget()
 	if old := x.replace(nil); old != nil {
 		if err := guarded(old.close); err != nil {
 			x.opts.Logger.Warn("a broken search index cannot be closed", "err", err)
@@ -497,6 +506,10 @@ func (x *Index) round() error {
 	}
 	if err := x.refresh(); err != nil {
 		return err
+	}
+	if now := x.opts.Now(); now.After(x.releaseAt) {
+		x.releaseAt = now.Add(releaseEvery)
+		x.open.store.view.releasePages()
 	}
 	return x.clean()
 }

@@ -163,6 +163,8 @@ func TestEveryWordIsFoundWhereItStands(t *testing.T) {
 						change(c, &conv.Event{Body: &conv.Event_Started{Started: &conv.Started{Queue: queue.Bytes(), Language: "en"}}})
 					case do == 0:
 						change(c, &conv.Event{Body: &conv.Event_Queued{Queued: &conv.Queued{N: 1, Queue: queue.Bytes(), Rank: &conv.Rank{}}}})
+					case do == 9:
+						change(c, &conv.Event{Body: &conv.Event_Resolved{Resolved: &conv.Resolved{}}})
 					case do < 3 && len(posted) > 0:
 						for seq := range posted {
 							change(c, &conv.Event{Body: &conv.Event_MessageDeleted{MessageDeleted: &conv.MessageRef{Seq: seq}}})
@@ -511,4 +513,31 @@ func TestADamagedIndexIsBuiltAgain(t *testing.T) {
 	x = open(t, l, dir)
 	defer x.Close()
 	until(t, "a damaged index is not built again", func() bool { return finds(x) })
+}
+
+// A draft has the words of a deleted message until the feed reports the deletion, also if it has read that event from the log.
+func TestADraftThatIsAheadOfTheFeed(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		l, c := newLog(), number('c', 1)
+		x := open(t, l, "")
+		defer x.Close()
+		post := func(text string) feed.Change {
+			return l.write(c, &conv.Event{Body: &conv.Event_Posted{Posted: &conv.Posted{Text: text}}})
+		}
+		want := func(hits int, reported ...feed.Change) {
+			t.Helper()
+			if err := x.Apply(id.ShardOf(id.Conversation, c, id.MaxShards), reported[len(reported)-1].Index, reported); err != nil {
+				t.Fatal(err)
+			}
+			found, err := x.Search(t.Context(), &listing.Search{Viewer: number('a', 1).Bytes(), Limit: 5, Shards: everyShard, Clauses: []*listing.Clause{{Text: "zanzibar"}}})
+			if err != nil || len(found.Hits) != hits {
+				t.Fatalf("%v, %v; want %d hits", found, err, hits)
+			}
+		}
+		want(1, l.write(c, &conv.Event{Body: &conv.Event_Started{Started: &conv.Started{Queue: number('q', 1).Bytes()}}}), post("Zanzibar"))
+		time.Sleep(10 * time.Second)
+		last := post("Thanks")
+		l.write(c, &conv.Event{Body: &conv.Event_MessageDeleted{MessageDeleted: &conv.MessageRef{Seq: 2}}})
+		want(0, last)
+	})
 }

@@ -66,7 +66,9 @@ func (x *Index) Search(ctx context.Context, q *listing.Search) (*listing.Found, 
 // fill checks the candidates of a page against the log, and adds those that match to the answer.
 func (x *Index) fill(ctx context.Context, found *listing.Found, top *page, p *plan, config *centre.Config, deadline time.Time) error {
 	found.Total = uint64(top.total)
-	viewer, phrase, known, checked := id.FromBytes(top.search.Viewer), p.needsLog(), vocabulary{}, 0
+	viewer, phrase, checked := id.FromBytes(top.search.Viewer), p.needsLog(), 0
+	known, giveBack := x.spare.borrow()
+	defer giveBack()
 	for _, r := range top.records[:min(len(top.records), top.most-1)] {
 		if err := cpushare.Yield(ctx); err != nil {
 			return err
@@ -93,7 +95,7 @@ func (x *Index) fill(ctx context.Context, found *listing.Found, top *page, p *pl
 		readable := err == nil && len(events) > 0 && d.mayRead(config, viewer)
 		notesHidden := readable && d.hideNotes(config, viewer)
 		switch {
-		case !readable, (phrase || notesHidden || d.view.Seq != uint64(r.seq)) && !d.matches(p, known):
+		case !readable, (phrase || notesHidden || d.lostText || d.view.Seq != uint64(r.seq)) && !d.matches(p, known):
 			found.Total--
 		case full:
 			found.More = true
@@ -189,9 +191,9 @@ func (m *matcher) scan(p *plan, may *access, fresh *overlay, top *page) {
 		return
 	}
 	m.keepReadable(may, found)
-	for term := range m.terms(fieldTraits, []byte{traitShard}, 1) {
-		if !top.shards[term[1]] {
-			m.add(fieldTraits, []byte(term))
+	for _, shard := range m.segment.shards {
+		if !top.shards[shard] {
+			m.add(fieldTraits, []byte(shardTrait(shard)))
 		}
 	}
 	found.AndNot(m.sum())
@@ -203,13 +205,15 @@ func (m *matcher) scan(p *plan, may *access, fresh *overlay, top *page) {
 	}
 	found.AndNot(m.replaced(fresh, found))
 	top.total += int(found.GetCardinality())
-	m.offerLatest(top, byActive.whole(), found)
+	if !top.isFullAfter(m.latest()) {
+		m.offerLatest(top, byActive.whole(), found)
+	}
 }
 
 // replaced returns the documents that have a draft, at least those among docs. It goes through the shorter of the two lists.
 func (m *matcher) replaced(fresh *overlay, docs *roaring.Bitmap) *roaring.Bitmap {
-	found := roaring.New()
-	if int(docs.GetCardinality()) <= len(fresh.ids) {
+	found, ids := roaring.New(), fresh.startedBy(m.latest())
+	if int(docs.GetCardinality()) <= len(ids) {
 		for n, r := range m.records(docs) {
 			if fresh.documents[r.id] != nil {
 				found.Add(n)
@@ -217,8 +221,8 @@ func (m *matcher) replaced(fresh *overlay, docs *roaring.Bitmap) *roaring.Bitmap
 		}
 		return found
 	}
-	if len(fresh.ids) > 0 && m.err == nil {
-		if all, err := m.segment.Segment().DocNumbers(fresh.ids); err != nil {
+	if len(ids) > 0 && m.err == nil {
+		if all, err := m.segment.Segment().DocNumbers(ids); err != nil {
 			m.err = err
 		} else {
 			found = all

@@ -5,9 +5,12 @@ import (
 	"context"
 	"maps"
 	"slices"
+	"sort"
 	"strings"
 	"time"
 
+	"parley/cluster/feed"
+	"parley/cluster/journal"
 	"parley/engine/centre"
 	"parley/engine/id"
 	"parley/internal/cpushare"
@@ -22,11 +25,16 @@ const (
 	// maxBacklog is the number of conversations that may wait for the writer and are still searched. A rebuild has more. Each of
 	// the shards that a search asks for has an equal part.
 	maxBacklog = 32768
+	// For searchingFor after a search, a draft keeps up to maxFed events of the feed.
+	searchingFor = 5 * time.Second
+	maxFed       = 32
 )
 
 // draft is what searches have read of a conversation whose changes are not written. It ends when they are.
 type draft struct {
-	changed time.Time // of a change that is not read yet, or zero; guarded by Index.changes
+	// Guarded by Index.changes.
+	changed time.Time       // of a change that is not read yet, or zero
+	fed     []journal.Event // the latest that the feed has reported
 
 	// Guarded by Index.drafting.
 	dialogue *dialogue // without the messages, whose terms are in recent
@@ -64,12 +72,27 @@ func (r *recent) has(l lookup) bool {
 	return strings.Contains(r.details, entry) || strings.Contains(r.said, entry)
 }
 
-// touch tells a draft of a change. After an urgent one the conversation is read from its start, because it may have lost words.
-func (c *changes) touch(i id.ID, w weight, now time.Time) {
-	if d := c.drafts[i]; d != nil && w == urgent {
-		delete(c.drafts, i)
-	} else if d != nil && w == ordinary && d.changed.IsZero() {
+// touch tells a draft of a change. After an urgent one the conversation is read from its start, because it may have lost words. While people are
+// searching, the draft keeps the events, which saves the next search a read of the log.
+func (c *changes) touch(f feed.Change, w weight, now time.Time, searching bool) {
+	d := c.drafts[f.Entity.ID]
+	switch {
+	case w == urgent:
+		delete(c.drafts, f.Entity.ID)
+		return
+	case d == nil && searching && c.drafts != nil && w != irrelevant && f.Events[0].Seq == 1:
+		d = &draft{}
+		c.drafts[f.Entity.ID] = d
+	case d == nil:
+		return
+	}
+	if w != irrelevant && d.changed.IsZero() {
 		d.changed = now
+	}
+	if searching && len(d.fed)+len(f.Events) <= maxFed {
+		d.fed = append(d.fed, f.Events...)
+	} else {
+		d.fed = nil
 	}
 }
 
@@ -88,12 +111,12 @@ func (c *changes) release() {
 func (x *Index) catchUp(ctx context.Context) {
 	now := x.opts.Now()
 	x.changes.Lock()
-	due := x.opts.CatchUp != nil && now.Sub(x.changes.caughtUp) >= catchUpEvery
+	due := now.Sub(x.changes.caughtUp) >= catchUpEvery
 	if due {
 		x.changes.caughtUp = now
 	}
 	x.changes.Unlock()
-	if due {
+	if due && x.opts.CatchUp != nil {
 		ctx, cancel := context.WithTimeout(ctx, catchUpWait)
 		defer cancel()
 		x.opts.CatchUp(ctx)
@@ -142,9 +165,14 @@ func (x *Index) unwritten(shards []uint32) (all []pending) {
 // overlay has the documents that take the place of those in the index.
 type overlay struct {
 	documents map[id.ID]*recent
-	ids       []string  // the keys of documents
+	ids       []string  // the keys of documents, in the order of their starts
 	unread    int       // conversations with changes that are neither here nor in the index
 	since     time.Time // the oldest of those changes
+}
+
+// startedBy returns the ids of the conversations that had begun at a time. A segment that was last active then has none of the others.
+func (o *overlay) startedBy(at int64) []string {
+	return o.ids[:sort.Search(len(o.ids), func(n int) bool { return o.documents[id.FromBytes([]byte(o.ids[n]))].started > at })]
 }
 
 func (o *overlay) languages() []string {
@@ -165,7 +193,9 @@ func (x *Index) overlay(ctx context.Context, shards []uint32, config *centre.Con
 		cpushare.Wait(ctx, func() { x.drafting <- struct{}{} })
 	}
 	defer func() { <-x.drafting }()
-	all, known := x.unwritten(shards), vocabulary{}
+	known, giveBack := x.spare.borrow()
+	defer giveBack()
+	all := x.unwritten(shards)
 	o := &overlay{documents: make(map[id.ID]*recent, len(all))}
 	keep := func(p pending) {
 		if p.recent != nil {
@@ -181,8 +211,9 @@ func (x *Index) overlay(ctx context.Context, shards []uint32, config *centre.Con
 	slices.SortFunc(changed, func(a, b pending) int { return cmp.Compare(b.since.UnixNano(), a.since.UnixNano()) })
 	for _, p := range changed {
 		if cpushare.Yield(ctx) == nil && x.opts.Now().Before(deadline) {
-			x.change(p.shard, func(*changes) { p.changed = time.Time{} }) // first, so that a change during the reading is not lost
-			if err := x.advance(p, config, known); err == nil {
+			var fed []journal.Event
+			x.change(p.shard, func(*changes) { fed, p.fed, p.changed = p.fed, nil, time.Time{} }) // first, so that a change during the reading is not lost
+			if err := x.advance(p, fed, config, known); err == nil {
 				keep(p)
 				continue
 			}
@@ -190,14 +221,29 @@ func (x *Index) overlay(ctx context.Context, shards []uint32, config *centre.Con
 		}
 		o.unread, o.since = o.unread+1, p.since
 	}
-	for c := range o.documents {
-		o.ids = append(o.ids, string(c[:]))
+	for _, r := range slices.SortedFunc(maps.Values(o.documents), func(a, b *recent) int { return cmp.Compare(a.started, b.started) }) {
+		o.ids = append(o.ids, string(r.id[:]))
 	}
 	return o
 }
 
+// unread returns the events that a draft lacks: those from the feed if they leave no gap, and otherwise those in the log.
+func (x *Index) unread(p pending, fed []journal.Event) ([]journal.Event, error) {
+	if len(fed) == 0 || fed[0].Seq > p.next {
+		return x.opts.Events(p.shard, id.Ref{Kind: id.Conversation, ID: p.id}, p.next, 0)
+	}
+	next := p.next
+	return slices.DeleteFunc(fed, func(e journal.Event) bool { // after an error the feed repeats events
+		if e.Seq < next {
+			return true
+		}
+		next = e.Seq + 1
+		return false
+	}), nil
+}
+
 // advance reads the new events of a conversation, and replaces the document of its draft.
-func (x *Index) advance(p pending, config *centre.Config, known vocabulary) error {
+func (x *Index) advance(p pending, fed []journal.Event, config *centre.Config, known vocabulary) error {
 	said := ""
 	if p.dialogue == nil {
 		p.dialogue, p.next = newDialogue(p.id), 1
@@ -205,7 +251,7 @@ func (x *Index) advance(p pending, config *centre.Config, known vocabulary) erro
 		said = p.recent.said
 	}
 	d := p.dialogue
-	events, err := x.opts.Events(p.shard, id.Ref{Kind: id.Conversation, ID: p.id}, p.next, 0)
+	events, err := x.unread(p, fed)
 	if err == nil {
 		err = d.follow(events, config)
 	}
@@ -216,7 +262,7 @@ func (x *Index) advance(p pending, config *centre.Config, known vocabulary) erro
 	speaks := language(d.view.Language)
 	if said != "" && speaks != p.recent.language { // the earlier messages have other stems now
 		p.dialogue = nil
-		return x.advance(p, config, known)
+		return x.advance(p, nil, config, known)
 	}
 	if len(events) > 0 {
 		p.next = events[len(events)-1].Seq + 1
@@ -224,8 +270,8 @@ func (x *Index) advance(p pending, config *centre.Config, known vocabulary) erro
 	messages, details := newFields(speaks, known, d.messages), newFields(speaks, known, nil)
 	details.addDetails(d)
 	d.messages = nil
-	// The record has no seq, so a hit is always checked against the log: a message may have been deleted since its terms were added.
-	p.recent = &recent{record: record{id: p.id, shard: p.shard}, scope: scope(d.view), language: speaks, said: said + termList(messages.byName()), details: termList(details.byName())}
+	// A message may have been deleted since its terms were added. The log shows that when a hit is checked (dialogue.lostText).
+	p.recent = &recent{record: record{id: p.id, shard: p.shard, seq: uint32(d.view.Seq)}, scope: scope(d.view), language: speaks, said: said + termList(messages.byName()), details: termList(details.byName())}
 	if d.findable() {
 		p.recent.started, p.recent.active = d.view.StartedAt, d.active()
 	}

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"sync"
+	"sync/atomic"
 
 	"github.com/blevesearch/bleve/v2/index/scorch"
 	index "github.com/blevesearch/bleve_index_api"
@@ -107,7 +108,19 @@ type view struct {
 	unread   bool     // the first view of an index with documents has its cursors only, and no segments
 }
 
-type segment struct{ *scorch.SegmentSnapshot }
+type segment struct {
+	*scorch.SegmentSnapshot
+	*segmentFacts // shared by all views
+}
+
+// segmentFacts is what is read only once of a segment.
+type segmentFacts struct {
+	shards []uint16
+
+	// The latest activity of all documents, and of each block; 0 = no search has needed it yet.
+	latest atomic.Int64
+	blocks []atomic.Int64
+}
 
 // next returns a view of the present index. Scopes are read once for each segment, because segments do not change.
 func (s *store) next() (*view, error) {
@@ -116,17 +129,18 @@ func (s *store) next() (*view, error) {
 		return nil, err
 	}
 	v := &view{reader: reader, scopes: s.view.scopes}
-	known := map[uint64]bool{}
+	known := map[uint64]*segmentFacts{}
 	for _, old := range s.view.segments {
-		known[old.Id()] = true
+		known[old.Id()] = old.segmentFacts
 	}
 	for _, now := range reader.(*scorch.IndexSnapshot).Segments() {
-		seg := &segment{now}
+		seg := &segment{now, known[now.Id()]}
 		v.segments = append(v.segments, seg)
-		if known[now.Id()] {
+		if seg.segmentFacts != nil {
 			continue
 		}
-		if err := guarded(func() error { return s.addScopes(seg, v) }); err != nil {
+		seg.segmentFacts = &segmentFacts{blocks: make([]atomic.Int64, now.Segment().Count()/blockDocuments+1)}
+		if err := guarded(func() error { return s.learn(seg, v) }); err != nil {
 			for _, scope := range v.scopes[len(s.view.scopes):] {
 				delete(s.scopes, scope)
 			}
@@ -136,12 +150,16 @@ func (s *store) next() (*view, error) {
 	return v, nil
 }
 
-func (s *store) addScopes(seg *segment, v *view) error {
+// learn reads the scopes and the shards of a new segment.
+func (s *store) learn(seg *segment, v *view) error {
 	m := newMatcher(seg)
 	for scope := range m.terms(fieldScopes, nil, 0) {
 		if !s.scopes[scope] {
 			s.scopes[scope], v.scopes = true, append(v.scopes, scope)
 		}
+	}
+	for term := range m.terms(fieldTraits, []byte{traitShard}, 1) {
+		seg.shards = append(seg.shards, uint16(term[1]))
 	}
 	return m.err
 }

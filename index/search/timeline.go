@@ -99,10 +99,14 @@ func (m *matcher) since(at int64, p period, docs *roaring.Bitmap) *roaring.Bitma
 
 // offerLatest offers a page those of a period's documents that may belong on it.
 func (m *matcher) offerLatest(top *page, p period, docs *roaring.Bitmap) {
-	if p.isShortest() || docs.GetCardinality() <= fewDocuments {
+	if docs.GetCardinality() <= fewDocuments {
 		for _, r := range m.records(docs) {
 			top.offer(r)
 		}
+		return
+	}
+	if p.isShortest() {
+		m.offerByBlocks(top, docs)
 		return
 	}
 	for part := range m.parts(p) {

@@ -1,6 +1,9 @@
 package search
 
-import "strings"
+import (
+	"strings"
+	"sync"
+)
 
 const (
 	maxVocabulary = 30_000 // pieces at which a vocabulary is emptied
@@ -11,6 +14,39 @@ const (
 // them takes more than half of the time of a document. No word and no pair of characters spans a space, so the terms are those of the
 // whole text. Their positions are not. Numbers may span spaces, see numbersOf.
 type vocabulary map[string]*analysed
+
+// spareVocabulary passes a vocabulary from one search to the next.
+type spareVocabulary struct {
+	mu struct {
+		sync.Mutex
+		words      vocabulary
+		generation int
+	}
+}
+
+// borrow returns a vocabulary for one goroutine. It is empty while another one has the spare one.
+func (s *spareVocabulary) borrow() (v vocabulary, giveBack func()) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if v, s.mu.words = s.mu.words, nil; v == nil {
+		v = vocabulary{}
+	}
+	generation := s.mu.generation
+	return v, func() {
+		s.mu.Lock()
+		defer s.mu.Unlock()
+		if generation == s.mu.generation && len(v) > len(s.mu.words) {
+			s.mu.words = v
+		}
+	}
+}
+
+// forget drops the words, also those that are borrowed.
+func (s *spareVocabulary) forget() {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.mu.words, s.mu.generation = nil, s.mu.generation+1
+}
 
 // analysed has the terms of a piece in the language in which it was last met.
 type analysed struct {
