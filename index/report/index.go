@@ -76,7 +76,7 @@ func Open(o Options) (*Index, error) {
 	if o.ClusterVersion == nil {
 		o.ClusterVersion = func() uint32 { return feed.Version }
 	}
-	s, err := store.OpenSharded(store.Options{Dir: o.Dir, FS: o.FS, Logger: o.Logger, Stamp: fmt.Sprintf("reports %d of %s", format, o.Log)}, o.CatchUp)
+	s, err := store.OpenSharded(store.Options{Dir: o.Dir, FS: o.FS, Logger: o.Logger, Cache: 8 << 20, Stamp: fmt.Sprintf("reports %d of %s", format, o.Log)}, o.CatchUp)
 	if err != nil {
 		return nil, err
 	}
