@@ -153,7 +153,11 @@ func cursor(q *listing.Query, r *listing.Row) string {
 	b := binary.BigEndian.AppendUint64([]byte{order(q)}, uint64(r.Rank))
 	b = append(b, r.View.Id...)
 	if q.Column != 0 {
-		b = append(binary.BigEndian.AppendUint64(b, uint64(q.Now)), r.Key...)
+		var now int64 // only where it matters, or each read would change every row of a subscription
+		if q.Column == listing.Column_DURATION || q.Figure == listing.Figure_LATE {
+			now = q.Now
+		}
+		b = append(binary.BigEndian.AppendUint64(b, uint64(now)), r.Key...)
 	}
 	return base64.RawURLEncoding.EncodeToString(b)
 }
