@@ -1,20 +1,19 @@
 package shardactor
 
 import (
+	"iter"
 	"maps"
+	"slices"
 
 	"parley/engine/centre"
 	"parley/engine/id"
 )
 
-// Change describes the difference between two configurations for the actors. Objects of a configuration are replaced and never
-// changed, so equal pointers mean equal settings.
+// Change describes the difference between two configurations for the actors.
 type Change struct {
-	agents []id.ID // agents whose configuration is new or has changed
+	agents []id.ID // agents who are new, or whose view, state for a distributor or work may be affected
 	known  []id.ID // those of them that existed before
-	rooms  bool    // settings or a queue have changed, which may affect the capacity of all agents
 	routes bool    // waiting conversations may be served by other queues
-	limits bool    // the limit of conversations per agent has changed, for the centre or a queue
 
 	integrations []id.Ref // those that existed before and have changed
 }
@@ -22,20 +21,12 @@ type Change struct {
 // Compare compares two configurations. It is called once for the whole node. If every shard compared all agents, creating a
 // thousand agents one after the other would be slow.
 func Compare(old, now *centre.Config) *Change {
-	x := &Change{rooms: old.Settings != now.Settings || !maps.Equal(old.Queues, now.Queues), routes: !old.SameRoutes(now),
-		limits: old.Settings.GetLimit() != now.Settings.GetLimit() || old.Settings.GetTicketLimit() != now.Settings.GetTicketLimit()}
-	for i, q := range now.Queues {
-		before := old.Queues[i]
-		x.limits = x.limits || before != nil && before.Limit != q.Limit
-	}
-	for i, a := range now.Agents {
-		before := old.Agents[i]
-		if before == a && old.CustomRoleOf(a).Replies() == now.CustomRoleOf(a).Replies() {
-			continue
-		}
-		x.agents = append(x.agents, i)
-		if before != nil {
-			x.known = append(x.known, i)
+	diff := centre.Diff(old, now)
+	x := &Change{routes: diff.Serving || len(diff.Queues)+len(diff.Inboxes) > 0}
+	for a := range affectedAgents(old, now, diff) {
+		x.agents = append(x.agents, a)
+		if old.Agents[a] != nil {
+			x.known = append(x.known, a)
 		}
 	}
 	for i, before := range old.Integrations {
@@ -44,6 +35,33 @@ func Compare(old, now *centre.Config) *Change {
 		}
 	}
 	return x
+}
+
+// affectedAgents returns the agents whose account, capacity or order in a queue has changed.
+func affectedAgents(old, now *centre.Config, diff centre.Changes) map[id.ID]bool {
+	affected := map[id.ID]bool{}
+	add := func(agents ...id.ID) {
+		for _, a := range agents {
+			affected[a] = true
+		}
+	}
+	add(diff.Agents...)
+	for _, q := range diff.Queues {
+		if old.QueueLimit(q) != now.QueueLimit(q) || old.Queue(q).GetStrategy() != now.Queue(q).GetStrategy() {
+			add(now.Members(q)...)
+			if old.Queue(q) != nil && !now.Served(q) {
+				add(now.Supervisors()...) // they take its conversations
+			}
+		}
+	}
+	if diff.Settings || diff.Roles {
+		for a := range now.Agents {
+			if old.Limit(a) != now.Limit(a) || old.TicketLimit(a) != now.TicketLimit(a) || old.MayReply(a) != now.MayReply(a) {
+				add(a)
+			}
+		}
+	}
+	return affected
 }
 
 // configured applies a new configuration to the distributors of this shard's pools, to agents that may have work that they should
@@ -66,31 +84,27 @@ func (s *shardActor) configured(x *Change) {
 		}
 		s.pools[p].configure(c, x)
 	}
-	s.wakeAgents(c, x)
-	if x != nil && x.integrations != nil {
-		s.outbox.retryOn(x.integrations)
+	if x == nil { // the configuration may have changed while the shard had no leader
+		s.refreshAgents(maps.Keys(c.Agents))
+		return
 	}
-	for _, t := range s.publisher.topics {
-		s.publisher.scheduleView(t)
+	s.refreshAgents(slices.Values(x.known))
+	if x.integrations != nil {
+		s.outbox.retryOn(x.integrations)
 	}
 }
 
-// wakeAgents wakes the agents of this shard that are affected by a change. Agents who were deactivated or removed from a queue
-// release their work. When a limit changes, all agents are woken, because customers who wait for an agent may return. When a
-// shard starts, all agents are woken, because the configuration may have changed while the shard had no leader.
-func (s *shardActor) wakeAgents(c *centre.Config, x *Change) {
-	rouse := func(a id.ID) {
-		if id.ShardOf(id.Agent, a, s.lease.host.Shards) == s.lease.Shard {
-			s.wakes.wakeOutOfTurn(id.Ref{Kind: id.Agent, ID: a})
+// refreshAgents wakes those of the agents who belong to this shard, and publishes their views, which contain their limits. Agents who were
+// deactivated or removed from a queue release their work. With a higher limit, customers who wait for an agent may return.
+func (s *shardActor) refreshAgents(agents iter.Seq[id.ID]) {
+	for a := range agents {
+		if id.ShardOf(id.Agent, a, s.lease.host.Shards) != s.lease.Shard {
+			continue
 		}
-	}
-	if x == nil || x.limits {
-		for a := range c.Agents {
-			rouse(a)
+		ref := id.Ref{Kind: id.Agent, ID: a}
+		s.wakes.wakeOutOfTurn(ref)
+		if t := s.publisher.topics[ref]; t != nil {
+			s.publisher.scheduleView(t)
 		}
-		return
-	}
-	for _, a := range x.known {
-		rouse(a)
 	}
 }

@@ -12,7 +12,8 @@ import (
 // This file contains the distributor's knowledge about its pool, and how it is updated.
 
 // configure applies a new configuration. It reads the queues that are new in the pool, and asks members for their state if they
-// or their limits have changed. If the change is nil, everything is treated as new.
+// or their limits have changed. If the change is nil, everything is treated as new. The members of a new queue are among the agents of
+// this change or of a later one.
 func (d *distributor) configure(c *centre.Config, x *Change) {
 	all := x == nil
 	defer d.lookAtStaffing(staffingAfter)
@@ -24,7 +25,6 @@ func (d *distributor) configure(c *centre.Config, x *Change) {
 		if d.queues[q] == nil {
 			d.queues[q] = &queueState{}
 			d.readQueue(q)
-			all = true // the queue's members may be new in this pool
 		}
 	}
 	if all || x.routes {
@@ -41,11 +41,7 @@ func (d *distributor) configure(c *centre.Config, x *Change) {
 	for _, a := range x.agents {
 		d.enlist(c, a)
 	}
-	if x.rooms {
-		for a := range d.agents {
-			d.readAgent(a)
-		}
-	}
+	d.run() // picking by hand may have ended in a queue
 }
 
 // enlist asks a member of the pool for its state, and removes an agent who is not a member.

@@ -1,6 +1,7 @@
 package shardactor
 
 import (
+	"sync"
 	"time"
 
 	"parley/actors"
@@ -45,10 +46,7 @@ func (d *distributor) lookAtStaffing(after time.Duration) {
 // updateStaffing informs each queue that has its first agent, or that has had none for a while. After a start, no queue counts as
 // unstaffed until the state of all members is known.
 func (d *distributor) updateStaffing() {
-	known := true
-	for _, k := range d.agents {
-		known = known && k.told
-	}
+	known := sync.OnceValue(d.knowsAllMembers)
 	now, again, c := d.s.lease.host.Clock(), false, d.s.lease.host.ShardNode.Config()
 	for q, l := range d.queues {
 		if free := d.index.Free(q); l.staff.free != free {
@@ -68,7 +66,7 @@ func (d *distributor) updateStaffing() {
 		}
 		switch {
 		case l.staff.told && l.staff.staffed == staffed:
-		case !staffed && (!known || now.Sub(l.staff.empty) < after):
+		case !staffed && (!known() || now.Sub(l.staff.empty) < after):
 			again = true
 		default:
 			d.tellStaffing(q, staffed)
@@ -77,6 +75,15 @@ func (d *distributor) updateStaffing() {
 	if again {
 		d.lookAtStaffing(time.Second)
 	}
+}
+
+func (d *distributor) knowsAllMembers() bool {
+	for _, k := range d.agents {
+		if !k.told {
+			return false
+		}
+	}
+	return true
 }
 
 // publishLacks schedules a digest while conversations that require skills wait, and once after that, because what they lack changes with

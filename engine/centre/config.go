@@ -4,6 +4,7 @@ package centre
 import (
 	"cmp"
 	"maps"
+	"slices"
 	"strings"
 
 	"parley/engine/id"
@@ -35,10 +36,11 @@ type Config struct {
 	Accounts map[id.ID]*ExternalAccount // by agent
 	Groups   map[id.ID]*Group           // also the deleted ones
 
-	logins  map[string]*Agent // by login and by its spelling.Login; nil = not indexed
-	staff   staff
-	teamsOf map[id.ID][]*Team // by member
-	active  *rules.Set
+	logins   map[string]id.ID // by login and by its spelling.Login; nil = not indexed
+	staff    staff
+	lastDiff agentsDiff
+	teamsOf  map[id.ID][]*Team // by member
+	active   *rules.Set
 
 	proactive    *rules.Set
 	maskers      map[id.ID]*redact.Masker // by inbox
@@ -63,25 +65,38 @@ func (c *Config) IndexAfter(earlier *Config) *Config {
 	c.active, c.proactive = rules.NewSet(c.Rules, earlier.active), rules.NewProactiveSet(c.Rules, earlier.proactive)
 	c.integrations = indexIntegrations(c.Integrations)
 	c.maskers = indexMaskers(c.Inboxes, earlier)
-	c.staff = earlier.indexedStaff().updated(earlier.Agents, c.Agents)
+	changed := changedKeys(earlier.Agents, c.Agents)
+	c.lastDiff = agentsDiff{earlier.lastDiff.to, new(byte), slices.Clip(changed)}
+	c.staff = earlier.indexedStaff().updated(earlier.Agents, c.Agents, changed)
 	c.teamsOf = indexTeams(c.Teams, earlier)
-	c.logins = make(map[string]*Agent, len(c.Agents))
-	for _, a := range c.Agents {
-		if a.Login != "" {
-			c.logins[a.Login] = a
-		}
-	}
-	for _, a := range c.Agents {
-		// Older releases allowed two logins that differ only in spelling. Each of them is found by its exact spelling.
-		if key := spelling.Login(a.Login); key != "" && c.logins[key] == nil {
-			c.logins[key] = a
-		}
-	}
+	c.logins = indexLogins(c.Agents, earlier, changed)
 	c.lastAgentFirst = false
 	for _, q := range c.Queues {
 		c.lastAgentFirst = c.lastAgentFirst || q.LastAgentMs > 0
 	}
 	return c
+}
+
+// indexLogins returns the agents by login. It shares the index of an earlier version that has the same logins.
+func indexLogins(agents map[id.ID]*Agent, earlier *Config, changed []id.ID) map[string]id.ID {
+	added := slices.DeleteFunc(slices.Clone(changed), func(a id.ID) bool { return agents[a].GetLogin() == earlier.Agents[a].GetLogin() })
+	logins := earlier.logins
+	if logins == nil || slices.ContainsFunc(added, func(a id.ID) bool { return earlier.Agents[a] != nil }) {
+		logins, added = make(map[string]id.ID, len(agents)), slices.Collect(maps.Keys(agents))
+	} else if len(added) > 0 {
+		logins = maps.Clone(logins)
+	}
+	for _, a := range added {
+		login := agents[a].Login
+		if login != "" {
+			logins[login] = a
+		}
+		// Older releases allowed two logins that differ only in spelling. Each of them is found by its exact spelling.
+		if key := spelling.Login(login); key != "" && logins[key].IsZero() {
+			logins[key] = a
+		}
+	}
+	return logins
 }
 
 // AsksLastAgent reports whether a queue offers new conversations to the customer's last agent first (F64). The copy must be indexed.
@@ -102,16 +117,6 @@ func (c *Config) Serving(queue id.ID) id.ID {
 	return id.ID{}
 }
 
-// SameRoutes reports whether both versions route conversations to the same queues.
-func (c *Config) SameRoutes(o *Config) bool {
-	for queue := range c.Queues {
-		if c.Served(queue) != o.Served(queue) {
-			return false
-		}
-	}
-	return maps.Equal(c.Inboxes, o.Inboxes) && maps.Equal(c.Queues, o.Queues)
-}
-
 // Inbox returns the inbox with the given id, or nil if there is none.
 func (c *Config) Inbox(i id.ID) *Inbox { return c.Inboxes[i] }
 
@@ -127,10 +132,12 @@ func (c *Config) ByLogin(login string) *Agent {
 	if c.logins == nil {
 		c = (&Config{Agents: c.Agents}).Index()
 	}
-	if a := c.logins[strings.ToLower(strings.TrimSpace(login))]; a != nil {
-		return a
+	for _, key := range [...]string{strings.ToLower(strings.TrimSpace(login)), spelling.Login(login)} {
+		if a, found := c.logins[key]; found {
+			return c.Agents[a]
+		}
 	}
-	return c.logins[spelling.Login(login)]
+	return nil
 }
 
 // PoolOf returns the pool of a queue, or zero if the queue is unknown.

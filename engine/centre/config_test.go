@@ -84,7 +84,7 @@ func TestAQueueOfAuditorsFallsBack(t *testing.T) {
 	now := *c
 	now.Roles = map[id.ID]*centre.CustomRole{role: {}}
 	now.IndexAfter(c)
-	if c.Serving(first) != first || now.Serving(first) != second || now.SameRoutes(c) {
+	if c.Serving(first) != first || now.Serving(first) != second || !centre.Diff(c, &now).Serving {
 		t.Fatalf("served by %v, and without the permission by %v", c.Serving(first), now.Serving(first))
 	}
 }
@@ -109,7 +109,7 @@ func TestServing(t *testing.T) {
 	now := *c
 	now.Queues = map[id.ID]*centre.Queue{staffed: c.Queues[staffed], empty: c.Queues[empty], round: {Fallback: staffed.Bytes()}}
 	now.Index()
-	if now.Serving(empty) != staffed || now.SameRoutes(c) || !now.SameRoutes(&now) {
+	if now.Serving(empty) != staffed || !centre.Diff(c, &now).Serving || centre.Diff(&now, &now).Serving {
 		t.Fatal("by way of two queues without members")
 	}
 }

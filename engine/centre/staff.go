@@ -66,8 +66,8 @@ func (set agentSet) has(r *Requirement) bool {
 	return r.Level <= MaxLevel && set.holders[SkillKey(r.Name)][r.LowestLevel()-1] > 0
 }
 
-// updated returns the index of agents. s is the index of before, and is not changed. Agents are compared by their pointers.
-func (s staff) updated(before, agents map[id.ID]*Agent) staff {
+// updated returns the index of agents. s is the index of before, and is not changed. replaced are the agents that differ.
+func (s staff) updated(before, agents map[id.ID]*Agent, replaced []id.ID) staff {
 	var all *agentSet
 	changed := map[id.ID]*agentSet{}
 	setsOf := func(a *Agent) []*agentSet {
@@ -84,15 +84,13 @@ func (s staff) updated(before, agents map[id.ID]*Agent) staff {
 		}
 		return sets
 	}
-	for agent, a := range before {
-		if agents[agent] != a {
+	for _, agent := range replaced {
+		if a := before[agent]; a != nil {
 			for _, set := range setsOf(a) {
 				set.remove(agent)
 			}
 		}
-	}
-	for agent, a := range agents {
-		if before[agent] != a && !a.Deactivated {
+		if a := agents[agent]; a != nil && !a.Deactivated {
 			levels := LevelsOf(a.Skills)
 			for _, set := range setsOf(a) {
 				set.add(agent, a, levels)
@@ -115,7 +113,7 @@ func (s staff) updated(before, agents map[id.ID]*Agent) staff {
 // indexedStaff returns the index of the agents. It builds one for a copy that is not indexed.
 func (c *Config) indexedStaff() staff {
 	if c.logins == nil {
-		return staff{}.updated(nil, c.Agents)
+		return staff{}.updated(nil, c.Agents, changedKeys(nil, c.Agents))
 	}
 	return c.staff
 }

@@ -1,6 +1,7 @@
 package centre_test
 
 import (
+	"fmt"
 	"maps"
 	"slices"
 	"testing"
@@ -29,8 +30,20 @@ func TestIndexFollowsChangesOfAgents(t *testing.T) {
 			}
 			last := versions[len(versions)-1]
 			next := &centre.Config{Agents: maps.Clone(last.Agents)}
-			next.Agents[num(rapid.ByteRange(1, 4).Draw(t, "agent"))] = a
+			n := rapid.ByteRange(1, 4).Draw(t, "agent")
+			next.Agents[num(n)], a.Login = a, fmt.Sprint(n, rapid.Bool().Draw(t, "login"))
 			versions = append(versions, next.IndexAfter(last))
+			for _, old := range versions {
+				changed := centre.Diff(old, next).Agents
+				for i, a := range next.Agents {
+					if slices.Contains(changed, i) == (old.Agents[i] == a) {
+						t.Fatalf("agent %v, changed %v", i, changed)
+					}
+					if found := old.ByLogin(a.Login); (found != nil) != (old.Agents[i].GetLogin() == a.Login) || found != nil && found != old.Agents[i] {
+						t.Fatalf("login %q finds %v", a.Login, found)
+					}
+				}
+			}
 		}
 		var required []*centre.Requirement
 		for _, name := range names {

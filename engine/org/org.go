@@ -25,7 +25,8 @@ var Self = id.Ref{Kind: id.Org}
 // configuration can share them.
 type Machine struct {
 	head   *cfg.Head
-	stored centre.Config    // changed in place; it has neither version nor indexes
+	stored centre.Config    // has neither version nor indexes
+	copied map[*kind]bool   // the kinds whose maps in stored belong to no version, and are changed in place
 	logins map[string]id.ID // keys are results of spelling.Login
 	dirty  map[string]struct{}
 	config *centre.Config // the current version; nil if it has to be built
@@ -34,15 +35,11 @@ type Machine struct {
 
 // New returns an empty configuration.
 func New() *Machine {
-	return &Machine{head: &cfg.Head{}, stored: *unshared(centre.Config{}), logins: map[string]id.ID{}, dirty: map[string]struct{}{}}
-}
-
-// unshared returns a configuration with the same objects in maps of its own.
-func unshared(c centre.Config) *centre.Config {
+	m := &Machine{head: &cfg.Head{}, copied: map[*kind]bool{}, logins: map[string]id.ID{}, dirty: map[string]struct{}{}}
 	for _, k := range kinds {
-		k.unshare(&c)
+		k.unshare(&m.stored)
 	}
-	return &c
+	return m
 }
 
 // Type describes the org entity to its host.
@@ -63,7 +60,8 @@ func Type() entity.Type {
 // Config returns the current version of the configuration. It is shared and must not be changed.
 func (m *Machine) Config() *centre.Config {
 	if m.config == nil {
-		m.config = unshared(m.stored).IndexAfter(m.built)
+		clear(m.copied)
+		m.config = new(m.stored).IndexAfter(m.built)
 		m.config.Version = m.head.Version
 		m.built = m.config
 	}
@@ -90,6 +88,10 @@ func (m *Machine) store(k *kind, i id.ID, o object) {
 			delete(m.logins, spelling.Login(old.Login))
 		}
 		m.logins[spelling.Login(a.Login)] = i
+	}
+	if !m.copied[k] {
+		k.unshare(&m.stored)
+		m.copied[k] = true
 	}
 	k.set(&m.stored, i, o)
 }
