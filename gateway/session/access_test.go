@@ -64,3 +64,26 @@ func TestPermissionsChangeWhileAConversationIsOpened(t *testing.T) {
 		bo.until(func(f got) bool { return f.Ev == "hidden" && f.Conv == ok.Conv })
 	})
 }
+
+// A supervisor sees a queue without members. That ends with a change of somebody else's account.
+func TestPermissionsEndWithTheChangeOfAnotherAgent(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		r := newRig(t)
+		defer r.close()
+		anna, _ := r.customer(1)
+		ok, _ := anna.start("Hello")
+		for _, a := range gatewaytest.People() {
+			a.Queues, a.Access = nil, "own_queues"
+			r.backend.Put(a)
+		}
+		sofia, _ := r.agent(gatewaytest.Sofia)
+		must[protocol.RowOK](sofia, "open", protocol.OfConv{Conv: ok.Conv})
+		time.Sleep(2 * time.Second)
+		changed := time.Now()
+		r.backend.Put(gatewaytest.People()[0])
+		sofia.until(func(f got) bool { return f.Ev == "hidden" && f.Conv == ok.Conv })
+		if took := time.Since(changed); took > 100*time.Millisecond {
+			t.Errorf("hidden after %v", took)
+		}
+	})
+}

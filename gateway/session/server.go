@@ -100,7 +100,7 @@ func New(o Options) *Server {
 		Subprotocols: []string{protocol.Subprotocol},
 		CheckOrigin:  func(*http.Request) bool { return true }, // the origin is checked in admit, which answers with an error code
 	}
-	s.unsubscribe = o.Env.Backend.OnConfig(func(*centre.Config) { go s.reconfigured() })
+	s.unsubscribe = s.followConfig()
 	o.Hub.FollowBans(func() { go s.endBanned() })
 	s.heartbeat.Go(s.heartbeats)
 	return s
@@ -349,15 +349,6 @@ func (s *Server) heartbeats() {
 			live = n.pairs(live)
 		}
 		s.Env.Backend.Beat(live)
-	}
-}
-
-// reconfigured refreshes the sessions of agents, because an agent may have been deactivated.
-func (s *Server) reconfigured() {
-	for _, n := range s.all() {
-		if c := n.caller.Load(); c != nil && c.Role != service.Customer {
-			n.wake()
-		}
 	}
 }
 
