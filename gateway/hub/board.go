@@ -6,9 +6,9 @@ import (
 
 	"parley/engine/centre"
 	"parley/engine/id"
-	"parley/engine/msg/agt"
 	"parley/gateway/frame"
 	"parley/gateway/protocol"
+	"parley/internal/backoff"
 )
 
 // How often the state of the queues and of the agents is sent.
@@ -24,26 +24,17 @@ type Board struct {
 	hub *Hub
 	mu  struct {
 		sync.Mutex
-		queues      map[Subscriber]*queuesWatcher
-		agents      map[Subscriber]*agentsWatcher
-		listeners   map[id.ID]*Listener
-		queueStates map[id.ID]*queueState
-		queueRows   map[id.ID]protocol.QueueRow
-		unsent      map[id.ID]bool              // the queues whose rows have changed since the last update of all watchers
-		agentRows   map[id.ID]protocol.AgentRow // as they were sent last
-		walls       wallPace
-		basis       accessBasis
-		stop        chan struct{} // stops the timer; nil if there are no watchers
-		closed      bool
+		queues queuesWatchers
+		agents map[Subscriber]*agentsWatcher
+		state  *boardState // nil if there are no watchers
+		closed bool
 	}
 	clock sync.WaitGroup
 }
 
 func newBoard(h *Hub) *Board {
 	b := &Board{hub: h}
-	b.mu.queues, b.mu.agents = map[Subscriber]*queuesWatcher{}, map[Subscriber]*agentsWatcher{}
-	b.mu.listeners, b.mu.queueStates = map[id.ID]*Listener{}, map[id.ID]*queueState{}
-	b.mu.queueRows, b.mu.unsent, b.mu.agentRows = map[id.ID]protocol.QueueRow{}, map[id.ID]bool{}, map[id.ID]protocol.AgentRow{}
+	b.mu.queues, b.mu.agents = newQueuesWatchers(), map[Subscriber]*agentsWatcher{}
 	return b
 }
 
@@ -52,7 +43,7 @@ func (h *Hub) Board() *Board { return h.board }
 
 // WatchQueues starts to send the state of the queues. The first push has all of them. With short, later ones have those that have changed.
 func (b *Board) WatchQueues(s Subscriber, short bool) {
-	watch(b, b.mu.queues, s, &queuesWatcher{queuesKey: queuesKey{short: short}})
+	b.change(func() { b.mu.queues.add(s, short) })
 }
 
 // WatchAgents starts to send the state of the agents, or of those in only and those whom the wall shows. The first push has all of them.
@@ -62,110 +53,83 @@ func (b *Board) WatchAgents(s Subscriber, short bool, only []id.ID, wall *protoc
 	for _, a := range only {
 		agents = append(agents, id.Format(id.Agent, a))
 	}
-	b.mu.Lock()
-	w := b.mu.agents[s]
-	// A wall changes its watch often, and gets only the difference. After an export that would be larger than the whole.
-	continues := w != nil && wall != nil && w.wall != nil && !w.wall.Export
-	if continues {
-		w.agents, w.wall, w.asked = agents, wall, true
-	}
-	b.mu.Unlock()
-	if !continues {
-		watch(b, b.mu.agents, s, &agentsWatcher{agentsKey: agentsKey{short: short}, agents: agents, wall: wall, asked: true})
-	}
+	b.change(func() {
+		// A wall changes its watch often, and gets only the difference. After an export that would be larger than the whole.
+		if w := b.mu.agents[s]; w != nil && wall != nil && w.wall != nil && !w.wall.Export {
+			w.agents, w.wall, w.asked = agents, wall, true
+		} else {
+			b.mu.agents[s] = &agentsWatcher{agentsKey: agentsKey{short: short}, agents: agents, wall: wall, asked: true}
+		}
+	})
 }
 
 // UnwatchQueues ends WatchQueues.
-func (b *Board) UnwatchQueues(s Subscriber) { unwatch(b, b.mu.queues, s) }
+func (b *Board) UnwatchQueues(s Subscriber) { b.change(func() { b.mu.queues.remove(s) }) }
 
 // UnwatchAgents ends WatchAgents.
-func (b *Board) UnwatchAgents(s Subscriber) { unwatch(b, b.mu.agents, s) }
-
-func watch[T any](b *Board, who map[Subscriber]T, s Subscriber, watcher T) {
-	b.mu.Lock()
-	defer b.mu.Unlock()
-	if b.mu.closed {
-		return
-	}
-	who[s] = watcher
-	if b.mu.stop == nil {
-		b.mu.stop = make(chan struct{})
-		stop := b.mu.stop
-		b.clock.Go(func() { b.run(stop) })
-	}
-}
-
-func unwatch[T any](b *Board, who map[Subscriber]T, s Subscriber) {
-	b.mu.Lock()
-	delete(who, s)
-	last := len(b.mu.queues)+len(b.mu.agents) == 0
-	b.mu.Unlock()
-	if last {
-		b.stopIfUnwatched()
-	}
-}
-
-// stopIfUnwatched stops the timer and all subscriptions if there are no watchers.
-func (b *Board) stopIfUnwatched() {
-	b.mu.Lock()
-	if len(b.mu.queues)+len(b.mu.agents) > 0 && !b.mu.closed || b.mu.stop == nil {
-		b.mu.Unlock()
-		return
-	}
-	close(b.mu.stop)
-	b.mu.stop = nil
-	listeners, queueStates := b.mu.listeners, b.mu.queueStates
-	b.mu.listeners, b.mu.queueStates = map[id.ID]*Listener{}, map[id.ID]*queueState{}
-	b.mu.Unlock()
-	for _, e := range listeners {
-		e.Close()
-	}
-	for q := range queueStates {
-		b.hub.queueStates.leave(q, func(l *queueState) { l.mu.watched = false })
-	}
-}
+func (b *Board) UnwatchAgents(s Subscriber) { b.change(func() { delete(b.mu.agents, s) }) }
 
 func (b *Board) close() {
-	b.mu.Lock()
-	b.mu.closed = true
-	b.mu.Unlock()
-	b.stopIfUnwatched()
+	b.change(func() { b.mu.closed = true })
 	b.clock.Wait()
 }
 
-func (b *Board) run(stop chan struct{}) {
-	t := time.NewTicker(agentsEvery)
-	defer t.Stop()
-	for n := 0; ; n++ {
-		c := b.hub.Backend.Config()
-		b.listen(c)
-		if n > 0 { // before the first digests and views arrive, all queues would look empty and all agents offline
-			b.sendQueues(c, n%int(queuesEvery/agentsEvery) == 1)
-			b.sendAgents(c)
-		}
-		select {
-		case <-t.C:
-		case <-stop:
-			return
-		}
+// change calls f with the lock. Then it starts the timer for the first watcher, or ends it and all subscriptions after the last one.
+func (b *Board) change(f func()) {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	f()
+	watched := len(b.mu.queues.all)+len(b.mu.agents) > 0 && !b.mu.closed
+	switch {
+	case watched && b.mu.state == nil:
+		state := newBoardState(b.hub)
+		b.mu.state = state
+		b.clock.Go(func() { b.run(state) })
+	case !watched && b.mu.state != nil:
+		b.mu.state.close()
+		b.mu.state = nil
 	}
 }
 
-// listen subscribes to all queues and agents of the configuration.
-func (b *Board) listen(c *centre.Config) {
+// step calls f with the lock and with the current configuration in effect, unless the state was closed.
+func (b *Board) step(state *boardState, f func()) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	if b.mu.stop == nil {
+	if b.mu.state != state {
 		return
 	}
-	for a := range c.Agents {
-		if b.mu.listeners[a] == nil {
-			b.mu.listeners[a] = b.hub.Listen(id.Ref{Kind: id.Agent, ID: a}, func() {})
-		}
+	if old, now := state.config, b.hub.Backend.Config(); old != now {
+		diff := centre.Diff(old, now)
+		state.configure(now, diff)
+		b.mu.queues.configure(state, old, diff)
 	}
-	for q := range c.Queues {
-		if b.mu.queueStates[q] == nil {
-			b.mu.queueStates[q] = b.hub.queueStates.get(q, func(l *queueState) { l.mu.watched = true })
+	f()
+}
+
+func (b *Board) run(state *boardState) {
+	t := time.NewTicker(agentsEvery)
+	defer t.Stop()
+	b.step(state, func() {}) // before the first digests and views arrive, all queues would look empty and all agents offline
+	for tick := 0; ; tick++ {
+		select {
+		case <-t.C:
+		case <-state.ctx.Done():
+			return
+		}
+		var batches [][]*queuesGroup
+		b.step(state, func() {
+			b.sendAgents(state)
+			batches = b.mu.queues.beginTick(state, tick)
+		})
+		for i, batch := range batches {
+			if i > 0 && !backoff.Sleep(state.ctx, agentsEvery/time.Duration(2*len(batches))) {
+				return
+			}
+			b.step(state, func() {
+				for _, g := range batch {
+					g.update(state)
+				}
+			})
 		}
 	}
 }
@@ -174,19 +138,12 @@ func (b *Board) listen(c *centre.Config) {
 func (b *Board) Show(s Subscriber) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	if w := b.mu.queues[s]; w != nil && w.started {
-		push(s, b.queuesFrame(w.queuesKey, true))
+	if w := b.mu.queues.all[s]; w != nil {
+		b.mu.queues.restart(w)
 	}
-	if w := b.mu.agents[s]; w != nil && w.started {
-		push(s, w.frame(w.whole(b.mu.agentRows)))
+	if w := b.mu.agents[s]; w != nil {
+		w.started = false
 	}
-}
-
-func (b *Board) agent(a id.ID) *agt.View {
-	if e := b.mu.listeners[a]; e != nil {
-		return e.Agent()
-	}
-	return nil
 }
 
 // encode returns the frame of a push, or nil if it cannot be encoded.

@@ -6,10 +6,8 @@ import (
 	"reflect"
 	"slices"
 
-	"parley/engine/centre"
 	"parley/engine/id"
 	"parley/gateway/protocol"
-	"parley/service/wire"
 )
 
 // agentsKey is equal for the watchers of all agents who get the same frames.
@@ -29,18 +27,18 @@ type agentsWatcher struct {
 	wall   *protocol.WallQuery // nil: none
 	asked  bool                // agents or wall are new
 
+	scope   *wallScope            // from which the summary was made
+	version uint64                // of the scope at that time
 	summary *protocol.WallSummary // as it was sent last
 	team    *protocol.WallTeam    // as it was sent last
 }
 
-func (b *Board) sendAgents(c *centre.Config) {
-	b.mu.Lock()
-	defer b.mu.Unlock()
-	if len(b.mu.agents) == 0 {
-		return
-	}
-	changed, gone := b.readAgents(c)
-	wallsDue, scopes := b.mu.walls.due(c, len(changed) > 0), wallScopes{}
+// sendAgents brings the rows of the agents up to date, and sends their changes. The lock must be held.
+func (b *Board) sendAgents(state *boardState) {
+	c := state.config
+	changed, gone := state.readAgents()
+	wallsDue := state.pace.due(c, len(changed) > 0)
+	defer state.scopes.dropUnused()
 	frames := map[bool]map[agentsKey][]byte{false: {}, true: {}}
 	for s, w := range b.mu.agents {
 		limited := !c.Principal(s.Author().ID).Leads()
@@ -51,11 +49,15 @@ func (b *Board) sendAgents(c *centre.Config) {
 			continue
 		}
 		p := w.changes(changed, gone)
-		if !w.watchesAll() && (all || w.asked || w.wall != nil && wallsDue) {
-			w.choose(&p, scopes, c, b.mu.agentRows)
+		var scope *wallScope
+		if w.wall != nil && !limited {
+			scope = state.scopes.of(w.wall, c, state.agentRows)
+		}
+		if !w.watchesAll() && (all || w.asked || wallsDue && scope != nil && (scope != w.scope || scope.version != w.version)) {
+			w.choose(&p, scope, state.agentRows)
 		}
 		if all {
-			p = w.whole(b.mu.agentRows)
+			p = w.whole(state.agentRows)
 		}
 		f := w.frame(p)
 		if w.watchesAll() {
@@ -67,13 +69,12 @@ func (b *Board) sendAgents(c *centre.Config) {
 
 func (w *agentsWatcher) watchesAll() bool { return len(w.agents) == 0 && w.wall == nil }
 
-// choose finds the agents that are watched and the summary of the wall, and adds what has changed to p.
-func (w *agentsWatcher) choose(p *protocol.AgentsPush, scopes wallScopes, c *centre.Config, rows map[id.ID]protocol.AgentRow) {
+// choose finds the agents that are watched and the summary of the wall, and adds what has changed to p. scope is nil without a wall.
+func (w *agentsWatcher) choose(p *protocol.AgentsPush, scope *wallScope, rows map[id.ID]protocol.AgentRow) {
 	before, watched := *w, w.agents
-	w.only, w.asked, w.summary, w.team = map[string]bool{}, false, nil, nil
-	if w.wall != nil && !w.limited {
-		scope := scopes.of(w.wall, c, rows)
-		w.summary, w.team = scope.summary(w.wall), scope.team
+	w.only, w.asked, w.summary, w.team = make(map[string]bool, len(before.only)), false, nil, nil
+	if w.scope = scope; scope != nil {
+		w.summary, w.team, w.version = scope.summary(w.wall), scope.team, scope.version
 		watched = slices.Concat(watched, *w.summary.Page, *w.summary.Alerts, w.summary.Export)
 	}
 	if !reflect.DeepEqual(w.team, before.team) {
@@ -101,23 +102,6 @@ func appendRow(to []protocol.AgentRow, rows map[id.ID]protocol.AgentRow, agent s
 		return append(to, row)
 	}
 	return to
-}
-
-// readAgents brings the rows up to date. It returns those that have changed, and the ids of the agents who were deactivated.
-func (b *Board) readAgents(c *centre.Config) (changed []protocol.AgentRow, gone []string) {
-	for a, conf := range c.Agents {
-		before, had := b.mu.agentRows[a]
-		if conf.Deactivated {
-			if had {
-				gone = append(gone, before.ID)
-				delete(b.mu.agentRows, a) // an agent who is activated again is sent as a new one
-			}
-		} else if row := wire.AgentRow(a, b.agent(a), c); row != before {
-			b.mu.agentRows[a] = row
-			changed = append(changed, row)
-		}
-	}
-	return changed, gone
 }
 
 // changes returns the changes of the agents that are watched. A wall is told of every deactivation.

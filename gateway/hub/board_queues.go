@@ -1,9 +1,7 @@
 package hub
 
 import (
-	"bytes"
 	"cmp"
-	"maps"
 	"reflect"
 	"slices"
 	"time"
@@ -17,113 +15,41 @@ import (
 	"parley/service/wire"
 )
 
-// queuesKey is equal for the watchers who get the same frames.
-type queuesKey struct {
-	short bool
-	// access has the id and the permissions of each queue that the watcher sees.
-	access string
+// boardQueue is a queue on the board.
+type boardQueue struct {
+	*queueState
+	accepting, free int // members
+
+	row       protocol.QueueRow
+	readAt    uint64 // the round in which row was computed
+	changedAt uint64 // the round in which it last differed
 }
 
-type queuesWatcher struct {
-	queuesKey
-	started bool // a first frame was sent
-
-	// access comes from these. They stay the same for most changes of the configuration.
-	agent *centre.Agent
-	role  *centre.CustomRole
-	basis uint64
+// listQueues finds the queues that have a row, and reports whether they are others than before. An archived queue has one only while
+// conversations wait in it.
+func (s *boardState) listQueues() (changed bool) {
+	listed := slices.DeleteFunc(slices.Clone(s.queueIDs), func(q id.ID) bool {
+		if !s.config.Queue(q).Archived {
+			return false
+		}
+		d := s.queues[q].newest()
+		return d.GetWaiting() == 0 && d.GetTickets() == 0
+	})
+	changed, s.listed = !slices.Equal(listed, s.listed), listed
+	return changed
 }
 
-// Permissions of a watcher for a queue, beside reading its conversations.
-const (
-	takesQueue = 1 << iota
-	managesQueue
-)
-
-// accessBasis is what the access of a watcher depends on, beside the watcher's own account.
-type accessBasis struct {
-	number uint64 // grows with each change
-	queues []id.ID
-	served []bool
-	open   bool
-}
-
-func (b *accessBasis) update(c *centre.Config, queues []id.ID) {
-	served, open := make([]bool, len(queues)), c.Settings.GetOpenConversations()
-	for i, q := range queues {
-		served[i] = c.Served(q)
-	}
-	if open != b.open || !slices.Equal(queues, b.queues) || !slices.Equal(served, b.served) {
-		*b = accessBasis{b.number + 1, queues, served, open}
-	}
-}
-
-func accessOf(c *centre.Config, who id.ID, queues []id.ID) string {
-	var access []byte
-	for _, q := range queues {
-		if !c.Sees(who, q) {
-			continue
-		}
-		var may byte
-		if c.Takes(who, q) {
-			may |= takesQueue
-		}
-		if c.Manages(who, q) {
-			may |= managesQueue
-		}
-		access = append(append(access, q[:]...), may)
-	}
-	return string(access)
-}
-
-// sendQueues sends the queues to the watchers who have received nothing yet, and with update their changes to the others.
-func (b *Board) sendQueues(c *centre.Config, update bool) {
-	b.mu.Lock()
-	defer b.mu.Unlock()
-	var due []Subscriber
-	for s, w := range b.mu.queues {
-		if update || !w.started {
-			due = append(due, s)
+// readQueue brings the row of a queue up to date, once in a round.
+func (s *boardState) readQueue(q id.ID) *boardQueue {
+	l := s.queues[q]
+	if l.readAt != s.round {
+		row := queueRow(s.config, q, l.newest(), s.hub.Now())
+		row.Accepting, row.Free = l.accepting, l.free
+		if l.readAt = s.round; !reflect.DeepEqual(&row, &l.row) {
+			l.row, l.changedAt = row, s.round
 		}
 	}
-	if len(due) == 0 {
-		return
-	}
-	b.readQueues(c)
-	queues := slices.SortedFunc(maps.Keys(b.mu.queueRows), func(x, y id.ID) int { return bytes.Compare(x[:], y[:]) })
-	b.mu.basis.update(c, queues)
-	frames := map[bool]map[queuesKey][]byte{false: {}, true: {}}
-	for _, s := range due {
-		w := b.mu.queues[s]
-		all := !w.started
-		if agent := c.Principal(s.Author().ID); all || w.agent != agent || w.role != c.CustomRoleOf(agent) || w.basis != b.mu.basis.number {
-			access := accessOf(c, s.Author().ID, queues)
-			all = all || access != w.access
-			w.access, w.started, w.agent, w.basis = access, true, agent, b.mu.basis.number
-			w.role = c.CustomRoleOf(agent)
-		}
-		f, encoded := frames[all][w.queuesKey]
-		if !encoded {
-			f = b.queuesFrame(w.queuesKey, all)
-			frames[all][w.queuesKey] = f
-		}
-		push(s, f)
-	}
-	if update {
-		clear(b.mu.unsent)
-	}
-}
-
-// readQueues brings the rows up to date. An archived queue has a row only while conversations wait in it.
-func (b *Board) readQueues(c *centre.Config) {
-	now := b.hub.Now()
-	for q, l := range b.mu.queueStates {
-		if d := l.newest(); c.Queue(q) == nil || c.Queue(q).Archived && d.GetWaiting() == 0 && d.GetTickets() == 0 {
-			delete(b.mu.queueRows, q)
-		} else if row := b.queueRow(c, q, d, now); !reflect.DeepEqual(row, b.mu.queueRows[q]) {
-			b.mu.queueRows[q], b.mu.unsent[q] = row, true
-		}
-	}
+	return l
 }
 
 func (l *queueState) newest() *que.Digest {
@@ -132,8 +58,8 @@ func (l *queueState) newest() *que.Digest {
 	return l.mu.digest
 }
 
-func (b *Board) queueRow(c *centre.Config, q id.ID, d *que.Digest, now time.Time) protocol.QueueRow {
-	row := wire.QueueRow(q, d, c, b.agent)
+func queueRow(c *centre.Config, q id.ID, d *que.Digest, now time.Time) protocol.QueueRow {
+	row := wire.QueueRow(q, d, c, nil)
 	row.PerAssignmentMS = pace(d, now)
 	row.WaitMS = estimate(row.Waiting+1, row.PerAssignmentMS)
 	row.WaitFromMS, row.WaitToMS = waitRange(d, row.Waiting+1)
@@ -171,13 +97,15 @@ func late(d *que.Digest, since time.Time) int {
 	return n
 }
 
-// queuesFrame returns a push with queues, sorted by name. Without all it returns nil if none of them has changed.
-func (b *Board) queuesFrame(k queuesKey, all bool) []byte {
+// queuesFrame returns a push with the changes of queues after a round, sorted by name, or nil if there are none. The round 0 stands for a
+// first push.
+func (s *boardState) queuesFrame(k queuesKey, after uint64) []byte {
+	all := after == 0
 	p, changed := protocol.QueuesPush{Queues: []protocol.QueueRow{}, All: all && k.short}, false
 	for entry := range slices.Chunk([]byte(k.access), len(id.ID{})+1) {
-		q, may := id.ID(entry), entry[len(entry)-1]
-		changed = changed || b.mu.unsent[q]
-		if row, exists := b.mu.queueRows[q]; exists && (all || !k.short || b.mu.unsent[q]) {
+		l, may := s.readQueue(id.ID(entry)), entry[len(entry)-1]
+		changed = changed || l.changedAt > after
+		if row := l.row; !k.short || l.changedAt > after {
 			row.ReadOnly, row.Manages = may&takesQueue == 0, may&managesQueue != 0
 			p.Queues = append(p.Queues, row)
 		}

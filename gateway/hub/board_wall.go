@@ -2,6 +2,7 @@ package hub
 
 import (
 	"cmp"
+	"iter"
 	"maps"
 	"math"
 	"reflect"
@@ -10,6 +11,7 @@ import (
 
 	"parley/engine/centre"
 	"parley/engine/id"
+	"parley/engine/order"
 	"parley/engine/spelling"
 	"parley/gateway/protocol"
 )
@@ -77,28 +79,74 @@ func (a *wallAgent) alertSince() int64 {
 
 // wallScope is what the walls of the centre, of one team or of the same queues share.
 type wallScope struct {
-	agents []*wallAgent // in the order of the pages
-	sums   protocol.WallSummary
-	team   *protocol.WallTeam
+	members map[id.ID]*wallAgent
+	agents  *order.List[*wallAgent] // in the order of the pages
+	alerts  *order.List[*wallAgent]
+	sums    protocol.WallSummary
+	version uint64 // grows with each change
+
+	team  *protocol.WallTeam
+	basis []id.ID // the team and the queues whose members it has; none: the centre
+	used  bool    // since the last call of dropUnused
 }
 
-// wallScopes keeps the scopes that were computed in one tick.
+// wallScopes keeps the scopes that are watched up to date.
 type wallScopes map[string]*wallScope
+
+// put replaces the row of an agent; nil removes it.
+func (all wallScopes) put(agent id.ID, row *protocol.AgentRow) {
+	for _, s := range all {
+		if len(s.basis) == 0 || s.members[agent] != nil {
+			s.put(agent, row)
+		}
+	}
+}
+
+// configure drops the scopes whose members may have changed.
+func (all wallScopes) configure(old, now *centre.Config, diff centre.Changes) {
+	changed := map[id.ID]bool{}
+	for _, t := range diff.Teams {
+		changed[t] = true
+	}
+	for _, a := range diff.Agents {
+		for _, t := range now.TeamsOf(a) {
+			changed[id.FromBytes(t.Id)] = true
+		}
+		for _, m := range slices.Concat(old.Agent(a).GetQueues(), now.Agent(a).GetQueues()) {
+			changed[id.FromBytes(m.Queue)] = true
+		}
+	}
+	maps.DeleteFunc(all, func(_ string, s *wallScope) bool {
+		return slices.ContainsFunc(s.basis, func(i id.ID) bool { return changed[i] })
+	})
+}
+
+func (all wallScopes) dropUnused() {
+	for key, s := range all {
+		if !s.used {
+			delete(all, key)
+		}
+		s.used = false
+	}
+}
 
 // of returns the scope of a query whose ids are valid.
 func (all wallScopes) of(q *protocol.WallQuery, c *centre.Config, rows map[id.ID]protocol.AgentRow) *wallScope {
 	key := q.Team + strings.Join(q.Queues, "")
-	if all[key] != nil {
-		return all[key]
+	if s := all[key]; s != nil {
+		s.used = true
+		return s
 	}
 	var team *protocol.WallTeam
-	var members []id.ID
+	var members, basis []id.ID
 	if q.Team != "" {
-		team, members = wallTeam(q.Team, c)
+		t, _ := id.Parse(id.Team, q.Team)
+		team, members = wallTeam(t, c)
+		basis = append(basis, t)
 	}
 	for _, s := range slices.Compact(slices.Sorted(slices.Values(q.Queues))) {
 		queue, _ := id.Parse(id.Queue, s)
-		members = append(members, c.Members(queue)...)
+		members, basis = append(members, c.Members(queue)...), append(basis, queue)
 	}
 	inScope := rows
 	if key != "" {
@@ -107,14 +155,14 @@ func (all wallScopes) of(q *protocol.WallQuery, c *centre.Config, rows map[id.ID
 			inScope[a] = rows[a]
 		}
 	}
-	all[key] = newWallScope(inScope, team)
-	return all[key]
+	s := newWallScope(inScope, team)
+	all[key], s.basis, s.used = s, basis, true
+	return s
 }
 
-func wallTeam(teamID string, c *centre.Config) (_ *protocol.WallTeam, members []id.ID) {
-	parsed, _ := id.Parse(id.Team, teamID)
-	t, queues := c.Teams[parsed], map[string]bool{}
-	team := &protocol.WallTeam{ID: teamID, Name: t.GetName(), Archived: !t.Active()}
+func wallTeam(teamID id.ID, c *centre.Config) (_ *protocol.WallTeam, members []id.ID) {
+	t, queues := c.Teams[teamID], map[string]bool{}
+	team := &protocol.WallTeam{ID: id.Format(id.Team, teamID), Name: t.GetName(), Archived: !t.Active()}
 	for _, member := range id.ListFromBytes(t.GetMembers()) {
 		a := c.Agent(member)
 		if team.Archived || a == nil {
@@ -134,42 +182,66 @@ func wallTeam(teamID string, c *centre.Config) (_ *protocol.WallTeam, members []
 }
 
 func newWallScope(rows map[id.ID]protocol.AgentRow, team *protocol.WallTeam) *wallScope {
-	s := &wallScope{team: team, sums: protocol.WallSummary{Counts: map[string]int{}}}
-	var alerts []*wallAgent
-	for _, row := range rows {
-		a := newWallAgent(row)
-		s.agents = append(s.agents, a)
-		s.sums.Counts[a.effective]++
-		s.sums.InHand += a.inHand()
-		if a.effective == "accepting" {
-			s.sums.Slots += a.Limit
-			s.sums.Free += max(0, a.Limit-a.Workload)
-		}
-		if a.missedOffers() || a.Unreported || !a.Connected && a.inHand() > 0 {
-			alerts = append(alerts, a)
-		}
-	}
-	slices.SortFunc(s.agents, func(x, y *wallAgent) int {
+	s := &wallScope{team: team, members: map[id.ID]*wallAgent{}, sums: protocol.WallSummary{Counts: map[string]int{}}}
+	s.agents = order.New(func(x, y *wallAgent) int {
 		return cmp.Or(x.rank-y.rank, cmp.Compare(y.occupancy, x.occupancy), compareNames(x, y))
 	})
-	slices.SortFunc(alerts, func(x, y *wallAgent) int {
+	s.alerts = order.New(func(x, y *wallAgent) int {
 		return cmp.Or(cmp.Compare(x.alertSince(), y.alertSince()), compareNames(x, y))
 	})
-	s.sums.Alerts, s.sums.MoreAlerts = new(firstIDs(alerts, wallAlerts)), max(0, len(alerts)-wallAlerts)
+	for agent, row := range rows {
+		s.put(agent, &row)
+	}
 	return s
 }
 
+func (s *wallScope) put(agent id.ID, row *protocol.AgentRow) {
+	s.version++
+	if old := s.members[agent]; old != nil {
+		delete(s.members, agent)
+		s.count(old, -1)
+		s.agents.Delete(old)
+		s.alerts.Delete(old)
+	}
+	if row == nil {
+		return
+	}
+	a := newWallAgent(*row)
+	s.members[agent] = a
+	s.count(a, 1)
+	s.agents.Insert(a)
+	if a.missedOffers() || a.Unreported || !a.Connected && a.inHand() > 0 {
+		s.alerts.Insert(a)
+	}
+}
+
+// count adds an agent to the sums, or with the sign -1 subtracts the agent.
+func (s *wallScope) count(a *wallAgent, sign int) {
+	if s.sums.Counts[a.effective] += sign; s.sums.Counts[a.effective] == 0 {
+		delete(s.sums.Counts, a.effective)
+	}
+	s.sums.InHand += sign * a.inHand()
+	if a.effective == "accepting" {
+		s.sums.Slots += sign * a.Limit
+		s.sums.Free += sign * max(0, a.Limit-a.Workload)
+	}
+}
+
 func (s *wallScope) summary(q *protocol.WallQuery) *protocol.WallSummary {
-	matches, word := s.agents, " "+spelling.Search(q.Text)
+	w := s.sums
+	w.Query, w.Counts, w.Matches = *q, maps.Clone(w.Counts), s.agents.Len()
+	matches := s.agents.All()
 	if q.Presence != "" || q.Text != "" {
-		matches = slices.DeleteFunc(slices.Clone(matches), func(a *wallAgent) bool {
+		word := " " + spelling.Search(q.Text)
+		found := slices.DeleteFunc(slices.Collect(matches), func(a *wallAgent) bool {
 			return q.Presence != "" && a.effective != q.Presence || !strings.Contains(a.words, word)
 		})
+		matches, w.Matches = slices.Values(found), len(found)
 	}
-	w := s.sums
-	w.Query, w.Matches, w.Page = *q, len(matches), new(firstIDs(matches[min(q.Offset, len(matches)):], wallPage))
+	w.Page = new(pageIDs(matches, q.Offset, wallPage))
+	w.Alerts, w.MoreAlerts = new(pageIDs(s.alerts.All(), 0, wallAlerts)), max(0, s.alerts.Len()-wallAlerts)
 	if q.Export {
-		w.Export = firstIDs(s.agents, len(s.agents))
+		w.Export = pageIDs(s.agents.All(), 0, s.agents.Len())
 	}
 	return &w
 }
@@ -199,10 +271,15 @@ func compareNames(x, y *wallAgent) int {
 	return cmp.Or(strings.Compare(x.words, y.words), strings.Compare(x.ID, y.ID))
 }
 
-func firstIDs(agents []*wallAgent, limit int) []string {
-	ids := make([]string, min(limit, len(agents)))
-	for i := range ids {
-		ids[i] = agents[i].ID
+func pageIDs(agents iter.Seq[*wallAgent], offset, limit int) []string {
+	ids := []string{}
+	for a := range agents {
+		if len(ids) == limit {
+			break
+		}
+		if offset--; offset < 0 {
+			ids = append(ids, a.ID)
+		}
 	}
 	return ids
 }

@@ -38,7 +38,7 @@ func disconnectedAgents(n int) map[id.ID]protocol.AgentRow {
 }
 
 func TestTheAlertsOfAWallAreBounded(t *testing.T) {
-	if s := newWallScope(disconnectedAgents(100), nil).sums; len(*s.Alerts) != 60 || s.MoreAlerts != 40 {
+	if s := newWallScope(disconnectedAgents(100), nil).summary(&protocol.WallQuery{}); len(*s.Alerts) != 60 || s.MoreAlerts != 40 {
 		t.Errorf("%d alerts and %d more", len(*s.Alerts), s.MoreAlerts)
 	}
 }

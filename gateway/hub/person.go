@@ -51,6 +51,16 @@ func (h *Hub) Listen(ref id.Ref, changed func()) *Listener {
 	return e
 }
 
+// Notify calls the listeners of an agent or a contact, as a change of its state does.
+func (h *Hub) Notify(who id.ID) {
+	h.mu.Lock()
+	p := h.mu.people[who]
+	h.mu.Unlock()
+	if p != nil {
+		p.notify()
+	}
+}
+
 // Close ends the listener.
 func (e *Listener) Close() {
 	p, h := e.person, e.person.feed.hub

@@ -87,6 +87,9 @@ func QueueRow(queue id.ID, d *que.Digest, c *centre.Config, agent func(id.ID) *a
 	for _, l := range d.GetLacks() {
 		r.Lacks = append(r.Lacks, protocol.Lack{Skills: Requirements(l.Skills), Waiting: int(l.Waiting)})
 	}
+	if agent == nil { // the caller counts the members
+		return r
+	}
 	for _, a := range c.Members(queue) {
 		v := agent(a)
 		if v == nil || v.Presence != agt.Presence_ACCEPTING || !v.Connected {
