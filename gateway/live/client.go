@@ -2,7 +2,8 @@ package live
 
 import (
 	"encoding/json"
-	"fmt"
+	"strconv"
+	"sync"
 	"time"
 
 	"parley/engine/id"
@@ -30,9 +31,15 @@ type Client struct {
 	sink     Sink
 
 	// The lock of the registry guards these.
-	caller        *service.Caller // nil if the agent is deactivated; replaced whenever the agent's permissions may have changed
+	caller        *reader // nil if the agent is deactivated; replaced whenever the agent's permissions may have changed
 	subscriptions map[uint32]*subscription
 	closed        bool
+}
+
+// reader is an agent with the permissions of one time.
+type reader struct {
+	service.Caller
+	scope func() []topic // see scopeOf
 }
 
 type subscription struct {
@@ -123,7 +130,7 @@ func (c *Client) updateCaller() {
 	config := c.registry.mu.config
 	c.caller = nil
 	if a := config.Agent(c.agent); a != nil && !a.Deactivated {
-		c.caller = new(service.PersonOf(a, config))
+		c.caller = &reader{service.PersonOf(a, config), sync.OnceValue(func() []topic { return scopeOf(c.agent, c.registry.env.Backend.Config()) })}
 	}
 }
 
@@ -134,13 +141,13 @@ func (s *subscription) join(at time.Time) {
 		s.leave()
 		return
 	}
-	if err := s.check(who); err != nil {
+	if err := s.check(&who.Caller); err != nil {
 		s.leave()
 		s.send(refusal(err))
 		return
 	}
 	key := queryKey{request: s.text, role: who.Role, masked: who.Masked()}
-	if !isShared(s.request, who, r.mu.config) {
+	if !isShared(s.request, &who.Caller, r.mu.config) {
 		key.viewer = who.ID
 	}
 	if s.query == nil || s.query.key != key {
@@ -175,7 +182,8 @@ func (s *subscription) send(r result) {
 // frame returns a protocol.ResultPush.
 func (s *subscription) frame(r result) []byte {
 	f, _ := frame.Of(func(b []byte) ([]byte, error) {
-		b = fmt.Appendf(b, `{"ev":"result","body":{"sub":%d,"%s":`, s.number, r.field)
+		b = strconv.AppendUint(append(b, `{"ev":"result","body":{"sub":`...), uint64(s.number), 10)
+		b = append(append(append(b, `,"`...), r.field...), `":`...)
 		return append(append(b, r.json...), "}}"...), nil
 	})
 	return f

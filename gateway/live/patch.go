@@ -3,7 +3,6 @@ package live
 import (
 	"bytes"
 	"fmt"
-	"slices"
 
 	"parley/internal/jsonscan"
 )
@@ -70,19 +69,6 @@ func appendArrayPatch(out, old, now []byte) (_ []byte, ok bool) {
 	})
 	endRun()
 	return closeWith(out, ']'), ok
-}
-
-// selectFields returns an answer with only some of its fields, or with all if there are none, and whether it is partial.
-func selectFields(answer []byte, fields []string) (out []byte, partial bool) {
-	out = []byte{'{'}
-	jsonscan.Members(answer, func(name, value []byte) bool {
-		isPartial := string(name) == "partial" && string(value) == "true"
-		if partial = partial || isPartial; len(fields) == 0 || isPartial || slices.Contains(fields, string(name)) {
-			out = append(append(fmt.Appendf(out, `"%s":`, name), value...), ',')
-		}
-		return true
-	})
-	return closeWith(out, '}'), partial
 }
 
 // closeWith ends an array or an object whose elements were each written with a comma.

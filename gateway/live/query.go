@@ -115,16 +115,16 @@ func (q *query) run() {
 	}
 	r.tasks.Add(1)
 	defer r.tasks.Done()
-	var reader *Client
+	var client *Client
 	for s := range q.subscriptions {
-		reader = s.client
+		client = s.client
 		break
 	}
 	ctx, cancel := context.WithCancel(r.ctx)
 	defer cancel()
 	q.cancel, q.outdated, q.due, r.mu.reading[q] = cancel, false, time.Time{}, struct{}{}
 	q.reads++
-	who, previous := reader.caller, q.result
+	who, previous := client.caller, q.result
 
 	r.mu.Unlock()
 	o := q.read(ctx, who, previous)
@@ -136,7 +136,7 @@ func (q *query) run() {
 	delete(r.mu.reading, q)
 	switch {
 	case ctx.Err() != nil:
-	case reader.caller != who || reader.closed: // the result may not be the one that the subscribers' permissions allow
+	case client.caller != who || client.closed: // the result may not be the one that the subscribers' permissions allow
 		q.schedule(r.env.Now())
 	default:
 		q.setDependencies(o.dependencies)
@@ -156,7 +156,7 @@ type outcome struct {
 }
 
 // read runs the command. It is called without the lock.
-func (q *query) read(ctx context.Context, who *service.Caller, previous result) (o outcome) {
+func (q *query) read(ctx context.Context, who *reader, previous result) (o outcome) {
 	r := q.registry
 	defer func() {
 		if cause := recover(); cause != nil {
@@ -164,7 +164,7 @@ func (q *query) read(ctx context.Context, who *service.Caller, previous result) 
 			o = outcome{result: refusal(service.PanicError(false)), incomplete: true}
 		}
 	}()
-	x, body := &service.Exec{Env: r.env, Caller: who}, q.bodyAt(r.env.Now())
+	x, body := &service.Exec{Env: r.env, Caller: &who.Caller}, q.bodyAt(r.env.Now())
 	if !q.command.TakesTurns(x, body) {
 		select {
 		case r.slots <- struct{}{}:
@@ -183,17 +183,18 @@ func (q *query) read(ctx context.Context, who *service.Caller, previous result) 
 	if err != nil {
 		o.result, o.incomplete = refusal(err), service.Passing(err) != nil || err.Code == protocol.Internal
 	} else {
-		encoded, _ := protocol.AppendJSON(nil, answer) // the types of the protocol can be encoded
 		o.result.field = "value"
-		o.result.json, o.incomplete = selectFields(encoded, q.fields)
+		o.result.json, o.incomplete = encodeFields(answer, q.fields)
 	}
-	if err == nil && previous.field == "value" {
+	if err == nil && bytes.Equal(previous.json, o.result.json) {
+		o.patch = []byte("{}")
+	} else if err == nil && previous.field == "value" {
 		if patch, ok := appendPatch(nil, previous.json, o.result.json); ok {
 			o.patch = patch
 		}
 	}
 	o.incomplete = o.incomplete || read.Failed
-	o.dependencies = dependenciesOf(q, who.ID, read, o.result.json, r.env.Backend)
+	o.dependencies = dependenciesOf(q, who, read, o.result.json)
 	return o
 }
 

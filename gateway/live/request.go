@@ -46,7 +46,7 @@ func parseRequest(table *service.Table, b *protocol.Subscribe) (*request, *proto
 		window: time.Duration(b.WindowMS) * time.Millisecond, minPause: time.Duration(b.PauseMS) * time.Millisecond, onlyRemovals: b.OnlyRemovals,
 	}
 	for _, name := range r.fields {
-		if !hasField(c.OK, name) {
+		if _, known := fieldsOf(c.OK)[name]; !known {
 			return nil, service.Invalid("fields").Say("The answer to %s has no field %.60q.", c.Name, name)
 		}
 	}
@@ -61,13 +61,6 @@ func parseRequest(table *service.Table, b *protocol.Subscribe) (*request, *proto
 	}
 	r.text = fmt.Sprintf("%s %s %v %d %d %t", c.Name, body, r.fields, r.window, r.minPause, r.onlyRemovals)
 	return r, nil
-}
-
-func hasField(t reflect.Type, name string) bool {
-	return slices.ContainsFunc(reflect.VisibleFields(t), func(f reflect.StructField) bool {
-		tagged, _, _ := strings.Cut(f.Tag.Get("json"), ",")
-		return tagged == name
-	})
 }
 
 // check returns why a caller may not send the request, or nil.

@@ -82,7 +82,8 @@ type dependencies struct {
 }
 
 // dependenciesOf derives them from one read of a query.
-func dependenciesOf(q *query, viewer id.ID, read *backend.ReadSet, answer []byte, cluster backend.Backend) dependencies {
+func dependenciesOf(q *query, who *reader, read *backend.ReadSet, answer []byte) dependencies {
+	cluster, viewer := q.registry.env.Backend, who.ID
 	c := cluster.Config()
 	d := dependencies{topics: map[topic]struct{}{}, onlyRemovals: q.onlyRemovals, ignoresMinor: q.ignoresMinor}
 	if d.onlyConfig = len(read.Entities)+len(read.Queries) == 0; len(read.Queries) > 0 {
@@ -96,7 +97,7 @@ func dependenciesOf(q *query, viewer id.ID, read *backend.ReadSet, answer []byte
 		d.list, _ = read.Queries[0].(*listing.Query)
 	}
 	if d.list != nil {
-		d.onList(viewer, c)
+		d.onList(who, c)
 	} else if len(read.Queries) > 0 {
 		d.on(anyConversation, nil)
 	}
@@ -121,9 +122,9 @@ func (d *dependencies) on(kind topicKind, ids ...[]byte) {
 }
 
 // onList adds topics of which each conversation of the list has at least one.
-func (d *dependencies) onList(viewer id.ID, c *centre.Config) {
-	q, seesAll := d.list, c.SeesAll(c.Agent(viewer))
-	if q.SelectsEnded() && !seesAll && id.FromBytes(q.Owner) != viewer {
+func (d *dependencies) onList(who *reader, c *centre.Config) {
+	q, seesAll := d.list, c.SeesAll(c.Agent(who.ID))
+	if q.SelectsEnded() && !seesAll && id.FromBytes(q.Owner) != who.ID {
 		d.on(anyMembership, nil) // an ended conversation belongs to another queue when its owner leaves
 	}
 	switch {
@@ -140,19 +141,31 @@ func (d *dependencies) onList(viewer id.ID, c *centre.Config) {
 	case seesAll || c.Settings.GetOpenConversations():
 		d.on(anyConversation, nil)
 	default:
-		d.on(ofParticipant, viewer[:])
-		d.on(ofOwner, viewer[:])
-		for queue := range c.Queues {
-			if c.Sees(viewer, queue) {
-				d.on(ofQueue, queue[:])
-			}
+		for _, t := range who.scope() {
+			d.topics[t] = struct{}{}
 		}
-		for _, t := range c.Teams {
-			if c.SeesTeam(viewer, t) {
-				d.on(ofOwner, t.Members...)
+	}
+}
+
+// scopeOf returns the topics of the conversations that a viewer sees.
+func scopeOf(viewer id.ID, c *centre.Config) []topic {
+	scope := []topic{{kind: ofParticipant, id: viewer}, {kind: ofOwner, id: viewer}}
+	for queue := range c.Queues {
+		if c.Sees(viewer, queue) {
+			scope = append(scope, topic{kind: ofQueue, id: queue})
+		}
+	}
+	if a := c.Agent(viewer); !a.Leads() && c.CustomRoleOf(a) == nil {
+		return scope
+	}
+	for _, t := range c.Teams {
+		if c.SeesTeam(viewer, t) {
+			for _, member := range t.Members {
+				scope = append(scope, topic{kind: ofOwner, id: id.FromBytes(member)})
 			}
 		}
 	}
+	return scope
 }
 
 // onMentions adds the objects of the configuration whose ids are in a JSON text.
