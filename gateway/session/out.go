@@ -30,12 +30,13 @@ var errClosed = errors.New("session: closed")
 // item is a queued frame. Events and pushes may be discarded if the queue is too long, because they can be read from the log or
 // are replaced by the next push. Answers are kept.
 type item struct {
-	data   []byte
-	follow *hub.Follow
-	n      uint64
-	push   bool
-	begun  bool // a part of the frame was already written
-	counts int  // bytes that count towards the session's limit
+	data      []byte
+	follow    *hub.Follow
+	n         uint64
+	push      bool
+	broadcast bool // it may go to thousands of sessions at once
+	begun     bool // a part of the frame was already written
+	counts    int  // bytes that count towards the session's limit
 }
 
 // out writes the frames of a session. They are queued, and a flusher writes them without blocking. Only while the socket is busy,
@@ -58,7 +59,7 @@ type out struct {
 		wait     fifo.Queue[item]
 		size     int
 		behind   []*hub.Follow
-		due      bool // the session is in the list of its flusher
+		due      urgency
 		writing  bool
 		closing  bool // the close frame was written or is queued
 		closed   bool
@@ -88,16 +89,20 @@ func (o *out) put(it item) {
 	it.counts = min(len(it.data), o.limit/4)
 	o.mu.wait.Push(&itemQueues, it)
 	o.mu.size += it.counts
+	due := dueNow
+	if it.broadcast {
+		due = dueWithBroadcast
+	}
 	switch {
 	case o.mu.writing || o.raw == nil:
 		o.start()
 	case o.mu.size >= min(chunk, o.limit/4): // a burst must not count as a slow reader
 		o.flush()
-	case o.mu.due:
+	case o.mu.due >= due:
+	case o.flusher.add(o, due):
+		o.mu.due = due
 	default:
-		if o.mu.due = o.flusher.add(o); !o.mu.due {
-			o.flush()
-		}
+		o.flush()
 	}
 	if o.mu.size > o.limit {
 		o.discard()

@@ -236,7 +236,9 @@ func (s *Session) push(p protocol.Push) {
 func (s *Session) Event(f *hub.Follow, n uint64, data []byte) { s.event(f, n, data) }
 
 // Push implements hub.Subscriber.
-func (s *Session) Push(f *hub.Follow, data []byte) { s.volatile(f, item{data: data, push: true}) }
+func (s *Session) Push(f *hub.Follow, data []byte) {
+	s.volatile(f, item{data: data, push: true, broadcast: f == nil})
+}
 
 // Behind implements hub.Subscriber.
 func (s *Session) Behind(f *hub.Follow) {

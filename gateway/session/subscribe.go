@@ -47,6 +47,6 @@ func (s *Session) SendPatch(frame []byte, discards uint32) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if discards == s.mu.discards {
-		s.put(item{data: frame, push: true})
+		s.put(item{data: frame, push: true, broadcast: true})
 	}
 }
