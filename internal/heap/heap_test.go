@@ -10,8 +10,8 @@ import (
 // TestHeadroom keeps heaps of several sizes alive, and reads how far the runtime lets each of them grow.
 func TestHeadroom(t *testing.T) {
 	KeepHeadroom()
-	for _, c := range []struct{ live, growth uint64 }{{20 << 20, headroom}, {400 << 20, 400 << 20}, {60 << 20, headroom}, {0, headroom}} {
-		kept := make([]byte, c.live)
+	for _, c := range []struct{ live, pointers, growth uint64 }{{20 << 20, 0, headroom}, {400 << 20, 0, headroom}, {0, 80 << 20, 160 << 20}, {0, 0, headroom}} {
+		kept, scanned := make([]byte, c.live), make([]*byte, c.pointers/8)
 		sizes := []metrics.Sample{{Name: "/gc/heap/goal:bytes"}, {Name: "/gc/heap/live:bytes"}}
 		for late := time.Now().Add(time.Minute); ; { // the adjustment follows a collection, on another goroutine
 			runtime.GC()
@@ -25,5 +25,6 @@ func TestHeadroom(t *testing.T) {
 			}
 		}
 		runtime.KeepAlive(kept)
+		runtime.KeepAlive(scanned)
 	}
 }
