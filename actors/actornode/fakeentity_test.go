@@ -161,6 +161,9 @@ func (m *fakeMachine) Evolve(e *event.Event) {
 	m.lines = append(m.lines, text)
 }
 
+// Dormant reports whether the last event is "ended".
+func (m *fakeMachine) Dormant() bool { return len(m.lines) > 0 && m.lines[len(m.lines)-1] == "ended" }
+
 // Wake, Dirty, Head, LoadHead, LoadRow and View implement entity.Machine and the host's viewer.
 func (m *fakeMachine) Wake() time.Time     { return m.wake }
 func (m *fakeMachine) Dirty() []entity.Row { return nil }

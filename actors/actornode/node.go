@@ -98,7 +98,7 @@ func (n *Node) newHost() *shardactor.Host {
 	e.IDs, e.System, e.Dispatcher, e.Loaders = entityactor.NewIDs(o.Rand), mailbox.NewSystem(o.Logger), n.dispatcher, n.loaders
 	e.EntityCap, e.FlightCap, e.KeyCap, e.Newest, e.Faults = o.EntityCap, o.FlightCap, o.KeyCap, o.Newest, o.Faults
 	return &shardactor.Host{Host: e, ShardNode: actorEnv{n}, Files: files{n}, Copiers: mailbox.NewWorkers(copiers), Handlers: shardactor.NewHandlers(o.Handlers),
-		Metrics: shardactor.NewMetrics(o.Registerer), ShardCap: o.ShardCap, Idle: o.Idle}
+		Metrics: shardactor.NewMetrics(o.Registerer), ShardCap: o.ShardCap, Idle: o.Idle, EntityBytes: o.EntityBytes}
 }
 
 // Start sets the opened journal. It must be called before the journal is started.

@@ -16,6 +16,9 @@ import (
 	"parley/internal/cpushare"
 )
 
+// DefaultEntityBytes is enough for about 150,000 open conversations.
+const DefaultEntityBytes = 1 << 30
+
 // Options configures a Node. Types, Now and Rand have no default.
 type Options struct {
 	Types      []entity.Type
@@ -43,6 +46,8 @@ type Options struct {
 	FlightCap int           // batches of one entity in flight; 0 = 256
 	KeyCap    int           // client keys that are kept per sender and entity; 0 = 4,096
 
+	EntityBytes int64 // memory for conversations and contacts, beyond which the least recently used ones are removed; 0 = DefaultEntityBytes
+
 	Faults entityactor.Faults // deliberate faults for tests; the zero value has none
 }
 
@@ -67,6 +72,9 @@ func (o *Options) EnsureDefaults() {
 	if o.ClusterVersion == nil {
 		o.ClusterVersion = func() uint32 { return o.Newest }
 	}
+	if o.EntityBytes == 0 {
+		o.EntityBytes = DefaultEntityBytes
+	}
 	if o.Idle == 0 {
 		o.Idle = 5 * time.Minute
 	}
@@ -81,7 +89,7 @@ func (o *Options) Validate() error {
 	if o.Now == nil || o.Rand == nil {
 		errs = append(errs, errors.New("actors: Now and Rand are needed"))
 	}
-	if o.Idle < 0 || o.Loaders < 0 || o.ShardCap < 0 || o.EntityCap < 0 || o.FlightCap < 0 || o.KeyCap < 0 {
+	if o.Idle < 0 || o.Loaders < 0 || o.ShardCap < 0 || o.EntityCap < 0 || o.FlightCap < 0 || o.KeyCap < 0 || o.EntityBytes < 0 {
 		errs = append(errs, errors.New("actors: a bound is negative"))
 	}
 	kinds := map[id.Kind]bool{}

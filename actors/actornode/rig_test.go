@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"sync"
+	"sync/atomic"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -115,6 +116,7 @@ type journalProxy struct {
 	propose func(p journal.Proposal, pass func(journal.Proposal) error) error
 	batches []*journal.Batch
 	slow    time.Duration // each load takes so long
+	lookups atomic.Int32  // of received effects
 	reads   func(done func(error))
 }
 
@@ -135,6 +137,13 @@ func (t *journalProxy) Load(shard uint16, ref id.Ref, head func([]journal.Row) u
 	t.mu.Unlock()
 	time.Sleep(slow)
 	return t.Host.Load(shard, ref, head)
+}
+
+// FindReceived returns late, so that other things happen between the read and its use.
+func (t *journalProxy) FindReceived(shard uint16, ref, source id.Ref, seq uint64) (*journal.Received, error) {
+	t.lookups.Add(1)
+	defer time.Sleep(time.Millisecond)
+	return t.Host.FindReceived(shard, ref, source, seq)
 }
 
 func (t *journalProxy) Propose(p journal.Proposal) error {

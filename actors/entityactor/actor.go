@@ -10,7 +10,6 @@ import (
 	"parley/actors"
 	"parley/actors/mailbox"
 	"parley/engine/entity"
-	"parley/engine/event"
 	"parley/engine/id"
 )
 
@@ -33,16 +32,17 @@ type entityActor struct {
 	wake    int64    // next wake-up of the state, Unix milliseconds; 0 = none
 	headSeq uint64   // seq of the last head row
 	grown   int32    // size of the events since then
+	usage   Usage
 
-	maxReceived int32 // number of received effects at which old ones are removed
-	received    map[event.Source]*decidedCommand
-	keys        keyring
-	awaits      map[uint64][]*Call           // calls that are answered with the decision on the verdict, by the seq of the entity's own effect
-	owed        map[uint64][]*decidedCommand // commands whose answer is not known yet, by the seq of the entity's own effect
-	flights     []*flight                    // batches that are proposed or about to be, in order
-	queue       []*Call                      // calls that are not decided yet, in order, starting with those that were decided on a lost state
-	reads       *reads                       // nil if there are none
-	again       int32                        // number of calls in queue that were decided before
+	sources *sourceFilter // of the received effects; nil if there are none
+	lookup  *lookup       // nil if there is none
+	keys    keyring
+	awaits  map[uint64][]*Call           // calls that are answered with the decision on the verdict, by the seq of the entity's own effect
+	owed    map[uint64][]*decidedCommand // commands whose answer is not known yet, by the seq of the entity's own effect
+	flights []*flight                    // batches that are proposed or about to be, in order
+	queue   []*Call                      // calls that are not decided yet, in order, starting with those that were decided on a lost state
+	reads   *reads                       // nil if there are none
+	again   int32                        // number of calls in queue that were decided before
 }
 
 // kind returns the type description of the entity.
@@ -75,10 +75,10 @@ type actorFunc func(*entityActor)
 // IgnoreDeadLetterLogging prevents protoactor from logging the function.
 func (actorFunc) IgnoreDeadLetterLogging() {}
 
-// New returns the actor of an entity and its mailbox.
-func New(l *Lease, r id.Ref) (*entityActor, *mailbox.Mailbox) {
+// New returns the actor of an entity, its mailbox and its use of memory.
+func New(l *Lease, r id.Ref) (*entityActor, *mailbox.Mailbox, *Usage) {
 	e := &entityActor{lease: l, ref: r, box: mailbox.New(l.host.Dispatcher, l.host.EntityCap)}
-	return e, e.box
+	return e, e.box, &e.usage
 }
 
 // Receive implements actor.Actor. A panic outside of the guarded functions ends the actor, and the next message starts it
@@ -103,7 +103,7 @@ func (e *entityActor) Receive(ctx actor.Context) {
 	case *actor.Stopped:
 		e.box.Stop()
 		e.end(actors.ErrNotHere)
-		e.machine, e.received, e.keys = nil, nil, nil
+		e.machine, e.keys = nil, nil
 	}
 }
 
@@ -145,13 +145,16 @@ func (e *entityActor) take(c *Call) {
 }
 
 // blocked reports whether no calls can be decided at the moment.
-func (e *entityActor) blocked() bool {
-	return e.phase != open || e.broken || len(e.queue) > 0 || e.heldBack() || len(e.flights) >= e.lease.host.FlightCap
+func (e *entityActor) blocked() bool { return len(e.queue) > 0 || !e.canDecide() }
+
+// canDecide reports whether the first call of the queue can be decided.
+func (e *entityActor) canDecide() bool {
+	return e.phase == open && !e.broken && !e.lookingUp() && !e.heldBack() && len(e.flights) < e.lease.host.FlightCap
 }
 
 // decideQueued decides the queued calls.
 func (e *entityActor) decideQueued() {
-	for len(e.queue) > 0 && e.phase == open && !e.broken && !e.heldBack() && len(e.flights) < e.lease.host.FlightCap {
+	for len(e.queue) > 0 && e.canDecide() {
 		c := e.queue[0]
 		e.queue[0] = nil
 		e.queue = e.queue[1:]
@@ -160,7 +163,7 @@ func (e *entityActor) decideQueued() {
 		}
 	}
 	if len(e.queue) == 0 {
-		e.queue = nil
+		e.queue, e.lookup = nil, nil
 	}
 }
 

@@ -117,6 +117,9 @@ func (e *entityActor) guard(c *Call, env *entity.Env) (out entity.Outcome, err e
 	if i := out.Await - env.NextEffect; i < uint64(len(out.Effects)) && e.lease.host.IgnoresDone(e.ref.Kind, out.Effects[i]) {
 		panic("an outcome awaits an effect whose verdict its entity does not get")
 	}
+	if out.Await != 0 && c.Input.Cause.Seq != 0 && journal.ReceivesMany(e.ref.Kind) {
+		panic("the answer to an effect awaits a verdict, but a load of its entity would not find it")
+	}
 	e.panics = 0
 	return out, err
 }

@@ -35,6 +35,8 @@ type Journal interface {
 	Propose(p journal.Proposal) error
 	// Load reads an entity: all of its rows, and the events after the seq that head returns for the rows. It may wait for the disk.
 	Load(shard uint16, ref id.Ref, head func(rows []journal.Row) uint64) (journal.Loaded, error)
+	// FindReceived returns the stored answer of an entity to an effect, or nil. It may wait for the disk.
+	FindReceived(shard uint16, ref, source id.Ref, seq uint64) (*journal.Received, error)
 	// ReadIndex calls done with nil when everything that was committed before the call has been applied on this node and the node
 	// still leads the shard in that term; otherwise it calls done with an error. done must not block.
 	ReadIndex(shard uint16, term uint64, done func(error))

@@ -3,6 +3,7 @@ package entityactor
 import (
 	"bytes"
 	"slices"
+	"time"
 
 	"parley/engine/id"
 )
@@ -73,4 +74,13 @@ func (k keyring) takeExcess(sender id.ID, limit int) (id.ID, bool) {
 	s.all[0] = keyedCommand{}
 	s.all = s.all[1:]
 	return oldest, true
+}
+
+// dropBefore removes the first keys of a sender as long as they are older than t, and returns their number.
+func (k keyring) dropBefore(sender id.ID, t time.Time) (n int32) {
+	for s := k[sender]; len(s.all) > 0 && s.all[0].command.at.Before(t); n++ {
+		s.all[0] = keyedCommand{}
+		s.all = s.all[1:]
+	}
+	return n
 }

@@ -2,6 +2,7 @@ package entityactor
 
 import (
 	"testing"
+	"time"
 
 	"pgregory.net/rapid"
 
@@ -36,4 +37,15 @@ func TestKeyringAgainstAMap(t *testing.T) {
 			}
 		}
 	})
+}
+
+func TestKeyringDropsOldKeys(t *testing.T) {
+	var ring keyring
+	for n := range byte(5) {
+		ring.put(&decidedCommand{key: keyRef{key: id.ID{n}}, at: time.Unix(int64(n), 0)})
+	}
+	n := ring.dropBefore(id.ID{}, time.Unix(3, 0))
+	if n != 3 || ring.get(keyRef{key: id.ID{2}}) != nil || ring.get(keyRef{key: id.ID{3}}) == nil {
+		t.Errorf("%d were dropped, and %v are left", n, ring[id.ID{}].all)
+	}
 }

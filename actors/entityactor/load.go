@@ -18,16 +18,17 @@ import (
 
 // loadDone is the result of reading an entity from its rows.
 type loadDone struct {
-	load     uint64
-	machine  entity.Machine
-	log      position
-	headSeq  uint64
-	grown    int32
-	wake     int64
-	keys     []journal.ClientKey
-	received []journal.Received
-	err      error
-	why      string // reason for a quarantine if the data or Evolve is the cause of err, so that reading again would not help
+	load         uint64
+	machine      entity.Machine
+	log          position
+	headSeq      uint64
+	grown        int32
+	wake         int64
+	keys         []journal.ClientKey
+	received     []journal.Received
+	newestSource id.ID
+	err          error
+	why          string // reason for a quarantine if the data or Evolve is the cause of err, so that reading again would not help
 }
 
 // IgnoreDeadLetterLogging prevents protoactor from logging the result.
@@ -35,7 +36,7 @@ func (*loadDone) IgnoreDeadLetterLogging() {}
 
 // reload reads the entity after all batches that were proposed for it in this term have ended.
 func (e *entityActor) reload() {
-	e.phase, e.broken = loading, false
+	e.phase, e.broken, e.lookup = loading, false, nil
 	e.load++
 	l, r, kind, pid, number := e.lease, e.ref, e.kind(), e.ctx.Self(), e.load
 	l.Settled(r, func() {
@@ -128,7 +129,7 @@ func (d *loadDone) build(l journal.Loaded, kind *entity.Type, newest uint32) err
 	}
 	m.Dirty() // the rows already contain the changes of the replay
 	d.log.seq, d.log.effect = l.Version, l.EffectSeq
-	d.machine, d.wake, d.keys, d.received = m, millis(l.Wake), l.Keys, l.Received
+	d.machine, d.wake, d.keys, d.received, d.newestSource = m, millis(l.Wake), l.Keys, l.Received, l.NewestSource
 	return nil
 }
 
@@ -166,7 +167,10 @@ func (e *entityActor) loaded(d *loadDone) {
 	e.machine, e.log, e.wake, e.headSeq, e.grown = d.machine, d.log, d.wake, d.headSeq, d.grown
 	e.keys = nil
 	slices.SortFunc(d.keys, func(a, b journal.ClientKey) int { return a.At.Compare(b.At) })
-	e.received, e.owed = nil, nil
+	e.sources, e.owed = nil, nil
+	if journal.ReceivesMany(e.ref.Kind) {
+		e.sources = &sourceFilter{partial: true, floor: d.newestSource}
+	}
 	for _, k := range d.keys {
 		m := &decidedCommand{key: keyRef{k.Sender, k.Key}, hash: k.Hash, at: k.At, answer: k.Answer, awaits: decodeAwait(k.Answer), loaded: true}
 		e.keys.put(m)
@@ -175,12 +179,14 @@ func (e *entityActor) loaded(d *loadDone) {
 		}
 	}
 	for _, r := range d.received {
-		m := &decidedCommand{source: event.Source{Ref: r.Source, Seq: r.Seq}, at: r.At, answer: r.Answer, awaits: decodeAwait(r.Answer)}
-		e.receive(m)
+		m := storedEffect(r)
+		e.receive(m.source)
 		if m.awaits != 0 {
 			e.awaitAnswer(m)
 		}
 	}
+	e.usage.keys.Store(int32(len(d.keys)))
+	e.updateDormant()
 	e.again, e.loose = 0, false // clients repeat marks that were lost with the state
 	e.decideQueued()
 }

@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"encoding/binary"
 	"hash/fnv"
-	"maps"
 	"time"
 
 	"google.golang.org/protobuf/proto"
@@ -121,12 +120,17 @@ func decodeAwait(data []byte) (effect uint64) {
 }
 
 // repeat answers a command that was decided before. It returns false if it was not, or if the machine has to answer its receipt.
+// An effect that has to be looked up is queued again, and the result is true.
 func (e *entityActor) repeat(c *Call) bool {
 	c.Input.Receipt = nil // the call may have been decided on a state that was lost
 	if e.lease.host.Faults.DedupeOff {
 		return false
 	}
-	m := e.recall(c)
+	m, ok := e.recall(c)
+	if !ok {
+		e.lookUp(c)
+		return true
+	}
 	if m == nil {
 		return false
 	}
@@ -152,18 +156,20 @@ func (e *entityActor) repeat(c *Call) bool {
 	return true
 }
 
-func (e *entityActor) recall(c *Call) *decidedCommand {
-	var m *decidedCommand
+// recall returns the earlier decision on a call, or nil if there is none. ok is false if only the disk can tell.
+func (e *entityActor) recall(c *Call) (m *decidedCommand, ok bool) {
 	switch {
 	case c.Input.Cause.Seq != 0:
-		m = e.received[c.Input.Cause]
+		if m, ok = e.recallEffect(c.Input.Cause); !ok {
+			return nil, false
+		}
 	case !c.Input.Key.IsZero():
 		m = e.keys.get(keyRef{c.Input.By.ID, c.Input.Key})
 	}
 	if m != nil && (e.lease.host.Now().Sub(m.at) > RememberFor || e.refusedBefore(m)) {
-		return nil
+		return nil, true
 	}
-	return m
+	return m, true
 }
 
 // refusedBefore reports whether a client's command was refused because of the answer to its effect. Such a command is decided
@@ -190,15 +196,15 @@ func (e *entityActor) remember(c *Call, f *flight, a actors.Answer, out *entity.
 	switch {
 	case c.Input.Cause.Seq != 0:
 		m.source = c.Input.Cause
-		e.receive(m)
-		e.forgetReceived(now)
+		e.receive(m.source)
 	case !c.Input.Key.IsZero():
 		m.key = keyRef{c.Input.By.ID, c.Input.Key}
 		if awaits != 0 {
 			m.answer = append(m.answer, out.Receipt...)
 		}
 		e.keys.put(m)
-		e.expireExcessKeys(c.Input.By.ID)
+		e.usage.keys.Add(1)
+		e.expireExcessKeys(c.Input.By.ID, now)
 	default:
 		return
 	}
@@ -206,29 +212,6 @@ func (e *entityActor) remember(c *Call, f *flight, a actors.Answer, out *entity.
 		e.awaitAnswer(m)
 	}
 	m.write(f)
-}
-
-func (e *entityActor) receive(m *decidedCommand) {
-	if e.received == nil {
-		e.received = map[event.Source]*decidedCommand{}
-	}
-	e.received[m.source] = m
-}
-
-// receivedFew is the number of received effects up to which an entity does not remove old ones.
-const receivedFew = 1024
-
-// forgetReceived removes effects from memory that were received more than a day ago. It does so each time their number has
-// doubled. An entity that is never idle, such as a queue, would otherwise keep all of them. Their rows are deleted by a batch of
-// the shard.
-func (e *entityActor) forgetReceived(now time.Time) {
-	if len(e.received) < max(receivedFew, int(e.maxReceived)) {
-		return
-	}
-	maps.DeleteFunc(e.received, func(_ event.Source, m *decidedCommand) bool {
-		return m.flight == nil && m.awaits == 0 && now.Sub(m.at) > RememberFor
-	})
-	e.maxReceived = int32(2 * len(e.received))
 }
 
 // awaitAnswer keeps a command whose answer is not known yet.
@@ -249,13 +232,16 @@ func (m *decidedCommand) write(f *flight) {
 	f.batch.Keys = append(f.batch.Keys, journal.ClientKey{Sender: m.key.sender, Key: m.key.key, Hash: m.hash, Answer: m.answer, At: m.at})
 }
 
-// expireExcessKeys makes the shard delete the oldest keys of a sender who has too many.
-func (e *entityActor) expireExcessKeys(sender id.ID) {
+// expireExcessKeys makes the shard delete the oldest keys of a sender who has too many. It also removes the sender's expired keys
+// from memory, because an entity may never be idle.
+func (e *entityActor) expireExcessKeys(sender id.ID, now time.Time) {
+	e.usage.keys.Add(-e.keys.dropBefore(sender, now.Add(-RememberFor)))
 	for {
 		key, ok := e.keys.takeExcess(sender, e.lease.host.KeyCap)
 		if !ok {
 			return
 		}
+		e.usage.keys.Add(-1)
 		e.lease.parent.ForgetKey(journal.ExpiredKey{Entity: e.ref, Sender: sender, Key: key})
 	}
 }

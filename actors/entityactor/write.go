@@ -52,6 +52,7 @@ func (e *entityActor) write(c *Call, out entity.Outcome, f *flight, now time.Tim
 		}
 	}
 	e.rows(b)
+	e.updateDormant()
 	if a, ok := e.machine.(candidateSource); ok && e.kind().Routing == entity.ServesQueue && len(events) > 0 {
 		f.candidate = new(a.Candidate(e.ref.ID, e.lease.host.Node.Config()))
 	}

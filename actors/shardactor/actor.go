@@ -63,6 +63,7 @@ type shardActor struct {
 	agenda   agenda
 	stopping bool
 	sweeping bool // a check for idle entities is scheduled
+	spawned  int  // entities that were started since the last eviction
 
 	deadlines deadlines
 	outbox    outbox

@@ -16,9 +16,10 @@ import (
 
 // child is an entity in memory.
 type child struct {
-	pid  *actor.PID
-	box  *mailbox.Mailbox // calls are posted directly, which saves two reads of cold memory
-	used int64            // time of the last call, Unix milliseconds
+	pid   *actor.PID
+	box   *mailbox.Mailbox // calls are posted directly, which saves two reads of cold memory
+	usage *entityactor.Usage
+	used  int64 // time of the last call, Unix milliseconds
 }
 
 // entitySpawner starts the actors of entities. All entities of a shard share one set of properties, which saves 300 bytes per
@@ -27,13 +28,14 @@ type entitySpawner struct {
 	props *actor.Props
 	ref   id.Ref           // the entity whose actor is being started
 	box   *mailbox.Mailbox // created together with the actor
+	usage *entityactor.Usage
 }
 
 func (s *shardActor) openSpawner() {
 	l, b := s.lease, &s.spawner
 	b.props = actor.PropsFromProducer(func() actor.Actor {
 		var e actor.Actor
-		e, b.box = entityactor.New(l.Lease, b.ref)
+		e, b.box, b.usage = entityactor.New(l.Lease, b.ref)
 		return e
 	},
 		actor.WithMailbox(func() actor.Mailbox { return b.box }))
@@ -77,40 +79,18 @@ func (s *shardActor) forward(c *entityactor.Call) {
 }
 
 func (s *shardActor) spawn(r id.Ref) child {
+	s.makeRoom()
 	s.spawner.ref = r
 	pid, err := s.ctx.SpawnNamed(s.spawner.props, name(r))
 	if err != nil {
 		panic(fmt.Sprintf("actors: %s is spawned twice: %v", r, err))
 	}
-	k := child{pid: pid, box: s.spawner.box}
-	s.spawner.box = nil
+	k := child{pid: pid, box: s.spawner.box, usage: s.spawner.usage}
+	s.spawner.box, s.spawner.usage = nil, nil
 	s.children[r] = k
 	s.lease.host.count(r.Kind, 1)
 	s.sweepLater()
 	return k
-}
-
-// sweepIdle asks entities without recent calls to end. They end only if nothing is in flight. Calls that arrive in the meantime
-// wait.
-func (s *shardActor) sweepIdle() {
-	s.sweeping = false
-	defer s.sweepLater()
-	s.lease.first.clear()
-	limit := s.lease.host.Now().Add(-s.lease.host.Idle).UnixMilli()
-	for r, k := range s.children {
-		if _, closing := s.closing[r]; !closing && k.used < limit {
-			s.closing[r] = nil
-			s.ctx.Send(k.pid, entityactor.Passivate{})
-		}
-	}
-}
-
-// sweepLater schedules the next call of sweepIdle, unless the shard has no entities in memory.
-func (s *shardActor) sweepLater() {
-	if !s.sweeping && len(s.children) > 0 {
-		s.sweeping = true
-		s.after(min(sweepIn, s.lease.host.Idle), (*shardActor).sweepIdle)
-	}
 }
 
 // awake is called for an entity that was asked to end but could not.

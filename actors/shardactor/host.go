@@ -49,13 +49,15 @@ type Host struct {
 	Handlers     *handlers
 	Metrics      *Metrics
 
-	ShardCap int           // maximum number of calls in the queue of one shard
-	Idle     time.Duration // an entity is removed from memory after this time without calls
+	ShardCap    int           // maximum number of calls in the queue of one shard
+	Idle        time.Duration // an entity is removed from memory after this time without calls
+	EntityBytes int64         // memory for the conversations and contacts of all shards
 
 	Subscribers pushSubscribers
 	Live        [256]atomic.Int32 // number of entities in memory by kind
 	Paused      atomic.Int64      // number of effects that wait for a paused handler
 
+	led           atomic.Int64 // number of shards that this node leads
 	interruptions interruptions
 }
 

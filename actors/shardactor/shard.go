@@ -35,6 +35,7 @@ type Shard struct {
 // end. Their states are in the log.
 func Lead(h *Host, led journal.Leadership) *Shard {
 	l := &Shard{host: h}
+	h.led.Add(1)
 	l.lasts, l.cancel = context.WithCancel(h.Handlers.ctx)
 	l.Lease = entityactor.NewLease(h.Host, l, led)
 	box := mailbox.New(h.Dispatcher, h.ShardCap)
@@ -69,7 +70,9 @@ func (l *Shard) EndAndWait() {
 
 // forget removes the shard's entities from the lists that the node keeps for all shards.
 func (l *Shard) forget() {
-	l.Ended.Store(true) // must be first: the actors are still running and must not add entities
+	if !l.Ended.Swap(true) { // must be first: the actors are still running and must not add entities
+		l.host.led.Add(-1)
+	}
 	l.cancel()
 	l.host.Unsupported.Forget(l.Shard)
 	l.host.Subscribers.forget(l.Shard)

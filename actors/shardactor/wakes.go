@@ -17,6 +17,7 @@ const (
 	wakeRetry   = 250 * time.Millisecond // delay before entities whose deadline is still due are checked again
 	wakeBusy    = time.Second            // longest delay while an entity is busy; the delay doubles up to this value
 	wakeBroken  = 5 * time.Second        // the same for an entity that is in quarantine or whose rules have failed
+	wakeHorizon = time.Hour              // longest time until the next sweep while there are rows
 	wakeWait    = 5 * time.Second
 )
 
@@ -25,7 +26,7 @@ const (
 // growing delays as long as the row is due.
 type wakes struct {
 	s       *shardActor
-	next    time.Time           // time of the earliest known row; zero = none
+	next    time.Time           // time of the next sweep; zero = none
 	busy    map[id.Ref]bool     // entities with a wake-up in progress
 	failing map[id.Ref]*failing // entities whose last wake-up has failed
 	roused  map[id.Ref]bool     // entities that have to be woken although no row is due
@@ -57,6 +58,10 @@ func (w *wakes) follow(b *journal.Batch) {
 func (w *wakes) want(due time.Time) {
 	if due.IsZero() || !w.next.IsZero() && !due.Before(w.next) {
 		return
+	}
+	// A sweep that an earlier one replaces stays in the agenda until its time, so that time must not be days away.
+	if latest := w.s.lease.host.Now().Add(wakeHorizon); due.After(latest) {
+		due = latest
 	}
 	w.next = due
 	w.s.at(due, func(s *shardActor) { s.wakes.sweep() })

@@ -186,8 +186,10 @@ type Loaded struct {
 	Events    []Event  // events after the requested seq
 	Effects   []Effect // effects that are not finished
 	Keys      []ClientKey
-	Received  []Received
-	Wake      time.Time // zero: none
+	Received  []Received // nil if the kind ReceivesMany
+	Wake      time.Time  // zero: none
+
+	NewestSource id.ID // if the kind ReceivesMany: the highest id of a conversation from which a Received is stored
 }
 
 // DueWake is an entity with a wake-up that is due.

@@ -91,10 +91,5 @@ func (c *scan) messages(e id.Ref, l *Loaded) error {
 	}); err != nil {
 		return err
 	}
-	key = entityKey(c.shard, subReceived, e)
-	return c.each(key, key, func(rest, v []byte) (bool, error) {
-		r, err := readReceived(e, rest, v)
-		l.Received = append(l.Received, r)
-		return true, err
-	})
+	return c.received(e, l)
 }

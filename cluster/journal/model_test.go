@@ -360,14 +360,24 @@ func (m *model) compareEntity(t *rapid.T, e id.Ref) {
 		t.Fatalf("%s: version %d, effects %d, want %d, %d", e, l.Version, l.EffectSeq, version, effectSeq)
 	}
 	same(t, "events behind the head", l.Events, events[min(1, len(events)):], err)
-	answers := 0
+	answers, newest := 0, id.ID{}
 	for x, at := range m.answers() {
-		if x.Entity == e {
-			answers++
-			if !has(l, x, at) {
-				t.Fatalf("%s lacks %+v of %v", e, x, at)
-			}
+		if x.Entity != e {
+			continue
 		}
+		if r, err := m.h.FindReceived(shard7, e, x.Source, x.Seq); err != nil || x.Received != (r != nil && r.At.Equal(at)) {
+			t.Fatalf("%+v of %v: found %v, %v", x, at, r, err)
+		}
+		if x.Received && journal.ReceivesMany(e.Kind) {
+			if x.Source.Kind == id.Conversation && x.Source.ID[15] > newest[15] {
+				newest = x.Source.ID
+			}
+		} else if answers++; !has(l, x, at) {
+			t.Fatalf("%s lacks %+v of %v", e, x, at)
+		}
+	}
+	if l.NewestSource != newest {
+		t.Fatalf("%s: newest source %v, want %v", e, l.NewestSource, newest)
 	}
 	if answers != len(l.Keys)+len(l.Received) {
 		t.Fatalf("%s: %d keys and %d marks, want %d in all", e, len(l.Keys), len(l.Received), answers)

@@ -33,6 +33,7 @@ var stateReaders = []struct {
 	read func(*journal.Store, readArgs) []any
 }{
 	{"Load", func(s *journal.Store, a readArgs) []any { return results(s.Load(shard7, a.e, none)) }},
+	{"FindReceived", func(s *journal.Store, a readArgs) []any { return results(s.FindReceived(shard7, a.e, a.e, a.n)) }},
 	{"Events", func(s *journal.Store, a readArgs) []any { return results(s.Events(shard7, a.e, a.n, 0)) }},
 	{"EventsBefore", func(s *journal.Store, a readArgs) []any { return results(s.EventsBefore(shard7, a.e, 0, 3)) }},
 	{"EventsByPub", func(s *journal.Store, a readArgs) []any { return results(s.EventsByPub(shard7, a.e, a.n, 0)) }},
