@@ -266,8 +266,8 @@ func (n *Node) openCore(store *journal.Store, registry prometheus.Registerer) (e
 	n.replies = &messaging.Sender{Now: o.Now, Kinds: n.channelKinds(), Registerer: registry}
 	a := actornode.Options{
 		Handlers: n.handlers(),
-		QueryCPU: n.queries,
-		Types:    o.Types, Newest: uint32(o.NewestVersion), ClusterVersion: n.clusterVersion,
+		QueryCPU: n.queries, EntityBytes: int64(o.memoryShare(4, actornode.DefaultEntityBytes)),
+		Types: o.Types, Newest: uint32(o.NewestVersion), ClusterVersion: n.clusterVersion,
 		Now: o.Now, Rand: o.Rand, Logger: n.log, Registerer: registry,
 	}
 	r := replica.Options{

@@ -25,6 +25,7 @@ func (n *Node) openLog(ctx context.Context, registry prometheus.Registerer, m *d
 	o := changed(journal.Options{
 		Dir: n.conf.Data, FS: n.opts.FS, Rand: n.opts.Rand, Now: n.opts.Now, Logger: n.log, Registerer: registry, Newest: n.opts.NewestVersion,
 		ReserveBytes: reserve(int64(n.conf.Limits.DiskReserve)), Shards: uint16(n.conf.Shards), Fatal: n.fatal,
+		MemTableBytes: n.opts.memoryShare(24, journal.DefaultMemTable), CacheBytes: n.opts.memoryShare(24, journal.DefaultCache),
 	}, n.opts.Journal)
 	if m == nil {
 		store, err := journal.OpenStore(o)

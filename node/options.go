@@ -39,6 +39,8 @@ type Options struct {
 	NewestVersion int           // the newest cluster version that the program supports; 0: entity.Version
 	Types         []entity.Type // nil: entities.Types
 
+	Memory int64 // bytes that the process may use, from which the sizes of its caches are derived; 0: no limit
+
 	Now    func() time.Time
 	Rand   io.Reader // safe for use from several goroutines
 	FS     vfs.FS    // for log and indexes of a node that is not clustered; nil: the machine's file system
@@ -77,6 +79,14 @@ func changed[O any](o O, change func(*O)) O {
 		change(&o)
 	}
 	return o
+}
+
+// memoryShare returns one of n equal parts of the memory limit, but at least 4 MB and at most ceiling.
+func (o *Options) memoryShare(n, ceiling int) int {
+	if o.Memory == 0 {
+		return ceiling
+	}
+	return int(min(max(o.Memory/int64(n), 4<<20), int64(ceiling)))
 }
 
 // reserve converts the configuration's zero, which means no reserve, to the journal's.

@@ -17,6 +17,12 @@ import (
 // DefaultReserve is the free disk space that is reserved for everything except new commands: 512 MB.
 const DefaultReserve = 512 << 20
 
+// Default sizes of Pebble's memtable, of which it keeps two, and of its block cache.
+const (
+	DefaultMemTable = 32 << 20
+	DefaultCache    = 32 << 20
+)
+
 // Options configures a Store. Only Dir has no default.
 type Options struct {
 	Dir        string                // data folder; created if it does not exist
@@ -47,8 +53,8 @@ type Options struct {
 	ReserveBytes int64                 // commands get ErrDiskFull below this free space, uploads below twice as much; 0: DefaultReserve, negative: off
 	FreeBytes    func() (int64, error) // free space on the disk of Dir; nil: determined by FS (unlimited for an in-memory FS)
 
-	MemTableBytes int // size of Pebble's memtable; 0: 64 MB
-	CacheBytes    int // size of Pebble's block cache; 0: 64 MB
+	MemTableBytes int // size of Pebble's memtable; 0: DefaultMemTable
+	CacheBytes    int // size of Pebble's block cache; 0: DefaultCache
 
 	NoCompactions bool // no automatic compactions, no timed writes of the state, and ingestion in the foreground, for simulations that have to be reproducible
 
@@ -93,10 +99,10 @@ func (o *Options) EnsureDefaults() {
 		o.ReserveBytes = DefaultReserve
 	}
 	if o.MemTableBytes == 0 {
-		o.MemTableBytes = 64 << 20
+		o.MemTableBytes = DefaultMemTable
 	}
 	if o.CacheBytes == 0 {
-		o.CacheBytes = 64 << 20
+		o.CacheBytes = DefaultCache
 	}
 	if o.Fatal == nil {
 		o.Fatal = func(err error) { panic(err) }

@@ -8,6 +8,7 @@ import (
 	"log/slog"
 	"os"
 	"os/exec"
+	"runtime/debug"
 	"strings"
 	"time"
 
@@ -119,7 +120,7 @@ func nodeOptions(conf config.Config, stderr io.Writer) (node.Options, error) {
 	}
 	slog.SetDefault(log)
 	return node.Options{
-		Config: conf, Version: version, NewestVersion: newestVersion, Types: entityTypes(),
+		Config: conf, Version: version, NewestVersion: newestVersion, Types: entityTypes(), Memory: debug.SetMemoryLimit(-1),
 		Now: wallClock, Rand: rand.Reader, Logger: log, Exit: func() { os.Exit(1) },
 	}, nil
 }
