@@ -33,6 +33,7 @@ type console struct {
 		shell, pane []protocol.Subscribe // those of the pane end when another conversation is opened
 		lastSub     uint32
 		conv        string // that is shown; empty: none
+		opened      bool   // conv has ended, so the page follows it with the command open
 		viewing     *time.Timer
 		hasEnded    bool // whether one of the agent's conversations has ended
 	}
@@ -174,6 +175,9 @@ func (c *console) load(ctx context.Context) {
 		awaited[strconv.Itoa(int(s.Sub))] = true
 	}
 	requests := append(subscribe(subs), request{"watch", protocol.Watch{View: "queues"}})
+	if c.page.opened {
+		requests = append(requests, request{"open", object{"conv": c.page.conv}})
+	}
 	if c.supervises {
 		awaited["agents"] = true
 		requests = append(requests, request{"watch", protocol.Watch{View: "agents", Wall: &protocol.WallQuery{Team: c.team}}})

@@ -2,7 +2,6 @@ package bench
 
 import (
 	"context"
-	"slices"
 	"time"
 )
 
@@ -11,10 +10,12 @@ const viewingEvery = 25 * time.Second
 
 // The methods in this file send what an agent's page adds to the agent's actions. They do nothing for an agent without a console.
 
-// offered reads what the card of an offer shows.
-func (c *console) offered(ctx context.Context, contact string) {
+// accepted reads what the card of an offer shows, and opens the conversation. A page does so before the event of the assignment has
+// arrived, so it also follows the conversation and reads its row.
+func (c *console) accepted(ctx context.Context, conv, contact string) {
 	if c != nil {
-		c.ask(ctx, request{"card", object{"contact": contact}})
+		c.ask(ctx, request{"card", object{"contact": contact}}, request{"open", object{"conv": conv}}, request{"view", object{"conv": conv}})
+		c.show(ctx, conv, contact)
 	}
 }
 
@@ -34,9 +35,12 @@ func (c *console) show(ctx context.Context, conv, contact string) {
 		c.conn.Tell("viewing", object{"conv": c.page.conv, "on": false})
 		c.page.viewing.Reset(c.viewingEvery)
 	}
-	left := c.page.pane
-	c.page.conv, c.page.pane = conv, c.number(cardSubscription(contact))
-	c.ask(ctx, slices.Concat(c.unsubscribe(left), subscribe(c.page.pane), []request{{"viewing", object{"conv": conv, "on": true}}})...)
+	requests := append(c.unsubscribe(c.page.pane), request{"viewing", object{"conv": conv, "on": true}})
+	if c.page.opened {
+		requests = append(requests, request{"close", object{"conv": c.page.conv}})
+	}
+	c.page.conv, c.page.opened, c.page.pane = conv, false, c.number(cardSubscription(contact))
+	c.ask(ctx, append(requests, subscribe(c.page.pane)...)...)
 }
 
 func (c *console) repeatViewing(ctx context.Context) {
@@ -56,6 +60,10 @@ func (c *console) ended(ctx context.Context, conv string) {
 	}
 	c.page.Lock()
 	defer c.page.Unlock()
+	if c.page.conv == conv { // it stays on the page
+		c.page.opened = true
+		c.ask(ctx, request{"open", object{"conv": conv}})
+	}
 	if !c.page.hasEnded {
 		added := c.number(endedSubscription(c.id))
 		c.page.hasEnded, c.page.shell = true, append(c.page.shell, added...)

@@ -183,8 +183,7 @@ func (t *customer) replay(ctx, talking context.Context, d Dialogue) error {
 			return err
 		}
 	}
-	s.console.offered(talking, t.contact)
-	s.console.show(talking, started.Conv, t.contact)
+	s.console.accepted(talking, started.Conv, t.contact)
 	for _, w := range t.watchers {
 		if err := w.open(ctx, started.Conv, s, t.seen); err != nil {
 			return fmt.Errorf("watch %s: %w", started.Conv, err)
