@@ -60,6 +60,7 @@ type CentreSize struct {
 	Duplicated int64  `json:"duplicated"`
 	OutOfOrder int64  `json:"out_of_order"`
 	Failed     int64  `json:"failed"`
+	TurnedAway int64  `json:"turned_away"` // as in counters
 	Audited    int64  `json:"audited"`
 	FirstFault string `json:"first_fault,omitempty"`
 
@@ -68,7 +69,7 @@ type CentreSize struct {
 
 func (s *CentreSize) tell(t *counters) {
 	s.Lost, s.Duplicated, s.OutOfOrder, s.Failed = t.lost.Load(), t.duplicated.Load(), t.outOfOrder.Load(), t.failed.Load()
-	s.Audited, s.FirstFault = t.audited.Load(), t.firstFault()
+	s.Audited, s.TurnedAway, s.FirstFault = t.audited.Load(), t.turnedAway.Load(), t.firstFault()
 }
 
 // Compare returns the report of c and its tenth.
@@ -117,6 +118,7 @@ func (r *CentreReport) Write(w io.Writer) {
 		{"send to ack before the kill, p99, ms", s.Ack.P99, l.Ack.P99, 1},
 		{"  p50", s.Ack.P50, l.Ack.P50, 1},
 		{"start to offer before the kill, p99, ms", s.Offer.P99, l.Offer.P99, 1},
+		{"new customers told to wait over a minute", float64(s.TurnedAway), float64(l.TurnedAway), 1},
 		{"hello, KB", s.HelloBytes, l.HelloBytes, 1024},
 		{"peak memory of a node, MB", s.PeakRSS, l.PeakRSS, 1e6},
 		{"hello, ms of CPU", s.HelloCPU, l.HelloCPU, 1000},

@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"io"
+	"runtime"
 	"slices"
 	"sync"
 	"time"
@@ -297,6 +298,7 @@ func (r *centreRun) kill(ctx context.Context) error {
 // measure measures the first half of the duration, kills a gateway, and measures the second half, or until its consoles are back. t has the
 // figures of all customers.
 func (r *centreRun) measure(ctx context.Context, t *customer) error {
+	runtime.GC() // a collection of the clients' heap would count as a delay of the server
 	if r.Begun != nil {
 		r.Begun()
 	}

@@ -1,6 +1,7 @@
 package bench
 
 import (
+	"bytes"
 	"context"
 	"encoding/json"
 	"fmt"
@@ -99,14 +100,11 @@ func (c *console) received(f client.Frame, size int, all *counters) {
 	case "queues":
 		c.arrived(f.Ev)
 	case "result":
-		var sub string
+		sub := string(jsonscan.Member(f.Body, "sub"))
 		var refusal client.Error
-		jsonscan.Members(f.Body, func(name, value []byte) bool {
-			if string(name) == "sub" {
-				sub = string(value)
-			}
-			return string(name) != "error" || json.Unmarshal(value, &refusal) == nil
-		})
+		if bytes.Contains(f.Body, []byte(`"error"`)) { // this is much faster than to scan a value
+			_ = json.Unmarshal(jsonscan.Member(f.Body, "error"), &refusal) // the word may be part of a value
+		}
 		if refusal.Code != "" {
 			if refusal.Retry() {
 				return

@@ -14,6 +14,7 @@ type counters struct {
 	lost, duplicated, outOfOrder, failed, taken atomic.Int64
 	resumed, repeated, refused, audited         atomic.Int64
 	overheard                                   atomic.Int64 // messages that an agent got without being assigned
+	turnedAway                                  atomic.Int64 // how often a busy server made a new customer wait for over a minute
 	first                                       sync.Once
 	words                                       atomic.Value
 	tell                                        func(string) // may be nil

@@ -2,6 +2,7 @@ package bench
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"math/rand/v2"
 	"slices"
@@ -48,7 +49,13 @@ func (t *customer) arrive(ctx, talking context.Context) (bool, error) {
 	}
 	t.conn.Close()
 	for late := time.Now().Add(t.patience); ; {
-		if err := t.dial(ctx, t.mix.inbox); err == nil || !t.mix.outage || time.Now().After(late) || !pause(ctx, time.Second) {
+		err := t.dial(ctx, t.mix.inbox)
+		if refusal, ok := errors.AsType[*client.Error](err); ok && refusal.Code == protocol.Busy && t.mix.outage {
+			t.registry.tally.turnedAway.Add(1)
+			if !pause(talking, max(time.Second, time.Duration(refusal.RetryAfterMS)*time.Millisecond)) {
+				return false, nil
+			}
+		} else if err == nil || !t.mix.outage || time.Now().After(late) || !pause(ctx, time.Second) {
 			return true, err
 		}
 	}
