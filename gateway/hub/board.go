@@ -24,18 +24,18 @@ type Board struct {
 	hub *Hub
 	mu  struct {
 		sync.Mutex
-		queues queuesWatchers
-		agents map[Subscriber]*agentsWatcher
-		state  *boardState // nil if there are no watchers
-		closed bool
+		requests []func() // for the next step; sessions do not wait for the board, because thousands connect at once
+		running  bool
 	}
 	clock sync.WaitGroup
+
+	// Only run uses the watchers.
+	queues queuesWatchers
+	agents map[Subscriber]*agentsWatcher
 }
 
 func newBoard(h *Hub) *Board {
-	b := &Board{hub: h}
-	b.mu.queues, b.mu.agents = newQueuesWatchers(), map[Subscriber]*agentsWatcher{}
-	return b
+	return &Board{hub: h, queues: newQueuesWatchers(), agents: map[Subscriber]*agentsWatcher{}}
 }
 
 // Board returns the hub's board.
@@ -43,7 +43,7 @@ func (h *Hub) Board() *Board { return h.board }
 
 // WatchQueues starts to send the state of the queues. The first push has all of them. With short, later ones have those that have changed.
 func (b *Board) WatchQueues(s Subscriber, short bool) {
-	b.change(func() { b.mu.queues.add(s, short) })
+	b.request(func() { b.queues.add(s, short) })
 }
 
 // WatchAgents starts to send the state of the agents, or of those in only and those whom the wall shows. The first push has all of them.
@@ -53,97 +53,117 @@ func (b *Board) WatchAgents(s Subscriber, short bool, only []id.ID, wall *protoc
 	for _, a := range only {
 		agents = append(agents, id.Format(id.Agent, a))
 	}
-	b.change(func() {
+	b.request(func() {
 		// A wall changes its watch often, and gets only the difference. After an export that would be larger than the whole.
-		if w := b.mu.agents[s]; w != nil && wall != nil && w.wall != nil && !w.wall.Export {
+		if w := b.agents[s]; w != nil && wall != nil && w.wall != nil && !w.wall.Export {
 			w.agents, w.wall, w.asked = agents, wall, true
 		} else {
-			b.mu.agents[s] = &agentsWatcher{agentsKey: agentsKey{short: short}, agents: agents, wall: wall, asked: true}
+			b.agents[s] = &agentsWatcher{agentsKey: agentsKey{short: short}, agents: agents, wall: wall, asked: true}
 		}
 	})
 }
 
 // UnwatchQueues ends WatchQueues.
-func (b *Board) UnwatchQueues(s Subscriber) { b.change(func() { b.mu.queues.remove(s) }) }
+func (b *Board) UnwatchQueues(s Subscriber) { b.ifRunning(func() { b.queues.remove(s) }) }
 
 // UnwatchAgents ends WatchAgents.
-func (b *Board) UnwatchAgents(s Subscriber) { b.change(func() { delete(b.mu.agents, s) }) }
+func (b *Board) UnwatchAgents(s Subscriber) { b.ifRunning(func() { delete(b.agents, s) }) }
 
+// Show sends the complete current state to a watcher again.
+func (b *Board) Show(s Subscriber) {
+	b.ifRunning(func() {
+		if w := b.queues.all[s]; w != nil {
+			b.queues.restart(w)
+		}
+		if w := b.agents[s]; w != nil {
+			w.started = false
+		}
+	})
+}
+
+// close waits for run. The hub's context must have ended.
 func (b *Board) close() {
-	b.change(func() { b.mu.closed = true })
+	b.mu.Lock()
+	b.mu.requests = nil
+	b.mu.Unlock()
 	b.clock.Wait()
 }
 
-// change calls f with the lock. Then it starts the timer for the first watcher, or ends it and all subscriptions after the last one.
-func (b *Board) change(f func()) {
+// request has run call f, and starts run if necessary.
+func (b *Board) request(f func()) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	f()
-	watched := len(b.mu.queues.all)+len(b.mu.agents) > 0 && !b.mu.closed
-	switch {
-	case watched && b.mu.state == nil:
-		state := newBoardState(b.hub)
-		b.mu.state = state
-		b.clock.Go(func() { b.run(state) })
-	case !watched && b.mu.state != nil:
-		b.mu.state.close()
-		b.mu.state = nil
+	if b.hub.ctx.Err() != nil {
+		return
+	}
+	if b.mu.requests = append(b.mu.requests, f); !b.mu.running {
+		b.mu.running = true
+		b.clock.Go(b.run)
 	}
 }
 
-// step calls f with the lock and with the current configuration in effect, unless the state was closed.
-func (b *Board) step(state *boardState, f func()) {
+// ifRunning has run call f, unless there are no watchers.
+func (b *Board) ifRunning(f func()) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	if b.mu.state != state {
-		return
+	if b.mu.running {
+		b.mu.requests = append(b.mu.requests, f)
+	}
+}
+
+// step applies the requests and the current configuration.
+func (b *Board) step(state *boardState) {
+	b.mu.Lock()
+	requests := b.mu.requests
+	b.mu.requests = nil
+	b.mu.Unlock()
+	for _, f := range requests {
+		f()
 	}
 	if old, now := state.config, b.hub.Backend.Config(); old != now {
 		diff := centre.Diff(old, now)
 		state.configure(now, diff)
-		b.mu.queues.configure(state, old, diff)
+		b.queues.configure(state, old, diff)
 	}
-	f()
 }
 
-func (b *Board) run(state *boardState) {
-	t := time.NewTicker(agentsEvery)
+func (b *Board) run() {
+	state, t := newBoardState(b.hub), time.NewTicker(agentsEvery)
 	defer t.Stop()
-	b.step(state, func() {}) // before the first digests and views arrive, all queues would look empty and all agents offline
+	b.step(state) // before the first digests and views arrive, all queues would look empty and all agents offline
 	for tick := 0; ; tick++ {
 		select {
 		case <-t.C:
-		case <-state.ctx.Done():
+		case <-b.hub.ctx.Done():
+			return // the hub ends all subscriptions
+		}
+		if b.step(state); b.stopIfUnwatched(state) {
 			return
 		}
-		var batches [][]*queuesGroup
-		b.step(state, func() {
-			b.sendAgents(state)
-			batches = b.mu.queues.beginTick(state, tick)
-		})
+		b.sendAgents(state)
+		batches := b.queues.beginTick(state, tick)
 		for i, batch := range batches {
-			if i > 0 && !backoff.Sleep(state.ctx, agentsEvery/time.Duration(2*len(batches))) {
-				return
+			if i > 0 {
+				backoff.Sleep(b.hub.ctx, agentsEvery/time.Duration(2*len(batches)))
+				b.step(state)
 			}
-			b.step(state, func() {
-				for _, g := range batch {
-					g.update(state)
-				}
-			})
+			for _, g := range batch {
+				g.update(state)
+			}
 		}
 	}
 }
 
-// Show sends the complete current state to a watcher again.
-func (b *Board) Show(s Subscriber) {
+// stopIfUnwatched ends all subscriptions if there are no watchers.
+func (b *Board) stopIfUnwatched(state *boardState) bool {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	if w := b.mu.queues.all[s]; w != nil {
-		b.mu.queues.restart(w)
+	if len(b.mu.requests)+len(b.queues.all)+len(b.agents) > 0 {
+		return false
 	}
-	if w := b.mu.agents[s]; w != nil {
-		w.started = false
-	}
+	state.close()
+	b.mu.running = false
+	return true
 }
 
 // encode returns the frame of a push, or nil if it cannot be encoded.

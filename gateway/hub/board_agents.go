@@ -33,14 +33,14 @@ type agentsWatcher struct {
 	team    *protocol.WallTeam    // as it was sent last
 }
 
-// sendAgents brings the rows of the agents up to date, and sends their changes. The lock must be held.
+// sendAgents brings the rows of the agents up to date, and sends their changes.
 func (b *Board) sendAgents(state *boardState) {
 	c := state.config
 	changed, gone := state.readAgents()
 	wallsDue := state.pace.due(c, len(changed) > 0)
 	defer state.scopes.dropUnused()
 	frames := map[bool]map[agentsKey][]byte{false: {}, true: {}}
-	for s, w := range b.mu.agents {
+	for s, w := range b.agents {
 		limited := !c.Principal(s.Author().ID).Leads()
 		all := !w.started || limited != w.limited || len(gone) > 0 && !w.short
 		w.started, w.limited = true, limited

@@ -2,7 +2,6 @@ package hub
 
 import (
 	"bytes"
-	"context"
 	"maps"
 	"slices"
 	"sync"
@@ -13,11 +12,9 @@ import (
 	"parley/service/wire"
 )
 
-// boardState has the subscriptions of a board and what follows from them. Except for dirty, it is guarded by the board's lock.
+// boardState has the subscriptions of a board and what follows from them. Except for dirty, only Board.run uses it.
 type boardState struct {
 	hub    *Hub
-	ctx    context.Context // ends with close
-	cancel context.CancelFunc
 	config *centre.Config
 
 	agents    map[id.ID]*boardAgent
@@ -45,13 +42,11 @@ type boardAgent struct {
 func newBoardState(h *Hub) *boardState {
 	s := &boardState{hub: h, config: &centre.Config{}, scopes: wallScopes{},
 		agents: map[id.ID]*boardAgent{}, agentRows: map[id.ID]protocol.AgentRow{}, queues: map[id.ID]*boardQueue{}}
-	s.ctx, s.cancel = context.WithCancel(h.ctx)
 	s.dirty.agents = map[id.ID]bool{}
 	return s
 }
 
 func (s *boardState) close() {
-	s.cancel()
 	for _, a := range s.agents {
 		a.Close()
 	}

@@ -130,7 +130,8 @@ func TestTheBoardFollowsChanges(t *testing.T) {
 }
 
 func (c *boardClient) check(t *rapid.T, b *boardBackend, board *Board) {
-	board.mu.Lock()
+	synctest.Wait()
+	board.mu.Lock() // orders these reads before the next step
 	defer board.mu.Unlock()
 	config, view := b.Config(), func(a id.ID) *agt.View { return published[agt.View](b, a) }
 	queues := map[string]protocol.QueueRow{}
@@ -149,7 +150,7 @@ func (c *boardClient) check(t *rapid.T, b *boardBackend, board *Board) {
 			rows[a], agents[row.ID] = row, row
 		}
 	}
-	if w := board.mu.agents[c]; w.wall != nil {
+	if w := board.agents[c]; w.wall != nil {
 		scope, leads := wallScopes{}.of(w.wall, config, rows), config.Agent(c.agent).Leads()
 		want := scope.summary(w.wall)
 		if leads && !(reflect.DeepEqual(w.summary, want) && reflect.DeepEqual(w.team, scope.team)) {

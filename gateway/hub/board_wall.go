@@ -184,7 +184,10 @@ func wallTeam(teamID id.ID, c *centre.Config) (_ *protocol.WallTeam, members []i
 func newWallScope(rows map[id.ID]protocol.AgentRow, team *protocol.WallTeam) *wallScope {
 	s := &wallScope{team: team, members: map[id.ID]*wallAgent{}, sums: protocol.WallSummary{Counts: map[string]int{}}}
 	s.agents = order.New(func(x, y *wallAgent) int {
-		return cmp.Or(x.rank-y.rank, cmp.Compare(y.occupancy, x.occupancy), compareNames(x, y))
+		if c := cmp.Or(x.rank-y.rank, cmp.Compare(y.occupancy, x.occupancy)); c != 0 {
+			return c
+		}
+		return compareNames(x, y)
 	})
 	s.alerts = order.New(func(x, y *wallAgent) int {
 		return cmp.Or(cmp.Compare(x.alertSince(), y.alertSince()), compareNames(x, y))

@@ -35,7 +35,7 @@ type queuesGroup struct {
 	sentAt   uint64 // the round of the last update
 }
 
-// queuesWatchers are all watchers of queues. They are guarded by the board's lock.
+// queuesWatchers are all watchers of queues.
 type queuesWatchers struct {
 	all     map[Subscriber]*queuesWatcher
 	waiting map[*queuesWatcher]bool // those without a group
