@@ -168,7 +168,7 @@ func (d *distributor) reserved(p routing.Pair, a actors.Answer, eligible time.Ti
 // askMembersAgain asks all members for their state if conversations wait, no agent is known to be free, and no agent has sent a
 // message for a while, because messages may have been lost during a change of the leader.
 func (d *distributor) askMembersAgain() {
-	if d.asking || !d.starved() {
+	if d.asking || len(d.waiting) == 0 { // starved visits all queues, so only the timer calls it
 		return
 	}
 	d.asking = true
