@@ -29,6 +29,13 @@ const (
 	maxResumed            = 200
 )
 
+// A hello waits for its turn for helloWaits times Limits.Hello. By default that leaves readWait of the 15 s for which clients wait. An
+// earlier refusal would only add the cost of another connection.
+const (
+	helloWaits = 2
+	helloRetry = time.Second
+)
+
 // hello processes the first frame. It may block, because the session reads no other frames until it has returned.
 func (s *Session) hello(data []byte, read time.Time) {
 	defer close(s.ready)
@@ -79,6 +86,15 @@ func (s *Session) welcome(r *protocol.Request, read time.Time) (refusal *protoco
 		return protocol.NewError(protocol.Invalid).With("field", "resume")
 	}
 	timer.Enter(stages.Admission)
+	began := s.now()
+	late := began.Add(helloWaits * s.server.Limits.Hello)
+	if h.Role == "customer" && len(h.Resume) > 0 {
+		if !s.server.acquireHello(s.server.returning, late) {
+			s.server.turnedAway()
+			return protocol.NewError(protocol.Busy).After(helloRetry)
+		}
+		defer func() { <-s.server.returning }()
+	}
 	if h.Role == "customer" {
 		slot, err := s.server.admitCustomer(&h)
 		if err != nil {
@@ -86,10 +102,9 @@ func (s *Session) welcome(r *protocol.Request, read time.Time) (refusal *protoco
 		}
 		defer func() { slot.Release(refusal == nil) }()
 	}
-	began := s.now()
 	defer func() { s.server.helloEnded(began, refusal) }()
-	if !s.server.acquireHello() {
-		return protocol.NewError(protocol.Busy).After(s.server.Limits.Hello)
+	if !s.server.acquireHello(s.server.hellos, late) {
+		return protocol.NewError(protocol.Busy).After(helloRetry)
 	}
 	defer func() { <-s.server.hellos }()
 	ctx, cancel := s.ctx()
@@ -109,11 +124,11 @@ func (s *Session) welcome(r *protocol.Request, read time.Time) (refusal *protoco
 // acquireHello waits until the client may be signed in, and returns false if that takes too long. When thousands of clients
 // connect at once after a gateway has failed, the first are answered while the others wait. If all were signed in at the same
 // time, each would exceed its timeout and try again.
-func (s *Server) acquireHello() bool {
-	late := time.NewTimer(s.Limits.Hello)
+func (s *Server) acquireHello(slots chan struct{}, until time.Time) bool {
+	late := time.NewTimer(until.Sub(s.Env.Now()))
 	defer late.Stop()
 	select {
-	case s.hellos <- struct{}{}:
+	case slots <- struct{}{}:
 		return true
 	case <-late.C:
 	case <-s.ctx.Done():

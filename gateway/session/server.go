@@ -51,6 +51,7 @@ type Server struct {
 	refusalLog  rate.Sometimes
 	outages     rate.Sometimes
 	hellos      chan struct{} // one element for each client that is being signed in
+	returning   chan struct{} // bounds the customers with cursors who compete for hellos, so that agents overtake the others
 	heartbeat   sync.WaitGroup
 	unsubscribe func() // ends the subscription to the configuration
 	mu          struct {
@@ -90,7 +91,7 @@ func New(o Options) *Server {
 	s := &Server{Options: o, lanes: newLanes(o.Lanes), wheel: newWheel(o.Env.Now), metrics: newMetrics(o.Registerer), seed: maphash.MakeSeed()}
 	s.flushers = newFlushers(runtime.GOMAXPROCS(0))
 	s.refusalLog.Interval, s.outages.Interval = logRefusalEvery, reportOutageEvery
-	s.hellos = make(chan struct{}, o.Hellos)
+	s.hellos, s.returning = make(chan struct{}, o.Hellos), make(chan struct{}, o.Hellos)
 	s.ctx, s.cancel = context.WithCancel(context.Background())
 	s.mu.sessions = map[*Session]struct{}{}
 	s.mu.rand = rand.New(rand.NewPCG(uint64(s.randomWord()), uint64(s.randomWord())))

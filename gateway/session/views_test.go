@@ -110,6 +110,28 @@ func TestACrowdIsSignedInByTurns(t *testing.T) {
 	})
 }
 
+func TestAgentsOvertakeReturningCustomers(t *testing.T) {
+	in(t, func(t *testing.T, r *rig) {
+		var all sync.WaitGroup
+		defer all.Wait()
+		for n := range byte(12) { // the last one waits for more than Limits.Hello
+			c := r.connect()
+			c.send(fmt.Sprintf(`{"id":1,"cmd":"hello","body":{"role":"customer","inbox":%q,"secret":%q,"resume":[{"conv":%q,"seq":1}]}}`,
+				id.Format(id.Inbox, gatewaytest.Inbox), gatewaytest.Secret(n), id.Format(id.Conversation, id.ID{1})))
+			all.Go(func() {
+				if g, err := c.read(); err != nil || g.Error != nil {
+					t.Errorf("customer %d: %v, %v", n, g.Error, err)
+				}
+			})
+		}
+		time.Sleep(time.Millisecond)
+		began := time.Now()
+		if r.agent(gatewaytest.Ana); time.Since(began) > 3*moves {
+			t.Errorf("signed in after %v", time.Since(began))
+		}
+	}, func(o *session.Options, _ *hub.Options) { o.Hellos, o.Env.Backend = 1, slowViews{o.Env.Backend} })
+}
+
 func TestWatchesTakeEffectInTheirOrder(t *testing.T) {
 	in(t, func(t *testing.T, r *rig) {
 		a, _ := r.agent(gatewaytest.Adam)
