@@ -221,8 +221,12 @@ func (s *Session) again(from string, lost time.Time) *Conn {
 	}
 	s.mu.Unlock()
 	var failure error
-	for tries := 0; ; tries++ {
-		if !s.pause(tries, failure) {
+	for tries, reached := 0, 0; ; tries++ {
+		failures := tries
+		if _, unreached := errors.AsType[unreachedError](failure); !unreached { // the attempts during an outage say nothing about the load
+			failures, reached = reached, reached+1
+		}
+		if !s.pause(tries, reconnectDelay(failures, failure), failure) {
 			return nil
 		}
 		conn, _, err := s.dial()
@@ -265,8 +269,8 @@ func reconnectDelay(tries int, failure error) time.Duration {
 
 // pause selects the gateway that is tried next and waits. A gateway that has stopped, is stopping or does not answer is
 // skipped; after a lost connection the same one is tried once more.
-func (s *Session) pause(tries int, failure error) bool {
-	wait := backoff.Jitter(reconnectDelay(tries, failure), rand.Int64N)
+func (s *Session) pause(tries int, longest time.Duration, failure error) bool {
+	wait := backoff.Jitter(longest, rand.Int64N)
 	s.mu.Lock()
 	if tries > 0 || s.mu.left || s.mu.silent {
 		s.mu.gateways = append(s.mu.gateways[1:], s.mu.gateways[0])

@@ -411,3 +411,14 @@ test('a refusal of which Firefox reports only the close counts as busy, and the 
   }
   expect(pause).toBeGreaterThanOrEqual(15_000);
 });
+
+test('the first refusal after an outage is followed by a short pause', async () => {
+  const { world, connection } = client();
+  const pause = () => (connection.state as { retryAt: number }).retryAt - world.time;
+  for (let i = 0; i < 10; i++) {
+    world.peer.drop();
+    await world.pass(pause());
+  }
+  world.peer.drop(1001, 'draining');
+  expect(pause()).toBeLessThanOrEqual(1_000);
+});

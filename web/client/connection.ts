@@ -84,6 +84,8 @@ export class Connection extends Emitter<Heard> {
   #asked = new Map<number, Asked>();
   #nextId = 1;
   #tries = 0;
+  /** Those of them that reached a gateway. The attempts during an outage say nothing about its load. */
+  #reachedTries = 0;
   /** Whether the last attempt reached a gateway. */
   #reached = false;
   #broken = 0;
@@ -274,6 +276,7 @@ export class Connection extends Emitter<Heard> {
       (ok) => {
         if (this.#socket !== socket) return;
         this.#tries = 0;
+        this.#reachedTries = 0;
         this.#broken = 0;
         this.#lostAt = 0;
         this.#others(ok.gateways ?? []);
@@ -348,7 +351,8 @@ export class Connection extends Emitter<Heard> {
     // If a node failed, is stopping or does not answer, the next one is tried. After a mere interruption the same one
     // is tried once more.
     if (this.#tries > 0 || this.#byeMs > 0 || code === SILENT) this.#addresses.push(this.#addresses.shift()!);
-    let delay = backoff(this.env, this.#tries++, this.#reached);
+    let delay = backoff(this.env, this.#reached ? this.#reachedTries++ : this.#tries, this.#reached);
+    this.#tries++;
     if (code === 4429) delay = Math.max(delay, LONGEST_MS / 6);
     if (refusal) delay = Math.max(delay, refusal.retryAfter);
     // The server says when it expects to be back. The time is randomised, so that not all clients reconnect at once.
