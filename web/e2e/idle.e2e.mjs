@@ -10,8 +10,8 @@ before(async () => {
 });
 after(() => place.close());
 
-/** These commands only tell the server that the page is still there. */
-const KEEPALIVE = new Set(['ping', 'viewing']);
+/** These commands only tell the server that the page is still there, and what it has received. */
+const NO_READS = new Set(['ping', 'viewing', 'marks']);
 /** It is shorter than the time for which a page waits for the answer to a ping. */
 const STEP_MS = 4_000;
 
@@ -33,7 +33,7 @@ async function sentWhileIdle({ page, line, url }, path, loaded) {
     window.dispatchEvent(new Event('focus'));
   });
   await pass(70_000);
-  return line.said.slice(from).filter(({ cmd }) => !KEEPALIVE.has(cmd));
+  return line.said.slice(from).filter(({ cmd }) => !NO_READS.has(cmd));
 }
 
 /** Gives the centre a zone in which it is noon, because the wall subscribes to the next day at midnight. */

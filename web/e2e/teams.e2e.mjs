@@ -76,7 +76,7 @@ test('ci: a team is made in the settings, and chosen on the wall, in lists, in r
   await page.locator('a.kpi', { hasText: 'With agents' }).click();
   await page.getByRole('button', { name: 'Night shift' }).waitFor();
   await page.getByText('Marta Kowalczyk, Support').first().waitFor();
-  assert.equal(one.line.said.findLast((f) => f.cmd === 'list' && f.body.status === 'open').body.team, team);
+  assert.equal(one.line.sent('list').findLast((q) => q.status === 'open').team, team);
   await check('conversations');
 
   await page.goto(`${one.url}/reports?figure=first_response&by=team`);

@@ -172,6 +172,8 @@ export function EditSheet({
 }) {
   const live = useLive();
   const [problem, setProblem] = useState('');
+  // Only what the agent changes is saved, also if a colleague edits the customer meanwhile.
+  const [initial] = useState({ name, email });
   const save = (e: FormEvent<HTMLFormElement>) => {
     e.preventDefault();
     const fields = [...e.currentTarget.querySelectorAll('input')].filter((f) => f.value !== f.defaultValue);
@@ -187,7 +189,7 @@ export function EditSheet({
       <form onSubmit={save} style={{ display: 'grid', gap: 12, marginTop: 12 }}>
         <label>
           {t('customerName')}
-          <input name="name" className="in" dir="auto" maxLength={200} defaultValue={name} style={{ width: '100%' }} />
+          <input name="name" className="in" dir="auto" maxLength={200} defaultValue={initial.name} style={{ width: '100%' }} />
         </label>
         <label>
           {t('email')}
@@ -197,7 +199,7 @@ export function EditSheet({
             className="in"
             dir="ltr"
             maxLength={254}
-            defaultValue={email}
+            defaultValue={initial.email}
             style={{ width: '100%' }}
           />
         </label>
