@@ -49,12 +49,8 @@ export const Card = memo(function Card({
   open: (conv: string) => void;
   close?: () => void;
 }) {
-  // Others of this customer: a ticket that was created, or one that came to this agent.
-  const known = useLiveState((s) =>
-    [...s.rows.values()].reduce((n, r) => n + (r.contact === row.contact ? 1 : 0), row.linked?.length ?? 0),
-  );
   const deleted = Boolean(row.deleted_at);
-  const { card, problem, missing, again } = useCard(row.contact, `${row.conv} ${row.status} ${known} ${deleted}`);
+  const { card, problem, missing, again } = useCard(row.contact);
   const name = nameOf(row);
   const email = row.email ?? card?.contact.email;
   const earlier = (card?.conversations ?? []).filter(

@@ -189,7 +189,14 @@ export function EditSheet({
       <form onSubmit={save} style={{ display: 'grid', gap: 12, marginTop: 12 }}>
         <label>
           {t('customerName')}
-          <input name="name" className="in" dir="auto" maxLength={200} defaultValue={initial.name} style={{ width: '100%' }} />
+          <input
+            name="name"
+            className="in"
+            dir="auto"
+            maxLength={200}
+            defaultValue={initial.name}
+            style={{ width: '100%' }}
+          />
         </label>
         <label>
           {t('email')}

@@ -18,14 +18,13 @@ export function useDeletedWork(groups: readonly Group[], opened: boolean): void 
     [groups, owner],
   );
   const since = firstDay(done);
-  /** How many conversations the server has counted beyond those of `done`. */
-  const surplus = useRef(0);
+  const listed = useRef({ total: 0, convs: new Set<string>() });
   const compare = useEffectEvent(async (total?: number) => {
-    if (since === undefined || total === done.length + surplus.current) return;
+    const unlisted = () => done.filter(({ conv }) => !listed.current.convs.has(conv));
+    if (since === undefined || total === listed.current.total + unlisted().length) return;
     const list = await live.command('list', { owner, ended: true, since, limit: 200 });
-    const missing = done.filter(({ conv }) => !list.rows.some((r) => r.conv === conv));
-    surplus.current = list.total - (done.length - missing.length);
-    for (const { conv } of missing) await live.view(conv).catch(() => {});
+    listed.current = { total: list.total, convs: new Set(list.rows.map((r) => r.conv)) };
+    for (const { conv } of unlisted()) await live.view(conv).catch(() => {});
   });
   useEffect(() => {
     if (since === undefined) return;

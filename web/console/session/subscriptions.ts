@@ -146,8 +146,10 @@ export class Subscriptions {
       repeat(retryDelay(connection.env, tries, result.error.retryAfter), tries + 1);
       // Only a page that has nothing to show needs to say why.
       if (entry.result.value || !connection.online || result.error.code === 'rate_limited') return;
-    } else if (polling) repeat(pollDelay(request), 0);
-    else if (result.error?.code === 'unknown_command') {
+    } else if (polling) {
+      // A read that looks for removals scans the history, which is too much to repeat.
+      if (!request.only_removals) repeat(pollDelay(request), 0);
+    } else if (result.error?.code === 'unknown_command') {
       this.#polling = true;
       return this.#send(entry);
     }
@@ -171,8 +173,8 @@ export class Subscriptions {
   }
 }
 
-function pollDelay({ cmd, only_removals, pause_ms = 0 }: Request): number {
-  return only_removals || cmd === 'short_config' ? SLOW_POLL_MS : Math.max(POLL_MS, pause_ms);
+function pollDelay({ cmd, pause_ms = 0 }: Request): number {
+  return cmd === 'short_config' ? SLOW_POLL_MS : Math.max(POLL_MS, pause_ms);
 }
 
 /** Sends the read as a plain command, without the fields that release 0.3.0 refuses. The answer may thus have more. */
