@@ -146,6 +146,10 @@ func (f *filter) matchesOwner(n uint32) bool {
 	return (f.owner == 0 || f.owner == n) && (f.owners == nil || f.owners[n])
 }
 
+func (f *filter) narrowsScopes() bool {
+	return f.status != 0 || f.queue != 0 || f.inbox != 0 || f.style != 0 || f.kind != nil
+}
+
 func (f *filter) matchesScope(e *entry) bool {
 	return f.matchesStatus(e.status) && (f.queue == 0 || f.queue == e.queue) && (f.inbox == 0 || f.inbox == e.inbox) && (f.style == 0 || f.style == e.style) &&
 		(f.kind == nil || e.ticket == (*f.kind == conv.Kind_KIND_TICKET))

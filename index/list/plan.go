@@ -56,7 +56,9 @@ func (f *filter) choose(s *sizes, scoped func() plan, mine bool) plan {
 			best = p
 		}
 	}
-	if best.postings >= int64(len(s[byScope])) { // fewer postings are read sooner than the scopes
+	// Planning by scopes does not pay for a few postings, nor if they would include all of the viewer's own anyway.
+	own := (mine || f.owner != 0 && f.owner == f.self) && !f.narrowsScopes()
+	if !own && best.postings >= int64(len(s[byScope])) {
 		if p := scoped(); p.postings <= best.postings {
 			best = p
 		}

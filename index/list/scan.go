@@ -86,6 +86,7 @@ func (s *scan) inMemory(sh *shard) (c *postingScan, known bool, err error) {
 	}
 	sh.update()
 	sh.mu.scans++
+	var ended []*tracked // their postings are written before they leave memory
 	for group := range sh.mu.groups.matching(s) {
 		for _, t := range group {
 			if t.scanned == sh.mu.scans {
@@ -94,7 +95,9 @@ func (s *scan) inMemory(sh *shard) (c *postingScan, known bool, err error) {
 			t.scanned = sh.mu.scans
 			s.tested++
 			if s.matches(&t.entry, &t.wait) {
-				s.take(sh.number, t)
+				if s.take(sh.number, t); t.entry.ended() {
+					ended = append(ended, t)
+				}
 			}
 		}
 	}
@@ -106,10 +109,8 @@ func (s *scan) inMemory(sh *shard) (c *postingScan, known bool, err error) {
 		return nil, true, nil
 	}
 	c = &postingScan{scan: s, shard: sh.number, passes: passes, inMemory: map[id.ID]bool{}, entry: entry{contact: s.contact}}
-	for self, t := range sh.mu.changed {
-		if t.posted != nil || t.entry.ended() { // it has postings, or gets them before it leaves memory
-			c.inMemory[self] = true
-		}
+	for _, t := range append(ended, sh.mu.groups.of(term{kind: superseded})...) {
+		c.inMemory[t.id] = true
 	}
 	if c.postings, err = sh.index.store.Iterator(key(keyPosting, sh.number)); err != nil {
 		return nil, false, err

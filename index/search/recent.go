@@ -65,6 +65,9 @@ func (r *recent) has(l lookup) bool {
 	if len(l.field) > 1 && l.field != r.language { // the stems of another language
 		return false
 	}
+	if !strings.Contains(r.details, l.term) && !strings.Contains(r.said, l.term) { // faster, because every entry begins alike
+		return false
+	}
 	entry := "\n" + l.field + " " + l.term + "\r"
 	if l.begins {
 		entry = entry[:len(entry)-1]
