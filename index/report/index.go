@@ -64,6 +64,7 @@ type Index struct {
 	opts      Options
 	store     *store.Sharded
 	summaries summaries
+	edges     [id.MaxShards]edges
 }
 
 var _ feed.Index = (*Index)(nil)
@@ -167,5 +168,6 @@ func (x *Index) Apply(shard uint16, upTo uint64, changes []feed.Change) error {
 // Drop implements feed.Index.
 func (x *Index) Drop(shard uint16) error {
 	defer x.summaries.clear()
+	defer x.edges[shard].clear()
 	return x.store.Drop(shard, keyTimeline)
 }

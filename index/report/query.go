@@ -30,7 +30,8 @@ func (x *Index) report(ctx context.Context, q *report.Query, held *store.Query, 
 	table := report.NewTable(q, report.Scope{Config: config, Zone: zone.OrUTC, Sees: func(queue id.ID) bool { return config.Sees(viewer, queue) },
 		Labels: func(conversation id.ID) []id.ID { return labels[conversation] }})
 	shards := slices.DeleteFunc(slices.Clone(q.Shards), func(n uint32) bool { return !held.Has(n) })
-	summed, rest, err := x.sumRecent(ctx, held, q.CloneFor(shards), config)
+	now, kinds := x.opts.Now().UnixMilli(), report.Find(q.Metric).Kinds()
+	summed, rest, err := x.sumRecent(ctx, held, q.CloneFor(shards), config, now)
 	if err != nil {
 		return err
 	}
@@ -46,8 +47,10 @@ func (x *Index) report(ctx context.Context, q *report.Query, held *store.Query, 
 			}
 		}
 		for _, p := range rest {
-			if err := measurements(held, uint16(n), report.Find(q.Metric), p, table.Add); err != nil {
-				return err
+			for _, kind := range kinds {
+				if err := x.count(held, uint16(n), kind, p, now, table); err != nil {
+					return err
+				}
 			}
 		}
 		if table.Len() > report.MaxRows {
@@ -63,7 +66,7 @@ func (x *Index) report(ctx context.Context, q *report.Query, held *store.Query, 
 	}
 	a.Conversations = counted.Conversations
 	a.Rows = counted.Rows[:min(len(counted.Rows), report.MaxRows+1)] // one more shows that there are too many
-	return nil
+	return ctx.Err()
 }
 
 // labelsOf returns the present labels of a shard's conversations.
@@ -78,21 +81,34 @@ func labelsOf(held *store.Query, shard uint16) (map[id.ID][]id.ID, error) {
 	return of, nil
 }
 
-// measurements passes those of a shard and a period that a metric needs to add, which must not keep them.
-func measurements(held *store.Query, shard uint16, metric *report.Metric, p period, add func(conversation id.ID, m *report.Measurement)) error {
-	m := &report.Measurement{}
-	for _, kind := range metric.Kinds() {
-		from := timeKey(shard, kind, p.from)
-		for e, err := range held.Range(from, timeKey(shard, kind, p.before)) {
-			if err != nil {
-				return err
+// count adds the measurements of a shard, a kind and a period to a table.
+func (x *Index) count(held *store.Query, shard uint16, kind report.Kind, p period, now int64, table *report.Table) error {
+	if around, isEdge := p.edge(now); isEdge {
+		measured, ok, err := x.edge(shard, kind, around)
+		for _, m := range measured {
+			if p.contains(m.At) {
+				table.Add(m.conversation, m.Measurement)
 			}
-			*m = report.Measurement{Queue: m.Queue[:0], Agent: m.Agent[:0]}
-			if err := m.UnmarshalVT(e.Value); err != nil {
-				return err
-			}
-			add(id.FromBytes(e.Key[len(from):len(from)+16]), m)
 		}
+		if ok || err != nil {
+			return err
+		}
+	}
+	return measurements(held, shard, kind, p, table.Add)
+}
+
+// measurements reads those of a shard, a kind and a period from the store. add must not keep them.
+func measurements(held *store.Query, shard uint16, kind report.Kind, p period, add func(conversation id.ID, m *report.Measurement)) error {
+	m, from := &report.Measurement{}, timeKey(shard, kind, p.from)
+	for e, err := range held.Range(from, timeKey(shard, kind, p.before)) {
+		if err != nil {
+			return err
+		}
+		*m = report.Measurement{Queue: m.Queue[:0], Agent: m.Agent[:0]}
+		if err := m.UnmarshalVT(e.Value); err != nil {
+			return err
+		}
+		add(id.FromBytes(e.Key[len(from):len(from)+16]), m)
 	}
 	return nil
 }

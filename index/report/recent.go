@@ -36,15 +36,15 @@ func (p period) split() (all []period) {
 }
 
 // sumRecent adds up what summaries can answer of a query. It returns rows for report.Merge, and the periods whose measurements remain to be counted.
-func (x *Index) sumRecent(ctx context.Context, held *store.Query, q *report.Query, config *centre.Config) (rows []*report.Row, rest []period, err error) {
-	now, left := x.opts.Now().UnixMilli(), period{q.Bounds[0], q.Bounds[len(q.Bounds)-1]}
+func (x *Index) sumRecent(ctx context.Context, held *store.Query, q *report.Query, config *centre.Config, now int64) (rows []*report.Row, rest []period, err error) {
+	left := period{q.Bounds[0], q.Bounds[len(q.Bounds)-1]}
 	counts := countedQueues(q, config)
 	if counts == nil || left.from < max(0, now-recentFor.Milliseconds()) || !slices.IsSorted(q.Bounds) {
 		return nil, []period{left}, nil
 	}
 	of := seriesOf(q)
 	for n := 0; n+1 < len(q.Bounds) && q.Bounds[n] < now; n++ {
-		var parts []*summary
+		var parts []queueRows
 		for _, p := range (period{q.Bounds[n], min(q.Bounds[n+1], now)}).split() {
 			s, err := x.summaries.get(ctx, of, p, config, now, func() (cells, error) { return summarize(held, q, p, config) })
 			if err != nil {
@@ -53,11 +53,14 @@ func (x *Index) sumRecent(ctx context.Context, held *store.Query, q *report.Quer
 			if left.from < p.from {
 				rest = append(rest, period{left.from, p.from})
 			}
-			parts, left.from = append(parts, s), p.before
+			if rows := s.cells[id.FromBytes(q.Team)]; rows != nil {
+				parts = append(parts, rows)
+			}
+			left.from = p.before
 		}
-		for _, queue := range x.summaries.queues() {
+		for _, queue := range x.summaries.queues(id.FromBytes(q.Team)) {
 			if (len(q.Queue) == 0 || id.FromBytes(q.Queue) == queue) && counts(queue) {
-				rows = appendSum(rows, parts, cell{id.FromBytes(q.Team), queue}, q.Bounds[n], q.By)
+				rows = appendSum(rows, parts, queue, q.Bounds[n], q.By)
 			}
 		}
 	}
@@ -87,11 +90,11 @@ func countedQueues(q *report.Query, config *centre.Config) func(queue id.ID) boo
 	return nil
 }
 
-// appendSum appends the sum of a cell, if one of the summaries has it. report.Merge adds up the equal buckets of its histogram.
-func appendSum(rows []*report.Row, parts []*summary, c cell, from int64, by report.By) []*report.Row {
+// appendSum appends the sum of the rows of a queue, if there are any. report.Merge adds up the equal buckets of its histogram.
+func appendSum(rows []*report.Row, parts []queueRows, queue id.ID, from int64, by report.By) []*report.Row {
 	var sum *report.Row
-	for _, s := range parts {
-		r := s.cells[c]
+	for _, part := range parts {
+		r := part[queue]
 		if r == nil {
 			continue
 		}
@@ -124,15 +127,18 @@ func summarize(held *store.Query, q *report.Query, p period, config *centre.Conf
 		}
 	}
 	for _, n := range q.Shards {
-		if err := measurements(held, uint16(n), report.Find(q.Metric), p, add); err != nil {
-			return nil, err
+		for _, kind := range report.Find(q.Metric).Kinds() {
+			if err := measurements(held, uint16(n), kind, p, add); err != nil {
+				return nil, err
+			}
 		}
 	}
 	all := cells{}
 	for team, table := range tables {
+		all[team] = queueRows{}
 		for _, r := range table.Rows() {
 			queue, _ := id.Parse(id.Queue, r.Key) // zero for the empty key
-			all[cell{team, queue}] = r
+			all[team][queue] = r
 		}
 	}
 	return all, nil

@@ -41,8 +41,9 @@ func withTeams(members []id.ID) *centre.Config {
 func TestRepeatedReportsAreThoseOfTheRecount(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		l, config := &centreLog{shard: 7, now: firstDay, events: map[id.ID][]event.Event{}}, withTeams(agents[:1])
+		ahead := rapid.SampledFrom([]time.Duration{0, 6 * time.Second, -time.Minute}).Draw(t, "clock")
 		x, err := reportindex.Open(reportindex.Options{Dir: "reports", FS: vfs.NewMem(), Config: func() *centre.Config { return config },
-			Now: func() time.Time { return l.now.Add(6 * time.Second) }})
+			Now: func() time.Time { return l.now.Add(ahead) }})
 		if err != nil {
 			t.Fatal(err)
 		}

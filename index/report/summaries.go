@@ -18,7 +18,7 @@ const (
 	keepUnused = 2 * time.Minute
 	// maxSummaryBytes is the size at which all summaries are dropped.
 	maxSummaryBytes = 32 << 20
-	// The estimated sizes of a summary or a cell, and of a bucket of a histogram.
+	// The estimated sizes of a summary, a team or a cell, and of a bucket of a histogram.
 	cellBytes, bucketBytes = 320, 96
 )
 
@@ -38,10 +38,10 @@ func seriesOf(q *report.Query) series {
 	return s
 }
 
-// cell identifies a row of a summary. The team is zero unless the series is by team.
-type cell struct{ team, queue id.ID }
+// cells has the rows of a summary by team and queue. The team is zero unless the series is by team.
+type cells map[id.ID]queueRows
 
-type cells map[cell]*report.Row
+type queueRows map[id.ID]*report.Row
 
 // summary is the count of a series in a period.
 type summary struct {
@@ -59,9 +59,9 @@ type summaries struct {
 	mu struct {
 		sync.Mutex
 		of     map[period]map[series]*summary
-		config *centre.Config // by which they are counted
-		queues []id.ID        // of all cells so far; only appended to
-		known  map[id.ID]bool // the same as a set
+		config *centre.Config    // by which they are counted
+		queues map[id.ID][]id.ID // of all cells so far, by team; only appended to
+		known  map[[2]id.ID]bool // the same as a set
 		bytes  int
 		swept  int64 // unix ms
 	}
@@ -139,12 +139,16 @@ func (c *summaries) finish(of series, p period, s *summary) {
 		return
 	}
 	if c.mu.known == nil {
-		c.mu.known = map[id.ID]bool{}
+		c.mu.known, c.mu.queues = map[[2]id.ID]bool{}, map[id.ID][]id.ID{}
 	}
 	s.bytes = cellBytes
-	for at, r := range s.cells {
-		if s.bytes += cellBytes + bucketBytes*len(r.Histogram); !c.mu.known[at.queue] {
-			c.mu.known[at.queue], c.mu.queues = true, append(c.mu.queues, at.queue)
+	for team, rows := range s.cells {
+		s.bytes += cellBytes
+		for queue, r := range rows {
+			s.bytes += cellBytes + bucketBytes*len(r.Histogram)
+			if cell := [2]id.ID{team, queue}; !c.mu.known[cell] {
+				c.mu.known[cell], c.mu.queues[team] = true, append(c.mu.queues[team], queue)
+			}
 		}
 	}
 	if c.mu.of[p][of] == s {
@@ -165,11 +169,11 @@ func (c *summaries) remove(p period, drops func(series, *summary) bool) {
 	}
 }
 
-// queues returns the queues of all summaries that get has returned.
-func (c *summaries) queues() []id.ID {
+// queues returns the queues of a team in all summaries that get has returned.
+func (c *summaries) queues(team id.ID) []id.ID {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	return c.mu.queues
+	return c.mu.queues[team]
 }
 
 // invalidate drops the summaries to which measurements belong that were just written. A changed rating has the time of the first one.

@@ -116,6 +116,7 @@ func (w *writer) commit(upTo uint64) error {
 		}
 	}
 	w.putWorkloads(b)
+	defer w.x.edges[w.shard].invalidate(w.measured)
 	defer w.x.summaries.invalidate(w.measured)
 	return w.x.store.CommitUpTo(b, w.shard, upTo)
 }
