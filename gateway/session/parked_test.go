@@ -30,7 +30,7 @@ func (b *listBackend) Query(context.Context, actors.Query) []event.Message {
 		return nil
 	}
 	rows := []*listing.Row{{View: &conv.View{Id: b.conversation}}}
-	return []event.Message{&listing.Page{Rows: rows, Shards: make([]uint32, id.DefaultShards-1)}}
+	return []event.Message{&listing.Page{Version: listing.FieldsVersion, Rows: rows, Shards: make([]uint32, id.DefaultShards-1)}}
 }
 
 // An agent who connects while a part of the cluster does not answer gets the parked conversations later.
@@ -50,7 +50,7 @@ func TestParkedConversationsOfAPartialList(t *testing.T) {
 			t.Fatal(err)
 		}
 		b.conversation = c.Bytes()
-		b.partial.Store(3)
+		b.partial.Store(1)
 		again, _ := r.agent(gatewaytest.Sofia)
 		again.until(func(f got) bool { return f.Ev == "row" && f.Conv == ok.Conv })
 	})

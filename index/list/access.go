@@ -2,6 +2,7 @@ package list
 
 import (
 	"crypto/sha256"
+	"slices"
 
 	"parley/engine/centre"
 	"parley/engine/conversation"
@@ -26,6 +27,9 @@ func (f *filter) sees(e *entry) bool {
 		return f.queues[e.queue]
 	}
 	p := readScope{e.queue, e.inbox, e.topic}
+	if f.recent == nil {
+		f.recent = new([256]decision)
+	}
 	d := &f.recent[uint8(p.queue+31*p.inbox+97*p.topic)]
 	if !d.known || d.readScope != p {
 		*d = f.decide(p)
@@ -56,25 +60,38 @@ func (f *filter) seesScope(e *entry) (some, all bool) {
 
 func (f *filter) decide(p readScope) decision {
 	d := f.seen[p]
-	if !d.known {
-		d = f.decideAnew(p)
-		f.seen[p] = d
+	if d.known {
+		return d
 	}
+	queue, inbox := f.index.ids.id(p.queue), f.index.ids.id(p.inbox)
+	v := &conv.View{Queue: queue[:], Inbox: inbox[:], Topic: f.topicOf(p), Status: conv.Status_OPEN}
+	d = decision{readScope: p, known: true, stays: conversation.SeenBy(v, f.config, f.viewer)}
+	v.Status = conv.Status_CLOSED
+	d.returns = conversation.SeenBy(v, f.config, f.viewer)
+	f.seen[p] = d
 	return d
 }
 
-func (f *filter) decideAnew(p readScope) decision {
-	queue, inbox := f.index.ids.id(p.queue), f.index.ids.id(p.inbox)
-	v := &conv.View{Queue: queue[:], Inbox: inbox[:], Status: conv.Status_OPEN}
-	for _, t := range f.config.Inbox(inbox).GetTopics() {
+// topicOf returns the name of a scope's topic, or "" if its inbox has no such topic now.
+func (f *filter) topicOf(p readScope) string {
+	for _, t := range f.config.Inbox(f.index.ids.id(p.inbox)).GetTopics() {
 		if p.topic != 0 && topicID(t.Name) == f.index.ids.id(p.topic) {
-			v.Topic = t.Name
+			return t.Name
 		}
 	}
-	d := decision{readScope: p, known: true, stays: conversation.SeenBy(v, f.config, f.viewer)}
-	v.Status = conv.Status_CLOSED
-	d.returns = conversation.SeenBy(v, f.config, f.viewer)
-	return d
+	return ""
+}
+
+// homes returns the queues of which a viewer must see one to see a conversation by its scope; see conversation.SeenBy.
+func (f *filter) homes(p readScope) []id.ID {
+	queue, entry := f.index.ids.id(p.queue), f.config.Entry(f.index.ids.id(p.inbox), f.topicOf(p))
+	homes := []id.ID{queue}
+	for _, q := range [...]id.ID{f.config.Serving(queue), f.config.Serving(entry)} {
+		if !q.IsZero() && !slices.Contains(homes, q) {
+			homes = append(homes, q)
+		}
+	}
+	return homes
 }
 
 // supervised returns the members of the teams whose conversations a viewer sees beyond their queues.

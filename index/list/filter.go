@@ -52,7 +52,7 @@ type filter struct {
 	members map[uint32]bool        // of the teams that the viewer supervises, unless they see all queues anyway
 	team    []term                 // see teamTerms
 	seen    map[readScope]decision // by config, for the conversations checked so far
-	recent  [256]decision          // some of these by a hash, because the map would take a third of the time of a query
+	recent  *[256]decision         // some of these by a hash, because the map would take a third of the time of a query
 }
 
 // nobody is the number of an id that no conversation names.
@@ -104,7 +104,7 @@ func (x *Index) filter(q *listing.Query) filter {
 	f.masked = x.masks(q)
 	if q.Readable && x.opts.Config != nil {
 		f.config, f.seen = x.opts.Config(), map[readScope]decision{}
-		f.members = set(supervised(f.config, f.viewer))
+		f.members = set(x.scopes.supervisedBy(f.config, f.viewer))
 		delete(f.members, nobody)
 	} else {
 		f.queues = set(q.Queues)

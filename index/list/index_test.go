@@ -6,6 +6,7 @@ import (
 	"context"
 	"fmt"
 	"io"
+	"maps"
 	"math"
 	"slices"
 	"testing"
@@ -291,6 +292,7 @@ func TestListsAreWhatTheLogSays(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		c := newCentre(t)
 		defer func() { _ = c.index.Close() }()
+		defer func(first *centreconfig.Config) { config = first }(config)
 		t.Repeat(map[string]func(*rapid.T){
 			"happen": func(t *rapid.T) {
 				for range 5 {
@@ -298,6 +300,11 @@ func TestListsAreWhatTheLogSays(t *testing.T) {
 				}
 			},
 			"close": c.closeSome,
+			"move an agent": func(t *rapid.T) {
+				agents := maps.Clone(config.Agents)
+				agents[number(anAgent, 2)] = &centreconfig.Agent{Queues: []*centreconfig.Member{{Queue: pick(t, "queue", aQueue, 3).Bytes()}}}
+				config = (&centreconfig.Config{Queues: config.Queues, Inboxes: config.Inboxes, Teams: config.Teams, Agents: agents}).Index()
+			},
 			"list": func(t *rapid.T) {
 				c.t = t
 				q := c.query(t)

@@ -16,8 +16,11 @@ type scopes struct {
 		sync.Mutex
 		byQueue    map[uint32][]id.ID // the slices are only appended to
 		readScopes []readScope        // likewise
-		config     *centre.Config     // by which visible was decided
-		visible    map[id.ID]visibleQueues
+
+		config  *centre.Config     // from which the following are derived
+		homes   [][]id.ID          // of the read scopes
+		members map[id.ID][][]byte // by viewer; see supervised
+		visible map[id.ID]visibleQueues
 	}
 }
 
@@ -55,24 +58,45 @@ func (s *scopes) of(queue uint32) []id.ID {
 	return s.mu.byQueue[queue]
 }
 
+// use drops what was derived from another configuration. The caller holds the lock.
+func (s *scopes) use(config *centre.Config) {
+	if s.mu.config != config {
+		s.mu.config, s.mu.homes, s.mu.members, s.mu.visible = config, nil, map[id.ID][][]byte{}, map[id.ID]visibleQueues{}
+	}
+}
+
+// supervisedBy is supervised with a cache.
+func (s *scopes) supervisedBy(config *centre.Config, viewer id.ID) [][]byte {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.use(config)
+	members, known := s.mu.members[viewer]
+	if !known {
+		members = supervised(config, viewer)
+		s.mu.members[viewer] = members
+	}
+	return members
+}
+
 // visibleTo returns the sorted queues in which the viewer of a filter may see a conversation because of its scope, or that any queue may have one.
 func (s *scopes) visibleTo(f *filter) (queues []uint32, all bool) {
 	switch {
-	case f.everything:
+	case f.everything, f.viewer.IsZero():
 		return nil, true
 	case f.config == nil:
 		return slices.Sorted(maps.Keys(f.queues)), false
 	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if s.mu.config != f.config {
-		s.mu.config, s.mu.visible = f.config, map[id.ID]visibleQueues{}
+	s.use(f.config)
+	for _, r := range s.mu.readScopes[len(s.mu.homes):] {
+		s.mu.homes = append(s.mu.homes, f.homes(r))
 	}
 	v := s.mu.visible[f.viewer]
 	if v.decided < len(s.mu.readScopes) {
 		queues = slices.Clone(v.queues)
-		for _, r := range s.mu.readScopes[v.decided:] {
-			if d := f.decideAnew(r); d.stays || d.returns {
+		for n, r := range s.mu.readScopes[v.decided:] {
+			if slices.ContainsFunc(s.mu.homes[v.decided+n], func(queue id.ID) bool { return f.config.Sees(f.viewer, queue) }) {
 				queues = append(queues, r.queue)
 			}
 		}
