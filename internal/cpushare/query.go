@@ -79,7 +79,12 @@ func (q *query) acquire() {
 		case <-q.done:
 		}
 	}
-	runtime.Gosched() // Go has no priorities, but this puts the query behind the goroutines that are ready to run
+	// Go has no priorities, but Gosched puts the query behind the goroutines that are ready to run. Short turns share one such wait, or
+	// thousands of small lists would each take a round of a busy node's scheduler.
+	if s.unyielded.Load() >= int64(slice/2) {
+		s.unyielded.Store(0)
+		runtime.Gosched()
+	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if q.turn != nil {
@@ -96,6 +101,7 @@ func (q *query) release() (worked time.Duration) {
 		if !t.resumed.IsZero() {
 			worked = min(s.opts.Now().Sub(t.resumed).Abs(), overdueAfter)
 			q.worked.Add(int64(worked))
+			s.unyielded.Add(int64(worked))
 		}
 		q.turn = nil
 		q.caller.working--

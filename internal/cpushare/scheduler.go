@@ -53,6 +53,7 @@ type Scheduler struct {
 		line    list.List // of the callers with a query that waits for a slot
 	}
 
+	unyielded    atomic.Int64              // nanoseconds that queries have worked since one let other goroutines run
 	overloadedAt atomic.Pointer[time.Time] // when an overload was last seen
 }
 
