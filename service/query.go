@@ -22,7 +22,7 @@ func (c *Command) TakesTurns(x *Exec, body any) bool {
 		return c.Query
 	}
 	self := id.Format(id.Agent, x.Caller.ID)
-	ownWork := b.ReturnsTo == self || b.Owner == self && b.Sort == "" && (b.Parked || b.Ended != nil && !*b.Ended)
+	ownWork := b.ReturnsTo == self && b.Status == "new" || b.Owner == self && b.Sort == "" && (b.Parked || b.Ended != nil && !*b.Ended)
 	return !ownWork
 }
 

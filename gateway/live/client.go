@@ -17,8 +17,9 @@ const MaxSubscriptions = 100
 
 // Sink is the connection of a client. Its methods must not block, or call the registry.
 type Sink interface {
-	// SendValue sends a frame that does not depend on earlier ones. It returns how often the sink has discarded frames before.
-	SendValue(frame []byte) (discards uint32)
+	// SendValue sends a frame that does not depend on earlier ones. It returns how often the sink has discarded frames before. A large
+	// frame may be discarded itself.
+	SendValue(frame []byte) (discards uint32, sent bool)
 	// SendPatch sends a frame unless others were discarded since SendValue returned discards. A sink that discards frames calls
 	// Client.Resend later.
 	SendPatch(frame []byte, discards uint32)
@@ -47,11 +48,11 @@ type subscription struct {
 	client *Client
 	number uint32
 
-	query     *query // nil while the caller may not send the request
-	firstRead uint64 // of the query; earlier reads began before the subscription
-	hasResult bool   // it was sent the query's present result
-	patched   bool   // since the last whole result
-	discards  uint32 // see Sink
+	query       *query // nil while the caller may not send the request
+	firstRead   uint64 // of the query; earlier reads began before the subscription
+	hasResult   bool   // it was sent the query's present result
+	discardable bool   // its last push was one that the sink may discard
+	discards    uint32 // see Sink
 }
 
 // NewClient returns a client without subscriptions. It must be closed.
@@ -105,13 +106,13 @@ func (c *Client) Close() {
 	r.mu.clients.remove(c.agent, c)
 }
 
-// Resend sends the whole result of each subscription that may have lost a patch, if it is current. The others get it with their next read.
+// Resend sends the whole result of each subscription that may have lost a push, if it is current. The others get it with their next read.
 func (c *Client) Resend() {
 	c.registry.mu.Lock()
 	defer c.registry.mu.Unlock()
 	c.registry.applyConfig()
 	for _, s := range c.subscriptions {
-		q, lost := s.query, s.hasResult && s.patched
+		q, lost := s.query, s.hasResult && s.discardable
 		if s.hasResult = false; lost && !q.outdated && q.cancel == nil && q.failures == 0 {
 			s.send(q.result)
 		}
@@ -176,7 +177,8 @@ func (s *subscription) leave() {
 }
 
 func (s *subscription) send(r result) {
-	s.discards, s.hasResult, s.patched = s.client.sink.SendValue(s.frame(r)), s.query != nil, false
+	discards, sent := s.client.sink.SendValue(s.frame(r))
+	s.discards, s.hasResult, s.discardable = discards, s.query != nil, !sent
 }
 
 // frame returns a protocol.ResultPush.

@@ -24,7 +24,7 @@ type policy struct {
 var (
 	ofConfig = policy{pause: time.Second}
 	ofEntity = policy{pause: time.Second, byMention: true}
-	ofStatus = policy{pause: time.Second, maxAge: 5 * time.Second}
+	ofStatus = policy{pause: time.Second, maxAge: 10 * time.Second}
 )
 
 // policies has the commands that can be subscribed to. None of them changes anything or calls another system.
@@ -33,16 +33,18 @@ var policies = map[string]policy{
 	"search": {pause: 10 * time.Second, maxAge: time.Minute}, // its index may be behind
 	"report": {pause: 15 * time.Second, maxAge: time.Minute},
 
-	"view": ofEntity, "views": ofEntity, "articles": ofEntity,
-	"card":    {pause: time.Second, byMention: true, ignoresMinor: true},      // it is open beside each chat
-	"answers": {pause: time.Second, byMention: true, maxAge: 5 * time.Minute}, // their order depends on uses, which are no changes
+	"views":   ofEntity,
+	"view":    {pause: time.Second, byMention: true, maxAge: 15 * time.Second}, // the customer's connection is no event
+	"card":    {pause: time.Second, byMention: true, ignoresMinor: true},       // it is open beside each chat
+	"answers": {pause: time.Second, byMention: true, maxAge: 5 * time.Minute},  // their order depends on uses, which are no changes
 
-	"short_config": ofConfig, "config": ofConfig, "agents": ofConfig, "policies": ofConfig, "panels": ofConfig,
+	"short_config": ofConfig, "config": ofConfig, "agents": ofConfig, "api_keys": ofConfig, "panels": ofConfig,
 
-	"why":      {pause: 2 * time.Second, maxAge: 5 * time.Second},
-	"webhooks": {pause: time.Second, maxAge: 2 * time.Second},
-	"attempts": ofStatus, "bots": ofStatus, "channels": ofStatus, "mailboxes": ofStatus, "pause_status": ofStatus, "erasures": ofStatus, "bans": ofStatus,
-	"set_aside_mails": ofStatus, "accepted_senders": ofStatus, "api_keys": ofStatus, "assistant_usage": ofStatus,
+	"why":       {pause: 2 * time.Second, maxAge: 10 * time.Second},
+	"mailboxes": {pause: 2 * time.Second, maxAge: 15 * time.Second},
+	"attempts":  {pause: time.Second, maxAge: 5 * time.Second},
+	"webhooks":  ofStatus, "bots": ofStatus, "channels": ofStatus, "erasures": ofStatus, "bans": ofStatus,
+	"set_aside_mails": ofStatus, "accepted_senders": ofStatus, "assistant_usage": ofStatus,
 }
 
 // policyFor adapts the policy of a command to a request.

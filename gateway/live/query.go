@@ -223,7 +223,7 @@ func (q *query) publish(o *outcome) {
 		switch {
 		case s.firstRead > q.reads, s.hasResult && !changed:
 		case s.hasResult && o.patch != nil:
-			s.patched = true
+			s.discardable = true
 			s.client.sink.SendPatch(s.frame(result{"patch", o.patch}), s.discards)
 		default:
 			s.send(o.result)

@@ -32,14 +32,18 @@ func (s *Session) hasLeft() bool {
 	return s.state.ended
 }
 
-// SendValue implements live.Sink. The frame is kept like an answer.
-func (s *Session) SendValue(frame []byte) (discards uint32) {
+// SendValue implements live.Sink. The frame is kept like an answer, so large ones must not fill the buffer.
+func (s *Session) SendValue(frame []byte) (discards uint32, sent bool) {
 	s.updateRole() // by which the frame is masked
 	s.mu.Lock()
 	defer s.mu.Unlock()
+	if len(frame) > len(smallFrame{}) && s.mu.size > s.limit/2 {
+		s.mu.dropped = true
+		return s.mu.discards - 1, false
+	}
 	discards = s.mu.discards
 	s.put(item{data: frame})
-	return discards
+	return discards, true
 }
 
 // SendPatch implements live.Sink.

@@ -17,13 +17,13 @@ type Page struct {
 }
 
 // SendValue implements live.Sink.
-func (p *Page) SendValue(f []byte) uint32 {
+func (p *Page) SendValue(f []byte) (discards uint32, sent bool) {
 	var push struct{ Body protocol.ResultPush }
 	if err := json.Unmarshal(frame.Payload(f), &push); err != nil {
 		panic(err)
 	}
 	p.Receive(push.Body)
-	return 0
+	return 0, true
 }
 
 // SendPatch implements live.Sink.
