@@ -129,7 +129,7 @@ func (m *matcher) live(docs *roaring.Bitmap) *roaring.Bitmap {
 
 // findable returns the documents of the conversations that somebody can find.
 func (m *matcher) findable() *roaring.Bitmap {
-	return m.live(m.union(lookup{field: fieldTraits, term: trait(traitKind), begins: true}))
+	return m.live(m.segment.findable.Clone())
 }
 
 // matching returns those of some documents that match, as plan.matches decides without the texts.

@@ -25,7 +25,8 @@ const (
 	// maxBacklog is the number of conversations that may wait for the writer and are still searched. A rebuild has more. Each of
 	// the shards that a search asks for has an equal part.
 	maxBacklog = 32768
-	// For searchingFor after a search, a draft keeps up to maxFed events of the feed.
+	// For searchingFor after a search, a draft takes up to maxFed events of the feed. They stay until the next search or change, or until
+	// the conversation is written.
 	searchingFor = 5 * time.Second
 	maxFed       = 32
 )

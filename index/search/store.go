@@ -6,6 +6,7 @@ import (
 	"sync"
 	"sync/atomic"
 
+	"github.com/RoaringBitmap/roaring/v2"
 	"github.com/blevesearch/bleve/v2/index/scorch"
 	index "github.com/blevesearch/bleve_index_api"
 	"github.com/cockroachdb/pebble/v2/vfs"
@@ -115,7 +116,8 @@ type segment struct {
 
 // segmentFacts is what is read only once of a segment.
 type segmentFacts struct {
-	shards []uint16
+	shards   []uint16
+	findable *roaring.Bitmap // also documents that were deleted since
 
 	// The latest activity of all documents, and of each block; 0 = no search has needed it yet.
 	latest atomic.Int64
@@ -150,7 +152,7 @@ func (s *store) next() (*view, error) {
 	return v, nil
 }
 
-// learn reads the scopes and the shards of a new segment.
+// learn reads the scopes and the facts of a new segment.
 func (s *store) learn(seg *segment, v *view) error {
 	m := newMatcher(seg)
 	for scope := range m.terms(fieldScopes, nil, 0) {
@@ -161,6 +163,8 @@ func (s *store) learn(seg *segment, v *view) error {
 	for term := range m.terms(fieldTraits, []byte{traitShard}, 1) {
 		seg.shards = append(seg.shards, uint16(term[1]))
 	}
+	seg.findable = roaring.BitmapOf(m.union(lookup{field: fieldTraits, term: trait(traitKind), begins: true}).ToArray()...) // shares nothing with the file
+	seg.findable.RunOptimize()
 	return m.err
 }
 
