@@ -11,7 +11,7 @@ import (
 
 const (
 	maxEdges = 32   // of a shard; the oldest is dropped
-	maxEdge  = 1024 // measurements; a longer edge is not kept
+	maxEdge  = 1024 // measurements; a longer edge is read from the store
 )
 
 // edges caches the measurements of a shard for the seconds at the ends of reports, which summaries do not cover. An iterator for each shard
@@ -27,6 +27,7 @@ type edge struct {
 	period
 	kind     report.Kind
 	measured []measurement // never modified
+	tooLong  bool          // then measured is empty
 }
 
 // edge returns the period of the edge that contains p, if there is one. The edge of the present has no end.
@@ -46,12 +47,16 @@ func (x *Index) edge(shard uint16, kind report.Kind, p period) (measured []measu
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if n := slices.IndexFunc(c.mu.all, func(e edge) bool { return e.kind == kind && e.period == p }); n >= 0 {
-		return c.mu.all[n].measured, true, nil
+		return c.mu.all[n].measured, !c.mu.all[n].tooLong, nil
 	}
-	from := timeKey(shard, kind, p.from)
+	from, tooLong := timeKey(shard, kind, p.from), false
 	for e, err := range x.store.Range(from, timeKey(shard, kind, p.before)) {
-		if err != nil || len(measured) == maxEdge {
+		if err != nil {
 			return nil, false, err
+		}
+		if len(measured) == maxEdge {
+			measured, tooLong = nil, true
+			break
 		}
 		m := &report.Measurement{}
 		if err := m.UnmarshalVT(e.Value); err != nil {
@@ -62,8 +67,8 @@ func (x *Index) edge(shard uint16, kind report.Kind, p period) (measured []measu
 	if len(c.mu.all) == maxEdges {
 		c.mu.all = slices.Delete(c.mu.all, 0, 1)
 	}
-	c.mu.all = append(c.mu.all, edge{p, kind, measured})
-	return measured, true, nil
+	c.mu.all = append(c.mu.all, edge{p, kind, measured, tooLong})
+	return measured, !tooLong, nil
 }
 
 // invalidate drops the edges to which measurements belong that were just written.
@@ -71,7 +76,7 @@ func (c *edges) invalidate(written []measurement) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	for _, m := range written {
-		c.mu.all = slices.DeleteFunc(c.mu.all, func(e edge) bool { return e.kind == m.Kind && e.contains(m.At) })
+		c.mu.all = slices.DeleteFunc(c.mu.all, func(e edge) bool { return !e.tooLong && e.kind == m.Kind && e.contains(m.At) })
 	}
 }
 

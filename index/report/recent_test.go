@@ -82,6 +82,24 @@ func TestRepeatedReportsAreThoseOfTheRecount(t *testing.T) {
 	})
 }
 
+func TestABurstIsCountedAtOnce(t *testing.T) {
+	const chats = 1500
+	l := &centreLog{now: firstDay, events: map[id.ID][]event.Event{}}
+	x, _ := openOccupancy(t, vfs.NewMem(), config, func() time.Time { return l.now })
+	for n := range chats {
+		l.write(id.ID{1, byte(n >> 8), byte(n)}, customer, &conv.Event{Body: &conv.Event_Started{Started: &conv.Started{Queue: sales.Bytes()}}})
+	}
+	if err := x.Apply(1, 1, l.changes); err != nil {
+		t.Fatal(err)
+	}
+	q := &report.Query{Metric: "volume", Viewer: supervisor.Bytes(), Shards: []uint32{1}, Bounds: []int64{l.now.UnixMilli(), l.now.UnixMilli() + 1}}
+	for range 2 {
+		if got, err := x.Report(t.Context(), q); err != nil || len(got.Rows) != 1 || got.Rows[0].Count != chats {
+			t.Fatal(got, err)
+		}
+	}
+}
+
 // BenchmarkToday asks for today's figure of one of 200 queues, late in a day with 500,000 conversations.
 func BenchmarkToday(b *testing.B) {
 	const chats = 500_000
