@@ -23,7 +23,7 @@ const (
 
 	// A read that has failed for a passing reason, or was partial, is repeated after a delay that doubles.
 	firstRetry    = 500 * time.Millisecond
-	maxRetry      = 8 * time.Second
+	maxRetry      = 30 * time.Second
 	silentRetries = 3 // before subscribers get the error, or a partial value in place of a complete one
 )
 
