@@ -96,6 +96,7 @@ func (n *Node) newHost() *shardactor.Host {
 	e := entityactor.NewHost(o.Registerer)
 	e.Node, e.Types, e.Derive, e.Log, e.Now, e.Clock = actorEnv{n}, n.types, n.Derive, n.log, n.now, n.clock
 	e.IDs, e.System, e.Dispatcher, e.Loaders = entityactor.NewIDs(o.Rand), mailbox.NewSystem(o.Logger), n.dispatcher, n.loaders
+	e.Finders = mailbox.NewWorkers(o.Loaders)
 	e.EntityCap, e.FlightCap, e.KeyCap, e.Newest, e.Faults = o.EntityCap, o.FlightCap, o.KeyCap, o.Newest, o.Faults
 	return &shardactor.Host{Host: e, ShardNode: actorEnv{n}, Files: files{n}, Copiers: mailbox.NewWorkers(copiers), Handlers: shardactor.NewHandlers(o.Handlers),
 		Metrics: shardactor.NewMetrics(o.Registerer), ShardCap: o.ShardCap, Idle: o.Idle, EntityBytes: o.EntityBytes}

@@ -40,7 +40,7 @@ type Options struct {
 	ClusterVersion func() uint32
 
 	Idle      time.Duration // an entity is removed from memory after this time without calls; 0 = 5 min
-	Loaders   int           // goroutines that read entities from disk, and as many for the queries of other nodes; 0 = 4
+	Loaders   int           // goroutines that read entities from disk, and as many each for received effects and for the queries of other nodes; 0 = 4
 	ShardCap  int           // calls in the queue of one shard; 0 = 4,096
 	EntityCap int           // queued or undecided calls of one entity; 0 = 1,024
 	FlightCap int           // batches of one entity in flight; 0 = 256

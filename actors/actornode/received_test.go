@@ -79,9 +79,9 @@ func TestEffectsOfRecentConversationsNeedNoLookup(t *testing.T) {
 			<-r.deliver(a, n+20, 1, "add x")
 			<-r.deliver(a, n, 2, "add x")
 		}
-		want(t, "lookups", r.proxy.lookups.Load(), 0)
+		want(t, "lookups", r.metric("parley_effect_lookups_total"), 0)
 		want(t, "the oldest", <-r.deliver(a, 0, 1, "add first"), "1 first")
-		want(t, "lookups", r.proxy.lookups.Load(), 1)
+		want(t, "lookups", r.metric("parley_effect_lookups_total"), 1)
 	})
 }
 

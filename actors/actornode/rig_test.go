@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"sync"
-	"sync/atomic"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -116,7 +115,6 @@ type journalProxy struct {
 	propose func(p journal.Proposal, pass func(journal.Proposal) error) error
 	batches []*journal.Batch
 	slow    time.Duration // each load takes so long
-	lookups atomic.Int32  // of received effects
 	reads   func(done func(error))
 }
 
@@ -141,7 +139,6 @@ func (t *journalProxy) Load(shard uint16, ref id.Ref, head func([]journal.Row) u
 
 // FindReceived returns late, so that other things happen between the read and its use.
 func (t *journalProxy) FindReceived(shard uint16, ref, source id.Ref, seq uint64) (*journal.Received, error) {
-	t.lookups.Add(1)
 	defer time.Sleep(time.Millisecond)
 	return t.Host.FindReceived(shard, ref, source, seq)
 }

@@ -55,6 +55,7 @@ type Host struct {
 	System     *actor.ActorSystem
 	Dispatcher *dispatch.Pool
 	Loaders    *mailbox.Workers // read from disk
+	Finders    *mailbox.Workers // look up received effects, which must not wait behind the loads of a new leader
 	Metrics    *metrics
 
 	Shards    uint16 // number of shards of the cluster

@@ -15,6 +15,7 @@ type metrics struct {
 	panics       *prometheus.CounterVec // kind
 	batches      func(journal.Outcome) prometheus.Counter
 	repeats      prometheus.Counter
+	lookups      prometheus.Counter
 	held         prometheus.Counter
 	shed         prometheus.Counter
 	reloads      prometheus.Counter
@@ -44,7 +45,8 @@ func newMetrics(r prometheus.Registerer) *metrics {
 		decisions:    labelled.Cache(func(k id.Kind) prometheus.Counter { return decisions.WithLabelValues(k.String()) }),
 		panics:       counters("parley_decision_panics_total", "Decisions that panicked.", "kind"),
 		batches:      labelled.Cache(func(o journal.Outcome) prometheus.Counter { return batches.WithLabelValues(outcomeName(o)) }),
-		repeats:      counter("parley_repeats_total", "Commands and effects answered from memory."),
+		repeats:      counter("parley_repeats_total", "Commands and effects that got their earlier answer again."),
+		lookups:      counter("parley_effect_lookups_total", "Effects that were looked up on disk, because they might be repetitions."),
 		held:         counter("parley_batches_held_total", "Batches the log had no room for at once."),
 		shed:         counter("parley_backlog_refused_total", "New conversations that were told to try again, because their shard has a backlog of effects."),
 		reloads:      counter("parley_reloads_total", "States read anew after a batch was lost."),

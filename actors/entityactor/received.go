@@ -77,7 +77,8 @@ func (e *entityActor) lookUp(first *Call) {
 		}
 	}
 	l, pid, started := e.lease, e.ctx.Self(), e.lookup
-	l.host.Loaders.Do(func() {
+	l.host.Metrics.lookups.Add(float64(len(found)))
+	l.host.Finders.Do(func() {
 		err := l.findReceived(first.Target, found)
 		l.runOnActor(pid, e, func(e *entityActor) {
 			if e.lookup != started {
