@@ -10,11 +10,10 @@ const viewingEvery = 25 * time.Second
 
 // The methods in this file send what an agent's page adds to the agent's actions. They do nothing for an agent without a console.
 
-// accepted reads what the card of an offer shows, and opens the conversation. A page does so before the event of the assignment has
-// arrived, so it also follows the conversation and reads its row.
+// accepted reads what the card of an offer shows, and opens the conversation.
 func (c *console) accepted(ctx context.Context, conv, contact string) {
 	if c != nil {
-		c.ask(ctx, request{"card", object{"contact": contact}}, request{"open", object{"conv": conv}}, request{"view", object{"conv": conv}})
+		c.ask(ctx, request{"card", object{"contact": contact}})
 		c.show(ctx, conv, contact)
 	}
 }

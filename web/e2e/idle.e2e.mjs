@@ -104,3 +104,25 @@ test('what is erased leaves the open card and the list of customers', async () =
   await page.getByText('Lucía Fernández').waitFor({ state: 'detached' });
   await one.leave();
 });
+
+test('pages work at a node of 0.3.0, which has no subscriptions', async () => {
+  const one = await place.open('/work', {
+    self: 'Ines',
+    before(_, line) {
+      const newField = (body) =>
+        (body.part || body.parked || body.returns_to) && { code: 'unknown_field', message: '' };
+      line.refuse.set('subscribe', { code: 'unknown_command', message: '' });
+      line.refuse.set('list', newField).set('short_config', newField);
+    },
+  });
+  const { page } = one;
+  await page.goto(`${one.url}/home`);
+  await page.locator('main .empty').waitFor();
+  await page.goto(`${one.url}/wall`);
+  await page.locator('.agc').first().waitFor();
+  await page.goto(`${one.url}/all`);
+  await page.getByText('Priya Raghunathan').waitFor();
+  await one.begins('ada', one.ids.shop, 'Hello', { name: 'Ada Byron' });
+  await page.getByText('Ada Byron').waitFor();
+  await one.leave();
+});

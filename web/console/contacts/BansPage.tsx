@@ -18,10 +18,13 @@ export function BansPage() {
   const [count, setCount] = useState(1);
   const [lifted, setLifted] = useState<readonly string[]>([]);
   useEffect(
-    () => subscribePages(live.subscriptions, 'bans', {}, ({ value }) => setPages(value), { count, next }).close,
+    () =>
+      subscribePages(live.subscriptions, 'bans', { limit: 200 }, ({ value }) => setPages(value), { count, next }).close,
     [live, count],
   );
-  const bans = pages?.flatMap((page) => page.bans).filter((b) => !lifted.includes(b.ban));
+  // Pages overlap for a moment when the last ban of one is lifted.
+  const byId = new Map(pages?.flatMap((page) => page.bans).map((b) => [b.ban, b]));
+  const bans = pages && [...byId.values()].filter((b) => !lifted.includes(b.ban));
   const lift = (ban: string) =>
     void live.command('unban', { ban }).then(
       () => setLifted((old) => [...old, ban]),

@@ -530,7 +530,7 @@ export function Past({ row: read, open }: { row: Row; open: (conv: string) => vo
   const follows = goesOn && live.session.agent.role === 'agent';
   useEffect(() => (follows ? live.follow(read.conv) : undefined), [follows, live, read.conv]);
   useCurrentRow(goesOn && !follows ? read.conv : null);
-  const wrote = useSubject(row.conv);
+  const wrote = useSubject(read);
   const about = row.subject || wrote;
   // An ended conversation has no owner, and its row does not contain the previous one.
   const holder = row.owner
@@ -570,16 +570,16 @@ export function Past({ row: read, open }: { row: Row; open: (conv: string) => vo
 }
 
 /** Returns the subject of a conversation; undefined until it is loaded. */
-function useSubject(conv: string): string | undefined {
+function useSubject({ conv, seq }: Row): string | undefined {
   const { subjects } = useLive();
   const [about, set] = useState<string>();
   useEffect(() => {
     let gone = false;
-    void subjects.of(conv).then((text) => gone || set(text));
+    void subjects.of(conv, seq).then((text) => gone || set(text));
     return () => {
       gone = true;
     };
-  }, [conv, subjects]);
+  }, [conv, seq, subjects]);
   return about;
 }
 

@@ -1,6 +1,7 @@
 import type { Row } from '@parley/client';
 import type { ListRow } from '../lists/listTypes';
 import { useLive, useLiveState } from '../session/context';
+import { SLOW_POLL_MS } from '../session/subscriptions';
 import { useSubscription } from '../session/useSubscription';
 
 /** Whether a conversation is in no queue, because it waits for this agent alone. */
@@ -28,7 +29,7 @@ export function useAwaited({ conv, status, route }: Row): string | undefined {
 export function useReturned(wanted: boolean): ListRow[] | undefined {
   const self = useLive().session.agent.id;
   const query = { status: 'new', returns_to: self, sort: 'unanswered', limit: 200 } as const;
-  const { value } = useSubscription('list', wanted ? query : null, { fields: ['rows'] });
+  const { value } = useSubscription('list', wanted ? query : null, { fields: ['rows'], pollMs: SLOW_POLL_MS });
   return value?.rows.filter((r) => r.returns_to?.id === self); // a node of 0.3.0 does not filter them
 }
 

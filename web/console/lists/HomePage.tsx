@@ -8,6 +8,7 @@ import { oneLine } from '../format/text';
 import { t as main } from '../i18n';
 import { useLive, useLiveState } from '../session/context';
 import type { Mention, QueueView } from '../session/me';
+import { SLOW_POLL_MS } from '../session/subscriptions';
 import { useSubscription } from '../session/useSubscription';
 import { Avatar } from '../ui/Avatar';
 import { Empty, Skeleton } from '../ui/Placeholders';
@@ -17,6 +18,8 @@ import type { ListQuery, ListRow } from './listTypes';
 import { t } from './locales';
 import { useStableRows } from './useStableRows';
 
+/** An agent who leaves the empty page within this time causes no subscriptions. */
+const PASSING_MS = 500;
 /** The most rows that the server gives at once. */
 const PAGE = 200;
 
@@ -46,6 +49,15 @@ export function HomePage() {
 
 /** The same above the hint of an empty page. It is not shown if nothing waits. */
 export function Home() {
+  const [stays, setStays] = useState(false);
+  useEffect(() => {
+    const timer = setTimeout(() => setStays(true), PASSING_MS);
+    return () => clearTimeout(timer);
+  }, []);
+  return stays && <HomeSection />;
+}
+
+function HomeSection() {
   const { of: all, more } = useWaits();
   if (!all || all.length === 0) return null;
   return (
@@ -117,6 +129,7 @@ function Lines({ of, more, empty = false }: All & { empty?: boolean }) {
 function useTickets(query: ListQuery | null): { rows: ListRow[]; more: boolean } | undefined {
   const { value } = useSubscription('list', query && { kind: 'ticket', ...query, sort: 'unanswered', limit: PAGE }, {
     fields: ['rows', 'more'],
+    pollMs: SLOW_POLL_MS,
   });
   return value;
 }

@@ -136,7 +136,7 @@ export class Listing {
       'list',
       { ...query, limit, after: rows[from - 1]?.cursor, count_limit: counted ? COUNT_LIMIT : 1 },
       (result) => this.#receive(result),
-      counted ? {} : { fields: ['rows', 'more'] },
+      { fields: counted ? undefined : ['rows', 'more'], pollMs: 3_000 },
     );
     this.#window = { from, limit, subscription };
   }

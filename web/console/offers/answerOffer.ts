@@ -8,6 +8,9 @@ import { errorText } from '../session/errorText';
 import type { Session } from '../session/session';
 import type { OfferAction, OfferCard } from './offerCards';
 
+/** How long an open conversation waits for the event of its assignment before its row is read. */
+const EVENT_MS = 300;
+
 /** The part of `Live` that answering an offer uses. */
 interface OfferContext extends TypeAheadContext {
   session: Session;
@@ -69,6 +72,7 @@ export async function answerOffer(
   if (what === 'decline') return;
   // The answer may arrive before the event that changes the row.
   const self = live.session.agent.id;
+  if (opened) await new Promise((resolve) => setTimeout(resolve, EVENT_MS));
   let row = live.store.state.rows.get(conv);
   if (!row || !(mine(row, self) || takesPart(row, self))) row = (await live.view(conv).catch(() => undefined)) ?? row;
   live.store.put('accepting', conv, undefined);

@@ -35,9 +35,9 @@ export class Subjects {
     this.#ask = ask;
   }
 
-  /** The customer's first message; '' if there is none or it could not be loaded. */
-  of(conv: string): Promise<string> {
-    return this.#once(conv, () => this.#ask(conv, 6).then(({ events }) => first(events)), '');
+  /** The customer's first message; '' if there is none or it could not be loaded. Another seq loads it again. */
+  of(conv: string, seq = 0): Promise<string> {
+    return this.#once(`${conv} #${seq}`, () => this.#ask(conv, 6).then(({ events }) => first(events)), '');
   }
 
   /** The customer's question before a message at that time that has only a file. */

@@ -387,7 +387,7 @@ export class Live {
         complete ||= !value.partial;
         loading = loading.then(() => load(value.rows, announce));
       },
-      { fields: ['rows'] },
+      { fields: ['rows'], pollMs: 20_000 },
     );
   }
 

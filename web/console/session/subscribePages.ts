@@ -1,6 +1,9 @@
 import type { AnswerOf, BodyOf, CommandName } from '@parley/client';
 import type { Result, SubscribeOptions, Subscription, Subscriptions } from './subscriptions';
 
+/** Half of the subscriptions that a connection may have. The rest of the page needs some too. */
+export const PAGES_MOST = 50;
+
 interface Options<Page> extends Omit<SubscribeOptions, 'fields'> {
   /** The number of pages that are wanted. */
   count: number;
@@ -31,7 +34,7 @@ export function subscribePages<C extends CommandName>(
     const receive = (result: Result<unknown>) => {
       pages[index]!.result = result;
       if (index > 0 && !counts(pages[index]!)) pages[index]!.subscription.close();
-      const wantsMore = pages.slice(0, index + 1).filter(counts).length < count;
+      const wantsMore = pages.slice(0, index + 1).filter(counts).length < Math.min(count, PAGES_MOST);
       const cursor = result.value && wantsMore ? next(result.value as AnswerOf<C>) : undefined;
       if (cursor !== pages[index + 1]?.after) {
         closeFrom(index + 1);

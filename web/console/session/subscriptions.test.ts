@@ -71,10 +71,11 @@ test('a node without subscriptions is polled until the next connection', async (
   await settle();
   expect(peer.of('list')[0]!.body).toEqual({ ended: false, since: world.time - 5_000, until: world.time + 1_000 });
   peer.ok(peer.of('list')[0]!, { total: 1 });
-  await world.pass(POLL_MS);
+  await world.pass(1.25 * POLL_MS);
   peer.ok(peer.of('list')[1]!, { total: 2 });
   const next = await reconnect();
-  await world.pass(POLL_MS);
+  next.ok(next.of('subscribe')[0]!);
+  await world.pass(2 * POLL_MS);
   expect(results).toEqual([{ value: { total: 1 } }, { value: { total: 2 } }]);
   expect([next.of('subscribe').length, next.of('list').length]).toEqual([1, 0]);
 });

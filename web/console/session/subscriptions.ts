@@ -1,5 +1,6 @@
 import { type AnswerOf, type BodyOf, type CommandName, type Connection, type Push, Refusal } from '@parley/client';
 import { retryDelay } from '../../client/backoff';
+import { fraction } from '../../client/env';
 import { applyPatch } from './patch';
 
 /** The current answer to a read. It is empty until the first one arrives, and stays while there is no connection. */
@@ -18,6 +19,8 @@ export interface SubscribeOptions<Field = string> {
   onlyRemovals?: boolean;
   /** The least time between two reads, up to a minute. */
   pauseMs?: number;
+  /** How often a visible page repeats the read at a node without subscriptions. */
+  pollMs?: number;
 }
 
 /** The chosen fields of a command's answer. */
@@ -38,22 +41,32 @@ type Listener = (result: Result<never>) => void;
 interface Entry {
   sub: number;
   request: Request;
+  pollMs: number;
   result: Result<unknown>;
   listeners: Set<Listener>;
   /** Cancels the next attempt, and ignores the answer to the current one. */
   cancel: () => void;
 }
 
-/** How often a read is repeated at a node without subscriptions, and how often an expensive one. */
-export const POLL_MS = 10_000;
-const SLOW_POLL_MS = 60_000;
+/** The default of pollMs. Hidden pages use the slow one, as do the commands whose answers rarely change. */
+export const POLL_MS = 15_000;
+export const SLOW_POLL_MS = 60_000;
+const SLOW_COMMANDS = new Set(['short_config', 'agents', 'views', 'answers', 'card', 'report']);
 
 const PENDING: Result<never> = {};
 
 /** Returns a text that is the same for equal requests. */
 export function requestKey(cmd: CommandName, body: unknown, options: SubscribeOptions<PropertyKey> = {}): string {
-  const { fields, windowMs, onlyRemovals, pauseMs } = options;
-  return JSON.stringify({ cmd, body, fields, window_ms: windowMs, only_removals: onlyRemovals, pause_ms: pauseMs });
+  const { fields, windowMs, onlyRemovals, pauseMs, pollMs } = options;
+  return JSON.stringify({
+    cmd,
+    body,
+    fields,
+    window_ms: windowMs,
+    only_removals: onlyRemovals,
+    pause_ms: pauseMs,
+    pollMs,
+  });
 }
 
 /** The reads whose answers the server keeps current. Equal requests share a subscription, which outlasts reconnects. */
@@ -107,9 +120,21 @@ export class Subscriptions {
     if (entry) void this.#send(entry);
   }
 
+  /** After a write, repeats the reads of a command at once if the node cannot push their changes. */
+  pollNow(cmd: CommandName): void {
+    for (const entry of this.#entries.values()) if (this.#polling && entry.request.cmd === cmd) void this.#send(entry);
+  }
+
   #add(key: string): Entry {
-    const request = JSON.parse(key) as Request;
-    const entry: Entry = { sub: this.#nextSub++, request, result: PENDING, listeners: new Set(), cancel: () => {} };
+    const { pollMs, ...request } = JSON.parse(key) as Request & { pollMs?: number };
+    const entry: Entry = {
+      sub: this.#nextSub++,
+      request,
+      pollMs: pollMs ?? (SLOW_COMMANDS.has(request.cmd) ? SLOW_POLL_MS : POLL_MS),
+      result: PENDING,
+      listeners: new Set(),
+      cancel: () => {},
+    };
     this.#entries.set(key, entry);
     void this.#send(entry);
     return entry;
@@ -147,8 +172,9 @@ export class Subscriptions {
       // Only a page that has nothing to show needs to say why.
       if (entry.result.value || !connection.online || result.error.code === 'rate_limited') return;
     } else if (polling) {
+      const delay = globalThis.document?.hidden ? SLOW_POLL_MS : entry.pollMs;
       // A read that looks for removals scans the history, which is too much to repeat.
-      if (!request.only_removals) repeat(pollDelay(request), 0);
+      if (!request.only_removals) repeat(delay * (1 + fraction(connection.env) / 4), 0);
     } else if (result.error?.code === 'unknown_command') {
       this.#polling = true;
       return this.#send(entry);
@@ -171,10 +197,6 @@ export class Subscriptions {
     for (const listener of Array.from(entry.listeners))
       if (entry.listeners.has(listener)) listener(result as Result<never>);
   }
-}
-
-function pollDelay({ cmd, pause_ms = 0 }: Request): number {
-  return cmd === 'short_config' ? SLOW_POLL_MS : Math.max(POLL_MS, pause_ms);
 }
 
 /** Sends the read as a plain command, without the fields that release 0.3.0 refuses. The answer may thus have more. */

@@ -35,6 +35,7 @@ export function useSave(): [save: () => Promise<boolean>, question: ReactNode] {
     }
     const n = edits.count;
     const done = await editor.save();
+    live.subscriptions.pollNow('short_config');
     if (done === 'saved') live.toast(count('changesSaved', n));
     const left = editor.state.edits.count;
     if (done === 'refused' && left < n)

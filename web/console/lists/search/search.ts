@@ -1,5 +1,5 @@
 import type { Hit, SearchOK } from '@parley/client';
-import { subscribePages } from '../../session/subscribePages';
+import { PAGES_MOST, subscribePages } from '../../session/subscribePages';
 import type { Result, Subscription, Subscriptions } from '../../session/subscriptions';
 
 export interface Found extends Partial<Omit<SearchOK, 'hits'>> {
@@ -52,6 +52,7 @@ export class Search {
       count: this.#pages.wanted,
       next: (page) => page.next,
       onlyRemovals: true,
+      pauseMs: 5_000, // a retention period removes conversations all day
     });
   }
 
@@ -66,6 +67,7 @@ export class Search {
     this.#state = {
       ...last,
       ...(last?.at_least && { total: hits.length, at_least: last.next !== undefined }),
+      ...(pages.length >= PAGES_MOST && { next: undefined }),
       hits: last ? hits : null,
       error,
     };
