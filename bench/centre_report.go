@@ -56,6 +56,8 @@ type CentreSize struct {
 	ResumeCores       float64 `json:"resume_cores,omitempty"`
 	ResumeClientCores float64 `json:"resume_client_cores,omitempty"`
 
+	CustomerResumeSeconds float64 `json:"customer_resume_seconds,omitempty"` // from the kill, of the last one with an agent
+
 	Lost       int64  `json:"lost"`
 	Duplicated int64  `json:"duplicated"`
 	OutOfOrder int64  `json:"out_of_order"`
@@ -115,6 +117,7 @@ func (r *CentreReport) Write(w io.Writer) {
 		{"  until the node has started again", s.RestartSeconds, l.RestartSeconds, 1},
 		{"  cores of the nodes meanwhile", s.ResumeCores, l.ResumeCores, 1},
 		{"  cores of the simulated people", s.ResumeClientCores, l.ResumeClientCores, 1},
+		{"until all served customers are back, s", s.CustomerResumeSeconds, l.CustomerResumeSeconds, 1},
 		{"send to ack before the kill, p99, ms", s.Ack.P99, l.Ack.P99, 1},
 		{"  p50", s.Ack.P50, l.Ack.P50, 1},
 		{"start to offer before the kill, p99, ms", s.Offer.P99, l.Offer.P99, 1},

@@ -69,7 +69,8 @@ type centreRun struct {
 	fixture                    Fixture
 	registry                   *registry
 	agents, supervisors, walls consoles
-	noGap                      bool   // as in mix
+	noGap                      bool // as in mix
+	killed                     time.Time
 	leaver                     string // a further agent, who is deactivated
 	report                     CentreSize
 }
@@ -230,12 +231,17 @@ func (r *centreRun) work(ctx context.Context) error {
 	wg.Go(func() { <-finished })
 	wg.Go(func() { r.changeSettings(ctx, working) })
 	rest(ctx, r.WarmUp, "warming up", r.Progress)
-	if err := r.measure(ctx, talks[0]); err != nil {
+	if err := r.measure(ctx, talks); err != nil {
 		return err
 	}
 	r.Progress("ending conversations", 0, 0)
 	stop()
 	wg.Wait()
+	if !r.NoKill {
+		for _, t := range talks {
+			r.report.CustomerResumeSeconds = max(r.report.CustomerResumeSeconds, time.UnixMilli(t.resumed.Load()).Sub(r.killed).Seconds())
+		}
+	}
 	remaining := r.Chats
 	remaining.Others = r.Others[:max(0, len(r.Others)-1)]
 	return remaining.audit(ctx, book, all)
@@ -279,26 +285,27 @@ func (r *centreRun) kill(ctx context.Context) error {
 		}
 	}
 	r.Progress("killing a gateway", 0, 0)
-	killed, others, own := time.Now(), readUsages(r.PIDs[:last]).sum().cpu, OwnCPU()
+	r.killed = time.Now()
+	others, own := readUsages(r.PIDs[:last]).sum().cpu, OwnCPU()
 	pid, err := r.KillGateway()
 	if err != nil {
 		return err
 	}
 	if r.PIDs = append(slices.Clone(r.PIDs[:last]), pid); pid != 0 {
-		rep.RestartSeconds = time.Since(killed).Seconds()
+		rep.RestartSeconds = time.Since(r.killed).Seconds()
 	}
 	if err := r.everybody().await(ctx, "the return of a console", (*console).shown); err != nil {
 		return err
 	}
-	rep.ResumeSeconds = time.Since(killed).Seconds()
+	rep.ResumeSeconds = time.Since(r.killed).Seconds()
 	rep.ResumeCores, rep.ResumeClientCores = (r.cpu()-others).Seconds()/rep.ResumeSeconds, (OwnCPU()-own).Seconds()/rep.ResumeSeconds
 	return nil
 }
 
-// measure measures the first half of the duration, kills a gateway, and measures the second half, or until its consoles are back. t has the
-// figures of all customers.
-func (r *centreRun) measure(ctx context.Context, t *customer) error {
-	runtime.GC() // a collection of the clients' heap would count as a delay of the server
+// measure measures the first half of the duration, kills a gateway, and measures the second half, or until its consoles are back.
+func (r *centreRun) measure(ctx context.Context, talks []*customer) error {
+	t := talks[0] // it has the figures of all
+	runtime.GC()  // a collection of the clients' heap would count as a delay of the server
 	if r.Begun != nil {
 		r.Begun()
 	}
@@ -310,7 +317,12 @@ func (r *centreRun) measure(ctx context.Context, t *customer) error {
 	used, seconds := r.cpu()-cpu, time.Since(began).Seconds()
 	rep.CPUBeforeKill, rep.Cores, rep.ClientCores = microseconds(used)/n, used.Seconds()/seconds, (OwnCPU()-own).Seconds()/seconds
 	rep.Ack, rep.Offer = t.ack.quantiles(), t.offer.quantiles()
-	rep.Open, rep.Rate = int(r.registry.assigned.Load()), float64(t.messages.Load())/seconds
+	for _, t := range talks {
+		if t.served.Load() {
+			rep.Open++
+		}
+	}
+	rep.Rate = float64(t.messages.Load()) / seconds
 	for _, pid := range r.PIDs {
 		rep.PeakRSS = max(rep.PeakRSS, float64(peakRSS(pid)))
 	}

@@ -101,17 +101,24 @@ func (c *console) received(f client.Frame, size int, all *counters) {
 		c.arrived(f.Ev)
 	case "result":
 		sub := string(jsonscan.Member(f.Body, "sub"))
-		var refusal client.Error
-		if bytes.Contains(f.Body, []byte(`"error"`)) { // this is much faster than to scan a value
-			_ = json.Unmarshal(jsonscan.Member(f.Body, "error"), &refusal) // the word may be part of a value
+		var result struct {
+			Value, Patch struct{ Partial json.RawMessage }
+			Error        *client.Error
 		}
-		if refusal.Code != "" {
-			if refusal.Retry() {
-				return
+		// Few results have these words, and the others need not be decoded.
+		if bytes.Contains(f.Body, []byte(`"error"`)) || bytes.Contains(f.Body, []byte(`"partial"`)) {
+			_ = json.Unmarshal(f.Body, &result) // the client has checked the syntax
+		}
+		switch {
+		case result.Error != nil:
+			if !result.Error.Retry() {
+				all.note(&all.failed, "subscription %s of the page %q: %v", sub, c.kind(), result.Error)
+				c.arrived(sub)
 			}
-			all.note(&all.failed, "subscription %s of the page %q: %v", sub, c.kind(), &refusal)
+		case !c.awaits(sub), string(result.Value.Partial) == "true", string(result.Patch.Partial) == "true":
+		case result.Patch.Partial != nil, jsonscan.Member(f.Body, "value") != nil: // any other patch leaves the value partial
+			c.arrived(sub)
 		}
-		c.arrived(sub)
 	}
 }
 
@@ -192,13 +199,19 @@ func (c *console) lost() {
 	c.mu.awaited = nil
 }
 
+func (c *console) awaits(what string) bool {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return c.mu.awaited[what]
+}
+
 func (c *console) arrived(what string) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	delete(c.mu.awaited, what)
 }
 
-// shown reports whether each watch and subscription of load has had its first value on the present connection.
+// shown reports whether each watch and subscription of load has had a complete value on the present connection.
 func (c *console) shown() bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()

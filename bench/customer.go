@@ -23,6 +23,9 @@ type customer struct {
 	registry *registry
 	conn     *client.Session
 
+	served  atomic.Bool  // an agent holds the present conversation
+	resumed atomic.Int64 // when a lost connection was last resumed while served, unix ms
+
 	lines    chan delivery // messages the customer received
 	assigned chan string   // agent
 	closed   chan bool     // whether a rating is asked for
@@ -57,7 +60,13 @@ func (t *customer) dial(ctx context.Context, inbox string) error {
 	var ok struct {
 		Self actor `json:"self"`
 	}
-	conn, err := client.Open(ctx, t.registry.options(t.registry.customersAt(), hello, t.event), &ok)
+	o := t.registry.options(t.registry.customersAt(), hello, t.event)
+	o.Noted = func(n client.Note) {
+		if t.registry.noted(n); n.What == client.Resumed && t.served.Load() {
+			t.resumed.Store(time.Now().UnixMilli())
+		}
+	}
+	conn, err := client.Open(ctx, o, &ok)
 	if err != nil {
 		return err
 	}
@@ -172,8 +181,8 @@ func (t *customer) replay(ctx, talking context.Context, d Dialogue) error {
 		return fmt.Errorf("assignment of %s: %w", started.Conv, err)
 	}
 	t.agent = agent
-	t.registry.assigned.Add(1)
-	defer t.registry.assigned.Add(-1)
+	t.served.Store(true)
+	defer t.served.Store(false)
 	s := t.registry.agent(agent)
 	if s == nil {
 		return fmt.Errorf("%s went to %s, who is not ours", started.Conv, agent)

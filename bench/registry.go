@@ -16,12 +16,11 @@ import (
 // registry connects customers and agents by conversation, whichever of them learns of it first.
 type registry struct {
 	tally           *counters
-	freed           *latencies   // from resolving a conversation to the agent's next offer
-	acks            *latencies   // of messages without those that start a conversation
-	recovered       *latencies   // from the kill to the next acknowledgement of each conversation
-	queries         *latencies   // of supervisors
-	burst           *latencies   // to the offers of the conversations that start before burstUntil
-	assigned        atomic.Int64 // conversations that agents hold now
+	freed           *latencies // from resolving a conversation to the agent's next offer
+	acks            *latencies // of messages without those that start a conversation
+	recovered       *latencies // from the kill to the next acknowledgement of each conversation
+	queries         *latencies // of supervisors
+	burst           *latencies // to the offers of the conversations that start before burstUntil
 	burstUntil      time.Time
 	gateways        []string
 	customersAt     func() []string // gateways of the next customer, in the order in which they are tried

@@ -48,6 +48,9 @@ func compare(ctx context.Context, pairs int, before, after string, scenario []st
 	case "chats", "routing", "fanout":
 		measure, figures, relay = inTurns, costs, true
 	case "centre":
+		if slices.ContainsFunc(scenario, func(arg string) bool { return arg == "--quick" || strings.HasPrefix(arg, "--speed") }) {
+			return errors.New("centre is compared only at a real pace, because --speed and --quick accelerate polling but not subscriptions")
+		}
 		figures = centreFigures
 	case "mixed":
 	default:

@@ -35,14 +35,16 @@ function requests(frames) {
   return [...new Set(texts)].sort();
 }
 
-/** Runs a small benchmark, and returns what its consoles have sent. */
-async function simulate() {
+/** Runs a small benchmark, and returns what its consoles have sent. A slow machine needs a longer run for the rare requests. */
+async function simulate(seconds = 2) {
   const folder = await mkdtemp(join(tmpdir(), 'parley-record-'));
   const file = join(folder, 'frames');
-  const args = 'bench centre --agents 20 --queues 1 --conversations 30 --speed 100 --duration 2s --no-small --no-kill';
+  const args = `bench centre --agents 10 --queues 1 --conversations 15 --speed 100 --duration ${seconds}s --no-small --no-kill`;
   try {
     await promisify(execFile)(process.env.PARLEY_BINARY, [...args.split(' '), '--record', file]);
-    return (await readFile(file, 'utf8')).trim().split('\n').map(JSON.parse);
+    const sent = (await readFile(file, 'utf8')).trim().split('\n').map(JSON.parse);
+    const complete = ['note', 'close'].every((cmd) => sent.some(({ frame }) => frame.cmd === cmd));
+    return complete || seconds >= 16 ? sent : await simulate(2 * seconds);
   } finally {
     await rm(folder, { recursive: true });
   }
@@ -106,6 +108,12 @@ test('ci: a simulated agent sends what the console sends', async () => {
     await until(() => line.sent('open').length > opened, 'the end of the conversation');
   }
   await compare(one, 'agent');
+  // What the benchmark sends for two conversations. Depending on the order of pushes, a page adds `view`, and
+  // subscribes twice after its first ended conversation.
+  for (const [name, most] of Object.entries({ subscribe: 10, card: 2, history: 2, open: 4, view: 6 })) {
+    const { length } = line.said.filter(({ cmd }) => cmd === name);
+    assert.ok(length <= most, `${name} was sent ${length} times`);
+  }
 });
 
 test('ci: a simulated supervisor sends what the wall of a team sends', async () => {

@@ -1,0 +1,28 @@
+package bench
+
+import (
+	"strings"
+	"testing"
+
+	"parley/client"
+)
+
+func TestConsoleIsShownWithACompleteValue(t *testing.T) {
+	const partial = `"value":{"partial":true} `
+	for results, want := range map[string]bool{
+		`"value":{"rows":["error"]}`:         true,
+		`"error":{"code":"busy"}`:            false,
+		partial + `"patch":{"total":2}`:      false,
+		partial + `"patch":{"partial":null}`: true,
+		partial + `"value":{}`:               true,
+	} {
+		var c console
+		c.mu.awaited = map[string]bool{"7": true}
+		for result := range strings.FieldsSeq(results) {
+			c.received(client.Frame{Ev: "result", Body: []byte(`{"sub":7,` + result + `}`)}, 1, &counters{})
+		}
+		if c.shown() != want {
+			t.Errorf("after %s: shown is not %v", results, want)
+		}
+	}
+}
