@@ -4,6 +4,7 @@ import (
 	"context"
 	"net/http"
 	"reflect"
+	"sync"
 	"time"
 
 	"github.com/gorilla/websocket"
@@ -69,12 +70,21 @@ func (a *API) displaySocket(w http.ResponseWriter, r *http.Request) *protocol.Er
 	return nil
 }
 
-// pushFigures returns when reading or sending the figures fails, or the API is closed.
+// pushFigures returns when reading or sending the figures fails, the page has left, or the API is closed.
 func (a *API) pushFigures(ws *websocket.Conn, b *protocol.Display) {
+	ctx, cancel := context.WithCancel(a.closing)
+	var reader sync.WaitGroup
+	defer reader.Wait()
+	defer ws.Close()
+	_ = ws.SetReadDeadline(time.Time{})
+	reader.Go(func() {
+		defer cancel()
+		_, _, _ = ws.NextReader() // answers pings; a page sends no second message
+	})
 	var sent protocol.DisplayOK
 	var sentAt time.Time
 	for {
-		ok, err := a.displayFigures(a.closing, b)
+		ok, err := a.displayFigures(ctx, b)
 		if err != nil {
 			return
 		}
@@ -86,7 +96,7 @@ func (a *API) pushFigures(ws *websocket.Conn, b *protocol.Display) {
 				return
 			}
 		}
-		if !backoff.Sleep(a.closing, displayCheck) {
+		if !backoff.Sleep(ctx, displayCheck) {
 			return
 		}
 	}
