@@ -125,11 +125,6 @@ test('ci: a simulated supervisor sends what the wall of a team sends', async () 
       supervisors: [centre.agents.Sam.id],
     });
   const one = await open('/wall', { role: 'supervisor', access: 'own_queues' }, team);
-  const { line } = one;
-  // The page shows the whole centre until it knows the team, so its second connection is compared.
-  await until(() => line.sent('list').some((body) => body.team && body.sort) && line.settled(), 'the wall of the team');
-  line.cut();
-  line.said.length = 0;
   await compare(one, 'supervisor');
 });
 

@@ -216,6 +216,7 @@ test('a receipt names nodes and backups, and follows the erasure to its end', as
   await page.getByText('node-b, node-c').waitFor();
   await page.getByText('node-a:/backups/nightly').waitFor();
   cluster({ done: true, nodes: [], lost: ['node-c'] });
+  one.line.cut(); // the next connection brings a whole value
   await page.getByText('Erased on all nodes').waitFor();
   await accessible(one, 'the receipts');
   await shoot('erasures');

@@ -6,6 +6,9 @@ import { type EditorState, SettingsEditor } from './model/editor';
 
 const Context = createContext<SettingsEditor | null>(null);
 
+/** A load that has not brought the latest version is repeated after this time. */
+const RETRY_MS = 5_000;
+
 /**
  * Provides one SettingsEditor to all pages of the settings, so that unsaved changes are kept when moving between them.
  */
@@ -31,7 +34,17 @@ export function EditorProvider({ children }: { children: ReactNode }) {
     const { config, broken, saving } = editor.state;
     return latest !== undefined && !saving && (config ? config.version < latest.version : broken !== '');
   });
-  useEffect(() => void (outdated && editor.load()), [editor, outdated, latest]);
+  useEffect(() => {
+    if (!outdated) return;
+    let timer: ReturnType<typeof setTimeout> | undefined;
+    let current = true;
+    const load = async () => {
+      await editor.load();
+      if (current) timer = setTimeout(() => void load(), RETRY_MS);
+    };
+    void load();
+    return () => ((current = false), clearTimeout(timer));
+  }, [editor, outdated, latest]);
   return <Context.Provider value={editor}>{children}</Context.Provider>;
 }
 

@@ -1,5 +1,5 @@
 import type { Presence, Row } from '@parley/client';
-import { useMemo } from 'react';
+import { useEffect, useMemo, useState } from 'react';
 import { useSearchParams } from 'react-router';
 import { useLive, useLiveState } from '../session/context';
 import type { WallQuery } from '../session/me';
@@ -35,6 +35,10 @@ export function useScope(search: URLSearchParams): Scope | undefined {
   const asked = search.get('team') ?? (ids ? undefined : own);
   const teams = useLiveState((s) => s.properties?.teams);
   const sent = useLiveState((s) => (s.wallTeam?.id === asked ? s.wallTeam : undefined));
+  const { directory } = useLive();
+  const [answered, setAnswered] = useState(false);
+  useEffect(() => void directory.loaded().then(() => setAnswered(true)), [directory]);
+  const defaultKnown = answered || teams !== undefined;
   return useMemo(() => {
     if (ids) {
       const queues = ids.split(',').filter((id) => /^que_[\da-f]{32}$/.test(id));
@@ -44,13 +48,13 @@ export function useScope(search: URLSearchParams): Scope | undefined {
         query: queues.length > 0 ? { queues } : null,
       };
     }
-    if (!asked) return undefined;
+    if (!asked) return defaultKnown ? undefined : { name: '…', queues: new Set<string>(), query: null };
     const team = sent ?? teams?.find(({ id }) => id === asked);
     const query = team ? { team: asked } : null;
     const queues = new Set(sent?.queues);
     if (!team || sent?.archived) return { name: teams ? t('teamGone') : '…', queues, query };
     return { name: team.name, team: asked, queues, agents: sent && new Set(sent.members), query };
-  }, [asked, ids, teams, sent]);
+  }, [asked, ids, teams, sent, defaultKnown]);
 }
 
 export const showsQueue = (scope: Scope | undefined, queue: string): boolean => !scope || scope.queues.has(queue);

@@ -115,7 +115,7 @@ export async function enter(
  * - After `lag()` the pages get answers only, until the function that it returns is called.
  *
  * hold: by command, what its frames wait for. For `sent`, `refuse`, `amend` and `hold`, a subscription also counts as the command that it
- * reads; of its results, only whole values are amended.
+ * reads; its whole values are amended, and its patches are then left out.
  */
 async function wire(context, hold = {}) {
   let late;
@@ -165,7 +165,8 @@ async function wire(context, hold = {}) {
       await (earlier = Promise.all([earlier, line.delay > 0 && setTimeout(line.delay)]));
       const frame = JSON.parse(text);
       awaited.delete(frame.ev === 'result' ? `sub ${frame.body.sub}` : frame.re);
-      const amendValue = frame.ev === 'result' && frame.body.value && line.amend.get(subscribed.get(frame.body.sub));
+      const amendValue = frame.ev === 'result' && !frame.body.error && line.amend.get(subscribed.get(frame.body.sub));
+      if (amendValue && !frame.body.value) return;
       if (amendValue) text = JSON.stringify({ ...frame, body: { ...frame.body, value: amendValue(frame.body.value) } });
       if (!('re' in frame)) return late ? late.push(() => page.send(text)) : page.send(text);
       const amend = frame.ok && line.amend.get(line.unanswered.get(frame.re));
