@@ -148,7 +148,7 @@ const Skeleton = ({ late }: { late: boolean }) => (
 /** Applies the colour scheme of the page or the device, and the brand colour of the inbox. */
 function useTheme(session: Session, host: Host): void {
   const wanted = new URLSearchParams(location.search).get('theme') ?? host.mode.theme;
-  const brand = session.inbox?.brand;
+  const brand = session.inbox?.brand ?? '';
   useEffect(() => {
     const dark = matchMedia('(prefers-color-scheme: dark)');
     const apply = () => {
@@ -160,7 +160,7 @@ function useTheme(session: Session, host: Host): void {
   }, [wanted]);
   useEffect(() => {
     // The default colour already has a shade for the dark scheme.
-    const custom = brand && /^#[0-9a-f]{6}$/iu.test(brand) && brand.toLowerCase() !== OWN ? brand : '';
+    const custom = brand.toLowerCase() === OWN ? '' : brand;
     document.documentElement.style.setProperty('--b-brand', custom);
     document.documentElement.style.setProperty('--b-brand-ink', custom && (bright(custom) ? '#121a1c' : '#ffffff'));
   }, [brand]);

@@ -66,6 +66,7 @@ export function stage(
         if (source !== self.parent || origin !== self.location.origin || (data as Look | null)?.parley !== 'preview')
           return;
         look = data as Look;
+        if (!/^#[0-9a-f]{6}$/iu.test(look.inbox.brand ?? '')) delete look.inbox.brand; // no server has checked it
         for (const run of waiting.splice(0)) run();
         launcher?.view.tint(look.inbox.brand || undefined);
         launcher?.move(look.place);
