@@ -1,1 +1,0 @@
-import{qr as e}from"./first-BdWgtan3.js";var t=[],n=()=>e(e=>e.properties?.teams)??t;export{n as t};

@@ -1,1 +1,0 @@
-import{Z as e}from"./index-BJDlYk7V.js";function t(t){let n=e(t);return n.current=t,()=>n.current()}export{t};
