@@ -284,7 +284,8 @@ func TestAQuarantineHoldsBackOnlyItsShard(t *testing.T) {
 func TestWithoutACursorTheStreamHasSixAndAHalfDays(t *testing.T) {
 	RunDemo(t, func(t *testing.T, h *Centre) {
 		r := newStreamReader(h, h.Agent(3))
-		r.begin("older")
+		older := id.Format(id.Conversation, r.begin("older"))
+		Do[protocol.Empty](h.Agent(0), "pick", protocol.OfConv{Conv: older}) // the stream begins one entry early in each shard
 		h.Pass(4 * time.Minute)
 		r.begin("newer")
 		h.Skip(156*time.Hour - time.Second)
