@@ -138,7 +138,6 @@ test('somebody else saved the same field: both side by side, one is picked, the 
   assert.deepEqual([support.offer_ms, support.priority], [25_000, 7]);
   await one.field('An offer lasts').fill('35');
   await boss.changeQueue('Support', { offer_ms: 50_000 });
-  await one.save();
   await clash.getByRole('button', { name: /^Take theirs/ }).click();
   await one.bar.waitFor({ state: 'detached' });
   assert.equal(await one.field('An offer lasts').inputValue(), '50');
@@ -394,7 +393,6 @@ test('several agents at once: picked by box, range and key, changed and saved as
   // Somebody else has changed one of them meanwhile: only that one is asked about.
   const old = await config();
   await boss.call('put_agent', { ...named(old, 'Jonas Berger'), limit: 7 });
-  await one.save();
   const clash = page.getByRole('alert').filter({ hasText: 'was saved meanwhile' });
   await clash.getByRole('button', { name: 'Take theirs, Jonas Berger: Limit' }).click();
   await one.save();

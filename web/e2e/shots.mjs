@@ -420,7 +420,6 @@ shot('settings-conflict', async (page) => {
   const { centre } = await admin(page, support);
   await form(page, 'An offer lasts').fill('20');
   await centre.put('queue', 'Support', { offer_ms: 45_000 });
-  await page.getByRole('button', { name: /^Save/ }).click();
   await page.getByRole('heading', { name: /^Version \d+ was saved meanwhile/ }).waitFor();
 });
 shot(
