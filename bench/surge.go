@@ -30,7 +30,8 @@ const (
 	normalAck         = 150 * time.Millisecond
 )
 
-// MeasureCapacity returns how many new customers the server accepts in a second if only AtOnce of them wait at a time.
+// MeasureCapacity returns how many new customers the server accepts in a second if only AtOnce of them wait at a time. It takes
+// as long as the rush, because a new server is faster until its databases begin to flush and compact.
 func (s Surge) MeasureCapacity(ctx context.Context) (float64, error) {
 	s.Progress("measuring the capacity", 0, 0)
 	var accepted atomic.Int64
@@ -38,7 +39,7 @@ func (s Surge) MeasureCapacity(ctx context.Context) (float64, error) {
 	gateways, begin := s.Gateways(), time.Now()
 	for i := range AtOnce {
 		all.Go(func() error {
-			for ctx.Err() == nil && (accepted.Load() == 0 || time.Since(begin) < s.Duration/4) {
+			for ctx.Err() == nil && (accepted.Load() == 0 || time.Since(begin) < s.Duration) {
 				_, err := newNewcomer(gateways[i%len(gateways)], s.Inbox).start()
 				if err == nil {
 					accepted.Add(1)
