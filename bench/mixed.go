@@ -48,14 +48,14 @@ func (t *customer) arrive(ctx, talking context.Context) (bool, error) {
 		t.mix.within = 0
 	}
 	t.conn.Close()
-	for late := time.Now().Add(t.patience); ; {
+	for failures := 0; ; { // the time for which a busy server has the customer wait does not use up the patience
 		err := t.dial(ctx, t.mix.inbox)
 		if refusal, ok := errors.AsType[*client.Error](err); ok && refusal.Code == protocol.Busy && t.mix.outage {
 			t.registry.tally.turnedAway.Add(1)
 			if !pause(talking, max(time.Second, time.Duration(refusal.RetryAfterMS)*time.Millisecond)) {
 				return false, nil
 			}
-		} else if err == nil || !t.mix.outage || time.Now().After(late) || !pause(ctx, time.Second) {
+		} else if failures++; err == nil || !t.mix.outage || time.Duration(failures)*time.Second > t.patience || !pause(ctx, time.Second) {
 			return true, err
 		}
 	}
