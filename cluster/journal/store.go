@@ -91,18 +91,19 @@ func (s *Store) openDB(state folderState) error {
 	}
 	options := s.pebbleOptions()
 	s.purger = pebblepurge.New(options, dir, tableBytes)
-	var opened atomic.Bool
+	compactions := &gatedScheduler{CompactionScheduler: options.Experimental.CompactionScheduler}
+	options.Experimental.CompactionScheduler = compactions
 	options.EventListener.BackgroundError = func(err error) {
-		if !opened.Load() && errors.Is(err, syscall.ENOSPC) { // Open would repeat its flush forever
+		if !compactions.opened.Load() && errors.Is(err, syscall.ENOSPC) { // Open would repeat its flush forever
 			s.fatal(fmt.Errorf("journal: the disk of %s is too full to open the database. Free disk space: %w", s.opts.Dir, err))
 		}
 		options.Logger.Errorf("background error: %s", err)
 	}
 	db, err := pebble.Open(dir, options)
-	opened.Store(true)
 	if err != nil {
 		return openError(s.opts.Dir, err)
 	}
+	compactions.allow()
 	s.db = database{db}
 	if state != folderReady {
 		if err := s.create(); err != nil {
