@@ -9,6 +9,7 @@ import (
 
 	"parley/engine/id"
 	"parley/gateway/protocol"
+	"parley/internal/dispatch"
 	"parley/service"
 	"parley/service/backend"
 )
@@ -99,7 +100,7 @@ func (q *query) schedule(at time.Time) {
 		q.due = at
 	}
 	if delay := q.due.Sub(q.registry.env.Now()); q.timer == nil {
-		q.timer = time.AfterFunc(delay, q.run)
+		q.timer = time.AfterFunc(delay, func() { q.registry.readers.Go(dispatch.Func(q.run)) })
 	} else {
 		q.timer.Reset(delay)
 	}
@@ -166,9 +167,10 @@ func (q *query) read(ctx context.Context, who *reader, previous result) (o outco
 	}()
 	x, body := &service.Exec{Env: r.env, Caller: &who.Caller}, q.bodyAt(r.env.Now())
 	if !q.command.TakesTurns(x, body) {
+		slots := r.slots[q.command.Name]
 		select {
-		case r.slots <- struct{}{}:
-			defer func() { <-r.slots }()
+		case slots <- struct{}{}:
+			defer func() { <-slots }()
 		case <-ctx.Done():
 			return o
 		}

@@ -11,10 +11,12 @@ import (
 
 	"parley/engine/centre"
 	"parley/engine/id"
+	"parley/internal/dispatch"
 	"parley/service"
 )
 
-// readsAtOnce limits the reads that do not wait for a turn as queries, because thousands of them may ask the same entity.
+// readsAtOnce limits the reads that do not wait for a turn as queries, because thousands of them may ask the same entity. Each command has
+// its own limit: after a restart, those that load entities take seconds, and a page cannot be shown without its configuration.
 const readsAtOnce = 64
 
 // staggerBy is the time between the reads of queries that one change has outdated, so that messages are not delayed by thousands of them.
@@ -26,7 +28,8 @@ type Registry struct {
 	ctx     context.Context
 	stop    context.CancelFunc
 	tasks   sync.WaitGroup
-	slots   chan struct{} // see readsAtOnce
+	readers dispatch.Pool            // the goroutine of a timer would have to grow its stack for each read
+	slots   map[string]chan struct{} // by command; see readsAtOnce
 	metrics metrics
 
 	mu struct {
@@ -43,7 +46,10 @@ type Registry struct {
 
 // New returns a registry that runs the commands of env, whose backend must be a backend.Recording. Close ends it.
 func New(env *service.Env, registerer prometheus.Registerer) *Registry {
-	r := &Registry{env: env, slots: make(chan struct{}, readsAtOnce), metrics: newMetrics(registerer)}
+	r := &Registry{env: env, slots: map[string]chan struct{}{}, metrics: newMetrics(registerer)}
+	for command := range policies {
+		r.slots[command] = make(chan struct{}, readsAtOnce)
+	}
 	r.ctx, r.stop = context.WithCancel(context.Background())
 	r.mu.clients, r.mu.dependents = multimap[id.ID, *Client]{}, multimap[topic, *query]{}
 	r.mu.queries, r.mu.reading = map[queryKey]*query{}, map[*query]struct{}{}
@@ -57,6 +63,7 @@ func (r *Registry) Close() {
 	r.stop()
 	r.mu.Unlock()
 	r.tasks.Wait()
+	r.readers.Close()
 }
 
 // invalidate schedules the queries that a batch concerns. The lock must be held.

@@ -200,6 +200,27 @@ func TestASlowListIsReadLessOften(t *testing.T) {
 	})
 }
 
+func TestSlowReadsDoNotHoldUpOtherCommands(t *testing.T) {
+	slow := func(kind actors.RequestKind) bool {
+		if kind == index.List.Handler(nil).Kind {
+			time.Sleep(4 * time.Second)
+		}
+		return true
+	}
+	run(t, slow, func(t *testing.T, r *rig) {
+		for n := range 2 * readsAtOnce {
+			r.open(gatewaytest.Ana, total(`{"owner":%q,"parked":true,"since":%d}`, id.Format(id.Agent, gatewaytest.Ana), n))
+		}
+		time.Sleep(time.Second)
+		page := r.open(gatewaytest.Ana, protocol.Subscribe{Cmd: "agents", Fields: []string{"more"}})
+		time.Sleep(time.Second)
+		r.shows(page, "map[]")
+		if n := r.reads(); n != readsAtOnce+1 {
+			t.Errorf("%d reads have begun, want %d", n, readsAtOnce+1)
+		}
+	})
+}
+
 func TestInvalidSubscriptions(t *testing.T) {
 	run(t, nil, func(t *testing.T, r *rig) {
 		client := r.NewClient(gatewaytest.Ana, &livetest.Page{})
