@@ -78,7 +78,7 @@ func (c *benchCapacityCmd) Run(ctx context.Context, s streams) error {
 		search.URL, search.Others, search.Token, search.Balanced, search.Borrowed = c.URL[0], c.URL[1:], c.Token, true, true
 		search.Settings.URL, measure = strings.Join(c.URL, ","), runner.RemoteCapacity
 	}
-	keepHeadroom()
+	tuneHeap()
 	report, err := measure(ctx, search)
 	if err != nil {
 		return err

@@ -92,7 +92,7 @@ func (c *benchCentreCmd) Run(ctx context.Context, s streams) error {
 	if err := c.prepare(true); err != nil {
 		return err
 	}
-	keepHeadroom()
+	tuneHeap()
 	report, err := r.Centre(ctx, run, !c.NoSmall)
 	if err != nil {
 		return err

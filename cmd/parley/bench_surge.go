@@ -55,7 +55,7 @@ func (c *benchSurgeCmd) Run(ctx context.Context, s streams) error {
 	if err := c.prepare(true); err != nil {
 		return err
 	}
-	keepHeadroom()
+	tuneHeap()
 	report, err := r.Surge(ctx, run)
 	if err != nil {
 		return err

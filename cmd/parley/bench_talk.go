@@ -11,7 +11,6 @@ import (
 
 	"parley/bench"
 	"parley/bench/runner"
-	"parley/internal/heap"
 )
 
 // talkFlags are the flags of the scenarios in which customers and agents talk.
@@ -120,19 +119,12 @@ func (c *talkFlags) run(ctx context.Context, s streams, run bench.Chats, floor b
 	if err := c.prepare(run.URL == "" || floor); err != nil {
 		return err
 	}
-	keepHeadroom()
+	tuneHeap()
 	report, err := measure(ctx, run, floor)
 	if err != nil {
 		return err
 	}
 	return c.tell(s, report)
-}
-
-// keepHeadroom paces the collector for the clients. They have little live memory, and would collect it many times a second.
-func keepHeadroom() {
-	if environ()["GOGC"] == "" {
-		heap.KeepHeadroom()
-	}
 }
 
 type benchChatsCmd struct {

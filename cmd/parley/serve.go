@@ -6,14 +6,11 @@ import (
 	"fmt"
 	"io"
 	"log/slog"
-	"os"
-	"runtime/debug"
 	"slices"
 	"strings"
 	"time"
 
 	"parley/demo/server"
-	"parley/internal/heap"
 	"parley/node"
 	"parley/node/config"
 	"parley/node/datadir"
@@ -44,15 +41,7 @@ func (c *serveCmd) Run(ctx context.Context, s streams) error {
 	if err != nil {
 		return err
 	}
-	if !strings.Contains(environ()["GODEBUG"], "disablethp=1") {
-		heap.UseHugePages()
-	}
-	if environ()["GOGC"] == "" {
-		heap.KeepHeadroom()
-	}
-	if environ()["GOMEMLIMIT"] == "" {
-		debug.SetMemoryLimit(heap.Limit(os.DirFS("/")))
-	}
+	tuneHeap()
 	conf := loaded.Config
 	if c.Demo {
 		conf.Outgoing.Allow += " " + loopback

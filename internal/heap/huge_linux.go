@@ -3,8 +3,9 @@ package heap
 import (
 	"bytes"
 	"fmt"
+	"math"
 	"os"
-	"runtime"
+	"runtime/debug"
 	"strings"
 
 	"golang.org/x/sys/unix"
@@ -13,22 +14,46 @@ import (
 // minHuge is the size from which a mapping gets huge pages. It leaves out the stacks of threads, which would take a huge page each.
 const minHuge = 16 << 20
 
-// prepared is the size of the heap that has huge pages from its first use on.
-const prepared = 2 * headroom
+// maxPrepared bounds the part of the heap that has huge pages from its first use on.
+const maxPrepared = min(2<<30, math.MaxInt/4)
 
 // UseHugePages asks the kernel to back the heap and Pebble's memory with transparent huge pages, if it does so only on request. A node
-// touches its memory all over, so this saves page faults and misses of the TLB. It must be called only once.
+// touches its memory all over, so this saves page faults and misses of the TLB. It must be called only once, after the memory limit is set
+// and before KeepHeadroom.
 func UseHugePages() {
 	mode, _ := os.ReadFile("/sys/kernel/mm/transparent_hugepage/enabled")
 	if !bytes.Contains(mode, []byte("[madvise]")) {
 		return
 	}
-	// The runtime maps the heap when it grows, and a new mapping has small pages until the kernel merges them. So the heap is mapped ahead,
-	// without being touched.
-	ahead := make([]byte, prepared)
+	mapAhead(min(maxPrepared, debug.SetMemoryLimit(-1)/2))
 	adviseAfterCollections()
-	runtime.KeepAlive(ahead)
-	runtime.GC()
+}
+
+// mapAhead makes the runtime map address space for the heap, without touching it. A later mapping has small pages until the kernel
+// merges them, which by default takes ten minutes for each gigabyte.
+func mapAhead(size int64) {
+	if !mayMapUnused() {
+		return
+	}
+	defer debug.SetGCPercent(debug.SetGCPercent(-1))
+	pieces := make([][]byte, size/minHuge) // the runtime clears all of an allocation that begins in memory which it has used before
+	for i := range pieces {
+		pieces[i] = make([]byte, minHuge)
+	}
+	clear(pieces)
+	debug.FreeOSMemory() // or they would count towards the memory limit
+}
+
+// mayMapUnused reports whether address space is free of charge until it is touched.
+func mayMapUnused() bool {
+	for _, resource := range []int{unix.RLIMIT_AS, unix.RLIMIT_DATA} {
+		var limit unix.Rlimit
+		if err := unix.Getrlimit(resource, &limit); err != nil || limit.Cur != unix.RLIM_INFINITY {
+			return false
+		}
+	}
+	overcommit, err := os.ReadFile("/proc/sys/vm/overcommit_memory")
+	return err == nil && !bytes.HasPrefix(overcommit, []byte("2"))
 }
 
 // adviseAfterCollections marks the large mappings that exist now, and runs again after each collection.

@@ -4,6 +4,7 @@ import (
 	"os"
 	"regexp"
 	"runtime"
+	"runtime/debug"
 	"strconv"
 	"strings"
 	"testing"
@@ -26,11 +27,28 @@ func advised(t *testing.T) (size int) {
 	return size
 }
 
+func resident(t *testing.T) int {
+	t.Helper()
+	text, err := os.ReadFile("/proc/self/statm")
+	if err != nil {
+		t.Fatal(err)
+	}
+	pages, _ := strconv.Atoi(strings.Fields(string(text))[1])
+	return pages * os.Getpagesize()
+}
+
 func TestHeapAndLaterMappingsGetHugePages(t *testing.T) {
-	if mode, _ := os.ReadFile("/sys/kernel/mm/transparent_hugepage/enabled"); !strings.Contains(string(mode), "[madvise]") {
+	if mode, _ := os.ReadFile("/sys/kernel/mm/transparent_hugepage/enabled"); !strings.Contains(string(mode), "[madvise]") || !mayMapUnused() {
 		t.Skip("the kernel does not give huge pages on request")
 	}
+	const prepared = maxPrepared
+	defer debug.SetMemoryLimit(debug.SetMemoryLimit(2 * prepared))
+	debug.FreeOSMemory()
+	before := resident(t)
 	UseHugePages()
+	if grown := resident(t) - before; grown > prepared/8 {
+		t.Errorf("preparing %d MB has made %d MB resident", prepared>>20, grown>>20)
+	}
 	heap := advised(t)
 	if heap < prepared {
 		t.Fatalf("%d MB of the heap are marked, want %d", heap>>20, prepared>>20)
