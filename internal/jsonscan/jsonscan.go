@@ -4,7 +4,9 @@ package jsonscan
 
 import (
 	"bytes"
+	"encoding/binary"
 	"encoding/json"
+	"math/bits"
 	"unicode/utf8"
 )
 
@@ -57,7 +59,9 @@ type scanner struct {
 }
 
 func (s *scanner) space() {
-	for s.at < len(s.data) && s.data[s.at] <= ' ' && s.oneOf(" \t\r\n") {
+	const spaces uint64 = 1<<' ' | 1<<'\t' | 1<<'\r' | 1<<'\n'
+	for s.at < len(s.data) && spaces>>s.data[s.at]&1 != 0 {
+		s.at++
 	}
 }
 
@@ -150,6 +154,9 @@ func (s *scanner) array(each func(value []byte) bool, depth int) bool {
 func (s *scanner) text() bool {
 	for {
 		data, at := s.data, s.at
+		for n := 8; n == 8 && at+8 <= len(data); at += n {
+			n = ordinaryBytes(binary.LittleEndian.Uint64(data[at:]))
+		}
 		for at < len(data) && data[at] >= ' ' && data[at] != '"' && data[at] != '\\' {
 			at++
 		}
@@ -161,6 +168,14 @@ func (s *scanner) text() bool {
 			return false
 		}
 	}
+}
+
+// ordinaryBytes returns how many of eight bytes precede the first control character, quote or backslash. An ASCII byte that is less
+// than what is subtracted from it gets its highest bit set.
+func ordinaryBytes(word uint64) int {
+	const each = 0x0101010101010101
+	control, quote, backslash := word-each*' ', (word^each*'"')-each, (word^each*'\\')-each
+	return bits.TrailingZeros64((control|quote|backslash)&^word&(each*utf8.RuneSelf)) / 8
 }
 
 func (s *scanner) number() bool {
