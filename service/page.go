@@ -1,8 +1,6 @@
 package service
 
-import (
-	"encoding/json"
-)
+import "parley/gateway/protocol"
 
 // Pages of history and of lists.
 const (
@@ -21,8 +19,8 @@ func Fitting[T any](page []T, backwards bool) (kept []T, cut bool) {
 		if backwards {
 			i = len(page) - 1 - n
 		}
-		b, err := json.Marshal(page[i])
-		if size += len(b); n == 0 || err == nil && size <= PageBytes {
+		length, err := protocol.SizeOfJSON(page[i : i+1])
+		if size += length - len("[]"); n == 0 || err == nil && size <= PageBytes {
 			continue
 		}
 		if backwards {

@@ -58,12 +58,8 @@ func (m *Me) AppendPush(b []byte) ([]byte, error) {
 	w.b = strconv.AppendBool(append(w.b, `,"connected":`...), m.Connected)
 	w.int(`,"workload":`, int64(m.Workload))
 	w.int(`,"limit":`, int64(m.Limit))
-	if m.Tickets != 0 {
-		w.int(`,"tickets":`, int64(m.Tickets))
-	}
-	if m.TicketLimit != 0 {
-		w.int(`,"ticket_limit":`, int64(m.TicketLimit))
-	}
+	w.nonZero(`,"tickets":`, int64(m.Tickets))
+	w.nonZero(`,"ticket_limit":`, int64(m.TicketLimit))
 	w.int(`,"misses":`, int64(m.Misses))
 	list(&w, `,"offers":`, m.Offers, func(o *Offer) {
 		w.text(`{"conv":`, o.Conv)
@@ -143,9 +139,7 @@ func (w *writer) body(body any, set []byte) {
 		w.optional(`,"via":`, m.Via)
 		w.optional(`,"quoted":`, m.Quoted)
 		w.optional(`,"doubt":`, m.Doubt)
-		if m.SentAt != 0 {
-			w.int(`,"sent_at":`, m.SentAt)
-		}
+		w.nonZero(`,"sent_at":`, m.SentAt)
 		w.flag(`,"notice":`, m.Notice)
 		w.named(`,"sent_by":`, m.SentBy)
 		if m.People != nil {
@@ -220,6 +214,13 @@ func (w *writer) int(before string, n int64) {
 
 func (w *writer) uint(before string, n uint64) {
 	w.b = strconv.AppendUint(append(w.b, before...), n, 10)
+}
+
+// nonZero appends nothing for 0.
+func (w *writer) nonZero(before string, n int64) {
+	if n != 0 {
+		w.int(before, n)
+	}
 }
 
 // flag appends nothing for false.

@@ -92,6 +92,10 @@ func TestAppendJSON(t *testing.T) {
 		if got, err := me.AppendPush(nil); err != nil || string(got) != reflected(t, protocol.Push{Ev: "me", Body: me}) {
 			t.Errorf("got  %s, %v\nwant %s", got, err, reflected(t, me))
 		}
+		rows := filled[[]protocol.ListRow](t)
+		if got, err := protocol.AppendJSON(nil, rows); err != nil || string(got) != reflected(t, rows) {
+			t.Errorf("got  %s, %v\nwant %s", got, err, reflected(t, rows))
+		}
 		for _, f := range frames {
 			got, err := f.AppendJSON([]byte("before"))
 			if want := "before" + reflected(t, f); err != nil || string(got) != want {

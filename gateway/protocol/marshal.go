@@ -29,6 +29,14 @@ func WriteJSON(w io.Writer, v any) error {
 	return err
 }
 
+// SizeOfJSON returns the length of the result of AppendJSON.
+func SizeOfJSON(v any) (int, error) {
+	e := encoders.Get().(*encoder)
+	defer encoders.Put(e)
+	data, err := e.encode(v)
+	return len(data) - len("\n"), err
+}
+
 // hasNull reports whether compact JSON may have the value null. A string that quotes JSON is a false positive.
 func hasNull(data []byte) bool {
 	for {
@@ -93,6 +101,11 @@ type encoder struct {
 // encode returns v as a line of JSON, which is valid until the next call.
 func (e *encoder) encode(v any) ([]byte, error) {
 	e.out.Reset()
+	if rows, ok := v.([]ListRow); ok {
+		data, err := appendListRows(e.out.AvailableBuffer(), rows)
+		e.out.Write(append(data, '\n'))
+		return e.out.Bytes(), err
+	}
 	err := e.Encode(v)
 	// Few values have a null, and searching the output is much cheaper than walking the value.
 	if _, text := v.(string); !text && v != nil && hasNull(e.out.Bytes()) {

@@ -76,7 +76,7 @@ func listPage(ctx context.Context, x *service.Exec, b *protocol.List) (*protocol
 		return &protocol.ListOK{Rows: []protocol.ListRow{}}, nil
 	}
 	page, partial := index.List.Ask(ctx, x.Backend, q)
-	ok := &protocol.ListOK{Rows: []protocol.ListRow{}, More: page.More, Total: int(page.Total), Partial: partial,
+	ok := &protocol.ListOK{Rows: make([]protocol.ListRow, 0, len(page.Rows)), More: page.More, Total: int(page.Total), Partial: partial,
 		Counts: protocol.Counts{Mine: int(page.Mine), Unassigned: int(page.Unassigned), All: int(page.All)}}
 	for _, r := range page.Rows {
 		row := wire.ListRow(r, c)
