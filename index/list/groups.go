@@ -103,6 +103,9 @@ func (g *groups) matching(s *scan) iter.Seq[[]*tracked] {
 
 // choose returns the terms with the fewest conversations that contain all which a scan selects. It returns false if only the scopes tell.
 func (g *groups) choose(s *scan) (best []term, ok bool) {
+	if len(s.narrowed) == 0 {
+		return s.queueTerms()
+	}
 	fewest := 0
 	consider := func(terms []term) {
 		if n := g.size(terms); !ok || n < fewest {
@@ -112,7 +115,7 @@ func (g *groups) choose(s *scan) (best []term, ok bool) {
 	for _, terms := range s.narrowed {
 		consider(terms)
 	}
-	if !ok || fewest > fewTracked {
+	if fewest > fewTracked {
 		if terms, narrows := s.queueTerms(); narrows {
 			consider(terms)
 		}

@@ -58,11 +58,25 @@ func (s *scopes) of(queue uint32) []id.ID {
 	return s.mu.byQueue[queue]
 }
 
-// use drops what was derived from another configuration. The caller holds the lock.
+// use drops what a change of the configuration may have outdated. The caller holds the lock.
 func (s *scopes) use(config *centre.Config) {
-	if s.mu.config != config {
-		s.mu.config, s.mu.homes, s.mu.members, s.mu.visible = config, nil, map[id.ID][][]byte{}, map[id.ID]visibleQueues{}
+	old := s.mu.config
+	if old == config {
+		return
 	}
+	s.mu.config = config
+	if old != nil {
+		d := centre.Diff(old, config) // Serving covers a queue that gets its first member or loses its last one
+		if !d.Settings && !d.Roles && !d.Serving && len(d.Teams)+len(d.Inboxes) == 0 && len(old.Queues) == len(config.Queues) &&
+			maps.Equal(old.APIKeys, config.APIKeys) {
+			for _, agent := range d.Agents {
+				delete(s.mu.members, agent)
+				delete(s.mu.visible, agent)
+			}
+			return
+		}
+	}
+	s.mu.homes, s.mu.members, s.mu.visible = nil, map[id.ID][][]byte{}, map[id.ID]visibleQueues{}
 }
 
 // supervisedBy is supervised with a cache.
