@@ -142,6 +142,7 @@ func New(o Options) *Gateway {
 	env := g.service.Env
 	starts := session.StartsAMinute(l.StartsMinute)
 	g.hub = hub.New(hub.Options{Backend: o.Backend, Now: o.Now, Logger: o.Logger, Registerer: o.Registerer, Faults: o.Faults})
+	env.RecentSeq = g.hub.RecentSeq
 	g.live = live.New(env, o.Registerer)
 	g.sessions = session.New(session.Options{
 		Env: env, Hub: g.hub, Live: g.live, Auth: g.auth, Rand: o.Rand, Limits: l.Limits, Starts: starts, Logger: o.Logger, Registerer: o.Registerer, Reconnect: l.Reconnect, OtherGateways: o.OtherGateways, PageOrigins: pageOrigins,

@@ -140,6 +140,12 @@ func (e *Env) ChannelCustomer(ctx context.Context, connector *Caller, c id.ID) (
 
 // RowOf converts a conversation that the caller may read.
 func (x *Exec) RowOf(ctx context.Context, v *conv.View) protocol.Row {
-	n := backend.Numbers{Backend: x.Backend, View: v}
-	return wire.Row(v, x.Backend.Config(), x.Caller.ID, func(pub uint64) uint64 { return n.Seq(ctx, pub) })
+	return wire.Row(v, x.Backend.Config(), x.Caller.ID, func(pub uint64) uint64 {
+		if x.RecentSeq != nil {
+			if seq, known := x.RecentSeq(id.FromBytes(v.Id), min(pub, v.Pub)); known {
+				return seq
+			}
+		}
+		return backend.Numbers{Backend: x.Backend, View: v}.Seq(ctx, pub)
+	})
 }

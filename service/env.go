@@ -36,6 +36,8 @@ type Env struct {
 	Admission *admission.Controller
 	// Bans returns the customers, browsers and addresses that are refused.
 	Bans func() *bans.State
+	// RecentSeq returns the seq of a public number if this node has it in memory; nil: it is always read from the log.
+	RecentSeq func(conversation id.ID, pub uint64) (seq uint64, known bool)
 	// InboxStarts limits how many conversations begin in an inbox that has such a limit.
 	InboxStarts limit.Buckets[id.ID]
 

@@ -1,6 +1,10 @@
 package hub
 
-import "sort"
+import (
+	"sort"
+
+	"parley/engine/id"
+)
 
 // maxPairs is the number of recent public events whose seq a topic remembers, at 16 bytes each. Marks usually refer to the newest
 // events.
@@ -36,6 +40,17 @@ func (p pairs) pubAt(seq uint64) (uint64, bool) {
 	}
 	i := sort.Search(len(p), func(i int) bool { return p[i].seq > seq })
 	return p[i-1].pub, true
+}
+
+// RecentSeq is Follow.Seq for a conversation that any session follows.
+func (h *Hub) RecentSeq(conversation id.ID, pub uint64) (seq uint64, known bool) {
+	h.mu.Lock()
+	t := h.mu.topics[conversation]
+	h.mu.Unlock()
+	if t == nil {
+		return 0, false
+	}
+	return t.seqOf(pub)
 }
 
 // seqOf returns the seq of a public number. Neither seqOf nor pubOf knows numbers after the last event that was sent, although the

@@ -28,11 +28,15 @@ func (n Numbers) Seq(ctx context.Context, pub uint64) uint64 {
 	return 0
 }
 
-// Pub returns the last public number that is not behind the seq. A seq at or behind the end costs nothing; another one
-// is searched for, a read per halving.
+// Pub returns the last public number that is not behind the seq. That takes no read for the end, one for a public event, and otherwise
+// a binary search.
 func (n Numbers) Pub(ctx context.Context, seq uint64) uint64 {
 	if seq >= n.View.Seq {
 		return n.View.Pub
+	}
+	events, _ := n.Backend.History(ctx, actors.History{Target: n.target(), Before: seq + 1, Limit: 1})
+	if len(events) == 1 && events[0].Pub > 0 {
+		return events[0].Pub
 	}
 	behind := sort.Search(int(min(seq, n.View.Pub)), func(i int) bool {
 		e, ok := n.at(ctx, uint64(i)+1)
@@ -43,11 +47,11 @@ func (n Numbers) Pub(ctx context.Context, seq uint64) uint64 {
 
 // at reads the event with a public number.
 func (n Numbers) at(ctx context.Context, pub uint64) (event.Event, bool) {
-	events, err := n.Backend.History(ctx, actors.History{
-		Target: id.Ref{Kind: id.Conversation, ID: id.FromBytes(n.View.Id)}, Public: true, After: pub - 1, Limit: 1,
-	})
+	events, err := n.Backend.History(ctx, actors.History{Target: n.target(), Public: true, After: pub - 1, Limit: 1})
 	if err != nil || len(events) == 0 || events[0].Pub != pub {
 		return event.Event{}, false
 	}
 	return events[0], true
 }
+
+func (n Numbers) target() id.Ref { return id.Ref{Kind: id.Conversation, ID: id.FromBytes(n.View.Id)} }

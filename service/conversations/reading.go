@@ -110,7 +110,8 @@ func card(ctx context.Context, x *service.Exec, b *protocol.OfContact) (*protoco
 	case len(rows) == 0 && !x.ReadsWithoutConversation(v):
 		return nil, protocol.NewError(protocol.NotFound)
 	}
-	if len(rows) > 0 {
+	// Only tickets can be entered for a customer, so a live conversation saves the check of a single record.
+	if len(rows) > 0 && (rows[0].Kind != "live" || len(v.Merged) > 0) {
 		if v, err = x.ShownCard(ctx, v, rows[0].Name, rows[0].Email, rows[len(rows)-1].StartedAt); err != nil {
 			return nil, err
 		}

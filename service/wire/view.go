@@ -24,12 +24,20 @@ func Row(v *conv.View, c *centre.Config, self id.ID, toSeq func(pub uint64) uint
 	r := RowOf(v, c)
 	of := v.Marks.GetOf()
 	if m := of[CustomerMark]; m != nil {
-		r.Delivered, r.Seen = toSeq(m.Delivered), toSeq(m.Seen)
+		r.Delivered, r.Seen = translateMark(m, toSeq)
 	}
 	if m := of[self.String()]; m != nil {
 		r.MySeen = m.Seen
 	}
 	return r
+}
+
+// translateMark translates both positions of a mark. They are mostly equal, and each translation may read the log.
+func translateMark(m *conv.Mark, translate func(uint64) uint64) (delivered, seen uint64) {
+	if delivered = translate(m.Delivered); m.Seen == m.Delivered {
+		return delivered, delivered
+	}
+	return delivered, translate(m.Seen)
 }
 
 // RowOf returns the row without marks, which is the same for all agents.
@@ -108,7 +116,7 @@ func Conv(v *conv.View, c *centre.Config, toPub func(seq uint64) uint64) protoco
 	of := v.Marks.GetOf()
 	out := ConvOf(v, c, of[CustomerMark])
 	if m := of[id.FromBytes(v.LastAgent).String()]; m != nil {
-		out.Delivered, out.Seen = toPub(m.Delivered), toPub(m.Seen)
+		out.Delivered, out.Seen = translateMark(m, toPub)
 	}
 	return out
 }
