@@ -221,10 +221,10 @@ func (s *State) touch(conversation id.ID) {
 // Wake returns zero, because a card has no deadlines.
 func (s *State) Wake() time.Time { return time.Time{} }
 
-// Dormant reports whether further commands are unlikely, so that the host may remove the contact from memory first. Only messages of a
-// messaging channel pass through a contact.
+// Dormant reports whether further commands are unlikely, so that the host may remove the contact from memory first. While a conversation
+// is open, the card is read whenever an agent turns to it.
 func (s *State) Dormant() bool {
-	return s.external == nil || !slices.ContainsFunc(s.conversations, func(l *ctc.Line) bool { return !l.Ended })
+	return !slices.ContainsFunc(s.conversations, func(l *ctc.Line) bool { return !l.Ended })
 }
 
 // Dirty returns the rows that changed since the last call.
