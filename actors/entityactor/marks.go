@@ -11,6 +11,9 @@ import (
 // marksWrite is how long raised marks wait to be written together with another batch before they are written separately.
 const marksWrite = 5 * time.Second
 
+// marksTick aligns these writes, so that those of many conversations share a sync.
+const marksTick = 250 * time.Millisecond
+
 // marker is a state machine with marks, which record how far each participant has received and read. They are not events.
 type marker interface {
 	Mark(by event.Author, delivered, seen uint64) bool
@@ -34,7 +37,8 @@ func (e *entityActor) mark(c *Call) {
 		return
 	}
 	e.loose = true
-	e.runAfter(marksWrite, (*entityActor).writeMarks)
+	now := e.lease.host.Now()
+	e.runAfter(now.Add(marksWrite).Truncate(marksTick).Sub(now), (*entityActor).writeMarks)
 }
 
 func (e *entityActor) writeMarks() {

@@ -1,6 +1,7 @@
 package shardactor
 
 import (
+	"slices"
 	"sync/atomic"
 	"time"
 
@@ -32,11 +33,11 @@ type publisher struct {
 type topic struct {
 	ref   id.Ref
 	subs  map[*Subscription]bool
-	marks map[event.Author]actors.Volatile // last marks by participant, for later subscribers
-	pages []actors.Volatile                // pages that the customer visited last, for later subscribers
-	shown time.Time                        // when the last view was sent
-	owed  bool                             // a view is scheduled
-	tries int                              // consecutive failed attempts to create a view
+	marks []actors.Volatile // last marks of each participant, for later subscribers
+	pages []actors.Volatile // pages that the customer visited last, for later subscribers
+	shown time.Time         // when the last view was sent
+	owed  bool              // a view is scheduled
+	tries int               // consecutive failed attempts to create a view
 }
 
 // Subscription is one subscriber. It first receives the committed view, or the events after its cursor, and then every later
@@ -304,13 +305,15 @@ const marksKept = 64
 
 // storeMarks stores marks for later subscribers. Marks never decrease.
 func (t *topic) storeMarks(v actors.Volatile) {
-	if t.marks == nil || len(t.marks) >= marksKept {
-		t.marks = map[event.Author]actors.Volatile{}
+	at := slices.IndexFunc(t.marks, func(m actors.Volatile) bool { return m.By == v.By })
+	if at < 0 {
+		t.marks = append(t.marks[max(0, len(t.marks)-marksKept+1):], v)
+		return
 	}
-	m := t.marks[v.By]
+	m := t.marks[at]
 	v.Delivered, v.Seen = max(v.Delivered, m.Delivered), max(v.Seen, m.Seen)
 	v.DeliveredPub, v.SeenPub = max(v.DeliveredPub, m.DeliveredPub), max(v.SeenPub, m.SeenPub)
-	t.marks[v.By] = v
+	t.marks[at] = v
 }
 
 func (p *publisher) cancel(r id.Ref, sub *Subscription) {
