@@ -33,16 +33,17 @@ func queryOf(ctx context.Context) *query {
 func Yield(ctx context.Context) error {
 	if q := queryOf(ctx); q != nil && q.sliceUsed() {
 		q.restIfHeavy(ctx, q.release())
-		q.acquire()
+		q.acquire(false)
 	}
 	return ctx.Err()
 }
 
-// Wait calls a function that blocks, and leaves the query's slot to others meanwhile. Outside of a query it only calls the function.
+// Wait calls a function that blocks, and leaves the query's slot to others meanwhile. A query that has not used up its first slice
+// continues before the others. Outside of a query it only calls the function.
 func Wait(ctx context.Context, block func()) {
 	if q := queryOf(ctx); q != nil {
 		q.release()
-		defer q.acquire()
+		defer q.acquire(time.Duration(q.worked.Load()) < slice)
 	}
 	block()
 }
@@ -64,12 +65,12 @@ func (q *query) sliceUsed() bool {
 	return q.turn == nil || s.opts.Now().Sub(q.turn.began) >= slice
 }
 
-// acquire returns when the query has a slot, or its context has ended.
-func (q *query) acquire() {
+// acquire returns when the query has a slot, or its context has ended. With first, it does not wait behind other queries.
+func (q *query) acquire(first bool) {
 	s := q.scheduler
 	s.mu.Lock()
 	if q.turn == nil && q.granted == nil && !q.ended {
-		s.enqueue(q)
+		s.enqueue(q, first)
 	}
 	granted := q.granted
 	s.mu.Unlock()

@@ -120,7 +120,7 @@ func (s *Scheduler) run(ctx context.Context, by Caller, counts bool, work func(c
 	}
 	q := &query{scheduler: s, caller: c, done: ctx.Done()}
 	defer q.end()
-	if q.acquire(); ctx.Err() != nil {
+	if q.acquire(false); ctx.Err() != nil {
 		return s.notBegun(ctx)
 	}
 	s.mu.Lock()
@@ -175,12 +175,17 @@ func (s *Scheduler) leave(c *caller) {
 }
 
 // enqueue lets a query wait for a slot. The lock must be held, as for all following methods.
-func (s *Scheduler) enqueue(q *query) {
+func (s *Scheduler) enqueue(q *query, first bool) {
 	c := q.caller
-	q.granted, c.waiting = make(chan struct{}), append(c.waiting, q)
 	if c.place == nil {
 		c.place = s.mu.line.PushBack(c)
 	}
+	at := len(c.waiting)
+	if first {
+		at = 0
+		s.mu.line.MoveToFront(c.place)
+	}
+	q.granted, c.waiting = make(chan struct{}), slices.Insert(c.waiting, at, q)
 	s.dispatch()
 }
 

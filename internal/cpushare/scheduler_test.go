@@ -97,6 +97,29 @@ func TestAQueryThatWaitsLeavesItsSlot(t *testing.T) {
 	})
 }
 
+func TestAShortQueryWaitsInLineOnlyOnce(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		s := newScheduler(1)
+		for by := range byte(50) {
+			defer repeat(t, s, Caller{3, by}, 1, work(time.Minute, new(atomic.Int64)))()
+		}
+		wait := func(ctx context.Context) time.Duration {
+			began := time.Now()
+			Wait(ctx, func() {})
+			return time.Since(began)
+		}
+		var short, long time.Duration
+		err := s.Run(t.Context(), modest, func(ctx context.Context) {
+			short = wait(ctx)
+			time.Sleep(slice)
+			long = wait(ctx)
+		})
+		if err != nil || short != slice || long != 50*slice {
+			t.Errorf("a query has waited %v within its first slice and %v after it, error %v", short, long, err)
+		}
+	})
+}
+
 func TestAStalledQueryHoldsUpOnlyItsCaller(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		s, begun := newScheduler(1), new(atomic.Int64)
