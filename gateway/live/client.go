@@ -114,7 +114,7 @@ func (c *Client) Resend() {
 	for _, s := range c.subscriptions {
 		q, lost := s.query, s.hasResult && s.discardable
 		if s.hasResult = false; lost && !q.outdated && q.cancel == nil && q.failures == 0 {
-			s.send(q.result)
+			s.send(&q.result)
 		}
 	}
 }
@@ -144,7 +144,7 @@ func (s *subscription) join(at time.Time) {
 	}
 	if err := s.check(&who.Caller); err != nil {
 		s.leave()
-		s.send(refusal(err))
+		s.send(new(refusal(err)))
 		return
 	}
 	key := queryKey{request: s.text, role: who.Role, masked: who.Masked()}
@@ -160,7 +160,7 @@ func (s *subscription) join(at time.Time) {
 		return // the result does not depend on the caller
 	}
 	if q := s.query; key.viewer.IsZero() && q.isCurrent() {
-		s.send(q.result)
+		s.send(&q.result)
 	} else {
 		q.outdated = true
 		q.schedule(at)
@@ -176,28 +176,35 @@ func (s *subscription) leave() {
 	s.query, s.hasResult = nil, false
 }
 
-func (s *subscription) send(r result) {
-	discards, sent := s.client.sink.SendValue(s.frame(r))
+func (s *subscription) send(r *result) {
+	discards, sent := s.client.sink.SendValue(r.frameFor(s.number))
 	s.discards, s.hasResult, s.discardable = discards, s.query != nil, !sent
-}
-
-// frame returns a protocol.ResultPush.
-func (s *subscription) frame(r result) []byte {
-	f, _ := frame.Of(func(b []byte) ([]byte, error) {
-		b = strconv.AppendUint(append(b, `{"ev":"result","body":{"sub":`...), uint64(s.number), 10)
-		b = append(append(append(b, `,"`...), r.field...), `":`...)
-		return append(append(b, r.json...), "}}"...), nil
-	})
-	return f
 }
 
 // result is an encoded field of a protocol.ResultPush.
 type result struct {
 	field string // value, patch or error
 	json  []byte
+
+	frame    []byte // the last result of frameFor
+	frameSub uint32 // 0 is the number of no subscription
+}
+
+// frameFor returns a protocol.ResultPush. Consoles give their first subscriptions the same numbers, so most share one frame.
+func (r *result) frameFor(sub uint32) []byte {
+	if r.frameSub != sub {
+		r.frame, _ = frame.Of(func(b []byte) ([]byte, error) {
+			b = strconv.AppendUint(append(b, `{"ev":"result","body":{"sub":`...), uint64(sub), 10)
+			b = append(append(append(b, `,"`...), r.field...), `":`...)
+			return append(append(b, r.json...), "}}"...), nil
+		})
+		end := len(r.frame) - len("}}")
+		r.frameSub, r.json = sub, r.frame[end-len(r.json):end:end] // the text is kept only once
+	}
+	return r.frame
 }
 
 func refusal(err *protocol.Error) result {
 	encoded, _ := json.Marshal(err) // the types of the protocol can be encoded
-	return result{"error", encoded}
+	return result{field: "error", json: encoded}
 }

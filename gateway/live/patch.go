@@ -3,6 +3,7 @@ package live
 import (
 	"bytes"
 	"fmt"
+	"hash/maphash"
 
 	"parley/internal/jsonscan"
 )
@@ -42,9 +43,10 @@ func appendObjectPatch(out, old, now []byte) (_ []byte, ok bool) {
 }
 
 func appendArrayPatch(out, old, now []byte) (_ []byte, ok bool) {
-	positions, n := map[string]int{}, 0
+	var elements [][]byte
+	positions, seed := map[uint64]int{}, maphash.MakeSeed() // keys of type string would copy the array
 	jsonscan.Elements(old, func(element []byte) bool {
-		positions[string(element)], n = n, n+1
+		positions[maphash.Bytes(seed, element)], elements = len(elements), append(elements, element)
 		return true
 	})
 	var start, count int
@@ -55,8 +57,8 @@ func appendArrayPatch(out, old, now []byte) (_ []byte, ok bool) {
 	}
 	out = append(out, '[')
 	ok = jsonscan.Elements(now, func(element []byte) bool {
-		at, kept := positions[string(element)]
-		if !kept || at != start+count {
+		at, kept := positions[maphash.Bytes(seed, element)]
+		if kept = kept && bytes.Equal(elements[at], element); !kept || at != start+count {
 			endRun()
 			start = at
 		}

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"parley/engine/id"
+	"parley/engine/listing"
 	"parley/gateway/protocol"
 	"parley/internal/dispatch"
 	"parley/service"
@@ -21,6 +22,8 @@ const (
 	pausePerDuration   = 5
 	pausePerSubscriber = time.Millisecond
 	maxPause           = time.Minute
+	// Pauses end together, because reads that follow each other find their code and data in the processor's cache.
+	pauseTick = 50 * time.Millisecond
 
 	// A read that has failed for a passing reason, or was partial, is repeated after a delay that doubles.
 	firstRetry    = 500 * time.Millisecond
@@ -53,6 +56,7 @@ type query struct {
 	cancel    context.CancelFunc // of the read under way, or nil
 	missed    []batch            // since that read began; its dependencies are not known yet
 	notBefore time.Time          // end of the pause
+	ownPause  time.Duration      // by which minPause has prolonged that pause
 	due       time.Time          // of the next read; zero: none is planned
 	timer     *time.Timer
 }
@@ -143,7 +147,7 @@ func (q *query) run() {
 		q.setDependencies(o.dependencies)
 		q.outdated = q.outdated || slices.ContainsFunc(missed, o.dependencies.touchedBy)
 		q.publish(&o)
-		q.planNext(&o)
+		q.planNext(&o, missed)
 	}
 }
 
@@ -221,22 +225,30 @@ func (q *query) publish(o *outcome) {
 	}
 	changed := q.onlyRemovals || !bytes.Equal(q.result.json, o.result.json)
 	q.result = o.result
+	patch := result{field: "patch", json: o.patch}
 	for s := range q.subscriptions {
 		switch {
 		case s.firstRead > q.reads, s.hasResult && !changed:
 		case s.hasResult && o.patch != nil:
 			s.discardable = true
-			s.client.sink.SendPatch(s.frame(result{"patch", o.patch}), s.discards)
+			s.client.sink.SendPatch(patch.frameFor(s.number), s.discards)
 		default:
-			s.send(o.result)
+			s.send(&q.result)
 		}
 	}
 }
 
-func (q *query) planNext(o *outcome) {
+func (q *query) planNext(o *outcome, missed []batch) {
 	now := q.registry.env.Now()
-	pause := min(maxPause, max(q.minPause, pausePerDuration*o.took, time.Duration(len(q.subscriptions))*pausePerSubscriber))
-	q.notBefore = now.Add(max(pause, q.pause))
+	pause := min(maxPause, max(q.pause, pausePerDuration*o.took, time.Duration(len(q.subscriptions))*pausePerSubscriber))
+	q.ownPause = max(0, q.minPause-pause)
+	pause += q.ownPause
+	q.notBefore = nextTick(now.Add(pause))
+	for i := 0; i < len(missed) && q.ownPause > 0; i++ {
+		for t := range q.dependencies.topics {
+			q.skipOwnPause(t, missed[i][t])
+		}
+	}
 	if o.incomplete {
 		q.schedule(q.registry.stagger().Add(max(o.took, min(firstRetry<<min(q.failures, 16), maxRetry))))
 		q.failures++
@@ -247,6 +259,20 @@ func (q *query) planNext(o *outcome) {
 	case q.outdated:
 		q.schedule(q.notBefore)
 	case q.maxAge > 0:
-		q.schedule(now.Add(max(pause, q.maxAge)))
+		q.schedule(nextTick(now.Add(max(pause, q.maxAge))))
 	}
 }
+
+// skipOwnPause shortens the pause if the changes of a topic remove something from the answer, and reports whether it did. Erased text must
+// not stay on a page for as long as the page is willing to wait for other changes.
+func (q *query) skipOwnPause(t topic, changes []*listing.Change) bool {
+	removals := q.dependencies
+	removals.onlyRemovals = true
+	if q.ownPause == 0 || q.onlyRemovals || changes == nil || !removals.selectsAny(t, changes) {
+		return false
+	}
+	q.notBefore, q.ownPause = q.notBefore.Add(-q.ownPause), 0
+	return true
+}
+
+func nextTick(t time.Time) time.Time { return t.Add(pauseTick - 1).Truncate(pauseTick) }

@@ -74,7 +74,8 @@ func (r *Registry) invalidate(b batch) {
 	at := r.env.Now()
 	for t, changes := range b {
 		for q := range r.mu.dependents[t] {
-			if !q.outdated && q.dependencies.selectsAny(t, changes) {
+			shortened := q.skipOwnPause(t, changes)
+			if shortened || !q.outdated && q.dependencies.selectsAny(t, changes) {
 				q.outdate(at)
 				at = at.Add(staggerBy)
 			}

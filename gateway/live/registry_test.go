@@ -151,21 +151,47 @@ func TestPermissionsApplyAtOnce(t *testing.T) {
 	})
 }
 
-func TestSearchResultsLoseErasedText(t *testing.T) {
+func TestResultsLoseErasedText(t *testing.T) {
 	run(t, nil, func(t *testing.T, r *rig) {
 		c := r.node.Begin(id.ID{1: 7}, "Cora", "My diagnosis")
 		time.Sleep(15 * time.Second)
 		page := r.open(gatewaytest.Sofia, protocol.Subscribe{Cmd: "search", Body: []byte(`{"query":"diagnosis"}`), OnlyRemovals: true, Fields: []string{"hits"}})
+		slow := r.open(gatewaytest.Sofia, protocol.Subscribe{Cmd: "list", PauseMS: 60_000, Fields: []string{"rows"}})
 		if time.Sleep(5 * time.Second); !strings.Contains(fmt.Sprint(page.Result(1)), "My diagnosis") {
 			t.Fatalf("not found: %v", page.Result(1))
 		}
-		config := r.node.Config()
-		x := &service.Exec{Env: r.env, Caller: new(service.PersonOf(config.Agent(gatewaytest.Adam), config)), Key: id.V7(time.Now(), [10]byte{})}
-		if _, err := r.env.Table.Find("erase").Await(t.Context(), x, &protocol.Erase{Conv: id.Format(id.Conversation, c)}); err != nil {
-			t.Fatal(err)
-		}
+		r.erase(t, c)
 		time.Sleep(2 * time.Second)
 		r.shows(page, "map[hits:[]]")
+		r.shows(slow, "map[rows:[]]")
+	})
+}
+
+func (r *rig) erase(t *testing.T, c id.ID) {
+	t.Helper()
+	config := r.node.Config()
+	x := &service.Exec{Env: r.env, Caller: new(service.PersonOf(config.Agent(gatewaytest.Adam), config)), Key: id.V7(time.Now(), [10]byte{})}
+	if _, err := r.env.Table.Find("erase").Await(t.Context(), x, &protocol.Erase{Conv: id.Format(id.Conversation, c)}); err != nil {
+		t.Fatal(err)
+	}
+}
+
+func TestARemovalDuringAReadShortensThePause(t *testing.T) {
+	slow := func(kind actors.RequestKind) bool {
+		if kind == index.List.Handler(nil).Kind {
+			time.Sleep(time.Second)
+		}
+		return true
+	}
+	run(t, slow, func(t *testing.T, r *rig) {
+		c := r.node.Begin(id.ID{1: 7}, "Cora", "My diagnosis")
+		r.open(gatewaytest.Sofia, protocol.Subscribe{Cmd: "list", PauseMS: 60_000})
+		time.Sleep(100 * time.Millisecond)
+		r.erase(t, c)
+		time.Sleep(10 * time.Second)
+		if n := r.reads(); n != 2 {
+			t.Errorf("%d reads, want 2", n)
+		}
 	})
 }
 

@@ -2,6 +2,7 @@ package live
 
 import (
 	"bytes"
+	"encoding/hex"
 	"slices"
 
 	"parley/engine/centre"
@@ -170,21 +171,25 @@ func scopeOf(viewer id.ID, c *centre.Config) []topic {
 
 // onMentions adds the objects of the configuration whose ids are in a JSON text.
 func (d *dependencies) onMentions(text []byte) {
-	for _, kind := range [...]id.Kind{id.Agent, id.Queue, id.Team, id.Label} {
-		prefix := []byte(kind.Prefix() + "_")
-		length := len(prefix) + 2*len(id.ID{})
-		for rest := text; ; rest = rest[len(prefix):] {
-			at := bytes.Index(rest, prefix)
-			if at < 0 || len(rest) < at+length {
-				break
+	const digits = 2 * len(id.ID{})
+	for at := 0; ; at++ {
+		next := bytes.IndexByte(text[at:], '_')
+		if at += next; next < 0 || at+digits >= len(text) {
+			return
+		}
+		for _, prefix := range mentionPrefixes {
+			if !bytes.HasSuffix(text[:at], prefix) {
+				continue
 			}
-			rest = rest[at:]
-			if i, err := id.Parse(kind, string(rest[:length])); err == nil {
+			var i id.ID
+			if _, err := hex.Decode(i[:], text[at+1:][:digits]); err == nil {
 				d.on(oneObject, i[:])
 			}
 		}
 	}
 }
+
+var mentionPrefixes = [][]byte{[]byte(id.Agent.Prefix()), []byte(id.Queue.Prefix()), []byte(id.Team.Prefix()), []byte(id.Label.Prefix())}
 
 // touchedBy reports whether a batch may change the answer.
 func (d *dependencies) touchedBy(b batch) bool {
