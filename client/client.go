@@ -9,6 +9,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"net"
 	"net/http"
 	"strings"
 	"sync"
@@ -196,7 +197,12 @@ func (c *Conn) Err() error {
 }
 
 // Close ends the connection at once.
-func (c *Conn) Close() error { return c.ws.Close() }
+func (c *Conn) Close() error {
+	if err := c.ws.Close(); !errors.Is(err, net.ErrClosed) { // the reader closes a connection that was lost
+		return err
+	}
+	return nil
+}
 
 func (c *Conn) roundTrip(ctx context.Context, late <-chan time.Time, cmd, key string, body any) (json.RawMessage, error) {
 	id := c.next.Add(1)
@@ -251,6 +257,7 @@ func (c *Conn) send(frame any) error {
 
 func (c *Conn) read(received func(Frame, int)) {
 	defer close(c.done)
+	defer c.ws.Close()
 	for {
 		var data []byte
 		_, message, err := c.ws.NextReader()
