@@ -116,7 +116,7 @@ func (c *console) received(f client.Frame, size int, all *counters) {
 				c.arrived(sub)
 			}
 		case !c.awaits(sub), string(result.Value.Partial) == "true", string(result.Patch.Partial) == "true":
-		case result.Patch.Partial != nil, jsonscan.Member(f.Body, "value") != nil: // any other patch leaves the value partial
+		case result.Patch.Partial != nil, bytes.HasPrefix(f.Body, []byte(`{"sub":`+sub+`,"value":`)): // any other patch leaves the value partial
 			c.arrived(sub)
 		}
 	}

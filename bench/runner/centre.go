@@ -13,7 +13,7 @@ import (
 )
 
 // returnProfile is how long the nodes are profiled after the kill, at most.
-const returnProfile = 8 * time.Second
+const returnProfile = 15 * time.Second
 
 // Centre measures a centre, and with tenth a tenth of it before, each on a new server or cluster.
 func (r Runner) Centre(ctx context.Context, run bench.Centre, tenth bool) (_ *bench.CentreReport, err error) {
