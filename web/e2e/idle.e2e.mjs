@@ -126,3 +126,18 @@ test('pages work at a node of 0.3.0, which has no subscriptions', async () => {
   await page.getByText('Ada Byron').waitFor();
   await one.leave();
 });
+
+test('a conversation comes back to its page when the agent joins its queue again', async () => {
+  const one = await place.open(({ ids }) => `/queues/${ids.sales}`);
+  const { page, centre } = one;
+  const { agents } = await centre.config;
+  const member = { queue: one.ids.sales, agent: agents.find((a) => a.name.startsWith('Marta')).id };
+  await centre.put('agent', 'Noor', { role: 'agent', login: 'noor', queues: [{ queue: one.ids.sales }] });
+  await page.locator('.qrow .cut').first().click();
+  await page.locator('.thead').waitFor();
+  await centre.agents.Lindiwe.call('put_member', { ...member, gone: true });
+  await page.getByText(/is no longer available to you/).waitFor();
+  await centre.agents.Lindiwe.call('put_member', member);
+  await page.locator('.thead').waitFor();
+  await one.leave();
+});

@@ -195,6 +195,8 @@ function find(rows: ReadonlyMap<string, { number: number; conv: string }>, numbe
 function useMissing(number: string | undefined, conv: string | undefined, here: boolean, online: boolean): boolean {
   const live = useLive();
   const [missing, set] = useState(false);
+  // With another queue, the agent may have got access.
+  const queues = useLiveState((s) => (here ? '' : s.queues?.map((q) => q.id).join()));
   useEffect(() => {
     set(false);
     if (number === undefined || here || !online) return;
@@ -207,6 +209,6 @@ function useMissing(number: string | undefined, conv: string | undefined, here: 
       );
     }, 300);
     return () => clearTimeout(timer);
-  }, [number, conv, here, online, live]);
+  }, [number, conv, here, online, queues, live]);
   return missing && !here;
 }

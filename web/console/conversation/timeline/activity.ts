@@ -121,11 +121,11 @@ export class Routing {
     return undefined;
   }
 
-  /** For a customer who still waits, at the end of the timeline. */
-  still(): ActivityItem | undefined {
+  /** For a customer who still waits, at the end of the timeline. The queue may have been renamed since the wait began. */
+  still(presentQueue: string | undefined): ActivityItem | undefined {
     const w = this.#wait;
     if (!w) return undefined;
-    const queue = w.queue || t('theQueue');
+    const queue = presentQueue || w.queue || t('theQueue');
     const sentences = [said(w.head ? 'waitsAtHead' : 'waitsIn', { queue }), ...this.#misses(w)];
     if (w.offered) sentences.push(did(w.offered, this.#self, 'offeredToYou', 'offeredToName'));
     return { kind: 'act', key: w.key, at: w.at, icon: 'clock', parts: together(sentences) };

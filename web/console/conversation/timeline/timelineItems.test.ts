@@ -33,6 +33,12 @@ test('an event that cannot be described leaves the others', () => {
 });
 
 describe('the way through a queue is one line', () => {
+  test('it has the present name of the queue', () => {
+    const row = { queue: { id: 'q', name: 'Shop' } } as Look['row'];
+    const items = timeline([event('queued', { queue: { id: 'q', name: 'Sales' } })], { ...look, row });
+    expect(items.slice(-1).map(text)).toEqual(['Waiting in Shop.']);
+  });
+
   test('two offers that the same agent missed are one sentence', () => {
     const missed = (agent: object) => event('offer_ended', { agent, why: 'lapsed' });
     const events = [

@@ -133,7 +133,7 @@ export function timeline(events: readonly Event[], look: Look): TimelineItem[] {
     }
     items.push(...made);
   }
-  const still = routing.still();
+  const still = routing.still(look.row?.queue?.name);
   if (still) items.push(still);
   items.push(...waiting(look, keys));
   group(items);
