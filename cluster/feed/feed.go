@@ -146,6 +146,9 @@ func (f *Feed) CatchUp(ctx context.Context, index string) (behind []uint16) {
 		for shard := range changed {
 			changed[shard] = f.opts.Log.Feed(uint16(shard)).Changed
 		}
+		for _, shard := range r.behind(&changed) {
+			r.shards.add(shard) // the log shows a change a moment before it reports it
+		}
 		cpushare.Wait(ctx, func() { r.catchUp(ctx) })
 		behind = r.behind(&changed)
 	}

@@ -316,6 +316,19 @@ func TestCatchUp(t *testing.T) {
 	})
 }
 
+func TestCatchUpIncludesAChangeThatIsNotReportedYet(t *testing.T) {
+	w := newWords(t)
+	bubble(t, with(w), func(r *rig) {
+		r.settle()
+		r.write(8, conv(2), "a")
+		r.h.OnChange(func(uint16) {})
+		r.write(shard7, conv(1), "b")
+		if behind := r.f.CatchUp(r.t.Context(), w.Name()); len(behind) > 0 {
+			t.Errorf("behind in %v", behind)
+		}
+	})
+}
+
 // The log keeps a change in memory until every index has it, so they share one copy. It does not wait for an index that fails.
 func TestIndexesShareTheChangesInMemory(t *testing.T) {
 	one, other, failing := &recorder{named: named{newWords(t), "one"}}, &recorder{named: named{newWords(t), "other"}}, newWords(t)
