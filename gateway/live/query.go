@@ -10,7 +10,6 @@ import (
 	"parley/engine/id"
 	"parley/engine/listing"
 	"parley/gateway/protocol"
-	"parley/internal/dispatch"
 	"parley/service"
 	"parley/service/backend"
 )
@@ -59,6 +58,7 @@ type query struct {
 	ownPause  time.Duration      // by which minPause has prolonged that pause
 	due       time.Time          // of the next read; zero: none is planned
 	timer     *time.Timer
+	queued    bool // in the readQueue of its command
 }
 
 func (r *Registry) queryFor(key queryKey, request *request) *query {
@@ -104,17 +104,23 @@ func (q *query) schedule(at time.Time) {
 		q.due = at
 	}
 	if delay := q.due.Sub(q.registry.env.Now()); q.timer == nil {
-		q.timer = time.AfterFunc(delay, func() { q.registry.readers.Go(dispatch.Func(q.run)) })
+		q.timer = time.AfterFunc(delay, q.enqueue)
 	} else {
 		q.timer.Reset(delay)
 	}
 }
 
-// run reads the query as one of its subscribers, and sends the result.
-func (q *query) run() {
+// enqueue is called without the lock when a read is due.
+func (q *query) enqueue() {
 	r := q.registry
 	r.mu.Lock()
 	defer r.mu.Unlock()
+	r.mu.readQueues[q.command.Name].add(q)
+}
+
+// run reads the query as one of its subscribers, and sends the result. It releases the lock during the read.
+func (q *query) run() {
+	r := q.registry
 	if r.ctx.Err() != nil || q.cancel != nil || q.due.IsZero() || len(q.subscriptions) == 0 {
 		return
 	}
@@ -170,15 +176,6 @@ func (q *query) read(ctx context.Context, who *reader, previous result) (o outco
 		}
 	}()
 	x, body := &service.Exec{Env: r.env, Caller: &who.Caller}, q.bodyAt(r.env.Now())
-	if !q.command.TakesTurns(x, body) {
-		slots := r.slots[q.command.Name]
-		select {
-		case slots <- struct{}{}:
-			defer func() { <-slots }()
-		case <-ctx.Done():
-			return o
-		}
-	}
 	ctx, cancel := context.WithTimeout(ctx, cmp.Or(q.command.Within, readWithin))
 	defer cancel()
 	ctx, read := backend.WithReadSet(ctx)

@@ -15,10 +15,6 @@ import (
 	"parley/service"
 )
 
-// readsAtOnce limits the reads that do not wait for a turn as queries, because thousands of them may ask the same entity. Each command has
-// its own limit: after a restart, those that load entities take seconds, and a page cannot be shown without its configuration.
-const readsAtOnce = 64
-
 // staggerBy is the time between the reads of queries that one change has outdated, so that messages are not delayed by thousands of them.
 const staggerBy = 250 * time.Microsecond
 
@@ -28,8 +24,7 @@ type Registry struct {
 	ctx     context.Context
 	stop    context.CancelFunc
 	tasks   sync.WaitGroup
-	readers dispatch.Pool            // the goroutine of a timer would have to grow its stack for each read
-	slots   map[string]chan struct{} // by command; see readsAtOnce
+	readers dispatch.Pool // the goroutine of a timer would have to grow its stack for each read
 	metrics metrics
 
 	mu struct {
@@ -39,16 +34,18 @@ type Registry struct {
 		queries    map[queryKey]*query
 		dependents multimap[topic, *query]
 		reading    map[*query]struct{}
-		staggered  time.Time // the last result of stagger
-		following  bool      // followChanges runs
+		readQueues map[string]*readQueue // by command
+		staggered  time.Time             // the last result of stagger
+		following  bool                  // followChanges runs
 	}
 }
 
 // New returns a registry that runs the commands of env, whose backend must be a backend.Recording. Close ends it.
 func New(env *service.Env, registerer prometheus.Registerer) *Registry {
-	r := &Registry{env: env, slots: map[string]chan struct{}{}, metrics: newMetrics(registerer)}
+	r := &Registry{env: env, metrics: newMetrics(registerer)}
+	r.mu.readQueues = map[string]*readQueue{}
 	for command := range policies {
-		r.slots[command] = make(chan struct{}, readsAtOnce)
+		r.mu.readQueues[command] = &readQueue{registry: r}
 	}
 	r.ctx, r.stop = context.WithCancel(context.Background())
 	r.mu.clients, r.mu.dependents = multimap[id.ID, *Client]{}, multimap[topic, *query]{}

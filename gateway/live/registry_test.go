@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"strings"
+	"sync"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -207,12 +208,7 @@ func TestALeaderWithoutAChangeLog(t *testing.T) {
 }
 
 func TestASlowListIsReadLessOften(t *testing.T) {
-	slow := func(kind actors.RequestKind) bool {
-		if kind == index.List.Handler(nil).Kind {
-			time.Sleep(5 * time.Second)
-		}
-		return true
-	}
+	slow, _ := slowLists(5 * time.Second)
 	run(t, slow, func(t *testing.T, r *rig) {
 		c := r.node.Begin(id.ID{1: 7}, "Cora", "Hello")
 		r.open(gatewaytest.Sofia, total(`{}`))
@@ -226,23 +222,64 @@ func TestASlowListIsReadLessOften(t *testing.T) {
 	})
 }
 
-func TestSlowReadsDoNotHoldUpOtherCommands(t *testing.T) {
-	slow := func(kind actors.RequestKind) bool {
+// slowLists returns a hook with which each list takes a time, and the highest number of lists that were read at once.
+func slowLists(takes time.Duration) (func(actors.RequestKind) bool, func() int) {
+	var mu sync.Mutex
+	var running, most int
+	count := func(more int) int {
+		mu.Lock()
+		defer mu.Unlock()
+		running += more
+		most = max(most, running)
+		return most
+	}
+	return func(kind actors.RequestKind) bool {
 		if kind == index.List.Handler(nil).Kind {
-			time.Sleep(4 * time.Second)
+			count(1)
+			time.Sleep(takes)
+			count(-1)
 		}
 		return true
-	}
+	}, func() int { return count(0) }
+}
+
+// parked returns one of many different subscriptions to Ana's parked conversations.
+func parked(n int) protocol.Subscribe {
+	return total(`{"owner":%q,"parked":true,"since":%d}`, id.Format(id.Agent, gatewaytest.Ana), n)
+}
+
+func TestSlowReadsDoNotHoldUpOthers(t *testing.T) {
+	slow, _ := slowLists(4 * time.Second)
 	run(t, slow, func(t *testing.T, r *rig) {
 		for n := range 2 * readsAtOnce {
-			r.open(gatewaytest.Ana, total(`{"owner":%q,"parked":true,"since":%d}`, id.Format(id.Agent, gatewaytest.Ana), n))
+			r.open(gatewaytest.Ana, parked(n))
 		}
-		time.Sleep(time.Second)
 		page := r.open(gatewaytest.Ana, protocol.Subscribe{Cmd: "agents", Fields: []string{"more"}})
-		time.Sleep(time.Second)
+		time.Sleep(slowAfter / 2)
 		r.shows(page, "map[]")
 		if n := r.reads(); n != readsAtOnce+1 {
-			t.Errorf("%d reads have begun, want %d", n, readsAtOnce+1)
+			t.Errorf("%d reads have begun at once, want %d", n, readsAtOnce+1)
+		}
+		time.Sleep(slowAfter)
+		if n := r.reads(); n != 2*readsAtOnce+1 {
+			t.Errorf("%d reads have begun behind slow ones, want %d", n, 2*readsAtOnce+1)
+		}
+	})
+}
+
+func TestThousandsSubscribeAtOnce(t *testing.T) {
+	slow, mostAtOnce := slowLists(150 * time.Millisecond)
+	run(t, slow, func(t *testing.T, r *rig) {
+		var pages []*livetest.Page
+		for n := range 5000 {
+			pages = append(pages, r.open(gatewaytest.Ana, parked(n)))
+		}
+		time.Sleep(20 * time.Second)
+		for _, p := range pages {
+			r.shows(p, "map[total:0]")
+		}
+		if n := mostAtOnce(); n > 2*readsAtOnce {
+			t.Errorf("%d lists were read at once, want at most %d", n, 2*readsAtOnce)
 		}
 	})
 }
