@@ -161,7 +161,7 @@ func (d *directory) colleaguesOf(agent id.ID) []protocol.Colleague {
 		members = append(members, d.members[q]...)
 	}
 	slices.Sort(members)
-	var found []protocol.Colleague
+	found := make([]protocol.Colleague, 0, min(len(members), maxColleagues)+1)
 	for _, i := range slices.Compact(members) {
 		if len(found) < maxColleagues && d.agents[i].ID != self.ID {
 			found = append(found, d.agents[i].Colleague)
