@@ -83,7 +83,7 @@ func rotation(gateways []string, first int, balanced bool) func() []string {
 
 // options returns the options of a session.
 func (d *registry) options(at []string, hello map[string]any, events func(client.Frame)) client.SessionOptions {
-	return client.SessionOptions{Gateways: at, Hello: hello, Events: events, Answer: d.answer, Silence: d.silence, Noted: d.noted}
+	return client.SessionOptions{Gateways: at, Hello: hello, Events: events, Answer: d.answer, Silence: d.silence, Noted: d.noted, DialContext: dialSpread}
 }
 
 // do repeats a command until it succeeds, and gives up after the patience. via is the gateway that answered.

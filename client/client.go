@@ -97,7 +97,8 @@ func Dial(ctx context.Context, base string, hello any, ok any, events func(Frame
 
 // dial is Dial with the options Events, Received and Sent.
 func dial(ctx context.Context, base string, hello any, ok any, o SessionOptions) (*Conn, error) {
-	d := websocket.Dialer{Subprotocols: []string{Subprotocol}, HandshakeTimeout: 10 * time.Second, ReadBufferSize: 4096, WriteBufferPool: &writeBuffers}
+	d := websocket.Dialer{Subprotocols: []string{Subprotocol}, HandshakeTimeout: 10 * time.Second, ReadBufferSize: 4096, WriteBufferPool: &writeBuffers,
+		NetDialContext: o.DialContext}
 	ws, resp, err := d.DialContext(ctx, "ws"+strings.TrimPrefix(base, "http")+"/ws", http.Header{"Origin": {base}})
 	if err != nil {
 		if resp != nil {

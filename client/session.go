@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"math/rand/v2"
+	"net"
 	"slices"
 	"sync"
 	"time"
@@ -27,6 +28,8 @@ type SessionOptions struct {
 	Received func(f Frame, size int)
 	// Sent is called with every frame before it is written, from any goroutine. It may be nil.
 	Sent func(frame []byte)
+	// DialContext opens the network connections, as in http.Transport. It may be nil.
+	DialContext func(ctx context.Context, network, address string) (net.Conn, error)
 }
 
 // Note is something that happened to a session.
