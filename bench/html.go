@@ -194,7 +194,7 @@ func (p *page) addEachSecond(name string, values []any) bool {
 		}
 		points = append(points, point{float64(i), n}, point{float64(i + 1), n})
 	}
-	p.addSeries(name, points)
+	p.addSeries(strings.ReplaceAll(name, "_", " "), points)
 	return true
 }
 

@@ -72,10 +72,10 @@ func (r *Report) writeServers(w io.Writer) {
 	}
 	fmt.Fprintln(w)
 	for _, n := range r.Nodes {
-		fmt.Fprintf(w, "  %-15s %.0f us CPU per %s, %.0f %% of a core, at most %d MB\n", n.Name, cpu(n), unit, n.CPUPercent, n.PeakRSS>>20)
+		fmt.Fprintf(w, "  %-15s %.0f us CPU per %s, %.0f %% of a core, at most %d MB\n", n.Name, cpu(n), unit, n.CPUPercent, n.PeakRSS/1e6)
 	}
 	if len(r.Nodes) == 0 {
-		fmt.Fprintf(w, "  memory          at most %d MB", r.PeakRSS>>20)
+		fmt.Fprintf(w, "  memory          at most %d MB", r.PeakRSS/1e6)
 		if r.ServerRSS > 0 {
 			fmt.Fprintf(w, ", %.1f KB per connection", r.ServerRSS/1024)
 		}

@@ -90,7 +90,7 @@ func (r *SurgeReport) Write(w io.Writer) {
 	fmt.Fprintf(w, "  new customers   %d arrived, %d accepted (%.2f of the capacity); %d attempts told to wait, %d failed\n",
 		r.Arrived, r.Accepted, r.OfCapacity, r.ToldToWait, r.Unanswered)
 	r.Result.write(w, "first result")
-	fmt.Fprintf(w, "  server          %.0f %% of a core, at most %d MB on a node\n", r.ServerCPU, r.PeakRSS>>20)
+	fmt.Fprintf(w, "  server          %.0f %% of a core, at most %d MB on a node\n", r.ServerCPU, r.PeakRSS/1e6)
 	fmt.Fprintf(w, "  generator       %.0f %% of a core, arrivals late by %.0f ms (p99), %d attempts skipped\n", r.ClientCPU, r.Lateness.P99, r.Skipped)
 	if !r.KeptUp {
 		fmt.Fprintln(w, "                  it has not kept up, so the load was lower and the times include its own delays. Leave it a core, or lower --load")

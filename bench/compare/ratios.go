@@ -34,7 +34,7 @@ var costs = []figure{
 	{"CPU us a conversation", func(r *report) float64 { return r.ConversationCPU }},
 	{"CPU us a message, with the index work after", func(r *report) float64 { return r.ServerCPU + indexWork(r).ServerCPU }},
 	{"CPU us a conversation, with the index work after", func(r *report) float64 { return r.ConversationCPU + indexWork(r).ConversationCPU }},
-	{"peak memory of a node, MB", func(r *report) float64 { return float64(r.PeakRSS) / (1 << 20) }},
+	{"peak memory of a node, MB", func(r *report) float64 { return float64(r.PeakRSS) / 1e6 }},
 	{"log entries a conversation", func(r *report) float64 { return r.LogEntries }},
 }
 
@@ -47,7 +47,7 @@ var centreFigures = []figure{
 	{"CPU us an agent before the kill", func(r *report) float64 { return r.Large.CPUBeforeKill }},
 	{"acknowledgement p99, ms", func(r *report) float64 { return r.Large.Ack.P99 }},
 	{"until all consoles are back, s", func(r *report) float64 { return r.Large.ResumeSeconds }},
-	{"peak memory of a node, MB", func(r *report) float64 { return r.Large.PeakRSS / (1 << 20) }},
+	{"peak memory of a node, MB", func(r *report) float64 { return r.Large.PeakRSS / 1e6 }},
 }
 
 // indexWork returns the work after a run. If it was not measured, its figures are not numbers, which leaves out their rows. The relay has none.
