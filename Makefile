@@ -1,11 +1,11 @@
 # Each target is one script or one command; the scripts say what they need and install it where they may.
-.PHONY: build quick test proofs race lint gen ui translations pages shots pictures demo bench figures sim faults mail repair privacy release ci
+.PHONY: build quick test proofs race lint gen ui translations pages shots pictures demo bench figures pgo sim faults mail repair privacy release ci
 
 # With -trimpath everywhere, tests, browser tests and builds share their compiled packages, also between clones.
 export GOFLAGS := $(filter-out -trimpath,$(shell go env GOFLAGS)) -trimpath
 
-build: ## bin/parley
-	go build -o bin/parley ./cmd/parley
+build: ## bin/parley, optimised like a release
+	go build -pgo=cmd/parley/release.pgo -o bin/parley ./cmd/parley
 
 quick: ## formats, lints and tests what differs from the last commit, or make quick SINCE=main
 	tools/quick.sh $(SINCE)
@@ -49,6 +49,9 @@ bench: ## 500 conversations, 20 s
 
 figures: build ## measures for about 20 minutes, on a quiet Linux machine; writes docs/reference/performance.md and the figures of README.md and sizing.md
 	go run ./bench/figures --commit $$(git describe --always --dirty --exclude '*')
+
+pgo: build ## records the profile with which build and release optimise the program; four minutes
+	tools/pgo.sh
 
 sim: ## 10,000 rounds of every simulation of the cluster, 100 of a contact centre in storm
 	go test ./cluster/... -run '^TestSim' -count=1 -timeout 6h -sim.rounds=10000
