@@ -152,7 +152,7 @@ func (c *Command) Run(ctx context.Context, x *Exec, body any, done Done) {
 		return
 	}
 	c.yieldToCustomers(ctx, x)
-	if !c.takesTurns(x, body) {
+	if !c.TakesTurns(x, body) {
 		c.runInScope(ctx, x, body)
 	} else if err := x.InTurn(ctx, x.Caller.ID, func(ctx context.Context) { c.runInScope(ctx, x, body) }); err != nil {
 		x.end(nil, err)

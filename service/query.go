@@ -13,10 +13,10 @@ import (
 // QueryWithin is how long a query may take, including the wait for its turn. A report over years needs longer than any other read.
 const QueryWithin = 30 * time.Second
 
-// takesTurns reports whether a command waits for its turn among the queries. A list of the caller's own open conversations does not: it reads
+// TakesTurns reports whether a command waits for its turn among the queries. A list of the caller's own open conversations does not: it reads
 // only these, and every console asks for it. If thousands of them waited while a gateway's clients reconnect, their timeouts would cause further
 // reconnections.
-func (c *Command) takesTurns(x *Exec, body any) bool {
+func (c *Command) TakesTurns(x *Exec, body any) bool {
 	b, ok := body.(*protocol.List)
 	if !ok {
 		return c.Query

@@ -153,7 +153,7 @@ func (s *subscription) join(at time.Time) {
 	}
 	if s.query == nil || s.query.key != key {
 		s.leave()
-		s.query = r.queryFor(key, s.request)
+		s.query = r.queryFor(key, s.request, who)
 		s.request, s.firstRead = s.query.request, s.query.reads+1
 		s.query.subscriptions[s] = struct{}{}
 	} else if key.viewer.IsZero() {

@@ -58,13 +58,15 @@ type query struct {
 	ownPause  time.Duration      // by which minPause has prolonged that pause
 	due       time.Time          // of the next read; zero: none is planned
 	timer     *time.Timer
-	queued    bool // in the readQueue of its command
+	queue     *readQueue
+	queued    bool // it waits in queue
 }
 
-func (r *Registry) queryFor(key queryKey, request *request) *query {
+func (r *Registry) queryFor(key queryKey, request *request, who *reader) *query {
 	q := r.mu.queries[key]
 	if q == nil {
 		q = &query{request: request, policy: policyFor(request), registry: r, key: key, subscriptions: map[*subscription]struct{}{}, outdated: true}
+		q.queue = r.readQueueFor(readKind{request.command.Name, request.command.TakesTurns(&service.Exec{Caller: &who.Caller}, request.body)})
 		r.mu.queries[key] = q
 	}
 	if !r.mu.following && r.ctx.Err() == nil {
@@ -112,10 +114,9 @@ func (q *query) schedule(at time.Time) {
 
 // enqueue is called without the lock when a read is due.
 func (q *query) enqueue() {
-	r := q.registry
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	r.mu.readQueues[q.command.Name].add(q)
+	q.registry.mu.Lock()
+	defer q.registry.mu.Unlock()
+	q.queue.add(q)
 }
 
 // run reads the query as one of its subscribers, and sends the result. It releases the lock during the read.

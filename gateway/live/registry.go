@@ -34,19 +34,16 @@ type Registry struct {
 		queries    map[queryKey]*query
 		dependents multimap[topic, *query]
 		reading    map[*query]struct{}
-		readQueues map[string]*readQueue // by command
-		staggered  time.Time             // the last result of stagger
-		following  bool                  // followChanges runs
+		readQueues map[readKind]*readQueue
+		staggered  time.Time // the last result of stagger
+		following  bool      // followChanges runs
 	}
 }
 
 // New returns a registry that runs the commands of env, whose backend must be a backend.Recording. Close ends it.
 func New(env *service.Env, registerer prometheus.Registerer) *Registry {
 	r := &Registry{env: env, metrics: newMetrics(registerer)}
-	r.mu.readQueues = map[string]*readQueue{}
-	for command := range policies {
-		r.mu.readQueues[command] = &readQueue{registry: r}
-	}
+	r.mu.readQueues = map[readKind]*readQueue{}
 	r.ctx, r.stop = context.WithCancel(context.Background())
 	r.mu.clients, r.mu.dependents = multimap[id.ID, *Client]{}, multimap[topic, *query]{}
 	r.mu.queries, r.mu.reading = map[queryKey]*query{}, map[*query]struct{}{}
@@ -105,6 +102,7 @@ func (m multimap[K, V]) remove(key K, value V) {
 type metrics struct {
 	subscriptions prometheus.Gauge
 	reads         *prometheus.CounterVec
+	waiting       *prometheus.GaugeVec
 }
 
 func newMetrics(r prometheus.Registerer) metrics {
@@ -113,9 +111,11 @@ func newMetrics(r prometheus.Registerer) metrics {
 			Name: "parley_gateway_subscriptions", Help: "Subscriptions of the sessions of this node."}),
 		reads: prometheus.NewCounterVec(prometheus.CounterOpts{
 			Name: "parley_gateway_subscription_reads_total", Help: "Reads for subscriptions. Equal subscriptions share them."}, []string{"command"}),
+		waiting: prometheus.NewGaugeVec(prometheus.GaugeOpts{
+			Name: "parley_gateway_subscription_reads_waiting", Help: "Reads for subscriptions that are due and wait for others to end."}, []string{"command"}),
 	}
 	if r != nil {
-		r.MustRegister(m.subscriptions, m.reads)
+		r.MustRegister(m.subscriptions, m.reads, m.waiting)
 	}
 	return m
 }

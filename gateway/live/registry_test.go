@@ -248,38 +248,55 @@ func parked(n int) protocol.Subscribe {
 	return total(`{"owner":%q,"parked":true,"since":%d}`, id.Format(id.Agent, gatewaytest.Ana), n)
 }
 
-func TestSlowReadsDoNotHoldUpOthers(t *testing.T) {
+func (r *rig) hasBegun(reads int) {
+	r.t.Helper()
+	if n := r.reads(); n != reads {
+		r.t.Fatalf("%d reads have begun, want %d", n, reads)
+	}
+}
+
+func TestSlowReadsDoNotHoldUpOtherCommands(t *testing.T) {
 	slow, _ := slowLists(4 * time.Second)
 	run(t, slow, func(t *testing.T, r *rig) {
 		for n := range 2 * readsAtOnce {
 			r.open(gatewaytest.Ana, parked(n))
 		}
+		time.Sleep(time.Second)
 		page := r.open(gatewaytest.Ana, protocol.Subscribe{Cmd: "agents", Fields: []string{"more"}})
-		time.Sleep(slowAfter / 2)
+		time.Sleep(time.Second)
 		r.shows(page, "map[]")
-		if n := r.reads(); n != readsAtOnce+1 {
-			t.Errorf("%d reads have begun at once, want %d", n, readsAtOnce+1)
+		r.hasBegun(readsAtOnce + 1)
+	})
+}
+
+func TestSlowListsDoNotStopOthers(t *testing.T) {
+	slow, _ := slowLists(4 * time.Second)
+	run(t, slow, func(t *testing.T, r *rig) {
+		for n := range 3 * readsAtOnce {
+			r.open(gatewaytest.Sofia, total(`{"since":%d}`, n))
 		}
+		time.Sleep(time.Millisecond)
+		r.open(gatewaytest.Ana, parked(0))
+		time.Sleep(slowAfter / 2)
+		r.hasBegun(readsAtOnce + 1)
 		time.Sleep(slowAfter)
-		if n := r.reads(); n != 2*readsAtOnce+1 {
-			t.Errorf("%d reads have begun behind slow ones, want %d", n, 2*readsAtOnce+1)
-		}
+		r.hasBegun(2*readsAtOnce + 1)
 	})
 }
 
 func TestThousandsSubscribeAtOnce(t *testing.T) {
-	slow, mostAtOnce := slowLists(150 * time.Millisecond)
+	slow, mostAtOnce := slowLists(100 * time.Millisecond)
 	run(t, slow, func(t *testing.T, r *rig) {
 		var pages []*livetest.Page
 		for n := range 5000 {
 			pages = append(pages, r.open(gatewaytest.Ana, parked(n)))
 		}
-		time.Sleep(20 * time.Second)
+		time.Sleep(10 * time.Second)
 		for _, p := range pages {
 			r.shows(p, "map[total:0]")
 		}
-		if n := mostAtOnce(); n > 2*readsAtOnce {
-			t.Errorf("%d lists were read at once, want at most %d", n, 2*readsAtOnce)
+		if n := mostAtOnce(); n != readsAtOnce {
+			t.Errorf("%d lists were read at once, want %d", n, readsAtOnce)
 		}
 	})
 }
