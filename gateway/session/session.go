@@ -169,7 +169,7 @@ func (s *Session) checkSilence(now time.Time) time.Duration {
 		return 0
 	case silent < l.Ping:
 		return l.Ping - silent
-	case s.pinged.Load() < s.seen.Load():
+	case s.pinged.Load() <= s.seen.Load(): // a pong can arrive in the millisecond of its ping
 		s.pinged.Store(now.UnixMilli())
 		s.send(item{data: frame.Ping, push: true})
 	}
