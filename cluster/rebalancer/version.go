@@ -141,7 +141,8 @@ func raisable(view member.View, order VersionRaise) (int, error) {
 		known = append(known, text)
 	}
 	if len(known) == 0 || to <= order.From {
-		return 0, fmt.Errorf("%w than %d: %s. Install the newer parley on each node, one after the other. To ignore nodes that will not come back, add --without-gone", ErrHeldBack, order.From, strings.Join(known, ", "))
+		return 0, fmt.Errorf("%w than %d: %s. Install the newer parley on each node, one after the other. "+
+			"If all have it, this release needs no new version. To ignore nodes that will not come back, add --without-gone", ErrHeldBack, order.From, strings.Join(known, ", "))
 	}
 	return to, nil
 }
