@@ -86,6 +86,7 @@ before(async () => {
   proxy = await startNginx(new URL(place.demo.base).host);
 });
 after(async () => {
+  await place?.browser.close(); // first, because an open page would report the missing proxy
   await proxy?.stop();
   await place?.close();
   service?.close();
