@@ -95,7 +95,7 @@ func Dial(ctx context.Context, base string, hello any, ok any, events func(Frame
 	return dial(ctx, base, hello, ok, SessionOptions{Events: events})
 }
 
-// dial is Dial with the options Events, Received and Sent.
+// dial is Dial with the options Events, Received, Sent and DialContext.
 func dial(ctx context.Context, base string, hello any, ok any, o SessionOptions) (*Conn, error) {
 	d := websocket.Dialer{Subprotocols: []string{Subprotocol}, HandshakeTimeout: 10 * time.Second, ReadBufferSize: 4096, WriteBufferPool: &writeBuffers,
 		NetDialContext: o.DialContext}
