@@ -34,10 +34,9 @@ type hrCentre struct {
 
 func withHR(t *testing.T, f func(h *hrCentre)) {
 	bubble(t, func(t *testing.T) {
-		r := newRigWithLists(t)
-		if v := r.backend.ClusterVersion(); v != 4 {
-			t.Fatalf("cluster version %d: these rules must also be tested at version 4", v)
-		}
+		n := gatewaytest.Start(t, gatewaytest.Options{Lists: true, ClusterVersion: 4})
+		r := newRigOn(t, n)
+		r.backend = n
 		r.configure(&cfg.Command{Body: &cfg.Command_PutQueue{PutQueue: &centre.Queue{Id: hrQueue.Bytes(), Name: "HR", Pool: gatewaytest.Pool.Bytes()}}})
 		r.configure(&cfg.Command{Body: &cfg.Command_PutInbox{PutInbox: &centre.Inbox{
 			Id: hrInbox.Bytes(), Name: "HR", Queue: hrQueue.Bytes(), Anonymous: true, Style: centre.Style_LIVE_RETURN}}})

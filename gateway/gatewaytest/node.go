@@ -34,6 +34,8 @@ type Options struct {
 	Seed     func(context.Context, *actornode.Node) error // nil: Seed
 	Journal  func(*journal.Options)                       // nil: as journaltest.Options makes them
 	Watch    func(journal.Watcher) journal.Watcher        // sees what the log applies; nil: nobody does
+
+	ClusterVersion uint32 // 0: that of this build
 }
 
 // Node is a node that leads every shard. It implements backend.Backend, with the faults of Backend.
@@ -98,6 +100,9 @@ func start(o Options) (*Node, error) {
 			}
 			return journaltest.NewHost(jo, o.Watch(w))
 		},
+	}
+	if o.ClusterVersion != 0 {
+		options.Actors.ClusterVersion = func() uint32 { return o.ClusterVersion }
 	}
 	if o.Lists {
 		options.Indexes = &core.Indexes{Dir: "index", FS: vfs.NewMem()}
