@@ -4,13 +4,49 @@ import (
 	"context"
 	"time"
 
+	"golang.org/x/sync/errgroup"
+	"google.golang.org/protobuf/proto"
+
 	"parley/actors"
 	"parley/engine/erasures"
 	"parley/engine/msg/era"
 )
 
-// Erasures returns all entries of the register. An erasure that is redacted has two. Errors: those of actornode.Node.History.
-func (x *Eraser) Erasures(ctx context.Context) (all []*era.Erasure, err error) {
+// joinedWithin is how long a list of erasures waits for the logs of customers.
+const joinedWithin = 5 * time.Second
+
+// Erasures returns the entries for the list that a restore repeats. An erasure that is redacted has two.
+//
+// The register learns the records from before a customer's sign-in only when the erasure is redacted, and a backup may be older than that
+// sign-in. So they are added to the other entries here. If a customer's shard does not answer, the entry is listed without them, because
+// the other erasures must be saved. Errors: those of actornode.Node.History.
+func (x *Eraser) Erasures(ctx context.Context) ([]*era.Erasure, error) {
+	all, err := x.registered(ctx)
+	if err != nil {
+		return nil, err
+	}
+	entries := map[string]int{}
+	for _, e := range all {
+		entries[erasures.Key(e)]++
+	}
+	ctx, cancel := context.WithTimeout(ctx, joinedWithin)
+	defer cancel()
+	var group errgroup.Group
+	group.SetLimit(eraseAtOnce)
+	for i, e := range all {
+		if len(e.Contacts) > 0 && entries[erasures.Key(e)] == 1 {
+			all[i] = proto.CloneOf(e)
+			group.Go(func() error { return x.addJoined(ctx, all[i]) })
+		}
+	}
+	if err := group.Wait(); err != nil {
+		x.opts.Logger.Warn("the list of erasures may lack records from before a sign-in until it is updated again", "err", err)
+	}
+	return all, nil
+}
+
+// registered returns all entries of the register.
+func (x *Eraser) registered(ctx context.Context) (all []*era.Erasure, err error) {
 	for h := (actors.History{Target: erasures.Register, Limit: historyPage}); ; {
 		events, err := x.node.History(ctx, h)
 		if err != nil || len(events) == 0 {
@@ -33,7 +69,7 @@ func (x *Eraser) Erasures(ctx context.Context) (all []*era.Erasure, err error) {
 //
 // Errors: a *entity.Refusal, the sentinels of actors, and those of ctx.
 func (x *Eraser) Repeat(ctx context.Context, listed []*era.Erasure) error {
-	registered, err := x.Erasures(ctx)
+	registered, err := x.registered(ctx)
 	if err != nil {
 		return err
 	}

@@ -306,3 +306,32 @@ func TestReceiptsComeInPages(t *testing.T) {
 		}
 	})
 }
+
+// The list of erasures is saved before the register has completed the entry. The backup is older than the sign-in, so nothing in it leads from
+// the customer to the visitor's record.
+func TestARestoreErasesAChatFromBeforeTheSignIn(t *testing.T) {
+	main, anonymous := contactRef(1), contactRef(2)
+	var listed []*era.Erasure
+	original := func(t *testing.T, r *Centre) {
+		begins(r, anonymous, 0, "Zofia")
+		begins(r, main, 0, "Zofia")
+		r.Node.Do(event.Customer(anonymous.ID), anonymous, &ctc.Command{Body: &ctc.Command_Join{Join: &ctc.Join{Into: main.ID.Bytes()}}})
+		r.Pass(time.Minute)
+		Do[protocol.Empty](r.As(service.Supervisor), "erase", protocol.Erase{Contact: main.String()})
+		var err error
+		if listed, err = r.Node.Eraser.Erasures(t.Context()); err != nil || len(listed) != 1 {
+			t.Fatalf("the list has %v: %v", listed, err)
+		}
+	}
+	t.Run("original", func(t *testing.T) { // it waits for the parallel test in it
+		t.Run("erases", func(t *testing.T) { Run(t, original) })
+	})
+	Run(t, func(t *testing.T, restored *Centre) {
+		chat := convRef(begins(restored, anonymous, 0, "Zofia"))
+		restored.Pass(2 * time.Minute)
+		restored.NoError(restored.Node.Eraser.Repeat(t.Context(), listed))
+		if restored.Node.Keeps(chat, "Zofia") || restored.Node.Keeps(anonymous, "Zofia") {
+			t.Error("the visitor's chat is back")
+		}
+	})
+}
