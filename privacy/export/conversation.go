@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"parley/engine/conversation"
 	"parley/engine/event"
 	"parley/engine/id"
 	"parley/engine/msg/conv"
@@ -13,9 +14,9 @@ import (
 	"parley/service/wire"
 )
 
-// addConversation adds a conversation, or counts it as erased or left out.
-func (c *collector) addConversation(ctx context.Context, conversation id.ID) error {
-	ref := id.Ref{Kind: id.Conversation, ID: conversation}
+// addConversation adds a conversation, or counts it as erased or left out. An internal ticket is treated as a note.
+func (c *collector) addConversation(ctx context.Context, begun id.ID) error {
+	ref := id.Ref{Kind: id.Conversation, ID: begun}
 	v, err := view[*conv.View](ctx, c.backend, ref)
 	switch {
 	case notFound(err): // its start was refused
@@ -28,8 +29,8 @@ func (c *collector) addConversation(ctx context.Context, conversation id.ID) err
 		c.data.Erased++
 		return nil
 	}
-	may, err := c.MayRead(v)
-	if err != nil {
+	may, err := c.MayRead(v) // also of an internal ticket, which may be the reader's only access to the customer
+	if err != nil || conversation.Internal(v) && !c.Notes {
 		return err
 	}
 	if !may {

@@ -43,11 +43,12 @@ func (svc *Service) exportContact(ctx context.Context, x *service.Exec, b *proto
 	if r.Err != nil {
 		return nil, r.Err
 	}
-	data, failed := svc.Exporter.Collect(ctx, ExportRequest{Contact: contact, Reader: x.Caller.ID, Notes: b.Notes, Now: x.Now(), MayRead: readsForExport(ctx, x)})
+	readsOne := false
+	data, failed := svc.Exporter.Collect(ctx, ExportRequest{Contact: contact, Reader: x.Caller.ID, Notes: b.Notes, Now: x.Now(), MayRead: readsForExport(ctx, x, &readsOne)})
 	if failed != nil {
 		return nil, service.Fault(failed)
 	}
-	if c := x.Backend.Config(); len(data.Conversations) == 0 && !c.SeesAll(c.Principal(x.Caller.ID)) {
+	if c := x.Backend.Config(); !readsOne && !c.SeesAll(c.Principal(x.Caller.ID)) {
 		return nil, protocol.NewError(protocol.NotFound)
 	}
 	card, err := x.LoadContact(ctx, id.Ref{Kind: id.Contact, ID: r.ID(id.Contact, "contact", data.Customer.Contact)})
@@ -71,10 +72,12 @@ func (svc *Service) exportContact(ctx context.Context, x *service.Exec, b *proto
 }
 
 // readsForExport returns MayRead for an ExportRequest. If the answer is not known, the export fails, and does not leave a conversation out.
-func readsForExport(ctx context.Context, x *service.Exec) func(*conv.View) (bool, error) {
+// readsOne is set once the caller may read a conversation.
+func readsForExport(ctx context.Context, x *service.Exec, readsOne *bool) func(*conv.View) (bool, error) {
 	return func(v *conv.View) (bool, error) {
 		switch err := x.MayRead(ctx, x.Caller, v); {
 		case err == nil:
+			*readsOne = true
 			return true, nil
 		case err.Code == protocol.NotFound:
 			return false, nil

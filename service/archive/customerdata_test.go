@@ -156,3 +156,19 @@ func TestAnExportLacksTheNameAndAddressOfAMergeThatWasUndone(t *testing.T) {
 		}
 	})
 }
+
+// A ticket that has only notes does not exist for its customer, so it counts as a note.
+func TestAnInternalTicketIsExportedOnlyWithNotes(t *testing.T) {
+	Run(t, func(t *testing.T, r *Centre) {
+		supervisor := r.As(service.Supervisor)
+		chat := Do[protocol.StartOK](r.Visitor(1), "start", protocol.Start{Text: "Hello", Email: "anna@example.org"}).Conv
+		contact := supervisor.Row(chat).Contact
+		Do[protocol.StartOK](supervisor, "ticket", protocol.Ticket{Conv: chat, Subject: "Suspected fraud", Text: "Check her orders"})
+		for notes, want := range map[bool]int{false: 1, true: 2} {
+			a := supervisor.Call("export_contact", protocol.ExportContact{Contact: contact, Notes: notes})
+			if d := Must[protocol.CustomerData](t, a); len(d.Conversations) != want || d.LeftOut != 0 || strings.Contains(string(a.Body), "fraud") != notes {
+				t.Errorf("notes %v: %s", notes, a.Body)
+			}
+		}
+	})
+}
