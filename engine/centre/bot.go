@@ -15,9 +15,9 @@ const (
 // Timeout returns the time in which the bot has to answer a customer's message.
 func (b *Bot) Timeout() time.Duration { return or(b.GetTimeoutMs(), 15*second) }
 
-// ActiveBot returns a bot that is neither disabled nor deleted, or nil.
+// ActiveBot returns a bot that is neither disabled nor deleted, or nil. A paused centre has none, because no request reaches a bot or a model.
 func (c *Config) ActiveBot(bot id.ID) *Integration {
-	if i := c.Integration(id.Ref{Kind: id.Bot, ID: bot}); i.Active() {
+	if i := c.Integration(id.Ref{Kind: id.Bot, ID: bot}); i.Active() && !c.Paused() {
 		return i
 	}
 	return nil

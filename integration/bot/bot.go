@@ -51,18 +51,18 @@ func (b *Bots) Handler() actors.Handler {
 // effect's body, so that a failure repeats no earlier event.
 func (b *Bots) deliver(ctx context.Context, source id.Ref, _ uint64, e entity.Send) (event.Message, error) {
 	for d := e.Body.(*hook.Delivery); ; d.Seqs, d.Failures = d.Seqs[1:], 0 {
-		config := b.Hooks.Backend.Config()
-		switch i := config.Integrations[e.Target.ID]; {
-		case i == nil: // this node's copy of the configuration is older than that of the last leader
+		bot := b.Hooks.Backend.Config().Integrations[e.Target.ID]
+		switch {
+		case bot == nil: // this node's copy of the configuration is older than that of the last leader
 			return nil, actors.ErrBusy
-		case !i.Active():
+		case !bot.Active():
 			return nil, ErrFailed
 		}
 		view, err := b.Hooks.Backend.View(ctx, source)
 		if err != nil {
 			return nil, err
 		}
-		bot, v := config.ActiveBot(e.Target.ID), view.(*conv.View)
+		v := view.(*conv.View)
 		switch {
 		case !conversation.BotNeedsEvent(v, e.Target.ID, slices.Max(d.Seqs)):
 			return nil, nil

@@ -25,6 +25,8 @@ func (svc *Service) inviteAgent(ctx context.Context, x *service.Exec, b *protoco
 	switch {
 	case c.Mailboxes[inbox].GetSmtp() == nil || svc.Mail.Invite == nil:
 		return service.Plan{}, notInvited("mail_off").Say("The setting invitation_inbox must name an inbox that can send e-mail.")
+	case c.Paused():
+		return service.Plan{}, notInvited("paused").Say("The centre was restored from a backup, and sends no e-mail until an administrator ends the pause.")
 	case agent.Email == "":
 		return service.Plan{}, service.Invalid("agent").Say("The agent has no e-mail address.")
 	case agent.Deactivated:
@@ -44,7 +46,7 @@ func (svc *Service) inviteAgent(ctx context.Context, x *service.Exec, b *protoco
 	return p, nil
 }
 
-// notInvited is the error for an invitation that was not sent. reason is the code of a protocol.MailFinding.
+// notInvited is the error for an invitation that was not sent. reason is "paused" or the code of a protocol.MailFinding.
 func notInvited(reason string) *protocol.Error {
 	return protocol.NewError("invitation_not_sent").With("reason", reason)
 }
