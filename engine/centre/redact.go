@@ -2,7 +2,9 @@ package centre
 
 import (
 	"math"
+	"slices"
 	"strconv"
+	"strings"
 
 	"google.golang.org/protobuf/proto"
 	"google.golang.org/protobuf/reflect/protoreflect"
@@ -56,6 +58,7 @@ func (w maskWalk) message(m protoreflect.Message) (found bool) {
 	if v, ok := m.Interface().(*Value); ok {
 		return w.value(v)
 	}
+	var unmasked []string // what the masked fields had
 	m.Range(func(f protoreflect.FieldDescriptor, v protoreflect.Value) bool {
 		switch {
 		case f.IsMap():
@@ -67,13 +70,31 @@ func (w maskWalk) message(m protoreflect.Message) (found bool) {
 			found = w.message(v.Message()) || found
 		case f.Kind() == protoreflect.StringKind && sensitive.Of(f) == sensitive.Class_FREE_TEXT:
 			masked := w.masker.Mask(v.String())
-			if found = found || masked != v.String(); w.write {
+			if masked == v.String() {
+				break
+			}
+			if found = true; w.write {
+				unmasked = append(unmasked, v.String())
 				m.Set(f, protoreflect.ValueOfString(masked))
 			}
 		}
 		return true
 	})
+	for _, text := range unmasked {
+		w.maskCopies(m, text)
+	}
 	return found
+}
+
+// maskCopies masks the personal strings of a message that repeat a line of its free text, as the default value of a button repeats the label.
+// Other personal strings are identifiers, which masking would make useless.
+func (w maskWalk) maskCopies(m protoreflect.Message, text string) {
+	lines := strings.Split(text, "\n")
+	for f, v := range m.Range {
+		if f.Kind() == protoreflect.StringKind && sensitive.Of(f) == sensitive.Class_PERSONAL && (v.String() == text || slices.Contains(lines, v.String())) {
+			m.Set(f, protoreflect.ValueOfString(w.masker.Mask(v.String())))
+		}
+	}
 }
 
 // value turns a number that has to be masked into a text, which its attribute then refuses.

@@ -26,3 +26,19 @@ func TestAModelGetsNoCardNumber(t *testing.T) {
 		}
 	})
 }
+
+// The value of a button is its label by default. One that a program has chosen is an identifier, which masking would make useless.
+func TestTheDefaultValueOfAButtonIsMaskedWithItsLabel(t *testing.T) {
+	inRig(t, func(r *rig) {
+		const masked, order = "Card ▇▇▇▇ ▇▇▇▇ ▇▇▇▇ 5556", "4111111111111111"
+		i := r.inbox()
+		i.Redact = &[]string{"card"}
+		done[any](r, r.admin, "put_inbox", i)
+		c := r.begin(1)
+		done[any](r, r.robin, "send", protocol.Send{Conv: c, Text: "Which?", Choices: []protocol.Choice{{Label: "Card 4000 0566 5566 5556"}, {Label: "My order", Value: order}}})
+		if got := r.history(r.customer, c); r.Keeps(refOf(c), "0566") || !strings.Contains(got, `"value":"`+masked) || !strings.Contains(got, order) {
+			t.Fatalf("the customer reads %s", got)
+		}
+		done[any](r, r.customer, "send", protocol.Send{Conv: c, Choice: &protocol.Chosen{Seq: 4, Value: masked}})
+	})
+}

@@ -34,9 +34,9 @@ func TestCardNumbersAndOriginals(t *testing.T) {
 			if got := r.contents(ann); !slices.Equal(kept, want) || !slices.Equal(got, []string{masked, "Size 42"}) {
 				t.Errorf("%q: messages %q, originals %v", setting, got, kept)
 			}
-			r.take(r.mail(ann, "help@shop.example", card, "Auto-Submitted: auto-replied"), "")
-			if got := r.setAside("automatic")[0].Preview; got != masked {
-				t.Errorf("set aside: %q", got)
+			r.take(r.mail(card+" <"+ann+">", "help@shop.example", card, "Auto-Submitted: auto-replied"), "")
+			if got := r.setAside("automatic")[0]; got.Preview != masked || got.Name != masked {
+				t.Errorf("set aside: %q of %q", got.Preview, got.Name)
 			}
 		}
 		t.Run(setting, func(t *testing.T) { in(t, check) })
