@@ -29,9 +29,15 @@ test('ci: an administrator chooses what an inbox masks, and a new inbox masks ca
   const { page } = admin;
   const save = page.getByRole('button', { name: 'Save', exact: true });
   await page.getByLabel('IBANs').check();
-  await page.getByLabel('Unless something was masked').check();
+  await save.click();
+  const question = page.getByRole('dialog', { name: /original of an e-mail/ });
+  await question.waitFor();
+  await accessible(admin, 'the question');
+  await shoot(page, 'redact-originals');
+  await question.getByRole('button', { name: 'Cancel' }).click();
   await page.getByRole('textbox', { name: 'Patterns to mask' }).fill('PIN (');
   await save.click();
+  await question.getByRole('button', { name: 'Unless something was masked' }).click();
   await page
     .locator('#redact .fault')
     .getByText(/PIN \(.*missing closing/)
@@ -55,6 +61,7 @@ test('ci: an administrator chooses what an inbox masks, and a new inbox masks ca
   await page.getByRole('button', { name: 'New inbox' }).click();
   await page.locator('.sjump').getByRole('link', { name: 'Privacy' }).click();
   assert.ok(await page.getByLabel('Card numbers').isChecked());
+  assert.ok(await page.getByLabel('Unless something was masked').isChecked());
 });
 
 test('ci: a part of a stored message is masked on the open pages of both sides', async (t) => {

@@ -29,6 +29,7 @@ export function InboxesPage() {
       queue: activeIn(config)[0]?.id,
       rating: true,
       redact: ['card'],
+      mail_originals: 'unless_masked',
     });
     nameFirst(key);
     void navigate(`/settings/inboxes/${idOf(key)}/look`);

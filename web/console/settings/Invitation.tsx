@@ -26,6 +26,7 @@ export function NoInvitations() {
 /** Why an invitation was not sent, with the answer of the mail server. */
 export function invitationError(error: unknown): string {
   const { reason, detail } = error instanceof Refusal ? error.details : {};
+  if (reason === 'paused') return t('invitationPaused');
   const text = FINDINGS[reason as MailFinding['code']];
   return text ? `${t(text)} ${String(detail ?? '')}`.trim() : errorText(error);
 }

@@ -6,16 +6,18 @@ import { useLive } from '../session/context';
 import { Icon } from '../ui/Icon';
 import { useEditor, useEditorState } from './editorContext';
 import { count, t } from './locales';
-import { idOf, type Key, kindOf, type Thing } from './model/config';
+import { idOf, type Key, keyOf, kindOf, type Thing } from './model/config';
 import type { Edits } from './model/edits';
 import { field } from './model/fields';
+import { maskedWithOriginals } from './model/masking';
 import { shortened } from './model/retention';
+import { OriginalsConfirm } from './OriginalsConfirm';
 import { fieldId, pathOf } from './paths';
 import { RetentionConfirm } from './RetentionConfirm';
 
 /**
- * Returns a function that saves all changes, and the question that it asks before changes that erase conversations; the
- * caller renders it. If a field is invalid, the first such field gets the focus.
+ * Returns a function that saves all changes, and the question that it asks before changes that erase conversations or
+ * turn masking on; the caller renders it. If a field is invalid, the first such field gets the focus.
  */
 export function useSave(): [save: () => Promise<boolean>, question: ReactNode] {
   const editor = useEditor();
@@ -33,7 +35,16 @@ export function useSave(): [save: () => Promise<boolean>, question: ReactNode] {
       setQuestion(null);
       if (!agreed) return false;
     }
-    const n = edits.count;
+    const masked = stored && edits.faults(stored).length === 0 ? maskedWithOriginals(stored, edits) : [];
+    if (masked.length > 0) {
+      const keep = await new Promise<string>((answer) =>
+        setQuestion(<OriginalsConfirm inboxes={masked} answer={answer} />),
+      );
+      setQuestion(null);
+      if (!keep) return false;
+      if (keep !== 'always') for (const { id } of masked) editor.set(keyOf('inbox', id), 'mail_originals', keep);
+    }
+    const n = editor.state.edits.count;
     const done = await editor.save();
     live.subscriptions.pollNow('short_config');
     if (done === 'saved') live.toast(count('changesSaved', n));

@@ -598,6 +598,7 @@ export const words = {
   importAgents: 'Agenten importieren',
   inviteByEmail: 'Per E-Mail einladen',
   invitationSent: 'Die Einladung wurde an {email} gesendet. Ihr Link gilt einmal, 7 Tage lang.',
+  invitationPaused: 'Während der Pause nach einer Wiederherstellung wird keine Einladung gesendet.',
   invitationNeedsEmail: 'Speichern Sie zuerst eine E-Mail-Adresse.',
   noInvitations: 'Einladungen per E-Mail brauchen einen Kanal mit einem E-Mail-Konto, das sie sendet.',
   chooseInvitationInbox: 'Kanal wählen',
@@ -935,6 +936,9 @@ export const words = {
   redactHint: 'Die letzten vier Zeichen bleiben. Das gilt auch für Texte von Agenten, etwa Ihre eigene IBAN.',
   cardNumbers: 'Kartennummern',
   ibans: 'IBANs',
+  originalsAsk: 'Wann soll das Original einer E-Mail aufbewahrt werden?',
+  originalsUnmasked:
+    'Das Schwärzen wird für {inboxes} eingeschaltet. Ein Original wird so gespeichert, wie es ankam, und darin wird nichts geschwärzt. Bereits gespeicherte Originale bleiben.',
   retentionTitle: 'Aufbewahrung',
   retentionMeans:
     'Eine Frist gilt auch für Gespräche, die schon geschlossen sind. Das Löschen lässt sich nicht rückgängig machen.',

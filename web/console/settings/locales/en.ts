@@ -58,6 +58,7 @@ export const words = {
   importAgents: 'Import agents',
   inviteByEmail: 'Invite by e-mail',
   invitationSent: 'The invitation was sent to {email}. Its link works once, for 7 days.',
+  invitationPaused: 'No invitation is sent during the pause after a restore.',
   invitationNeedsEmail: 'Save an e-mail address first.',
   noInvitations: 'Invitations by e-mail need an inbox with an e-mail account that sends them.',
   chooseInvitationInbox: 'Choose the inbox',
@@ -382,6 +383,9 @@ export const words = {
   redactHint: 'The last four characters stay. This also applies to what agents write, such as your own IBAN.',
   cardNumbers: 'Card numbers',
   ibans: 'IBANs',
+  originalsAsk: 'When should the original of an e-mail be kept?',
+  originalsUnmasked:
+    'Masking will be turned on for {inboxes}. An original is stored as it arrived, and nothing is masked in it. Originals that are stored already stay.',
   retentionTitle: 'Retention',
   retentionMeans: 'A period also applies to conversations that are closed already. Erasure cannot be undone.',
   retentionAsk: 'Erase older conversations for good?',

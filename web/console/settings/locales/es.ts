@@ -600,6 +600,7 @@ export const words = {
   importAgents: 'Importar agentes',
   inviteByEmail: 'Invitar por correo',
   invitationSent: 'La invitación se ha enviado a {email}. Su enlace funciona una vez, durante 7 días.',
+  invitationPaused: 'No se envían invitaciones durante la pausa posterior a una restauración.',
   invitationNeedsEmail: 'Guarda primero una dirección de correo.',
   noInvitations: 'Las invitaciones por correo necesitan un canal con una cuenta de correo que las envíe.',
   chooseInvitationInbox: 'Elegir el canal',
@@ -929,6 +930,9 @@ export const words = {
     'Se conservan los cuatro últimos caracteres. También se aplica a lo que escriben los agentes, como tu propio IBAN.',
   cardNumbers: 'Números de tarjeta',
   ibans: 'IBAN',
+  originalsAsk: '¿Cuándo se debe conservar el original de un correo?',
+  originalsUnmasked:
+    'Se activará la ocultación en {inboxes}. Un original se guarda tal como llegó y en él no se oculta nada. Los originales ya guardados se conservan.',
   retentionTitle: 'Conservación',
   retentionMeans: 'El plazo también se aplica a las conversaciones ya cerradas. El borrado no se puede deshacer.',
   retentionAsk: '¿Borrar para siempre las conversaciones antiguas?',

@@ -616,6 +616,7 @@ export const words = {
   importAgents: 'Importer des conseillers',
   inviteByEmail: 'Inviter par e-mail',
   invitationSent: 'L’invitation a été envoyée à {email}. Son lien fonctionne une fois, pendant 7 jours.',
+  invitationPaused: 'Aucune invitation n’est envoyée pendant la pause qui suit une restauration.',
   invitationNeedsEmail: 'Enregistrez d’abord une adresse e-mail.',
   noInvitations: 'Les invitations par e-mail nécessitent un canal dont le compte e-mail les envoie.',
   chooseInvitationInbox: 'Choisir le canal',
@@ -950,6 +951,9 @@ export const words = {
     'Les quatre derniers caractères restent. Cela vaut aussi pour les textes des conseillers, comme votre propre IBAN.',
   cardNumbers: 'Numéros de carte',
   ibans: 'IBAN',
+  originalsAsk: 'Quand conserver l’original d’un e-mail ?',
+  originalsUnmasked:
+    'Le masquage sera activé pour {inboxes}. Un original est enregistré tel qu’il est arrivé, et rien n’y est masqué. Les originaux déjà enregistrés sont conservés.',
   retentionTitle: 'Conservation',
   retentionMeans: 'Une durée s’applique aussi aux conversations déjà fermées. L’effacement est irréversible.',
   retentionAsk: 'Effacer définitivement les anciennes conversations ?',

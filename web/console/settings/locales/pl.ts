@@ -588,6 +588,7 @@ export const words = {
   importAgents: 'Importuj konsultantów',
   inviteByEmail: 'Zaproś e-mailem',
   invitationSent: 'Zaproszenie wysłano na adres {email}. Link działa raz, przez 7 dni.',
+  invitationPaused: 'Podczas wstrzymania po przywróceniu kopii zapasowej zaproszenia nie są wysyłane.',
   invitationNeedsEmail: 'Najpierw zapisz adres e-mail.',
   noInvitations: 'Zaproszenia e-mailem wymagają kanału z kontem e-mail, które je wysyła.',
   chooseInvitationInbox: 'Wybierz kanał',
@@ -911,6 +912,9 @@ export const words = {
   redactHint: 'Ostatnie cztery znaki pozostają. Dotyczy to też tekstów konsultantów, np. Twojego numeru IBAN.',
   cardNumbers: 'Numery kart',
   ibans: 'Numery IBAN',
+  originalsAsk: 'Kiedy zachowywać oryginał e-maila?',
+  originalsUnmasked:
+    'Maskowanie zostanie włączone dla: {inboxes}. Oryginał jest zapisywany tak, jak przyszedł, i nic nie jest w nim maskowane. Zapisane już oryginały zostają.',
   retentionTitle: 'Przechowywanie',
   retentionMeans: 'Okres dotyczy też rozmów już zamkniętych. Usunięcia nie można cofnąć.',
   retentionAsk: 'Trwale usunąć starsze rozmowy?',
