@@ -33,10 +33,11 @@ var (
 	www  = regexp.MustCompile(`(?i)^www\.[^/?#.]+\.[^/?#.]`)
 	post = regexp.MustCompile(`@.+\.\pL{2,}$`)
 
-	fence  = regexp.MustCompile("^```\\w*$")
-	bullet = regexp.MustCompile(`^[-*] (\S.*)`)
-	number = regexp.MustCompile(`^(\d{1,3})\. `)
-	quoted = regexp.MustCompile(`^> [^\d\s]`)
+	fence   = regexp.MustCompile("^```\\w*$")
+	bullet  = regexp.MustCompile(`^[-*] (\S.*)`)
+	number  = regexp.MustCompile(`^(\d{1,3})\. `)
+	quoted  = regexp.MustCompile(`^> [^\d\s]`)
+	heading = regexp.MustCompile(`^#{1,6} +(\pL.*|[*_]+\pL.*|\d+\. .*)`) // "# 4711" is a number
 )
 
 // Renderer writes formatted text. The zero value writes plain text.
@@ -44,6 +45,7 @@ type Renderer struct {
 	HTML  bool
 	marks map[string]string // in plain text: what stands before and after the content of each element
 
+	toWhatsApp   bool // headings become bold, empty lines stay, and a link may have any text, because its address is shown
 	fromWhatsApp bool // the source has WhatsApp's marks, and its code and links stay as they are
 }
 
@@ -84,7 +86,7 @@ func Plain(s string) string { return Renderer{}.Render(s) }
 
 // WhatsApp returns a message with the marks that WhatsApp reads. Links show their address.
 func WhatsApp(s string) string {
-	return Renderer{marks: map[string]string{"strong": "*", "em": "_", "del": "~", "code": "`", "pre": "```"}}.Render(s)
+	return Renderer{marks: map[string]string{"strong": "*", "em": "_", "del": "~", "code": "`", "pre": "```"}, toWhatsApp: true}.Render(s)
 }
 
 // FromWhatsApp returns a text of WhatsApp with the marks of the chat. It doubles those of bold and strikethrough, and changes nothing else.
@@ -110,7 +112,11 @@ type block struct {
 // Render formats a message.
 func (o Renderer) Render(s string) string {
 	var all []string
-	for _, b := range blocksOf(s) {
+	blocks := blocksOf(s)
+	if !o.toWhatsApp {
+		blocks = withoutMargins(blocks)
+	}
+	for _, b := range blocks {
 		lines := make([]string, len(b.lines))
 		for i, l := range b.lines {
 			switch {
@@ -124,6 +130,9 @@ func (o Renderer) Render(s string) string {
 				lines[i] = strconv.Itoa(b.start+i) + ". " + o.inline(l)
 			case b.tag == "ul" || b.tag == "ol":
 				lines[i] = o.Element("li", o.inline(l))
+			case o.toWhatsApp && heading.MatchString(l):
+				plain := Renderer{toWhatsApp: true} // marks cannot be nested in their own kind
+				lines[i] = o.Element("strong", plain.inline(strings.TrimSpace(heading.FindStringSubmatch(l)[1])))
 			default:
 				lines[i] = o.inline(l)
 			}
@@ -204,7 +213,7 @@ func blocksOf(s string) []block {
 		}
 		i++
 	}
-	return withoutMargins(all)
+	return all
 }
 
 // withoutMargins removes the empty lines around a list, a quote or code.
@@ -254,7 +263,7 @@ func (o Renderer) inline(line string) string {
 			l.put(line[m[0]:m[1]])
 		case code == "":
 			shown, href := line[m[8]:m[9]], line[m[10]:m[11]]
-			if !scheme.MatchString(href) || address.MatchString(shown) || m[0] > 0 && line[m[0]-1] == '!' {
+			if !scheme.MatchString(href) || !o.toWhatsApp && address.MatchString(shown) || m[0] > 0 && line[m[0]-1] == '!' {
 				continue
 			}
 			l.text(at, m[0])

@@ -78,6 +78,19 @@ func TestScriptsStayText(t *testing.T) {
 	}
 }
 
+func TestWhatsApp(t *testing.T) {
+	for in, want := range map[string]string{
+		"### Returns\n\nSteps:\n\n1. Print [label.pdf](https://shop.example/l.pdf)\n2. Post the box\n\nThank you": "*Returns*\n\nSteps:\n\n1. Print label.pdf (https://shop.example/l.pdf)\n2. Post the box\n\nThank you",
+		"## **Your** order ":              "*Your order*",
+		"# 4711\n#sale\n```\n# code\n```": "# 4711\n#sale\n```# code```",
+		"[https://a.example](https://a.example), [https://bank.example](https://b.example)": "https://a.example, https://bank.example (https://b.example)",
+	} {
+		if got := markup.WhatsApp(in); got != want {
+			t.Errorf("%q became %q, want %q", in, got, want)
+		}
+	}
+}
+
 func TestFromWhatsApp(t *testing.T) {
 	for in, want := range map[string]string{
 		"My *parcel* is _late_, ~not~ lost.": "My **parcel** is _late_, ~~not~~ lost.",
