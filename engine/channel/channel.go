@@ -4,6 +4,9 @@ package channel
 
 import (
 	"cmp"
+	"path"
+	"slices"
+	"strings"
 
 	"parley/engine/msg/conv"
 )
@@ -26,6 +29,14 @@ type Channel struct {
 	ProvesAddress bool
 	// Messaging is set if the customer writes in another service, to which a centre.Connector links the inbox. Via is then its kind.
 	Messaging bool
+	// FileTypes are the media types and the extensions of the files that a reply can have; none = all.
+	FileTypes []string
+}
+
+// Takes reports whether a reply can have a file.
+func (c *Channel) Takes(name, mediaType string) bool {
+	mediaType, _, _ = strings.Cut(mediaType, ";")
+	return c.FileTypes == nil || slices.Contains(c.FileTypes, mediaType) || slices.Contains(c.FileTypes, strings.ToLower(path.Ext(name)))
 }
 
 // The channels. They must not be changed.
@@ -34,8 +45,11 @@ var (
 	Email = &Channel{ID: conv.Channel_EMAIL, Via: "email", Parallel: true, ProvesAddress: true}
 	API   = &Channel{ID: conv.Channel_API, Via: "api", Live: true, Messaging: true}
 
-	WhatsApp = &Channel{ID: conv.Channel_WHATSAPP, Via: "whatsapp", Live: true, Messaging: true}
+	WhatsApp = &Channel{ID: conv.Channel_WHATSAPP, Via: "whatsapp", Live: true, Messaging: true, FileTypes: whatsAppFiles}
 )
+
+var whatsAppFiles = strings.Fields(`image/jpeg image/png image/webp video/mp4 video/3gpp audio/aac audio/amr audio/mpeg audio/mp4 audio/x-m4a audio/ogg
+	.pdf .txt .csv .doc .docx .xls .xlsx .ppt .pptx`)
 
 var all = []*Channel{Web, Email, API, WhatsApp}
 

@@ -101,7 +101,12 @@ func (d *draft) advanceDelivery(known, news *conv.Delivery) {
 	to := event.Clone(known)
 	to.State, to.At, to.Incomplete = news.State, 0, news.Incomplete
 	if to.State == conv.DeliveryState_DELIVERY_FAILED {
-		to.Code, to.Detail = cmp.Or(news.Code, DeliveryRefused), clip(strings.ToValidUTF8(news.Detail, ""), maxDeliveryDetail)
+		// The host masks commands, but not the answers to effects. A number is masked before it could be cut.
+		detail := d.env.Config.Masker(d.inbox).Mask(strings.ToValidUTF8(news.Detail, ""))
+		to.Code, to.Detail = cmp.Or(news.Code, DeliveryRefused), clip(detail, maxDeliveryDetail)
+	}
+	if d.env.ClusterVersion >= AdditionsSince {
+		to.Keys = news.Keys
 	}
 	d.emitDelivery(to)
 }
@@ -227,7 +232,7 @@ func (d *draft) deliveriesLate() {
 // applyDelivery stores the state of a reply. Beyond maxDeliveries it forgets the oldest one that was sent, or else the oldest one.
 func (c *core) applyDelivery(b *conv.Delivery) {
 	all, kept := slices.Clone(c.messaging.GetDeliveries()), event.Clone(b)
-	kept.Code, kept.Detail, kept.OnlyClaim = "", "", false
+	kept.Code, kept.Detail, kept.OnlyClaim, kept.Keys = "", "", false, nil
 	if i, ok := findDelivery(all, b.Seq); ok {
 		all[i] = kept
 	} else {

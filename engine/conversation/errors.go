@@ -55,6 +55,7 @@ var (
 	ErrChannelGone  = entity.Refuse(DeliveryChannelGone, "the messaging channel was deleted")
 	ErrWindowClosed = entity.Refuse("reply_window_closed", "the channel takes no reply until the customer writes again")
 	ErrFileTooLarge = entity.Refuse("too_large", "a file is larger than the channel allows")
+	ErrFileType     = entity.Refuse("file_refused", "the channel does not take files of this type")
 	ErrNotFailed    = entity.Refuse("not_failed", "only a reply that has failed, or whose fate is unknown, is sent again")
 	ErrBanned       = entity.Refuse("banned", "the customer was banned")
 

@@ -272,7 +272,7 @@ func (c *core) applyPosted(b *conv.Posted, e *event.Event, at int64) {
 	if e.By.IsAutomatic() { // it answers nothing, so lists go on showing the message before it
 		return
 	}
-	c.last, c.lastAt = lastMessage{text: Shorten(b.Text), attachments: b.Attachments, via: b.Via, exists: true}, at
+	c.last, c.lastAt = lastMessage{text: Shorten(b.Text), additions: onlyRanges(b.Additions, shortened), attachments: b.Attachments, via: b.Via, exists: true}, at
 	c.lastByCustomer = c.byCustomer(e.By)
 	c.noteLastMessage(e)
 	if c.lastByCustomer {

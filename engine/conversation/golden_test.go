@@ -127,7 +127,8 @@ func deliveries(k *talk) {
 	channel := name("pigeon")
 	k.cfg.Integrations = map[id.ID]*centre.Integration{channel: {Id: channel.Bytes(), Kind: &centre.Integration_Connector{Connector: &centre.Connector{}}}}
 	k.do(event.Entity(id.Ref{Kind: id.Contact, ID: contact}), &conv.Command{Body: &conv.Command_Receive{Receive: &conv.Receive{Message: &conv.Post{
-		Text: "By pigeon", Via: "api", From: &conv.ExternalAddress{Channel: channel.Bytes(), Id: "4917", Alias: "DE.7"}, SentAt: k.now.UnixMilli() - 1000}}}})
+		Text: "By pigeon", Additions: []*conv.Addition{{Kind: conv.Addition_FORWARD, End: 2}},
+		Via: "api", From: &conv.ExternalAddress{Channel: channel.Bytes(), Id: "4917", Alias: "DE.7"}, SentAt: k.now.UnixMilli() - 1000}}}})
 	r, _ := k.reserve()
 	k.do(fromAgent, offer(r, sue, k.s.View().N))
 	seq := k.do(event.Agent(sue), say("Coo")).Seq

@@ -7,6 +7,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"parley/engine/centre"
+	"parley/engine/channel"
 	"parley/engine/entity"
 	"parley/engine/event"
 	"parley/engine/id"
@@ -33,6 +34,9 @@ func (d *draft) receive(c *conv.Receive) error {
 	}
 	customer := event.Customer(d.contact)
 	d.in.By, d.sender, d.actor = customer, customer, customer
+	if d.env.ClusterVersion >= AdditionsSince {
+		d.in.Key = idOf(c.Key) // by the key of its event, a quotation finds the message
+	}
 	if c.Message.Notice || c.Message.Reaction && d.ended() {
 		return d.postNotice(c.Message)
 	}
@@ -54,8 +58,9 @@ func (d *draft) postNotice(p *conv.Post) error {
 	return nil
 }
 
-// addOrigin adds to a customer's message what its messaging channel has told about it.
+// addOrigin adds to a customer's message what its channel has told about it.
 func (d *draft) addOrigin(e *conv.Posted, p *conv.Post) {
+	e.Additions = d.additionsOf(p)
 	if p.GetFrom() == nil {
 		return
 	}
@@ -123,7 +128,7 @@ func ForChannel(p *conv.Posted, limits *centre.Capabilities) *conv.Posted {
 
 // checkReply checks a message against the capabilities of the conversation's messaging channel, if it has one.
 //
-// Errors: those of channelLimits; ErrTextTooLong and ErrFileTooLarge, whose detail is the limit.
+// Errors: those of channelLimits; ErrTextTooLong and ErrFileTooLarge, whose detail is the limit; ErrFileType.
 func (d *draft) checkReply(p *conv.Posted) *entity.Refusal {
 	if d.messaging == nil || p.Note {
 		return nil
@@ -138,6 +143,9 @@ func (d *draft) checkReply(p *conv.Posted) *entity.Refusal {
 	for _, a := range p.Attachments {
 		if most := limits.MaxFileBytes; most != nil && a.Size > *most {
 			return entity.Refuse(ErrFileTooLarge.Code, strconv.FormatInt(*most, 10))
+		}
+		if !channel.Of(d.env.Config.Channel(d.messaging.Customer.GetChannel()).GetConnector().GetKind()).Takes(a.Name, a.Type) {
+			return ErrFileType
 		}
 	}
 	return nil

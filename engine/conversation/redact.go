@@ -98,7 +98,7 @@ func InRange(p *conv.Posted, r *conv.TextRange) bool {
 }
 
 // Redacted returns the body of a stored event after a redaction, or nil if it does not change. Beside the message itself, an invitation has
-// the beginning of its note, and the original of an e-mail has the whole text.
+// the beginning of its note, a quotation has the beginning of the message, and the original of an e-mail has the whole text.
 func Redacted(e *event.Event, r *conv.Redaction) *conv.Event {
 	before, _ := e.Body.(*conv.Event)
 	body, seq := proto.CloneOf(before), r.Message.GetSeq()
@@ -106,6 +106,12 @@ func Redacted(e *event.Event, r *conv.Redaction) *conv.Event {
 	case e.Seq == seq && body.GetPosted() != nil:
 		for field, text := range textsOf(body.GetPosted()) {
 			*text = maskRanges(*text, field, r)
+		}
+	case body.GetPosted() != nil:
+		for _, a := range body.GetPosted().Additions {
+			if a.Seq == seq {
+				a.Excerpt = ""
+			}
 		}
 	case body.GetInvited() != nil && body.GetInvited().NoteSeq == seq:
 		body.GetInvited().Note = maskRanges(body.GetInvited().Note, conv.TextRange_TEXT, r)

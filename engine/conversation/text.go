@@ -34,7 +34,8 @@ func CheckPost(p *conv.Post) error {
 	case len(text) > MaxText && utf8.RuneCountInString(text) > MaxText:
 		return ErrTextTooLong
 	case !short(p.GetQuoted(), MaxText) || !short(p.GetVia(), maxName) || !short(p.GetDoubt(), maxName) || !short(p.GetMailId(), MaxText),
-		!validPeople(p.GetPeople()) || !short(p.GetForward().GetText(), MaxText) || !short(p.GetOriginalText(), MaxText) || !short(p.GetValue(), MaxChoiceValue):
+		!validPeople(p.GetPeople()) || !short(p.GetForward().GetText(), MaxText) || !short(p.GetOriginalText(), MaxText) || !short(p.GetValue(), MaxChoiceValue),
+		!conv.ValidAdditions(text, p.GetAdditions()):
 		return ErrTextInvalid
 	case len(files) > MaxAttachments:
 		return ErrTooManyAttachments

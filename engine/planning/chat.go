@@ -151,7 +151,7 @@ func (r *recorder) recordContent(e *event.Event, body *conv.Event) {
 	case *conv.Event_Posted:
 		switch {
 		case e.Seq == 2 && b.Posted.Text != "":
-			r.start.Message = &conv.Post{Text: b.Posted.Text, Via: b.Posted.Via}
+			r.start.Message = &conv.Post{Text: b.Posted.Text, Additions: b.Posted.Additions, Via: b.Posted.Via}
 		case !b.Posted.Note && !r.withBot && (e.By.IsCustomer() || e.By.IsAgent()):
 			r.step(post, e.By.IsCustomer())
 		}

@@ -45,6 +45,21 @@ type Receive struct {
 	Value string         `json:"value,omitempty" doc:"of the choice that the customer has pressed; text is its label"`
 	Files []InlineFile   `json:"files,omitempty" doc:"together at most as large as one uploaded file"`
 	At    int64          `json:"at,omitempty" doc:"when the customer sent it, which is when the reply window begins; left out: now"`
+
+	ReplyTo   string `json:"reply_to,omitempty" doc:"the id of the message that it quotes: one of receive, or that of a reply"`
+	Forwarded bool   `json:"forwarded,omitempty" doc:"somebody else has written the text"`
+}
+
+// Addition is a part of a customer's message that its channel has added.
+type Addition struct {
+	Kind  string `json:"kind" enum:"quotation,forward,product,form,advertisement,location,contact,order,reaction,edit,system" doc:"system: a line of parley or of the channel"`
+	Start uint32 `json:"start" doc:"where it begins in the text of the message, in code points"`
+	End   uint32 `json:"end" doc:"exclusive; equal to start if the text does not show it"`
+	Text  string `json:"text,omitempty" doc:"the end of that range, without a label such as [Product]"`
+	Name  string `json:"name,omitempty" doc:"of form: the field whose answer is text"`
+
+	MessageSeq uint64 `json:"message_seq,omitempty" doc:"the earlier message that it refers to, if that is known"`
+	Excerpt    string `json:"excerpt,omitempty" doc:"the beginning of that message, until it is deleted or a part of it is masked"`
 }
 
 // ExternalSender is a customer in a messaging channel.
@@ -107,6 +122,7 @@ type Messaging struct {
 	Capabilities Capabilities `json:"capabilities"`
 	WindowUntil  int64        `json:"window_until,omitempty" doc:"end of the reply window; left out: the channel has none"`
 	Templates    bool         `json:"templates,omitempty" doc:"the channel has templates, which send_template sends at any time"`
+	FileTypes    []string     `json:"file_types,omitempty" doc:"media types and extensions of the files that a reply can have; left out: all"`
 	Undelivered  int          `json:"undelivered,omitempty" doc:"replies that have failed, or whose fate is unknown"`
 }
 
@@ -117,4 +133,7 @@ type DeliveryBody struct {
 	Retrying   bool   `json:"retrying,omitempty" doc:"of unknown: the channel is still being asked"`
 	Code       string `json:"code,omitempty" doc:"of failed: refused, unreachable, deleted, banned, or the error that send would have returned"`
 	Reason     string `json:"reason,omitempty" doc:"of failed: what the channel said"`
+
+	ExternalID string `json:"external_id,omitempty" doc:"of the customer in the channel, beside a reason"`
+	Alias      string `json:"alias,omitempty"`
 }

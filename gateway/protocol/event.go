@@ -120,6 +120,8 @@ type MessageBody struct {
 	People *MailPeople `json:"people,omitempty" doc:"of an e-mail, and of a reply with copies"`
 
 	OriginalText string `json:"original_text,omitempty" doc:"what the agent has written, if text is its translation"`
+
+	Additions []Addition `json:"additions,omitempty" doc:"the parts of text that the customer's channel has added, in their order"`
 }
 
 // MailPeople has the addresses of an e-mail.

@@ -41,6 +41,9 @@ type Reply struct {
 	Message *conv.Posted // with no more choices than the channel has buttons; its files are in Backend.Files, under the id of the conversation
 	Event   *event.Event // that has the message
 	View    *conv.View   // of the conversation, as it is now
+
+	// Keys may be set by Send: integrations.MessageKey of each id that the channel has given to the reply or to a part of it.
+	Keys [][]byte
 }
 
 // Failure is the final refusal of a reply by its channel.
@@ -122,6 +125,7 @@ func (s *Sender) do(ctx context.Context, source id.Ref, _ uint64, e entity.Send)
 	if verdict == nil {
 		return nil, err
 	}
+	verdict.Keys = r.Keys
 	return verdict, nil
 }
 

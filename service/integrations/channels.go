@@ -5,6 +5,7 @@ import (
 	"context"
 	"encoding/base64"
 	"time"
+	"unicode/utf8"
 
 	"parley/engine/centre"
 	"parley/engine/channel"
@@ -66,6 +67,12 @@ func (svc *Service) receive(ctx context.Context, x *service.Exec, b *protocol.Re
 	m := &Incoming{ID: b.ID, From: b.From.ID, Alias: b.From.Alias, Name: b.From.Name, Language: b.From.Language, Text: b.Text, Value: b.Value}
 	if b.At != 0 {
 		m.At = time.UnixMilli(b.At)
+	}
+	if m.RefersTo = r.LimitText("reply_to", b.ReplyTo, maxExternalID); m.RefersTo != "" {
+		m.Additions = append(m.Additions, &conv.Addition{Kind: conv.Addition_QUOTATION})
+	}
+	if b.Forwarded {
+		m.Additions = append(m.Additions, &conv.Addition{Kind: conv.Addition_FORWARD, End: uint32(utf8.RuneCountInString(b.Text))})
 	}
 	if b.From.ID == "" {
 		r.Fail("from")

@@ -38,7 +38,9 @@ type Incoming struct {
 	Name         string // it is shortened and cleaned
 	Language     string // such as de-AT; empty = unknown
 	Text         string
-	Value        string // of the choice that the customer has pressed; Text is its label
+	Additions    []*conv.Addition // in Text
+	RefersTo     string           // the id in the channel, or messaging.Reply.ID, of the earlier message that the first addition refers to
+	Value        string           // of the choice that the customer has pressed; Text is its label
 	Files        []IncomingFile
 	At           time.Time // when the customer sent it; zero = now
 	// Notice is set if it asks for no answer, such as the news of another identifier. It opens neither the reply window nor a resolved
@@ -64,7 +66,7 @@ func (svc *Service) Receive(ctx context.Context, channel *centre.Integration, m 
 	if err != nil {
 		return id.ID{}, err
 	}
-	start.Key = service.HashedKey(svc.Backend.Derive("message in a channel", slices.Concat(channel.Id, []byte(m.ID))).Bytes()).Bytes()
+	start.Key = MessageKey(svc.Backend, channel, m.ID)
 	records, err := contactsOf(ctx, svc.Env, start.Message.From, m.AliasMayPass)
 	if err != nil {
 		return id.ID{}, err
@@ -72,6 +74,9 @@ func (svc *Service) Receive(ctx context.Context, channel *centre.Integration, m 
 	x := &service.Exec{Env: svc.Env, Caller: &service.Caller{Role: service.Customer, ID: records[0], Inbox: id.FromBytes(start.Inbox)}}
 	open, err := admitSender(ctx, x, records)
 	if err != nil || start.Message.BeginsNothing() && open.IsZero() {
+		return id.ID{}, err
+	}
+	if err := svc.findQuoted(ctx, channel, open, m.RefersTo, start.Message); err != nil {
 		return id.ID{}, err
 	}
 	receive := &ctc.Receive{Start: start}
@@ -115,7 +120,7 @@ func (m *Incoming) start(channel *centre.Integration) (*ctc.Start, *protocol.Err
 	}
 	r.LimitText("id", m.ID, maxExternalID)
 	p := &conv.Post{
-		Via: channel.GetConnector().GetKind(), Notice: m.Notice, Reaction: m.Reaction,
+		Via: channel.GetConnector().GetKind(), Notice: m.Notice, Reaction: m.Reaction, Additions: m.Additions,
 		From: &conv.ExternalAddress{Channel: channel.Id, Id: r.LimitText("from", m.From, maxExternalID), Alias: r.LimitText("from", m.Alias, maxExternalID)},
 		Text: r.Text(m.Text, len(m.Files), conversation.MaxText), Value: r.LimitText("value", m.Value, conversation.MaxChoiceValue),
 	}
@@ -223,7 +228,7 @@ func (svc *Service) storeFiles(x *service.Exec, receive *ctc.Receive, with id.ID
 }
 
 // ReportDelivery records what has become of a reply. replyID is messaging.Reply.ID. Of news it uses State, Detail (a sentence for the agent
-// if the reply has failed) and Incomplete. Reports may come in any order, repeatedly, and before the reply counts as sent. It may block.
+// if the reply has failed), Incomplete and Keys. Reports may come in any order, repeatedly, and before the reply counts as sent. It may block.
 //
 // Errors: not_found if the channel has no such reply, and those of the backend.
 func (svc *Service) ReportDelivery(ctx context.Context, channel id.ID, replyID string, news *conv.Delivery) *protocol.Error {
@@ -231,7 +236,7 @@ func (svc *Service) ReportDelivery(ctx context.Context, channel id.ID, replyID s
 	if d == nil {
 		return protocol.NewError(protocol.NotFound).Say("There is no reply with this id.")
 	}
-	d.State, d.Detail, d.Incomplete = news.State, news.Detail, news.Incomplete
+	d.State, d.Detail, d.Incomplete, d.Keys = news.State, news.Detail, news.Incomplete, news.Keys
 	report := &conv.DeliveryReport{Channel: channel.Bytes(), Delivery: d}
 	_, err := svc.AskAsSystem(ctx, id.Ref{Kind: id.Conversation, ID: c}, id.ID{}, &conv.Command{Body: &conv.Command_ReportDelivery{ReportDelivery: report}})
 	return err

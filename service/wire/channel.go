@@ -1,9 +1,13 @@
 package wire
 
 import (
+	"slices"
+	"strings"
+
 	"cmp"
 
 	"parley/engine/centre"
+	"parley/engine/channel"
 	"parley/engine/conversation"
 	"parley/engine/event"
 	"parley/engine/id"
@@ -33,12 +37,12 @@ func messaging(v *conv.View, c *centre.Config) *protocol.Messaging {
 	}
 	customer := v.Messaging.Customer
 	self := id.FromBytes(customer.GetChannel())
-	channel := c.Integrations[self]
-	limits := channel.GetConnector().GetCapabilities()
+	link := c.Integrations[self]
+	limits := link.GetConnector().GetCapabilities()
 	return &protocol.Messaging{
-		Channel: protocol.Named{ID: id.Format(id.Channel, self), Name: channel.GetName()}, Deleted: !channel.Active(),
+		Channel: protocol.Named{ID: id.Format(id.Channel, self), Name: link.GetName()}, Deleted: !link.Active(), FileTypes: channel.Of(link.GetConnector().GetKind()).FileTypes,
 		ExternalID: customer.GetId(), Alias: customer.GetAlias(), Capabilities: capabilities(limits), WindowUntil: conversation.WindowEnd(v.Messaging, limits),
-		Templates: channel.GetConnector().GetWhatsapp() != nil, Undelivered: len(conversation.UndeliveredReplies(v)),
+		Templates: link.GetConnector().GetWhatsapp() != nil, Undelivered: len(conversation.UndeliveredReplies(v)),
 	}
 }
 
@@ -48,8 +52,32 @@ var deliveryStates = map[conv.DeliveryState]string{
 	conv.DeliveryState_DELIVERY_READ: "read",
 }
 
-func delivery(d *conv.Delivery) protocol.DeliveryBody {
-	return protocol.DeliveryBody{MessageSeq: d.Seq, Status: deliveryStates[d.State], Retrying: d.State == conv.DeliveryState_DELIVERY_LATE, Code: d.Code, Reason: d.Detail}
+func delivery(d *conv.Delivery, v *conv.View) protocol.DeliveryBody {
+	b := protocol.DeliveryBody{MessageSeq: d.Seq, Status: deliveryStates[d.State], Retrying: d.State == conv.DeliveryState_DELIVERY_LATE, Code: d.Code, Reason: d.Detail}
+	if customer := v.GetMessaging().GetCustomer(); d.Detail != "" { // by these, contactmask finds the customer in the reason
+		b.ExternalID, b.Alias = customer.GetId(), customer.GetAlias()
+	}
+	return b
+}
+
+// additions returns what the channel has added to a message. A quotation of a deleted message has no excerpt.
+func additions(p *conv.Posted, v *conv.View) (all []protocol.Addition) {
+	if len(p.Additions) == 0 {
+		return nil
+	}
+	text := []rune(p.Text)
+	for _, a := range p.Additions {
+		label, content := a.In(text)
+		out := protocol.Addition{Kind: a.Kind.Name(), Start: a.Start, End: a.End, Text: content, MessageSeq: a.Seq}
+		if a.Kind == conv.Addition_FORM {
+			out.Name = strings.TrimSuffix(label, ":")
+		}
+		if !slices.Contains(v.GetDeleted(), a.Seq) {
+			out.Excerpt = a.Excerpt
+		}
+		all = append(all, out)
+	}
+	return all
 }
 
 // ChannelReply returns the event of a public message for the connector of its conversation. It has only what the customer may see.

@@ -141,7 +141,7 @@ func body(s *Scope, e *event.Event) (string, any) {
 	case *conv.Event_Transferred:
 		return "transferred", protocol.TransferredBody{Queue: s.queue(b.Transferred.Queue)}
 	case *conv.Event_Delivery:
-		return "delivery", delivery(b.Delivery)
+		return "delivery", delivery(b.Delivery, s.View)
 	case *conv.Event_MailPlanned:
 		return "mail_planned", protocol.UntilBody{Until: b.MailPlanned.At}
 	case *conv.Event_Mail:
@@ -162,7 +162,7 @@ func messageBody(s *Scope, e *event.Event, p *conv.Posted) protocol.MessageBody 
 	switch {
 	case !m.Deleted || s.Original:
 		m.Mentions, m.Quoted, m.People = mentions(s, p), p.Quoted, mailPeople(p.People)
-		m.OriginalText = p.OriginalText
+		m.OriginalText, m.Additions = p.OriginalText, additions(p, s.View)
 	case p.People.GetInCopy(): // otherwise the customer would seem to be its author
 		m.People = &protocol.MailPeople{From: p.People.From, FromName: p.People.FromName, InCopy: true}
 	}

@@ -945,6 +945,82 @@ func (Result) EnumDescriptor() ([]byte, []int) {
 	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{15}
 }
 
+type Addition_Kind int32
+
+const (
+	Addition_NONE          Addition_Kind = 0
+	Addition_QUOTATION     Addition_Kind = 1 // the message answers an earlier one
+	Addition_FORWARD       Addition_Kind = 2 // the content is what somebody else has written
+	Addition_PRODUCT       Addition_Kind = 3
+	Addition_FORM          Addition_Kind = 4 // one answer: the label is the name of the field with ": "
+	Addition_ADVERTISEMENT Addition_Kind = 5
+	Addition_LOCATION      Addition_Kind = 6
+	Addition_CONTACT       Addition_Kind = 7
+	Addition_ORDER         Addition_Kind = 8
+	Addition_REACTION      Addition_Kind = 9
+	Addition_EDIT          Addition_Kind = 10 // the content is the new text of an earlier message
+	Addition_SYSTEM        Addition_Kind = 11 // a line of parley or of the channel, such as the placeholder of a missing file
+)
+
+// Enum value maps for Addition_Kind.
+var (
+	Addition_Kind_name = map[int32]string{
+		0:  "NONE",
+		1:  "QUOTATION",
+		2:  "FORWARD",
+		3:  "PRODUCT",
+		4:  "FORM",
+		5:  "ADVERTISEMENT",
+		6:  "LOCATION",
+		7:  "CONTACT",
+		8:  "ORDER",
+		9:  "REACTION",
+		10: "EDIT",
+		11: "SYSTEM",
+	}
+	Addition_Kind_value = map[string]int32{
+		"NONE":          0,
+		"QUOTATION":     1,
+		"FORWARD":       2,
+		"PRODUCT":       3,
+		"FORM":          4,
+		"ADVERTISEMENT": 5,
+		"LOCATION":      6,
+		"CONTACT":       7,
+		"ORDER":         8,
+		"REACTION":      9,
+		"EDIT":          10,
+		"SYSTEM":        11,
+	}
+)
+
+func (x Addition_Kind) Enum() *Addition_Kind {
+	p := new(Addition_Kind)
+	*p = x
+	return p
+}
+
+func (x Addition_Kind) String() string {
+	return protoimpl.X.EnumStringOf(x.Descriptor(), protoreflect.EnumNumber(x))
+}
+
+func (Addition_Kind) Descriptor() protoreflect.EnumDescriptor {
+	return file_engine_msg_conv_conv_proto_enumTypes[16].Descriptor()
+}
+
+func (Addition_Kind) Type() protoreflect.EnumType {
+	return &file_engine_msg_conv_conv_proto_enumTypes[16]
+}
+
+func (x Addition_Kind) Number() protoreflect.EnumNumber {
+	return protoreflect.EnumNumber(x)
+}
+
+// Deprecated: Use Addition_Kind.Descriptor instead.
+func (Addition_Kind) EnumDescriptor() ([]byte, []int) {
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{20, 0}
+}
+
 type TextRange_Field int32
 
 const (
@@ -978,11 +1054,11 @@ func (x TextRange_Field) String() string {
 }
 
 func (TextRange_Field) Descriptor() protoreflect.EnumDescriptor {
-	return file_engine_msg_conv_conv_proto_enumTypes[16].Descriptor()
+	return file_engine_msg_conv_conv_proto_enumTypes[17].Descriptor()
 }
 
 func (TextRange_Field) Type() protoreflect.EnumType {
-	return &file_engine_msg_conv_conv_proto_enumTypes[16]
+	return &file_engine_msg_conv_conv_proto_enumTypes[17]
 }
 
 func (x TextRange_Field) Number() protoreflect.EnumNumber {
@@ -991,7 +1067,7 @@ func (x TextRange_Field) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use TextRange_Field.Descriptor instead.
 func (TextRange_Field) EnumDescriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{105, 0}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{106, 0}
 }
 
 type Attachment struct {
@@ -3387,6 +3463,8 @@ type Post struct {
 	Template      string                 `protobuf:"bytes,1110,opt,name=template,proto3" json:"template,omitempty"`                             // of a reply that its channel takes outside the reply window: what the channel sends in place of text
 	People        *MailPeople            `protobuf:"bytes,720,opt,name=people,proto3" json:"people,omitempty"`                                  // of an e-mail; an agent's message has only cc
 	Forward       *Forward               `protobuf:"bytes,721,opt,name=forward,proto3" json:"forward,omitempty"`                                // of a customer's e-mail that an agent has forwarded
+	Additions     []*Addition            `protobuf:"bytes,1700,rep,name=additions,proto3" json:"additions,omitempty"`                           // of a customer's message, in the order of the text
+	RefersInto    []byte                 `protobuf:"bytes,1701,opt,name=refers_into,json=refersInto,proto3" json:"refers_into,omitempty"`       // the conversation to which Addition.seq belongs
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -3575,6 +3653,106 @@ func (x *Post) GetForward() *Forward {
 	return nil
 }
 
+func (x *Post) GetAdditions() []*Addition {
+	if x != nil {
+		return x.Additions
+	}
+	return nil
+}
+
+func (x *Post) GetRefersInto() []byte {
+	if x != nil {
+		return x.RefersInto
+	}
+	return nil
+}
+
+// Addition is a part of a customer's message that its channel has added. It is a range of code points in the text, so masking the text masks it too.
+// The range begins with a label in English, such as "[Product] ", which the content follows. Both may be empty.
+type Addition struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Kind          Addition_Kind          `protobuf:"varint,1,opt,name=kind,proto3,enum=parley.conv.Addition_Kind" json:"kind,omitempty"`
+	Start         uint32                 `protobuf:"varint,2,opt,name=start,proto3" json:"start,omitempty"`
+	Content       uint32                 `protobuf:"varint,3,opt,name=content,proto3" json:"content,omitempty"` // where the label ends
+	End           uint32                 `protobuf:"varint,4,opt,name=end,proto3" json:"end,omitempty"`         // exclusive
+	Seq           uint64                 `protobuf:"varint,5,opt,name=seq,proto3" json:"seq,omitempty"`         // of the earlier message that it refers to; 0 = none, or unknown
+	Excerpt       string                 `protobuf:"bytes,6,opt,name=excerpt,proto3" json:"excerpt,omitempty"`  // the beginning of that message. Masking a part of that message removes it
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Addition) Reset() {
+	*x = Addition{}
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[20]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Addition) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Addition) ProtoMessage() {}
+
+func (x *Addition) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[20]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Addition.ProtoReflect.Descriptor instead.
+func (*Addition) Descriptor() ([]byte, []int) {
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{20}
+}
+
+func (x *Addition) GetKind() Addition_Kind {
+	if x != nil {
+		return x.Kind
+	}
+	return Addition_NONE
+}
+
+func (x *Addition) GetStart() uint32 {
+	if x != nil {
+		return x.Start
+	}
+	return 0
+}
+
+func (x *Addition) GetContent() uint32 {
+	if x != nil {
+		return x.Content
+	}
+	return 0
+}
+
+func (x *Addition) GetEnd() uint32 {
+	if x != nil {
+		return x.End
+	}
+	return 0
+}
+
+func (x *Addition) GetSeq() uint64 {
+	if x != nil {
+		return x.Seq
+	}
+	return 0
+}
+
+func (x *Addition) GetExcerpt() string {
+	if x != nil {
+		return x.Excerpt
+	}
+	return ""
+}
+
 // Choice is a button below a message.
 type Choice struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -3586,7 +3764,7 @@ type Choice struct {
 
 func (x *Choice) Reset() {
 	*x = Choice{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[20]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[21]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3598,7 +3776,7 @@ func (x *Choice) String() string {
 func (*Choice) ProtoMessage() {}
 
 func (x *Choice) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[20]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[21]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3611,7 +3789,7 @@ func (x *Choice) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Choice.ProtoReflect.Descriptor instead.
 func (*Choice) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{20}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{21}
 }
 
 func (x *Choice) GetLabel() string {
@@ -3640,7 +3818,7 @@ type ExternalAddress struct {
 
 func (x *ExternalAddress) Reset() {
 	*x = ExternalAddress{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[21]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[22]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3652,7 +3830,7 @@ func (x *ExternalAddress) String() string {
 func (*ExternalAddress) ProtoMessage() {}
 
 func (x *ExternalAddress) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[21]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[22]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3665,7 +3843,7 @@ func (x *ExternalAddress) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ExternalAddress.ProtoReflect.Descriptor instead.
 func (*ExternalAddress) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{21}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{22}
 }
 
 func (x *ExternalAddress) GetChannel() []byte {
@@ -3701,7 +3879,7 @@ type Receive struct {
 
 func (x *Receive) Reset() {
 	*x = Receive{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[22]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[23]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3713,7 +3891,7 @@ func (x *Receive) String() string {
 func (*Receive) ProtoMessage() {}
 
 func (x *Receive) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[22]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[23]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3726,7 +3904,7 @@ func (x *Receive) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Receive.ProtoReflect.Descriptor instead.
 func (*Receive) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{22}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{23}
 }
 
 func (x *Receive) GetMessage() *Post {
@@ -3766,13 +3944,14 @@ type Delivery struct {
 	PostedAt      int64                  `protobuf:"varint,1150,opt,name=posted_at,json=postedAt,proto3" json:"posted_at,omitempty"`             // time of the message. It tells the message from the one that had its seq before a backup was restored
 	FirstAttempt  uint32                 `protobuf:"varint,1151,opt,name=first_attempt,json=firstAttempt,proto3" json:"first_attempt,omitempty"` // the arrival of an attempt before this one does not count, because that was incomplete
 	OnlyClaim     bool                   `protobuf:"varint,1152,opt,name=only_claim,json=onlyClaim,proto3" json:"only_claim,omitempty"`          // of an event: nothing but the claim has changed
+	Keys          [][]byte               `protobuf:"bytes,1700,rep,name=keys,proto3" json:"keys,omitempty"`                                      // of an event: keyed hashes of the reply's ids in the channel, by which a quotation finds it. Since cluster version 5
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *Delivery) Reset() {
 	*x = Delivery{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[23]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[24]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3784,7 +3963,7 @@ func (x *Delivery) String() string {
 func (*Delivery) ProtoMessage() {}
 
 func (x *Delivery) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[23]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[24]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3797,7 +3976,7 @@ func (x *Delivery) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Delivery.ProtoReflect.Descriptor instead.
 func (*Delivery) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{23}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{24}
 }
 
 func (x *Delivery) GetSeq() uint64 {
@@ -3884,6 +4063,13 @@ func (x *Delivery) GetOnlyClaim() bool {
 	return false
 }
 
+func (x *Delivery) GetKeys() [][]byte {
+	if x != nil {
+		return x.Keys
+	}
+	return nil
+}
+
 type DeliveryReport struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Channel       []byte                 `protobuf:"bytes,1,opt,name=channel,proto3" json:"channel,omitempty"`
@@ -3895,7 +4081,7 @@ type DeliveryReport struct {
 
 func (x *DeliveryReport) Reset() {
 	*x = DeliveryReport{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[24]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[25]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3907,7 +4093,7 @@ func (x *DeliveryReport) String() string {
 func (*DeliveryReport) ProtoMessage() {}
 
 func (x *DeliveryReport) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[24]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[25]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3920,7 +4106,7 @@ func (x *DeliveryReport) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DeliveryReport.ProtoReflect.Descriptor instead.
 func (*DeliveryReport) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{24}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{25}
 }
 
 func (x *DeliveryReport) GetChannel() []byte {
@@ -3953,7 +4139,7 @@ type Resend struct {
 
 func (x *Resend) Reset() {
 	*x = Resend{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[25]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[26]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3965,7 +4151,7 @@ func (x *Resend) String() string {
 func (*Resend) ProtoMessage() {}
 
 func (x *Resend) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[25]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[26]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3978,7 +4164,7 @@ func (x *Resend) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Resend.ProtoReflect.Descriptor instead.
 func (*Resend) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{25}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{26}
 }
 
 func (x *Resend) GetSeq() uint64 {
@@ -4000,7 +4186,7 @@ type Messaging struct {
 
 func (x *Messaging) Reset() {
 	*x = Messaging{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[26]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[27]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4012,7 +4198,7 @@ func (x *Messaging) String() string {
 func (*Messaging) ProtoMessage() {}
 
 func (x *Messaging) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[26]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[27]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4025,7 +4211,7 @@ func (x *Messaging) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Messaging.ProtoReflect.Descriptor instead.
 func (*Messaging) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{26}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{27}
 }
 
 func (x *Messaging) GetCustomer() *ExternalAddress {
@@ -4065,7 +4251,7 @@ type MailPeople struct {
 
 func (x *MailPeople) Reset() {
 	*x = MailPeople{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[27]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[28]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4077,7 +4263,7 @@ func (x *MailPeople) String() string {
 func (*MailPeople) ProtoMessage() {}
 
 func (x *MailPeople) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[27]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[28]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4090,7 +4276,7 @@ func (x *MailPeople) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MailPeople.ProtoReflect.Descriptor instead.
 func (*MailPeople) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{27}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{28}
 }
 
 func (x *MailPeople) GetFrom() string {
@@ -4153,7 +4339,7 @@ type Forward struct {
 
 func (x *Forward) Reset() {
 	*x = Forward{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[28]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[29]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4165,7 +4351,7 @@ func (x *Forward) String() string {
 func (*Forward) ProtoMessage() {}
 
 func (x *Forward) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[28]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[29]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4178,7 +4364,7 @@ func (x *Forward) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Forward.ProtoReflect.Descriptor instead.
 func (*Forward) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{28}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{29}
 }
 
 func (x *Forward) GetAgent() []byte {
@@ -4209,7 +4395,7 @@ type PostWithActions struct {
 
 func (x *PostWithActions) Reset() {
 	*x = PostWithActions{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[29]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[30]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4221,7 +4407,7 @@ func (x *PostWithActions) String() string {
 func (*PostWithActions) ProtoMessage() {}
 
 func (x *PostWithActions) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[29]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[30]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4234,7 +4420,7 @@ func (x *PostWithActions) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PostWithActions.ProtoReflect.Descriptor instead.
 func (*PostWithActions) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{29}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{30}
 }
 
 func (x *PostWithActions) GetPost() *Post {
@@ -4277,7 +4463,7 @@ type Offer struct {
 
 func (x *Offer) Reset() {
 	*x = Offer{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[30]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[31]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4289,7 +4475,7 @@ func (x *Offer) String() string {
 func (*Offer) ProtoMessage() {}
 
 func (x *Offer) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[30]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[31]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4302,7 +4488,7 @@ func (x *Offer) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Offer.ProtoReflect.Descriptor instead.
 func (*Offer) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{30}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{31}
 }
 
 func (x *Offer) GetR() []byte {
@@ -4342,7 +4528,7 @@ type Accept struct {
 
 func (x *Accept) Reset() {
 	*x = Accept{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[31]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[32]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4354,7 +4540,7 @@ func (x *Accept) String() string {
 func (*Accept) ProtoMessage() {}
 
 func (x *Accept) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[31]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[32]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4367,7 +4553,7 @@ func (x *Accept) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Accept.ProtoReflect.Descriptor instead.
 func (*Accept) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{31}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{32}
 }
 
 func (x *Accept) GetR() []byte {
@@ -4387,7 +4573,7 @@ type Decline struct {
 
 func (x *Decline) Reset() {
 	*x = Decline{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[32]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[33]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4399,7 +4585,7 @@ func (x *Decline) String() string {
 func (*Decline) ProtoMessage() {}
 
 func (x *Decline) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[32]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[33]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4412,7 +4598,7 @@ func (x *Decline) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Decline.ProtoReflect.Descriptor instead.
 func (*Decline) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{32}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{33}
 }
 
 func (x *Decline) GetR() []byte {
@@ -4439,7 +4625,7 @@ type Holds struct {
 
 func (x *Holds) Reset() {
 	*x = Holds{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[33]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[34]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4451,7 +4637,7 @@ func (x *Holds) String() string {
 func (*Holds) ProtoMessage() {}
 
 func (x *Holds) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[33]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[34]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4464,7 +4650,7 @@ func (x *Holds) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Holds.ProtoReflect.Descriptor instead.
 func (*Holds) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{33}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{34}
 }
 
 func (x *Holds) GetR() []byte {
@@ -4491,7 +4677,7 @@ type Withdraw struct {
 
 func (x *Withdraw) Reset() {
 	*x = Withdraw{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[34]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[35]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4503,7 +4689,7 @@ func (x *Withdraw) String() string {
 func (*Withdraw) ProtoMessage() {}
 
 func (x *Withdraw) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[34]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[35]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4516,7 +4702,7 @@ func (x *Withdraw) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Withdraw.ProtoReflect.Descriptor instead.
 func (*Withdraw) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{34}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{35}
 }
 
 func (x *Withdraw) GetR() []byte {
@@ -4545,7 +4731,7 @@ type AgentGone struct {
 
 func (x *AgentGone) Reset() {
 	*x = AgentGone{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[35]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[36]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4557,7 +4743,7 @@ func (x *AgentGone) String() string {
 func (*AgentGone) ProtoMessage() {}
 
 func (x *AgentGone) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[35]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[36]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4570,7 +4756,7 @@ func (x *AgentGone) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentGone.ProtoReflect.Descriptor instead.
 func (*AgentGone) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{35}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{36}
 }
 
 func (x *AgentGone) GetAgent() []byte {
@@ -4610,7 +4796,7 @@ type OwnerBack struct {
 
 func (x *OwnerBack) Reset() {
 	*x = OwnerBack{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[36]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[37]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4622,7 +4808,7 @@ func (x *OwnerBack) String() string {
 func (*OwnerBack) ProtoMessage() {}
 
 func (x *OwnerBack) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[36]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[37]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4635,7 +4821,7 @@ func (x *OwnerBack) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OwnerBack.ProtoReflect.Descriptor instead.
 func (*OwnerBack) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{36}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{37}
 }
 
 func (x *OwnerBack) GetAgent() []byte {
@@ -4653,7 +4839,7 @@ type Reroute struct {
 
 func (x *Reroute) Reset() {
 	*x = Reroute{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[37]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[38]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4665,7 +4851,7 @@ func (x *Reroute) String() string {
 func (*Reroute) ProtoMessage() {}
 
 func (x *Reroute) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[37]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[38]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4678,7 +4864,7 @@ func (x *Reroute) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reroute.ProtoReflect.Descriptor instead.
 func (*Reroute) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{37}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{38}
 }
 
 type Resolve struct {
@@ -4691,7 +4877,7 @@ type Resolve struct {
 
 func (x *Resolve) Reset() {
 	*x = Resolve{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[38]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[39]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4703,7 +4889,7 @@ func (x *Resolve) String() string {
 func (*Resolve) ProtoMessage() {}
 
 func (x *Resolve) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[38]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[39]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4716,7 +4902,7 @@ func (x *Resolve) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Resolve.ProtoReflect.Descriptor instead.
 func (*Resolve) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{38}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{39}
 }
 
 func (x *Resolve) GetAfterMs() int64 {
@@ -4741,7 +4927,7 @@ type Reopen struct {
 
 func (x *Reopen) Reset() {
 	*x = Reopen{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[39]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[40]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4753,7 +4939,7 @@ func (x *Reopen) String() string {
 func (*Reopen) ProtoMessage() {}
 
 func (x *Reopen) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[39]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[40]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4766,7 +4952,7 @@ func (x *Reopen) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reopen.ProtoReflect.Descriptor instead.
 func (*Reopen) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{39}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{40}
 }
 
 type End struct {
@@ -4777,7 +4963,7 @@ type End struct {
 
 func (x *End) Reset() {
 	*x = End{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[40]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[41]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4789,7 +4975,7 @@ func (x *End) String() string {
 func (*End) ProtoMessage() {}
 
 func (x *End) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[40]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[41]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4802,7 +4988,7 @@ func (x *End) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use End.ProtoReflect.Descriptor instead.
 func (*End) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{40}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{41}
 }
 
 // Delete and Restore are both the commands and their events.
@@ -4814,7 +5000,7 @@ type Delete struct {
 
 func (x *Delete) Reset() {
 	*x = Delete{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[41]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[42]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4826,7 +5012,7 @@ func (x *Delete) String() string {
 func (*Delete) ProtoMessage() {}
 
 func (x *Delete) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[41]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[42]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4839,7 +5025,7 @@ func (x *Delete) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Delete.ProtoReflect.Descriptor instead.
 func (*Delete) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{41}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{42}
 }
 
 type Restore struct {
@@ -4850,7 +5036,7 @@ type Restore struct {
 
 func (x *Restore) Reset() {
 	*x = Restore{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[42]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[43]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4862,7 +5048,7 @@ func (x *Restore) String() string {
 func (*Restore) ProtoMessage() {}
 
 func (x *Restore) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[42]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[43]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4875,7 +5061,7 @@ func (x *Restore) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Restore.ProtoReflect.Descriptor instead.
 func (*Restore) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{42}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{43}
 }
 
 // Erase is both the command and its event.
@@ -4888,7 +5074,7 @@ type Erase struct {
 
 func (x *Erase) Reset() {
 	*x = Erase{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[43]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[44]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4900,7 +5086,7 @@ func (x *Erase) String() string {
 func (*Erase) ProtoMessage() {}
 
 func (x *Erase) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[43]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[44]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4913,7 +5099,7 @@ func (x *Erase) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Erase.ProtoReflect.Descriptor instead.
 func (*Erase) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{43}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{44}
 }
 
 func (x *Erase) GetWhy() EraseWhy {
@@ -4933,7 +5119,7 @@ type Assign struct {
 
 func (x *Assign) Reset() {
 	*x = Assign{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[44]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[45]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4945,7 +5131,7 @@ func (x *Assign) String() string {
 func (*Assign) ProtoMessage() {}
 
 func (x *Assign) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[44]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[45]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4958,7 +5144,7 @@ func (x *Assign) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Assign.ProtoReflect.Descriptor instead.
 func (*Assign) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{44}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{45}
 }
 
 func (x *Assign) GetAgent() []byte {
@@ -4983,7 +5169,7 @@ type Unassign struct {
 
 func (x *Unassign) Reset() {
 	*x = Unassign{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[45]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[46]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4995,7 +5181,7 @@ func (x *Unassign) String() string {
 func (*Unassign) ProtoMessage() {}
 
 func (x *Unassign) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[45]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[46]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5008,7 +5194,7 @@ func (x *Unassign) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Unassign.ProtoReflect.Descriptor instead.
 func (*Unassign) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{45}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{46}
 }
 
 type Transfer struct {
@@ -5023,7 +5209,7 @@ type Transfer struct {
 
 func (x *Transfer) Reset() {
 	*x = Transfer{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[46]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[47]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5035,7 +5221,7 @@ func (x *Transfer) String() string {
 func (*Transfer) ProtoMessage() {}
 
 func (x *Transfer) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[46]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[47]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5048,7 +5234,7 @@ func (x *Transfer) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Transfer.ProtoReflect.Descriptor instead.
 func (*Transfer) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{46}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{47}
 }
 
 func (x *Transfer) GetQueue() []byte {
@@ -5091,7 +5277,7 @@ type HandOver struct {
 
 func (x *HandOver) Reset() {
 	*x = HandOver{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[47]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[48]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5103,7 +5289,7 @@ func (x *HandOver) String() string {
 func (*HandOver) ProtoMessage() {}
 
 func (x *HandOver) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[47]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[48]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5116,7 +5302,7 @@ func (x *HandOver) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HandOver.ProtoReflect.Descriptor instead.
 func (*HandOver) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{47}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{48}
 }
 
 func (x *HandOver) GetSummary() string {
@@ -5150,7 +5336,7 @@ type Invite struct {
 
 func (x *Invite) Reset() {
 	*x = Invite{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[48]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[49]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5162,7 +5348,7 @@ func (x *Invite) String() string {
 func (*Invite) ProtoMessage() {}
 
 func (x *Invite) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[48]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[49]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5175,7 +5361,7 @@ func (x *Invite) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Invite.ProtoReflect.Descriptor instead.
 func (*Invite) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{48}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{49}
 }
 
 func (x *Invite) GetAgent() []byte {
@@ -5201,7 +5387,7 @@ type Leave struct {
 
 func (x *Leave) Reset() {
 	*x = Leave{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[49]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[50]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5213,7 +5399,7 @@ func (x *Leave) String() string {
 func (*Leave) ProtoMessage() {}
 
 func (x *Leave) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[49]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[50]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5226,7 +5412,7 @@ func (x *Leave) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Leave.ProtoReflect.Descriptor instead.
 func (*Leave) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{49}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{50}
 }
 
 func (x *Leave) GetAgent() []byte {
@@ -5246,7 +5432,7 @@ type SetStatus struct {
 
 func (x *SetStatus) Reset() {
 	*x = SetStatus{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[50]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[51]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5258,7 +5444,7 @@ func (x *SetStatus) String() string {
 func (*SetStatus) ProtoMessage() {}
 
 func (x *SetStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[50]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[51]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5271,7 +5457,7 @@ func (x *SetStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetStatus.ProtoReflect.Descriptor instead.
 func (*SetStatus) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{50}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{51}
 }
 
 func (x *SetStatus) GetStatus() Status {
@@ -5297,7 +5483,7 @@ type SetPriority struct {
 
 func (x *SetPriority) Reset() {
 	*x = SetPriority{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[51]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[52]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5309,7 +5495,7 @@ func (x *SetPriority) String() string {
 func (*SetPriority) ProtoMessage() {}
 
 func (x *SetPriority) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[51]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[52]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5322,7 +5508,7 @@ func (x *SetPriority) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetPriority.ProtoReflect.Descriptor instead.
 func (*SetPriority) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{51}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{52}
 }
 
 func (x *SetPriority) GetPriority() int32 {
@@ -5342,7 +5528,7 @@ type Skills struct {
 
 func (x *Skills) Reset() {
 	*x = Skills{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[52]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[53]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5354,7 +5540,7 @@ func (x *Skills) String() string {
 func (*Skills) ProtoMessage() {}
 
 func (x *Skills) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[52]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[53]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5367,7 +5553,7 @@ func (x *Skills) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Skills.ProtoReflect.Descriptor instead.
 func (*Skills) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{52}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{53}
 }
 
 func (x *Skills) GetRequired() []*centre.Requirement {
@@ -5386,7 +5572,7 @@ type Mute struct {
 
 func (x *Mute) Reset() {
 	*x = Mute{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[53]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[54]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5398,7 +5584,7 @@ func (x *Mute) String() string {
 func (*Mute) ProtoMessage() {}
 
 func (x *Mute) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[53]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[54]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5411,7 +5597,7 @@ func (x *Mute) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Mute.ProtoReflect.Descriptor instead.
 func (*Mute) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{53}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{54}
 }
 
 func (x *Mute) GetOff() bool {
@@ -5430,7 +5616,7 @@ type Transcript struct {
 
 func (x *Transcript) Reset() {
 	*x = Transcript{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[54]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[55]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5442,7 +5628,7 @@ func (x *Transcript) String() string {
 func (*Transcript) ProtoMessage() {}
 
 func (x *Transcript) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[54]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[55]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5455,7 +5641,7 @@ func (x *Transcript) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Transcript.ProtoReflect.Descriptor instead.
 func (*Transcript) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{54}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{55}
 }
 
 func (x *Transcript) GetTo() string {
@@ -5473,7 +5659,7 @@ type SendMail struct {
 
 func (x *SendMail) Reset() {
 	*x = SendMail{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[55]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[56]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5485,7 +5671,7 @@ func (x *SendMail) String() string {
 func (*SendMail) ProtoMessage() {}
 
 func (x *SendMail) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[55]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[56]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5498,7 +5684,7 @@ func (x *SendMail) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SendMail.ProtoReflect.Descriptor instead.
 func (*SendMail) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{55}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{56}
 }
 
 type Announce struct {
@@ -5512,7 +5698,7 @@ type Announce struct {
 
 func (x *Announce) Reset() {
 	*x = Announce{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[56]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[57]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5524,7 +5710,7 @@ func (x *Announce) String() string {
 func (*Announce) ProtoMessage() {}
 
 func (x *Announce) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[56]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[57]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5537,7 +5723,7 @@ func (x *Announce) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Announce.ProtoReflect.Descriptor instead.
 func (*Announce) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{56}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{57}
 }
 
 func (x *Announce) GetText() string {
@@ -5572,7 +5758,7 @@ type MailFailed struct {
 
 func (x *MailFailed) Reset() {
 	*x = MailFailed{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[57]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[58]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5584,7 +5770,7 @@ func (x *MailFailed) String() string {
 func (*MailFailed) ProtoMessage() {}
 
 func (x *MailFailed) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[57]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[58]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5597,7 +5783,7 @@ func (x *MailFailed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MailFailed.ProtoReflect.Descriptor instead.
 func (*MailFailed) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{57}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{58}
 }
 
 func (x *MailFailed) GetTo() string {
@@ -5642,7 +5828,7 @@ type Mail struct {
 
 func (x *Mail) Reset() {
 	*x = Mail{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[58]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[59]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5654,7 +5840,7 @@ func (x *Mail) String() string {
 func (*Mail) ProtoMessage() {}
 
 func (x *Mail) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[58]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[59]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5667,7 +5853,7 @@ func (x *Mail) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Mail.ProtoReflect.Descriptor instead.
 func (*Mail) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{58}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{59}
 }
 
 func (x *Mail) GetKind() MailKind {
@@ -5767,7 +5953,7 @@ type Banned struct {
 
 func (x *Banned) Reset() {
 	*x = Banned{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[59]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[60]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5779,7 +5965,7 @@ func (x *Banned) String() string {
 func (*Banned) ProtoMessage() {}
 
 func (x *Banned) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[59]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[60]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5792,7 +5978,7 @@ func (x *Banned) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Banned.ProtoReflect.Descriptor instead.
 func (*Banned) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{59}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{60}
 }
 
 func (x *Banned) GetAgent() []byte {
@@ -5833,7 +6019,7 @@ type Rate struct {
 
 func (x *Rate) Reset() {
 	*x = Rate{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[60]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[61]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5845,7 +6031,7 @@ func (x *Rate) String() string {
 func (*Rate) ProtoMessage() {}
 
 func (x *Rate) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[60]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[61]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5858,7 +6044,7 @@ func (x *Rate) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Rate.ProtoReflect.Descriptor instead.
 func (*Rate) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{60}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{61}
 }
 
 func (x *Rate) GetScore() int32 {
@@ -5884,7 +6070,7 @@ type Connected struct {
 
 func (x *Connected) Reset() {
 	*x = Connected{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[61]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[62]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5896,7 +6082,7 @@ func (x *Connected) String() string {
 func (*Connected) ProtoMessage() {}
 
 func (x *Connected) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[61]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[62]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5909,7 +6095,7 @@ func (x *Connected) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Connected.ProtoReflect.Descriptor instead.
 func (*Connected) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{61}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{62}
 }
 
 func (x *Connected) GetSession() []byte {
@@ -5929,7 +6115,7 @@ type Disconnected struct {
 
 func (x *Disconnected) Reset() {
 	*x = Disconnected{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[62]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[63]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5941,7 +6127,7 @@ func (x *Disconnected) String() string {
 func (*Disconnected) ProtoMessage() {}
 
 func (x *Disconnected) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[62]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[63]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5954,7 +6140,7 @@ func (x *Disconnected) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Disconnected.ProtoReflect.Descriptor instead.
 func (*Disconnected) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{62}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{63}
 }
 
 func (x *Disconnected) GetSession() []byte {
@@ -5992,7 +6178,7 @@ type Reply struct {
 
 func (x *Reply) Reset() {
 	*x = Reply{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[63]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[64]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6004,7 +6190,7 @@ func (x *Reply) String() string {
 func (*Reply) ProtoMessage() {}
 
 func (x *Reply) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[63]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[64]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6017,7 +6203,7 @@ func (x *Reply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reply.ProtoReflect.Descriptor instead.
 func (*Reply) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{63}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{64}
 }
 
 func (x *Reply) GetSeq() uint64 {
@@ -6170,7 +6356,7 @@ type Event struct {
 
 func (x *Event) Reset() {
 	*x = Event{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[64]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[65]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6182,7 +6368,7 @@ func (x *Event) String() string {
 func (*Event) ProtoMessage() {}
 
 func (x *Event) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[64]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[65]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6195,7 +6381,7 @@ func (x *Event) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Event.ProtoReflect.Descriptor instead.
 func (*Event) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{64}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{65}
 }
 
 func (x *Event) GetBody() isEvent_Body {
@@ -7048,7 +7234,7 @@ type BotAssigned struct {
 
 func (x *BotAssigned) Reset() {
 	*x = BotAssigned{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[65]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[66]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7060,7 +7246,7 @@ func (x *BotAssigned) String() string {
 func (*BotAssigned) ProtoMessage() {}
 
 func (x *BotAssigned) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[65]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[66]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7073,7 +7259,7 @@ func (x *BotAssigned) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BotAssigned.ProtoReflect.Descriptor instead.
 func (*BotAssigned) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{65}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{66}
 }
 
 func (x *BotAssigned) GetBot() []byte {
@@ -7122,7 +7308,7 @@ type HandedOver struct {
 
 func (x *HandedOver) Reset() {
 	*x = HandedOver{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[66]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[67]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7134,7 +7320,7 @@ func (x *HandedOver) String() string {
 func (*HandedOver) ProtoMessage() {}
 
 func (x *HandedOver) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[66]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[67]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7147,7 +7333,7 @@ func (x *HandedOver) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HandedOver.ProtoReflect.Descriptor instead.
 func (*HandedOver) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{66}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{67}
 }
 
 func (x *HandedOver) GetBot() []byte {
@@ -7189,7 +7375,7 @@ type BotState struct {
 
 func (x *BotState) Reset() {
 	*x = BotState{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[67]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[68]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7201,7 +7387,7 @@ func (x *BotState) String() string {
 func (*BotState) ProtoMessage() {}
 
 func (x *BotState) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[67]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[68]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7214,7 +7400,7 @@ func (x *BotState) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BotState.ProtoReflect.Descriptor instead.
 func (*BotState) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{67}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{68}
 }
 
 func (x *BotState) GetId() []byte {
@@ -7341,7 +7527,7 @@ type RuleTimer struct {
 
 func (x *RuleTimer) Reset() {
 	*x = RuleTimer{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[68]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[69]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7353,7 +7539,7 @@ func (x *RuleTimer) String() string {
 func (*RuleTimer) ProtoMessage() {}
 
 func (x *RuleTimer) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[68]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[69]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7366,7 +7552,7 @@ func (x *RuleTimer) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RuleTimer.ProtoReflect.Descriptor instead.
 func (*RuleTimer) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{68}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{69}
 }
 
 func (x *RuleTimer) GetRule() []byte {
@@ -7399,7 +7585,7 @@ type RuleActed struct {
 
 func (x *RuleActed) Reset() {
 	*x = RuleActed{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[69]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[70]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7411,7 +7597,7 @@ func (x *RuleActed) String() string {
 func (*RuleActed) ProtoMessage() {}
 
 func (x *RuleActed) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[69]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[70]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7424,7 +7610,7 @@ func (x *RuleActed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RuleActed.ProtoReflect.Descriptor instead.
 func (*RuleActed) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{69}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{70}
 }
 
 func (x *RuleActed) GetRule() []byte {
@@ -7447,7 +7633,7 @@ type RuleState struct {
 
 func (x *RuleState) Reset() {
 	*x = RuleState{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[70]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[71]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7459,7 +7645,7 @@ func (x *RuleState) String() string {
 func (*RuleState) ProtoMessage() {}
 
 func (x *RuleState) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[70]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[71]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7472,7 +7658,7 @@ func (x *RuleState) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RuleState.ProtoReflect.Descriptor instead.
 func (*RuleState) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{70}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{71}
 }
 
 func (x *RuleState) GetTimers() []*RuleTimer {
@@ -7517,7 +7703,7 @@ type Clock struct {
 
 func (x *Clock) Reset() {
 	*x = Clock{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[71]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[72]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7529,7 +7715,7 @@ func (x *Clock) String() string {
 func (*Clock) ProtoMessage() {}
 
 func (x *Clock) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[71]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[72]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7542,7 +7728,7 @@ func (x *Clock) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Clock.ProtoReflect.Descriptor instead.
 func (*Clock) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{71}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{72}
 }
 
 func (x *Clock) GetTarget() Target {
@@ -7593,7 +7779,7 @@ type Targets struct {
 
 func (x *Targets) Reset() {
 	*x = Targets{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[72]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[73]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7605,7 +7791,7 @@ func (x *Targets) String() string {
 func (*Targets) ProtoMessage() {}
 
 func (x *Targets) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[72]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[73]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7618,7 +7804,7 @@ func (x *Targets) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Targets.ProtoReflect.Descriptor instead.
 func (*Targets) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{72}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{73}
 }
 
 func (x *Targets) GetPolicy() []byte {
@@ -7659,7 +7845,7 @@ type TargetsSet struct {
 
 func (x *TargetsSet) Reset() {
 	*x = TargetsSet{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[73]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[74]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7671,7 +7857,7 @@ func (x *TargetsSet) String() string {
 func (*TargetsSet) ProtoMessage() {}
 
 func (x *TargetsSet) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[73]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[74]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7684,7 +7870,7 @@ func (x *TargetsSet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TargetsSet.ProtoReflect.Descriptor instead.
 func (*TargetsSet) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{73}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{74}
 }
 
 func (x *TargetsSet) GetTargets() *Targets {
@@ -7734,7 +7920,7 @@ type Started struct {
 
 func (x *Started) Reset() {
 	*x = Started{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[74]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[75]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7746,7 +7932,7 @@ func (x *Started) String() string {
 func (*Started) ProtoMessage() {}
 
 func (x *Started) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[74]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[75]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7759,7 +7945,7 @@ func (x *Started) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Started.ProtoReflect.Descriptor instead.
 func (*Started) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{74}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{75}
 }
 
 func (x *Started) GetContact() []byte {
@@ -7952,7 +8138,7 @@ type KindSet struct {
 
 func (x *KindSet) Reset() {
 	*x = KindSet{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[75]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[76]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7964,7 +8150,7 @@ func (x *KindSet) String() string {
 func (*KindSet) ProtoMessage() {}
 
 func (x *KindSet) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[75]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[76]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7977,7 +8163,7 @@ func (x *KindSet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KindSet.ProtoReflect.Descriptor instead.
 func (*KindSet) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{75}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{76}
 }
 
 func (x *KindSet) GetKind() Kind {
@@ -8026,7 +8212,7 @@ type Unattended struct {
 
 func (x *Unattended) Reset() {
 	*x = Unattended{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[76]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[77]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8038,7 +8224,7 @@ func (x *Unattended) String() string {
 func (*Unattended) ProtoMessage() {}
 
 func (x *Unattended) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[76]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[77]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8051,7 +8237,7 @@ func (x *Unattended) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Unattended.ProtoReflect.Descriptor instead.
 func (*Unattended) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{76}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{77}
 }
 
 func (x *Unattended) GetN() uint64 {
@@ -8078,7 +8264,7 @@ type UnreadChecked struct {
 
 func (x *UnreadChecked) Reset() {
 	*x = UnreadChecked{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[77]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[78]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8090,7 +8276,7 @@ func (x *UnreadChecked) String() string {
 func (*UnreadChecked) ProtoMessage() {}
 
 func (x *UnreadChecked) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[77]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[78]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8103,7 +8289,7 @@ func (x *UnreadChecked) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use UnreadChecked.ProtoReflect.Descriptor instead.
 func (*UnreadChecked) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{77}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{78}
 }
 
 func (x *UnreadChecked) GetUnread() bool {
@@ -8123,7 +8309,7 @@ type SilenceTimed struct {
 
 func (x *SilenceTimed) Reset() {
 	*x = SilenceTimed{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[78]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[79]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8135,7 +8321,7 @@ func (x *SilenceTimed) String() string {
 func (*SilenceTimed) ProtoMessage() {}
 
 func (x *SilenceTimed) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[78]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[79]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8148,7 +8334,7 @@ func (x *SilenceTimed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SilenceTimed.ProtoReflect.Descriptor instead.
 func (*SilenceTimed) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{78}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{79}
 }
 
 func (x *SilenceTimed) GetUntil() int64 {
@@ -8186,13 +8372,14 @@ type Posted struct {
 	Template      string                 `protobuf:"bytes,1110,opt,name=template,proto3" json:"template,omitempty"`                          // as in Post
 	People        *MailPeople            `protobuf:"bytes,720,opt,name=people,proto3" json:"people,omitempty"`                               // since cluster version 4
 	SilentUntil   int64                  `protobuf:"varint,821,opt,name=silent_until,json=silentUntil,proto3" json:"silent_until,omitempty"` // when the customer is reminded or the conversation is parked (T23); 0 = unchanged. Since cluster version 4
+	Additions     []*Addition            `protobuf:"bytes,1700,rep,name=additions,proto3" json:"additions,omitempty"`                        // as in Post, since cluster version 5. The last line has them without seq and excerpt
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *Posted) Reset() {
 	*x = Posted{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[79]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[80]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8204,7 +8391,7 @@ func (x *Posted) String() string {
 func (*Posted) ProtoMessage() {}
 
 func (x *Posted) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[79]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[80]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8217,7 +8404,7 @@ func (x *Posted) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Posted.ProtoReflect.Descriptor instead.
 func (*Posted) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{79}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{80}
 }
 
 func (x *Posted) GetText() string {
@@ -8402,6 +8589,13 @@ func (x *Posted) GetSilentUntil() int64 {
 	return 0
 }
 
+func (x *Posted) GetAdditions() []*Addition {
+	if x != nil {
+		return x.Additions
+	}
+	return nil
+}
+
 type Queued struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	N             uint64                 `protobuf:"varint,1,opt,name=n,proto3" json:"n,omitempty"`
@@ -8418,7 +8612,7 @@ type Queued struct {
 
 func (x *Queued) Reset() {
 	*x = Queued{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[80]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[81]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8430,7 +8624,7 @@ func (x *Queued) String() string {
 func (*Queued) ProtoMessage() {}
 
 func (x *Queued) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[80]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[81]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8443,7 +8637,7 @@ func (x *Queued) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Queued.ProtoReflect.Descriptor instead.
 func (*Queued) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{80}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{81}
 }
 
 func (x *Queued) GetN() uint64 {
@@ -8512,7 +8706,7 @@ type Overflow struct {
 
 func (x *Overflow) Reset() {
 	*x = Overflow{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[81]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[82]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8524,7 +8718,7 @@ func (x *Overflow) String() string {
 func (*Overflow) ProtoMessage() {}
 
 func (x *Overflow) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[81]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[82]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8537,7 +8731,7 @@ func (x *Overflow) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Overflow.ProtoReflect.Descriptor instead.
 func (*Overflow) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{81}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{82}
 }
 
 func (x *Overflow) GetFrom() []byte {
@@ -8566,7 +8760,7 @@ type Offered struct {
 
 func (x *Offered) Reset() {
 	*x = Offered{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[82]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[83]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8578,7 +8772,7 @@ func (x *Offered) String() string {
 func (*Offered) ProtoMessage() {}
 
 func (x *Offered) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[82]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[83]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8591,7 +8785,7 @@ func (x *Offered) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Offered.ProtoReflect.Descriptor instead.
 func (*Offered) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{82}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{83}
 }
 
 func (x *Offered) GetR() []byte {
@@ -8633,7 +8827,7 @@ type OfferEnded struct {
 
 func (x *OfferEnded) Reset() {
 	*x = OfferEnded{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[83]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[84]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8645,7 +8839,7 @@ func (x *OfferEnded) String() string {
 func (*OfferEnded) ProtoMessage() {}
 
 func (x *OfferEnded) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[83]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[84]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8658,7 +8852,7 @@ func (x *OfferEnded) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OfferEnded.ProtoReflect.Descriptor instead.
 func (*OfferEnded) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{83}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{84}
 }
 
 func (x *OfferEnded) GetR() []byte {
@@ -8698,7 +8892,7 @@ type Assigned struct {
 
 func (x *Assigned) Reset() {
 	*x = Assigned{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[84]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[85]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8710,7 +8904,7 @@ func (x *Assigned) String() string {
 func (*Assigned) ProtoMessage() {}
 
 func (x *Assigned) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[84]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[85]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8723,7 +8917,7 @@ func (x *Assigned) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Assigned.ProtoReflect.Descriptor instead.
 func (*Assigned) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{84}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{85}
 }
 
 func (x *Assigned) GetR() []byte {
@@ -8798,7 +8992,7 @@ type Seeking struct {
 
 func (x *Seeking) Reset() {
 	*x = Seeking{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[85]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[86]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8810,7 +9004,7 @@ func (x *Seeking) String() string {
 func (*Seeking) ProtoMessage() {}
 
 func (x *Seeking) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[85]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[86]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8823,7 +9017,7 @@ func (x *Seeking) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Seeking.ProtoReflect.Descriptor instead.
 func (*Seeking) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{85}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{86}
 }
 
 func (x *Seeking) GetR() []byte {
@@ -8892,7 +9086,7 @@ type SeekEnded struct {
 
 func (x *SeekEnded) Reset() {
 	*x = SeekEnded{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[86]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[87]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8904,7 +9098,7 @@ func (x *SeekEnded) String() string {
 func (*SeekEnded) ProtoMessage() {}
 
 func (x *SeekEnded) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[86]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[87]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8917,7 +9111,7 @@ func (x *SeekEnded) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SeekEnded.ProtoReflect.Descriptor instead.
 func (*SeekEnded) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{86}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{87}
 }
 
 func (x *SeekEnded) GetR() []byte {
@@ -8947,7 +9141,7 @@ type Resolved struct {
 
 func (x *Resolved) Reset() {
 	*x = Resolved{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[87]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[88]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8959,7 +9153,7 @@ func (x *Resolved) String() string {
 func (*Resolved) ProtoMessage() {}
 
 func (x *Resolved) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[87]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[88]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8972,7 +9166,7 @@ func (x *Resolved) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Resolved.ProtoReflect.Descriptor instead.
 func (*Resolved) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{87}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{88}
 }
 
 func (x *Resolved) GetBy() CloseReason {
@@ -9022,7 +9216,7 @@ type Reopened struct {
 
 func (x *Reopened) Reset() {
 	*x = Reopened{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[88]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[89]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9034,7 +9228,7 @@ func (x *Reopened) String() string {
 func (*Reopened) ProtoMessage() {}
 
 func (x *Reopened) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[88]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[89]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9047,7 +9241,7 @@ func (x *Reopened) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reopened.ProtoReflect.Descriptor instead.
 func (*Reopened) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{88}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{89}
 }
 
 func (x *Reopened) GetByCustomer() bool {
@@ -9089,7 +9283,7 @@ type Closed struct {
 
 func (x *Closed) Reset() {
 	*x = Closed{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[89]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[90]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9101,7 +9295,7 @@ func (x *Closed) String() string {
 func (*Closed) ProtoMessage() {}
 
 func (x *Closed) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[89]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[90]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9114,7 +9308,7 @@ func (x *Closed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Closed.ProtoReflect.Descriptor instead.
 func (*Closed) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{89}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{90}
 }
 
 func (x *Closed) GetReason() CloseReason {
@@ -9149,7 +9343,7 @@ type Unassigned struct {
 
 func (x *Unassigned) Reset() {
 	*x = Unassigned{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[90]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[91]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9161,7 +9355,7 @@ func (x *Unassigned) String() string {
 func (*Unassigned) ProtoMessage() {}
 
 func (x *Unassigned) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[90]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[91]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9174,7 +9368,7 @@ func (x *Unassigned) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Unassigned.ProtoReflect.Descriptor instead.
 func (*Unassigned) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{90}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{91}
 }
 
 func (x *Unassigned) GetAgent() []byte {
@@ -9207,7 +9401,7 @@ type CustomerConnected struct {
 
 func (x *CustomerConnected) Reset() {
 	*x = CustomerConnected{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[91]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[92]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9219,7 +9413,7 @@ func (x *CustomerConnected) String() string {
 func (*CustomerConnected) ProtoMessage() {}
 
 func (x *CustomerConnected) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[91]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[92]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9232,7 +9426,7 @@ func (x *CustomerConnected) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CustomerConnected.ProtoReflect.Descriptor instead.
 func (*CustomerConnected) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{91}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{92}
 }
 
 func (x *CustomerConnected) GetSession() []byte {
@@ -9253,7 +9447,7 @@ type CustomerDisconnected struct {
 
 func (x *CustomerDisconnected) Reset() {
 	*x = CustomerDisconnected{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[92]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[93]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9265,7 +9459,7 @@ func (x *CustomerDisconnected) String() string {
 func (*CustomerDisconnected) ProtoMessage() {}
 
 func (x *CustomerDisconnected) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[92]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[93]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9278,7 +9472,7 @@ func (x *CustomerDisconnected) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CustomerDisconnected.ProtoReflect.Descriptor instead.
 func (*CustomerDisconnected) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{92}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{93}
 }
 
 func (x *CustomerDisconnected) GetSession() []byte {
@@ -9310,7 +9504,7 @@ type CustomerLeft struct {
 
 func (x *CustomerLeft) Reset() {
 	*x = CustomerLeft{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[93]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[94]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9322,7 +9516,7 @@ func (x *CustomerLeft) String() string {
 func (*CustomerLeft) ProtoMessage() {}
 
 func (x *CustomerLeft) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[93]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[94]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9335,7 +9529,7 @@ func (x *CustomerLeft) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CustomerLeft.ProtoReflect.Descriptor instead.
 func (*CustomerLeft) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{93}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{94}
 }
 
 type Rated struct {
@@ -9348,7 +9542,7 @@ type Rated struct {
 
 func (x *Rated) Reset() {
 	*x = Rated{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[94]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[95]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9360,7 +9554,7 @@ func (x *Rated) String() string {
 func (*Rated) ProtoMessage() {}
 
 func (x *Rated) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[94]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[95]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9373,7 +9567,7 @@ func (x *Rated) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Rated.ProtoReflect.Descriptor instead.
 func (*Rated) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{94}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{95}
 }
 
 func (x *Rated) GetScore() int32 {
@@ -9399,7 +9593,7 @@ type NotHeld struct {
 
 func (x *NotHeld) Reset() {
 	*x = NotHeld{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[95]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[96]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9411,7 +9605,7 @@ func (x *NotHeld) String() string {
 func (*NotHeld) ProtoMessage() {}
 
 func (x *NotHeld) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[95]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[96]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9424,7 +9618,7 @@ func (x *NotHeld) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NotHeld.ProtoReflect.Descriptor instead.
 func (*NotHeld) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{95}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{96}
 }
 
 func (x *NotHeld) GetR() []byte {
@@ -9443,7 +9637,7 @@ type ReturnWaits struct {
 
 func (x *ReturnWaits) Reset() {
 	*x = ReturnWaits{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[96]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[97]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9455,7 +9649,7 @@ func (x *ReturnWaits) String() string {
 func (*ReturnWaits) ProtoMessage() {}
 
 func (x *ReturnWaits) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[96]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[97]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9468,7 +9662,7 @@ func (x *ReturnWaits) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReturnWaits.ProtoReflect.Descriptor instead.
 func (*ReturnWaits) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{96}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{97}
 }
 
 func (x *ReturnWaits) GetUntil() int64 {
@@ -9487,7 +9681,7 @@ type ResolveScheduled struct {
 
 func (x *ResolveScheduled) Reset() {
 	*x = ResolveScheduled{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[97]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[98]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9499,7 +9693,7 @@ func (x *ResolveScheduled) String() string {
 func (*ResolveScheduled) ProtoMessage() {}
 
 func (x *ResolveScheduled) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[97]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[98]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9512,7 +9706,7 @@ func (x *ResolveScheduled) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ResolveScheduled.ProtoReflect.Descriptor instead.
 func (*ResolveScheduled) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{97}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{98}
 }
 
 func (x *ResolveScheduled) GetAt() int64 {
@@ -9530,7 +9724,7 @@ type ResolveCancelled struct {
 
 func (x *ResolveCancelled) Reset() {
 	*x = ResolveCancelled{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[98]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[99]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9542,7 +9736,7 @@ func (x *ResolveCancelled) String() string {
 func (*ResolveCancelled) ProtoMessage() {}
 
 func (x *ResolveCancelled) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[98]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[99]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9555,7 +9749,7 @@ func (x *ResolveCancelled) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ResolveCancelled.ProtoReflect.Descriptor instead.
 func (*ResolveCancelled) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{98}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{99}
 }
 
 type StatusSet struct {
@@ -9570,7 +9764,7 @@ type StatusSet struct {
 
 func (x *StatusSet) Reset() {
 	*x = StatusSet{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[99]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[100]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9582,7 +9776,7 @@ func (x *StatusSet) String() string {
 func (*StatusSet) ProtoMessage() {}
 
 func (x *StatusSet) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[99]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[100]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9595,7 +9789,7 @@ func (x *StatusSet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StatusSet.ProtoReflect.Descriptor instead.
 func (*StatusSet) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{99}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{100}
 }
 
 func (x *StatusSet) GetStatus() Status {
@@ -9635,7 +9829,7 @@ type PrioritySet struct {
 
 func (x *PrioritySet) Reset() {
 	*x = PrioritySet{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[100]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[101]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9647,7 +9841,7 @@ func (x *PrioritySet) String() string {
 func (*PrioritySet) ProtoMessage() {}
 
 func (x *PrioritySet) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[100]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[101]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9660,7 +9854,7 @@ func (x *PrioritySet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PrioritySet.ProtoReflect.Descriptor instead.
 func (*PrioritySet) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{100}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{101}
 }
 
 func (x *PrioritySet) GetPriority() int32 {
@@ -9681,7 +9875,7 @@ type ActionRefused struct {
 
 func (x *ActionRefused) Reset() {
 	*x = ActionRefused{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[101]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[102]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9693,7 +9887,7 @@ func (x *ActionRefused) String() string {
 func (*ActionRefused) ProtoMessage() {}
 
 func (x *ActionRefused) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[101]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[102]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9706,7 +9900,7 @@ func (x *ActionRefused) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ActionRefused.ProtoReflect.Descriptor instead.
 func (*ActionRefused) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{101}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{102}
 }
 
 func (x *ActionRefused) GetAction() *act.Action {
@@ -9734,7 +9928,7 @@ type Muted struct {
 
 func (x *Muted) Reset() {
 	*x = Muted{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[102]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[103]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9746,7 +9940,7 @@ func (x *Muted) String() string {
 func (*Muted) ProtoMessage() {}
 
 func (x *Muted) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[102]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[103]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9759,7 +9953,7 @@ func (x *Muted) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Muted.ProtoReflect.Descriptor instead.
 func (*Muted) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{102}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{103}
 }
 
 func (x *Muted) GetOff() bool {
@@ -9791,7 +9985,7 @@ type MessageRef struct {
 
 func (x *MessageRef) Reset() {
 	*x = MessageRef{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[103]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[104]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9803,7 +9997,7 @@ func (x *MessageRef) String() string {
 func (*MessageRef) ProtoMessage() {}
 
 func (x *MessageRef) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[103]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[104]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9816,7 +10010,7 @@ func (x *MessageRef) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MessageRef.ProtoReflect.Descriptor instead.
 func (*MessageRef) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{103}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{104}
 }
 
 func (x *MessageRef) GetSeq() uint64 {
@@ -9865,7 +10059,7 @@ type Redaction struct {
 
 func (x *Redaction) Reset() {
 	*x = Redaction{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[104]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[105]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9877,7 +10071,7 @@ func (x *Redaction) String() string {
 func (*Redaction) ProtoMessage() {}
 
 func (x *Redaction) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[104]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[105]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9890,7 +10084,7 @@ func (x *Redaction) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Redaction.ProtoReflect.Descriptor instead.
 func (*Redaction) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{104}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{105}
 }
 
 func (x *Redaction) GetMessage() *MessageRef {
@@ -9919,7 +10113,7 @@ type TextRange struct {
 
 func (x *TextRange) Reset() {
 	*x = TextRange{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[105]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[106]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9931,7 +10125,7 @@ func (x *TextRange) String() string {
 func (*TextRange) ProtoMessage() {}
 
 func (x *TextRange) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[105]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[106]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9944,7 +10138,7 @@ func (x *TextRange) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TextRange.ProtoReflect.Descriptor instead.
 func (*TextRange) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{105}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{106}
 }
 
 func (x *TextRange) GetField() TextRange_Field {
@@ -9978,7 +10172,7 @@ type OwnerLost struct {
 
 func (x *OwnerLost) Reset() {
 	*x = OwnerLost{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[106]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[107]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9990,7 +10184,7 @@ func (x *OwnerLost) String() string {
 func (*OwnerLost) ProtoMessage() {}
 
 func (x *OwnerLost) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[106]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[107]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10003,7 +10197,7 @@ func (x *OwnerLost) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OwnerLost.ProtoReflect.Descriptor instead.
 func (*OwnerLost) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{106}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{107}
 }
 
 func (x *OwnerLost) GetAgent() []byte {
@@ -10038,7 +10232,7 @@ type Invitation struct {
 
 func (x *Invitation) Reset() {
 	*x = Invitation{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[107]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[108]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10050,7 +10244,7 @@ func (x *Invitation) String() string {
 func (*Invitation) ProtoMessage() {}
 
 func (x *Invitation) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[107]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[108]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10063,7 +10257,7 @@ func (x *Invitation) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Invitation.ProtoReflect.Descriptor instead.
 func (*Invitation) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{107}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{108}
 }
 
 func (x *Invitation) GetR() []byte {
@@ -10142,7 +10336,7 @@ type InvitationEnded struct {
 
 func (x *InvitationEnded) Reset() {
 	*x = InvitationEnded{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[108]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[109]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10154,7 +10348,7 @@ func (x *InvitationEnded) String() string {
 func (*InvitationEnded) ProtoMessage() {}
 
 func (x *InvitationEnded) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[108]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[109]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10167,7 +10361,7 @@ func (x *InvitationEnded) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use InvitationEnded.ProtoReflect.Descriptor instead.
 func (*InvitationEnded) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{108}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{109}
 }
 
 func (x *InvitationEnded) GetR() []byte {
@@ -10215,7 +10409,7 @@ type MailPlanned struct {
 
 func (x *MailPlanned) Reset() {
 	*x = MailPlanned{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[109]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[110]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10227,7 +10421,7 @@ func (x *MailPlanned) String() string {
 func (*MailPlanned) ProtoMessage() {}
 
 func (x *MailPlanned) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[109]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[110]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10240,7 +10434,7 @@ func (x *MailPlanned) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MailPlanned.ProtoReflect.Descriptor instead.
 func (*MailPlanned) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{109}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{110}
 }
 
 func (x *MailPlanned) GetAt() int64 {
@@ -10260,7 +10454,7 @@ type Joined struct {
 
 func (x *Joined) Reset() {
 	*x = Joined{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[110]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[111]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10272,7 +10466,7 @@ func (x *Joined) String() string {
 func (*Joined) ProtoMessage() {}
 
 func (x *Joined) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[110]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[111]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10285,7 +10479,7 @@ func (x *Joined) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Joined.ProtoReflect.Descriptor instead.
 func (*Joined) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{110}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{111}
 }
 
 func (x *Joined) GetR() []byte {
@@ -10313,7 +10507,7 @@ type Left struct {
 
 func (x *Left) Reset() {
 	*x = Left{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[111]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[112]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10325,7 +10519,7 @@ func (x *Left) String() string {
 func (*Left) ProtoMessage() {}
 
 func (x *Left) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[111]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[112]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10338,7 +10532,7 @@ func (x *Left) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Left.ProtoReflect.Descriptor instead.
 func (*Left) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{111}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{112}
 }
 
 func (x *Left) GetR() []byte {
@@ -10371,7 +10565,7 @@ type Transferred struct {
 
 func (x *Transferred) Reset() {
 	*x = Transferred{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[112]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[113]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10383,7 +10577,7 @@ func (x *Transferred) String() string {
 func (*Transferred) ProtoMessage() {}
 
 func (x *Transferred) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[112]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[113]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10396,7 +10590,7 @@ func (x *Transferred) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Transferred.ProtoReflect.Descriptor instead.
 func (*Transferred) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{112}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{113}
 }
 
 func (x *Transferred) GetQueue() []byte {
@@ -10415,7 +10609,7 @@ type Marks struct {
 
 func (x *Marks) Reset() {
 	*x = Marks{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[113]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[114]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10427,7 +10621,7 @@ func (x *Marks) String() string {
 func (*Marks) ProtoMessage() {}
 
 func (x *Marks) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[113]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[114]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10440,7 +10634,7 @@ func (x *Marks) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Marks.ProtoReflect.Descriptor instead.
 func (*Marks) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{113}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{114}
 }
 
 func (x *Marks) GetOf() map[string]*Mark {
@@ -10460,7 +10654,7 @@ type Mark struct {
 
 func (x *Mark) Reset() {
 	*x = Mark{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[114]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[115]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10472,7 +10666,7 @@ func (x *Mark) String() string {
 func (*Mark) ProtoMessage() {}
 
 func (x *Mark) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[114]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[115]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10485,7 +10679,7 @@ func (x *Mark) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Mark.ProtoReflect.Descriptor instead.
 func (*Mark) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{114}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{115}
 }
 
 func (x *Mark) GetDelivered() uint64 {
@@ -10583,7 +10777,7 @@ type View struct {
 
 func (x *View) Reset() {
 	*x = View{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[115]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[116]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10595,7 +10789,7 @@ func (x *View) String() string {
 func (*View) ProtoMessage() {}
 
 func (x *View) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[115]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[116]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10608,7 +10802,7 @@ func (x *View) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use View.ProtoReflect.Descriptor instead.
 func (*View) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{115}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{116}
 }
 
 func (x *View) GetId() []byte {
@@ -11210,7 +11404,7 @@ type State struct {
 
 func (x *State) Reset() {
 	*x = State{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[116]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[117]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11222,7 +11416,7 @@ func (x *State) String() string {
 func (*State) ProtoMessage() {}
 
 func (x *State) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[116]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[117]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11235,7 +11429,7 @@ func (x *State) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use State.ProtoReflect.Descriptor instead.
 func (*State) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{116}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{117}
 }
 
 func (x *State) GetSeq() uint64 {
@@ -11847,7 +12041,7 @@ type MailLedger struct {
 
 func (x *MailLedger) Reset() {
 	*x = MailLedger{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[117]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[118]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11859,7 +12053,7 @@ func (x *MailLedger) String() string {
 func (*MailLedger) ProtoMessage() {}
 
 func (x *MailLedger) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[117]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[118]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11872,7 +12066,7 @@ func (x *MailLedger) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MailLedger.ProtoReflect.Descriptor instead.
 func (*MailLedger) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{117}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{118}
 }
 
 func (x *MailLedger) GetDue() int64 {
@@ -11970,7 +12164,7 @@ type MailRange struct {
 
 func (x *MailRange) Reset() {
 	*x = MailRange{}
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[118]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[119]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11982,7 +12176,7 @@ func (x *MailRange) String() string {
 func (*MailRange) ProtoMessage() {}
 
 func (x *MailRange) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_conv_conv_proto_msgTypes[118]
+	mi := &file_engine_msg_conv_conv_proto_msgTypes[119]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11995,7 +12189,7 @@ func (x *MailRange) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MailRange.ProtoReflect.Descriptor instead.
 func (*MailRange) Descriptor() ([]byte, []int) {
-	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{118}
+	return file_engine_msg_conv_conv_proto_rawDescGZIP(), []int{119}
 }
 
 func (x *MailRange) GetAfter() uint64 {
@@ -12219,7 +12413,7 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x06Record\x12\x18\n" +
 	"\acontact\x18\x01 \x01(\fR\acontact\x12\x18\n" +
 	"\x04name\x18\x02 \x01(\tB\x04\x80\xb5\x18\x02R\x04name\x12\x1a\n" +
-	"\x05email\x18\x03 \x01(\tB\x04\x80\xb5\x18\x03R\x05email\"\xec\x05\n" +
+	"\x05email\x18\x03 \x01(\tB\x04\x80\xb5\x18\x03R\x05email\"\xc4\x06\n" +
 	"\x04Post\x12\x18\n" +
 	"\x04text\x18\x01 \x01(\tB\x04\x80\xb5\x18\x02R\x04text\x129\n" +
 	"\vattachments\x18\x02 \x03(\v2\x17.parley.conv.AttachmentR\vattachments\x12\x12\n" +
@@ -12244,7 +12438,32 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\breaction\x18\xff\b \x01(\bR\breaction\x12!\n" +
 	"\btemplate\x18\xd6\b \x01(\tB\x04\x80\xb5\x18\x04R\btemplate\x120\n" +
 	"\x06people\x18\xd0\x05 \x01(\v2\x17.parley.conv.MailPeopleR\x06people\x12/\n" +
-	"\aforward\x18\xd1\x05 \x01(\v2\x14.parley.conv.ForwardR\aforward\"F\n" +
+	"\aforward\x18\xd1\x05 \x01(\v2\x14.parley.conv.ForwardR\aforward\x124\n" +
+	"\tadditions\x18\xa4\r \x03(\v2\x15.parley.conv.AdditionR\tadditions\x12 \n" +
+	"\vrefers_into\x18\xa5\r \x01(\fR\n" +
+	"refersInto\"\xd7\x02\n" +
+	"\bAddition\x12.\n" +
+	"\x04kind\x18\x01 \x01(\x0e2\x1a.parley.conv.Addition.KindR\x04kind\x12\x14\n" +
+	"\x05start\x18\x02 \x01(\rR\x05start\x12\x18\n" +
+	"\acontent\x18\x03 \x01(\rR\acontent\x12\x10\n" +
+	"\x03end\x18\x04 \x01(\rR\x03end\x12\x10\n" +
+	"\x03seq\x18\x05 \x01(\x04R\x03seq\x12\x1e\n" +
+	"\aexcerpt\x18\x06 \x01(\tB\x04\x80\xb5\x18\x02R\aexcerpt\"\xa0\x01\n" +
+	"\x04Kind\x12\b\n" +
+	"\x04NONE\x10\x00\x12\r\n" +
+	"\tQUOTATION\x10\x01\x12\v\n" +
+	"\aFORWARD\x10\x02\x12\v\n" +
+	"\aPRODUCT\x10\x03\x12\b\n" +
+	"\x04FORM\x10\x04\x12\x11\n" +
+	"\rADVERTISEMENT\x10\x05\x12\f\n" +
+	"\bLOCATION\x10\x06\x12\v\n" +
+	"\aCONTACT\x10\a\x12\t\n" +
+	"\x05ORDER\x10\b\x12\f\n" +
+	"\bREACTION\x10\t\x12\b\n" +
+	"\x04EDIT\x10\n" +
+	"\x12\n" +
+	"\n" +
+	"\x06SYSTEM\x10\v:\x04\x80\xb5\x18\x01\"F\n" +
 	"\x06Choice\x12\x1a\n" +
 	"\x05label\x18\x01 \x01(\tB\x04\x80\xb5\x18\x02R\x05label\x12\x1a\n" +
 	"\x05value\x18\x02 \x01(\tB\x04\x80\xb5\x18\x04R\x05value:\x04\x80\xb5\x18\x01\"]\n" +
@@ -12255,7 +12474,7 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\aReceive\x12+\n" +
 	"\amessage\x18\x01 \x01(\v2\x11.parley.conv.PostR\amessage\x12\x10\n" +
 	"\x03key\x18\x02 \x01(\fR\x03key\x12\x14\n" +
-	"\x05inbox\x18\x03 \x01(\fR\x05inbox\"\xe9\x02\n" +
+	"\x05inbox\x18\x03 \x01(\fR\x05inbox\"\xfe\x02\n" +
 	"\bDelivery\x12\x10\n" +
 	"\x03seq\x18\x01 \x01(\x04R\x03seq\x12\x18\n" +
 	"\aattempt\x18\x02 \x01(\rR\aattempt\x120\n" +
@@ -12271,7 +12490,8 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\tposted_at\x18\xfe\b \x01(\x03R\bpostedAt\x12$\n" +
 	"\rfirst_attempt\x18\xff\b \x01(\rR\ffirstAttempt\x12\x1e\n" +
 	"\n" +
-	"only_claim\x18\x80\t \x01(\bR\tonlyClaim\"x\n" +
+	"only_claim\x18\x80\t \x01(\bR\tonlyClaim\x12\x13\n" +
+	"\x04keys\x18\xa4\r \x03(\fR\x04keys\"x\n" +
 	"\x0eDeliveryReport\x12\x18\n" +
 	"\achannel\x18\x01 \x01(\fR\achannel\x121\n" +
 	"\bdelivery\x18\x02 \x01(\v2\x15.parley.conv.DeliveryR\bdelivery\x12\x19\n" +
@@ -12597,7 +12817,7 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\rUnreadChecked\x12\x16\n" +
 	"\x06unread\x18\x01 \x01(\bR\x06unread\"$\n" +
 	"\fSilenceTimed\x12\x14\n" +
-	"\x05until\x18\x01 \x01(\x03R\x05until\"\xc0\x06\n" +
+	"\x05until\x18\x01 \x01(\x03R\x05until\"\xf6\x06\n" +
 	"\x06Posted\x12\x18\n" +
 	"\x04text\x18\x01 \x01(\tB\x04\x80\xb5\x18\x02R\x04text\x129\n" +
 	"\vattachments\x18\x02 \x03(\v2\x17.parley.conv.AttachmentR\vattachments\x12\x12\n" +
@@ -12626,7 +12846,8 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\tunread_at\x18\xe8\a \x01(\x03R\bunreadAt\x12!\n" +
 	"\btemplate\x18\xd6\b \x01(\tB\x04\x80\xb5\x18\x04R\btemplate\x120\n" +
 	"\x06people\x18\xd0\x05 \x01(\v2\x17.parley.conv.MailPeopleR\x06people\x12\"\n" +
-	"\fsilent_until\x18\xb5\x06 \x01(\x03R\vsilentUntil\"\x84\x02\n" +
+	"\fsilent_until\x18\xb5\x06 \x01(\x03R\vsilentUntil\x124\n" +
+	"\tadditions\x18\xa4\r \x03(\v2\x15.parley.conv.AdditionR\tadditions\"\x84\x02\n" +
 	"\x06Queued\x12\f\n" +
 	"\x01n\x18\x01 \x01(\x04R\x01n\x12\x14\n" +
 	"\x05queue\x18\x02 \x01(\fR\x05queue\x12%\n" +
@@ -13124,8 +13345,8 @@ func file_engine_msg_conv_conv_proto_rawDescGZIP() []byte {
 	return file_engine_msg_conv_conv_proto_rawDescData
 }
 
-var file_engine_msg_conv_conv_proto_enumTypes = make([]protoimpl.EnumInfo, 17)
-var file_engine_msg_conv_conv_proto_msgTypes = make([]protoimpl.MessageInfo, 120)
+var file_engine_msg_conv_conv_proto_enumTypes = make([]protoimpl.EnumInfo, 18)
+var file_engine_msg_conv_conv_proto_msgTypes = make([]protoimpl.MessageInfo, 121)
 var file_engine_msg_conv_conv_proto_goTypes = []any{
 	(Status)(0),                  // 0: parley.conv.Status
 	(Route)(0),                   // 1: parley.conv.Route
@@ -13143,368 +13364,373 @@ var file_engine_msg_conv_conv_proto_goTypes = []any{
 	(Handover)(0),                // 13: parley.conv.Handover
 	(Target)(0),                  // 14: parley.conv.Target
 	(Result)(0),                  // 15: parley.conv.Result
-	(TextRange_Field)(0),         // 16: parley.conv.TextRange.Field
-	(*Attachment)(nil),           // 17: parley.conv.Attachment
-	(*Original)(nil),             // 18: parley.conv.Original
-	(*Rank)(nil),                 // 19: parley.conv.Rank
-	(*Wait)(nil),                 // 20: parley.conv.Wait
-	(*Command)(nil),              // 21: parley.conv.Command
-	(*Import)(nil),               // 22: parley.conv.Import
-	(*PastEvent)(nil),            // 23: parley.conv.PastEvent
-	(*ImportEnd)(nil),            // 24: parley.conv.ImportEnd
-	(*ImportState)(nil),          // 25: parley.conv.ImportState
-	(*ExpectOwner)(nil),          // 26: parley.conv.ExpectOwner
-	(*Start)(nil),                // 27: parley.conv.Start
-	(*CustomerAttributes)(nil),   // 28: parley.conv.CustomerAttributes
-	(*CreateTicket)(nil),         // 29: parley.conv.CreateTicket
-	(*Creation)(nil),             // 30: parley.conv.Creation
-	(*Link)(nil),                 // 31: parley.conv.Link
-	(*Ticket)(nil),               // 32: parley.conv.Ticket
-	(*Live)(nil),                 // 33: parley.conv.Live
-	(*SetContact)(nil),           // 34: parley.conv.SetContact
-	(*Record)(nil),               // 35: parley.conv.Record
-	(*Post)(nil),                 // 36: parley.conv.Post
-	(*Choice)(nil),               // 37: parley.conv.Choice
-	(*ExternalAddress)(nil),      // 38: parley.conv.ExternalAddress
-	(*Receive)(nil),              // 39: parley.conv.Receive
-	(*Delivery)(nil),             // 40: parley.conv.Delivery
-	(*DeliveryReport)(nil),       // 41: parley.conv.DeliveryReport
-	(*Resend)(nil),               // 42: parley.conv.Resend
-	(*Messaging)(nil),            // 43: parley.conv.Messaging
-	(*MailPeople)(nil),           // 44: parley.conv.MailPeople
-	(*Forward)(nil),              // 45: parley.conv.Forward
-	(*PostWithActions)(nil),      // 46: parley.conv.PostWithActions
-	(*Offer)(nil),                // 47: parley.conv.Offer
-	(*Accept)(nil),               // 48: parley.conv.Accept
-	(*Decline)(nil),              // 49: parley.conv.Decline
-	(*Holds)(nil),                // 50: parley.conv.Holds
-	(*Withdraw)(nil),             // 51: parley.conv.Withdraw
-	(*AgentGone)(nil),            // 52: parley.conv.AgentGone
-	(*OwnerBack)(nil),            // 53: parley.conv.OwnerBack
-	(*Reroute)(nil),              // 54: parley.conv.Reroute
-	(*Resolve)(nil),              // 55: parley.conv.Resolve
-	(*Reopen)(nil),               // 56: parley.conv.Reopen
-	(*End)(nil),                  // 57: parley.conv.End
-	(*Delete)(nil),               // 58: parley.conv.Delete
-	(*Restore)(nil),              // 59: parley.conv.Restore
-	(*Erase)(nil),                // 60: parley.conv.Erase
-	(*Assign)(nil),               // 61: parley.conv.Assign
-	(*Unassign)(nil),             // 62: parley.conv.Unassign
-	(*Transfer)(nil),             // 63: parley.conv.Transfer
-	(*HandOver)(nil),             // 64: parley.conv.HandOver
-	(*Invite)(nil),               // 65: parley.conv.Invite
-	(*Leave)(nil),                // 66: parley.conv.Leave
-	(*SetStatus)(nil),            // 67: parley.conv.SetStatus
-	(*SetPriority)(nil),          // 68: parley.conv.SetPriority
-	(*Skills)(nil),               // 69: parley.conv.Skills
-	(*Mute)(nil),                 // 70: parley.conv.Mute
-	(*Transcript)(nil),           // 71: parley.conv.Transcript
-	(*SendMail)(nil),             // 72: parley.conv.SendMail
-	(*Announce)(nil),             // 73: parley.conv.Announce
-	(*MailFailed)(nil),           // 74: parley.conv.MailFailed
-	(*Mail)(nil),                 // 75: parley.conv.Mail
-	(*Banned)(nil),               // 76: parley.conv.Banned
-	(*Rate)(nil),                 // 77: parley.conv.Rate
-	(*Connected)(nil),            // 78: parley.conv.Connected
-	(*Disconnected)(nil),         // 79: parley.conv.Disconnected
-	(*Reply)(nil),                // 80: parley.conv.Reply
-	(*Event)(nil),                // 81: parley.conv.Event
-	(*BotAssigned)(nil),          // 82: parley.conv.BotAssigned
-	(*HandedOver)(nil),           // 83: parley.conv.HandedOver
-	(*BotState)(nil),             // 84: parley.conv.BotState
-	(*RuleTimer)(nil),            // 85: parley.conv.RuleTimer
-	(*RuleActed)(nil),            // 86: parley.conv.RuleActed
-	(*RuleState)(nil),            // 87: parley.conv.RuleState
-	(*Clock)(nil),                // 88: parley.conv.Clock
-	(*Targets)(nil),              // 89: parley.conv.Targets
-	(*TargetsSet)(nil),           // 90: parley.conv.TargetsSet
-	(*Started)(nil),              // 91: parley.conv.Started
-	(*KindSet)(nil),              // 92: parley.conv.KindSet
-	(*Unattended)(nil),           // 93: parley.conv.Unattended
-	(*UnreadChecked)(nil),        // 94: parley.conv.UnreadChecked
-	(*SilenceTimed)(nil),         // 95: parley.conv.SilenceTimed
-	(*Posted)(nil),               // 96: parley.conv.Posted
-	(*Queued)(nil),               // 97: parley.conv.Queued
-	(*Overflow)(nil),             // 98: parley.conv.Overflow
-	(*Offered)(nil),              // 99: parley.conv.Offered
-	(*OfferEnded)(nil),           // 100: parley.conv.OfferEnded
-	(*Assigned)(nil),             // 101: parley.conv.Assigned
-	(*Seeking)(nil),              // 102: parley.conv.Seeking
-	(*SeekEnded)(nil),            // 103: parley.conv.SeekEnded
-	(*Resolved)(nil),             // 104: parley.conv.Resolved
-	(*Reopened)(nil),             // 105: parley.conv.Reopened
-	(*Closed)(nil),               // 106: parley.conv.Closed
-	(*Unassigned)(nil),           // 107: parley.conv.Unassigned
-	(*CustomerConnected)(nil),    // 108: parley.conv.CustomerConnected
-	(*CustomerDisconnected)(nil), // 109: parley.conv.CustomerDisconnected
-	(*CustomerLeft)(nil),         // 110: parley.conv.CustomerLeft
-	(*Rated)(nil),                // 111: parley.conv.Rated
-	(*NotHeld)(nil),              // 112: parley.conv.NotHeld
-	(*ReturnWaits)(nil),          // 113: parley.conv.ReturnWaits
-	(*ResolveScheduled)(nil),     // 114: parley.conv.ResolveScheduled
-	(*ResolveCancelled)(nil),     // 115: parley.conv.ResolveCancelled
-	(*StatusSet)(nil),            // 116: parley.conv.StatusSet
-	(*PrioritySet)(nil),          // 117: parley.conv.PrioritySet
-	(*ActionRefused)(nil),        // 118: parley.conv.ActionRefused
-	(*Muted)(nil),                // 119: parley.conv.Muted
-	(*MessageRef)(nil),           // 120: parley.conv.MessageRef
-	(*Redaction)(nil),            // 121: parley.conv.Redaction
-	(*TextRange)(nil),            // 122: parley.conv.TextRange
-	(*OwnerLost)(nil),            // 123: parley.conv.OwnerLost
-	(*Invitation)(nil),           // 124: parley.conv.Invitation
-	(*InvitationEnded)(nil),      // 125: parley.conv.InvitationEnded
-	(*MailPlanned)(nil),          // 126: parley.conv.MailPlanned
-	(*Joined)(nil),               // 127: parley.conv.Joined
-	(*Left)(nil),                 // 128: parley.conv.Left
-	(*Transferred)(nil),          // 129: parley.conv.Transferred
-	(*Marks)(nil),                // 130: parley.conv.Marks
-	(*Mark)(nil),                 // 131: parley.conv.Mark
-	(*View)(nil),                 // 132: parley.conv.View
-	(*State)(nil),                // 133: parley.conv.State
-	(*MailLedger)(nil),           // 134: parley.conv.MailLedger
-	(*MailRange)(nil),            // 135: parley.conv.MailRange
-	nil,                          // 136: parley.conv.Marks.OfEntry
-	(*centre.Requirement)(nil),   // 137: parley.centre.Requirement
-	(*centre.LabelChange)(nil),   // 138: parley.centre.LabelChange
-	(*centre.ValueChange)(nil),   // 139: parley.centre.ValueChange
-	(*event.Actor)(nil),          // 140: parley.event.Actor
-	(*centre.Value)(nil),         // 141: parley.centre.Value
-	(centre.Style)(0),            // 142: parley.centre.Style
-	(*act.Action)(nil),           // 143: parley.act.Action
+	(Addition_Kind)(0),           // 16: parley.conv.Addition.Kind
+	(TextRange_Field)(0),         // 17: parley.conv.TextRange.Field
+	(*Attachment)(nil),           // 18: parley.conv.Attachment
+	(*Original)(nil),             // 19: parley.conv.Original
+	(*Rank)(nil),                 // 20: parley.conv.Rank
+	(*Wait)(nil),                 // 21: parley.conv.Wait
+	(*Command)(nil),              // 22: parley.conv.Command
+	(*Import)(nil),               // 23: parley.conv.Import
+	(*PastEvent)(nil),            // 24: parley.conv.PastEvent
+	(*ImportEnd)(nil),            // 25: parley.conv.ImportEnd
+	(*ImportState)(nil),          // 26: parley.conv.ImportState
+	(*ExpectOwner)(nil),          // 27: parley.conv.ExpectOwner
+	(*Start)(nil),                // 28: parley.conv.Start
+	(*CustomerAttributes)(nil),   // 29: parley.conv.CustomerAttributes
+	(*CreateTicket)(nil),         // 30: parley.conv.CreateTicket
+	(*Creation)(nil),             // 31: parley.conv.Creation
+	(*Link)(nil),                 // 32: parley.conv.Link
+	(*Ticket)(nil),               // 33: parley.conv.Ticket
+	(*Live)(nil),                 // 34: parley.conv.Live
+	(*SetContact)(nil),           // 35: parley.conv.SetContact
+	(*Record)(nil),               // 36: parley.conv.Record
+	(*Post)(nil),                 // 37: parley.conv.Post
+	(*Addition)(nil),             // 38: parley.conv.Addition
+	(*Choice)(nil),               // 39: parley.conv.Choice
+	(*ExternalAddress)(nil),      // 40: parley.conv.ExternalAddress
+	(*Receive)(nil),              // 41: parley.conv.Receive
+	(*Delivery)(nil),             // 42: parley.conv.Delivery
+	(*DeliveryReport)(nil),       // 43: parley.conv.DeliveryReport
+	(*Resend)(nil),               // 44: parley.conv.Resend
+	(*Messaging)(nil),            // 45: parley.conv.Messaging
+	(*MailPeople)(nil),           // 46: parley.conv.MailPeople
+	(*Forward)(nil),              // 47: parley.conv.Forward
+	(*PostWithActions)(nil),      // 48: parley.conv.PostWithActions
+	(*Offer)(nil),                // 49: parley.conv.Offer
+	(*Accept)(nil),               // 50: parley.conv.Accept
+	(*Decline)(nil),              // 51: parley.conv.Decline
+	(*Holds)(nil),                // 52: parley.conv.Holds
+	(*Withdraw)(nil),             // 53: parley.conv.Withdraw
+	(*AgentGone)(nil),            // 54: parley.conv.AgentGone
+	(*OwnerBack)(nil),            // 55: parley.conv.OwnerBack
+	(*Reroute)(nil),              // 56: parley.conv.Reroute
+	(*Resolve)(nil),              // 57: parley.conv.Resolve
+	(*Reopen)(nil),               // 58: parley.conv.Reopen
+	(*End)(nil),                  // 59: parley.conv.End
+	(*Delete)(nil),               // 60: parley.conv.Delete
+	(*Restore)(nil),              // 61: parley.conv.Restore
+	(*Erase)(nil),                // 62: parley.conv.Erase
+	(*Assign)(nil),               // 63: parley.conv.Assign
+	(*Unassign)(nil),             // 64: parley.conv.Unassign
+	(*Transfer)(nil),             // 65: parley.conv.Transfer
+	(*HandOver)(nil),             // 66: parley.conv.HandOver
+	(*Invite)(nil),               // 67: parley.conv.Invite
+	(*Leave)(nil),                // 68: parley.conv.Leave
+	(*SetStatus)(nil),            // 69: parley.conv.SetStatus
+	(*SetPriority)(nil),          // 70: parley.conv.SetPriority
+	(*Skills)(nil),               // 71: parley.conv.Skills
+	(*Mute)(nil),                 // 72: parley.conv.Mute
+	(*Transcript)(nil),           // 73: parley.conv.Transcript
+	(*SendMail)(nil),             // 74: parley.conv.SendMail
+	(*Announce)(nil),             // 75: parley.conv.Announce
+	(*MailFailed)(nil),           // 76: parley.conv.MailFailed
+	(*Mail)(nil),                 // 77: parley.conv.Mail
+	(*Banned)(nil),               // 78: parley.conv.Banned
+	(*Rate)(nil),                 // 79: parley.conv.Rate
+	(*Connected)(nil),            // 80: parley.conv.Connected
+	(*Disconnected)(nil),         // 81: parley.conv.Disconnected
+	(*Reply)(nil),                // 82: parley.conv.Reply
+	(*Event)(nil),                // 83: parley.conv.Event
+	(*BotAssigned)(nil),          // 84: parley.conv.BotAssigned
+	(*HandedOver)(nil),           // 85: parley.conv.HandedOver
+	(*BotState)(nil),             // 86: parley.conv.BotState
+	(*RuleTimer)(nil),            // 87: parley.conv.RuleTimer
+	(*RuleActed)(nil),            // 88: parley.conv.RuleActed
+	(*RuleState)(nil),            // 89: parley.conv.RuleState
+	(*Clock)(nil),                // 90: parley.conv.Clock
+	(*Targets)(nil),              // 91: parley.conv.Targets
+	(*TargetsSet)(nil),           // 92: parley.conv.TargetsSet
+	(*Started)(nil),              // 93: parley.conv.Started
+	(*KindSet)(nil),              // 94: parley.conv.KindSet
+	(*Unattended)(nil),           // 95: parley.conv.Unattended
+	(*UnreadChecked)(nil),        // 96: parley.conv.UnreadChecked
+	(*SilenceTimed)(nil),         // 97: parley.conv.SilenceTimed
+	(*Posted)(nil),               // 98: parley.conv.Posted
+	(*Queued)(nil),               // 99: parley.conv.Queued
+	(*Overflow)(nil),             // 100: parley.conv.Overflow
+	(*Offered)(nil),              // 101: parley.conv.Offered
+	(*OfferEnded)(nil),           // 102: parley.conv.OfferEnded
+	(*Assigned)(nil),             // 103: parley.conv.Assigned
+	(*Seeking)(nil),              // 104: parley.conv.Seeking
+	(*SeekEnded)(nil),            // 105: parley.conv.SeekEnded
+	(*Resolved)(nil),             // 106: parley.conv.Resolved
+	(*Reopened)(nil),             // 107: parley.conv.Reopened
+	(*Closed)(nil),               // 108: parley.conv.Closed
+	(*Unassigned)(nil),           // 109: parley.conv.Unassigned
+	(*CustomerConnected)(nil),    // 110: parley.conv.CustomerConnected
+	(*CustomerDisconnected)(nil), // 111: parley.conv.CustomerDisconnected
+	(*CustomerLeft)(nil),         // 112: parley.conv.CustomerLeft
+	(*Rated)(nil),                // 113: parley.conv.Rated
+	(*NotHeld)(nil),              // 114: parley.conv.NotHeld
+	(*ReturnWaits)(nil),          // 115: parley.conv.ReturnWaits
+	(*ResolveScheduled)(nil),     // 116: parley.conv.ResolveScheduled
+	(*ResolveCancelled)(nil),     // 117: parley.conv.ResolveCancelled
+	(*StatusSet)(nil),            // 118: parley.conv.StatusSet
+	(*PrioritySet)(nil),          // 119: parley.conv.PrioritySet
+	(*ActionRefused)(nil),        // 120: parley.conv.ActionRefused
+	(*Muted)(nil),                // 121: parley.conv.Muted
+	(*MessageRef)(nil),           // 122: parley.conv.MessageRef
+	(*Redaction)(nil),            // 123: parley.conv.Redaction
+	(*TextRange)(nil),            // 124: parley.conv.TextRange
+	(*OwnerLost)(nil),            // 125: parley.conv.OwnerLost
+	(*Invitation)(nil),           // 126: parley.conv.Invitation
+	(*InvitationEnded)(nil),      // 127: parley.conv.InvitationEnded
+	(*MailPlanned)(nil),          // 128: parley.conv.MailPlanned
+	(*Joined)(nil),               // 129: parley.conv.Joined
+	(*Left)(nil),                 // 130: parley.conv.Left
+	(*Transferred)(nil),          // 131: parley.conv.Transferred
+	(*Marks)(nil),                // 132: parley.conv.Marks
+	(*Mark)(nil),                 // 133: parley.conv.Mark
+	(*View)(nil),                 // 134: parley.conv.View
+	(*State)(nil),                // 135: parley.conv.State
+	(*MailLedger)(nil),           // 136: parley.conv.MailLedger
+	(*MailRange)(nil),            // 137: parley.conv.MailRange
+	nil,                          // 138: parley.conv.Marks.OfEntry
+	(*centre.Requirement)(nil),   // 139: parley.centre.Requirement
+	(*centre.LabelChange)(nil),   // 140: parley.centre.LabelChange
+	(*centre.ValueChange)(nil),   // 141: parley.centre.ValueChange
+	(*event.Actor)(nil),          // 142: parley.event.Actor
+	(*centre.Value)(nil),         // 143: parley.centre.Value
+	(centre.Style)(0),            // 144: parley.centre.Style
+	(*act.Action)(nil),           // 145: parley.act.Action
 }
 var file_engine_msg_conv_conv_proto_depIdxs = []int32{
-	137, // 0: parley.conv.Rank.skills:type_name -> parley.centre.Requirement
-	20,  // 1: parley.conv.Rank.wait:type_name -> parley.conv.Wait
-	27,  // 2: parley.conv.Command.start:type_name -> parley.conv.Start
-	22,  // 3: parley.conv.Command.import:type_name -> parley.conv.Import
-	36,  // 4: parley.conv.Command.post:type_name -> parley.conv.Post
-	47,  // 5: parley.conv.Command.offer:type_name -> parley.conv.Offer
-	48,  // 6: parley.conv.Command.accept:type_name -> parley.conv.Accept
-	49,  // 7: parley.conv.Command.decline:type_name -> parley.conv.Decline
-	50,  // 8: parley.conv.Command.holds:type_name -> parley.conv.Holds
-	51,  // 9: parley.conv.Command.withdraw:type_name -> parley.conv.Withdraw
-	52,  // 10: parley.conv.Command.agent_gone:type_name -> parley.conv.AgentGone
-	55,  // 11: parley.conv.Command.resolve:type_name -> parley.conv.Resolve
-	56,  // 12: parley.conv.Command.reopen:type_name -> parley.conv.Reopen
-	57,  // 13: parley.conv.Command.end:type_name -> parley.conv.End
-	61,  // 14: parley.conv.Command.assign:type_name -> parley.conv.Assign
-	62,  // 15: parley.conv.Command.unassign:type_name -> parley.conv.Unassign
-	77,  // 16: parley.conv.Command.rate:type_name -> parley.conv.Rate
-	78,  // 17: parley.conv.Command.connected:type_name -> parley.conv.Connected
-	79,  // 18: parley.conv.Command.disconnected:type_name -> parley.conv.Disconnected
-	53,  // 19: parley.conv.Command.owner_back:type_name -> parley.conv.OwnerBack
-	54,  // 20: parley.conv.Command.reroute:type_name -> parley.conv.Reroute
-	138, // 21: parley.conv.Command.label:type_name -> parley.centre.LabelChange
-	139, // 22: parley.conv.Command.set_attributes:type_name -> parley.centre.ValueChange
-	63,  // 23: parley.conv.Command.transfer:type_name -> parley.conv.Transfer
-	64,  // 24: parley.conv.Command.hand_over:type_name -> parley.conv.HandOver
-	67,  // 25: parley.conv.Command.set_status:type_name -> parley.conv.SetStatus
-	68,  // 26: parley.conv.Command.set_priority:type_name -> parley.conv.SetPriority
-	46,  // 27: parley.conv.Command.post_with_actions:type_name -> parley.conv.PostWithActions
-	69,  // 28: parley.conv.Command.set_skills:type_name -> parley.conv.Skills
-	70,  // 29: parley.conv.Command.mute:type_name -> parley.conv.Mute
-	65,  // 30: parley.conv.Command.invite:type_name -> parley.conv.Invite
-	66,  // 31: parley.conv.Command.leave:type_name -> parley.conv.Leave
-	34,  // 32: parley.conv.Command.set_contact:type_name -> parley.conv.SetContact
-	120, // 33: parley.conv.Command.delete_message:type_name -> parley.conv.MessageRef
-	121, // 34: parley.conv.Command.redact_message:type_name -> parley.conv.Redaction
-	76,  // 35: parley.conv.Command.banned:type_name -> parley.conv.Banned
-	32,  // 36: parley.conv.Command.ticket:type_name -> parley.conv.Ticket
-	71,  // 37: parley.conv.Command.transcript:type_name -> parley.conv.Transcript
-	74,  // 38: parley.conv.Command.mail_failed:type_name -> parley.conv.MailFailed
-	72,  // 39: parley.conv.Command.send_mail:type_name -> parley.conv.SendMail
-	73,  // 40: parley.conv.Command.announce:type_name -> parley.conv.Announce
-	39,  // 41: parley.conv.Command.receive:type_name -> parley.conv.Receive
-	41,  // 42: parley.conv.Command.report_delivery:type_name -> parley.conv.DeliveryReport
-	42,  // 43: parley.conv.Command.resend:type_name -> parley.conv.Resend
-	18,  // 44: parley.conv.Command.keep_original:type_name -> parley.conv.Original
-	31,  // 45: parley.conv.Command.link:type_name -> parley.conv.Link
-	29,  // 46: parley.conv.Command.create_ticket:type_name -> parley.conv.CreateTicket
-	58,  // 47: parley.conv.Command.delete:type_name -> parley.conv.Delete
-	59,  // 48: parley.conv.Command.restore:type_name -> parley.conv.Restore
-	33,  // 49: parley.conv.Command.live:type_name -> parley.conv.Live
-	60,  // 50: parley.conv.Command.erase:type_name -> parley.conv.Erase
-	28,  // 51: parley.conv.Command.customer_attributes:type_name -> parley.conv.CustomerAttributes
-	26,  // 52: parley.conv.Command.expect_owner:type_name -> parley.conv.ExpectOwner
-	91,  // 53: parley.conv.Import.started:type_name -> parley.conv.Started
-	23,  // 54: parley.conv.Import.events:type_name -> parley.conv.PastEvent
-	24,  // 55: parley.conv.Import.end:type_name -> parley.conv.ImportEnd
-	140, // 56: parley.conv.PastEvent.by:type_name -> parley.event.Actor
-	81,  // 57: parley.conv.PastEvent.event:type_name -> parley.conv.Event
-	141, // 58: parley.conv.ImportEnd.attributes:type_name -> parley.centre.Value
-	111, // 59: parley.conv.ImportEnd.rated:type_name -> parley.conv.Rated
-	142, // 60: parley.conv.Start.style:type_name -> parley.centre.Style
-	36,  // 61: parley.conv.Start.message:type_name -> parley.conv.Post
-	141, // 62: parley.conv.Start.attributes:type_name -> parley.centre.Value
+	139, // 0: parley.conv.Rank.skills:type_name -> parley.centre.Requirement
+	21,  // 1: parley.conv.Rank.wait:type_name -> parley.conv.Wait
+	28,  // 2: parley.conv.Command.start:type_name -> parley.conv.Start
+	23,  // 3: parley.conv.Command.import:type_name -> parley.conv.Import
+	37,  // 4: parley.conv.Command.post:type_name -> parley.conv.Post
+	49,  // 5: parley.conv.Command.offer:type_name -> parley.conv.Offer
+	50,  // 6: parley.conv.Command.accept:type_name -> parley.conv.Accept
+	51,  // 7: parley.conv.Command.decline:type_name -> parley.conv.Decline
+	52,  // 8: parley.conv.Command.holds:type_name -> parley.conv.Holds
+	53,  // 9: parley.conv.Command.withdraw:type_name -> parley.conv.Withdraw
+	54,  // 10: parley.conv.Command.agent_gone:type_name -> parley.conv.AgentGone
+	57,  // 11: parley.conv.Command.resolve:type_name -> parley.conv.Resolve
+	58,  // 12: parley.conv.Command.reopen:type_name -> parley.conv.Reopen
+	59,  // 13: parley.conv.Command.end:type_name -> parley.conv.End
+	63,  // 14: parley.conv.Command.assign:type_name -> parley.conv.Assign
+	64,  // 15: parley.conv.Command.unassign:type_name -> parley.conv.Unassign
+	79,  // 16: parley.conv.Command.rate:type_name -> parley.conv.Rate
+	80,  // 17: parley.conv.Command.connected:type_name -> parley.conv.Connected
+	81,  // 18: parley.conv.Command.disconnected:type_name -> parley.conv.Disconnected
+	55,  // 19: parley.conv.Command.owner_back:type_name -> parley.conv.OwnerBack
+	56,  // 20: parley.conv.Command.reroute:type_name -> parley.conv.Reroute
+	140, // 21: parley.conv.Command.label:type_name -> parley.centre.LabelChange
+	141, // 22: parley.conv.Command.set_attributes:type_name -> parley.centre.ValueChange
+	65,  // 23: parley.conv.Command.transfer:type_name -> parley.conv.Transfer
+	66,  // 24: parley.conv.Command.hand_over:type_name -> parley.conv.HandOver
+	69,  // 25: parley.conv.Command.set_status:type_name -> parley.conv.SetStatus
+	70,  // 26: parley.conv.Command.set_priority:type_name -> parley.conv.SetPriority
+	48,  // 27: parley.conv.Command.post_with_actions:type_name -> parley.conv.PostWithActions
+	71,  // 28: parley.conv.Command.set_skills:type_name -> parley.conv.Skills
+	72,  // 29: parley.conv.Command.mute:type_name -> parley.conv.Mute
+	67,  // 30: parley.conv.Command.invite:type_name -> parley.conv.Invite
+	68,  // 31: parley.conv.Command.leave:type_name -> parley.conv.Leave
+	35,  // 32: parley.conv.Command.set_contact:type_name -> parley.conv.SetContact
+	122, // 33: parley.conv.Command.delete_message:type_name -> parley.conv.MessageRef
+	123, // 34: parley.conv.Command.redact_message:type_name -> parley.conv.Redaction
+	78,  // 35: parley.conv.Command.banned:type_name -> parley.conv.Banned
+	33,  // 36: parley.conv.Command.ticket:type_name -> parley.conv.Ticket
+	73,  // 37: parley.conv.Command.transcript:type_name -> parley.conv.Transcript
+	76,  // 38: parley.conv.Command.mail_failed:type_name -> parley.conv.MailFailed
+	74,  // 39: parley.conv.Command.send_mail:type_name -> parley.conv.SendMail
+	75,  // 40: parley.conv.Command.announce:type_name -> parley.conv.Announce
+	41,  // 41: parley.conv.Command.receive:type_name -> parley.conv.Receive
+	43,  // 42: parley.conv.Command.report_delivery:type_name -> parley.conv.DeliveryReport
+	44,  // 43: parley.conv.Command.resend:type_name -> parley.conv.Resend
+	19,  // 44: parley.conv.Command.keep_original:type_name -> parley.conv.Original
+	32,  // 45: parley.conv.Command.link:type_name -> parley.conv.Link
+	30,  // 46: parley.conv.Command.create_ticket:type_name -> parley.conv.CreateTicket
+	60,  // 47: parley.conv.Command.delete:type_name -> parley.conv.Delete
+	61,  // 48: parley.conv.Command.restore:type_name -> parley.conv.Restore
+	34,  // 49: parley.conv.Command.live:type_name -> parley.conv.Live
+	62,  // 50: parley.conv.Command.erase:type_name -> parley.conv.Erase
+	29,  // 51: parley.conv.Command.customer_attributes:type_name -> parley.conv.CustomerAttributes
+	27,  // 52: parley.conv.Command.expect_owner:type_name -> parley.conv.ExpectOwner
+	93,  // 53: parley.conv.Import.started:type_name -> parley.conv.Started
+	24,  // 54: parley.conv.Import.events:type_name -> parley.conv.PastEvent
+	25,  // 55: parley.conv.Import.end:type_name -> parley.conv.ImportEnd
+	142, // 56: parley.conv.PastEvent.by:type_name -> parley.event.Actor
+	83,  // 57: parley.conv.PastEvent.event:type_name -> parley.conv.Event
+	143, // 58: parley.conv.ImportEnd.attributes:type_name -> parley.centre.Value
+	113, // 59: parley.conv.ImportEnd.rated:type_name -> parley.conv.Rated
+	144, // 60: parley.conv.Start.style:type_name -> parley.centre.Style
+	37,  // 61: parley.conv.Start.message:type_name -> parley.conv.Post
+	143, // 62: parley.conv.Start.attributes:type_name -> parley.centre.Value
 	4,   // 63: parley.conv.Start.kind:type_name -> parley.conv.Kind
-	30,  // 64: parley.conv.Start.created:type_name -> parley.conv.Creation
-	141, // 65: parley.conv.Start.form:type_name -> parley.centre.Value
-	141, // 66: parley.conv.Start.customer_attributes:type_name -> parley.centre.Value
-	141, // 67: parley.conv.CustomerAttributes.values:type_name -> parley.centre.Value
+	31,  // 64: parley.conv.Start.created:type_name -> parley.conv.Creation
+	143, // 65: parley.conv.Start.form:type_name -> parley.centre.Value
+	143, // 66: parley.conv.Start.customer_attributes:type_name -> parley.centre.Value
+	143, // 67: parley.conv.CustomerAttributes.values:type_name -> parley.centre.Value
 	8,   // 68: parley.conv.CreateTicket.card_access:type_name -> parley.conv.CardAccess
-	31,  // 69: parley.conv.Creation.origin:type_name -> parley.conv.Link
+	32,  // 69: parley.conv.Creation.origin:type_name -> parley.conv.Link
 	8,   // 70: parley.conv.Creation.card_access:type_name -> parley.conv.CardAccess
 	4,   // 71: parley.conv.Link.kind:type_name -> parley.conv.Kind
 	0,   // 72: parley.conv.Link.status:type_name -> parley.conv.Status
-	36,  // 73: parley.conv.Ticket.message:type_name -> parley.conv.Post
-	141, // 74: parley.conv.Ticket.attributes:type_name -> parley.centre.Value
-	141, // 75: parley.conv.Ticket.form:type_name -> parley.centre.Value
-	35,  // 76: parley.conv.SetContact.record:type_name -> parley.conv.Record
-	17,  // 77: parley.conv.Post.attachments:type_name -> parley.conv.Attachment
-	37,  // 78: parley.conv.Post.choices:type_name -> parley.conv.Choice
-	38,  // 79: parley.conv.Post.from:type_name -> parley.conv.ExternalAddress
-	44,  // 80: parley.conv.Post.people:type_name -> parley.conv.MailPeople
-	45,  // 81: parley.conv.Post.forward:type_name -> parley.conv.Forward
-	36,  // 82: parley.conv.Receive.message:type_name -> parley.conv.Post
-	9,   // 83: parley.conv.Delivery.state:type_name -> parley.conv.DeliveryState
-	40,  // 84: parley.conv.DeliveryReport.delivery:type_name -> parley.conv.Delivery
-	38,  // 85: parley.conv.Messaging.customer:type_name -> parley.conv.ExternalAddress
-	40,  // 86: parley.conv.Messaging.deliveries:type_name -> parley.conv.Delivery
-	36,  // 87: parley.conv.PostWithActions.post:type_name -> parley.conv.Post
-	143, // 88: parley.conv.PostWithActions.actions:type_name -> parley.act.Action
-	118, // 89: parley.conv.PostWithActions.refused:type_name -> parley.conv.ActionRefused
-	10,  // 90: parley.conv.Erase.why:type_name -> parley.conv.EraseWhy
-	0,   // 91: parley.conv.SetStatus.status:type_name -> parley.conv.Status
-	137, // 92: parley.conv.Skills.required:type_name -> parley.centre.Requirement
-	11,  // 93: parley.conv.Mail.kind:type_name -> parley.conv.MailKind
-	12,  // 94: parley.conv.Mail.state:type_name -> parley.conv.MailState
-	143, // 95: parley.conv.Reply.action:type_name -> parley.act.Action
-	91,  // 96: parley.conv.Event.started:type_name -> parley.conv.Started
-	96,  // 97: parley.conv.Event.posted:type_name -> parley.conv.Posted
-	97,  // 98: parley.conv.Event.queued:type_name -> parley.conv.Queued
-	99,  // 99: parley.conv.Event.offered:type_name -> parley.conv.Offered
-	100, // 100: parley.conv.Event.offer_ended:type_name -> parley.conv.OfferEnded
-	101, // 101: parley.conv.Event.assigned:type_name -> parley.conv.Assigned
-	102, // 102: parley.conv.Event.seeking:type_name -> parley.conv.Seeking
-	103, // 103: parley.conv.Event.seek_ended:type_name -> parley.conv.SeekEnded
-	104, // 104: parley.conv.Event.resolved:type_name -> parley.conv.Resolved
-	105, // 105: parley.conv.Event.reopened:type_name -> parley.conv.Reopened
-	106, // 106: parley.conv.Event.closed:type_name -> parley.conv.Closed
-	107, // 107: parley.conv.Event.unassigned:type_name -> parley.conv.Unassigned
-	108, // 108: parley.conv.Event.customer_connected:type_name -> parley.conv.CustomerConnected
-	109, // 109: parley.conv.Event.customer_disconnected:type_name -> parley.conv.CustomerDisconnected
-	110, // 110: parley.conv.Event.customer_left:type_name -> parley.conv.CustomerLeft
-	111, // 111: parley.conv.Event.rated:type_name -> parley.conv.Rated
-	112, // 112: parley.conv.Event.not_held:type_name -> parley.conv.NotHeld
-	113, // 113: parley.conv.Event.return_waits:type_name -> parley.conv.ReturnWaits
-	123, // 114: parley.conv.Event.owner_lost:type_name -> parley.conv.OwnerLost
-	114, // 115: parley.conv.Event.resolve_scheduled:type_name -> parley.conv.ResolveScheduled
-	115, // 116: parley.conv.Event.resolve_cancelled:type_name -> parley.conv.ResolveCancelled
-	138, // 117: parley.conv.Event.labelled:type_name -> parley.centre.LabelChange
-	139, // 118: parley.conv.Event.attributes_set:type_name -> parley.centre.ValueChange
-	116, // 119: parley.conv.Event.status_set:type_name -> parley.conv.StatusSet
-	117, // 120: parley.conv.Event.priority_set:type_name -> parley.conv.PrioritySet
-	118, // 121: parley.conv.Event.action_refused:type_name -> parley.conv.ActionRefused
-	69,  // 122: parley.conv.Event.skills_set:type_name -> parley.conv.Skills
-	119, // 123: parley.conv.Event.muted:type_name -> parley.conv.Muted
-	124, // 124: parley.conv.Event.invited:type_name -> parley.conv.Invitation
-	125, // 125: parley.conv.Event.invitation_ended:type_name -> parley.conv.InvitationEnded
-	127, // 126: parley.conv.Event.joined:type_name -> parley.conv.Joined
-	128, // 127: parley.conv.Event.left:type_name -> parley.conv.Left
-	82,  // 128: parley.conv.Event.bot_assigned:type_name -> parley.conv.BotAssigned
-	83,  // 129: parley.conv.Event.handed_over:type_name -> parley.conv.HandedOver
-	129, // 130: parley.conv.Event.transferred:type_name -> parley.conv.Transferred
-	34,  // 131: parley.conv.Event.contact_set:type_name -> parley.conv.SetContact
-	120, // 132: parley.conv.Event.message_deleted:type_name -> parley.conv.MessageRef
-	121, // 133: parley.conv.Event.message_redacted:type_name -> parley.conv.Redaction
-	76,  // 134: parley.conv.Event.banned:type_name -> parley.conv.Banned
-	92,  // 135: parley.conv.Event.kind_set:type_name -> parley.conv.KindSet
-	126, // 136: parley.conv.Event.mail_planned:type_name -> parley.conv.MailPlanned
-	75,  // 137: parley.conv.Event.mail:type_name -> parley.conv.Mail
-	40,  // 138: parley.conv.Event.delivery:type_name -> parley.conv.Delivery
-	18,  // 139: parley.conv.Event.original_kept:type_name -> parley.conv.Original
-	31,  // 140: parley.conv.Event.linked:type_name -> parley.conv.Link
-	93,  // 141: parley.conv.Event.unattended:type_name -> parley.conv.Unattended
-	95,  // 142: parley.conv.Event.silence_timed:type_name -> parley.conv.SilenceTimed
-	94,  // 143: parley.conv.Event.unread_checked:type_name -> parley.conv.UnreadChecked
-	58,  // 144: parley.conv.Event.deleted:type_name -> parley.conv.Delete
-	59,  // 145: parley.conv.Event.restored:type_name -> parley.conv.Restore
-	60,  // 146: parley.conv.Event.erased:type_name -> parley.conv.Erase
-	28,  // 147: parley.conv.Event.customer_attributes_set:type_name -> parley.conv.CustomerAttributes
-	85,  // 148: parley.conv.Event.rule_scheduled:type_name -> parley.conv.RuleTimer
-	86,  // 149: parley.conv.Event.rule_acted:type_name -> parley.conv.RuleActed
-	90,  // 150: parley.conv.Event.targets_set:type_name -> parley.conv.TargetsSet
-	13,  // 151: parley.conv.HandedOver.why:type_name -> parley.conv.Handover
-	13,  // 152: parley.conv.BotState.handover:type_name -> parley.conv.Handover
-	85,  // 153: parley.conv.RuleState.timers:type_name -> parley.conv.RuleTimer
-	141, // 154: parley.conv.RuleState.customer_attributes:type_name -> parley.centre.Value
-	14,  // 155: parley.conv.Clock.target:type_name -> parley.conv.Target
-	15,  // 156: parley.conv.Clock.result:type_name -> parley.conv.Result
-	88,  // 157: parley.conv.Targets.reply:type_name -> parley.conv.Clock
-	88,  // 158: parley.conv.Targets.resolution:type_name -> parley.conv.Clock
-	89,  // 159: parley.conv.TargetsSet.targets:type_name -> parley.conv.Targets
-	88,  // 160: parley.conv.TargetsSet.results:type_name -> parley.conv.Clock
-	142, // 161: parley.conv.Started.style:type_name -> parley.centre.Style
-	4,   // 162: parley.conv.Started.kind:type_name -> parley.conv.Kind
-	31,  // 163: parley.conv.Started.origin:type_name -> parley.conv.Link
-	5,   // 164: parley.conv.Started.channel:type_name -> parley.conv.Channel
-	4,   // 165: parley.conv.KindSet.kind:type_name -> parley.conv.Kind
-	142, // 166: parley.conv.KindSet.style:type_name -> parley.centre.Style
-	17,  // 167: parley.conv.Posted.attachments:type_name -> parley.conv.Attachment
-	37,  // 168: parley.conv.Posted.choices:type_name -> parley.conv.Choice
-	38,  // 169: parley.conv.Posted.from:type_name -> parley.conv.ExternalAddress
-	44,  // 170: parley.conv.Posted.people:type_name -> parley.conv.MailPeople
-	19,  // 171: parley.conv.Queued.rank:type_name -> parley.conv.Rank
-	98,  // 172: parley.conv.Queued.overflow:type_name -> parley.conv.Overflow
-	6,   // 173: parley.conv.OfferEnded.why:type_name -> parley.conv.OfferEnd
-	7,   // 174: parley.conv.Assigned.how:type_name -> parley.conv.How
-	7,   // 175: parley.conv.Seeking.how:type_name -> parley.conv.How
-	3,   // 176: parley.conv.Resolved.by:type_name -> parley.conv.CloseReason
-	3,   // 177: parley.conv.Closed.reason:type_name -> parley.conv.CloseReason
-	6,   // 178: parley.conv.Unassigned.why:type_name -> parley.conv.OfferEnd
-	0,   // 179: parley.conv.StatusSet.status:type_name -> parley.conv.Status
-	143, // 180: parley.conv.ActionRefused.action:type_name -> parley.act.Action
-	120, // 181: parley.conv.Redaction.message:type_name -> parley.conv.MessageRef
-	122, // 182: parley.conv.Redaction.ranges:type_name -> parley.conv.TextRange
-	16,  // 183: parley.conv.TextRange.field:type_name -> parley.conv.TextRange.Field
-	6,   // 184: parley.conv.InvitationEnded.why:type_name -> parley.conv.OfferEnd
-	6,   // 185: parley.conv.Left.why:type_name -> parley.conv.OfferEnd
-	136, // 186: parley.conv.Marks.of:type_name -> parley.conv.Marks.OfEntry
-	142, // 187: parley.conv.View.style:type_name -> parley.centre.Style
-	0,   // 188: parley.conv.View.status:type_name -> parley.conv.Status
-	1,   // 189: parley.conv.View.route:type_name -> parley.conv.Route
-	2,   // 190: parley.conv.View.activity:type_name -> parley.conv.Activity
-	3,   // 191: parley.conv.View.close_reason:type_name -> parley.conv.CloseReason
-	25,  // 192: parley.conv.View.imported:type_name -> parley.conv.ImportState
-	96,  // 193: parley.conv.View.last:type_name -> parley.conv.Posted
-	4,   // 194: parley.conv.View.kind:type_name -> parley.conv.Kind
-	31,  // 195: parley.conv.View.links:type_name -> parley.conv.Link
-	19,  // 196: parley.conv.View.rank:type_name -> parley.conv.Rank
-	130, // 197: parley.conv.View.marks:type_name -> parley.conv.Marks
-	141, // 198: parley.conv.View.attributes:type_name -> parley.centre.Value
-	5,   // 199: parley.conv.View.channel:type_name -> parley.conv.Channel
-	43,  // 200: parley.conv.View.messaging:type_name -> parley.conv.Messaging
-	84,  // 201: parley.conv.View.bot:type_name -> parley.conv.BotState
-	124, // 202: parley.conv.View.invitations:type_name -> parley.conv.Invitation
-	35,  // 203: parley.conv.View.record:type_name -> parley.conv.Record
-	89,  // 204: parley.conv.View.targets:type_name -> parley.conv.Targets
-	142, // 205: parley.conv.State.style:type_name -> parley.centre.Style
-	4,   // 206: parley.conv.State.kind:type_name -> parley.conv.Kind
-	31,  // 207: parley.conv.State.links:type_name -> parley.conv.Link
-	25,  // 208: parley.conv.State.imported:type_name -> parley.conv.ImportState
-	0,   // 209: parley.conv.State.status:type_name -> parley.conv.Status
-	1,   // 210: parley.conv.State.route:type_name -> parley.conv.Route
-	2,   // 211: parley.conv.State.activity:type_name -> parley.conv.Activity
-	3,   // 212: parley.conv.State.reason:type_name -> parley.conv.CloseReason
-	19,  // 213: parley.conv.State.rank:type_name -> parley.conv.Rank
-	102, // 214: parley.conv.State.seek:type_name -> parley.conv.Seeking
-	96,  // 215: parley.conv.State.last:type_name -> parley.conv.Posted
-	141, // 216: parley.conv.State.attributes:type_name -> parley.centre.Value
-	5,   // 217: parley.conv.State.channel:type_name -> parley.conv.Channel
-	43,  // 218: parley.conv.State.messaging:type_name -> parley.conv.Messaging
-	84,  // 219: parley.conv.State.bot:type_name -> parley.conv.BotState
-	124, // 220: parley.conv.State.invitations:type_name -> parley.conv.Invitation
-	35,  // 221: parley.conv.State.record:type_name -> parley.conv.Record
-	134, // 222: parley.conv.State.mail:type_name -> parley.conv.MailLedger
-	89,  // 223: parley.conv.State.targets:type_name -> parley.conv.Targets
-	87,  // 224: parley.conv.State.rule_state:type_name -> parley.conv.RuleState
-	135, // 225: parley.conv.MailLedger.unsent:type_name -> parley.conv.MailRange
-	131, // 226: parley.conv.Marks.OfEntry.value:type_name -> parley.conv.Mark
-	227, // [227:227] is the sub-list for method output_type
-	227, // [227:227] is the sub-list for method input_type
-	227, // [227:227] is the sub-list for extension type_name
-	227, // [227:227] is the sub-list for extension extendee
-	0,   // [0:227] is the sub-list for field type_name
+	37,  // 73: parley.conv.Ticket.message:type_name -> parley.conv.Post
+	143, // 74: parley.conv.Ticket.attributes:type_name -> parley.centre.Value
+	143, // 75: parley.conv.Ticket.form:type_name -> parley.centre.Value
+	36,  // 76: parley.conv.SetContact.record:type_name -> parley.conv.Record
+	18,  // 77: parley.conv.Post.attachments:type_name -> parley.conv.Attachment
+	39,  // 78: parley.conv.Post.choices:type_name -> parley.conv.Choice
+	40,  // 79: parley.conv.Post.from:type_name -> parley.conv.ExternalAddress
+	46,  // 80: parley.conv.Post.people:type_name -> parley.conv.MailPeople
+	47,  // 81: parley.conv.Post.forward:type_name -> parley.conv.Forward
+	38,  // 82: parley.conv.Post.additions:type_name -> parley.conv.Addition
+	16,  // 83: parley.conv.Addition.kind:type_name -> parley.conv.Addition.Kind
+	37,  // 84: parley.conv.Receive.message:type_name -> parley.conv.Post
+	9,   // 85: parley.conv.Delivery.state:type_name -> parley.conv.DeliveryState
+	42,  // 86: parley.conv.DeliveryReport.delivery:type_name -> parley.conv.Delivery
+	40,  // 87: parley.conv.Messaging.customer:type_name -> parley.conv.ExternalAddress
+	42,  // 88: parley.conv.Messaging.deliveries:type_name -> parley.conv.Delivery
+	37,  // 89: parley.conv.PostWithActions.post:type_name -> parley.conv.Post
+	145, // 90: parley.conv.PostWithActions.actions:type_name -> parley.act.Action
+	120, // 91: parley.conv.PostWithActions.refused:type_name -> parley.conv.ActionRefused
+	10,  // 92: parley.conv.Erase.why:type_name -> parley.conv.EraseWhy
+	0,   // 93: parley.conv.SetStatus.status:type_name -> parley.conv.Status
+	139, // 94: parley.conv.Skills.required:type_name -> parley.centre.Requirement
+	11,  // 95: parley.conv.Mail.kind:type_name -> parley.conv.MailKind
+	12,  // 96: parley.conv.Mail.state:type_name -> parley.conv.MailState
+	145, // 97: parley.conv.Reply.action:type_name -> parley.act.Action
+	93,  // 98: parley.conv.Event.started:type_name -> parley.conv.Started
+	98,  // 99: parley.conv.Event.posted:type_name -> parley.conv.Posted
+	99,  // 100: parley.conv.Event.queued:type_name -> parley.conv.Queued
+	101, // 101: parley.conv.Event.offered:type_name -> parley.conv.Offered
+	102, // 102: parley.conv.Event.offer_ended:type_name -> parley.conv.OfferEnded
+	103, // 103: parley.conv.Event.assigned:type_name -> parley.conv.Assigned
+	104, // 104: parley.conv.Event.seeking:type_name -> parley.conv.Seeking
+	105, // 105: parley.conv.Event.seek_ended:type_name -> parley.conv.SeekEnded
+	106, // 106: parley.conv.Event.resolved:type_name -> parley.conv.Resolved
+	107, // 107: parley.conv.Event.reopened:type_name -> parley.conv.Reopened
+	108, // 108: parley.conv.Event.closed:type_name -> parley.conv.Closed
+	109, // 109: parley.conv.Event.unassigned:type_name -> parley.conv.Unassigned
+	110, // 110: parley.conv.Event.customer_connected:type_name -> parley.conv.CustomerConnected
+	111, // 111: parley.conv.Event.customer_disconnected:type_name -> parley.conv.CustomerDisconnected
+	112, // 112: parley.conv.Event.customer_left:type_name -> parley.conv.CustomerLeft
+	113, // 113: parley.conv.Event.rated:type_name -> parley.conv.Rated
+	114, // 114: parley.conv.Event.not_held:type_name -> parley.conv.NotHeld
+	115, // 115: parley.conv.Event.return_waits:type_name -> parley.conv.ReturnWaits
+	125, // 116: parley.conv.Event.owner_lost:type_name -> parley.conv.OwnerLost
+	116, // 117: parley.conv.Event.resolve_scheduled:type_name -> parley.conv.ResolveScheduled
+	117, // 118: parley.conv.Event.resolve_cancelled:type_name -> parley.conv.ResolveCancelled
+	140, // 119: parley.conv.Event.labelled:type_name -> parley.centre.LabelChange
+	141, // 120: parley.conv.Event.attributes_set:type_name -> parley.centre.ValueChange
+	118, // 121: parley.conv.Event.status_set:type_name -> parley.conv.StatusSet
+	119, // 122: parley.conv.Event.priority_set:type_name -> parley.conv.PrioritySet
+	120, // 123: parley.conv.Event.action_refused:type_name -> parley.conv.ActionRefused
+	71,  // 124: parley.conv.Event.skills_set:type_name -> parley.conv.Skills
+	121, // 125: parley.conv.Event.muted:type_name -> parley.conv.Muted
+	126, // 126: parley.conv.Event.invited:type_name -> parley.conv.Invitation
+	127, // 127: parley.conv.Event.invitation_ended:type_name -> parley.conv.InvitationEnded
+	129, // 128: parley.conv.Event.joined:type_name -> parley.conv.Joined
+	130, // 129: parley.conv.Event.left:type_name -> parley.conv.Left
+	84,  // 130: parley.conv.Event.bot_assigned:type_name -> parley.conv.BotAssigned
+	85,  // 131: parley.conv.Event.handed_over:type_name -> parley.conv.HandedOver
+	131, // 132: parley.conv.Event.transferred:type_name -> parley.conv.Transferred
+	35,  // 133: parley.conv.Event.contact_set:type_name -> parley.conv.SetContact
+	122, // 134: parley.conv.Event.message_deleted:type_name -> parley.conv.MessageRef
+	123, // 135: parley.conv.Event.message_redacted:type_name -> parley.conv.Redaction
+	78,  // 136: parley.conv.Event.banned:type_name -> parley.conv.Banned
+	94,  // 137: parley.conv.Event.kind_set:type_name -> parley.conv.KindSet
+	128, // 138: parley.conv.Event.mail_planned:type_name -> parley.conv.MailPlanned
+	77,  // 139: parley.conv.Event.mail:type_name -> parley.conv.Mail
+	42,  // 140: parley.conv.Event.delivery:type_name -> parley.conv.Delivery
+	19,  // 141: parley.conv.Event.original_kept:type_name -> parley.conv.Original
+	32,  // 142: parley.conv.Event.linked:type_name -> parley.conv.Link
+	95,  // 143: parley.conv.Event.unattended:type_name -> parley.conv.Unattended
+	97,  // 144: parley.conv.Event.silence_timed:type_name -> parley.conv.SilenceTimed
+	96,  // 145: parley.conv.Event.unread_checked:type_name -> parley.conv.UnreadChecked
+	60,  // 146: parley.conv.Event.deleted:type_name -> parley.conv.Delete
+	61,  // 147: parley.conv.Event.restored:type_name -> parley.conv.Restore
+	62,  // 148: parley.conv.Event.erased:type_name -> parley.conv.Erase
+	29,  // 149: parley.conv.Event.customer_attributes_set:type_name -> parley.conv.CustomerAttributes
+	87,  // 150: parley.conv.Event.rule_scheduled:type_name -> parley.conv.RuleTimer
+	88,  // 151: parley.conv.Event.rule_acted:type_name -> parley.conv.RuleActed
+	92,  // 152: parley.conv.Event.targets_set:type_name -> parley.conv.TargetsSet
+	13,  // 153: parley.conv.HandedOver.why:type_name -> parley.conv.Handover
+	13,  // 154: parley.conv.BotState.handover:type_name -> parley.conv.Handover
+	87,  // 155: parley.conv.RuleState.timers:type_name -> parley.conv.RuleTimer
+	143, // 156: parley.conv.RuleState.customer_attributes:type_name -> parley.centre.Value
+	14,  // 157: parley.conv.Clock.target:type_name -> parley.conv.Target
+	15,  // 158: parley.conv.Clock.result:type_name -> parley.conv.Result
+	90,  // 159: parley.conv.Targets.reply:type_name -> parley.conv.Clock
+	90,  // 160: parley.conv.Targets.resolution:type_name -> parley.conv.Clock
+	91,  // 161: parley.conv.TargetsSet.targets:type_name -> parley.conv.Targets
+	90,  // 162: parley.conv.TargetsSet.results:type_name -> parley.conv.Clock
+	144, // 163: parley.conv.Started.style:type_name -> parley.centre.Style
+	4,   // 164: parley.conv.Started.kind:type_name -> parley.conv.Kind
+	32,  // 165: parley.conv.Started.origin:type_name -> parley.conv.Link
+	5,   // 166: parley.conv.Started.channel:type_name -> parley.conv.Channel
+	4,   // 167: parley.conv.KindSet.kind:type_name -> parley.conv.Kind
+	144, // 168: parley.conv.KindSet.style:type_name -> parley.centre.Style
+	18,  // 169: parley.conv.Posted.attachments:type_name -> parley.conv.Attachment
+	39,  // 170: parley.conv.Posted.choices:type_name -> parley.conv.Choice
+	40,  // 171: parley.conv.Posted.from:type_name -> parley.conv.ExternalAddress
+	46,  // 172: parley.conv.Posted.people:type_name -> parley.conv.MailPeople
+	38,  // 173: parley.conv.Posted.additions:type_name -> parley.conv.Addition
+	20,  // 174: parley.conv.Queued.rank:type_name -> parley.conv.Rank
+	100, // 175: parley.conv.Queued.overflow:type_name -> parley.conv.Overflow
+	6,   // 176: parley.conv.OfferEnded.why:type_name -> parley.conv.OfferEnd
+	7,   // 177: parley.conv.Assigned.how:type_name -> parley.conv.How
+	7,   // 178: parley.conv.Seeking.how:type_name -> parley.conv.How
+	3,   // 179: parley.conv.Resolved.by:type_name -> parley.conv.CloseReason
+	3,   // 180: parley.conv.Closed.reason:type_name -> parley.conv.CloseReason
+	6,   // 181: parley.conv.Unassigned.why:type_name -> parley.conv.OfferEnd
+	0,   // 182: parley.conv.StatusSet.status:type_name -> parley.conv.Status
+	145, // 183: parley.conv.ActionRefused.action:type_name -> parley.act.Action
+	122, // 184: parley.conv.Redaction.message:type_name -> parley.conv.MessageRef
+	124, // 185: parley.conv.Redaction.ranges:type_name -> parley.conv.TextRange
+	17,  // 186: parley.conv.TextRange.field:type_name -> parley.conv.TextRange.Field
+	6,   // 187: parley.conv.InvitationEnded.why:type_name -> parley.conv.OfferEnd
+	6,   // 188: parley.conv.Left.why:type_name -> parley.conv.OfferEnd
+	138, // 189: parley.conv.Marks.of:type_name -> parley.conv.Marks.OfEntry
+	144, // 190: parley.conv.View.style:type_name -> parley.centre.Style
+	0,   // 191: parley.conv.View.status:type_name -> parley.conv.Status
+	1,   // 192: parley.conv.View.route:type_name -> parley.conv.Route
+	2,   // 193: parley.conv.View.activity:type_name -> parley.conv.Activity
+	3,   // 194: parley.conv.View.close_reason:type_name -> parley.conv.CloseReason
+	26,  // 195: parley.conv.View.imported:type_name -> parley.conv.ImportState
+	98,  // 196: parley.conv.View.last:type_name -> parley.conv.Posted
+	4,   // 197: parley.conv.View.kind:type_name -> parley.conv.Kind
+	32,  // 198: parley.conv.View.links:type_name -> parley.conv.Link
+	20,  // 199: parley.conv.View.rank:type_name -> parley.conv.Rank
+	132, // 200: parley.conv.View.marks:type_name -> parley.conv.Marks
+	143, // 201: parley.conv.View.attributes:type_name -> parley.centre.Value
+	5,   // 202: parley.conv.View.channel:type_name -> parley.conv.Channel
+	45,  // 203: parley.conv.View.messaging:type_name -> parley.conv.Messaging
+	86,  // 204: parley.conv.View.bot:type_name -> parley.conv.BotState
+	126, // 205: parley.conv.View.invitations:type_name -> parley.conv.Invitation
+	36,  // 206: parley.conv.View.record:type_name -> parley.conv.Record
+	91,  // 207: parley.conv.View.targets:type_name -> parley.conv.Targets
+	144, // 208: parley.conv.State.style:type_name -> parley.centre.Style
+	4,   // 209: parley.conv.State.kind:type_name -> parley.conv.Kind
+	32,  // 210: parley.conv.State.links:type_name -> parley.conv.Link
+	26,  // 211: parley.conv.State.imported:type_name -> parley.conv.ImportState
+	0,   // 212: parley.conv.State.status:type_name -> parley.conv.Status
+	1,   // 213: parley.conv.State.route:type_name -> parley.conv.Route
+	2,   // 214: parley.conv.State.activity:type_name -> parley.conv.Activity
+	3,   // 215: parley.conv.State.reason:type_name -> parley.conv.CloseReason
+	20,  // 216: parley.conv.State.rank:type_name -> parley.conv.Rank
+	104, // 217: parley.conv.State.seek:type_name -> parley.conv.Seeking
+	98,  // 218: parley.conv.State.last:type_name -> parley.conv.Posted
+	143, // 219: parley.conv.State.attributes:type_name -> parley.centre.Value
+	5,   // 220: parley.conv.State.channel:type_name -> parley.conv.Channel
+	45,  // 221: parley.conv.State.messaging:type_name -> parley.conv.Messaging
+	86,  // 222: parley.conv.State.bot:type_name -> parley.conv.BotState
+	126, // 223: parley.conv.State.invitations:type_name -> parley.conv.Invitation
+	36,  // 224: parley.conv.State.record:type_name -> parley.conv.Record
+	136, // 225: parley.conv.State.mail:type_name -> parley.conv.MailLedger
+	91,  // 226: parley.conv.State.targets:type_name -> parley.conv.Targets
+	89,  // 227: parley.conv.State.rule_state:type_name -> parley.conv.RuleState
+	137, // 228: parley.conv.MailLedger.unsent:type_name -> parley.conv.MailRange
+	133, // 229: parley.conv.Marks.OfEntry.value:type_name -> parley.conv.Mark
+	230, // [230:230] is the sub-list for method output_type
+	230, // [230:230] is the sub-list for method input_type
+	230, // [230:230] is the sub-list for extension type_name
+	230, // [230:230] is the sub-list for extension extendee
+	0,   // [0:230] is the sub-list for field type_name
 }
 
 func init() { file_engine_msg_conv_conv_proto_init() }
@@ -13564,7 +13790,7 @@ func file_engine_msg_conv_conv_proto_init() {
 		(*Command_Erase)(nil),
 		(*Command_CustomerAttributes)(nil),
 	}
-	file_engine_msg_conv_conv_proto_msgTypes[64].OneofWrappers = []any{
+	file_engine_msg_conv_conv_proto_msgTypes[65].OneofWrappers = []any{
 		(*Event_Started)(nil),
 		(*Event_Posted)(nil),
 		(*Event_Queued)(nil),
@@ -13626,8 +13852,8 @@ func file_engine_msg_conv_conv_proto_init() {
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_engine_msg_conv_conv_proto_rawDesc), len(file_engine_msg_conv_conv_proto_rawDesc)),
-			NumEnums:      17,
-			NumMessages:   120,
+			NumEnums:      18,
+			NumMessages:   121,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

@@ -5953,6 +5953,8 @@ export interface webhooks {
                         data: {
                             /** @description who did it; absent when the system did, and on messages, which have from */
                             actor?: components["schemas"]["Who"];
+                            /** @description the parts of text that the customer's channel has added, in their order */
+                            additions?: components["schemas"]["Addition"][];
                             /** @description buttons below the message */
                             choices?: components["schemas"]["Choice"][];
                             conv: string;
@@ -6148,9 +6150,12 @@ export interface webhooks {
                         data: {
                             /** @description who did it; absent when the system did, and on messages, which have from */
                             actor?: components["schemas"]["Who"];
+                            alias?: string;
                             /** @description of failed: refused, unreachable, deleted, banned, or the error that send would have returned */
                             code?: string;
                             conv: string;
+                            /** @description of the customer in the channel, beside a reason */
+                            external_id?: string;
                             /**
                              * Format: int64
                              * @description seq of the reply
@@ -6391,6 +6396,34 @@ export interface components {
             message: string;
             /** @description the label, the agent, the status (pending, on_hold, snoozed or resolved), the queue, or the priority (urgent, high, normal or low). In rules also the status closed; the name of the skill; the style; KEY=VALUE of the attribute; the text; the agent to notify, or assignee or supervisors */
             value: string;
+        };
+        Addition: {
+            /**
+             * Format: int32
+             * @description exclusive; equal to start if the text does not show it
+             */
+            end: number;
+            /** @description the beginning of that message, until it is deleted or a part of it is masked */
+            excerpt?: string;
+            /**
+             * @description system: a line of parley or of the channel
+             * @enum {string}
+             */
+            kind: "quotation" | "forward" | "product" | "form" | "advertisement" | "location" | "contact" | "order" | "reaction" | "edit" | "system";
+            /**
+             * Format: int64
+             * @description the earlier message that it refers to, if that is known
+             */
+            message_seq?: number;
+            /** @description of form: the field whose answer is text */
+            name?: string;
+            /**
+             * Format: int32
+             * @description where it begins in the text of the message, in code points
+             */
+            start: number;
+            /** @description the end of that range, without a label such as [Product] */
+            text?: string;
         };
         AgentAvailability: {
             /** Format: int64 */
@@ -7712,8 +7745,11 @@ export interface components {
             expect_owner?: string;
         };
         DeliveryBody: {
+            alias?: string;
             /** @description of failed: refused, unreachable, deleted, banned, or the error that send would have returned */
             code?: string;
+            /** @description of the customer in the channel, beside a reason */
+            external_id?: string;
             /**
              * Format: int64
              * @description seq of the reply
@@ -10051,6 +10087,8 @@ export interface components {
             undo_until?: number;
         };
         MessageBody: {
+            /** @description the parts of text that the customer's channel has added, in their order */
+            additions?: components["schemas"]["Addition"][];
             /** @description buttons below the message */
             choices?: components["schemas"]["Choice"][];
             /** @description only supervisors still get the text */
@@ -10102,6 +10140,8 @@ export interface components {
             deleted?: boolean;
             /** @description of the customer in the channel */
             external_id?: string;
+            /** @description media types and extensions of the files that a reply can have; left out: all */
+            file_types?: string[];
             /** @description the channel has templates, which send_template sends at any time */
             templates?: boolean;
             /**
@@ -11825,10 +11865,14 @@ export interface components {
             at?: number;
             /** @description together at most as large as one uploaded file */
             files?: components["schemas"]["InlineFile"][];
+            /** @description somebody else has written the text */
+            forwarded?: boolean;
             from: components["schemas"]["ExternalSender"];
             /** @description of the message in the channel, up to 255 characters. A message of the same customer with the same id counts once */
             id: string;
             inbox: string;
+            /** @description the id of the message that it quotes: one of receive, or that of a reply */
+            reply_to?: string;
             /** @description 1 to 10,000 characters unless there are files */
             text?: string;
             /** @description of the choice that the customer has pressed; text is its label */
