@@ -6,6 +6,7 @@ package contactmask
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/json"
 	"errors"
 	"regexp"
@@ -24,6 +25,7 @@ var (
 	// address is wider than a valid address, because it is also found in the answers of mail servers.
 	address = regexp.MustCompile(`(?:"[^"]*"|[^\s<>(),;:@"]+)@[^\s<>(),;:@"]+`)
 	phone   = regexp.MustCompile(`\+?\p{Nd}(?:[\p{Zs}\p{Pd}()./]{0,2}\p{Nd}){8,}`) // more digits than a date has
+	handle  = regexp.MustCompile(`\B@[\pL\d_][\pL\d_.]*[\pL\d_]`)
 	// ofCentre matches the encoded ids of agents, queues and inboxes, which are often named by an address.
 	ofCentre = regexp.MustCompile(`^"(agt|que|inb)_`)
 )
@@ -101,6 +103,8 @@ func appendObject(out []byte, field string, object []byte) ([]byte, bool) {
 		switch {
 		case field == "form" && name == "value":
 			out = append(out, `"`+Placeholder+`"`...)
+		case name == "reason" && v[0] == '"' && jsonscan.Member(object, "message_seq") != nil:
+			out, ok = appendValue(out, name, withoutHandles(v, object))
 		case name == "name" && ofCentre.Match(jsonscan.Member(object, "id")):
 			out = append(out, v...)
 		default:
@@ -110,6 +114,20 @@ func appendObject(out []byte, field string, object []byte) ([]byte, bool) {
 		return ok
 	})
 	return closeWith(out, '}'), valid
+}
+
+// withoutHandles returns the reason of a delivery without user names and without the customer's ids, which the delivery has beside it.
+func withoutHandles(reason, delivery []byte) []byte {
+	s, _ := jsonscan.String(reason)
+	s = handle.ReplaceAllLiteralString(addresses(s), Placeholder)
+	for _, field := range []string{"external_id", "alias"} {
+		var own string
+		if json.Unmarshal(jsonscan.Member(delivery, field), &own) == nil && own != "" {
+			s = regexp.MustCompile("(?i)"+regexp.QuoteMeta(cmp.Or(strings.TrimLeft(own, "@+"), own))).ReplaceAllLiteralString(s, Placeholder)
+		}
+	}
+	encoded, _ := json.Marshal(s) // a string cannot fail
+	return encoded
 }
 
 // closeWith ends an array or an object whose elements were each written with a comma.

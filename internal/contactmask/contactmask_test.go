@@ -19,6 +19,8 @@ func TestJSON(t *testing.T) {
 		{"a quotation", `{"quoted":"ä@b.de wrote"}`, `{"quoted":"•••••• wrote"}`},
 		{"an inbox", `{"id":"inb_1","name":"help@shop.example"}`, ""},
 		{"a bounce", `{"detail":"550 a@b.example: unknown"}`, `{"detail":"550 •••: unknown"}`},
+		{"a refused reply", `{"message_seq":7,"reason":"Anna_B (@anna.b, 77) is gone.","external_id":"77","alias":"@anna_b"}`,
+			`{"message_seq":7,"reason":"••• (•••, •••) is gone.","external_id":"•••","alias":"•••"}`},
 		{"attributes of a customer", `{"contact":{"attributes":{"mobile":1}},"form":[{"value":1}]}`, `{"contact":{},"form":[{"value":"•••"}]}`},
 		{"attributes of a conversation", `{"attributes":{"page":"12"}}`, ""},
 		{"a message", `{"files":[{"name":"logo@2x.png"}],"text":"Write to help@shop.example"}`, ""},
