@@ -137,7 +137,7 @@ func (h receiver) store(ctx context.Context, channel *centre.Integration, n clou
 }
 
 func (h receiver) status(ctx context.Context, channel *centre.Integration, s cloudapi.Status) *protocol.Error {
-	news := &conv.Delivery{State: integrations.ReportedStates[s.State], Detail: s.Reason}
+	news := &conv.Delivery{State: integrations.ReportedStates[s.State], Detail: s.Reason, Keys: [][]byte{integrations.MessageKey(h.Backend, channel, s.ID)}}
 	reply, part := strings.CutSuffix(s.Reference, partSuffix)
 	if part {
 		if news.State != conv.DeliveryState_DELIVERY_FAILED {
@@ -150,7 +150,6 @@ func (h receiver) status(ctx context.Context, channel *centre.Integration, s clo
 
 // message stores a message. It returns an error if Meta should send it again.
 func (h receiver) message(ctx context.Context, channel *centre.Integration, m cloudapi.Message) error {
-	m.Text = markup.FromWhatsApp(m.Text)
 	in := incoming(m)
 	if m.Media != nil {
 		select {
@@ -165,15 +164,17 @@ func (h receiver) message(ctx context.Context, channel *centre.Integration, m cl
 		case errors.Is(err, errPaused) || cloudapi.OutcomeOf(err) == cloudapi.Retry && h.Now().Sub(m.At) < waitForFile:
 			return err
 		default:
-			in.Text = withoutFile(m, err.Error())
+			in = incoming(withoutFile(m, err.Error()))
 		}
 	}
 	_, err := h.svc.Receive(ctx, channel, in)
 	if err != nil && (err.Code == protocol.FileRefused || err.Code == protocol.TooLarge || err.Code == protocol.TextEmpty) {
-		if in.Files, in.Text = nil, "[The customer sent an empty message]"; m.Media != nil {
-			in.Text = withoutFile(m, "It is empty, too large or not allowed.")
+		if m.Media != nil {
+			m = withoutFile(m, "It is empty, too large or not allowed.")
+		} else {
+			m.Parts = []cloudapi.Part{{Kind: conv.Addition_SYSTEM, Text: "[The customer sent an empty message]"}}
 		}
-		_, err = h.svc.Receive(ctx, channel, in)
+		_, err = h.svc.Receive(ctx, channel, incoming(m))
 	}
 	switch {
 	case err == nil || err.Code == protocol.Banned:
@@ -187,9 +188,16 @@ func (h receiver) message(ctx context.Context, channel *centre.Integration, m cl
 
 // incoming returns a message without its file. The user id is preferred to the phone number, because every customer has one.
 func incoming(m cloudapi.Message) *integrations.Incoming {
+	var p conv.Post
+	for _, part := range m.Parts {
+		if part.Kind == conv.Addition_NONE || part.Kind == conv.Addition_FORWARD || part.Kind == conv.Addition_EDIT {
+			part.Text = markup.FromWhatsApp(part.Text)
+		}
+		p.Append(part.Kind, part.Label, part.Text, conversation.MaxText)
+	}
 	in := &integrations.Incoming{
 		ID: m.ID, From: cmp.Or(m.From.UserID, m.From.Phone), Alias: m.From.Phone, Name: m.From.Name, At: m.At, Notice: m.Notice, Reaction: m.Reaction, AliasMayPass: true,
-		Text: fmt.Sprintf("%.*s", conversation.MaxText, m.Text), Value: fmt.Sprintf("%.*s", conversation.MaxChoiceValue, m.Choice),
+		Text: p.Text, Additions: p.Additions, RefersTo: m.RefersTo, Value: fmt.Sprintf("%.*s", conversation.MaxChoiceValue, m.Choice),
 	}
 	if moved := cmp.Or(m.Moved.UserID, m.Moved.Phone); moved != "" {
 		in.From, in.Alias, in.AliasMayPass = moved, in.From, false
@@ -200,8 +208,11 @@ func incoming(m cloudapi.Message) *integrations.Incoming {
 	return in
 }
 
-func withoutFile(m cloudapi.Message, reason string) string {
-	return strings.TrimSpace(fmt.Sprintf("%.5000s\n[The customer sent the file %.200s, which is missing. %s]", m.Text, m.Media.Name, reason))
+// withoutFile returns a message with a line in place of its file. A caption has at most 1,024 characters, so the line fits.
+func withoutFile(m cloudapi.Message, reason string) cloudapi.Message {
+	line := fmt.Sprintf("[The customer sent the file %.200s, which is missing. %s]", m.Media.Name, reason)
+	m.Parts = append(slices.Clip(m.Parts), cloudapi.Part{Kind: conv.Addition_SYSTEM, Text: line})
+	return m
 }
 
 var errPaused = errors.New("the centre is paused after a restore, and contacts no other system")

@@ -93,7 +93,7 @@ func TestACustomerIsKnownByEitherID(t *testing.T) {
 		r.reply(protocol.Send{Conv: conv, Text: "To the new id"})
 		r.post(http.StatusOK, meta.Customer{Phone: "4915155502", UserID: "DE.1002"}.Text("wamid.5", "Moved"))
 		r.expectMessages(r.only().Conv, "Hello", "To the number", "Both", "No number", "To the id", "[WhatsApp] Mia has a new number", "To the new id", "Moved")
-		if sent := r.meta.Sent(); sent[0].To != mia.Phone || sent[1].To != mia.UserID || sent[2].To != "DE.1002" {
+		if sent := r.meta.Sent(); sent[0].To != "+"+mia.Phone || sent[1].To != mia.UserID || sent[2].To != "DE.1002" {
 			t.Errorf("%+v", sent)
 		}
 		r.post(http.StatusOK, meta.Customer{Phone: "4917"}.Message("wamid.6", "system", `{"type":"user_changed_number","body":"Bo has a new number","wa_id":"4918"}`))

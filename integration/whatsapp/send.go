@@ -18,6 +18,7 @@ import (
 	"parley/integration/markup"
 	"parley/integration/messaging"
 	"parley/integration/whatsapp/cloudapi"
+	"parley/service/integrations"
 )
 
 const (
@@ -40,6 +41,7 @@ type progress struct {
 	parts     []cloudapi.Content
 	ready     bool      // parts is complete; before that it has the files that are uploaded
 	sent      int       // parts
+	keys      [][]byte  // of the parts that are sent
 	began, at time.Time // the first and the last attempt
 }
 
@@ -49,7 +51,8 @@ func (c *Channel) Send(ctx context.Context, r *messaging.Reply) error {
 	if err != nil {
 		return err
 	}
-	switch err = c.send(ctx, r, p); {
+	err = c.send(ctx, r, p)
+	switch r.Keys = p.keys; {
 	case err == nil || errors.Is(err, messaging.ErrUnknown):
 		return err
 	case cloudapi.OutcomeOf(err) == cloudapi.Unknown:
@@ -108,11 +111,12 @@ func (c *Channel) send(ctx context.Context, r *messaging.Reply, p *progress) err
 			reference += partSuffix
 		}
 		within, cancel := context.WithTimeout(ctx, sendWithin)
-		err := api.Send(within, cmp.Or(r.To.GetId(), r.To.GetAlias()), p.parts[p.sent], reference)
+		sent, err := api.Send(within, cmp.Or(r.To.GetId(), r.To.GetAlias()), p.parts[p.sent], reference)
 		cancel()
 		if err != nil {
 			return err
 		}
+		p.keys = append(p.keys, integrations.MessageKey(c.Backend, r.Channel, sent))
 	}
 	return nil
 }

@@ -184,3 +184,14 @@ func TestTheParametersOfATemplateAreMasked(t *testing.T) {
 		r.expectMessages(conv, masked, "Hello Mia, we have news about your order "+masked+".")
 	})
 }
+
+func TestAFileThatMetaWouldRefuseIsRefusedAtOnce(t *testing.T) {
+	inRig(t, func(r *rig) {
+		conv := r.begin(mia)
+		files := []protocol.File{r.upload(conv, "a.zip", "PK\x03\x04")}
+		r.refused("send", protocol.Send{Conv: conv, Files: files}, "file_refused", "")
+		if types := r.only().Messaging.FileTypes; !slices.Contains(types, ".pdf") {
+			t.Errorf("the composer is told of %q", types)
+		}
+	})
+}

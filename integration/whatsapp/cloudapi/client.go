@@ -1,4 +1,4 @@
-// Package cloudapi speaks Meta's WhatsApp Cloud API: it reads webhooks and calls the Graph API. It knows nothing of conversations.
+// Package cloudapi speaks Meta's WhatsApp Cloud API: it reads webhooks and calls the Graph API. It knows no conversation.
 package cloudapi
 
 import (
@@ -53,7 +53,9 @@ func (c *Client) do(ctx context.Context, method, url, contentType string, body [
 	defer resp.Body.Close()
 	answer, err := io.ReadAll(resp.Body)
 	if resp.StatusCode != http.StatusOK {
-		return nil, c.answerError(resp.StatusCode, answer)
+		e := c.answerError(resp.StatusCode, answer)
+		e.status = resp.StatusCode
+		return nil, e
 	}
 	if err != nil {
 		return nil, networkError(err, true)

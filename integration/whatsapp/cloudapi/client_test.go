@@ -13,6 +13,7 @@ import (
 	"testing/synctest"
 	"time"
 
+	"parley/engine/channel"
 	meta "parley/integration/whatsapp/whatsapptest"
 	"parley/internal/outgoing"
 	"parley/internal/outgoing/outgoingtest"
@@ -31,7 +32,7 @@ func sendAll(t *testing.T, to string, contents ...Content) []meta.Sent {
 	server := meta.New(t)
 	c := clientOf(t, server)
 	for _, content := range contents {
-		if err := c.Send(t.Context(), to, content, "ref"); err != nil {
+		if _, err := c.Send(t.Context(), to, content, "ref"); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -39,8 +40,8 @@ func sendAll(t *testing.T, to string, contents ...Content) []meta.Sent {
 }
 
 func TestTextGoesToNumbersAndUserIDs(t *testing.T) {
-	for _, to := range []string{"4915155501", "DE.1001"} {
-		want := []meta.Sent{{ID: "wamid.out1", To: to, Reference: "ref", Type: "text", Content: `{"body":"Hello","preview_url":true}`}}
+	for to, sent := range map[string]string{"4915155501": "+4915155501", "DE.1001": "DE.1001"} {
+		want := []meta.Sent{{ID: "wamid.out1", To: sent, Reference: "ref", Type: "text", Content: `{"body":"Hello","preview_url":true}`}}
 		if got := sendAll(t, to, Text("Hello")...); !reflect.DeepEqual(got, want) {
 			t.Errorf("%+v", got)
 		}
@@ -120,7 +121,7 @@ func TestOutcomes(t *testing.T) {
 			server.Script(tt.answer)
 			ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 			defer cancel()
-			err := clientOf(t, server).Send(ctx, "491", Text("Hello")[0], "ref")
+			_, err := clientOf(t, server).Send(ctx, "491", Text("Hello")[0], "ref")
 			if err == nil || OutcomeOf(err) != tt.want || !strings.Contains(err.Error(), tt.reason) || len(server.Sent()) > 0 {
 				t.Errorf("%s: outcome %d: %v", tt.name, OutcomeOf(err), err)
 			}
@@ -133,7 +134,7 @@ func TestAMessageThatDidNotLeaveIsRepeated(t *testing.T) {
 	c.HTTP = outgoing.New(outgoing.Options{Transport: &http.Transport{DialContext: func(context.Context, string, string) (net.Conn, error) {
 		return nil, errors.New("connection refused")
 	}}})
-	if err := c.Send(t.Context(), "491", Text("Hello")[0], "ref"); err == nil || OutcomeOf(err) != Retry {
+	if _, err := c.Send(t.Context(), "491", Text("Hello")[0], "ref"); err == nil || OutcomeOf(err) != Retry {
 		t.Error(err)
 	}
 }
@@ -147,7 +148,6 @@ func TestUpload(t *testing.T) {
 	}{
 		{File{"a.png", "image/png", []byte("picture")}, "image", true, "image/png"},
 		{File{"a.png", "image/png", make([]byte, maxImage+1)}, "document", true, "image/png"},
-		{File{"a.gif", "image/gif", []byte("picture")}, "document", true, "application/octet-stream"},
 		{File{"a.webp", "image/webp", []byte("picture")}, "document", true, "image/webp"},
 		{File{"a.mp3", "audio/mpeg", []byte("sound")}, "audio", false, "audio/mpeg"},
 		{File{"a.m4a", "audio/x-m4a", []byte("sound")}, "audio", false, "audio/mp4"},
@@ -161,12 +161,42 @@ func TestUpload(t *testing.T) {
 			t.Fatal(err)
 		}
 		content.Caption("Look")
-		if err := c.Send(t.Context(), "491", content, "ref"); err != nil {
+		if _, err := c.Send(t.Context(), "491", content, "ref"); err != nil {
 			t.Fatal(err)
 		}
 		if got := server.Sent()[i]; got.Type != tt.want || got.File.Type != tt.uploadedAs || got.File.Name != tt.file.Name || got.File.Data != string(tt.file.Data) || strings.Contains(got.Content, "Look") != tt.caption {
 			t.Errorf("%s: %s %s", tt.file.Name, got.Type, got.Content)
 		}
+	}
+}
+
+// What the conversation accepts in a reply can be uploaded, and nothing else is tried.
+func TestTypesOfFiles(t *testing.T) {
+	c := clientOf(t, meta.New(t))
+	for _, one := range append([]string{"image/gif", "image/heic", ".zip", ""}, channel.WhatsApp.FileTypes...) {
+		f := File{Name: "a" + strings.ToUpper(one), Type: one, Data: []byte("content")}
+		if _, err := c.Upload(t.Context(), f); (err == nil) != channel.WhatsApp.Takes(f.Name, f.Type) || err != nil && OutcomeOf(err) != Failed {
+			t.Errorf("%s: %v", one, err)
+		}
+	}
+}
+
+func TestAnExpiredAddressIsReplaced(t *testing.T) {
+	server, expired := meta.New(t), 3
+	c := clientOf(t, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if strings.HasPrefix(r.URL.Path, "/attachments/") && expired > 0 {
+			expired--
+			http.NotFound(w, r)
+			return
+		}
+		server.ServeHTTP(w, r)
+	}))
+	stored := server.Store(meta.File{Type: "image/png", Data: "picture"})
+	if _, err := c.Download(t.Context(), stored, 7); err == nil || OutcomeOf(err) != Retry {
+		t.Errorf("after two expired addresses: %v", err)
+	}
+	if data, err := c.Download(t.Context(), stored, 7); string(data) != "picture" {
+		t.Errorf("after one: %q, %v", data, err)
 	}
 }
 

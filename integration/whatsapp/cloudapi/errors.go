@@ -26,6 +26,7 @@ type Error struct {
 	Outcome Outcome
 	Reason  string // whole sentences for agents and administrators
 	code    int    // of the Graph API; 0 = none
+	status  int    // of the HTTP answer; 0 = none
 }
 
 func (e *Error) Error() string { return e.Reason }

@@ -27,7 +27,7 @@ type File struct {
 }
 
 // kind returns the type of the message that carries the file, and the media type of its upload. A file that WhatsApp cannot show or play,
-// or that is too large for that, is a document.
+// or that is too large for that, is a document. The media type is empty if Meta refuses the format.
 func (f File) kind() (kind, mediaType string) {
 	mediaType, _, _ = strings.Cut(f.Type, ";")
 	if mediaType == "audio/x-m4a" {
@@ -50,13 +50,10 @@ func (f File) kind() (kind, mediaType string) {
 	case kind != "":
 		return "document", mediaType
 	}
-	if t, ok := documentTypes[strings.ToLower(path.Ext(f.Name))]; ok {
-		return "document", t
-	}
-	return "document", "application/octet-stream"
+	return "document", documentTypes[strings.ToLower(path.Ext(f.Name))]
 }
 
-// documentTypes are the formats that Meta names for documents. It may refuse others.
+// documentTypes are the formats that Meta takes as documents.
 var documentTypes = map[string]string{
 	".pdf": "application/pdf", ".txt": "text/plain", ".csv": "text/plain",
 	".doc": "application/msword", ".xls": "application/vnd.ms-excel", ".ppt": "application/vnd.ms-powerpoint",
@@ -71,6 +68,9 @@ func (c *Client) Upload(ctx context.Context, f File) (Content, error) {
 		return Content{}, failed("The file is larger than WhatsApp's limit of %d MB.", maxDocument>>20)
 	}
 	kind, mediaType := f.kind()
+	if mediaType == "" {
+		return Content{}, failed("WhatsApp does not take files of this type.")
+	}
 	body := bytes.NewBuffer(make([]byte, 0, len(f.Data)+1024))
 	form := multipart.NewWriter(body) // writing to a buffer cannot fail
 	_ = form.WriteField("messaging_product", "whatsapp")
@@ -93,6 +93,15 @@ func (c *Client) Upload(ctx context.Context, f File) (Content, error) {
 
 // Download returns the file of an incoming message, if it has at most limit bytes. Meta keeps it for seven days.
 func (c *Client) Download(ctx context.Context, mediaID string, limit int64) ([]byte, error) {
+	data, err := c.download(ctx, mediaID, limit)
+	if err == errAddressExpired {
+		return c.download(ctx, mediaID, limit)
+	}
+	return data, err
+}
+
+// download asks for a new address of a file, and fetches it.
+func (c *Client) download(ctx context.Context, mediaID string, limit int64) ([]byte, error) {
 	var found struct {
 		URL  string      // valid for five minutes
 		Size json.Number `json:"file_size"` // a string in Meta's description, and a number in its answers
@@ -107,13 +116,19 @@ func (c *Client) Download(ctx context.Context, mediaID string, limit int64) ([]b
 		return nil, failed("The file is on a server that is not WhatsApp's.")
 	}
 	data, err := c.do(ctx, http.MethodGet, found.URL, "", nil, limit)
-	if err == errAnswerTooLarge {
+	switch {
+	case err == errAnswerTooLarge:
 		return nil, errTooLarge
+	case err != nil && err.status/100 == 4 && err.Outcome == Failed:
+		return nil, errAddressExpired
 	}
 	return data, untilTokenWorks(repeatable(err))
 }
 
-var errTooLarge = failed("The file is larger than the limit for attachments.")
+var (
+	errTooLarge       = failed("The file is larger than the limit for attachments.")
+	errAddressExpired = &Error{Outcome: Retry, Reason: "WhatsApp's address of the file has expired, or does not work."}
+)
 
 // mayGetToken reports whether the access token may be sent to the URL of a file: it is on the Graph API's server, or on Meta's for media.
 func mayGetToken(graphURL, fileURL string) bool {

@@ -112,22 +112,22 @@ func shorten(s string, n int) string {
 	return cut(s, n-1) + "…"
 }
 
-// Send sends one message to a phone number or a user id. Each status of the message has the reference, which
+// Send sends one message to a phone number or a user id, and returns its id. Each status of the message has the reference, which
 // may have 512 characters. Only this method has errors with the outcome Unknown.
-func (c *Client) Send(ctx context.Context, to string, content Content, reference string) error {
+func (c *Client) Send(ctx context.Context, to string, content Content, reference string) (string, error) {
 	m := object{"messaging_product": "whatsapp", "recipient_type": "individual", "type": content.kind, content.kind: content.fields, "biz_opaque_callback_data": reference}
 	if strings.Contains(to, ".") { // a user id, such as DE.1349120865
 		m["recipient"] = to
 	} else {
-		m["to"] = to
+		m["to"] = "+" + strings.TrimPrefix(to, "+") // without the plus, Meta may put the country code of the business in front
 	}
 	var accepted struct{ Messages []struct{ ID string } }
 	body, _ := json.Marshal(m) // it has only strings, flags, maps and slices
 	if err := c.call(ctx, http.MethodPost, c.PhoneNumberID+"/messages", "application/json", body, &accepted); err != nil {
-		return err
+		return "", err
 	}
 	if len(accepted.Messages) == 0 {
-		return errNotGraph
+		return "", errNotGraph
 	}
-	return nil
+	return accepted.Messages[0].ID, nil
 }

@@ -48,6 +48,7 @@ type Notification struct {
 
 // Status says how far a message that was sent has come. Statuses arrive in any order, also before the answer to Client.Send.
 type Status struct {
+	ID        string // of the message
 	Reference string // given to Client.Send; empty or foreign for the messages of other programs
 	State     string // sent, delivered, read or failed
 	Reason    string // of failed, in whole sentences
@@ -75,9 +76,9 @@ type value struct {
 	Messages []incoming
 	Errors   []graphError
 	Statuses []struct {
-		Status    string
-		Reference string `json:"biz_opaque_callback_data"`
-		Errors    []graphError
+		ID, Status string
+		Reference  string `json:"biz_opaque_callback_data"`
+		Errors     []graphError
 	}
 }
 
@@ -125,6 +126,9 @@ func Parse(body []byte) ([]Notification, error) {
 
 func (n *Notification) add(v value) {
 	for _, in := range v.Messages {
+		if in.Type == "request_welcome" { // the customer has only opened the chat
+			continue
+		}
 		if m := in.message(v.sender(in)); m.ID != "" && m.From.Phone+m.From.UserID != "" {
 			n.Messages = append(n.Messages, m)
 		} else {
@@ -132,7 +136,7 @@ func (n *Notification) add(v value) {
 		}
 	}
 	for _, s := range v.Statuses {
-		status := Status{Reference: s.Reference, State: s.Status}
+		status := Status{ID: s.ID, Reference: s.Reference, State: s.Status}
 		switch s.Status {
 		case "sent", "delivered", "read":
 		case "played":

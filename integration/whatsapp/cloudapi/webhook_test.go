@@ -52,7 +52,11 @@ func TestSignature(t *testing.T) {
 }
 
 func TestEveryKindOfMessageIsShown(t *testing.T) {
-	type message = cloudapi.Message
+	type message struct {
+		Text, Choice, RefersTo string
+		Media                  *cloudapi.Media
+		Notice, Reaction       bool
+	}
 	const cannot = "[The customer sent a message that cannot be shown here: "
 	tests := []struct {
 		kind, content string
@@ -63,35 +67,48 @@ func TestEveryKindOfMessageIsShown(t *testing.T) {
 		{"audio", `{"id":"7","mime_type":"audio/ogg; codecs=opus","voice":true}`, message{Media: &cloudapi.Media{ID: "7", Name: "audio.ogg"}}},
 		{"sticker", `{"id":"7","mime_type":"image/webp"}`, message{Media: &cloudapi.Media{ID: "7", Name: "sticker.webp"}}},
 		{"document", `{"id":"7","mime_type":"application/pdf","filename":"bill.pdf"}`, message{Media: &cloudapi.Media{ID: "7", Name: "bill.pdf"}}},
-		{"button", `{"payload":"x","text":"Change the day"}`, message{Text: "Change the day"}},
+		{"button", `{"payload":"x","text":"Change the day"}`, message{Text: "Change the day", Choice: "x"}},
 		{"interactive", `{"type":"button_reply","button_reply":{"id":"y","title":"Yes"}}`, message{Text: "Yes", Choice: "y"}},
 		{"interactive", `{"type":"list_reply","list_reply":{"id":"r","title":"I want…","description":"I want a refund"}}`, message{Text: "I want a refund", Choice: "r"}},
-		{"interactive", `{"type":"nfm_reply","nfm_reply":{"response_json":"{\"size\":\"M\"}"}}`, message{Text: `{"size":"M"}`}},
+		{"interactive", `{"type":"nfm_reply","nfm_reply":{"response_json":"{\"size\":\"M\"}"}}`, message{Text: "size: M"}},
+		{"interactive", `{"nfm_reply":{"response_json":" {\"z\":[\"a\", 2], \"a\":{\"\\u00fc\":true,\"n\":null},\"p\":[{\"id\":12345678901234567890}]}"}}`,
+			message{Text: "z: a, 2\na.ü: true\np.1.id: 12345678901234567890"}},
+		{"interactive", `{"nfm_reply":{"response_json":"{\"flow_token\":\"t1\"}"}}`, message{Text: "[The customer sent a form without answers]", Choice: "t1"}},
+		{"interactive", `{"nfm_reply":{"response_json":"{broken"}}`, message{Text: "{broken"}},
 		{"interactive", `null`, message{Text: cannot + "interactive]"}},
 		{"location", `{"latitude":52.5,"longitude":-13.25,"name":"Depot"}`, message{Text: "[Location]\nDepot\nhttps://www.openstreetmap.org/?mlat=52.500000&mlon=-13.250000"}},
 		{"contacts", `[{"name":{"formatted_name":"Bo"},"phones":[{"phone":"+1 555"}]},{"name":{"formatted_name":"Cy"},"emails":[{"email":"cy@example.org"}]}]`,
 			message{Text: "[Contact] Bo\n+1 555\n[Contact] Cy\ncy@example.org"}},
 		{"order", `{"product_items":[{"product_retailer_id":"MUG","quantity":2,"item_price":7.5,"currency":"EUR"}]}`, message{Text: "[Order]\n2 × MUG, 7.50 EUR each"}},
-		{"reaction", `{"message_id":"wamid.0","emoji":"👍"}`, message{Text: "[Reaction] 👍", Reaction: true}},
-		{"reaction", `{"message_id":"wamid.0"}`, message{Text: "[The customer removed a reaction]", Notice: true}},
-		{"edit", `{"original_message_id":"wamid.0","message":{"type":"text","text":{"body":"Tuesday"}}}`, message{Text: "[Edited] Tuesday"}},
-		{"revoke", `{"original_message_id":"wamid.0"}`, message{Text: "[The customer deleted a message]", Notice: true}},
+		{"reaction", `{"message_id":"wamid.0","emoji":"👍"}`, message{Text: "[Reaction] 👍", Reaction: true, RefersTo: "wamid.0"}},
+		{"reaction", `{"message_id":"wamid.0"}`, message{Text: "[The customer removed a reaction]", Notice: true, RefersTo: "wamid.0"}},
+		{"edit", `{"original_message_id":"wamid.0","message":{"type":"text","text":{"body":"Tuesday"}}}`, message{Text: "[Edited] Tuesday", RefersTo: "wamid.0"}},
+		{"revoke", `{"original_message_id":"wamid.0"}`, message{Text: "[The customer deleted a message]", Notice: true, RefersTo: "wamid.0"}},
 		{"unsupported", `{"type":"poll"}`, message{Text: cannot + "poll]"}},
 		{"hologram", `{"depth":3}`, message{Text: cannot + "hologram]"}},
 		{"text", `["of another shape"]`, message{Text: cannot + "text]"}},
 	}
 	at := time.Unix(1800000000, 0).UTC()
 	for _, tt := range tests {
-		tt.want.ID, tt.want.At, tt.want.From = "wamid.1", at, cloudapi.Customer(ana)
-		if got := parse(t, ana.MessageAt(at, "wamid.1", tt.kind, tt.content)).Messages; !reflect.DeepEqual(got, []message{tt.want}) {
-			t.Errorf("%s %s:\n got %+v\nwant %+v", tt.kind, tt.content, got, tt.want)
+		m := parse(t, ana.MessageAt(at, "wamid.1", tt.kind, tt.content)).Messages[0]
+		got := message{textOf(m), m.Choice, m.RefersTo, m.Media, m.Notice, m.Reaction}
+		if !reflect.DeepEqual(got, tt.want) || !strings.HasPrefix(m.ID, "wamid.1") || m.At != at || m.From != cloudapi.Customer(ana) {
+			t.Errorf("%s %s:\n got %+v\nwant %+v", tt.kind, tt.content, m, tt.want)
 		}
 	}
 }
 
+func textOf(m cloudapi.Message) string {
+	var lines []string
+	for _, p := range m.Parts {
+		lines = append(lines, p.Label+p.Text)
+	}
+	return strings.Join(lines, "\n")
+}
+
 func TestANewNumber(t *testing.T) {
 	m := parse(t, ana.Message("wamid.1", "system", `{"type":"user_changed_user_id","body":"Ana has a new number","wa_id":"4915155502","user_id":"DE.1002"}`)).Messages[0]
-	if !m.Notice || m.From.UserID != ana.UserID || m.Moved != (cloudapi.Customer{Phone: "4915155502", UserID: "DE.1002"}) || m.Text != "[WhatsApp] Ana has a new number" {
+	if !m.Notice || m.From.UserID != ana.UserID || m.Moved != (cloudapi.Customer{Phone: "4915155502", UserID: "DE.1002"}) || textOf(m) != "[WhatsApp] Ana has a new number" {
 		t.Errorf("%+v", m)
 	}
 }

@@ -148,7 +148,7 @@ func (s *Server) check(m Object) (sent Sent, err error) {
 	if contents[sent.Type] == nil {
 		return sent, fmt.Errorf("the type %q is unknown", sent.Type)
 	}
-	address, format := "to", digits
+	address, format := "to", pattern(`\+\d+`) // without the plus, Meta may choose another country
 	if m["to"] == nil {
 		address, format = "recipient", pattern(`[A-Z]{2}\.(ENT\.)?[A-Za-z0-9]{1,128}`)
 	}
