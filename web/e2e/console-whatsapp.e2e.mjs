@@ -129,4 +129,27 @@ test('ci: WhatsApp is set up and tested, and a late reply is a template', async 
     sent.map((m) => `${m.recipient}: ${m.template?.name ?? m.text.body}`),
     ['DE.7: order', 'DE.7: You are welcome'],
   );
+
+  const answers = JSON.stringify({ street: 'Mühlenweg 3', floor: 2, flow_token: 't1' });
+  const messages = [
+    { text: { body: 'This one, please' }, context: { id: 'wamid.out' } },
+    { text: { body: 'Your parcel was *destroyed*.' }, context: { forwarded: true } },
+    { text: { body: 'Is it in stock?' }, context: { referred_product: { product_retailer_id: 'TENT-2P-GREEN' } } },
+    { type: 'interactive', interactive: { nfm_reply: { response_json: answers } } },
+    { type: 'reaction', reaction: { emoji: '👍', message_id: 'Thank you' } },
+    { type: 'unsupported', unsupported: { type: 'poll' } },
+  ];
+  await post({ messages: messages.map((m, i) => ({ id: `added${i}`, from_user_id: 'DE.7', type: 'text', ...m })) });
+  await page.locator('.added-quotation').getByText('You are welcome').waitFor();
+  await page.locator('.added-form').getByText('street: Mühlenweg 3').waitFor();
+  await page.locator('.added-system').waitFor();
+  await page.locator('input[type=file]').setInputFiles({ name: 'a.zip', mimeType: '', buffer: Buffer.from('PK') });
+  await page.getByText('This channel takes no files of this type').first().waitFor();
+  await look('whatsapp-additions');
+  const { events } = await Ines.call('history', { conv: row.conv });
+  await Ines.call('delete_message', {
+    conv: row.conv,
+    seq: events.find((e) => e.body?.text === 'You are welcome').seq,
+  });
+  await page.locator('.added-quotation').getByText('In reply to an earlier message').waitFor();
 });

@@ -12,3 +12,8 @@ export const DeliveryState = lazyComponent(
 const remarks = () => import('./messageRemarks');
 export const WrittenAt = lazyComponent('channels', remarks, (m) => m.WrittenAt);
 export const DeleteQuestion = lazyComponent('channels', remarks, (m) => m.DeleteQuestion);
+export const MessageParts = lazyComponent(
+  'channels',
+  () => import('./MessageParts'),
+  (m) => m.MessageParts,
+);

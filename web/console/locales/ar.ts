@@ -270,6 +270,7 @@ export const words = {
   ago: 'قبل {time}',
   mostFiles: 'تتسع الرسالة لـ {n} ملفات كحد أقصى',
   noFilesInChannel: 'خدمة المراسلة هذه لا تقبل الملفات',
+  noSuchFilesInChannel: 'خدمة المراسلة هذه لا تقبل ملفات من هذا النوع',
   largerThan: 'أكبر من {size}',
   emptyFile: 'هذا الملف فارغ',
   attachAgain: 'لم يعد مرفقًا. أرفقه مرة أخرى',

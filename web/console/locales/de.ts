@@ -282,6 +282,7 @@ export const words = {
   ago: 'vor {time}',
   mostFiles: 'Eine Nachricht fasst bis zu {n} Dateien',
   noFilesInChannel: 'Dieser Messenger nimmt keine Dateien an',
+  noSuchFilesInChannel: 'Dieser Messenger nimmt keine Dateien dieses Typs an',
   largerThan: 'Größer als {size}',
   emptyFile: 'Diese Datei ist leer',
   attachAgain: 'Nicht mehr angehängt. Hängen Sie die Datei erneut an',

@@ -158,6 +158,7 @@ export const words = {
   ago: '{time} ago',
   mostFiles: 'Up to {n} files fit into one message',
   noFilesInChannel: 'This channel takes no files',
+  noSuchFilesInChannel: 'This channel takes no files of this type',
   largerThan: 'Larger than {size}',
   emptyFile: 'This file is empty',
   attachAgain: 'No longer attached. Attach it again',

@@ -274,6 +274,7 @@ export const words = {
   ago: 'hace {time}',
   mostFiles: 'Un mensaje admite hasta {n} archivos',
   noFilesInChannel: 'Este servicio no admite archivos',
+  noSuchFilesInChannel: 'Este servicio no admite archivos de este tipo',
   largerThan: 'Supera {size}',
   emptyFile: 'Este archivo está vacío',
   attachAgain: 'Ya no está adjunto. Adjúntalo de nuevo',

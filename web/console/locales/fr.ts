@@ -280,6 +280,7 @@ export const words = {
   ago: 'il y a {time}',
   mostFiles: 'Un message accepte jusqu’à {n} fichiers',
   noFilesInChannel: 'Cette messagerie n’accepte pas de fichiers',
+  noSuchFilesInChannel: 'Cette messagerie n’accepte pas ce type de fichier',
   largerThan: 'Plus de {size}',
   emptyFile: 'Ce fichier est vide',
   attachAgain: 'Ce fichier n’est plus joint. Joignez-le à nouveau',

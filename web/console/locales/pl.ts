@@ -275,6 +275,7 @@ export const words = {
   ago: '{time} temu',
   mostFiles: 'W jednej wiadomości zmieści się do {n} plików',
   noFilesInChannel: 'Ten komunikator nie przyjmuje plików',
+  noSuchFilesInChannel: 'Ten komunikator nie przyjmuje plików tego typu',
   largerThan: 'Większy niż {size}',
   emptyFile: 'Ten plik jest pusty',
   attachAgain: 'Plik nie jest już załączony. Załącz go ponownie',

@@ -151,8 +151,9 @@ export class Live {
       (conv, file, abort, progress) => upload(this.access, conv, file.name, file, abort, progress),
       (conv, mode) => {
         const { limits, rows } = this.store.state;
-        const most = mode === 'reply' ? rows.get(conv)?.messaging?.capabilities.max_file_bytes : undefined;
-        return { ...limits, file_bytes: Math.min(limits.file_bytes, most ?? Infinity) };
+        const channel = mode === 'reply' ? rows.get(conv)?.messaging : undefined;
+        const most = channel?.capabilities.max_file_bytes ?? Infinity;
+        return { ...limits, file_bytes: Math.min(limits.file_bytes, most), file_types: channel?.file_types };
       },
       local('sessionStorage'),
       session.agent.id,

@@ -34,4 +34,15 @@ export const words = {
   channelLimitsHint:
     'Geben Sie 0 ein, wenn der Messenger keine Dateien oder keine Schaltflächen kennt. Das Antwortfenster beginnt mit jeder Nachricht des Kunden.',
   inboxForConnector: 'Kennung des Kanals, für das Verbindungsprogramm',
+  addedQuotation: 'Antwort auf eine frühere Nachricht',
+  addedReplyTo: 'Antwort auf',
+  addedForward: 'Weitergeleitet',
+  addedProduct: 'Zum Produkt',
+  addedForm: 'Antworten im Formular',
+  addedAdvertisement: 'Über eine Anzeige oder einen Beitrag',
+  addedLocation: 'Standort',
+  addedContact: 'Kontakt',
+  addedOrder: 'Bestellung',
+  addedReaction: 'Reaktion',
+  addedEdit: 'Bearbeitet',
 };

@@ -35,4 +35,15 @@ export const words = {
   channelLimitsHint:
     'Enter 0 if the channel has no files or no buttons. The reply window begins with each message of the customer.',
   inboxForConnector: 'Id of the inbox, for the connector',
+  addedQuotation: 'In reply to an earlier message',
+  addedReplyTo: 'In reply to',
+  addedForward: 'Forwarded',
+  addedProduct: 'About the product',
+  addedForm: 'Answers in a form',
+  addedAdvertisement: 'From an advertisement or a post',
+  addedLocation: 'Location',
+  addedContact: 'Contact',
+  addedOrder: 'Order',
+  addedReaction: 'Reaction',
+  addedEdit: 'Edited',
 };

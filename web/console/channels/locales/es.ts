@@ -34,4 +34,15 @@ export const words = {
   channelLimitsHint:
     'Escriba 0 si el servicio no admite archivos o botones. El plazo de respuesta empieza con cada mensaje del cliente.',
   inboxForConnector: 'Identificador del canal, para el conector',
+  addedQuotation: 'En respuesta a un mensaje anterior',
+  addedReplyTo: 'En respuesta a',
+  addedForward: 'Reenviado',
+  addedProduct: 'Sobre el producto',
+  addedForm: 'Respuestas del formulario',
+  addedAdvertisement: 'Desde un anuncio o una publicación',
+  addedLocation: 'Ubicación',
+  addedContact: 'Contacto',
+  addedOrder: 'Pedido',
+  addedReaction: 'Reacción',
+  addedEdit: 'Editado',
 };

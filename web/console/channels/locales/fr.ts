@@ -34,4 +34,15 @@ export const words = {
   channelLimitsHint:
     'Saisissez 0 si la messagerie n’a pas de fichiers ou pas de boutons. Le délai de réponse commence à chaque message du client.',
   inboxForConnector: 'Identifiant du canal, pour le connecteur',
+  addedQuotation: 'En réponse à un message précédent',
+  addedReplyTo: 'En réponse à',
+  addedForward: 'Transféré',
+  addedProduct: 'À propos du produit',
+  addedForm: 'Réponses au formulaire',
+  addedAdvertisement: 'Depuis une publicité ou une publication',
+  addedLocation: 'Position',
+  addedContact: 'Contact',
+  addedOrder: 'Commande',
+  addedReaction: 'Réaction',
+  addedEdit: 'Modifié',
 };

@@ -34,4 +34,15 @@ export const words = {
   channelLimitsHint:
     'Wpisz 0, jeśli komunikator nie obsługuje plików lub przycisków. Okno odpowiedzi zaczyna się od każdej wiadomości klienta.',
   inboxForConnector: 'Identyfikator kanału dla programu łączącego',
+  addedQuotation: 'Odpowiedź na wcześniejszą wiadomość',
+  addedReplyTo: 'Odpowiedź na',
+  addedForward: 'Przekazano dalej',
+  addedProduct: 'Dotyczy produktu',
+  addedForm: 'Odpowiedzi z formularza',
+  addedAdvertisement: 'Z reklamy lub posta',
+  addedLocation: 'Lokalizacja',
+  addedContact: 'Kontakt',
+  addedOrder: 'Zamówienie',
+  addedReaction: 'Reakcja',
+  addedEdit: 'Edytowano',
 };

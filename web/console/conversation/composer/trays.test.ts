@@ -25,7 +25,7 @@ let store: ReturnType<typeof memory>;
 const load = (agent = 'marta') => {
   trays = new Trays(
     (conv, f, abort, progress) => new Promise((ok, no) => sent.push({ conv, name: f.name, abort, ok, no, progress })),
-    () => ({ ...DEFAULT_LIMITS, files: 2, file_bytes: 100 }),
+    (conv) => ({ ...DEFAULT_LIMITS, files: 2, file_bytes: 100, ...(conv === 'picky' && { file_types: ['.pdf'] }) }),
     store,
     agent,
   );
@@ -134,4 +134,11 @@ test('after a reload an uploaded file is attached, and any other says once that 
   later.mockRestore();
   expect([shape('c1'), shape('c3')]).toEqual([['note a failed'], []]);
   expect(store.names('')).toEqual([]);
+});
+
+test('a file of a type that the channel does not take is refused', async () => {
+  trays.add('picky', 'reply', [file('a.PDF'), file('b.zip')]);
+  sent.forEach((s) => s.ok(ref(s.name)));
+  await settle();
+  expect(shape('picky')).toEqual(['reply a.PDF there', 'reply b.zip failed']);
 });

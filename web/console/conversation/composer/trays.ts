@@ -27,6 +27,9 @@ export interface Entry {
 
 export type Send = (conv: string, file: File, abort: AbortSignal, progress: (part: number) => void) => Promise<FileRef>;
 
+/** `file_types` has the media types and the extensions that a channel takes, if it does not take all. */
+type FileLimits = Limits & { file_types?: string[] };
+
 const FINAL = new Set(['too_large', 'file_refused']);
 
 type Stored = Pick<Entry, 'mode' | 'name' | 'size' | 'file' | 'at'>;
@@ -41,6 +44,10 @@ function problemOf(source: File, room: number, max: Limits): string {
   return source.size === 0 ? t('emptyFile') : '';
 }
 
+/** It is asked after the upload, because the server finds the type from the content. */
+const takes = ({ file_types: types }: FileLimits, { name, type }: FileRef) =>
+  !types || types.some((one) => (one.startsWith('.') ? name.toLowerCase().endsWith(one) : one === type.split(';')[0]));
+
 const NONE: readonly Entry[] = [];
 
 /**
@@ -52,13 +59,13 @@ export class Trays {
   #all = new Map<string, readonly Entry[]>();
   #listeners = new Set<() => void>();
   #send: Send;
-  #limits: (conv: string, mode: Mode) => Limits;
+  #limits: (conv: string, mode: Mode) => FileLimits;
   #store: Store;
   #prefix: string;
   #ids = 0;
 
   /** store is that of one tab, because another tab would not learn that a file was sent. */
-  constructor(send: Send, limits: (conv: string, mode: Mode) => Limits, store: Store, agent: string) {
+  constructor(send: Send, limits: (conv: string, mode: Mode) => FileLimits, store: Store, agent: string) {
     this.#send = send;
     this.#limits = limits;
     this.#store = store;
@@ -159,13 +166,11 @@ export class Trays {
     return this.#limits(conv, mode).files - this.of(conv).filter((e) => e.mode === mode && e.state !== 'failed').length;
   }
 
-  async #go(conv: string, { id, source, abort }: Entry): Promise<void> {
+  async #go(conv: string, { id, mode, source, abort }: Entry): Promise<void> {
     try {
-      this.#change(conv, id, {
-        state: 'there',
-        file: await this.#send(conv, source!, abort.signal, (progress) => this.#change(conv, id, { progress })),
-        at: Date.now(),
-      });
+      const file = await this.#send(conv, source!, abort.signal, (progress) => this.#change(conv, id, { progress }));
+      if (takes(this.#limits(conv, mode), file)) this.#change(conv, id, { state: 'there', file, at: Date.now() });
+      else this.#change(conv, id, { state: 'failed', words: t('noSuchFilesInChannel'), final: true });
     } catch (error) {
       if ((error as Error).name !== 'AbortError')
         this.#change(conv, id, { state: 'failed', words: errorText(error), final: FINAL.has((error as Refusal).code) });

@@ -16,7 +16,7 @@ import { copyText } from '../../../kit/copy';
 import { onlyEmoji } from '../../../kit/emoji';
 import { markup } from '../../../kit/markup';
 import { Translation } from '../../assistant/lazyAssistant';
-import { DeliveryState, WrittenAt } from '../../channels/lazyChannel';
+import { DeliveryState, MessageParts, WrittenAt } from '../../channels/lazyChannel';
 import { isAutomatic } from '../../format/author';
 import { day, time } from '../../format/clock';
 import { count, t } from '../../i18n';
@@ -311,7 +311,7 @@ function Bubble({ line, conv, customer, newest }: { line: Line; conv: string; cu
   const colleague = out && !line.own;
   const inCopy = line.people?.in_copy ? line.people : undefined;
   const name = out ? line.who.name : inCopy?.from_name || inCopy?.from || customer;
-  const large = line.text !== '' && line.files.length === 0 && onlyEmoji(line.text);
+  const large = line.text !== '' && line.files.length === 0 && !line.additions && onlyEmoji(line.text);
   const face = line.tail && (!out || colleague);
   const translating = useLiveState((s) => s.centre?.assistant && line.seq >= (s.translating[conv] ?? Infinity));
   const translated = translating && translatable(line) && !large;
@@ -333,7 +333,13 @@ function Bubble({ line, conv, customer, newest }: { line: Line; conv: string; cu
         {(line.text !== '' || line.files.length > 0 || line.deleted) && (
           <div className={`b ${large ? 'emoji' : ''}`} dir="auto">
             {line.deleted && <Deleted />}
-            {line.text !== '' && <Text text={line.text} />}
+            {line.additions ? (
+              <Suspense fallback={<Text text={line.text} />}>
+                <MessageParts text={line.text} additions={line.additions} Text={Text} />
+              </Suspense>
+            ) : (
+              line.text !== '' && <Text text={line.text} />
+            )}
             {line.originalText && (
               <div className="other-language">
                 <span className="meta">{t('beforeTranslation')}</span>

@@ -8,6 +8,7 @@ import {
   type Row,
   type Who,
 } from '@parley/client';
+import type { Addition } from '../../channels/additions';
 import { deliveries, type Delivery, PENDING } from '../../channels/delivery';
 import { authorName } from '../../format/author';
 import { type Day, dayOf } from '../../format/clock';
@@ -29,6 +30,8 @@ export interface Line {
   who: Who;
   own: boolean;
   text: string;
+  /** What the channel has added to the text. */
+  additions?: Addition[];
   files: FileRef[];
   /** The buttons that the customer gets. */
   choices?: Choice[];
@@ -207,6 +210,7 @@ function itemOf(
         quoted: hidden ? undefined : quoted,
         doubt,
         people: hidden && !people?.in_copy ? undefined : people,
+        ...(!hidden && body.additions && { additions: body.additions }),
         ...(look.row?.messaging && !note && { inChannel: true }),
         ...(body.sent_at !== undefined && at - body.sent_at > LATE_MS && { writtenAt: body.sent_at }),
         cont: false,
