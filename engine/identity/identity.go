@@ -7,6 +7,8 @@ import (
 	"slices"
 	"time"
 
+	"google.golang.org/protobuf/reflect/protoreflect"
+
 	"parley/engine/centre"
 	"parley/engine/entity"
 	"parley/engine/event"
@@ -21,7 +23,8 @@ const maxContacts = 20
 // State is the contacts that use one key. It implements entity.Machine; make it with New.
 type State struct {
 	contacts []id.ID // oldest first
-	unknown  []byte  // fields of a head row that a newer version wrote
+	lease    *idn.Lease
+	unknown  []byte // fields of a head row that a newer version wrote
 }
 
 // New returns a key without contacts.
@@ -40,8 +43,9 @@ func Type() entity.Type {
 		View:      func(m entity.Machine, _ id.ID, _ *centre.Config) event.Message { return m.(*State).View() },
 		Creates: func(cmd event.Message) bool {
 			c, ok := cmd.(*idn.Command)
-			return ok && (c.GetLink() != nil || c.GetClaim() != nil)
+			return ok && (c.GetLink() != nil || c.GetClaim() != nil || c.GetLease() != nil)
 		},
+		Since: entity.SinceOf(&idn.Event{}, map[protoreflect.Name]uint32{"leased": LeaseSince}),
 	}
 }
 
@@ -56,6 +60,9 @@ func (s *State) Decide(in entity.Input, env *entity.Env) (entity.Outcome, error)
 	cmd, ok := in.Body.(*idn.Command)
 	if c := cmd.GetClaim(); c != nil {
 		return s.claim(id.FromBytes(c.Contact), in, env)
+	}
+	if c := cmd.GetLease(); c != nil {
+		return s.takeLease(c, in, env)
 	}
 	if !ok || cmd.GetLink() == nil {
 		return entity.Outcome{}, entity.ErrUnknownCommand
@@ -116,6 +123,9 @@ func (s *State) Evolve(e *event.Event) {
 	if !ok {
 		return // erased
 	}
+	if l := body.GetLeased(); l != nil {
+		s.lease = l
+	}
 	if c := id.FromBytes(body.GetLinked().GetContact()); !c.IsZero() && !slices.Contains(s.contacts, c) {
 		s.contacts = append(s.contacts, c)
 	}
@@ -129,7 +139,7 @@ func (s *State) Dirty() []entity.Row { return nil }
 
 // Head encodes the state.
 func (s *State) Head() []byte {
-	m := &idn.State{Contacts: s.others(id.ID{})}
+	m := &idn.State{Contacts: s.others(id.ID{}), Lease: s.lease}
 	m.ProtoReflect().SetUnknown(s.unknown)
 	b, err := m.MarshalVT()
 	if err != nil {
@@ -144,7 +154,7 @@ func (s *State) LoadHead(head []byte) error {
 	if err := m.UnmarshalVT(head); err != nil {
 		return fmt.Errorf("identity: head row: %w", err)
 	}
-	s.contacts = nil
+	s.contacts, s.lease = nil, m.Lease
 	for _, c := range m.Contacts {
 		s.contacts = append(s.contacts, id.FromBytes(c))
 	}

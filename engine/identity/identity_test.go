@@ -94,6 +94,38 @@ func TestRefusals(t *testing.T) {
 	}
 }
 
+func lease(holder string, d time.Duration) *idn.Command {
+	return &idn.Command{Body: &idn.Command_Lease{Lease: &idn.Lease{Holder: name(holder).Bytes(), ForMs: d.Milliseconds()}}}
+}
+
+func TestALeaseHasOneHolderAtATime(t *testing.T) {
+	s := identity.New()
+	for _, step := range []struct {
+		name, holder string
+		at, length   time.Duration
+		want         bool
+	}{
+		{"free", "a", 0, 10 * time.Second, true},
+		{"taken", "b", 9 * time.Second, time.Second, false},
+		{"not ended by another", "b", 9 * time.Second, 0, false},
+		{"renewed", "a", 9 * time.Second, 10 * time.Second, true},
+		{"still taken", "b", 18 * time.Second, time.Second, false},
+		{"over", "b", 19 * time.Second, 10 * time.Second, true},
+		{"ended", "b", 20 * time.Second, 0, false},
+		{"free again", "a", 20 * time.Second, time.Second, true},
+		{"given while the clock was ahead", "b", -time.Hour, time.Second, true},
+	} {
+		env := &entity.Env{Self: self, Now: now.Add(step.at), ClusterVersion: identity.LeaseSince}
+		out, err := s.Decide(entity.Input{By: event.System, Body: lease(step.holder, step.length)}, env)
+		if err != nil || out.Reply.(*idn.Reply).Leased != step.want {
+			t.Fatalf("%s: %v, %v", step.name, out.Reply, err)
+		}
+		for _, n := range out.Events {
+			s.Evolve(&event.Event{At: env.Now, Body: n.Body})
+		}
+	}
+}
+
 // The model is a list that stops at 20.
 func TestRandomLinksAgainstAList(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
@@ -141,6 +173,8 @@ func TestGolden(t *testing.T) {
 		out, _ := give(t, s, name(c))
 		log = append(log, event.Event{Seq: uint64(i + 1), At: now, Version: 1, By: fromContact(name(c)), Body: out.Events[0].Body})
 	}
+	leased, _ := s.Decide(entity.Input{By: event.System, Body: lease("a", time.Second)}, &entity.Env{Self: self, Now: now, ClusterVersion: identity.LeaseSince})
+	log = append(log, event.Event{Seq: 3, At: now, Version: 1, By: event.System, Body: leased.Events[0].Body})
 	stage.Golden(t, identity.Type(), log, "identity")
 }
 

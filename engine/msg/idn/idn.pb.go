@@ -27,6 +27,7 @@ type Command struct {
 	//
 	//	*Command_Link
 	//	*Command_Claim
+	//	*Command_Lease
 	Body          isCommand_Body `protobuf_oneof:"body"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -87,6 +88,15 @@ func (x *Command) GetClaim() *Link {
 	return nil
 }
 
+func (x *Command) GetLease() *Lease {
+	if x != nil {
+		if x, ok := x.Body.(*Command_Lease); ok {
+			return x.Lease
+		}
+	}
+	return nil
+}
+
 type isCommand_Body interface {
 	isCommand_Body()
 }
@@ -99,9 +109,76 @@ type Command_Claim struct {
 	Claim *Link `protobuf:"bytes,1080,opt,name=claim,proto3,oneof"` // from the cluster: the key belongs to this card, unless it has one. The reply has the card that it belongs to
 }
 
+type Command_Lease struct {
+	Lease *Lease `protobuf:"bytes,1550,opt,name=lease,proto3,oneof"` // from the cluster: takes, renews or ends the lease of the key
+}
+
 func (*Command_Link) isCommand_Body() {}
 
 func (*Command_Claim) isCommand_Body() {}
+
+func (*Command_Lease) isCommand_Body() {}
+
+// Lease gives a key to one holder for a time.
+type Lease struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Holder        []byte                 `protobuf:"bytes,1,opt,name=holder,proto3" json:"holder,omitempty"`
+	ForMs         int64                  `protobuf:"varint,2,opt,name=for_ms,json=forMs,proto3" json:"for_ms,omitempty"` // of the command; 0 ends the lease
+	Until         int64                  `protobuf:"varint,3,opt,name=until,proto3" json:"until,omitempty"`              // of the event and the state, unix ms
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Lease) Reset() {
+	*x = Lease{}
+	mi := &file_engine_msg_idn_idn_proto_msgTypes[1]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Lease) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Lease) ProtoMessage() {}
+
+func (x *Lease) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_msg_idn_idn_proto_msgTypes[1]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Lease.ProtoReflect.Descriptor instead.
+func (*Lease) Descriptor() ([]byte, []int) {
+	return file_engine_msg_idn_idn_proto_rawDescGZIP(), []int{1}
+}
+
+func (x *Lease) GetHolder() []byte {
+	if x != nil {
+		return x.Holder
+	}
+	return nil
+}
+
+func (x *Lease) GetForMs() int64 {
+	if x != nil {
+		return x.ForMs
+	}
+	return 0
+}
+
+func (x *Lease) GetUntil() int64 {
+	if x != nil {
+		return x.Until
+	}
+	return 0
+}
 
 type Link struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -112,7 +189,7 @@ type Link struct {
 
 func (x *Link) Reset() {
 	*x = Link{}
-	mi := &file_engine_msg_idn_idn_proto_msgTypes[1]
+	mi := &file_engine_msg_idn_idn_proto_msgTypes[2]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -124,7 +201,7 @@ func (x *Link) String() string {
 func (*Link) ProtoMessage() {}
 
 func (x *Link) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_idn_idn_proto_msgTypes[1]
+	mi := &file_engine_msg_idn_idn_proto_msgTypes[2]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -137,7 +214,7 @@ func (x *Link) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Link.ProtoReflect.Descriptor instead.
 func (*Link) Descriptor() ([]byte, []int) {
-	return file_engine_msg_idn_idn_proto_rawDescGZIP(), []int{1}
+	return file_engine_msg_idn_idn_proto_rawDescGZIP(), []int{2}
 }
 
 func (x *Link) GetContact() []byte {
@@ -150,13 +227,14 @@ func (x *Link) GetContact() []byte {
 type Reply struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Contacts      [][]byte               `protobuf:"bytes,1,rep,name=contacts,proto3" json:"contacts,omitempty"` // the others, oldest first, at most 20
+	Leased        bool                   `protobuf:"varint,1550,opt,name=leased,proto3" json:"leased,omitempty"` // the lease is the holder's
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *Reply) Reset() {
 	*x = Reply{}
-	mi := &file_engine_msg_idn_idn_proto_msgTypes[2]
+	mi := &file_engine_msg_idn_idn_proto_msgTypes[3]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -168,7 +246,7 @@ func (x *Reply) String() string {
 func (*Reply) ProtoMessage() {}
 
 func (x *Reply) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_idn_idn_proto_msgTypes[2]
+	mi := &file_engine_msg_idn_idn_proto_msgTypes[3]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -181,7 +259,7 @@ func (x *Reply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reply.ProtoReflect.Descriptor instead.
 func (*Reply) Descriptor() ([]byte, []int) {
-	return file_engine_msg_idn_idn_proto_rawDescGZIP(), []int{2}
+	return file_engine_msg_idn_idn_proto_rawDescGZIP(), []int{3}
 }
 
 func (x *Reply) GetContacts() [][]byte {
@@ -191,11 +269,19 @@ func (x *Reply) GetContacts() [][]byte {
 	return nil
 }
 
+func (x *Reply) GetLeased() bool {
+	if x != nil {
+		return x.Leased
+	}
+	return false
+}
+
 type Event struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// Types that are valid to be assigned to Body:
 	//
 	//	*Event_Linked
+	//	*Event_Leased
 	Body          isEvent_Body `protobuf_oneof:"body"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -203,7 +289,7 @@ type Event struct {
 
 func (x *Event) Reset() {
 	*x = Event{}
-	mi := &file_engine_msg_idn_idn_proto_msgTypes[3]
+	mi := &file_engine_msg_idn_idn_proto_msgTypes[4]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -215,7 +301,7 @@ func (x *Event) String() string {
 func (*Event) ProtoMessage() {}
 
 func (x *Event) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_idn_idn_proto_msgTypes[3]
+	mi := &file_engine_msg_idn_idn_proto_msgTypes[4]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -228,7 +314,7 @@ func (x *Event) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Event.ProtoReflect.Descriptor instead.
 func (*Event) Descriptor() ([]byte, []int) {
-	return file_engine_msg_idn_idn_proto_rawDescGZIP(), []int{3}
+	return file_engine_msg_idn_idn_proto_rawDescGZIP(), []int{4}
 }
 
 func (x *Event) GetBody() isEvent_Body {
@@ -247,6 +333,15 @@ func (x *Event) GetLinked() *Linked {
 	return nil
 }
 
+func (x *Event) GetLeased() *Lease {
+	if x != nil {
+		if x, ok := x.Body.(*Event_Leased); ok {
+			return x.Leased
+		}
+	}
+	return nil
+}
+
 type isEvent_Body interface {
 	isEvent_Body()
 }
@@ -255,7 +350,13 @@ type Event_Linked struct {
 	Linked *Linked `protobuf:"bytes,1,opt,name=linked,proto3,oneof"`
 }
 
+type Event_Leased struct {
+	Leased *Lease `protobuf:"bytes,1550,opt,name=leased,proto3,oneof"`
+}
+
 func (*Event_Linked) isEvent_Body() {}
+
+func (*Event_Leased) isEvent_Body() {}
 
 type Linked struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -266,7 +367,7 @@ type Linked struct {
 
 func (x *Linked) Reset() {
 	*x = Linked{}
-	mi := &file_engine_msg_idn_idn_proto_msgTypes[4]
+	mi := &file_engine_msg_idn_idn_proto_msgTypes[5]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -278,7 +379,7 @@ func (x *Linked) String() string {
 func (*Linked) ProtoMessage() {}
 
 func (x *Linked) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_idn_idn_proto_msgTypes[4]
+	mi := &file_engine_msg_idn_idn_proto_msgTypes[5]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -291,7 +392,7 @@ func (x *Linked) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Linked.ProtoReflect.Descriptor instead.
 func (*Linked) Descriptor() ([]byte, []int) {
-	return file_engine_msg_idn_idn_proto_rawDescGZIP(), []int{4}
+	return file_engine_msg_idn_idn_proto_rawDescGZIP(), []int{5}
 }
 
 func (x *Linked) GetContact() []byte {
@@ -310,7 +411,7 @@ type View struct {
 
 func (x *View) Reset() {
 	*x = View{}
-	mi := &file_engine_msg_idn_idn_proto_msgTypes[5]
+	mi := &file_engine_msg_idn_idn_proto_msgTypes[6]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -322,7 +423,7 @@ func (x *View) String() string {
 func (*View) ProtoMessage() {}
 
 func (x *View) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_idn_idn_proto_msgTypes[5]
+	mi := &file_engine_msg_idn_idn_proto_msgTypes[6]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -335,7 +436,7 @@ func (x *View) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use View.ProtoReflect.Descriptor instead.
 func (*View) Descriptor() ([]byte, []int) {
-	return file_engine_msg_idn_idn_proto_rawDescGZIP(), []int{5}
+	return file_engine_msg_idn_idn_proto_rawDescGZIP(), []int{6}
 }
 
 func (x *View) GetContacts() [][]byte {
@@ -349,13 +450,14 @@ func (x *View) GetContacts() [][]byte {
 type State struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Contacts      [][]byte               `protobuf:"bytes,1,rep,name=contacts,proto3" json:"contacts,omitempty"` // oldest first
+	Lease         *Lease                 `protobuf:"bytes,1550,opt,name=lease,proto3" json:"lease,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *State) Reset() {
 	*x = State{}
-	mi := &file_engine_msg_idn_idn_proto_msgTypes[6]
+	mi := &file_engine_msg_idn_idn_proto_msgTypes[7]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -367,7 +469,7 @@ func (x *State) String() string {
 func (*State) ProtoMessage() {}
 
 func (x *State) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_idn_idn_proto_msgTypes[6]
+	mi := &file_engine_msg_idn_idn_proto_msgTypes[7]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -380,7 +482,7 @@ func (x *State) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use State.ProtoReflect.Descriptor instead.
 func (*State) Descriptor() ([]byte, []int) {
-	return file_engine_msg_idn_idn_proto_rawDescGZIP(), []int{6}
+	return file_engine_msg_idn_idn_proto_rawDescGZIP(), []int{7}
 }
 
 func (x *State) GetContacts() [][]byte {
@@ -390,29 +492,44 @@ func (x *State) GetContacts() [][]byte {
 	return nil
 }
 
+func (x *State) GetLease() *Lease {
+	if x != nil {
+		return x.Lease
+	}
+	return nil
+}
+
 var File_engine_msg_idn_idn_proto protoreflect.FileDescriptor
 
 const file_engine_msg_idn_idn_proto_rawDesc = "" +
 	"\n" +
 	"\x18engine/msg/idn/idn.proto\x12\n" +
-	"parley.idn\"d\n" +
+	"parley.idn\"\x90\x01\n" +
 	"\aCommand\x12&\n" +
 	"\x04link\x18\x01 \x01(\v2\x10.parley.idn.LinkH\x00R\x04link\x12)\n" +
-	"\x05claim\x18\xb8\b \x01(\v2\x10.parley.idn.LinkH\x00R\x05claimB\x06\n" +
-	"\x04body\" \n" +
+	"\x05claim\x18\xb8\b \x01(\v2\x10.parley.idn.LinkH\x00R\x05claim\x12*\n" +
+	"\x05lease\x18\x8e\f \x01(\v2\x11.parley.idn.LeaseH\x00R\x05leaseB\x06\n" +
+	"\x04body\"L\n" +
+	"\x05Lease\x12\x16\n" +
+	"\x06holder\x18\x01 \x01(\fR\x06holder\x12\x15\n" +
+	"\x06for_ms\x18\x02 \x01(\x03R\x05forMs\x12\x14\n" +
+	"\x05until\x18\x03 \x01(\x03R\x05until\" \n" +
 	"\x04Link\x12\x18\n" +
-	"\acontact\x18\x01 \x01(\fR\acontact\"#\n" +
+	"\acontact\x18\x01 \x01(\fR\acontact\"<\n" +
 	"\x05Reply\x12\x1a\n" +
-	"\bcontacts\x18\x01 \x03(\fR\bcontacts\"=\n" +
+	"\bcontacts\x18\x01 \x03(\fR\bcontacts\x12\x17\n" +
+	"\x06leased\x18\x8e\f \x01(\bR\x06leased\"k\n" +
 	"\x05Event\x12,\n" +
-	"\x06linked\x18\x01 \x01(\v2\x12.parley.idn.LinkedH\x00R\x06linkedB\x06\n" +
+	"\x06linked\x18\x01 \x01(\v2\x12.parley.idn.LinkedH\x00R\x06linked\x12,\n" +
+	"\x06leased\x18\x8e\f \x01(\v2\x11.parley.idn.LeaseH\x00R\x06leasedB\x06\n" +
 	"\x04body\"\"\n" +
 	"\x06Linked\x12\x18\n" +
 	"\acontact\x18\x01 \x01(\fR\acontact\"\"\n" +
 	"\x04View\x12\x1a\n" +
-	"\bcontacts\x18\x01 \x03(\fR\bcontacts\"#\n" +
+	"\bcontacts\x18\x01 \x03(\fR\bcontacts\"M\n" +
 	"\x05State\x12\x1a\n" +
-	"\bcontacts\x18\x01 \x03(\fR\bcontactsB\x17Z\x15parley/engine/msg/idnb\x06proto3"
+	"\bcontacts\x18\x01 \x03(\fR\bcontacts\x12(\n" +
+	"\x05lease\x18\x8e\f \x01(\v2\x11.parley.idn.LeaseR\x05leaseB\x17Z\x15parley/engine/msg/idnb\x06proto3"
 
 var (
 	file_engine_msg_idn_idn_proto_rawDescOnce sync.Once
@@ -426,25 +543,29 @@ func file_engine_msg_idn_idn_proto_rawDescGZIP() []byte {
 	return file_engine_msg_idn_idn_proto_rawDescData
 }
 
-var file_engine_msg_idn_idn_proto_msgTypes = make([]protoimpl.MessageInfo, 7)
+var file_engine_msg_idn_idn_proto_msgTypes = make([]protoimpl.MessageInfo, 8)
 var file_engine_msg_idn_idn_proto_goTypes = []any{
 	(*Command)(nil), // 0: parley.idn.Command
-	(*Link)(nil),    // 1: parley.idn.Link
-	(*Reply)(nil),   // 2: parley.idn.Reply
-	(*Event)(nil),   // 3: parley.idn.Event
-	(*Linked)(nil),  // 4: parley.idn.Linked
-	(*View)(nil),    // 5: parley.idn.View
-	(*State)(nil),   // 6: parley.idn.State
+	(*Lease)(nil),   // 1: parley.idn.Lease
+	(*Link)(nil),    // 2: parley.idn.Link
+	(*Reply)(nil),   // 3: parley.idn.Reply
+	(*Event)(nil),   // 4: parley.idn.Event
+	(*Linked)(nil),  // 5: parley.idn.Linked
+	(*View)(nil),    // 6: parley.idn.View
+	(*State)(nil),   // 7: parley.idn.State
 }
 var file_engine_msg_idn_idn_proto_depIdxs = []int32{
-	1, // 0: parley.idn.Command.link:type_name -> parley.idn.Link
-	1, // 1: parley.idn.Command.claim:type_name -> parley.idn.Link
-	4, // 2: parley.idn.Event.linked:type_name -> parley.idn.Linked
-	3, // [3:3] is the sub-list for method output_type
-	3, // [3:3] is the sub-list for method input_type
-	3, // [3:3] is the sub-list for extension type_name
-	3, // [3:3] is the sub-list for extension extendee
-	0, // [0:3] is the sub-list for field type_name
+	2, // 0: parley.idn.Command.link:type_name -> parley.idn.Link
+	2, // 1: parley.idn.Command.claim:type_name -> parley.idn.Link
+	1, // 2: parley.idn.Command.lease:type_name -> parley.idn.Lease
+	5, // 3: parley.idn.Event.linked:type_name -> parley.idn.Linked
+	1, // 4: parley.idn.Event.leased:type_name -> parley.idn.Lease
+	1, // 5: parley.idn.State.lease:type_name -> parley.idn.Lease
+	6, // [6:6] is the sub-list for method output_type
+	6, // [6:6] is the sub-list for method input_type
+	6, // [6:6] is the sub-list for extension type_name
+	6, // [6:6] is the sub-list for extension extendee
+	0, // [0:6] is the sub-list for field type_name
 }
 
 func init() { file_engine_msg_idn_idn_proto_init() }
@@ -455,9 +576,11 @@ func file_engine_msg_idn_idn_proto_init() {
 	file_engine_msg_idn_idn_proto_msgTypes[0].OneofWrappers = []any{
 		(*Command_Link)(nil),
 		(*Command_Claim)(nil),
+		(*Command_Lease)(nil),
 	}
-	file_engine_msg_idn_idn_proto_msgTypes[3].OneofWrappers = []any{
+	file_engine_msg_idn_idn_proto_msgTypes[4].OneofWrappers = []any{
 		(*Event_Linked)(nil),
+		(*Event_Leased)(nil),
 	}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
@@ -465,7 +588,7 @@ func file_engine_msg_idn_idn_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_engine_msg_idn_idn_proto_rawDesc), len(file_engine_msg_idn_idn_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   7,
+			NumMessages:   8,
 			NumExtensions: 0,
 			NumServices:   0,
 		},
