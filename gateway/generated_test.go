@@ -54,6 +54,7 @@ var firstBodies = [][2]string{
 var exampleBodies = map[string]string{
 	"ban":            `{"contact":"$contact","reason":"spam"}`,
 	"merge_contacts": `{"contact":"$contact","with":"$ctc"}`,
+	"lock_import":    `{"run":"a"}`,
 	"import_file":    `{"conv":"$conv","name":"a.txt","content":"YQ=="}`,
 	"set_status":     `{"conv":"$conv","status":"snoozed","until":$tomorrow}`,
 	"staffing":       `{"queue":"$que"}`,

@@ -186,7 +186,7 @@ func (b markedCustomer) History(_ context.Context, h actors.History) ([]event.Ev
 
 // notExported has the sensitive fields that the export of a customer leaves out, by the reason.
 var notExported = map[string]string{
-	"copies of a record, which is exported unless it is somebody else's": `ban.Ban.name ctc.SignedIn.site_id
+	"copies of a record, which is exported unless it is somebody else's": `ban.Ban.name ctc.SignedIn.site_id ctc.Identified.site_id
 		conv.KindSet.email conv.KindSet.name conv.Record.email conv.Record.name conv.SetContact.email conv.SetContact.name
 		conv.Started.email conv.Started.name conv.View.email conv.View.name
 		ctc.Follow.email ctc.Follow.name ctc.Merge.email ctc.Merge.name ctc.TakeOver.email ctc.TakeOver.name`,

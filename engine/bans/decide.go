@@ -54,6 +54,13 @@ func (s *State) Decide(in entity.Input, env *entity.Env) (entity.Outcome, error)
 	switch c := cmd.Body.(type) {
 	case *ban.Command_Put:
 		return s.ban(c.Put, in, env)
+	case *ban.Command_Import:
+		if s.banOf(id.FromBytes(c.Import.Contact)) != nil {
+			return entity.Outcome{}, nil
+		}
+		out, err := s.ban(c.Import, in, env)
+		out.Effects = nil // an import starts no rule and no webhook
+		return out, err
 	case *ban.Command_Lift:
 		b := s.all[id.FromBytes(c.Lift.Id)]
 		if len(c.Lift.Id) == 0 {

@@ -30,6 +30,9 @@ func everyKind(t fataler) *card {
 	k.do(event.Agent(ana), updateCard("Cyrus", "cyrus@example.org"))
 	k.do(event.Agent(ana), relabel(vip))
 	k.do(customer, since("2026-12-31"))
+	k.do(event.System, &ctc.Command{Body: &ctc.Command_Import{Import: &ctc.Import{Identified: &ctc.Identified{
+		Banned: true, Addresses: []*ctc.Address{{Channel: conv.Channel_WHATSAPP, Inbox: shop.Bytes(), Id: "DE.17", Alias: "4915550101"}},
+	}}}})
 	k.do(from(id.Contact, name("anonymous")), takeOver("anonymous", "old talk"))
 	k.do(event.Agent(ana), mergeWith("laptop"))
 	k.do(event.Agent(ana), separateFrom("laptop"))

@@ -66,9 +66,11 @@ func (s *State) forward(c *ctc.Start, fresh, ended id.ID, env *entity.Env) (out 
 		return out, err
 	}
 	c = proto.CloneOf(c)
-	p, last := c.Message, s.find(s.receiving)
+	p, last, to := c.Message, s.find(s.receiving), s.receiving
 	p.From = s.completed(p.From)
-	to := s.receiving
+	if last != nil && !bytes.Equal(last.Inbox, c.Inbox) { // it was imported into another inbox than that of the channel
+		last, to = nil, id.ID{}
+	}
 	if last != nil && !last.Ended && to != ended {
 		out.Effects = []entity.Send{toConversation(to, &conv.Command{Body: &conv.Command_Receive{Receive: &conv.Receive{Message: p, Key: c.Key, Inbox: c.Inbox}}})}
 		out.Await = env.NextEffect
@@ -83,7 +85,7 @@ func (s *State) forward(c *ctc.Start, fresh, ended id.ID, env *entity.Env) (out 
 		if to, c.Previous = fresh, last.GetConversation(); to.IsZero() {
 			to = env.NewID()
 		}
-		out = s.begin(c, to, s.receiving, f, inbox, env)
+		out = s.begin(c, to, id.FromBytes(last.GetConversation()), f, inbox, env)
 	}
 	if id.FromBytes(p.StoredWith) == to {
 		p.StoredWith = nil

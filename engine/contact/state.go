@@ -51,6 +51,9 @@ type State struct {
 	receiving id.ID                 // the conversation that got their last message
 	received  []*ctc.Received       // their newest messages, oldest first; an erasure keeps them, so that a repetition stays one
 
+	addresses   []*ctc.Address // that an import has made lead to this card; entries are never changed
+	banImported bool
+
 	dirty         map[id.ID]bool
 	dirtyReceived []id.ID
 }
@@ -85,7 +88,7 @@ func Type() entity.Type {
 			"signed_in": 3, "joined": 3, "taken_over": 3,
 			"merged": 3, "separated": 3, "followed": 3,
 			"erased": 3, "forgotten": 3,
-			"received": 4,
+			"received": 4, "identified": IdentifiedSince,
 		}),
 		Redact: entity.Redact,
 	}
@@ -126,6 +129,8 @@ func (s *State) Evolve(e *event.Event) {
 		s.attributes = b.AttributesSet.Apply(s.attributes)
 	case *ctc.Event_SignedIn:
 		s.applySignedIn(b.SignedIn, e.At.UnixMilli())
+	case *ctc.Event_Identified:
+		s.applyIdentified(b.Identified)
 	case *ctc.Event_Joined:
 		s.joined, s.into = id.FromBytes(b.Joined.Into), nil
 	case *ctc.Event_TakenOver:
@@ -263,7 +268,8 @@ func (s *State) LoadRow(rest, value []byte, _ bool) error {
 func (s *State) Head() []byte {
 	m := &ctc.State{Name: s.name, Email: s.email, Since: s.since, MaybeSame: id.ListBytes(s.same), Labels: id.ListBytes(s.labels), Attributes: s.attributes,
 		Verified: s.verified, SiteId: s.siteID, EmailProven: s.emailProven, Browsers: s.browsers, Joined: s.joined.Bytes(),
-		Device: s.device, Network: s.network, Merged: s.merged, Into: s.into, ErasedAt: s.erasedAt, External: s.external, Receiving: s.receiving.Bytes()}
+		Device: s.device, Network: s.network, Merged: s.merged, Into: s.into, ErasedAt: s.erasedAt, External: s.external, Receiving: s.receiving.Bytes(),
+		Addresses: s.addresses, BanImported: s.banImported}
 	m.ProtoReflect().SetUnknown(s.unknown)
 	return entity.EncodeRow(m)
 }
@@ -278,7 +284,7 @@ func (s *State) LoadHead(head []byte) error {
 	s.labels, s.attributes = id.ListFromBytes(m.Labels), m.Attributes
 	s.verified, s.siteID, s.emailProven, s.browsers, s.joined = m.Verified, m.SiteId, m.EmailProven, m.Browsers, id.FromBytes(m.Joined)
 	s.device, s.network, s.merged, s.into, s.erasedAt = m.Device, m.Network, m.Merged, m.Into, m.ErasedAt
-	s.external, s.receiving = m.External, id.FromBytes(m.Receiving)
+	s.external, s.receiving, s.addresses, s.banImported = m.External, id.FromBytes(m.Receiving), m.Addresses, m.BanImported
 	s.unknown = m.ProtoReflect().GetUnknown()
 	return nil
 }
@@ -290,5 +296,6 @@ func (s *State) View() *ctc.View {
 		MaybeSame: id.ListBytes(s.same), Labels: id.ListBytes(s.labels), Attributes: s.attributes,
 		Verified: s.verified, SiteId: s.siteID, EmailProven: s.emailProven, Browsers: s.browsers, Joined: s.joined.Bytes(),
 		Device: s.device, Network: s.network, Merged: s.merged, Into: s.into, ErasedAt: s.erasedAt, External: s.external, Receiving: s.receiving.Bytes(),
+		Addresses: s.addresses, BanImported: s.banImported,
 	}
 }

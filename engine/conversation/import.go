@@ -1,6 +1,7 @@
 package conversation
 
 import (
+	"cmp"
 	"slices"
 
 	"google.golang.org/protobuf/proto"
@@ -26,8 +27,9 @@ func TakesImport(v *conv.View) bool {
 	return v.Imported != nil && v.Imported.Pub == v.Pub && v.N == 0 && v.DeletedAt == 0
 }
 
-// importHistory writes events with their original times and authors. It has no effects and sets no deadline. The last command leaves the
-// conversation closed or parked, because no queue and no agent knows of it. There is no reply if nothing was new.
+// importHistory writes events with their original times and authors. It has no effects, and sets no deadline but the end of a snooze. The last
+// command leaves the conversation closed, muted or parked, because no queue and no agent knows of it.
+// There is no reply if nothing was new.
 //
 // Errors: entity.ErrForbidden, also if TakesImport is false, entity.ErrClusterVersion, entity.ErrInvalid, those of CheckPost.
 func (d *draft) importHistory(c *conv.Import) (entity.Outcome, error) {
@@ -37,7 +39,11 @@ func (d *draft) importHistory(c *conv.Import) (entity.Outcome, error) {
 	case d.in.By != event.System, d.seq > 0 && !TakesImport(d.view(nil)):
 		return entity.Outcome{}, entity.ErrForbidden
 	case c.End != nil && c.End.Revision == d.imported.GetRevision():
-		return entity.Outcome{}, nil
+		if d.importContact(c.Started) {
+			d.out.Events[0].Past.Imported.Revision = c.End.Revision
+			d.answer()
+		}
+		return d.out, nil
 	}
 	if err := d.checkImport(c); err != nil {
 		return entity.Outcome{}, err
@@ -51,6 +57,7 @@ func (d *draft) importHistory(c *conv.Import) (entity.Outcome, error) {
 		d.importEvent(e)
 	}
 	if c.End != nil {
+		d.importContact(c.Started)
 		d.importProperties(c.End)
 		d.importStatus(c.End)
 	}
@@ -78,6 +85,8 @@ func (d *draft) checkImport(c *conv.Import) error {
 		return entity.Invalid("ended_at")
 	case !short(c.End.GetRated().GetComment(), maxComment):
 		return entity.Invalid("rating")
+	case d.env.TooFar(c.End.GetSnoozedUntil(), centre.MaxSnooze):
+		return entity.Invalid("snoozed_until")
 	case !short(c.Started.Page, maxPage):
 		return entity.Invalid("page")
 	case c.SizeVT()+c.End.SizeVT() > maxImportBytes: // the head row has the attributes again
@@ -90,7 +99,7 @@ func (d *draft) checkImport(c *conv.Import) error {
 		}
 		last = e.Position
 		if p := e.Event.GetPosted(); p != nil {
-			if err := CheckPost(&conv.Post{Text: p.Text, Quoted: p.Quoted, Attachments: p.Attachments}); err != nil {
+			if err := CheckPost(&conv.Post{Text: p.Text, Quoted: p.Quoted, OriginalText: p.OriginalText, Attachments: p.Attachments}); err != nil {
 				return err
 			}
 		}
@@ -114,7 +123,18 @@ func (d *draft) importEvent(e *conv.PastEvent) {
 	d.emitPast(e.At, e.Position, by, e.Event)
 }
 
-// importProperties adds labels and attributes. It changes and removes none, because agents may have set them here.
+// importContact fills in a name or an e-mail address that the customer has given since an earlier import, and reports whether there was one.
+func (d *draft) importContact(s *conv.Started) bool {
+	name, email := cmp.Or(d.name, s.GetName()), cmp.Or(d.email, s.GetEmail())
+	if name == d.name && email == d.email {
+		return false
+	}
+	set := &conv.SetContact{Contact: d.contact.Bytes(), Name: name, Email: email, Verified: d.verified}
+	d.emitPast(0, 0, event.System, &conv.Event{Body: &conv.Event_ContactSet{ContactSet: set}})
+	return true
+}
+
+// importProperties adds labels, attributes and required skills. It changes and removes none, because agents may have set them here.
 func (d *draft) importProperties(end *conv.ImportEnd) {
 	labels := slices.DeleteFunc(slices.Clone(end.Labels), func(l []byte) bool { return slices.Contains(d.labels, id.FromBytes(l)) })
 	if len(labels) > 0 {
@@ -124,6 +144,9 @@ func (d *draft) importProperties(end *conv.ImportEnd) {
 	if len(values) > 0 {
 		d.emitPast(0, 0, event.System, &conv.Event{Body: &conv.Event_AttributesSet{AttributesSet: &centre.ValueChange{Values: values}}})
 	}
+	if len(end.Skills) > 0 && len(d.rank.GetSkills()) == 0 {
+		d.emitPast(0, 0, event.System, &conv.Event{Body: &conv.Event_SkillsSet{SkillsSet: &conv.Skills{Required: end.Skills}}})
+	}
 }
 
 func (d *draft) importStatus(end *conv.ImportEnd) {
@@ -132,12 +155,24 @@ func (d *draft) importStatus(end *conv.ImportEnd) {
 	}
 	switch {
 	case d.status == conv.Status_CLOSED:
+	case end.Muted:
+		if !d.muted {
+			d.emitPast(0, 0, event.System, &conv.Event{Body: &conv.Event_Muted{Muted: &conv.Muted{}}})
+		}
+		if !d.ended() {
+			d.emitPast(end.EndedAt, 0, event.System, &conv.Event{Body: &conv.Event_Resolved{Resolved: &conv.Resolved{By: conv.CloseReason_BY_AGENT}}})
+		}
 	case end.EndedAt != 0 || d.ended():
 		reason := conv.CloseReason_BY_AGENT
 		if d.ended() {
 			reason = conv.CloseReason_BY_TIMER
 		}
 		d.emitPast(end.EndedAt, 0, event.System, &conv.Event{Body: &conv.Event_Closed{Closed: &conv.Closed{Reason: reason}}})
+	case end.Snoozed:
+		if d.status != conv.Status_SNOOZED || d.snoozedUntil != end.SnoozedUntil {
+			snoozed := &conv.StatusSet{Status: conv.Status_SNOOZED, Until: end.SnoozedUntil}
+			d.emitPast(0, 0, event.System, &conv.Event{Body: &conv.Event_StatusSet{StatusSet: snoozed}})
+		}
 	case d.status != conv.Status_PENDING && d.status != conv.Status_ON_HOLD:
 		d.emitPast(0, 0, event.System, &conv.Event{Body: &conv.Event_StatusSet{StatusSet: &conv.StatusSet{Status: conv.Status_ON_HOLD}}})
 	}

@@ -88,9 +88,12 @@ func (a *Auth) SignIn(ctx context.Context, browser service.Caller, former id.ID,
 		return browser, protocol.NewError(protocol.IdentityInvalid).With("why", why)
 	}
 	c := browser
-	c.ID = a.customerOf(browser.Inbox, who.Subject)
+	var err *protocol.Error
+	if c.ID, _, err = service.RecordOf(ctx, a.Backend, contact.BySiteID(a.Backend.Derive, browser.Inbox, who.Subject)); err != nil {
+		return browser, err
+	}
 	used := sha256.Sum256([]byte(token))
-	err := a.asCustomer(ctx, c.ID, &ctc.Command{Body: &ctc.Command_SignIn{SignIn: &ctc.SignIn{
+	err = a.asCustomer(ctx, c.ID, &ctc.Command{Body: &ctc.Command_SignIn{SignIn: &ctc.SignIn{
 		Browser: browser.ID.Bytes(), Token: used[:], TokenUntil: who.Until.UnixMilli(), ValidMs: signedInFor.Milliseconds(), Name: who.Name, Email: who.Email,
 		SiteId: who.Subject, Device: browser.Device.Bytes(), Network: browser.Network.Bytes(),
 	}}})
@@ -98,11 +101,6 @@ func (a *Auth) SignIn(ctx context.Context, browser service.Caller, former id.ID,
 		err = a.join(ctx, former, c.ID)
 	}
 	return c, err
-}
-
-// customerOf returns the contact of the subject of a site's token.
-func (a *Auth) customerOf(inbox id.ID, subject string) id.ID {
-	return a.Backend.Derive("customer", append(inbox.Bytes(), subject...))
 }
 
 // Claimed returns the contacts whose conversations a customer gets if the hello is accepted. It reads no entity, so it authenticates nobody.
@@ -122,7 +120,7 @@ func (a *Auth) Claimed(h *protocol.Hello) (contacts []id.ID) {
 	}
 	config := a.Backend.Config()
 	if who, why := identitytoken.Read(config.Inbox(browser.Inbox), config.Identities[browser.Inbox], h.Identity, a.Now()); why == "" {
-		contacts = append(contacts, a.customerOf(browser.Inbox, who.Subject))
+		contacts = append(contacts, contact.BySiteID(a.Backend.Derive, browser.Inbox, who.Subject))
 	}
 	if former, err := a.Browser(h.Inbox, h.Former); err == nil {
 		contacts = append(contacts, former.ID)

@@ -3,38 +3,65 @@ package protocol
 // ArchivedConversation is a conversation in an export or an import. It refers to the configuration by names and logins, so that it fits
 // another centre. docs/guides/moving.md describes it.
 type ArchivedConversation struct {
-	ID         string           `json:"id" doc:"cnv_…, or up to 500 characters that identify it in another product"`
-	Number     uint64           `json:"number,omitempty" doc:"an import gives it a new one"`
-	Revision   string           `json:"revision,omitempty" doc:"required by an import: a text that changes whenever the conversation changes in its source"`
-	Customer   ArchivedCustomer `json:"customer"`
-	Inbox      string           `json:"inbox"`
-	Queue      string           `json:"queue" doc:"at its start, as kind and style"`
-	Kind       string           `json:"kind" enum:"live,ticket"`
-	Style      string           `json:"style,omitempty" enum:"live,live_return,messaging"`
-	Channel    string           `json:"channel,omitempty" enum:"web,email,api,whatsapp"`
-	Subject    string           `json:"subject,omitempty"`
-	Topic      string           `json:"topic,omitempty"`
-	Page       string           `json:"page,omitempty"`
-	Language   string           `json:"language,omitempty"`
-	Consent    string           `json:"consent,omitempty"`
-	Priority   string           `json:"priority,omitempty" enum:"urgent,high,low"`
-	StartedAt  int64            `json:"started_at"`
-	EndedAt    int64            `json:"ended_at,omitempty" doc:"left out: it is open"`
-	Agent      string           `json:"agent,omitempty" doc:"who has it, or had it last"`
-	Labels     []string         `json:"labels,omitempty"`
-	Attributes Values           `json:"attributes,omitempty"`
-	Rating     *ArchivedRating  `json:"rating,omitempty"`
-	Events     []ArchivedEvent  `json:"events,omitempty" doc:"oldest first; at most 200 in an import"`
-	More       bool             `json:"more,omitempty" doc:"further events follow in the next request or answer"`
+	ID           string           `json:"id" doc:"cnv_…, or up to 500 characters that identify it in another product"`
+	Number       uint64           `json:"number,omitempty" doc:"an import gives it a new one"`
+	Revision     string           `json:"revision,omitempty" doc:"required by an import: a text that changes whenever the conversation changes in its source"`
+	Customer     ArchivedCustomer `json:"customer"`
+	Inbox        string           `json:"inbox"`
+	Queue        string           `json:"queue" doc:"at its start, as kind and style"`
+	Kind         string           `json:"kind" enum:"live,ticket"`
+	Style        string           `json:"style,omitempty" enum:"live,live_return,messaging"`
+	Channel      string           `json:"channel,omitempty" enum:"web,email,api,whatsapp"`
+	Subject      string           `json:"subject,omitempty"`
+	Topic        string           `json:"topic,omitempty"`
+	Page         string           `json:"page,omitempty"`
+	Language     string           `json:"language,omitempty"`
+	Consent      string           `json:"consent,omitempty"`
+	Priority     string           `json:"priority,omitempty" enum:"urgent,high,low"`
+	StartedAt    int64            `json:"started_at"`
+	EndedAt      int64            `json:"ended_at,omitempty" doc:"left out: it is open"`
+	Agent        string           `json:"agent,omitempty" doc:"who has it, or had it last"`
+	Labels       []string         `json:"labels,omitempty"`
+	Attributes   Values           `json:"attributes,omitempty"`
+	Skills       []Requirement    `json:"skills,omitempty" doc:"that an agent needs to be offered it"`
+	Verified     bool             `json:"verified,omitempty" doc:"the site had signed who the customer is"`
+	Snoozed      bool             `json:"snoozed,omitempty" doc:"of an open one"`
+	SnoozedUntil int64            `json:"snoozed_until,omitempty" doc:"left out: until the customer writes"`
+	Muted        bool             `json:"muted,omitempty" doc:"it stays resolved, and takes the customer's messages without telling anybody"`
+	Rating       *ArchivedRating  `json:"rating,omitempty"`
+	Events       []ArchivedEvent  `json:"events,omitempty" doc:"oldest first; at most 200 in an import"`
+	More         bool             `json:"more,omitempty" doc:"further events follow in the next request or answer"`
 }
 
 // ArchivedCustomer is a customer in an export or an import.
 type ArchivedCustomer struct {
-	ID         string   `json:"id" doc:"ctc_…, or what identifies the customer in another product"`
+	ID            string            `json:"id" doc:"ctc_…, or what identifies the customer in another product"`
+	SiteID        string            `json:"site_id,omitempty" doc:"the site's user id: the sub of its tokens"`
+	SiteInboxes   []string          `json:"site_inboxes,omitempty" doc:"whoever signs in to one of these inboxes with site_id reads all conversations of this customer"`
+	Verified      bool              `json:"verified,omitempty" doc:"the site has signed who the customer is"`
+	EmailVerified bool              `json:"email_verified,omitempty" doc:"email is proven to be the customer's"`
+	Addresses     []ArchivedAddress `json:"addresses,omitempty" doc:"messages from these reach this customer"`
+	Ban           *ArchivedBan      `json:"ban,omitempty"`
+
 	Name       string   `json:"name,omitempty"`
 	Email      string   `json:"email,omitempty"`
 	Labels     []string `json:"labels,omitempty"`
 	Attributes Values   `json:"attributes,omitempty"`
+}
+
+// ArchivedAddress is what a channel knows a customer by.
+type ArchivedAddress struct {
+	Channel string `json:"channel" enum:"email,api,whatsapp"`
+	Inbox   string `json:"inbox,omitempty" doc:"of the channel, which need not be connected yet; required for api"`
+	ID      string `json:"id" doc:"the e-mail address, the connector's id, or WhatsApp's user id or phone number with the country code"`
+	Alias   string `json:"alias,omitempty" doc:"a second id, such as the phone number beside a user id"`
+}
+
+// ArchivedBan is the ban of a customer.
+type ArchivedBan struct {
+	Reason string `json:"reason,omitempty"`
+	Until  int64  `json:"until,omitempty" doc:"left out: for good"`
+	Range  string `json:"range,omitempty" doc:"network addresses that are refused too, as CIDR"`
 }
 
 // ArchivedRating is the customer's rating.
@@ -57,6 +84,11 @@ type ArchivedEvent struct {
 	Queue  string `json:"queue,omitempty"`
 	Bot    string `json:"bot,omitempty"`
 	Value  string `json:"value,omitempty" doc:"the kind, status, reason or score"`
+
+	OriginalText string `json:"original_text,omitempty" doc:"what the agent has written, if text is its translation"`
+	Via          string `json:"via,omitempty" enum:"email,api,whatsapp" doc:"how the customer has written, if not in the chat"`
+	Doubt        string `json:"doubt,omitempty" enum:"other_sender,forged" doc:"why the sender of an e-mail is in doubt"`
+	Failed       bool   `json:"failed,omitempty" doc:"the reply did not reach the customer"`
 }
 
 // Position orders the events of a conversation in an import. It does not change when an earlier message is deleted in the source.
@@ -79,7 +111,7 @@ type ExportCustomersOK struct {
 	Next      string             `json:"next,omitempty" doc:"left out: this is the last page"`
 }
 
-// ImportCustomers adds customers who have no conversation.
+// ImportCustomers adds customers who have no conversation, or what their records lack.
 type ImportCustomers struct {
 	Customers []ArchivedCustomer `json:"customers" doc:"1 to 100"`
 	Check     bool               `json:"check,omitempty" doc:"only say what would become of them"`
@@ -123,4 +155,15 @@ type ImportFile struct {
 	Conv    string `json:"conv" doc:"from the result of a check"`
 	Name    string `json:"name"`
 	Content []byte `json:"content" doc:"Base64"`
+}
+
+// LockImport takes, renews or releases the lock by which imports take turns.
+type LockImport struct {
+	Run     string `json:"run" doc:"up to 100 characters that no other import uses"`
+	Release bool   `json:"release,omitempty"`
+}
+
+// LockImportOK says whether the run has the lock.
+type LockImportOK struct {
+	Locked bool `json:"locked" doc:"for the next 30 seconds; false: it was released, or another run has it"`
 }

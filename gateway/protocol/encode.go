@@ -141,6 +141,7 @@ func (w *writer) body(body any, set []byte) {
 		w.optional(`,"doubt":`, m.Doubt)
 		w.nonZero(`,"sent_at":`, m.SentAt)
 		w.flag(`,"notice":`, m.Notice)
+		w.flag(`,"failed":`, m.Failed)
 		w.named(`,"sent_by":`, m.SentBy)
 		if m.People != nil {
 			w.value(`,"people":`, m.People)

@@ -115,6 +115,7 @@ type MessageBody struct {
 	Doubt    string  `json:"doubt,omitempty" enum:"other_sender,forged" doc:"why the e-mail is not part of the conversation to whose address it went"`
 	SentAt   int64   `json:"sent_at,omitempty" doc:"when the customer sent it in a messaging channel, if that was before it arrived"`
 	Notice   bool    `json:"notice,omitempty" doc:"it asks for no answer, such as the news of another phone number"`
+	Failed   bool    `json:"failed,omitempty" doc:"an imported reply that did not reach the customer"`
 	SentBy   *Named  `json:"sent_by,omitempty" doc:"who has sent it with announce; from is the system"`
 
 	People *MailPeople `json:"people,omitempty" doc:"of an e-mail, and of a reply with copies"`

@@ -34,6 +34,10 @@ func (s *Server) returns(h *protocol.Hello) (returns, unsure bool) {
 	for _, customer := range s.Auth.Claimed(h) {
 		view, err := s.Env.Backend.LocalView(id.Ref{Kind: id.Contact, ID: customer})
 		card, _ := view.(*ctc.View)
+		if into := card.GetJoined(); len(into) > 0 && h.Identity != "" { // the customer was imported
+			view, err = s.Env.Backend.LocalView(id.Ref{Kind: id.Contact, ID: id.FromBytes(into)})
+			card, _ = view.(*ctc.View)
+		}
 		if err != nil && len(h.Resume) > 0 || slices.ContainsFunc(card.GetConversations(), func(l *ctc.Line) bool { return !l.Ended }) {
 			return true, false
 		}

@@ -108,8 +108,12 @@ func (c *collector) addRecord(ctx context.Context, contact id.ID, relation strin
 		if s := m.GetStarting(); s != nil {
 			c.begun[id.FromBytes(s.Conversation)] = true
 		}
-		for _, external := range []string{m.GetReceived().GetFrom().GetId(), m.GetReceived().GetFrom().GetAlias()} {
-			if external != "" && !slices.Contains(r.ExternalIDs, external) {
+		externals := []string{m.GetReceived().GetFrom().GetId(), m.GetReceived().GetFrom().GetAlias()}
+		for _, a := range m.GetIdentified().GetAddresses() {
+			externals = append(externals, a.Id, a.Alias)
+		}
+		for _, external := range externals {
+			if external != "" && external != r.Email && external != r.SiteID && !slices.Contains(r.ExternalIDs, external) {
 				r.ExternalIDs = append(r.ExternalIDs, external)
 			}
 		}

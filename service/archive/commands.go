@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"parley/engine/conversation"
+	"parley/engine/identity"
 	"parley/gateway/protocol"
 	"parley/service"
 )
@@ -42,7 +43,9 @@ func (svc *Service) Commands() []*service.Command {
 			Query:   true,
 			Summary: "Return a page of all customers who are not anonymous. The audit log records the first page."}, exportCustomers),
 		service.NewRead(service.Command{Name: "import_customers", Needs: service.CentreImport, Since: conversation.ImportSince, Within: 30 * time.Second, Scope: service.OnAllQueues,
-			Summary: "Add customers who have no conversation. Those whom the centre knows stay as they are."}, svc.importCustomers),
+			Summary: "Add customers who have no conversation. Those whom the centre knows get only what they lack."}, svc.importCustomers),
+		service.NewRead(service.Command{Name: "lock_import", Needs: service.CentreImport, Since: identity.LeaseSince, Scope: service.OnAllQueues,
+			Summary: "Take, renew or release the lock by which imports take turns."}, lockImport),
 		service.NewRead(service.Command{Name: "import_conversations", Needs: service.CentreImport, Since: conversation.ImportSince, Within: 30 * time.Second, Scope: service.OnAllQueues,
 			Summary: "Add past conversations, or what is new in them. This starts no rule, webhook, e-mail or routing."}, svc.importConversations),
 		service.NewRead(service.Command{Name: "import_file", Needs: service.CentreImport, Since: conversation.ImportSince, InlineFiles: true, Within: time.Minute, Scope: service.OnAllQueues,

@@ -8,6 +8,7 @@ import (
 	"encoding/binary"
 
 	"parley/actors"
+	"parley/engine/bans"
 	"parley/engine/id"
 	"parley/engine/listing"
 	"parley/engine/msg/conv"
@@ -49,6 +50,7 @@ type exportPage struct {
 	*service.Exec
 	cursor exportCursor
 	size   int // bytes
+	bans   *bans.State
 
 	conversations []protocol.ArchivedConversation
 	customers     []protocol.ArchivedCustomer
@@ -74,7 +76,10 @@ func exportCustomers(ctx context.Context, x *service.Exec, b *protocol.ExportPag
 
 // fill calls add for each entity after the cursor, and returns the cursor of the next page. It pages by id, so each entity that exists when
 // the export begins is read once, and the order is the same in every centre. The audit log records the first page as file.
-func (p *exportPage) fill(ctx context.Context, kind id.Kind, after, file string, add func(context.Context) *protocol.Error) (next string, _ *protocol.Error) {
+func (p *exportPage) fill(ctx context.Context, kind id.Kind, after, file string, add func(context.Context) *protocol.Error) (next string, err *protocol.Error) {
+	if p.bans, err = p.StoredBans(ctx); err != nil {
+		return "", err
+	}
 	switch {
 	case after == "":
 		p.cursor.Kind = kind
@@ -103,11 +108,18 @@ func (p *exportPage) fill(ctx context.Context, kind id.Kind, after, file string,
 // addCustomer adds the customer of the cursor, unless the card is empty or another one has taken it over.
 func (p *exportPage) addCustomer(ctx context.Context) *protocol.Error {
 	v, err := service.ViewOf[*ctc.View](ctx, p.Backend, p.cursor.Ref)
-	if service.HasDetails(v) {
-		p.customers = append(p.customers, wire.ArchivedCustomer(p.cursor.ID, v, p.Backend.Config()))
-		p.size += v.SizeVT()
+	if err != nil || !service.HasDetails(v) && v.GetSiteId() == "" && v.GetExternal() == nil && len(v.GetAddresses()) == 0 {
+		return err
 	}
+	a, err := p.customer(ctx, p.cursor.ID, v)
+	p.customers, p.size = append(p.customers, a), p.size+v.SizeVT()
 	return err
+}
+
+// customer returns a customer as exports have them. card may be nil.
+func (p *exportPage) customer(ctx context.Context, self id.ID, card *ctc.View) (protocol.ArchivedCustomer, *protocol.Error) {
+	addresses, err := addressesOf(ctx, p.Backend, self, card)
+	return wire.ArchivedCustomer(self, card, addresses, p.bans.Find(bans.Visitor{Contact: self}, p.Now()), p.Backend.Config()), err
 }
 
 // addConversation adds the conversation of the cursor, or as much of it as fits, unless it is deleted.
@@ -122,8 +134,12 @@ func (p *exportPage) addConversation(ctx context.Context) *protocol.Error {
 	if err != nil {
 		return err
 	}
+	customer, err := p.customer(ctx, id.FromBytes(v.Contact), card)
+	if err != nil {
+		return err
+	}
 	config := p.Backend.Config()
-	a := wire.Archived(v, card, config)
+	a := wire.Archived(v, customer, config)
 	for after < v.Seq && p.size < exportedBytes {
 		events, failed := p.Backend.History(ctx, actors.History{Target: ref, After: after, Limit: int(min(exportedEvents, v.Seq-after))})
 		if failed = cmp.Or(failed, cpushare.Yield(ctx)); failed != nil || len(events) == 0 {

@@ -7,11 +7,14 @@ import (
 	"fmt"
 	"strconv"
 
+	"parley/engine/channel"
 	"parley/engine/contact"
 	"parley/engine/conversation"
 	"parley/engine/id"
+	"parley/engine/identity"
 	"parley/engine/msg/conv"
 	"parley/engine/msg/ctc"
+	"parley/engine/msg/idn"
 	"parley/gateway/protocol"
 	"parley/internal/panics"
 	"parley/service"
@@ -24,6 +27,22 @@ const (
 	maxImportedEvents  = 200 // of one conversation
 	maxSourceID        = 500 // code points
 )
+
+// lockImport does not keep other commands out: a program that imports asks for the lock first.
+func lockImport(ctx context.Context, x *service.Exec, b *protocol.LockImport) (*protocol.LockImportOK, *protocol.Error) {
+	var r service.Reader
+	if r.LimitText("run", b.Run, 100) == "" || r.Err != nil {
+		return nil, service.Invalid("run")
+	}
+	lease := &idn.Lease{Holder: x.Backend.Derive("import run", []byte(b.Run)).Bytes()}
+	if !b.Release {
+		lease.ForMs = identity.MaxLease.Milliseconds()
+	}
+	lock := id.Ref{Kind: id.Identity, ID: x.Backend.Derive("identity:import lock", nil)}
+	reply, err := x.AskAsSystem(ctx, lock, id.ID{}, &idn.Command{Body: &idn.Command_Lease{Lease: lease}})
+	answer, _ := reply.(*idn.Reply)
+	return &protocol.LockImportOK{Locked: answer.GetLeased()}, err
+}
 
 func (svc *Service) importFile(_ context.Context, x *service.Exec, b *protocol.ImportFile) (*protocol.File, *protocol.Error) {
 	var r service.Reader
@@ -51,7 +70,7 @@ func (svc *Service) importEach(x *service.Exec, field string, n int, version uin
 	case config.Version < version:
 		return nil, protocol.NewError(protocol.Busy).After(service.RetryAfter)
 	}
-	names, results, failed := wire.NewArchiveNames(config), make([]protocol.ImportResult, n), make([]*protocol.Error, n)
+	names, results, failed := wire.NewArchiveNames(config, x.Backend.ClusterVersion()), make([]protocol.ImportResult, n), make([]*protocol.Error, n)
 	var all panics.Group
 	for i := range n {
 		all.Go(func() {
@@ -73,40 +92,14 @@ func importProblem(err *protocol.Error) string {
 	return err.Message
 }
 
-func (svc *Service) importCustomers(ctx context.Context, x *service.Exec, b *protocol.ImportCustomers) (*protocol.ImportOK, *protocol.Error) {
-	return svc.importEach(x, "customers", len(b.Customers), b.Version, func(i int, names *wire.ArchiveNames, result *protocol.ImportResult) *protocol.Error {
-		var r service.Reader
-		from := &b.Customers[i]
-		ref := importedRef(x, &r, id.Contact, "id", from.ID, from.Email)
-		if r.Err != nil {
-			return r.Err
-		}
-		details, leftOut := names.ReadCustomer(from)
-		card, err := service.ViewOf[*ctc.View](ctx, x.Backend, ref)
-		switch {
-		case err != nil:
-		case card.GetErasedAt() != 0:
-			result.Outcome = protocol.ImportErased
-		case card.GetSince() != 0:
-			result.Outcome = protocol.ImportUnchanged
-		case details.Email == "" && from.ID != ref.String():
-			err = protocol.NewError(protocol.Invalid).Say("nobody could find a customer who has neither a conversation nor a valid e-mail address")
-		case b.Check: // its labels and attributes may not exist yet
-			result.Outcome = protocol.ImportCreated
-		default:
-			result.Outcome, result.Problems = protocol.ImportCreated, leftOut
-			_, err = x.AskAsSystem(ctx, ref, id.ID{}, &ctc.Command{Body: &ctc.Command_Import{Import: details}})
-		}
-		return err
-	})
-}
-
 func (svc *Service) importConversations(ctx context.Context, x *service.Exec, b *protocol.ImportConversations) (*protocol.ImportOK, *protocol.Error) {
 	return svc.importEach(x, "conversations", len(b.Conversations), b.Version, func(i int, names *wire.ArchiveNames, result *protocol.ImportResult) *protocol.Error {
 		m := &conversationImport{Exec: x, svc: svc, names: names, from: &b.Conversations[i], result: result}
 		err := m.check(ctx)
 		if o := result.Outcome; err == nil && !b.Check && (o == protocol.ImportCreated || o == protocol.ImportUpdated) {
 			return m.write(ctx)
+		} else if o == protocol.ImportUnchanged && m.view.Imported != nil {
+			result.Problems = m.customer.refused
 		}
 		return err
 	})
@@ -120,22 +113,18 @@ type conversationImport struct {
 	from   *protocol.ArchivedConversation
 	result *protocol.ImportResult
 
-	conversation, customer id.Ref
-	view                   *conv.View // before the import; nil = it is new
-	card                   *ctc.View  // likewise
+	conversation id.Ref
+	view         *conv.View // before the import; nil = it is new
+	customer     *customerImport
 }
 
-// importedRef keeps an id of parley, and derives one from any other. So a repeated import finds the same entity, also after its erasure. A
-// customer of another product gets the record that e-mails from their address get.
-func importedRef(x *service.Exec, r *service.Reader, k id.Kind, field, source, email string) id.Ref {
+// importedRef keeps an id of parley, and derives one from any other. So a repeated import finds the same entity, also after its erasure.
+func importedRef(x *service.Exec, r *service.Reader, k id.Kind, field, source string) id.Ref {
 	if i, err := id.Parse(k, source); err == nil && !i.IsZero() {
 		return id.Ref{Kind: k, ID: i}
 	}
 	if r.LimitText(field, source, maxSourceID) == "" {
 		r.Fail(field)
-	}
-	if address, _ := contact.NormaliseEmail(email); address != "" {
-		return id.Ref{Kind: k, ID: contact.ByEmail(x.Backend.Derive, address)}
 	}
 	return id.Ref{Kind: k, ID: x.Backend.Derive("imported "+k.String(), []byte(source))} // must never change
 }
@@ -143,11 +132,11 @@ func importedRef(x *service.Exec, r *service.Reader, k id.Kind, field, source, e
 // check reads what the centre has, and sets the outcome that a write would have.
 func (m *conversationImport) check(ctx context.Context) (err *protocol.Error) {
 	var r service.Reader
-	m.conversation = importedRef(m.Exec, &r, id.Conversation, "id", m.from.ID, "")
-	m.customer = importedRef(m.Exec, &r, id.Contact, "customer.id", m.from.Customer.ID, m.from.Customer.Email)
+	m.conversation = importedRef(m.Exec, &r, id.Conversation, "id", m.from.ID)
+	m.customer, err = readCustomer(m.Exec, m.names, "customer.id", &m.from.Customer, m.from.Inbox)
 	switch {
-	case r.Err != nil:
-		return r.Err
+	case r.Err != nil || err != nil:
+		return cmp.Or(r.Err, err)
 	case m.from.StartedAt <= 0:
 		return service.Invalid("started_at")
 	case m.from.Revision == "":
@@ -158,8 +147,7 @@ func (m *conversationImport) check(ctx context.Context) (err *protocol.Error) {
 	if m.view, err = service.ViewOf[*conv.View](ctx, m.Backend, m.conversation); err != nil {
 		return err
 	}
-	m.customer.ID = cmp.Or(id.FromBytes(m.view.GetContact()), m.customer.ID)
-	if m.card, err = service.ViewOf[*ctc.View](ctx, m.Backend, m.customer); err != nil {
+	if err := m.customer.check(ctx, id.FromBytes(m.view.GetContact())); err != nil {
 		return err
 	}
 	*m.result = protocol.ImportResult{Outcome: m.outcome(), Conv: m.conversation.String(), Position: strconv.FormatUint(m.view.GetImported().GetPosition(), 10)}
@@ -169,13 +157,17 @@ func (m *conversationImport) check(ctx context.Context) (err *protocol.Error) {
 func (m *conversationImport) outcome() string {
 	v, retention := m.view, m.Backend.Config().Inbox(m.names.Find(id.Inbox, m.from.Inbox)).Retention()
 	switch {
-	case v.GetDeletedAt() != 0, m.from.StartedAt <= m.card.GetErasedAt():
+	case v.GetDeletedAt() != 0, m.from.StartedAt <= m.customer.card.GetErasedAt():
 		return protocol.ImportErased
 	case v == nil && retention > 0 && m.from.EndedAt != 0 && m.from.EndedAt < m.Now().Add(-retention).UnixMilli():
 		return protocol.ImportExpired
 	case v == nil:
 		return protocol.ImportCreated
-	case v.Imported == nil, v.Imported.Revision == wire.Revision(m.from.Revision) && contact.HasImported(m.card, m.line()):
+	case v.Imported == nil:
+		return protocol.ImportUnchanged
+	case conversation.TakesImport(v) && (m.customer.lacks() || v.Name == "" && m.customer.Card.Name != "" || v.Email == "" && m.customer.Card.Email != ""):
+		return protocol.ImportUpdated
+	case v.Imported.Revision == wire.Revision(m.from.Revision) && contact.HasImported(m.customer.card, m.line()):
 		return protocol.ImportUnchanged
 	case !conversation.TakesImport(v):
 		return protocol.ImportContinued
@@ -184,12 +176,15 @@ func (m *conversationImport) outcome() string {
 }
 
 func (m *conversationImport) line() *ctc.Line {
-	return &ctc.Line{Conversation: m.conversation.ID.Bytes(), Inbox: m.names.Find(id.Inbox, m.from.Inbox).Bytes(), At: m.from.StartedAt, Ended: m.from.EndedAt != 0}
+	muted := m.from.Muted && m.Backend.ClusterVersion() >= contact.IdentifiedSince
+	return &ctc.Line{
+		Conversation: m.conversation.ID.Bytes(), Inbox: m.names.Find(id.Inbox, m.from.Inbox).Bytes(), At: m.from.StartedAt, Ended: m.from.EndedAt != 0 && !muted,
+	}
 }
 
 // commands returns all that is written.
 func (m *conversationImport) commands(ctx context.Context) (*wire.Unarchived, *protocol.Error) {
-	u, wrong := m.names.Read(m.from, m.customer.ID)
+	u, wrong := m.names.Read(m.from, m.customer.record.ID, m.customer.Card)
 	if wrong != nil {
 		return nil, protocol.NewError(protocol.Invalid).Say("%v", wrong)
 	}
@@ -227,14 +222,20 @@ func (m *conversationImport) write(ctx context.Context) *protocol.Error {
 		return protocol.NewError(protocol.Busy).After(service.RetryAfter)
 	case err != nil:
 		return err
-	case r.GetSeq() == 0:
+	case r.GetSeq() == 0 && !m.customer.lacks():
 		m.result.Outcome = protocol.ImportUnchanged
 	}
-	m.result.Problems, u.Customer.Conversation = u.LeftOut, m.line()
-	if m.view != nil && contact.HasImported(m.card, u.Customer.Conversation) {
-		return nil
+	c, line := m.customer, m.line()
+	if c.Card.Conversation = line; c.Ban != nil {
+		c.Ban.Queues = [][]byte{u.Conversation.Started.Queue}
 	}
-	_, err = m.AskAsSystem(ctx, m.customer, id.ID{}, &ctc.Command{Body: &ctc.Command_Import{Import: u.Customer}})
+	if c.Card.Identified != nil && !line.Ended && channel.Of(m.from.Channel).Messaging {
+		c.Card.Identified.Receiving = line.Conversation
+	}
+	if m.view == nil || c.lacks() || !contact.HasImported(c.card, line) {
+		err = c.write(ctx)
+	}
+	m.result.Problems = append(c.problems(), u.LeftOut...)
 	if err != nil && err.Code == protocol.NotFound {
 		m.result.Outcome = protocol.ImportErased
 		_, err = m.AskAsSystem(ctx, m.conversation, id.ID{}, &conv.Command{Body: &conv.Command_Erase{Erase: &conv.Erase{Why: conv.EraseWhy_WITH_CUSTOMER}}})

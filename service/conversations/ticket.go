@@ -111,6 +111,11 @@ func ticketFor(ctx context.Context, x *service.Exec, b *protocol.Ticket, c *conv
 		return service.Plan{}, r.Err
 	}
 	var err *protocol.Error
+	if b.Contact == "" {
+		if target.ID, _, err = service.RecordOf(ctx, x.Backend, target.ID); err != nil {
+			return service.Plan{}, err
+		}
+	}
 	if c.CardAccess, err = x.CardAccess(ctx, target); err != nil {
 		return service.Plan{}, err
 	}

@@ -48,7 +48,10 @@ func (svc *Service) Sender(ctx context.Context, inbox id.ID, address string, ans
 	banned := func(c id.ID) *protocol.Error {
 		return svc.BannedBy(all, &service.Caller{Role: service.Customer, ID: c})
 	}
-	s := &Sender{Contact: contact.ByEmail(svc.Backend.Derive, address), env: svc.Env, inbox: inbox, address: address}
+	s := &Sender{env: svc.Env, inbox: inbox, address: address}
+	if s.Contact, _, err = service.RecordOf(ctx, svc.Backend, contact.ByEmail(svc.Backend.Derive, address)); err != nil {
+		return nil, err
+	}
 	for _, c := range []id.ID{s.Contact, id.FromBytes(answered.GetContact())} {
 		if err := banned(c); err != nil {
 			return nil, err

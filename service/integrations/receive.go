@@ -2,6 +2,7 @@ package integrations
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"slices"
 	"strings"
@@ -154,6 +155,13 @@ func contactsOf(ctx context.Context, e *service.Env, from *conv.ExternalAddress,
 		} else if external == from.Alias {
 			ofAlias = records[0]
 		}
+	}
+	if len(records) == 0 {
+		imported, err := e.ImportedSender(ctx, from, aliasMayPass)
+		if err != nil {
+			return nil, err
+		}
+		derived = cmp.Or(imported, derived)
 	}
 	if aliasMayPass && !ofAlias.IsZero() && (len(unassigned) > 0 || records[0] != ofAlias) {
 		card, err := service.ViewOf[*ctc.View](ctx, e.Backend, id.Ref{Kind: id.Contact, ID: ofAlias})

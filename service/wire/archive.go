@@ -10,6 +10,7 @@ import (
 	"parley/engine/conversation"
 	"parley/engine/event"
 	"parley/engine/id"
+	"parley/engine/msg/ban"
 	"parley/engine/msg/conv"
 	"parley/engine/msg/ctc"
 	"parley/gateway/protocol"
@@ -17,13 +18,14 @@ import (
 
 var archivedStyles = words[centre.Style]{centre.Style_LIVE: "live", centre.Style_LIVE_RETURN: "live_return", centre.Style_MESSAGING: "messaging"}
 
-// Archived returns a conversation for an export, without what its events add. card may be nil.
-func Archived(v *conv.View, card *ctc.View, c *centre.Config) protocol.ArchivedConversation {
+// Archived returns a conversation for an export, without what its events add.
+func Archived(v *conv.View, customer protocol.ArchivedCustomer, c *centre.Config) protocol.ArchivedConversation {
 	a := protocol.ArchivedConversation{
 		ID: id.Format(id.Conversation, id.FromBytes(v.Id)), Number: v.Number, Inbox: c.Inbox(id.FromBytes(v.Inbox)).GetName(), Kind: kinds.at(v.Kind),
 		Channel: channel.Name(v.Channel), Subject: v.Subject, Topic: v.Topic, Page: v.Page, Language: v.Language, Priority: priorities.at(v.Rank.GetPriority()),
 		StartedAt: v.StartedAt, EndedAt: v.EndedAt, Agent: c.Agent(id.FromBytes(v.LastAgent)).GetLogin(), Labels: labelNames(v.Labels, c), Attributes: Values(v.Attributes),
-		Customer: ArchivedCustomer(id.FromBytes(v.Contact), card, c),
+		Customer: customer, Skills: Requirements(v.Rank.GetSkills()), Verified: v.Verified,
+		Snoozed: v.Status == conv.Status_SNOOZED, SnoozedUntil: v.SnoozedUntil, Muted: v.Muted,
 	}
 	a.Customer.Name, a.Customer.Email = cmp.Or(a.Customer.Name, v.Name), cmp.Or(a.Customer.Email, v.Email)
 	if v.Score != 0 {
@@ -32,17 +34,30 @@ func Archived(v *conv.View, card *ctc.View, c *centre.Config) protocol.ArchivedC
 	return a
 }
 
-// ArchivedCustomer returns a customer for an export. card may be nil.
-func ArchivedCustomer(self id.ID, card *ctc.View, c *centre.Config) protocol.ArchivedCustomer {
-	return protocol.ArchivedCustomer{
+// ArchivedCustomer returns a customer for an export, with the addresses that lead to the record. card and banned may be nil.
+func ArchivedCustomer(self id.ID, card *ctc.View, addresses []*ctc.Address, banned *ban.Ban, c *centre.Config) protocol.ArchivedCustomer {
+	a := protocol.ArchivedCustomer{
 		ID: id.Format(id.Contact, self), Name: card.GetName(), Email: card.GetEmail(),
 		Labels: labelNames(card.GetLabels(), c), Attributes: Values(card.GetAttributes()),
+		SiteID: card.GetSiteId(), Verified: card.GetVerified(), EmailVerified: card.GetEmailProven(),
 	}
+	for _, one := range addresses {
+		if inbox := c.Inbox(id.FromBytes(one.Inbox)).GetName(); one.Channel == conv.Channel_WEB {
+			a.SiteInboxes = append(a.SiteInboxes, inbox)
+		} else {
+			a.Addresses = append(a.Addresses, protocol.ArchivedAddress{Channel: channel.Name(one.Channel), Inbox: inbox, ID: one.Id, Alias: one.Alias})
+		}
+	}
+	slices.Sort(a.SiteInboxes)
+	if banned != nil {
+		a.Ban = &protocol.ArchivedBan{Reason: banned.Reason, Until: banned.Until, Range: banned.Range}
+	}
+	return a
 }
 
 // unreachable reports whether a conversation was imported, so that no browser has it, and its replies are not sent by e-mail either.
 func unreachable(v *conv.View, c *centre.Config) bool {
-	if v.Imported == nil || v.CustomerConnected {
+	if v.Imported == nil || v.CustomerConnected || v.Messaging != nil {
 		return false
 	}
 	inbox := id.FromBytes(v.Inbox)
@@ -67,7 +82,7 @@ func AddArchived(to *protocol.ArchivedConversation, e *event.Event, v *conv.View
 	if a.Type == "" || e.Imported != nil && e.Imported.Position == 0 || slices.Contains(v.Deleted, e.Seq) {
 		return
 	}
-	a.At = e.At.UnixMilli()
+	a.At, a.Failed = e.At.UnixMilli(), a.Failed || conversation.DeliveryOf(v.Messaging, e.Seq).GetState() == conv.DeliveryState_DELIVERY_FAILED
 	switch posted := body.GetPosted(); {
 	case posted.GetPeople().GetInCopy():
 		a.By, a.Author = "third_party", posted.People.From
@@ -88,6 +103,10 @@ func archivedEvent(body *conv.Event, c *centre.Config) (a protocol.ArchivedEvent
 	switch b := body.GetBody().(type) {
 	case *conv.Event_Posted:
 		a.Type, a.Text, a.Quoted, a.Files, agent = "message", withNames(b.Posted, c), b.Posted.Quoted, files(b.Posted.Attachments), b.Posted.To
+		a.OriginalText, a.Doubt, a.Failed = b.Posted.OriginalText, b.Posted.Doubt, b.Posted.Failed
+		if !b.Posted.People.Forwarded() { // the other centre must not take it as a proof of the customer's address
+			a.Via = b.Posted.Via
+		}
 		if b.Posted.Note {
 			a.Type = "note"
 		}

@@ -15,15 +15,15 @@ import (
 	"parley/engine/id"
 	"parley/engine/msg/conv"
 	"parley/engine/msg/ctc"
-	"parley/engine/redact"
 	"parley/engine/spelling"
 	"parley/gateway/protocol"
 )
 
 // ArchiveNames finds the objects that archived conversations name.
 type ArchiveNames struct {
-	config *centre.Config
-	ids    map[archiveName]id.ID
+	config         *centre.Config
+	clusterVersion uint32
+	ids            map[archiveName]id.ID
 }
 
 type archiveName struct {
@@ -32,8 +32,8 @@ type archiveName struct {
 }
 
 // NewArchiveNames indexes a configuration.
-func NewArchiveNames(c *centre.Config) *ArchiveNames {
-	n := &ArchiveNames{config: c, ids: map[archiveName]id.ID{}}
+func NewArchiveNames(c *centre.Config, clusterVersion uint32) *ArchiveNames {
+	n := &ArchiveNames{config: c, clusterVersion: clusterVersion, ids: map[archiveName]id.ID{}}
 	addNames(n, id.Inbox, c.Inboxes)
 	addNames(n, id.Queue, c.Queues)
 	addNames(n, id.Label, c.Labels)
@@ -71,19 +71,24 @@ func Revision(text string) uint64 {
 // Unarchived is an archived conversation as commands.
 type Unarchived struct {
 	Conversation *conv.Import // with an entry for each event, but without attachments
-	Customer     *ctc.Import  // without the conversation
 	LeftOut      []string     // details that parley cannot store, as sentences
 }
 
-// Read converts an archived conversation. The error names the first field that is wrong.
-func (n *ArchiveNames) Read(a *protocol.ArchivedConversation, customer id.ID) (*Unarchived, error) {
+// Read converts an archived conversation of a customer whose record is known. The error names the first field that is wrong.
+func (n *ArchiveNames) Read(a *protocol.ArchivedConversation, customer id.ID, card *ctc.Import) (*Unarchived, error) {
 	r := &archiveReader{ArchiveNames: n, inbox: n.Find(id.Inbox, a.Inbox)}
-	card := r.customer(&a.Customer)
 	s := &conv.Started{
 		Contact: customer.Bytes(), Name: card.Name, Email: card.Email, Inbox: r.required(id.Inbox, a.Inbox), Queue: r.required(id.Queue, a.Queue),
 		Kind: archivedWord(r, "kind", kinds, a.Kind), Style: archivedWord(r, "style", archivedStyles, cmp.Or(a.Style, "messaging")),
-		Subject: r.text("subject", a.Subject, 200), Topic: r.clip("topic", a.Topic, 100), Page: r.text("page", a.Page, 2000),
-		Language: r.clip("language", a.Language, 35), Consent: r.clip("consent", a.Consent, 2000),
+		Subject: r.text("subject", a.Subject, 200), Topic: a.Topic, Page: r.text("page", a.Page, 2000),
+		Language: r.text("language", a.Language, 35), Consent: a.Consent, Verified: a.Verified,
+	}
+	inbox := n.config.Inbox(r.inbox) // its own texts are not masked
+	if !slices.ContainsFunc(inbox.GetTopics(), func(t *centre.Topic) bool { return t.Name == a.Topic }) {
+		s.Topic = r.text("topic", a.Topic, 100)
+	}
+	if a.Consent != inbox.GetConsent() {
+		s.Consent = r.text("consent", a.Consent, 2000)
 	}
 	if a.Priority != "" {
 		s.Priority = archivedWord(r, "priority", priorities, a.Priority)
@@ -103,29 +108,14 @@ func (n *ArchiveNames) Read(a *protocol.ArchivedConversation, customer id.ID) (*
 			Revision: Revision(a.Revision), EndedAt: a.EndedAt, Agent: r.optional(id.Agent, a.Agent),
 			Labels: r.labels(a.Labels), Attributes: r.values(centre.Subject_CONVERSATION, a.Attributes),
 		}
+		if (a.Snoozed || a.SnoozedUntil != 0 || a.Muted || len(a.Skills) > 0) && r.supports("snoozes, mutes and skills") {
+			c.End.Snoozed, c.End.SnoozedUntil, c.End.Muted, c.End.Skills = a.Snoozed || a.SnoozedUntil != 0, a.SnoozedUntil, a.Muted, r.skills(a)
+		}
 		if a.Rating != nil {
 			c.End.Rated = r.rated(a.Rating.Score, a.Rating.Comment)
 		}
 	}
-	return &Unarchived{Conversation: c, Customer: card, LeftOut: r.leftOut}, r.err
-}
-
-// ReadCustomer converts a customer who has no conversation, and therefore no inbox. The texts are masked as in the inbox that masks
-// the most. leftOut is as in Unarchived.
-func (n *ArchiveNames) ReadCustomer(a *protocol.ArchivedCustomer) (_ *ctc.Import, leftOut []string) {
-	r := &archiveReader{ArchiveNames: n}
-	for i, inbox := range n.config.Inboxes {
-		if cmp.Or(slices.Compare(maskingRank(inbox), maskingRank(n.config.Inbox(r.inbox))), slices.Compare(i[:], r.inbox[:])) > 0 {
-			r.inbox = i
-		}
-	}
-	card := r.customer(a)
-	return card, r.leftOut
-}
-
-// maskingRank orders inboxes by whether they mask card numbers, then by their numbers of kinds and of patterns.
-func maskingRank(i *centre.Inbox) []int {
-	return []int{min(0, slices.Index(i.GetRedact(), redact.Card)), len(i.GetRedact()), len(i.GetRedactPatterns())}
+	return &Unarchived{Conversation: c, LeftOut: r.leftOut}, r.err
 }
 
 // archiveReader reads one conversation and keeps the first error.
@@ -142,6 +132,14 @@ func (r *archiveReader) fail(field, value string) {
 
 func (r *archiveReader) leaveOut(format string, args ...any) {
 	r.leftOut = append(r.leftOut, fmt.Sprintf(format, args...))
+}
+
+// supports reports whether all nodes know what the imports of cluster version 5 have added. Otherwise it reports that as left out.
+func (r *archiveReader) supports(what string) bool {
+	if r.clusterVersion < contact.IdentifiedSince {
+		r.leaveOut("%s are left out, because they need cluster version %d", what, contact.IdentifiedSince)
+	}
+	return r.clusterVersion >= contact.IdentifiedSince
 }
 
 func archivedWord[E ~int32](r *archiveReader, field string, all words[E], word string) E {
@@ -187,16 +185,18 @@ func (r *archiveReader) clip(field, text string, limit int) string {
 	return string([]rune(text)[:limit])
 }
 
-func (r *archiveReader) customer(a *protocol.ArchivedCustomer) *ctc.Import {
-	name, _, err := contact.Clean(r.text("customer's name", a.Name, 200), "")
-	if err != nil {
-		r.leaveOut("the customer's name is left out, because it has control characters")
+// skills leaves out those for which an open conversation would wait for ever.
+func (r *archiveReader) skills(a *protocol.ArchivedConversation) (all []*centre.Requirement) {
+	for _, s := range a.Skills {
+		one := ReadRequirements([]protocol.Requirement{s})
+		if len(all) == centre.MaxRequirements || !centre.ValidRequirements(one) || a.EndedAt == 0 && s.Until == 0 && r.config.UnknownSkill(one, nil) != "" {
+			r.leaveOut("the skill %.60q is left out, because it is not valid or no agent has it", s.Name)
+			continue
+		}
+		one[0].Until = s.Until
+		all = append(all, one...)
 	}
-	email, err := contact.NormaliseEmail(a.Email)
-	if err != nil {
-		r.leaveOut("the customer's e-mail address is left out, because it is not valid")
-	}
-	return &ctc.Import{Name: name, Email: email, Labels: r.labels(a.Labels), Attributes: r.values(centre.Subject_CONTACT, a.Attributes)}
+	return all
 }
 
 // labels also takes archived labels, as values takes archived attributes and former choices: history has them.
@@ -300,7 +300,14 @@ func (r *archiveReader) event(e *protocol.ArchivedEvent, s *conv.Started) *conv.
 }
 
 func (r *archiveReader) posted(e *protocol.ArchivedEvent) *conv.Posted {
-	p := &conv.Posted{Text: e.Text, Quoted: e.Quoted, Note: e.Type == "note"}
+	p := &conv.Posted{Text: e.Text, Quoted: e.Quoted, Note: e.Type == "note", OriginalText: e.OriginalText, Via: e.Via, Doubt: e.Doubt}
+	if channel.Of(e.Via).Via != e.Via {
+		r.fail("via", e.Via)
+	}
+	if e.Doubt != "" && e.Doubt != conv.DoubtForged && e.Doubt != "other_sender" {
+		r.fail("doubt", e.Doubt)
+	}
+	p.Failed = e.Failed && r.supports("the marks of failed replies")
 	if p.Note {
 		p.To = r.optional(id.Agent, e.Agent)
 	}

@@ -158,7 +158,7 @@ func body(s *Scope, e *event.Event) (string, any) {
 // messageBody returns a message for agents. Of a deleted one, those who do not read its text any more learn only who has written it and how.
 func messageBody(s *Scope, e *event.Event, p *conv.Posted) protocol.MessageBody {
 	m := protocol.MessageBody{PublicMessage: message(s, e, p), Note: p.Note, To: s.agentOrNone(p.To), Via: p.Via, Doubt: p.Doubt, SentAt: p.SentAt, Notice: p.Notice}
-	m.SentBy = s.agentOrNone(p.SentBy)
+	m.SentBy, m.Failed = s.agentOrNone(p.SentBy), p.Failed
 	switch {
 	case !m.Deleted || s.Original:
 		m.Mentions, m.Quoted, m.People = mentions(s, p), p.Quoted, mailPeople(p.People)

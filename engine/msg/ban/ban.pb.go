@@ -163,6 +163,7 @@ type Command struct {
 	//	*Command_Lift
 	//	*Command_Same
 	//	*Command_Erase
+	//	*Command_Import
 	Body          isCommand_Body `protobuf_oneof:"body"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -241,6 +242,15 @@ func (x *Command) GetErase() *Same {
 	return nil
 }
 
+func (x *Command) GetImport() *Ban {
+	if x != nil {
+		if x, ok := x.Body.(*Command_Import); ok {
+			return x.Import
+		}
+	}
+	return nil
+}
+
 type isCommand_Body interface {
 	isCommand_Body()
 }
@@ -261,6 +271,10 @@ type Command_Erase struct {
 	Erase *Same `protobuf:"bytes,180,opt,name=erase,proto3,oneof"` // from contact: it is erased
 }
 
+type Command_Import struct {
+	Import *Ban `protobuf:"bytes,1550,opt,name=import,proto3,oneof"` // from a program: as put, but it replaces no ban and tells no conversation
+}
+
 func (*Command_Put) isCommand_Body() {}
 
 func (*Command_Lift) isCommand_Body() {}
@@ -268,6 +282,8 @@ func (*Command_Lift) isCommand_Body() {}
 func (*Command_Same) isCommand_Body() {}
 
 func (*Command_Erase) isCommand_Body() {}
+
+func (*Command_Import) isCommand_Body() {}
 
 // Same names all records of one customer.
 type Same struct {
@@ -697,12 +713,13 @@ const file_engine_msg_ban_ban_proto_rawDesc = "" +
 	"\x02at\x18\n" +
 	" \x01(\x03R\x02at\x12\x13\n" +
 	"\x04also\x18\x8c\x01 \x03(\fR\x04also\x12\x16\n" +
-	"\x06queues\x18\v \x03(\fR\x06queues\"\xb2\x01\n" +
+	"\x06queues\x18\v \x03(\fR\x06queues\"\xde\x01\n" +
 	"\aCommand\x12#\n" +
 	"\x03put\x18\x01 \x01(\v2\x0f.parley.ban.BanH\x00R\x03put\x12&\n" +
 	"\x04lift\x18\x02 \x01(\v2\x10.parley.ban.LiftH\x00R\x04lift\x12'\n" +
 	"\x04same\x18\x8c\x01 \x01(\v2\x10.parley.ban.SameH\x00R\x04same\x12)\n" +
-	"\x05erase\x18\xb4\x01 \x01(\v2\x10.parley.ban.SameH\x00R\x05eraseB\x06\n" +
+	"\x05erase\x18\xb4\x01 \x01(\v2\x10.parley.ban.SameH\x00R\x05erase\x12*\n" +
+	"\x06import\x18\x8e\f \x01(\v2\x0f.parley.ban.BanH\x00R\x06importB\x06\n" +
 	"\x04body\"\"\n" +
 	"\x04Same\x12\x1a\n" +
 	"\bcontacts\x18\x01 \x03(\fR\bcontacts\"0\n" +
@@ -755,15 +772,16 @@ var file_engine_msg_ban_ban_proto_depIdxs = []int32{
 	3, // 1: parley.ban.Command.lift:type_name -> parley.ban.Lift
 	2, // 2: parley.ban.Command.same:type_name -> parley.ban.Same
 	2, // 3: parley.ban.Command.erase:type_name -> parley.ban.Same
-	0, // 4: parley.ban.Event.banned:type_name -> parley.ban.Ban
-	7, // 5: parley.ban.Event.lifted:type_name -> parley.ban.Lifted
-	6, // 6: parley.ban.Event.redacted:type_name -> parley.ban.Redacted
-	0, // 7: parley.ban.View.bans:type_name -> parley.ban.Ban
-	8, // [8:8] is the sub-list for method output_type
-	8, // [8:8] is the sub-list for method input_type
-	8, // [8:8] is the sub-list for extension type_name
-	8, // [8:8] is the sub-list for extension extendee
-	0, // [0:8] is the sub-list for field type_name
+	0, // 4: parley.ban.Command.import:type_name -> parley.ban.Ban
+	0, // 5: parley.ban.Event.banned:type_name -> parley.ban.Ban
+	7, // 6: parley.ban.Event.lifted:type_name -> parley.ban.Lifted
+	6, // 7: parley.ban.Event.redacted:type_name -> parley.ban.Redacted
+	0, // 8: parley.ban.View.bans:type_name -> parley.ban.Ban
+	9, // [9:9] is the sub-list for method output_type
+	9, // [9:9] is the sub-list for method input_type
+	9, // [9:9] is the sub-list for extension type_name
+	9, // [9:9] is the sub-list for extension extendee
+	0, // [0:9] is the sub-list for field type_name
 }
 
 func init() { file_engine_msg_ban_ban_proto_init() }
@@ -776,6 +794,7 @@ func file_engine_msg_ban_ban_proto_init() {
 		(*Command_Lift)(nil),
 		(*Command_Same)(nil),
 		(*Command_Erase)(nil),
+		(*Command_Import)(nil),
 	}
 	file_engine_msg_ban_ban_proto_msgTypes[5].OneofWrappers = []any{
 		(*Event_Banned)(nil),

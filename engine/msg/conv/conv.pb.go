@@ -2454,6 +2454,10 @@ type ImportEnd struct {
 	Labels        [][]byte               `protobuf:"bytes,4,rep,name=labels,proto3" json:"labels,omitempty"`
 	Attributes    []*centre.Value        `protobuf:"bytes,5,rep,name=attributes,proto3" json:"attributes,omitempty"`
 	Rated         *Rated                 `protobuf:"bytes,6,opt,name=rated,proto3" json:"rated,omitempty"`
+	Snoozed       bool                   `protobuf:"varint,7,opt,name=snoozed,proto3" json:"snoozed,omitempty"`                               // this and the next three since cluster version 5
+	SnoozedUntil  int64                  `protobuf:"varint,8,opt,name=snoozed_until,json=snoozedUntil,proto3" json:"snoozed_until,omitempty"` // 0 = until the customer writes
+	Muted         bool                   `protobuf:"varint,9,opt,name=muted,proto3" json:"muted,omitempty"`
+	Skills        []*centre.Requirement  `protobuf:"bytes,10,rep,name=skills,proto3" json:"skills,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2526,6 +2530,34 @@ func (x *ImportEnd) GetAttributes() []*centre.Value {
 func (x *ImportEnd) GetRated() *Rated {
 	if x != nil {
 		return x.Rated
+	}
+	return nil
+}
+
+func (x *ImportEnd) GetSnoozed() bool {
+	if x != nil {
+		return x.Snoozed
+	}
+	return false
+}
+
+func (x *ImportEnd) GetSnoozedUntil() int64 {
+	if x != nil {
+		return x.SnoozedUntil
+	}
+	return 0
+}
+
+func (x *ImportEnd) GetMuted() bool {
+	if x != nil {
+		return x.Muted
+	}
+	return false
+}
+
+func (x *ImportEnd) GetSkills() []*centre.Requirement {
+	if x != nil {
+		return x.Skills
 	}
 	return nil
 }
@@ -8360,6 +8392,7 @@ type Posted struct {
 	OriginalText  string                 `protobuf:"bytes,1060,opt,name=original_text,json=originalText,proto3" json:"original_text,omitempty"` // as in Post; customers never get it. Since cluster version 4
 	MailId        string                 `protobuf:"bytes,520,opt,name=mail_id,json=mailId,proto3" json:"mail_id,omitempty"`
 	Deleted       bool                   `protobuf:"varint,90,opt,name=deleted,proto3" json:"deleted,omitempty"`                             // last line of a state or view only
+	Failed        bool                   `protobuf:"varint,1550,opt,name=failed,proto3" json:"failed,omitempty"`                             // of an imported reply: it did not reach the customer. Since cluster version 5
 	Mailed        bool                   `protobuf:"varint,120,opt,name=mailed,proto3" json:"mailed,omitempty"`                              // sent by e-mail if a customer who has left does not read it
 	ReplyUntil    int64                  `protobuf:"varint,180,opt,name=reply_until,json=replyUntil,proto3" json:"reply_until,omitempty"`    // of a customer: when the time for the agent's reply is over (T20); 0 = unchanged
 	Awaits        bool                   `protobuf:"varint,181,opt,name=awaits,proto3" json:"awaits,omitempty"`                              // of a customer: listed until somebody replies
@@ -8501,6 +8534,13 @@ func (x *Posted) GetMailId() string {
 func (x *Posted) GetDeleted() bool {
 	if x != nil {
 		return x.Deleted
+	}
+	return false
+}
+
+func (x *Posted) GetFailed() bool {
+	if x != nil {
+		return x.Failed
 	}
 	return false
 }
@@ -12321,7 +12361,7 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x02at\x18\x01 \x01(\x03R\x02at\x12\x1a\n" +
 	"\bposition\x18\x02 \x01(\x04R\bposition\x12#\n" +
 	"\x02by\x18\x03 \x01(\v2\x13.parley.event.ActorR\x02by\x12(\n" +
-	"\x05event\x18\x04 \x01(\v2\x12.parley.conv.EventR\x05event\"\xd0\x01\n" +
+	"\x05event\x18\x04 \x01(\v2\x12.parley.conv.EventR\x05event\"\xd9\x02\n" +
 	"\tImportEnd\x12\x1a\n" +
 	"\brevision\x18\x01 \x01(\x04R\brevision\x12\x19\n" +
 	"\bended_at\x18\x02 \x01(\x03R\aendedAt\x12\x14\n" +
@@ -12330,7 +12370,12 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\n" +
 	"attributes\x18\x05 \x03(\v2\x14.parley.centre.ValueR\n" +
 	"attributes\x12(\n" +
-	"\x05rated\x18\x06 \x01(\v2\x12.parley.conv.RatedR\x05rated\"\x8a\x01\n" +
+	"\x05rated\x18\x06 \x01(\v2\x12.parley.conv.RatedR\x05rated\x12\x18\n" +
+	"\asnoozed\x18\a \x01(\bR\asnoozed\x12#\n" +
+	"\rsnoozed_until\x18\b \x01(\x03R\fsnoozedUntil\x12\x14\n" +
+	"\x05muted\x18\t \x01(\bR\x05muted\x122\n" +
+	"\x06skills\x18\n" +
+	" \x03(\v2\x1a.parley.centre.RequirementR\x06skills\"\x8a\x01\n" +
 	"\vImportState\x12\x1a\n" +
 	"\bposition\x18\x01 \x01(\x04R\bposition\x12\x1a\n" +
 	"\brevision\x18\x02 \x01(\x04R\brevision\x12\x0e\n" +
@@ -12817,7 +12862,7 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\rUnreadChecked\x12\x16\n" +
 	"\x06unread\x18\x01 \x01(\bR\x06unread\"$\n" +
 	"\fSilenceTimed\x12\x14\n" +
-	"\x05until\x18\x01 \x01(\x03R\x05until\"\xf6\x06\n" +
+	"\x05until\x18\x01 \x01(\x03R\x05until\"\x8f\a\n" +
 	"\x06Posted\x12\x18\n" +
 	"\x04text\x18\x01 \x01(\tB\x04\x80\xb5\x18\x02R\x04text\x129\n" +
 	"\vattachments\x18\x02 \x03(\v2\x17.parley.conv.AttachmentR\vattachments\x12\x12\n" +
@@ -12832,7 +12877,8 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x05doubt\x18\x84\x01 \x01(\tB\x04\x80\xb5\x18\x01R\x05doubt\x12*\n" +
 	"\roriginal_text\x18\xa4\b \x01(\tB\x04\x80\xb5\x18\x02R\foriginalText\x12\x1e\n" +
 	"\amail_id\x18\x88\x04 \x01(\tB\x04\x80\xb5\x18\x04R\x06mailId\x12\x18\n" +
-	"\adeleted\x18Z \x01(\bR\adeleted\x12\x16\n" +
+	"\adeleted\x18Z \x01(\bR\adeleted\x12\x17\n" +
+	"\x06failed\x18\x8e\f \x01(\bR\x06failed\x12\x16\n" +
 	"\x06mailed\x18x \x01(\bR\x06mailed\x12 \n" +
 	"\vreply_until\x18\xb4\x01 \x01(\x03R\n" +
 	"replyUntil\x12\x17\n" +
@@ -13556,181 +13602,182 @@ var file_engine_msg_conv_conv_proto_depIdxs = []int32{
 	83,  // 57: parley.conv.PastEvent.event:type_name -> parley.conv.Event
 	143, // 58: parley.conv.ImportEnd.attributes:type_name -> parley.centre.Value
 	113, // 59: parley.conv.ImportEnd.rated:type_name -> parley.conv.Rated
-	144, // 60: parley.conv.Start.style:type_name -> parley.centre.Style
-	37,  // 61: parley.conv.Start.message:type_name -> parley.conv.Post
-	143, // 62: parley.conv.Start.attributes:type_name -> parley.centre.Value
-	4,   // 63: parley.conv.Start.kind:type_name -> parley.conv.Kind
-	31,  // 64: parley.conv.Start.created:type_name -> parley.conv.Creation
-	143, // 65: parley.conv.Start.form:type_name -> parley.centre.Value
-	143, // 66: parley.conv.Start.customer_attributes:type_name -> parley.centre.Value
-	143, // 67: parley.conv.CustomerAttributes.values:type_name -> parley.centre.Value
-	8,   // 68: parley.conv.CreateTicket.card_access:type_name -> parley.conv.CardAccess
-	32,  // 69: parley.conv.Creation.origin:type_name -> parley.conv.Link
-	8,   // 70: parley.conv.Creation.card_access:type_name -> parley.conv.CardAccess
-	4,   // 71: parley.conv.Link.kind:type_name -> parley.conv.Kind
-	0,   // 72: parley.conv.Link.status:type_name -> parley.conv.Status
-	37,  // 73: parley.conv.Ticket.message:type_name -> parley.conv.Post
-	143, // 74: parley.conv.Ticket.attributes:type_name -> parley.centre.Value
-	143, // 75: parley.conv.Ticket.form:type_name -> parley.centre.Value
-	36,  // 76: parley.conv.SetContact.record:type_name -> parley.conv.Record
-	18,  // 77: parley.conv.Post.attachments:type_name -> parley.conv.Attachment
-	39,  // 78: parley.conv.Post.choices:type_name -> parley.conv.Choice
-	40,  // 79: parley.conv.Post.from:type_name -> parley.conv.ExternalAddress
-	46,  // 80: parley.conv.Post.people:type_name -> parley.conv.MailPeople
-	47,  // 81: parley.conv.Post.forward:type_name -> parley.conv.Forward
-	38,  // 82: parley.conv.Post.additions:type_name -> parley.conv.Addition
-	16,  // 83: parley.conv.Addition.kind:type_name -> parley.conv.Addition.Kind
-	37,  // 84: parley.conv.Receive.message:type_name -> parley.conv.Post
-	9,   // 85: parley.conv.Delivery.state:type_name -> parley.conv.DeliveryState
-	42,  // 86: parley.conv.DeliveryReport.delivery:type_name -> parley.conv.Delivery
-	40,  // 87: parley.conv.Messaging.customer:type_name -> parley.conv.ExternalAddress
-	42,  // 88: parley.conv.Messaging.deliveries:type_name -> parley.conv.Delivery
-	37,  // 89: parley.conv.PostWithActions.post:type_name -> parley.conv.Post
-	145, // 90: parley.conv.PostWithActions.actions:type_name -> parley.act.Action
-	120, // 91: parley.conv.PostWithActions.refused:type_name -> parley.conv.ActionRefused
-	10,  // 92: parley.conv.Erase.why:type_name -> parley.conv.EraseWhy
-	0,   // 93: parley.conv.SetStatus.status:type_name -> parley.conv.Status
-	139, // 94: parley.conv.Skills.required:type_name -> parley.centre.Requirement
-	11,  // 95: parley.conv.Mail.kind:type_name -> parley.conv.MailKind
-	12,  // 96: parley.conv.Mail.state:type_name -> parley.conv.MailState
-	145, // 97: parley.conv.Reply.action:type_name -> parley.act.Action
-	93,  // 98: parley.conv.Event.started:type_name -> parley.conv.Started
-	98,  // 99: parley.conv.Event.posted:type_name -> parley.conv.Posted
-	99,  // 100: parley.conv.Event.queued:type_name -> parley.conv.Queued
-	101, // 101: parley.conv.Event.offered:type_name -> parley.conv.Offered
-	102, // 102: parley.conv.Event.offer_ended:type_name -> parley.conv.OfferEnded
-	103, // 103: parley.conv.Event.assigned:type_name -> parley.conv.Assigned
-	104, // 104: parley.conv.Event.seeking:type_name -> parley.conv.Seeking
-	105, // 105: parley.conv.Event.seek_ended:type_name -> parley.conv.SeekEnded
-	106, // 106: parley.conv.Event.resolved:type_name -> parley.conv.Resolved
-	107, // 107: parley.conv.Event.reopened:type_name -> parley.conv.Reopened
-	108, // 108: parley.conv.Event.closed:type_name -> parley.conv.Closed
-	109, // 109: parley.conv.Event.unassigned:type_name -> parley.conv.Unassigned
-	110, // 110: parley.conv.Event.customer_connected:type_name -> parley.conv.CustomerConnected
-	111, // 111: parley.conv.Event.customer_disconnected:type_name -> parley.conv.CustomerDisconnected
-	112, // 112: parley.conv.Event.customer_left:type_name -> parley.conv.CustomerLeft
-	113, // 113: parley.conv.Event.rated:type_name -> parley.conv.Rated
-	114, // 114: parley.conv.Event.not_held:type_name -> parley.conv.NotHeld
-	115, // 115: parley.conv.Event.return_waits:type_name -> parley.conv.ReturnWaits
-	125, // 116: parley.conv.Event.owner_lost:type_name -> parley.conv.OwnerLost
-	116, // 117: parley.conv.Event.resolve_scheduled:type_name -> parley.conv.ResolveScheduled
-	117, // 118: parley.conv.Event.resolve_cancelled:type_name -> parley.conv.ResolveCancelled
-	140, // 119: parley.conv.Event.labelled:type_name -> parley.centre.LabelChange
-	141, // 120: parley.conv.Event.attributes_set:type_name -> parley.centre.ValueChange
-	118, // 121: parley.conv.Event.status_set:type_name -> parley.conv.StatusSet
-	119, // 122: parley.conv.Event.priority_set:type_name -> parley.conv.PrioritySet
-	120, // 123: parley.conv.Event.action_refused:type_name -> parley.conv.ActionRefused
-	71,  // 124: parley.conv.Event.skills_set:type_name -> parley.conv.Skills
-	121, // 125: parley.conv.Event.muted:type_name -> parley.conv.Muted
-	126, // 126: parley.conv.Event.invited:type_name -> parley.conv.Invitation
-	127, // 127: parley.conv.Event.invitation_ended:type_name -> parley.conv.InvitationEnded
-	129, // 128: parley.conv.Event.joined:type_name -> parley.conv.Joined
-	130, // 129: parley.conv.Event.left:type_name -> parley.conv.Left
-	84,  // 130: parley.conv.Event.bot_assigned:type_name -> parley.conv.BotAssigned
-	85,  // 131: parley.conv.Event.handed_over:type_name -> parley.conv.HandedOver
-	131, // 132: parley.conv.Event.transferred:type_name -> parley.conv.Transferred
-	35,  // 133: parley.conv.Event.contact_set:type_name -> parley.conv.SetContact
-	122, // 134: parley.conv.Event.message_deleted:type_name -> parley.conv.MessageRef
-	123, // 135: parley.conv.Event.message_redacted:type_name -> parley.conv.Redaction
-	78,  // 136: parley.conv.Event.banned:type_name -> parley.conv.Banned
-	94,  // 137: parley.conv.Event.kind_set:type_name -> parley.conv.KindSet
-	128, // 138: parley.conv.Event.mail_planned:type_name -> parley.conv.MailPlanned
-	77,  // 139: parley.conv.Event.mail:type_name -> parley.conv.Mail
-	42,  // 140: parley.conv.Event.delivery:type_name -> parley.conv.Delivery
-	19,  // 141: parley.conv.Event.original_kept:type_name -> parley.conv.Original
-	32,  // 142: parley.conv.Event.linked:type_name -> parley.conv.Link
-	95,  // 143: parley.conv.Event.unattended:type_name -> parley.conv.Unattended
-	97,  // 144: parley.conv.Event.silence_timed:type_name -> parley.conv.SilenceTimed
-	96,  // 145: parley.conv.Event.unread_checked:type_name -> parley.conv.UnreadChecked
-	60,  // 146: parley.conv.Event.deleted:type_name -> parley.conv.Delete
-	61,  // 147: parley.conv.Event.restored:type_name -> parley.conv.Restore
-	62,  // 148: parley.conv.Event.erased:type_name -> parley.conv.Erase
-	29,  // 149: parley.conv.Event.customer_attributes_set:type_name -> parley.conv.CustomerAttributes
-	87,  // 150: parley.conv.Event.rule_scheduled:type_name -> parley.conv.RuleTimer
-	88,  // 151: parley.conv.Event.rule_acted:type_name -> parley.conv.RuleActed
-	92,  // 152: parley.conv.Event.targets_set:type_name -> parley.conv.TargetsSet
-	13,  // 153: parley.conv.HandedOver.why:type_name -> parley.conv.Handover
-	13,  // 154: parley.conv.BotState.handover:type_name -> parley.conv.Handover
-	87,  // 155: parley.conv.RuleState.timers:type_name -> parley.conv.RuleTimer
-	143, // 156: parley.conv.RuleState.customer_attributes:type_name -> parley.centre.Value
-	14,  // 157: parley.conv.Clock.target:type_name -> parley.conv.Target
-	15,  // 158: parley.conv.Clock.result:type_name -> parley.conv.Result
-	90,  // 159: parley.conv.Targets.reply:type_name -> parley.conv.Clock
-	90,  // 160: parley.conv.Targets.resolution:type_name -> parley.conv.Clock
-	91,  // 161: parley.conv.TargetsSet.targets:type_name -> parley.conv.Targets
-	90,  // 162: parley.conv.TargetsSet.results:type_name -> parley.conv.Clock
-	144, // 163: parley.conv.Started.style:type_name -> parley.centre.Style
-	4,   // 164: parley.conv.Started.kind:type_name -> parley.conv.Kind
-	32,  // 165: parley.conv.Started.origin:type_name -> parley.conv.Link
-	5,   // 166: parley.conv.Started.channel:type_name -> parley.conv.Channel
-	4,   // 167: parley.conv.KindSet.kind:type_name -> parley.conv.Kind
-	144, // 168: parley.conv.KindSet.style:type_name -> parley.centre.Style
-	18,  // 169: parley.conv.Posted.attachments:type_name -> parley.conv.Attachment
-	39,  // 170: parley.conv.Posted.choices:type_name -> parley.conv.Choice
-	40,  // 171: parley.conv.Posted.from:type_name -> parley.conv.ExternalAddress
-	46,  // 172: parley.conv.Posted.people:type_name -> parley.conv.MailPeople
-	38,  // 173: parley.conv.Posted.additions:type_name -> parley.conv.Addition
-	20,  // 174: parley.conv.Queued.rank:type_name -> parley.conv.Rank
-	100, // 175: parley.conv.Queued.overflow:type_name -> parley.conv.Overflow
-	6,   // 176: parley.conv.OfferEnded.why:type_name -> parley.conv.OfferEnd
-	7,   // 177: parley.conv.Assigned.how:type_name -> parley.conv.How
-	7,   // 178: parley.conv.Seeking.how:type_name -> parley.conv.How
-	3,   // 179: parley.conv.Resolved.by:type_name -> parley.conv.CloseReason
-	3,   // 180: parley.conv.Closed.reason:type_name -> parley.conv.CloseReason
-	6,   // 181: parley.conv.Unassigned.why:type_name -> parley.conv.OfferEnd
-	0,   // 182: parley.conv.StatusSet.status:type_name -> parley.conv.Status
-	145, // 183: parley.conv.ActionRefused.action:type_name -> parley.act.Action
-	122, // 184: parley.conv.Redaction.message:type_name -> parley.conv.MessageRef
-	124, // 185: parley.conv.Redaction.ranges:type_name -> parley.conv.TextRange
-	17,  // 186: parley.conv.TextRange.field:type_name -> parley.conv.TextRange.Field
-	6,   // 187: parley.conv.InvitationEnded.why:type_name -> parley.conv.OfferEnd
-	6,   // 188: parley.conv.Left.why:type_name -> parley.conv.OfferEnd
-	138, // 189: parley.conv.Marks.of:type_name -> parley.conv.Marks.OfEntry
-	144, // 190: parley.conv.View.style:type_name -> parley.centre.Style
-	0,   // 191: parley.conv.View.status:type_name -> parley.conv.Status
-	1,   // 192: parley.conv.View.route:type_name -> parley.conv.Route
-	2,   // 193: parley.conv.View.activity:type_name -> parley.conv.Activity
-	3,   // 194: parley.conv.View.close_reason:type_name -> parley.conv.CloseReason
-	26,  // 195: parley.conv.View.imported:type_name -> parley.conv.ImportState
-	98,  // 196: parley.conv.View.last:type_name -> parley.conv.Posted
-	4,   // 197: parley.conv.View.kind:type_name -> parley.conv.Kind
-	32,  // 198: parley.conv.View.links:type_name -> parley.conv.Link
-	20,  // 199: parley.conv.View.rank:type_name -> parley.conv.Rank
-	132, // 200: parley.conv.View.marks:type_name -> parley.conv.Marks
-	143, // 201: parley.conv.View.attributes:type_name -> parley.centre.Value
-	5,   // 202: parley.conv.View.channel:type_name -> parley.conv.Channel
-	45,  // 203: parley.conv.View.messaging:type_name -> parley.conv.Messaging
-	86,  // 204: parley.conv.View.bot:type_name -> parley.conv.BotState
-	126, // 205: parley.conv.View.invitations:type_name -> parley.conv.Invitation
-	36,  // 206: parley.conv.View.record:type_name -> parley.conv.Record
-	91,  // 207: parley.conv.View.targets:type_name -> parley.conv.Targets
-	144, // 208: parley.conv.State.style:type_name -> parley.centre.Style
-	4,   // 209: parley.conv.State.kind:type_name -> parley.conv.Kind
-	32,  // 210: parley.conv.State.links:type_name -> parley.conv.Link
-	26,  // 211: parley.conv.State.imported:type_name -> parley.conv.ImportState
-	0,   // 212: parley.conv.State.status:type_name -> parley.conv.Status
-	1,   // 213: parley.conv.State.route:type_name -> parley.conv.Route
-	2,   // 214: parley.conv.State.activity:type_name -> parley.conv.Activity
-	3,   // 215: parley.conv.State.reason:type_name -> parley.conv.CloseReason
-	20,  // 216: parley.conv.State.rank:type_name -> parley.conv.Rank
-	104, // 217: parley.conv.State.seek:type_name -> parley.conv.Seeking
-	98,  // 218: parley.conv.State.last:type_name -> parley.conv.Posted
-	143, // 219: parley.conv.State.attributes:type_name -> parley.centre.Value
-	5,   // 220: parley.conv.State.channel:type_name -> parley.conv.Channel
-	45,  // 221: parley.conv.State.messaging:type_name -> parley.conv.Messaging
-	86,  // 222: parley.conv.State.bot:type_name -> parley.conv.BotState
-	126, // 223: parley.conv.State.invitations:type_name -> parley.conv.Invitation
-	36,  // 224: parley.conv.State.record:type_name -> parley.conv.Record
-	136, // 225: parley.conv.State.mail:type_name -> parley.conv.MailLedger
-	91,  // 226: parley.conv.State.targets:type_name -> parley.conv.Targets
-	89,  // 227: parley.conv.State.rule_state:type_name -> parley.conv.RuleState
-	137, // 228: parley.conv.MailLedger.unsent:type_name -> parley.conv.MailRange
-	133, // 229: parley.conv.Marks.OfEntry.value:type_name -> parley.conv.Mark
-	230, // [230:230] is the sub-list for method output_type
-	230, // [230:230] is the sub-list for method input_type
-	230, // [230:230] is the sub-list for extension type_name
-	230, // [230:230] is the sub-list for extension extendee
-	0,   // [0:230] is the sub-list for field type_name
+	139, // 60: parley.conv.ImportEnd.skills:type_name -> parley.centre.Requirement
+	144, // 61: parley.conv.Start.style:type_name -> parley.centre.Style
+	37,  // 62: parley.conv.Start.message:type_name -> parley.conv.Post
+	143, // 63: parley.conv.Start.attributes:type_name -> parley.centre.Value
+	4,   // 64: parley.conv.Start.kind:type_name -> parley.conv.Kind
+	31,  // 65: parley.conv.Start.created:type_name -> parley.conv.Creation
+	143, // 66: parley.conv.Start.form:type_name -> parley.centre.Value
+	143, // 67: parley.conv.Start.customer_attributes:type_name -> parley.centre.Value
+	143, // 68: parley.conv.CustomerAttributes.values:type_name -> parley.centre.Value
+	8,   // 69: parley.conv.CreateTicket.card_access:type_name -> parley.conv.CardAccess
+	32,  // 70: parley.conv.Creation.origin:type_name -> parley.conv.Link
+	8,   // 71: parley.conv.Creation.card_access:type_name -> parley.conv.CardAccess
+	4,   // 72: parley.conv.Link.kind:type_name -> parley.conv.Kind
+	0,   // 73: parley.conv.Link.status:type_name -> parley.conv.Status
+	37,  // 74: parley.conv.Ticket.message:type_name -> parley.conv.Post
+	143, // 75: parley.conv.Ticket.attributes:type_name -> parley.centre.Value
+	143, // 76: parley.conv.Ticket.form:type_name -> parley.centre.Value
+	36,  // 77: parley.conv.SetContact.record:type_name -> parley.conv.Record
+	18,  // 78: parley.conv.Post.attachments:type_name -> parley.conv.Attachment
+	39,  // 79: parley.conv.Post.choices:type_name -> parley.conv.Choice
+	40,  // 80: parley.conv.Post.from:type_name -> parley.conv.ExternalAddress
+	46,  // 81: parley.conv.Post.people:type_name -> parley.conv.MailPeople
+	47,  // 82: parley.conv.Post.forward:type_name -> parley.conv.Forward
+	38,  // 83: parley.conv.Post.additions:type_name -> parley.conv.Addition
+	16,  // 84: parley.conv.Addition.kind:type_name -> parley.conv.Addition.Kind
+	37,  // 85: parley.conv.Receive.message:type_name -> parley.conv.Post
+	9,   // 86: parley.conv.Delivery.state:type_name -> parley.conv.DeliveryState
+	42,  // 87: parley.conv.DeliveryReport.delivery:type_name -> parley.conv.Delivery
+	40,  // 88: parley.conv.Messaging.customer:type_name -> parley.conv.ExternalAddress
+	42,  // 89: parley.conv.Messaging.deliveries:type_name -> parley.conv.Delivery
+	37,  // 90: parley.conv.PostWithActions.post:type_name -> parley.conv.Post
+	145, // 91: parley.conv.PostWithActions.actions:type_name -> parley.act.Action
+	120, // 92: parley.conv.PostWithActions.refused:type_name -> parley.conv.ActionRefused
+	10,  // 93: parley.conv.Erase.why:type_name -> parley.conv.EraseWhy
+	0,   // 94: parley.conv.SetStatus.status:type_name -> parley.conv.Status
+	139, // 95: parley.conv.Skills.required:type_name -> parley.centre.Requirement
+	11,  // 96: parley.conv.Mail.kind:type_name -> parley.conv.MailKind
+	12,  // 97: parley.conv.Mail.state:type_name -> parley.conv.MailState
+	145, // 98: parley.conv.Reply.action:type_name -> parley.act.Action
+	93,  // 99: parley.conv.Event.started:type_name -> parley.conv.Started
+	98,  // 100: parley.conv.Event.posted:type_name -> parley.conv.Posted
+	99,  // 101: parley.conv.Event.queued:type_name -> parley.conv.Queued
+	101, // 102: parley.conv.Event.offered:type_name -> parley.conv.Offered
+	102, // 103: parley.conv.Event.offer_ended:type_name -> parley.conv.OfferEnded
+	103, // 104: parley.conv.Event.assigned:type_name -> parley.conv.Assigned
+	104, // 105: parley.conv.Event.seeking:type_name -> parley.conv.Seeking
+	105, // 106: parley.conv.Event.seek_ended:type_name -> parley.conv.SeekEnded
+	106, // 107: parley.conv.Event.resolved:type_name -> parley.conv.Resolved
+	107, // 108: parley.conv.Event.reopened:type_name -> parley.conv.Reopened
+	108, // 109: parley.conv.Event.closed:type_name -> parley.conv.Closed
+	109, // 110: parley.conv.Event.unassigned:type_name -> parley.conv.Unassigned
+	110, // 111: parley.conv.Event.customer_connected:type_name -> parley.conv.CustomerConnected
+	111, // 112: parley.conv.Event.customer_disconnected:type_name -> parley.conv.CustomerDisconnected
+	112, // 113: parley.conv.Event.customer_left:type_name -> parley.conv.CustomerLeft
+	113, // 114: parley.conv.Event.rated:type_name -> parley.conv.Rated
+	114, // 115: parley.conv.Event.not_held:type_name -> parley.conv.NotHeld
+	115, // 116: parley.conv.Event.return_waits:type_name -> parley.conv.ReturnWaits
+	125, // 117: parley.conv.Event.owner_lost:type_name -> parley.conv.OwnerLost
+	116, // 118: parley.conv.Event.resolve_scheduled:type_name -> parley.conv.ResolveScheduled
+	117, // 119: parley.conv.Event.resolve_cancelled:type_name -> parley.conv.ResolveCancelled
+	140, // 120: parley.conv.Event.labelled:type_name -> parley.centre.LabelChange
+	141, // 121: parley.conv.Event.attributes_set:type_name -> parley.centre.ValueChange
+	118, // 122: parley.conv.Event.status_set:type_name -> parley.conv.StatusSet
+	119, // 123: parley.conv.Event.priority_set:type_name -> parley.conv.PrioritySet
+	120, // 124: parley.conv.Event.action_refused:type_name -> parley.conv.ActionRefused
+	71,  // 125: parley.conv.Event.skills_set:type_name -> parley.conv.Skills
+	121, // 126: parley.conv.Event.muted:type_name -> parley.conv.Muted
+	126, // 127: parley.conv.Event.invited:type_name -> parley.conv.Invitation
+	127, // 128: parley.conv.Event.invitation_ended:type_name -> parley.conv.InvitationEnded
+	129, // 129: parley.conv.Event.joined:type_name -> parley.conv.Joined
+	130, // 130: parley.conv.Event.left:type_name -> parley.conv.Left
+	84,  // 131: parley.conv.Event.bot_assigned:type_name -> parley.conv.BotAssigned
+	85,  // 132: parley.conv.Event.handed_over:type_name -> parley.conv.HandedOver
+	131, // 133: parley.conv.Event.transferred:type_name -> parley.conv.Transferred
+	35,  // 134: parley.conv.Event.contact_set:type_name -> parley.conv.SetContact
+	122, // 135: parley.conv.Event.message_deleted:type_name -> parley.conv.MessageRef
+	123, // 136: parley.conv.Event.message_redacted:type_name -> parley.conv.Redaction
+	78,  // 137: parley.conv.Event.banned:type_name -> parley.conv.Banned
+	94,  // 138: parley.conv.Event.kind_set:type_name -> parley.conv.KindSet
+	128, // 139: parley.conv.Event.mail_planned:type_name -> parley.conv.MailPlanned
+	77,  // 140: parley.conv.Event.mail:type_name -> parley.conv.Mail
+	42,  // 141: parley.conv.Event.delivery:type_name -> parley.conv.Delivery
+	19,  // 142: parley.conv.Event.original_kept:type_name -> parley.conv.Original
+	32,  // 143: parley.conv.Event.linked:type_name -> parley.conv.Link
+	95,  // 144: parley.conv.Event.unattended:type_name -> parley.conv.Unattended
+	97,  // 145: parley.conv.Event.silence_timed:type_name -> parley.conv.SilenceTimed
+	96,  // 146: parley.conv.Event.unread_checked:type_name -> parley.conv.UnreadChecked
+	60,  // 147: parley.conv.Event.deleted:type_name -> parley.conv.Delete
+	61,  // 148: parley.conv.Event.restored:type_name -> parley.conv.Restore
+	62,  // 149: parley.conv.Event.erased:type_name -> parley.conv.Erase
+	29,  // 150: parley.conv.Event.customer_attributes_set:type_name -> parley.conv.CustomerAttributes
+	87,  // 151: parley.conv.Event.rule_scheduled:type_name -> parley.conv.RuleTimer
+	88,  // 152: parley.conv.Event.rule_acted:type_name -> parley.conv.RuleActed
+	92,  // 153: parley.conv.Event.targets_set:type_name -> parley.conv.TargetsSet
+	13,  // 154: parley.conv.HandedOver.why:type_name -> parley.conv.Handover
+	13,  // 155: parley.conv.BotState.handover:type_name -> parley.conv.Handover
+	87,  // 156: parley.conv.RuleState.timers:type_name -> parley.conv.RuleTimer
+	143, // 157: parley.conv.RuleState.customer_attributes:type_name -> parley.centre.Value
+	14,  // 158: parley.conv.Clock.target:type_name -> parley.conv.Target
+	15,  // 159: parley.conv.Clock.result:type_name -> parley.conv.Result
+	90,  // 160: parley.conv.Targets.reply:type_name -> parley.conv.Clock
+	90,  // 161: parley.conv.Targets.resolution:type_name -> parley.conv.Clock
+	91,  // 162: parley.conv.TargetsSet.targets:type_name -> parley.conv.Targets
+	90,  // 163: parley.conv.TargetsSet.results:type_name -> parley.conv.Clock
+	144, // 164: parley.conv.Started.style:type_name -> parley.centre.Style
+	4,   // 165: parley.conv.Started.kind:type_name -> parley.conv.Kind
+	32,  // 166: parley.conv.Started.origin:type_name -> parley.conv.Link
+	5,   // 167: parley.conv.Started.channel:type_name -> parley.conv.Channel
+	4,   // 168: parley.conv.KindSet.kind:type_name -> parley.conv.Kind
+	144, // 169: parley.conv.KindSet.style:type_name -> parley.centre.Style
+	18,  // 170: parley.conv.Posted.attachments:type_name -> parley.conv.Attachment
+	39,  // 171: parley.conv.Posted.choices:type_name -> parley.conv.Choice
+	40,  // 172: parley.conv.Posted.from:type_name -> parley.conv.ExternalAddress
+	46,  // 173: parley.conv.Posted.people:type_name -> parley.conv.MailPeople
+	38,  // 174: parley.conv.Posted.additions:type_name -> parley.conv.Addition
+	20,  // 175: parley.conv.Queued.rank:type_name -> parley.conv.Rank
+	100, // 176: parley.conv.Queued.overflow:type_name -> parley.conv.Overflow
+	6,   // 177: parley.conv.OfferEnded.why:type_name -> parley.conv.OfferEnd
+	7,   // 178: parley.conv.Assigned.how:type_name -> parley.conv.How
+	7,   // 179: parley.conv.Seeking.how:type_name -> parley.conv.How
+	3,   // 180: parley.conv.Resolved.by:type_name -> parley.conv.CloseReason
+	3,   // 181: parley.conv.Closed.reason:type_name -> parley.conv.CloseReason
+	6,   // 182: parley.conv.Unassigned.why:type_name -> parley.conv.OfferEnd
+	0,   // 183: parley.conv.StatusSet.status:type_name -> parley.conv.Status
+	145, // 184: parley.conv.ActionRefused.action:type_name -> parley.act.Action
+	122, // 185: parley.conv.Redaction.message:type_name -> parley.conv.MessageRef
+	124, // 186: parley.conv.Redaction.ranges:type_name -> parley.conv.TextRange
+	17,  // 187: parley.conv.TextRange.field:type_name -> parley.conv.TextRange.Field
+	6,   // 188: parley.conv.InvitationEnded.why:type_name -> parley.conv.OfferEnd
+	6,   // 189: parley.conv.Left.why:type_name -> parley.conv.OfferEnd
+	138, // 190: parley.conv.Marks.of:type_name -> parley.conv.Marks.OfEntry
+	144, // 191: parley.conv.View.style:type_name -> parley.centre.Style
+	0,   // 192: parley.conv.View.status:type_name -> parley.conv.Status
+	1,   // 193: parley.conv.View.route:type_name -> parley.conv.Route
+	2,   // 194: parley.conv.View.activity:type_name -> parley.conv.Activity
+	3,   // 195: parley.conv.View.close_reason:type_name -> parley.conv.CloseReason
+	26,  // 196: parley.conv.View.imported:type_name -> parley.conv.ImportState
+	98,  // 197: parley.conv.View.last:type_name -> parley.conv.Posted
+	4,   // 198: parley.conv.View.kind:type_name -> parley.conv.Kind
+	32,  // 199: parley.conv.View.links:type_name -> parley.conv.Link
+	20,  // 200: parley.conv.View.rank:type_name -> parley.conv.Rank
+	132, // 201: parley.conv.View.marks:type_name -> parley.conv.Marks
+	143, // 202: parley.conv.View.attributes:type_name -> parley.centre.Value
+	5,   // 203: parley.conv.View.channel:type_name -> parley.conv.Channel
+	45,  // 204: parley.conv.View.messaging:type_name -> parley.conv.Messaging
+	86,  // 205: parley.conv.View.bot:type_name -> parley.conv.BotState
+	126, // 206: parley.conv.View.invitations:type_name -> parley.conv.Invitation
+	36,  // 207: parley.conv.View.record:type_name -> parley.conv.Record
+	91,  // 208: parley.conv.View.targets:type_name -> parley.conv.Targets
+	144, // 209: parley.conv.State.style:type_name -> parley.centre.Style
+	4,   // 210: parley.conv.State.kind:type_name -> parley.conv.Kind
+	32,  // 211: parley.conv.State.links:type_name -> parley.conv.Link
+	26,  // 212: parley.conv.State.imported:type_name -> parley.conv.ImportState
+	0,   // 213: parley.conv.State.status:type_name -> parley.conv.Status
+	1,   // 214: parley.conv.State.route:type_name -> parley.conv.Route
+	2,   // 215: parley.conv.State.activity:type_name -> parley.conv.Activity
+	3,   // 216: parley.conv.State.reason:type_name -> parley.conv.CloseReason
+	20,  // 217: parley.conv.State.rank:type_name -> parley.conv.Rank
+	104, // 218: parley.conv.State.seek:type_name -> parley.conv.Seeking
+	98,  // 219: parley.conv.State.last:type_name -> parley.conv.Posted
+	143, // 220: parley.conv.State.attributes:type_name -> parley.centre.Value
+	5,   // 221: parley.conv.State.channel:type_name -> parley.conv.Channel
+	45,  // 222: parley.conv.State.messaging:type_name -> parley.conv.Messaging
+	86,  // 223: parley.conv.State.bot:type_name -> parley.conv.BotState
+	126, // 224: parley.conv.State.invitations:type_name -> parley.conv.Invitation
+	36,  // 225: parley.conv.State.record:type_name -> parley.conv.Record
+	136, // 226: parley.conv.State.mail:type_name -> parley.conv.MailLedger
+	91,  // 227: parley.conv.State.targets:type_name -> parley.conv.Targets
+	89,  // 228: parley.conv.State.rule_state:type_name -> parley.conv.RuleState
+	137, // 229: parley.conv.MailLedger.unsent:type_name -> parley.conv.MailRange
+	133, // 230: parley.conv.Marks.OfEntry.value:type_name -> parley.conv.Mark
+	231, // [231:231] is the sub-list for method output_type
+	231, // [231:231] is the sub-list for method input_type
+	231, // [231:231] is the sub-list for extension type_name
+	231, // [231:231] is the sub-list for extension extendee
+	0,   // [0:231] is the sub-list for field type_name
 }
 
 func init() { file_engine_msg_conv_conv_proto_init() }

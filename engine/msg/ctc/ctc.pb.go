@@ -370,6 +370,8 @@ type Import struct {
 	Email         string                 `protobuf:"bytes,3,opt,name=email,proto3" json:"email,omitempty"`
 	Labels        [][]byte               `protobuf:"bytes,4,rep,name=labels,proto3" json:"labels,omitempty"`
 	Attributes    []*centre.Value        `protobuf:"bytes,5,rep,name=attributes,proto3" json:"attributes,omitempty"`
+	Identified    *Identified            `protobuf:"bytes,6,opt,name=identified,proto3" json:"identified,omitempty"` // since cluster version 5
+	Into          []byte                 `protobuf:"bytes,7,opt,name=into,proto3" json:"into,omitempty"`             // without other fields: if this card is new, it only leads to that one from now on. Since cluster version 5
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -439,6 +441,174 @@ func (x *Import) GetAttributes() []*centre.Value {
 	return nil
 }
 
+func (x *Import) GetIdentified() *Identified {
+	if x != nil {
+		return x.Identified
+	}
+	return nil
+}
+
+func (x *Import) GetInto() []byte {
+	if x != nil {
+		return x.Into
+	}
+	return nil
+}
+
+// Identified is what an import adds to a card beside its details.
+type Identified struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	SiteId        string                 `protobuf:"bytes,1,opt,name=site_id,json=siteId,proto3" json:"site_id,omitempty"`
+	Verified      bool                   `protobuf:"varint,2,opt,name=verified,proto3" json:"verified,omitempty"`
+	EmailProven   bool                   `protobuf:"varint,3,opt,name=email_proven,json=emailProven,proto3" json:"email_proven,omitempty"`
+	Addresses     []*Address             `protobuf:"bytes,4,rep,name=addresses,proto3" json:"addresses,omitempty"`
+	Banned        bool                   `protobuf:"varint,5,opt,name=banned,proto3" json:"banned,omitempty"`      // the customer's ban was imported, so a later import does not bring it back
+	Receiving     []byte                 `protobuf:"bytes,6,opt,name=receiving,proto3" json:"receiving,omitempty"` // an open conversation that gets the next message of its messaging channel
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Identified) Reset() {
+	*x = Identified{}
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[2]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Identified) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Identified) ProtoMessage() {}
+
+func (x *Identified) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[2]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Identified.ProtoReflect.Descriptor instead.
+func (*Identified) Descriptor() ([]byte, []int) {
+	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{2}
+}
+
+func (x *Identified) GetSiteId() string {
+	if x != nil {
+		return x.SiteId
+	}
+	return ""
+}
+
+func (x *Identified) GetVerified() bool {
+	if x != nil {
+		return x.Verified
+	}
+	return false
+}
+
+func (x *Identified) GetEmailProven() bool {
+	if x != nil {
+		return x.EmailProven
+	}
+	return false
+}
+
+func (x *Identified) GetAddresses() []*Address {
+	if x != nil {
+		return x.Addresses
+	}
+	return nil
+}
+
+func (x *Identified) GetBanned() bool {
+	if x != nil {
+		return x.Banned
+	}
+	return false
+}
+
+func (x *Identified) GetReceiving() []byte {
+	if x != nil {
+		return x.Receiving
+	}
+	return nil
+}
+
+// Address is what a channel knows a customer by: the site's identifier, an e-mail address, or an id in a messaging channel.
+type Address struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Channel       conv.Channel           `protobuf:"varint,1,opt,name=channel,proto3,enum=parley.conv.Channel" json:"channel,omitempty"`
+	Inbox         []byte                 `protobuf:"bytes,2,opt,name=inbox,proto3" json:"inbox,omitempty"` // none = it holds in all inboxes
+	Id            string                 `protobuf:"bytes,3,opt,name=id,proto3" json:"id,omitempty"`
+	Alias         string                 `protobuf:"bytes,4,opt,name=alias,proto3" json:"alias,omitempty"` // as in conv.ExternalAddress
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Address) Reset() {
+	*x = Address{}
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[3]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Address) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Address) ProtoMessage() {}
+
+func (x *Address) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[3]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Address.ProtoReflect.Descriptor instead.
+func (*Address) Descriptor() ([]byte, []int) {
+	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{3}
+}
+
+func (x *Address) GetChannel() conv.Channel {
+	if x != nil {
+		return x.Channel
+	}
+	return conv.Channel(0)
+}
+
+func (x *Address) GetInbox() []byte {
+	if x != nil {
+		return x.Inbox
+	}
+	return nil
+}
+
+func (x *Address) GetId() string {
+	if x != nil {
+		return x.Id
+	}
+	return ""
+}
+
+func (x *Address) GetAlias() string {
+	if x != nil {
+		return x.Alias
+	}
+	return ""
+}
+
 // Erase is both the command and its event.
 type Erase struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -449,7 +619,7 @@ type Erase struct {
 
 func (x *Erase) Reset() {
 	*x = Erase{}
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[2]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[4]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -461,7 +631,7 @@ func (x *Erase) String() string {
 func (*Erase) ProtoMessage() {}
 
 func (x *Erase) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[2]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[4]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -474,7 +644,7 @@ func (x *Erase) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Erase.ProtoReflect.Descriptor instead.
 func (*Erase) Descriptor() ([]byte, []int) {
-	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{2}
+	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{4}
 }
 
 func (x *Erase) GetAt() int64 {
@@ -495,7 +665,7 @@ type Forget struct {
 
 func (x *Forget) Reset() {
 	*x = Forget{}
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[3]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[5]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -507,7 +677,7 @@ func (x *Forget) String() string {
 func (*Forget) ProtoMessage() {}
 
 func (x *Forget) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[3]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[5]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -520,7 +690,7 @@ func (x *Forget) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Forget.ProtoReflect.Descriptor instead.
 func (*Forget) Descriptor() ([]byte, []int) {
-	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{3}
+	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{5}
 }
 
 func (x *Forget) GetConversation() []byte {
@@ -548,7 +718,7 @@ type Receive struct {
 
 func (x *Receive) Reset() {
 	*x = Receive{}
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[4]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[6]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -560,7 +730,7 @@ func (x *Receive) String() string {
 func (*Receive) ProtoMessage() {}
 
 func (x *Receive) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[4]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[6]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -573,7 +743,7 @@ func (x *Receive) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Receive.ProtoReflect.Descriptor instead.
 func (*Receive) Descriptor() ([]byte, []int) {
-	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{4}
+	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{6}
 }
 
 func (x *Receive) GetStart() *Start {
@@ -604,7 +774,7 @@ type Received struct {
 
 func (x *Received) Reset() {
 	*x = Received{}
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[5]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[7]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -616,7 +786,7 @@ func (x *Received) String() string {
 func (*Received) ProtoMessage() {}
 
 func (x *Received) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[5]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[7]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -629,7 +799,7 @@ func (x *Received) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Received.ProtoReflect.Descriptor instead.
 func (*Received) Descriptor() ([]byte, []int) {
-	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{5}
+	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{7}
 }
 
 func (x *Received) GetKey() []byte {
@@ -679,7 +849,7 @@ type CreateTicket struct {
 
 func (x *CreateTicket) Reset() {
 	*x = CreateTicket{}
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[6]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[8]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -691,7 +861,7 @@ func (x *CreateTicket) String() string {
 func (*CreateTicket) ProtoMessage() {}
 
 func (x *CreateTicket) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[6]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[8]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -704,7 +874,7 @@ func (x *CreateTicket) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CreateTicket.ProtoReflect.Descriptor instead.
 func (*CreateTicket) Descriptor() ([]byte, []int) {
-	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{6}
+	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{8}
 }
 
 func (x *CreateTicket) GetTicket() *conv.CreateTicket {
@@ -742,7 +912,7 @@ type Merge struct {
 
 func (x *Merge) Reset() {
 	*x = Merge{}
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[7]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[9]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -754,7 +924,7 @@ func (x *Merge) String() string {
 func (*Merge) ProtoMessage() {}
 
 func (x *Merge) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[7]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[9]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -767,7 +937,7 @@ func (x *Merge) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Merge.ProtoReflect.Descriptor instead.
 func (*Merge) Descriptor() ([]byte, []int) {
-	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{7}
+	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{9}
 }
 
 func (x *Merge) GetContact() []byte {
@@ -814,7 +984,7 @@ type Separate struct {
 
 func (x *Separate) Reset() {
 	*x = Separate{}
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[8]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[10]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -826,7 +996,7 @@ func (x *Separate) String() string {
 func (*Separate) ProtoMessage() {}
 
 func (x *Separate) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[8]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[10]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -839,7 +1009,7 @@ func (x *Separate) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Separate.ProtoReflect.Descriptor instead.
 func (*Separate) Descriptor() ([]byte, []int) {
-	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{8}
+	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{10}
 }
 
 func (x *Separate) GetContact() []byte {
@@ -862,7 +1032,7 @@ type Follow struct {
 
 func (x *Follow) Reset() {
 	*x = Follow{}
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[9]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[11]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -874,7 +1044,7 @@ func (x *Follow) String() string {
 func (*Follow) ProtoMessage() {}
 
 func (x *Follow) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[9]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[11]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -887,7 +1057,7 @@ func (x *Follow) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Follow.ProtoReflect.Descriptor instead.
 func (*Follow) Descriptor() ([]byte, []int) {
-	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{9}
+	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{11}
 }
 
 func (x *Follow) GetInto() []byte {
@@ -931,7 +1101,7 @@ type Merged struct {
 
 func (x *Merged) Reset() {
 	*x = Merged{}
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[10]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[12]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -943,7 +1113,7 @@ func (x *Merged) String() string {
 func (*Merged) ProtoMessage() {}
 
 func (x *Merged) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[10]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[12]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -956,7 +1126,7 @@ func (x *Merged) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Merged.ProtoReflect.Descriptor instead.
 func (*Merged) Descriptor() ([]byte, []int) {
-	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{10}
+	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{12}
 }
 
 func (x *Merged) GetContact() []byte {
@@ -1000,7 +1170,7 @@ type Taken struct {
 
 func (x *Taken) Reset() {
 	*x = Taken{}
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[11]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[13]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1012,7 +1182,7 @@ func (x *Taken) String() string {
 func (*Taken) ProtoMessage() {}
 
 func (x *Taken) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[11]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[13]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1025,7 +1195,7 @@ func (x *Taken) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Taken.ProtoReflect.Descriptor instead.
 func (*Taken) Descriptor() ([]byte, []int) {
-	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{11}
+	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{13}
 }
 
 func (x *Taken) GetValue() *centre.Value {
@@ -1080,7 +1250,7 @@ type Start struct {
 
 func (x *Start) Reset() {
 	*x = Start{}
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[12]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[14]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1092,7 +1262,7 @@ func (x *Start) String() string {
 func (*Start) ProtoMessage() {}
 
 func (x *Start) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[12]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[14]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1105,7 +1275,7 @@ func (x *Start) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Start.ProtoReflect.Descriptor instead.
 func (*Start) Descriptor() ([]byte, []int) {
-	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{12}
+	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{14}
 }
 
 func (x *Start) GetInbox() []byte {
@@ -1281,7 +1451,7 @@ type Banned struct {
 
 func (x *Banned) Reset() {
 	*x = Banned{}
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[13]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[15]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1293,7 +1463,7 @@ func (x *Banned) String() string {
 func (*Banned) ProtoMessage() {}
 
 func (x *Banned) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[13]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[15]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1306,7 +1476,7 @@ func (x *Banned) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Banned.ProtoReflect.Descriptor instead.
 func (*Banned) Descriptor() ([]byte, []int) {
-	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{13}
+	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{15}
 }
 
 func (x *Banned) GetAgent() []byte {
@@ -1346,7 +1516,7 @@ type Ended struct {
 
 func (x *Ended) Reset() {
 	*x = Ended{}
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[14]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[16]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1358,7 +1528,7 @@ func (x *Ended) String() string {
 func (*Ended) ProtoMessage() {}
 
 func (x *Ended) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[14]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[16]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1371,7 +1541,7 @@ func (x *Ended) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Ended.ProtoReflect.Descriptor instead.
 func (*Ended) Descriptor() ([]byte, []int) {
-	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{14}
+	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{16}
 }
 
 func (x *Ended) GetConversation() []byte {
@@ -1391,7 +1561,7 @@ type Update struct {
 
 func (x *Update) Reset() {
 	*x = Update{}
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[15]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[17]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1403,7 +1573,7 @@ func (x *Update) String() string {
 func (*Update) ProtoMessage() {}
 
 func (x *Update) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[15]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[17]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1416,7 +1586,7 @@ func (x *Update) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Update.ProtoReflect.Descriptor instead.
 func (*Update) Descriptor() ([]byte, []int) {
-	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{15}
+	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{17}
 }
 
 func (x *Update) GetName() string {
@@ -1442,7 +1612,7 @@ type SameAs struct {
 
 func (x *SameAs) Reset() {
 	*x = SameAs{}
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[16]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[18]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1454,7 +1624,7 @@ func (x *SameAs) String() string {
 func (*SameAs) ProtoMessage() {}
 
 func (x *SameAs) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[16]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[18]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1467,7 +1637,7 @@ func (x *SameAs) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SameAs.ProtoReflect.Descriptor instead.
 func (*SameAs) Descriptor() ([]byte, []int) {
-	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{16}
+	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{18}
 }
 
 func (x *SameAs) GetContacts() [][]byte {
@@ -1494,7 +1664,7 @@ type SignIn struct {
 
 func (x *SignIn) Reset() {
 	*x = SignIn{}
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[17]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[19]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1506,7 +1676,7 @@ func (x *SignIn) String() string {
 func (*SignIn) ProtoMessage() {}
 
 func (x *SignIn) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[17]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[19]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1519,7 +1689,7 @@ func (x *SignIn) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SignIn.ProtoReflect.Descriptor instead.
 func (*SignIn) Descriptor() ([]byte, []int) {
-	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{17}
+	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{19}
 }
 
 func (x *SignIn) GetBrowser() []byte {
@@ -1594,7 +1764,7 @@ type Join struct {
 
 func (x *Join) Reset() {
 	*x = Join{}
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[18]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[20]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1606,7 +1776,7 @@ func (x *Join) String() string {
 func (*Join) ProtoMessage() {}
 
 func (x *Join) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[18]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[20]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1619,7 +1789,7 @@ func (x *Join) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Join.ProtoReflect.Descriptor instead.
 func (*Join) Descriptor() ([]byte, []int) {
-	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{18}
+	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{20}
 }
 
 func (x *Join) GetInto() []byte {
@@ -1645,7 +1815,7 @@ type TakeOver struct {
 
 func (x *TakeOver) Reset() {
 	*x = TakeOver{}
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[19]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[21]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1657,7 +1827,7 @@ func (x *TakeOver) String() string {
 func (*TakeOver) ProtoMessage() {}
 
 func (x *TakeOver) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[19]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[21]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1670,7 +1840,7 @@ func (x *TakeOver) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TakeOver.ProtoReflect.Descriptor instead.
 func (*TakeOver) Descriptor() ([]byte, []int) {
-	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{19}
+	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{21}
 }
 
 func (x *TakeOver) GetFrom() []byte {
@@ -1741,7 +1911,7 @@ type Reply struct {
 
 func (x *Reply) Reset() {
 	*x = Reply{}
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[20]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[22]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1753,7 +1923,7 @@ func (x *Reply) String() string {
 func (*Reply) ProtoMessage() {}
 
 func (x *Reply) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[20]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[22]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1766,7 +1936,7 @@ func (x *Reply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reply.ProtoReflect.Descriptor instead.
 func (*Reply) Descriptor() ([]byte, []int) {
-	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{20}
+	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{22}
 }
 
 func (x *Reply) GetConversation() []byte {
@@ -1859,6 +2029,7 @@ type Event struct {
 	//	*Event_Erased
 	//	*Event_Forgotten
 	//	*Event_Received
+	//	*Event_Identified
 	Body          isEvent_Body `protobuf_oneof:"body"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -1866,7 +2037,7 @@ type Event struct {
 
 func (x *Event) Reset() {
 	*x = Event{}
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[21]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[23]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1878,7 +2049,7 @@ func (x *Event) String() string {
 func (*Event) ProtoMessage() {}
 
 func (x *Event) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[21]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[23]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1891,7 +2062,7 @@ func (x *Event) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Event.ProtoReflect.Descriptor instead.
 func (*Event) Descriptor() ([]byte, []int) {
-	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{21}
+	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{23}
 }
 
 func (x *Event) GetBody() isEvent_Body {
@@ -2045,6 +2216,15 @@ func (x *Event) GetReceived() *Received {
 	return nil
 }
 
+func (x *Event) GetIdentified() *Identified {
+	if x != nil {
+		if x, ok := x.Body.(*Event_Identified); ok {
+			return x.Identified
+		}
+	}
+	return nil
+}
+
 type isEvent_Body interface {
 	isEvent_Body()
 }
@@ -2113,6 +2293,10 @@ type Event_Received struct {
 	Received *Received `protobuf:"bytes,1080,opt,name=received,proto3,oneof"`
 }
 
+type Event_Identified struct {
+	Identified *Identified `protobuf:"bytes,1550,opt,name=identified,proto3,oneof"`
+}
+
 func (*Event_Starting) isEvent_Body() {}
 
 func (*Event_StartRefused) isEvent_Body() {}
@@ -2145,6 +2329,8 @@ func (*Event_Forgotten) isEvent_Body() {}
 
 func (*Event_Received) isEvent_Body() {}
 
+func (*Event_Identified) isEvent_Body() {}
+
 type SignedIn struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Browser       *Browser               `protobuf:"bytes,1,opt,name=browser,proto3" json:"browser,omitempty"`
@@ -2159,7 +2345,7 @@ type SignedIn struct {
 
 func (x *SignedIn) Reset() {
 	*x = SignedIn{}
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[22]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[24]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2171,7 +2357,7 @@ func (x *SignedIn) String() string {
 func (*SignedIn) ProtoMessage() {}
 
 func (x *SignedIn) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[22]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[24]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2184,7 +2370,7 @@ func (x *SignedIn) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SignedIn.ProtoReflect.Descriptor instead.
 func (*SignedIn) Descriptor() ([]byte, []int) {
-	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{22}
+	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{24}
 }
 
 func (x *SignedIn) GetBrowser() *Browser {
@@ -2238,7 +2424,7 @@ type Joined struct {
 
 func (x *Joined) Reset() {
 	*x = Joined{}
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[23]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[25]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2250,7 +2436,7 @@ func (x *Joined) String() string {
 func (*Joined) ProtoMessage() {}
 
 func (x *Joined) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[23]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[25]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2263,7 +2449,7 @@ func (x *Joined) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Joined.ProtoReflect.Descriptor instead.
 func (*Joined) Descriptor() ([]byte, []int) {
-	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{23}
+	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{25}
 }
 
 func (x *Joined) GetInto() []byte {
@@ -2286,7 +2472,7 @@ type Browser struct {
 
 func (x *Browser) Reset() {
 	*x = Browser{}
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[24]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[26]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2298,7 +2484,7 @@ func (x *Browser) String() string {
 func (*Browser) ProtoMessage() {}
 
 func (x *Browser) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[24]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[26]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2311,7 +2497,7 @@ func (x *Browser) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Browser.ProtoReflect.Descriptor instead.
 func (*Browser) Descriptor() ([]byte, []int) {
-	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{24}
+	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{26}
 }
 
 func (x *Browser) GetId() []byte {
@@ -2359,7 +2545,7 @@ type Starting struct {
 
 func (x *Starting) Reset() {
 	*x = Starting{}
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[25]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[27]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2371,7 +2557,7 @@ func (x *Starting) String() string {
 func (*Starting) ProtoMessage() {}
 
 func (x *Starting) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[25]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[27]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2384,7 +2570,7 @@ func (x *Starting) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Starting.ProtoReflect.Descriptor instead.
 func (*Starting) Descriptor() ([]byte, []int) {
-	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{25}
+	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{27}
 }
 
 func (x *Starting) GetConversation() []byte {
@@ -2460,7 +2646,7 @@ type StartRefused struct {
 
 func (x *StartRefused) Reset() {
 	*x = StartRefused{}
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[26]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[28]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2472,7 +2658,7 @@ func (x *StartRefused) String() string {
 func (*StartRefused) ProtoMessage() {}
 
 func (x *StartRefused) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[26]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[28]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2485,7 +2671,7 @@ func (x *StartRefused) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StartRefused.ProtoReflect.Descriptor instead.
 func (*StartRefused) Descriptor() ([]byte, []int) {
-	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{26}
+	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{28}
 }
 
 func (x *StartRefused) GetConversation() []byte {
@@ -2511,7 +2697,7 @@ type ConversationEnded struct {
 
 func (x *ConversationEnded) Reset() {
 	*x = ConversationEnded{}
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[27]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[29]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2523,7 +2709,7 @@ func (x *ConversationEnded) String() string {
 func (*ConversationEnded) ProtoMessage() {}
 
 func (x *ConversationEnded) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[27]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[29]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2536,7 +2722,7 @@ func (x *ConversationEnded) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConversationEnded.ProtoReflect.Descriptor instead.
 func (*ConversationEnded) Descriptor() ([]byte, []int) {
-	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{27}
+	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{29}
 }
 
 func (x *ConversationEnded) GetConversation() []byte {
@@ -2556,7 +2742,7 @@ type Updated struct {
 
 func (x *Updated) Reset() {
 	*x = Updated{}
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[28]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[30]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2568,7 +2754,7 @@ func (x *Updated) String() string {
 func (*Updated) ProtoMessage() {}
 
 func (x *Updated) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[28]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[30]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2581,7 +2767,7 @@ func (x *Updated) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Updated.ProtoReflect.Descriptor instead.
 func (*Updated) Descriptor() ([]byte, []int) {
-	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{28}
+	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{30}
 }
 
 func (x *Updated) GetName() string {
@@ -2607,7 +2793,7 @@ type MaybeSame struct {
 
 func (x *MaybeSame) Reset() {
 	*x = MaybeSame{}
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[29]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[31]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2619,7 +2805,7 @@ func (x *MaybeSame) String() string {
 func (*MaybeSame) ProtoMessage() {}
 
 func (x *MaybeSame) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[29]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[31]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2632,7 +2818,7 @@ func (x *MaybeSame) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MaybeSame.ProtoReflect.Descriptor instead.
 func (*MaybeSame) Descriptor() ([]byte, []int) {
-	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{29}
+	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{31}
 }
 
 func (x *MaybeSame) GetContacts() [][]byte {
@@ -2656,7 +2842,7 @@ type Line struct {
 
 func (x *Line) Reset() {
 	*x = Line{}
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[30]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[32]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2668,7 +2854,7 @@ func (x *Line) String() string {
 func (*Line) ProtoMessage() {}
 
 func (x *Line) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[30]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[32]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2681,7 +2867,7 @@ func (x *Line) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Line.ProtoReflect.Descriptor instead.
 func (*Line) Descriptor() ([]byte, []int) {
-	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{30}
+	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{32}
 }
 
 func (x *Line) GetConversation() []byte {
@@ -2742,13 +2928,15 @@ type View struct {
 	ErasedAt      int64                  `protobuf:"varint,180,opt,name=erased_at,json=erasedAt,proto3" json:"erased_at,omitempty"` // when the card was erased last, unix ms; 0 = never
 	External      *conv.ExternalAddress  `protobuf:"bytes,1080,opt,name=external,proto3" json:"external,omitempty"`                 // of a customer in a messaging channel
 	Receiving     []byte                 `protobuf:"bytes,1081,opt,name=receiving,proto3" json:"receiving,omitempty"`               // the conversation that got their last message
+	Addresses     []*Address             `protobuf:"bytes,1550,rep,name=addresses,proto3" json:"addresses,omitempty"`               // that an import has made lead to this card
+	BanImported   bool                   `protobuf:"varint,1551,opt,name=ban_imported,json=banImported,proto3" json:"ban_imported,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *View) Reset() {
 	*x = View{}
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[31]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[33]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2760,7 +2948,7 @@ func (x *View) String() string {
 func (*View) ProtoMessage() {}
 
 func (x *View) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[31]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[33]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2773,7 +2961,7 @@ func (x *View) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use View.ProtoReflect.Descriptor instead.
 func (*View) Descriptor() ([]byte, []int) {
-	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{31}
+	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{33}
 }
 
 func (x *View) GetId() []byte {
@@ -2916,6 +3104,20 @@ func (x *View) GetReceiving() []byte {
 	return nil
 }
 
+func (x *View) GetAddresses() []*Address {
+	if x != nil {
+		return x.Addresses
+	}
+	return nil
+}
+
+func (x *View) GetBanImported() bool {
+	if x != nil {
+		return x.BanImported
+	}
+	return false
+}
+
 // State is the head row: the card without its lines, which are rows.
 type State struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -2937,13 +3139,15 @@ type State struct {
 	ErasedAt      int64                  `protobuf:"varint,180,opt,name=erased_at,json=erasedAt,proto3" json:"erased_at,omitempty"` // when the card was erased last, unix ms; 0 = never
 	External      *conv.ExternalAddress  `protobuf:"bytes,1080,opt,name=external,proto3" json:"external,omitempty"`                 // of a customer in a messaging channel
 	Receiving     []byte                 `protobuf:"bytes,1081,opt,name=receiving,proto3" json:"receiving,omitempty"`               // the conversation that got their last message
+	Addresses     []*Address             `protobuf:"bytes,1550,rep,name=addresses,proto3" json:"addresses,omitempty"`               // that an import has made lead to this card
+	BanImported   bool                   `protobuf:"varint,1551,opt,name=ban_imported,json=banImported,proto3" json:"ban_imported,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *State) Reset() {
 	*x = State{}
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[32]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[34]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2955,7 +3159,7 @@ func (x *State) String() string {
 func (*State) ProtoMessage() {}
 
 func (x *State) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[32]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[34]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2968,7 +3172,7 @@ func (x *State) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use State.ProtoReflect.Descriptor instead.
 func (*State) Descriptor() ([]byte, []int) {
-	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{32}
+	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{34}
 }
 
 func (x *State) GetName() string {
@@ -3097,6 +3301,20 @@ func (x *State) GetReceiving() []byte {
 	return nil
 }
 
+func (x *State) GetAddresses() []*Address {
+	if x != nil {
+		return x.Addresses
+	}
+	return nil
+}
+
+func (x *State) GetBanImported() bool {
+	if x != nil {
+		return x.BanImported
+	}
+	return false
+}
+
 var File_engine_msg_ctc_ctc_proto protoreflect.FileDescriptor
 
 const file_engine_msg_ctc_ctc_proto_rawDesc = "" +
@@ -3122,7 +3340,7 @@ const file_engine_msg_ctc_ctc_proto_rawDesc = "" +
 	"\rcreate_ticket\x18\xaa\x01 \x01(\v2\x18.parley.ctc.CreateTicketH\x00R\fcreateTicket\x12*\n" +
 	"\x05erase\x18\xb4\x01 \x01(\v2\x11.parley.ctc.EraseH\x00R\x05erase\x12-\n" +
 	"\x06forget\x18\xb5\x01 \x01(\v2\x12.parley.ctc.ForgetH\x00R\x06forgetB\x06\n" +
-	"\x04body\"\xc2\x01\n" +
+	"\x04body\"\x8e\x02\n" +
 	"\x06Import\x124\n" +
 	"\fconversation\x18\x01 \x01(\v2\x10.parley.ctc.LineR\fconversation\x12\x18\n" +
 	"\x04name\x18\x02 \x01(\tB\x04\x80\xb5\x18\x02R\x04name\x12\x1a\n" +
@@ -3130,7 +3348,24 @@ const file_engine_msg_ctc_ctc_proto_rawDesc = "" +
 	"\x06labels\x18\x04 \x03(\fR\x06labels\x124\n" +
 	"\n" +
 	"attributes\x18\x05 \x03(\v2\x14.parley.centre.ValueR\n" +
-	"attributes\"\x17\n" +
+	"attributes\x126\n" +
+	"\n" +
+	"identified\x18\x06 \x01(\v2\x16.parley.ctc.IdentifiedR\n" +
+	"identified\x12\x12\n" +
+	"\x04into\x18\a \x01(\fR\x04into\"\xd3\x01\n" +
+	"\n" +
+	"Identified\x12\x1d\n" +
+	"\asite_id\x18\x01 \x01(\tB\x04\x80\xb5\x18\x03R\x06siteId\x12\x1a\n" +
+	"\bverified\x18\x02 \x01(\bR\bverified\x12!\n" +
+	"\femail_proven\x18\x03 \x01(\bR\vemailProven\x121\n" +
+	"\taddresses\x18\x04 \x03(\v2\x13.parley.ctc.AddressR\taddresses\x12\x16\n" +
+	"\x06banned\x18\x05 \x01(\bR\x06banned\x12\x1c\n" +
+	"\treceiving\x18\x06 \x01(\fR\treceiving\"\x81\x01\n" +
+	"\aAddress\x12.\n" +
+	"\achannel\x18\x01 \x01(\x0e2\x14.parley.conv.ChannelR\achannel\x12\x14\n" +
+	"\x05inbox\x18\x02 \x01(\fR\x05inbox\x12\x14\n" +
+	"\x02id\x18\x03 \x01(\tB\x04\x80\xb5\x18\x03R\x02id\x12\x1a\n" +
+	"\x05alias\x18\x04 \x01(\tB\x04\x80\xb5\x18\x03R\x05alias\"\x17\n" +
 	"\x05Erase\x12\x0e\n" +
 	"\x02at\x18\x01 \x01(\x03R\x02at\"F\n" +
 	"\x06Forget\x12\"\n" +
@@ -3244,7 +3479,7 @@ const file_engine_msg_ctc_ctc_proto_rawDesc = "" +
 	"\x05email\x18\x15 \x01(\tB\x04\x80\xb5\x18\x03R\x05email\x12\x1a\n" +
 	"\bverified\x18\x16 \x01(\bR\bverified\x12\x1e\n" +
 	"\amissing\x18\x1e \x03(\tB\x04\x80\xb5\x18\x01R\amissing\x12\x1e\n" +
-	"\ainvalid\x18\x1f \x03(\tB\x04\x80\xb5\x18\x01R\ainvalid\"\x86\a\n" +
+	"\ainvalid\x18\x1f \x03(\tB\x04\x80\xb5\x18\x01R\ainvalid\"\xc1\a\n" +
 	"\x05Event\x122\n" +
 	"\bstarting\x18\x01 \x01(\v2\x14.parley.ctc.StartingH\x00R\bstarting\x12?\n" +
 	"\rstart_refused\x18\x02 \x01(\v2\x18.parley.ctc.StartRefusedH\x00R\fstartRefused\x12N\n" +
@@ -3263,7 +3498,10 @@ const file_engine_msg_ctc_ctc_proto_rawDesc = "" +
 	"\bfollowed\x18\x8e\x01 \x01(\v2\x12.parley.ctc.FollowH\x00R\bfollowed\x12,\n" +
 	"\x06erased\x18\xb4\x01 \x01(\v2\x11.parley.ctc.EraseH\x00R\x06erased\x123\n" +
 	"\tforgotten\x18\xb5\x01 \x01(\v2\x12.parley.ctc.ForgetH\x00R\tforgotten\x123\n" +
-	"\breceived\x18\xb8\b \x01(\v2\x14.parley.ctc.ReceivedH\x00R\breceivedB\x06\n" +
+	"\breceived\x18\xb8\b \x01(\v2\x14.parley.ctc.ReceivedH\x00R\breceived\x129\n" +
+	"\n" +
+	"identified\x18\x8e\f \x01(\v2\x16.parley.ctc.IdentifiedH\x00R\n" +
+	"identifiedB\x06\n" +
 	"\x04body\"\xcc\x01\n" +
 	"\bSignedIn\x12-\n" +
 	"\abrowser\x18\x01 \x01(\v2\x13.parley.ctc.BrowserR\abrowser\x12\x18\n" +
@@ -3305,7 +3543,7 @@ const file_engine_msg_ctc_ctc_proto_rawDesc = "" +
 	"\x05inbox\x18\x02 \x01(\fR\x05inbox\x12\x0e\n" +
 	"\x02at\x18\x03 \x01(\x03R\x02at\x12\x14\n" +
 	"\x05ended\x18\x04 \x01(\bR\x05ended\x12\x10\n" +
-	"\x03key\x18\x05 \x01(\fR\x03key\"\xae\x05\n" +
+	"\x03key\x18\x05 \x01(\fR\x03key\"\x86\x06\n" +
 	"\x04View\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\fR\x02id\x12\x18\n" +
 	"\x04name\x18\x02 \x01(\tB\x04\x80\xb5\x18\x02R\x04name\x12\x1a\n" +
@@ -3329,7 +3567,9 @@ const file_engine_msg_ctc_ctc_proto_rawDesc = "" +
 	"\x04into\x18\x8d\x01 \x01(\v2\x12.parley.ctc.FollowR\x04into\x12\x1c\n" +
 	"\terased_at\x18\xb4\x01 \x01(\x03R\berasedAt\x129\n" +
 	"\bexternal\x18\xb8\b \x01(\v2\x1c.parley.conv.ExternalAddressR\bexternal\x12\x1d\n" +
-	"\treceiving\x18\xb9\b \x01(\fR\treceiving\"\xe7\x04\n" +
+	"\treceiving\x18\xb9\b \x01(\fR\treceiving\x122\n" +
+	"\taddresses\x18\x8e\f \x03(\v2\x13.parley.ctc.AddressR\taddresses\x12\"\n" +
+	"\fban_imported\x18\x8f\f \x01(\bR\vbanImported\"\xbf\x05\n" +
 	"\x05State\x12\x18\n" +
 	"\x04name\x18\x01 \x01(\tB\x04\x80\xb5\x18\x02R\x04name\x12\x1a\n" +
 	"\x05email\x18\x02 \x01(\tB\x04\x80\xb5\x18\x03R\x05email\x12\x1d\n" +
@@ -3351,7 +3591,9 @@ const file_engine_msg_ctc_ctc_proto_rawDesc = "" +
 	"\x04into\x18\x8d\x01 \x01(\v2\x12.parley.ctc.FollowR\x04into\x12\x1c\n" +
 	"\terased_at\x18\xb4\x01 \x01(\x03R\berasedAt\x129\n" +
 	"\bexternal\x18\xb8\b \x01(\v2\x1c.parley.conv.ExternalAddressR\bexternal\x12\x1d\n" +
-	"\treceiving\x18\xb9\b \x01(\fR\treceivingB\x17Z\x15parley/engine/msg/ctcb\x06proto3"
+	"\treceiving\x18\xb9\b \x01(\fR\treceiving\x122\n" +
+	"\taddresses\x18\x8e\f \x03(\v2\x13.parley.ctc.AddressR\taddresses\x12\"\n" +
+	"\fban_imported\x18\x8f\f \x01(\bR\vbanImportedB\x17Z\x15parley/engine/msg/ctcb\x06proto3"
 
 var (
 	file_engine_msg_ctc_ctc_proto_rawDescOnce sync.Once
@@ -3365,119 +3607,128 @@ func file_engine_msg_ctc_ctc_proto_rawDescGZIP() []byte {
 	return file_engine_msg_ctc_ctc_proto_rawDescData
 }
 
-var file_engine_msg_ctc_ctc_proto_msgTypes = make([]protoimpl.MessageInfo, 33)
+var file_engine_msg_ctc_ctc_proto_msgTypes = make([]protoimpl.MessageInfo, 35)
 var file_engine_msg_ctc_ctc_proto_goTypes = []any{
 	(*Command)(nil),              // 0: parley.ctc.Command
 	(*Import)(nil),               // 1: parley.ctc.Import
-	(*Erase)(nil),                // 2: parley.ctc.Erase
-	(*Forget)(nil),               // 3: parley.ctc.Forget
-	(*Receive)(nil),              // 4: parley.ctc.Receive
-	(*Received)(nil),             // 5: parley.ctc.Received
-	(*CreateTicket)(nil),         // 6: parley.ctc.CreateTicket
-	(*Merge)(nil),                // 7: parley.ctc.Merge
-	(*Separate)(nil),             // 8: parley.ctc.Separate
-	(*Follow)(nil),               // 9: parley.ctc.Follow
-	(*Merged)(nil),               // 10: parley.ctc.Merged
-	(*Taken)(nil),                // 11: parley.ctc.Taken
-	(*Start)(nil),                // 12: parley.ctc.Start
-	(*Banned)(nil),               // 13: parley.ctc.Banned
-	(*Ended)(nil),                // 14: parley.ctc.Ended
-	(*Update)(nil),               // 15: parley.ctc.Update
-	(*SameAs)(nil),               // 16: parley.ctc.SameAs
-	(*SignIn)(nil),               // 17: parley.ctc.SignIn
-	(*Join)(nil),                 // 18: parley.ctc.Join
-	(*TakeOver)(nil),             // 19: parley.ctc.TakeOver
-	(*Reply)(nil),                // 20: parley.ctc.Reply
-	(*Event)(nil),                // 21: parley.ctc.Event
-	(*SignedIn)(nil),             // 22: parley.ctc.SignedIn
-	(*Joined)(nil),               // 23: parley.ctc.Joined
-	(*Browser)(nil),              // 24: parley.ctc.Browser
-	(*Starting)(nil),             // 25: parley.ctc.Starting
-	(*StartRefused)(nil),         // 26: parley.ctc.StartRefused
-	(*ConversationEnded)(nil),    // 27: parley.ctc.ConversationEnded
-	(*Updated)(nil),              // 28: parley.ctc.Updated
-	(*MaybeSame)(nil),            // 29: parley.ctc.MaybeSame
-	(*Line)(nil),                 // 30: parley.ctc.Line
-	(*View)(nil),                 // 31: parley.ctc.View
-	(*State)(nil),                // 32: parley.ctc.State
-	(*centre.LabelChange)(nil),   // 33: parley.centre.LabelChange
-	(*centre.ValueChange)(nil),   // 34: parley.centre.ValueChange
-	(*centre.Value)(nil),         // 35: parley.centre.Value
-	(*conv.ExternalAddress)(nil), // 36: parley.conv.ExternalAddress
-	(*conv.CreateTicket)(nil),    // 37: parley.conv.CreateTicket
-	(*conv.Post)(nil),            // 38: parley.conv.Post
-	(*conv.Creation)(nil),        // 39: parley.conv.Creation
-	(conv.Kind)(0),               // 40: parley.conv.Kind
+	(*Identified)(nil),           // 2: parley.ctc.Identified
+	(*Address)(nil),              // 3: parley.ctc.Address
+	(*Erase)(nil),                // 4: parley.ctc.Erase
+	(*Forget)(nil),               // 5: parley.ctc.Forget
+	(*Receive)(nil),              // 6: parley.ctc.Receive
+	(*Received)(nil),             // 7: parley.ctc.Received
+	(*CreateTicket)(nil),         // 8: parley.ctc.CreateTicket
+	(*Merge)(nil),                // 9: parley.ctc.Merge
+	(*Separate)(nil),             // 10: parley.ctc.Separate
+	(*Follow)(nil),               // 11: parley.ctc.Follow
+	(*Merged)(nil),               // 12: parley.ctc.Merged
+	(*Taken)(nil),                // 13: parley.ctc.Taken
+	(*Start)(nil),                // 14: parley.ctc.Start
+	(*Banned)(nil),               // 15: parley.ctc.Banned
+	(*Ended)(nil),                // 16: parley.ctc.Ended
+	(*Update)(nil),               // 17: parley.ctc.Update
+	(*SameAs)(nil),               // 18: parley.ctc.SameAs
+	(*SignIn)(nil),               // 19: parley.ctc.SignIn
+	(*Join)(nil),                 // 20: parley.ctc.Join
+	(*TakeOver)(nil),             // 21: parley.ctc.TakeOver
+	(*Reply)(nil),                // 22: parley.ctc.Reply
+	(*Event)(nil),                // 23: parley.ctc.Event
+	(*SignedIn)(nil),             // 24: parley.ctc.SignedIn
+	(*Joined)(nil),               // 25: parley.ctc.Joined
+	(*Browser)(nil),              // 26: parley.ctc.Browser
+	(*Starting)(nil),             // 27: parley.ctc.Starting
+	(*StartRefused)(nil),         // 28: parley.ctc.StartRefused
+	(*ConversationEnded)(nil),    // 29: parley.ctc.ConversationEnded
+	(*Updated)(nil),              // 30: parley.ctc.Updated
+	(*MaybeSame)(nil),            // 31: parley.ctc.MaybeSame
+	(*Line)(nil),                 // 32: parley.ctc.Line
+	(*View)(nil),                 // 33: parley.ctc.View
+	(*State)(nil),                // 34: parley.ctc.State
+	(*centre.LabelChange)(nil),   // 35: parley.centre.LabelChange
+	(*centre.ValueChange)(nil),   // 36: parley.centre.ValueChange
+	(*centre.Value)(nil),         // 37: parley.centre.Value
+	(conv.Channel)(0),            // 38: parley.conv.Channel
+	(*conv.ExternalAddress)(nil), // 39: parley.conv.ExternalAddress
+	(*conv.CreateTicket)(nil),    // 40: parley.conv.CreateTicket
+	(*conv.Post)(nil),            // 41: parley.conv.Post
+	(*conv.Creation)(nil),        // 42: parley.conv.Creation
+	(conv.Kind)(0),               // 43: parley.conv.Kind
 }
 var file_engine_msg_ctc_ctc_proto_depIdxs = []int32{
-	12, // 0: parley.ctc.Command.start:type_name -> parley.ctc.Start
-	14, // 1: parley.ctc.Command.ended:type_name -> parley.ctc.Ended
+	14, // 0: parley.ctc.Command.start:type_name -> parley.ctc.Start
+	16, // 1: parley.ctc.Command.ended:type_name -> parley.ctc.Ended
 	1,  // 2: parley.ctc.Command.import:type_name -> parley.ctc.Import
-	15, // 3: parley.ctc.Command.update:type_name -> parley.ctc.Update
-	16, // 4: parley.ctc.Command.same_as:type_name -> parley.ctc.SameAs
-	33, // 5: parley.ctc.Command.label:type_name -> parley.centre.LabelChange
-	34, // 6: parley.ctc.Command.set_attributes:type_name -> parley.centre.ValueChange
-	17, // 7: parley.ctc.Command.sign_in:type_name -> parley.ctc.SignIn
-	18, // 8: parley.ctc.Command.join:type_name -> parley.ctc.Join
-	19, // 9: parley.ctc.Command.take_over:type_name -> parley.ctc.TakeOver
-	4,  // 10: parley.ctc.Command.receive:type_name -> parley.ctc.Receive
-	13, // 11: parley.ctc.Command.banned:type_name -> parley.ctc.Banned
-	7,  // 12: parley.ctc.Command.merge:type_name -> parley.ctc.Merge
-	8,  // 13: parley.ctc.Command.separate:type_name -> parley.ctc.Separate
-	9,  // 14: parley.ctc.Command.follow:type_name -> parley.ctc.Follow
-	6,  // 15: parley.ctc.Command.create_ticket:type_name -> parley.ctc.CreateTicket
-	2,  // 16: parley.ctc.Command.erase:type_name -> parley.ctc.Erase
-	3,  // 17: parley.ctc.Command.forget:type_name -> parley.ctc.Forget
-	30, // 18: parley.ctc.Import.conversation:type_name -> parley.ctc.Line
-	35, // 19: parley.ctc.Import.attributes:type_name -> parley.centre.Value
-	12, // 20: parley.ctc.Receive.start:type_name -> parley.ctc.Start
-	36, // 21: parley.ctc.Received.from:type_name -> parley.conv.ExternalAddress
-	37, // 22: parley.ctc.CreateTicket.ticket:type_name -> parley.conv.CreateTicket
-	33, // 23: parley.ctc.Merge.labels:type_name -> parley.centre.LabelChange
-	34, // 24: parley.ctc.Merge.attributes:type_name -> parley.centre.ValueChange
-	11, // 25: parley.ctc.Merged.taken:type_name -> parley.ctc.Taken
-	35, // 26: parley.ctc.Taken.value:type_name -> parley.centre.Value
-	35, // 27: parley.ctc.Taken.before:type_name -> parley.centre.Value
-	38, // 28: parley.ctc.Start.message:type_name -> parley.conv.Post
-	35, // 29: parley.ctc.Start.answers:type_name -> parley.centre.Value
-	39, // 30: parley.ctc.Start.created:type_name -> parley.conv.Creation
-	40, // 31: parley.ctc.Start.kind:type_name -> parley.conv.Kind
-	30, // 32: parley.ctc.TakeOver.conversations:type_name -> parley.ctc.Line
-	35, // 33: parley.ctc.TakeOver.attributes:type_name -> parley.centre.Value
-	10, // 34: parley.ctc.TakeOver.merged:type_name -> parley.ctc.Merged
-	25, // 35: parley.ctc.Event.starting:type_name -> parley.ctc.Starting
-	26, // 36: parley.ctc.Event.start_refused:type_name -> parley.ctc.StartRefused
-	27, // 37: parley.ctc.Event.conversation_ended:type_name -> parley.ctc.ConversationEnded
-	28, // 38: parley.ctc.Event.updated:type_name -> parley.ctc.Updated
-	29, // 39: parley.ctc.Event.maybe_same:type_name -> parley.ctc.MaybeSame
-	33, // 40: parley.ctc.Event.labelled:type_name -> parley.centre.LabelChange
-	34, // 41: parley.ctc.Event.attributes_set:type_name -> parley.centre.ValueChange
-	22, // 42: parley.ctc.Event.signed_in:type_name -> parley.ctc.SignedIn
-	23, // 43: parley.ctc.Event.joined:type_name -> parley.ctc.Joined
-	19, // 44: parley.ctc.Event.taken_over:type_name -> parley.ctc.TakeOver
-	7,  // 45: parley.ctc.Event.merged:type_name -> parley.ctc.Merge
-	8,  // 46: parley.ctc.Event.separated:type_name -> parley.ctc.Separate
-	9,  // 47: parley.ctc.Event.followed:type_name -> parley.ctc.Follow
-	2,  // 48: parley.ctc.Event.erased:type_name -> parley.ctc.Erase
-	3,  // 49: parley.ctc.Event.forgotten:type_name -> parley.ctc.Forget
-	5,  // 50: parley.ctc.Event.received:type_name -> parley.ctc.Received
-	24, // 51: parley.ctc.SignedIn.browser:type_name -> parley.ctc.Browser
-	30, // 52: parley.ctc.View.conversations:type_name -> parley.ctc.Line
-	35, // 53: parley.ctc.View.attributes:type_name -> parley.centre.Value
-	24, // 54: parley.ctc.View.browsers:type_name -> parley.ctc.Browser
-	10, // 55: parley.ctc.View.merged:type_name -> parley.ctc.Merged
-	9,  // 56: parley.ctc.View.into:type_name -> parley.ctc.Follow
-	36, // 57: parley.ctc.View.external:type_name -> parley.conv.ExternalAddress
-	35, // 58: parley.ctc.State.attributes:type_name -> parley.centre.Value
-	24, // 59: parley.ctc.State.browsers:type_name -> parley.ctc.Browser
-	10, // 60: parley.ctc.State.merged:type_name -> parley.ctc.Merged
-	9,  // 61: parley.ctc.State.into:type_name -> parley.ctc.Follow
-	36, // 62: parley.ctc.State.external:type_name -> parley.conv.ExternalAddress
-	63, // [63:63] is the sub-list for method output_type
-	63, // [63:63] is the sub-list for method input_type
-	63, // [63:63] is the sub-list for extension type_name
-	63, // [63:63] is the sub-list for extension extendee
-	0,  // [0:63] is the sub-list for field type_name
+	17, // 3: parley.ctc.Command.update:type_name -> parley.ctc.Update
+	18, // 4: parley.ctc.Command.same_as:type_name -> parley.ctc.SameAs
+	35, // 5: parley.ctc.Command.label:type_name -> parley.centre.LabelChange
+	36, // 6: parley.ctc.Command.set_attributes:type_name -> parley.centre.ValueChange
+	19, // 7: parley.ctc.Command.sign_in:type_name -> parley.ctc.SignIn
+	20, // 8: parley.ctc.Command.join:type_name -> parley.ctc.Join
+	21, // 9: parley.ctc.Command.take_over:type_name -> parley.ctc.TakeOver
+	6,  // 10: parley.ctc.Command.receive:type_name -> parley.ctc.Receive
+	15, // 11: parley.ctc.Command.banned:type_name -> parley.ctc.Banned
+	9,  // 12: parley.ctc.Command.merge:type_name -> parley.ctc.Merge
+	10, // 13: parley.ctc.Command.separate:type_name -> parley.ctc.Separate
+	11, // 14: parley.ctc.Command.follow:type_name -> parley.ctc.Follow
+	8,  // 15: parley.ctc.Command.create_ticket:type_name -> parley.ctc.CreateTicket
+	4,  // 16: parley.ctc.Command.erase:type_name -> parley.ctc.Erase
+	5,  // 17: parley.ctc.Command.forget:type_name -> parley.ctc.Forget
+	32, // 18: parley.ctc.Import.conversation:type_name -> parley.ctc.Line
+	37, // 19: parley.ctc.Import.attributes:type_name -> parley.centre.Value
+	2,  // 20: parley.ctc.Import.identified:type_name -> parley.ctc.Identified
+	3,  // 21: parley.ctc.Identified.addresses:type_name -> parley.ctc.Address
+	38, // 22: parley.ctc.Address.channel:type_name -> parley.conv.Channel
+	14, // 23: parley.ctc.Receive.start:type_name -> parley.ctc.Start
+	39, // 24: parley.ctc.Received.from:type_name -> parley.conv.ExternalAddress
+	40, // 25: parley.ctc.CreateTicket.ticket:type_name -> parley.conv.CreateTicket
+	35, // 26: parley.ctc.Merge.labels:type_name -> parley.centre.LabelChange
+	36, // 27: parley.ctc.Merge.attributes:type_name -> parley.centre.ValueChange
+	13, // 28: parley.ctc.Merged.taken:type_name -> parley.ctc.Taken
+	37, // 29: parley.ctc.Taken.value:type_name -> parley.centre.Value
+	37, // 30: parley.ctc.Taken.before:type_name -> parley.centre.Value
+	41, // 31: parley.ctc.Start.message:type_name -> parley.conv.Post
+	37, // 32: parley.ctc.Start.answers:type_name -> parley.centre.Value
+	42, // 33: parley.ctc.Start.created:type_name -> parley.conv.Creation
+	43, // 34: parley.ctc.Start.kind:type_name -> parley.conv.Kind
+	32, // 35: parley.ctc.TakeOver.conversations:type_name -> parley.ctc.Line
+	37, // 36: parley.ctc.TakeOver.attributes:type_name -> parley.centre.Value
+	12, // 37: parley.ctc.TakeOver.merged:type_name -> parley.ctc.Merged
+	27, // 38: parley.ctc.Event.starting:type_name -> parley.ctc.Starting
+	28, // 39: parley.ctc.Event.start_refused:type_name -> parley.ctc.StartRefused
+	29, // 40: parley.ctc.Event.conversation_ended:type_name -> parley.ctc.ConversationEnded
+	30, // 41: parley.ctc.Event.updated:type_name -> parley.ctc.Updated
+	31, // 42: parley.ctc.Event.maybe_same:type_name -> parley.ctc.MaybeSame
+	35, // 43: parley.ctc.Event.labelled:type_name -> parley.centre.LabelChange
+	36, // 44: parley.ctc.Event.attributes_set:type_name -> parley.centre.ValueChange
+	24, // 45: parley.ctc.Event.signed_in:type_name -> parley.ctc.SignedIn
+	25, // 46: parley.ctc.Event.joined:type_name -> parley.ctc.Joined
+	21, // 47: parley.ctc.Event.taken_over:type_name -> parley.ctc.TakeOver
+	9,  // 48: parley.ctc.Event.merged:type_name -> parley.ctc.Merge
+	10, // 49: parley.ctc.Event.separated:type_name -> parley.ctc.Separate
+	11, // 50: parley.ctc.Event.followed:type_name -> parley.ctc.Follow
+	4,  // 51: parley.ctc.Event.erased:type_name -> parley.ctc.Erase
+	5,  // 52: parley.ctc.Event.forgotten:type_name -> parley.ctc.Forget
+	7,  // 53: parley.ctc.Event.received:type_name -> parley.ctc.Received
+	2,  // 54: parley.ctc.Event.identified:type_name -> parley.ctc.Identified
+	26, // 55: parley.ctc.SignedIn.browser:type_name -> parley.ctc.Browser
+	32, // 56: parley.ctc.View.conversations:type_name -> parley.ctc.Line
+	37, // 57: parley.ctc.View.attributes:type_name -> parley.centre.Value
+	26, // 58: parley.ctc.View.browsers:type_name -> parley.ctc.Browser
+	12, // 59: parley.ctc.View.merged:type_name -> parley.ctc.Merged
+	11, // 60: parley.ctc.View.into:type_name -> parley.ctc.Follow
+	39, // 61: parley.ctc.View.external:type_name -> parley.conv.ExternalAddress
+	3,  // 62: parley.ctc.View.addresses:type_name -> parley.ctc.Address
+	37, // 63: parley.ctc.State.attributes:type_name -> parley.centre.Value
+	26, // 64: parley.ctc.State.browsers:type_name -> parley.ctc.Browser
+	12, // 65: parley.ctc.State.merged:type_name -> parley.ctc.Merged
+	11, // 66: parley.ctc.State.into:type_name -> parley.ctc.Follow
+	39, // 67: parley.ctc.State.external:type_name -> parley.conv.ExternalAddress
+	3,  // 68: parley.ctc.State.addresses:type_name -> parley.ctc.Address
+	69, // [69:69] is the sub-list for method output_type
+	69, // [69:69] is the sub-list for method input_type
+	69, // [69:69] is the sub-list for extension type_name
+	69, // [69:69] is the sub-list for extension extendee
+	0,  // [0:69] is the sub-list for field type_name
 }
 
 func init() { file_engine_msg_ctc_ctc_proto_init() }
@@ -3505,7 +3756,7 @@ func file_engine_msg_ctc_ctc_proto_init() {
 		(*Command_Erase)(nil),
 		(*Command_Forget)(nil),
 	}
-	file_engine_msg_ctc_ctc_proto_msgTypes[21].OneofWrappers = []any{
+	file_engine_msg_ctc_ctc_proto_msgTypes[23].OneofWrappers = []any{
 		(*Event_Starting)(nil),
 		(*Event_StartRefused)(nil),
 		(*Event_ConversationEnded)(nil),
@@ -3522,6 +3773,7 @@ func file_engine_msg_ctc_ctc_proto_init() {
 		(*Event_Erased)(nil),
 		(*Event_Forgotten)(nil),
 		(*Event_Received)(nil),
+		(*Event_Identified)(nil),
 	}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
@@ -3529,7 +3781,7 @@ func file_engine_msg_ctc_ctc_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_engine_msg_ctc_ctc_proto_rawDesc), len(file_engine_msg_ctc_ctc_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   33,
+			NumMessages:   35,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

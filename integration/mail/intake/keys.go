@@ -4,13 +4,11 @@ import (
 	"bytes"
 	"context"
 	"crypto/sha256"
-	"errors"
 	"fmt"
 	"slices"
 	"strings"
 	"unicode"
 
-	"parley/engine/entity"
 	"parley/engine/event"
 	"parley/engine/id"
 	"parley/engine/msg/conv"
@@ -171,12 +169,9 @@ func (t *taken) repeated(ctx context.Context, to *conv.View, customer id.ID) (bo
 
 // conversationsOf returns the conversations that a customer's record lists, the oldest first.
 func (t *taken) conversationsOf(ctx context.Context, customer id.ID) ([]*ctc.Line, error) {
-	card, err := t.Service.Backend.View(ctx, id.Ref{Kind: id.Contact, ID: customer})
-	if errors.Is(err, entity.ErrUnknownEntity) {
-		return nil, nil
-	}
+	_, card, err := service.RecordOf(ctx, t.Service.Backend, customer)
 	if err != nil {
-		return nil, failure(service.Fault(err))
+		return nil, failure(err)
 	}
-	return card.(*ctc.View).Conversations, nil
+	return card.GetConversations(), nil
 }

@@ -83,7 +83,12 @@ func (t *taken) entry(ctx context.Context, why *aside) (*asd.Mail, error) {
 		Preview: preview(m.Text), Size: int64(len(t.raw)), CheckedBy: t.checkedBy, Unconfirmed: t.doubt == conv.DoubtForged,
 	}
 	if e.Address != "" {
-		e.Contacts = append(e.Contacts, contact.ByEmail(t.Service.Backend.Derive, e.Address).Bytes())
+		derived := contact.ByEmail(t.Service.Backend.Derive, e.Address)
+		record, _, err := service.RecordOf(ctx, t.Service.Backend, derived)
+		if err != nil {
+			return nil, failure(err)
+		}
+		e.Contacts = append(e.Contacts, id.ListBytes(slices.Compact([]id.ID{derived, record}))...)
 	}
 	if t.about == nil && t.mail != nil {
 		var err error

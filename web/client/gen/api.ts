@@ -1216,7 +1216,7 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Add customers who have no conversation. Those whom the centre knows stay as they are.
+         * Add customers who have no conversation. Those whom the centre knows get only what they lack.
          * @description Who: administrator (centre.import).
          */
         post: operations["import_customers"];
@@ -1417,6 +1417,26 @@ export interface paths {
          * @description Who: customer.
          */
         post: operations["live"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/lock_import": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Take, renew or release the lock by which imports take turns.
+         * @description Who: administrator (centre.import).
+         */
+        post: operations["lock_import"];
         delete?: never;
         options?: never;
         head?: never;
@@ -5965,6 +5985,8 @@ export interface webhooks {
                              * @enum {string}
                              */
                             doubt?: "other_sender" | "forged";
+                            /** @description an imported reply that did not reach the customer */
+                            failed?: boolean;
                             files?: components["schemas"]["File"][];
                             /** @description of an automatic message: the kind system, with the name of the centre */
                             from: components["schemas"]["Who"];
@@ -6615,6 +6637,26 @@ export interface components {
             answers: components["schemas"]["Canned"][];
             more: boolean;
         };
+        ArchivedAddress: {
+            /** @description a second id, such as the phone number beside a user id */
+            alias?: string;
+            /** @enum {string} */
+            channel: "email" | "api" | "whatsapp";
+            /** @description the e-mail address, the connector's id, or WhatsApp's user id or phone number with the country code */
+            id: string;
+            /** @description of the channel, which need not be connected yet; required for api */
+            inbox?: string;
+        };
+        ArchivedBan: {
+            /** @description network addresses that are refused too, as CIDR */
+            range?: string;
+            reason?: string;
+            /**
+             * Format: int64
+             * @description left out: for good
+             */
+            until?: number;
+        };
         ArchivedConversation: {
             /** @description who has it, or had it last */
             agent?: string;
@@ -6641,6 +6683,8 @@ export interface components {
             language?: string;
             /** @description further events follow in the next request or answer */
             more?: boolean;
+            /** @description it stays resolved, and takes the customer's messages without telling anybody */
+            muted?: boolean;
             /**
              * Format: int64
              * @description an import gives it a new one
@@ -6654,22 +6698,44 @@ export interface components {
             rating?: components["schemas"]["ArchivedRating"];
             /** @description required by an import: a text that changes whenever the conversation changes in its source */
             revision?: string;
+            /** @description that an agent needs to be offered it */
+            skills?: components["schemas"]["Requirement"][];
+            /** @description of an open one */
+            snoozed?: boolean;
+            /**
+             * Format: int64
+             * @description left out: until the customer writes
+             */
+            snoozed_until?: number;
             /** Format: int64 */
             started_at: number;
             /** @enum {string} */
             style?: "live" | "live_return" | "messaging";
             subject?: string;
             topic?: string;
+            /** @description the site had signed who the customer is */
+            verified?: boolean;
         };
         ArchivedCustomer: {
+            /** @description messages from these reach this customer */
+            addresses?: components["schemas"]["ArchivedAddress"][];
             attributes?: {
                 [key: string]: unknown;
             };
+            ban?: components["schemas"]["ArchivedBan"];
             email?: string;
+            /** @description email is proven to be the customer's */
+            email_verified?: boolean;
             /** @description ctc_…, or what identifies the customer in another product */
             id: string;
             labels?: string[];
             name?: string;
+            /** @description the site's user id: the sub of its tokens */
+            site_id?: string;
+            /** @description whoever signs in to one of these inboxes with site_id reads all conversations of this customer */
+            site_inboxes?: string[];
+            /** @description the site has signed who the customer is */
+            verified?: boolean;
         };
         ArchivedEvent: {
             /** @description who is assigned or unassigned, or the only agent who reads a note */
@@ -6681,12 +6747,21 @@ export interface components {
             bot?: string;
             /** @enum {string} */
             by: "customer" | "agent" | "bot" | "third_party" | "system";
+            /**
+             * @description why the sender of an e-mail is in doubt
+             * @enum {string}
+             */
+            doubt?: "other_sender" | "forged";
+            /** @description the reply did not reach the customer */
+            failed?: boolean;
             files?: components["schemas"]["File"][];
             /**
              * Format: int32
              * @description in an import: how many earlier events have the same time
              */
             n?: number;
+            /** @description what the agent has written, if text is its translation */
+            original_text?: string;
             queue?: string;
             /** @description what an e-mail repeats */
             quoted?: string;
@@ -6695,6 +6770,11 @@ export interface components {
             type: "message" | "note" | "queued" | "assigned" | "unassigned" | "transferred" | "bot_assigned" | "handed_over" | "kind_set" | "status_set" | "resolved" | "reopened" | "closed" | "rated";
             /** @description the kind, status, reason or score */
             value?: string;
+            /**
+             * @description how the customer has written, if not in the chat
+             * @enum {string}
+             */
+            via?: "email" | "api" | "whatsapp";
         };
         ArchivedRating: {
             comment?: string;
@@ -9875,6 +9955,15 @@ export interface components {
              */
             shown?: number;
         };
+        LockImport: {
+            release?: boolean;
+            /** @description up to 100 characters that no other import uses */
+            run: string;
+        };
+        LockImportOK: {
+            /** @description for the next 30 seconds; false: it was released, or another run has it */
+            locked: boolean;
+        };
         Login: {
             /** @description of the authenticator app, or a recovery code */
             code?: string;
@@ -10098,6 +10187,8 @@ export interface components {
              * @enum {string}
              */
             doubt?: "other_sender" | "forged";
+            /** @description an imported reply that did not reach the customer */
+            failed?: boolean;
             files?: components["schemas"]["File"][];
             /** @description of an automatic message: the kind system, with the name of the centre */
             from: components["schemas"]["Who"];
@@ -16163,6 +16254,39 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Empty"];
+                };
+            };
+            /** @description An error with a code of the one table. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    lock_import: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["LockImport"];
+            };
+        };
+        responses: {
+            /** @description Done. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["LockImportOK"];
                 };
             };
             /** @description An error with a code of the one table. */

@@ -114,8 +114,7 @@ func (w *writer) check(ctx context.Context, all []*transfer) error {
 	for _, t := range all {
 		if w.DryRun || t.Load != nil || len(t.Events) > partEvents || slices.ContainsFunc(t.Events, func(e protocol.ArchivedEvent) bool { return len(e.Files) > 0 }) {
 			asked, heads = append(asked, t), append(heads, protocol.ArchivedConversation{
-				ID: t.ID, Revision: t.Revision, Inbox: t.Inbox, StartedAt: t.StartedAt, EndedAt: t.EndedAt,
-				Customer: protocol.ArchivedCustomer{ID: t.Customer.ID, Email: t.Customer.Email},
+				ID: t.ID, Revision: t.Revision, Inbox: t.Inbox, StartedAt: t.StartedAt, EndedAt: t.EndedAt, Muted: t.Muted, Customer: t.Customer,
 			})
 		}
 	}

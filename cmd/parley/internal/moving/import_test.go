@@ -25,7 +25,7 @@ import (
 
 func TestAnExportSurvivesTheRoundTrip(t *testing.T) {
 	bubble(t, func(t *testing.T) {
-		a, b := newRig(t), newRig(t)
+		a, b := newRig(t), newOtherRig(t)
 		label := ask[protocol.VersionOK](a, "put_label", object{"name": "Refund", "color": "red"}).ID
 		ask[any](a, "put_attribute", object{"key": "orders", "name": "Orders", "type": "number", "subject": "contact"})
 		ask[any](a, "put_answer", object{"short": "hi", "text": "Hello", "scope": "everyone", "actions": []object{{"do": "add_label", "value": label}}})

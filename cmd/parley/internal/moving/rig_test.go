@@ -47,15 +47,29 @@ func clientOf(h http.Handler) *http.Client { return &http.Client{Transport: inMe
 // rig is the centre of gatewaytest with an API key. Its requests have a rate limit.
 type rig struct {
 	moving.Centre
-	t    *testing.T
-	node *gatewaytest.Node
+	t       *testing.T
+	node    *gatewaytest.Node
+	gateway *gateway.Gateway
 }
 
 func newRig(t *testing.T) *rig {
 	t.Helper()
-	r := &rig{t: t, node: gatewaytest.Start(t, gatewaytest.Options{Lists: true})}
+	return newRigWith(t, gatewaytest.Options{})
+}
+
+// newOtherRig returns a centre with another cluster key than that of newRig, so that it derives other ids.
+func newOtherRig(t *testing.T) *rig {
+	t.Helper()
+	return newRigWith(t, gatewaytest.Options{Rand: randtest.New(2)})
+}
+
+func newRigWith(t *testing.T, o gatewaytest.Options) *rig {
+	t.Helper()
+	o.Lists = true
+	r := &rig{t: t, node: gatewaytest.Start(t, o)}
 	g := gateway.New(gateway.Options{Backend: r.node, Now: time.Now, Rand: randtest.New(3), Registerer: prometheus.NewRegistry(),
 		UI: http.NotFoundHandler(), Outgoing: outgoing.New(outgoing.Options{Transport: inMemory{http.NotFoundHandler()}})})
+	r.gateway = g
 	t.Cleanup(func() {
 		ctx, cancel := context.WithTimeout(context.Background(), time.Second)
 		defer cancel()
