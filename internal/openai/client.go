@@ -8,6 +8,7 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
+	"fmt"
 	"net/http"
 	"net/url"
 	"strings"
@@ -23,6 +24,8 @@ type Model struct {
 	URL  string // the base, such as https://api.openai.com/v1, or the whole address of the endpoint
 	Name string
 	Key  string // empty: the server needs none
+
+	ExtraBody string // further fields of each request, which CheckExtraBody has accepted
 }
 
 // The roles of messages.
@@ -58,14 +61,14 @@ type Completion struct {
 
 // Client is safe for use from any goroutine. Its zero value is ready.
 type Client struct {
-	dialects sync.Map // by Model without its key
+	dialects sync.Map // by the address and the name of a Model
 }
 
 // dialect is what a client has learnt about a model.
 type dialect struct {
-	noMaxTokens, noStreamOptions bool // it has refused the parameter
-	answered                     bool
-	thinks                       bool // an answer has begun with reasoning that only its closing tag marks
+	noMaxTokens, noStream, noStreamOptions bool // it has refused the parameter
+	answered                               bool
+	thinks                                 bool // an answer has begun with reasoning that only its closing tag marks
 }
 
 // Limits of a request.
@@ -96,7 +99,7 @@ func (c *Client) Complete(ctx context.Context, out *outgoing.Client, m Model, r 
 				r.Progress(text)
 			}
 		}}
-		err := s.request(ctx, out, m, d.body(m.Name, &r), r.Now)
+		err := s.request(ctx, out, m, d.body(m, &r), r.Now)
 		if err == nil {
 			if thinks := s.thoughtUnmarked(); !d.answered || thinks && !d.thinks {
 				d.answered, d.thinks = true, thinks
@@ -127,24 +130,45 @@ func (c *Client) Complete(ctx context.Context, out *outgoing.Client, m Model, r 
 }
 
 // body encodes a request. It has no temperature, because reasoning models refuse all but their default.
-func (d dialect) body(model string, r *Request) []byte {
-	body := map[string]any{"model": model, "messages": r.Messages, "stream": true}
+func (d dialect) body(m Model, r *Request) []byte {
+	body := map[string]any{"model": m.Name, "messages": r.Messages, "stream": !d.noStream}
+	var extra map[string]json.RawMessage
+	_ = json.Unmarshal([]byte(m.ExtraBody), &extra) // it fails only for the empty text
+	for name, value := range extra {
+		body[name] = value
+	}
 	if d.noMaxTokens {
 		body["max_completion_tokens"] = r.MaxTokens
 	} else {
 		body["max_tokens"] = r.MaxTokens // some local servers ignore the newer name, and would have no limit
 	}
-	if !d.noStreamOptions {
+	if !d.noStream && !d.noStreamOptions {
 		body["stream_options"] = map[string]bool{"include_usage": true}
 	}
 	encoded, _ := json.Marshal(body) // these types always encode
 	return encoded
 }
 
+// CheckExtraBody returns why a text cannot be the ExtraBody of a Model. It must be empty, or a JSON object without the fields on which the
+// client depends.
+func CheckExtraBody(text string) error {
+	var fields map[string]json.RawMessage
+	if text != "" && (json.Unmarshal([]byte(text), &fields) != nil || fields == nil) {
+		return errors.New(`they are not a JSON object such as {"reasoning_effort": "low"}`)
+	}
+	for _, name := range []string{"model", "messages", "stream", "stream_options", "max_tokens", "max_completion_tokens", "n"} {
+		if fields[name] != nil {
+			return fmt.Errorf("parley decides the field %s itself", name)
+		}
+	}
+	return nil
+}
+
 // after returns the dialect without the parameter that an error refuses.
 func (d dialect) after(e *Error) dialect {
 	if e.Status == http.StatusBadRequest || e.Status == http.StatusUnprocessableEntity {
 		d.noMaxTokens = d.noMaxTokens || strings.Contains(e.Detail, "max_tokens") && strings.Contains(e.Detail, "max_completion_tokens")
+		d.noStream = d.noStream || e.param == "stream" // OpenAI streams some models only for verified organizations
 		d.noStreamOptions = d.noStreamOptions || strings.Contains(e.Detail, "stream_options")
 	}
 	return d

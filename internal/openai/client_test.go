@@ -42,6 +42,7 @@ func TestComplete(t *testing.T) {
 		{name: "reasoning keeps it alive", tokens: ot.Tokens, took: 16 * time.Second, want: "Hello!",
 			script: script{ot.Steps(ot.Pause(8*time.Second), ot.Reasoning("secret"), ot.Pause(8*time.Second), ot.Say("Hello!"))}},
 		{name: "reasoning in the content", script: script{ot.Say("\n<think>secret</think>\n\nHello!")}, tokens: ot.Tokens, want: "Hello!"},
+		{name: "reasoning in Mistral's tags", script: script{ot.Say("[THINK]secret[/THINK]Hello!")}, tokens: ot.Tokens, want: "Hello!"},
 		{name: "reasoning without its opening tag", script: script{ot.Say("secret</think>Hello!")}, tokens: ot.Tokens, want: "Hello!"},
 		{name: "content in parts", tokens: estimate + 1, want: "Hello!", script: script{ot.Steps(ot.Raw(`data: {"choices":[{"delta":{"content":[`+
 			`{"type":"thinking","thinking":[{"type":"text","text":"secret"}]},{"type":"text","text":"Hello!"}]}}]}`+"\n\n"), stop)}},
@@ -115,6 +116,32 @@ func TestRefusedParametersAreNotSentAgain(t *testing.T) {
 	})
 }
 
+func TestModelThatRefusesToStream(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		var server ot.Server
+		server.Script(
+			ot.JSON(400, `{"error":{"message":"Your organization must be verified to stream this model.","type":"invalid_request_error","param":"stream","code":"unsupported_value"}}`),
+			ot.JSON(200, `{"choices":[{"message":{"role":"assistant","content":"Hello!"},"finish_reason":"stop"}]}`))
+		if got, err := new(openai.Client).Complete(t.Context(), outgoingtest.Client(t, &server), model, request); got.Text != "Hello!" || err != nil {
+			t.Fatalf("got %q and %v", got.Text, err)
+		}
+		if second := server.Requests()[1].Raw; !strings.Contains(second, `"stream":false`) || strings.Contains(second, "stream_options") {
+			t.Errorf("the second request is %s", second)
+		}
+	})
+}
+
+func TestCheckExtraBody(t *testing.T) {
+	for text, valid := range map[string]bool{
+		"": true, "{}": true, `{"chat_template_kwargs": {"enable_thinking": false}}`: true,
+		"null": false, "[]": false, `{"seed": 1`: false, `{"messages": []}`: false, `{"stream": null}`: false, `{"max_completion_tokens": 9}`: false,
+	} {
+		if err := openai.CheckExtraBody(text); (err == nil) != valid {
+			t.Errorf("%s: %v", text, err)
+		}
+	}
+}
+
 func TestOnlyTextThatCannotBeReasoningIsStreamed(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		var server ot.Server
@@ -122,6 +149,7 @@ func TestOnlyTextThatCannotBeReasoningIsStreamed(t *testing.T) {
 		out := outgoingtest.Client(t, &server)
 		for _, c := range []struct{ model, text, streamed string }{
 			{"plain", "Hello", ""}, {"plain", "Hello", "HelHello"}, {"plain", "<think>a</think>Hi", "Hi"}, {"plain", "Hello", "HelHello"},
+			{"plain", "[THINK]a[/THINK]Hi", "Hi"}, {"plain", "[1] Hi", "[1][1] Hi"},
 			{"thinks", "a secret</think>Hi", "Hi"}, {"thinks", "a secret</think>Hi", "Hi"}, {"thinks", "Hello", ""}, {"thinks", "a secret</think>Hi", "Hi"},
 		} {
 			var streamed string

@@ -23,6 +23,7 @@ type Error struct {
 	// OfNetwork is set if the reason may name the server's address.
 	OfNetwork bool
 
+	param      string // the field of the request that the server refuses
 	temporary  bool
 	retryAfter time.Duration
 }
@@ -40,7 +41,9 @@ func refusal(resp *http.Response, now time.Time) *Error {
 	_ = json.Unmarshal(body, &c) // a proxy answers with HTML
 	e := &Error{Status: resp.StatusCode, Reason: fmt.Sprintf("the server answered with the status %d", resp.StatusCode), Detail: string(body)}
 	if c.failed() {
-		e.Detail = c.errorText()
+		var about struct{ Param string }
+		_ = json.Unmarshal(c.Error, &about) // the error may be a string
+		e.Detail, e.param = c.errorText(), about.Param
 	}
 	e.retryAfter = outgoing.RetryAfter(resp.Header, now)
 	e.temporary = e.Status >= 500 || e.Status == http.StatusTooManyRequests && !strings.Contains(string(body), "insufficient_quota")

@@ -156,7 +156,7 @@ func (s *stream) add(data []byte) error {
 	if d != (delta{}) {
 		s.content.WriteString(d.Content.text)
 		s.written += len(d.Content.text) + d.Content.other + len(cmp.Or(d.ReasoningContent, d.Reasoning))
-		if s.mayThink && !strings.Contains(s.content.String(), thinkEnd) {
+		if _, _, closed := s.afterReasoning(); s.mayThink && !closed {
 			s.progress("")
 		} else {
 			s.progress(s.text())
@@ -165,22 +165,35 @@ func (s *stream) add(data []byte) error {
 	return nil
 }
 
-// The tags around reasoning.
-const thinkBegin, thinkEnd = "<think>", "</think>"
+// thinkTags are the tags around reasoning. The second pair is Mistral's.
+var thinkTags = []struct{ begin, end string }{{"<think>", "</think>"}, {"[THINK]", "[/THINK]"}}
+
+// afterReasoning returns the content after the tag that closes reasoning, and whether the opening tag is there too.
+func (s *stream) afterReasoning() (answer string, opened, closed bool) {
+	for _, tag := range thinkTags {
+		if reasoning, answer, found := strings.Cut(s.content.String(), tag.end); found {
+			return answer, strings.Contains(reasoning, tag.begin), true
+		}
+	}
+	return "", false, false
+}
 
 // thoughtUnmarked reports whether the content has reasoning whose opening tag was part of the server's prompt.
 func (s *stream) thoughtUnmarked() bool {
-	return strings.Contains(s.content.String(), thinkEnd) && !strings.Contains(s.content.String(), thinkBegin)
+	_, opened, closed := s.afterReasoning()
+	return closed && !opened
 }
 
 // text returns the content without the reasoning that some servers leave at its beginning.
 func (s *stream) text() string {
-	text := strings.TrimLeftFunc(s.content.String(), unicode.IsSpace)
-	if _, answer, found := strings.Cut(text, thinkEnd); found {
+	if answer, _, closed := s.afterReasoning(); closed {
 		return strings.TrimLeftFunc(answer, unicode.IsSpace)
 	}
-	if strings.HasPrefix(text, thinkBegin) || strings.HasPrefix(thinkBegin, text) {
-		return ""
+	text := strings.TrimLeftFunc(s.content.String(), unicode.IsSpace)
+	for _, tag := range thinkTags {
+		if strings.HasPrefix(text, tag.begin) || strings.HasPrefix(tag.begin, text) {
+			return ""
+		}
 	}
 	return text
 }
