@@ -24,7 +24,7 @@ func (n *Node) openFileStore(log *journal.Store, r *replica.Options) error {
 	if n.conf.Attachments.Store == "" {
 		return nil
 	}
-	bucket, err := admin.OpenBucket(n.conf.Attachments.Store, n.conf.S3)
+	bucket, err := admin.OpenBucket(n.conf.Attachments.Store, n.conf.S3, n.opts.Network)
 	if err != nil {
 		return fmt.Errorf("attachments.store: %w", err)
 	}
@@ -43,7 +43,7 @@ func (n *Node) watchFileStore(ctx context.Context, registry prometheus.Registere
 	var warning atomic.Value
 	warning.Store("")
 	registry.MustRegister(prometheus.NewGaugeFunc(prometheus.GaugeOpts{
-		Name: "parley_attachment_store_versioned", Help: "1 if the bucket of attachments has versioning, or that cannot be checked.",
+		Name: "parley_attachment_store_versioned", Help: "1 if the bucket of attachments has versioning or may have soft delete, or if that cannot be checked.",
 	}, func() float64 { return float64(min(1, len(warning.Load().(string)))) }))
 	n.checks.Note("attachments", n.fileStore.Failure)
 	n.checks.Note("versioning", func() string { return warning.Load().(string) })

@@ -53,7 +53,7 @@ func (n *Node) startBackups() error {
 	if err != nil {
 		return fmt.Errorf("backup.recipients: %w", err)
 	}
-	to, err := admin.OpenDestination(conf.To, n.conf.S3, cmp.Or[vfs.FS](n.opts.FS, keystore.PrivateFS{FS: vfs.Default}))
+	to, err := admin.OpenDestination(conf.To, n.conf.S3, n.opts.Network, cmp.Or[vfs.FS](n.opts.FS, keystore.PrivateFS{FS: vfs.Default}))
 	if err != nil {
 		return fmt.Errorf("backup.to: %w", err)
 	}

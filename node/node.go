@@ -142,7 +142,7 @@ func (n *Node) start(ctx context.Context, registry *prometheus.Registry, m *disc
 	if err != nil {
 		return err
 	}
-	n.outgoing = outgoing.New(outgoing.Options{Allow: allowed, UserAgent: "parley/" + o.Version})
+	n.outgoing = outgoing.New(outgoing.Options{Network: o.Network, Allow: allowed, UserAgent: "parley/" + o.Version})
 	restored, err := n.readRestoreNote()
 	if err != nil {
 		return err
@@ -157,7 +157,8 @@ func (n *Node) start(ctx context.Context, registry *prometheus.Registry, m *disc
 	n.gateway = gateway.New(changed(gateway.Options{
 		NextChange: n.core.Feed.NextChange, PublicURL: n.url(), Queries: n.queries, Admission: n.admission,
 		Backend: n.actors, UI: web.Handler(), Now: o.Now, Rand: o.Rand, Limits: limits(n.conf), Logger: n.log, Registerer: registry, Version: o.Version,
-		OtherGateways: n.otherGateways(), ClusterGateways: n.clusterGateways(), Push: gateway.Push{Subscribed: n.subscribed, Services: webpush.ParseServices(n.conf.PushServices)},
+		OtherGateways: n.otherGateways(), ClusterGateways: n.clusterGateways(),
+		Push:     gateway.Push{Subscribed: n.subscribed, Services: webpush.ParseServices(n.conf.PushServices), Client: webpush.NewClient(o.Network)},
 		WhatsApp: n.whatsapp, Traces: o.Traces, NodeName: n.nodeName,
 		Proxies: proxies, Outgoing: n.outgoing, Hooks: n.hooks, Mail: mail.Accounts(n.sender, o.Rand), Format: markup.HTML, PausedMail: n.pausedEffects, Upgrading: func() bool { return n.clusterVersion() < uint32(o.NewestVersion) },
 	}, o.Gateway))
@@ -260,7 +261,7 @@ func (n *Node) startCore(ctx context.Context, registry prometheus.Registerer, m 
 // openCore creates actors, replicas and indexes on a store. The indexes are stored beside the log that they are derived from.
 func (n *Node) openCore(store *journal.Store, registry prometheus.Registerer) (err error) {
 	o := &n.opts
-	n.sender = send.New(changed(send.Options{Now: o.Now, Zone: zone.OrUTC, ChatURL: n.conf.PublicURL, Clustered: o.Clustered, Logger: n.log}, o.Mail))
+	n.sender = send.New(changed(send.Options{TLS: o.Network.TLS, Proxy: o.Network.Proxy, Now: o.Now, Zone: zone.OrUTC, ChatURL: n.conf.PublicURL, Clustered: o.Clustered, Logger: n.log}, o.Mail))
 	n.hooks = webhook.New(webhook.Options{Client: n.outgoing, Now: o.Now, Logger: n.log, Registerer: registry, AskOthers: n.askAttempts})
 	n.whatsapp = whatsapp.New(whatsapp.Options{Client: n.outgoing, FileBytes: int64(n.conf.Limits.Upload), Paused: n.Paused, Now: o.Now, Rand: o.Rand, Logger: n.log, Registerer: registry})
 	n.replies = &messaging.Sender{Now: o.Now, Kinds: n.channelKinds(), Registerer: registry}
@@ -334,7 +335,7 @@ func (n *Node) startAdmin(registry *prometheus.Registry) {
 	o := admin.Options{
 		Core: n.core, Replicas: n.replicas, FileStore: n.fileStore, Erasures: n.core.Eraser.Erasures, Version: n.opts.Version, ClusterVersion: n.clusterVersion,
 		Now: n.opts.Now, Rand: n.opts.Rand, Logger: n.log,
-		Operator: admin.Operator{Key: n.operatorKey, Link: n.SignInLink, Pause: n.pauseStatus, Resume: n.resume},
+		Operator: admin.Operator{Key: n.operatorKey, Link: n.SignInLink, Pause: n.pauseStatus, Resume: n.resume, Services: services},
 	}
 	if p := n.peers; p != nil {
 		n.checks.Note("clock", p.members.Load().ClockOff)

@@ -14,13 +14,15 @@ import (
 	"parley/engine/entity"
 	"parley/gateway"
 	"parley/integration/mail/send"
+	"parley/internal/outgoing"
 	"parley/node/config"
 	"parley/service/tracing"
 )
 
 // Options configures a Node. Config, Clients, Now, Rand and Logger are required.
 type Options struct {
-	Config config.Config
+	Config  config.Config
+	Network outgoing.Network // from Config.Outgoing; the caller reads the file of the authorities
 
 	// Clients and Ops are the listeners for clients and for operators. The node owns them: it closes them when it stops, or fails to start. The caller
 	// opens them, because a taken port is the most common error and must not change the data folder. Without Ops there are no pages for operators.

@@ -162,12 +162,7 @@ func (s *Store) Check(ctx context.Context) (warning string, err error) {
 		if err != nil {
 			return err
 		}
-		switch versioned, err := s.opts.Bucket.Versioned(ctx); {
-		case err != nil:
-			warning = fmt.Sprintf("if the bucket of %s has versioning, %s. That could not be checked: %v", s.opts.Bucket, consequence, err)
-		case versioned:
-			warning = fmt.Sprintf("the bucket of %s has versioning: %s. Use a bucket without it, or let old versions expire", s.opts.Bucket, consequence)
-		}
+		warning = s.opts.Bucket.RetentionWarning(ctx, consequence)
 		return nil
 	})
 	return warning, err

@@ -9,12 +9,9 @@ import (
 	"strings"
 	"time"
 
-	"github.com/cockroachdb/pebble/v2/vfs"
-
 	"parley/cluster/backup"
 	"parley/node/admin"
 	"parley/node/config"
-	"parley/node/keystore"
 )
 
 // backupCreateCmd is `parley backup create`.
@@ -34,7 +31,7 @@ func (c *backupCreateCmd) Run(ctx context.Context, s streams) error {
 	if err != nil {
 		return err
 	}
-	to, err := admin.OpenDestination(c.To, loaded.S3, keystore.PrivateFS{FS: vfs.Default})
+	to, err := destinationWith(c.To, loaded.Config)
 	if err != nil {
 		return err
 	}

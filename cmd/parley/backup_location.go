@@ -25,7 +25,15 @@ func openDestination(location, configFile string) (backup.Destination, error) {
 			return nil, err
 		}
 	}
-	return admin.OpenDestination(location, loaded.S3, keystore.PrivateFS{FS: vfs.Default})
+	return destinationWith(location, loaded.Config)
+}
+
+func destinationWith(location string, c config.Config) (backup.Destination, error) {
+	network, err := c.Outgoing.Network(os.ReadFile)
+	if err != nil && objectstore.IsLocation(location) { // a folder needs no network
+		return nil, err
+	}
+	return admin.OpenDestination(location, c.S3, network, keystore.PrivateFS{FS: vfs.Default})
 }
 
 // splitBackup returns the location of the destination that contains a backup, and the backup's name there.

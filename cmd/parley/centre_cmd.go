@@ -37,6 +37,8 @@ const centreRequestWithin = time.Minute
 // centreFlags name the centre. The key has no flag, because other users of a machine can read command lines.
 type centreFlags struct {
 	URL string `help:"Address of the centre, such as https://chat.example.org. PARLEY_TOKEN must have an API key with the role administrator." required:"" env:"PARLEY_URL" placeholder:"URL"`
+
+	Config string `help:"Configuration file of a node, for its proxy and its certificate authorities." placeholder:"FILE" env:"PARLEY_CONFIG"`
 }
 
 func (c centreFlags) api(within time.Duration) (centrefile.API, error) {
@@ -46,6 +48,9 @@ func (c centreFlags) api(within time.Duration) (centrefile.API, error) {
 	}
 	if token == "" {
 		return nil, usageError{errors.New("set PARLEY_TOKEN to an API key with the role administrator (Settings, API keys)")}
+	}
+	if err := useNetwork(c.Config); err != nil {
+		return nil, err
 	}
 	return func(ctx context.Context, command string, body, ok any) error {
 		ctx, cancel := context.WithTimeout(ctx, within)

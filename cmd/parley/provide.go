@@ -108,7 +108,14 @@ var (
 
 // startTraces gives a node the exporter that the environment asks for. stop is called after the node has stopped.
 func startTraces(o *node.Options) (stop func()) {
-	o.Traces, stop = otlp.Start(os.Getenv, version, o.Logger)
+	log := o.Logger
+	if p := o.Network.Proxy; p != nil {
+		log = log.With("proxy", p.String())
+		for name, value := range p.Environ() { // the exporter for gRPC takes a proxy in no other way
+			_ = os.Setenv(name, value) // an address that could be parsed has no zero byte
+		}
+	}
+	o.Traces, stop = otlp.Start(os.Getenv, o.Network.TLS, version, log)
 	return stop
 }
 
@@ -118,9 +125,13 @@ func nodeOptions(conf config.Config, stderr io.Writer) (node.Options, error) {
 	if err != nil {
 		return node.Options{}, err
 	}
+	network, err := conf.Outgoing.Network(os.ReadFile)
+	if err != nil {
+		return node.Options{}, err
+	}
 	slog.SetDefault(log)
 	return node.Options{
-		Config: conf, Version: version, NewestVersion: newestVersion, Types: entityTypes(), Memory: debug.SetMemoryLimit(-1),
+		Config: conf, Network: network, Version: version, NewestVersion: newestVersion, Types: entityTypes(), Memory: debug.SetMemoryLimit(-1),
 		Now: wallClock, Rand: rand.Reader, Logger: log, Exit: func() { os.Exit(1) },
 	}, nil
 }

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
+	"os"
 	"path/filepath"
 	"time"
 
@@ -72,7 +73,11 @@ func (c *restoreCmd) Run(ctx context.Context, s streams) error {
 		}
 	}
 	if conf.Attachments.Store != "" {
-		if t.Attachments, err = admin.OpenBucket(conf.Attachments.Store, conf.S3); err != nil {
+		network, err := conf.Outgoing.Network(os.ReadFile)
+		if err != nil {
+			return err
+		}
+		if t.Attachments, err = admin.OpenBucket(conf.Attachments.Store, conf.S3, network); err != nil {
 			return fmt.Errorf("attachments.store: %w", err)
 		}
 		defer t.Attachments.Close()

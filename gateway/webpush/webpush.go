@@ -28,7 +28,7 @@ type Options struct {
 	Services   Services
 	Keys       *Keys
 	Now        func() time.Time
-	Client     *http.Client          // nil: a client that follows no redirects and has a timeout of 10 s
+	Client     *http.Client          // nil: NewClient without a proxy
 	Logger     *slog.Logger          // nil: messages are discarded
 	Registerer prometheus.Registerer // nil: metrics are collected but not published
 }
@@ -46,13 +46,18 @@ type Notifier struct {
 	waiting atomic.Int64  // notifications that are not finished
 }
 
+// NewClient returns a client for push services. It follows no redirects, and has a timeout of 10 s.
+func NewClient(network outgoing.Network) *http.Client {
+	return outgoing.New(outgoing.Options{Network: network, Trusted: true, Timeout: sendWithin}).HTTP(maxAnswer)
+}
+
 // New starts a notifier; Close ends it.
 func New(o Options) *Notifier {
 	if o.Logger == nil {
 		o.Logger = slog.New(slog.DiscardHandler)
 	}
 	if o.Client == nil {
-		o.Client = outgoing.New(outgoing.Options{Trusted: true, Timeout: sendWithin}).HTTP(maxAnswer)
+		o.Client = NewClient(outgoing.Network{})
 	}
 	n := &Notifier{Options: o, metrics: newMetrics(o.Registerer), sending: make(chan struct{}, maxSending)}
 	n.ctx, n.stop = context.WithCancel(context.Background())

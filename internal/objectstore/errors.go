@@ -9,6 +9,8 @@ import (
 	"net/http"
 
 	"github.com/minio/minio-go/v7"
+
+	"parley/internal/outgoing"
 )
 
 // Errors of a store. The returned errors include the remedy.
@@ -31,6 +33,8 @@ func (b *Bucket) explain(ctx context.Context, action, key string, err error) err
 	switch {
 	case ctx.Err() != nil:
 		err = ctx.Err()
+	case errors.As(err, new(*outgoing.ProxyError)):
+		err = fmt.Errorf("%w at %s: %s", ErrUnreachable, b.client.EndpointURL(), outgoing.Describe(err))
 	case errors.As(err, &network) && network.Timeout():
 		err = fmt.Errorf("%w: %s has not answered for %s. Check the store and the network, or raise s3.timeout", ErrSlow, b.client.EndpointURL(), b.timeout)
 	case !errors.As(err, &answer):
@@ -42,6 +46,8 @@ func (b *Bucket) explain(ctx context.Context, action, key string, err error) err
 		err = fs.ErrNotExist
 	case answer.Code == minio.NoSuchBucket:
 		err = fmt.Errorf("%w at %s: create %s, or correct its name", ErrNoBucket, b.client.EndpointURL(), b.name)
+	case answer.Code == minio.AccessDenied && action == "write":
+		err = fmt.Errorf("%w (%s): check the permissions of the access key, and whether the bucket's policy requires the encryption of s3.sse", ErrDenied, answer.Code)
 	case answer.StatusCode == http.StatusForbidden, answer.StatusCode == http.StatusUnauthorized:
 		err = fmt.Errorf("%w (%s): check the access key, the secret key, their permissions, s3.region and the clock", ErrDenied, answer.Code)
 	default:

@@ -11,7 +11,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"net/http"
+	"io/fs"
 	"net/url"
 	"os"
 	"slices"
@@ -21,7 +21,10 @@ import (
 
 	"github.com/minio/minio-go/v7"
 	"github.com/minio/minio-go/v7/pkg/credentials"
+	"github.com/minio/minio-go/v7/pkg/encrypt"
 	"github.com/minio/minio-go/v7/pkg/s3utils"
+
+	"parley/internal/outgoing"
 )
 
 // Options are the settings s3.* of a node. Empty ones are taken from the environment variables of AWS's tools.
@@ -32,6 +35,9 @@ type Options struct {
 	AccessKey, SecretKey string
 	Role                 bool          // the credentials are those of the machine or the pod. Only then is a metadata service asked
 	Timeout              time.Duration // how long a connection may make no progress; 0: 30 s
+	SSE                  string        // the encryption that writes ask for: "AES256" or "aws:kms"; otherwise none
+	KMSKey               string        // the id of the key for aws:kms; empty: the store's default
+	Network              outgoing.Network
 }
 
 // attempts is how often a request is sent before it fails.
@@ -54,7 +60,8 @@ type Object struct {
 // errors are those of errors.go.
 type Bucket struct {
 	client    *minio.Client
-	transport *http.Transport
+	transport *outgoing.Transport
+	sse       encrypt.ServerSide // nil: none is asked for
 	name      string
 	prefix    string // empty, or with a slash at its end
 	timeout   time.Duration
@@ -86,7 +93,13 @@ func Open(location string, o Options) (*Bucket, error) {
 	if err != nil || u.Host == "" || u.Scheme != "http" && u.Scheme != "https" || strings.Trim(u.Path, "/") != "" {
 		return nil, fmt.Errorf("s3.endpoint: %q is not an address such as https://s3.example.org", endpoint)
 	}
-	b.transport = newTransport(b.timeout)
+	switch o.SSE {
+	case "AES256":
+		b.sse = encrypt.NewSSE()
+	case "aws:kms":
+		b.sse, _ = encrypt.NewSSEKMS(o.KMSKey, nil) // only a context can be invalid
+	}
+	b.transport = newTransport(o.Network, b.timeout)
 	b.client, err = minio.New(u.Host, &minio.Options{
 		Creds: creds, Secure: u.Scheme == "https", Transport: b.transport, MaxRetries: attempts,
 		Region:       cmp.Or(o.Region, os.Getenv("AWS_REGION"), os.Getenv("AWS_DEFAULT_REGION")),
@@ -132,7 +145,7 @@ func (b *Bucket) Put(ctx context.Context, key string, data []byte) error {
 // PutFrom is Put for the first size bytes of content, which it reads more than once.
 func (b *Bucket) PutFrom(ctx context.Context, key string, content io.ReadSeeker, size int64) error {
 	// The MD5 takes the place of a signature for each part of the body, which some stores do not know.
-	o := minio.PutObjectOptions{DisableMultipart: true, SendContentMd5: true, DisableContentSha256: true}
+	o := minio.PutObjectOptions{DisableMultipart: true, SendContentMd5: true, DisableContentSha256: true, ServerSideEncryption: b.sse}
 	_, err := b.client.PutObject(ctx, b.name, b.prefix+key, io.NewSectionReader(&readerAt{r: content}, 0, size), size, o)
 	return b.explain(ctx, "write", key, err)
 }
@@ -188,7 +201,11 @@ func (b *Bucket) Get(ctx context.Context, key string) ([]byte, error) {
 
 // Remove removes an object, if it exists.
 func (b *Bucket) Remove(ctx context.Context, key string) error {
-	return b.explain(ctx, "remove", key, b.client.RemoveObject(ctx, b.name, b.prefix+key, minio.RemoveObjectOptions{}))
+	err := b.explain(ctx, "remove", key, b.client.RemoveObject(ctx, b.name, b.prefix+key, minio.RemoveObjectOptions{}))
+	if errors.Is(err, fs.ErrNotExist) { // Google Cloud Storage answers 404 where Amazon answers 204
+		return nil
+	}
+	return err
 }
 
 // Walk calls visit for every object whose key begins with the folder and a slash.
@@ -220,8 +237,16 @@ func (b *Bucket) list(ctx context.Context, prefix string, recursive bool, visit 
 	return ctx.Err() // the iterator ends silently with its context
 }
 
-// Versioned reports whether the bucket keeps objects that were removed. One whose versioning is suspended still has the old versions.
-func (b *Bucket) Versioned(ctx context.Context) (bool, error) {
-	v, err := b.client.GetBucketVersioning(ctx, b.name)
-	return v.Enabled() || v.Suspended(), b.explain(ctx, "read the versioning of", "", err)
+// RetentionWarning returns a warning for operators if the bucket may keep objects that were removed, or else nothing. consequence says
+// what stays in the bucket then. A bucket whose versioning is suspended still has the old versions.
+func (b *Bucket) RetentionWarning(ctx context.Context, consequence string) string {
+	switch v, err := b.client.GetBucketVersioning(ctx, b.name); {
+	case v.Enabled() || v.Suspended():
+		return fmt.Sprintf("the bucket of %s has versioning: %s. Use a bucket without it, or let old versions expire", b, consequence)
+	case s3utils.IsGoogleEndpoint(*b.client.EndpointURL()):
+		return fmt.Sprintf("if the bucket of %s has soft delete, %s. Google turns it on for seven days by default, and parley cannot check it", b, consequence)
+	case err != nil:
+		return fmt.Sprintf("if the bucket of %s has versioning, %s. That could not be checked: %v", b, consequence, b.explain(ctx, "read the versioning of", "", err))
+	}
+	return ""
 }

@@ -1,6 +1,7 @@
 package objectstore_test
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"io"
@@ -17,6 +18,7 @@ import (
 	"github.com/johannesboyne/gofakes3/backend/s3mem"
 
 	"parley/internal/objectstore"
+	"parley/internal/outgoing"
 )
 
 func must(t *testing.T, err error) {
@@ -92,10 +94,66 @@ func TestVersioning(t *testing.T) {
 	backend, h := store(t)
 	b := open(t, "s3://bucket", serve(t, h))
 	for _, want := range []bool{false, true} {
-		if got, err := b.Versioned(t.Context()); got != want || err != nil {
-			t.Errorf("versioned: %v, %v", got, err)
+		if got := b.RetentionWarning(t.Context(), "data stays"); (got != "") != want || want && !strings.HasPrefix(got, "the bucket of s3://bucket has versioning: data stays") {
+			t.Errorf("with versioning %v: %q", want, got)
 		}
 		must(t, backend.SetVersioningConfiguration("bucket", gofakes3.VersioningConfiguration{Status: gofakes3.VersioningEnabled}))
+	}
+}
+
+func TestSoftDeleteOfGoogle(t *testing.T) {
+	ended, cancel := context.WithCancel(t.Context())
+	cancel() // so that nothing is sent
+	o := behindProxy(t, http.NotFoundHandler())
+	o.Endpoint = "https://storage.googleapis.com"
+	if got := open(t, "s3://bucket", o).RetentionWarning(ended, "data stays"); !strings.Contains(got, "has soft delete, data stays") {
+		t.Errorf("the warning is %q", got)
+	}
+}
+
+// behindProxy returns the options of a store whose proxy is h.
+func behindProxy(t *testing.T, h http.Handler) objectstore.Options {
+	o := serve(t, h)
+	proxy, err := outgoing.NewProxy(o.Endpoint, nil)
+	must(t, err)
+	o.Endpoint, o.Network.Proxy = "https://store.test", proxy
+	return o
+}
+
+func TestErrorOfAProxy(t *testing.T) {
+	t.Parallel()
+	o := behindProxy(t, http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(http.StatusProxyAuthRequired) }))
+	err := open(t, "s3://bucket", o).Put(t.Context(), "key", nil)
+	if !errors.Is(err, objectstore.ErrUnreachable) || !strings.Contains(err.Error(), "store.test: the proxy "+o.Network.Proxy.String()+" asks for a user name") {
+		t.Error(err)
+	}
+}
+
+func TestRemovingAMissingObjectAsAtGoogle(t *testing.T) {
+	b := open(t, "s3://bucket", serve(t, http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
+		w.WriteHeader(http.StatusNotFound)
+		fmt.Fprint(w, "<?xml version='1.0' encoding='UTF-8'?><Error><Code>NoSuchKey</Code><Message>The specified key does not exist.</Message></Error>")
+	})))
+	must(t, b.Remove(t.Context(), "key"))
+}
+
+func TestBucketThatRequiresEncryption(t *testing.T) {
+	var asked atomic.Value
+	o := serve(t, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		const header = "X-Amz-Server-Side-Encryption"
+		if asked.Store(r.Header.Get(header) + " " + r.Header.Get(header+"-Aws-Kms-Key-Id")); r.Header.Get(header) == "" {
+			http.Error(w, "<Error><Code>AccessDenied</Code></Error>", http.StatusForbidden)
+		}
+	}))
+	if err := open(t, "s3://bucket", o).Put(t.Context(), "key", nil); !errors.Is(err, objectstore.ErrDenied) || !strings.Contains(err.Error(), "s3.sse") {
+		t.Errorf("without encryption: %v", err)
+	}
+	for _, want := range []string{"AES256 ", "aws:kms ", "aws:kms alias/parley"} {
+		o.SSE, o.KMSKey, _ = strings.Cut(want, " ")
+		must(t, open(t, "s3://bucket", o).Put(t.Context(), "key", nil))
+		if asked.Load() != want {
+			t.Errorf("asked for %q, want %q", asked.Load(), want)
+		}
 	}
 }
 

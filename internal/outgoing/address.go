@@ -8,7 +8,6 @@ import (
 	"net/netip"
 	"net/url"
 	"slices"
-	"strconv"
 	"strings"
 	"syscall"
 	"time"
@@ -17,9 +16,15 @@ import (
 )
 
 // RefusedError is the error of a request to an address that is not allowed.
-type RefusedError struct{ Addr netip.Addr }
+type RefusedError struct {
+	Addr netip.Addr
+	host string // in place of Addr: a number in an unusual form
+}
 
 func (e *RefusedError) Error() string {
+	if e.host != "" {
+		return fmt.Sprintf("%s is neither a host name nor an address in its usual form, such as 192.0.2.1", e.host)
+	}
 	return fmt.Sprintf("%s is a private or special address, which the node's setting outgoing.allow (PARLEY_OUTGOING_ALLOW) does not permit", e.Addr)
 }
 
@@ -46,7 +51,7 @@ func (o Options) control(_, address string, _ syscall.RawConn) error {
 		return err
 	}
 	if !Allowed(to.Addr(), o.Allow) {
-		return &RefusedError{to.Addr()}
+		return &RefusedError{Addr: to.Addr()}
 	}
 	return nil
 }
@@ -64,22 +69,25 @@ func (c *Client) Check(ctx context.Context, raw string) error {
 	if err != nil || u.Hostname() == "" {
 		return errors.New("it is not an address such as https://example.org/path")
 	}
-	if port, err := strconv.ParseUint(u.Port(), 10, 16); u.Port() != "" && (err != nil || port == 0) {
+	if !validPort(u) {
 		return errors.New("its port is not between 1 and 65535")
 	}
 	if c.opts.Trusted {
 		return nil
 	}
+	if c.network != nil && c.opts.Proxy.Serves(u) {
+		return c.network.hosts.check(u.Hostname())
+	}
 	var found []netip.Addr
 	if a, err := netip.ParseAddr(u.Hostname()); err == nil {
 		found = append(found, a)
-	} else if c.network {
+	} else if c.network != nil {
 		ctx, cancel := context.WithTimeout(ctx, lookUpWithin)
 		defer cancel()
 		found, _ = net.DefaultResolver.LookupNetIP(ctx, "ip", u.Hostname())
 	}
 	if len(found) > 0 && !slices.ContainsFunc(found, func(a netip.Addr) bool { return Allowed(a, c.opts.Allow) }) {
-		return &RefusedError{found[0].Unmap()}
+		return &RefusedError{Addr: found[0].Unmap()}
 	}
 	return nil
 }

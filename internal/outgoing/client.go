@@ -1,11 +1,10 @@
 // Package outgoing makes the HTTP clients with which a node calls other systems. They follow no redirects, bound time and size, and
-// refuse private and special addresses unless the operator allows them.
+// refuse private and special addresses unless the operator allows them. They use the operator's proxy and certificate authorities.
 package outgoing
 
 import (
 	"cmp"
 	"context"
-	"crypto/tls"
 	"errors"
 	"fmt"
 	"io"
@@ -29,9 +28,10 @@ var ErrTooLarge = errors.New("the answer is too large")
 
 // Options configure a Client. The zero value allows public addresses only.
 type Options struct {
+	Network
+
 	Allow     []netip.Prefix    // private and special addresses that may be used: the setting outgoing.allow
-	Trusted   bool              // any address may be used, through HTTPS_PROXY if that is set; otherwise there is no proxy, which would hide the address
-	TLS       *tls.Config       // nil: the system's authorities
+	Trusted   bool              // any address may be used. Only such a client follows HTTPS_PROXY, and only without Network.Proxy
 	Timeout   time.Duration     // of a request with its answer; 0: 5 minutes
 	UserAgent string            // empty: parley
 	Transport http.RoundTripper // replaces the network in tests
@@ -40,7 +40,7 @@ type Options struct {
 // Client is safe for use from any goroutine.
 type Client struct {
 	opts    Options
-	network bool
+	network *Transport // nil: a test has replaced it
 }
 
 // New returns a client.
@@ -49,21 +49,9 @@ func New(o Options) *Client {
 	if o.Transport != nil {
 		return &Client{opts: o}
 	}
-	o.Transport = NewTransport(o)
-	return &Client{opts: o, network: true}
-}
-
-// NewTransport decides which addresses, proxy and authorities requests use. It is for libraries that have a client of their own.
-func NewTransport(o Options) *http.Transport {
-	dialer := &net.Dialer{Timeout: connectWithin, Control: o.control}
-	t := &http.Transport{
-		DialContext: dialer.DialContext, TLSHandshakeTimeout: connectWithin, ForceAttemptHTTP2: true, MaxResponseHeaderBytes: maxHeader,
-		MaxIdleConns: 4 * idlePerHost, MaxIdleConnsPerHost: idlePerHost, IdleConnTimeout: 30 * time.Second, TLSClientConfig: o.TLS.Clone(),
-	}
-	if o.Trusted {
-		t.Proxy, dialer.Control = http.ProxyFromEnvironment, nil
-	}
-	return t
+	network := NewTransport(o, nil)
+	o.Transport = network
+	return &Client{opts: o, network: network}
 }
 
 // Close ends the idle connections.
@@ -96,6 +84,9 @@ func withoutURL(err error) error {
 
 // Describe returns why a request has failed, as a short sentence for administrators.
 func Describe(err error) string {
+	if proxy, ok := errors.AsType[*ProxyError](err); ok {
+		return proxy.Error()
+	}
 	if dns, ok := errors.AsType[*net.DNSError](err); ok {
 		return fmt.Sprintf("the host %s was not found", dns.Name)
 	}

@@ -2,6 +2,7 @@ package admin
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"net/http"
 	"os"
@@ -13,18 +14,19 @@ import (
 
 	"parley/cluster/backup"
 	"parley/internal/objectstore"
+	"parley/internal/outgoing"
 	"parley/node/config"
 )
 
 // OpenDestination returns the destination at a location, which is a folder or s3://BUCKET/PREFIX. The caller closes it.
-func OpenDestination(location string, s config.S3, fs vfs.FS) (backup.Destination, error) {
+func OpenDestination(location string, s config.S3, network outgoing.Network, fs vfs.FS) (backup.Destination, error) {
 	if !objectstore.IsLocation(location) {
 		if strings.Contains(location, "://") {
 			return nil, fmt.Errorf("%s is neither a folder nor s3://BUCKET/PREFIX", location)
 		}
 		return backup.Folder{FS: fs, Dir: filepath.Clean(location)}, nil
 	}
-	b, err := OpenBucket(location, s)
+	b, err := OpenBucket(location, s, network)
 	if err != nil {
 		return nil, err
 	}
@@ -32,10 +34,10 @@ func OpenDestination(location string, s config.S3, fs vfs.FS) (backup.Destinatio
 }
 
 // OpenBucket returns the bucket at s3://BUCKET/PREFIX. The caller closes it.
-func OpenBucket(location string, s config.S3) (*objectstore.Bucket, error) {
+func OpenBucket(location string, s config.S3, network outgoing.Network) (*objectstore.Bucket, error) {
 	return objectstore.Open(location, objectstore.Options{
 		Endpoint: s.Endpoint, Region: s.Region, PathStyle: s.PathStyle, AccessKey: s.AccessKey, SecretKey: s.SecretKey,
-		Role: s.Credentials == "role", Timeout: time.Duration(s.Timeout),
+		Role: s.Credentials == "role", Timeout: time.Duration(s.Timeout), SSE: s.SSE, KMSKey: s.KMSKeyID, Network: network,
 	})
 }
 
@@ -46,11 +48,8 @@ func versioningWarning(ctx context.Context, d backup.Destination) error {
 		return nil
 	}
 	const consequence = "removed backups stay in it as old versions, so erasure and the number of backups to keep cannot be complete"
-	switch versioned, err := b.Versioned(ctx); {
-	case err != nil:
-		return fmt.Errorf("if the bucket has versioning, %s. That could not be checked: %w", consequence, err)
-	case versioned:
-		return fmt.Errorf("the bucket of %s has versioning: %s. Use a bucket without it, or let old versions expire", b, consequence)
+	if warning := b.RetentionWarning(ctx, consequence); warning != "" {
+		return errors.New(warning)
 	}
 	return nil
 }

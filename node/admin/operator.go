@@ -20,7 +20,23 @@ type Operator struct {
 	Link   func(ctx context.Context, agent id.ID) (string, error)
 	Pause  func(context.Context) PauseStatus
 	Resume func(ctx context.Context, withhold bool) error
+
+	Services func(*centre.Config) []Service
 }
+
+// Service is a server that the centre uses. POST /admin/services answers with all of them.
+type Service struct {
+	Kind   string `json:"kind"`   // such as webhook, model or smtp
+	Scheme string `json:"scheme"` // http or https; for SMTP and IMAP the security of the account
+	Host   string `json:"host"`   // with its port, unless that is the default of http or https
+}
+
+// The kinds of services that outgoing.allow does not restrict.
+const (
+	SMTP      = "smtp"
+	IMAP      = "imap"
+	MailOAuth = "mail-oauth"
+)
 
 // OperatorRequest is the body of the requests below /admin.
 type OperatorRequest struct {
@@ -68,6 +84,9 @@ func (s *Server) operatorPages() map[string]http.HandlerFunc {
 		"POST /admin/pause": page(func(ctx context.Context, _ OperatorRequest) (any, error) { return o.Pause(ctx), nil }),
 		"POST /admin/resume": page(func(ctx context.Context, r OperatorRequest) (any, error) {
 			return struct{}{}, o.Resume(ctx, r.Withhold)
+		}),
+		"POST /admin/services": page(func(context.Context, OperatorRequest) (any, error) {
+			return o.Services(s.opts.Core.Actors.Config()), nil
 		}),
 	}
 }

@@ -17,6 +17,8 @@ type S3 struct {
 	Credentials string   `yaml:"credentials" oneof:"keys role" doc:"keys: the access key and the secret key. role: the AWS role of the instance, the container or the pod's web identity, for which a metadata service is asked."`
 	AccessKey   string   `yaml:"access_key" doc:"Access key of the store; empty: AWS_ACCESS_KEY_ID."`
 	SecretKey   string   `yaml:"secret_key" secret:"" doc:"Secret key of the store; empty: AWS_SECRET_ACCESS_KEY."`
+	SSE         string   `yaml:"sse" oneof:"none AES256 aws:kms" doc:"Server-side encryption that each write asks for, for a bucket whose policy requires that. none: the default encryption of the bucket applies."`
+	KMSKeyID    string   `yaml:"kms_key_id" doc:"Id, ARN or alias of the key for aws:kms; empty: the default key of the store."`
 	Timeout     Duration `yaml:"timeout" range:"1s..10m" doc:"How long a request to the store may make no progress. It is tried three times."`
 }
 
@@ -49,6 +51,9 @@ func (s S3) validate(add func(key, format string, args ...any)) {
 	u, err := url.Parse(s.Endpoint)
 	if s.Endpoint != "" && (err != nil || u.Host == "" || u.Scheme != "http" && u.Scheme != "https" || strings.Trim(u.Path, "/") != "") {
 		add("s3.endpoint", "%q is not an address such as https://s3.example.org, without the bucket", s.Endpoint)
+	}
+	if s.KMSKeyID != "" && s.SSE != "aws:kms" {
+		add("s3.kms_key_id", "is set, but s3.sse is not aws:kms")
 	}
 	if s.AccessKey == "" && s.SecretKey != "" {
 		add("s3.access_key", "is empty, but s3.secret_key is set")

@@ -40,6 +40,7 @@ func TestBackupSettings(t *testing.T) {
 		"PARLEY_BACKUP_INCREMENTAL": {"often", "neither true nor false"},
 		"PARLEY_BACKUP_RECIPIENTS":  {"AGE-SECRET-KEY-1PRIVATE", "not a public key"},
 		"PARLEY_S3_ENDPOINT":        {"s3.example.org", "https://"},
+		"PARLEY_S3_KMS_KEY_ID":      {"alias/parley", "s3.sse is not aws:kms"},
 		"PARLEY_S3_ACCESS_KEY":      {"access", "s3.secret_key: is empty"},
 	} {
 		_, err := config.Load(config.Sources{Environ: map[string]string{variable: c.value}})

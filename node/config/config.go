@@ -14,7 +14,7 @@ import (
 // Config is the whole configuration of a node. A zero Config is not usable: start from Default.
 //
 // Tags: yaml names the key in the file, doc is the line of the reference page, range gives the least and the
-// greatest value (both allowed) and oneof the allowed words; path marks folders, which may begin with ~, empty what an
+// greatest value (both allowed) and oneof the allowed words; path marks files and folders, which may begin with ~, empty what an
 // empty variable of the environment sets, and secret what is not printed. The environment variable is PARLEY_ and the key in
 // capitals, limits.ping being PARLEY_LIMITS_PING.
 type Config struct {
@@ -51,11 +51,6 @@ type Peers struct {
 
 // Advertised returns the address at which other nodes reach this one.
 func (p Peers) Advertised() string { return cmp.Or(p.Advertise, p.Bind) }
-
-// Outgoing configures the requests to webhooks, bots, models, channels and panels.
-type Outgoing struct {
-	Allow string `yaml:"allow" doc:"Private and special addresses that webhooks, bots, models, channels and panels may have, as addresses or networks separated by spaces or commas, such as 127.0.0.1 10.0.0.0/8; empty: only public ones."`
-}
 
 // Log configures what is written to standard error.
 type Log struct {
@@ -107,7 +102,7 @@ func Default() Config {
 		OpsPort:      9090,
 		PushServices: "fcm.googleapis.com jmt17.google.com updates.push.services.mozilla.com *.notify.windows.com *.push.apple.com",
 		Peers:        Peers{Bind: "127.0.0.1", GossipPort: 7946, LinkPort: 7947, ReplaceIn: Duration(time.Minute)},
-		S3:           S3{PathStyle: "auto", Credentials: "keys", Timeout: Duration(30 * time.Second)},
+		S3:           S3{PathStyle: "auto", Credentials: "keys", SSE: "none", Timeout: Duration(30 * time.Second)},
 		Backup:       Backup{Every: Duration(24 * time.Hour), At: "00:00"},
 		Log:          Log{Level: "info", Format: "auto"},
 		Limits: Limits{

@@ -70,9 +70,7 @@ func (c Config) Validate() error {
 	if _, err := c.TrustedProxies(); err != nil {
 		add("proxies", "%s", err)
 	}
-	if _, err := c.Outgoing.Allowed(); err != nil {
-		add("outgoing.allow", "%s", err)
-	}
+	c.Outgoing.validate(add)
 	if c.Port != 0 && c.Port == c.OpsPort && (c.Bind == c.OpsBind || anyAddress(c.Bind) || anyAddress(c.OpsBind)) {
 		add("ops_port", "%d is the same as port", c.OpsPort)
 	}
@@ -104,9 +102,6 @@ func (c Config) Validate() error {
 
 // TrustedProxies returns the networks of Proxies.
 func (c Config) TrustedProxies() ([]netip.Prefix, error) { return networks(c.Proxies) }
-
-// Allowed returns the networks of Allow.
-func (o Outgoing) Allowed() ([]netip.Prefix, error) { return networks(o.Allow) }
 
 // networks reads a list of networks. A single address is a network too.
 func networks(list string) ([]netip.Prefix, error) {

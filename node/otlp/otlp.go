@@ -5,6 +5,7 @@ package otlp
 import (
 	"cmp"
 	"context"
+	"crypto/tls"
 	"errors"
 	"fmt"
 	"log/slog"
@@ -29,9 +30,9 @@ const flushWithin = time.Second
 
 // Start returns the exporter that the variables OTEL_* ask for, or nil, and a function that sends its last spans. getenv must read
 // the environment of the process, from which the SDK takes the other variables. Invalid variables are logged and do not keep a node
-// from starting, because platforms set them for all of their programs.
-func Start(getenv func(string) string, version string, log *slog.Logger) (_ tracing.Exporter, stop func()) {
-	out, err := open(getenv, log)
+// from starting, because platforms set them for all of their programs. trust has the authorities of the node, or is nil.
+func Start(getenv func(string) string, trust *tls.Config, version string, log *slog.Logger) (_ tracing.Exporter, stop func()) {
+	out, err := open(getenv, trust, log)
 	if err != nil {
 		log.Warn("traces are off", "err", err)
 	}
@@ -59,7 +60,7 @@ func Start(getenv func(string) string, version string, log *slog.Logger) (_ trac
 }
 
 // open reads the variables that the SDK leaves to its caller. It returns nil if they ask for no traces, and does not connect yet.
-func open(getenv func(string) string, log *slog.Logger) (sdktrace.SpanExporter, error) {
+func open(getenv func(string) string, trust *tls.Config, log *slog.Logger) (sdktrace.SpanExporter, error) {
 	option := func(name string) string {
 		return strings.TrimSpace(cmp.Or(getenv("OTEL_EXPORTER_OTLP_TRACES_"+name), getenv("OTEL_EXPORTER_OTLP_"+name)))
 	}
@@ -77,12 +78,24 @@ func open(getenv func(string) string, log *slog.Logger) (sdktrace.SpanExporter, 
 	if protocol != "http/protobuf" && protocol != "grpc" {
 		return nil, fmt.Errorf("OTEL_EXPORTER_OTLP_PROTOCOL must be http/protobuf or grpc, not %q", protocol)
 	}
+	var overHTTP []otlptracehttp.Option
+	if trust != nil && endpoint.Scheme == "https" && option("CERTIFICATE") == "" { // that variable names the only authorities
+		trust = trust.Clone()
+		if file := option("CLIENT_CERTIFICATE"); file != "" { // the options below replace what the SDK has read
+			own, err := tls.LoadX509KeyPair(file, option("CLIENT_KEY"))
+			if err != nil {
+				return nil, fmt.Errorf("OTEL_EXPORTER_OTLP_CLIENT_CERTIFICATE: %w", err)
+			}
+			trust.Certificates = []tls.Certificate{own}
+		}
+		overHTTP = append(overHTTP, otlptracehttp.WithTLSClientConfig(trust))
+	}
 	logInvalidVariables(log)
 	log.Info("traces are on", "collector", endpoint.Host, "protocol", protocol)
 	if protocol == "grpc" {
 		return otlptracegrpc.New(context.Background())
 	}
-	return otlptracehttp.New(context.Background())
+	return otlptracehttp.New(context.Background(), overHTTP...)
 }
 
 // logInvalidVariables passes on what the SDK reports while it is configured, without the values, because headers contain secrets.

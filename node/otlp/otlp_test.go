@@ -80,7 +80,7 @@ func start(t *testing.T, endpoint string, variables ...string) (tracing.Exporter
 		t.Setenv("OTEL_"+name, value)
 	}
 	log := make(warnings, 100)
-	e, stop := otlp.Start(os.Getenv, "1.2.3", slog.New(slog.NewTextHandler(log, &slog.HandlerOptions{Level: slog.LevelWarn})))
+	e, stop := otlp.Start(os.Getenv, nil, "1.2.3", slog.New(slog.NewTextHandler(log, &slog.HandlerOptions{Level: slog.LevelWarn})))
 	t.Cleanup(stop)
 	return e, stop, log
 }

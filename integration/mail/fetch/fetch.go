@@ -24,6 +24,7 @@ import (
 	"parley/integration/mail/mailstate"
 	"parley/integration/mail/oauth"
 	"parley/internal/backoff"
+	"parley/internal/outgoing"
 	"parley/internal/pace"
 )
 
@@ -110,7 +111,7 @@ func New(o Options) *Fetcher {
 func newFetcher(o Options) *Fetcher {
 	o.Patience = cmp.Or(o.Patience, time.Minute)
 	if o.OAuth == nil {
-		o.OAuth = oauth.New(o.TLS, o.Now, o.Logger)
+		o.OAuth = oauth.New(outgoing.Network{TLS: o.TLS}, o.Now, o.Logger)
 	}
 	return &Fetcher{Options: o, accounts: map[id.ID]*account{}, renewed: map[renewal]time.Time{}}
 }

@@ -7,7 +7,6 @@ import (
 	"cmp"
 	"context"
 	"crypto/sha256"
-	"crypto/tls"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -73,9 +72,9 @@ type accessToken struct {
 	until  time.Time
 }
 
-// New returns a Client. conf may be nil.
-func New(conf *tls.Config, now func() time.Time, logger *slog.Logger) *Client {
-	c := &Client{now: now, logger: logger, http: outgoing.New(outgoing.Options{Trusted: true, TLS: conf, Timeout: requestIn}).HTTP(1 << 20)}
+// New returns a Client.
+func New(network outgoing.Network, now func() time.Time, logger *slog.Logger) *Client {
+	c := &Client{now: now, logger: logger, http: outgoing.New(outgoing.Options{Network: network, Trusted: true, Timeout: requestIn}).HTTP(1 << 20)}
 	c.mu.grants = map[grantKey]*grant{}
 	return c
 }

@@ -23,6 +23,7 @@ import (
 	"parley/engine/msg/conv"
 	"parley/integration/mail/oauth"
 	"parley/integration/mail/text"
+	"parley/internal/outgoing"
 )
 
 const (
@@ -50,7 +51,8 @@ type Backend interface {
 type Options struct {
 	Backend  Backend // may be set until the first e-mail is sent
 	TLS      *tls.Config
-	Resolver Resolver // for the test of an account; nil: that of the system
+	Proxy    *outgoing.Proxy // for the requests of OAuth; nil: none
+	Resolver Resolver        // for the test of an account; nil: that of the system
 	Now      func() time.Time
 	Zone     func(name string) *time.Location
 	ChatURL  string // public address of the server, for links to the hosted page of an inbox; empty = none
@@ -73,7 +75,7 @@ type Sender struct {
 
 // New returns a Sender.
 func New(o Options) *Sender {
-	s := &Sender{Options: o, OAuth: oauth.New(o.TLS, o.Now, o.Logger)}
+	s := &Sender{Options: o, OAuth: oauth.New(outgoing.Network{Proxy: o.Proxy, TLS: o.TLS}, o.Now, o.Logger)}
 	if o.Providers == nil {
 		s.Providers = oauth.Providers()
 	}
