@@ -47,7 +47,7 @@ browser >/dev/null || debian chromium fonts-noto-core fonts-noto-color-emoji
 npm_packages web
 [ "$level" != test ] || exit 0
 
-debian gcc libc6-dev make git ca-certificates curl jq openssl nginx-light caddy prometheus skopeo \
+debian gcc libc6-dev make git ca-certificates curl jq openssl nginx-light caddy tinyproxy-bin prometheus skopeo \
   firefox-esr webkit2gtk-driver xvfb fonts-noto-core fonts-noto-color-emoji
 conda_forge helm kubernetes-helm=4.2.0
 npm_packages tools

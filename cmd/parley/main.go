@@ -36,7 +36,7 @@ type cli struct {
 	Entity      entityCmd      `cmd:"" help:"Show a conversation, agent, queue or contact, and repair it."`
 	Search      searchCmd      `cmd:"" help:"Show and rebuild the index of the full-text search of a running node."`
 	Recount     recountCmd     `cmd:"" help:"Compute the figures of the reports again from the log of a stopped node."`
-	Doctor      doctorCmd      `cmd:"" help:"Check this machine: folder, disk, ports, other nodes, keys, clock and limits."`
+	Doctor      doctorCmd      `cmd:"" help:"Check this machine: folder, disk, ports, other nodes, keys, clock, limits, and the connections to other systems."`
 	Version     versionCmd     `cmd:"" help:"Print version, commit and Go version."`
 }
 

@@ -1,4 +1,4 @@
-// Package doctor checks whether a machine is ready to run a node. It changes nothing except a probe file that it removes.
+// Package doctor checks whether a machine is ready to run a node, and reaches the services that it uses. It changes nothing except a probe file that it removes.
 package doctor
 
 import (
@@ -52,17 +52,24 @@ func Examine(ctx context.Context, c config.Config, now func() time.Time) []Findi
 	if folder.Status == OK {
 		findings = append(findings, examineSpace(dir, c.Limits.DiskReserve), examineSync(dir, now))
 	}
-	return append(findings,
-		examinePort("port", "--port", c.Bind, c.Port, "tcp"),
-		examineOps(c),
-		examinePort("gossip", "--gossip-port", c.Peers.Bind, c.Peers.GossipPort, "tcp", "udp"),
-		examinePort("links", "--link-port", c.Peers.Bind, c.Peers.LinkPort, "tcp"),
+	services, err := askServices(ctx, c)
+	running := err == nil
+	findings = append(findings,
+		examinePort(running, "port", "--port", c.Bind, c.Port, "tcp"),
+		examineOps(running, c),
+		examinePort(running, "gossip", "--gossip-port", c.Peers.Bind, c.Peers.GossipPort, "tcp", "udp"),
+		examinePort(running, "links", "--link-port", c.Peers.Bind, c.Peers.LinkPort, "tcp"),
 		examinePublic(ctx, c),
 		examineNodes(ctx, c),
 		examineKeys(c, now()),
 		examineClock(dir, now()),
 		examineFiles(c.Limits.Connections),
 	)
+	findings = append(findings, examineNetwork(ctx, c, services)...)
+	if empty, _ := datadir.Empty(c.Data); !running && !empty && folder.Status == OK {
+		findings = append(findings, Finding{Name: "services", Status: Warn, Detail: "the mail servers, webhooks and other services of the centre were not tried", Hint: err.Error()})
+	}
+	return findings
 }
 
 // examineFolder returns the folder whose disk is checked: the data folder, or its nearest existing parent.
@@ -126,9 +133,12 @@ func examineSync(dir string, now func() time.Time) Finding {
 	return f
 }
 
-// examinePort tries to open a port on each of the networks.
-func examinePort(name, flag, host string, port int, networks ...string) Finding {
+// examinePort tries to open a port on each of the networks. running tells that a node answers on the data folder.
+func examinePort(running bool, name, flag, host string, port int, networks ...string) Finding {
 	err := listen.Try(host, port, networks...)
+	if running && errors.Is(err, syscall.EADDRINUSE) {
+		return Finding{Name: name, Status: OK, Detail: net.JoinHostPort(host, strconv.Itoa(port)) + " is in use, as expected while the node runs"}
+	}
 	if errors.Is(err, syscall.EADDRNOTAVAIL) {
 		return Finding{Name: name, Status: Fail, Detail: err.Error(), Hint: "this machine has no address " + host + ": give one of its addresses"}
 	}
@@ -142,8 +152,8 @@ func examinePort(name, flag, host string, port int, networks ...string) Finding 
 }
 
 // examineOps checks the operations port, and warns if other machines can use it without a token.
-func examineOps(c config.Config) Finding {
-	f := examinePort("ops-port", "--ops-port", c.OpsBind, c.OpsPort, "tcp")
+func examineOps(running bool, c config.Config) Finding {
+	f := examinePort(running, "ops-port", "--ops-port", c.OpsBind, c.OpsPort, "tcp")
 	bind, _ := netip.ParseAddr(c.OpsBind)
 	if f.Status == OK && c.OpsToken == "" && !bind.IsLoopback() && c.OpsBind != "localhost" {
 		f.Status, f.Hint = Warn, "whoever reaches this port can drain nodes and read conversations: set ops_token"
