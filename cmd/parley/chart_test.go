@@ -116,6 +116,7 @@ func TestChartObjects(t *testing.T) {
 	if len(plain) != 5 || len(full) != 7 {
 		t.Errorf("%d objects by default and %d with Ingress and ServiceMonitor, want 5 and 7", len(plain), len(full))
 	}
+	company := render(t, "parley", "-f", configFile(t, kubernetesExample(t, "Then name it in")))
 	selector := "map[app.kubernetes.io/instance:parley app.kubernetes.io/name:parley]"
 	for _, tt := range []struct {
 		in                 rendered
@@ -153,6 +154,10 @@ func TestChartObjects(t *testing.T) {
 		{full, "Ingress/parley", "spec.tls", "[map[hosts:[chat.example.org] secretName:chat-tls]]"},
 		{full, "Ingress/parley", "spec.rules[0].http.paths[0].backend.service", "map[name:parley port:map[name:http]]"},
 
+		{company, statefulSet, container + "env[14]", "map[name:PARLEY_OUTGOING_CA_FILE value:/authorities/ca.crt]"},
+		{company, statefulSet, container + "volumeMounts[4]", "map[mountPath:/authorities name:authorities readOnly:true]"},
+		{company, statefulSet, podSpec + "volumes[3]", "map[configMap:map[items:[map[key:ca.crt path:ca.crt]] name:company-ca] name:authorities]"},
+
 		{render(t, "chat", "--set", "replicas=1"), "StatefulSet/chat-parley", container + "args",
 			"[serve --expect=1 --join=chat-parley-0.chat-parley-headless.support.svc.cluster.local --discover=chat-parley-headless.support.svc.cluster.local]"},
 	} {
@@ -182,6 +187,9 @@ func TestChartRefusesWrongValues(t *testing.T) {
 		"config.peers.bind=0.0.0.0":   "remove peers.bind from config",
 		"config.s3.secret_key=secret": "PARLEY_S3_SECRET_KEY",
 		"ingress.enabled=true":        "ingress.host is needed",
+
+		"config.outgoing.proxy=http://a:b@proxy":            "PARLEY_OUTGOING_PROXY",
+		"config.outgoing.ca_file=/ca,caBundle.configMap=ca": "remove outgoing.ca_file",
 	} {
 		_, err := helm(t, "template", "parley", chart, "--set", value)
 		if _, reason, _ := strings.Cut(fmt.Sprint(err), "\n"); !strings.Contains(reason, want) {

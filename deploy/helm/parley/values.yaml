@@ -34,6 +34,15 @@ config:
   #   store: s3://acme-attachments/parley
   # s3:
   #   endpoint: https://s3.example.org
+  # An egress proxy, as in docs/operate/network.md. If it has a password, put PARLEY_OUTGOING_PROXY into a secret in extraEnvFrom instead.
+  # outgoing:
+  #   proxy: http://proxy.example.org:3128
+  #   no_proxy: svc cluster.local
+
+# Certificate authorities that connections to other systems trust beside the public ones. Pods read them when they start.
+caBundle:
+  configMap: "" # name of an existing ConfigMap; empty: none
+  key: ca.crt # of its PEM file
 
 # Further variables of the container, and their sources, in the form of Kubernetes.
 extraEnv: []

@@ -8,6 +8,13 @@
 {{- if (.Values.config.s3 | default dict).secret_key }}
 {{- fail "remove s3.secret_key from config, which is not kept secret: put PARLEY_S3_SECRET_KEY into a secret, and name that in extraEnvFrom" }}
 {{- end }}
+{{- $outgoing := .Values.config.outgoing | default dict }}
+{{- if contains "@" (toString $outgoing.proxy) }}
+{{- fail "remove outgoing.proxy with its password from config, which is not kept secret: put PARLEY_OUTGOING_PROXY into a secret, and name that in extraEnvFrom" }}
+{{- end }}
+{{- if and $outgoing.ca_file (.Values.caBundle).configMap }}
+{{- fail "remove outgoing.ca_file from config: the chart sets that itself, from caBundle" }}
+{{- end }}
 apiVersion: v1
 kind: ConfigMap
 metadata:

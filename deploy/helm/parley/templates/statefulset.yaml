@@ -69,6 +69,9 @@ spec:
             - {name: PARLEY_OPS_PORT, value: {{ .Values.ports.ops | quote }}}
             - {name: PARLEY_PEERS_GOSSIP_PORT, value: {{ .Values.ports.gossip | quote }}}
             - {name: PARLEY_PEERS_LINK_PORT, value: {{ .Values.ports.link | quote }}}
+            {{- if (.Values.caBundle).configMap }}
+            - {name: PARLEY_OUTGOING_CA_FILE, value: /authorities/ca.crt}
+            {{- end }}
             {{- with .Values.extraEnv }}{{ toYaml . | nindent 12 }}{{ end }}
           {{- with .Values.extraEnvFrom }}
           envFrom: {{- toYaml . | nindent 12 }}
@@ -103,6 +106,9 @@ spec:
             - {name: keys, mountPath: /keys, readOnly: true}
             - {name: config, mountPath: /etc/parley, readOnly: true}
             - {name: tmp, mountPath: /tmp}
+            {{- if (.Values.caBundle).configMap }}
+            - {name: authorities, mountPath: /authorities, readOnly: true}
+            {{- end }}
             {{- with .Values.extraVolumeMounts }}{{ toYaml . | nindent 12 }}{{ end }}
       volumes:
         - name: keys
@@ -111,6 +117,10 @@ spec:
           configMap: {name: {{ include "parley.name" . }}}
         - name: tmp
           emptyDir: {}
+        {{- with (.Values.caBundle).configMap }}
+        - name: authorities
+          configMap: {name: {{ quote . }}, items: [{key: {{ $.Values.caBundle.key | default "ca.crt" | quote }}, path: ca.crt}]}
+        {{- end }}
         {{- with .Values.extraVolumes }}{{ toYaml . | nindent 8 }}{{ end }}
   volumeClaimTemplates:
     - metadata:
