@@ -151,7 +151,7 @@ func faultOf(err error, key string) string {
 }
 
 // Every REST operation of the released program still exists. It accepts the same bodies, requires no more fields, and returns
-// the same fields.
+// the same fields. Operations and schemas keep their names, which generated clients use.
 func TestReleasedOperationsAreThere(t *testing.T) {
 	n := startProgram(t, "parley", filepath.Join(t.TempDir(), "centre"), "--join", "")
 	var now map[string]any
@@ -163,6 +163,11 @@ func TestReleasedOperationsAreThere(t *testing.T) {
 func operationsAreThere(t *testing.T, r releasedProgram, now map[string]any) {
 	var then map[string]any
 	readJSON(t, r.file(releasedREST), &then)
+	for name := range items(at(then, "components", "schemas")) {
+		if r.clusterVersion >= 4 && at(now, "components", "schemas", name) == nil {
+			t.Errorf("the schema %s is gone", name)
+		}
+	}
 	operations := 0
 	for path, methods := range then["paths"].(map[string]any) {
 		for method, was := range methods.(map[string]any) {
@@ -174,12 +179,17 @@ func operationsAreThere(t *testing.T, r releasedProgram, now map[string]any) {
 			}
 			s := schemas{t: t, then: then, now: now}
 			name := method + " " + path
+			if a, b := at(was, "operationId"), at(is, "operationId"); a != b {
+				t.Errorf("%s has the id %s, had %s", name, b, a)
+			}
 			for kind, body := range items(at(was, "requestBody", "content")) {
 				s.request(name, at(body, "schema"), at(is, "requestBody", "content", kind, "schema"), 0)
 			}
 			for status, response := range items(at(was, "responses")) {
-				for kind, body := range items(at(response, "content")) {
-					s.answer(name+" "+status, at(body, "schema"), at(is, "responses", status, "content", kind, "schema"), 0)
+				for kind, body := range items(at(follow(then, response), "content")) {
+					if !slices.Contains(neverTrue, name+" "+kind) {
+						s.answer(name+" "+status, at(body, "schema"), at(follow(now, at(is, "responses", status)), "content", kind, "schema"), 0)
+					}
 				}
 			}
 		}
@@ -187,6 +197,12 @@ func operationsAreThere(t *testing.T, r releasedProgram, now map[string]any) {
 	if operations < 30 {
 		t.Errorf("%d operations were recorded", operations)
 	}
+}
+
+// neverTrue has what a released document has wrongly promised: types of answers that were never sent, and optional fields that were required.
+var neverTrue = []string{
+	"post /api/v1/export_conversations text/html", "post /api/v1/export_customers text/html",
+	"post /api/v1/delete_rule id", "post /api/v1/delete_policy id",
 }
 
 // schemas compares the schemas of bodies.
@@ -201,11 +217,14 @@ const deepest = 8
 // request reports fields that a client can no longer send, or must send now.
 func (s schemas) request(name string, was, is any, depth int) {
 	was, is = follow(s.then, was), follow(s.now, is)
+	if choices, _ := at(is, "oneOf").([]any); choices != nil && at(was, "oneOf") == nil { // it takes further types
+		is = choices[0]
+	}
 	s.both(name, was, is, depth, s.request)
 	old, _ := at(was, "required").([]any)
 	required, _ := at(is, "required").([]any)
 	for _, field := range required {
-		if !slices.Contains(old, field) {
+		if !slices.Contains(old, field) && !slices.Contains(neverTrue, fmt.Sprint(name, " ", field)) {
 			s.t.Errorf("%s: %s is required now", name, field)
 		}
 	}
@@ -213,7 +232,14 @@ func (s schemas) request(name string, was, is any, depth int) {
 
 // answer reports fields that a client no longer gets.
 func (s schemas) answer(name string, was, is any, depth int) {
-	s.both(name, follow(s.then, was), follow(s.now, is), depth, s.answer)
+	was, is = follow(s.then, was), follow(s.now, is)
+	choices, _ := at(is, "oneOf").([]any)
+	if choices == nil || at(was, "oneOf") != nil {
+		choices = []any{is}
+	}
+	for _, one := range choices {
+		s.both(name, was, follow(s.now, one), depth, s.answer)
+	}
 }
 
 func (s schemas) both(name string, was, is any, depth int, each func(string, any, any, int)) {
@@ -224,7 +250,7 @@ func (s schemas) both(name string, was, is any, depth int, each func(string, any
 		s.t.Errorf("%s is gone", name)
 		return
 	}
-	if a, b := fmt.Sprint(at(was, "type")), fmt.Sprint(at(is, "type")); a != b {
+	if a, b := fmt.Sprint(at(was, "type")), fmt.Sprint(at(is, "type")); a != b && at(was, "type") != nil {
 		s.t.Errorf("%s has type %s, had %s", name, b, a)
 	}
 	for field, schema := range items(at(was, "properties")) {

@@ -129,7 +129,7 @@ type PutMail struct {
 
 // MailServer is how a mail server is reached.
 type MailServer struct {
-	Host     string     `json:"host"`
+	Host     string     `json:"host" required:"false" doc:"left out: the server is removed"`
 	Port     int32      `json:"port,omitempty" doc:"0 = the usual one: 465, 587 or 25 for SMTP, 993 or 143 for IMAP"`
 	Security string     `json:"security,omitempty" enum:"tls,starttls,none" doc:"left out: tls"`
 	User     string     `json:"user,omitempty" doc:"left out: without signing in"`
@@ -150,7 +150,7 @@ type MailOAuth struct {
 // SMTP is the server that sends the e-mail of an inbox.
 type SMTP struct {
 	MailServer
-	From         string `json:"from" doc:"address of the sender"`
+	From         string `json:"from" required:"false" doc:"address of the sender; required with host"`
 	Name         string `json:"name,omitempty" doc:"name of the sender; left out: that of the inbox"`
 	PlainReply   bool   `json:"plain_reply,omitempty" doc:"the server does not deliver addresses with a plus sign, such as help+order@shop.example"`
 	DKIMSelector string `json:"dkim_selector,omitempty" doc:"left out: e-mail is not signed here"`

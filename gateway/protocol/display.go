@@ -2,14 +2,14 @@ package protocol
 
 // Team is the title and the queues of a wall display. The type has its name from a time before teams; a team of agents is a TeamConfig.
 type Team struct {
-	Name   string   `json:"name"`
+	Name   string   `json:"name" required:"false"`
 	Queues []string `json:"queues"`
 }
 
 // Display asks for the figures of a wall display.
 type Display struct {
 	Link   string   `json:"link" doc:"of make_display, for the same name and queues"`
-	Name   string   `json:"name"`
+	Name   string   `json:"name" required:"false"`
 	Queues []string `json:"queues"`
 }
 

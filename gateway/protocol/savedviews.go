@@ -30,5 +30,5 @@ type OfView struct {
 
 // SetColumns chooses the columns of one's lists.
 type SetColumns struct {
-	Columns []string `json:"columns" doc:"name, email, served, started, duration or idle, each once; empty: the default ones"`
+	Columns []string `json:"columns" required:"false" doc:"name, email, served, started, duration or idle, each once; empty: the default ones"`
 }

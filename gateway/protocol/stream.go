@@ -3,7 +3,7 @@ package protocol
 // Stream is a message that is still being written. It is not stored.
 type Stream struct {
 	Conv string `json:"conv"`
-	Text string `json:"text" doc:"the whole text so far, at most as long as a message. An empty text withdraws it"`
+	Text string `json:"text" required:"false" doc:"the whole text so far, at most as long as a message. An empty text withdraws it"`
 }
 
 // StreamPush is a message that is still being written.

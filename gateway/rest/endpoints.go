@@ -27,17 +27,17 @@ const signWait = 15 * time.Second
 
 // addOtherRoutes adds the routes that are not commands: sign-in, files, and the inbox for the loader script.
 func (a *API) addOtherRoutes() {
-	a.operation(a.plain("login", http.MethodPost, "/api/v1/login", "Sign in with a password.",
+	a.operation(a.plain(sessionTag, "login", http.MethodPost, "/api/v1/login", "Sign in with a password.",
 		reflect.TypeFor[protocol.Login](), reflect.TypeFor[protocol.TokenOK]()), a.login)
-	a.operation(a.plain("redeem", http.MethodPost, "/api/v1/redeem", "Sign in with a one-time link.",
+	a.operation(a.plain(sessionTag, "redeem", http.MethodPost, "/api/v1/redeem", "Sign in with a one-time link.",
 		reflect.TypeFor[protocol.Redeem](), reflect.TypeFor[protocol.TokenOK]()), a.redeem)
 	a.addSignInRoutes()
-	a.operation(a.plain("display", http.MethodPost, displayPath, "The figures of some queues, for a wall display with a link.",
+	a.operation(a.plain(tagOf(service.DisplayManage), "display", http.MethodPost, displayPath, "The figures of some queues, for a wall display with a link.",
 		reflect.TypeFor[protocol.Display](), reflect.TypeFor[protocol.DisplayOK]()), a.display)
 	a.handle("GET "+displayPath, "display_socket", a.displaySocket)
 	a.operation(a.upload(), a.put)
 	a.operation(a.download(), a.get)
-	inbox := a.plain("inbox", http.MethodGet, inboxPath+"{inbox}", "An entry point, for the loader. No sign-in.", nil, reflect.TypeFor[protocol.Inbox]())
+	inbox := a.plain(customerTag, "inbox", http.MethodGet, inboxPath+"{inbox}", "An entry point, for the loader. No sign-in.", nil, reflect.TypeFor[protocol.Inbox]())
 	inbox.Parameters = []*huma.Param{path("inbox", "inb_…")}
 	a.operation(inbox, a.inbox)
 }

@@ -2,6 +2,7 @@ package rest
 
 import (
 	"bytes"
+	"encoding/json"
 	"html/template"
 	"net/http"
 	"reflect"
@@ -32,6 +33,8 @@ func (a *API) renderReference() []byte {
 // field is one field of a body on the reference page.
 type field struct{ Name, Type, Doc string }
 
+const optional = ", optional"
+
 func fieldsOf(t reflect.Type) (out []field) {
 	for f := range t.Fields() {
 		name, options, _ := strings.Cut(f.Tag.Get("json"), ",")
@@ -43,16 +46,37 @@ func fieldsOf(t reflect.Type) (out []field) {
 		if words := f.Tag.Get("enum"); words != "" {
 			kind = strings.ReplaceAll(words, ",", " | ")
 		}
-		if strings.Contains(options, "omitempty") {
-			kind += ", optional"
+		if strings.Contains(options, "omitempty") || f.Tag.Get("required") == "false" {
+			kind += optional
 		}
 		out = append(out, field{name, kind, f.Tag.Get("doc")})
 	}
 	return out
 }
 
+// bodyFields returns the fields of a command's body.
+func bodyFields(c *service.Command) []field {
+	all := fieldsOf(c.Body)
+	for i, f := range all {
+		if mayOmit(c, f.Name) && !strings.HasSuffix(f.Type, optional) {
+			all[i].Type += optional
+		}
+	}
+	return all
+}
+
 func typeName(t reflect.Type) string {
+	switch t {
+	case reflect.TypeFor[protocol.Until]():
+		return "text or number"
+	case reflect.TypeFor[[]byte]():
+		return "text"
+	case reflect.TypeFor[json.RawMessage]():
+		return "object"
+	}
 	switch t.Kind() {
+	case reflect.Map:
+		return "object"
 	case reflect.Pointer:
 		return typeName(t.Elem())
 	case reflect.Slice:
@@ -71,7 +95,7 @@ func typeName(t reflect.Type) string {
 }
 
 var pageTemplate = template.Must(template.New("docs").Funcs(template.FuncMap{
-	"fields": fieldsOf, "who": service.Access, "socket": func(c *service.Command) bool { return c.Kind == service.Session },
+	"body": bodyFields, "fields": fieldsOf, "who": service.Access, "socket": func(c *service.Command) bool { return c.Kind == service.Session },
 	"rest": func(c *service.Command) bool { return c.Kind == service.Export },
 }).Parse(`<!doctype html>
 <html lang="en"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width, initial-scale=1"><title>parley API</title>
@@ -87,7 +111,7 @@ code{font-family:ui-monospace,monospace}p{margin:.25rem 0}
 and a frame over the WebSocket at <code>/ws</code>. For programs: <a href="openapi.json">openapi.json</a>.</p>
 <h2>Commands</h2>
 {{range .Commands}}<h3 id="{{.Name}}">{{.Name}}</h3><p>{{.Summary}} {{who .}}.{{if .Keyed}} Has an idempotency key.{{end}}{{if socket .}} WebSocket only.{{end}}{{if rest .}} REST only.{{end}}</p>
-{{with fields .Body}}<table><tr><th>Body</th><th>Type</th><th></th></tr>{{range .}}<tr><td><code>{{.Name}}</code></td><td>{{.Type}}</td><td>{{.Doc}}</td></tr>{{end}}</table>{{end}}
+{{with body .}}<table><tr><th>Body</th><th>Type</th><th></th></tr>{{range .}}<tr><td><code>{{.Name}}</code></td><td>{{.Type}}</td><td>{{.Doc}}</td></tr>{{end}}</table>{{end}}
 {{with fields .OK}}<table><tr><th>Answer</th><th>Type</th><th></th></tr>{{range .}}<tr><td><code>{{.Name}}</code></td><td>{{.Type}}</td><td>{{.Doc}}</td></tr>{{end}}</table>{{end}}
 {{end}}
 <h2>Error codes</h2>

@@ -50,7 +50,7 @@ type API struct {
 	mux       *http.ServeMux
 	displays  reports.Displays
 	reference func() []byte // the HTML of /api/docs, which anybody may request
-	doc       huma.API
+	doc       *huma.OpenAPI
 	commands  limit.Buckets[id.ID] // by caller
 	frequent  limit.Buckets[id.ID] // by caller: chunks of streams, and the commands of a channel, which speaks for many customers
 	bots      limit.Buckets[id.ID] // by bot: the commands of all its conversations, apart from chunks, which could otherwise crowd out its answers
@@ -174,7 +174,7 @@ func (a *API) handle(pattern, name string, do func(http.ResponseWriter, *http.Re
 
 // operation adds a route that is part of the OpenAPI document.
 func (a *API) operation(op huma.Operation, do func(http.ResponseWriter, *http.Request) *protocol.Error) {
-	a.doc.OpenAPI().AddOperation(&op)
+	a.doc.AddOperation(&op)
 	a.handle(op.Method+" "+op.Path, op.OperationID, do)
 }
 

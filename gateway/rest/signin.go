@@ -35,7 +35,7 @@ func (a *API) addSignInRoutes() {
 
 // anonymous adds a route that needs no sign-in. do gets the caller's network.
 func anonymous[B, O any](a *API, name, summary string, do func(ctx context.Context, from string, b *B) (*O, *protocol.Error)) {
-	op := a.plain(name, http.MethodPost, "/api/v1/"+name, summary, reflect.TypeFor[B](), reflect.TypeFor[O]())
+	op := a.plain(sessionTag, name, http.MethodPost, "/api/v1/"+name, summary, reflect.TypeFor[B](), reflect.TypeFor[O]())
 	a.operation(op, func(w http.ResponseWriter, r *http.Request) *protocol.Error {
 		var b B
 		if err := a.read(w, r, &b); err != nil {

@@ -2,7 +2,7 @@
  * The frames of protocol v1 for browsers: short names for the types that `make gen` generates from the gateway's types.
  * gateway/protocol/PROTOCOL.md describes them. Times are unix milliseconds UTC, durations end in `_ms`.
  */
-import type { components, operations } from './gen/api';
+import type { components, operations, paths } from './gen/api';
 
 type Server = components['schemas'];
 
@@ -76,24 +76,19 @@ export type EventOf<Kind extends Event['ev']> = Extract<Event, { ev: Kind }>;
 /** Frames without a number: volatile ones, and the newest state of a view. */
 export type Push = Server['Push'];
 
-export interface HistoryOK {
-  events: Event[];
-  more: boolean;
-}
+export type HistoryOK = Server['HistoryOK'];
 
 type Json<T> = T extends { content: { 'application/json': infer Value } } ? Value : never;
 
 type RestCommands = {
-  [C in keyof operations]: {
+  [C in keyof operations as `/api/v1/${C}` extends keyof paths ? C : never]: {
     body: Json<operations[C]['requestBody']>;
     answer: operations[C]['responses'] extends { 200: infer Done } ? Json<Done> : never;
   };
 };
 
 /** The body and the answer of each command. The OpenAPI document lacks those that only a socket accepts. */
-interface Commands extends Omit<RestCommands, 'history' | 'upload' | 'download' | 'inbox'> {
-  /** The document leaves the events open, because customers and agents get different ones. */
-  history: { body: Server['History']; answer: HistoryOK };
+interface Commands extends RestCommands {
   open: { body: Server['OfConv']; answer: Server['RowOK'] };
   close: { body: Server['OfConv']; answer: Server['Empty'] };
   watch: {

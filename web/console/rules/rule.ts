@@ -10,7 +10,7 @@ import { splitVersions } from '../settings/model/versions';
 
 type Schemas = components['schemas'];
 
-export type Rule = Schemas['Rule'];
+export type Rule = Omit<Schemas['PutRule'], 'expect' | 'refuse_costly'>;
 export type Policy = Omit<Schemas['ListedPolicy'], 'problems'>;
 export type Condition = Schemas['Condition'];
 export type Action = Schemas['Action'];
