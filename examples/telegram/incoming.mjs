@@ -1,6 +1,9 @@
 // From Telegram to parley.
 import { setTimeout as sleep } from 'node:timers/promises';
 
+/** @import { Connector } from './main.mjs' */
+/** @import { Schemas } from './parley.mjs' */
+
 const DOWNLOADS = 3;
 
 /**
@@ -31,6 +34,7 @@ export async function poll(connector) {
   }
 }
 
+/** @param {Connector} connector */
 async function passOn(connector, { update_id, message, callback_query: press }) {
   const { telegram, parley, inbox, buttons, log } = connector;
   const chat = (message ?? press?.message)?.chat;
@@ -53,6 +57,10 @@ async function passOn(connector, { update_id, message, callback_query: press }) 
   }
 }
 
+/**
+ * @param {Connector} connector
+ * @param {Pick<Schemas['Receive'], 'inbox' | 'from'>} sender
+ */
 async function passOnMessage({ telegram, parley }, sender, message) {
   // Another bot counts the messages of the same chat anew.
   const known = { ...sender, id: `${telegram.botId}-${message.message_id}`, at: message.date * 1000 };

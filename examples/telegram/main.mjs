@@ -14,6 +14,7 @@ function setting(name, fallback) {
 }
 
 const botToken = setting('TELEGRAM_TOKEN');
+/** @typedef {typeof connector} Connector */
 const connector = {
   telegram: new Telegram(setting('TELEGRAM_URL', 'https://api.telegram.org'), botToken),
   parley: new Parley(setting('PARLEY_URL'), setting('PARLEY_TOKEN'), setting('PARLEY_SECRET')),
@@ -25,7 +26,7 @@ const connector = {
 
 const server = createServer(replyHandler(connector));
 server.listen(Number(setting('PORT', '8090')), setting('HOST', '127.0.0.1'), () => {
-  const { address, port } = server.address();
+  const { address, port } = /** @type {import('node:net').AddressInfo} */ (server.address());
   console.log(`Taking replies at http://${address}:${port}/`);
   void poll(connector);
 });

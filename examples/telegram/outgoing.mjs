@@ -1,6 +1,9 @@
 // From parley to Telegram.
 import { Recent } from './recent.mjs';
 
+/** @import { Connector } from './main.mjs' */
+/** @import { Schemas } from './parley.mjs' */
+
 const MAX_REQUEST = 256 * 1024;
 const MAX_PHOTO = 10 * 1024 * 1024;
 
@@ -17,7 +20,8 @@ export function replyHandler(connector) {
     try {
       const body = await read(request);
       if (!connector.parley.signed(request.headers, body)) return void response.writeHead(401).end();
-      const { type, data } = JSON.parse(body);
+      /** @type {Schemas['HookChannelReply']} */
+      const { type, data } = JSON.parse(body.toString());
       if (type === 'message.created') await sendOnce(data);
       response.writeHead(204).end();
     } catch (error) {
@@ -38,7 +42,11 @@ async function read(request) {
   return body;
 }
 
-/** Sends the parts of a reply that have not left yet: each file, and then the text with its buttons. */
+/**
+ * Sends the parts of a reply that have not left yet: each file, and then the text with its buttons.
+ * @param {Connector} connector
+ * @param {Schemas['ChannelReply']} reply
+ */
 async function send({ telegram, parley, buttons }, { to, text, files = [], choices }, state) {
   const parts = files.map((file) => async () => sendFile(telegram, to, await parley.download(file)));
   if (text.trim() || choices) {

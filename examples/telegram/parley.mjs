@@ -1,10 +1,21 @@
 import { createHmac, timingSafeEqual } from 'node:crypto';
 
+/**
+ * The types are generated from parley's OpenAPI document. They matter only to a type checker.
+ * @typedef {import('parley-api').components['schemas']} Schemas
+ */
+
 /** An error that parley has answered with. retryAfter is in seconds. */
 export class ParleyError extends Error {
+  /**
+   * @param {number} status
+   * @param {Partial<Schemas['Problem']>} problem
+   */
   constructor(status, { code = `http_${status}`, title = '', retry_after_ms = 0 }) {
     super(`${code}: ${title}`);
-    Object.assign(this, { status, code, retryAfter: retry_after_ms / 1000 });
+    this.status = status;
+    this.code = code;
+    this.retryAfter = retry_after_ms / 1000;
   }
 
   /** Whether the message itself is refused. A wrong token or inbox is not final, because somebody can correct it. */
@@ -29,12 +40,18 @@ export class Parley {
     this.#key = Buffer.from(secret.replace(/^whsec_/, ''), 'base64');
   }
 
-  /** Passes on a customer's message. When it returns, parley has stored it. */
+  /**
+   * Passes on a customer's message. When it returns, parley has stored it.
+   * @param {Schemas['Receive']} message
+   */
   async receive(message) {
     await (await this.#fetch('/api/v1/receive', { method: 'POST', body: JSON.stringify(message) })).json();
   }
 
-  /** Returns a file of a reply. */
+  /**
+   * Returns a file of a reply.
+   * @param {Schemas['ChannelFile']} file
+   */
   async download({ path, name, type }) {
     return new File([await (await this.#fetch(path)).arrayBuffer()], name, { type });
   }

@@ -2,7 +2,8 @@
 export class TelegramError extends Error {
   constructor(status, description, retryAfter = 0) {
     super(description);
-    Object.assign(this, { status, retryAfter });
+    this.status = status;
+    this.retryAfter = retryAfter;
   }
 
   /** Whether the same request will always be refused, as when the customer has blocked the bot. */
