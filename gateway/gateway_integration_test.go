@@ -26,6 +26,7 @@ import (
 	"parley/gateway"
 	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
+	"parley/gateway/rest/openapitest"
 	"parley/gateway/webpush"
 	"parley/internal/outgoing/outgoingtest"
 	"parley/internal/randtest"
@@ -216,6 +217,14 @@ func (l *wsClient) read() {
 		_ = json.Unmarshal(data, &f)
 		l.mu.got = append(l.mu.got, f)
 		l.mu.Unlock()
+		if f.Seq > 0 {
+			err = openapitest.Schema("Event", data)
+		} else if f.Ev != "" {
+			err = openapitest.Schema("Push", data)
+		}
+		if err != nil {
+			l.h.t.Error(err)
+		}
 	}
 }
 
@@ -255,7 +264,13 @@ func (l *wsClient) callKey(key, cmd string, body any) frame {
 	l.next++
 	re := l.next
 	l.write(fmt.Sprintf(`{"id":%d,"cmd":%q,"key":%q,"body":%s}`, re, cmd, key, raw))
-	return l.until(func(f frame) bool { return f.Re == re && f.Ev == "" })
+	f := l.until(func(f frame) bool { return f.Re == re && f.Ev == "" })
+	if f.Error == nil {
+		if err := openapitest.Command(cmd, raw, f.OK); err != nil {
+			l.h.t.Error(err)
+		}
+	}
+	return f
 }
 
 // done returns the answer of a command that must succeed.
@@ -346,7 +361,6 @@ func (h *testCentre) rest(cmd string, body any, origin, authorization string) an
 	if authorization != "" {
 		req.Header.Set("Authorization", authorization)
 	}
-	w := httptest.NewRecorder()
-	h.gateway.ServeHTTP(w, req)
+	w := openapitest.Serve(h.t, h.gateway, req)
 	return answer{w.Code, w.Header(), w.Body.Bytes()}
 }

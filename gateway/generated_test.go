@@ -1,12 +1,14 @@
 package gateway_test
 
 import (
+	"bytes"
 	"cmp"
 	"encoding/json"
 	"fmt"
 	"io"
 	"math/rand/v2"
 	"net/http"
+	"net/http/httptest"
 	"os"
 	"slices"
 	"strings"
@@ -19,6 +21,7 @@ import (
 	"parley/engine/id"
 	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
+	"parley/gateway/rest/openapitest"
 	"parley/internal/testlevel"
 	"parley/service"
 	"parley/service/commands"
@@ -145,10 +148,17 @@ func (r *generatedRun) order() []*service.Command {
 func (r *generatedRun) send(authorization, cmd string, body any) answer {
 	raw, err := json.Marshal(body)
 	r.ok(err)
-	via := &rig{gateway: r.gateway}
-	req := via.request(http.MethodPost, "/api/v1/"+cmd, authorization, raw)
+	req, w := httptest.NewRequest(http.MethodPost, "/api/v1/"+cmd, bytes.NewReader(raw)), httptest.NewRecorder()
+	req.Header.Set("Authorization", authorization)
 	req.RemoteAddr = "127.0.0.1:1"
-	a := via.do(req)
+	r.gateway.ServeHTTP(w, req)
+	a := answer{w.Code, w.Header(), w.Body.Bytes()}
+	// Only the answer has to follow the OpenAPI document. A command ignores odd values in the fields that it does not need.
+	if a.header.Get("Content-Type") == "application/json" {
+		if err := openapitest.Answer(cmd, a.body); err != nil {
+			r.t.Error(err)
+		}
+	}
 	r.check(cmd, body, a.code(), a.body)
 	return a
 }

@@ -19,6 +19,7 @@ import (
 	"parley/gateway"
 	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
+	"parley/gateway/rest/openapitest"
 	"parley/internal/cpushare"
 	"parley/internal/randtest"
 	"parley/service"
@@ -110,8 +111,7 @@ func (a answer) code() string {
 }
 
 func (r *rig) do(req *http.Request) answer {
-	w := httptest.NewRecorder()
-	r.gateway.ServeHTTP(w, req)
+	w := openapitest.Serve(r.t, r.gateway, req)
 	return answer{w.Code, w.Header(), w.Body.Bytes()}
 }
 

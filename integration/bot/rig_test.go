@@ -17,6 +17,7 @@ import (
 	"parley/gateway"
 	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
+	"parley/gateway/rest/openapitest"
 	"parley/integration/bot"
 	"parley/integration/webhook"
 	"parley/internal/outgoing/outgoingtest"
@@ -84,6 +85,9 @@ func (r *rig) ServeHTTP(w http.ResponseWriter, req *http.Request) {
 	if err := json.Unmarshal(body, &got); err != nil {
 		r.t.Errorf("%v: %s", err, body)
 	}
+	if err := openapitest.Webhook(body); err != nil && got.Type != "" { // a request to a model has no type
+		r.t.Error(err)
+	}
 	r.mu.Lock()
 	r.requests = append(r.requests, got)
 	endpoint := r.endpoint
@@ -101,9 +105,7 @@ func (r *rig) serves(endpoint http.HandlerFunc) {
 
 // RoundTrip lets a bot reach the gateway.
 func (r *rig) RoundTrip(req *http.Request) (*http.Response, error) {
-	w := httptest.NewRecorder()
-	r.gateway.ServeHTTP(w, req)
-	return w.Result(), nil
+	return openapitest.Serve(r.t, r.gateway, req).Result(), nil
 }
 
 // after lets time pass, and returns the requests since the last call.
@@ -136,9 +138,7 @@ func (r *rig) call(who, cmd string, body any) *httptest.ResponseRecorder {
 	data, _ := json.Marshal(body)
 	req := httptest.NewRequestWithContext(r.t.Context(), http.MethodPost, "/api/v1/"+cmd, bytes.NewReader(bytes.TrimPrefix(data, []byte("null"))))
 	req.Header = http.Header{"Authorization": {who}, "Content-Type": {"application/json"}}
-	w := httptest.NewRecorder()
-	r.gateway.ServeHTTP(w, req)
-	return w
+	return openapitest.Serve(r.t, r.gateway, req)
 }
 
 func done[T any](r *rig, who, cmd string, body any) (ok T) {

@@ -23,6 +23,7 @@ import (
 	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
 	"parley/gateway/rest"
+	"parley/gateway/rest/openapitest"
 	"parley/integration/bot"
 	"parley/integration/messaging"
 	"parley/integration/webhook"
@@ -80,6 +81,9 @@ func (r *rig) ServeHTTP(w http.ResponseWriter, req *http.Request) {
 	if err := json.Unmarshal(got.body, &got); err != nil {
 		r.t.Errorf("%v: %s", err, got.body)
 	}
+	if err := openapitest.Webhook(got.body); err != nil {
+		r.t.Error(err)
+	}
 	r.mu.Lock()
 	r.requests = append(r.requests, got)
 	answer := r.answer
@@ -129,9 +133,7 @@ func (r *rig) expect(d time.Duration, want ...string) []request {
 
 func (r *rig) serve(token string, req *http.Request) *httptest.ResponseRecorder {
 	req.Header.Set("Authorization", "Bearer "+token)
-	w := httptest.NewRecorder()
-	r.gateway.ServeHTTP(w, req)
-	return w
+	return openapitest.Serve(r.t, r.gateway, req)
 }
 
 func (r *rig) call(token, cmd string, body any) *httptest.ResponseRecorder {

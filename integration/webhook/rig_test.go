@@ -18,6 +18,7 @@ import (
 	"parley/gateway"
 	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
+	"parley/gateway/rest/openapitest"
 	"parley/integration/webhook"
 	"parley/internal/outgoing/outgoingtest"
 	"parley/internal/randtest"
@@ -74,6 +75,9 @@ func (r *rig) ServeHTTP(w http.ResponseWriter, req *http.Request) {
 	if err := json.Unmarshal(got.body, &got); err != nil {
 		r.t.Errorf("%v: %s", err, got.body)
 	}
+	if err := openapitest.Webhook(got.body); err != nil {
+		r.t.Error(err)
+	}
 	r.mu.Lock()
 	r.requests = append(r.requests, got)
 	answer := r.answer
@@ -128,9 +132,7 @@ func (r *rig) call(authorization, cmd string, body any) *httptest.ResponseRecord
 	req := httptest.NewRequestWithContext(r.t.Context(), http.MethodPost, "/api/v1/"+cmd, bytes.NewReader(data))
 	req.Header.Set("Authorization", authorization)
 	req.Header.Set("Content-Type", "application/json")
-	w := httptest.NewRecorder()
-	r.gateway.ServeHTTP(w, req)
-	return w
+	return openapitest.Serve(r.t, r.gateway, req)
 }
 
 // done runs a command as an administrator.

@@ -22,6 +22,7 @@ import (
 	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
 	"parley/gateway/rest"
+	"parley/gateway/rest/openapitest"
 	"parley/integration/messaging"
 	"parley/integration/whatsapp"
 	meta "parley/integration/whatsapp/whatsapptest"
@@ -135,9 +136,7 @@ func (r *rig) only() protocol.Row {
 
 func (r *rig) serve(req *http.Request) *httptest.ResponseRecorder {
 	req.Header.Set("Authorization", "Bearer "+r.admin)
-	w := httptest.NewRecorder()
-	r.gateway.ServeHTTP(w, req)
-	return w
+	return openapitest.Serve(r.t, r.gateway, req)
 }
 
 func (r *rig) call(cmd string, body any) *httptest.ResponseRecorder {

@@ -14,6 +14,7 @@ import (
 	"parley/engine/id"
 	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
+	"parley/gateway/rest/openapitest"
 	"parley/service"
 )
 
@@ -107,10 +108,17 @@ func (c *Client) CallKey(key, cmd string, body any) Answer {
 	if err != nil {
 		return Answer{Error: err, Body: c.encode(err)}
 	}
-	if file, isFile := ok.(*service.Download); isFile {
-		return Answer{File: file, Body: c.encode(file.Data)}
+	file, isFile := ok.(*service.Download)
+	if isFile {
+		ok = file.Data
 	}
-	return Answer{Body: c.encode(ok)}
+	a := Answer{File: file, Body: c.encode(ok)}
+	if ok != nil { // a page or an e-mail is no JSON
+		if err := openapitest.Command(cmd, raw, a.Body); err != nil {
+			c.T.Errorf("%s: %v", cmd, err)
+		}
+	}
+	return a
 }
 
 func (c *Client) run(command *service.Command, key string, raw []byte) (any, *protocol.Error) {

@@ -26,6 +26,7 @@ import (
 	"parley/gateway"
 	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
+	"parley/gateway/rest/openapitest"
 	"parley/internal/outgoing"
 	"parley/internal/randtest"
 )
@@ -95,9 +96,9 @@ func (r *rig) useKey(role string) {
 func (r *rig) api(ctx context.Context, command string, body, ok any) error {
 	data, err := json.Marshal(body)
 	r.must(err)
-	req, w := httptest.NewRequestWithContext(ctx, http.MethodPost, "/api/v1/"+command, bytes.NewReader(data)), httptest.NewRecorder()
+	req := httptest.NewRequestWithContext(ctx, http.MethodPost, "/api/v1/"+command, bytes.NewReader(data))
 	req.Header.Set("Authorization", "Bearer "+r.token)
-	r.gateway.ServeHTTP(w, req)
+	w := openapitest.Serve(r.t, r.gateway, req)
 	synctest.Wait() // for the indexes
 	if w.Code == http.StatusOK {
 		return json.Unmarshal(w.Body.Bytes(), ok)

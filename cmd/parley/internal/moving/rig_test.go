@@ -22,6 +22,7 @@ import (
 	"parley/gateway"
 	"parley/gateway/gatewaytest"
 	"parley/gateway/protocol"
+	"parley/gateway/rest/openapitest"
 	"parley/internal/outgoing"
 	"parley/internal/randtest"
 )
@@ -75,7 +76,10 @@ func newRigWith(t *testing.T, o gatewaytest.Options) *rig {
 		defer cancel()
 		g.Close(ctx)
 	})
-	r.Centre = moving.Centre{API: r.send, HTTP: clientOf(g), URL: "http://parley.test", Token: r.node.Token(gatewaytest.Adam, 0, time.Hour)}
+	checked := http.HandlerFunc(func(w http.ResponseWriter, req *http.Request) {
+		*w.(*httptest.ResponseRecorder) = *openapitest.Serve(t, g, req)
+	})
+	r.Centre = moving.Centre{API: r.send, HTTP: clientOf(checked), URL: "http://parley.test", Token: r.node.Token(gatewaytest.Adam, 0, time.Hour)}
 	r.Token = ask[struct{ Token string }](r, "create_api_key", object{"name": "Moving", "role": "administrator"}).Token
 	return r
 }
