@@ -1137,7 +1137,7 @@ export interface paths {
         put?: never;
         /**
          * Move a conversation from its bot to a queue.
-         * @description Who: agent (conversation.assign).
+         * @description Who: agent (conversation.assign). A bot may use it for a conversation that it has.
          */
         post: operations["handover"];
         delete?: never;
@@ -1157,7 +1157,7 @@ export interface paths {
         put?: never;
         /**
          * Return a page of a conversation's events in ascending order.
-         * @description Who: customer, agent (conversation.read).
+         * @description Who: customer, agent (conversation.read). A bot may use it for a conversation that it has.
          */
         post: operations["history"];
         delete?: never;
@@ -1334,7 +1334,7 @@ export interface paths {
         put?: never;
         /**
          * Add and remove labels of a conversation or a contact. Customers set those that websites may set.
-         * @description Who: customer, agent (conversation.label or contact.edit).
+         * @description Who: customer, agent (conversation.label or contact.edit). A bot may use it for a conversation that it has.
          */
         post: operations["label"];
         delete?: never;
@@ -2565,7 +2565,7 @@ export interface paths {
         put?: never;
         /**
          * Resolve a conversation.
-         * @description Who: agent (conversation.resolve).
+         * @description Who: agent (conversation.resolve). A bot may use it for a conversation that it has.
          */
         post: operations["resolve"];
         delete?: never;
@@ -2745,7 +2745,7 @@ export interface paths {
         put?: never;
         /**
          * Send a message. A message to a closed conversation starts a new one that is linked to it.
-         * @description Who: customer, agent (conversation.reply).
+         * @description Who: customer, agent (conversation.reply). A bot may use it for a conversation that it has.
          */
         post: operations["send"];
         delete?: never;
@@ -2865,7 +2865,7 @@ export interface paths {
         put?: never;
         /**
          * Set custom attributes of a conversation or a contact. Customers set those that websites may set.
-         * @description Who: customer, agent (conversation.label or contact.edit).
+         * @description Who: customer, agent (conversation.label or contact.edit). A bot may use it for a conversation that it has.
          */
         post: operations["set_attributes"];
         delete?: never;
@@ -3182,7 +3182,7 @@ export interface paths {
         put?: never;
         /**
          * Show both sides a message while it is being written, at most 10 times a second. Nothing is stored; `send` finishes it.
-         * @description Who: agent (conversation.reply).
+         * @description Who: agent (conversation.reply). A bot may use it for a conversation that it has.
          */
         post: operations["stream"];
         delete?: never;
@@ -3642,7 +3642,7 @@ export interface paths {
         put?: never;
         /**
          * Return the current state of a conversation.
-         * @description Who: agent (conversation.read).
+         * @description Who: agent (conversation.read). A bot may use it for a conversation that it has.
          */
         post: operations["view"];
         delete?: never;
@@ -3783,53 +3783,7 @@ export interface webhooks {
         get?: never;
         put?: never;
         /** An agent's state was set, possibly to what it was. */
-        post: {
-            parameters: {
-                query?: never;
-                header: {
-                    /** @description The same in every attempt */
-                    "webhook-id": string;
-                    /** @description Of the attempt, in Unix seconds */
-                    "webhook-timestamp": string;
-                    /** @description As Standard Webhooks prescribes */
-                    "webhook-signature": string;
-                };
-                path?: never;
-                cookie?: never;
-            };
-            requestBody: {
-                content: {
-                    "application/json": {
-                        data: components["schemas"]["PresenceData"];
-                        /** @description evt_…, the same as the header webhook-id, and in every attempt */
-                        id: string;
-                        /**
-                         * Format: date-time
-                         * @description of the event
-                         */
-                        timestamp: string;
-                        /** @enum {string} */
-                        type: "agent.presence";
-                    };
-                };
-            };
-            responses: {
-                /** @description The webhook is disabled. */
-                410: {
-                    headers: {
-                        [name: string]: unknown;
-                    };
-                    content?: never;
-                };
-                /** @description The event is taken. After any other answer it is sent again. */
-                "2XX": {
-                    headers: {
-                        [name: string]: unknown;
-                    };
-                    content?: never;
-                };
-            };
-        };
+        post: operations["on_agent_presence"];
         delete?: never;
         options?: never;
         head?: never;
@@ -3846,89 +3800,7 @@ export interface webhooks {
         get?: never;
         put?: never;
         /** The connector of a messaging channel gets a reply for its customer. Webhooks cannot ask for this request. */
-        post: {
-            parameters: {
-                query?: never;
-                header: {
-                    /** @description The same in every attempt */
-                    "webhook-id": string;
-                    /** @description Of the attempt, in Unix seconds */
-                    "webhook-timestamp": string;
-                    /** @description As Standard Webhooks prescribes */
-                    "webhook-signature": string;
-                };
-                path?: never;
-                cookie?: never;
-            };
-            requestBody: {
-                content: {
-                    "application/json": {
-                        data: components["schemas"]["ChannelReply"];
-                        /** @description evt_…, the same as the header webhook-id, and in every attempt */
-                        id: string;
-                        /**
-                         * Format: date-time
-                         * @description of the event
-                         */
-                        timestamp: string;
-                        /** @enum {string} */
-                        type: "message.created";
-                    };
-                };
-            };
-            responses: {
-                /** @description The reply has failed. */
-                400: {
-                    headers: {
-                        [name: string]: unknown;
-                    };
-                    content: {
-                        "application/json": components["schemas"]["ChannelRefusal"];
-                    };
-                };
-                /** @description The reply has failed. */
-                410: {
-                    headers: {
-                        [name: string]: unknown;
-                    };
-                    content: {
-                        "application/json": components["schemas"]["ChannelRefusal"];
-                    };
-                };
-                /** @description The reply has failed. */
-                413: {
-                    headers: {
-                        [name: string]: unknown;
-                    };
-                    content: {
-                        "application/json": components["schemas"]["ChannelRefusal"];
-                    };
-                };
-                /** @description The reply has failed. */
-                422: {
-                    headers: {
-                        [name: string]: unknown;
-                    };
-                    content: {
-                        "application/json": components["schemas"]["ChannelRefusal"];
-                    };
-                };
-                /** @description The reply is sent. */
-                "2XX": {
-                    headers: {
-                        [name: string]: unknown;
-                    };
-                    content?: never;
-                };
-                /** @description The reply comes again with the same id, after Retry-After if the answer has that header. */
-                default: {
-                    headers: {
-                        [name: string]: unknown;
-                    };
-                    content?: never;
-                };
-            };
-        };
+        post: operations["on_channel_reply"];
         delete?: never;
         options?: never;
         head?: never;
@@ -3945,53 +3817,7 @@ export interface webhooks {
         get?: never;
         put?: never;
         /** A customer was erased for good. Erase your copies. */
-        post: {
-            parameters: {
-                query?: never;
-                header: {
-                    /** @description The same in every attempt */
-                    "webhook-id": string;
-                    /** @description Of the attempt, in Unix seconds */
-                    "webhook-timestamp": string;
-                    /** @description As Standard Webhooks prescribes */
-                    "webhook-signature": string;
-                };
-                path?: never;
-                cookie?: never;
-            };
-            requestBody: {
-                content: {
-                    "application/json": {
-                        data: components["schemas"]["ContactData"];
-                        /** @description evt_…, the same as the header webhook-id, and in every attempt */
-                        id: string;
-                        /**
-                         * Format: date-time
-                         * @description of the event
-                         */
-                        timestamp: string;
-                        /** @enum {string} */
-                        type: "contact.erased";
-                    };
-                };
-            };
-            responses: {
-                /** @description The webhook is disabled. */
-                410: {
-                    headers: {
-                        [name: string]: unknown;
-                    };
-                    content?: never;
-                };
-                /** @description The event is taken. After any other answer it is sent again. */
-                "2XX": {
-                    headers: {
-                        [name: string]: unknown;
-                    };
-                    content?: never;
-                };
-            };
-        };
+        post: operations["on_contact_erased"];
         delete?: never;
         options?: never;
         head?: never;
@@ -4008,53 +3834,7 @@ export interface webhooks {
         get?: never;
         put?: never;
         /** The name, address, labels or attributes of a customer were set, possibly to what they were. */
-        post: {
-            parameters: {
-                query?: never;
-                header: {
-                    /** @description The same in every attempt */
-                    "webhook-id": string;
-                    /** @description Of the attempt, in Unix seconds */
-                    "webhook-timestamp": string;
-                    /** @description As Standard Webhooks prescribes */
-                    "webhook-signature": string;
-                };
-                path?: never;
-                cookie?: never;
-            };
-            requestBody: {
-                content: {
-                    "application/json": {
-                        data: components["schemas"]["ContactData"];
-                        /** @description evt_…, the same as the header webhook-id, and in every attempt */
-                        id: string;
-                        /**
-                         * Format: date-time
-                         * @description of the event
-                         */
-                        timestamp: string;
-                        /** @enum {string} */
-                        type: "contact.updated";
-                    };
-                };
-            };
-            responses: {
-                /** @description The webhook is disabled. */
-                410: {
-                    headers: {
-                        [name: string]: unknown;
-                    };
-                    content?: never;
-                };
-                /** @description The event is taken. After any other answer it is sent again. */
-                "2XX": {
-                    headers: {
-                        [name: string]: unknown;
-                    };
-                    content?: never;
-                };
-            };
-        };
+        post: operations["on_contact_updated"];
         delete?: never;
         options?: never;
         head?: never;
@@ -4071,71 +3851,7 @@ export interface webhooks {
         get?: never;
         put?: never;
         /** An agent has the conversation. */
-        post: {
-            parameters: {
-                query?: never;
-                header: {
-                    /** @description The same in every attempt */
-                    "webhook-id": string;
-                    /** @description Of the attempt, in Unix seconds */
-                    "webhook-timestamp": string;
-                    /** @description As Standard Webhooks prescribes */
-                    "webhook-signature": string;
-                };
-                path?: never;
-                cookie?: never;
-            };
-            requestBody: {
-                content: {
-                    "application/json": {
-                        data: {
-                            /** @description who did it; absent when the system did, and on messages, which have from */
-                            actor?: components["schemas"]["Who"];
-                            agent: components["schemas"]["Named"];
-                            /** @description the queue has accepted the offer for the agent (auto_accept) */
-                            automatic?: boolean;
-                            /** @description who did it by hand */
-                            by?: components["schemas"]["Named"];
-                            conv: string;
-                            /** @enum {string} */
-                            how: "accepted" | "picked" | "by_hand" | "returned" | "reopened" | "relieved";
-                            /** @description the conversation at the time of delivery, without notes and marks; absent once it is erased */
-                            row?: components["schemas"]["Row"];
-                            /**
-                             * Format: int64
-                             * @description ascends in a conversation, with gaps
-                             */
-                            seq: number;
-                        };
-                        /** @description evt_…, the same as the header webhook-id, and in every attempt */
-                        id: string;
-                        /**
-                         * Format: date-time
-                         * @description of the event
-                         */
-                        timestamp: string;
-                        /** @enum {string} */
-                        type: "conversation.assigned";
-                    };
-                };
-            };
-            responses: {
-                /** @description The webhook is disabled. */
-                410: {
-                    headers: {
-                        [name: string]: unknown;
-                    };
-                    content?: never;
-                };
-                /** @description The event is taken. After any other answer it is sent again. */
-                "2XX": {
-                    headers: {
-                        [name: string]: unknown;
-                    };
-                    content?: never;
-                };
-            };
-        };
+        post: operations["on_conversation_assigned"];
         delete?: never;
         options?: never;
         head?: never;
@@ -4152,70 +3868,7 @@ export interface webhooks {
         get?: never;
         put?: never;
         /** Custom attributes were set or removed. */
-        post: {
-            parameters: {
-                query?: never;
-                header: {
-                    /** @description The same in every attempt */
-                    "webhook-id": string;
-                    /** @description Of the attempt, in Unix seconds */
-                    "webhook-timestamp": string;
-                    /** @description As Standard Webhooks prescribes */
-                    "webhook-signature": string;
-                };
-                path?: never;
-                cookie?: never;
-            };
-            requestBody: {
-                content: {
-                    "application/json": {
-                        data: {
-                            /** @description who did it; absent when the system did, and on messages, which have from */
-                            actor?: components["schemas"]["Who"];
-                            conv: string;
-                            /** @description the customer's answers in a form, in its order: attributes, and built-in fields that the inbox has relabelled */
-                            form?: components["schemas"]["FormAnswer"][];
-                            /** @description the conversation at the time of delivery, without notes and marks; absent once it is erased */
-                            row?: components["schemas"]["Row"];
-                            /**
-                             * Format: int64
-                             * @description ascends in a conversation, with gaps
-                             */
-                            seq: number;
-                            /** @description null = removed */
-                            values: {
-                                [key: string]: unknown;
-                            };
-                        };
-                        /** @description evt_…, the same as the header webhook-id, and in every attempt */
-                        id: string;
-                        /**
-                         * Format: date-time
-                         * @description of the event
-                         */
-                        timestamp: string;
-                        /** @enum {string} */
-                        type: "conversation.attributes_set";
-                    };
-                };
-            };
-            responses: {
-                /** @description The webhook is disabled. */
-                410: {
-                    headers: {
-                        [name: string]: unknown;
-                    };
-                    content?: never;
-                };
-                /** @description The event is taken. After any other answer it is sent again. */
-                "2XX": {
-                    headers: {
-                        [name: string]: unknown;
-                    };
-                    content?: never;
-                };
-            };
-        };
+        post: operations["on_conversation_attributes_set"];
         delete?: never;
         options?: never;
         head?: never;
@@ -4232,71 +3885,7 @@ export interface webhooks {
         get?: never;
         put?: never;
         /** Its customer was banned, or the ban has ended. */
-        post: {
-            parameters: {
-                query?: never;
-                header: {
-                    /** @description The same in every attempt */
-                    "webhook-id": string;
-                    /** @description Of the attempt, in Unix seconds */
-                    "webhook-timestamp": string;
-                    /** @description As Standard Webhooks prescribes */
-                    "webhook-signature": string;
-                };
-                path?: never;
-                cookie?: never;
-            };
-            requestBody: {
-                content: {
-                    "application/json": {
-                        data: {
-                            /** @description who did it; absent when the system did, and on messages, which have from */
-                            actor?: components["schemas"]["Who"];
-                            conv: string;
-                            lifted?: boolean;
-                            reason: string;
-                            /** @description the conversation at the time of delivery, without notes and marks; absent once it is erased */
-                            row?: components["schemas"]["Row"];
-                            /**
-                             * Format: int64
-                             * @description ascends in a conversation, with gaps
-                             */
-                            seq: number;
-                            /**
-                             * Format: int64
-                             * @description left out: until it is lifted
-                             */
-                            until?: number;
-                        };
-                        /** @description evt_…, the same as the header webhook-id, and in every attempt */
-                        id: string;
-                        /**
-                         * Format: date-time
-                         * @description of the event
-                         */
-                        timestamp: string;
-                        /** @enum {string} */
-                        type: "conversation.banned";
-                    };
-                };
-            };
-            responses: {
-                /** @description The webhook is disabled. */
-                410: {
-                    headers: {
-                        [name: string]: unknown;
-                    };
-                    content?: never;
-                };
-                /** @description The event is taken. After any other answer it is sent again. */
-                "2XX": {
-                    headers: {
-                        [name: string]: unknown;
-                    };
-                    content?: never;
-                };
-            };
-        };
+        post: operations["on_conversation_banned"];
         delete?: never;
         options?: never;
         head?: never;
@@ -4313,67 +3902,7 @@ export interface webhooks {
         get?: never;
         put?: never;
         /** A bot has the conversation. */
-        post: {
-            parameters: {
-                query?: never;
-                header: {
-                    /** @description The same in every attempt */
-                    "webhook-id": string;
-                    /** @description Of the attempt, in Unix seconds */
-                    "webhook-timestamp": string;
-                    /** @description As Standard Webhooks prescribes */
-                    "webhook-signature": string;
-                };
-                path?: never;
-                cookie?: never;
-            };
-            requestBody: {
-                content: {
-                    "application/json": {
-                        data: {
-                            /** @description who did it; absent when the system did, and on messages, which have from */
-                            actor?: components["schemas"]["Who"];
-                            bot: components["schemas"]["Named"];
-                            conv: string;
-                            /** @description an agent has returned the conversation to the bot */
-                            returned?: boolean;
-                            /** @description the conversation at the time of delivery, without notes and marks; absent once it is erased */
-                            row?: components["schemas"]["Row"];
-                            /**
-                             * Format: int64
-                             * @description ascends in a conversation, with gaps
-                             */
-                            seq: number;
-                        };
-                        /** @description evt_…, the same as the header webhook-id, and in every attempt */
-                        id: string;
-                        /**
-                         * Format: date-time
-                         * @description of the event
-                         */
-                        timestamp: string;
-                        /** @enum {string} */
-                        type: "conversation.bot_assigned";
-                    };
-                };
-            };
-            responses: {
-                /** @description The webhook is disabled. */
-                410: {
-                    headers: {
-                        [name: string]: unknown;
-                    };
-                    content?: never;
-                };
-                /** @description The event is taken. After any other answer it is sent again. */
-                "2XX": {
-                    headers: {
-                        [name: string]: unknown;
-                    };
-                    content?: never;
-                };
-            };
-        };
+        post: operations["on_conversation_bot_assigned"];
         delete?: never;
         options?: never;
         head?: never;
@@ -4390,67 +3919,7 @@ export interface webhooks {
         get?: never;
         put?: never;
         /** It is closed. A further message starts a new one. */
-        post: {
-            parameters: {
-                query?: never;
-                header: {
-                    /** @description The same in every attempt */
-                    "webhook-id": string;
-                    /** @description Of the attempt, in Unix seconds */
-                    "webhook-timestamp": string;
-                    /** @description As Standard Webhooks prescribes */
-                    "webhook-signature": string;
-                };
-                path?: never;
-                cookie?: never;
-            };
-            requestBody: {
-                content: {
-                    "application/json": {
-                        data: {
-                            /** @description who did it; absent when the system did, and on messages, which have from */
-                            actor?: components["schemas"]["Who"];
-                            conv: string;
-                            /** @enum {string} */
-                            reason: "agent" | "customer" | "timer" | "abandoned" | "max_wait" | "banned" | "trigger" | "bot";
-                            /** @description the conversation at the time of delivery, without notes and marks; absent once it is erased */
-                            row?: components["schemas"]["Row"];
-                            /**
-                             * Format: int64
-                             * @description ascends in a conversation, with gaps
-                             */
-                            seq: number;
-                            survey: boolean;
-                        };
-                        /** @description evt_…, the same as the header webhook-id, and in every attempt */
-                        id: string;
-                        /**
-                         * Format: date-time
-                         * @description of the event
-                         */
-                        timestamp: string;
-                        /** @enum {string} */
-                        type: "conversation.closed";
-                    };
-                };
-            };
-            responses: {
-                /** @description The webhook is disabled. */
-                410: {
-                    headers: {
-                        [name: string]: unknown;
-                    };
-                    content?: never;
-                };
-                /** @description The event is taken. After any other answer it is sent again. */
-                "2XX": {
-                    headers: {
-                        [name: string]: unknown;
-                    };
-                    content?: never;
-                };
-            };
-        };
+        post: operations["on_conversation_closed"];
         delete?: never;
         options?: never;
         head?: never;
@@ -4467,70 +3936,7 @@ export interface webhooks {
         get?: never;
         put?: never;
         /** Its customer has signed in, has another name or address, or was merged. */
-        post: {
-            parameters: {
-                query?: never;
-                header: {
-                    /** @description The same in every attempt */
-                    "webhook-id": string;
-                    /** @description Of the attempt, in Unix seconds */
-                    "webhook-timestamp": string;
-                    /** @description As Standard Webhooks prescribes */
-                    "webhook-signature": string;
-                };
-                path?: never;
-                cookie?: never;
-            };
-            requestBody: {
-                content: {
-                    "application/json": {
-                        data: {
-                            /** @description who did it; absent when the system did, and on messages, which have from */
-                            actor?: components["schemas"]["Who"];
-                            contact: string;
-                            conv: string;
-                            /** @description left out: as before */
-                            email?: string;
-                            name?: string;
-                            /** @description the conversation at the time of delivery, without notes and marks; absent once it is erased */
-                            row?: components["schemas"]["Row"];
-                            /**
-                             * Format: int64
-                             * @description ascends in a conversation, with gaps
-                             */
-                            seq: number;
-                            /** @description the site has signed who the customer is */
-                            verified?: boolean;
-                        };
-                        /** @description evt_…, the same as the header webhook-id, and in every attempt */
-                        id: string;
-                        /**
-                         * Format: date-time
-                         * @description of the event
-                         */
-                        timestamp: string;
-                        /** @enum {string} */
-                        type: "conversation.contact_set";
-                    };
-                };
-            };
-            responses: {
-                /** @description The webhook is disabled. */
-                410: {
-                    headers: {
-                        [name: string]: unknown;
-                    };
-                    content?: never;
-                };
-                /** @description The event is taken. After any other answer it is sent again. */
-                "2XX": {
-                    headers: {
-                        [name: string]: unknown;
-                    };
-                    content?: never;
-                };
-            };
-        };
+        post: operations["on_conversation_contact_set"];
         delete?: never;
         options?: never;
         head?: never;
@@ -4547,64 +3953,7 @@ export interface webhooks {
         get?: never;
         put?: never;
         /** A supervisor has deleted it, and can restore it. */
-        post: {
-            parameters: {
-                query?: never;
-                header: {
-                    /** @description The same in every attempt */
-                    "webhook-id": string;
-                    /** @description Of the attempt, in Unix seconds */
-                    "webhook-timestamp": string;
-                    /** @description As Standard Webhooks prescribes */
-                    "webhook-signature": string;
-                };
-                path?: never;
-                cookie?: never;
-            };
-            requestBody: {
-                content: {
-                    "application/json": {
-                        data: {
-                            /** @description who did it; absent when the system did, and on messages, which have from */
-                            actor?: components["schemas"]["Who"];
-                            conv: string;
-                            /** @description the conversation at the time of delivery, without notes and marks; absent once it is erased */
-                            row?: components["schemas"]["Row"];
-                            /**
-                             * Format: int64
-                             * @description ascends in a conversation, with gaps
-                             */
-                            seq: number;
-                        };
-                        /** @description evt_…, the same as the header webhook-id, and in every attempt */
-                        id: string;
-                        /**
-                         * Format: date-time
-                         * @description of the event
-                         */
-                        timestamp: string;
-                        /** @enum {string} */
-                        type: "conversation.deleted";
-                    };
-                };
-            };
-            responses: {
-                /** @description The webhook is disabled. */
-                410: {
-                    headers: {
-                        [name: string]: unknown;
-                    };
-                    content?: never;
-                };
-                /** @description The event is taken. After any other answer it is sent again. */
-                "2XX": {
-                    headers: {
-                        [name: string]: unknown;
-                    };
-                    content?: never;
-                };
-            };
-        };
+        post: operations["on_conversation_deleted"];
         delete?: never;
         options?: never;
         head?: never;
@@ -4621,64 +3970,7 @@ export interface webhooks {
         get?: never;
         put?: never;
         /** It was erased for good. Erase your copies. */
-        post: {
-            parameters: {
-                query?: never;
-                header: {
-                    /** @description The same in every attempt */
-                    "webhook-id": string;
-                    /** @description Of the attempt, in Unix seconds */
-                    "webhook-timestamp": string;
-                    /** @description As Standard Webhooks prescribes */
-                    "webhook-signature": string;
-                };
-                path?: never;
-                cookie?: never;
-            };
-            requestBody: {
-                content: {
-                    "application/json": {
-                        data: {
-                            /** @description who did it; absent when the system did, and on messages, which have from */
-                            actor?: components["schemas"]["Who"];
-                            conv: string;
-                            /** @description the conversation at the time of delivery, without notes and marks; absent once it is erased */
-                            row?: components["schemas"]["Row"];
-                            /**
-                             * Format: int64
-                             * @description ascends in a conversation, with gaps
-                             */
-                            seq: number;
-                        };
-                        /** @description evt_…, the same as the header webhook-id, and in every attempt */
-                        id: string;
-                        /**
-                         * Format: date-time
-                         * @description of the event
-                         */
-                        timestamp: string;
-                        /** @enum {string} */
-                        type: "conversation.erased";
-                    };
-                };
-            };
-            responses: {
-                /** @description The webhook is disabled. */
-                410: {
-                    headers: {
-                        [name: string]: unknown;
-                    };
-                    content?: never;
-                };
-                /** @description The event is taken. After any other answer it is sent again. */
-                "2XX": {
-                    headers: {
-                        [name: string]: unknown;
-                    };
-                    content?: never;
-                };
-            };
-        };
+        post: operations["on_conversation_erased"];
         delete?: never;
         options?: never;
         head?: never;
@@ -4695,70 +3987,7 @@ export interface webhooks {
         get?: never;
         put?: never;
         /** It has gone from its bot to the queue or to an agent. */
-        post: {
-            parameters: {
-                query?: never;
-                header: {
-                    /** @description The same in every attempt */
-                    "webhook-id": string;
-                    /** @description Of the attempt, in Unix seconds */
-                    "webhook-timestamp": string;
-                    /** @description As Standard Webhooks prescribes */
-                    "webhook-signature": string;
-                };
-                path?: never;
-                cookie?: never;
-            };
-            requestBody: {
-                content: {
-                    "application/json": {
-                        data: {
-                            /** @description who did it; absent when the system did, and on messages, which have from */
-                            actor?: components["schemas"]["Who"];
-                            bot: components["schemas"]["Named"];
-                            conv: string;
-                            /** @description the conversation at the time of delivery, without notes and marks; absent once it is erased */
-                            row?: components["schemas"]["Row"];
-                            /**
-                             * Format: int64
-                             * @description ascends in a conversation, with gaps
-                             */
-                            seq: number;
-                            /**
-                             * @description to agents: who has asked for it, or what was wrong with the bot
-                             * @enum {string}
-                             */
-                            why?: "bot" | "customer" | "timeout" | "failed" | "disabled" | "limit" | "agent" | "rule";
-                        };
-                        /** @description evt_…, the same as the header webhook-id, and in every attempt */
-                        id: string;
-                        /**
-                         * Format: date-time
-                         * @description of the event
-                         */
-                        timestamp: string;
-                        /** @enum {string} */
-                        type: "conversation.handed_over";
-                    };
-                };
-            };
-            responses: {
-                /** @description The webhook is disabled. */
-                410: {
-                    headers: {
-                        [name: string]: unknown;
-                    };
-                    content?: never;
-                };
-                /** @description The event is taken. After any other answer it is sent again. */
-                "2XX": {
-                    headers: {
-                        [name: string]: unknown;
-                    };
-                    content?: never;
-                };
-            };
-        };
+        post: operations["on_conversation_handed_over"];
         delete?: never;
         options?: never;
         head?: never;
@@ -4775,65 +4004,7 @@ export interface webhooks {
         get?: never;
         put?: never;
         /** An agent takes part beside the owner. */
-        post: {
-            parameters: {
-                query?: never;
-                header: {
-                    /** @description The same in every attempt */
-                    "webhook-id": string;
-                    /** @description Of the attempt, in Unix seconds */
-                    "webhook-timestamp": string;
-                    /** @description As Standard Webhooks prescribes */
-                    "webhook-signature": string;
-                };
-                path?: never;
-                cookie?: never;
-            };
-            requestBody: {
-                content: {
-                    "application/json": {
-                        data: {
-                            /** @description who did it; absent when the system did, and on messages, which have from */
-                            actor?: components["schemas"]["Who"];
-                            agent: components["schemas"]["Named"];
-                            conv: string;
-                            /** @description the conversation at the time of delivery, without notes and marks; absent once it is erased */
-                            row?: components["schemas"]["Row"];
-                            /**
-                             * Format: int64
-                             * @description ascends in a conversation, with gaps
-                             */
-                            seq: number;
-                        };
-                        /** @description evt_…, the same as the header webhook-id, and in every attempt */
-                        id: string;
-                        /**
-                         * Format: date-time
-                         * @description of the event
-                         */
-                        timestamp: string;
-                        /** @enum {string} */
-                        type: "conversation.joined";
-                    };
-                };
-            };
-            responses: {
-                /** @description The webhook is disabled. */
-                410: {
-                    headers: {
-                        [name: string]: unknown;
-                    };
-                    content?: never;
-                };
-                /** @description The event is taken. After any other answer it is sent again. */
-                "2XX": {
-                    headers: {
-                        [name: string]: unknown;
-                    };
-                    content?: never;
-                };
-            };
-        };
+        post: operations["on_conversation_joined"];
         delete?: never;
         options?: never;
         head?: never;
@@ -4850,67 +4021,7 @@ export interface webhooks {
         get?: never;
         put?: never;
         /** It has become a ticket, or a live conversation again. */
-        post: {
-            parameters: {
-                query?: never;
-                header: {
-                    /** @description The same in every attempt */
-                    "webhook-id": string;
-                    /** @description Of the attempt, in Unix seconds */
-                    "webhook-timestamp": string;
-                    /** @description As Standard Webhooks prescribes */
-                    "webhook-signature": string;
-                };
-                path?: never;
-                cookie?: never;
-            };
-            requestBody: {
-                content: {
-                    "application/json": {
-                        data: {
-                            /** @description who did it; absent when the system did, and on messages, which have from */
-                            actor?: components["schemas"]["Who"];
-                            conv: string;
-                            /** @enum {string} */
-                            kind: "live" | "ticket";
-                            /** @description the conversation at the time of delivery, without notes and marks; absent once it is erased */
-                            row?: components["schemas"]["Row"];
-                            /**
-                             * Format: int64
-                             * @description ascends in a conversation, with gaps
-                             */
-                            seq: number;
-                            subject?: string;
-                        };
-                        /** @description evt_…, the same as the header webhook-id, and in every attempt */
-                        id: string;
-                        /**
-                         * Format: date-time
-                         * @description of the event
-                         */
-                        timestamp: string;
-                        /** @enum {string} */
-                        type: "conversation.kind_set";
-                    };
-                };
-            };
-            responses: {
-                /** @description The webhook is disabled. */
-                410: {
-                    headers: {
-                        [name: string]: unknown;
-                    };
-                    content?: never;
-                };
-                /** @description The event is taken. After any other answer it is sent again. */
-                "2XX": {
-                    headers: {
-                        [name: string]: unknown;
-                    };
-                    content?: never;
-                };
-            };
-        };
+        post: operations["on_conversation_kind_set"];
         delete?: never;
         options?: never;
         head?: never;
@@ -4927,66 +4038,7 @@ export interface webhooks {
         get?: never;
         put?: never;
         /** Labels were added or removed. */
-        post: {
-            parameters: {
-                query?: never;
-                header: {
-                    /** @description The same in every attempt */
-                    "webhook-id": string;
-                    /** @description Of the attempt, in Unix seconds */
-                    "webhook-timestamp": string;
-                    /** @description As Standard Webhooks prescribes */
-                    "webhook-signature": string;
-                };
-                path?: never;
-                cookie?: never;
-            };
-            requestBody: {
-                content: {
-                    "application/json": {
-                        data: {
-                            /** @description who did it; absent when the system did, and on messages, which have from */
-                            actor?: components["schemas"]["Who"];
-                            added?: string[];
-                            conv: string;
-                            removed?: string[];
-                            /** @description the conversation at the time of delivery, without notes and marks; absent once it is erased */
-                            row?: components["schemas"]["Row"];
-                            /**
-                             * Format: int64
-                             * @description ascends in a conversation, with gaps
-                             */
-                            seq: number;
-                        };
-                        /** @description evt_…, the same as the header webhook-id, and in every attempt */
-                        id: string;
-                        /**
-                         * Format: date-time
-                         * @description of the event
-                         */
-                        timestamp: string;
-                        /** @enum {string} */
-                        type: "conversation.labelled";
-                    };
-                };
-            };
-            responses: {
-                /** @description The webhook is disabled. */
-                410: {
-                    headers: {
-                        [name: string]: unknown;
-                    };
-                    content?: never;
-                };
-                /** @description The event is taken. After any other answer it is sent again. */
-                "2XX": {
-                    headers: {
-                        [name: string]: unknown;
-                    };
-                    content?: never;
-                };
-            };
-        };
+        post: operations["on_conversation_labelled"];
         delete?: never;
         options?: never;
         head?: never;
@@ -5003,70 +4055,7 @@ export interface webhooks {
         get?: never;
         put?: never;
         /** That agent has left. */
-        post: {
-            parameters: {
-                query?: never;
-                header: {
-                    /** @description The same in every attempt */
-                    "webhook-id": string;
-                    /** @description Of the attempt, in Unix seconds */
-                    "webhook-timestamp": string;
-                    /** @description As Standard Webhooks prescribes */
-                    "webhook-signature": string;
-                };
-                path?: never;
-                cookie?: never;
-            };
-            requestBody: {
-                content: {
-                    "application/json": {
-                        data: {
-                            /** @description who did it; absent when the system did, and on messages, which have from */
-                            actor?: components["schemas"]["Who"];
-                            agent: components["schemas"]["Named"];
-                            conv: string;
-                            /** @description the conversation at the time of delivery, without notes and marks; absent once it is erased */
-                            row?: components["schemas"]["Row"];
-                            /**
-                             * Format: int64
-                             * @description ascends in a conversation, with gaps
-                             */
-                            seq: number;
-                            /**
-                             * @description left out: by hand
-                             * @enum {string}
-                             */
-                            why?: "agent_gone";
-                        };
-                        /** @description evt_…, the same as the header webhook-id, and in every attempt */
-                        id: string;
-                        /**
-                         * Format: date-time
-                         * @description of the event
-                         */
-                        timestamp: string;
-                        /** @enum {string} */
-                        type: "conversation.left";
-                    };
-                };
-            };
-            responses: {
-                /** @description The webhook is disabled. */
-                410: {
-                    headers: {
-                        [name: string]: unknown;
-                    };
-                    content?: never;
-                };
-                /** @description The event is taken. After any other answer it is sent again. */
-                "2XX": {
-                    headers: {
-                        [name: string]: unknown;
-                    };
-                    content?: never;
-                };
-            };
-        };
+        post: operations["on_conversation_left"];
         delete?: never;
         options?: never;
         head?: never;
@@ -5083,69 +4072,7 @@ export interface webhooks {
         get?: never;
         put?: never;
         /** Its priority has changed. */
-        post: {
-            parameters: {
-                query?: never;
-                header: {
-                    /** @description The same in every attempt */
-                    "webhook-id": string;
-                    /** @description Of the attempt, in Unix seconds */
-                    "webhook-timestamp": string;
-                    /** @description As Standard Webhooks prescribes */
-                    "webhook-signature": string;
-                };
-                path?: never;
-                cookie?: never;
-            };
-            requestBody: {
-                content: {
-                    "application/json": {
-                        data: {
-                            /** @description who did it; absent when the system did, and on messages, which have from */
-                            actor?: components["schemas"]["Who"];
-                            conv: string;
-                            /**
-                             * @description normal when left out
-                             * @enum {string}
-                             */
-                            priority?: "urgent" | "high" | "low";
-                            /** @description the conversation at the time of delivery, without notes and marks; absent once it is erased */
-                            row?: components["schemas"]["Row"];
-                            /**
-                             * Format: int64
-                             * @description ascends in a conversation, with gaps
-                             */
-                            seq: number;
-                        };
-                        /** @description evt_…, the same as the header webhook-id, and in every attempt */
-                        id: string;
-                        /**
-                         * Format: date-time
-                         * @description of the event
-                         */
-                        timestamp: string;
-                        /** @enum {string} */
-                        type: "conversation.priority_set";
-                    };
-                };
-            };
-            responses: {
-                /** @description The webhook is disabled. */
-                410: {
-                    headers: {
-                        [name: string]: unknown;
-                    };
-                    content?: never;
-                };
-                /** @description The event is taken. After any other answer it is sent again. */
-                "2XX": {
-                    headers: {
-                        [name: string]: unknown;
-                    };
-                    content?: never;
-                };
-            };
-        };
+        post: operations["on_conversation_priority_set"];
         delete?: never;
         options?: never;
         head?: never;
@@ -5162,67 +4089,7 @@ export interface webhooks {
         get?: never;
         put?: never;
         /** The customer has rated it. */
-        post: {
-            parameters: {
-                query?: never;
-                header: {
-                    /** @description The same in every attempt */
-                    "webhook-id": string;
-                    /** @description Of the attempt, in Unix seconds */
-                    "webhook-timestamp": string;
-                    /** @description As Standard Webhooks prescribes */
-                    "webhook-signature": string;
-                };
-                path?: never;
-                cookie?: never;
-            };
-            requestBody: {
-                content: {
-                    "application/json": {
-                        data: {
-                            /** @description who did it; absent when the system did, and on messages, which have from */
-                            actor?: components["schemas"]["Who"];
-                            comment?: string;
-                            conv: string;
-                            /** @description the conversation at the time of delivery, without notes and marks; absent once it is erased */
-                            row?: components["schemas"]["Row"];
-                            /** @enum {string} */
-                            score: "bad" | "fine" | "good";
-                            /**
-                             * Format: int64
-                             * @description ascends in a conversation, with gaps
-                             */
-                            seq: number;
-                        };
-                        /** @description evt_…, the same as the header webhook-id, and in every attempt */
-                        id: string;
-                        /**
-                         * Format: date-time
-                         * @description of the event
-                         */
-                        timestamp: string;
-                        /** @enum {string} */
-                        type: "conversation.rated";
-                    };
-                };
-            };
-            responses: {
-                /** @description The webhook is disabled. */
-                410: {
-                    headers: {
-                        [name: string]: unknown;
-                    };
-                    content?: never;
-                };
-                /** @description The event is taken. After any other answer it is sent again. */
-                "2XX": {
-                    headers: {
-                        [name: string]: unknown;
-                    };
-                    content?: never;
-                };
-            };
-        };
+        post: operations["on_conversation_rated"];
         delete?: never;
         options?: never;
         head?: never;
@@ -5239,66 +4106,7 @@ export interface webhooks {
         get?: never;
         put?: never;
         /** A resolved or parked conversation continues. */
-        post: {
-            parameters: {
-                query?: never;
-                header: {
-                    /** @description The same in every attempt */
-                    "webhook-id": string;
-                    /** @description Of the attempt, in Unix seconds */
-                    "webhook-timestamp": string;
-                    /** @description As Standard Webhooks prescribes */
-                    "webhook-signature": string;
-                };
-                path?: never;
-                cookie?: never;
-            };
-            requestBody: {
-                content: {
-                    "application/json": {
-                        data: {
-                            /** @description who did it; absent when the system did, and on messages, which have from */
-                            actor?: components["schemas"]["Who"];
-                            by_customer: boolean;
-                            conv: string;
-                            /** @description the conversation at the time of delivery, without notes and marks; absent once it is erased */
-                            row?: components["schemas"]["Row"];
-                            /**
-                             * Format: int64
-                             * @description ascends in a conversation, with gaps
-                             */
-                            seq: number;
-                            snooze_over?: boolean;
-                        };
-                        /** @description evt_…, the same as the header webhook-id, and in every attempt */
-                        id: string;
-                        /**
-                         * Format: date-time
-                         * @description of the event
-                         */
-                        timestamp: string;
-                        /** @enum {string} */
-                        type: "conversation.reopened";
-                    };
-                };
-            };
-            responses: {
-                /** @description The webhook is disabled. */
-                410: {
-                    headers: {
-                        [name: string]: unknown;
-                    };
-                    content?: never;
-                };
-                /** @description The event is taken. After any other answer it is sent again. */
-                "2XX": {
-                    headers: {
-                        [name: string]: unknown;
-                    };
-                    content?: never;
-                };
-            };
-        };
+        post: operations["on_conversation_reopened"];
         delete?: never;
         options?: never;
         head?: never;
@@ -5315,74 +4123,7 @@ export interface webhooks {
         get?: never;
         put?: never;
         /** It was resolved. */
-        post: {
-            parameters: {
-                query?: never;
-                header: {
-                    /** @description The same in every attempt */
-                    "webhook-id": string;
-                    /** @description Of the attempt, in Unix seconds */
-                    "webhook-timestamp": string;
-                    /** @description As Standard Webhooks prescribes */
-                    "webhook-signature": string;
-                };
-                path?: never;
-                cookie?: never;
-            };
-            requestBody: {
-                content: {
-                    "application/json": {
-                        data: {
-                            /** @description who did it; absent when the system did, and on messages, which have from */
-                            actor?: components["schemas"]["Who"];
-                            /**
-                             * @description timer: the customer has not answered the bot
-                             * @enum {string}
-                             */
-                            by: "agent" | "customer" | "bot" | "timer";
-                            /** Format: int64 */
-                            close_at: number;
-                            conv: string;
-                            /** @description the API key, if a program resolved it; the name of the centre without an id, if a rule did */
-                            program?: components["schemas"]["Named"];
-                            /** @description the conversation at the time of delivery, without notes and marks; absent once it is erased */
-                            row?: components["schemas"]["Row"];
-                            /**
-                             * Format: int64
-                             * @description ascends in a conversation, with gaps
-                             */
-                            seq: number;
-                            survey: boolean;
-                        };
-                        /** @description evt_…, the same as the header webhook-id, and in every attempt */
-                        id: string;
-                        /**
-                         * Format: date-time
-                         * @description of the event
-                         */
-                        timestamp: string;
-                        /** @enum {string} */
-                        type: "conversation.resolved";
-                    };
-                };
-            };
-            responses: {
-                /** @description The webhook is disabled. */
-                410: {
-                    headers: {
-                        [name: string]: unknown;
-                    };
-                    content?: never;
-                };
-                /** @description The event is taken. After any other answer it is sent again. */
-                "2XX": {
-                    headers: {
-                        [name: string]: unknown;
-                    };
-                    content?: never;
-                };
-            };
-        };
+        post: operations["on_conversation_resolved"];
         delete?: never;
         options?: never;
         head?: never;
@@ -5399,64 +4140,7 @@ export interface webhooks {
         get?: never;
         put?: never;
         /** The deleted conversation was restored. */
-        post: {
-            parameters: {
-                query?: never;
-                header: {
-                    /** @description The same in every attempt */
-                    "webhook-id": string;
-                    /** @description Of the attempt, in Unix seconds */
-                    "webhook-timestamp": string;
-                    /** @description As Standard Webhooks prescribes */
-                    "webhook-signature": string;
-                };
-                path?: never;
-                cookie?: never;
-            };
-            requestBody: {
-                content: {
-                    "application/json": {
-                        data: {
-                            /** @description who did it; absent when the system did, and on messages, which have from */
-                            actor?: components["schemas"]["Who"];
-                            conv: string;
-                            /** @description the conversation at the time of delivery, without notes and marks; absent once it is erased */
-                            row?: components["schemas"]["Row"];
-                            /**
-                             * Format: int64
-                             * @description ascends in a conversation, with gaps
-                             */
-                            seq: number;
-                        };
-                        /** @description evt_…, the same as the header webhook-id, and in every attempt */
-                        id: string;
-                        /**
-                         * Format: date-time
-                         * @description of the event
-                         */
-                        timestamp: string;
-                        /** @enum {string} */
-                        type: "conversation.restored";
-                    };
-                };
-            };
-            responses: {
-                /** @description The webhook is disabled. */
-                410: {
-                    headers: {
-                        [name: string]: unknown;
-                    };
-                    content?: never;
-                };
-                /** @description The event is taken. After any other answer it is sent again. */
-                "2XX": {
-                    headers: {
-                        [name: string]: unknown;
-                    };
-                    content?: never;
-                };
-            };
-        };
+        post: operations["on_conversation_restored"];
         delete?: never;
         options?: never;
         head?: never;
@@ -5473,85 +4157,7 @@ export interface webhooks {
         get?: never;
         put?: never;
         /** A conversation has begun. Its first message follows. */
-        post: {
-            parameters: {
-                query?: never;
-                header: {
-                    /** @description The same in every attempt */
-                    "webhook-id": string;
-                    /** @description Of the attempt, in Unix seconds */
-                    "webhook-timestamp": string;
-                    /** @description As Standard Webhooks prescribes */
-                    "webhook-signature": string;
-                };
-                path?: never;
-                cookie?: never;
-            };
-            requestBody: {
-                content: {
-                    "application/json": {
-                        data: {
-                            /** @description who did it; absent when the system did, and on messages, which have from */
-                            actor?: components["schemas"]["Who"];
-                            /** @description the customer has given no e-mail address and is asked for it in the chat */
-                            ask_email?: boolean;
-                            /** @description text to which the customer has agreed */
-                            consent?: string;
-                            /** @description to agents */
-                            contact?: string;
-                            conv: string;
-                            email?: string;
-                            greeting?: string;
-                            /** @description to agents */
-                            inbox?: string;
-                            language?: string;
-                            name: string;
-                            /** Format: int64 */
-                            number: number;
-                            page?: string;
-                            previous?: string;
-                            /** @description the message that the customer answers */
-                            proactive?: string;
-                            proactive_agent?: components["schemas"]["Named"];
-                            queue: components["schemas"]["Named"];
-                            /** @description the conversation at the time of delivery, without notes and marks; absent once it is erased */
-                            row?: components["schemas"]["Row"];
-                            /**
-                             * Format: int64
-                             * @description ascends in a conversation, with gaps
-                             */
-                            seq: number;
-                            topic?: string;
-                        };
-                        /** @description evt_…, the same as the header webhook-id, and in every attempt */
-                        id: string;
-                        /**
-                         * Format: date-time
-                         * @description of the event
-                         */
-                        timestamp: string;
-                        /** @enum {string} */
-                        type: "conversation.started";
-                    };
-                };
-            };
-            responses: {
-                /** @description The webhook is disabled. */
-                410: {
-                    headers: {
-                        [name: string]: unknown;
-                    };
-                    content?: never;
-                };
-                /** @description The event is taken. After any other answer it is sent again. */
-                "2XX": {
-                    headers: {
-                        [name: string]: unknown;
-                    };
-                    content?: never;
-                };
-            };
-        };
+        post: operations["on_conversation_started"];
         delete?: never;
         options?: never;
         head?: never;
@@ -5568,73 +4174,7 @@ export interface webhooks {
         get?: never;
         put?: never;
         /** It is pending, on hold or snoozed. */
-        post: {
-            parameters: {
-                query?: never;
-                header: {
-                    /** @description The same in every attempt */
-                    "webhook-id": string;
-                    /** @description Of the attempt, in Unix seconds */
-                    "webhook-timestamp": string;
-                    /** @description As Standard Webhooks prescribes */
-                    "webhook-signature": string;
-                };
-                path?: never;
-                cookie?: never;
-            };
-            requestBody: {
-                content: {
-                    "application/json": {
-                        data: {
-                            /** @description who did it; absent when the system did, and on messages, which have from */
-                            actor?: components["schemas"]["Who"];
-                            conv: string;
-                            /** @description the customer was silent for inactive_ms of the queue */
-                            inactive?: boolean;
-                            /** @description the conversation at the time of delivery, without notes and marks; absent once it is erased */
-                            row?: components["schemas"]["Row"];
-                            /**
-                             * Format: int64
-                             * @description ascends in a conversation, with gaps
-                             */
-                            seq: number;
-                            /** @enum {string} */
-                            status: "pending" | "on_hold" | "snoozed";
-                            /**
-                             * Format: int64
-                             * @description of snoozed; left out: until the customer writes
-                             */
-                            until?: number;
-                        };
-                        /** @description evt_…, the same as the header webhook-id, and in every attempt */
-                        id: string;
-                        /**
-                         * Format: date-time
-                         * @description of the event
-                         */
-                        timestamp: string;
-                        /** @enum {string} */
-                        type: "conversation.status_set";
-                    };
-                };
-            };
-            responses: {
-                /** @description The webhook is disabled. */
-                410: {
-                    headers: {
-                        [name: string]: unknown;
-                    };
-                    content?: never;
-                };
-                /** @description The event is taken. After any other answer it is sent again. */
-                "2XX": {
-                    headers: {
-                        [name: string]: unknown;
-                    };
-                    content?: never;
-                };
-            };
-        };
+        post: operations["on_conversation_status_set"];
         delete?: never;
         options?: never;
         head?: never;
@@ -5651,67 +4191,7 @@ export interface webhooks {
         get?: never;
         put?: never;
         /** A target of a service level policy was missed. */
-        post: {
-            parameters: {
-                query?: never;
-                header: {
-                    /** @description The same in every attempt */
-                    "webhook-id": string;
-                    /** @description Of the attempt, in Unix seconds */
-                    "webhook-timestamp": string;
-                    /** @description As Standard Webhooks prescribes */
-                    "webhook-signature": string;
-                };
-                path?: never;
-                cookie?: never;
-            };
-            requestBody: {
-                content: {
-                    "application/json": {
-                        data: {
-                            /** @description who did it; absent when the system did, and on messages, which have from */
-                            actor?: components["schemas"]["Who"];
-                            conv: string;
-                            /** @description left out: those of the queue apply */
-                            policy?: components["schemas"]["Named"];
-                            results?: components["schemas"]["TargetResult"][];
-                            /** @description the conversation at the time of delivery, without notes and marks; absent once it is erased */
-                            row?: components["schemas"]["Row"];
-                            /**
-                             * Format: int64
-                             * @description ascends in a conversation, with gaps
-                             */
-                            seq: number;
-                        };
-                        /** @description evt_…, the same as the header webhook-id, and in every attempt */
-                        id: string;
-                        /**
-                         * Format: date-time
-                         * @description of the event
-                         */
-                        timestamp: string;
-                        /** @enum {string} */
-                        type: "conversation.target_missed";
-                    };
-                };
-            };
-            responses: {
-                /** @description The webhook is disabled. */
-                410: {
-                    headers: {
-                        [name: string]: unknown;
-                    };
-                    content?: never;
-                };
-                /** @description The event is taken. After any other answer it is sent again. */
-                "2XX": {
-                    headers: {
-                        [name: string]: unknown;
-                    };
-                    content?: never;
-                };
-            };
-        };
+        post: operations["on_conversation_target_missed"];
         delete?: never;
         options?: never;
         head?: never;
@@ -5728,65 +4208,7 @@ export interface webhooks {
         get?: never;
         put?: never;
         /** It was moved to another queue. */
-        post: {
-            parameters: {
-                query?: never;
-                header: {
-                    /** @description The same in every attempt */
-                    "webhook-id": string;
-                    /** @description Of the attempt, in Unix seconds */
-                    "webhook-timestamp": string;
-                    /** @description As Standard Webhooks prescribes */
-                    "webhook-signature": string;
-                };
-                path?: never;
-                cookie?: never;
-            };
-            requestBody: {
-                content: {
-                    "application/json": {
-                        data: {
-                            /** @description who did it; absent when the system did, and on messages, which have from */
-                            actor?: components["schemas"]["Who"];
-                            conv: string;
-                            queue: components["schemas"]["Named"];
-                            /** @description the conversation at the time of delivery, without notes and marks; absent once it is erased */
-                            row?: components["schemas"]["Row"];
-                            /**
-                             * Format: int64
-                             * @description ascends in a conversation, with gaps
-                             */
-                            seq: number;
-                        };
-                        /** @description evt_…, the same as the header webhook-id, and in every attempt */
-                        id: string;
-                        /**
-                         * Format: date-time
-                         * @description of the event
-                         */
-                        timestamp: string;
-                        /** @enum {string} */
-                        type: "conversation.transferred";
-                    };
-                };
-            };
-            responses: {
-                /** @description The webhook is disabled. */
-                410: {
-                    headers: {
-                        [name: string]: unknown;
-                    };
-                    content?: never;
-                };
-                /** @description The event is taken. After any other answer it is sent again. */
-                "2XX": {
-                    headers: {
-                        [name: string]: unknown;
-                    };
-                    content?: never;
-                };
-            };
-        };
+        post: operations["on_conversation_transferred"];
         delete?: never;
         options?: never;
         head?: never;
@@ -5803,66 +4225,7 @@ export interface webhooks {
         get?: never;
         put?: never;
         /** Its agent has given it up or was lost. */
-        post: {
-            parameters: {
-                query?: never;
-                header: {
-                    /** @description The same in every attempt */
-                    "webhook-id": string;
-                    /** @description Of the attempt, in Unix seconds */
-                    "webhook-timestamp": string;
-                    /** @description As Standard Webhooks prescribes */
-                    "webhook-signature": string;
-                };
-                path?: never;
-                cookie?: never;
-            };
-            requestBody: {
-                content: {
-                    "application/json": {
-                        data: {
-                            /** @description who did it; absent when the system did, and on messages, which have from */
-                            actor?: components["schemas"]["Who"];
-                            conv: string;
-                            /** @description the conversation at the time of delivery, without notes and marks; absent once it is erased */
-                            row?: components["schemas"]["Row"];
-                            /**
-                             * Format: int64
-                             * @description ascends in a conversation, with gaps
-                             */
-                            seq: number;
-                            /** @description to agents: by_hand, or as offer_ended */
-                            why?: string;
-                        };
-                        /** @description evt_…, the same as the header webhook-id, and in every attempt */
-                        id: string;
-                        /**
-                         * Format: date-time
-                         * @description of the event
-                         */
-                        timestamp: string;
-                        /** @enum {string} */
-                        type: "conversation.unassigned";
-                    };
-                };
-            };
-            responses: {
-                /** @description The webhook is disabled. */
-                410: {
-                    headers: {
-                        [name: string]: unknown;
-                    };
-                    content?: never;
-                };
-                /** @description The event is taken. After any other answer it is sent again. */
-                "2XX": {
-                    headers: {
-                        [name: string]: unknown;
-                    };
-                    content?: never;
-                };
-            };
-        };
+        post: operations["on_conversation_unassigned"];
         delete?: never;
         options?: never;
         head?: never;
@@ -5879,64 +4242,7 @@ export interface webhooks {
         get?: never;
         put?: never;
         /** The customer of a chat has not seen a reply: at once if they are not connected, otherwise after 20 s. It is recorded only while a webhook asks for it. */
-        post: {
-            parameters: {
-                query?: never;
-                header: {
-                    /** @description The same in every attempt */
-                    "webhook-id": string;
-                    /** @description Of the attempt, in Unix seconds */
-                    "webhook-timestamp": string;
-                    /** @description As Standard Webhooks prescribes */
-                    "webhook-signature": string;
-                };
-                path?: never;
-                cookie?: never;
-            };
-            requestBody: {
-                content: {
-                    "application/json": {
-                        data: {
-                            /** @description who did it; absent when the system did, and on messages, which have from */
-                            actor?: components["schemas"]["Who"];
-                            conv: string;
-                            /** @description the conversation at the time of delivery, without notes and marks; absent once it is erased */
-                            row?: components["schemas"]["Row"];
-                            /**
-                             * Format: int64
-                             * @description ascends in a conversation, with gaps
-                             */
-                            seq: number;
-                        };
-                        /** @description evt_…, the same as the header webhook-id, and in every attempt */
-                        id: string;
-                        /**
-                         * Format: date-time
-                         * @description of the event
-                         */
-                        timestamp: string;
-                        /** @enum {string} */
-                        type: "conversation.unread";
-                    };
-                };
-            };
-            responses: {
-                /** @description The webhook is disabled. */
-                410: {
-                    headers: {
-                        [name: string]: unknown;
-                    };
-                    content?: never;
-                };
-                /** @description The event is taken. After any other answer it is sent again. */
-                "2XX": {
-                    headers: {
-                        [name: string]: unknown;
-                    };
-                    content?: never;
-                };
-            };
-        };
+        post: operations["on_conversation_unread"];
         delete?: never;
         options?: never;
         head?: never;
@@ -5953,110 +4259,7 @@ export interface webhooks {
         get?: never;
         put?: never;
         /** A customer, an agent, a bot, a rule or a program has written. Notes are sent only on request. */
-        post: {
-            parameters: {
-                query?: never;
-                header: {
-                    /** @description The same in every attempt */
-                    "webhook-id": string;
-                    /** @description Of the attempt, in Unix seconds */
-                    "webhook-timestamp": string;
-                    /** @description As Standard Webhooks prescribes */
-                    "webhook-signature": string;
-                };
-                path?: never;
-                cookie?: never;
-            };
-            requestBody: {
-                content: {
-                    "application/json": {
-                        data: {
-                            /** @description who did it; absent when the system did, and on messages, which have from */
-                            actor?: components["schemas"]["Who"];
-                            /** @description the parts of text that the customer's channel has added, in their order */
-                            additions?: components["schemas"]["Addition"][];
-                            /** @description buttons below the message */
-                            choices?: components["schemas"]["Choice"][];
-                            conv: string;
-                            /** @description only supervisors still get the text */
-                            deleted?: boolean;
-                            /**
-                             * @description why the e-mail is not part of the conversation to whose address it went
-                             * @enum {string}
-                             */
-                            doubt?: "other_sender" | "forged";
-                            /** @description an imported reply that did not reach the customer */
-                            failed?: boolean;
-                            files?: components["schemas"]["File"][];
-                            /** @description of an automatic message: the kind system, with the name of the centre */
-                            from: components["schemas"]["Who"];
-                            /** @description the sender's key */
-                            key?: string;
-                            /** @description agents and teams that the note mentions: its text has @ and their id */
-                            mentions?: components["schemas"]["Named"][];
-                            note?: boolean;
-                            /** @description it asks for no answer, such as the news of another phone number */
-                            notice?: boolean;
-                            /** @description what the agent has written, if text is its translation */
-                            original_text?: string;
-                            /** @description of an e-mail, and of a reply with copies */
-                            people?: components["schemas"]["MailPeople"];
-                            /** @description what the e-mail repeats: its signature and earlier messages */
-                            quoted?: string;
-                            /** @description the conversation at the time of delivery, without notes and marks; absent once it is erased */
-                            row?: components["schemas"]["Row"];
-                            /**
-                             * Format: int64
-                             * @description when the customer sent it in a messaging channel, if that was before it arrived
-                             */
-                            sent_at?: number;
-                            /** @description who has sent it with announce; from is the system */
-                            sent_by?: components["schemas"]["Named"];
-                            /**
-                             * Format: int64
-                             * @description ascends in a conversation, with gaps
-                             */
-                            seq: number;
-                            text: string;
-                            /** @description of a note that only this agent and supervisors read; all others get the event as other, without its author */
-                            to?: components["schemas"]["Named"];
-                            /** @description of the choice that the customer has pressed; text is its label */
-                            value?: string;
-                            /**
-                             * @description how the customer has written, if not in the chat
-                             * @enum {string}
-                             */
-                            via?: "email" | "api" | "whatsapp";
-                        };
-                        /** @description evt_…, the same as the header webhook-id, and in every attempt */
-                        id: string;
-                        /**
-                         * Format: date-time
-                         * @description of the event
-                         */
-                        timestamp: string;
-                        /** @enum {string} */
-                        type: "message.created";
-                    };
-                };
-            };
-            responses: {
-                /** @description The webhook is disabled. */
-                410: {
-                    headers: {
-                        [name: string]: unknown;
-                    };
-                    content?: never;
-                };
-                /** @description The event is taken. After any other answer it is sent again. */
-                "2XX": {
-                    headers: {
-                        [name: string]: unknown;
-                    };
-                    content?: never;
-                };
-            };
-        };
+        post: operations["on_message_created"];
         delete?: never;
         options?: never;
         head?: never;
@@ -6073,69 +4276,7 @@ export interface webhooks {
         get?: never;
         put?: never;
         /** A message was deleted. Remove your copy of its text. */
-        post: {
-            parameters: {
-                query?: never;
-                header: {
-                    /** @description The same in every attempt */
-                    "webhook-id": string;
-                    /** @description Of the attempt, in Unix seconds */
-                    "webhook-timestamp": string;
-                    /** @description As Standard Webhooks prescribes */
-                    "webhook-signature": string;
-                };
-                path?: never;
-                cookie?: never;
-            };
-            requestBody: {
-                content: {
-                    "application/json": {
-                        data: {
-                            /** @description who did it; absent when the system did, and on messages, which have from */
-                            actor?: components["schemas"]["Who"];
-                            conv: string;
-                            /**
-                             * Format: int64
-                             * @description the seq of its event message.created
-                             */
-                            message_seq: number;
-                            /** @description the conversation at the time of delivery, without notes and marks; absent once it is erased */
-                            row?: components["schemas"]["Row"];
-                            /**
-                             * Format: int64
-                             * @description ascends in a conversation, with gaps
-                             */
-                            seq: number;
-                        };
-                        /** @description evt_…, the same as the header webhook-id, and in every attempt */
-                        id: string;
-                        /**
-                         * Format: date-time
-                         * @description of the event
-                         */
-                        timestamp: string;
-                        /** @enum {string} */
-                        type: "message.deleted";
-                    };
-                };
-            };
-            responses: {
-                /** @description The webhook is disabled. */
-                410: {
-                    headers: {
-                        [name: string]: unknown;
-                    };
-                    content?: never;
-                };
-                /** @description The event is taken. After any other answer it is sent again. */
-                "2XX": {
-                    headers: {
-                        [name: string]: unknown;
-                    };
-                    content?: never;
-                };
-            };
-        };
+        post: operations["on_message_deleted"];
         delete?: never;
         options?: never;
         head?: never;
@@ -6152,83 +4293,7 @@ export interface webhooks {
         get?: never;
         put?: never;
         /** A reply in a messaging channel is sent, delivered, read, failed or unknown, or pending because an agent has sent it again. */
-        post: {
-            parameters: {
-                query?: never;
-                header: {
-                    /** @description The same in every attempt */
-                    "webhook-id": string;
-                    /** @description Of the attempt, in Unix seconds */
-                    "webhook-timestamp": string;
-                    /** @description As Standard Webhooks prescribes */
-                    "webhook-signature": string;
-                };
-                path?: never;
-                cookie?: never;
-            };
-            requestBody: {
-                content: {
-                    "application/json": {
-                        data: {
-                            /** @description who did it; absent when the system did, and on messages, which have from */
-                            actor?: components["schemas"]["Who"];
-                            alias?: string;
-                            /** @description of failed: refused, unreachable, deleted, banned, or the error that send would have returned */
-                            code?: string;
-                            conv: string;
-                            /** @description of the customer in the channel, beside a reason */
-                            external_id?: string;
-                            /**
-                             * Format: int64
-                             * @description seq of the reply
-                             */
-                            message_seq: number;
-                            /** @description of failed: what the channel said */
-                            reason?: string;
-                            /** @description of unknown: the channel is still being asked */
-                            retrying?: boolean;
-                            /** @description the conversation at the time of delivery, without notes and marks; absent once it is erased */
-                            row?: components["schemas"]["Row"];
-                            /**
-                             * Format: int64
-                             * @description ascends in a conversation, with gaps
-                             */
-                            seq: number;
-                            /**
-                             * @description pending: it is being sent, or an agent has sent it again
-                             * @enum {string}
-                             */
-                            status: "pending" | "unknown" | "sent" | "failed" | "delivered" | "read";
-                        };
-                        /** @description evt_…, the same as the header webhook-id, and in every attempt */
-                        id: string;
-                        /**
-                         * Format: date-time
-                         * @description of the event
-                         */
-                        timestamp: string;
-                        /** @enum {string} */
-                        type: "message.delivery";
-                    };
-                };
-            };
-            responses: {
-                /** @description The webhook is disabled. */
-                410: {
-                    headers: {
-                        [name: string]: unknown;
-                    };
-                    content?: never;
-                };
-                /** @description The event is taken. After any other answer it is sent again. */
-                "2XX": {
-                    headers: {
-                        [name: string]: unknown;
-                    };
-                    content?: never;
-                };
-            };
-        };
+        post: operations["on_message_delivery"];
         delete?: never;
         options?: never;
         head?: never;
@@ -6245,70 +4310,58 @@ export interface webhooks {
         get?: never;
         put?: never;
         /** Parts of a message were masked. Mask them in your copy. */
-        post: {
-            parameters: {
-                query?: never;
-                header: {
-                    /** @description The same in every attempt */
-                    "webhook-id": string;
-                    /** @description Of the attempt, in Unix seconds */
-                    "webhook-timestamp": string;
-                    /** @description As Standard Webhooks prescribes */
-                    "webhook-signature": string;
-                };
-                path?: never;
-                cookie?: never;
-            };
-            requestBody: {
-                content: {
-                    "application/json": {
-                        data: {
-                            /** @description who did it; absent when the system did, and on messages, which have from */
-                            actor?: components["schemas"]["Who"];
-                            conv: string;
-                            /**
-                             * Format: int64
-                             * @description the seq of its event message.created
-                             */
-                            message_seq: number;
-                            ranges: components["schemas"]["TextRange"][];
-                            /** @description the conversation at the time of delivery, without notes and marks; absent once it is erased */
-                            row?: components["schemas"]["Row"];
-                            /**
-                             * Format: int64
-                             * @description ascends in a conversation, with gaps
-                             */
-                            seq: number;
-                        };
-                        /** @description evt_…, the same as the header webhook-id, and in every attempt */
-                        id: string;
-                        /**
-                         * Format: date-time
-                         * @description of the event
-                         */
-                        timestamp: string;
-                        /** @enum {string} */
-                        type: "message.redacted";
-                    };
-                };
-            };
-            responses: {
-                /** @description The webhook is disabled. */
-                410: {
-                    headers: {
-                        [name: string]: unknown;
-                    };
-                    content?: never;
-                };
-                /** @description The event is taken. After any other answer it is sent again. */
-                "2XX": {
-                    headers: {
-                        [name: string]: unknown;
-                    };
-                    content?: never;
-                };
-            };
+        post: operations["on_message_redacted"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "panel.button_pressed": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
         };
+        get?: never;
+        put?: never;
+        /** An agent has pressed a button of a panel. */
+        post: operations["on_panel_button_pressed"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "panel.requested": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** A panel is asked for its content. */
+        post: operations["on_panel_requested"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "webhook.test": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** The request of test_webhook. It is sent once. */
+        post: operations["on_webhook_test"];
         delete?: never;
         options?: never;
         head?: never;
@@ -6457,10 +4510,10 @@ export interface components {
         };
         AgentConfig: {
             /**
-             * @description Which conversations a supervisor or an administrator sees. Agents see those of their own queues, whatever is set here. Default: all_queues. A change without this field leaves it as it is.
+             * @description Which conversations a supervisor or an administrator sees. Agents see those of their own queues, whatever is set here. Default: all_queues. A change without this field leaves it as it is. An empty text stands for the default.
              * @enum {string}
              */
-            access?: "all_queues" | "own_queues";
+            access?: "all_queues" | "own_queues" | "";
             /** @description Replaces the permissions and the access of the built-in role, on which it must be based. Default: none. A change without this field leaves it as it is. */
             custom_role?: string;
             /** @description Ends the person’s sessions, and nobody can sign in with the account. Past conversations stay. */
@@ -7848,7 +5901,7 @@ export interface components {
         Display: {
             /** @description of make_display, for the same name and queues */
             link: string;
-            name: string;
+            name?: string;
             queues: string[];
         };
         DisplayLink: {
@@ -8023,473 +6076,19 @@ export interface components {
             /** Format: int64 */
             retry_after_ms?: number;
         };
-        Event: {
-            /** Format: int64 */
-            at: number;
-            body: components["schemas"]["StartedBody"];
-            /** @description who did it; absent when the system did, and on messages, which have from */
-            by?: components["schemas"]["Who"];
-            conv: string;
-            /** @enum {string} */
-            ev: "started";
-            /** @description an import has written it; at is its time in the source */
-            imported?: boolean;
-            /** Format: int64 */
-            seq: number;
-            /** @description live events only: the fields of the row that changed */
-            set?: {
-                [key: string]: unknown;
-            };
-        } | {
-            /** Format: int64 */
-            at: number;
-            body: components["schemas"]["MessageBody"];
-            /** @description who did it; absent when the system did, and on messages, which have from */
-            by?: components["schemas"]["Who"];
-            conv: string;
-            /** @enum {string} */
-            ev: "message";
-            /** @description an import has written it; at is its time in the source */
-            imported?: boolean;
-            /** Format: int64 */
-            seq: number;
-            /** @description live events only: the fields of the row that changed */
-            set?: {
-                [key: string]: unknown;
-            };
-        } | {
-            /** Format: int64 */
-            at: number;
-            body: components["schemas"]["AssignedBody"];
-            /** @description who did it; absent when the system did, and on messages, which have from */
-            by?: components["schemas"]["Who"];
-            conv: string;
-            /** @enum {string} */
-            ev: "assigned";
-            /** @description an import has written it; at is its time in the source */
-            imported?: boolean;
-            /** Format: int64 */
-            seq: number;
-            /** @description live events only: the fields of the row that changed */
-            set?: {
-                [key: string]: unknown;
-            };
-        } | {
-            /** Format: int64 */
-            at: number;
-            body: components["schemas"]["UnassignedBody"];
-            /** @description who did it; absent when the system did, and on messages, which have from */
-            by?: components["schemas"]["Who"];
-            conv: string;
-            /** @enum {string} */
-            ev: "unassigned";
-            /** @description an import has written it; at is its time in the source */
-            imported?: boolean;
-            /** Format: int64 */
-            seq: number;
-            /** @description live events only: the fields of the row that changed */
-            set?: {
-                [key: string]: unknown;
-            };
-        } | {
-            /** Format: int64 */
-            at: number;
-            body: components["schemas"]["BotAssignedBody"];
-            /** @description who did it; absent when the system did, and on messages, which have from */
-            by?: components["schemas"]["Who"];
-            conv: string;
-            /** @enum {string} */
-            ev: "bot_assigned";
-            /** @description an import has written it; at is its time in the source */
-            imported?: boolean;
-            /** Format: int64 */
-            seq: number;
-            /** @description live events only: the fields of the row that changed */
-            set?: {
-                [key: string]: unknown;
-            };
-        } | {
-            /** Format: int64 */
-            at: number;
-            body: components["schemas"]["HandedOverBody"];
-            /** @description who did it; absent when the system did, and on messages, which have from */
-            by?: components["schemas"]["Who"];
-            conv: string;
-            /** @enum {string} */
-            ev: "handed_over";
-            /** @description an import has written it; at is its time in the source */
-            imported?: boolean;
-            /** Format: int64 */
-            seq: number;
-            /** @description live events only: the fields of the row that changed */
-            set?: {
-                [key: string]: unknown;
-            };
-        } | {
-            /** Format: int64 */
-            at: number;
-            body: components["schemas"]["PublicResolved"];
-            /** @description who did it; absent when the system did, and on messages, which have from */
-            by?: components["schemas"]["Who"];
-            conv: string;
-            /** @enum {string} */
-            ev: "resolved";
-            /** @description an import has written it; at is its time in the source */
-            imported?: boolean;
-            /** Format: int64 */
-            seq: number;
-            /** @description live events only: the fields of the row that changed */
-            set?: {
-                [key: string]: unknown;
-            };
-        } | {
-            /** Format: int64 */
-            at: number;
-            body: components["schemas"]["ReopenedBody"];
-            /** @description who did it; absent when the system did, and on messages, which have from */
-            by?: components["schemas"]["Who"];
-            conv: string;
-            /** @enum {string} */
-            ev: "reopened";
-            /** @description an import has written it; at is its time in the source */
-            imported?: boolean;
-            /** Format: int64 */
-            seq: number;
-            /** @description live events only: the fields of the row that changed */
-            set?: {
-                [key: string]: unknown;
-            };
-        } | {
-            /** Format: int64 */
-            at: number;
-            body: components["schemas"]["PublicClosed"];
-            /** @description who did it; absent when the system did, and on messages, which have from */
-            by?: components["schemas"]["Who"];
-            conv: string;
-            /** @enum {string} */
-            ev: "closed";
-            /** @description an import has written it; at is its time in the source */
-            imported?: boolean;
-            /** Format: int64 */
-            seq: number;
-            /** @description live events only: the fields of the row that changed */
-            set?: {
-                [key: string]: unknown;
-            };
-        } | {
-            /** Format: int64 */
-            at: number;
-            body: components["schemas"]["PublicRated"];
-            /** @description who did it; absent when the system did, and on messages, which have from */
-            by?: components["schemas"]["Who"];
-            conv: string;
-            /** @enum {string} */
-            ev: "rated";
-            /** @description an import has written it; at is its time in the source */
-            imported?: boolean;
-            /** Format: int64 */
-            seq: number;
-            /** @description live events only: the fields of the row that changed */
-            set?: {
-                [key: string]: unknown;
-            };
-        } | {
-            /** Format: int64 */
-            at: number;
-            body: components["schemas"]["QueuedBody"];
-            /** @description who did it; absent when the system did, and on messages, which have from */
-            by?: components["schemas"]["Who"];
-            conv: string;
-            /** @enum {string} */
-            ev: "queued";
-            /** @description an import has written it; at is its time in the source */
-            imported?: boolean;
-            /** Format: int64 */
-            seq: number;
-            /** @description live events only: the fields of the row that changed */
-            set?: {
-                [key: string]: unknown;
-            };
-        } | {
-            /** Format: int64 */
-            at: number;
-            body: components["schemas"]["OfferedBody"];
-            /** @description who did it; absent when the system did, and on messages, which have from */
-            by?: components["schemas"]["Who"];
-            conv: string;
-            /** @enum {string} */
-            ev: "offered";
-            /** @description an import has written it; at is its time in the source */
-            imported?: boolean;
-            /** Format: int64 */
-            seq: number;
-            /** @description live events only: the fields of the row that changed */
-            set?: {
-                [key: string]: unknown;
-            };
-        } | {
-            /** Format: int64 */
-            at: number;
-            body: components["schemas"]["OfferEndedBody"];
-            /** @description who did it; absent when the system did, and on messages, which have from */
-            by?: components["schemas"]["Who"];
-            conv: string;
-            /** @enum {string} */
-            ev: "offer_ended";
-            /** @description an import has written it; at is its time in the source */
-            imported?: boolean;
-            /** Format: int64 */
-            seq: number;
-            /** @description live events only: the fields of the row that changed */
-            set?: {
-                [key: string]: unknown;
-            };
-        } | {
-            /** Format: int64 */
-            at: number;
-            body: components["schemas"]["SeekingBody"];
-            /** @description who did it; absent when the system did, and on messages, which have from */
-            by?: components["schemas"]["Who"];
-            conv: string;
-            /** @enum {string} */
-            ev: "seeking";
-            /** @description an import has written it; at is its time in the source */
-            imported?: boolean;
-            /** Format: int64 */
-            seq: number;
-            /** @description live events only: the fields of the row that changed */
-            set?: {
-                [key: string]: unknown;
-            };
-        } | {
-            /** Format: int64 */
-            at: number;
-            body: components["schemas"]["SeekEndedBody"];
-            /** @description who did it; absent when the system did, and on messages, which have from */
-            by?: components["schemas"]["Who"];
-            conv: string;
-            /** @enum {string} */
-            ev: "seek_ended";
-            /** @description an import has written it; at is its time in the source */
-            imported?: boolean;
-            /** Format: int64 */
-            seq: number;
-            /** @description live events only: the fields of the row that changed */
-            set?: {
-                [key: string]: unknown;
-            };
-        } | {
-            /** Format: int64 */
-            at: number;
-            body: components["schemas"]["Empty"];
-            /** @description who did it; absent when the system did, and on messages, which have from */
-            by?: components["schemas"]["Who"];
-            conv: string;
-            /** @enum {string} */
-            ev: "customer_connected";
-            /** @description an import has written it; at is its time in the source */
-            imported?: boolean;
-            /** Format: int64 */
-            seq: number;
-            /** @description live events only: the fields of the row that changed */
-            set?: {
-                [key: string]: unknown;
-            };
-        } | {
-            /** Format: int64 */
-            at: number;
-            body: components["schemas"]["UntilBody"];
-            /** @description who did it; absent when the system did, and on messages, which have from */
-            by?: components["schemas"]["Who"];
-            conv: string;
-            /** @enum {string} */
-            ev: "customer_disconnected";
-            /** @description an import has written it; at is its time in the source */
-            imported?: boolean;
-            /** Format: int64 */
-            seq: number;
-            /** @description live events only: the fields of the row that changed */
-            set?: {
-                [key: string]: unknown;
-            };
-        } | {
-            /** Format: int64 */
-            at: number;
-            body: components["schemas"]["Empty"];
-            /** @description who did it; absent when the system did, and on messages, which have from */
-            by?: components["schemas"]["Who"];
-            conv: string;
-            /** @enum {string} */
-            ev: "customer_left";
-            /** @description an import has written it; at is its time in the source */
-            imported?: boolean;
-            /** Format: int64 */
-            seq: number;
-            /** @description live events only: the fields of the row that changed */
-            set?: {
-                [key: string]: unknown;
-            };
-        } | {
-            /** Format: int64 */
-            at: number;
-            body: components["schemas"]["ContactSetBody"];
-            /** @description who did it; absent when the system did, and on messages, which have from */
-            by?: components["schemas"]["Who"];
-            conv: string;
-            /** @enum {string} */
-            ev: "contact_set";
-            /** @description an import has written it; at is its time in the source */
-            imported?: boolean;
-            /** Format: int64 */
-            seq: number;
-            /** @description live events only: the fields of the row that changed */
-            set?: {
-                [key: string]: unknown;
-            };
-        } | {
-            /** Format: int64 */
-            at: number;
-            body: components["schemas"]["UntilBody"];
-            /** @description who did it; absent when the system did, and on messages, which have from */
-            by?: components["schemas"]["Who"];
-            conv: string;
-            /** @enum {string} */
-            ev: "return_waits";
-            /** @description an import has written it; at is its time in the source */
-            imported?: boolean;
-            /** Format: int64 */
-            seq: number;
-            /** @description live events only: the fields of the row that changed */
-            set?: {
-                [key: string]: unknown;
-            };
-        } | {
-            /** Format: int64 */
-            at: number;
-            body: components["schemas"]["UntilBody"];
-            /** @description who did it; absent when the system did, and on messages, which have from */
-            by?: components["schemas"]["Who"];
-            conv: string;
-            /** @enum {string} */
-            ev: "resolve_scheduled";
-            /** @description an import has written it; at is its time in the source */
-            imported?: boolean;
-            /** Format: int64 */
-            seq: number;
-            /** @description live events only: the fields of the row that changed */
-            set?: {
-                [key: string]: unknown;
-            };
-        } | {
-            /** Format: int64 */
-            at: number;
-            body: components["schemas"]["Empty"];
-            /** @description who did it; absent when the system did, and on messages, which have from */
-            by?: components["schemas"]["Who"];
-            conv: string;
-            /** @enum {string} */
-            ev: "resolve_cancelled";
-            /** @description an import has written it; at is its time in the source */
-            imported?: boolean;
-            /** Format: int64 */
-            seq: number;
-            /** @description live events only: the fields of the row that changed */
-            set?: {
-                [key: string]: unknown;
-            };
-        } | {
-            /** Format: int64 */
-            at: number;
-            body: components["schemas"]["LabelledBody"];
-            /** @description who did it; absent when the system did, and on messages, which have from */
-            by?: components["schemas"]["Who"];
-            conv: string;
-            /** @enum {string} */
-            ev: "labelled";
-            /** @description an import has written it; at is its time in the source */
-            imported?: boolean;
-            /** Format: int64 */
-            seq: number;
-            /** @description live events only: the fields of the row that changed */
-            set?: {
-                [key: string]: unknown;
-            };
-        } | {
-            /** Format: int64 */
-            at: number;
-            body: components["schemas"]["AttributesSetBody"];
-            /** @description who did it; absent when the system did, and on messages, which have from */
-            by?: components["schemas"]["Who"];
-            conv: string;
-            /** @enum {string} */
-            ev: "attributes_set";
-            /** @description an import has written it; at is its time in the source */
-            imported?: boolean;
-            /** Format: int64 */
-            seq: number;
-            /** @description live events only: the fields of the row that changed */
-            set?: {
-                [key: string]: unknown;
-            };
-        } | {
-            /** Format: int64 */
-            at: number;
-            body: components["schemas"]["StatusSetBody"];
-            /** @description who did it; absent when the system did, and on messages, which have from */
-            by?: components["schemas"]["Who"];
-            conv: string;
-            /** @enum {string} */
-            ev: "status_set";
-            /** @description an import has written it; at is its time in the source */
-            imported?: boolean;
-            /** Format: int64 */
-            seq: number;
-            /** @description live events only: the fields of the row that changed */
-            set?: {
-                [key: string]: unknown;
-            };
-        } | {
-            /** Format: int64 */
-            at: number;
-            body: components["schemas"]["PrioritySetBody"];
-            /** @description who did it; absent when the system did, and on messages, which have from */
-            by?: components["schemas"]["Who"];
-            conv: string;
-            /** @enum {string} */
-            ev: "priority_set";
-            /** @description an import has written it; at is its time in the source */
-            imported?: boolean;
-            /** Format: int64 */
-            seq: number;
-            /** @description live events only: the fields of the row that changed */
-            set?: {
-                [key: string]: unknown;
-            };
-        } | {
-            /** Format: int64 */
-            at: number;
-            body: components["schemas"]["SkillsSetBody"];
-            /** @description who did it; absent when the system did, and on messages, which have from */
-            by?: components["schemas"]["Who"];
-            conv: string;
-            /** @enum {string} */
-            ev: "skills_set";
-            /** @description an import has written it; at is its time in the source */
-            imported?: boolean;
-            /** Format: int64 */
-            seq: number;
-            /** @description live events only: the fields of the row that changed */
-            set?: {
-                [key: string]: unknown;
-            };
-        } | {
+        Event: components["schemas"]["EventStarted"] | components["schemas"]["EventMessage"] | components["schemas"]["EventAssigned"] | components["schemas"]["EventUnassigned"] | components["schemas"]["EventBotAssigned"] | components["schemas"]["EventHandedOver"] | components["schemas"]["EventResolved"] | components["schemas"]["EventReopened"] | components["schemas"]["EventClosed"] | components["schemas"]["EventRated"] | components["schemas"]["EventQueued"] | components["schemas"]["EventOffered"] | components["schemas"]["EventOfferEnded"] | components["schemas"]["EventSeeking"] | components["schemas"]["EventSeekEnded"] | components["schemas"]["EventCustomerConnected"] | components["schemas"]["EventCustomerDisconnected"] | components["schemas"]["EventCustomerLeft"] | components["schemas"]["EventContactSet"] | components["schemas"]["EventReturnWaits"] | components["schemas"]["EventResolveScheduled"] | components["schemas"]["EventResolveCancelled"] | components["schemas"]["EventLabelled"] | components["schemas"]["EventAttributesSet"] | components["schemas"]["EventStatusSet"] | components["schemas"]["EventPrioritySet"] | components["schemas"]["EventSkillsSet"] | components["schemas"]["EventActionRefused"] | components["schemas"]["EventRuleActed"] | components["schemas"]["EventRuleScheduled"] | components["schemas"]["EventCustomerAttributesSet"] | components["schemas"]["EventTargetsSet"] | components["schemas"]["EventMessageDeleted"] | components["schemas"]["EventMessageRedacted"] | components["schemas"]["EventMuted"] | components["schemas"]["EventDeleted"] | components["schemas"]["EventRestored"] | components["schemas"]["EventErased"] | components["schemas"]["EventInvited"] | components["schemas"]["EventUnattended"] | components["schemas"]["EventInvitationEnded"] | components["schemas"]["EventJoined"] | components["schemas"]["EventLeft"] | components["schemas"]["EventTransferred"] | components["schemas"]["EventBanned"] | components["schemas"]["EventKindSet"] | components["schemas"]["EventMailPlanned"] | components["schemas"]["EventMail"] | components["schemas"]["EventDelivery"] | components["schemas"]["EventOriginalKept"] | components["schemas"]["EventLinked"] | components["schemas"]["EventOther"];
+        /** @description An action of a message or a rule had no effect. */
+        EventActionRefused: {
             /** Format: int64 */
             at: number;
             body: components["schemas"]["ActionRefusedBody"];
             /** @description who did it; absent when the system did, and on messages, which have from */
             by?: components["schemas"]["Who"];
             conv: string;
-            /** @enum {string} */
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
             ev: "action_refused";
             /** @description an import has written it; at is its time in the source */
             imported?: boolean;
@@ -8499,15 +6098,20 @@ export interface components {
             set?: {
                 [key: string]: unknown;
             };
-        } | {
+        };
+        /** @description An agent has the conversation. */
+        EventAssigned: {
             /** Format: int64 */
             at: number;
-            body: components["schemas"]["RuleBody"];
+            body: components["schemas"]["AssignedBody"];
             /** @description who did it; absent when the system did, and on messages, which have from */
             by?: components["schemas"]["Who"];
             conv: string;
-            /** @enum {string} */
-            ev: "rule_acted";
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            ev: "assigned";
             /** @description an import has written it; at is its time in the source */
             imported?: boolean;
             /** Format: int64 */
@@ -8516,15 +6120,20 @@ export interface components {
             set?: {
                 [key: string]: unknown;
             };
-        } | {
+        };
+        /** @description Custom attributes were set or removed. */
+        EventAttributesSet: {
             /** Format: int64 */
             at: number;
-            body: components["schemas"]["RuleBody"];
+            body: components["schemas"]["AttributesSetBody"];
             /** @description who did it; absent when the system did, and on messages, which have from */
             by?: components["schemas"]["Who"];
             conv: string;
-            /** @enum {string} */
-            ev: "rule_scheduled";
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            ev: "attributes_set";
             /** @description an import has written it; at is its time in the source */
             imported?: boolean;
             /** Format: int64 */
@@ -8533,252 +6142,19 @@ export interface components {
             set?: {
                 [key: string]: unknown;
             };
-        } | {
-            /** Format: int64 */
-            at: number;
-            body: components["schemas"]["Empty"];
-            /** @description who did it; absent when the system did, and on messages, which have from */
-            by?: components["schemas"]["Who"];
-            conv: string;
-            /** @enum {string} */
-            ev: "customer_attributes_set";
-            /** @description an import has written it; at is its time in the source */
-            imported?: boolean;
-            /** Format: int64 */
-            seq: number;
-            /** @description live events only: the fields of the row that changed */
-            set?: {
-                [key: string]: unknown;
-            };
-        } | {
-            /** Format: int64 */
-            at: number;
-            body: components["schemas"]["TargetsBody"];
-            /** @description who did it; absent when the system did, and on messages, which have from */
-            by?: components["schemas"]["Who"];
-            conv: string;
-            /** @enum {string} */
-            ev: "targets_set";
-            /** @description an import has written it; at is its time in the source */
-            imported?: boolean;
-            /** Format: int64 */
-            seq: number;
-            /** @description live events only: the fields of the row that changed */
-            set?: {
-                [key: string]: unknown;
-            };
-        } | {
-            /** Format: int64 */
-            at: number;
-            body: components["schemas"]["PublicDeleted"];
-            /** @description who did it; absent when the system did, and on messages, which have from */
-            by?: components["schemas"]["Who"];
-            conv: string;
-            /** @enum {string} */
-            ev: "message_deleted";
-            /** @description an import has written it; at is its time in the source */
-            imported?: boolean;
-            /** Format: int64 */
-            seq: number;
-            /** @description live events only: the fields of the row that changed */
-            set?: {
-                [key: string]: unknown;
-            };
-        } | {
-            /** Format: int64 */
-            at: number;
-            body: components["schemas"]["PublicRedacted"];
-            /** @description who did it; absent when the system did, and on messages, which have from */
-            by?: components["schemas"]["Who"];
-            conv: string;
-            /** @enum {string} */
-            ev: "message_redacted";
-            /** @description an import has written it; at is its time in the source */
-            imported?: boolean;
-            /** Format: int64 */
-            seq: number;
-            /** @description live events only: the fields of the row that changed */
-            set?: {
-                [key: string]: unknown;
-            };
-        } | {
-            /** Format: int64 */
-            at: number;
-            body: components["schemas"]["MutedBody"];
-            /** @description who did it; absent when the system did, and on messages, which have from */
-            by?: components["schemas"]["Who"];
-            conv: string;
-            /** @enum {string} */
-            ev: "muted";
-            /** @description an import has written it; at is its time in the source */
-            imported?: boolean;
-            /** Format: int64 */
-            seq: number;
-            /** @description live events only: the fields of the row that changed */
-            set?: {
-                [key: string]: unknown;
-            };
-        } | {
-            /** Format: int64 */
-            at: number;
-            body: components["schemas"]["Empty"];
-            /** @description who did it; absent when the system did, and on messages, which have from */
-            by?: components["schemas"]["Who"];
-            conv: string;
-            /** @enum {string} */
-            ev: "deleted";
-            /** @description an import has written it; at is its time in the source */
-            imported?: boolean;
-            /** Format: int64 */
-            seq: number;
-            /** @description live events only: the fields of the row that changed */
-            set?: {
-                [key: string]: unknown;
-            };
-        } | {
-            /** Format: int64 */
-            at: number;
-            body: components["schemas"]["Empty"];
-            /** @description who did it; absent when the system did, and on messages, which have from */
-            by?: components["schemas"]["Who"];
-            conv: string;
-            /** @enum {string} */
-            ev: "restored";
-            /** @description an import has written it; at is its time in the source */
-            imported?: boolean;
-            /** Format: int64 */
-            seq: number;
-            /** @description live events only: the fields of the row that changed */
-            set?: {
-                [key: string]: unknown;
-            };
-        } | {
-            /** Format: int64 */
-            at: number;
-            body: components["schemas"]["Empty"];
-            /** @description who did it; absent when the system did, and on messages, which have from */
-            by?: components["schemas"]["Who"];
-            conv: string;
-            /** @enum {string} */
-            ev: "erased";
-            /** @description an import has written it; at is its time in the source */
-            imported?: boolean;
-            /** Format: int64 */
-            seq: number;
-            /** @description live events only: the fields of the row that changed */
-            set?: {
-                [key: string]: unknown;
-            };
-        } | {
-            /** Format: int64 */
-            at: number;
-            body: components["schemas"]["InvitedBody"];
-            /** @description who did it; absent when the system did, and on messages, which have from */
-            by?: components["schemas"]["Who"];
-            conv: string;
-            /** @enum {string} */
-            ev: "invited";
-            /** @description an import has written it; at is its time in the source */
-            imported?: boolean;
-            /** Format: int64 */
-            seq: number;
-            /** @description live events only: the fields of the row that changed */
-            set?: {
-                [key: string]: unknown;
-            };
-        } | {
-            /** Format: int64 */
-            at: number;
-            body: components["schemas"]["UntilBody"];
-            /** @description who did it; absent when the system did, and on messages, which have from */
-            by?: components["schemas"]["Who"];
-            conv: string;
-            /** @enum {string} */
-            ev: "unattended";
-            /** @description an import has written it; at is its time in the source */
-            imported?: boolean;
-            /** Format: int64 */
-            seq: number;
-            /** @description live events only: the fields of the row that changed */
-            set?: {
-                [key: string]: unknown;
-            };
-        } | {
-            /** Format: int64 */
-            at: number;
-            body: components["schemas"]["InvitationEndedBody"];
-            /** @description who did it; absent when the system did, and on messages, which have from */
-            by?: components["schemas"]["Who"];
-            conv: string;
-            /** @enum {string} */
-            ev: "invitation_ended";
-            /** @description an import has written it; at is its time in the source */
-            imported?: boolean;
-            /** Format: int64 */
-            seq: number;
-            /** @description live events only: the fields of the row that changed */
-            set?: {
-                [key: string]: unknown;
-            };
-        } | {
-            /** Format: int64 */
-            at: number;
-            body: components["schemas"]["PublicJoined"];
-            /** @description who did it; absent when the system did, and on messages, which have from */
-            by?: components["schemas"]["Who"];
-            conv: string;
-            /** @enum {string} */
-            ev: "joined";
-            /** @description an import has written it; at is its time in the source */
-            imported?: boolean;
-            /** Format: int64 */
-            seq: number;
-            /** @description live events only: the fields of the row that changed */
-            set?: {
-                [key: string]: unknown;
-            };
-        } | {
-            /** Format: int64 */
-            at: number;
-            body: components["schemas"]["LeftBody"];
-            /** @description who did it; absent when the system did, and on messages, which have from */
-            by?: components["schemas"]["Who"];
-            conv: string;
-            /** @enum {string} */
-            ev: "left";
-            /** @description an import has written it; at is its time in the source */
-            imported?: boolean;
-            /** Format: int64 */
-            seq: number;
-            /** @description live events only: the fields of the row that changed */
-            set?: {
-                [key: string]: unknown;
-            };
-        } | {
-            /** Format: int64 */
-            at: number;
-            body: components["schemas"]["TransferredBody"];
-            /** @description who did it; absent when the system did, and on messages, which have from */
-            by?: components["schemas"]["Who"];
-            conv: string;
-            /** @enum {string} */
-            ev: "transferred";
-            /** @description an import has written it; at is its time in the source */
-            imported?: boolean;
-            /** Format: int64 */
-            seq: number;
-            /** @description live events only: the fields of the row that changed */
-            set?: {
-                [key: string]: unknown;
-            };
-        } | {
+        };
+        /** @description The customer was banned, or with `lifted` the ban has ended. */
+        EventBanned: {
             /** Format: int64 */
             at: number;
             body: components["schemas"]["BannedBody"];
             /** @description who did it; absent when the system did, and on messages, which have from */
             by?: components["schemas"]["Who"];
             conv: string;
-            /** @enum {string} */
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
             ev: "banned";
             /** @description an import has written it; at is its time in the source */
             imported?: boolean;
@@ -8788,15 +6164,20 @@ export interface components {
             set?: {
                 [key: string]: unknown;
             };
-        } | {
+        };
+        /** @description A bot has the conversation. */
+        EventBotAssigned: {
             /** Format: int64 */
             at: number;
-            body: components["schemas"]["PublicKindSet"];
+            body: components["schemas"]["BotAssignedBody"];
             /** @description who did it; absent when the system did, and on messages, which have from */
             by?: components["schemas"]["Who"];
             conv: string;
-            /** @enum {string} */
-            ev: "kind_set";
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            ev: "bot_assigned";
             /** @description an import has written it; at is its time in the source */
             imported?: boolean;
             /** Format: int64 */
@@ -8805,15 +6186,108 @@ export interface components {
             set?: {
                 [key: string]: unknown;
             };
-        } | {
+        };
+        /** @description The conversation is closed. A further message starts a new one. */
+        EventClosed: {
+            /** Format: int64 */
+            at: number;
+            body: components["schemas"]["PublicClosed"];
+            /** @description who did it; absent when the system did, and on messages, which have from */
+            by?: components["schemas"]["Who"];
+            conv: string;
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            ev: "closed";
+            /** @description an import has written it; at is its time in the source */
+            imported?: boolean;
+            /** Format: int64 */
+            seq: number;
+            /** @description live events only: the fields of the row that changed */
+            set?: {
+                [key: string]: unknown;
+            };
+        };
+        /** @description The conversation belongs to another contact, because the customer has signed in or records were merged. */
+        EventContactSet: {
+            /** Format: int64 */
+            at: number;
+            body: components["schemas"]["ContactSetBody"];
+            /** @description who did it; absent when the system did, and on messages, which have from */
+            by?: components["schemas"]["Who"];
+            conv: string;
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            ev: "contact_set";
+            /** @description an import has written it; at is its time in the source */
+            imported?: boolean;
+            /** Format: int64 */
+            seq: number;
+            /** @description live events only: the fields of the row that changed */
+            set?: {
+                [key: string]: unknown;
+            };
+        };
+        /** @description An attribute of the customer that a rule or a policy tests has changed. */
+        EventCustomerAttributesSet: {
+            /** Format: int64 */
+            at: number;
+            body: components["schemas"]["Empty"];
+            /** @description who did it; absent when the system did, and on messages, which have from */
+            by?: components["schemas"]["Who"];
+            conv: string;
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            ev: "customer_attributes_set";
+            /** @description an import has written it; at is its time in the source */
+            imported?: boolean;
+            /** Format: int64 */
+            seq: number;
+            /** @description live events only: the fields of the row that changed */
+            set?: {
+                [key: string]: unknown;
+            };
+        };
+        /** @description The customer has opened a connection. */
+        EventCustomerConnected: {
+            /** Format: int64 */
+            at: number;
+            body: components["schemas"]["Empty"];
+            /** @description who did it; absent when the system did, and on messages, which have from */
+            by?: components["schemas"]["Who"];
+            conv: string;
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            ev: "customer_connected";
+            /** @description an import has written it; at is its time in the source */
+            imported?: boolean;
+            /** Format: int64 */
+            seq: number;
+            /** @description live events only: the fields of the row that changed */
+            set?: {
+                [key: string]: unknown;
+            };
+        };
+        /** @description A connection has ended. The customer must be back by `until`, which is absent while another one is open. */
+        EventCustomerDisconnected: {
             /** Format: int64 */
             at: number;
             body: components["schemas"]["UntilBody"];
             /** @description who did it; absent when the system did, and on messages, which have from */
             by?: components["schemas"]["Who"];
             conv: string;
-            /** @enum {string} */
-            ev: "mail_planned";
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            ev: "customer_disconnected";
             /** @description an import has written it; at is its time in the source */
             imported?: boolean;
             /** Format: int64 */
@@ -8822,15 +6296,20 @@ export interface components {
             set?: {
                 [key: string]: unknown;
             };
-        } | {
+        };
+        /** @description The customer has not come back in time. */
+        EventCustomerLeft: {
             /** Format: int64 */
             at: number;
-            body: components["schemas"]["MailBody"];
+            body: components["schemas"]["Empty"];
             /** @description who did it; absent when the system did, and on messages, which have from */
             by?: components["schemas"]["Who"];
             conv: string;
-            /** @enum {string} */
-            ev: "mail";
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            ev: "customer_left";
             /** @description an import has written it; at is its time in the source */
             imported?: boolean;
             /** Format: int64 */
@@ -8839,14 +6318,41 @@ export interface components {
             set?: {
                 [key: string]: unknown;
             };
-        } | {
+        };
+        /** @description The conversation was deleted. Only supervisors see it now. */
+        EventDeleted: {
+            /** Format: int64 */
+            at: number;
+            body: components["schemas"]["Empty"];
+            /** @description who did it; absent when the system did, and on messages, which have from */
+            by?: components["schemas"]["Who"];
+            conv: string;
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            ev: "deleted";
+            /** @description an import has written it; at is its time in the source */
+            imported?: boolean;
+            /** Format: int64 */
+            seq: number;
+            /** @description live events only: the fields of the row that changed */
+            set?: {
+                [key: string]: unknown;
+            };
+        };
+        /** @description A reply in a messaging channel has another state. Without this event it is pending. */
+        EventDelivery: {
             /** Format: int64 */
             at: number;
             body: components["schemas"]["DeliveryBody"];
             /** @description who did it; absent when the system did, and on messages, which have from */
             by?: components["schemas"]["Who"];
             conv: string;
-            /** @enum {string} */
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
             ev: "delivery";
             /** @description an import has written it; at is its time in the source */
             imported?: boolean;
@@ -8856,15 +6362,20 @@ export interface components {
             set?: {
                 [key: string]: unknown;
             };
-        } | {
+        };
+        /** @description The conversation was erased for good. The push `hidden` follows. */
+        EventErased: {
             /** Format: int64 */
             at: number;
-            body: components["schemas"]["OriginalKeptBody"];
+            body: components["schemas"]["Empty"];
             /** @description who did it; absent when the system did, and on messages, which have from */
             by?: components["schemas"]["Who"];
             conv: string;
-            /** @enum {string} */
-            ev: "original_kept";
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            ev: "erased";
             /** @description an import has written it; at is its time in the source */
             imported?: boolean;
             /** Format: int64 */
@@ -8873,14 +6384,173 @@ export interface components {
             set?: {
                 [key: string]: unknown;
             };
-        } | {
+        };
+        /** @description The bot no longer has the conversation, which goes to the queue or to an agent. */
+        EventHandedOver: {
+            /** Format: int64 */
+            at: number;
+            body: components["schemas"]["HandedOverBody"];
+            /** @description who did it; absent when the system did, and on messages, which have from */
+            by?: components["schemas"]["Who"];
+            conv: string;
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            ev: "handed_over";
+            /** @description an import has written it; at is its time in the source */
+            imported?: boolean;
+            /** Format: int64 */
+            seq: number;
+            /** @description live events only: the fields of the row that changed */
+            set?: {
+                [key: string]: unknown;
+            };
+        };
+        /** @description The invited agent has not accepted. `withdrawn` means that the invitation was taken back. */
+        EventInvitationEnded: {
+            /** Format: int64 */
+            at: number;
+            body: components["schemas"]["InvitationEndedBody"];
+            /** @description who did it; absent when the system did, and on messages, which have from */
+            by?: components["schemas"]["Who"];
+            conv: string;
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            ev: "invitation_ended";
+            /** @description an import has written it; at is its time in the source */
+            imported?: boolean;
+            /** Format: int64 */
+            seq: number;
+            /** @description live events only: the fields of the row that changed */
+            set?: {
+                [key: string]: unknown;
+            };
+        };
+        /** @description An agent is asked to take part, or with `transfer` to take the conversation over. */
+        EventInvited: {
+            /** Format: int64 */
+            at: number;
+            body: components["schemas"]["InvitedBody"];
+            /** @description who did it; absent when the system did, and on messages, which have from */
+            by?: components["schemas"]["Who"];
+            conv: string;
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            ev: "invited";
+            /** @description an import has written it; at is its time in the source */
+            imported?: boolean;
+            /** Format: int64 */
+            seq: number;
+            /** @description live events only: the fields of the row that changed */
+            set?: {
+                [key: string]: unknown;
+            };
+        };
+        /** @description An agent takes part beside the owner. */
+        EventJoined: {
+            /** Format: int64 */
+            at: number;
+            body: components["schemas"]["PublicJoined"];
+            /** @description who did it; absent when the system did, and on messages, which have from */
+            by?: components["schemas"]["Who"];
+            conv: string;
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            ev: "joined";
+            /** @description an import has written it; at is its time in the source */
+            imported?: boolean;
+            /** Format: int64 */
+            seq: number;
+            /** @description live events only: the fields of the row that changed */
+            set?: {
+                [key: string]: unknown;
+            };
+        };
+        /** @description The conversation has become a ticket, which is answered by e-mail, or a live one again. */
+        EventKindSet: {
+            /** Format: int64 */
+            at: number;
+            body: components["schemas"]["PublicKindSet"];
+            /** @description who did it; absent when the system did, and on messages, which have from */
+            by?: components["schemas"]["Who"];
+            conv: string;
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            ev: "kind_set";
+            /** @description an import has written it; at is its time in the source */
+            imported?: boolean;
+            /** Format: int64 */
+            seq: number;
+            /** @description live events only: the fields of the row that changed */
+            set?: {
+                [key: string]: unknown;
+            };
+        };
+        /** @description Labels were added or removed. */
+        EventLabelled: {
+            /** Format: int64 */
+            at: number;
+            body: components["schemas"]["LabelledBody"];
+            /** @description who did it; absent when the system did, and on messages, which have from */
+            by?: components["schemas"]["Who"];
+            conv: string;
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            ev: "labelled";
+            /** @description an import has written it; at is its time in the source */
+            imported?: boolean;
+            /** Format: int64 */
+            seq: number;
+            /** @description live events only: the fields of the row that changed */
+            set?: {
+                [key: string]: unknown;
+            };
+        };
+        /** @description That agent no longer takes part. */
+        EventLeft: {
+            /** Format: int64 */
+            at: number;
+            body: components["schemas"]["LeftBody"];
+            /** @description who did it; absent when the system did, and on messages, which have from */
+            by?: components["schemas"]["Who"];
+            conv: string;
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            ev: "left";
+            /** @description an import has written it; at is its time in the source */
+            imported?: boolean;
+            /** Format: int64 */
+            seq: number;
+            /** @description live events only: the fields of the row that changed */
+            set?: {
+                [key: string]: unknown;
+            };
+        };
+        /** @description A ticket was created from the conversation, or a linked conversation has another status. */
+        EventLinked: {
             /** Format: int64 */
             at: number;
             body: components["schemas"]["Linked"];
             /** @description who did it; absent when the system did, and on messages, which have from */
             by?: components["schemas"]["Who"];
             conv: string;
-            /** @enum {string} */
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
             ev: "linked";
             /** @description an import has written it; at is its time in the source */
             imported?: boolean;
@@ -8890,15 +6560,658 @@ export interface components {
             set?: {
                 [key: string]: unknown;
             };
-        } | {
+        };
+        /** @description An e-mail about the conversation, or its result. Customers get it only for transcripts that they requested. */
+        EventMail: {
+            /** Format: int64 */
+            at: number;
+            body: components["schemas"]["MailBody"];
+            /** @description who did it; absent when the system did, and on messages, which have from */
+            by?: components["schemas"]["Who"];
+            conv: string;
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            ev: "mail";
+            /** @description an import has written it; at is its time in the source */
+            imported?: boolean;
+            /** Format: int64 */
+            seq: number;
+            /** @description live events only: the fields of the row that changed */
+            set?: {
+                [key: string]: unknown;
+            };
+        };
+        /** @description Unread replies will be sent by e-mail at `until`. Without it they will not. */
+        EventMailPlanned: {
+            /** Format: int64 */
+            at: number;
+            body: components["schemas"]["UntilBody"];
+            /** @description who did it; absent when the system did, and on messages, which have from */
+            by?: components["schemas"]["Who"];
+            conv: string;
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            ev: "mail_planned";
+            /** @description an import has written it; at is its time in the source */
+            imported?: boolean;
+            /** Format: int64 */
+            seq: number;
+            /** @description live events only: the fields of the row that changed */
+            set?: {
+                [key: string]: unknown;
+            };
+        };
+        /** @description A message, or for agents also a note. The text of a deleted one is empty, except for supervisors. */
+        EventMessage: {
+            /** Format: int64 */
+            at: number;
+            body: components["schemas"]["MessageBody"];
+            /** @description who did it; absent when the system did, and on messages, which have from */
+            by?: components["schemas"]["Who"];
+            conv: string;
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            ev: "message";
+            /** @description an import has written it; at is its time in the source */
+            imported?: boolean;
+            /** Format: int64 */
+            seq: number;
+            /** @description live events only: the fields of the row that changed */
+            set?: {
+                [key: string]: unknown;
+            };
+        };
+        /** @description The message with this `seq`, in the receiver's numbers, was deleted. Customers do not get it for notes. */
+        EventMessageDeleted: {
+            /** Format: int64 */
+            at: number;
+            body: components["schemas"]["PublicDeleted"];
+            /** @description who did it; absent when the system did, and on messages, which have from */
+            by?: components["schemas"]["Who"];
+            conv: string;
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            ev: "message_deleted";
+            /** @description an import has written it; at is its time in the source */
+            imported?: boolean;
+            /** Format: int64 */
+            seq: number;
+            /** @description live events only: the fields of the row that changed */
+            set?: {
+                [key: string]: unknown;
+            };
+        };
+        /** @description Parts of the message with this `seq`, in the receiver's numbers, were masked. In your copy, replace their code points by ▇, except spaces and line feeds. Customers do not get it for notes. */
+        EventMessageRedacted: {
+            /** Format: int64 */
+            at: number;
+            body: components["schemas"]["PublicRedacted"];
+            /** @description who did it; absent when the system did, and on messages, which have from */
+            by?: components["schemas"]["Who"];
+            conv: string;
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            ev: "message_redacted";
+            /** @description an import has written it; at is its time in the source */
+            imported?: boolean;
+            /** Format: int64 */
+            seq: number;
+            /** @description live events only: the fields of the row that changed */
+            set?: {
+                [key: string]: unknown;
+            };
+        };
+        /** @description The customer's messages do not reopen the conversation. */
+        EventMuted: {
+            /** Format: int64 */
+            at: number;
+            body: components["schemas"]["MutedBody"];
+            /** @description who did it; absent when the system did, and on messages, which have from */
+            by?: components["schemas"]["Who"];
+            conv: string;
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            ev: "muted";
+            /** @description an import has written it; at is its time in the source */
+            imported?: boolean;
+            /** Format: int64 */
+            seq: number;
+            /** @description live events only: the fields of the row that changed */
+            set?: {
+                [key: string]: unknown;
+            };
+        };
+        /** @description The offer has ended without an assignment. */
+        EventOfferEnded: {
+            /** Format: int64 */
+            at: number;
+            body: components["schemas"]["OfferEndedBody"];
+            /** @description who did it; absent when the system did, and on messages, which have from */
+            by?: components["schemas"]["Who"];
+            conv: string;
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            ev: "offer_ended";
+            /** @description an import has written it; at is its time in the source */
+            imported?: boolean;
+            /** Format: int64 */
+            seq: number;
+            /** @description live events only: the fields of the row that changed */
+            set?: {
+                [key: string]: unknown;
+            };
+        };
+        /** @description The conversation is offered to an agent. */
+        EventOffered: {
+            /** Format: int64 */
+            at: number;
+            body: components["schemas"]["OfferedBody"];
+            /** @description who did it; absent when the system did, and on messages, which have from */
+            by?: components["schemas"]["Who"];
+            conv: string;
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            ev: "offered";
+            /** @description an import has written it; at is its time in the source */
+            imported?: boolean;
+            /** Format: int64 */
+            seq: number;
+            /** @description live events only: the fields of the row that changed */
+            set?: {
+                [key: string]: unknown;
+            };
+        };
+        /** @description The e-mail that has become these messages is stored as it arrived. `original_mail` returns it. */
+        EventOriginalKept: {
+            /** Format: int64 */
+            at: number;
+            body: components["schemas"]["OriginalKeptBody"];
+            /** @description who did it; absent when the system did, and on messages, which have from */
+            by?: components["schemas"]["Who"];
+            conv: string;
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            ev: "original_kept";
+            /** @description an import has written it; at is its time in the source */
+            imported?: boolean;
+            /** Format: int64 */
+            seq: number;
+            /** @description live events only: the fields of the row that changed */
+            set?: {
+                [key: string]: unknown;
+            };
+        };
+        /** @description An event of a newer kind, or a note to another agent. Use only its `seq`. */
+        EventOther: {
             /** Format: int64 */
             at: number;
             body: components["schemas"]["PublicNothing"];
             /** @description who did it; absent when the system did, and on messages, which have from */
             by?: components["schemas"]["Who"];
             conv: string;
-            /** @enum {string} */
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
             ev: "other";
+            /** @description an import has written it; at is its time in the source */
+            imported?: boolean;
+            /** Format: int64 */
+            seq: number;
+            /** @description live events only: the fields of the row that changed */
+            set?: {
+                [key: string]: unknown;
+            };
+        };
+        /** @description The priority has changed. */
+        EventPrioritySet: {
+            /** Format: int64 */
+            at: number;
+            body: components["schemas"]["PrioritySetBody"];
+            /** @description who did it; absent when the system did, and on messages, which have from */
+            by?: components["schemas"]["Who"];
+            conv: string;
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            ev: "priority_set";
+            /** @description an import has written it; at is its time in the source */
+            imported?: boolean;
+            /** Format: int64 */
+            seq: number;
+            /** @description live events only: the fields of the row that changed */
+            set?: {
+                [key: string]: unknown;
+            };
+        };
+        /** @description The conversation waits in a queue. */
+        EventQueued: {
+            /** Format: int64 */
+            at: number;
+            body: components["schemas"]["QueuedBody"];
+            /** @description who did it; absent when the system did, and on messages, which have from */
+            by?: components["schemas"]["Who"];
+            conv: string;
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            ev: "queued";
+            /** @description an import has written it; at is its time in the source */
+            imported?: boolean;
+            /** Format: int64 */
+            seq: number;
+            /** @description live events only: the fields of the row that changed */
+            set?: {
+                [key: string]: unknown;
+            };
+        };
+        /** @description The customer has rated the conversation. */
+        EventRated: {
+            /** Format: int64 */
+            at: number;
+            body: components["schemas"]["PublicRated"];
+            /** @description who did it; absent when the system did, and on messages, which have from */
+            by?: components["schemas"]["Who"];
+            conv: string;
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            ev: "rated";
+            /** @description an import has written it; at is its time in the source */
+            imported?: boolean;
+            /** Format: int64 */
+            seq: number;
+            /** @description live events only: the fields of the row that changed */
+            set?: {
+                [key: string]: unknown;
+            };
+        };
+        /** @description A resolved or parked conversation continues. */
+        EventReopened: {
+            /** Format: int64 */
+            at: number;
+            body: components["schemas"]["ReopenedBody"];
+            /** @description who did it; absent when the system did, and on messages, which have from */
+            by?: components["schemas"]["Who"];
+            conv: string;
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            ev: "reopened";
+            /** @description an import has written it; at is its time in the source */
+            imported?: boolean;
+            /** Format: int64 */
+            seq: number;
+            /** @description live events only: the fields of the row that changed */
+            set?: {
+                [key: string]: unknown;
+            };
+        };
+        /** @description The resolution was undone. */
+        EventResolveCancelled: {
+            /** Format: int64 */
+            at: number;
+            body: components["schemas"]["Empty"];
+            /** @description who did it; absent when the system did, and on messages, which have from */
+            by?: components["schemas"]["Who"];
+            conv: string;
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            ev: "resolve_cancelled";
+            /** @description an import has written it; at is its time in the source */
+            imported?: boolean;
+            /** Format: int64 */
+            seq: number;
+            /** @description live events only: the fields of the row that changed */
+            set?: {
+                [key: string]: unknown;
+            };
+        };
+        /** @description An agent has resolved the conversation, and can undo that until `until`. */
+        EventResolveScheduled: {
+            /** Format: int64 */
+            at: number;
+            body: components["schemas"]["UntilBody"];
+            /** @description who did it; absent when the system did, and on messages, which have from */
+            by?: components["schemas"]["Who"];
+            conv: string;
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            ev: "resolve_scheduled";
+            /** @description an import has written it; at is its time in the source */
+            imported?: boolean;
+            /** Format: int64 */
+            seq: number;
+            /** @description live events only: the fields of the row that changed */
+            set?: {
+                [key: string]: unknown;
+            };
+        };
+        /** @description The conversation was resolved. */
+        EventResolved: {
+            /** Format: int64 */
+            at: number;
+            body: components["schemas"]["PublicResolved"];
+            /** @description who did it; absent when the system did, and on messages, which have from */
+            by?: components["schemas"]["Who"];
+            conv: string;
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            ev: "resolved";
+            /** @description an import has written it; at is its time in the source */
+            imported?: boolean;
+            /** Format: int64 */
+            seq: number;
+            /** @description live events only: the fields of the row that changed */
+            set?: {
+                [key: string]: unknown;
+            };
+        };
+        /** @description The deleted conversation was restored. */
+        EventRestored: {
+            /** Format: int64 */
+            at: number;
+            body: components["schemas"]["Empty"];
+            /** @description who did it; absent when the system did, and on messages, which have from */
+            by?: components["schemas"]["Who"];
+            conv: string;
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            ev: "restored";
+            /** @description an import has written it; at is its time in the source */
+            imported?: boolean;
+            /** Format: int64 */
+            seq: number;
+            /** @description live events only: the fields of the row that changed */
+            set?: {
+                [key: string]: unknown;
+            };
+        };
+        /** @description The customer has written again and waits for the owner, who is on a break. */
+        EventReturnWaits: {
+            /** Format: int64 */
+            at: number;
+            body: components["schemas"]["UntilBody"];
+            /** @description who did it; absent when the system did, and on messages, which have from */
+            by?: components["schemas"]["Who"];
+            conv: string;
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            ev: "return_waits";
+            /** @description an import has written it; at is its time in the source */
+            imported?: boolean;
+            /** Format: int64 */
+            seq: number;
+            /** @description live events only: the fields of the row that changed */
+            set?: {
+                [key: string]: unknown;
+            };
+        };
+        /** @description A rule acts. The events of its actions follow. */
+        EventRuleActed: {
+            /** Format: int64 */
+            at: number;
+            body: components["schemas"]["RuleBody"];
+            /** @description who did it; absent when the system did, and on messages, which have from */
+            by?: components["schemas"]["Who"];
+            conv: string;
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            ev: "rule_acted";
+            /** @description an import has written it; at is its time in the source */
+            imported?: boolean;
+            /** Format: int64 */
+            seq: number;
+            /** @description live events only: the fields of the row that changed */
+            set?: {
+                [key: string]: unknown;
+            };
+        };
+        /** @description A rule with a delay will act if its conditions still hold, or will not act any more. */
+        EventRuleScheduled: {
+            /** Format: int64 */
+            at: number;
+            body: components["schemas"]["RuleBody"];
+            /** @description who did it; absent when the system did, and on messages, which have from */
+            by?: components["schemas"]["Who"];
+            conv: string;
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            ev: "rule_scheduled";
+            /** @description an import has written it; at is its time in the source */
+            imported?: boolean;
+            /** Format: int64 */
+            seq: number;
+            /** @description live events only: the fields of the row that changed */
+            set?: {
+                [key: string]: unknown;
+            };
+        };
+        /** @description That agent cannot take it. */
+        EventSeekEnded: {
+            /** Format: int64 */
+            at: number;
+            body: components["schemas"]["SeekEndedBody"];
+            /** @description who did it; absent when the system did, and on messages, which have from */
+            by?: components["schemas"]["Who"];
+            conv: string;
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            ev: "seek_ended";
+            /** @description an import has written it; at is its time in the source */
+            imported?: boolean;
+            /** Format: int64 */
+            seq: number;
+            /** @description live events only: the fields of the row that changed */
+            set?: {
+                [key: string]: unknown;
+            };
+        };
+        /** @description A particular agent is asked to take the conversation. */
+        EventSeeking: {
+            /** Format: int64 */
+            at: number;
+            body: components["schemas"]["SeekingBody"];
+            /** @description who did it; absent when the system did, and on messages, which have from */
+            by?: components["schemas"]["Who"];
+            conv: string;
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            ev: "seeking";
+            /** @description an import has written it; at is its time in the source */
+            imported?: boolean;
+            /** Format: int64 */
+            seq: number;
+            /** @description live events only: the fields of the row that changed */
+            set?: {
+                [key: string]: unknown;
+            };
+        };
+        /** @description The required skills have changed. */
+        EventSkillsSet: {
+            /** Format: int64 */
+            at: number;
+            body: components["schemas"]["SkillsSetBody"];
+            /** @description who did it; absent when the system did, and on messages, which have from */
+            by?: components["schemas"]["Who"];
+            conv: string;
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            ev: "skills_set";
+            /** @description an import has written it; at is its time in the source */
+            imported?: boolean;
+            /** Format: int64 */
+            seq: number;
+            /** @description live events only: the fields of the row that changed */
+            set?: {
+                [key: string]: unknown;
+            };
+        };
+        /** @description The conversation has begun. */
+        EventStarted: {
+            /** Format: int64 */
+            at: number;
+            body: components["schemas"]["StartedBody"];
+            /** @description who did it; absent when the system did, and on messages, which have from */
+            by?: components["schemas"]["Who"];
+            conv: string;
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            ev: "started";
+            /** @description an import has written it; at is its time in the source */
+            imported?: boolean;
+            /** Format: int64 */
+            seq: number;
+            /** @description live events only: the fields of the row that changed */
+            set?: {
+                [key: string]: unknown;
+            };
+        };
+        /** @description The conversation is parked. */
+        EventStatusSet: {
+            /** Format: int64 */
+            at: number;
+            body: components["schemas"]["StatusSetBody"];
+            /** @description who did it; absent when the system did, and on messages, which have from */
+            by?: components["schemas"]["Who"];
+            conv: string;
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            ev: "status_set";
+            /** @description an import has written it; at is its time in the source */
+            imported?: boolean;
+            /** Format: int64 */
+            seq: number;
+            /** @description live events only: the fields of the row that changed */
+            set?: {
+                [key: string]: unknown;
+            };
+        };
+        /** @description The service level policy or the time for a target has changed, or a target is near, met or missed. */
+        EventTargetsSet: {
+            /** Format: int64 */
+            at: number;
+            body: components["schemas"]["TargetsBody"];
+            /** @description who did it; absent when the system did, and on messages, which have from */
+            by?: components["schemas"]["Who"];
+            conv: string;
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            ev: "targets_set";
+            /** @description an import has written it; at is its time in the source */
+            imported?: boolean;
+            /** Format: int64 */
+            seq: number;
+            /** @description live events only: the fields of the row that changed */
+            set?: {
+                [key: string]: unknown;
+            };
+        };
+        /** @description The conversation was moved to another queue. */
+        EventTransferred: {
+            /** Format: int64 */
+            at: number;
+            body: components["schemas"]["TransferredBody"];
+            /** @description who did it; absent when the system did, and on messages, which have from */
+            by?: components["schemas"]["Who"];
+            conv: string;
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            ev: "transferred";
+            /** @description an import has written it; at is its time in the source */
+            imported?: boolean;
+            /** Format: int64 */
+            seq: number;
+            /** @description live events only: the fields of the row that changed */
+            set?: {
+                [key: string]: unknown;
+            };
+        };
+        /** @description The conversation no longer has an owner. */
+        EventUnassigned: {
+            /** Format: int64 */
+            at: number;
+            body: components["schemas"]["UnassignedBody"];
+            /** @description who did it; absent when the system did, and on messages, which have from */
+            by?: components["schemas"]["Who"];
+            conv: string;
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            ev: "unassigned";
+            /** @description an import has written it; at is its time in the source */
+            imported?: boolean;
+            /** Format: int64 */
+            seq: number;
+            /** @description live events only: the fields of the row that changed */
+            set?: {
+                [key: string]: unknown;
+            };
+        };
+        /** @description The time for the owner's reply is over and other agents are asked, or it was extended to `until`. */
+        EventUnattended: {
+            /** Format: int64 */
+            at: number;
+            body: components["schemas"]["UntilBody"];
+            /** @description who did it; absent when the system did, and on messages, which have from */
+            by?: components["schemas"]["Who"];
+            conv: string;
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            ev: "unattended";
             /** @description an import has written it; at is its time in the source */
             imported?: boolean;
             /** Format: int64 */
@@ -9157,7 +7470,7 @@ export interface components {
             limit?: number;
         };
         HistoryOK: {
-            events: unknown[];
+            events: components["schemas"]["Event"][];
             more: boolean;
         };
         Hit: {
@@ -9195,8 +7508,9 @@ export interface components {
             hours?: string[];
             name?: string;
         };
-        Hook: {
-            data: unknown;
+        Hook: components["schemas"]["HookConversationStarted"] | components["schemas"]["HookMessageCreated"] | components["schemas"]["HookMessageDeleted"] | components["schemas"]["HookMessageRedacted"] | components["schemas"]["HookMessageDelivery"] | components["schemas"]["HookConversationUnread"] | components["schemas"]["HookConversationAssigned"] | components["schemas"]["HookConversationUnassigned"] | components["schemas"]["HookConversationBotAssigned"] | components["schemas"]["HookConversationHandedOver"] | components["schemas"]["HookConversationTransferred"] | components["schemas"]["HookConversationJoined"] | components["schemas"]["HookConversationLeft"] | components["schemas"]["HookConversationStatusSet"] | components["schemas"]["HookConversationPrioritySet"] | components["schemas"]["HookConversationLabelled"] | components["schemas"]["HookConversationAttributesSet"] | components["schemas"]["HookConversationContactSet"] | components["schemas"]["HookConversationKindSet"] | components["schemas"]["HookConversationTargetMissed"] | components["schemas"]["HookConversationBanned"] | components["schemas"]["HookConversationResolved"] | components["schemas"]["HookConversationReopened"] | components["schemas"]["HookConversationClosed"] | components["schemas"]["HookConversationRated"] | components["schemas"]["HookConversationDeleted"] | components["schemas"]["HookConversationRestored"] | components["schemas"]["HookConversationErased"] | components["schemas"]["HookContactUpdated"] | components["schemas"]["HookContactErased"] | components["schemas"]["HookAgentPresence"];
+        HookAgentPresence: {
+            data: components["schemas"]["PresenceData"];
             /** @description evt_…, the same as the header webhook-id, and in every attempt */
             id: string;
             /**
@@ -9204,7 +7518,967 @@ export interface components {
              * @description of the event
              */
             timestamp: string;
-            type: string;
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            type: "agent.presence";
+        };
+        HookChannelReply: {
+            data: components["schemas"]["ChannelReply"];
+            /** @description evt_…, the same as the header webhook-id, and in every attempt */
+            id: string;
+            /**
+             * Format: date-time
+             * @description of the event
+             */
+            timestamp: string;
+            /** @enum {string} */
+            type: "message.created";
+        };
+        HookContactErased: {
+            data: components["schemas"]["ContactData"];
+            /** @description evt_…, the same as the header webhook-id, and in every attempt */
+            id: string;
+            /**
+             * Format: date-time
+             * @description of the event
+             */
+            timestamp: string;
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            type: "contact.erased";
+        };
+        HookContactUpdated: {
+            data: components["schemas"]["ContactData"];
+            /** @description evt_…, the same as the header webhook-id, and in every attempt */
+            id: string;
+            /**
+             * Format: date-time
+             * @description of the event
+             */
+            timestamp: string;
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            type: "contact.updated";
+        };
+        HookConversationAssigned: {
+            data: components["schemas"]["HookConversationAssignedData"];
+            /** @description evt_…, the same as the header webhook-id, and in every attempt */
+            id: string;
+            /**
+             * Format: date-time
+             * @description of the event
+             */
+            timestamp: string;
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            type: "conversation.assigned";
+        };
+        HookConversationAssignedData: {
+            /** @description who did it; absent when the system did, and on messages, which have from */
+            actor?: components["schemas"]["Who"];
+            agent: components["schemas"]["Named"];
+            /** @description the queue has accepted the offer for the agent (auto_accept) */
+            automatic?: boolean;
+            /** @description who did it by hand */
+            by?: components["schemas"]["Named"];
+            conv: string;
+            /** @enum {string} */
+            how: "accepted" | "picked" | "by_hand" | "returned" | "reopened" | "relieved";
+            /** @description the conversation at the time of delivery, without notes and marks; absent once it is erased */
+            row?: components["schemas"]["Row"];
+            /**
+             * Format: int64
+             * @description ascends in a conversation, with gaps
+             */
+            seq: number;
+        };
+        HookConversationAttributesSet: {
+            data: components["schemas"]["HookConversationAttributesSetData"];
+            /** @description evt_…, the same as the header webhook-id, and in every attempt */
+            id: string;
+            /**
+             * Format: date-time
+             * @description of the event
+             */
+            timestamp: string;
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            type: "conversation.attributes_set";
+        };
+        HookConversationAttributesSetData: {
+            /** @description who did it; absent when the system did, and on messages, which have from */
+            actor?: components["schemas"]["Who"];
+            conv: string;
+            /** @description the customer's answers in a form, in its order: attributes, and built-in fields that the inbox has relabelled */
+            form?: components["schemas"]["FormAnswer"][];
+            /** @description the conversation at the time of delivery, without notes and marks; absent once it is erased */
+            row?: components["schemas"]["Row"];
+            /**
+             * Format: int64
+             * @description ascends in a conversation, with gaps
+             */
+            seq: number;
+            /** @description null = removed */
+            values: {
+                [key: string]: unknown;
+            };
+        };
+        HookConversationBanned: {
+            data: components["schemas"]["HookConversationBannedData"];
+            /** @description evt_…, the same as the header webhook-id, and in every attempt */
+            id: string;
+            /**
+             * Format: date-time
+             * @description of the event
+             */
+            timestamp: string;
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            type: "conversation.banned";
+        };
+        HookConversationBannedData: {
+            /** @description who did it; absent when the system did, and on messages, which have from */
+            actor?: components["schemas"]["Who"];
+            conv: string;
+            lifted?: boolean;
+            reason: string;
+            /** @description the conversation at the time of delivery, without notes and marks; absent once it is erased */
+            row?: components["schemas"]["Row"];
+            /**
+             * Format: int64
+             * @description ascends in a conversation, with gaps
+             */
+            seq: number;
+            /**
+             * Format: int64
+             * @description left out: until it is lifted
+             */
+            until?: number;
+        };
+        HookConversationBotAssigned: {
+            data: components["schemas"]["HookConversationBotAssignedData"];
+            /** @description evt_…, the same as the header webhook-id, and in every attempt */
+            id: string;
+            /**
+             * Format: date-time
+             * @description of the event
+             */
+            timestamp: string;
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            type: "conversation.bot_assigned";
+        };
+        HookConversationBotAssignedData: {
+            /** @description who did it; absent when the system did, and on messages, which have from */
+            actor?: components["schemas"]["Who"];
+            bot: components["schemas"]["Named"];
+            conv: string;
+            /** @description an agent has returned the conversation to the bot */
+            returned?: boolean;
+            /** @description the conversation at the time of delivery, without notes and marks; absent once it is erased */
+            row?: components["schemas"]["Row"];
+            /**
+             * Format: int64
+             * @description ascends in a conversation, with gaps
+             */
+            seq: number;
+        };
+        HookConversationClosed: {
+            data: components["schemas"]["HookConversationClosedData"];
+            /** @description evt_…, the same as the header webhook-id, and in every attempt */
+            id: string;
+            /**
+             * Format: date-time
+             * @description of the event
+             */
+            timestamp: string;
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            type: "conversation.closed";
+        };
+        HookConversationClosedData: {
+            /** @description who did it; absent when the system did, and on messages, which have from */
+            actor?: components["schemas"]["Who"];
+            conv: string;
+            /** @enum {string} */
+            reason: "agent" | "customer" | "timer" | "abandoned" | "max_wait" | "banned" | "trigger" | "bot";
+            /** @description the conversation at the time of delivery, without notes and marks; absent once it is erased */
+            row?: components["schemas"]["Row"];
+            /**
+             * Format: int64
+             * @description ascends in a conversation, with gaps
+             */
+            seq: number;
+            survey: boolean;
+        };
+        HookConversationContactSet: {
+            data: components["schemas"]["HookConversationContactSetData"];
+            /** @description evt_…, the same as the header webhook-id, and in every attempt */
+            id: string;
+            /**
+             * Format: date-time
+             * @description of the event
+             */
+            timestamp: string;
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            type: "conversation.contact_set";
+        };
+        HookConversationContactSetData: {
+            /** @description who did it; absent when the system did, and on messages, which have from */
+            actor?: components["schemas"]["Who"];
+            contact: string;
+            conv: string;
+            /** @description left out: as before */
+            email?: string;
+            name?: string;
+            /** @description the conversation at the time of delivery, without notes and marks; absent once it is erased */
+            row?: components["schemas"]["Row"];
+            /**
+             * Format: int64
+             * @description ascends in a conversation, with gaps
+             */
+            seq: number;
+            /** @description the site has signed who the customer is */
+            verified?: boolean;
+        };
+        HookConversationDeleted: {
+            data: components["schemas"]["ConvData"];
+            /** @description evt_…, the same as the header webhook-id, and in every attempt */
+            id: string;
+            /**
+             * Format: date-time
+             * @description of the event
+             */
+            timestamp: string;
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            type: "conversation.deleted";
+        };
+        HookConversationErased: {
+            data: components["schemas"]["ConvData"];
+            /** @description evt_…, the same as the header webhook-id, and in every attempt */
+            id: string;
+            /**
+             * Format: date-time
+             * @description of the event
+             */
+            timestamp: string;
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            type: "conversation.erased";
+        };
+        HookConversationHandedOver: {
+            data: components["schemas"]["HookConversationHandedOverData"];
+            /** @description evt_…, the same as the header webhook-id, and in every attempt */
+            id: string;
+            /**
+             * Format: date-time
+             * @description of the event
+             */
+            timestamp: string;
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            type: "conversation.handed_over";
+        };
+        HookConversationHandedOverData: {
+            /** @description who did it; absent when the system did, and on messages, which have from */
+            actor?: components["schemas"]["Who"];
+            bot: components["schemas"]["Named"];
+            conv: string;
+            /** @description the conversation at the time of delivery, without notes and marks; absent once it is erased */
+            row?: components["schemas"]["Row"];
+            /**
+             * Format: int64
+             * @description ascends in a conversation, with gaps
+             */
+            seq: number;
+            /**
+             * @description to agents: who has asked for it, or what was wrong with the bot
+             * @enum {string}
+             */
+            why?: "bot" | "customer" | "timeout" | "failed" | "disabled" | "limit" | "agent" | "rule";
+        };
+        HookConversationJoined: {
+            data: components["schemas"]["HookConversationJoinedData"];
+            /** @description evt_…, the same as the header webhook-id, and in every attempt */
+            id: string;
+            /**
+             * Format: date-time
+             * @description of the event
+             */
+            timestamp: string;
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            type: "conversation.joined";
+        };
+        HookConversationJoinedData: {
+            /** @description who did it; absent when the system did, and on messages, which have from */
+            actor?: components["schemas"]["Who"];
+            agent: components["schemas"]["Named"];
+            conv: string;
+            /** @description the conversation at the time of delivery, without notes and marks; absent once it is erased */
+            row?: components["schemas"]["Row"];
+            /**
+             * Format: int64
+             * @description ascends in a conversation, with gaps
+             */
+            seq: number;
+        };
+        HookConversationKindSet: {
+            data: components["schemas"]["HookConversationKindSetData"];
+            /** @description evt_…, the same as the header webhook-id, and in every attempt */
+            id: string;
+            /**
+             * Format: date-time
+             * @description of the event
+             */
+            timestamp: string;
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            type: "conversation.kind_set";
+        };
+        HookConversationKindSetData: {
+            /** @description who did it; absent when the system did, and on messages, which have from */
+            actor?: components["schemas"]["Who"];
+            conv: string;
+            /** @enum {string} */
+            kind: "live" | "ticket";
+            /** @description the conversation at the time of delivery, without notes and marks; absent once it is erased */
+            row?: components["schemas"]["Row"];
+            /**
+             * Format: int64
+             * @description ascends in a conversation, with gaps
+             */
+            seq: number;
+            subject?: string;
+        };
+        HookConversationLabelled: {
+            data: components["schemas"]["HookConversationLabelledData"];
+            /** @description evt_…, the same as the header webhook-id, and in every attempt */
+            id: string;
+            /**
+             * Format: date-time
+             * @description of the event
+             */
+            timestamp: string;
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            type: "conversation.labelled";
+        };
+        HookConversationLabelledData: {
+            /** @description who did it; absent when the system did, and on messages, which have from */
+            actor?: components["schemas"]["Who"];
+            added?: string[];
+            conv: string;
+            removed?: string[];
+            /** @description the conversation at the time of delivery, without notes and marks; absent once it is erased */
+            row?: components["schemas"]["Row"];
+            /**
+             * Format: int64
+             * @description ascends in a conversation, with gaps
+             */
+            seq: number;
+        };
+        HookConversationLeft: {
+            data: components["schemas"]["HookConversationLeftData"];
+            /** @description evt_…, the same as the header webhook-id, and in every attempt */
+            id: string;
+            /**
+             * Format: date-time
+             * @description of the event
+             */
+            timestamp: string;
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            type: "conversation.left";
+        };
+        HookConversationLeftData: {
+            /** @description who did it; absent when the system did, and on messages, which have from */
+            actor?: components["schemas"]["Who"];
+            agent: components["schemas"]["Named"];
+            conv: string;
+            /** @description the conversation at the time of delivery, without notes and marks; absent once it is erased */
+            row?: components["schemas"]["Row"];
+            /**
+             * Format: int64
+             * @description ascends in a conversation, with gaps
+             */
+            seq: number;
+            /**
+             * @description left out: by hand
+             * @enum {string}
+             */
+            why?: "agent_gone";
+        };
+        HookConversationPrioritySet: {
+            data: components["schemas"]["HookConversationPrioritySetData"];
+            /** @description evt_…, the same as the header webhook-id, and in every attempt */
+            id: string;
+            /**
+             * Format: date-time
+             * @description of the event
+             */
+            timestamp: string;
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            type: "conversation.priority_set";
+        };
+        HookConversationPrioritySetData: {
+            /** @description who did it; absent when the system did, and on messages, which have from */
+            actor?: components["schemas"]["Who"];
+            conv: string;
+            /**
+             * @description normal when left out
+             * @enum {string}
+             */
+            priority?: "urgent" | "high" | "low";
+            /** @description the conversation at the time of delivery, without notes and marks; absent once it is erased */
+            row?: components["schemas"]["Row"];
+            /**
+             * Format: int64
+             * @description ascends in a conversation, with gaps
+             */
+            seq: number;
+        };
+        HookConversationRated: {
+            data: components["schemas"]["HookConversationRatedData"];
+            /** @description evt_…, the same as the header webhook-id, and in every attempt */
+            id: string;
+            /**
+             * Format: date-time
+             * @description of the event
+             */
+            timestamp: string;
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            type: "conversation.rated";
+        };
+        HookConversationRatedData: {
+            /** @description who did it; absent when the system did, and on messages, which have from */
+            actor?: components["schemas"]["Who"];
+            comment?: string;
+            conv: string;
+            /** @description the conversation at the time of delivery, without notes and marks; absent once it is erased */
+            row?: components["schemas"]["Row"];
+            /** @enum {string} */
+            score: "bad" | "fine" | "good";
+            /**
+             * Format: int64
+             * @description ascends in a conversation, with gaps
+             */
+            seq: number;
+        };
+        HookConversationReopened: {
+            data: components["schemas"]["HookConversationReopenedData"];
+            /** @description evt_…, the same as the header webhook-id, and in every attempt */
+            id: string;
+            /**
+             * Format: date-time
+             * @description of the event
+             */
+            timestamp: string;
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            type: "conversation.reopened";
+        };
+        HookConversationReopenedData: {
+            /** @description who did it; absent when the system did, and on messages, which have from */
+            actor?: components["schemas"]["Who"];
+            by_customer: boolean;
+            conv: string;
+            /** @description the conversation at the time of delivery, without notes and marks; absent once it is erased */
+            row?: components["schemas"]["Row"];
+            /**
+             * Format: int64
+             * @description ascends in a conversation, with gaps
+             */
+            seq: number;
+            snooze_over?: boolean;
+        };
+        HookConversationResolved: {
+            data: components["schemas"]["HookConversationResolvedData"];
+            /** @description evt_…, the same as the header webhook-id, and in every attempt */
+            id: string;
+            /**
+             * Format: date-time
+             * @description of the event
+             */
+            timestamp: string;
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            type: "conversation.resolved";
+        };
+        HookConversationResolvedData: {
+            /** @description who did it; absent when the system did, and on messages, which have from */
+            actor?: components["schemas"]["Who"];
+            /**
+             * @description timer: the customer has not answered the bot
+             * @enum {string}
+             */
+            by: "agent" | "customer" | "bot" | "timer";
+            /** Format: int64 */
+            close_at: number;
+            conv: string;
+            /** @description the API key, if a program resolved it; the name of the centre without an id, if a rule did */
+            program?: components["schemas"]["Named"];
+            /** @description the conversation at the time of delivery, without notes and marks; absent once it is erased */
+            row?: components["schemas"]["Row"];
+            /**
+             * Format: int64
+             * @description ascends in a conversation, with gaps
+             */
+            seq: number;
+            survey: boolean;
+        };
+        HookConversationRestored: {
+            data: components["schemas"]["ConvData"];
+            /** @description evt_…, the same as the header webhook-id, and in every attempt */
+            id: string;
+            /**
+             * Format: date-time
+             * @description of the event
+             */
+            timestamp: string;
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            type: "conversation.restored";
+        };
+        HookConversationStarted: {
+            data: components["schemas"]["HookConversationStartedData"];
+            /** @description evt_…, the same as the header webhook-id, and in every attempt */
+            id: string;
+            /**
+             * Format: date-time
+             * @description of the event
+             */
+            timestamp: string;
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            type: "conversation.started";
+        };
+        HookConversationStartedData: {
+            /** @description who did it; absent when the system did, and on messages, which have from */
+            actor?: components["schemas"]["Who"];
+            /** @description the customer has given no e-mail address and is asked for it in the chat */
+            ask_email?: boolean;
+            /** @description text to which the customer has agreed */
+            consent?: string;
+            /** @description to agents */
+            contact?: string;
+            conv: string;
+            email?: string;
+            greeting?: string;
+            /** @description to agents */
+            inbox?: string;
+            language?: string;
+            name: string;
+            /** Format: int64 */
+            number: number;
+            page?: string;
+            previous?: string;
+            /** @description the message that the customer answers */
+            proactive?: string;
+            proactive_agent?: components["schemas"]["Named"];
+            queue: components["schemas"]["Named"];
+            /** @description the conversation at the time of delivery, without notes and marks; absent once it is erased */
+            row?: components["schemas"]["Row"];
+            /**
+             * Format: int64
+             * @description ascends in a conversation, with gaps
+             */
+            seq: number;
+            topic?: string;
+        };
+        HookConversationStatusSet: {
+            data: components["schemas"]["HookConversationStatusSetData"];
+            /** @description evt_…, the same as the header webhook-id, and in every attempt */
+            id: string;
+            /**
+             * Format: date-time
+             * @description of the event
+             */
+            timestamp: string;
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            type: "conversation.status_set";
+        };
+        HookConversationStatusSetData: {
+            /** @description who did it; absent when the system did, and on messages, which have from */
+            actor?: components["schemas"]["Who"];
+            conv: string;
+            /** @description the customer was silent for inactive_ms of the queue */
+            inactive?: boolean;
+            /** @description the conversation at the time of delivery, without notes and marks; absent once it is erased */
+            row?: components["schemas"]["Row"];
+            /**
+             * Format: int64
+             * @description ascends in a conversation, with gaps
+             */
+            seq: number;
+            /** @enum {string} */
+            status: "pending" | "on_hold" | "snoozed";
+            /**
+             * Format: int64
+             * @description of snoozed; left out: until the customer writes
+             */
+            until?: number;
+        };
+        HookConversationTargetMissed: {
+            data: components["schemas"]["HookConversationTargetMissedData"];
+            /** @description evt_…, the same as the header webhook-id, and in every attempt */
+            id: string;
+            /**
+             * Format: date-time
+             * @description of the event
+             */
+            timestamp: string;
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            type: "conversation.target_missed";
+        };
+        HookConversationTargetMissedData: {
+            /** @description who did it; absent when the system did, and on messages, which have from */
+            actor?: components["schemas"]["Who"];
+            conv: string;
+            /** @description left out: those of the queue apply */
+            policy?: components["schemas"]["Named"];
+            results?: components["schemas"]["TargetResult"][];
+            /** @description the conversation at the time of delivery, without notes and marks; absent once it is erased */
+            row?: components["schemas"]["Row"];
+            /**
+             * Format: int64
+             * @description ascends in a conversation, with gaps
+             */
+            seq: number;
+        };
+        HookConversationTransferred: {
+            data: components["schemas"]["HookConversationTransferredData"];
+            /** @description evt_…, the same as the header webhook-id, and in every attempt */
+            id: string;
+            /**
+             * Format: date-time
+             * @description of the event
+             */
+            timestamp: string;
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            type: "conversation.transferred";
+        };
+        HookConversationTransferredData: {
+            /** @description who did it; absent when the system did, and on messages, which have from */
+            actor?: components["schemas"]["Who"];
+            conv: string;
+            queue: components["schemas"]["Named"];
+            /** @description the conversation at the time of delivery, without notes and marks; absent once it is erased */
+            row?: components["schemas"]["Row"];
+            /**
+             * Format: int64
+             * @description ascends in a conversation, with gaps
+             */
+            seq: number;
+        };
+        HookConversationUnassigned: {
+            data: components["schemas"]["HookConversationUnassignedData"];
+            /** @description evt_…, the same as the header webhook-id, and in every attempt */
+            id: string;
+            /**
+             * Format: date-time
+             * @description of the event
+             */
+            timestamp: string;
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            type: "conversation.unassigned";
+        };
+        HookConversationUnassignedData: {
+            /** @description who did it; absent when the system did, and on messages, which have from */
+            actor?: components["schemas"]["Who"];
+            conv: string;
+            /** @description the conversation at the time of delivery, without notes and marks; absent once it is erased */
+            row?: components["schemas"]["Row"];
+            /**
+             * Format: int64
+             * @description ascends in a conversation, with gaps
+             */
+            seq: number;
+            /** @description to agents: by_hand, or as offer_ended */
+            why?: string;
+        };
+        HookConversationUnread: {
+            data: components["schemas"]["ConvData"];
+            /** @description evt_…, the same as the header webhook-id, and in every attempt */
+            id: string;
+            /**
+             * Format: date-time
+             * @description of the event
+             */
+            timestamp: string;
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            type: "conversation.unread";
+        };
+        HookMessageCreated: {
+            data: components["schemas"]["HookMessageCreatedData"];
+            /** @description evt_…, the same as the header webhook-id, and in every attempt */
+            id: string;
+            /**
+             * Format: date-time
+             * @description of the event
+             */
+            timestamp: string;
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            type: "message.created";
+        };
+        HookMessageCreatedData: {
+            /** @description who did it; absent when the system did, and on messages, which have from */
+            actor?: components["schemas"]["Who"];
+            /** @description the parts of text that the customer's channel has added, in their order */
+            additions?: components["schemas"]["Addition"][];
+            /** @description buttons below the message */
+            choices?: components["schemas"]["Choice"][];
+            conv: string;
+            /** @description only supervisors still get the text */
+            deleted?: boolean;
+            /**
+             * @description why the e-mail is not part of the conversation to whose address it went
+             * @enum {string}
+             */
+            doubt?: "other_sender" | "forged";
+            /** @description an imported reply that did not reach the customer */
+            failed?: boolean;
+            files?: components["schemas"]["File"][];
+            /** @description of an automatic message: the kind system, with the name of the centre */
+            from: components["schemas"]["Who"];
+            /** @description the sender's key */
+            key?: string;
+            /** @description agents and teams that the note mentions: its text has @ and their id */
+            mentions?: components["schemas"]["Named"][];
+            note?: boolean;
+            /** @description it asks for no answer, such as the news of another phone number */
+            notice?: boolean;
+            /** @description what the agent has written, if text is its translation */
+            original_text?: string;
+            /** @description of an e-mail, and of a reply with copies */
+            people?: components["schemas"]["MailPeople"];
+            /** @description what the e-mail repeats: its signature and earlier messages */
+            quoted?: string;
+            /** @description the conversation at the time of delivery, without notes and marks; absent once it is erased */
+            row?: components["schemas"]["Row"];
+            /**
+             * Format: int64
+             * @description when the customer sent it in a messaging channel, if that was before it arrived
+             */
+            sent_at?: number;
+            /** @description who has sent it with announce; from is the system */
+            sent_by?: components["schemas"]["Named"];
+            /**
+             * Format: int64
+             * @description ascends in a conversation, with gaps
+             */
+            seq: number;
+            text: string;
+            /** @description of a note that only this agent and supervisors read; all others get the event as other, without its author */
+            to?: components["schemas"]["Named"];
+            /** @description of the choice that the customer has pressed; text is its label */
+            value?: string;
+            /**
+             * @description how the customer has written, if not in the chat
+             * @enum {string}
+             */
+            via?: "email" | "api" | "whatsapp";
+        };
+        HookMessageDeleted: {
+            data: components["schemas"]["HookMessageDeletedData"];
+            /** @description evt_…, the same as the header webhook-id, and in every attempt */
+            id: string;
+            /**
+             * Format: date-time
+             * @description of the event
+             */
+            timestamp: string;
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            type: "message.deleted";
+        };
+        HookMessageDeletedData: {
+            /** @description who did it; absent when the system did, and on messages, which have from */
+            actor?: components["schemas"]["Who"];
+            conv: string;
+            /**
+             * Format: int64
+             * @description the seq of its event message.created
+             */
+            message_seq: number;
+            /** @description the conversation at the time of delivery, without notes and marks; absent once it is erased */
+            row?: components["schemas"]["Row"];
+            /**
+             * Format: int64
+             * @description ascends in a conversation, with gaps
+             */
+            seq: number;
+        };
+        HookMessageDelivery: {
+            data: components["schemas"]["HookMessageDeliveryData"];
+            /** @description evt_…, the same as the header webhook-id, and in every attempt */
+            id: string;
+            /**
+             * Format: date-time
+             * @description of the event
+             */
+            timestamp: string;
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            type: "message.delivery";
+        };
+        HookMessageDeliveryData: {
+            /** @description who did it; absent when the system did, and on messages, which have from */
+            actor?: components["schemas"]["Who"];
+            alias?: string;
+            /** @description of failed: refused, unreachable, deleted, banned, or the error that send would have returned */
+            code?: string;
+            conv: string;
+            /** @description of the customer in the channel, beside a reason */
+            external_id?: string;
+            /**
+             * Format: int64
+             * @description seq of the reply
+             */
+            message_seq: number;
+            /** @description of failed: what the channel said */
+            reason?: string;
+            /** @description of unknown: the channel is still being asked */
+            retrying?: boolean;
+            /** @description the conversation at the time of delivery, without notes and marks; absent once it is erased */
+            row?: components["schemas"]["Row"];
+            /**
+             * Format: int64
+             * @description ascends in a conversation, with gaps
+             */
+            seq: number;
+            /**
+             * @description pending: it is being sent, or an agent has sent it again
+             * @enum {string}
+             */
+            status: "pending" | "unknown" | "sent" | "failed" | "delivered" | "read";
+        };
+        HookMessageRedacted: {
+            data: components["schemas"]["HookMessageRedactedData"];
+            /** @description evt_…, the same as the header webhook-id, and in every attempt */
+            id: string;
+            /**
+             * Format: date-time
+             * @description of the event
+             */
+            timestamp: string;
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            type: "message.redacted";
+        };
+        HookMessageRedactedData: {
+            /** @description who did it; absent when the system did, and on messages, which have from */
+            actor?: components["schemas"]["Who"];
+            conv: string;
+            /**
+             * Format: int64
+             * @description the seq of its event message.created
+             */
+            message_seq: number;
+            ranges: components["schemas"]["TextRange"][];
+            /** @description the conversation at the time of delivery, without notes and marks; absent once it is erased */
+            row?: components["schemas"]["Row"];
+            /**
+             * Format: int64
+             * @description ascends in a conversation, with gaps
+             */
+            seq: number;
+        };
+        HookPanelButtonPressed: {
+            data: components["schemas"]["PanelRequestData"];
+            timestamp: string;
+            /** @enum {string} */
+            type: "panel.button_pressed";
+        };
+        HookPanelRequested: {
+            data: components["schemas"]["PanelRequestData"];
+            timestamp: string;
+            /** @enum {string} */
+            type: "panel.requested";
+        };
+        HookWebhookTest: {
+            data: components["schemas"]["OfIntegration"];
+            /** @description evt_…, the same as the header webhook-id, and in every attempt */
+            id: string;
+            /**
+             * Format: date-time
+             * @description of the event
+             */
+            timestamp: string;
+            /** @enum {string} */
+            type: "webhook.test";
         };
         Hours: {
             /** @description dates with other hours, up to 1000 */
@@ -9219,7 +8493,8 @@ export interface components {
             checked_by?: string;
             /** @description left out: INBOX */
             folder?: string;
-            host: string;
+            /** @description left out: the server is removed */
+            host?: string;
             /** @description instead of the password */
             oauth?: components["schemas"]["MailOAuth"];
             /** @description cannot be read. Left out: as it is, if host and user are the same */
@@ -9272,7 +8547,7 @@ export interface components {
             content: string;
             /** @description from the result of a check */
             conv: string;
-            name: string;
+            name?: string;
         };
         ImportOK: {
             /**
@@ -9429,10 +8704,10 @@ export interface components {
              */
             mail_messages?: number;
             /**
-             * @description Whether an e-mail is also stored as it arrived. Nothing is masked in an original. Default: always. A change without this field leaves it as it is.
+             * @description Whether an e-mail is also stored as it arrived. Nothing is masked in an original. Default: always. A change without this field leaves it as it is. An empty text stands for the default.
              * @enum {string}
              */
-            mail_originals?: "always" | "unless_masked" | "never";
+            mail_originals?: "always" | "unless_masked" | "never" | "";
             /** @description Address to which e-mails link, so that customers can continue the conversation there. Up to 2000 characters. Default: the page where the conversation began. A change without this field leaves it as it is. */
             mail_page?: string;
             /** @description Text below every e-mail of this inbox, such as name and address of the company. Up to 2000 characters. Default: none. A change without this field leaves it as it is. */
@@ -9480,10 +8755,10 @@ export interface components {
              */
             retention_days?: number;
             /**
-             * @description Side of the page on which the chat stands, unless the page sets another. Default: right. A change without this field leaves it as it is.
+             * @description Side of the page on which the chat stands, unless the page sets another. Default: right. A change without this field leaves it as it is. An empty text stands for the default.
              * @enum {string}
              */
-            side?: "right" | "left";
+            side?: "right" | "left" | "";
             /**
              * @description How long a conversation lives once it is resolved.
              * @enum {string}
@@ -10320,7 +9595,7 @@ export interface components {
              * @description version of the configuration that was read; the change is refused with config_changed if there is a newer one; 0 = do not check
              */
             expect?: number;
-            id?: string;
+            id: string;
         };
         OfView: {
             view: string;
@@ -10493,6 +9768,12 @@ export interface components {
             /** @description gets a signed POST, and answers with fields, links and buttons */
             url: string;
         };
+        PanelAgent: {
+            id: string;
+            login?: string;
+            name: string;
+            role: string;
+        };
         PanelButton: {
             /** @description a question that the agent has to answer before the press */
             confirm?: string;
@@ -10501,6 +9782,32 @@ export interface components {
             /** @description proves that the panel has offered the button to this caller in this conversation; left out in a test */
             token?: string;
             value?: string;
+        };
+        PanelConversation: {
+            attributes?: {
+                [key: string]: unknown;
+            };
+            channel?: string;
+            id: string;
+            inbox: string;
+            language?: string;
+            /** Format: int64 */
+            number: number;
+            queue: components["schemas"]["Named"];
+            status: string;
+        };
+        PanelCustomer: {
+            attributes?: {
+                [key: string]: unknown;
+            };
+            email?: string;
+            email_verified: boolean;
+            external_alias?: string;
+            external_id?: string;
+            id?: string;
+            name?: string;
+            site_id?: string;
+            verified: boolean;
         };
         PanelField: {
             label: string;
@@ -10519,6 +9826,14 @@ export interface components {
             /** @description the key was used before, so the press was not sent again, and the panel was only loaded */
             repeated?: boolean;
             sections: components["schemas"]["PanelSection"][];
+        };
+        PanelRequestData: {
+            agent: components["schemas"]["PanelAgent"];
+            button?: components["schemas"]["PressedButton"];
+            conversation?: components["schemas"]["PanelConversation"];
+            customer: components["schemas"]["PanelCustomer"];
+            panel: string;
+            test?: boolean;
         };
         PanelSection: {
             buttons?: components["schemas"]["PanelButton"][];
@@ -10566,7 +9881,7 @@ export interface components {
         };
         Peek: {
             conv: string;
-            text: string;
+            text?: string;
         };
         PeekPush: {
             text: string;
@@ -10622,6 +9937,10 @@ export interface components {
             /** @description the token of the button */
             token: string;
             /** @description the value of the button */
+            value?: string;
+        };
+        PressedButton: {
+            id: string;
             value?: string;
         };
         PreviewMail: {
@@ -10697,112 +10016,207 @@ export interface components {
             program?: components["schemas"]["Named"];
             survey: boolean;
         };
-        Push: {
-            body: components["schemas"]["QueuePush"];
-            conv?: string;
-            /** @enum {string} */
-            ev: "queue";
-        } | {
-            body: components["schemas"]["Availability"];
-            conv?: string;
-            /** @enum {string} */
-            ev: "availability";
-        } | {
-            body: components["schemas"]["Inbox"];
-            conv?: string;
-            /** @enum {string} */
-            ev: "inbox";
-        } | {
-            body: components["schemas"]["TypingPush"];
-            conv?: string;
-            /** @enum {string} */
-            ev: "typing";
-        } | {
-            body: components["schemas"]["StreamPush"];
-            conv?: string;
-            /** @enum {string} */
-            ev: "stream";
-        } | {
-            body: components["schemas"]["ViewingPush"];
-            conv?: string;
-            /** @enum {string} */
-            ev: "viewing";
-        } | {
-            body: components["schemas"]["PeekPush"];
-            conv?: string;
-            /** @enum {string} */
-            ev: "peek";
-        } | {
-            body: components["schemas"]["VisitsPush"];
-            conv?: string;
-            /** @enum {string} */
-            ev: "visits";
-        } | {
-            body: components["schemas"]["MarksPush"];
-            conv?: string;
-            /** @enum {string} */
-            ev: "marks";
-        } | {
-            body: components["schemas"]["OnlinePush"];
-            conv?: string;
-            /** @enum {string} */
-            ev: "online";
-        } | {
-            body: components["schemas"]["Me"];
-            conv?: string;
-            /** @enum {string} */
-            ev: "me";
-        } | {
-            body: components["schemas"]["ResultPush"];
-            conv?: string;
-            /** @enum {string} */
-            ev: "result";
-        } | {
-            body: components["schemas"]["RolePush"];
-            conv?: string;
-            /** @enum {string} */
-            ev: "role";
-        } | {
-            body: components["schemas"]["RowOK"];
-            conv?: string;
-            /** @enum {string} */
-            ev: "row";
-        } | {
-            body: components["schemas"]["ConvPush"];
-            conv?: string;
-            /** @enum {string} */
-            ev: "conv";
-        } | {
-            body: components["schemas"]["HiddenPush"];
-            conv?: string;
-            /** @enum {string} */
-            ev: "hidden";
-        } | {
-            body: components["schemas"]["QueuesPush"];
-            conv?: string;
-            /** @enum {string} */
-            ev: "queues";
-        } | {
+        Push: components["schemas"]["PushQueue"] | components["schemas"]["PushAvailability"] | components["schemas"]["PushInbox"] | components["schemas"]["PushTyping"] | components["schemas"]["PushStream"] | components["schemas"]["PushViewing"] | components["schemas"]["PushPeek"] | components["schemas"]["PushVisits"] | components["schemas"]["PushMarks"] | components["schemas"]["PushOnline"] | components["schemas"]["PushMe"] | components["schemas"]["PushResult"] | components["schemas"]["PushRole"] | components["schemas"]["PushRow"] | components["schemas"]["PushConv"] | components["schemas"]["PushHidden"] | components["schemas"]["PushQueues"] | components["schemas"]["PushAgents"] | components["schemas"]["PushBye"];
+        /** @description To watchers, at most 4 times a second: the agents that have changed. With `all` they replace those sent earlier, as at first and, except in the short form, after a deactivation. Watchers with the role agent get no `reason`, and `since` 0. */
+        PushAgents: {
             body: components["schemas"]["AgentsPush"];
             conv?: string;
-            /** @enum {string} */
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
             ev: "agents";
-        } | {
+        };
+        /** @description To customers, within 2 s of a change, also before a conversation begins. `chat`: an agent or the inbox's bot can answer at once; `wait`: the customer waits; `message`: the queue is closed, or nobody is available and it takes tickets. With topics, the first fields are those of the topic with the best state. */
+        PushAvailability: {
+            body: components["schemas"]["Availability"];
+            conv?: string;
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            ev: "availability";
+        };
+        /** @description To both sides, before the server closes the connection. */
+        PushBye: {
             body: components["schemas"]["Bye"];
             conv?: string;
-            /** @enum {string} */
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
             ev: "bye";
+        };
+        /** @description To customers, with `conv`: the events of the conversation were read from the log. */
+        PushConv: {
+            body: components["schemas"]["ConvPush"];
+            conv?: string;
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            ev: "conv";
+        };
+        /** @description To both sides, with `conv`: the reader gets nothing more about the conversation. Customers get it when it was deleted. */
+        PushHidden: {
+            body: components["schemas"]["HiddenPush"];
+            conv?: string;
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            ev: "hidden";
+        };
+        /** @description To customers, within 2 s of a change: the form, the topics and the appearance of the inbox. It replaces the one from hello. */
+        PushInbox: {
+            body: components["schemas"]["Inbox"];
+            conv?: string;
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            ev: "inbox";
         };
         PushKeyOK: {
             /** @description base64url, an application server key */
             key: string;
         };
-        PutAgent: {
+        /** @description To the other side, in the receiver's numbers, and to an agent's own other pages. Customers get only those of their own agent. */
+        PushMarks: {
+            body: components["schemas"]["MarksPush"];
+            conv?: string;
             /**
-             * @description Which conversations a supervisor or an administrator sees. Agents see those of their own queues, whatever is set here. Default: all_queues. A change without this field leaves it as it is.
+             * @description discriminator enum property added by openapi-typescript
              * @enum {string}
              */
-            access?: "all_queues" | "own_queues";
+            ev: "marks";
+        };
+        /** @description To an agent: the own state, right after hello and on every change, at most 4 times a second. */
+        PushMe: {
+            body: components["schemas"]["Me"];
+            conv?: string;
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            ev: "me";
+        };
+        /** @description To agents, with `conv`: whether the customer is connected. */
+        PushOnline: {
+            body: components["schemas"]["OnlinePush"];
+            conv?: string;
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            ev: "online";
+        };
+        /** @description To the owner, participants and supervisors who follow the conversation, if the inbox allows it: the customer's unsent text. */
+        PushPeek: {
+            body: components["schemas"]["PeekPush"];
+            conv?: string;
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            ev: "peek";
+        };
+        /** @description To customers, with `conv`: the place in the queue. Position 0 without other fields means that the wait is over. */
+        PushQueue: {
+            body: components["schemas"]["QueuePush"];
+            conv?: string;
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            ev: "queue";
+        };
+        /** @description To watchers: the queues that the agent sees, every 2 s if they have changed. In the short form only those that have changed, unless `all` is set. */
+        PushQueues: {
+            body: components["schemas"]["QueuesPush"];
+            conv?: string;
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            ev: "queues";
+        };
+        /** @description To agents: see [Subscriptions](#subscriptions). */
+        PushResult: {
+            body: components["schemas"]["ResultPush"];
+            conv?: string;
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            ev: "result";
+        };
+        /** @description To an agent whose role or custom role has changed. It already applies, so the client should drop what it has loaded. */
+        PushRole: {
+            body: components["schemas"]["RolePush"];
+            conv?: string;
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            ev: "role";
+        };
+        /** @description To agents: the conversation was offered or assigned, has changed without an event, or its events were read from the log. */
+        PushRow: {
+            body: components["schemas"]["RowOK"];
+            conv?: string;
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            ev: "row";
+        };
+        /** @description To both sides, with `conv`: a message that is still being written. It ends with the next message of its author, with a change of the status, or after 10 s without another one. */
+        PushStream: {
+            body: components["schemas"]["StreamPush"];
+            conv?: string;
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            ev: "stream";
+        };
+        /** @description To the other side. Customers get it only from agents who answer them, and not for notes. */
+        PushTyping: {
+            body: components["schemas"]["TypingPush"];
+            conv?: string;
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            ev: "typing";
+        };
+        /** @description To agents: a colleague has the conversation on the screen. It ends after 60 s without another one. */
+        PushViewing: {
+            body: components["schemas"]["ViewingPush"];
+            conv?: string;
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            ev: "viewing";
+        };
+        /** @description To the same agents as `peek`, in every inbox: after each visit, and when an agent begins to follow. */
+        PushVisits: {
+            body: components["schemas"]["VisitsPush"];
+            conv?: string;
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            ev: "visits";
+        };
+        PutAgent: {
+            /**
+             * @description Which conversations a supervisor or an administrator sees. Agents see those of their own queues, whatever is set here. Default: all_queues. A change without this field leaves it as it is. An empty text stands for the default.
+             * @enum {string}
+             */
+            access?: "all_queues" | "own_queues" | "";
             /** @description Replaces the permissions and the access of the built-in role, on which it must be based. Default: none. A change without this field leaves it as it is. */
             custom_role?: string;
             /** @description Ends the person’s sessions, and nobody can sign in with the account. Past conversations stay. */
@@ -11043,7 +10457,7 @@ export interface components {
             /** @description Tells a customer in a messaging channel that a person takes over from the bot. It can have variables and a version for each language. The built-in sentence is English if the channel does not name the customer’s language, as with WhatsApp. Up to 10000 characters. Default: built-in sentence. A change without this field leaves it as it is. */
             handover_text?: string;
             /** @description inb_… */
-            id: string;
+            id?: string;
             /**
              * Format: int32
              * @description How many conversations can begin in this inbox on each server of the cluster. 1 to 10000. Default: no limit. A change without this field leaves it as it is.
@@ -11071,10 +10485,10 @@ export interface components {
              */
             mail_messages?: number;
             /**
-             * @description Whether an e-mail is also stored as it arrived. Nothing is masked in an original. Default: always. A change without this field leaves it as it is.
+             * @description Whether an e-mail is also stored as it arrived. Nothing is masked in an original. Default: always. A change without this field leaves it as it is. An empty text stands for the default.
              * @enum {string}
              */
-            mail_originals?: "always" | "unless_masked" | "never";
+            mail_originals?: "always" | "unless_masked" | "never" | "";
             /** @description Address to which e-mails link, so that customers can continue the conversation there. Up to 2000 characters. Default: the page where the conversation began. A change without this field leaves it as it is. */
             mail_page?: string;
             /** @description Text below every e-mail of this inbox, such as name and address of the company. Up to 2000 characters. Default: none. A change without this field leaves it as it is. */
@@ -11122,10 +10536,10 @@ export interface components {
              */
             retention_days?: number;
             /**
-             * @description Side of the page on which the chat stands, unless the page sets another. Default: right. A change without this field leaves it as it is.
+             * @description Side of the page on which the chat stands, unless the page sets another. Default: right. A change without this field leaves it as it is. An empty text stands for the default.
              * @enum {string}
              */
-            side?: "right" | "left";
+            side?: "right" | "left" | "";
             /**
              * @description How long a conversation lives once it is resolved.
              * @enum {string}
@@ -11362,20 +10776,20 @@ export interface components {
              */
             next_reply_ms?: number;
             /**
-             * @description What customers can do while the queue is closed or full, or no agent serves it. Default: wait. A change without this field leaves it as it is.
+             * @description What customers can do while the queue is closed or full, or no agent serves it. Default: wait. A change without this field leaves it as it is. An empty text stands for the default.
              * @enum {string}
              */
-            nobody?: "wait" | "ticket";
+            nobody?: "wait" | "ticket" | "";
             /**
              * Format: int64
              * @description How long an agent has to accept a conversation. 5 s to 5 min. Default: 30 s.
              */
             offer_ms?: number;
             /**
-             * @description Which of the waiting conversations with the same priority is offered first. One without a policy is due after “Reply within”. Default: age. A change without this field leaves it as it is.
+             * @description Which of the waiting conversations with the same priority is offered first. One without a policy is due after “Reply within”. Default: age. A change without this field leaves it as it is. An empty text stands for the default.
              * @enum {string}
              */
-            order?: "age" | "due";
+            order?: "age" | "due" | "";
             /** @description Moves waiting chats to another queue, where they keep their age. The first step that applies is taken. A step is skipped while its queue is closed or full, or no agent serves it. Up to 5. Default: none. A change without this field leaves it as it is. */
             overflow?: components["schemas"]["OverflowStep"][];
             /** @description Queues of one pool share agents. A queue stays in its pool. */
@@ -11414,10 +10828,10 @@ export interface components {
              */
             resolve_ms?: number;
             /**
-             * @description Which agent is asked when several of the same rank can take a conversation. Default: longest_idle. A change without this field leaves it as it is.
+             * @description Which agent is asked when several of the same rank can take a conversation. Default: longest_idle. A change without this field leaves it as it is. An empty text stands for the default.
              * @enum {string}
              */
-            strategy?: "longest_idle" | "least_loaded" | "most_room";
+            strategy?: "longest_idle" | "least_loaded" | "most_room" | "";
             /**
              * Format: int64
              * @description How long the agent’s slot stays in use after a chat has ended, for notes and labels. The agent can end this time earlier. 1 s to 1 h. Default: none. A change without this field leaves it as it is.
@@ -11526,7 +10940,7 @@ export interface components {
              */
             limit?: number;
             /** @description Name of the centre, as customers and agents read it. Up to 200 characters. Default: no name. */
-            name: string;
+            name?: string;
             /** @description Every agent may read the conversations of all queues. Otherwise agents read those of their own queues, those in which they took part, and all of a customer whom they are serving. A change without this field leaves it as it is. */
             open_conversations?: boolean;
             /**
@@ -11715,20 +11129,20 @@ export interface components {
              */
             next_reply_ms?: number;
             /**
-             * @description What customers can do while the queue is closed or full, or no agent serves it. Default: wait. A change without this field leaves it as it is.
+             * @description What customers can do while the queue is closed or full, or no agent serves it. Default: wait. A change without this field leaves it as it is. An empty text stands for the default.
              * @enum {string}
              */
-            nobody?: "wait" | "ticket";
+            nobody?: "wait" | "ticket" | "";
             /**
              * Format: int64
              * @description How long an agent has to accept a conversation. 5 s to 5 min. Default: 30 s.
              */
             offer_ms?: number;
             /**
-             * @description Which of the waiting conversations with the same priority is offered first. One without a policy is due after “Reply within”. Default: age. A change without this field leaves it as it is.
+             * @description Which of the waiting conversations with the same priority is offered first. One without a policy is due after “Reply within”. Default: age. A change without this field leaves it as it is. An empty text stands for the default.
              * @enum {string}
              */
-            order?: "age" | "due";
+            order?: "age" | "due" | "";
             /** @description Moves waiting chats to another queue, where they keep their age. The first step that applies is taken. A step is skipped while its queue is closed or full, or no agent serves it. Up to 5. Default: none. A change without this field leaves it as it is. */
             overflow?: components["schemas"]["OverflowStep"][];
             /** @description Queues of one pool share agents. A queue stays in its pool. */
@@ -11767,10 +11181,10 @@ export interface components {
              */
             resolve_ms?: number;
             /**
-             * @description Which agent is asked when several of the same rank can take a conversation. Default: longest_idle. A change without this field leaves it as it is.
+             * @description Which agent is asked when several of the same rank can take a conversation. Default: longest_idle. A change without this field leaves it as it is. An empty text stands for the default.
              * @enum {string}
              */
-            strategy?: "longest_idle" | "least_loaded" | "most_room";
+            strategy?: "longest_idle" | "least_loaded" | "most_room" | "";
             /**
              * Format: int64
              * @description How long the agent’s slot stays in use after a chat has ended, for notes and labels. The agent can end this time earlier. 1 s to 1 h. Default: none. A change without this field leaves it as it is.
@@ -12522,7 +11936,7 @@ export interface components {
             /** @description rul_…; left out: a new rule */
             id?: string;
             /** @description at most 100 characters; agents see it in the timeline */
-            name: string;
+            name?: string;
             off?: boolean;
             /**
              * @description a rule on visit is a proactive message: it tests inbox, page, language and open_hours, and its one action is reply
@@ -12591,9 +12005,10 @@ export interface components {
             dkim_key?: string;
             /** @description left out: e-mail is not signed here */
             dkim_selector?: string;
-            /** @description address of the sender */
-            from: string;
-            host: string;
+            /** @description address of the sender; required with host */
+            from?: string;
+            /** @description left out: the server is removed */
+            host?: string;
             /** @description name of the sender; left out: that of the inbox */
             name?: string;
             /** @description instead of the password */
@@ -12697,7 +12112,7 @@ export interface components {
             /** @description agents and programs: at most 10 buttons below the message */
             choices?: components["schemas"]["Choice"][];
             conv: string;
-            files?: components["schemas"]["File"][];
+            files?: components["schemas"]["UploadedFile"][];
             /** @description agents: what the agent has written, if text is its translation. The customer does not get it */
             original_text?: string;
             /**
@@ -12711,7 +12126,7 @@ export interface components {
              */
             resolve_after_ms?: number;
             /** @description 1 to 10,000 characters unless there are files or a choice */
-            text: string;
+            text?: string;
             /** @description note: the agent who has the conversation or takes part. Only that agent and supervisors read it. From supervisors only */
             to?: string;
         };
@@ -12784,13 +12199,13 @@ export interface components {
             contact?: string;
             conv?: string;
             /** @description by key; null removes the value */
-            values: {
+            values?: {
                 [key: string]: unknown;
             };
         };
         SetColumns: {
             /** @description name, email, served, started, duration or idle, each once; empty: the default ones */
-            columns: string[];
+            columns?: string[];
         };
         SetPassword: {
             agent?: string;
@@ -12837,7 +12252,7 @@ export interface components {
             /** @enum {string} */
             status: "open" | "pending" | "on_hold" | "snoozed" | "resolved" | "bot";
             /** @description of snoozed, see Statuses; left out: until the customer writes */
-            until?: string;
+            until?: string | number;
         };
         Settings: {
             /**
@@ -13140,7 +12555,7 @@ export interface components {
         Stream: {
             conv: string;
             /** @description the whole text so far, at most as long as a message. An empty text withdraws it */
-            text: string;
+            text?: string;
         };
         StreamPush: {
             from: components["schemas"]["Who"];
@@ -13198,7 +12613,7 @@ export interface components {
             results?: components["schemas"]["TargetResult"][];
         };
         Team: {
-            name: string;
+            name?: string;
             queues: string[];
         };
         TeamConfig: {
@@ -13489,6 +12904,19 @@ export interface components {
             /** Format: int64 */
             until?: number;
         };
+        UploadedFile: {
+            /** @description 64 hex digits */
+            hash: string;
+            /** Format: int32 */
+            height?: number;
+            name?: string;
+            /** Format: int64 */
+            size?: number;
+            /** @description media type, found by the server */
+            type?: string;
+            /** Format: int32 */
+            width?: number;
+        };
         VersionOK: {
             /** @description of the pool, queue, inbox, agent, label or attribute */
             id?: string;
@@ -13776,10 +13204,31 @@ export interface components {
             until: number;
         };
     };
-    responses: never;
-    parameters: never;
+    responses: {
+        /** @description An error. /api/docs lists the codes with their statuses. */
+        Error: {
+            headers: {
+                /** @description retry_after_ms in seconds, rounded up */
+                "Retry-After"?: number;
+                "X-Request-Id": components["headers"]["X-Request-Id"];
+                [name: string]: unknown;
+            };
+            content: {
+                "application/problem+json": components["schemas"]["Problem"];
+            };
+        };
+    };
+    parameters: {
+        /** @description Any text that is used for this request only. For 24 hours, the same request with the same key gets the first answer. */
+        "Idempotency-Key": string;
+        /** @description Makes the command a part of this trace, if traces are on. */
+        traceparent: string;
+    };
     requestBodies: never;
-    headers: never;
+    headers: {
+        /** @description Identifies the request in the log of slow commands and in traces. */
+        "X-Request-Id": string;
+    };
     pathItems: never;
 }
 export type $defs = Record<string, never>;
@@ -13788,8 +13237,10 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description Any text of up to 255 characters that is used for this command only */
-                "Idempotency-Key"?: string;
+                /** @description Any text that is used for this request only. For 24 hours, the same request with the same key gets the first answer. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
             };
             path?: never;
             cookie?: never;
@@ -13803,29 +13254,24 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["SeqOK"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     accept_mail: {
         parameters: {
             query?: never;
             header?: {
-                /** @description Any text of up to 255 characters that is used for this command only */
-                "Idempotency-Key"?: string;
+                /** @description Any text that is used for this request only. For 24 hours, the same request with the same key gets the first answer. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
             };
             path?: never;
             cookie?: never;
@@ -13839,31 +13285,27 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["OfConv"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     accepted_senders: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
+            };
             path?: never;
             cookie?: never;
         };
-        requestBody: {
+        requestBody?: {
             content: {
                 "application/json": components["schemas"]["Page"];
             };
@@ -13872,31 +13314,27 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["AcceptedSendersOK"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     account: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
+            };
             path?: never;
             cookie?: never;
         };
-        requestBody: {
+        requestBody?: {
             content: {
                 "application/json": components["schemas"]["OfAccount"];
             };
@@ -13905,31 +13343,27 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["AccountOK"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     agents: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
+            };
             path?: never;
             cookie?: never;
         };
-        requestBody: {
+        requestBody?: {
             content: {
                 "application/json": components["schemas"]["Agents"];
             };
@@ -13938,27 +13372,23 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["AgentsOK"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     announce: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
+            };
             path?: never;
             cookie?: never;
         };
@@ -13971,31 +13401,27 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["AnnounceOK"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     answers: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
+            };
             path?: never;
             cookie?: never;
         };
-        requestBody: {
+        requestBody?: {
             content: {
                 "application/json": components["schemas"]["FindAnswers"];
             };
@@ -14004,31 +13430,27 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["AnswersOK"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     api_keys: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
+            };
             path?: never;
             cookie?: never;
         };
-        requestBody: {
+        requestBody?: {
             content: {
                 "application/json": components["schemas"]["Empty"];
             };
@@ -14037,31 +13459,27 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["APIKeysOK"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     articles: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
+            };
             path?: never;
             cookie?: never;
         };
-        requestBody: {
+        requestBody?: {
             content: {
                 "application/json": components["schemas"]["FindArticles"];
             };
@@ -14070,29 +13488,24 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["ArticlesOK"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     assign: {
         parameters: {
             query?: never;
             header?: {
-                /** @description Any text of up to 255 characters that is used for this command only */
-                "Idempotency-Key"?: string;
+                /** @description Any text that is used for this request only. For 24 hours, the same request with the same key gets the first answer. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
             };
             path?: never;
             cookie?: never;
@@ -14106,27 +13519,23 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["Empty"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     assistant_usage: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
+            };
             path?: never;
             cookie?: never;
         };
@@ -14139,27 +13548,23 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["AssistantUsageOK"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     attempts: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
+            };
             path?: never;
             cookie?: never;
         };
@@ -14172,31 +13577,27 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["AttemptsOK"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     audit: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
+            };
             path?: never;
             cookie?: never;
         };
-        requestBody: {
+        requestBody?: {
             content: {
                 "application/json": components["schemas"]["Audit"];
             };
@@ -14205,27 +13606,23 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["AuditOK"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     authorize_mail: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
+            };
             path?: never;
             cookie?: never;
         };
@@ -14238,29 +13635,24 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["AuthorizeMailOK"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     ban: {
         parameters: {
             query?: never;
             header?: {
-                /** @description Any text of up to 255 characters that is used for this command only */
-                "Idempotency-Key"?: string;
+                /** @description Any text that is used for this request only. For 24 hours, the same request with the same key gets the first answer. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
             };
             path?: never;
             cookie?: never;
@@ -14274,31 +13666,27 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["BanOK"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     bans: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
+            };
             path?: never;
             cookie?: never;
         };
-        requestBody: {
+        requestBody?: {
             content: {
                 "application/json": components["schemas"]["Page"];
             };
@@ -14307,31 +13695,27 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["BansOK"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     begin_second_factor: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
+            };
             path?: never;
             cookie?: never;
         };
-        requestBody: {
+        requestBody?: {
             content: {
                 "application/json": components["schemas"]["Empty"];
             };
@@ -14340,21 +13724,14 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["SecondFactorSetup"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     begin_sso: {
@@ -14373,31 +13750,27 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["BeginSSOOK"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     bots: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
+            };
             path?: never;
             cookie?: never;
         };
-        requestBody: {
+        requestBody?: {
             content: {
                 "application/json": components["schemas"]["Empty"];
             };
@@ -14406,29 +13779,24 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["BotsOK"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     cancel_webhook_resend: {
         parameters: {
             query?: never;
             header?: {
-                /** @description Any text of up to 255 characters that is used for this command only */
-                "Idempotency-Key"?: string;
+                /** @description Any text that is used for this request only. For 24 hours, the same request with the same key gets the first answer. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
             };
             path?: never;
             cookie?: never;
@@ -14442,27 +13810,23 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["Empty"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     card: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
+            };
             path?: never;
             cookie?: never;
         };
@@ -14475,31 +13839,27 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["CardOK"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     channels: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
+            };
             path?: never;
             cookie?: never;
         };
-        requestBody: {
+        requestBody?: {
             content: {
                 "application/json": components["schemas"]["Empty"];
             };
@@ -14508,31 +13868,27 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["ChannelsOK"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     config: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
+            };
             path?: never;
             cookie?: never;
         };
-        requestBody: {
+        requestBody?: {
             content: {
                 "application/json": components["schemas"]["ReadConfig"];
             };
@@ -14541,29 +13897,24 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["ConfigOK"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     connect_mail: {
         parameters: {
             query?: never;
             header?: {
-                /** @description Any text of up to 255 characters that is used for this command only */
-                "Idempotency-Key"?: string;
+                /** @description Any text that is used for this request only. For 24 hours, the same request with the same key gets the first answer. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
             };
             path?: never;
             cookie?: never;
@@ -14577,31 +13928,27 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["VersionOK"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     contacts: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
+            };
             path?: never;
             cookie?: never;
         };
-        requestBody: {
+        requestBody?: {
             content: {
                 "application/json": components["schemas"]["FindContacts"];
             };
@@ -14610,29 +13957,24 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["ContactsOK"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     create_api_key: {
         parameters: {
             query?: never;
             header?: {
-                /** @description Any text of up to 255 characters that is used for this command only */
-                "Idempotency-Key"?: string;
+                /** @description Any text that is used for this request only. For 24 hours, the same request with the same key gets the first answer. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
             };
             path?: never;
             cookie?: never;
@@ -14646,29 +13988,24 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["CreateAPIKeyOK"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     decline: {
         parameters: {
             query?: never;
             header?: {
-                /** @description Any text of up to 255 characters that is used for this command only */
-                "Idempotency-Key"?: string;
+                /** @description Any text that is used for this request only. For 24 hours, the same request with the same key gets the first answer. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
             };
             path?: never;
             cookie?: never;
@@ -14682,29 +14019,24 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["Empty"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     delete: {
         parameters: {
             query?: never;
             header?: {
-                /** @description Any text of up to 255 characters that is used for this command only */
-                "Idempotency-Key"?: string;
+                /** @description Any text that is used for this request only. For 24 hours, the same request with the same key gets the first answer. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
             };
             path?: never;
             cookie?: never;
@@ -14718,29 +14050,24 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["Empty"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     delete_answer: {
         parameters: {
             query?: never;
             header?: {
-                /** @description Any text of up to 255 characters that is used for this command only */
-                "Idempotency-Key"?: string;
+                /** @description Any text that is used for this request only. For 24 hours, the same request with the same key gets the first answer. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
             };
             path?: never;
             cookie?: never;
@@ -14754,29 +14081,24 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["Empty"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     delete_article: {
         parameters: {
             query?: never;
             header?: {
-                /** @description Any text of up to 255 characters that is used for this command only */
-                "Idempotency-Key"?: string;
+                /** @description Any text that is used for this request only. For 24 hours, the same request with the same key gets the first answer. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
             };
             path?: never;
             cookie?: never;
@@ -14790,29 +14112,24 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["Empty"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     delete_integration: {
         parameters: {
             query?: never;
             header?: {
-                /** @description Any text of up to 255 characters that is used for this command only */
-                "Idempotency-Key"?: string;
+                /** @description Any text that is used for this request only. For 24 hours, the same request with the same key gets the first answer. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
             };
             path?: never;
             cookie?: never;
@@ -14826,29 +14143,24 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["Empty"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     delete_message: {
         parameters: {
             query?: never;
             header?: {
-                /** @description Any text of up to 255 characters that is used for this command only */
-                "Idempotency-Key"?: string;
+                /** @description Any text that is used for this request only. For 24 hours, the same request with the same key gets the first answer. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
             };
             path?: never;
             cookie?: never;
@@ -14862,29 +14174,24 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["Empty"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     delete_policy: {
         parameters: {
             query?: never;
             header?: {
-                /** @description Any text of up to 255 characters that is used for this command only */
-                "Idempotency-Key"?: string;
+                /** @description Any text that is used for this request only. For 24 hours, the same request with the same key gets the first answer. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
             };
             path?: never;
             cookie?: never;
@@ -14898,29 +14205,24 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["VersionOK"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     delete_rule: {
         parameters: {
             query?: never;
             header?: {
-                /** @description Any text of up to 255 characters that is used for this command only */
-                "Idempotency-Key"?: string;
+                /** @description Any text that is used for this request only. For 24 hours, the same request with the same key gets the first answer. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
             };
             path?: never;
             cookie?: never;
@@ -14934,29 +14236,24 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["VersionOK"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     delete_view: {
         parameters: {
             query?: never;
             header?: {
-                /** @description Any text of up to 255 characters that is used for this command only */
-                "Idempotency-Key"?: string;
+                /** @description Any text that is used for this request only. For 24 hours, the same request with the same key gets the first answer. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
             };
             path?: never;
             cookie?: never;
@@ -14970,21 +14267,14 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["Empty"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     display: {
@@ -15003,31 +14293,27 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["DisplayOK"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     displays: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
+            };
             path?: never;
             cookie?: never;
         };
-        requestBody: {
+        requestBody?: {
             content: {
                 "application/json": components["schemas"]["Empty"];
             };
@@ -15036,27 +14322,23 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["DisplaysOK"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     draft_reply: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
+            };
             path?: never;
             cookie?: never;
         };
@@ -15069,29 +14351,24 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["DraftReplyOK"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     edit_contact: {
         parameters: {
             query?: never;
             header?: {
-                /** @description Any text of up to 255 characters that is used for this command only */
-                "Idempotency-Key"?: string;
+                /** @description Any text that is used for this request only. For 24 hours, the same request with the same key gets the first answer. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
             };
             path?: never;
             cookie?: never;
@@ -15105,29 +14382,24 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["Empty"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     end: {
         parameters: {
             query?: never;
             header?: {
-                /** @description Any text of up to 255 characters that is used for this command only */
-                "Idempotency-Key"?: string;
+                /** @description Any text that is used for this request only. For 24 hours, the same request with the same key gets the first answer. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
             };
             path?: never;
             cookie?: never;
@@ -15141,29 +14413,24 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["Empty"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     end_display: {
         parameters: {
             query?: never;
             header?: {
-                /** @description Any text of up to 255 characters that is used for this command only */
-                "Idempotency-Key"?: string;
+                /** @description Any text that is used for this request only. For 24 hours, the same request with the same key gets the first answer. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
             };
             path?: never;
             cookie?: never;
@@ -15177,29 +14444,24 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["Empty"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     end_session: {
         parameters: {
             query?: never;
             header?: {
-                /** @description Any text of up to 255 characters that is used for this command only */
-                "Idempotency-Key"?: string;
+                /** @description Any text that is used for this request only. For 24 hours, the same request with the same key gets the first answer. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
             };
             path?: never;
             cookie?: never;
@@ -15213,29 +14475,24 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["Empty"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     end_wrap_up: {
         parameters: {
             query?: never;
             header?: {
-                /** @description Any text of up to 255 characters that is used for this command only */
-                "Idempotency-Key"?: string;
+                /** @description Any text that is used for this request only. For 24 hours, the same request with the same key gets the first answer. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
             };
             path?: never;
             cookie?: never;
@@ -15249,34 +14506,29 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["Empty"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     erase: {
         parameters: {
             query?: never;
             header?: {
-                /** @description Any text of up to 255 characters that is used for this command only */
-                "Idempotency-Key"?: string;
+                /** @description Any text that is used for this request only. For 24 hours, the same request with the same key gets the first answer. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
             };
             path?: never;
             cookie?: never;
         };
-        requestBody: {
+        requestBody?: {
             content: {
                 "application/json": components["schemas"]["Erase"];
             };
@@ -15285,29 +14537,24 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["Empty"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     erase_set_aside_mails: {
         parameters: {
             query?: never;
             header?: {
-                /** @description Any text of up to 255 characters that is used for this command only */
-                "Idempotency-Key"?: string;
+                /** @description Any text that is used for this request only. For 24 hours, the same request with the same key gets the first answer. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
             };
             path?: never;
             cookie?: never;
@@ -15321,31 +14568,27 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["Empty"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     erasures: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
+            };
             path?: never;
             cookie?: never;
         };
-        requestBody: {
+        requestBody?: {
             content: {
                 "application/json": components["schemas"]["Erasures"];
             };
@@ -15354,31 +14597,27 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["ErasuresOK"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     events: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
+            };
             path?: never;
             cookie?: never;
         };
-        requestBody: {
+        requestBody?: {
             content: {
                 "application/json": components["schemas"]["ReadEvents"];
             };
@@ -15387,27 +14626,23 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["EventsOK"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     export_contact: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
+            };
             path?: never;
             cookie?: never;
         };
@@ -15420,6 +14655,11 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    /** @description It has the name of the file. */
+                    "Content-Disposition": string;
+                    /** @description How many conversations the file lacks, because the caller may not read them. */
+                    "Parley-Left-Out": number;
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
@@ -15427,25 +14667,20 @@ export interface operations {
                     "text/html": string;
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     export_conversations: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
+            };
             path?: never;
             cookie?: never;
         };
-        requestBody: {
+        requestBody?: {
             content: {
                 "application/json": components["schemas"]["ExportPage"];
             };
@@ -15454,32 +14689,31 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    /** @description It has the name of the file. */
+                    "Content-Disposition": string;
+                    /** @description How many conversations the file lacks, because the caller may not read them. */
+                    "Parley-Left-Out": number;
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["ExportConversationsOK"];
-                    "text/html": string;
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     export_customers: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
+            };
             path?: never;
             cookie?: never;
         };
-        requestBody: {
+        requestBody?: {
             content: {
                 "application/json": components["schemas"]["ExportPage"];
             };
@@ -15488,30 +14722,28 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    /** @description It has the name of the file. */
+                    "Content-Disposition": string;
+                    /** @description How many conversations the file lacks, because the caller may not read them. */
+                    "Parley-Left-Out": number;
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["ExportCustomersOK"];
-                    "text/html": string;
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     exported: {
         parameters: {
             query?: never;
             header?: {
-                /** @description Any text of up to 255 characters that is used for this command only */
-                "Idempotency-Key"?: string;
+                /** @description Any text that is used for this request only. For 24 hours, the same request with the same key gets the first answer. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
             };
             path?: never;
             cookie?: never;
@@ -15525,21 +14757,14 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["Empty"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     upload: {
@@ -15563,27 +14788,23 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["FileOK"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     download: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description Asks for a part, such as bytes=0-1023. */
+                Range?: string;
+            };
             path: {
                 /** @description cnv_… */
                 conv: string;
@@ -15597,27 +14818,43 @@ export interface operations {
             /** @description The content. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "*/*": string;
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
+            /** @description The part that Range asks for. */
+            206: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/problem+json": components["schemas"]["Problem"];
+                    "*/*": string;
                 };
             };
+            /** @description The file does not have that range. */
+            416: {
+                headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "*/*": string;
+                };
+            };
+            default: components["responses"]["Error"];
         };
     };
     find: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
+            };
             path?: never;
             cookie?: never;
         };
@@ -15630,21 +14867,14 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["RowOK"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     finish_sso: {
@@ -15663,21 +14893,14 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["TokenOK"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     forgot_password: {
@@ -15696,29 +14919,24 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["Empty"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     give_email: {
         parameters: {
             query?: never;
             header?: {
-                /** @description Any text of up to 255 characters that is used for this command only */
-                "Idempotency-Key"?: string;
+                /** @description Any text that is used for this request only. For 24 hours, the same request with the same key gets the first answer. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
             };
             path?: never;
             cookie?: never;
@@ -15732,29 +14950,24 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["Empty"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     handover: {
         parameters: {
             query?: never;
             header?: {
-                /** @description Any text of up to 255 characters that is used for this command only */
-                "Idempotency-Key"?: string;
+                /** @description Any text that is used for this request only. For 24 hours, the same request with the same key gets the first answer. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
             };
             path?: never;
             cookie?: never;
@@ -15768,27 +14981,23 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["Empty"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     history: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
+            };
             path?: never;
             cookie?: never;
         };
@@ -15801,29 +15010,24 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["HistoryOK"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     import_answers: {
         parameters: {
             query?: never;
             header?: {
-                /** @description Any text of up to 255 characters that is used for this command only */
-                "Idempotency-Key"?: string;
+                /** @description Any text that is used for this request only. For 24 hours, the same request with the same key gets the first answer. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
             };
             path?: never;
             cookie?: never;
@@ -15837,27 +15041,23 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["ImportedOK"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     import_conversations: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
+            };
             path?: never;
             cookie?: never;
         };
@@ -15870,27 +15070,23 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["ImportOK"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     import_customers: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
+            };
             path?: never;
             cookie?: never;
         };
@@ -15903,27 +15099,23 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["ImportOK"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     import_file: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
+            };
             path?: never;
             cookie?: never;
         };
@@ -15936,21 +15128,14 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["File"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     inbox: {
@@ -15968,29 +15153,24 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["Inbox"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     invite: {
         parameters: {
             query?: never;
             header?: {
-                /** @description Any text of up to 255 characters that is used for this command only */
-                "Idempotency-Key"?: string;
+                /** @description Any text that is used for this request only. For 24 hours, the same request with the same key gets the first answer. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
             };
             path?: never;
             cookie?: never;
@@ -16004,29 +15184,24 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["Empty"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     invite_agent: {
         parameters: {
             query?: never;
             header?: {
-                /** @description Any text of up to 255 characters that is used for this command only */
-                "Idempotency-Key"?: string;
+                /** @description Any text that is used for this request only. For 24 hours, the same request with the same key gets the first answer. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
             };
             path?: never;
             cookie?: never;
@@ -16040,29 +15215,24 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["Empty"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     issue_link: {
         parameters: {
             query?: never;
             header?: {
-                /** @description Any text of up to 255 characters that is used for this command only */
-                "Idempotency-Key"?: string;
+                /** @description Any text that is used for this request only. For 24 hours, the same request with the same key gets the first answer. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
             };
             path?: never;
             cookie?: never;
@@ -16076,34 +15246,29 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["LinkOK"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     label: {
         parameters: {
             query?: never;
             header?: {
-                /** @description Any text of up to 255 characters that is used for this command only */
-                "Idempotency-Key"?: string;
+                /** @description Any text that is used for this request only. For 24 hours, the same request with the same key gets the first answer. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
             };
             path?: never;
             cookie?: never;
         };
-        requestBody: {
+        requestBody?: {
             content: {
                 "application/json": components["schemas"]["Relabel"];
             };
@@ -16112,29 +15277,24 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["Empty"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     leave: {
         parameters: {
             query?: never;
             header?: {
-                /** @description Any text of up to 255 characters that is used for this command only */
-                "Idempotency-Key"?: string;
+                /** @description Any text that is used for this request only. For 24 hours, the same request with the same key gets the first answer. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
             };
             path?: never;
             cookie?: never;
@@ -16148,27 +15308,23 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["Empty"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     link_sso: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
+            };
             path?: never;
             cookie?: never;
         };
@@ -16181,31 +15337,27 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["Empty"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     list: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
+            };
             path?: never;
             cookie?: never;
         };
-        requestBody: {
+        requestBody?: {
             content: {
                 "application/json": components["schemas"]["List"];
             };
@@ -16214,29 +15366,24 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["ListOK"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     live: {
         parameters: {
             query?: never;
             header?: {
-                /** @description Any text of up to 255 characters that is used for this command only */
-                "Idempotency-Key"?: string;
+                /** @description Any text that is used for this request only. For 24 hours, the same request with the same key gets the first answer. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
             };
             path?: never;
             cookie?: never;
@@ -16250,27 +15397,23 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["Empty"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     lock_import: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
+            };
             path?: never;
             cookie?: never;
         };
@@ -16283,21 +15426,14 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["LockImportOK"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     login: {
@@ -16316,31 +15452,27 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["TokenOK"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     mailboxes: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
+            };
             path?: never;
             cookie?: never;
         };
-        requestBody: {
+        requestBody?: {
             content: {
                 "application/json": components["schemas"]["Empty"];
             };
@@ -16349,29 +15481,24 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["MailboxesOK"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     make_display: {
         parameters: {
             query?: never;
             header?: {
-                /** @description Any text of up to 255 characters that is used for this command only */
-                "Idempotency-Key"?: string;
+                /** @description Any text that is used for this request only. For 24 hours, the same request with the same key gets the first answer. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
             };
             path?: never;
             cookie?: never;
@@ -16385,27 +15512,23 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["LinkOK"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     marks: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
+            };
             path?: never;
             cookie?: never;
         };
@@ -16418,29 +15541,24 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["Empty"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     merge_contacts: {
         parameters: {
             query?: never;
             header?: {
-                /** @description Any text of up to 255 characters that is used for this command only */
-                "Idempotency-Key"?: string;
+                /** @description Any text that is used for this request only. For 24 hours, the same request with the same key gets the first answer. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
             };
             path?: never;
             cookie?: never;
@@ -16454,29 +15572,24 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["Empty"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     mute: {
         parameters: {
             query?: never;
             header?: {
-                /** @description Any text of up to 255 characters that is used for this command only */
-                "Idempotency-Key"?: string;
+                /** @description Any text that is used for this request only. For 24 hours, the same request with the same key gets the first answer. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
             };
             path?: never;
             cookie?: never;
@@ -16490,29 +15603,24 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["Empty"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     note: {
         parameters: {
             query?: never;
             header?: {
-                /** @description Any text of up to 255 characters that is used for this command only */
-                "Idempotency-Key"?: string;
+                /** @description Any text that is used for this request only. For 24 hours, the same request with the same key gets the first answer. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
             };
             path?: never;
             cookie?: never;
@@ -16526,27 +15634,23 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["SendOK"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     offers: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
+            };
             path?: never;
             cookie?: never;
         };
@@ -16559,27 +15663,23 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["OffersOK"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     original_mail: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
+            };
             path?: never;
             cookie?: never;
         };
@@ -16592,6 +15692,11 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    /** @description It has the name of the file. */
+                    "Content-Disposition": string;
+                    /** @description How many conversations the file lacks, because the caller may not read them. */
+                    "Parley-Left-Out": number;
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
@@ -16599,21 +15704,16 @@ export interface operations {
                     "message/rfc822": string;
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     panel: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
+            };
             path?: never;
             cookie?: never;
         };
@@ -16626,31 +15726,27 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["PanelOK"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     panels: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
+            };
             path?: never;
             cookie?: never;
         };
-        requestBody: {
+        requestBody?: {
             content: {
                 "application/json": components["schemas"]["Empty"];
             };
@@ -16659,31 +15755,27 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["PanelsOK"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     pause_status: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
+            };
             path?: never;
             cookie?: never;
         };
-        requestBody: {
+        requestBody?: {
             content: {
                 "application/json": components["schemas"]["Empty"];
             };
@@ -16692,27 +15784,23 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["PauseOK"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     peek: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
+            };
             path?: never;
             cookie?: never;
         };
@@ -16725,29 +15813,24 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["Empty"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     pick: {
         parameters: {
             query?: never;
             header?: {
-                /** @description Any text of up to 255 characters that is used for this command only */
-                "Idempotency-Key"?: string;
+                /** @description Any text that is used for this request only. For 24 hours, the same request with the same key gets the first answer. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
             };
             path?: never;
             cookie?: never;
@@ -16761,31 +15844,27 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["Empty"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     ping: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
+            };
             path?: never;
             cookie?: never;
         };
-        requestBody: {
+        requestBody?: {
             content: {
                 "application/json": components["schemas"]["Empty"];
             };
@@ -16794,31 +15873,27 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["Empty"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     policies: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
+            };
             path?: never;
             cookie?: never;
         };
-        requestBody: {
+        requestBody?: {
             content: {
                 "application/json": components["schemas"]["Empty"];
             };
@@ -16827,29 +15902,24 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["PoliciesOK"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     presence: {
         parameters: {
             query?: never;
             header?: {
-                /** @description Any text of up to 255 characters that is used for this command only */
-                "Idempotency-Key"?: string;
+                /** @description Any text that is used for this request only. For 24 hours, the same request with the same key gets the first answer. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
             };
             path?: never;
             cookie?: never;
@@ -16863,29 +15933,24 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["Empty"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     press_panel_button: {
         parameters: {
             query?: never;
             header?: {
-                /** @description Any text of up to 255 characters that is used for this command only */
-                "Idempotency-Key"?: string;
+                /** @description Any text that is used for this request only. For 24 hours, the same request with the same key gets the first answer. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
             };
             path?: never;
             cookie?: never;
@@ -16899,27 +15964,23 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["PanelOK"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     preview_mail: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
+            };
             path?: never;
             cookie?: never;
         };
@@ -16932,31 +15993,27 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["PreviewMailOK"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     push_key: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
+            };
             path?: never;
             cookie?: never;
         };
-        requestBody: {
+        requestBody?: {
             content: {
                 "application/json": components["schemas"]["Empty"];
             };
@@ -16965,29 +16022,24 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["PushKeyOK"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     put_agent: {
         parameters: {
             query?: never;
             header?: {
-                /** @description Any text of up to 255 characters that is used for this command only */
-                "Idempotency-Key"?: string;
+                /** @description Any text that is used for this request only. For 24 hours, the same request with the same key gets the first answer. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
             };
             path?: never;
             cookie?: never;
@@ -17001,29 +16053,24 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["VersionOK"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     put_answer: {
         parameters: {
             query?: never;
             header?: {
-                /** @description Any text of up to 255 characters that is used for this command only */
-                "Idempotency-Key"?: string;
+                /** @description Any text that is used for this request only. For 24 hours, the same request with the same key gets the first answer. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
             };
             path?: never;
             cookie?: never;
@@ -17037,29 +16084,24 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["OfAnswer"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     put_article: {
         parameters: {
             query?: never;
             header?: {
-                /** @description Any text of up to 255 characters that is used for this command only */
-                "Idempotency-Key"?: string;
+                /** @description Any text that is used for this request only. For 24 hours, the same request with the same key gets the first answer. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
             };
             path?: never;
             cookie?: never;
@@ -17073,29 +16115,24 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["OfArticle"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     put_attribute: {
         parameters: {
             query?: never;
             header?: {
-                /** @description Any text of up to 255 characters that is used for this command only */
-                "Idempotency-Key"?: string;
+                /** @description Any text that is used for this request only. For 24 hours, the same request with the same key gets the first answer. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
             };
             path?: never;
             cookie?: never;
@@ -17109,29 +16146,24 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["VersionOK"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     put_bot: {
         parameters: {
             query?: never;
             header?: {
-                /** @description Any text of up to 255 characters that is used for this command only */
-                "Idempotency-Key"?: string;
+                /** @description Any text that is used for this request only. For 24 hours, the same request with the same key gets the first answer. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
             };
             path?: never;
             cookie?: never;
@@ -17145,29 +16177,24 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["Credentials"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     put_channel: {
         parameters: {
             query?: never;
             header?: {
-                /** @description Any text of up to 255 characters that is used for this command only */
-                "Idempotency-Key"?: string;
+                /** @description Any text that is used for this request only. For 24 hours, the same request with the same key gets the first answer. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
             };
             path?: never;
             cookie?: never;
@@ -17181,29 +16208,24 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["Credentials"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     put_identity_key: {
         parameters: {
             query?: never;
             header?: {
-                /** @description Any text of up to 255 characters that is used for this command only */
-                "Idempotency-Key"?: string;
+                /** @description Any text that is used for this request only. For 24 hours, the same request with the same key gets the first answer. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
             };
             path?: never;
             cookie?: never;
@@ -17217,29 +16239,24 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["VersionOK"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     put_inbox: {
         parameters: {
             query?: never;
             header?: {
-                /** @description Any text of up to 255 characters that is used for this command only */
-                "Idempotency-Key"?: string;
+                /** @description Any text that is used for this request only. For 24 hours, the same request with the same key gets the first answer. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
             };
             path?: never;
             cookie?: never;
@@ -17253,29 +16270,24 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["PutInboxOK"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     put_label: {
         parameters: {
             query?: never;
             header?: {
-                /** @description Any text of up to 255 characters that is used for this command only */
-                "Idempotency-Key"?: string;
+                /** @description Any text that is used for this request only. For 24 hours, the same request with the same key gets the first answer. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
             };
             path?: never;
             cookie?: never;
@@ -17289,29 +16301,24 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["VersionOK"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     put_mail: {
         parameters: {
             query?: never;
             header?: {
-                /** @description Any text of up to 255 characters that is used for this command only */
-                "Idempotency-Key"?: string;
+                /** @description Any text that is used for this request only. For 24 hours, the same request with the same key gets the first answer. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
             };
             path?: never;
             cookie?: never;
@@ -17325,29 +16332,24 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["VersionOK"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     put_member: {
         parameters: {
             query?: never;
             header?: {
-                /** @description Any text of up to 255 characters that is used for this command only */
-                "Idempotency-Key"?: string;
+                /** @description Any text that is used for this request only. For 24 hours, the same request with the same key gets the first answer. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
             };
             path?: never;
             cookie?: never;
@@ -17361,29 +16363,24 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["VersionOK"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     put_panel: {
         parameters: {
             query?: never;
             header?: {
-                /** @description Any text of up to 255 characters that is used for this command only */
-                "Idempotency-Key"?: string;
+                /** @description Any text that is used for this request only. For 24 hours, the same request with the same key gets the first answer. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
             };
             path?: never;
             cookie?: never;
@@ -17397,29 +16394,24 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["Credentials"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     put_policy: {
         parameters: {
             query?: never;
             header?: {
-                /** @description Any text of up to 255 characters that is used for this command only */
-                "Idempotency-Key"?: string;
+                /** @description Any text that is used for this request only. For 24 hours, the same request with the same key gets the first answer. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
             };
             path?: never;
             cookie?: never;
@@ -17433,29 +16425,24 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["PutRuleOK"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     put_pool: {
         parameters: {
             query?: never;
             header?: {
-                /** @description Any text of up to 255 characters that is used for this command only */
-                "Idempotency-Key"?: string;
+                /** @description Any text that is used for this request only. For 24 hours, the same request with the same key gets the first answer. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
             };
             path?: never;
             cookie?: never;
@@ -17469,29 +16456,24 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["VersionOK"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     put_queue: {
         parameters: {
             query?: never;
             header?: {
-                /** @description Any text of up to 255 characters that is used for this command only */
-                "Idempotency-Key"?: string;
+                /** @description Any text that is used for this request only. For 24 hours, the same request with the same key gets the first answer. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
             };
             path?: never;
             cookie?: never;
@@ -17505,29 +16487,24 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["VersionOK"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     put_role: {
         parameters: {
             query?: never;
             header?: {
-                /** @description Any text of up to 255 characters that is used for this command only */
-                "Idempotency-Key"?: string;
+                /** @description Any text that is used for this request only. For 24 hours, the same request with the same key gets the first answer. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
             };
             path?: never;
             cookie?: never;
@@ -17541,29 +16518,24 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["VersionOK"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     put_rule: {
         parameters: {
             query?: never;
             header?: {
-                /** @description Any text of up to 255 characters that is used for this command only */
-                "Idempotency-Key"?: string;
+                /** @description Any text that is used for this request only. For 24 hours, the same request with the same key gets the first answer. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
             };
             path?: never;
             cookie?: never;
@@ -17577,34 +16549,29 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["PutRuleOK"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     put_settings: {
         parameters: {
             query?: never;
             header?: {
-                /** @description Any text of up to 255 characters that is used for this command only */
-                "Idempotency-Key"?: string;
+                /** @description Any text that is used for this request only. For 24 hours, the same request with the same key gets the first answer. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
             };
             path?: never;
             cookie?: never;
         };
-        requestBody: {
+        requestBody?: {
             content: {
                 "application/json": components["schemas"]["PutSettings"];
             };
@@ -17613,31 +16580,27 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["VersionOK"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     put_sign_in: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
+            };
             path?: never;
             cookie?: never;
         };
-        requestBody: {
+        requestBody?: {
             content: {
                 "application/json": components["schemas"]["PutSignIn"];
             };
@@ -17646,29 +16609,24 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["Empty"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     put_team: {
         parameters: {
             query?: never;
             header?: {
-                /** @description Any text of up to 255 characters that is used for this command only */
-                "Idempotency-Key"?: string;
+                /** @description Any text that is used for this request only. For 24 hours, the same request with the same key gets the first answer. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
             };
             path?: never;
             cookie?: never;
@@ -17682,29 +16640,24 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["VersionOK"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     put_view: {
         parameters: {
             query?: never;
             header?: {
-                /** @description Any text of up to 255 characters that is used for this command only */
-                "Idempotency-Key"?: string;
+                /** @description Any text that is used for this request only. For 24 hours, the same request with the same key gets the first answer. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
             };
             path?: never;
             cookie?: never;
@@ -17718,29 +16671,24 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["OfView"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     put_webhook: {
         parameters: {
             query?: never;
             header?: {
-                /** @description Any text of up to 255 characters that is used for this command only */
-                "Idempotency-Key"?: string;
+                /** @description Any text that is used for this request only. For 24 hours, the same request with the same key gets the first answer. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
             };
             path?: never;
             cookie?: never;
@@ -17754,29 +16702,24 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["Credentials"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     rate: {
         parameters: {
             query?: never;
             header?: {
-                /** @description Any text of up to 255 characters that is used for this command only */
-                "Idempotency-Key"?: string;
+                /** @description Any text that is used for this request only. For 24 hours, the same request with the same key gets the first answer. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
             };
             path?: never;
             cookie?: never;
@@ -17790,29 +16733,24 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["Empty"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     read_mention: {
         parameters: {
             query?: never;
             header?: {
-                /** @description Any text of up to 255 characters that is used for this command only */
-                "Idempotency-Key"?: string;
+                /** @description Any text that is used for this request only. For 24 hours, the same request with the same key gets the first answer. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
             };
             path?: never;
             cookie?: never;
@@ -17826,27 +16764,23 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["Empty"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     receive: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
+            };
             path?: never;
             cookie?: never;
         };
@@ -17859,29 +16793,24 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["ReceiveOK"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     redact_message: {
         parameters: {
             query?: never;
             header?: {
-                /** @description Any text of up to 255 characters that is used for this command only */
-                "Idempotency-Key"?: string;
+                /** @description Any text that is used for this request only. For 24 hours, the same request with the same key gets the first answer. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
             };
             path?: never;
             cookie?: never;
@@ -17895,21 +16824,14 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["Empty"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     redeem: {
@@ -17928,29 +16850,24 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["TokenOK"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     remove_accepted_senders: {
         parameters: {
             query?: never;
             header?: {
-                /** @description Any text of up to 255 characters that is used for this command only */
-                "Idempotency-Key"?: string;
+                /** @description Any text that is used for this request only. For 24 hours, the same request with the same key gets the first answer. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
             };
             path?: never;
             cookie?: never;
@@ -17964,34 +16881,29 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["Empty"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     remove_second_factor: {
         parameters: {
             query?: never;
             header?: {
-                /** @description Any text of up to 255 characters that is used for this command only */
-                "Idempotency-Key"?: string;
+                /** @description Any text that is used for this request only. For 24 hours, the same request with the same key gets the first answer. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
             };
             path?: never;
             cookie?: never;
         };
-        requestBody: {
+        requestBody?: {
             content: {
                 "application/json": components["schemas"]["RemoveSecondFactor"];
             };
@@ -18000,29 +16912,24 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["Empty"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     reopen: {
         parameters: {
             query?: never;
             header?: {
-                /** @description Any text of up to 255 characters that is used for this command only */
-                "Idempotency-Key"?: string;
+                /** @description Any text that is used for this request only. For 24 hours, the same request with the same key gets the first answer. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
             };
             path?: never;
             cookie?: never;
@@ -18036,27 +16943,23 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["Empty"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     report: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
+            };
             path?: never;
             cookie?: never;
         };
@@ -18069,27 +16972,23 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["ReportOK"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     report_delivery: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
+            };
             path?: never;
             cookie?: never;
         };
@@ -18102,29 +17001,24 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["Empty"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     request_agent: {
         parameters: {
             query?: never;
             header?: {
-                /** @description Any text of up to 255 characters that is used for this command only */
-                "Idempotency-Key"?: string;
+                /** @description Any text that is used for this request only. For 24 hours, the same request with the same key gets the first answer. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
             };
             path?: never;
             cookie?: never;
@@ -18138,29 +17032,24 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["Empty"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     resend: {
         parameters: {
             query?: never;
             header?: {
-                /** @description Any text of up to 255 characters that is used for this command only */
-                "Idempotency-Key"?: string;
+                /** @description Any text that is used for this request only. For 24 hours, the same request with the same key gets the first answer. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
             };
             path?: never;
             cookie?: never;
@@ -18174,29 +17063,24 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["Empty"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     resend_webhook: {
         parameters: {
             query?: never;
             header?: {
-                /** @description Any text of up to 255 characters that is used for this command only */
-                "Idempotency-Key"?: string;
+                /** @description Any text that is used for this request only. For 24 hours, the same request with the same key gets the first answer. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
             };
             path?: never;
             cookie?: never;
@@ -18210,21 +17094,14 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["Empty"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     reset_password: {
@@ -18243,29 +17120,24 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["Empty"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     resolve: {
         parameters: {
             query?: never;
             header?: {
-                /** @description Any text of up to 255 characters that is used for this command only */
-                "Idempotency-Key"?: string;
+                /** @description Any text that is used for this request only. For 24 hours, the same request with the same key gets the first answer. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
             };
             path?: never;
             cookie?: never;
@@ -18279,29 +17151,24 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["ResolveOK"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     restore: {
         parameters: {
             query?: never;
             header?: {
-                /** @description Any text of up to 255 characters that is used for this command only */
-                "Idempotency-Key"?: string;
+                /** @description Any text that is used for this request only. For 24 hours, the same request with the same key gets the first answer. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
             };
             path?: never;
             cookie?: never;
@@ -18315,34 +17182,29 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["Empty"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     resume_outbound: {
         parameters: {
             query?: never;
             header?: {
-                /** @description Any text of up to 255 characters that is used for this command only */
-                "Idempotency-Key"?: string;
+                /** @description Any text that is used for this request only. For 24 hours, the same request with the same key gets the first answer. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
             };
             path?: never;
             cookie?: never;
         };
-        requestBody: {
+        requestBody?: {
             content: {
                 "application/json": components["schemas"]["ResumeOutbound"];
             };
@@ -18351,29 +17213,24 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["VersionOK"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     revoke_api_key: {
         parameters: {
             query?: never;
             header?: {
-                /** @description Any text of up to 255 characters that is used for this command only */
-                "Idempotency-Key"?: string;
+                /** @description Any text that is used for this request only. For 24 hours, the same request with the same key gets the first answer. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
             };
             path?: never;
             cookie?: never;
@@ -18387,31 +17244,27 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["Empty"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     role_options: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
+            };
             path?: never;
             cookie?: never;
         };
-        requestBody: {
+        requestBody?: {
             content: {
                 "application/json": components["schemas"]["Empty"];
             };
@@ -18420,29 +17273,24 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["RoleOptionsOK"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     rotate_secret: {
         parameters: {
             query?: never;
             header?: {
-                /** @description Any text of up to 255 characters that is used for this command only */
-                "Idempotency-Key"?: string;
+                /** @description Any text that is used for this request only. For 24 hours, the same request with the same key gets the first answer. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
             };
             path?: never;
             cookie?: never;
@@ -18456,29 +17304,24 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["RotateSecretOK"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     rotate_token: {
         parameters: {
             query?: never;
             header?: {
-                /** @description Any text of up to 255 characters that is used for this command only */
-                "Idempotency-Key"?: string;
+                /** @description Any text that is used for this request only. For 24 hours, the same request with the same key gets the first answer. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
             };
             path?: never;
             cookie?: never;
@@ -18492,31 +17335,27 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["RotateTokenOK"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     rules: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
+            };
             path?: never;
             cookie?: never;
         };
-        requestBody: {
+        requestBody?: {
             content: {
                 "application/json": components["schemas"]["Empty"];
             };
@@ -18525,27 +17364,23 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["RulesOK"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     search: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
+            };
             path?: never;
             cookie?: never;
         };
@@ -18558,29 +17393,24 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["SearchOK"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     send: {
         parameters: {
             query?: never;
             header?: {
-                /** @description Any text of up to 255 characters that is used for this command only */
-                "Idempotency-Key"?: string;
+                /** @description Any text that is used for this request only. For 24 hours, the same request with the same key gets the first answer. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
             };
             path?: never;
             cookie?: never;
@@ -18594,29 +17424,24 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["SendOK"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     send_mail: {
         parameters: {
             query?: never;
             header?: {
-                /** @description Any text of up to 255 characters that is used for this command only */
-                "Idempotency-Key"?: string;
+                /** @description Any text that is used for this request only. For 24 hours, the same request with the same key gets the first answer. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
             };
             path?: never;
             cookie?: never;
@@ -18630,29 +17455,24 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["Empty"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     send_template: {
         parameters: {
             query?: never;
             header?: {
-                /** @description Any text of up to 255 characters that is used for this command only */
-                "Idempotency-Key"?: string;
+                /** @description Any text that is used for this request only. For 24 hours, the same request with the same key gets the first answer. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
             };
             path?: never;
             cookie?: never;
@@ -18666,29 +17486,24 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["SendOK"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     separate_contacts: {
         parameters: {
             query?: never;
             header?: {
-                /** @description Any text of up to 255 characters that is used for this command only */
-                "Idempotency-Key"?: string;
+                /** @description Any text that is used for this request only. For 24 hours, the same request with the same key gets the first answer. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
             };
             path?: never;
             cookie?: never;
@@ -18702,31 +17517,27 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["Empty"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     set_aside_mails: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
+            };
             path?: never;
             cookie?: never;
         };
-        requestBody: {
+        requestBody?: {
             content: {
                 "application/json": components["schemas"]["FindSetAside"];
             };
@@ -18735,27 +17546,23 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["SetAsideOK"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     set_aside_original: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
+            };
             path?: never;
             cookie?: never;
         };
@@ -18768,6 +17575,11 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    /** @description It has the name of the file. */
+                    "Content-Disposition": string;
+                    /** @description How many conversations the file lacks, because the caller may not read them. */
+                    "Parley-Left-Out": number;
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
@@ -18775,28 +17587,22 @@ export interface operations {
                     "message/rfc822": string;
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     set_attributes: {
         parameters: {
             query?: never;
             header?: {
-                /** @description Any text of up to 255 characters that is used for this command only */
-                "Idempotency-Key"?: string;
+                /** @description Any text that is used for this request only. For 24 hours, the same request with the same key gets the first answer. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
             };
             path?: never;
             cookie?: never;
         };
-        requestBody: {
+        requestBody?: {
             content: {
                 "application/json": components["schemas"]["SetAttributes"];
             };
@@ -18805,34 +17611,29 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["Empty"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     set_columns: {
         parameters: {
             query?: never;
             header?: {
-                /** @description Any text of up to 255 characters that is used for this command only */
-                "Idempotency-Key"?: string;
+                /** @description Any text that is used for this request only. For 24 hours, the same request with the same key gets the first answer. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
             };
             path?: never;
             cookie?: never;
         };
-        requestBody: {
+        requestBody?: {
             content: {
                 "application/json": components["schemas"]["SetColumns"];
             };
@@ -18841,29 +17642,24 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["Empty"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     set_password: {
         parameters: {
             query?: never;
             header?: {
-                /** @description Any text of up to 255 characters that is used for this command only */
-                "Idempotency-Key"?: string;
+                /** @description Any text that is used for this request only. For 24 hours, the same request with the same key gets the first answer. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
             };
             path?: never;
             cookie?: never;
@@ -18877,29 +17673,24 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["Empty"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     set_priority: {
         parameters: {
             query?: never;
             header?: {
-                /** @description Any text of up to 255 characters that is used for this command only */
-                "Idempotency-Key"?: string;
+                /** @description Any text that is used for this request only. For 24 hours, the same request with the same key gets the first answer. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
             };
             path?: never;
             cookie?: never;
@@ -18913,29 +17704,24 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["Empty"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     set_second_factor: {
         parameters: {
             query?: never;
             header?: {
-                /** @description Any text of up to 255 characters that is used for this command only */
-                "Idempotency-Key"?: string;
+                /** @description Any text that is used for this request only. For 24 hours, the same request with the same key gets the first answer. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
             };
             path?: never;
             cookie?: never;
@@ -18949,29 +17735,24 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["RecoveryCodesOK"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     set_skills: {
         parameters: {
             query?: never;
             header?: {
-                /** @description Any text of up to 255 characters that is used for this command only */
-                "Idempotency-Key"?: string;
+                /** @description Any text that is used for this request only. For 24 hours, the same request with the same key gets the first answer. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
             };
             path?: never;
             cookie?: never;
@@ -18985,29 +17766,24 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["SetSkillsOK"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     set_status: {
         parameters: {
             query?: never;
             header?: {
-                /** @description Any text of up to 255 characters that is used for this command only */
-                "Idempotency-Key"?: string;
+                /** @description Any text that is used for this request only. For 24 hours, the same request with the same key gets the first answer. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
             };
             path?: never;
             cookie?: never;
@@ -19021,31 +17797,27 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["Empty"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     short_config: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
+            };
             path?: never;
             cookie?: never;
         };
-        requestBody: {
+        requestBody?: {
             content: {
                 "application/json": components["schemas"]["ShortConfig"];
             };
@@ -19054,29 +17826,24 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["ShortConfigOK"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     shut_queue: {
         parameters: {
             query?: never;
             header?: {
-                /** @description Any text of up to 255 characters that is used for this command only */
-                "Idempotency-Key"?: string;
+                /** @description Any text that is used for this request only. For 24 hours, the same request with the same key gets the first answer. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
             };
             path?: never;
             cookie?: never;
@@ -19090,21 +17857,14 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["VersionOK"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     sign_in_methods: {
@@ -19123,31 +17883,27 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["SignInMethods"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     sign_in_settings: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
+            };
             path?: never;
             cookie?: never;
         };
-        requestBody: {
+        requestBody?: {
             content: {
                 "application/json": components["schemas"]["Empty"];
             };
@@ -19156,34 +17912,29 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["SignInSettingsOK"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     sign_out: {
         parameters: {
             query?: never;
             header?: {
-                /** @description Any text of up to 255 characters that is used for this command only */
-                "Idempotency-Key"?: string;
+                /** @description Any text that is used for this request only. For 24 hours, the same request with the same key gets the first answer. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
             };
             path?: never;
             cookie?: never;
         };
-        requestBody: {
+        requestBody?: {
             content: {
                 "application/json": components["schemas"]["SignOut"];
             };
@@ -19192,27 +17943,23 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["Empty"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     solved: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
+            };
             path?: never;
             cookie?: never;
         };
@@ -19225,27 +17972,23 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["Empty"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     staffing: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
+            };
             path?: never;
             cookie?: never;
         };
@@ -19258,29 +18001,24 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["StaffingOK"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     start: {
         parameters: {
             query?: never;
             header?: {
-                /** @description Any text of up to 255 characters that is used for this command only */
-                "Idempotency-Key"?: string;
+                /** @description Any text that is used for this request only. For 24 hours, the same request with the same key gets the first answer. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
             };
             path?: never;
             cookie?: never;
@@ -19294,27 +18032,23 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["StartOK"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     states: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
+            };
             path?: never;
             cookie?: never;
         };
@@ -19327,27 +18061,23 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["StatesOK"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     stream: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
+            };
             path?: never;
             cookie?: never;
         };
@@ -19360,29 +18090,24 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["Empty"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     subscribe_push: {
         parameters: {
             query?: never;
             header?: {
-                /** @description Any text of up to 255 characters that is used for this command only */
-                "Idempotency-Key"?: string;
+                /** @description Any text that is used for this request only. For 24 hours, the same request with the same key gets the first answer. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
             };
             path?: never;
             cookie?: never;
@@ -19396,27 +18121,23 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["Empty"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     suggest: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
+            };
             path?: never;
             cookie?: never;
         };
@@ -19429,27 +18150,23 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["SuggestOK"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     summarize: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
+            };
             path?: never;
             cookie?: never;
         };
@@ -19462,27 +18179,23 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["SummarizeOK"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     templates: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
+            };
             path?: never;
             cookie?: never;
         };
@@ -19495,27 +18208,23 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["TemplatesOK"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     test_assistant: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
+            };
             path?: never;
             cookie?: never;
         };
@@ -19528,27 +18237,23 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["TestAssistantOK"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     test_channel: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
+            };
             path?: never;
             cookie?: never;
         };
@@ -19561,27 +18266,23 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["TestChannelOK"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     test_identity: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
+            };
             path?: never;
             cookie?: never;
         };
@@ -19594,27 +18295,23 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["TestIdentityOK"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     test_mail: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
+            };
             path?: never;
             cookie?: never;
         };
@@ -19627,27 +18324,23 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["TestMailOK"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     test_panel: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
+            };
             path?: never;
             cookie?: never;
         };
@@ -19660,27 +18353,23 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["PanelOK"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     test_sso: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
+            };
             path?: never;
             cookie?: never;
         };
@@ -19693,27 +18382,23 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["TestSSOOK"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     test_webhook: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
+            };
             path?: never;
             cookie?: never;
         };
@@ -19726,34 +18411,29 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["Attempt"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     ticket: {
         parameters: {
             query?: never;
             header?: {
-                /** @description Any text of up to 255 characters that is used for this command only */
-                "Idempotency-Key"?: string;
+                /** @description Any text that is used for this request only. For 24 hours, the same request with the same key gets the first answer. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
             };
             path?: never;
             cookie?: never;
         };
-        requestBody: {
+        requestBody?: {
             content: {
                 "application/json": components["schemas"]["Ticket"];
             };
@@ -19762,29 +18442,24 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["StartOK"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     transcript: {
         parameters: {
             query?: never;
             header?: {
-                /** @description Any text of up to 255 characters that is used for this command only */
-                "Idempotency-Key"?: string;
+                /** @description Any text that is used for this request only. For 24 hours, the same request with the same key gets the first answer. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
             };
             path?: never;
             cookie?: never;
@@ -19798,29 +18473,24 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["Empty"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     transfer: {
         parameters: {
             query?: never;
             header?: {
-                /** @description Any text of up to 255 characters that is used for this command only */
-                "Idempotency-Key"?: string;
+                /** @description Any text that is used for this request only. For 24 hours, the same request with the same key gets the first answer. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
             };
             path?: never;
             cookie?: never;
@@ -19834,27 +18504,23 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["Empty"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     translate: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
+            };
             path?: never;
             cookie?: never;
         };
@@ -19867,27 +18533,23 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["TranslateOK"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     try_rule: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
+            };
             path?: never;
             cookie?: never;
         };
@@ -19900,27 +18562,23 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["TryRuleOK"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     typing: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
+            };
             path?: never;
             cookie?: never;
         };
@@ -19933,29 +18591,24 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["Empty"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     unassign: {
         parameters: {
             query?: never;
             header?: {
-                /** @description Any text of up to 255 characters that is used for this command only */
-                "Idempotency-Key"?: string;
+                /** @description Any text that is used for this request only. For 24 hours, the same request with the same key gets the first answer. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
             };
             path?: never;
             cookie?: never;
@@ -19969,34 +18622,29 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["Empty"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     unban: {
         parameters: {
             query?: never;
             header?: {
-                /** @description Any text of up to 255 characters that is used for this command only */
-                "Idempotency-Key"?: string;
+                /** @description Any text that is used for this request only. For 24 hours, the same request with the same key gets the first answer. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
             };
             path?: never;
             cookie?: never;
         };
-        requestBody: {
+        requestBody?: {
             content: {
                 "application/json": components["schemas"]["Unban"];
             };
@@ -20005,31 +18653,27 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["Empty"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     unlink_sso: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
+            };
             path?: never;
             cookie?: never;
         };
-        requestBody: {
+        requestBody?: {
             content: {
                 "application/json": components["schemas"]["OfAccount"];
             };
@@ -20038,29 +18682,24 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["Empty"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     unmute: {
         parameters: {
             query?: never;
             header?: {
-                /** @description Any text of up to 255 characters that is used for this command only */
-                "Idempotency-Key"?: string;
+                /** @description Any text that is used for this request only. For 24 hours, the same request with the same key gets the first answer. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
             };
             path?: never;
             cookie?: never;
@@ -20074,34 +18713,29 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["Empty"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     unsubscribe_push: {
         parameters: {
             query?: never;
             header?: {
-                /** @description Any text of up to 255 characters that is used for this command only */
-                "Idempotency-Key"?: string;
+                /** @description Any text that is used for this request only. For 24 hours, the same request with the same key gets the first answer. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
             };
             path?: never;
             cookie?: never;
         };
-        requestBody: {
+        requestBody?: {
             content: {
                 "application/json": components["schemas"]["Empty"];
             };
@@ -20110,27 +18744,23 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["Empty"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     view: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
+            };
             path?: never;
             cookie?: never;
         };
@@ -20143,27 +18773,23 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["RowOK"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     viewing: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
+            };
             path?: never;
             cookie?: never;
         };
@@ -20176,31 +18802,27 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["Empty"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     views: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
+            };
             path?: never;
             cookie?: never;
         };
-        requestBody: {
+        requestBody?: {
             content: {
                 "application/json": components["schemas"]["Empty"];
             };
@@ -20209,27 +18831,23 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["ViewsOK"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     visit: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
+            };
             path?: never;
             cookie?: never;
         };
@@ -20242,31 +18860,27 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["Empty"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     webhooks: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
+            };
             path?: never;
             cookie?: never;
         };
-        requestBody: {
+        requestBody?: {
             content: {
                 "application/json": components["schemas"]["Empty"];
             };
@@ -20275,27 +18889,23 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["WebhooksOK"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     what_if: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
+            };
             path?: never;
             cookie?: never;
         };
@@ -20308,27 +18918,23 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["WhatIfOK"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
+            default: components["responses"]["Error"];
         };
     };
     why: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
+            };
             path?: never;
             cookie?: never;
         };
@@ -20341,20 +18947,1288 @@ export interface operations {
             /** @description Done. */
             200: {
                 headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": components["schemas"]["WhyOK"];
                 };
             };
-            /** @description An error with a code of the one table. */
-            default: {
+            default: components["responses"]["Error"];
+        };
+    };
+    on_agent_presence: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description The same in every attempt */
+                "webhook-id": string;
+                /** @description Of the attempt, in Unix seconds */
+                "webhook-timestamp": string;
+                /** @description As Standard Webhooks prescribes */
+                "webhook-signature": string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["HookAgentPresence"];
+            };
+        };
+        responses: {
+            /** @description The webhook is disabled. */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description The event is taken. After any other answer it is sent again. */
+            "2XX": {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+        };
+    };
+    on_channel_reply: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description The same in every attempt */
+                "webhook-id": string;
+                /** @description Of the attempt, in Unix seconds */
+                "webhook-timestamp": string;
+                /** @description As Standard Webhooks prescribes */
+                "webhook-signature": string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["HookChannelReply"];
+            };
+        };
+        responses: {
+            /** @description The reply has failed. */
+            400: {
                 headers: {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/problem+json": components["schemas"]["Problem"];
+                    "application/json": components["schemas"]["ChannelRefusal"];
                 };
+            };
+            /** @description The reply has failed. */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ChannelRefusal"];
+                };
+            };
+            /** @description The reply has failed. */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ChannelRefusal"];
+                };
+            };
+            /** @description The reply has failed. */
+            422: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ChannelRefusal"];
+                };
+            };
+            /** @description The reply is sent. */
+            "2XX": {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description The reply comes again with the same id, after Retry-After if the answer has that header. */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+        };
+    };
+    on_contact_erased: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description The same in every attempt */
+                "webhook-id": string;
+                /** @description Of the attempt, in Unix seconds */
+                "webhook-timestamp": string;
+                /** @description As Standard Webhooks prescribes */
+                "webhook-signature": string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["HookContactErased"];
+            };
+        };
+        responses: {
+            /** @description The webhook is disabled. */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description The event is taken. After any other answer it is sent again. */
+            "2XX": {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+        };
+    };
+    on_contact_updated: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description The same in every attempt */
+                "webhook-id": string;
+                /** @description Of the attempt, in Unix seconds */
+                "webhook-timestamp": string;
+                /** @description As Standard Webhooks prescribes */
+                "webhook-signature": string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["HookContactUpdated"];
+            };
+        };
+        responses: {
+            /** @description The webhook is disabled. */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description The event is taken. After any other answer it is sent again. */
+            "2XX": {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+        };
+    };
+    on_conversation_assigned: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description The same in every attempt */
+                "webhook-id": string;
+                /** @description Of the attempt, in Unix seconds */
+                "webhook-timestamp": string;
+                /** @description As Standard Webhooks prescribes */
+                "webhook-signature": string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["HookConversationAssigned"];
+            };
+        };
+        responses: {
+            /** @description The webhook is disabled. */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description The event is taken. After any other answer it is sent again. */
+            "2XX": {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+        };
+    };
+    on_conversation_attributes_set: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description The same in every attempt */
+                "webhook-id": string;
+                /** @description Of the attempt, in Unix seconds */
+                "webhook-timestamp": string;
+                /** @description As Standard Webhooks prescribes */
+                "webhook-signature": string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["HookConversationAttributesSet"];
+            };
+        };
+        responses: {
+            /** @description The webhook is disabled. */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description The event is taken. After any other answer it is sent again. */
+            "2XX": {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+        };
+    };
+    on_conversation_banned: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description The same in every attempt */
+                "webhook-id": string;
+                /** @description Of the attempt, in Unix seconds */
+                "webhook-timestamp": string;
+                /** @description As Standard Webhooks prescribes */
+                "webhook-signature": string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["HookConversationBanned"];
+            };
+        };
+        responses: {
+            /** @description The webhook is disabled. */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description The event is taken. After any other answer it is sent again. */
+            "2XX": {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+        };
+    };
+    on_conversation_bot_assigned: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description The same in every attempt */
+                "webhook-id": string;
+                /** @description Of the attempt, in Unix seconds */
+                "webhook-timestamp": string;
+                /** @description As Standard Webhooks prescribes */
+                "webhook-signature": string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["HookConversationBotAssigned"];
+            };
+        };
+        responses: {
+            /** @description The webhook is disabled. */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description The event is taken. After any other answer it is sent again. */
+            "2XX": {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+        };
+    };
+    on_conversation_closed: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description The same in every attempt */
+                "webhook-id": string;
+                /** @description Of the attempt, in Unix seconds */
+                "webhook-timestamp": string;
+                /** @description As Standard Webhooks prescribes */
+                "webhook-signature": string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["HookConversationClosed"];
+            };
+        };
+        responses: {
+            /** @description The webhook is disabled. */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description The event is taken. After any other answer it is sent again. */
+            "2XX": {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+        };
+    };
+    on_conversation_contact_set: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description The same in every attempt */
+                "webhook-id": string;
+                /** @description Of the attempt, in Unix seconds */
+                "webhook-timestamp": string;
+                /** @description As Standard Webhooks prescribes */
+                "webhook-signature": string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["HookConversationContactSet"];
+            };
+        };
+        responses: {
+            /** @description The webhook is disabled. */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description The event is taken. After any other answer it is sent again. */
+            "2XX": {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+        };
+    };
+    on_conversation_deleted: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description The same in every attempt */
+                "webhook-id": string;
+                /** @description Of the attempt, in Unix seconds */
+                "webhook-timestamp": string;
+                /** @description As Standard Webhooks prescribes */
+                "webhook-signature": string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["HookConversationDeleted"];
+            };
+        };
+        responses: {
+            /** @description The webhook is disabled. */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description The event is taken. After any other answer it is sent again. */
+            "2XX": {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+        };
+    };
+    on_conversation_erased: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description The same in every attempt */
+                "webhook-id": string;
+                /** @description Of the attempt, in Unix seconds */
+                "webhook-timestamp": string;
+                /** @description As Standard Webhooks prescribes */
+                "webhook-signature": string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["HookConversationErased"];
+            };
+        };
+        responses: {
+            /** @description The webhook is disabled. */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description The event is taken. After any other answer it is sent again. */
+            "2XX": {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+        };
+    };
+    on_conversation_handed_over: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description The same in every attempt */
+                "webhook-id": string;
+                /** @description Of the attempt, in Unix seconds */
+                "webhook-timestamp": string;
+                /** @description As Standard Webhooks prescribes */
+                "webhook-signature": string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["HookConversationHandedOver"];
+            };
+        };
+        responses: {
+            /** @description The webhook is disabled. */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description The event is taken. After any other answer it is sent again. */
+            "2XX": {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+        };
+    };
+    on_conversation_joined: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description The same in every attempt */
+                "webhook-id": string;
+                /** @description Of the attempt, in Unix seconds */
+                "webhook-timestamp": string;
+                /** @description As Standard Webhooks prescribes */
+                "webhook-signature": string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["HookConversationJoined"];
+            };
+        };
+        responses: {
+            /** @description The webhook is disabled. */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description The event is taken. After any other answer it is sent again. */
+            "2XX": {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+        };
+    };
+    on_conversation_kind_set: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description The same in every attempt */
+                "webhook-id": string;
+                /** @description Of the attempt, in Unix seconds */
+                "webhook-timestamp": string;
+                /** @description As Standard Webhooks prescribes */
+                "webhook-signature": string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["HookConversationKindSet"];
+            };
+        };
+        responses: {
+            /** @description The webhook is disabled. */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description The event is taken. After any other answer it is sent again. */
+            "2XX": {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+        };
+    };
+    on_conversation_labelled: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description The same in every attempt */
+                "webhook-id": string;
+                /** @description Of the attempt, in Unix seconds */
+                "webhook-timestamp": string;
+                /** @description As Standard Webhooks prescribes */
+                "webhook-signature": string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["HookConversationLabelled"];
+            };
+        };
+        responses: {
+            /** @description The webhook is disabled. */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description The event is taken. After any other answer it is sent again. */
+            "2XX": {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+        };
+    };
+    on_conversation_left: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description The same in every attempt */
+                "webhook-id": string;
+                /** @description Of the attempt, in Unix seconds */
+                "webhook-timestamp": string;
+                /** @description As Standard Webhooks prescribes */
+                "webhook-signature": string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["HookConversationLeft"];
+            };
+        };
+        responses: {
+            /** @description The webhook is disabled. */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description The event is taken. After any other answer it is sent again. */
+            "2XX": {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+        };
+    };
+    on_conversation_priority_set: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description The same in every attempt */
+                "webhook-id": string;
+                /** @description Of the attempt, in Unix seconds */
+                "webhook-timestamp": string;
+                /** @description As Standard Webhooks prescribes */
+                "webhook-signature": string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["HookConversationPrioritySet"];
+            };
+        };
+        responses: {
+            /** @description The webhook is disabled. */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description The event is taken. After any other answer it is sent again. */
+            "2XX": {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+        };
+    };
+    on_conversation_rated: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description The same in every attempt */
+                "webhook-id": string;
+                /** @description Of the attempt, in Unix seconds */
+                "webhook-timestamp": string;
+                /** @description As Standard Webhooks prescribes */
+                "webhook-signature": string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["HookConversationRated"];
+            };
+        };
+        responses: {
+            /** @description The webhook is disabled. */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description The event is taken. After any other answer it is sent again. */
+            "2XX": {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+        };
+    };
+    on_conversation_reopened: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description The same in every attempt */
+                "webhook-id": string;
+                /** @description Of the attempt, in Unix seconds */
+                "webhook-timestamp": string;
+                /** @description As Standard Webhooks prescribes */
+                "webhook-signature": string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["HookConversationReopened"];
+            };
+        };
+        responses: {
+            /** @description The webhook is disabled. */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description The event is taken. After any other answer it is sent again. */
+            "2XX": {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+        };
+    };
+    on_conversation_resolved: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description The same in every attempt */
+                "webhook-id": string;
+                /** @description Of the attempt, in Unix seconds */
+                "webhook-timestamp": string;
+                /** @description As Standard Webhooks prescribes */
+                "webhook-signature": string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["HookConversationResolved"];
+            };
+        };
+        responses: {
+            /** @description The webhook is disabled. */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description The event is taken. After any other answer it is sent again. */
+            "2XX": {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+        };
+    };
+    on_conversation_restored: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description The same in every attempt */
+                "webhook-id": string;
+                /** @description Of the attempt, in Unix seconds */
+                "webhook-timestamp": string;
+                /** @description As Standard Webhooks prescribes */
+                "webhook-signature": string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["HookConversationRestored"];
+            };
+        };
+        responses: {
+            /** @description The webhook is disabled. */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description The event is taken. After any other answer it is sent again. */
+            "2XX": {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+        };
+    };
+    on_conversation_started: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description The same in every attempt */
+                "webhook-id": string;
+                /** @description Of the attempt, in Unix seconds */
+                "webhook-timestamp": string;
+                /** @description As Standard Webhooks prescribes */
+                "webhook-signature": string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["HookConversationStarted"];
+            };
+        };
+        responses: {
+            /** @description The webhook is disabled. */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description The event is taken. After any other answer it is sent again. */
+            "2XX": {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+        };
+    };
+    on_conversation_status_set: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description The same in every attempt */
+                "webhook-id": string;
+                /** @description Of the attempt, in Unix seconds */
+                "webhook-timestamp": string;
+                /** @description As Standard Webhooks prescribes */
+                "webhook-signature": string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["HookConversationStatusSet"];
+            };
+        };
+        responses: {
+            /** @description The webhook is disabled. */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description The event is taken. After any other answer it is sent again. */
+            "2XX": {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+        };
+    };
+    on_conversation_target_missed: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description The same in every attempt */
+                "webhook-id": string;
+                /** @description Of the attempt, in Unix seconds */
+                "webhook-timestamp": string;
+                /** @description As Standard Webhooks prescribes */
+                "webhook-signature": string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["HookConversationTargetMissed"];
+            };
+        };
+        responses: {
+            /** @description The webhook is disabled. */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description The event is taken. After any other answer it is sent again. */
+            "2XX": {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+        };
+    };
+    on_conversation_transferred: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description The same in every attempt */
+                "webhook-id": string;
+                /** @description Of the attempt, in Unix seconds */
+                "webhook-timestamp": string;
+                /** @description As Standard Webhooks prescribes */
+                "webhook-signature": string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["HookConversationTransferred"];
+            };
+        };
+        responses: {
+            /** @description The webhook is disabled. */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description The event is taken. After any other answer it is sent again. */
+            "2XX": {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+        };
+    };
+    on_conversation_unassigned: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description The same in every attempt */
+                "webhook-id": string;
+                /** @description Of the attempt, in Unix seconds */
+                "webhook-timestamp": string;
+                /** @description As Standard Webhooks prescribes */
+                "webhook-signature": string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["HookConversationUnassigned"];
+            };
+        };
+        responses: {
+            /** @description The webhook is disabled. */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description The event is taken. After any other answer it is sent again. */
+            "2XX": {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+        };
+    };
+    on_conversation_unread: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description The same in every attempt */
+                "webhook-id": string;
+                /** @description Of the attempt, in Unix seconds */
+                "webhook-timestamp": string;
+                /** @description As Standard Webhooks prescribes */
+                "webhook-signature": string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["HookConversationUnread"];
+            };
+        };
+        responses: {
+            /** @description The webhook is disabled. */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description The event is taken. After any other answer it is sent again. */
+            "2XX": {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+        };
+    };
+    on_message_created: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description The same in every attempt */
+                "webhook-id": string;
+                /** @description Of the attempt, in Unix seconds */
+                "webhook-timestamp": string;
+                /** @description As Standard Webhooks prescribes */
+                "webhook-signature": string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["HookMessageCreated"];
+            };
+        };
+        responses: {
+            /** @description The webhook is disabled. */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description The event is taken. After any other answer it is sent again. */
+            "2XX": {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+        };
+    };
+    on_message_deleted: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description The same in every attempt */
+                "webhook-id": string;
+                /** @description Of the attempt, in Unix seconds */
+                "webhook-timestamp": string;
+                /** @description As Standard Webhooks prescribes */
+                "webhook-signature": string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["HookMessageDeleted"];
+            };
+        };
+        responses: {
+            /** @description The webhook is disabled. */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description The event is taken. After any other answer it is sent again. */
+            "2XX": {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+        };
+    };
+    on_message_delivery: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description The same in every attempt */
+                "webhook-id": string;
+                /** @description Of the attempt, in Unix seconds */
+                "webhook-timestamp": string;
+                /** @description As Standard Webhooks prescribes */
+                "webhook-signature": string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["HookMessageDelivery"];
+            };
+        };
+        responses: {
+            /** @description The webhook is disabled. */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description The event is taken. After any other answer it is sent again. */
+            "2XX": {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+        };
+    };
+    on_message_redacted: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description The same in every attempt */
+                "webhook-id": string;
+                /** @description Of the attempt, in Unix seconds */
+                "webhook-timestamp": string;
+                /** @description As Standard Webhooks prescribes */
+                "webhook-signature": string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["HookMessageRedacted"];
+            };
+        };
+        responses: {
+            /** @description The webhook is disabled. */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description The event is taken. After any other answer it is sent again. */
+            "2XX": {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+        };
+    };
+    on_panel_button_pressed: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description The same in every attempt */
+                "webhook-id": string;
+                /** @description Of the attempt, in Unix seconds */
+                "webhook-timestamp": string;
+                /** @description As Standard Webhooks prescribes */
+                "webhook-signature": string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["HookPanelButtonPressed"];
+            };
+        };
+        responses: {
+            /** @description The content as JSON, which the manual's page on panels describes. */
+            "2XX": {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+        };
+    };
+    on_panel_requested: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description The same in every attempt */
+                "webhook-id": string;
+                /** @description Of the attempt, in Unix seconds */
+                "webhook-timestamp": string;
+                /** @description As Standard Webhooks prescribes */
+                "webhook-signature": string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["HookPanelRequested"];
+            };
+        };
+        responses: {
+            /** @description The content as JSON, which the manual's page on panels describes. */
+            "2XX": {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+        };
+    };
+    on_webhook_test: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description The same in every attempt */
+                "webhook-id": string;
+                /** @description Of the attempt, in Unix seconds */
+                "webhook-timestamp": string;
+                /** @description As Standard Webhooks prescribes */
+                "webhook-signature": string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["HookWebhookTest"];
+            };
+        };
+        responses: {
+            /** @description The test has succeeded. */
+            "2XX": {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
             };
         };
     };
