@@ -12,74 +12,121 @@ import (
 
 // chatwoot reads an account through Chatwoot's application API.
 type chatwoot struct {
-	api     *remote
-	address string
-	prefix  string           // of the ids of its objects
-	logins  map[int64]string // of the present agents
-	inboxes map[int64]string
+	account
+	address   string
+	inboxes   map[int64]chatwootInbox // with their names in the centre; 0 = that of conversations whose inbox is gone
+	websites  []string                // the names of the inboxes with a widget
+	undefined int                     // custom attributes that have values and no definition
 }
 
 // Chatwoot returns an account as a source. token is the access token of an administrator.
-func Chatwoot(c *http.Client, address string, account int, token string) Source {
-	address = strings.TrimRight(address, "/")
-	return &chatwoot{
-		address: address,
-		// Rack reads the header as api_access_token. nginx drops headers with underscores.
-		api:    newRemote(c, fmt.Sprintf("%s/api/v1/accounts/%d", address, account), "Api-Access-Token", token),
-		prefix: fmt.Sprintf("chatwoot:%s/%d/", hostOf(address), account), logins: map[int64]string{}, inboxes: map[int64]string{},
-	}
+func Chatwoot(c *http.Client, address string, number int, token string) Source {
+	s := &chatwoot{address: strings.TrimRight(address, "/")}
+	// Rack reads the header as api_access_token. nginx drops headers with underscores.
+	s.api = newRemote(c, fmt.Sprintf("%s/api/v1/accounts/%d", s.address, number), "Api-Access-Token", token)
+	s.prefix, s.leftOut = fmt.Sprintf("chatwoot:%s/%d/", hostOf(address), number), chatwootLeftOut
+	return s
 }
 
 // payload is the envelope of most of Chatwoot's lists.
 type payload[T any] struct{ Payload []T }
 
-// chatwootObject has the fields of agents, teams, inboxes, labels, portals and senders.
-type chatwootObject struct {
-	ID                             int64
-	Name, Email, Title, Slug, Type string
+type chatwootInbox struct {
+	ID           int64
+	Name, Medium string
+	Channel      string `json:"channel_type"`
 }
+
+const chatwootWidget = "Channel::WebWidget"
+
+type chatwootAgent struct {
+	ID          int64
+	Name, Email string
+	Shown       string `json:"available_name"` // to customers
+}
+
+type chatwootTeam struct {
+	ID   int64
+	Name string
+}
+
+type chatwootLabel struct{ Title string }
+
+type chatwootAttribute struct {
+	ID    int64
+	Key   string `json:"attribute_key"`
+	Name  string `json:"attribute_display_name"`
+	Model string `json:"attribute_model"`
+}
+
+type chatwootResponse struct {
+	ID      int64
+	Short   string `json:"short_code"`
+	Content string
+}
+
+type chatwootPortal struct {
+	Slug     string
+	Archived bool
+}
+
+type chatwootArticle struct {
+	ID                             int64
+	Title, Content, Status, Locale string
+	Category                       struct{ Locale string }
+}
+
+// chatwootStorage is the beginning of the paths of the files that Chatwoot has stored.
+const chatwootStorage = "/rails/active_storage/"
 
 // File implements Source. Chatwoot names files by its public address, which may differ from the one that the import uses.
 func (s *chatwoot) File(ctx context.Context, address string) ([]byte, error) {
-	if u, err := url.Parse(address); err == nil && strings.HasPrefix(u.Path, "/rails/active_storage/") {
+	if u, err := url.Parse(address); err == nil && strings.HasPrefix(u.Path, chatwootStorage) {
 		address = s.address + u.RequestURI()
 	}
-	return s.api.file(ctx, address)
+	return s.api.file(ctx, address, "/labels")
 }
 
 // Read implements Source.
 func (s *chatwoot) Read(ctx context.Context, emit func(Record) error) error {
-	if err := emitEach(ctx, emit, s.agents, s.teams, s.definitions, s.articles); err != nil {
+	s.begin(emit)
+	s.inboxes, s.websites, s.undefined = map[int64]chatwootInbox{}, nil, 0
+	if err := emitEach(ctx, s.send, s.agents, s.teams, s.definitions, s.articles); err != nil {
 		return err
 	}
-	if err := s.conversations(ctx, emit); err != nil {
+	if err := s.conversations(ctx); err != nil {
 		return err
 	}
-	return s.contacts(ctx, emit)
+	return s.contacts(ctx)
 }
 
 // agents makes the members of each inbox members of a queue with its name.
 func (s *chatwoot) agents(ctx context.Context) (all []Record, _ error) {
-	var inboxes payload[chatwootObject]
-	if err := s.api.json(ctx, "/inboxes", &inboxes); err != nil {
+	var inboxes payload[chatwootInbox]
+	if err := s.json(ctx, "/inboxes", &inboxes); err != nil {
 		return nil, err
 	}
-	queues := map[int64][]string{}
-	for _, inbox := range inboxes.Payload {
-		var members payload[chatwootObject]
-		if err := s.api.json(ctx, fmt.Sprint("/inbox_members/", inbox.ID), &members); err != nil {
+	queues, names := map[int64][]string{}, distinctNames{}
+	for _, inbox := range oldestFirst(inboxes.Payload, func(i chatwootInbox) int64 { return i.ID }) {
+		var members payload[chatwootAgent]
+		if err := s.json(ctx, fmt.Sprint("/inbox_members/", inbox.ID), &members); err != nil {
 			return nil, err
 		}
-		s.inboxes[inbox.ID], all = inbox.Name, append(all, Record{Inbox: inbox.Name})
+		inbox.Name = names.name(cmp.Or(inbox.Name, "Chatwoot"), maxName)
+		s.inboxes[inbox.ID], all = inbox, append(all, Record{Inbox: inbox.Name})
+		if inbox.Channel == chatwootWidget {
+			s.websites = append(s.websites, inbox.Name)
+		}
 		for _, m := range members.Payload {
 			queues[m.ID] = append(queues[m.ID], inbox.Name)
 		}
 	}
-	var agents []chatwootObject
-	err := s.api.json(ctx, "/agents", &agents)
+	s.inboxes[0] = chatwootInbox{Name: names.name("Chatwoot", maxName)}
+	var agents []chatwootAgent
+	err := s.json(ctx, "/agents", &agents)
 	for _, a := range agents {
 		s.logins[a.ID] = a.Email
-		all = append(all, Record{Agent: &Agent{Login: s.login(a.ID), Name: a.Name, Email: a.Email, Queues: queues[a.ID]}})
+		all = append(all, Record{Agent: &Agent{Login: s.login(a.ID), Name: cmp.Or(a.Shown, a.Name), Email: a.Email, Queues: queues[a.ID]}})
 	}
 	return all, err
 }
@@ -89,16 +136,17 @@ func (s *chatwoot) login(agent int64) string {
 }
 
 func (s *chatwoot) teams(ctx context.Context) (all []Record, _ error) {
-	var teams []chatwootObject
-	if err := s.api.json(ctx, "/teams", &teams); err != nil {
+	var teams []chatwootTeam
+	if err := s.json(ctx, "/teams", &teams); err != nil {
 		return nil, err
 	}
-	for _, t := range teams {
-		var members []chatwootObject
-		if err := s.api.json(ctx, fmt.Sprintf("/teams/%d/team_members", t.ID), &members); err != nil {
+	names := distinctNames{}
+	for _, t := range oldestFirst(teams, func(t chatwootTeam) int64 { return t.ID }) {
+		var members []chatwootAgent
+		if err := s.json(ctx, fmt.Sprintf("/teams/%d/team_members", t.ID), &members); err != nil {
 			return nil, err
 		}
-		team := &Team{Name: t.Name}
+		team := &Team{Name: names.name(t.Name, maxTeamName)}
 		for _, m := range members {
 			team.Members = append(team.Members, s.login(m.ID))
 		}
@@ -107,35 +155,33 @@ func (s *chatwoot) teams(ctx context.Context) (all []Record, _ error) {
 	return all, nil
 }
 
-// definitions returns labels, attributes and canned responses.
-func (s *chatwoot) definitions(ctx context.Context) ([]Record, error) {
-	var labels payload[chatwootObject]
-	var attributes []struct {
-		Key   string `json:"attribute_key"`
-		Name  string `json:"attribute_display_name"`
-		Model string `json:"attribute_model"`
-	}
-	var responses []struct {
-		Short   string `json:"short_code"`
-		Content string
-	}
-	err := cmp.Or(s.api.json(ctx, "/labels", &labels), s.api.json(ctx, "/custom_attribute_definitions", &attributes), s.api.json(ctx, "/canned_responses", &responses))
-	all := []Record{textAttribute("conversation", "chatwoot_id", "Number in Chatwoot"), textAttribute("contact", "phone", "Phone")}
+// definitions defines the attributes, and returns labels and canned responses.
+func (s *chatwoot) definitions(ctx context.Context) (all []Record, _ error) {
+	var labels payload[chatwootLabel]
+	var attributes []chatwootAttribute
+	var responses []chatwootResponse
+	err := cmp.Or(s.json(ctx, "/labels", &labels), s.json(ctx, "/custom_attribute_definitions", &attributes), s.json(ctx, "/canned_responses", &responses))
 	for _, l := range labels.Payload {
 		all = append(all, Record{Label: l.Title})
 	}
-	for _, a := range attributes {
-		all = append(all, textAttribute(strings.TrimSuffix(a.Model, "_attribute"), a.Key, a.Name))
+	s.attributes.define(sourceField{subject: ofConversation, key: "chatwoot_id"}, "Number in Chatwoot")
+	s.attributes.define(sourceField{subject: ofCustomer, key: "phone"}, "Phone")
+	for _, a := range oldestFirst(attributes, func(a chatwootAttribute) int64 { return a.ID }) {
+		if subject := strings.TrimSuffix(a.Model, "_attribute"); subject == ofConversation || subject == ofCustomer {
+			s.attributes.define(sourceField{subject: subject, key: a.Key, custom: true}, a.Name)
+		} else {
+			s.problem("attributes: %q is left out, because it belongs to neither conversations nor customers", a.Name)
+		}
 	}
-	for _, r := range responses {
-		all = append(all, cannedResponse(r.Short, r.Content)...)
+	for _, r := range oldestFirst(responses, func(r chatwootResponse) int64 { return r.ID }) {
+		all = append(all, s.cannedResponses(r.Short, r.Content, "")...)
 	}
 	return all, err
 }
 
 func (s *chatwoot) articles(ctx context.Context) (all []Record, _ error) {
-	var portals payload[chatwootObject]
-	if err := s.api.json(ctx, "/portals", &portals); errors.Is(err, ErrGone) {
+	var portals payload[chatwootPortal]
+	if err := s.json(ctx, "/portals", &portals); errors.Is(err, ErrGone) {
 		return []Record{{Problem: "articles: the account has no help center"}}, nil
 	} else if err != nil {
 		return nil, err
@@ -143,22 +189,30 @@ func (s *chatwoot) articles(ctx context.Context) (all []Record, _ error) {
 	seen := map[int64]bool{}
 	for _, portal := range portals.Payload {
 		for page, before := 1, -1; len(seen) > before; page++ {
-			var articles payload[struct {
-				ID                             int64
-				Title, Content, Status, Locale string
-				Category                       struct{ Locale string }
-			}]
-			if err := s.api.json(ctx, fmt.Sprintf("/portals/%s/articles?page=%d", url.PathEscape(portal.Slug), page), &articles); err != nil {
+			var articles payload[chatwootArticle]
+			if err := s.json(ctx, fmt.Sprintf("/portals/%s/articles?page=%d", url.PathEscape(portal.Slug), page), &articles); err != nil {
 				return nil, err
 			}
 			before = len(seen)
 			for _, a := range articles.Payload {
 				if !seen[a.ID] {
-					all = append(all, article(a.Title, a.Content, cmp.Or(a.Locale, a.Category.Locale), a.Status == "published"))
+					all = append(all, s.article(sourceArticle{
+						title: a.Title, text: markdownPicture.ReplaceAllStringFunc(a.Content, pictureLink), locale: cmp.Or(a.Locale, a.Category.Locale),
+						public: a.Status == "published" && !portal.Archived, pictures: markdownPicture.MatchString(a.Content),
+					})...)
 				}
 				seen[a.ID] = true
 			}
 		}
 	}
 	return all, nil
+}
+
+// pictureLink turns a picture in Markdown, which parley does not show, into a link.
+func pictureLink(picture string) string {
+	m := markdownPicture.FindStringSubmatch(picture)
+	if m[1] == "" {
+		return m[2]
+	}
+	return "[" + m[1] + "](" + m[2] + ")"
 }

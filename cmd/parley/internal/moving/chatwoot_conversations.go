@@ -3,11 +3,10 @@ package moving
 import (
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
-	"net/url"
-	"path"
+	"maps"
 	"slices"
+	"strings"
 
 	"parley/gateway/protocol"
 )
@@ -19,56 +18,50 @@ type chatwootConversation struct {
 	Labels           []string
 	CreatedAt        float64        `json:"created_at"` // seconds, as all times
 	ActiveAt         float64        `json:"last_activity_at"`
+	FirstReply       *float64       `json:"first_reply_created_at"` // of a person; 0 = none, nil = this version does not tell
 	Custom           map[string]any `json:"custom_attributes"`
-	Additional       map[string]any `json:"additional_attributes"`
-	Messages         []struct {     // the last one
-		ID         int64
-		Attributes any `json:"content_attributes"` // has the answer to a survey, which changes nothing else
+	Additional       struct {
+		Subject  any `json:"mail_subject"`
+		Page     any `json:"referer"`
+		Language any `json:"browser_language"`
+	} `json:"additional_attributes"`
+	Messages []struct { // the last one
+		ID           int64
+		Attributes   any `json:"content_attributes"` // has the answer to a survey, which changes nothing else
+		Conversation struct {
+			Address struct {
+				ID string `json:"source_id"`
+			} `json:"contact_inbox"` // what the channel knows the customer by
+		}
 	}
 	Meta struct {
 		Channel  string
-		Assignee chatwootObject
+		Verified bool `json:"hmac_verified"` // the website has signed the identifier of the contact
+		Assignee chatwootAgent
 		Sender   chatwootContact
 	}
 }
 
 type chatwootContact struct {
-	chatwootObject
-	Phone  string         `json:"phone_number"`
-	Custom map[string]any `json:"custom_attributes"`
+	ID                      int64
+	Name, Email, Identifier string
+	Blocked                 bool
+	Phone                   string         `json:"phone_number"`
+	Custom                  map[string]any `json:"custom_attributes"`
+	Additional              struct {
+		Company       any `json:"company_name"`
+		City, Country any
+	} `json:"additional_attributes"`
 }
 
-type chatwootMessage struct {
-	ID         int64
-	Content    string
-	Type       int     `json:"message_type"`
-	Format     string  `json:"content_type"`
-	CreatedAt  float64 `json:"created_at"`
-	Private    bool
-	Sender     chatwootObject
-	Attributes any `json:"content_attributes"` // any JSON value, because programs can set it
-	Files      []struct {
-		URL   string `json:"data_url"`
-		Type  string `json:"file_type"`
-		Title string `json:"fallback_title"`
-	} `json:"attachments"`
-}
-
-// The types of messages. All others are automatic.
-const (
-	chatwootIncoming = 0
-	chatwootOutgoing = 1
-	chatwootActivity = 2
-)
-
-// chatwootFewest is the fewest messages that a full page has in any version.
-const chatwootFewest = 20
+// maxUndefined is how many custom attributes without a definition get one. Visitors can set such attributes.
+const maxUndefined = 100
 
 // maxEmptyPages is how many pages in a row may bring nothing new before a list counts as ended.
 const maxEmptyPages = 3
 
 // conversations asks for the oldest first. Older versions sort by activity anyway, so that their pages shift and repeat conversations.
-func (s *chatwoot) conversations(ctx context.Context, emit func(Record) error) error {
+func (s *chatwoot) conversations(ctx context.Context) error {
 	seen, total := map[int64]bool{}, 0
 	for page, empty := 1, 0; empty < maxEmptyPages; page++ {
 		var list struct {
@@ -79,7 +72,7 @@ func (s *chatwoot) conversations(ctx context.Context, emit func(Record) error) e
 				Payload []*chatwootConversation
 			}
 		}
-		if err := s.api.json(ctx, fmt.Sprint("/conversations?status=all&assignee_type=all&sort_by=created_at_asc&page=", page), &list); err != nil {
+		if err := s.json(ctx, fmt.Sprint("/conversations?status=all&assignee_type=all&sort_by=created_at_asc&page=", page), &list); err != nil {
 			return err
 		}
 		empty, total = empty+1, cmp.Or(list.Data.Meta.All, total)
@@ -88,23 +81,23 @@ func (s *chatwoot) conversations(ctx context.Context, emit func(Record) error) e
 				continue
 			}
 			seen[c.ID], empty = true, 0
-			if err := emit(Record{Conversation: s.conversation(c)}); err != nil {
+			if err := s.send(Record{Conversation: s.conversation(c)}); err != nil {
 				return err
 			}
 		}
 	}
 	if len(seen) < total {
-		return emit(Record{Problem: fmt.Sprintf("Chatwoot counts %d conversations, but has listed %d: run the import again", total, len(seen))})
+		return s.send(Record{Problem: fmt.Sprintf("Chatwoot counts %d conversations, but has listed %d: run the import again", total, len(seen))})
 	}
 	return nil
 }
 
 // contacts lists those that have an e-mail address, a phone number or an identifier. Chatwoot leaves out anonymous visitors.
-func (s *chatwoot) contacts(ctx context.Context, emit func(Record) error) error {
+func (s *chatwoot) contacts(ctx context.Context) error {
 	seen := map[int64]bool{}
 	for page, empty := 1, 0; empty < maxEmptyPages; page++ {
 		var list payload[chatwootContact]
-		if err := s.api.json(ctx, fmt.Sprint("/contacts?sort=created_at&include_contact_inboxes=false&page=", page), &list); err != nil {
+		if err := s.json(ctx, fmt.Sprint("/contacts?sort=created_at&include_contact_inboxes=false&page=", page), &list); err != nil {
 			return err
 		}
 		empty++
@@ -113,7 +106,7 @@ func (s *chatwoot) contacts(ctx context.Context, emit func(Record) error) error 
 				continue
 			}
 			seen[c.ID], empty = true, 0
-			if err := emit(Record{Customer: new(s.customer(&c))}); err != nil {
+			if err := s.sendCustomer(s.customer(&c)); err != nil {
 				return err
 			}
 		}
@@ -122,27 +115,79 @@ func (s *chatwoot) contacts(ctx context.Context, emit func(Record) error) error 
 }
 
 func (s *chatwoot) customer(from *chatwootContact) protocol.ArchivedCustomer {
-	c := protocol.ArchivedCustomer{ID: fmt.Sprint(s.prefix, from.ID), Name: from.Name, Email: from.Email, Attributes: protocol.Values{}}
-	for key, value := range from.Custom {
-		setText(c.Attributes, key, value)
+	v := s.valuesOf(ofCustomer, fmt.Sprint(s.prefix, from.ID))
+	v.set("phone", "Phone", from.Phone)
+	v.set("company", "Company", from.Additional.Company)
+	v.set("city", "City", from.Additional.City)
+	v.set("country", "Country", from.Additional.Country)
+	s.setCustom(v, from.Custom)
+	c := protocol.ArchivedCustomer{ID: v.id, Name: from.Name, Email: from.Email, Attributes: v.values}
+	if from.Identifier != "" { // it means the same person in all inboxes
+		c.SiteID, c.SiteInboxes = from.Identifier, s.websites
 	}
-	setText(c.Attributes, "phone", from.Phone)
+	if from.Blocked {
+		c.Ban = &protocol.ArchivedBan{Reason: "Blocked in Chatwoot"}
+	}
 	return c
 }
 
+func (s *chatwoot) setCustom(v attributeValues, custom map[string]any) {
+	for _, key := range slices.Sorted(maps.Keys(custom)) {
+		f := sourceField{subject: v.subject, key: key, custom: true}
+		if s.attributes.keys[f] == "" && textOf(custom[key]) != "" {
+			if s.undefined == maxUndefined {
+				s.problemOnce("attributes: %.100q is left out, because more than %d have no definition in Chatwoot", key, maxUndefined)
+				continue
+			}
+			s.undefined++
+		}
+		v.setField(f, key, custom[key])
+	}
+}
+
+// revision has to stay the same in later releases, or their imports fetch every conversation again.
+func (c *chatwootConversation) revision() string {
+	var last []any
+	for _, m := range c.Messages {
+		last = append(last, struct{ id, attributes any }{m.ID, m.Attributes})
+	}
+	return hashOf(fmt.Append(nil, c.ActiveAt, last, c.Status, c.Labels, c.Custom, c.Meta.Assignee.ID))
+}
+
+// whatsAppID prefers what WhatsApp has sent to the phone number of the contact, which agents can edit.
+func (c *chatwootConversation) whatsAppID() (id, alias string) {
+	for _, m := range c.Messages {
+		id = strings.TrimPrefix(m.Conversation.Address.ID, "whatsapp:")
+	}
+	if strings.Contains(id, ".") { // a user id
+		return id, c.Meta.Sender.Phone
+	}
+	return cmp.Or(id, c.Meta.Sender.Phone), ""
+}
+
 func (s *chatwoot) conversation(from *chatwootConversation) *Conversation {
-	sender, inbox := &from.Meta.Sender, cmp.Or(s.inboxes[from.Inbox], "Chatwoot")
+	sender, inbox, v := &from.Meta.Sender, cmp.Or(s.inboxes[from.Inbox], s.inboxes[0]), s.valuesOf(ofConversation, fmt.Sprint(s.prefix, from.ID))
+	v.set("chatwoot_id", "Number in Chatwoot", from.ID)
+	s.setCustom(v, from.Custom)
 	c := &Conversation{ArchivedConversation: protocol.ArchivedConversation{
-		ID: fmt.Sprint(s.prefix, from.ID), Inbox: inbox, Queue: inbox, Kind: "live", Priority: priorities[from.Priority], Labels: from.Labels,
-		Revision: hashOf(fmt.Append(nil, from.ActiveAt, from.Messages, from.Status, from.Labels, from.Custom, from.Meta.Assignee.ID)),
-		Subject:  textOf(from.Additional["mail_subject"]), Page: textOf(from.Additional["referer"]), StartedAt: int64(from.CreatedAt * 1000),
-		Customer: s.customer(sender), Attributes: protocol.Values{"chatwoot_id": fmt.Sprint(from.ID)},
+		ID: v.id, Inbox: inbox.Name, Queue: inbox.Name, Kind: "live", Priority: priorities[from.Priority], Labels: from.Labels,
+		Revision: from.revision(),
+		Subject:  textOf(from.Additional.Subject), Page: textOf(from.Additional.Page), Language: textOf(from.Additional.Language),
+		StartedAt: int64(from.CreatedAt * 1000), Customer: s.customer(sender), Attributes: v.values,
 	}}
 	if sender.ID == 0 { // deleted customers are not one person
 		c.Customer.ID = c.ID + "/customer"
 	}
-	if from.Meta.Channel == "Channel::Email" {
+	c.Verified = from.Meta.Verified && sender.Identifier != ""
+	c.Customer.Verified = c.Verified
+	switch {
+	case from.Meta.Channel == "Channel::Email":
 		c.Kind, c.Channel = "ticket", "email"
+		s.separateMail(&c.Customer)
+	case from.Meta.Channel == chatwootWidget && sender.Identifier != "" && !slices.Contains(s.websites, inbox.Name): // the list of inboxes lacked it
+		c.Customer.SiteInboxes = append([]string{inbox.Name}, s.websites...)
+	case from.Meta.Channel == "Channel::Whatsapp", inbox.Medium == "whatsapp": // the latter by way of Twilio
+		c.setWhatsApp(from.whatsAppID())
 	}
 	if from.Status == "resolved" {
 		c.EndedAt = max(c.StartedAt, int64(from.ActiveAt*1000))
@@ -150,87 +195,19 @@ func (s *chatwoot) conversation(from *chatwootConversation) *Conversation {
 	if from.Meta.Assignee.Email != "" { // a bot has none
 		c.Agent = s.login(from.Meta.Assignee.ID)
 	}
-	for key, value := range from.Custom {
-		setText(c.Attributes, key, value)
-	}
 	c.Load = func(ctx context.Context) ([]Agent, error) {
 		messages, err := s.messages(ctx, from.ID)
 		if err == nil && len(from.Messages) > 0 && !slices.ContainsFunc(messages, func(m chatwootMessage) bool { return m.ID >= from.Messages[0].ID }) {
 			err = ErrGone // a page was empty before the last message
 		}
-		return s.setMessages(c, messages), err
+		h := &chatwootHistory{chatwoot: s, from: from, pictures: map[string]bool{}}
+		for _, m := range messages {
+			h.add(&m)
+		}
+		sortByTime(h.events)
+		c.Rating = h.rating
+		c.setMessages(h.events, from.Status == "pending" || from.Status == "resolved") // a handover opens a conversation
+		return h.former, err
 	}
 	return c
-}
-
-// messages reads all messages of a conversation, the oldest first.
-func (s *chatwoot) messages(ctx context.Context, conversation int64) (all []chatwootMessage, _ error) {
-	for after := int64(0); ; {
-		var page payload[chatwootMessage]
-		if err := s.api.json(ctx, fmt.Sprintf("/conversations/%d/messages?after=%d", conversation, after), &page); err != nil {
-			return nil, err
-		}
-		if slices.ContainsFunc(page.Payload, func(m chatwootMessage) bool { return m.ID <= after }) {
-			return nil, errors.New("this version of Chatwoot cannot list messages after an id: upgrade it")
-		}
-		for _, m := range page.Payload {
-			all, after = append(all, m), max(after, m.ID)
-		}
-		if len(page.Payload) < chatwootFewest {
-			return all, nil
-		}
-	}
-}
-
-// setMessages returns the authors who are no agents of the account any more.
-func (s *chatwoot) setMessages(c *Conversation, messages []chatwootMessage) (former []Agent) {
-	var events []protocol.ArchivedEvent
-	for _, m := range messages {
-		if survey := field(m.Attributes, "submitted_values", "csat_survey_response"); survey != nil {
-			scores := map[string]string{"1": "bad", "2": "bad", "3": "fine", "4": "good", "5": "good"}
-			if score := scores[textOf(field(survey, "rating"))]; score != "" {
-				c.Rating = &protocol.ArchivedRating{Score: score, Comment: textOf(field(survey, "feedback_message"))}
-			}
-		}
-		if m.Type == chatwootActivity || m.Format == "input_csat" || field(m.Attributes, "deleted") == true {
-			continue
-		}
-		e := m.event()
-		switch {
-		case m.Type == chatwootIncoming:
-			e.By = "customer"
-		case m.Type == chatwootOutgoing && m.Sender.Type == "user":
-			e.By, e.Author = "agent", s.login(m.Sender.ID)
-			if s.logins[m.Sender.ID] == "" {
-				former = append(former, Agent{Login: e.Author, Name: m.Sender.Name, Deactivated: true})
-			}
-		}
-		events = append(events, e)
-	}
-	c.setMessages(events)
-	return former
-}
-
-func (m *chatwootMessage) event() protocol.ArchivedEvent {
-	e := protocol.ArchivedEvent{Type: "message", At: int64(m.CreatedAt * 1000), By: "system", Text: m.Content}
-	if m.Private {
-		e.Type = "note"
-	}
-	for _, f := range m.Files {
-		name := cmp.Or(f.Title, f.Type) // of a location or a contact card, which is no file
-		if u, err := url.Parse(f.URL); err == nil && u.Path != "" {
-			name = path.Base(u.Path)
-		}
-		e.Files = append(e.Files, protocol.File{Hash: f.URL, Name: name})
-	}
-	return e
-}
-
-// field returns a nested field of a JSON value, or nil.
-func field(value any, names ...string) any {
-	for _, name := range names {
-		object, _ := value.(map[string]any)
-		value = object[name]
-	}
-	return value
 }

@@ -133,7 +133,7 @@ func TestChatwoot(t *testing.T) {
 		before := r.exported()
 		out, err := r.tryImport(s.source(), moving.Options{DryRun: true})
 		must(t, err)
-		has(t, out, "conversations: 3 created", "agents: 2 created", "messages: 259 created", "customers: 1 created, 1 with conversations")
+		has(t, out, "conversations: 3 created", "agents: 3 created", "messages: 259 created", "customers: 1 created, 1 with conversations")
 		equal(t, r.exported(), before)
 
 		r.imports(s.source(), "conversations: 3 created\n", "messages: 259 created", "files: 1 created, 2 left out", "{{account.name}}", `"Plans" is left out`, "problems: 4")

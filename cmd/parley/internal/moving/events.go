@@ -3,7 +3,6 @@ package moving
 import (
 	"regexp"
 	"strings"
-	"time"
 	"unicode/utf8"
 
 	"parley/engine/conversation"
@@ -40,7 +39,7 @@ func normalise(events []protocol.ArchivedEvent, startedAt int64) []protocol.Arch
 		}
 		for e.Text != "" || len(e.Files) > 0 {
 			part, files := e, min(len(e.Files), conversation.MaxAttachments)
-			part.Text, e.Text = cut(e.Text)
+			part.Text, e.Text = cut(e.Text, conversation.MaxText)
 			part.Files, e.Files, e.Quoted = e.Files[:files], e.Files[files:], ""
 			if files > 0 || !spelling.Blank(part.Text) {
 				add(part)
@@ -50,13 +49,13 @@ func normalise(events []protocol.ArchivedEvent, startedAt int64) []protocol.Arch
 	return out
 }
 
-// cut returns as much of a text as a message can have, if possible up to the end of a line or a sentence, and the rest.
-func cut(text string) (first, rest string) {
-	if len(text) <= conversation.MaxText || utf8.RuneCountInString(text) <= conversation.MaxText {
+// cut returns at most limit characters of a text, if possible up to the end of a line or a sentence, and the rest.
+func cut(text string, limit int) (first, rest string) {
+	if len(text) <= limit || utf8.RuneCountInString(text) <= limit {
 		return text, ""
 	}
 	end := 0
-	for range conversation.MaxText {
+	for range limit {
 		_, size := utf8.DecodeRuneInString(text[end:])
 		end += size
 	}
@@ -112,38 +111,4 @@ func partLength(events []protocol.ArchivedEvent) int {
 		}
 	}
 	return len(events)
-}
-
-// longestSilence is the time without a message after which a chat of another product counts as parked. There, a chat can go on for days.
-const longestSilence = 30 * time.Minute
-
-// withRouting adds to the messages of another product the steps that reports count. A conversation waits from the customer's first message
-// to an agent's first reply, and then that agent has it. Each step follows from the messages up to it, so later ones do not move it.
-func (c *Conversation) withRouting(messages []protocol.ArchivedEvent) (events []protocol.ArchivedEvent) {
-	routed, assigned := false, false
-	for i, m := range messages {
-		if assigned && c.Kind == "live" && m.At-messages[i-1].At > longestSilence.Milliseconds() {
-			events, assigned = append(events, protocol.ArchivedEvent{Type: "status_set", At: messages[i-1].At, By: "system", Value: "on_hold"}), false
-		}
-		if m.Type == "message" && m.By == "agent" && !assigned {
-			events = append(events, protocol.ArchivedEvent{Type: "assigned", At: m.At, By: "system", Agent: m.Author})
-			routed, assigned = true, true
-		}
-		events = append(events, m)
-		if m.Type == "message" && m.By == "customer" && !routed {
-			events, routed = append(events, protocol.ArchivedEvent{Type: "queued", At: m.At, By: "system", Queue: c.Queue}), true
-		}
-	}
-	return events
-}
-
-// setMessages gives a conversation of another product its events. If it has ended, it ends with the last message of a person: its last
-// change in the source may be days later, which would count as handle time.
-func (c *Conversation) setMessages(messages []protocol.ArchivedEvent) {
-	c.Events = c.withRouting(messages)
-	for _, m := range messages {
-		if c.EndedAt != 0 && m.By != "system" {
-			c.EndedAt = m.At
-		}
-	}
 }

@@ -2,12 +2,12 @@ package moving
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
 	"net/http"
 	"net/url"
+	"path"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -65,6 +65,16 @@ func (r *remote) owns(u *url.URL) bool {
 	return strings.HasPrefix(strings.ToLower(r.base)+"/", strings.ToLower(u.Scheme+"://"+u.Host+"/"))
 }
 
+// inAPI reports whether an address has a path of the API of either product.
+func inAPI(u *url.URL) bool { return strings.Contains(path.Clean(u.Path), "/api/v") }
+
+// redirectedToPage reports whether a request for a file has ended at a web page, such as one that asks to sign in because the address has
+// expired. A stored HTML file comes with its name in Content-Disposition.
+func redirectedToPage(resp *http.Response) bool {
+	return resp.Request != nil && resp.Request.Response != nil &&
+		strings.HasPrefix(resp.Header.Get("Content-Type"), "text/html") && resp.Header.Get("Content-Disposition") == ""
+}
+
 // statusError is an answer other than 200.
 type statusError int
 
@@ -80,30 +90,25 @@ func (e statusError) Is(target error) bool {
 	return target == ErrGone && (e == http.StatusNotFound || e == http.StatusGone)
 }
 
-// json decodes the answer at a path. Errors: ErrGone.
-func (r *remote) json(ctx context.Context, path string, into any) error {
-	data, err := r.get(ctx, r.base+path)
-	if err == nil {
-		err = json.Unmarshal(data, into)
-	}
-	if err != nil {
-		return fmt.Errorf("read %s%s: %w", r.base, path, err)
-	}
-	return nil
-}
-
-// file downloads an attachment. Its address must be at the API's server, which may redirect to its storage: any other one may have been chosen
-// by a customer. Errors: ErrGone.
-func (r *remote) file(ctx context.Context, address string) ([]byte, error) {
-	if u, err := url.Parse(address); err != nil || !r.owns(u) {
+// file downloads an attachment. Its address must be at the API's server, which may redirect to its storage. It must not be part of the
+// API, which would answer with the rights of the import. Such addresses may have been chosen by a customer. probe is a path with a short
+// answer, which tells whether the credential is valid. Errors: ErrGone.
+func (r *remote) file(ctx context.Context, address, probe string) ([]byte, error) {
+	if u, err := url.Parse(address); err != nil || !r.owns(u) || inAPI(u) {
 		return nil, fmt.Errorf("%w at %s", ErrGone, r.base)
 	}
 	data, err := r.get(ctx, address)
 	// A server that keeps answering 500 has usually lost the file. The higher codes are those of an outage.
-	if status, ok := errors.AsType[statusError](err); ok && status <= 500 && status != http.StatusUnauthorized && status != http.StatusTooManyRequests {
-		return nil, fmt.Errorf("%w (status %d)", ErrGone, int(status))
+	status, answered := errors.AsType[statusError](err)
+	if !answered || status > 500 || status == http.StatusTooManyRequests {
+		return data, err
 	}
-	return data, err
+	if status == http.StatusUnauthorized { // either the credential has expired, or the address
+		if _, err := r.get(ctx, r.base+probe); err != nil && !errors.Is(err, ErrGone) {
+			return nil, fmt.Errorf("check the token: %w", err)
+		}
+	}
+	return nil, fmt.Errorf("%w (status %d)", ErrGone, int(status))
 }
 
 // get waits for rate limits, renews the credential, and repeats a request after a failure of the network or the server.
@@ -166,6 +171,9 @@ func (r *remote) send(ctx context.Context, address, credential string) (data []b
 	r.reached.Store(true)
 	if resp.StatusCode != http.StatusOK {
 		return nil, protocol.RetryAfter(resp.Header, time.Now()), statusError(resp.StatusCode)
+	}
+	if !inAPI(req.URL) && redirectedToPage(resp) {
+		return nil, 0, fmt.Errorf("%w: its address redirects to a web page", ErrGone)
 	}
 	if data, err = io.ReadAll(io.LimitReader(resp.Body, maxDownload+1)); len(data) > maxDownload {
 		return nil, 0, fmt.Errorf("%w: it has more than %d MiB", ErrGone, maxDownload>>20)

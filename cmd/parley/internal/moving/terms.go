@@ -1,12 +1,25 @@
 package moving
 
 import (
+	"cmp"
 	"encoding/json"
+	"fmt"
+	"net/url"
+	"path"
 	"regexp"
-	"strconv"
+	"slices"
 	"strings"
 
+	"parley/engine/spelling"
 	"parley/gateway/protocol"
+	"parley/integration/mail/receive"
+)
+
+// Limits of the centre, in characters.
+const (
+	maxShort    = 50
+	maxTeamName = 100
+	maxArticle  = 20_000
 )
 
 // priorities has the priorities of Chatwoot and Zendesk other than the normal one.
@@ -21,43 +34,106 @@ var variables = map[string]string{
 }
 
 var (
-	variable = regexp.MustCompile(`\{\{[^{}]*\}\}`)
-	nonWord  = regexp.MustCompile(`[^\pL\pM\pN_]+`)
-	nonKey   = regexp.MustCompile(`[^a-z0-9_]+`)
+	variable  = regexp.MustCompile(`\{\{[^{}]*\}\}`)
+	liquidTag = regexp.MustCompile(`(?s)\{%.*?%\}`)
+	nonWord   = regexp.MustCompile(`[^\pL\pM\pN_]+`)
 )
 
-// cannedResponse returns the record of a canned response of another product, and one for each variable that parley lacks.
-func cannedResponse(title, text string) []Record {
-	short := []rune(strings.Trim(nonWord.ReplaceAllString(strings.ToLower(title), "-"), "-"))
-	var problems []Record
+// distinctNames has the names that are taken, as the centre compares them. Objects take theirs in the order of their ids, so that a
+// later run gives them the same ones.
+type distinctNames map[string]bool
+
+// take returns a free name of at most limit characters. If necessary, it has a number in the format of suffix.
+func (d distinctNames) take(name string, limit int, suffix string) string {
+	for n, end := 2, ""; ; n, end = n+1, fmt.Sprintf(suffix, n) {
+		if free := receive.Limit(name, limit-len(end)) + end; !d[spelling.Login(free)] {
+			d[spelling.Login(free)] = true
+			return free
+		}
+	}
+}
+
+// name takes a name that people read.
+func (d distinctNames) name(name string, limit int) string { return d.take(name, limit, " (%d)") }
+
+// oldestFirst sorts objects by their ids.
+func oldestFirst[T any](all []T, id func(T) int64) []T {
+	slices.SortStableFunc(all, func(a, b T) int { return cmp.Compare(id(a), id(b)) })
+	return all
+}
+
+// cannedResponses returns a canned response of another product for each queue; "" stands for everyone.
+func (a *account) cannedResponses(title, text string, queues ...string) (all []Record) {
 	text = variable.ReplaceAllStringFunc(text, func(v string) string {
 		if ours := variables[strings.Trim(v, "{} ")]; ours != "" {
 			return "{{" + ours + "}}"
 		}
-		problems = append(problems, Record{Problem: "canned responses: " + strconv.Quote(title) + ": parley does not have the variable " + strconv.Quote(v)})
+		a.problem("canned responses: %q: parley does not have the variable %q", title, v)
 		return v
 	})
-	return append(problems, Record{CannedResponse: &CannedResponse{CannedText: protocol.CannedText{Short: string(short[:min(len(short), 50)]), Text: text}}})
-}
-
-// attributeKey returns a key of another product as that of an attribute.
-func attributeKey(key string) string {
-	if key = nonKey.ReplaceAllString(strings.ToLower(key), "_"); key == "" || key[0] < 'a' {
-		key = "x" + key
+	if tag := liquidTag.FindString(text); tag != "" {
+		a.problem("canned responses: %q: parley shows Liquid tags such as %.60q as text", title, tag)
 	}
-	return key[:min(len(key), 40)]
-}
-
-// textAttribute returns the record of an attribute. Those of other products are all texts, because these do not enforce their types.
-func textAttribute(subject, key, name string) Record {
-	return Record{Attribute: &protocol.Attribute{Key: attributeKey(key), Name: name, Type: "text", Subject: subject}}
-}
-
-// setText sets an attribute to a JSON value as text, unless that is empty.
-func setText(values protocol.Values, key string, value any) {
-	if text := textOf(value); strings.TrimSpace(text) != "" {
-		values[attributeKey(key)] = text
+	short := []rune(cmp.Or(strings.Trim(nonWord.ReplaceAllString(strings.ToLower(title), "-"), "-"), "response"))
+	if n := len(short); n > maxShort { // titles that name categories differ at their ends
+		short = slices.Concat(short[:maxShort/2-1], []rune{'-'}, short[n-maxShort/2:])
 	}
+	for _, queue := range queues {
+		if a.responses[queue] == nil {
+			a.responses[queue] = distinctNames{}
+		}
+		canned := protocol.CannedText{Short: a.responses[queue].take(string(short), maxShort, "-%d"), Text: text}
+		all = append(all, Record{CannedResponse: &CannedResponse{CannedText: canned, Queue: queue}})
+	}
+	return all
+}
+
+// sourceArticle is an article of another product.
+type sourceArticle struct {
+	title, text, locale string
+	public, pictures    bool
+}
+
+// article returns the parts of an article. It returns none unless it is public, because customers can read every article in parley.
+func (a *account) article(from sourceArticle) (parts []Record) {
+	if !from.public {
+		a.problem("articles: %q is left out, because it is not public", from.title)
+		return nil
+	}
+	if from.pictures {
+		a.problem("articles: %q has links in place of its pictures, which stay at their present addresses", from.title)
+	}
+	language, region, found := strings.Cut(strings.ReplaceAll(from.locale, "_", "-"), "-")
+	if found {
+		language += "-" + strings.ToUpper(region)
+	}
+	for titles, rest := (distinctNames{}), from.text; len(parts) == 0 || !spelling.Blank(rest); {
+		part := &protocol.Article{Title: titles.name(from.title, maxName), Language: language}
+		part.Text, rest = cut(rest, maxArticle)
+		parts = append(parts, Record{Article: part})
+	}
+	return parts
+}
+
+// unknownBot is the name of a bot of which the source has none.
+const unknownBot = "Bot"
+
+// fileName returns the last part of the path of an address, or "".
+func fileName(address string) string {
+	if u, err := url.Parse(address); err == nil && u.Path != "" {
+		return path.Base(u.Path)
+	}
+	return ""
+}
+
+// locationText describes a place as the WhatsApp channel does.
+func locationText(name string, latitude, longitude any) string {
+	return joined("\n", "[Location]", name, fmt.Sprintf("https://www.openstreetmap.org/?mlat=%s&mlon=%s", textOf(latitude), textOf(longitude)))
+}
+
+// joined joins the texts that are not empty.
+func joined(separator string, texts ...string) string {
+	return strings.Join(slices.DeleteFunc(slices.Clone(texts), func(s string) bool { return s == "" }), separator)
 }
 
 func textOf(value any) string {
@@ -71,20 +147,25 @@ func textOf(value any) string {
 	return string(data)
 }
 
+// field returns a nested field of a JSON value, or nil.
+func field(value any, names ...string) any {
+	for _, name := range names {
+		object, _ := value.(map[string]any)
+		value = object[name]
+	}
+	return value
+}
+
+// elements returns the elements of a JSON array. Any other value but null is its own only element.
+func elements(value any) []any {
+	if list, isList := value.([]any); isList || value == nil {
+		return list
+	}
+	return []any{value}
+}
+
 // hostOf returns the part of an address that identifies an installation.
 func hostOf(address string) string {
 	_, host, _ := strings.Cut(strings.ToLower(strings.TrimRight(address, "/")), "://")
 	return host
-}
-
-// article returns the record of an article, or of why it is left out: customers can read every article in parley.
-func article(title, text, locale string, public bool) Record {
-	if !public {
-		return Record{Problem: "articles: " + strconv.Quote(title) + " is left out, because it is not public"}
-	}
-	language, region, found := strings.Cut(strings.ReplaceAll(locale, "_", "-"), "-")
-	if found {
-		language += "-" + strings.ToUpper(region)
-	}
-	return Record{Article: &protocol.Article{Title: title, Text: text, Language: language}}
 }

@@ -10,7 +10,9 @@ import (
 	"io"
 	"net/http"
 	"net/url"
+	"slices"
 	"strings"
+	"sync"
 
 	"parley/gateway/protocol"
 	"parley/integration/mail/receive"
@@ -19,23 +21,29 @@ import (
 // ZendeskAccess is a confidential OAuth client, or else an access token, which cannot be renewed.
 type ZendeskAccess struct{ ClientID, ClientSecret, Token string }
 
+// zendeskInbox has all conversations.
+const zendeskInbox = "Zendesk"
+
 // zendesk reads an account through the API of Zendesk Support.
 type zendesk struct {
-	api    *remote
-	prefix string           // of the ids of its objects
-	logins map[int64]string // of the present agents
-	groups map[int64]string
+	account
+	groups       map[int64]string // names in the centre; 0 = that of the queue for tickets without a group
+	ticketFields map[int64]zendeskField
+
+	assignees struct {
+		sync.Mutex
+		all map[int64]bool // nil = not read yet
+	}
 }
 
 // Zendesk returns an account as a source.
 func Zendesk(c *http.Client, address string, access ZendeskAccess) Source {
-	s := &zendesk{prefix: "zendesk:" + hostOf(address) + "/", logins: map[int64]string{}, groups: map[int64]string{}}
-	if access.ClientID == "" {
-		s.api = newRemote(c, address, "Authorization", "Bearer "+access.Token)
-		return s
+	s := &zendesk{}
+	s.prefix, s.leftOut = "zendesk:"+hostOf(address)+"/", zendeskLeftOut
+	s.api = newRemote(c, address, "Authorization", "Bearer "+access.Token)
+	if access.ClientID != "" {
+		s.api.mu.credential, s.api.renew = "", func(ctx context.Context) (string, error) { return s.newToken(ctx, access) }
 	}
-	s.api = newRemote(c, address, "Authorization", "")
-	s.api.renew = func(ctx context.Context) (string, error) { return s.newToken(ctx, access) }
 	return s
 }
 
@@ -63,40 +71,54 @@ func (s *zendesk) newToken(ctx context.Context, a ZendeskAccess) (string, error)
 }
 
 type zendeskUser struct {
-	ID                       int64
-	Name, Email, Phone, Role string
-	Suspended, Active        bool // a deleted user is not active
-	Tags                     []string
+	ID                              int64
+	Name, Alias, Email, Phone, Role string
+	ExternalID                      string `json:"external_id"`
+	Verified                        bool   // one of the user's addresses is
+	Suspended, Active               bool   // a deleted user is not active
+	Tags                            []string
+}
+
+// agentName returns the name that customers read.
+func (u *zendeskUser) agentName() string { return cmp.Or(u.Alias, u.Name) }
+
+type zendeskGroup struct {
+	ID   int64
+	Name string
+}
+
+type zendeskMembership struct {
+	User  int64 `json:"user_id"`
+	Group int64 `json:"group_id"`
+}
+
+type zendeskField struct {
+	ID        int64
+	Title     string
+	Removable bool                           // it is no system field
+	Options   []struct{ Name, Value string } `json:"custom_field_options"`
+}
+
+type zendeskArticle struct {
+	Title, Body, Locale string
+	Draft               bool
+	Segment             int64   `json:"user_segment_id"`
+	Segments            []int64 `json:"user_segment_ids"`
 }
 
 // zendeskPage has the fields of all lists.
 type zendeskPage struct {
-	Users    []zendeskUser
-	Tickets  []zendeskTicket
-	Comments []zendeskComment
-	Events   []zendeskLogEvent
-	Audits   []zendeskAudit
-	Groups   []struct {
-		ID   int64
-		Name string
-	}
-	Memberships []struct {
-		User  int64 `json:"user_id"`
-		Group int64 `json:"group_id"`
-	} `json:"group_memberships"`
-	Fields []struct {
-		ID        int64
-		Title     string
-		Removable bool // it is no system field
-	} `json:"ticket_fields"`
-	Macros   []zendeskMacro
-	Articles []struct {
-		Title, Body, Locale string
-		Draft               bool
-		Segment             int64   `json:"user_segment_id"`
-		Segments            []int64 `json:"user_segment_ids"`
-	}
-	Meta struct {
+	Users       []zendeskUser
+	Tickets     []zendeskTicket
+	Comments    []zendeskComment
+	Events      []zendeskLogEvent
+	Audits      []zendeskAudit
+	Groups      []zendeskGroup
+	Memberships []zendeskMembership `json:"group_memberships"`
+	Fields      []zendeskField      `json:"ticket_fields"`
+	Macros      []zendeskMacro
+	Articles    []zendeskArticle
+	Meta        struct {
 		More  bool   `json:"has_more"`
 		After string `json:"after_cursor"`
 	}
@@ -108,11 +130,13 @@ type zendeskPage struct {
 }
 
 type zendeskMacro struct {
+	ID          int64
 	Title       string
 	Active      bool
 	Restriction struct {
 		Type string
 		ID   int64
+		IDs  []int64
 	}
 	Actions []struct {
 		Field string
@@ -125,7 +149,7 @@ func (s *zendesk) eachPage(ctx context.Context, list, query string, visit func(*
 	first := "/api/v2/" + list + "?page%5Bsize%5D=100" + query
 	for path := first; path != ""; {
 		var page zendeskPage
-		if err := s.api.json(ctx, path, &page); err != nil {
+		if err := s.json(ctx, path, &page); err != nil {
 			return err
 		}
 		visit(&page)
@@ -143,11 +167,11 @@ func (s *zendesk) eachPage(ctx context.Context, list, query string, visit func(*
 	return nil
 }
 
-// eachExported reads an incremental export from its beginning.
-func (s *zendesk) eachExported(ctx context.Context, list string, visit func(*zendeskPage) error) error {
+// eachExported reads an incremental export from its beginning. options is empty or begins with "&".
+func (s *zendesk) eachExported(ctx context.Context, list, options string, visit func(*zendeskPage) error) error {
 	for query := "start_time=1"; ; {
 		var page zendeskPage
-		if err := s.api.json(ctx, "/api/v2/incremental/"+list+"/cursor?"+query, &page); err != nil {
+		if err := s.json(ctx, "/api/v2/incremental/"+list+"/cursor?"+query+options, &page); err != nil {
 			return err
 		}
 		if err := visit(&page); err != nil || page.End {
@@ -166,18 +190,20 @@ func (s *zendesk) File(ctx context.Context, address string) ([]byte, error) {
 	if u, err := url.Parse(address); err == nil && strings.HasPrefix(u.Path, "/attachments/token/") {
 		address = s.api.base + u.RequestURI()
 	}
-	return s.api.file(ctx, address)
+	return s.api.file(ctx, address, "/api/v2/groups?page%5Bsize%5D=1")
 }
 
 // Read implements Source.
 func (s *zendesk) Read(ctx context.Context, emit func(Record) error) error {
-	if err := emitEach(ctx, emit, s.agents, optional("ticket fields", s.fields), optional("macros", s.macros), optional("articles", s.articles)); err != nil {
+	s.begin(emit)
+	s.groups, s.ticketFields = map[int64]string{}, map[int64]zendeskField{}
+	if err := emitEach(ctx, s.send, s.agents, optional("ticket fields", s.fields), optional("macros", s.macros), optional("articles", s.articles)); err != nil {
 		return err
 	}
-	if err := s.tickets(ctx, emit); err != nil {
+	if err := s.tickets(ctx); err != nil {
 		return err
 	}
-	return s.customers(ctx, emit)
+	return s.customers(ctx)
 }
 
 // unavailable reports whether an account lacks a feature, which depends on its plan.
@@ -196,13 +222,13 @@ func optional(list string, read func(context.Context) ([]Record, error)) func(co
 	}
 }
 
-func (s *zendesk) customers(ctx context.Context, emit func(Record) error) error {
-	return s.eachExported(ctx, "users", func(p *zendeskPage) error {
+func (s *zendesk) customers(ctx context.Context) error {
+	return s.eachExported(ctx, "users", "", func(p *zendeskPage) error {
 		for _, u := range p.Users {
 			if u.Role != "end-user" || !u.Active {
 				continue
 			}
-			if err := emit(Record{Customer: new(s.customer(u))}); err != nil {
+			if err := s.sendCustomer(s.customer(u)); err != nil {
 				return err
 			}
 		}
@@ -211,8 +237,15 @@ func (s *zendesk) customers(ctx context.Context, emit func(Record) error) error 
 }
 
 func (s *zendesk) customer(u zendeskUser) protocol.ArchivedCustomer {
-	c := protocol.ArchivedCustomer{ID: fmt.Sprint(s.prefix, u.ID), Name: u.Name, Email: u.Email, Labels: u.Tags, Attributes: protocol.Values{}}
-	setText(c.Attributes, "phone", u.Phone)
+	v := s.valuesOf(ofCustomer, fmt.Sprint(s.prefix, u.ID))
+	v.set("phone", "Phone", u.Phone)
+	c := protocol.ArchivedCustomer{ID: v.id, Name: u.Name, Email: u.Email, EmailVerified: u.Verified && u.Email != "", Labels: u.Tags, Attributes: v.values}
+	if u.ExternalID != "" {
+		c.SiteID, c.SiteInboxes = u.ExternalID, []string{zendeskInbox}
+	}
+	if u.Suspended {
+		c.Ban = &protocol.ArchivedBan{Reason: "Suspended in Zendesk"}
+	}
 	return c
 }
 
@@ -222,22 +255,23 @@ func (s *zendesk) agents(ctx context.Context) (all []Record, _ error) {
 	err := s.eachPage(ctx, "users", "&role%5B%5D=agent&role%5B%5D=admin", func(p *zendeskPage) {
 		for _, u := range p.Users {
 			s.logins[u.ID] = cmp.Or(u.Email, s.login(u.ID))
-			agents[u.ID] = &Agent{Login: s.login(u.ID), Name: u.Name, Email: u.Email, Deactivated: u.Suspended}
+			agents[u.ID] = &Agent{Login: s.login(u.ID), Name: u.agentName(), Email: u.Email, Deactivated: u.Suspended}
 			all = append(all, Record{Agent: agents[u.ID]})
 		}
 	})
 	if err != nil {
 		return nil, err
 	}
-	err = s.eachPage(ctx, "groups", "", func(p *zendeskPage) {
-		for _, g := range p.Groups {
-			s.groups[g.ID], teams[g.ID] = g.Name, &Team{Name: g.Name}
-			all = append(all, Record{Team: teams[g.ID]})
-		}
-	})
-	if err != nil {
+	var groups []zendeskGroup
+	if err := s.eachPage(ctx, "groups", "", func(p *zendeskPage) { groups = append(groups, p.Groups...) }); err != nil {
 		return nil, err
 	}
+	names := distinctNames{}
+	for _, g := range oldestFirst(groups, func(g zendeskGroup) int64 { return g.ID }) {
+		teams[g.ID] = &Team{Name: names.name(g.Name, maxTeamName)}
+		s.groups[g.ID], all = teams[g.ID].Name, append(all, Record{Team: teams[g.ID]})
+	}
+	s.groups[0] = names.name("Zendesk", maxName)
 	return all, s.eachPage(ctx, "group_memberships", "", func(p *zendeskPage) {
 		for _, m := range p.Memberships {
 			if a, t := agents[m.User], teams[m.Group]; a != nil && t != nil {
@@ -251,26 +285,41 @@ func (s *zendesk) login(agent int64) string {
 	return cmp.Or(s.logins[agent], fmt.Sprint("zendesk-", agent))
 }
 
+// fields defines the attributes. A system field gets one only if a ticket has it among its custom fields.
 func (s *zendesk) fields(ctx context.Context) ([]Record, error) {
-	all := []Record{textAttribute("conversation", "zendesk_id", "Number in Zendesk"), textAttribute("contact", "phone", "Phone")}
-	err := s.eachPage(ctx, "ticket_fields", "", func(p *zendeskPage) {
+	s.attributes.define(sourceField{subject: ofConversation, key: "zendesk_id"}, "Number in Zendesk")
+	s.attributes.define(sourceField{subject: ofCustomer, key: "phone"}, "Phone")
+	return nil, s.eachPage(ctx, "ticket_fields", "", func(p *zendeskPage) {
 		for _, f := range p.Fields {
-			if f.Removable {
-				all = append(all, textAttribute("conversation", fmt.Sprint("zendesk_", f.ID), f.Title))
+			if s.ticketFields[f.ID] = f; f.Removable {
+				s.attributes.define(sourceField{subject: ofConversation, key: fmt.Sprint("zendesk_", f.ID)}, f.Title)
 			}
 		}
 	})
-	return all, err
+}
+
+// text returns a value of the field, with the names of options in place of their tags.
+func (f *zendeskField) text(value any) (text string) {
+	for _, v := range elements(value) {
+		name := textOf(v)
+		for _, o := range f.Options {
+			if o.Value == v {
+				name = o.Name
+			}
+		}
+		text = joined(", ", text, name)
+	}
+	return text
 }
 
 func (s *zendesk) macros(ctx context.Context) (all []Record, _ error) {
-	err := s.eachPage(ctx, "macros", "", func(p *zendeskPage) {
-		for _, m := range p.Macros {
-			if m.Active {
-				all = append(all, s.macro(&m)...)
-			}
+	var macros []zendeskMacro
+	err := s.eachPage(ctx, "macros", "", func(p *zendeskPage) { macros = append(macros, p.Macros...) })
+	for _, m := range oldestFirst(macros, func(m zendeskMacro) int64 { return m.ID }) {
+		if m.Active {
+			all = append(all, s.macro(&m)...)
 		}
-	})
+	}
 	return all, err
 }
 
@@ -289,18 +338,29 @@ func (s *zendesk) macro(m *zendeskMacro) []Record {
 			private = private || textOf(a.Value) == "false"
 		}
 	}
-	if text == "" || private {
-		return []Record{{Problem: fmt.Sprintf("canned responses: the macro %q is left out, because it is personal or has no public comment", m.Title)}}
+	var queues []string
+	for _, group := range append(m.Restriction.IDs, m.Restriction.ID) {
+		if name := s.groups[group]; group != 0 && name != "" && !slices.Contains(queues, name) {
+			queues = append(queues, name)
+		}
 	}
-	all := cannedResponse(m.Title, text)
-	all[len(all)-1].CannedResponse.Queue = s.groups[m.Restriction.ID]
-	return all
+	if m.Restriction.Type == "" {
+		queues = []string{""}
+	}
+	if text == "" || private || len(queues) == 0 {
+		s.problem("canned responses: the macro %q is left out, because it is personal, its groups are gone, or it has no public comment", m.Title)
+		return nil
+	}
+	return s.cannedResponses(m.Title, text, queues...)
 }
 
 func (s *zendesk) articles(ctx context.Context) (all []Record, _ error) {
 	err := s.eachPage(ctx, "help_center/articles", "", func(p *zendeskPage) {
 		for _, a := range p.Articles {
-			all = append(all, article(a.Title, receive.TextOfHTML(a.Body), a.Locale, !a.Draft && a.Segment == 0 && len(a.Segments) == 0))
+			all = append(all, s.article(sourceArticle{
+				title: a.Title, text: receive.TextOfHTML(a.Body), locale: a.Locale,
+				public: !a.Draft && a.Segment == 0 && len(a.Segments) == 0, pictures: strings.Contains(a.Body, "<img"),
+			})...)
 		}
 	})
 	return all, err

@@ -5,13 +5,10 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
-	"path"
+	"maps"
 	"slices"
 	"strconv"
-	"strings"
 	"time"
-
-	"parley/gateway/protocol"
 )
 
 // zendeskLogEvent is an entry of the conversation log, which has the messages of messaging channels.
@@ -20,6 +17,7 @@ type zendeskLogEvent struct {
 	CreatedAt   time.Time `json:"created_at"`
 	Attachments []zendeskFile
 	Content     map[string]any
+	Source      struct{ Type string }
 	Author      struct {
 		Type string
 		Name string `json:"display_name"`
@@ -31,7 +29,7 @@ type zendeskLogEvent struct {
 type zendeskAudit struct {
 	Events []struct {
 		Type  string
-		Value json.RawMessage
+		Value any
 	}
 }
 
@@ -45,7 +43,11 @@ type zendeskChat struct {
 	}
 }
 
-func (t *zendeskTicket) inMessaging() bool { return t.Messaging || t.Via.Channel == "native_messaging" }
+func (t *zendeskTicket) withAIAgent() bool { return t.SupportType == "ai_agent" }
+
+func (t *zendeskTicket) inMessaging() bool {
+	return t.Messaging || t.Via.Channel == "native_messaging" || t.withAIAgent()
+}
 
 // readChat adds the messages of messaging and live chat, of which the comments have only a transcript.
 func (h *zendeskHistory) readChat(ctx context.Context) error {
@@ -53,16 +55,14 @@ func (h *zendeskHistory) readChat(ctx context.Context) error {
 	case t.inMessaging():
 		return h.eachPage(ctx, fmt.Sprintf("tickets/%d/conversation_log", t.ID), "&sort=created_at", func(p *zendeskPage) {
 			for _, e := range p.Events {
-				if e.Type == "Messaging::ConversationMessage" {
-					h.add(e.comment(), h.chatAuthor(e.Author.Type, e.Author.Name, e.Author.ID))
-				}
+				h.addLogEvent(&e)
 			}
 		})
 	case t.Via.Channel == "chat":
 		return h.eachPage(ctx, fmt.Sprintf("tickets/%d/audits", t.ID), "", func(p *zendeskPage) {
 			for _, a := range p.Audits {
 				for _, e := range a.Events {
-					if chat := (zendeskChat{}); e.Type == "ChatStartedEvent" && json.Unmarshal(e.Value, &chat) == nil {
+					if chat := (zendeskChat{}); e.Type == "ChatStartedEvent" && json.Unmarshal([]byte(textOf(e.Value)), &chat) == nil {
 						h.addChat(&chat)
 					}
 				}
@@ -72,15 +72,47 @@ func (h *zendeskHistory) readChat(ctx context.Context) error {
 	return nil
 }
 
-// comment keeps content that has neither text nor a file, such as a form or a location, as JSON.
-func (e *zendeskLogEvent) comment() *zendeskComment {
-	c := &zendeskComment{Public: true, CreatedAt: e.CreatedAt, Body: textOf(e.Content["text"]), Attachments: e.Attachments}
-	if media := textOf(e.Content["media_url"]); media != "" && len(c.Attachments) == 0 {
-		name, _, _ := strings.Cut(media, "?")
-		c.Attachments = []zendeskFile{{Name: path.Base(name), URL: media}}
+func (h *zendeskHistory) addLogEvent(e *zendeskLogEvent) {
+	switch role := e.Author.Type; e.Type {
+	case "Messaging::ConversationMessage":
+		// AI agents write as the system, as triggers do.
+		if role != "user" && role != "end-user" && role != "agent" && (h.ticket.withAIAgent() || e.Source.Type == "ultimate" || e.Source.Type == "zd:answerBot") {
+			role = "bot"
+		}
+		h.add(h.logComment(e), h.chatAuthor(role, e.Author.Name, e.Author.ID))
+	case "Comment": // it is among the comments too
+	default:
+		h.problemOnce("%s: those of the type %.100q are left out, because the import does not know it", zendeskLogLeftOut.object, e.Type)
+	}
+}
+
+// logComment converts a message of the conversation log. Content of an unknown form is kept as JSON, unless it has a text or a file too.
+func (h *zendeskHistory) logComment(e *zendeskLogEvent) *zendeskComment {
+	rest := maps.Clone(e.Content)
+	take := func(key string) any {
+		delete(rest, key)
+		return e.Content[key]
+	}
+	c := &zendeskComment{Public: true, CreatedAt: e.CreatedAt, Body: textOf(take("text")), Attachments: e.Attachments}
+	for _, f := range elements(take("fields")) { // of a form, or of the answer to it
+		answer := joined(", ", textOf(field(f, "text")), textOf(field(f, "email")))
+		for _, option := range elements(field(f, "select")) {
+			answer = joined(", ", answer, cmp.Or(textOf(field(option, "label")), textOf(option)))
+		}
+		c.Body = withLine(c.Body, joined(": ", cmp.Or(textOf(field(f, "label")), textOf(f)), answer))
+	}
+	if at := e.Content["coordinates"]; field(at, "lat") != nil {
+		place := take("location")
+		c.Body = withLine(c.Body, locationText(joined("\n", textOf(field(place, "name")), textOf(field(place, "address"))), field(at, "lat"), field(take("coordinates"), "long")))
+	}
+	if media := textOf(take("media_url")); media != "" && len(c.Attachments) == 0 {
+		c.Attachments = []zendeskFile{{Name: fileName(media), URL: media}}
 	}
 	if c.Body == "" && len(c.Attachments) == 0 && len(e.Content) > 0 {
-		c.Body = textOf(e.Content)
+		c.Body, rest = textOf(e.Content), nil
+	}
+	for _, key := range slices.Sorted(maps.Keys(rest)) {
+		h.skipField(rest[key], zendeskLogLeftOut, "content."+key)
 	}
 	return c
 }
@@ -97,31 +129,16 @@ func (h *zendeskHistory) addChat(chat *zendeskChat) {
 	}
 }
 
-// chatAuthor returns no user for bots and triggers. An id is a number or a text.
+// chatAuthor returns no user for triggers. An id is a number or a text.
 func (h *zendeskHistory) chatAuthor(role, name string, id any) zendeskUser {
 	switch role {
 	case "user", "end-user":
 		return zendeskUser{ID: h.ticket.Requester}
+	case "bot":
+		return zendeskUser{Name: name, Role: role}
 	case "agent":
 		agent, _ := strconv.ParseInt(textOf(id), 10, 64)
 		return zendeskUser{ID: agent, Name: name, Role: role}
 	}
 	return zendeskUser{}
-}
-
-// delayQueueing lets the wait begin when the ticket was created, if no agent has answered by then. Until then the customer talked to a bot.
-func delayQueueing(events []protocol.ArchivedEvent, createdAt int64) {
-	for i, e := range slices.Backward(events) {
-		switch e.Type {
-		case "assigned":
-			createdAt = min(createdAt, e.At)
-		case "queued":
-			events[i].At = max(e.At, createdAt)
-		}
-	}
-	sortByTime(events)
-}
-
-func sortByTime(events []protocol.ArchivedEvent) {
-	slices.SortStableFunc(events, func(a, b protocol.ArchivedEvent) int { return cmp.Compare(a.At, b.At) })
 }

@@ -98,7 +98,7 @@ func TestZendesk(t *testing.T) {
 
 		r.imports(s.source("secret"), "conversations: 2 created\n", "messages: 5 created", "files: 1 created, 1 left out", "teams: 1 created",
 			"customers: 1 created, 1 with conversations\n", `"Close and Save" is left out`, "problems: 3")
-		equal(t, s.tokens, 4)
+		equal(t, s.tokens, 7)
 		records := r.exported()
 		has(t, records, `"name":"Cy","email":"cy@example.org"},"inbox":"Zendesk","queue":"Billing","kind":"ticket"`, `"subject":"Invoice","priority":"high"`, `"agent":"marta@acme.example","labels":["vip"]`,
 			"gold", `"zendesk_id":"1"`, `"score":"bad","comment":"Slow"`, `"by":"third_party","author":"boss@example.org"`, `"type":"note","at":928382400000,"by":"agent","author":"zendesk-31"`,
@@ -155,7 +155,7 @@ func TestZendeskChatsCountInStaffingAndWhatIf(t *testing.T) {
 		r.imports(s.source("secret"), "conversations: 25 created\n", "macros: the account does not have them")
 
 		records := r.exported()
-		for text, want := range map[string]int{`"kind":"ticket"`: 1, `"author":"marta@acme.example","text":"Goodbye"`: 24, `"by":"system","text":"One moment"`: 12, "Transcript": 13, "Twice": 0} {
+		for text, want := range map[string]int{`"kind":"ticket"`: 1, `"author":"marta@acme.example","text":"Goodbye"`: 24, `"by":"bot","text":"One moment"`: 12, "Transcript": 13, "Twice": 0} {
 			equal(t, fmt.Sprint(text, strings.Count(records, text)), fmt.Sprint(text, want))
 		}
 		since, until := time.Now().Add(-10*day).UnixMilli(), time.Now().Add(-2*time.Hour).UnixMilli()

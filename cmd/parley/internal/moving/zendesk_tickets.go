@@ -21,6 +21,7 @@ type zendeskTicket struct {
 	Assignee                  int64     `json:"assignee_id"`
 	Group                     int64     `json:"group_id"`
 	Messaging                 bool      `json:"from_messaging_channel"`
+	SupportType               string    `json:"support_type"` // ai_agent until an AI agent hands over
 	Via                       zendeskVia
 
 	Rating protocol.ArchivedRating `json:"satisfaction_rating"`
@@ -51,11 +52,14 @@ type zendeskFile struct {
 // zendeskUsersAtOnce is the limit of users/show_many.
 const zendeskUsersAtOnce = 100
 
+// zendeskAllTickets includes the tickets of AI agents in an export. The cursor does not remember it.
+const zendeskAllTickets = "&support_type_scope=all"
+
 // tickets reads the incremental export, which unlike the list of tickets has the archived ones.
-func (s *zendesk) tickets(ctx context.Context, emit func(Record) error) error {
-	return s.eachExported(ctx, "tickets", func(page *zendeskPage) error {
+func (s *zendesk) tickets(ctx context.Context) error {
+	return s.eachExported(ctx, "tickets", zendeskAllTickets, func(page *zendeskPage) error {
 		for some := range slices.Chunk(slices.DeleteFunc(page.Tickets, func(t zendeskTicket) bool { return t.Status == "deleted" }), zendeskUsersAtOnce) {
-			if err := s.emitTickets(ctx, some, emit); err != nil {
+			if err := s.emitTickets(ctx, some); err != nil {
 				return err
 			}
 		}
@@ -63,21 +67,42 @@ func (s *zendesk) tickets(ctx context.Context, emit func(Record) error) error {
 	})
 }
 
-func (s *zendesk) emitTickets(ctx context.Context, tickets []zendeskTicket, emit func(Record) error) error {
+func (s *zendesk) emitTickets(ctx context.Context, tickets []zendeskTicket) error {
 	var ids []string
 	for _, t := range tickets {
 		ids = append(ids, fmt.Sprint(t.Requester))
 	}
 	var requesters zendeskPage
-	if err := s.api.json(ctx, "/api/v2/users/show_many?ids="+strings.Join(ids, ","), &requesters); err != nil {
+	if err := s.json(ctx, "/api/v2/users/show_many?ids="+strings.Join(ids, ","), &requesters); err != nil {
 		return err
 	}
 	for _, t := range tickets {
-		if err := emit(Record{Conversation: s.conversation(&t, requesters.user(t.Requester))}); err != nil {
+		if err := s.send(Record{Conversation: s.conversation(&t, requesters.user(t.Requester))}); err != nil {
 			return err
 		}
 	}
 	return nil
+}
+
+// wasAssignee reports whether any ticket is assigned to a user. An agent who has left is often kept as an end user, and only the closed
+// tickets tell that. The first call reads the export once more.
+func (s *zendesk) wasAssignee(ctx context.Context, user int64) (bool, error) {
+	s.assignees.Lock()
+	defer s.assignees.Unlock()
+	if s.assignees.all == nil {
+		all := map[int64]bool{}
+		err := s.eachExported(ctx, "tickets", zendeskAllTickets, func(page *zendeskPage) error {
+			for _, t := range page.Tickets {
+				all[t.Assignee] = true
+			}
+			return nil
+		})
+		if err != nil {
+			return false, err
+		}
+		s.assignees.all = all
+	}
+	return s.assignees.all[user], nil
 }
 
 // user returns a user of the page. A deleted one has only the id.
@@ -89,15 +114,23 @@ func (p *zendeskPage) user(id int64) zendeskUser {
 }
 
 func (s *zendesk) conversation(t *zendeskTicket, requester zendeskUser) *Conversation {
+	v := s.valuesOf(ofConversation, fmt.Sprint(s.prefix, t.ID))
+	v.set("zendesk_id", "Number in Zendesk", t.ID)
+	for _, f := range t.Fields {
+		if definition := s.ticketFields[f.ID]; f.Value != false { // every ticket has every checkbox
+			v.set(fmt.Sprint("zendesk_", f.ID), definition.Title, definition.text(f.Value))
+		}
+	}
 	c := &Conversation{ArchivedConversation: protocol.ArchivedConversation{
-		ID: fmt.Sprint(s.prefix, t.ID), Revision: fmt.Sprint(t.UpdatedAt.Unix()), Inbox: "Zendesk", Queue: cmp.Or(s.groups[t.Group], "Zendesk"), Kind: "ticket",
-		Subject: t.Subject, Priority: priorities[t.Priority], Labels: t.Tags, StartedAt: t.CreatedAt.UnixMilli(), Attributes: protocol.Values{"zendesk_id": fmt.Sprint(t.ID)},
+		ID: v.id, Revision: fmt.Sprint(t.UpdatedAt.Unix()), Inbox: zendeskInbox, Queue: cmp.Or(s.groups[t.Group], s.groups[0]), Kind: "ticket",
+		Subject: t.Subject, Priority: priorities[t.Priority], Labels: t.Tags, StartedAt: t.CreatedAt.UnixMilli(), Attributes: v.values,
 		Customer: s.customer(requester),
 	}}
-	for _, f := range t.Fields {
-		if f.Value != false { // every ticket has every checkbox
-			setText(c.Attributes, fmt.Sprint("zendesk_", f.ID), f.Value)
-		}
+	switch {
+	case t.Via.Channel == "whatsapp":
+		c.setWhatsApp(requester.Phone, "")
+	case !t.inMessaging() && t.Via.Channel != "chat":
+		s.separateMail(&c.Customer)
 	}
 	if t.Status == "solved" || t.Status == "closed" {
 		c.EndedAt = t.UpdatedAt.UnixMilli()
@@ -137,30 +170,53 @@ func (h *zendeskHistory) load(ctx context.Context, c *Conversation) error {
 		sortByTime(h.messages)
 		c.Kind, c.StartedAt = "live", min(c.StartedAt, h.messages[0].At)
 	}
-	if c.setMessages(h.messages); chat && h.ticket.inMessaging() {
-		delayQueueing(c.Events, h.ticket.CreatedAt.UnixMilli())
+	if c.setMessages(h.messages, h.ticket.withAIAgent()); chat && h.ticket.inMessaging() {
+		delayQueueing(c.Events, h.ticket.CreatedAt.UnixMilli()) // until then the customer talked to a bot
 	}
 	return nil
 }
 
 func (h *zendeskHistory) readComments(ctx context.Context, chat bool) error {
-	found := false
+	var all zendeskPage
 	err := h.eachPage(ctx, fmt.Sprintf("tickets/%d/comments", h.ticket.ID), "&include=users&include_inline_images=true", func(p *zendeskPage) {
-		for _, comment := range p.Comments {
-			if found = true; chat && comment.Via.Channel == "chat_transcript" {
-				if h.ticket.inMessaging() {
-					continue
-				}
-				// The history of a live chat is hardly documented, so its transcript stays as a note. Its own time would prolong the chat.
-				comment.Public, comment.Author, comment.CreatedAt = false, -1, h.lastBefore(comment.CreatedAt)
-			}
-			h.add(&comment, p.user(comment.Author))
-		}
+		all.Comments, all.Users = append(all.Comments, p.Comments...), append(all.Users, p.Users...)
 	})
-	if err == nil && !found { // the description of a ticket is its first comment
+	switch optional := chat && h.ticket.withAIAgent(); {
+	case err != nil && !(optional && unavailable(err)):
+		return err
+	case len(all.Comments) == 0 && !optional: // the description of any other ticket is its first comment
 		return ErrGone
 	}
-	return err
+	for _, comment := range all.Comments {
+		if chat && comment.Via.Channel == "chat_transcript" {
+			if h.ticket.inMessaging() {
+				continue
+			}
+			// The history of a live chat is hardly documented, so its transcript stays as a note. Its own time would prolong the chat.
+			comment.Public, comment.Author, comment.CreatedAt = false, -1, h.lastBefore(comment.CreatedAt)
+		}
+		author, err := h.commentAuthor(ctx, &comment, all.user(comment.Author))
+		if err != nil {
+			return err
+		}
+		h.add(&comment, author)
+	}
+	return nil
+}
+
+// commentAuthor returns the author of a comment with the role "agent" if they are or were one, and "bot" for an AI agent.
+func (h *zendeskHistory) commentAuthor(ctx context.Context, c *zendeskComment, u zendeskUser) (_ zendeskUser, err error) {
+	agent := h.logins[u.ID] != "" || u.ID == h.ticket.Assignee || u.Role == "agent" || u.Role == "admin"
+	switch {
+	case u.ID <= 0 && c.Public && h.ticket.withAIAgent():
+		u.Role = "bot"
+	case u.ID > 0 && !agent && u.ID != h.ticket.Requester:
+		agent, err = h.wasAssignee(ctx, u.ID)
+	}
+	if u.ID > 0 && agent {
+		u.Role = "agent"
+	}
+	return u, err
 }
 
 // lastBefore returns the time of the last message up to a time, or that time.
@@ -179,16 +235,17 @@ func (h *zendeskHistory) add(c *zendeskComment, author zendeskUser) {
 	if c.Public {
 		e.Type = "message"
 	}
-	// An agent who has left is often kept as an end user.
-	switch agent := h.logins[author.ID] != "" || author.ID == t.Assignee || author.Role == "agent" || author.Role == "admin"; {
-	case author.ID <= 0:
+	switch {
+	case author.Role == "bot":
+		e.By, e.Author = "bot", cmp.Or(author.Name, unknownBot)
+	case author.ID <= 0 && author.Role != "agent":
 		e.By = "system"
 	case author.ID == t.Requester && c.Public:
 		e.By = "customer"
-	case agent:
+	case author.Role == "agent":
 		e.By, e.Author = "agent", h.login(author.ID)
 		if h.logins[author.ID] == "" {
-			h.former = append(h.former, Agent{Login: e.Author, Name: author.Name, Deactivated: true})
+			h.former = append(h.former, Agent{Login: e.Author, Name: author.agentName(), Deactivated: true})
 		}
 	default:
 		e.By, e.Author = "third_party", cmp.Or(author.Email, author.Name, "deleted user")
