@@ -147,6 +147,9 @@ func (w *writer) body(body any, set []byte) {
 			w.value(`,"people":`, m.People)
 		}
 		w.optional(`,"original_text":`, m.OriginalText)
+		if len(m.Additions) > 0 {
+			w.value(`,"additions":`, m.Additions)
+		}
 		w.raw("}")
 	default:
 		w.value(`,"body":`, body)
