@@ -133,9 +133,6 @@ const maxSample = 500
 
 // Language returns the tag of the language in which a customer writes, as the model has given it. It is empty if the customer has not written.
 func (a *Assistant) Language(ctx context.Context, lines []Line) (string, error) {
-	if a.Messaging {
-		lines = withoutGenerated(lines)
-	}
 	sample := shorten(questions(lines, 3), maxSample)
 	if sample == "" {
 		return "", nil

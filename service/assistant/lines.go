@@ -6,6 +6,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"parley/engine/msg/conv"
 	"parley/internal/openai"
 )
 
@@ -13,6 +14,8 @@ import (
 type Line struct {
 	Customer bool
 	Text     string
+
+	Additions []*conv.Addition // in Text
 }
 
 // File is the text of a line for a message that has only files.
@@ -49,7 +52,7 @@ func withOpening(lines []Line) []Line {
 	kept := recent(lines)
 	var opening []Line
 	for _, l := range lines[:min(2, len(lines)-len(kept))] {
-		opening = append(opening, Line{l.Customer, shorten(l.Text, maxOpening)})
+		opening = append(opening, Line{Customer: l.Customer, Text: shorten(l.Text, maxOpening)})
 	}
 	if len(opening)+len(kept) < len(lines) {
 		opening[len(opening)-1].Text += "\n(Some messages after this one are left out.)"
@@ -98,17 +101,20 @@ func transcript(lines []Line) string {
 	return strings.Join(parts, "\n")
 }
 
-// questions returns the messages of the customer's last turns, the newest first. A turn is a sequence of messages without a reply.
+// questions returns the words of the customer's last turns, the newest first. A turn is a sequence of messages without a reply, and
+// counts only if it has words.
 func questions(lines []Line, turns int) string {
 	var asked []string
+	counted := 0
 	for i, l := range slices.Backward(lines) {
 		if !l.Customer {
 			continue
 		}
-		if l.Text != File {
-			asked = append(asked, l.Text)
+		if words := l.words(); words != File && words != "" {
+			asked = append(asked, words)
 		}
-		if i > 0 && !lines[i-1].Customer {
+		if i > 0 && !lines[i-1].Customer && len(asked) > counted {
+			counted = len(asked)
 			if turns--; turns == 0 {
 				break
 			}
@@ -117,16 +123,14 @@ func questions(lines []Line, turns int) string {
 	return strings.Join(asked, "\n")
 }
 
-// generated matches what a channel adds to a customer's message in English: the line before a quoting reply, and everything from any other label
-// in brackets on, such as "[Reaction]" or "[Order]".
-var generated = regexp.MustCompile(`(?ms)\A\[In reply to an earlier message\]$|^\[[^\]\n]+\](?:\s.*|\z)`)
+// generated matches what WhatsApp has added to a message that was stored before cluster version 5, and so has no additions.
+var generated = regexp.MustCompile(`(?ms)\A\[In reply to an earlier message\]$|` +
+	`^\[(?:Location|Contact|Order|Reaction|Edited|WhatsApp|From an advertisement or a post|The customer [^\]\n]+)\].*`)
 
-// withoutGenerated returns the lines with only the text that their authors have typed.
-func withoutGenerated(lines []Line) (typed []Line) {
-	for _, l := range lines {
-		if l.Text = strings.TrimSpace(generated.ReplaceAllString(l.Text, "")); l.Text != "" {
-			typed = append(typed, l)
-		}
+// words returns what the author of a line has written.
+func (l Line) words() string {
+	if len(l.Additions) > 0 {
+		return conv.Words(l.Text, l.Additions)
 	}
-	return typed
+	return strings.TrimSpace(generated.ReplaceAllString(l.Text, ""))
 }

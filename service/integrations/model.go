@@ -125,7 +125,9 @@ func linesOf(e *service.Env, v *conv.View, events []event.Event) (lines []assist
 	for i := range events {
 		text, ok := publicText(v, &events[i])
 		if ok {
-			lines = append(lines, assistant.Line{Customer: wire.Author(scope, events[i].By).Kind == "customer", Text: e.Masker(v).Mask(text)})
+			lines = append(lines, assistant.Line{
+				Customer: wire.Author(scope, events[i].By).Kind == "customer", Text: e.Masker(v).Mask(text), Additions: events[i].Body.(*conv.Event).GetPosted().Additions,
+			})
 		}
 	}
 	if v.Subject != "" && len(lines) > 0 {
