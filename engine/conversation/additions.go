@@ -3,6 +3,7 @@ package conversation
 import (
 	"slices"
 
+	"parley/engine/event"
 	"parley/engine/msg/conv"
 )
 
@@ -29,6 +30,26 @@ func onlyRanges(additions []*conv.Addition, n uint32) (ranges []*conv.Addition) 
 		}
 	}
 	return ranges
+}
+
+// withQuotedSeqs returns an imported event whose excerpts name their messages, so that masking and deleting those reaches them. An excerpt is
+// removed unless its message comes with the same command.
+func (d *draft) withQuotedSeqs(e *conv.Event) *conv.Event {
+	if len(e.GetPosted().GetAdditions()) == 0 {
+		return e
+	}
+	e = event.Clone(e)
+	for _, a := range e.GetPosted().Additions {
+		for i := len(d.out.Events) - 1; i >= 0 && a.Seq == 0 && a.Excerpt != ""; i-- {
+			if p := d.out.Events[i].Body.(*conv.Event).GetPosted(); p != nil && !p.Note && Excerpt(p) == a.Excerpt {
+				a.Seq = d.seq - uint64(len(d.out.Events)-1-i)
+			}
+		}
+		if a.Seq == 0 {
+			a.Excerpt = ""
+		}
+	}
+	return e
 }
 
 // Excerpt returns the beginning of a message for a quotation of it, or the name of its first file.

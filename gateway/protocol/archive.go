@@ -89,6 +89,8 @@ type ArchivedEvent struct {
 	Via          string `json:"via,omitempty" enum:"email,api,whatsapp" doc:"how the customer has written, if not in the chat"`
 	Doubt        string `json:"doubt,omitempty" enum:"other_sender,forged" doc:"why the sender of an e-mail is in doubt"`
 	Failed       bool   `json:"failed,omitempty" doc:"the reply did not reach the customer"`
+
+	Additions []Addition `json:"additions,omitempty" doc:"as in a message, without message_seq. An import finds the earlier message by the excerpt"`
 }
 
 // Position orders the events of a conversation in an import. It does not change when an earlier message is deleted in the source.

@@ -83,6 +83,10 @@ func AddArchived(to *protocol.ArchivedConversation, e *event.Event, v *conv.View
 		return
 	}
 	a.At, a.Failed = e.At.UnixMilli(), a.Failed || conversation.DeliveryOf(v.Messaging, e.Seq).GetState() == conv.DeliveryState_DELIVERY_FAILED
+	a.Additions = additions(body.GetPosted(), v)
+	for i := range a.Additions {
+		a.Additions[i].MessageSeq = 0 // it means nothing in another centre
+	}
 	switch posted := body.GetPosted(); {
 	case posted.GetPeople().GetInCopy():
 		a.By, a.Author = "third_party", posted.People.From

@@ -6,6 +6,8 @@ import (
 	"hash/fnv"
 	"maps"
 	"slices"
+	"strings"
+	"unicode"
 	"unicode/utf8"
 
 	"parley/engine/centre"
@@ -308,6 +310,9 @@ func (r *archiveReader) posted(e *protocol.ArchivedEvent) *conv.Posted {
 		r.fail("doubt", e.Doubt)
 	}
 	p.Failed = e.Failed && r.supports("the marks of failed replies")
+	if len(e.Additions) > 0 && r.supports("the marks of what a channel has added to messages") {
+		p.Additions = r.additions(e)
+	}
 	if p.Note {
 		p.To = r.optional(id.Agent, e.Agent)
 	}
@@ -315,4 +320,22 @@ func (r *archiveReader) posted(e *protocol.ArchivedEvent) *conv.Posted {
 		p.People = &conv.MailPeople{From: r.clip("author", e.Author, 254), InCopy: true}
 	}
 	return p
+}
+
+// additions is the inverse of the function additions.
+func (r *archiveReader) additions(e *protocol.ArchivedEvent) (all []*conv.Addition) {
+	for _, a := range e.Additions {
+		kind := conv.Addition_Kind(conv.Addition_Kind_value[strings.ToUpper(a.Kind)])
+		all = append(all, &conv.Addition{Kind: kind, Start: a.Start, Content: a.Start, End: a.End, Excerpt: a.Excerpt})
+	}
+	if !conv.ValidAdditions(e.Text, all) {
+		r.fail("additions", e.Additions[0].Kind)
+		return nil
+	}
+	text := []rune(e.Text)
+	for i, a := range all {
+		whole := strings.TrimRightFunc(string(text[a.Start:a.End]), unicode.IsSpace)
+		a.Content += uint32(max(0, utf8.RuneCountInString(whole)-utf8.RuneCountInString(e.Additions[i].Text)))
+	}
+	return all
 }

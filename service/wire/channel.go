@@ -62,7 +62,7 @@ func delivery(d *conv.Delivery, v *conv.View) protocol.DeliveryBody {
 
 // additions returns what the channel has added to a message. A quotation of a deleted message has no excerpt.
 func additions(p *conv.Posted, v *conv.View) (all []protocol.Addition) {
-	if len(p.Additions) == 0 {
+	if len(p.GetAdditions()) == 0 {
 		return nil
 	}
 	text := []rune(p.Text)

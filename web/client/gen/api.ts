@@ -4791,6 +4791,8 @@ export interface components {
             verified?: boolean;
         };
         ArchivedEvent: {
+            /** @description as in a message, without message_seq. An import finds the earlier message by the excerpt */
+            additions?: components["schemas"]["Addition"][];
             /** @description who is assigned or unassigned, or the only agent who reads a note */
             agent?: string;
             /** Format: int64 */
