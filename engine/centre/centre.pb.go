@@ -2689,6 +2689,7 @@ type Agent struct {
 	Queues        []*Member              `protobuf:"bytes,5,rep,name=queues,proto3" json:"queues,omitempty"`
 	Limit         int32                  `protobuf:"varint,6,opt,name=limit,proto3" json:"limit,omitempty"`
 	Deactivated   bool                   `protobuf:"varint,7,opt,name=deactivated,proto3" json:"deactivated,omitempty"`
+	Deactivations uint32                 `protobuf:"varint,1700,opt,name=deactivations,proto3" json:"deactivations,omitempty"` // how often the agent was deactivated; counted by the org entity since cluster version 5
 	Access        string                 `protobuf:"bytes,8,opt,name=access,proto3" json:"access,omitempty"`
 	CustomRole    []byte                 `protobuf:"bytes,1450,opt,name=custom_role,json=customRole,proto3" json:"custom_role,omitempty"`
 	Email         string                 `protobuf:"bytes,120,opt,name=email,proto3" json:"email,omitempty"`
@@ -2775,6 +2776,13 @@ func (x *Agent) GetDeactivated() bool {
 		return x.Deactivated
 	}
 	return false
+}
+
+func (x *Agent) GetDeactivations() uint32 {
+	if x != nil {
+		return x.Deactivations
+	}
+	return 0
 }
 
 func (x *Agent) GetAccess() string {
@@ -3584,7 +3592,7 @@ const file_engine_centre_centre_proto_rawDesc = "" +
 	"\x04form\x18\xe4\x05 \x03(\v2\x14.parley.centre.ValueR\x04form\"0\n" +
 	"\x04Pool\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\fR\x02id\x12\x18\n" +
-	"\x04name\x18\x02 \x01(\tB\x04\x80\xb5\x18\x01R\x04name\"\x8b\x03\n" +
+	"\x04name\x18\x02 \x01(\tB\x04\x80\xb5\x18\x01R\x04name\"\xb2\x03\n" +
 	"\x05Agent\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\fR\x02id\x12\x18\n" +
 	"\x04name\x18\x02 \x01(\tB\x04\x80\xb5\x18\x04R\x04name\x12\x1a\n" +
@@ -3592,7 +3600,8 @@ const file_engine_centre_centre_proto_rawDesc = "" +
 	"\x04role\x18\x04 \x01(\x0e2\x13.parley.centre.RoleR\x04role\x12-\n" +
 	"\x06queues\x18\x05 \x03(\v2\x15.parley.centre.MemberR\x06queues\x12\x14\n" +
 	"\x05limit\x18\x06 \x01(\x05R\x05limit\x12 \n" +
-	"\vdeactivated\x18\a \x01(\bR\vdeactivated\x12\x1c\n" +
+	"\vdeactivated\x18\a \x01(\bR\vdeactivated\x12%\n" +
+	"\rdeactivations\x18\xa4\r \x01(\rR\rdeactivations\x12\x1c\n" +
 	"\x06access\x18\b \x01(\tB\x04\x80\xb5\x18\x01R\x06access\x12 \n" +
 	"\vcustom_role\x18\xaa\v \x01(\fR\n" +
 	"customRole\x12\x1a\n" +

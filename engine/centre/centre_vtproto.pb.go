@@ -2358,6 +2358,13 @@ func (m *Agent) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 		i -= len(m.unknownFields)
 		copy(dAtA[i:], m.unknownFields)
 	}
+	if m.Deactivations != 0 {
+		i = protohelpers.EncodeVarint(dAtA, i, uint64(m.Deactivations))
+		i--
+		dAtA[i] = 0x6a
+		i--
+		dAtA[i] = 0xa0
+	}
 	if len(m.CustomRole) > 0 {
 		i -= len(m.CustomRole)
 		copy(dAtA[i:], m.CustomRole)
@@ -3963,6 +3970,9 @@ func (m *Agent) SizeVT() (n int) {
 	l = len(m.CustomRole)
 	if l > 0 {
 		n += 2 + l + protohelpers.SizeOfVarint(uint64(l))
+	}
+	if m.Deactivations != 0 {
+		n += 2 + protohelpers.SizeOfVarint(uint64(m.Deactivations))
 	}
 	n += len(m.unknownFields)
 	return n
@@ -10782,6 +10792,25 @@ func (m *Agent) UnmarshalVT(dAtA []byte) error {
 				m.CustomRole = []byte{}
 			}
 			iNdEx = postIndex
+		case 1700:
+			if wireType != 0 {
+				return fmt.Errorf("proto: wrong wireType = %d for field Deactivations", wireType)
+			}
+			m.Deactivations = 0
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				m.Deactivations |= uint32(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
 		default:
 			iNdEx = preIndex
 			skippy, err := protohelpers.Skip(dAtA[iNdEx:])

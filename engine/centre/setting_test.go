@@ -1,6 +1,7 @@
 package centre_test
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
@@ -14,6 +15,9 @@ var messages = map[*centre.Object]proto.Message{
 	&centre.Centre: &centre.Settings{}, &centre.Pools: &centre.Pool{}, &centre.Queues: &centre.Queue{}, &centre.Inboxes: &centre.Inbox{}, &centre.Agents: &centre.Agent{},
 	&centre.Roles: &centre.CustomRole{}, &centre.Teams: &centre.Team{}, &centre.Labels: &centre.Label{}, &centre.Attributes: &centre.Attribute{},
 }
+
+// notSettings are changed by a command of their own, or by the org entity.
+var notSettings = []string{"queue.override", "settings.pause", "agent.deactivations"}
 
 // Every field of a configuration message has one entry with its type, and every entry has a field.
 func TestEveryFieldHasAnEntry(t *testing.T) {
@@ -46,7 +50,7 @@ func TestEveryFieldHasAnEntry(t *testing.T) {
 			}
 		}
 		for i := range fields.Len() {
-			if name := string(fields.Get(i).Name()); !entries[name] && o.Kind+"."+name != "queue.override" && o.Kind+"."+name != "settings.pause" { // changed by a command of its own
+			if name := string(fields.Get(i).Name()); !entries[name] && !slices.Contains(notSettings, o.Kind+"."+name) {
 				t.Errorf("%s.%s has no entry", o.Kind, name)
 			}
 		}

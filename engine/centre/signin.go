@@ -2,13 +2,50 @@ package centre
 
 import (
 	"bytes"
+	"encoding/binary"
 	"slices"
+	"strings"
+	"time"
+	"unicode"
 
 	"parley/engine/id"
 )
 
 // SignInSince is the cluster version that brings single sign-on, SCIM and the second factor.
 const SignInSince = 4
+
+// Domains returns the Google Workspace domains that are admitted.
+func (s *SignIn) Domains() []string {
+	return strings.FieldsFunc(s.GetDomain(), func(r rune) bool { return r == ',' || r == ';' || unicode.IsSpace(r) })
+}
+
+// Linked reports whether an agent has an identity at the present provider.
+func (c *Config) Linked(agent id.ID) bool {
+	issuer := c.Accounts[agent].GetIssuer()
+	return issuer != "" && issuer == c.SignIn.GetIssuer()
+}
+
+// ValidMaxSession reports whether ms is 0, for no limit, or between an hour and 30 days.
+func ValidMaxSession(ms int64) bool {
+	return ms == 0 || ms >= time.Hour.Milliseconds() && ms <= 30*24*time.Hour.Milliseconds()
+}
+
+// CapSession returns until, or the end of the longest session of an agent who has signed in at since, if that is earlier. Times are unix ms.
+func (c *Config) CapSession(agent id.ID, since, until int64) int64 {
+	if longest := c.SignIn.GetMaxSessionMs(); longest > 0 && c.Linked(agent) {
+		return min(until, since+longest)
+	}
+	return until
+}
+
+// Salted returns what is hashed or signed for the secret of a session or a link. The result changes with each deactivation, so a secret from
+// before it stays invalid, even if the agent is active again before the agent's entity has noticed. a may be nil.
+func (a *Agent) Salted(secret []byte) []byte {
+	if a.GetDeactivations() == 0 {
+		return secret
+	}
+	return binary.BigEndian.AppendUint32(slices.Clip(secret), a.Deactivations)
+}
 
 // AllowsPassword reports whether an agent may sign in with a password.
 func (s *SignIn) AllowsPassword(agent id.ID) bool {

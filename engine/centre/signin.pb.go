@@ -37,6 +37,8 @@ type SignIn struct {
 	EmergencyAdministrator []byte                 `protobuf:"bytes,10,opt,name=emergency_administrator,json=emergencyAdministrator,proto3" json:"emergency_administrator,omitempty"`
 	Mappings               []*GroupMapping        `protobuf:"bytes,11,rep,name=mappings,proto3" json:"mappings,omitempty"`
 	SecondFactorRoles      []Role                 `protobuf:"varint,12,rep,packed,name=second_factor_roles,json=secondFactorRoles,proto3,enum=parley.centre.Role" json:"second_factor_roles,omitempty"`
+	LinkByUserName         bool                   `protobuf:"varint,13,opt,name=link_by_user_name,json=linkByUserName,proto3" json:"link_by_user_name,omitempty"` // since cluster version 5, as max_session_ms
+	MaxSessionMs           int64                  `protobuf:"varint,14,opt,name=max_session_ms,json=maxSessionMs,proto3" json:"max_session_ms,omitempty"`
 	unknownFields          protoimpl.UnknownFields
 	sizeCache              protoimpl.SizeCache
 }
@@ -155,6 +157,20 @@ func (x *SignIn) GetSecondFactorRoles() []Role {
 	return nil
 }
 
+func (x *SignIn) GetLinkByUserName() bool {
+	if x != nil {
+		return x.LinkByUserName
+	}
+	return false
+}
+
+func (x *SignIn) GetMaxSessionMs() int64 {
+	if x != nil {
+		return x.MaxSessionMs
+	}
+	return 0
+}
+
 // GroupMapping is what the members of a group of the identity provider get.
 type GroupMapping struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -244,6 +260,7 @@ type ExternalAccount struct {
 	FamilyName    string                 `protobuf:"bytes,7,opt,name=family_name,json=familyName,proto3" json:"family_name,omitempty"`
 	DisplayName   string                 `protobuf:"bytes,8,opt,name=display_name,json=displayName,proto3" json:"display_name,omitempty"`
 	Deleted       bool                   `protobuf:"varint,9,opt,name=deleted,proto3" json:"deleted,omitempty"`
+	FormattedName string                 `protobuf:"bytes,10,opt,name=formatted_name,json=formattedName,proto3" json:"formatted_name,omitempty"` // since cluster version 5
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -341,6 +358,13 @@ func (x *ExternalAccount) GetDeleted() bool {
 	return false
 }
 
+func (x *ExternalAccount) GetFormattedName() string {
+	if x != nil {
+		return x.FormattedName
+	}
+	return ""
+}
+
 // Group is a group that SCIM has sent.
 type Group struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -422,7 +446,7 @@ var File_engine_centre_signin_proto protoreflect.FileDescriptor
 
 const file_engine_centre_signin_proto_rawDesc = "" +
 	"\n" +
-	"\x1aengine/centre/signin.proto\x12\rparley.centre\x1a\x1aengine/centre/centre.proto\x1a engine/sensitive/sensitive.proto\"\xef\x03\n" +
+	"\x1aengine/centre/signin.proto\x12\rparley.centre\x1a\x1aengine/centre/centre.proto\x1a engine/sensitive/sensitive.proto\"\xc0\x04\n" +
 	"\x06SignIn\x12\x1c\n" +
 	"\x06issuer\x18\x01 \x01(\tB\x04\x80\xb5\x18\x01R\x06issuer\x12!\n" +
 	"\tclient_id\x18\x02 \x01(\tB\x04\x80\xb5\x18\x01R\bclientId\x12)\n" +
@@ -436,14 +460,16 @@ const file_engine_centre_signin_proto_rawDesc = "" +
 	"\x17emergency_administrator\x18\n" +
 	" \x01(\fR\x16emergencyAdministrator\x127\n" +
 	"\bmappings\x18\v \x03(\v2\x1b.parley.centre.GroupMappingR\bmappings\x12C\n" +
-	"\x13second_factor_roles\x18\f \x03(\x0e2\x13.parley.centre.RoleR\x11secondFactorRoles\"\xa2\x01\n" +
+	"\x13second_factor_roles\x18\f \x03(\x0e2\x13.parley.centre.RoleR\x11secondFactorRoles\x12)\n" +
+	"\x11link_by_user_name\x18\r \x01(\bR\x0elinkByUserName\x12$\n" +
+	"\x0emax_session_ms\x18\x0e \x01(\x03R\fmaxSessionMs\"\xa2\x01\n" +
 	"\fGroupMapping\x12\x1a\n" +
 	"\x05group\x18\x01 \x01(\tB\x04\x80\xb5\x18\x01R\x05group\x12'\n" +
 	"\x04role\x18\x02 \x01(\x0e2\x13.parley.centre.RoleR\x04role\x12\x14\n" +
 	"\x05teams\x18\x03 \x03(\fR\x05teams\x12\x16\n" +
 	"\x06queues\x18\x04 \x03(\fR\x06queues\x12\x1f\n" +
 	"\vcustom_role\x18\x05 \x01(\fR\n" +
-	"customRole\"\xb8\x02\n" +
+	"customRole\"\xe5\x02\n" +
 	"\x0fExternalAccount\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\fR\x02id\x12\x1c\n" +
 	"\x06issuer\x18\x02 \x01(\tB\x04\x80\xb5\x18\x01R\x06issuer\x12\x1e\n" +
@@ -456,7 +482,9 @@ const file_engine_centre_signin_proto_rawDesc = "" +
 	"\vfamily_name\x18\a \x01(\tB\x04\x80\xb5\x18\x04R\n" +
 	"familyName\x12'\n" +
 	"\fdisplay_name\x18\b \x01(\tB\x04\x80\xb5\x18\x04R\vdisplayName\x12\x18\n" +
-	"\adeleted\x18\t \x01(\bR\adeleted\"\x8c\x01\n" +
+	"\adeleted\x18\t \x01(\bR\adeleted\x12+\n" +
+	"\x0eformatted_name\x18\n" +
+	" \x01(\tB\x04\x80\xb5\x18\x04R\rformattedName\"\x8c\x01\n" +
 	"\x05Group\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\fR\x02id\x12\x18\n" +
 	"\x04name\x18\x02 \x01(\tB\x04\x80\xb5\x18\x01R\x04name\x12%\n" +

@@ -109,6 +109,8 @@ func (m *Machine) changeOf(by event.Author, cmd *cfg.Command, env *entity.Env) (
 	case *cfg.Command_PutMember:
 		a, err := m.placed(c.PutMember)
 		return change{rowAgent, c.PutMember.GetAgent(), &centre.Agents, a}, err
+	case *cfg.Command_PutAgent:
+		return change{rowAgent, c.PutAgent.GetId(), &centre.Agents, m.withDeactivations(c.PutAgent, env.ClusterVersion)}, nil
 	case *cfg.Command_ShutQueue:
 		q, err := m.shut(c.ShutQueue, by, env)
 		return change{rowQueue, c.ShutQueue.GetQueue(), &centre.Queues, q}, err
@@ -144,8 +146,6 @@ func objectOf(cmd *cfg.Command) (change, bool) {
 		return change{rowPool, c.PutPool.GetId(), &centre.Pools, c.PutPool}, true
 	case *cfg.Command_PutInbox:
 		return change{rowInbox, c.PutInbox.GetId(), &centre.Inboxes, c.PutInbox}, true
-	case *cfg.Command_PutAgent:
-		return change{rowAgent, c.PutAgent.GetId(), &centre.Agents, c.PutAgent}, true
 	case *cfg.Command_PutTeam:
 		return change{rowTeam, c.PutTeam.GetId(), &centre.Teams, c.PutTeam}, true
 	case *cfg.Command_PutRole:

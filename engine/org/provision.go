@@ -22,30 +22,31 @@ const (
 
 // provisioning collects the changes of one cfg.Provision, which are checked together before any is written.
 type provisioning struct {
-	m      *Machine
-	signIn *centre.SignIn
-	agents map[id.ID]*centre.Agent // copies, which may be changed
-	teams  map[id.ID]*centre.Team  // likewise
-	events []entity.New
+	m       *Machine
+	version uint32 // of the cluster
+	signIn  *centre.SignIn
+	agents  map[id.ID]*centre.Agent // copies, which may be changed
+	teams   map[id.ID]*centre.Team  // likewise
+	events  []entity.New
 	// last has the group, the settings or a deletion. It is written after all that follows from it, so that a repeated command finds what is left to do.
 	last *cfg.Event
 }
 
-func (m *Machine) beginProvisioning() *provisioning {
-	return &provisioning{m: m, signIn: m.stored.SignIn, agents: map[id.ID]*centre.Agent{}, teams: map[id.ID]*centre.Team{}}
+func (m *Machine) beginProvisioning(version uint32) *provisioning {
+	return &provisioning{m: m, version: version, signIn: m.stored.SignIn, agents: map[id.ID]*centre.Agent{}, teams: map[id.ID]*centre.Team{}}
 }
 
 // AccountUpToDate reports whether a cfg.Provision with an account would be accepted and change nothing.
 func AccountUpToDate(config *centre.Config, c *cfg.Provision) bool {
 	m := &Machine{stored: *config} // only read
-	p, self := m.beginProvisioning(), id.FromBytes(c.Account.Id)
+	p, self := m.beginProvisioning(entity.Version), id.FromBytes(c.Account.Id)
 	return p.putAccount(c) == nil && len(p.events) == 0 && p.last == nil && len(p.teams) == 0 && proto.Equal(p.agents[self], m.stored.Agents[self])
 }
 
 // provision decides a cfg.Provision. Its sender has derived it from the version expect, so it is refused at any other version, even if
 // it would have no effect.
 func (m *Machine) provision(c *cfg.Provision, expect uint64, env *entity.Env) (entity.Outcome, error) {
-	p := m.beginProvisioning()
+	p := m.beginProvisioning(env.ClusterVersion)
 	var err error
 	switch {
 	case env.ClusterVersion < centre.SignInSince:
@@ -93,7 +94,11 @@ func (p *provisioning) putAccount(c *cfg.Provision) error {
 	if agent == nil || !bytes.Equal(agent.Id, a.Id) {
 		return ErrUnknownReference
 	}
-	for _, name := range []string{a.Subject, a.UserName, a.ExternalId, a.GivenName, a.FamilyName, a.DisplayName} {
+	if p.version < signInOptionsSince { // older nodes would lose it
+		a = proto.CloneOf(a)
+		a.FormattedName = ""
+	}
+	for _, name := range []string{a.Subject, a.UserName, a.ExternalId, a.GivenName, a.FamilyName, a.DisplayName, a.FormattedName} {
 		if !text(name, 0, maxExternalName) {
 			return entity.Invalid("name")
 		}
@@ -236,7 +241,7 @@ func (p *provisioning) writeAgents() error {
 		if proto.Equal(p.agents[i], p.m.stored.Agents[i]) {
 			continue
 		}
-		c := change{rowAgent, i.Bytes(), &centre.Agents, p.agents[i]}
+		c := change{rowAgent, i.Bytes(), &centre.Agents, p.m.withDeactivations(p.agents[i], p.version)}
 		if err := p.m.valid(&c); err != nil {
 			return err
 		}

@@ -22,11 +22,32 @@ const (
 	maxProviderText = 2000  // characters
 )
 
+// signInOptionsSince is the cluster version that brings linking by user name, the limit of sessions, several domains, the formatted name of
+// an account, and the count of deactivations.
+const signInOptionsSince = 5
+
+// withDeactivations returns an agent with the stored count of deactivations, raised if this change is one. a is not changed, and may be nil.
+func (m *Machine) withDeactivations(a *centre.Agent, version uint32) *centre.Agent {
+	old := m.stored.Agents[id.FromBytes(a.GetId())]
+	n := old.GetDeactivations()
+	if old != nil && !old.Deactivated && a.GetDeactivated() && version >= signInOptionsSince {
+		n++
+	}
+	if a != nil && a.Deactivations != n {
+		a = proto.CloneOf(a)
+		a.Deactivations = n
+	}
+	return a
+}
+
 // putSignIn stores the sign-in settings. Changed mappings apply to the members of SCIM groups at once, because the provider does not
 // send them again.
 func (p *provisioning) putSignIn(s *centre.SignIn) error {
 	if err := p.m.validSignIn(s); err != nil || proto.Equal(s, p.signIn) {
 		return err
+	}
+	if p.version < signInOptionsSince && (s.LinkByUserName || s.MaxSessionMs != 0 || len(s.Domains()) > 1 && s.Domain != p.signIn.GetDomain()) {
+		return entity.ErrClusterVersion
 	}
 	same := s.GroupsClaim == p.signIn.GetGroupsClaim() &&
 		slices.EqualFunc(s.Mappings, p.signIn.GetMappings(), func(a, b *centre.GroupMapping) bool { return proto.Equal(a, b) })
@@ -62,6 +83,8 @@ func (m *Machine) validSignIn(s *centre.SignIn) error {
 		return entity.Invalid("domain")
 	case !text(s.GroupsClaim, 0, maxExternalName):
 		return entity.Invalid("groups_claim")
+	case !centre.ValidMaxSession(s.MaxSessionMs):
+		return entity.Invalid("max_session_ms")
 	case (s.Required || chosen) && !emergency.FullAdministrator():
 		return entity.Invalid("emergency_administrator")
 	case len(s.Mappings) > maxMappings, s.SizeVT() > maxProvisionBytes:
