@@ -162,6 +162,13 @@ func TestPasswordReset(t *testing.T) {
 		must[protocol.TokenOK](t, r.call("", "login", protocol.Login{Login: "ana", Password: goodPassword}))
 
 		time.Sleep(time.Hour)
+		must[protocol.Empty](t, forgot("ana"))
+		link, left := <-links, proto.CloneOf(conf)
+		left.Deactivated = true
+		r.backend.Put(left)
+		r.backend.Put(conf)
+		refusedWith(t, reset(link, goodPassword), "link_invalid")
+
 		must[protocol.Empty](t, forgot(" Ana@example.org "))
 		link, conf = <-links, proto.CloneOf(conf)
 		conf.Email = "new@example.org"

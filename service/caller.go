@@ -41,6 +41,7 @@ type Caller struct {
 	Inbox     id.ID          // of a customer
 	Session   id.ID          // live session, zero over REST
 	TokenHash []byte         // of an agent's session token
+	Since     int64          // when the agent has signed in with it, unix ms; 0 = not known
 	Until     int64          // when that token ends unless it is used, unix ms; 0 = never (customers)
 	Address   netip.Addr     // as limits count it
 	Device    id.ID          // of a customer: derived from the browser's secret, and the same in every inbox

@@ -1,6 +1,7 @@
 package agent
 
 import (
+	"bytes"
 	"cmp"
 	"time"
 
@@ -143,7 +144,11 @@ func (m *Machine) addToken(o *outcome, c *agt.OpenToken) {
 		o.event(&agt.Event{Body: &agt.Event_TokenClosed{TokenClosed: &agt.TokenClosed{TokenHash: []byte(k)}}})
 	}
 	now := o.env.Now.UnixMilli()
-	o.event(&agt.Event{Body: &agt.Event_TokenOpened{TokenOpened: &agt.TokenOpened{TokenHash: hash, Until: now + c.ValidMs, Since: now, Name: name, Address: address, Sso: c.Sso}}})
+	until := now + c.ValidMs
+	if !bytes.HasPrefix(hash, []byte(DisplayTokenPrefix)) {
+		until = o.env.Config.CapSession(o.env.Self.ID, now, until)
+	}
+	o.event(&agt.Event{Body: &agt.Event_TokenOpened{TokenOpened: &agt.TokenOpened{TokenHash: hash, Until: until, Since: now, Name: name, Address: address, Sso: c.Sso}}})
 }
 
 // renewToken extends a session that is in use. Every page requests this at its gateway, but only one request has an effect: the
@@ -160,7 +165,7 @@ func (m *Machine) renewToken(c *agt.RenewToken, env *entity.Env) (entity.Outcome
 	}
 	t := m.tokens[string(c.TokenHash)]
 	since := cmp.Or(t.Since, max(1, t.Until-c.ValidMs)) // earlier releases did not record this, and did not extend sessions
-	if until := now + c.ValidMs; t.Until == c.Until && until > t.Until && now-since < longestUse.Milliseconds() {
+	if until := env.Config.CapSession(env.Self.ID, since, now+c.ValidMs); t.Until == c.Until && until > t.Until && now-since < longestUse.Milliseconds() {
 		o.event(&agt.Event{Body: &agt.Event_TokenOpened{TokenOpened: &agt.TokenOpened{TokenHash: c.TokenHash, Until: until, Since: since}}})
 	}
 	return o.Outcome, nil

@@ -112,7 +112,7 @@ func (a *Auth) Token(ctx context.Context, token string) (service.Caller, *protoc
 	if strings.HasPrefix(token, service.APITokenPrefix) {
 		return service.Caller{}, protocol.NewError(protocol.NotSignedIn).Say("An API key works over REST only.")
 	}
-	agent, hash, ok := parse(tokenPrefix, token)
+	agent, hash, ok := a.parse(tokenPrefix, token)
 	conf := a.Backend.Config().Agent(agent)
 	if !ok || conf == nil || conf.Deactivated {
 		return service.Caller{}, protocol.NewError(protocol.NotSignedIn)
@@ -121,16 +121,16 @@ func (a *Auth) Token(ctx context.Context, token string) (service.Caller, *protoc
 	if err != nil {
 		return service.Caller{}, err
 	}
-	until := int64(0)
+	var since, until int64
 	for _, t := range v.GetTokens() {
 		if subtle.ConstantTimeCompare(t.TokenHash, hash) == 1 {
-			until = max(until, t.Until)
+			since, until = t.Since, t.Until
 		}
 	}
 	if until <= a.Now().UnixMilli() {
 		return service.Caller{}, protocol.NewError(protocol.NotSignedIn)
 	}
-	c := service.Caller{Role: service.RoleOf(wire.RoleWord(conf.Role)), ID: agent, TokenHash: hash, Until: until, Version: v.GetVersion()}
+	c := service.Caller{Role: service.RoleOf(wire.RoleWord(conf.Role)), ID: agent, TokenHash: hash, Since: since, Until: until, Version: v.GetVersion()}
 	c.CustomRole = a.Backend.Config().CustomRoleOf(conf)
 	a.Renew(&c)
 	return c, nil
@@ -142,7 +142,7 @@ func (a *Auth) view(ctx context.Context, agent id.ID) (*agt.View, *protocol.Erro
 }
 
 // parse reads an agent's secret: prefix, the agent's 32 hex digits, 43 characters of secret. hash is of the secret.
-func parse(prefix, s string) (agent id.ID, hash []byte, ok bool) {
+func (a *Auth) parse(prefix, s string) (agent id.ID, hash []byte, ok bool) {
 	rest, ok := strings.CutPrefix(s, prefix)
 	if !ok || len(rest) != 32+base.EncodedLen(secretLen) {
 		return id.ID{}, nil, false
@@ -152,11 +152,11 @@ func parse(prefix, s string) (agent id.ID, hash []byte, ok bool) {
 	if err != nil || bad != nil || len(secret) != secretLen {
 		return id.ID{}, nil, false
 	}
-	return agent, hashOf(secret), true
+	return agent, a.hashOf(agent, secret), true
 }
 
-func hashOf(secret []byte) []byte {
-	h := sha256.Sum256(secret)
+func (a *Auth) hashOf(agent id.ID, secret []byte) []byte {
+	h := sha256.Sum256(a.Backend.Config().Agent(agent).Salted(secret))
 	return h[:]
 }
 
@@ -170,7 +170,7 @@ func (a *Auth) token(agent id.ID) (token string, hash []byte, err error) {
 	if _, err := io.ReadFull(a.Rand, secret); err != nil {
 		return "", nil, fmt.Errorf("auth: no randomness: %w", err)
 	}
-	return format(tokenPrefix, agent, secret), hashOf(secret), nil
+	return format(tokenPrefix, agent, secret), a.hashOf(agent, secret), nil
 }
 
 // Link makes the secret of a one-time link out of the key of its command, so that a repeat of the command gives the same
@@ -182,7 +182,7 @@ func (a *Auth) Link(agent, key id.ID, invitation bool) (link string, hash []byte
 		right = a.invitationMark(left[:])
 	}
 	secret := append(left[:], right[:]...)
-	return format(linkPrefix, agent, secret), hashOf(secret)
+	return format(linkPrefix, agent, secret), a.hashOf(agent, secret)
 }
 
 // invitationMark derives the second half of an invitation's secret from the first. So an invitation is recognised without stored state,

@@ -1,6 +1,7 @@
 package auth
 
 import (
+	"math"
 	"time"
 
 	"parley/actors"
@@ -22,6 +23,9 @@ const (
 func (a *Auth) Renew(c *service.Caller) {
 	now := a.Now()
 	if c.Until == 0 || time.UnixMilli(c.Until).Sub(now) > a.TokenLife-a.TokenLife/renewParts {
+		return
+	}
+	if c.Since > 0 && a.Backend.Config().CapSession(c.ID, c.Since, math.MaxInt64) <= c.Until {
 		return
 	}
 	if _, ok := a.renewals.Take(string(c.TokenHash), now); !ok {

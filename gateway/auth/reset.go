@@ -102,7 +102,7 @@ func (a *Auth) sendReset(svc *accounts.Service, conf *centre.Agent, language str
 }
 
 // resetLink returns the secret of a link, or "" if the agent's password cannot be reset. Nothing is stored: the link has key, which contains
-// its time, and a signature that covers the present password and e-mail address. So it ends when one of them changes.
+// its time, and a signature that covers the present password and e-mail address. So it ends when one of them changes, and with a deactivation.
 func (a *Auth) resetLink(ctx context.Context, agent, key id.ID) (string, *protocol.Error) {
 	c := a.Backend.Config()
 	conf := c.Agent(agent)
@@ -114,7 +114,7 @@ func (a *Auth) resetLink(ctx context.Context, agent, key id.ID) (string, *protoc
 	if v.GetPassword() == "" || conf.Role == centre.Role_ADMINISTRATOR && v.GetSecondFactor() == nil {
 		return "", err
 	}
-	signature := a.Backend.Derive("password reset", slices.Concat(agent[:], key[:], []byte(v.Password+" "+conf.Email)))
+	signature := a.Backend.Derive("password reset", conf.Salted(slices.Concat(agent[:], key[:], []byte(v.Password+" "+conf.Email))))
 	// It has the form of a sign-in link, because those are removed from replies and bounces that agents can read.
 	return format(linkPrefix, agent, slices.Concat(key[:], signature[:])), nil
 }
@@ -125,7 +125,7 @@ func (a *Auth) ResetPassword(ctx context.Context, from string, b *protocol.Reset
 	if wait := a.networks.wait(from, a.Now()); wait > 0 {
 		return protocol.NewError(protocol.RateLimited).After(wait)
 	}
-	agent, _, ok := parse(linkPrefix, b.Link)
+	agent, _, ok := a.parse(linkPrefix, b.Link)
 	if !ok {
 		return protocol.NewError(protocol.LinkInvalid)
 	}

@@ -118,7 +118,7 @@ func (n *Node) Token(agent id.ID, number byte, life time.Duration) string {
 	secret := make([]byte, 32)
 	copy(secret, agent[:])
 	secret[31] = number
-	hash := sha256.Sum256(secret)
+	hash := sha256.Sum256(n.Config().Agent(agent).Salted(secret))
 	n.Do(operator, id.Ref{Kind: id.Agent, ID: agent}, &agt.Command{Body: &agt.Command_OpenToken{OpenToken: &agt.OpenToken{TokenHash: hash[:], ValidMs: life.Milliseconds()}}})
 	return "pst_" + hex.EncodeToString(agent[:]) + base64.RawURLEncoding.EncodeToString(secret)
 }
