@@ -18,6 +18,10 @@ type groups struct{}
 
 func (groups) prefix() string { return "" }
 
+func (groups) filterable() map[string]valueType {
+	return map[string]valueType{"id": text, "externalId": text, "displayName": text, "members.value": text}
+}
+
 func (groups) candidates(c *centre.Config, _ filter.Expression) []id.ID {
 	return slices.Collect(maps.Keys(c.Groups))
 }

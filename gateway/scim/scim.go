@@ -64,14 +64,22 @@ func Handler(svc *accounts.Service, rand io.Reader) http.Handler {
 		defer cancel()
 		r = r.Clone(ctx)
 		r.URL.Path = strings.TrimSuffix(r.URL.Path, "/")
+		if !prepareFilter(r.URL) { // the library would drop the filter, and return everybody
+			writeSCIMError(w, invalidFilter("The query is not URL-encoded."))
+			return
+		}
 		server().ServeHTTP(w, r)
 	})
 }
 
 func writeError(w http.ResponseWriter, err *protocol.Error) {
+	writeSCIMError(w, scimerrors.ScimError{Status: err.Row().Status, Detail: err.Message})
+}
+
+func writeSCIMError(w http.ResponseWriter, err scimerrors.ScimError) {
 	w.Header().Set("Content-Type", "application/scim+json")
-	w.WriteHeader(err.Row().Status)
-	_ = json.NewEncoder(w).Encode(scimerrors.ScimError{Status: err.Row().Status, Detail: err.Message})
+	w.WriteHeader(err.Status)
+	_ = json.NewEncoder(w).Encode(err)
 }
 
 func newServer(svc *accounts.Service, rand io.Reader) http.Handler {
@@ -93,6 +101,8 @@ func newServer(svc *accounts.Service, rand io.Reader) http.Handler {
 type kind interface {
 	// prefix begins the ids.
 	prefix() string
+	// filterable returns the attributes that a filter can compare: all that attributes returns.
+	filterable() map[string]valueType
 	// candidates returns the resources that may pass a filter, which may be nil.
 	candidates(c *centre.Config, f filter.Expression) []id.ID
 	exists(c *centre.Config, i id.ID) bool
@@ -143,7 +153,10 @@ func (h resources) GetAll(r *http.Request, params scim.ListRequestParams) (scim.
 	}
 	var f filter.Expression
 	if params.FilterValidator != nil {
-		f = withSubAttributes(params.FilterValidator.GetFilter(), h.schema)
+		var invalid error
+		if f, invalid = (filterReader{h.schema, h.filterable()}).read(params.FilterValidator.GetFilter(), ""); invalid != nil {
+			return scim.Page{}, invalid
+		}
 	}
 	validator := scimfilter.NewFilterValidator(f, h.schema, schema.Schema{ID: h.schema.ID, Attributes: schema.CommonAttributes()})
 	byMembers := strings.Contains(strings.ToLower(fmt.Sprint(f)), "members")

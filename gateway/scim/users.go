@@ -21,6 +21,13 @@ type users struct{}
 
 func (users) prefix() string { return id.Agent.Prefix() + "_" }
 
+func (users) filterable() map[string]valueType {
+	return map[string]valueType{
+		"id": text, "externalId": text, "userName": text, "displayName": text, "active": boolean, "name": object,
+		"name.formatted": text, "name.givenName": text, "name.familyName": text, "emails.value": text, "emails.type": text, "emails.primary": boolean,
+	}
+}
+
 func (users) candidates(c *centre.Config, f filter.Expression) []id.ID {
 	if name, ok := equals(f, "userName"); ok {
 		return []id.ID{id.FromBytes(c.ByLogin(name).GetId())}
@@ -46,8 +53,10 @@ func (users) exists(c *centre.Config, i id.ID) bool {
 
 func loginOf(userName string) string { return strings.ToLower(strings.TrimSpace(userName)) }
 
+// nameOf takes the formatted name last, because Okta sends back the one that it has read, beside the parts that it has changed.
 func nameOf(a *centre.ExternalAccount) string {
-	return strings.TrimSpace(cmp.Or(a.GetDisplayName(), a.GetGivenName()+" "+a.GetFamilyName()))
+	trim := strings.TrimSpace
+	return cmp.Or(trim(a.GetDisplayName()), trim(a.GetGivenName()+" "+a.GetFamilyName()), trim(a.GetFormattedName()))
 }
 
 func (users) attributes(c *centre.Config, i id.ID, _ bool) scim.ResourceAttributes {
@@ -109,7 +118,9 @@ func editUser(agent *centre.Agent, account *centre.ExternalAccount, e edit) {
 	case "displayname":
 		account.DisplayName = e.text()
 	case "name":
-		account.GivenName, account.FamilyName = "", ""
+		account.GivenName, account.FamilyName, account.FormattedName = "", "", ""
+	case "name.formatted":
+		account.FormattedName = e.text()
 	case "name.givenname":
 		account.GivenName = e.text()
 	case "name.familyname":
@@ -121,15 +132,35 @@ func editUser(agent *centre.Agent, account *centre.ExternalAccount, e edit) {
 	case "emails.value":
 		agent.Email = e.text()
 	case "emails":
-		if e.op != scim.PatchOperationAdd {
-			agent.Email = ""
-		}
-		for _, one := range e.list() {
-			if e.op != scim.PatchOperationRemove && (agent.Email == "" || one["primary"] == true) {
-				agent.Email, _ = one["value"].(string)
-			}
-		}
+		agent.Email = editEmails(agent.Email, e)
 	}
+}
+
+// editEmails returns the one address that is stored: the primary one, or else that for work, or else the first. present counts as primary.
+func editEmails(present string, e edit) string {
+	const other, work, primary = 1, 2, 3
+	best, bestRank, named := "", 0, false
+	for _, one := range e.list() {
+		address, _ := one["value"].(string)
+		kind, _ := one["type"].(string)
+		rank := other
+		if one["primary"] == true {
+			rank = primary
+		} else if strings.EqualFold(kind, "work") {
+			rank = work
+		}
+		if address != "" && rank > bestRank {
+			best, bestRank = address, rank
+		}
+		named = named || strings.EqualFold(address, present)
+	}
+	switch {
+	case e.op == scim.PatchOperationRemove && (named || best == ""):
+		return ""
+	case e.op == scim.PatchOperationRemove, e.op == scim.PatchOperationAdd && present != "" && bestRank < primary:
+		return present
+	}
+	return best
 }
 
 // remove deactivates the agent, whose conversations stay, and frees the sign-in name. The identity stays too, so that a sign-in does not
