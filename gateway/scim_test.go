@@ -30,7 +30,12 @@ type scimRig struct {
 
 func newSCIMRig(t *testing.T) *scimRig {
 	t.Helper()
-	r := &scimRig{ssoRig: newSSORig(t, gatewaytest.Options{})}
+	return newSCIMRigWith(t, gatewaytest.Options{})
+}
+
+func newSCIMRigWith(t *testing.T, o gatewaytest.Options) *scimRig {
+	t.Helper()
+	r := &scimRig{ssoRig: newSSORig(t, o)}
 	_, r.apiKey = r.program(t, protocol.CreateAPIKey{Name: "Directory", Role: "administrator", Permissions: []string{"sign_in.manage"}})
 	r.settings.Mappings = append(r.leadsMapping(), protocol.GroupMapping{Group: "admins", Role: "administrator"})
 	must[protocol.Empty](t, r.save())
@@ -199,7 +204,90 @@ func TestSCIMFiltersOnComplexAttributes(t *testing.T) {
 		r.finds("Groups", `members eq "nobody"`, 0)
 		r.finds("Users", `emails co "zoe@"`, 1)
 		r.finds("Users", `name.givenName eq "Zoe"`, 1)
-		r.finds("Users", `name eq "Zoe" or meta eq "x" or emails eq 1`, 0)
+		r.finds("Groups", `members pr`, 1)
+		r.finds("Users", `name pr and active eq true`, 5)
+		r.finds("Users", `urn:ietf:params:scim:schemas:core:2.0:User:emails.value eq "zoe@example.org"`, 1)
+	})
+}
+
+func TestSCIMFiltersAsProvidersWriteThem(t *testing.T) {
+	bubble(t, func(t *testing.T) {
+		r := newSCIMRig(t)
+		r.scim("POST", "Users", scimUser+`"userName":"SHOP\\ida","displayName":"Ida Müller","emails":[{"value":"ida@shop.example","type":"work","primary":true}]}`, 201)
+		for _, f := range []string{
+			`emails[type eq "work"].value eq "ida@shop.example"`, `emails.value eq "ida@shop.example"`, `userName eq "SHOP\\ida"`, `displayName eq "Ida M\u00fcller"`,
+			`emails[primary eq true].value EQ "IDA@shop.example" and active eq true`, `emails[type eq "work"].value pr and userName sw "shop\\"`,
+		} {
+			r.finds("Users", f, 1)
+		}
+		r.finds("Users", `emails[type eq "work"].value eq "eva@shop.example"`, 0)
+		for _, name := range []string{`CORP\Support`, `Team "A"`, `CORP\ucafe`, `[a].value pr`} {
+			r.scim("POST", "Groups", scimGroup+fmt.Sprintf(`"displayName":%q}`, name), 201)
+			r.finds("Groups", fmt.Sprintf(`displayName eq %q`, name), 1)
+		}
+	})
+}
+
+// A provider takes an empty result to mean that the account does not exist, and creates another.
+func TestSCIMRefusesFiltersThatItCannotAnswer(t *testing.T) {
+	bubble(t, func(t *testing.T) {
+		r := newSCIMRig(t)
+		for _, f := range []string{
+			`title eq "Lead"`, `phoneNumbers[type eq "work"].value eq "1"`, `groups.value eq "1"`, `desks[value eq "1"]`, `emails.display eq "x"`,
+			scimEnterprise + `:employeeNumber eq "7"`, `urn:shop:2.0:User:emails[value eq "x"]`, `meta.lastModified gt "2026-01-01T00:00:00Z"`,
+			`name eq "Zoe"`, `name[givenName eq "Zoe"]`, `emails eq 1`, `userName eq null`, `active eq "true"`, `active co true`, `userName eq ana`,
+			`userName eq "ana" or not (nickName pr)`, `emails[type eq "work" or type eq "home"].value eq "x"`,
+		} {
+			r.scim("GET", "Users?filter="+url.QueryEscape(f), "", 400, "invalidFilter")
+		}
+		r.scim("GET", "Groups?filter="+url.QueryEscape(`members.display eq "Ana"`), "", 400, "It can use displayName, externalId, id, members.value.")
+		r.scim("GET", `Users?filter=userName+eq+%22a;b%22`, "", 400, "URL-encoded")
+	})
+}
+
+func TestSCIMChoosesNameAndAddress(t *testing.T) {
+	for _, version := range []uint32{4, 5} {
+		t.Run(fmt.Sprint(version), func(t *testing.T) {
+			bubble(t, func(t *testing.T) {
+				r := newSCIMRigWith(t, gatewaytest.Options{ClusterVersion: version})
+				user := scimUser + `"userName":"e1042@shop.example","name":{"formatted":"Eva Lind"},
+				"emails":[{"value":"eva@web.example","type":"home"},{"value":"eva@shop.example","type":"work"}]}`
+				eva := "Users/" + r.scim("POST", "Users", user, 201, `"formatted":"Eva Lind"`, `"value":"eva@shop.example"`)
+				c := r.backend.Config()
+				if stored := c.Accounts[id.FromBytes(c.ByLogin("e1042@shop.example").Id)].FormattedName; (stored != "") != (version == 5) {
+					t.Errorf("cluster version %d has stored the formatted name %q", version, stored)
+				}
+				r.patch(eva, `{"op":"replace","path":"name.formatted","value":"Eva Berg"}`, 200, "Eva Berg")
+				r.patch(eva, `{"op":"replace","path":"name","value":{"formatted":"Eva Berg","givenName":"Eva","familyName":"Holm"}}`, 200, "Eva Holm")
+				r.patch(eva, `{"op":"add","path":"emails","value":[{"value":"eva@web.example","type":"home"}]}`, 200, "eva@shop.example")
+				r.patch(eva, `{"op":"remove","path":"emails","value":[{"value":"eva@web.example"}]}`, 200, "eva@shop.example")
+				r.patch(eva, `{"op":"add","path":"emails","value":[{"value":"a@shop.example","type":"work"},{"value":"b@shop.example","primary":true}]}`, 200, "b@shop.example")
+			})
+		})
+	}
+}
+
+func TestSSOLinksByTheUserNameThatSCIMHasSent(t *testing.T) {
+	bubble(t, func(t *testing.T) {
+		r, ana := newSCIMRig(t), id.Format(id.Agent, gatewaytest.Ana)
+		as := func(subject, name string) answer {
+			return r.signIn(jwt.MapClaims{"sub": subject, "preferred_username": name})
+		}
+		r.scim("PUT", "Users/"+ana, scimUser+`"userName":"Ana","active":true}`, 200) // as Okta takes an agent over
+		r.scim("POST", "Users", scimUser+`"userName":"kim","externalId":"00u9"}`, 201)
+		refusedWith(t, as("00u1", "ana"), "account_not_linked")
+		r.settings.LinkByUserName = new(true)
+		must[protocol.Empty](t, r.save())
+		r.settings.LinkByUserName = nil // it stays
+		must[protocol.Empty](t, r.save())
+
+		refusedWith(t, as("00u2", "bo"), "account_not_linked")  // SCIM has not written the account
+		refusedWith(t, as("00u2", "kim"), "account_not_linked") // SCIM has sent another id
+		r.userinfo = jwt.MapClaims{"preferred_username": "ana"}
+		if got := must[protocol.TokenOK](t, r.signIn(jwt.MapClaims{"sub": "00u1"})).Agent; got.ID != ana {
+			t.Errorf("signed in as %+v", got)
+		}
+		refusedWith(t, as("00u2", "ana"), "account_not_linked")
 	})
 }
 

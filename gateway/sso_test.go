@@ -38,7 +38,8 @@ type ssoRig struct {
 	admin    string
 	settings protocol.SignInSettings
 
-	down               bool
+	down, userinfoDown bool
+	secretExpired      bool
 	published, signing byte // the numbers of keys
 	challenge          string
 	claims, userinfo   jwt.MapClaims
@@ -63,7 +64,7 @@ func (r *ssoRig) ServeHTTP(w http.ResponseWriter, req *http.Request) {
 	w.Header().Set("Content-Type", "application/json")
 	var body jwt.MapClaims
 	switch path := strings.TrimPrefix(req.URL.Path, "/tenant/"); {
-	case r.down:
+	case r.down, r.userinfoDown && path == "userinfo":
 		w.WriteHeader(http.StatusServiceUnavailable)
 	case path == "keys":
 		x := base64.RawURLEncoding.EncodeToString(key(r.published).Public().(ed25519.PublicKey))
@@ -74,6 +75,9 @@ func (r *ssoRig) ServeHTTP(w http.ResponseWriter, req *http.Request) {
 	case path != "token":
 		body = jwt.MapClaims{"issuer": ssoIssuer, "authorization_endpoint": ssoIssuer + "/authorize", "token_endpoint": ssoIssuer + "/token",
 			"jwks_uri": ssoIssuer + "/keys", "userinfo_endpoint": ssoIssuer + "/userinfo", "id_token_signing_alg_values_supported": []string{"EdDSA"}}
+	case r.secretExpired: // as Entra ID answers
+		w.WriteHeader(http.StatusUnauthorized)
+		body = jwt.MapClaims{"error": "invalid_client", "error_description": "AADSTS7000222: …", "error_codes": []int{7000222}}
 	case secret != url.QueryEscape(ssoSecret) || oauth2.S256ChallengeFromVerifier(req.FormValue("code_verifier")) != r.challenge:
 		w.WriteHeader(http.StatusBadRequest)
 		body = jwt.MapClaims{"error": "invalid_grant"}
@@ -203,6 +207,106 @@ func TestSSOWithAProviderThatMisbehaves(t *testing.T) {
 		r.settings.Issuer = "http://localhost/other"
 		refusedWith(t, r.save(), "invalid", "client_secret")
 	})
+}
+
+func TestSSOAdmitsSeveralDomains(t *testing.T) {
+	bubble(t, func(t *testing.T) {
+		r := newSSORig(t, gatewaytest.Options{})
+		r.settings.Domain = "example.org, Example.de"
+		must[protocol.Empty](t, r.save())
+		must[protocol.TokenOK](t, r.signIn(jwt.MapClaims{"hd": "example.org"}))
+		must[protocol.TokenOK](t, r.signIn(jwt.MapClaims{"hd": "example.de"}))
+		refusedWith(t, r.signIn(jwt.MapClaims{"hd": "example.com"}), "sso_failed", "domain")
+		refusedWith(t, r.signIn(nil), "sso_failed", "domain")
+	})
+}
+
+func TestSSONamesAnExpiredSecret(t *testing.T) {
+	bubble(t, func(t *testing.T) {
+		r := newSSORig(t, gatewaytest.Options{})
+		r.secretExpired = true
+		refusedWith(t, r.signIn(nil), "sso_failed", "the client secret has expired", "AADSTS7000222")
+	})
+}
+
+func TestSSOWhileUserinfoIsDown(t *testing.T) {
+	bubble(t, func(t *testing.T) {
+		r := newSSORig(t, gatewaytest.Options{})
+		must[protocol.TokenOK](t, r.signIn(nil))
+		r.userinfoDown = true
+		must[protocol.TokenOK](t, r.signIn(jwt.MapClaims{"email": nil}))
+		refusedWith(t, r.signIn(jwt.MapClaims{"email": nil, "sub": "new"}), "sso_failed", "userinfo")
+		r.settings.GroupsClaim = "groups"
+		must[protocol.Empty](t, r.save())
+		refusedWith(t, r.signIn(nil), "sso_failed", "userinfo")
+		must[protocol.TokenOK](t, r.signIn(jwt.MapClaims{"email": nil, "groups": []string{"all"}}))
+	})
+}
+
+func TestSessionsOfLinkedAccountsEndAtTheirLimit(t *testing.T) {
+	for _, hours := range []int{2, 20} { // less and more than the life of a session that is not used
+		t.Run(fmt.Sprint(hours), func(t *testing.T) {
+			bubble(t, func(t *testing.T) {
+				r := newSSORig(t, gatewaytest.Options{})
+				r.settings.MaxSessionMS = new(int64(1000))
+				refusedWith(t, r.save(), "invalid", "max_session_ms")
+				r.settings.MaxSessionMS = new(int64(hours) * time.Hour.Milliseconds())
+				must[protocol.Empty](t, r.save())
+				zoe := "Bearer " + must[protocol.TokenOK](t, r.signIn(nil)).Token
+				for range hours {
+					time.Sleep(time.Hour - time.Second)
+					must[protocol.AccountOK](t, r.call(zoe, "account", protocol.Empty{}))
+				}
+				time.Sleep(time.Minute)
+				refusedWith(t, r.call(zoe, "account", protocol.Empty{}), "not_signed_in")
+				must[protocol.AccountOK](t, r.call(r.admin, "account", protocol.Empty{})) // is not linked
+			})
+		})
+	}
+}
+
+func TestNewSignInSettingsNeedClusterVersion5(t *testing.T) {
+	bubble(t, func(t *testing.T) {
+		r := newSSORig(t, gatewaytest.Options{ClusterVersion: 4})
+		for _, s := range []protocol.SignInSettings{{LinkByUserName: new(true)}, {MaxSessionMS: new(time.Hour.Milliseconds())}, {Domain: "a.example b.example"}} {
+			refusedWith(t, r.call(r.admin, "put_sign_in", s), "cluster_version")
+		}
+		must[protocol.Empty](t, r.call(r.admin, "put_sign_in", protocol.SignInSettings{LinkByUserName: new(false), MaxSessionMS: new(int64(0))}))
+	})
+}
+
+// Cluster version 4 does not count deactivations, so there the agent's entity alone ends links and sessions.
+func TestSecretsFromBeforeADeactivationStayInvalid(t *testing.T) {
+	for version, counted := range map[uint32]uint32{4: 0, 5: 2} {
+		t.Run(fmt.Sprint(version), func(t *testing.T) {
+			bubble(t, func(t *testing.T) {
+				r, ana := newSCIMRigWith(t, gatewaytest.Options{ClusterVersion: version}), id.Format(id.Agent, gatewaytest.Ana)
+				link := func(invitation bool) protocol.Redeem {
+					return protocol.Redeem{Link: must[protocol.LinkOK](t, r.call(r.admin, "issue_link", protocol.IssueLink{Agent: ana, Invitation: invitation})).Link}
+				}
+				for _, setActive := range []func(bool){
+					func(active bool) {
+						r.patch("Users/"+ana, fmt.Sprintf(`{"op":"replace","path":"active","value":%t}`, active), 200)
+					},
+					func(active bool) {
+						body := fmt.Appendf(nil, `{"id":%q,"name":"Ana","login":"ana","role":"agent","deactivated":%t}`, ana, !active)
+						must[protocol.VersionOK](t, r.call(r.admin, "put_agent", body))
+					},
+				} {
+					session, unused, invitation := must[protocol.TokenOK](t, r.call("", "redeem", link(false))).Token, link(false), link(true)
+					setActive(false)
+					synctest.Wait()
+					setActive(true)
+					refusedWith(t, r.call("", "redeem", unused), "link_invalid")
+					refusedWith(t, r.call("", "redeem", invitation), "link_invalid")
+					refusedWith(t, r.call("Bearer "+session, "account", protocol.Empty{}), "not_signed_in")
+				}
+				if got := r.backend.Config().Agent(gatewaytest.Ana).Deactivations; got != counted {
+					t.Errorf("cluster version %d has counted %d deactivations", version, got)
+				}
+			})
+		})
+	}
 }
 
 func TestSSOLinksAnExistingAccountOnlyForItsOwner(t *testing.T) {

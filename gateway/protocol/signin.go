@@ -5,11 +5,13 @@ type SignInSettings struct {
 	Issuer                 string         `json:"issuer,omitempty" doc:"of the OpenID Connect provider, exactly as in its tokens"`
 	ClientID               string         `json:"client_id,omitempty"`
 	Scopes                 string         `json:"scopes,omitempty" doc:"requested beside openid, profile and email; separated by spaces"`
-	Domain                 string         `json:"domain,omitempty" doc:"the Google Workspace domain that the claim hd must have"`
+	Domain                 string         `json:"domain,omitempty" doc:"Google Workspace domains, separated by commas; the claim hd must be one of them"`
 	GroupsClaim            string         `json:"groups_claim,omitempty" doc:"name or dotted path of the claim with the groups; without one, the groups of SCIM are mapped"`
 	Enabled                bool           `json:"enabled,omitempty" doc:"agents can use single sign-on; a test works without it"`
 	Required               bool           `json:"required,omitempty" doc:"only the emergency administrator can sign in with a password"`
 	CreateAccounts         bool           `json:"create_accounts,omitempty" doc:"the first sign-in creates an account"`
+	LinkByUserName         *bool          `json:"link_by_user_name,omitempty" doc:"an account for which SCIM has sent no externalId is linked if its userName equals the claim preferred_username; left out: it stays"`
+	MaxSessionMS           *int64         `json:"max_session_ms,omitempty" doc:"sessions of linked accounts end so long after the sign-in: 1 hour to 30 days, or 0 for no such limit; left out: it stays"`
 	EmergencyAdministrator string         `json:"emergency_administrator,omitempty" doc:"an active administrator with a password, whom no mapping changes"`
 	Mappings               []GroupMapping `json:"mappings,omitempty" doc:"up to 500, each with a group of 1 to 256 characters"`
 	SecondFactorRoles      []string       `json:"second_factor_roles,omitempty" doc:"the roles that need a second factor beside the password"`

@@ -63,9 +63,8 @@ func readAccount(ctx context.Context, x *service.Exec, b *protocol.OfAccount) (*
 		return nil, err
 	}
 	c := x.Backend.Config()
-	issuer := c.Accounts[x.Target.ID].GetIssuer()
 	ok := &protocol.AccountOK{
-		SSO: c.SignIn.GetEnabled(), Linked: issuer != "" && issuer == c.SignIn.GetIssuer(), Password: v.GetPassword() != "" && c.SignIn.AllowsPassword(x.Target.ID),
+		SSO: c.SignIn.GetEnabled(), Linked: c.Linked(x.Target.ID), Password: v.GetPassword() != "" && c.SignIn.AllowsPassword(x.Target.ID),
 		SecondFactor: v.GetSecondFactor() != nil, RecoveryCodes: secondfactor.RecoveryCodesLeft(v.GetSecondFactor()), Sessions: []protocol.AccountSession{},
 		SecondFactorRequired: c.SignIn.NeedsSecondFactor(c.Agent(x.Target.ID)),
 	}

@@ -1,6 +1,7 @@
 package accounts
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"strings"
@@ -48,6 +49,8 @@ func (svc *Service) putSignIn(ctx context.Context, x *service.Exec, b *protocol.
 		return nil, err
 	}
 	_, err = svc.Provision(ctx, x.Caller.Author(), func(c *centre.Config) (*cfg.Provision, *protocol.Error) {
+		s.LinkByUserName = *cmp.Or(b.LinkByUserName, new(c.SignIn.GetLinkByUserName()))
+		s.MaxSessionMs = *cmp.Or(b.MaxSessionMS, new(c.SignIn.GetMaxSessionMs()))
 		switch {
 		case b.ClientSecret != nil:
 			s.ClientSecret = strings.TrimSpace(*b.ClientSecret)
@@ -69,6 +72,9 @@ func readSignIn(b *protocol.SignInSettings) (*centre.SignIn, *protocol.Error) {
 		Issuer: issuer, ClientId: strings.TrimSpace(b.ClientID), Scopes: b.Scopes,
 		Domain: strings.TrimSpace(b.Domain), GroupsClaim: strings.TrimSpace(b.GroupsClaim),
 		Enabled: b.Enabled, Required: b.Required, CreateAccounts: b.CreateAccounts,
+	}
+	if ms := b.MaxSessionMS; ms != nil && !centre.ValidMaxSession(*ms) {
+		return nil, service.Invalid("max_session_ms").Say("The longest session is 1 to 720 hours.")
 	}
 	s.EmergencyAdministrator = r.OptionalID(id.Agent, "emergency_administrator", b.EmergencyAdministrator)
 	for _, role := range b.SecondFactorRoles {

@@ -65,7 +65,7 @@ func ssoFailed(reason string) *protocol.Error {
 
 // externalIdentity is a person whom the provider has authenticated.
 type externalIdentity struct {
-	sso.Claims
+	sso.Person
 	issuer string
 }
 
@@ -77,11 +77,11 @@ func (svc *Service) authenticate(ctx context.Context, b *protocol.FinishSSO) (*e
 	case svc.Now().Sub(AttemptKey(b.Attempt).Time()) > attemptLife:
 		return nil, ssoFailed("it has taken more than 10 minutes")
 	}
-	claims, err := svc.flow(s, b.Attempt).Exchange(ctx, b.Code)
+	person, err := svc.flow(s, b.Attempt).Exchange(ctx, b.Code)
 	if err != nil {
 		return nil, ssoFailed(err.Error())
 	}
-	return &externalIdentity{claims, s.Issuer}, nil
+	return &externalIdentity{person, s.Issuer}, nil
 }
 
 // FinishSSO returns the agent who has signed in at the provider, after creating the account or applying the groups. It may block.
@@ -115,7 +115,7 @@ func (svc *Service) FinishSSO(ctx context.Context, b *protocol.FinishSSO) (*cent
 }
 
 // account returns the agent with this identity, or else the unlinked one for whom SCIM has sent the provider's id of the person. Entra ID
-// has that id in the claim oid. Names and e-mail addresses identify nobody.
+// has that id in the claim oid. E-mail addresses identify nobody, and names only in byUserName.
 func (who *externalIdentity) account(c *centre.Config) id.ID {
 	var bySubject, byObject id.ID
 	subject, object := who.Text("sub"), who.Text("oid")
@@ -130,7 +130,20 @@ func (who *externalIdentity) account(c *centre.Config) id.ID {
 			byObject = agent
 		}
 	}
-	return cmp.Or(bySubject, byObject)
+	return cmp.Or(bySubject, byObject, who.byUserName(c))
+}
+
+// byUserName returns the unlinked agent for whom SCIM has sent the person's user name and no id, if the settings allow that. Okta takes over
+// existing agents so. A sign-in name that was only entered in parley is not enough, because the provider has not confirmed it.
+func (who *externalIdentity) byUserName(c *centre.Config) id.ID {
+	name := who.Text("preferred_username")
+	agent := id.FromBytes(c.ByLogin(name).GetId())
+	a := c.Accounts[agent]
+	if !c.SignIn.GetLinkByUserName() || a.GetUserName() == "" || a.Issuer == who.issuer || a.ExternalId != "" ||
+		!strings.EqualFold(strings.TrimSpace(a.UserName), name) {
+		return id.ID{}
+	}
+	return agent
 }
 
 // signIn returns what a sign-in changes. fresh is the id for a new account.
@@ -145,6 +158,8 @@ func (who *externalIdentity) signIn(c *centre.Config, fresh id.ID) (*cfg.Provisi
 		return nil, protocol.NewError("deactivated")
 	case !agent.IsZero():
 		return p, nil
+	case who.Incomplete != nil: // without the names, an existing account would not be noticed
+		return nil, ssoFailed(who.Incomplete.Error())
 	}
 	email := who.Text("email")
 	login := strings.ToLower(strings.TrimSpace(cmp.Or(who.Text("preferred_username"), email, who.Text("sub"))))

@@ -1,9 +1,21 @@
 package sso
 
-import "strings"
+import (
+	"strings"
+
+	"parley/engine/centre"
+)
 
 // Claims are what the provider says about a person.
 type Claims map[string]any
+
+// Person is somebody whom the provider has authenticated.
+type Person struct {
+	Claims
+	// Incomplete says why the userinfo endpoint has added no claims, or is nil. The subject and the groups are known in either case, but
+	// names and the e-mail address may be missing.
+	Incomplete error
+}
 
 // Text returns a claim that is a string, or "".
 func (c Claims) Text(name string) string {
@@ -22,8 +34,12 @@ func (c Claims) find(path string) any {
 }
 
 // complete reports whether the claims have all that a sign-in uses.
-func (c Claims) complete(groupsClaim string) bool {
-	return c["name"] != nil && c["email"] != nil && (groupsClaim == "" || c.find(groupsClaim) != nil)
+func (c Claims) complete(s *centre.SignIn) bool {
+	return c["name"] != nil && c["email"] != nil && !c.lacksGroups(s) && (!s.LinkByUserName || c["preferred_username"] != nil)
+}
+
+func (c Claims) lacksGroups(s *centre.SignIn) bool {
+	return s.GroupsClaim != "" && c.find(s.GroupsClaim) == nil
 }
 
 // Groups returns the strings of a claim. Providers leave it out for a person without groups. known is false if the provider has

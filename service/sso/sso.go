@@ -4,12 +4,14 @@ package sso
 
 import (
 	"context"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"maps"
 	"net/http"
 	"net/netip"
 	"net/url"
+	"slices"
 	"strings"
 	"sync/atomic"
 	"time"
@@ -98,34 +100,55 @@ func (f *Flow) URL() (string, error) {
 }
 
 // Exchange redeems a code, and returns the claims of the verified ID token, completed by those of the userinfo endpoint.
-func (f *Flow) Exchange(ctx context.Context, code string) (Claims, error) {
+func (f *Flow) Exchange(ctx context.Context, code string) (Person, error) {
 	p, err := f.provider()
 	if err != nil {
-		return nil, err
+		return Person{}, err
 	}
 	ctx = oidc.ClientContext(ctx, f.client())
 	token, err := f.config(p).Exchange(ctx, code, oauth2.VerifierOption(f.Verifier))
-	if refused, ok := errors.AsType[*oauth2.RetrieveError](err); ok { // its description may quote the request
-		return nil, fmt.Errorf("the provider has refused the code or the client secret (status %d, %.60q)", refused.Response.StatusCode, refused.ErrorCode)
+	if refused, ok := errors.AsType[*oauth2.RetrieveError](err); ok {
+		return Person{}, refusal(refused)
 	} else if err != nil {
-		return nil, failure("the provider cannot be reached", err)
+		return Person{}, failure("the provider cannot be reached", err)
 	}
 	raw, _ := token.Extra("id_token").(string)
 	claims, err := f.verify(ctx, p, raw)
-	if err != nil || p.UserInfoEndpoint() == "" || claims.complete(f.Settings.GroupsClaim) {
-		return claims, err
+	if err != nil || p.UserInfoEndpoint() == "" || claims.complete(f.Settings) {
+		return Person{Claims: claims}, err
 	}
-	// A failure ends the sign-in, because missing groups would take the person's role and queues away.
 	info, err := p.UserInfo(ctx, oauth2.StaticTokenSource(token))
 	if err != nil {
-		return nil, failure("the userinfo endpoint has failed", err)
+		err = failure("the userinfo endpoint has failed", err)
+		if claims.lacksGroups(f.Settings) { // missing groups would take the person's role and queues away
+			return Person{}, err
+		}
+		return Person{claims, err}, nil
 	}
 	var all Claims
 	if info.Subject != claims.Text("sub") || info.Claims(&all) != nil {
-		return nil, errors.New("the userinfo endpoint describes another person")
+		return Person{}, errors.New("the userinfo endpoint describes another person")
 	}
 	maps.Copy(all, claims)
-	return all, nil
+	return Person{Claims: all}, nil
+}
+
+// secretExpired is the number by which Entra ID tells an expired client secret from a wrong one.
+const secretExpired = 7000222
+
+// refusal describes an error of the token endpoint by its codes, because its description may quote the request.
+func refusal(e *oauth2.RetrieveError) error {
+	what, codes := "the provider has refused the code or the client secret", fmt.Sprintf("status %d, %.60q", e.Response.StatusCode, e.ErrorCode)
+	var entra struct {
+		Codes []int `json:"error_codes"`
+	}
+	if json.Unmarshal(e.Body, &entra) == nil && len(entra.Codes) > 0 {
+		codes += fmt.Sprintf(", AADSTS%d", entra.Codes[0])
+		if entra.Codes[0] == secretExpired {
+			what = "the client secret has expired"
+		}
+	}
+	return fmt.Errorf("%s (%s)", what, codes)
 }
 
 func (f *Flow) verify(ctx context.Context, p *oidc.Provider, raw string) (claims Claims, _ error) {
@@ -144,7 +167,7 @@ func (f *Flow) verify(ctx context.Context, p *oidc.Provider, raw string) (claims
 	case now.Add(-clockSkew).After(token.Expiry), now.Add(clockSkew).Unix() < max(token.IssuedAt.Unix(), int64(notBefore)):
 		return nil, fmt.Errorf("the ID token was issued at %s and is not valid at %s, so the clock of the provider or of this server is wrong",
 			token.IssuedAt.UTC().Format(time.RFC3339), now.UTC().Format(time.RFC3339))
-	case f.Settings.Domain != "" && !strings.EqualFold(claims.Text("hd"), f.Settings.Domain):
+	case f.Settings.Domain != "" && !slices.ContainsFunc(f.Settings.Domains(), func(d string) bool { return strings.EqualFold(d, claims.Text("hd")) }):
 		return nil, fmt.Errorf("the account does not belong to the domain %s", f.Settings.Domain)
 	}
 	return claims, nil

@@ -18,6 +18,12 @@ func SignIn(s *centre.SignIn) protocol.SignInSettings {
 		Enabled: s.GetEnabled(), Required: s.GetRequired(), CreateAccounts: s.GetCreateAccounts(),
 		EmergencyAdministrator: id.Format(id.Agent, id.FromBytes(s.GetEmergencyAdministrator())),
 	}
+	if s.GetLinkByUserName() {
+		out.LinkByUserName = new(true)
+	}
+	if ms := s.GetMaxSessionMs(); ms != 0 {
+		out.MaxSessionMS = &ms
+	}
 	for _, role := range s.GetSecondFactorRoles() {
 		out.SecondFactorRoles = append(out.SecondFactorRoles, RoleWord(role))
 	}

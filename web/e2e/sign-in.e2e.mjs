@@ -107,11 +107,15 @@ test('ci: single sign-on is set up, tested, linked, required and used', async ()
   await boss.page.getByLabel('Role', { exact: true }).selectOption('supervisor');
   await boss.page.getByRole('combobox', { name: 'Queues' }).selectOption({ index: 1 });
   await boss.page.getByLabel('Create an account').check();
+  await boss.page.getByLabel('Link accounts by').check();
+  await boss.page.getByLabel('Longest session').fill('10');
   await boss.page.getByLabel('Turn off passwords').check();
   await boss.page.getByRole('group', { name: 'Emergency administrator' }).getByRole('button').click();
   await boss.page.getByRole('dialog').getByText('Lindiwe').click();
   await press(boss, 'Save');
   await sees(boss, 'A secret is stored');
+  const { settings } = await centre.agents.Lindiwe.call('sign_in_settings', {});
+  assert.deepEqual([settings.link_by_user_name, settings.max_session_ms], [true, 36_000_000]);
   await press(boss, 'Test sign-in');
   await press(boss, 'Boss', 'link');
   await sees(boss, 'would create the account boss@shop.example');

@@ -10959,7 +10959,7 @@ export interface components {
             client_secret?: string;
             /** @description the first sign-in creates an account */
             create_accounts?: boolean;
-            /** @description the Google Workspace domain that the claim hd must have */
+            /** @description Google Workspace domains, separated by commas; the claim hd must be one of them */
             domain?: string;
             /** @description an active administrator with a password, whom no mapping changes */
             emergency_administrator?: string;
@@ -10969,8 +10969,15 @@ export interface components {
             groups_claim?: string;
             /** @description of the OpenID Connect provider, exactly as in its tokens */
             issuer?: string;
+            /** @description an account for which SCIM has sent no externalId is linked if its userName equals the claim preferred_username; left out: it stays */
+            link_by_user_name?: boolean;
             /** @description up to 500, each with a group of 1 to 256 characters */
             mappings?: components["schemas"]["GroupMapping"][];
+            /**
+             * Format: int64
+             * @description sessions of linked accounts end so long after the sign-in: 1 hour to 30 days, or 0 for no such limit; left out: it stays
+             */
+            max_session_ms?: number;
             /** @description only the emergency administrator can sign in with a password */
             required?: boolean;
             /** @description requested beside openid, profile and email; separated by spaces */
@@ -12345,7 +12352,7 @@ export interface components {
             client_id?: string;
             /** @description the first sign-in creates an account */
             create_accounts?: boolean;
-            /** @description the Google Workspace domain that the claim hd must have */
+            /** @description Google Workspace domains, separated by commas; the claim hd must be one of them */
             domain?: string;
             /** @description an active administrator with a password, whom no mapping changes */
             emergency_administrator?: string;
@@ -12355,8 +12362,15 @@ export interface components {
             groups_claim?: string;
             /** @description of the OpenID Connect provider, exactly as in its tokens */
             issuer?: string;
+            /** @description an account for which SCIM has sent no externalId is linked if its userName equals the claim preferred_username; left out: it stays */
+            link_by_user_name?: boolean;
             /** @description up to 500, each with a group of 1 to 256 characters */
             mappings?: components["schemas"]["GroupMapping"][];
+            /**
+             * Format: int64
+             * @description sessions of linked accounts end so long after the sign-in: 1 hour to 30 days, or 0 for no such limit; left out: it stays
+             */
+            max_session_ms?: number;
             /** @description only the emergency administrator can sign in with a password */
             required?: boolean;
             /** @description requested beside openid, profile and email; separated by spaces */

@@ -15,6 +15,8 @@ import { useRequest } from './useRequest';
 
 type Stored = components['schemas']['SignInSettingsOK'];
 
+const HOUR = 3_600_000;
+
 const fieldsOf = (stored: Stored | undefined) => ({
   issuer: '',
   client_id: '',
@@ -26,6 +28,8 @@ const fieldsOf = (stored: Stored | undefined) => ({
   enabled: false,
   required: false,
   create_accounts: false,
+  link_by_user_name: false,
+  max_session_ms: 0,
   ...stored?.settings,
   mappings: stored?.settings.mappings ?? [],
   second_factor_roles: stored?.settings.second_factor_roles ?? [],
@@ -59,6 +63,16 @@ export function SignInForm({ stored, groups, saved }: { stored: Stored; groups: 
       />
       {text('scopes', 'ssoScopes')}
       {text('domain', 'ssoDomain')}
+      <TextField
+        name="max_session_ms"
+        type="number"
+        min={1}
+        max={720}
+        label={t('ssoMaxSession')}
+        hint={t('ssoMaxSessionHint')}
+        value={String(fields.max_session_ms / HOUR || '')}
+        change={(hours) => draft.change({ max_session_ms: Math.round(Number(hours) * HOUR) })}
+      />
       <TestButton key={fields.issuer} disabled={draft.changes > 0 || !fields.issuer} />
       <div>
         <Tick checked={fields.enabled} change={(enabled) => draft.change({ enabled, required: false })}>
@@ -66,6 +80,9 @@ export function SignInForm({ stored, groups, saved }: { stored: Stored; groups: 
         </Tick>
         <Tick checked={fields.create_accounts} change={set('create_accounts')}>
           {t('ssoCreates')}
+        </Tick>
+        <Tick checked={fields.link_by_user_name} change={set('link_by_user_name')}>
+          {t('ssoLinksByName')}
         </Tick>
         <Tick checked={fields.required} change={(required) => draft.change({ enabled: true, required })}>
           {t('ssoRequired')}

@@ -45,9 +45,14 @@ export const words = {
   ssoClientSecret: 'Client-Secret',
   ssoSecretKept: 'Ein Secret ist gespeichert. Lassen Sie das Feld leer, um es zu behalten.',
   ssoScopes: 'Weitere Scopes (optional)',
-  ssoDomain: 'Workspace-Domain (nur Google)',
+  ssoDomain: 'Workspace-Domains, durch Kommas getrennt (nur Google)',
+  ssoMaxSession: 'Längste Sitzung verknüpfter Konten, in Stunden (optional)',
+  ssoMaxSessionHint:
+    'Danach ist eine neue Anmeldung nötig, sodass beim Anbieter gesperrte Personen den Zugang verlieren. Wählen Sie mehr als eine Schicht.',
   ssoEnabled: 'Single Sign-on auf der Anmeldeseite anbieten',
   ssoCreates: 'Bei der ersten Anmeldung ein Konto anlegen',
+  ssoLinksByName:
+    'Konten über den Benutzernamen verknüpfen, wenn SCIM keine ID gesendet hat, wie Okta bei bestehenden Agenten',
   ssoRequired: 'Passwörter abschalten, außer für einen Notfall-Administrator',
   emergencyAdministrator: 'Notfall-Administrator',
   testSignIn: 'Anmeldung testen',

@@ -43,9 +43,14 @@ export const words = {
   ssoClientSecret: 'Secreto de cliente',
   ssoSecretKept: 'Hay un secreto guardado. Déjalo vacío para conservarlo.',
   ssoScopes: 'Ámbitos adicionales (opcional)',
-  ssoDomain: 'Dominio de Workspace (solo Google)',
+  ssoDomain: 'Dominios de Workspace, separados por comas (solo Google)',
+  ssoMaxSession: 'Sesión más larga de las cuentas vinculadas, en horas (opcional)',
+  ssoMaxSessionHint:
+    'Pasado ese tiempo hay que volver a iniciar sesión, y las personas suspendidas en el proveedor pierden el acceso. Elige más que un turno.',
   ssoEnabled: 'Ofrecer el inicio de sesión único en la página de acceso',
   ssoCreates: 'Crear una cuenta en el primer acceso',
+  ssoLinksByName:
+    'Vincular las cuentas por nombre de usuario si SCIM no ha enviado un ID, como hace Okta con los agentes existentes',
   ssoRequired: 'Desactivar las contraseñas, salvo para un administrador de emergencia',
   emergencyAdministrator: 'Administrador de emergencia',
   testSignIn: 'Probar el acceso',

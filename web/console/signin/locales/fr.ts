@@ -46,9 +46,14 @@ export const words = {
   ssoClientSecret: 'Secret client',
   ssoSecretKept: 'Un secret est enregistré. Laissez vide pour le garder.',
   ssoScopes: 'Portées supplémentaires (facultatif)',
-  ssoDomain: 'Domaine Workspace (Google uniquement)',
+  ssoDomain: 'Domaines Workspace, séparés par des virgules (Google uniquement)',
+  ssoMaxSession: 'Durée maximale de session des comptes associés, en heures (facultatif)',
+  ssoMaxSessionHint:
+    'Passé ce délai, il faut se reconnecter, et les personnes suspendues chez le fournisseur perdent l’accès. Choisissez plus qu’une journée de travail.',
   ssoEnabled: 'Proposer l’authentification unique sur la page de connexion',
   ssoCreates: 'Créer un compte à la première connexion',
+  ssoLinksByName:
+    'Associer les comptes par nom d’utilisateur si SCIM n’a pas envoyé d’identifiant, comme Okta pour les conseillers existants',
   ssoRequired: 'Désactiver les mots de passe, sauf pour un administrateur de secours',
   emergencyAdministrator: 'Administrateur de secours',
   testSignIn: 'Tester la connexion',

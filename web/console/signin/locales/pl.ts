@@ -44,9 +44,14 @@ export const words = {
   ssoClientSecret: 'Sekret klienta',
   ssoSecretKept: 'Sekret jest zapisany. Zostaw puste pole, aby go zachować.',
   ssoScopes: 'Dodatkowe zakresy (opcjonalnie)',
-  ssoDomain: 'Domena Workspace (tylko Google)',
+  ssoDomain: 'Domeny Workspace, oddzielone przecinkami (tylko Google)',
+  ssoMaxSession: 'Najdłuższa sesja połączonych kont, w godzinach (opcjonalnie)',
+  ssoMaxSessionHint:
+    'Po tym czasie trzeba zalogować się ponownie, więc osoby zawieszone u dostawcy tracą dostęp. Wybierz czas dłuższy niż zmiana.',
   ssoEnabled: 'Pokaż logowanie jednokrotne na stronie logowania',
   ssoCreates: 'Utwórz konto przy pierwszym logowaniu',
+  ssoLinksByName:
+    'Łącz konta według nazwy użytkownika, jeśli SCIM nie przesłał identyfikatora, jak Okta dla istniejących konsultantów',
   ssoRequired: 'Wyłącz hasła, z wyjątkiem administratora awaryjnego',
   emergencyAdministrator: 'Administrator awaryjny',
   testSignIn: 'Przetestuj logowanie',
