@@ -97,7 +97,7 @@ func RoleOptions(context.Context, *Exec, *protocol.Empty) (*protocol.RoleOptions
 			Permissions: new(permissionNames(ResponseRead, ArticleRead, ReportRead, AuditRead))},
 		{Name: "Restricted agent", Base: Agent.String(), Scope: centre.ScopeOwn, MaskContacts: new(true),
 			Permissions: new(permissionNames(ConversationReply, ConversationNote, ConversationLabel, ConversationAssign, ConversationResolve,
-				MessageDelete, MessageRedact, ResponseRead, ResponseEdit, ArticleRead, AssistantUse))},
+				MessageDelete, ResponseRead, ResponseEdit, ArticleRead, AssistantUse))},
 	}}
 	for _, p := range Permissions {
 		if p.delegable() && !slices.Contains(basicPermissions, p) {

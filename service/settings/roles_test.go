@@ -24,6 +24,18 @@ func hireWithRole(admin *Client, role *protocol.RoleConfig) id.ID {
 	return agent
 }
 
+func TestReadyMadeRolesEraseNothing(t *testing.T) {
+	RunDemo(t, func(t *testing.T, h *Centre) {
+		for _, role := range roleTemplates(h.Agent(3)) {
+			for _, name := range *role.Permissions {
+				if strings.HasSuffix(name, ".erase") || name == "message.redact" {
+					t.Errorf("%s has %s", role.Name, name)
+				}
+			}
+		}
+	})
+}
+
 func TestNobodyGrantsMoreThanTheyHave(t *testing.T) {
 	RunDemo(t, func(t *testing.T, h *Centre) {
 		admin := h.Agent(3)
