@@ -17,8 +17,12 @@ type variable struct {
 	name, value string // the value is empty if the variable is not set
 }
 
-// reference matches a value that names an environment variable. With a further $ in front, it is that text itself.
-var reference = regexp.MustCompile(`^(\$*)\$\{([A-Za-z_]\w*)\}$`)
+// innerReference matches the name of an environment variable, and reference a value that is nothing else. With a further $ in front, it is
+// that text itself.
+var (
+	innerReference = regexp.MustCompile(`(\$*)\$\{([A-Za-z_]\w*)\}`)
+	reference      = regexp.MustCompile("^" + innerReference.String() + "$")
+)
 
 // decoder converts nodes to values.
 type decoder struct {
@@ -26,6 +30,9 @@ type decoder struct {
 	// resolve returns the id of the object with a name, or "" after it has added a fault.
 	resolve func(k *kind, name string, at position) string
 	faults  *Faults
+	notes   []string
+
+	wholeValues bool // as in Options
 }
 
 // decode returns the value of a node, or nil after a fault. key is that under which the node is.
@@ -107,22 +114,32 @@ func (d *decoder) record(s *shape, n *node, also ...string) values {
 	return out
 }
 
-// expand returns the text of a scalar, or the value of the variable that it names.
+// expand returns the text of a scalar with the values of the variables that it names. Inside a longer text, a variable that is not set stays
+// as it is and gets a note, because files from earlier releases have such texts without a further $.
 func (d *decoder) expand(n *node) (text string, ok bool) {
-	switch m := reference.FindStringSubmatch(n.text); {
-	case m == nil:
+	whole := reference.MatchString(n.text)
+	if d.wholeValues && !whole {
 		return n.text, true
-	case m[1] != "":
-		return n.text[1:], true
-	case m[2] == "PARLEY_TOKEN":
-		d.faults.add(n.position, "PARLEY_TOKEN is the key with which the files are applied, and cannot be a value")
-		return "", false
-	case d.getenv(m[2]) == "":
-		d.faults.add(n.position, "the environment variable %s is not set", m[2])
-		return "", false
-	default:
-		return d.getenv(m[2]), true
 	}
+	ok = true
+	text = innerReference.ReplaceAllStringFunc(n.text, func(written string) string {
+		switch name := strings.Trim(written, "${}"); {
+		case strings.HasPrefix(written, "$$"):
+			return written[1:]
+		case name == "PARLEY_TOKEN":
+			d.faults.add(n.position, "PARLEY_TOKEN is the key with which the files are applied, and cannot be a value")
+		case d.getenv(name) != "":
+			return d.getenv(name)
+		case !whole:
+			d.notes = append(d.notes, fmt.Sprintf("%s: %s is not set, so %s stays in the text. Write $%[3]s if that is intended.", n.position, name, written))
+			return written
+		default:
+			d.faults.add(n.position, "the environment variable %s is not set", name)
+		}
+		ok = false
+		return ""
+	})
+	return text, ok
 }
 
 var flagWords = map[string]bool{"true": true, "yes": true, "on": true, "false": false, "no": false, "off": false}
@@ -144,6 +161,12 @@ func (d *decoder) scalar(s *shape, key, text string, at position) any {
 			return d.within(s, key, text, ms, at)
 		}
 		d.faults.add(at, "%s is a duration such as 30s, 5m, 2h or 7d%s, not %.60q", key, alternative(s.minusOne()), text)
+	case s.normalize != nil:
+		normal, want := s.normalize(text)
+		if want == "" {
+			return normal
+		}
+		d.faults.add(at, "%s is %s, not %.60q", key, want, text)
 	case s.refers != 0 && text != "":
 		return d.resolve(kindOf(s.refers), text, at)
 	case s.words != nil && !slices.Contains(s.words, text):

@@ -22,7 +22,8 @@ func Export(ctx context.Context, api API, skip ...string) ([]byte, error) {
 	return export(ctx, api, false, skip)
 }
 
-// ExportAll is Export with all archived and deactivated objects, to which past conversations may refer.
+// ExportAll is Export with all archived and deactivated objects, to which past conversations may refer. It is part of the format of a
+// centre's export, so it is read with Options.WholeValues.
 func ExportAll(ctx context.Context, api API) ([]byte, error) { return export(ctx, api, true, nil) }
 
 func export(ctx context.Context, api API, withRetired bool, skip []string) ([]byte, error) {
@@ -55,7 +56,7 @@ func export(ctx context.Context, api API, withRetired bool, skip []string) ([]by
 			}
 		}
 	}
-	w := &writer{names: s.names(), variables: map[string]bool{}}
+	w := &writer{names: s.names(), variables: map[string]bool{}, wholeValues: withRetired}
 	var duplicates []error
 	for _, k := range kinds {
 		// Forms and rules name an attribute by its key, which is no reference, so all attributes are exported.
@@ -85,6 +86,8 @@ type writer struct {
 	strings.Builder
 	names     map[string]string // by id
 	variables map[string]bool   // that were named already; nil: secrets are written as a word
+
+	wholeValues bool // as in Options
 }
 
 // lineWidth is the longest list or record that is written in one line.
@@ -136,7 +139,7 @@ func (w *writer) value(s *shape, v any, indent, path string) {
 	case string:
 		if s.refers == 0 && fitsBlock(v) {
 			w.WriteString(map[bool]string{true: " |\n", false: " |-\n"}[strings.HasSuffix(v, "\n")])
-			for line := range strings.Lines(v) {
+			for line := range strings.Lines(w.escape(v)) {
 				w.WriteString(strings.TrimRight(indent+line, " \n") + "\n")
 			}
 			return
@@ -193,7 +196,7 @@ func (w *writer) line(s *shape, v any, nested bool) string {
 		if s.refers != 0 {
 			v = w.names[v]
 		}
-		return quote(v, nested)
+		return quote(w.escape(v), nested)
 	case int64:
 		if s.form == duration {
 			return s.formatDuration(v)
@@ -207,11 +210,16 @@ var (
 	specialWords = []string{"true", "false", "yes", "no", "on", "off", "y", "n", "null"}
 )
 
+// escape adds a $ to what would be read as a variable.
+func (w *writer) escape(text string) string {
+	if w.wholeValues && !reference.MatchString(text) {
+		return text
+	}
+	return innerReference.ReplaceAllString(text, "$$$0")
+}
+
 // quote adds quotation marks unless every YAML parser takes the text as it is.
 func quote(text string, nested bool) string {
-	if reference.MatchString(text) {
-		text = "$" + text
-	}
 	if plainText.MatchString(text) && !strings.HasSuffix(text, " ") && !slices.Contains(specialWords, strings.ToLower(text)) &&
 		!(nested && strings.ContainsAny(text, ",?")) {
 		return text

@@ -18,13 +18,13 @@ func TestTextsSurviveAnExport(t *testing.T) {
 		text := strings.Join(rapid.SliceOfN(rapid.SampledFrom(append(pieces, "|")), 1, 6).Draw(t, "text"), "")
 		want := values{"name": text, "style": "live", "queue": "que", "greeting": text, "links": []any{text, text},
 			"topics": []any{values{"name": text, "queue": "que"}}}
-		w := &writer{names: map[string]string{"que": "Q"}}
+		w := &writer{names: map[string]string{"que": "Q"}, wholeValues: rapid.Bool().Draw(t, "whole values")}
 		w.section(k, []*object{{kind: k, values: want}})
 		files, err := Parse(File{Content: []byte(w.String())})
 		if err != nil {
 			t.Fatalf("%v\n%s", err, w)
 		}
-		d := decoder{faults: &Faults{}, resolve: func(*kind, string, position) string { return "que" }}
+		d := decoder{faults: &Faults{}, wholeValues: w.wholeValues, resolve: func(*kind, string, position) string { return "que" }}
 		if got := d.record(k.shape, files.sections[k][0]); !reflect.DeepEqual(got, want) {
 			t.Fatalf("%q, %v\n%s", got, d.faults, w)
 		}

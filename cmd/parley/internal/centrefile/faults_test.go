@@ -11,6 +11,7 @@ import (
 
 func TestFaultsHaveTheirLines(t *testing.T) {
 	const rule = "rules:\n  - name: R\n    on: started\n    actions:\n"
+	const hours = "queues:\n  - name: A\n    hours:\n"
 	bubble(t, func(t *testing.T) {
 		r := exampleCentre(t)
 		for _, tt := range []struct{ file, want string }{
@@ -34,7 +35,13 @@ func TestFaultsHaveTheirLines(t *testing.T) {
 			{"queues:\n  - name: A\n    offer: 30", `3: offer is a duration such as 30s, 5m, 2h or 7d, not "30"`},
 			{"queues:\n  - name: A\n    offer: 1h", "3: offer is 5s to 5m, not 1h"},
 			{"queues:\n  - name: A\n    priority: 0", "3: priority is 1 to 100, not 0"},
-			{"queues:\n  - name: A\n    hours: {week: {mon: 9-17}}", `3: queue "A": hours is missing or not allowed. Times are written as`},
+			{"queues:\n  - name: A\n    hours: {week: {mon: 9-17}}", `3: an entry of mon is a time such as "09:00-17:00", not "9-17"`},
+			{hours + "      week:\n        mon: [09:00-17:00]\n        tue: [9:00-5:00]", `6: an entry of tue is a time such as "09:00-17:00" on the 24-hour clock, not "9:00-5:00"`},
+			{hours + "      holidays:\n        - 2026-12-24\n        - 25.12.2026", `6: date is a date such as 2026-12-24, not "25.12.2026"`},
+			{hours + "      holidays:\n        - {date: 2026-12-24, hours: 09:00-25:00}", `5: an entry of hours is a time such as`},
+			{hours + "      holidays: [2026-12-24, 2026-12-24]", `3: queue "A": hours is missing or not allowed. Times are written as`},
+			{hours + "      zone: Berlin", `4: zone is a name such as Europe/Berlin, not "Berlin"`},
+			{"labels:\n  - name: A\n    group: The ${PARLEY_TOKEN}", "3: PARLEY_TOKEN is the key"},
 			{"queues:\n  - name: A\n    offer: 9s\n    required_attributes: [nope]", `4: queue "A": required_attributes names something that does not exist.`},
 			{"queues:\n  - name: A\n    overflow: [B]\n  - name: B\n    overflow: [A]", `3: queue "A": The overflow would lead in a circle`},
 			{"queues:\n  - name: Köln\n    renamed_from: Support", `3: "Support" cannot be renamed, because the centre already has the queue "Köln"`},
@@ -87,6 +94,35 @@ func TestFilesAsPeopleSaveThem(t *testing.T) {
 			} else if p.Changes() > 0 {
 				t.Errorf("%s:\n%s", name, r.printed(p))
 			}
+		}
+	})
+}
+
+func TestHoursAsPeopleTypeThem(t *testing.T) {
+	bubble(t, func(t *testing.T) {
+		r := emptyCentre(t)
+		r.apply(`queues: [{name: A, hours: {week: {tue: ["9:00 - 17:00"], wed: [8.30–12.00, "22:00-6:00"]}, holidays: [2027-5-1, 2026-12-24]}}]`)
+		got := r.export()
+		for _, want := range []string{`tue: ["09:00-17:00"]`, `wed: ["08:30-12:00", "22:00-06:00"]`, `"2027-05-01"`} {
+			if !strings.Contains(got, want) {
+				t.Errorf("%s is not in\n%s", want, got)
+			}
+		}
+	})
+}
+
+func TestVariablesInsideAValue(t *testing.T) {
+	bubble(t, func(t *testing.T) {
+		r := emptyCentre(t)
+		r.env["SHOP"] = "Nordlicht"
+		shown := r.apply("queues: [{name: \"${SHOP} support\"}]\ninboxes:\n  - name: Shop\n    style: live\n    queue: Nordlicht support\n" +
+			"    greeting: Welcome to ${SHOP}, not $${SHOP} or ${OTHER}")
+		if !strings.Contains(shown, "c.yaml:6: OTHER is not set, so ${OTHER} stays in the text") {
+			t.Error(shown)
+		}
+		exported := r.export()
+		if !strings.Contains(exported, "Welcome to Nordlicht, not $${SHOP} or $${OTHER}") || r.plan(exported).Changes() > 0 {
+			t.Error(exported)
 		}
 	})
 }

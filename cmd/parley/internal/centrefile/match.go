@@ -83,7 +83,7 @@ type matcher struct {
 func match(files *Files, centre *snapshot, o Options, faults *Faults) *matcher {
 	m := &matcher{centre: centre, prune: o.Prune, newID: o.NewID, entries: map[*kind][]*entry{}, inFiles: map[*kind]map[string]*entry{},
 		present: map[*kind]map[string][]*object{}, claimed: map[*object]*entry{}}
-	m.decoder = decoder{getenv: o.Getenv, resolve: m.resolve, faults: faults}
+	m.decoder = decoder{getenv: o.Getenv, resolve: m.resolve, faults: faults, wholeValues: o.WholeValues}
 	*faults = append(*faults, files.faults...)
 	for _, k := range kinds {
 		m.present[k], m.inFiles[k] = map[string][]*object{}, map[string]*entry{}

@@ -17,6 +17,9 @@ type Options struct {
 	Prune  bool                // remove the objects that the files lack, in the sections that the files have
 	Getenv func(string) string // returns an environment variable
 	NewID  func() id.ID        // returns the id for a new object
+
+	// WholeValues takes only a whole value for a variable, as ExportAll writes them. Texts of another centre then cannot name a variable.
+	WholeValues bool
 }
 
 // Plan is the writes that make a centre equal to files.
@@ -93,7 +96,7 @@ func (f *Files) plan(ctx context.Context, api API, o Options, atLeast uint64) (*
 		return nil, faults
 	}
 	p.changes = slices.DeleteFunc(p.changes, func(c *change) bool { return !c.effect || c.secrets })
-	slices.Sort(p.Notes)
+	p.Notes = slices.Compact(slices.Sorted(slices.Values(append(p.Notes, m.notes...))))
 	return p, nil
 }
 

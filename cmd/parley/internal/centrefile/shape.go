@@ -41,6 +41,9 @@ type shape struct {
 	byDefault any             // has the same meaning as no value; nil = only the zero value has
 	setting   *centre.Setting // nil for a field that is not declared in engine/centre
 
+	// normalize returns a text as the API has it, or else what the text should be. It is nil for most fields.
+	normalize func(text string) (normal, want string)
+
 	short     bool                 // a record with only its first field is written as that field
 	valueKind func(values) id.Kind // of a record whose other fields decide what its field value refers to
 }
@@ -75,6 +78,14 @@ func shapeOf(t reflect.Type) *shape {
 			s.valueKind = conditionRefers
 		case reflect.TypeFor[protocol.Action]():
 			s.valueKind = actionRefers
+		case reflect.TypeFor[protocol.Hours]():
+			s.field("zone").normalize = normalizeZone
+		case reflect.TypeFor[protocol.Week]():
+			for _, day := range s.fields {
+				day.elem.normalize = normalizeSpan
+			}
+		case reflect.TypeFor[protocol.Holiday]():
+			s.field("date").normalize, s.field("hours").elem.normalize = normalizeDate, normalizeSpan
 		}
 		return s
 	}

@@ -24,7 +24,7 @@ func (w *writer) settings(ctx context.Context, yaml string) error {
 	if err != nil {
 		return err
 	}
-	options := centrefile.Options{Getenv: w.Getenv, NewID: newID}
+	options := centrefile.Options{Getenv: w.Getenv, NewID: newID, WholeValues: true}
 	switch used, err := w.centre.hasConversations(ctx); {
 	case err != nil:
 		return err
