@@ -8,7 +8,12 @@ export interface Guess {
   certain: boolean;
 }
 
-/** Encodings of one byte for each character, with the letters beyond ASCII of the languages that use them. */
+const CENTRAL_EUROPEAN = { pl: 'ąćęłńóśźż', cs: 'áčďéěíňóřšťúůýž', hu: 'áéíóöőúüű', ro: 'ăâîşţ', hr: 'čćđšž' };
+
+/**
+ * Encodings of one byte for each character, with the letters beyond ASCII of the languages that use them. Of two that
+ * fit equally well, the first is taken.
+ */
 const ALPHABETS: Record<string, Record<string, string>> = {
   'windows-1252': {
     de: 'äöüßé',
@@ -19,7 +24,8 @@ const ALPHABETS: Record<string, Record<string, string>> = {
     da: 'åæøé',
     sv: 'åäöé',
   },
-  'windows-1250': { pl: 'ąćęłńóśźż', cs: 'áčďéěíňóřšťúůýž', hu: 'áéíóöőúüű', ro: 'ăâîşţ', hr: 'čćđšž' },
+  'windows-1250': CENTRAL_EUROPEAN,
+  'iso-8859-2': CENTRAL_EUROPEAN,
   macintosh: { de: 'äöüßé', fr: 'àâçèéêëîïôùûœ', es: 'áéíñóúü', da: 'åæøé' },
   'windows-1254': { tr: 'çğıİöşü' },
   'windows-1257': { lt: 'ąčęėįšųūž', lv: 'āčēģīķļņšūž' },
@@ -73,8 +79,9 @@ function fit(words: readonly string[], letters: string): number {
   const spelled = new RegExp(latin ? `^(?=.*[a-z]|.{0,2}$)[a-z${letters}]+$` : `^[${letters}]{2,}$`, 'iu');
   let score = 0;
   for (const word of words) {
-    const bare = word.replace(/^[“„‘«»¿¡€£]+|[“”‘«»€£°®™،؟]+$/g, '');
-    if (bare === '' || (spelled.test(bare) && !/\p{Ll}\p{Lu}|\p{Lu}{2}\p{Ll}/u.test(bare)))
+    // A currency sign stands beside digits. Beside letters it is a letter of another encoding, as in £ukasz.
+    const bare = word.replace(/^[“„‘«»¿¡]+|[“”‘«»°®™،؟]+$/g, '');
+    if (/^[€£]?$/.test(bare) || (spelled.test(bare) && !/\p{Ll}\p{Lu}|\p{Lu}{2}\p{Ll}/u.test(bare)))
       score += word.replace(/[a-z]/gi, '').length;
   }
   return score;
