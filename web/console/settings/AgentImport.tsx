@@ -119,10 +119,19 @@ function cells({ row, change, agent }: AgentRow, { queues, roles }: Config) {
   ];
 }
 
-function summary({ rows, ignored }: AgentTable): string {
+const MAX_LISTED = 30;
+
+function summary({ rows, ignored, newSkills }: AgentTable): string {
   const of = (change: AgentRow['change']) => number(rows.filter((r) => r.change === change).length);
   const counts = t('agentsSummary', { added: of('new'), changed: of('changed'), same: of('same') });
-  return ignored.length === 0 ? counts : `${counts} ${t('agentsIgnored', { names: ignored.join(', ') })}`;
+  const skills = newSkills.slice(0, MAX_LISTED).join(', ') + (newSkills.length > MAX_LISTED ? ', …' : '');
+  return [
+    counts,
+    ignored.length > 0 && t('agentsIgnored', { names: ignored.join(', ') }),
+    skills && t('agentsNewSkills', { names: skills }),
+  ]
+    .filter(Boolean)
+    .join(' ');
 }
 
 const FAULTS = {

@@ -54,6 +54,8 @@ export const words = {
   agentsNoColumn: 'يحتاج الملف إلى عمود «login» أو «email». الأعمدة الأخرى هي name وrole وqueues وskills وlimit.',
   agentsSummary: 'موظفون جدد: {added}. معدّلون: {changed}. بلا تغيير: {same}.',
   agentsIgnored: 'لا تُقرأ هذه الأعمدة: {names}.',
+  agentsNewSkills:
+    'مهارات جديدة: {names}. لإبقاء رقم ضمن اسم المهارة، اكتب المستوى بعد نقطتين، مثل "\u2066Tier 1: 3\u2069".',
   agentsChange: 'التغيير',
   agentsNew: 'جديد',
   agentsChanged: 'معدّل',

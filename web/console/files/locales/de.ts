@@ -58,6 +58,8 @@ export const words = {
     'Die Datei braucht eine Spalte „login“ oder „email“. Die weiteren Spalten sind name, role, queues, skills und limit.',
   agentsSummary: 'Neue Agenten: {added}. Geändert: {changed}. Unverändert: {same}.',
   agentsIgnored: 'Diese Spalten werden nicht gelesen: {names}.',
+  agentsNewSkills:
+    'Neue Fähigkeiten: {names}. Soll eine Zahl zum Namen gehören, schreiben Sie die Stufe hinter einen Doppelpunkt, etwa „Tier 1: 3“.',
   agentsChange: 'Änderung',
   agentsNew: 'Neu',
   agentsChanged: 'Geändert',

@@ -57,6 +57,8 @@ export const words = {
     'The file needs a column "login" or "email". The other columns are name, role, queues, skills and limit.',
   agentsSummary: 'New agents: {added}. Changed: {changed}. Unchanged: {same}.',
   agentsIgnored: 'These columns are not read: {names}.',
+  agentsNewSkills:
+    'New skills: {names}. To keep a number in the name of a skill, write the level behind a colon, as in "Tier 1: 3".',
   agentsChange: 'Change',
   agentsNew: 'New',
   agentsChanged: 'Changed',

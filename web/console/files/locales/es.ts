@@ -56,6 +56,8 @@ export const words = {
     'El archivo necesita una columna «login» o «email». Las demás columnas son name, role, queues, skills y limit.',
   agentsSummary: 'Agentes nuevos: {added}. Con cambios: {changed}. Sin cambios: {same}.',
   agentsIgnored: 'Estas columnas no se leen: {names}.',
+  agentsNewSkills:
+    'Habilidades nuevas: {names}. Para que un número forme parte del nombre, escribe el nivel tras dos puntos, como en «Tier 1: 3».',
   agentsChange: 'Cambio',
   agentsNew: 'Nuevo',
   agentsChanged: 'Modificado',

@@ -58,6 +58,8 @@ export const words = {
     'Le fichier doit avoir une colonne « login » ou « email ». Les autres colonnes sont name, role, queues, skills et limit.',
   agentsSummary: 'Nouveaux conseillers : {added}. Modifiés : {changed}. Inchangés : {same}.',
   agentsIgnored: 'Ces colonnes ne sont pas lues : {names}.',
+  agentsNewSkills:
+    'Nouvelles compétences : {names}. Pour garder un nombre dans le nom, écrivez le niveau après deux-points, par exemple « Tier 1: 3 ».',
   agentsChange: 'Modification',
   agentsNew: 'Nouveau',
   agentsChanged: 'Modifié',

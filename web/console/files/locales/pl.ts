@@ -55,6 +55,8 @@ export const words = {
     'Plik musi mieć kolumnę „login” lub „email”. Pozostałe kolumny to name, role, queues, skills i limit.',
   agentsSummary: 'Nowi konsultanci: {added}. Zmienieni: {changed}. Bez zmian: {same}.',
   agentsIgnored: 'Te kolumny są pomijane: {names}.',
+  agentsNewSkills:
+    'Nowe umiejętności: {names}. Aby liczba pozostała częścią nazwy, wpisz poziom po dwukropku, np. „Tier 1: 3”.',
   agentsChange: 'Zmiana',
   agentsNew: 'Nowy',
   agentsChanged: 'Zmieniony',

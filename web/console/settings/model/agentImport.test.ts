@@ -54,7 +54,12 @@ test.each([
       { name: 'Office 365', level: 1 },
     ],
   } as Agent;
-  expect(found).toEqual({ rows: [{ row: 4, change: 'new', agent }], faults: [], ignored: ['Room'] });
+  expect(found).toEqual({
+    rows: [{ row: 4, change: 'new', agent }],
+    faults: [],
+    ignored: ['Room'],
+    newSkills: ['French', 'Office 365'],
+  });
   expect(readAgents(FILE, { ...config, agents: [{ ...agent, id: 'agt_2' }] })!.rows[0]!.change).toBe('same');
 });
 
@@ -64,6 +69,44 @@ test('an agent is found by the address, and keeps what the file does not say', (
   expect(read('email,role,queues,limit\nAna@shop.example,,,')!.agent).toEqual({ ...ana, queues: [], limit: -1 });
   expect(read('email,name\nBo@shop.example,Bo')!.agent).toMatchObject({ login: 'bo@shop.example', role: 'agent' });
   expect(readAgents('name,role\nAna,agent', config)).toBeUndefined();
+});
+
+test.each([
+  ['First name,Last name', 'Ida,Berg', 'Ida Berg'],
+  ['Last Name [Required],First Name [Required]', 'Berg,Ida', 'Ida Berg'],
+  ['Name,Vorname', 'Berg,Ida', 'Ida Berg'],
+  ['Nom,Prénom', 'Berg,Ida', 'Ida Berg'],
+  ['Nombre,Apellidos', 'Ida,Berg Paz', 'Ida Berg Paz'],
+  ['Name,First name', 'Ida Berg,Ida', 'Ida Berg'],
+  ['displayName,givenName,surname', 'Ida B.,Ida,Berg', 'Ida B.'],
+  ['Name,First name,Last name', ',Ida,Berg', 'Ida Berg'],
+])('the name in the columns %s', (titles, cells, name) => {
+  const found = readAgents(`${titles},Email\n${cells},ida@shop.example`, config);
+  expect(found).toMatchObject({ rows: [{ agent: { name } }], faults: [], ignored: [] });
+});
+
+test.each([
+  [
+    ['Tier 1, Tier 2', 'Windows 11'],
+    ['Tier 1: 1, Tier 2: 1', 'Windows 11: 1'],
+  ],
+  [
+    ['Stufe 3', 'Stufe 1, Stufe 2'],
+    ['Stufe 3: 1', 'Stufe 1: 1, Stufe 2: 1'],
+  ],
+  [
+    ['Line 1: 4', 'Line 2'],
+    ['Line 1: 4', 'Line 2: 1'],
+  ],
+  [['Tier 2, French 2, German 3'], ['Tier 2: 1, French: 2, German: 3']],
+  [['German 2, German 4', 'French: 7', 'French, French'], ['French: 1']],
+])('numbers behind the skills %j', (cells, want) => {
+  const file = `login,name,skills\n${cells.map((cell, n) => `a${n},A,"${cell}"`).join('\n')}`;
+  const { rows, faults } = readAgents(file, config)!;
+  expect(rows.map(({ agent }) => agent.skills!.map((s) => `${s.name}: ${s.level}`).join(', '))).toEqual(want);
+  expect(faults).toHaveLength(cells.length - want.length);
+  const saved = { ...config, agents: [ana, ...rows.map(({ agent }) => agent)] };
+  expect(readAgents(file, saved)!.rows.map((r) => r.change)).toEqual(want.map(() => 'same'));
 });
 
 test('faulty rows are named and left out', () => {

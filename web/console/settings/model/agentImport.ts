@@ -1,4 +1,4 @@
-import { nameKey, readCsv, type Row, type RowFault } from '../../files/readCsv';
+import { nameKey, readCsv, type Row, type RowFault, sameName } from '../../files/readCsv';
 import { type Agent, type Config, type CustomRole, type Member, type Role, same } from './config';
 import { field, optionsOf } from './fields';
 import { FIRST, LAST } from './members';
@@ -24,6 +24,8 @@ export interface AgentTable {
   faults: (RowFault | AgentFault)[];
   /** The titles of the columns that are not read. */
   ignored: string[];
+  /** The skills that no agent has yet. A number behind one of them can be its level or a part of its name. */
+  newSkills: string[];
 }
 
 /** The English titles of the columns. Those of the page's own language are known too. */
@@ -39,13 +41,24 @@ const TITLES = {
 export type Column = keyof typeof TITLES;
 const COLUMNS = Object.keys(TITLES) as Column[];
 
+/** The titles of the parts of a name, as personnel lists have them in the languages of the console. */
+const NAME_PARTS = {
+  firstName: /^(firstname|givenname|forename|vorname|prénom|nombre|imię|الاسمالأول)$/,
+  lastName: /^(lastname|familyname|surname|nachname|familienname|nom|nomdefamille|apellidos?|nazwisko|اسمالعائلة)$/,
+};
+type Source = Column | keyof typeof NAME_PARTS;
+
 const MAX_LEVEL = 5;
 const MAX_SKILL_NAME = 50;
 const EMAIL = /^[^\s@<>(),;:"]+@[^\s@<>(),;:"]+\.[^\s@<>(),;:".]+$/;
 
 type Skill = NonNullable<Agent['skills']>[number];
 
-const letters = (title: string) => nameKey(title).replace(/\P{L}/gu, '');
+/** Google Workspace adds [Required] to its titles. */
+const letters = (title: string) => nameKey(title).replace(/\[required\]|\P{L}/gu, '');
+
+/** A skill's name without the number at its end, or undefined if it has none. */
+const stemOf = (name: string) => /^(.*\S)\s+\d+$/.exec(nameKey(name))?.[1];
 
 /** Why a row is left out; it is thrown while the row is read. */
 class Refused extends Error {
@@ -66,10 +79,15 @@ export function readAgents(file: string, config: Pick<Config, 'agents' | 'queues
     COLUMNS.find((c, i) => TITLES[c].test(letters(title)) || labels[i] === letters(title));
   const table = readCsv(file, (row) => row.some((cell) => ['login', 'email'].includes(columnOf(cell) ?? '')));
   if (!table) return undefined;
-  const columns = table.header.cells.map(columnOf);
+  const titles = table.header.cells.map(letters);
+  const columns: (Source | undefined)[] = table.header.cells.map(columnOf);
+  const [first, last] = Object.values(NAME_PARTS).map((part) => titles.findIndex((title) => part.test(title)));
+  // Beside "Vorname", "Name" is the last name.
+  const rest = last! >= 0 ? last! : titles.indexOf('name');
+  if (first! >= 0 && rest >= 0) [columns[first!], columns[rest]] = ['firstName', 'lastName'];
   const ignored = table.header.cells.filter((title, i) => title && (!columns[i] || columns.indexOf(columns[i]) < i));
-  const reader = new Reader(config, columns);
-  const found: AgentTable = { rows: [], faults: table.faults, ignored };
+  const reader = new Reader(config, columns, table.rows);
+  const found: AgentTable = { rows: [], faults: table.faults, ignored, newSkills: [] };
   for (const row of table.rows) {
     try {
       found.rows.push(reader.read(row));
@@ -79,15 +97,18 @@ export function readAgents(file: string, config: Pick<Config, 'agents' | 'queues
     }
   }
   found.faults.sort((a, b) => a.row - b.row);
+  found.newSkills = reader.newSkills(found.rows);
   return found;
 }
 
 class Reader {
-  #columns: readonly (Column | undefined)[];
+  #columns: readonly (Source | undefined)[];
   #byLogin: Map<string, Agent>;
   #byEmail = new Map<string, Agent[]>();
   #queues: Map<string, string>;
   #skills = new Set<string>();
+  /** The words behind which a number is a part of the skill's name, as in "Tier 1". */
+  #stems = new Set<string | undefined>(['tier', 'level']);
   #roles = new Map<string, string>([['admin', 'administrator']]);
   #customRoles: Map<string, CustomRole>;
   /** The rows that were read, by sign-in name. */
@@ -96,7 +117,8 @@ class Reader {
 
   constructor(
     { agents, queues, roles }: Pick<Config, 'agents' | 'queues' | 'roles'>,
-    columns: readonly (Column | undefined)[],
+    columns: readonly (Source | undefined)[],
+    rows: readonly Row[],
   ) {
     this.#columns = columns;
     this.#byLogin = new Map(agents.map((a) => [nameKey(a.login), a]));
@@ -108,13 +130,27 @@ class Reader {
     }
     for (const [role, { name }] of Object.entries(optionsOf('agent', 'role')))
       this.#roles.set(role, role).set(nameKey(name), role);
+    for (const skill of this.#skills) this.#stems.add(stemOf(skill));
+    for (const { cells } of rows) {
+      const all = entries(cells[columns.indexOf('skills')] ?? '', (text) => this.#skills.has(nameKey(text)));
+      for (const { name, number, bare } of all) {
+        if (!bare) this.#stems.add(stemOf(name));
+        else if (all.some((other) => other.bare && sameName(other.name, name) && other.number !== number))
+          this.#stems.add(nameKey(name)); // nobody has two levels of one skill
+      }
+    }
+  }
+
+  newSkills(rows: readonly AgentRow[]): string[] {
+    const names = rows.flatMap(({ agent }) => agent.skills?.map(({ name }) => name) ?? []);
+    return [...new Set(names.filter((name) => !this.#skills.has(nameKey(name))))];
   }
 
   read({ row, cells }: Row): AgentRow {
-    const cell = (column: Column) =>
+    const cell = (column: Source) =>
       this.#columns.includes(column) ? (cells[this.#columns.indexOf(column)] ?? '') : undefined;
     const [name, email, role, queues, skills, limit] = [
-      cell('name')?.replace(/\s+/g, ' '),
+      (cell('name') || fullName(cell('firstName') ?? '', cell('lastName') ?? '')).replace(/\s+/g, ' '),
       cell('email'),
       cell('role'),
       cell('queues'),
@@ -179,10 +215,12 @@ class Reader {
 
   #skillsOf(cell: string, old: readonly Skill[]): Skill[] {
     const skills = new Map(old.map((s) => [nameKey(s.name), undefined as Skill | undefined])); // in their saved order
-    for (const { name, number } of entries(cell, (text) => this.#skills.has(nameKey(text)))) {
+    for (const entry of entries(cell, (text) => this.#skills.has(nameKey(text)))) {
+      const { name, number } = this.#endsWithItsNumber(entry) ? { name: entry.bare!, number: undefined } : entry;
       const before = old.find((s) => nameKey(s.name) === nameKey(name));
       const level = number ?? before?.level ?? 1;
-      if (level < 1 || level > MAX_LEVEL || [...name].length > MAX_SKILL_NAME)
+      const twice = (skills.get(nameKey(name))?.level ?? level) !== level;
+      if (twice || level < 1 || level > MAX_LEVEL || [...name].length > MAX_SKILL_NAME)
         throw new Refused('value', `${name} ${number ?? ''}`.trim(), { column: 'skills' });
       skills.set(nameKey(name), { name: before?.name ?? name, level });
     }
@@ -190,6 +228,18 @@ class Reader {
     if (field('agent', 'skills').fault(all)) throw new Refused('value', cell, { column: 'skills' });
     return all;
   }
+
+  /** Whether the number of "Tier 1" or "Windows 11" is a part of the name. Behind a skill that exists, it is the level. */
+  #endsWithItsNumber({ name, number, bare }: Entry): boolean {
+    if (!bare || this.#skills.has(nameKey(name))) return false;
+    return number! > MAX_LEVEL || this.#stems.has(nameKey(name));
+  }
+}
+
+/** A column "Name" beside the first name can also have the whole name. */
+function fullName(first: string, rest: string): string {
+  const words = ` ${nameKey(rest).replace(/[\s,]+/g, ' ')} `;
+  return words.includes(` ${nameKey(first)} `) && !sameName(first, rest) ? rest : `${first} ${rest}`.trim();
 }
 
 function checked(column: Column, text: string): string {
@@ -205,20 +255,28 @@ function limitOf(cell: string): number {
   return Number(digits);
 }
 
+interface Entry {
+  name: string;
+  number?: number;
+  /** The whole entry, if only a space stands before its number. */
+  bare?: string | undefined;
+}
+
 /**
  * The entries of a cell such as "Support, Sales: 2", each with the rank or level behind it. A known name can contain a
  * separator or end with a number, so the longest known one is taken first.
  */
-function entries(cell: string, known: (name: string) => boolean): { name: string; number?: number }[] {
+function entries(cell: string, known: (name: string) => boolean): Entry[] {
   const parts = cell.split(/([,;|،\r\n])/); // the separators have the odd indexes
-  const found: ReturnType<typeof entries> = [];
-  const entry = (from: number, to: number) => {
+  const found: Entry[] = [];
+  const entry = (from: number, to: number): Entry => {
     const text = parts
       .slice(from, to + 1)
       .join('')
       .trim();
     const numbered = known(text) ? null : /^(.*?\S)(?:\s*[:=(]\s*(\d+)\)?|\s+(\d{1,2}))$/.exec(text);
-    return numbered ? { name: numbered[1]!, number: Number(numbered[2] ?? numbered[3]) } : { name: text };
+    if (!numbered) return { name: text };
+    return { name: numbered[1]!, number: Number(numbered[2] ?? numbered[3]), bare: numbered[3] && text };
   };
   for (let from = 0, to = 0; from < parts.length; from = to + 2) {
     to = Math.min(from + 6, parts.length - 1);
