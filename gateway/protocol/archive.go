@@ -155,7 +155,7 @@ type ImportResult struct {
 // ImportFile stores a file for a message that is imported within an hour.
 type ImportFile struct {
 	Conv    string `json:"conv" doc:"from the result of a check"`
-	Name    string `json:"name"`
+	Name    string `json:"name" required:"false"`
 	Content []byte `json:"content" doc:"Base64"`
 }
 

@@ -195,7 +195,7 @@ func mayOmit(c *service.Command, field string) bool {
 	case "id", "pool":
 		return strings.HasPrefix(c.Name, "put_")
 	case "name":
-		return c.Name == "put_settings" || c.Name == "try_rule" || c.Name == "import_file"
+		return c.Name == "put_settings" || c.Name == "try_rule"
 	case "text":
 		return c.Body == reflect.TypeFor[protocol.Send]() || c.Name == "peek"
 	case "values":
