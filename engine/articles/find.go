@@ -69,7 +69,7 @@ const shortest = 3
 
 // Words returns the folded words of a text. Scripts without spaces give pairs of characters.
 func Words(text string) (words []string) {
-	for _, w := range strings.FieldsFunc(spelling.Search(text), func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) }) {
+	for _, w := range strings.FieldsFunc(spelling.Search(text), func(r rune) bool { return !spelling.IsWordPart(r) }) {
 		runes := []rune(w)
 		switch {
 		case unicode.In(runes[0], unicode.Han, unicode.Hiragana, unicode.Katakana, unicode.Thai):

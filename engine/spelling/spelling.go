@@ -49,25 +49,6 @@ func Login(s string) string {
 	return norm.NFKC.String(strings.ToLower(norm.NFKC.String(Clean(s))))
 }
 
-// Search returns what texts are searched by: in lower case and without accents. A text that is found by one spelling is found by
-// the others.
-func Search(s string) string {
-	s = strings.ToLower(strings.TrimSpace(s))
-	if !strings.ContainsFunc(s, func(r rune) bool { return r > unicode.MaxASCII }) {
-		return s
-	}
-	return plainLetters.Replace(strings.Map(func(r rune) rune {
-		if unicode.Is(unicode.Mn, r) {
-			return -1
-		}
-		return r
-	}, norm.NFKD.String(Clean(s))))
-}
-
-// plainLetters replaces what Unicode does not split into a letter and an accent, by what people type whose keyboard lacks it. The pages have
-// the same list (web/console/format/text.ts).
-var plainLetters = strings.NewReplacer("ł", "l", "ø", "o", "đ", "d", "ð", "d", "ħ", "h", "ı", "i", "ß", "ss", "æ", "ae", "œ", "oe", "þ", "th", "ς", "σ", "’", "'")
-
 // Email returns what e-mail addresses are compared by: the address alone when a name stands before it (Anna
 // <anna@example.org>), in lower case, with an international domain in its own letters. It does not judge the address.
 func Email(s string) string {

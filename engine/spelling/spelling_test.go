@@ -29,6 +29,13 @@ func TestSameToAPerson(t *testing.T) {
 		{"letters that stand for two", spelling.Search, "Straße Ærø Œuvre", "STRASSE aero oeuvre", true},
 		{"final sigma", spelling.Search, "Νίκος", "ΝΙΚΟΣ", true},
 		{"apostrophe of a phone's keyboard", spelling.Search, "O’Brien", "o'brien", true},
+		{"Thai vowel", spelling.Search, "คืน", "คน", false},
+		{"Hindi vowel", spelling.Search, "कुल", "कल", false},
+		{"Japanese voicing sign", spelling.Search, "バグ", "ハグ", false},
+		{"half-width and decomposed kana", spelling.Search, "ﾊﾞｸﾞ", "ハ\u3099グ", true},
+		{"digits", spelling.Search, "١۲३๔５", "12345", true},
+		{"Arabic vowels and letters of other keyboards", spelling.Search, "كِتـــاب علي", "کتاب علی", true},
+		{"white space", spelling.Phrase, " a\u00a0 b\r\n\tc", "a b c", true},
 		{"case of a name", spelling.Clean, "anna", "Anna", false},
 	} {
 		t.Run(c.name, func(t *testing.T) {

@@ -6,6 +6,8 @@ import (
 	"unicode/utf8"
 
 	"github.com/blevesearch/bleve/v2/analysis"
+
+	"parley/engine/spelling"
 )
 
 // A number is an order number, an IBAN, an amount or a telephone number: groups of digits and ASCII letters with signs between them.
@@ -104,21 +106,9 @@ func (gs groups) appendTo(term []byte, n int) []byte {
 		term = append(term, '.')
 	}
 	for _, r := range gs.text[gs.all[n].from:gs.all[n].to] {
-		term = append(term, byte(unicode.ToLower(asciiDigit(r))))
+		term = append(term, byte(unicode.ToLower(spelling.Digit(r))))
 	}
 	return term
-}
-
-// asciiDigit returns 0 to 9 for a digit of any script, and other characters as they are. Unicode has the digits of a script in a row.
-func asciiDigit(r rune) rune {
-	if r < utf8.RuneSelf || !unicode.IsDigit(r) {
-		return r
-	}
-	zero := r
-	for unicode.IsDigit(zero - 1) {
-		zero--
-	}
-	return '0' + (r-zero)%10
 }
 
 // numbersOf returns the terms of the numbers in a text. Nobody can tell where a number begins or ends in "0170 1234567 2 parcels", so

@@ -29,7 +29,6 @@ import (
 	_ "github.com/blevesearch/bleve/v2/analysis/lang/tr"
 	split "github.com/blevesearch/bleve/v2/analysis/tokenizer/unicode"
 	"github.com/blevesearch/bleve/v2/registry"
-	"golang.org/x/text/unicode/norm"
 
 	"parley/engine/spelling"
 )
@@ -173,34 +172,9 @@ func kindOf(r rune) analysis.TokenType {
 	return 0
 }
 
-// marksMatter reports whether a character belongs to a script whose marks are vowels or change a consonant, so that people never leave
-// them out: those of India and South-East Asia, and Japanese kana.
-func marksMatter(r rune) bool {
-	return r >= '\u0900' && r <= '\u109f' || r >= '\u1780' && r <= '\u17ff' || r >= '\u3040' && r <= '\u30ff'
-}
-
-// commonForm returns the form of a character that every keyboard for its script has, or -1 for one that people leave out.
-func commonForm(r rune) rune {
-	switch r {
-	case '\u06cc', '\u0649': // Farsi yeh, alef maksura
-		return '\u064a'
-	case '\u06a9': // keheh
-		return '\u0643'
-	case '\u0629', '\u06c1', '\u06d5': // teh marbuta, heh goal, ae
-		return '\u0647'
-	case '\u0640', '\u093c', '\u200c', '\u200d': // tatweel, nukta, joiners
-		return -1
-	}
-	return asciiDigit(r)
-}
-
 // folded returns the term of a word: in lower case, without accents, and with the digits 0 to 9.
 func folded(term []byte) []byte {
-	fold := spelling.Search
-	if bytes.ContainsFunc(term, marksMatter) {
-		fold = func(s string) string { return strings.ToLower(norm.NFKC.String(spelling.Clean(s))) }
-	}
-	word := []byte(strings.Map(commonForm, fold(string(term))))
+	word := []byte(spelling.Search(string(term)))
 	if len(word) > maxWord {
 		word = bytes.ToValidUTF8(word[:maxWord], nil)
 	}

@@ -54,4 +54,5 @@ test('a day reaches from midnight to midnight, however long it is', () => {
 
 test('names are compared without letters that a keyboard may lack', () => {
   expect(fold('Łukasz Weißenfels-Søren O’Brien Işıl Νίκος')).toBe("lukasz weissenfels-soren o'brien isil νικοσ");
+  expect(fold('คืน ﾊﾞｸﾞ ١٢ कि İ')).toBe('คืน バグ 12 कि i');
 });

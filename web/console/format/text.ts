@@ -20,14 +20,37 @@ const PLAIN: Readonly<Record<string, string>> = {
   þ: 'th',
   ς: 'σ',
   '’': "'",
+  // The forms of Arabic letters that every keyboard has, and signs that people leave out: tatweel, nukta and joiners.
+  '\u06cc': '\u064a',
+  '\u0649': '\u064a',
+  '\u06a9': '\u0643',
+  '\u0629': '\u0647',
+  '\u06c1': '\u0647',
+  '\u06d5': '\u0647',
+  '\u0640': '',
+  '\u093c': '',
+  '\u200c': '',
+  '\u200d': '',
 };
 
-/** Without case, accents and width, as people type. The server compares texts by the same rule. */
+/** All but ASCII and the scripts whose marks are vowels or change a consonant: those of India and South-East Asia, and kana. */
+const WITH_ACCENTS = /[^ -~\u0900-\u109f\u1780-\u17ff\u3040-\u30ff]+/gu;
+
+/** Returns 0 to 9 for a digit of any script. Unicode has the digits of a script in a row. */
+function asciiDigit(digit: string): string {
+  const code = digit.codePointAt(0)!;
+  let zero = code;
+  while (/\p{Nd}/u.test(String.fromCodePoint(zero - 1))) zero--;
+  return String((code - zero) % 10);
+}
+
+/** Without case, accents and width, and with the digits 0 to 9. The server compares texts by the same rule. */
 export function fold(text: string): string {
   return text
-    .normalize('NFKD')
-    .replace(/\p{Mn}/gu, '')
+    .normalize('NFKC')
+    .replace(WITH_ACCENTS, (letters) => letters.normalize('NFD').replace(/\p{Mn}/gu, ''))
     .toLowerCase()
+    .replace(/(?![0-9])\p{Nd}/gu, asciiDigit)
     .replace(/[^ -~]/g, (letter) => PLAIN[letter] ?? letter);
 }
 
