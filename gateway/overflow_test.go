@@ -249,3 +249,24 @@ func TestOverflowIsChecked(t *testing.T) {
 		}
 	})
 }
+
+func TestACustomerWhoIsAboutToOverflowIsNotSentAway(t *testing.T) {
+	withBackup(t, func(h *overflowCentre) {
+		h.overflow("Sales", protocol.OverflowStep{Queue: h.backup, AfterMS: 20_000})
+		h.presence("accepting", h.jonas)
+		customer, conv := h.talk()
+		h.pass(5 * time.Second)
+		for _, f := range customer.frames() {
+			if f.Ev == "queue" && strings.Contains(string(f.Body), "unstaffed") {
+				t.Errorf("with a free agent in Backup the customer is told %s", f.Body)
+			}
+		}
+		if h.presence("not_accepting", h.jonas); !customer.queued().Unstaffed {
+			t.Errorf("without an agent in Backup: %+v", customer.queued())
+		}
+		if h.presence("accepting", h.jonas); customer.queued().Unstaffed {
+			t.Errorf("with the agent back: %+v", customer.queued())
+		}
+		h.expect(10*time.Second, conv, "Backup")
+	})
+}

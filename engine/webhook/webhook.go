@@ -73,6 +73,10 @@ func conversationType(e *conv.Event) string {
 		return "conversation.handed_over"
 	case *conv.Event_Transferred:
 		return "conversation.transferred"
+	case *conv.Event_Queued:
+		if b.Queued.Overflow != nil {
+			return "conversation.transferred"
+		}
 	case *conv.Event_Joined:
 		return "conversation.joined"
 	case *conv.Event_Left:

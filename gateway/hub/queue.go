@@ -12,6 +12,8 @@ import (
 	"parley/engine/event"
 	"parley/engine/id"
 	"parley/engine/msg/que"
+	"parley/engine/queue"
+	"parley/internal/zone"
 )
 
 // queueStates holds the queues in which customers of this node wait or could wait, or which a board shows.
@@ -114,12 +116,26 @@ func (ls *queueStates) showOverrides() time.Duration {
 		l.mu.Lock()
 		changed := l.mu.override != o
 		l.mu.override = o
+		idle := l.mu.digest.GetUnstaffed() || o != nil
 		l.mu.Unlock()
-		if changed {
+		if changed || idle && len(c.Queue(q).GetOverflow()) > 0 { // what customers are told depends on the queues of the overflow
 			l.showPositions()
 		}
 	}
 	return wait
+}
+
+// overflowsSoon reports whether the overflow of a closed or unstaffed queue is going to take those who wait in it.
+func (ls *queueStates) overflowsSoon(d *que.Digest, now time.Time) bool {
+	c, own := ls.hub.Backend.Config(), id.FromBytes(d.Queue)
+	to, _ := queue.Destination(c, own, func(q id.ID) centre.Condition {
+		if q == own { // whether it is full depends on the place of each customer
+			return queue.Condition(c.Queue(q), c.Hours(q, zone.OrUTC), d, now) &^ centre.Full
+		}
+		ls.keep(q)
+		return queue.Condition(c.Queue(q), c.Hours(q, zone.OrUTC), ls.digestOf(q), now)
+	})
+	return to != own
 }
 
 // showPositions tells everybody who waits in the queue what has changed for them.

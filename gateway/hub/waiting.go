@@ -104,6 +104,9 @@ func (t *topic) showPosition(d *que.Digest, now time.Time) {
 			show.OpensAt = o.Until
 		}
 	}
+	if (show.Unstaffed || show.Closed) && t.feed.hub.queueStates.overflowsSoon(d, now) {
+		show = protocol.QueuePush{} // an agent of another queue is being looked for
+	}
 	if show.Position > 0 && p.shown.Position == 0 && (!exact || inRush(d, t.feed.ref.ID, p.rank)) && t.holdPosition(now) {
 		return
 	}

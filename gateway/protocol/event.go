@@ -244,6 +244,8 @@ type LeftBody struct {
 // TransferredBody reports a transfer to a queue.
 type TransferredBody struct {
 	Queue Named `json:"queue"`
+
+	Overflow *Overflow `json:"overflow,omitempty" doc:"in webhooks and the event stream: the overflow of another queue has moved it"`
 }
 
 // BannedBody reports that the customer was banned, or that the ban has ended.

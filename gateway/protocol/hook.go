@@ -32,7 +32,7 @@ var Hooks = []HookType{
 	{"conversation.unassigned", ConvData{Body: UnassignedBody{}}, "Its agent has given it up or was lost."},
 	{"conversation.bot_assigned", ConvData{Body: BotAssignedBody{}}, "A bot has the conversation."},
 	{"conversation.handed_over", ConvData{Body: HandedOverBody{}}, "It has gone from its bot to the queue or to an agent."},
-	{"conversation.transferred", ConvData{Body: TransferredBody{}}, "It was moved to another queue."},
+	{"conversation.transferred", ConvData{Body: TransferredBody{}}, "It was moved to another queue: by a transfer, or with `overflow` by the overflow of its queue."},
 	{"conversation.joined", ConvData{Body: PublicJoined{}}, "An agent takes part beside the owner."},
 	{"conversation.left", ConvData{Body: LeftBody{}}, "That agent has left."},
 	{"conversation.status_set", ConvData{Body: StatusSetBody{}}, "It is pending, on hold or snoozed."},

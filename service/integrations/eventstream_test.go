@@ -162,6 +162,28 @@ func TestTheStreamContinuesFromItsCursor(t *testing.T) {
 	})
 }
 
+func TestProgramsLearnOfAnOverflow(t *testing.T) {
+	RunDemo(t, func(t *testing.T, h *Centre) {
+		admin := h.Agent(3)
+		r := newStreamReader(h, admin)
+		h.ChangeQueue("Sales", func(q *protocol.Queue) {
+			q.Overflow = &[]protocol.OverflowStep{{Queue: h.QueueNamed("Support").ID, AfterMS: 1000}}
+		})
+		Do[protocol.Empty](h.Agent(1), "presence", protocol.SetPresence{State: "accepting"})
+		Do[protocol.VersionOK](admin, "shut_queue", protocol.ShutQueue{Queue: h.QueueNamed("Sales").ID, State: "closed"})
+		h.Pass(3 * time.Second)
+		h.Talk()
+		h.Pass(time.Minute)
+		r.body.Types = []string{"conversation.transferred"}
+		got := Must[struct {
+			Events []struct{ Data protocol.TransferredBody }
+		}](t, r.ask()).Events
+		if len(got) != 1 || got[0].Data.Queue.Name != "Support" || got[0].Data.Overflow.From.Name != "Sales" {
+			t.Errorf("%+v", got)
+		}
+	})
+}
+
 func TestACursorFromBeforeARestoreHasExpired(t *testing.T) {
 	RunDemo(t, func(t *testing.T, h *Centre) {
 		r := newStreamReader(h, h.Agent(3))

@@ -72,6 +72,8 @@ func convData(e *event.Event, v *conv.View, c *centre.Config) protocol.ConvData 
 	case protocol.PublicClosed: // customers are told another reason for abandoning
 		body.Reason = closeReasons.at(e.Body.(*conv.Event).GetClosed().Reason)
 		data.Body = body
+	case protocol.QueuedBody:
+		data.Body = protocol.TransferredBody{Queue: body.Queue, Overflow: body.Overflow}
 	case protocol.PublicNothing: // it is of no use to the console
 		data.Body, data.Actor = protocol.Empty{}, nil
 	}

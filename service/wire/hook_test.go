@@ -29,6 +29,8 @@ func TestHooksAreDescribed(t *testing.T) {
 			switch b := body.Mutable(fields.Get(i)).Message().Interface().(type) {
 			case *conv.TargetsSet:
 				b.Results = []*conv.Clock{{Target: conv.Target_FIRST_REPLY, Result: conv.Result_MISSED}}
+			case *conv.Queued:
+				b.Overflow = &conv.Overflow{When: "closed"}
 			case *conv.UnreadChecked:
 				b.Unread = true
 			}
