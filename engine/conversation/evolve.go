@@ -168,6 +168,9 @@ func (c *core) applyStatus(body *conv.Event, by id.ID, at int64) {
 	case *conv.Event_ResolveCancelled:
 		c.staysOpen()
 	case *conv.Event_StatusSet:
+		if c.queuedN != 0 { // a rule leaves a waiting ticket with an agent. Since cluster version 5
+			c.stop()
+		}
 		c.staysOpen()
 		c.status, c.route = b.StatusSet.Status, conv.Route_IDLE
 		c.owner, c.r, c.lost, c.snoozedUntil = id.ID{}, id.ID{}, false, b.StatusSet.Until

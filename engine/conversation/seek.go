@@ -250,9 +250,12 @@ func (d *draft) confirmVerdict(a *entity.Answered, r id.ID) {
 }
 
 // seekFailed ends a search. A conversation that waits in no queue goes to the head of one (T15); before that, it may wait
-// for its last agent (returnWait).
+// for its last agent (returnWait). A waiting ticket is left with the agent whom a rule has chosen.
 func (d *draft) seekFailed(code string, presence agt.Presence) {
 	how := d.search.how
+	if d.leaveWithChosen(code) {
+		return
+	}
 	d.endSeek(code)
 	if d.status != conv.Status_NEW {
 		return
@@ -268,7 +271,7 @@ func (d *draft) seekFailed(code string, presence agt.Presence) {
 		d.awaitOwnerReturn()
 		return
 	}
-	d.enqueue(enqueueOptions{head: true})
+	d.enqueue(enqueueOptions{head: how == conv.How_RETURNED || d.wasServed()})
 }
 
 // returnWait returns until when a conversation that was reopened waits for its last agent alone, or 0 if others are asked now: once for
@@ -286,6 +289,21 @@ func (d *draft) returnWait(presence agt.Presence) int64 {
 // closedFor returns the time until the queue opens. It is 0 if the queue is open or never opens.
 func (d *draft) closedFor() time.Duration {
 	return max(0, d.env.Hours(d.queue).NextOpen(d.env.Now).Sub(d.env.Now))
+}
+
+// leaveWithChosen leaves a waiting ticket with the agent whom a rule has chosen and who cannot take it now, and reports whether it has done
+// so. A note tells the agent. A node of cluster version 4 would not notice that the ticket has left its queue.
+func (d *draft) leaveWithChosen(code string) bool {
+	s, by := d.search, d.env.Config.Author(d.search.by)
+	if !by.IsRule() || !d.ticket() || d.status != conv.Status_NEW || !d.serves(s.agent) || d.route != conv.Route_IDLE && d.env.ClusterVersion < 5 {
+		return false
+	}
+	d.emit(&conv.Event{Body: &conv.Event_SeekEnded{SeekEnded: &conv.SeekEnded{R: s.r.Bytes(), Code: code}}})
+	d.endOffer(conv.OfferEnd_SUPERSEDED)
+	d.leaveQueue(d.queuedN, que.LeftWhy_MOVED)
+	d.emitAs(posted(&conv.Post{Text: "@" + id.Format(id.Agent, s.agent), Note: true}), by, id.ID{})
+	d.leaveWith(s.agent, by)
+	return true
 }
 
 func (d *draft) endSeek(code string) {

@@ -68,9 +68,12 @@ func (d *draft) requireAtStart(inbox *centre.Inbox) {
 		all = slices.Concat(byRules, all)[:min(len(byRules)+len(all), centre.MaxRequirements)]
 	}
 	if ms := d.env.Config.Queue(d.queue).GetLanguageSkillMs(); ms > 0 && len(all) < centre.MaxRequirements {
-		code, _, _ := strings.Cut(d.language, "-")
-		if r := (&centre.Requirement{Name: strings.ToLower(code), ForMs: ms}); d.env.Config.MemberMeets(d.queue, r) {
-			all = append(slices.Clip(all), r)
+		// The whole tag counts first, and then each shorter one: pt-BR, pt.
+		for tag := strings.ToLower(strings.ReplaceAll(d.language, "_", "-")); tag != ""; tag = tag[:max(0, strings.LastIndexByte(tag, '-'))] {
+			if r := (&centre.Requirement{Name: tag, ForMs: ms}); d.env.Config.MemberMeets(d.queue, r) {
+				all = append(slices.Clip(all), r)
+				break
+			}
 		}
 	}
 	d.require(all, event.System)

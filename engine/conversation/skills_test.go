@@ -83,12 +83,15 @@ func TestSkillsAtTheStart(t *testing.T) {
 		{"nothing is set", "", "en", 0, ""},
 		{"topic", "Orders", "en", 0, "German 3 until 30;"},
 		{"language", "", "en-GB", 20_000, "en 0 until 20;"},
+		{"language with a region", "", "pt-BR", 20_000, "pt-br 0 until 20;"},
+		{"language with another region", "", "pt_PT", 20_000, "pt 0 until 20;"},
 		{"a language that nobody speaks", "", "el", 20_000, ""},
 		{"no language", "", "", 20_000, ""},
 		{"both", "Orders", "en", 20_000, "German 3 until 30;en 0 until 20;"},
 	} {
 		t.Run(tt.name, func(t *testing.T) {
 			k := skilled(newTalk(t))
+			k.cfg.Agents[bo].Skills = []*centre.Skill{{Name: "pt", Level: 1}, {Name: "pt-BR", Level: 1}}
 			k.cfg.Queues[support].LanguageSkillMs = tt.languageMs
 			k.cfg.Inboxes[inbox].Topics = []*centre.Topic{{Name: "Orders", Queue: support.Bytes(), Skills: []*centre.Requirement{{Name: "German", Level: 3, ForMs: 30_000}}}}
 			begin := start(centre.Style_LIVE)

@@ -64,6 +64,7 @@ func (d *draft) start(c *conv.Start) error {
 	case !assignee.IsZero():
 		d.endSeek("taken")
 		d.leaveWith(assignee, by)
+	case d.ticket() && !d.search.r.IsZero(): // the agent whom a rule has chosen gets it, whatever the answer is
 	default:
 		if messaging && d.inboxBot() != nil && d.asksForAgent(c.Message) { // the first message has passed the bot
 			d.announceHandover()

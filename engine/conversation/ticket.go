@@ -142,7 +142,7 @@ func (d *draft) created(a *entity.Answered, c *conv.Creation) error {
 	return nil
 }
 
-// leaveWith leaves a new ticket with an agent, who may be absent. It uses none of their capacity until they open it. They are told as
+// leaveWith leaves a ticket that is in no queue with an agent, who may be absent. It uses none of their capacity until they open it. They are told as
 // somebody whom a note mentions.
 func (d *draft) leaveWith(agent id.ID, by event.Author) {
 	d.emitAs(&conv.Event{Body: &conv.Event_StatusSet{StatusSet: &conv.StatusSet{Status: conv.Status_ON_HOLD}}}, by, id.ID{})

@@ -10,8 +10,11 @@ import (
 	"parley/engine/entity"
 	"parley/engine/event"
 	"parley/engine/id"
+	"parley/engine/msg/agt"
 	"parley/engine/msg/conv"
 	"parley/engine/msg/ctc"
+	"parley/engine/msg/que"
+	"parley/engine/rules"
 )
 
 var fromContact = event.Entity(id.Ref{Kind: id.Contact, ID: contact})
@@ -140,5 +143,41 @@ func TestT11WhoLeavesIsAnsweredByMail(t *testing.T) {
 		if v := k.s.View(); v.Kind != tt.want || v.Status != conv.Status_NEW || v.Activity == conv.Activity_CUSTOMER_GONE && tt.want == conv.Kind_KIND_TICKET {
 			t.Errorf("%+v: %v", tt, v)
 		}
+	}
+}
+
+func TestARuleLeavesATicketWithAnAbsentAgent(t *testing.T) {
+	refuses := func(k *talk) *conv.View {
+		_, reserve := k.reserve()
+		if _, err := k.answered(reserve, "offline", &agt.Reply{Presence: agt.Presence_OFFLINE}); err != nil {
+			t.Fatal(err)
+		}
+		return k.s.View()
+	}
+	begin := func(trigger rules.Trigger, kind conv.Kind, version uint32) *talk {
+		k := newTalk(t).rules(on(trigger, nil, assignTo(ana)))
+		k.version = version
+		k.do(fromContact, started(func(s *conv.Start) { s.Kind = kind }))
+		return k
+	}
+	labelled := func(k *talk) *talk {
+		k.do(event.Agent(sue), &conv.Command{Body: &conv.Command_Label{Label: &centre.LabelChange{Add: [][]byte{vip.Bytes()}}}})
+		return k
+	}
+
+	k := begin(rules.Trigger_STARTED, conv.Kind_KIND_TICKET, 4)
+	k.is(t, conv.Status_NEW, conv.Route_IDLE, id.ID{}) // no colleague is offered it meanwhile
+	if v := refuses(k); v.Status != conv.Status_ON_HOLD || id.FromBytes(v.LastAgent) != ana || k.last[0].Body.(*agt.Command).GetMention() == nil {
+		t.Errorf("a new ticket: %v, sent %v", v, k.sent())
+	}
+	k.expect(t, []string{"SeekEnded", "Posted", "StatusSet", "Assigned"}, k.sent())
+
+	k = labelled(begin(rules.Trigger_LABEL, conv.Kind_KIND_TICKET, 5))
+	if v := refuses(k); v.Status != conv.Status_ON_HOLD || id.FromBytes(v.LastAgent) != ana || k.last[0].Body.(*que.Command).GetRemove() == nil {
+		t.Errorf("a ticket in the queue: %v, sent %v", v, k.sent())
+	}
+	for _, k := range []*talk{labelled(begin(rules.Trigger_LABEL, conv.Kind_KIND_TICKET, 4)), begin(rules.Trigger_STARTED, conv.Kind_KIND_LIVE, 5)} {
+		refuses(k)
+		k.is(t, conv.Status_NEW, conv.Route_QUEUED, id.ID{})
 	}
 }
