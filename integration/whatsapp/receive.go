@@ -14,9 +14,9 @@ import (
 	"parley/engine/centre"
 	"parley/engine/conversation"
 	"parley/engine/id"
+	"parley/engine/markup"
 	"parley/engine/msg/conv"
 	"parley/gateway/protocol"
-	"parley/integration/markup"
 	"parley/integration/whatsapp/cloudapi"
 	"parley/service/integrations"
 )

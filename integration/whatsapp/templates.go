@@ -7,9 +7,9 @@ import (
 	"time"
 
 	"parley/engine/centre"
+	"parley/engine/markup"
 	"parley/engine/msg/conv"
 	"parley/gateway/protocol"
-	"parley/integration/markup"
 	"parley/integration/whatsapp/cloudapi"
 )
 

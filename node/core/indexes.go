@@ -20,6 +20,7 @@ import (
 	"parley/engine/centre"
 	"parley/engine/id"
 	"parley/engine/listing"
+	"parley/engine/markup"
 	"parley/engine/msg/stm"
 	"parley/index"
 	"parley/index/audit"
@@ -27,7 +28,6 @@ import (
 	"parley/index/list"
 	"parley/index/report"
 	"parley/index/search"
-	"parley/integration/markup"
 )
 
 // Indexes configures the indexes of a node.

@@ -15,7 +15,7 @@ const shown = (text: string) =>
     .map((c) => (typeof c === 'string' ? escaped(c) : c.html))
     .join('');
 
-/** The server formats e-mails by the same examples (integration/markup). */
+/** The server formats e-mails by the same examples (engine/markup). */
 const { formatted, typed } = JSON.parse(examples) as { formatted: [string, string][]; typed: string[] };
 
 test.each(formatted)('%j', (text, want) => expect(shown(text)).toBe(want));

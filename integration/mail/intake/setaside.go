@@ -10,12 +10,12 @@ import (
 
 	"parley/engine/contact"
 	"parley/engine/id"
+	"parley/engine/markup"
 	"parley/engine/msg/asd"
 	"parley/engine/msg/conv"
 	"parley/engine/setaside"
 	"parley/gateway/protocol"
 	"parley/integration/mail/receive"
-	"parley/integration/markup"
 	"parley/service"
 )
 

@@ -4,10 +4,10 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"parley/engine/markup"
 	"parley/engine/spelling"
 	"parley/integration/mail/receive"
 	"parley/integration/mail/text"
-	"parley/integration/markup"
 )
 
 const (

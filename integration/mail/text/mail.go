@@ -18,7 +18,7 @@ import (
 	"golang.org/x/net/idna"
 	"golang.org/x/text/unicode/bidi"
 
-	"parley/integration/markup"
+	"parley/engine/markup"
 )
 
 // Kind is what an e-mail is for.

@@ -9,7 +9,7 @@ import (
 	"testing"
 	"time"
 
-	"parley/integration/markup"
+	"parley/engine/markup"
 )
 
 // The chat and e-mails show a message in the same way, so both are tested with the same examples.
