@@ -44,14 +44,23 @@ func (c *Config) ActiveRules() *rules.Set {
 	return c.active
 }
 
-// TestsCustomers reports whether a rule or a policy tests an attribute of customers.
+// TestsCustomers reports whether a rule or a policy tests the labels or an attribute of customers.
 func (c *Config) TestsCustomers() bool {
-	return slices.ContainsFunc(c.ActiveRules().Keys(), func(key string) bool { return c.Attribute(key).GetSubject() == Subject_CONTACT })
+	return c.ActiveRules().Tests(rules.CustomerLabel) ||
+		slices.ContainsFunc(c.ActiveRules().Keys(), func(key string) bool { return c.Attribute(key).GetSubject() == Subject_CONTACT })
 }
 
 // Tested returns the values that a rule or a policy tests.
 func (c *Config) Tested(values []*Value) []*Value {
 	return slices.DeleteFunc(slices.Clone(values), func(v *Value) bool { return !slices.Contains(c.ActiveRules().Keys(), v.Key) })
+}
+
+// TestedLabels returns the labels of a customer if a rule or a policy tests them, and otherwise nil.
+func (c *Config) TestedLabels(labels [][]byte) [][]byte {
+	if !c.ActiveRules().Tests(rules.CustomerLabel) {
+		return nil
+	}
+	return labels
 }
 
 // AsText returns a value as conditions compare it.
@@ -169,7 +178,7 @@ func (c *Config) checkCondition(r *rules.Rule, one *rules.Condition) error {
 	case ref.Kind == id.Inbox && c.Inboxes[ref.ID] == nil, ref.Kind == id.Queue && c.Queues[ref.ID] == nil,
 		ref.Kind == id.Label && c.Labels[ref.ID] == nil, ref.Kind == id.Agent && c.Agents[ref.ID] == nil:
 		return fmt.Errorf("there is no %s %s", ref.Kind, one.Value)
-	case field != rules.Attribute || one.Op == "present" || one.Op == "contains" || one.Op == "matches":
+	case field != rules.Attribute || !slices.Contains([]string{"is", "is_not", "less", "more"}, one.Op):
 		return nil
 	}
 	if _, err := strconv.ParseFloat(one.Value, 64); a.Type == AttributeType_NUMBER && err != nil {

@@ -105,3 +105,26 @@ func follows(r *rules.Rule, status string) bool {
 	return r.On == rules.Trigger_STATUS && status != "closed" &&
 		!slices.ContainsFunc(r.All, func(c *rules.Condition) bool { return c.Field == "status" && (c.Op == "is") != (c.Value == status) })
 }
+
+// RuleMistakes returns the conditions of a valid rule or policy that cannot do what their author wants.
+func (c *Config) RuleMistakes(r *rules.Rule) []rules.Mistake {
+	all := r.Mistakes()
+	for _, one := range slices.Concat(r.All, r.Any) {
+		switch field, key, _ := rules.FieldOf(one.Field); {
+		case field == rules.Topic && !one.Distinguishes(c.topicNames()):
+			all = append(all, rules.Mistake{Kind: rules.Impossible, Field: one.Field, Reason: "No inbox has such a topic."})
+		case field == rules.Attribute && c.Attribute(key).GetType() == AttributeType_CHOICE && !one.Distinguishes(c.Attribute(key).Choices):
+			all = append(all, rules.Mistake{Kind: rules.Impossible, Field: one.Field, Reason: "The attribute has no such choice."})
+		}
+	}
+	return all
+}
+
+func (c *Config) topicNames() (names []string) {
+	for _, inbox := range c.Inboxes {
+		for _, t := range inbox.Topics {
+			names = append(names, t.Name)
+		}
+	}
+	return names
+}

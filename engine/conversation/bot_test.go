@@ -457,6 +457,18 @@ func TestABotInAMessagingChannel(t *testing.T) {
 			t.Errorf("%q: %v, answered with %v", c.text, got, r)
 		}
 	}
+	for _, text := range []string{"**agent**", `"agent"`, "Agent 🙏", "Agent\n🙏", "¡Agente!", "czlowiek", "موظف؟", "\u200fموظف"} {
+		if got := beginWith(text).s.View().Status; got != conv.Status_NEW {
+			t.Errorf("%q: %v", text, got)
+		}
+	}
+	for _, kind := range []conv.Addition_Kind{conv.Addition_FORWARD, conv.Addition_FORM} {
+		k, p := beginWith("Hello"), post("", "")
+		p.Append(kind, "Label\n", "Person", 100)
+		if k.do(fromContact, &conv.Command{Body: &conv.Command_Receive{Receive: &conv.Receive{Message: p}}}); k.s.View().Status != conv.Status_BOT {
+			t.Errorf("the word in %v asks for a person", kind)
+		}
+	}
 }
 
 func TestACustomerWhoHasLeftIsNotKeptInTheQueue(t *testing.T) {

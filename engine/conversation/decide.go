@@ -197,7 +197,7 @@ func (d *draft) effect(cmd *conv.Command) error {
 	case *conv.Command_Ticket:
 		return d.becomeTicket(c.Ticket)
 	case *conv.Command_CustomerAttributes:
-		d.copyCustomerAttributes(c.CustomerAttributes.Values)
+		d.copyCustomerAttributes(c.CustomerAttributes.Values, c.CustomerAttributes.Labels)
 		return nil
 	case *conv.Command_Reroute:
 		d.reroute()

@@ -34,11 +34,12 @@ type draft struct {
 	examinedStatus conv.Status   // the status that they saw last
 
 	examinedAttributes []*centre.Value // the customer's attributes that they saw last
+	examinedLabels     [][]byte        // and the customer's labels
 }
 
 func (s *State) draft(in entity.Input, env *entity.Env) draft {
 	d := draft{core: s.core, had: s.assignedAt != 0, readTo: s.marks["c"].seen, in: in, env: env, sender: in.By, examinedStatus: cmp.Or(s.status, conv.Status_NEW)}
-	d.examinedAttributes = s.ruleState.GetCustomerAttributes()
+	d.examinedAttributes, d.examinedLabels = s.ruleState.GetCustomerAttributes(), s.ruleState.GetCustomerLabels()
 	if d.queuedN != 0 && !d.had && !d.ticket() && env.ClusterVersion >= 3 {
 		d.overdue = d.now()-d.rank.GetSinceMs() >= env.Config.Queue(d.queue).ReplyLimit().Milliseconds()
 	}

@@ -1,6 +1,7 @@
 package conversation
 
 import (
+	"bytes"
 	"cmp"
 	"slices"
 	"strconv"
@@ -17,11 +18,12 @@ import (
 
 // cause is an event as rules see it.
 type cause struct {
-	on     rules.Trigger
-	text   *string // of a message; nil = the last message, as far as the state has it
-	target conv.Target
+	on      rules.Trigger
+	message *conv.Posted // nil = the last message, as far as the state has it
+	target  conv.Target
 
-	changed []string // the keys of attributes, or the ids of labels as conditions have them
+	of      rules.Field // what has changed: labels, the labels of the customer, or attributes
+	changed []string    // the keys of attributes, or the ids of labels as conditions have them
 }
 
 // causesOf passes the triggers of an event to add. A change of the status is noticed by comparing states. Messages of rules and programs trigger
@@ -30,28 +32,34 @@ func (d *draft) causesOf(body *conv.Event, by event.Author, add func(cause)) {
 	switch b := body.GetBody().(type) {
 	case *conv.Event_Posted:
 		if !b.Posted.Note && !b.Posted.Notice && d.byCustomer(by) {
-			add(cause{on: rules.Trigger_CUSTOMER_MESSAGE, text: &b.Posted.Text})
+			add(cause{on: rules.Trigger_CUSTOMER_MESSAGE, message: b.Posted})
 		} else if !b.Posted.Note && by.IsAgent() {
-			add(cause{on: rules.Trigger_AGENT_MESSAGE, text: &b.Posted.Text})
+			add(cause{on: rules.Trigger_AGENT_MESSAGE, message: b.Posted})
 		}
 	case *conv.Event_Assigned:
 		if b.Assigned.How != conv.How_RETURNED { // otherwise the agent is the same as before
 			add(cause{on: rules.Trigger_ASSIGNED})
 		}
 	case *conv.Event_Labelled:
-		why := cause{on: rules.Trigger_LABEL}
+		why := cause{on: rules.Trigger_LABEL, of: rules.Label}
 		for _, label := range slices.Concat(b.Labelled.Add, b.Labelled.Remove) {
 			why.changed = append(why.changed, string(label))
 		}
 		add(why)
 	case *conv.Event_AttributesSet:
-		add(cause{on: rules.Trigger_ATTRIBUTE, changed: differingKeys(nil, b.AttributesSet.Values)})
+		add(cause{on: rules.Trigger_ATTRIBUTE, of: rules.Attribute, changed: differingKeys(nil, b.AttributesSet.Values)})
 	case *conv.Event_CustomerAttributesSet:
-		before := d.examinedAttributes
-		d.examinedAttributes = b.CustomerAttributesSet.Values
-		add(cause{on: rules.Trigger_ATTRIBUTE, changed: differingKeys(before, d.examinedAttributes)})
+		now := b.CustomerAttributesSet
+		keys, labels := differingKeys(d.examinedAttributes, now.Values), differingLabels(d.examinedLabels, now.Labels)
+		d.examinedAttributes, d.examinedLabels = now.Values, now.Labels
+		if keys != nil {
+			add(cause{on: rules.Trigger_ATTRIBUTE, of: rules.Attribute, changed: keys})
+		}
+		if labels != nil {
+			add(cause{on: rules.Trigger_LABEL, of: rules.CustomerLabel, changed: labels})
+		}
 	case *conv.Event_Rated:
-		add(cause{on: rules.Trigger_RATED, text: &b.Rated.Comment})
+		add(cause{on: rules.Trigger_RATED, message: &conv.Posted{Text: b.Rated.Comment}})
 	case *conv.Event_TargetsSet:
 		for _, clock := range b.TargetsSet.Results {
 			if clock.Result == conv.Result_NEAR {
@@ -71,6 +79,16 @@ func differingKeys(a, b []*centre.Value) (keys []string) {
 		}
 	}
 	return keys
+}
+
+// differingLabels returns the labels that only one of two lists has, as conditions have them.
+func differingLabels(a, b [][]byte) (labels []string) {
+	for _, l := range slices.Concat(a, b) {
+		if same := func(other []byte) bool { return bytes.Equal(l, other) }; slices.ContainsFunc(a, same) != slices.ContainsFunc(b, same) {
+			labels = append(labels, string(l))
+		}
+	}
+	return labels
 }
 
 // The values of fields by the numbers of their enums.
@@ -106,10 +124,10 @@ func idText(i id.ID) string {
 	return string(i[:])
 }
 
-// facts returns what conditions test. keys are the attributes that they name.
-func (d *draft) facts(why cause, keys []string) rules.Facts {
-	f := rules.Facts{Labels: d.labels, Values: [...]string{
-		rules.Text: d.last.text, rules.Target: word(targetWords, why.target),
+// facts returns what the conditions of a set test. Those about a message are only known with a trigger.
+func (d *draft) facts(why cause, set *rules.Set) rules.Facts {
+	f := rules.Facts{Labels: d.labels, CustomerLabels: id.ListFromBytes(d.ruleState.GetCustomerLabels()), Values: [...]string{
+		rules.Kind: "live", rules.Target: word(targetWords, why.target),
 		rules.Subject: d.subject, rules.Topic: d.topic, rules.Language: d.language, rules.Page: d.page, rules.Email: d.email,
 		rules.Inbox: idText(d.inbox), rules.Queue: idText(d.queue), rules.Agent: idText(d.presentOrLastAgent()),
 		rules.Status: word(statusWords, d.status), rules.Style: word(styleWords, d.style),
@@ -117,13 +135,21 @@ func (d *draft) facts(why cause, keys []string) rules.Facts {
 		rules.Channel: cmp.Or(channel.Name(d.channel), "web"), rules.LastFrom: "agent", rules.Verified: strconv.FormatBool(d.verified),
 		rules.OpenHours: strconv.FormatBool(d.env.Hours(d.queue).OpenAt(d.env.Now)),
 	}}
-	if why.text != nil {
-		f.Values[rules.Text] = *why.text
+	if d.ticket() {
+		f.Values[rules.Kind] = "ticket"
+	}
+	message := why.message
+	if message == nil && why.on != 0 && (set.Tests(rules.Text) || set.Tests(rules.Addition) || set.Tests(rules.AdditionText)) {
+		message = d.last.message()
+	}
+	if message != nil {
+		f.Values[rules.Text], f.Message = message.Text, ruleMessage{message}
+		f.Values[rules.Addition], f.Values[rules.AdditionText] = additionFacts(message)
 	}
 	if d.lastByCustomer || d.lastByBot() && d.unansweredSince != 0 { // after a handover the customer waits for an answer
 		f.Values[rules.LastFrom] = "customer"
 	}
-	for _, key := range keys {
+	for _, key := range set.Keys() {
 		if v := cmp.Or(centre.ValueOf(d.attributes, key), centre.ValueOf(d.ruleState.GetCustomerAttributes(), key)); v != nil {
 			if f.Attributes == nil {
 				f.Attributes = map[string]string{}
@@ -165,10 +191,14 @@ func withoutMentions(s string) string {
 	return s
 }
 
-// copyCustomerAttributes records the attributes of the customer that rules test, if they have changed.
-func (d *draft) copyCustomerAttributes(values []*centre.Value) {
+// copyCustomerAttributes records the attributes and labels of the customer that rules test, if they have changed.
+func (d *draft) copyCustomerAttributes(values []*centre.Value, labels [][]byte) {
+	if d.env.ClusterVersion < 5 {
+		labels = nil
+	}
 	same := slices.EqualFunc(values, d.ruleState.GetCustomerAttributes(), func(a, b *centre.Value) bool { return a.Key == b.Key && a.AsText() == b.AsText() })
+	same = same && differingLabels(labels, d.ruleState.GetCustomerLabels()) == nil
 	if !same && d.status != conv.Status_CLOSED && d.env.ClusterVersion >= 4 {
-		d.emit(&conv.Event{Body: &conv.Event_CustomerAttributesSet{CustomerAttributesSet: &conv.CustomerAttributes{Values: values}}})
+		d.emit(&conv.Event{Body: &conv.Event_CustomerAttributesSet{CustomerAttributesSet: &conv.CustomerAttributes{Values: values, Labels: labels}}})
 	}
 }

@@ -88,7 +88,9 @@ func everyKind(t fataler) *talk {
 	k.do(fromAgent, offer(r, sue, 9))
 	mails(k)
 	k.rules(later(time.Second, on(rules.Trigger_ATTRIBUTE, when("attribute.since present"), reply("Welcome back"))), policy(when(), time.Hour, time.Hour, time.Minute))
-	k.do(event.Entity(id.Ref{Kind: id.Contact, ID: contact}), customerAttributes(textOf("since", "2020-01-01")))
+	copied := customerAttributes(textOf("since", "2020-01-01"))
+	copied.GetCustomerAttributes().Labels = [][]byte{vip.Bytes()}
+	k.do(event.Entity(id.Ref{Kind: id.Contact, ID: contact}), copied)
 	k.advance(time.Second)
 	k.do(event.Agent(sue), setPriority(1))
 	skilled(k).do(event.Agent(sue), setSkills(&centre.Requirement{Name: "German", Level: 3, ForMs: 60_000}))

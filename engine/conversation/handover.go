@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 	"strings"
+	"unicode"
 
 	"parley/engine/centre"
 	"parley/engine/channel"
@@ -11,6 +12,7 @@ import (
 	"parley/engine/event"
 	"parley/engine/id"
 	"parley/engine/msg/conv"
+	"parley/engine/spelling"
 )
 
 // maxSummary is how many code points of a bot's summary the offer shows. The note has all of it.
@@ -75,7 +77,7 @@ func (d *draft) handOverForCustomer(why conv.Handover) error {
 }
 
 // agentWords ask for a person in the languages of the widget, if one of them is the last line of a message.
-var agentWords = []string{"agent", "human", "person", "mensch", "mitarbeiter", "agente", "humano", "persona", "conseiller", "humain", "konsultant", "człowiek", "موظف"}
+var agentWords = strings.Fields(spelling.Phrase("agent human person Mensch Mitarbeiter agente humano persona conseiller humain konsultant człowiek موظف"))
 
 // asksForAgent reports whether a message stands for the button that asks for a person, which only the chat has: a typed word in a messaging
 // channel, or any e-mail.
@@ -83,9 +85,13 @@ func (d *draft) asksForAgent(p *conv.Post) bool {
 	if !channel.Of(p.Via).Live {
 		return true
 	}
-	text := strings.Trim(p.Text, " \n.!?")
-	last := text[strings.LastIndexByte(text, '\n')+1:] // a channel puts a line before a reply that quotes a message
-	return d.messaging != nil && p.Value == "" && slices.Contains(agentWords, strings.ToLower(last))
+	if d.messaging == nil || p.Value != "" || slices.ContainsFunc(p.Additions, func(a *conv.Addition) bool { return a.Kind == conv.Addition_FORM }) {
+		return false // the words of a button and the answers in a form are for the bot
+	}
+	isSign := func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) }
+	text := strings.TrimRightFunc(ownLines(&conv.Posted{Text: p.Text, Additions: p.Additions}), isSign)
+	last := text[strings.LastIndexByte(text, '\n')+1:] // a connector may put a quotation before it
+	return slices.Contains(agentWords, spelling.Phrase(strings.TrimLeftFunc(last, isSign)))
 }
 
 // botFailed hands the conversation over because its bot does not answer.

@@ -35,7 +35,7 @@ func (d *draft) runRules() {
 			e := d.out.Events[d.examined]
 			d.examined++
 			if body := e.Body.(*conv.Event); body.GetStarted() != nil {
-				react(cause{on: rules.Trigger_STARTED, text: &d.out.Events[1].Body.(*conv.Event).GetPosted().Text})
+				react(cause{on: rules.Trigger_STARTED, message: d.out.Events[1].Body.(*conv.Event).GetPosted()})
 			} else {
 				d.causesOf(body, cmp.Or(e.By, d.sender), react)
 			}
@@ -54,12 +54,12 @@ func (d *draft) react(set *rules.Set, why cause) {
 		return
 	}
 	for from := 0; ; {
-		facts := d.facts(why, set.Keys())
+		facts := d.facts(why, set)
 		var r *rules.Compiled
 		switch r, from = set.Next(why.on, &facts, from); {
 		case r == nil:
 			return
-		case d.hasActed(r.ID), !r.Concerns(why.changed):
+		case d.hasActed(r.ID), !r.Concerns(why.of, why.changed):
 		case r.AfterMs == 0:
 			d.act(r)
 		case d.status != conv.Status_CLOSED:
@@ -102,7 +102,7 @@ func (d *draft) runDelayedRules() {
 	set := d.env.Config.ActiveRules()
 	for due := d.ruleDeadline(); due != 0 && due <= d.now(); due = d.ruleDeadline() {
 		t := d.ruleState.Timers[0]
-		r, facts := set.Rule(idOf(t.Rule)), d.facts(cause{}, set.Keys())
+		r, facts := set.Rule(idOf(t.Rule)), d.facts(cause{}, set)
 		if r != nil && r.AfterMs > 0 && !d.muted && r.StillMatches(&facts, t.AnyByCause) {
 			d.act(r)
 			d.runRules()
@@ -124,7 +124,10 @@ func (d *draft) renewRuleTimers() {
 // changeRuleState replaces the state of the rules by a changed copy, which shares its slices.
 func (c *core) changeRuleState(change func(*conv.RuleState)) {
 	old := c.ruleState
-	s := &conv.RuleState{Timers: old.GetTimers(), Acted: old.GetActed(), CustomerAttributes: old.GetCustomerAttributes(), Replies: old.GetReplies()}
+	s := &conv.RuleState{
+		Timers: old.GetTimers(), Acted: old.GetActed(), Replies: old.GetReplies(),
+		CustomerAttributes: old.GetCustomerAttributes(), CustomerLabels: old.GetCustomerLabels(),
+	}
 	change(s)
 	if c.ruleState = s; s.SizeVT() == 0 {
 		c.ruleState = nil
@@ -138,7 +141,7 @@ func (c *core) applyRule(body *conv.Event) {
 		}
 		switch b := body.Body.(type) {
 		case *conv.Event_CustomerAttributesSet:
-			s.CustomerAttributes = b.CustomerAttributesSet.Values
+			s.CustomerAttributes, s.CustomerLabels = b.CustomerAttributesSet.Values, b.CustomerAttributesSet.Labels
 		case *conv.Event_RuleActed:
 			s.Timers, s.Acted = without(b.RuleActed.Rule), append(slices.Clip(s.Acted), b.RuleActed.Rule)
 		case *conv.Event_RuleScheduled:
@@ -151,7 +154,7 @@ func (c *core) applyRule(body *conv.Event) {
 }
 
 // noteCause lets the rules that have acted act again after a new cause: what a person or a program does, a change of the customer's
-// attributes, the end of a snooze, or a target that is near or missed. All else may follow from a rule, also by way of a timer or another
+// attributes or labels, the end of a snooze, or a target that is near or missed. All else may follow from a rule, also by way of a timer or another
 // entity, so rules cannot keep each other going.
 func (c *core) noteCause(body *conv.Event, by event.Author) {
 	isNew := false

@@ -47,7 +47,7 @@ func (d *draft) start(c *conv.Start) error {
 	}
 	d.noteForward(c.Message)
 	d.recordForm(c.Attributes, c.Form, by)
-	d.copyCustomerAttributes(c.CustomerAttributes)
+	d.copyCustomerAttributes(c.CustomerAttributes, c.CustomerLabels)
 	if !answered.IsZero() {
 		d.emitAs(&conv.Event{Body: &conv.Event_RuleActed{RuleActed: &conv.RuleActed{Rule: answered.Bytes()}}}, event.Rule(answered), id.ID{})
 	}

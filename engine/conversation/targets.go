@@ -132,7 +132,7 @@ func (d *draft) policy(set *rules.Set) []byte {
 	if d.ended() {
 		return d.targets.GetPolicy()
 	}
-	facts := d.facts(cause{}, set.Keys())
+	facts := d.facts(cause{}, set)
 	p, _ := set.Next(rules.Trigger_POLICY, &facts, 0)
 	return p.Stored().GetId()
 }

@@ -3,7 +3,6 @@ package conversation
 import (
 	"time"
 
-	"parley/engine/centre"
 	"parley/engine/entity"
 	"parley/engine/event"
 	"parley/engine/id"
@@ -11,16 +10,17 @@ import (
 	"parley/engine/rules"
 )
 
-// Try returns when a rule would first have acted on a conversation with these events, or the zero time. customer has the present attributes of
-// the customer. env has a configuration in which the rule is on, and the present time. Other rules are not run again.
-func Try(rule id.ID, events []event.Event, customer []*centre.Value, env entity.Env) time.Time {
-	end, r, keys := env.Now, env.Config.ActiveRules().Rule(rule), env.Config.ActiveRules().Keys()
+// Try returns when a rule would first have acted on a conversation with these events, or the zero time. customer has the present attributes and
+// labels of the customer. env has a configuration in which the rule is on, and the present time. Other rules are not run again.
+func Try(rule id.ID, events []event.Event, customer *conv.CustomerAttributes, env entity.Env) time.Time {
+	end, set := env.Now, env.Config.ActiveRules()
+	r := set.Rule(rule)
 	d := New().draft(entity.Input{}, &env)
 	var timer *conv.RuleTimer
 	var acted time.Time
 	facts := func(why cause, at time.Time) rules.Facts {
-		env.Now, d.ruleState = at, &conv.RuleState{CustomerAttributes: customer}
-		return d.facts(why, keys)
+		env.Now, d.ruleState = at, &conv.RuleState{CustomerAttributes: customer.GetValues(), CustomerLabels: customer.GetLabels()}
+		return d.facts(why, set)
 	}
 	expire := func(until time.Time) {
 		if at := time.UnixMilli(timer.GetAt()); timer != nil && !at.After(until) && acted.IsZero() {
@@ -39,7 +39,7 @@ func Try(rule id.ID, events []event.Event, customer []*centre.Value, env entity.
 		d.apply(e)
 		body, _ := e.Body.(*conv.Event)
 		if p := body.GetPosted(); e.Seq == 2 && p != nil {
-			causes = append(causes, cause{on: rules.Trigger_STARTED, text: &p.Text})
+			causes = append(causes, cause{on: rules.Trigger_STARTED, message: p})
 		}
 		if body.GetBotAssigned().GetFrom() == 2 { // the first status is no change
 			d.examinedStatus = d.status
@@ -54,7 +54,7 @@ func Try(rule id.ID, events []event.Event, customer []*centre.Value, env entity.
 		}
 		for _, why := range causes {
 			switch f := facts(why, e.At); {
-			case why.on != r.On || !r.Concerns(why.changed) || !r.Matches(&f):
+			case why.on != r.On || !r.Concerns(why.of, why.changed) || !r.Matches(&f):
 			case r.AfterMs == 0:
 				return e.At
 			default:

@@ -45,6 +45,7 @@ type Renderer struct {
 	HTML  bool
 	marks map[string]string // in plain text: what stands before and after the content of each element
 
+	onlyWords    bool // links are their texts, and lists have no bullets
 	toWhatsApp   bool // headings become bold, empty lines stay, and a link may have any text, because its address is shown
 	fromWhatsApp bool // the source has WhatsApp's marks, and its code and links stay as they are
 }
@@ -69,7 +70,7 @@ func (o Renderer) link(href, content string) string {
 	switch {
 	case o.HTML:
 		return `<a href="` + html.EscapeString(href) + `">` + content + `</a>`
-	case strings.HasSuffix(href, content):
+	case o.onlyWords || strings.HasSuffix(href, content):
 		return content
 	}
 	return content + " (" + href + ")"
@@ -83,6 +84,14 @@ func HTML(s string) string { return Renderer{HTML: true}.Render(s) }
 
 // Plain returns a message without marks. Links show their address.
 func Plain(s string) string { return Renderer{}.Render(s) }
+
+// Words returns what a reader sees of a message, without marks and bullets. Links are only their texts.
+func Words(s string) string {
+	if !strings.ContainsAny(s, "*_~`[>") && !strings.Contains(s, "\n- ") {
+		return s
+	}
+	return Renderer{onlyWords: true}.Render(s)
+}
 
 // WhatsApp returns a message with the marks that WhatsApp reads. Links show their address.
 func WhatsApp(s string) string {
@@ -124,6 +133,8 @@ func (o Renderer) Render(s string) string {
 				lines[i] = o.Text(l)
 			case b.tag == "blockquote" && o.marks != nil:
 				lines[i] = "> " + o.inline(l)
+			case b.tag == "ul" && o.onlyWords:
+				lines[i] = o.inline(l)
 			case b.tag == "ul" && !o.HTML:
 				lines[i] = "- " + o.inline(l)
 			case b.tag == "ol" && !o.HTML:

@@ -121,7 +121,7 @@ func (m *Machine) changeOf(by event.Author, cmd *cfg.Command, env *entity.Env) (
 		k, err := m.createdKey(c.CreateApiKey, by, env)
 		return change{rowAPIKey, k.GetId(), &centre.APIKeys, k}, err
 	case *cfg.Command_PutRule:
-		r, err := m.placedRule(c.PutRule, cmd.Create)
+		r, err := m.placedRule(c.PutRule, cmd.Create, env.ClusterVersion)
 		return change{rowRule, r.GetId(), &centre.Rules, r}, err
 	case *cfg.Command_PutIntegration:
 		i, err := m.placedIntegration(c.PutIntegration, cmd.Create)

@@ -21,8 +21,8 @@ const orderStep = 500
 
 // placedRule returns a rule or a policy as it is stored: with its place in the order, or only with its name if it is deleted.
 //
-// Errors: entity.ErrUnknownEntity, entity.ErrInvalid with the field, ErrTooManyRules.
-func (m *Machine) placedRule(r *rules.Rule, create bool) (*rules.Rule, error) {
+// Errors: entity.ErrUnknownEntity, entity.ErrInvalid with the field, entity.ErrClusterVersion, ErrTooManyRules.
+func (m *Machine) placedRule(r *rules.Rule, create bool, clusterVersion uint32) (*rules.Rule, error) {
 	self := id.FromBytes(r.GetId())
 	old := m.stored.Rules[self]
 	switch {
@@ -35,6 +35,9 @@ func (m *Machine) placedRule(r *rules.Rule, create bool) (*rules.Rule, error) {
 	}
 	if wrong := m.Config().CheckRule(r); wrong != nil {
 		return nil, entity.Invalid(wrong.Field)
+	}
+	if clusterVersion < r.Since() {
+		return nil, entity.ErrClusterVersion
 	}
 	others, delayed, last := 0, 0, int32(0)
 	for i, other := range m.stored.Rules {

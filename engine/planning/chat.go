@@ -41,6 +41,7 @@ type Chat struct {
 	hidden   bool // the viewer may not read it any more
 	imported bool
 	customer []*centre.Value // the attributes of the customer
+	labels   [][]byte        // of the customer
 }
 
 // Record reads a chat from its events, for a period that ends at until. It returns nil for a ticket, and for a conversation whose first
@@ -82,7 +83,7 @@ func Record(events []event.Event, sees func(queue id.ID) bool, until, now time.T
 		r.rest = r.elapsed + now.Sub(r.last)
 	}
 	if r.hidden = !readable; r.hidden {
-		r.customer = nil
+		r.customer, r.labels = nil, nil
 		r.start = &conv.Start{Inbox: r.start.Inbox, Topic: r.start.Topic, Language: r.start.Language, Message: post.GetPost()}
 	}
 	return r.Chat
@@ -91,10 +92,13 @@ func Record(events []event.Event, sees func(queue id.ID) bool, until, now time.T
 // Contact returns the contact who began the chat.
 func (c *Chat) Contact() id.ID { return c.contact }
 
-// AddCustomer adds the present attributes of the customer. Those that the chat had a copy of at its start keep the value of that time.
-func (c *Chat) AddCustomer(present []*centre.Value) {
+// AddCustomer adds the present attributes and labels of the customer. Those that the chat had a copy of at its start keep the value of that time.
+func (c *Chat) AddCustomer(present []*centre.Value, labels [][]byte) {
 	if !c.hidden {
 		c.customer = (&centre.ValueChange{Values: c.customer}).Apply(present)
+		if c.labels == nil {
+			c.labels = labels
+		}
 	}
 }
 
@@ -146,7 +150,7 @@ func (r *recorder) recordContent(e *event.Event, body *conv.Event) {
 		}
 	case *conv.Event_CustomerAttributesSet:
 		if r.queue.IsZero() {
-			r.customer = b.CustomerAttributesSet.Values
+			r.customer, r.labels = b.CustomerAttributesSet.Values, b.CustomerAttributesSet.Labels
 		}
 	case *conv.Event_Posted:
 		switch {

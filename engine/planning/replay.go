@@ -100,7 +100,7 @@ func (p *Period) Replay(c *centre.Config, progress func(time.Duration) error) (S
 			previous := map[id.ID]*outcome{} // by contact
 			for i, a := range p.arrivals {
 				a.Start, a.Observe = proto.CloneOf(p.Chats[i].start), outcomes[i].observe
-				a.Start.CustomerAttributes = c.Tested(p.Chats[i].customer)
+				a.Start.CustomerAttributes, a.Start.CustomerLabels = c.Tested(p.Chats[i].customer), c.TestedLabels(p.Chats[i].labels)
 				contact.Route(a.Start, c.Inbox(id.FromBytes(a.Start.Inbox)), a.Start.Topic, c)
 				if o := previous[p.Chats[i].contact]; o != nil {
 					a.Start.LastAgent = o.progress.Agent

@@ -5,14 +5,14 @@ import (
 	"errors"
 	"fmt"
 	"math"
-	"regexp"
-	"regexp/syntax"
 	"slices"
 	"strconv"
 	"strings"
+	"unicode"
 	"unicode/utf8"
 
 	"parley/engine/id"
+	"parley/engine/markup"
 	"parley/engine/spelling"
 )
 
@@ -28,14 +28,28 @@ type condition struct {
 	field   Field
 	key     string // of an attribute
 	op      string
-	value   string // a folded text, a word, or the bytes of an id
-	pattern *regexp.Regexp
+	value   string // a folded text, a pattern, a word, or the bytes of an id
+	pattern pattern
+
+	wordStart, wordEnd bool // the value is not found where it would begin or end within a word
 }
 
 // Check returns why a condition cannot be tested, in a sentence for people. It does not know whether the objects that it names exist.
 func (c *Condition) Check() error {
 	_, err := c.compile()
 	return err
+}
+
+// Since returns the cluster version that is needed for the conditions. A node of an older one would ignore the rule.
+func (r *Rule) Since() uint32 {
+	since := uint32(4)
+	for _, c := range slices.Concat(r.GetAll(), r.GetAny()) {
+		f, _, _ := FieldOf(c.GetField())
+		if since = max(since, Fields[f].Since); c.GetOp() == "not_contains" || c.GetOp() == "has_word" {
+			since = max(since, 5)
+		}
+	}
+	return since
 }
 
 // Refers returns the inbox, queue, label or agent that a condition names. It is zero for other conditions.
@@ -67,7 +81,8 @@ func (c *Condition) compile() (condition, error) {
 	case spelling.Search(c.Value) == "":
 		err = errors.New("the value is missing")
 	case c.Op == "matches":
-		out.pattern, err = compilePattern(c.Value)
+		out.value = c.Pattern()
+		out.pattern, err = compilePattern(out.value)
 	case info.Refers != 0:
 		i, bad := id.Parse(info.Refers, c.Value)
 		if out.value = string(i[:]); bad != nil {
@@ -81,39 +96,52 @@ func (c *Condition) compile() (condition, error) {
 			err = fmt.Errorf("the value of %s is one of %s", info.Name, strings.Join(info.Values, ", "))
 		}
 	default:
-		out.value = spelling.Search(c.Value)
+		if out.value = field.fold(c.Value); field == Text { // the value may be copied from a message with its marks
+			out.value = cmp.Or(field.fold(markup.Words(c.Value)), out.value)
+		}
+		out.wordStart = c.Op == "has_word" || strings.TrimLeftFunc(c.Value, unicode.IsSpace) != c.Value
+		out.wordEnd = c.Op == "has_word" || strings.TrimRightFunc(c.Value, unicode.IsSpace) != c.Value
 	}
 	return out, err
-}
-
-func compilePattern(pattern string) (*regexp.Regexp, error) {
-	tree, err := syntax.Parse(pattern, syntax.Perl)
-	var wrong *syntax.Error
-	if errors.As(err, &wrong) {
-		return nil, fmt.Errorf("the pattern has an error at %.60q: %s", wrong.Expr, wrong.Code)
-	}
-	if program, err := syntax.Compile(tree.Simplify()); err != nil || len(program.Inst) > maxInstructions {
-		return nil, errors.New("the pattern repeats too much")
-	}
-	return regexp.Compile(pattern)
 }
 
 // holds tests the condition. A field without a value is not equal to anything, and neither less nor more.
 func (c *condition) holds(f *Facts) bool {
 	switch c.op {
 	case "present":
-		return (c.text(f) != "" || c.field == Label && len(f.Labels) > 0) == (c.value == "true")
+		return (c.folded(f) != "" || len(f.labels(c.field)) > 0) == (c.value == "true")
 	case "is":
 		return c.equals(f)
 	case "is_not":
 		return !c.equals(f)
-	case "contains":
-		return strings.Contains(c.folded(f), c.value)
+	case "contains", "has_word":
+		return c.foundIn(c.folded(f))
+	case "not_contains":
+		return !c.foundIn(c.folded(f))
 	case "matches":
-		return c.pattern.MatchString(c.text(f))
+		return c.pattern.matches(c.text(f)) || c.field == Page && c.pattern.matches(shownAddress(c.text(f)))
 	}
 	order := c.compare(f)
 	return c.text(f) != "" && (c.op == "less" && order < 0 || c.op == "more" && order > 0)
+}
+
+// foundIn reports whether a folded text contains the value.
+func (c *condition) foundIn(text string) bool {
+	inWord := func(at int) bool {
+		left, _ := utf8.DecodeLastRuneInString(text[:at])
+		right, _ := utf8.DecodeRuneInString(text[at:])
+		return spelling.InWord(left, right)
+	}
+	for at := 0; at <= len(text); at++ {
+		n := strings.Index(text[at:], c.value)
+		if n < 0 {
+			break
+		}
+		if at += n; !(c.wordStart && inWord(at)) && !(c.wordEnd && inWord(at+len(c.value))) {
+			return true
+		}
+	}
+	return false
 }
 
 func (c *condition) text(f *Facts) string {
@@ -125,26 +153,32 @@ func (c *condition) text(f *Facts) string {
 
 func (c *condition) folded(f *Facts) string {
 	if c.field == Attribute {
-		return spelling.Search(f.Attributes[c.key])
+		return Attribute.fold(f.Attributes[c.key])
 	}
 	return f.fold(c.field)
 }
 
-// fold returns the value of a field as it is compared: a text in lower case and without accents.
+// fold returns the value of a field as it is compared.
 func (f *Facts) fold(field Field) string {
 	if !field.isText() {
 		return f.Values[field]
 	}
 	if f.folded[field] == "" {
-		f.folded[field] = spelling.Search(f.Values[field])
+		text := f.Values[field]
+		if field == Text && f.Message != nil {
+			text = f.Message.OwnWords()
+		}
+		f.folded[field] = field.fold(text)
 	}
 	return f.folded[field]
 }
 
 func (c *condition) equals(f *Facts) bool {
 	switch c.field {
-	case Label:
-		return slices.ContainsFunc(f.Labels, func(l id.ID) bool { return string(l[:]) == c.value })
+	case Label, CustomerLabel:
+		return slices.ContainsFunc(f.labels(c.field), func(l id.ID) bool { return string(l[:]) == c.value })
+	case Addition:
+		return slices.Contains(strings.Fields(f.Values[Addition]), c.value)
 	case Language: // de stands for de-AT too
 		rest, ok := strings.CutPrefix(c.folded(f), c.value)
 		return ok && (rest == "" || rest[0] == '-')

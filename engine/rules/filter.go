@@ -37,8 +37,15 @@ func valueAt(value string) uint16 {
 	return position(h)
 }
 
-// guarded is a set of fields, with a bit for each.
-type guarded struct{ values, trigrams uint32 }
+// guarded has the fields that the filter needs, with a bit for each: their values, the trigrams of the texts that are compared, and the
+// trigrams of the texts that patterns get.
+type guarded struct{ values, trigrams, patterns uint32 }
+
+func (f *filter) setTrigrams(text string) {
+	for i := 0; i+3 <= len(text); i++ {
+		f.set(trigramAt(text, i))
+	}
+}
 
 func (f *filter) fill(facts *Facts, fields guarded) {
 	f.set(0)
@@ -47,16 +54,17 @@ func (f *filter) fill(facts *Facts, fields guarded) {
 			f.set(valueAt(facts.fold(field)))
 		}
 		if fields.trigrams&(1<<field) != 0 {
-			for text, i := facts.fold(field), 0; i+3 <= len(text); i++ {
-				f.set(trigramAt(text, i))
-			}
+			f.setTrigrams(facts.fold(field))
+		}
+		if fields.patterns&(1<<field) != 0 {
+			f.setTrigrams(spelling.Search(facts.Values[field]))
+		}
+		for _, l := range facts.labels(field) {
+			f.set(valueAt(string(l[:])))
 		}
 	}
-	for _, l := range facts.Labels {
-		f.set(valueAt(string(l[:])))
-	}
 	for _, text := range facts.Attributes {
-		f.set(valueAt(spelling.Search(text)))
+		f.set(valueAt(Attribute.fold(text)))
 	}
 }
 
@@ -66,19 +74,22 @@ func (c *condition) guards(fields *guarded) (all []guard) {
 	_, numeric := number(c.value)
 	var parts []string
 	switch {
-	case c.field == Attribute && (c.op != "is" || numeric || c.value == "false"), c.field == Language && c.op == "is":
+	case c.field == Attribute && (c.op != "is" || numeric || c.value == "false"), c.field == Language && c.op == "is", c.field == Addition:
 	case c.op == "is":
 		fields.values |= 1 << c.field
 		return []guard{{valueAt(c.value)}}
-	case c.op == "contains" && len(c.value) >= 3:
+	case (c.op == "contains" || c.op == "has_word") && len(c.value) >= 3:
 		parts = []string{c.value}
-	case c.op == "matches":
+		fields.trigrams |= 1 << c.field
+	case c.op == "matches" && c.field != Page: // which has two forms
 		if tree, err := syntax.Parse(c.value, syntax.Perl); err == nil {
 			parts = literals(tree)
 		}
+		if parts != nil {
+			fields.patterns |= 1 << c.field
+		}
 	}
 	for _, p := range parts {
-		fields.trigrams |= 1 << c.field
 		last := len(p) - 3
 		all = append(all, guard{trigramAt(p, last), trigramAt(p, last/2), trigramAt(p, 0)})
 	}

@@ -55,17 +55,18 @@ func (r *Compiled) Matches(f *Facts) bool {
 	return len(r.any) == 0
 }
 
-// Concerns reports whether a change of these labels or attributes triggers the rule. A rule that names labels or attributes in its conditions
-// ignores changes of the others, or it would act again for each of them. It is true for rules with other triggers.
-func (r *Compiled) Concerns(changed []string) bool {
+// Concerns reports whether a change of these labels or attributes triggers the rule. of is Label, CustomerLabel or Attribute. A rule that
+// names labels or attributes in its conditions ignores changes of the others, or it would act again for each of them. The labels of the
+// customer concern only rules that test them. It is true for rules with other triggers.
+func (r *Compiled) Concerns(of Field, changed []string) bool {
 	if r.On != Trigger_LABEL && r.On != Trigger_ATTRIBUTE {
 		return true
 	}
 	named := false
 	for _, c := range slices.Concat(r.all, r.any) {
 		switch {
-		case r.On == Trigger_LABEL && c.field == Label:
-			if named = true; c.op == "present" || slices.Contains(changed, c.value) {
+		case r.On == Trigger_LABEL && (c.field == Label || c.field == CustomerLabel):
+			if named = true; c.field == of && (c.op == "present" || slices.Contains(changed, c.value)) {
 				return true
 			}
 		case r.On == Trigger_ATTRIBUTE && c.field == Attribute:
@@ -74,7 +75,7 @@ func (r *Compiled) Concerns(changed []string) bool {
 			}
 		}
 	}
-	return !named
+	return !named && of != CustomerLabel
 }
 
 // MayMatchIn reports whether the conditions can hold in an inbox. Those about other fields are not tested.
@@ -102,6 +103,7 @@ type Set struct {
 	byID      map[id.ID]*Compiled
 	byTrigger [Trigger_VISIT + 1]triggered
 	keys      []string // of the attributes that conditions test, sorted
+	fields    uint32   // that conditions test, with a bit for each
 }
 
 // triggered has the rules of one trigger in their order.
@@ -170,7 +172,7 @@ func (s *Set) add(c *Compiled) {
 	}
 	s.byID[c.ID], t.rules = c, append(t.rules, c)
 	for _, one := range slices.Concat(c.all, c.any) {
-		if one.field == Attribute {
+		if s.fields |= 1 << one.field; one.field == Attribute {
 			s.keys = append(s.keys, one.key)
 		}
 	}
@@ -194,6 +196,9 @@ func (s *Set) On(on Trigger) []*Compiled {
 	}
 	return s.byTrigger[on].rules
 }
+
+// Tests reports whether a condition tests the field.
+func (s *Set) Tests(f Field) bool { return s != nil && s.fields&(1<<f) != 0 }
 
 // Keys returns the keys of the attributes that conditions test, sorted.
 func (s *Set) Keys() []string {

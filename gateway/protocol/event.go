@@ -39,7 +39,7 @@ var Events = []Kind{
 	{"action_refused", ActionRefusedBody{}, "An action of a message or a rule had no effect."},
 	{"rule_acted", RuleBody{}, "A rule acts. The events of its actions follow."},
 	{"rule_scheduled", RuleBody{}, "A rule with a delay will act if its conditions still hold, or will not act any more."},
-	{"customer_attributes_set", Empty{}, "An attribute of the customer that a rule or a policy tests has changed."},
+	{"customer_attributes_set", Empty{}, "An attribute or a label of the customer that a rule or a policy tests has changed."},
 	{"targets_set", TargetsBody{}, "The service level policy or the time for a target has changed, or a target is near, met or missed."},
 	{"message_deleted", PublicDeleted{}, "The message with this `seq`, in the receiver's numbers, was deleted. Customers do not get it for notes."},
 	{"message_redacted", PublicRedacted{}, "Parts of the message with this `seq`, in the receiver's numbers, were masked. In your copy, replace their code points by ▇, except spaces and line feeds. Customers do not get it for notes."},

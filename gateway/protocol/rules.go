@@ -2,8 +2,8 @@ package protocol
 
 // Condition is a test of a conversation.
 type Condition struct {
-	Field string `json:"field" doc:"text, subject, inbox, channel, queue, topic, status, priority, style, label, language, page, email, verified, agent, score, last_from, open_hours, target, or attribute.KEY for an attribute of the conversation or the customer"`
-	Op    string `json:"op" enum:"is,is_not,contains,matches,less,more,present"`
+	Field string `json:"field" doc:"text, addition, addition_text, subject, inbox, channel, kind, queue, topic, status, priority, style, label, customer_label, language, page, email, verified, agent, score, last_from, open_hours, target, or attribute.KEY for an attribute of the conversation or the customer"`
+	Op    string `json:"op" enum:"is,is_not,contains,not_contains,has_word,matches,less,more,present"`
 	Value string `json:"value,omitempty" doc:"at most 500 characters; of present: false for the opposite"`
 }
 
@@ -36,8 +36,8 @@ type PutRuleOK struct {
 
 // RuleProblem is why a rule or a policy may not work as intended.
 type RuleProblem struct {
-	Code    string `json:"code" enum:"archived,deactivated,no_members,unknown_skill,skill_not_in_queue,undoes,costly"`
-	Name    string `json:"name" doc:"of the label, attribute, agent, queue, skill or other rule; for costly the estimated CPU time"`
+	Code    string `json:"code" enum:"archived,deactivated,no_members,unknown_skill,skill_not_in_queue,undoes,costly,never_matches,contradiction,slashes"`
+	Name    string `json:"name" doc:"of the label, attribute, agent, queue, skill or other rule; for costly the estimated CPU time; for never_matches, contradiction and slashes the field of the condition"`
 	Message string `json:"message" doc:"in English"`
 }
 
@@ -106,7 +106,7 @@ type RuleRun struct {
 type Policy struct {
 	ID            string      `json:"id,omitempty" doc:"sla_…; left out: a new policy"`
 	Name          string      `json:"name" doc:"at most 100 characters"`
-	All           []Condition `json:"all,omitempty" doc:"as in a rule, without text, status, last_from and open_hours"`
+	All           []Condition `json:"all,omitempty" doc:"as in a rule, without text, addition, addition_text, status, last_from and open_hours"`
 	Any           []Condition `json:"any,omitempty"`
 	FirstReplyMS  int64       `json:"first_reply_ms,omitempty" doc:"from the customer's first message, 10 s to 28 d; left out: that of the queue"`
 	NextReplyMS   int64       `json:"next_reply_ms,omitempty" doc:"from the oldest message without a reply"`

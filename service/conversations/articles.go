@@ -9,9 +9,11 @@ import (
 	"unicode/utf8"
 
 	"parley/engine/articles"
+	"parley/engine/conversation"
 	"parley/engine/event"
 	"parley/engine/id"
 	"parley/engine/msg/art"
+	"parley/engine/msg/conv"
 	"parley/gateway/protocol"
 	"parley/internal/cpushare"
 	"parley/service"
@@ -80,7 +82,8 @@ func findArticles(ctx context.Context, x *service.Exec, b *protocol.FindArticles
 // suggest counts what it suggests to customers, so that supervisors see how often an article helps.
 func (svc *Service) suggest(ctx context.Context, x *service.Exec, b *protocol.Suggest) (*protocol.SuggestOK, *protocol.Error) {
 	var r service.Reader
-	s := &art.Suggest{Text: r.Text(b.Text, 0, x.TextLimit), Language: r.LimitText("language", b.Language, 35), Inbox: x.Caller.Inbox.Bytes()}
+	words := conversation.OwnWords(&conv.Posted{Text: r.Text(b.Text, 0, x.TextLimit)})
+	s := &art.Suggest{Text: words, Language: r.LimitText("language", b.Language, 35), Inbox: x.Caller.Inbox.Bytes()}
 	customer := x.Caller.Role == service.Customer
 	if !customer && b.Inbox != "" {
 		s.Inbox = r.IDBytes(id.Inbox, "inbox", b.Inbox)

@@ -212,7 +212,7 @@ func (r *replay) addChat(ctx context.Context, events []event.Event) error {
 	return nil
 }
 
-// readCustomer gives a chat the attributes of its customer. It reads the contact's log, because asking for the view would keep an actor in
+// readCustomer gives a chat the attributes and labels of its customer. It reads the contact's log, because asking for the view would keep an actor in
 // memory for each customer of the period.
 func (r *replay) readCustomer(ctx context.Context, chat *planning.Chat) error {
 	record := contact.New()
@@ -220,9 +220,9 @@ func (r *replay) readCustomer(ctx context.Context, chat *planning.Chat) error {
 		record.Evolve(e)
 		return cpushare.Yield(ctx) == nil
 	})
-	values := record.View().Attributes
-	chat.AddCustomer(r.present.Tested(values))
-	chat.AddCustomer(r.changed.Tested(values))
+	v := record.View()
+	chat.AddCustomer(r.present.Tested(v.Attributes), r.present.TestedLabels(v.Labels))
+	chat.AddCustomer(r.changed.Tested(v.Attributes), r.changed.TestedLabels(v.Labels))
 	return cmp.Or(err, ctx.Err())
 }
 

@@ -3,6 +3,7 @@ package settings_test
 import (
 	"encoding/json"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -158,5 +159,107 @@ func TestAWaitingCustomerGetsRepeatedMessagesUntilAnAgentComes(t *testing.T) {
 		Do[protocol.Empty](h.Agent(1), "pick", protocol.OfConv{Conv: conv})
 		h.Pass(10 * time.Second)
 		expectReplies(customer, conv, "One", "Two")
+	})
+}
+
+func TestRulesAndPoliciesTestTheLabelsOfTheCustomer(t *testing.T) {
+	RunDemo(t, func(t *testing.T, h *Centre) {
+		admin := h.Agent(3)
+		vip := Do[protocol.VersionOK](admin, "put_label", protocol.Label{Name: "Key account"}).ID
+		Do[protocol.VersionOK](admin, "put_label", protocol.Label{Name: "Boots"})
+		isVIP := conditions{{Field: "customer_label", Op: "is", Value: vip}}
+		putRule(admin, protocol.Rule{On: "label", All: isVIP, Actions: replyWith("Promoted")})
+		putRule(admin, protocol.Rule{On: "label", Actions: replyWith("Conversation labelled")})
+		putRule(admin, protocol.Rule{On: "attribute", Actions: replyWith("Attribute set")})
+		putRule(admin, protocol.Rule{On: "started", All: isVIP, Actions: replyWith("Welcome back")})
+		Do[protocol.PutRuleOK](admin, "put_policy", protocol.Policy{Name: "Gold", All: isVIP, FirstReplyMS: 60_000})
+		customer, conv := h.Talk()
+		for _, label := range []string{"Key account", "Boots"} {
+			Do[protocol.Empty](admin, "label", map[string]any{"contact": admin.Row(conv).Contact, "add": []string{label}})
+			h.Pass(time.Second)
+		}
+		Do[protocol.Empty](admin, "label", map[string]any{"conv": conv, "add": []string{"Boots"}})
+		expectReplies(customer, conv, "Promoted", "Conversation labelled")
+		if got := admin.Row(conv).Policy; got != "Gold" {
+			t.Errorf("the policy is %q", got)
+		}
+		if got := Do[protocol.TryRuleOK](admin, "try_rule", protocol.Rule{On: "started", All: isVIP, Actions: replyWith("Hi")}); got.Matched != 1 {
+			t.Errorf("the trial: %+v", got)
+		}
+		Do[json.RawMessage](customer, "end", protocol.OfConv{Conv: conv})
+		h.Pass(time.Second)
+		next := Do[protocol.StartOK](customer, "start", protocol.Start{Text: "Me again"}).Conv
+		expectReplies(customer, next, "Welcome back", "Promoted")
+	})
+}
+
+func TestARuleForChatsLeavesTicketsAlone(t *testing.T) {
+	RunDemo(t, func(t *testing.T, h *Centre) {
+		putRule(h.Agent(3), protocol.Rule{On: "started", All: conditions{{Field: "kind", Op: "is", Value: "live"}}, Actions: replyWith("Hello")})
+		customer, chat := h.Talk()
+		expectReplies(customer, chat, "Hello")
+		customer = h.Customer()
+		expectReplies(customer, Do[protocol.StartOK](customer, "ticket", protocol.Ticket{Email: "nora@parcels.example", Subject: "Parcel", Text: "It is late."}).Conv)
+	})
+}
+
+func TestNewConditionsNeedClusterVersion5(t *testing.T) {
+	o := DemoOptions()
+	o.ClusterVersion = 4
+	RunWith(t, o, func(t *testing.T, h *Centre) {
+		for c, want := range map[protocol.Condition]string{
+			{Field: "text", Op: "contains", Value: "a"}: "", {Field: "text", Op: "has_word", Value: "a"}: "cluster_version",
+			{Field: "text", Op: "not_contains", Value: "a"}: "cluster_version", {Field: "customer_label", Op: "present"}: "cluster_version",
+		} {
+			if a := h.Agent(3).Call("put_rule", protocol.Rule{Name: "New", On: "started", Any: conditions{c}, Actions: replyWith("Hi")}); a.Code() != want {
+				t.Errorf("%v: %v", c, a.Error)
+			}
+		}
+	})
+}
+
+func TestAConditionThatNeverMatchesGetsAWarning(t *testing.T) {
+	RunDemo(t, func(t *testing.T, h *Centre) {
+		admin := h.Agent(3)
+		Do[protocol.VersionOK](admin, "put_attribute", map[string]any{"key": "tier", "name": "Tier", "type": "choice", "subject": "contact", "choices": []string{"Gold"}})
+		h.Pass(time.Second)
+		saved := Do[protocol.PutRuleOK](admin, "put_rule", protocol.Rule{Name: "Odd", On: "started", Actions: replyWith("Hi"),
+			All: conditions{{Field: "attribute.tier", Op: "is", Value: "gold"}, {Field: "topic", Op: "is", Value: "Moon"}, {Field: "email", Op: "is", Value: "@big.example"}}})
+		policy := Do[protocol.PutRuleOK](admin, "put_policy", protocol.Policy{Name: "Odd", ResolveMS: 60_000, Any: conditions{{Field: "attribute.tier", Op: "is", Value: "Silver"}}})
+		h.Pass(time.Second)
+		var got []string
+		for _, w := range append(saved.Warnings, policy.Warnings...) {
+			got = append(got, w.Code+" "+w.Name)
+		}
+		if want := []string{"never_matches email", "never_matches topic", "never_matches attribute.tier"}; !slices.Equal(got, want) {
+			t.Errorf("%q, want %q", got, want)
+		}
+		if listed := Do[protocol.RulesOK](admin, "rules", protocol.Empty{}).Rules[0].Problems; !slices.Equal(listed, saved.Warnings) {
+			t.Errorf("listed %v", listed)
+		}
+	})
+}
+
+func TestAMaskedRoleReadsNoContactDetailsInRules(t *testing.T) {
+	RunDemo(t, func(t *testing.T, h *Centre) {
+		admin := h.Agent(3)
+		Do[protocol.VersionOK](admin, "put_attribute", protocol.Attribute{Key: "street", Name: "Street", Type: "text", Subject: "contact"})
+		rita := hireWithRole(admin, &protocol.RoleConfig{Name: "Masked", Base: "administrator", Scope: "all", MaskContacts: new(true), Permissions: &[]string{"report.read", "audit.read"}})
+		h.Pass(time.Second)
+		const mention = "@agt_01234567890123456789012345678901"
+		tests := conditions{{Field: "email", Op: "contains", Value: "secret"}, {Field: "subject", Op: "matches", Value: `(secret|b)@example\.org`},
+			{Field: "attribute.street", Op: "is", Value: "Secret Lane 1"}, {Field: "subject", Op: "contains", Value: "refund to 0170 5550101"}}
+		putRule(admin, protocol.Rule{On: "started", All: tests, Actions: actions{{Do: "note", Value: mention + " write to secret@example.org"}}})
+		Do[protocol.PutRuleOK](admin, "put_policy", protocol.Policy{Name: "Gold", Any: tests, ResolveMS: 60_000})
+		h.Pass(time.Second)
+		for _, cmd := range []string{"rules", "policies", "audit"} {
+			got := strings.ToLower(string(Do[json.RawMessage](h.SignIn(rita), cmd, protocol.Empty{})))
+			if strings.Contains(got, "secret") || strings.Contains(got, "5550101") || !strings.Contains(got, "refund to") || cmd != "policies" && !strings.Contains(got, mention) {
+				t.Errorf("%s: %s", cmd, got)
+			}
+			if got := string(Do[json.RawMessage](admin, cmd, protocol.Empty{})); !strings.Contains(got, "Secret Lane") {
+				t.Errorf("%s without masking: %s", cmd, got)
+			}
+		}
 	})
 }

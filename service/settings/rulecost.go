@@ -22,8 +22,8 @@ const (
 func costWarnings(r *rules.Rule) []protocol.RuleProblem {
 	steps := 0
 	for _, c := range slices.Concat(r.All, r.Any) {
-		if c.Op == "matches" && c.Field == "text" {
-			steps += patternSteps(c.Value)
+		if c.Op == "matches" && (c.Field == "text" || c.Field == "addition_text") {
+			steps += patternSteps(c.Pattern())
 		}
 	}
 	if steps <= stepBudget {

@@ -111,7 +111,7 @@ func checkRule(r *rules.Rule, c *centre.Config) ([]protocol.RuleProblem, *protoc
 
 // problems returns the warnings that lists show with a rule or a policy.
 func problems(r *rules.Rule, c *centre.Config) []protocol.RuleProblem {
-	return append(wire.RuleProblems(c.RuleProblems(r)), costWarnings(r)...)
+	return slices.Concat(wire.RuleProblems(c.RuleProblems(r)), wire.RuleMistakes(c.RuleMistakes(r)), costWarnings(r))
 }
 
 func deleteRule(kind id.Kind) func(context.Context, *service.Exec, *protocol.OfRule) (service.Plan, *protocol.Error) {
@@ -152,6 +152,9 @@ func (svc *Service) listRules(ctx context.Context, x *service.Exec, _ *protocol.
 	}
 	for _, r := range all {
 		rule := wire.Rule(r)
+		if x.Caller.Masked() {
+			wire.MaskRuleParts(c, rule.All, rule.Any, rule.Actions)
+		}
 		ok.Rules = append(ok.Rules, protocol.ListedRule{Rule: rule, Acted: acted[rule.ID], Shown: shown[rule.ID], Problems: problems(r, c)})
 	}
 	return ok, nil
@@ -161,7 +164,11 @@ func listPolicies(_ context.Context, x *service.Exec, _ *protocol.Empty) (*proto
 	c := x.Backend.Config()
 	ok := &protocol.PoliciesOK{Version: c.Version, Policies: []protocol.ListedPolicy{}, Fields: wire.RuleFields(true)}
 	for _, r := range ordered(c, true) {
-		ok.Policies = append(ok.Policies, protocol.ListedPolicy{Policy: wire.Policy(r), Problems: problems(r, c)})
+		policy := wire.Policy(r)
+		if x.Caller.Masked() {
+			wire.MaskRuleParts(c, policy.All, policy.Any)
+		}
+		ok.Policies = append(ok.Policies, protocol.ListedPolicy{Policy: policy, Problems: problems(r, c)})
 	}
 	return ok, nil
 }

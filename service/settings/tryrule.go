@@ -96,17 +96,17 @@ func tryOn(ctx context.Context, x *service.Exec, v *conv.View, rule id.ID, confi
 	if err != nil || len(events) == 0 {
 		return time.Time{}, err
 	}
-	var customer []*centre.Value
+	var customer conv.CustomerAttributes
 	if config.TestsCustomers() {
 		card, err := x.Backend.View(ctx, id.Ref{Kind: id.Contact, ID: id.FromBytes(v.Contact)})
 		if err != nil {
 			return time.Time{}, err
 		}
-		customer = card.(*ctc.View).Attributes
+		customer.Values, customer.Labels = card.(*ctc.View).Attributes, card.(*ctc.View).Labels
 	}
 	env := entity.Env{Config: config, Zone: zone.OrUTC, Now: x.Now()}
 	if len(events) == triedEvents { // what followed is unknown
 		env.Now = events[len(events)-1].At
 	}
-	return conversation.Try(rule, events, customer, env), nil
+	return conversation.Try(rule, events, &customer, env), nil
 }

@@ -2,13 +2,16 @@ package wire
 
 import (
 	"fmt"
+	"regexp"
 	"slices"
+	"strings"
 
 	"parley/engine/centre"
 	"parley/engine/id"
 	"parley/engine/msg/conv"
 	"parley/engine/rules"
 	"parley/gateway/protocol"
+	"parley/internal/contactmask"
 )
 
 // RuleKind returns the kind of the id of a rule or a policy.
@@ -90,6 +93,60 @@ func RuleProblems(all []centre.RuleProblem) (out []protocol.RuleProblem) {
 		out = append(out, protocol.RuleProblem{Code: p.Code, Name: p.Name, Message: fmt.Sprintf(problemTexts[p.Code], p.Name)})
 	}
 	return out
+}
+
+var mistakeTexts = map[rules.MistakeKind]string{
+	rules.Impossible:    "A condition on %s tests for something that cannot occur.",
+	rules.Contradiction: "The required conditions on %s exclude each other. Put alternatives into any.",
+	rules.Slashes:       "A pattern for %s stands between slashes, which are searched for too. Leave them out.",
+}
+
+// RuleMistakes returns the warnings about conditions that cannot do what their author wants.
+func RuleMistakes(all []rules.Mistake) (out []protocol.RuleProblem) {
+	for _, m := range all {
+		p := protocol.RuleProblem{Code: string(m.Kind), Name: m.Field, Message: strings.TrimSpace(fmt.Sprintf(mistakeTexts[m.Kind], m.Field) + " " + m.Reason)}
+		if !slices.Contains(out, p) {
+			out = append(out, p)
+		}
+	}
+	return out
+}
+
+// MaskRuleParts replaces the contact details of customers in lists of conditions and actions, and ignores other values. The transport
+// would find only whole addresses, and none in a pattern or an action.
+func MaskRuleParts(c *centre.Config, parts ...any) {
+	for _, part := range parts {
+		switch list := part.(type) {
+		case []protocol.Condition:
+			for i, one := range list {
+				switch field, key, _ := rules.FieldOf(one.Field); {
+				case one.Op == "present", rules.Fields[field].Refers != 0:
+				case field == rules.Email, field == rules.Attribute && c.Attribute(key).GetSubject() == centre.Subject_CONTACT,
+					one.Op == "matches" && strings.Contains(one.Value, "@"):
+					list[i].Value = contactmask.Placeholder
+				default:
+					list[i].Value = contactmask.Text(one.Value)
+				}
+			}
+		case []protocol.Action:
+			for i, a := range list {
+				if a.Do == "reply" || a.Do == "note" || a.Do == "set_attribute" {
+					list[i].Value = maskBesideMentions(a.Value)
+				}
+			}
+		}
+	}
+}
+
+// mention matches the mention of an agent or a team, whose id can have as many digits in a row as a phone number.
+var mention = regexp.MustCompile(`\B@[a-z]+_[0-9a-f]{32}\b`)
+
+func maskBesideMentions(text string) string {
+	parts, mentions := mention.Split(text, -1), append(mention.FindAllString(text, -1), "")
+	for i := range parts {
+		parts[i] = contactmask.Text(parts[i]) + mentions[i]
+	}
+	return strings.Join(parts, "")
 }
 
 func targetsBody(s *Scope, b *conv.TargetsSet) protocol.TargetsBody {

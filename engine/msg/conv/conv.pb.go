@@ -2711,6 +2711,7 @@ type Start struct {
 	LastAgent          []byte                 `protobuf:"bytes,800,opt,name=last_agent,json=lastAgent,proto3" json:"last_agent,omitempty"`                            // of the customer's previous conversation (F64)
 	Form               []*centre.Value        `protobuf:"bytes,740,rep,name=form,proto3" json:"form,omitempty"`                                                       // as in ValueChange
 	CustomerAttributes []*centre.Value        `protobuf:"bytes,880,rep,name=customer_attributes,json=customerAttributes,proto3" json:"customer_attributes,omitempty"` // as in CustomerAttributes
+	CustomerLabels     [][]byte               `protobuf:"bytes,881,rep,name=customer_labels,json=customerLabels,proto3" json:"customer_labels,omitempty"`             // as in CustomerAttributes
 	unknownFields      protoimpl.UnknownFields
 	sizeCache          protoimpl.SizeCache
 }
@@ -2920,10 +2921,18 @@ func (x *Start) GetCustomerAttributes() []*centre.Value {
 	return nil
 }
 
+func (x *Start) GetCustomerLabels() [][]byte {
+	if x != nil {
+		return x.CustomerLabels
+	}
+	return nil
+}
+
 // CustomerAttributes has all attributes of the customer that rules or policies test, sorted by key. It is both the command and its event.
 type CustomerAttributes struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Values        []*centre.Value        `protobuf:"bytes,1,rep,name=values,proto3" json:"values,omitempty"`
+	Labels        [][]byte               `protobuf:"bytes,2,rep,name=labels,proto3" json:"labels,omitempty"` // all of the customer, if a rule or a policy tests one. Since cluster version 5
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2961,6 +2970,13 @@ func (*CustomerAttributes) Descriptor() ([]byte, []int) {
 func (x *CustomerAttributes) GetValues() []*centre.Value {
 	if x != nil {
 		return x.Values
+	}
+	return nil
+}
+
+func (x *CustomerAttributes) GetLabels() [][]byte {
+	if x != nil {
+		return x.Labels
 	}
 	return nil
 }
@@ -7659,6 +7675,7 @@ type RuleState struct {
 	Acted              [][]byte               `protobuf:"bytes,2,rep,name=acted,proto3" json:"acted,omitempty"` // the rules that have acted since the last cause
 	CustomerAttributes []*centre.Value        `protobuf:"bytes,3,rep,name=customer_attributes,json=customerAttributes,proto3" json:"customer_attributes,omitempty"`
 	Replies            uint32                 `protobuf:"varint,4,opt,name=replies,proto3" json:"replies,omitempty"` // of rules, since an agent last wrote
+	CustomerLabels     [][]byte               `protobuf:"bytes,5,rep,name=customer_labels,json=customerLabels,proto3" json:"customer_labels,omitempty"`
 	unknownFields      protoimpl.UnknownFields
 	sizeCache          protoimpl.SizeCache
 }
@@ -7719,6 +7736,13 @@ func (x *RuleState) GetReplies() uint32 {
 		return x.Replies
 	}
 	return 0
+}
+
+func (x *RuleState) GetCustomerLabels() [][]byte {
+	if x != nil {
+		return x.CustomerLabels
+	}
+	return nil
 }
 
 // Clock is the time for one target.
@@ -12383,7 +12407,7 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x03pub\x18\x04 \x01(\x04R\x03pub\x12!\n" +
 	"\flast_message\x18\x05 \x01(\x04R\vlastMessage\"#\n" +
 	"\vExpectOwner\x12\x14\n" +
-	"\x05agent\x18\x01 \x01(\fR\x05agent\"\xd3\x06\n" +
+	"\x05agent\x18\x01 \x01(\fR\x05agent\"\xfd\x06\n" +
 	"\x05Start\x12\x18\n" +
 	"\acontact\x18\x01 \x01(\fR\acontact\x12\x14\n" +
 	"\x05inbox\x18\x02 \x01(\fR\x05inbox\x12\x14\n" +
@@ -12413,9 +12437,11 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\n" +
 	"last_agent\x18\xa0\x06 \x01(\fR\tlastAgent\x12)\n" +
 	"\x04form\x18\xe4\x05 \x03(\v2\x14.parley.centre.ValueR\x04form\x12F\n" +
-	"\x13customer_attributes\x18\xf0\x06 \x03(\v2\x14.parley.centre.ValueR\x12customerAttributes\"B\n" +
+	"\x13customer_attributes\x18\xf0\x06 \x03(\v2\x14.parley.centre.ValueR\x12customerAttributes\x12(\n" +
+	"\x0fcustomer_labels\x18\xf1\x06 \x03(\fR\x0ecustomerLabels\"Z\n" +
 	"\x12CustomerAttributes\x12,\n" +
-	"\x06values\x18\x01 \x03(\v2\x14.parley.centre.ValueR\x06values\"\xd0\x01\n" +
+	"\x06values\x18\x01 \x03(\v2\x14.parley.centre.ValueR\x06values\x12\x16\n" +
+	"\x06labels\x18\x02 \x03(\fR\x06labels\"\xd0\x01\n" +
 	"\fCreateTicket\x12\x1e\n" +
 	"\asubject\x18\x01 \x01(\tB\x04\x80\xb5\x18\x02R\asubject\x12\x1a\n" +
 	"\x05email\x18\x02 \x01(\tB\x04\x80\xb5\x18\x03R\x05email\x12\x18\n" +
@@ -12799,12 +12825,13 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\fany_by_cause\x18\x03 \x01(\bR\n" +
 	"anyByCause\"\x1f\n" +
 	"\tRuleActed\x12\x12\n" +
-	"\x04rule\x18\x01 \x01(\fR\x04rule\"\xb2\x01\n" +
+	"\x04rule\x18\x01 \x01(\fR\x04rule\"\xdb\x01\n" +
 	"\tRuleState\x12.\n" +
 	"\x06timers\x18\x01 \x03(\v2\x16.parley.conv.RuleTimerR\x06timers\x12\x14\n" +
 	"\x05acted\x18\x02 \x03(\fR\x05acted\x12E\n" +
 	"\x13customer_attributes\x18\x03 \x03(\v2\x14.parley.centre.ValueR\x12customerAttributes\x12\x18\n" +
-	"\areplies\x18\x04 \x01(\rR\areplies\"\xa2\x01\n" +
+	"\areplies\x18\x04 \x01(\rR\areplies\x12'\n" +
+	"\x0fcustomer_labels\x18\x05 \x03(\fR\x0ecustomerLabels\"\xa2\x01\n" +
 	"\x05Clock\x12+\n" +
 	"\x06target\x18\x01 \x01(\x0e2\x13.parley.conv.TargetR\x06target\x12\x14\n" +
 	"\x05since\x18\x02 \x01(\x03R\x05since\x12\x17\n" +

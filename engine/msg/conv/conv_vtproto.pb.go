@@ -2180,6 +2180,17 @@ func (m *Start) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 		i -= len(m.unknownFields)
 		copy(dAtA[i:], m.unknownFields)
 	}
+	if len(m.CustomerLabels) > 0 {
+		for iNdEx := len(m.CustomerLabels) - 1; iNdEx >= 0; iNdEx-- {
+			i -= len(m.CustomerLabels[iNdEx])
+			copy(dAtA[i:], m.CustomerLabels[iNdEx])
+			i = protohelpers.EncodeVarint(dAtA, i, uint64(len(m.CustomerLabels[iNdEx])))
+			i--
+			dAtA[i] = 0x37
+			i--
+			dAtA[i] = 0x8a
+		}
+	}
 	if len(m.CustomerAttributes) > 0 {
 		for iNdEx := len(m.CustomerAttributes) - 1; iNdEx >= 0; iNdEx-- {
 			if vtmsg, ok := interface{}(m.CustomerAttributes[iNdEx]).(interface {
@@ -2463,6 +2474,15 @@ func (m *CustomerAttributes) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 	if m.unknownFields != nil {
 		i -= len(m.unknownFields)
 		copy(dAtA[i:], m.unknownFields)
+	}
+	if len(m.Labels) > 0 {
+		for iNdEx := len(m.Labels) - 1; iNdEx >= 0; iNdEx-- {
+			i -= len(m.Labels[iNdEx])
+			copy(dAtA[i:], m.Labels[iNdEx])
+			i = protohelpers.EncodeVarint(dAtA, i, uint64(len(m.Labels[iNdEx])))
+			i--
+			dAtA[i] = 0x12
+		}
 	}
 	if len(m.Values) > 0 {
 		for iNdEx := len(m.Values) - 1; iNdEx >= 0; iNdEx-- {
@@ -7530,6 +7550,15 @@ func (m *RuleState) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 	if m.unknownFields != nil {
 		i -= len(m.unknownFields)
 		copy(dAtA[i:], m.unknownFields)
+	}
+	if len(m.CustomerLabels) > 0 {
+		for iNdEx := len(m.CustomerLabels) - 1; iNdEx >= 0; iNdEx-- {
+			i -= len(m.CustomerLabels[iNdEx])
+			copy(dAtA[i:], m.CustomerLabels[iNdEx])
+			i = protohelpers.EncodeVarint(dAtA, i, uint64(len(m.CustomerLabels[iNdEx])))
+			i--
+			dAtA[i] = 0x2a
+		}
 	}
 	if m.Replies != 0 {
 		i = protohelpers.EncodeVarint(dAtA, i, uint64(m.Replies))
@@ -13299,6 +13328,12 @@ func (m *Start) SizeVT() (n int) {
 			n += 2 + l + protohelpers.SizeOfVarint(uint64(l))
 		}
 	}
+	if len(m.CustomerLabels) > 0 {
+		for _, b := range m.CustomerLabels {
+			l = len(b)
+			n += 2 + l + protohelpers.SizeOfVarint(uint64(l))
+		}
+	}
 	n += len(m.unknownFields)
 	return n
 }
@@ -13318,6 +13353,12 @@ func (m *CustomerAttributes) SizeVT() (n int) {
 			} else {
 				l = proto.Size(e)
 			}
+			n += 1 + l + protohelpers.SizeOfVarint(uint64(l))
+		}
+	}
+	if len(m.Labels) > 0 {
+		for _, b := range m.Labels {
+			l = len(b)
 			n += 1 + l + protohelpers.SizeOfVarint(uint64(l))
 		}
 	}
@@ -15528,6 +15569,12 @@ func (m *RuleState) SizeVT() (n int) {
 	}
 	if m.Replies != 0 {
 		n += 1 + protohelpers.SizeOfVarint(uint64(m.Replies))
+	}
+	if len(m.CustomerLabels) > 0 {
+		for _, b := range m.CustomerLabels {
+			l = len(b)
+			n += 1 + l + protohelpers.SizeOfVarint(uint64(l))
+		}
 	}
 	n += len(m.unknownFields)
 	return n
@@ -22170,6 +22217,38 @@ func (m *Start) UnmarshalVT(dAtA []byte) error {
 				}
 			}
 			iNdEx = postIndex
+		case 881:
+			if wireType != 2 {
+				return fmt.Errorf("proto: wrong wireType = %d for field CustomerLabels", wireType)
+			}
+			var byteLen int
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				byteLen |= int(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+			if byteLen < 0 {
+				return protohelpers.ErrInvalidLength
+			}
+			postIndex := iNdEx + byteLen
+			if postIndex < 0 {
+				return protohelpers.ErrInvalidLength
+			}
+			if postIndex > l {
+				return io.ErrUnexpectedEOF
+			}
+			m.CustomerLabels = append(m.CustomerLabels, make([]byte, postIndex-iNdEx))
+			copy(m.CustomerLabels[len(m.CustomerLabels)-1], dAtA[iNdEx:postIndex])
+			iNdEx = postIndex
 		default:
 			iNdEx = preIndex
 			skippy, err := protohelpers.Skip(dAtA[iNdEx:])
@@ -22262,6 +22341,38 @@ func (m *CustomerAttributes) UnmarshalVT(dAtA []byte) error {
 					return err
 				}
 			}
+			iNdEx = postIndex
+		case 2:
+			if wireType != 2 {
+				return fmt.Errorf("proto: wrong wireType = %d for field Labels", wireType)
+			}
+			var byteLen int
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				byteLen |= int(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+			if byteLen < 0 {
+				return protohelpers.ErrInvalidLength
+			}
+			postIndex := iNdEx + byteLen
+			if postIndex < 0 {
+				return protohelpers.ErrInvalidLength
+			}
+			if postIndex > l {
+				return io.ErrUnexpectedEOF
+			}
+			m.Labels = append(m.Labels, make([]byte, postIndex-iNdEx))
+			copy(m.Labels[len(m.Labels)-1], dAtA[iNdEx:postIndex])
 			iNdEx = postIndex
 		default:
 			iNdEx = preIndex
@@ -33431,6 +33542,38 @@ func (m *RuleState) UnmarshalVT(dAtA []byte) error {
 					break
 				}
 			}
+		case 5:
+			if wireType != 2 {
+				return fmt.Errorf("proto: wrong wireType = %d for field CustomerLabels", wireType)
+			}
+			var byteLen int
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				byteLen |= int(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+			if byteLen < 0 {
+				return protohelpers.ErrInvalidLength
+			}
+			postIndex := iNdEx + byteLen
+			if postIndex < 0 {
+				return protohelpers.ErrInvalidLength
+			}
+			if postIndex > l {
+				return io.ErrUnexpectedEOF
+			}
+			m.CustomerLabels = append(m.CustomerLabels, make([]byte, postIndex-iNdEx))
+			copy(m.CustomerLabels[len(m.CustomerLabels)-1], dAtA[iNdEx:postIndex])
+			iNdEx = postIndex
 		default:
 			iNdEx = preIndex
 			skippy, err := protohelpers.Skip(dAtA[iNdEx:])

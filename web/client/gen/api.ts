@@ -4207,7 +4207,7 @@ export interface webhooks {
         };
         get?: never;
         put?: never;
-        /** It was moved to another queue. */
+        /** It was moved to another queue: by a transfer, or with `overflow` by the overflow of its queue. */
         post: operations["on_conversation_transferred"];
         delete?: never;
         options?: never;
@@ -5405,10 +5405,10 @@ export interface components {
             unchanged: components["schemas"]["ReplayFigures"];
         };
         Condition: {
-            /** @description text, subject, inbox, channel, queue, topic, status, priority, style, label, language, page, email, verified, agent, score, last_from, open_hours, target, or attribute.KEY for an attribute of the conversation or the customer */
+            /** @description text, addition, addition_text, subject, inbox, channel, kind, queue, topic, status, priority, style, label, customer_label, language, page, email, verified, agent, score, last_from, open_hours, target, or attribute.KEY for an attribute of the conversation or the customer */
             field: string;
             /** @enum {string} */
-            op: "is" | "is_not" | "contains" | "matches" | "less" | "more" | "present";
+            op: "is" | "is_not" | "contains" | "not_contains" | "has_word" | "matches" | "less" | "more" | "present";
             /** @description at most 500 characters; of present: false for the opposite */
             value?: string;
         };
@@ -6233,7 +6233,7 @@ export interface components {
                 [key: string]: unknown;
             };
         };
-        /** @description An attribute of the customer that a rule or a policy tests has changed. */
+        /** @description An attribute or a label of the customer that a rule or a policy tests has changed. */
         EventCustomerAttributesSet: {
             /** Format: int64 */
             at: number;
@@ -8221,6 +8221,8 @@ export interface components {
             /** @description who did it; absent when the system did, and on messages, which have from */
             actor?: components["schemas"]["Who"];
             conv: string;
+            /** @description in webhooks and the event stream: the overflow of another queue has moved it */
+            overflow?: components["schemas"]["Overflow"];
             queue: components["schemas"]["Named"];
             /** @description the conversation at the time of delivery, without notes and marks; absent once it is erased */
             row?: components["schemas"]["Row"];
@@ -9159,7 +9161,7 @@ export interface components {
             undelivered?: number;
         };
         ListedPolicy: {
-            /** @description as in a rule, without text, status, last_from and open_hours */
+            /** @description as in a rule, without text, addition, addition_text, status, last_from and open_hours */
             all?: components["schemas"]["Condition"][];
             any?: components["schemas"]["Condition"][];
             /** @description all time counts, and not only the business hours of the queue */
@@ -10623,7 +10625,7 @@ export interface components {
             rank?: number;
         };
         PutPolicy: {
-            /** @description as in a rule, without text, status, last_from and open_hours */
+            /** @description as in a rule, without text, addition, addition_text, status, last_from and open_hours */
             all?: components["schemas"]["Condition"][];
             any?: components["schemas"]["Condition"][];
             /** @description all time counts, and not only the business hours of the queue */
@@ -11986,10 +11988,10 @@ export interface components {
         };
         RuleProblem: {
             /** @enum {string} */
-            code: "archived" | "deactivated" | "no_members" | "unknown_skill" | "skill_not_in_queue" | "undoes" | "costly";
+            code: "archived" | "deactivated" | "no_members" | "unknown_skill" | "skill_not_in_queue" | "undoes" | "costly" | "never_matches" | "contradiction" | "slashes";
             /** @description in English */
             message: string;
-            /** @description of the label, attribute, agent, queue, skill or other rule; for costly the estimated CPU time */
+            /** @description of the label, attribute, agent, queue, skill or other rule; for costly the estimated CPU time; for never_matches, contradiction and slashes the field of the condition */
             name: string;
         };
         RuleRun: {
@@ -12845,6 +12847,8 @@ export interface components {
             queue?: string;
         };
         TransferredBody: {
+            /** @description in webhooks and the event stream: the overflow of another queue has moved it */
+            overflow?: components["schemas"]["Overflow"];
             queue: components["schemas"]["Named"];
         };
         Translate: {

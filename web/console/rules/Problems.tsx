@@ -1,11 +1,13 @@
 import { fill } from '../../kit/i18n';
 import { locale } from '../i18n';
 import { Icon } from '../ui/Icon';
-import { list } from './locales';
+import { list, t } from './locales';
 import type { Problem } from './rule';
 
 export function problemText({ code, name, message }: Problem): string {
-  return fill(list('ruleProblems')[code] ?? message, locale(), { name });
+  const field = list('ruleFields')[name] ?? t('ruleAttribute', { name: name.replace(/^attribute\./, '') });
+  const hint = code === 'never_matches' && list('ruleValueHints')[name];
+  return [fill(list('ruleProblems')[code] ?? message, locale(), { name, field }), hint].filter(Boolean).join(' ');
 }
 
 /** Says why a rule or a policy may not work as intended. */

@@ -21,7 +21,7 @@ const words = new Vocabulary(config, [{ field: 'status', ops: ['is'], values: ['
 test.each<[Rule, string]>([
   [
     templates().get('close_after_days')!,
-    'When the status changes and the status is Resolved, wait 4 days and then set the status to Closed.',
+    'When the status changes and the status is Resolved and the conversation is a chat, wait 4 days and then set the status to Closed.',
   ],
   [
     {

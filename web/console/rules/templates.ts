@@ -5,18 +5,19 @@ const HOUR = 3_600_000;
 
 const is = (field: string, value: string): Condition => ({ field, op: 'is', value });
 
-const closeAfter = (after_ms?: number): Omit<Rule, 'name'> => ({
+/** Tickets have the style messaging, but these templates are not meant for them. */
+const closeAfter = (after_ms?: number, ...also: Condition[]): Omit<Rule, 'name'> => ({
   on: 'status',
   after_ms,
-  all: [is('status', 'resolved')],
+  all: [is('status', 'resolved'), is('kind', 'live'), ...also],
   actions: [{ do: 'set_status', value: 'closed' }],
 });
 
 /** Returns the most common rules by their names in addresses. Values that depend on the centre are left empty. */
 export function templates(): Map<string, Rule> {
   const rules: Record<string, Omit<Rule, 'name'>> = {
-    close_at_once: closeAfter(),
-    close_after_hours: closeAfter(2 * HOUR),
+    close_at_once: closeAfter(undefined, is('channel', 'web')),
+    close_after_hours: closeAfter(2 * HOUR, is('channel', 'web')),
     close_after_days: closeAfter(96 * HOUR),
     keyword: {
       on: 'customer_message',

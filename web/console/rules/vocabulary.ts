@@ -31,8 +31,8 @@ const ATTRIBUTE = 'attribute.';
 
 /** The server accepts every operator for every attribute. These are the ones that make sense. */
 const ATTRIBUTE_OPS: Record<Attribute['type'], readonly Condition['op'][]> = {
-  text: ['is', 'is_not', 'contains', 'matches', 'present'],
-  link: ['is', 'is_not', 'contains', 'matches', 'present'],
+  text: ['is', 'is_not', 'contains', 'not_contains', 'has_word', 'matches', 'present'],
+  link: ['is', 'is_not', 'contains', 'not_contains', 'matches', 'present'],
   number: ['is', 'is_not', 'less', 'more', 'present'],
   date: ['is', 'is_not', 'less', 'more', 'present'],
   choice: ['is', 'is_not', 'present'],
@@ -118,7 +118,7 @@ export class Vocabulary {
     const attribute = this.#attribute(field);
     if (attribute) return ATTRIBUTE_OPS[attribute.type];
     const ops = (this.#fields.find((f) => f.field === field)?.ops ?? []) as Condition['op'][];
-    return field === 'text' || field === 'subject' || field === 'page'
+    return ['text', 'addition_text', 'subject', 'page'].includes(field)
       ? [...new Set(['contains' as const, ...ops])]
       : ops;
   }
@@ -177,6 +177,7 @@ export class Vocabulary {
           agents: {},
         };
       case 'label':
+      case 'customer_label':
         return choice(labels.map(({ id, name, archived }) => ({ id, name, hidden: archived })));
       case 'topic':
         return { suggestions: plain(inboxes.flatMap((i) => i.topics ?? []).map((topic) => topic.name)) };

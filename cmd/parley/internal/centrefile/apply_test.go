@@ -264,3 +264,14 @@ func TestACostlyRuleIsAppliedWithANote(t *testing.T) {
 		}
 	})
 }
+
+func TestThePlanWarnsOfAConditionThatNeverMatches(t *testing.T) {
+	bubble(t, func(t *testing.T) {
+		notes := emptyCentre(t).plan(`rules:
+  - {name: Key account, on: started, all: [{field: email, op: is, value: "@big.example"}], actions: [{do: set_priority, value: high}]}
+`).Notes
+		if len(notes) != 1 || !strings.Contains(notes[0], "Use contains for a domain") {
+			t.Errorf("%q", notes)
+		}
+	})
+}

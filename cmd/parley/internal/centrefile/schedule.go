@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"parley/engine/id"
+	"parley/engine/rules"
 	"parley/gateway/protocol"
 	"parley/service"
 	"parley/service/commands"
@@ -126,8 +127,11 @@ func (s *scheduler) write(ctx context.Context, c *change, o *object) *protocol.E
 	}
 	if rule, isRule := ok.(*protocol.PutRuleOK); isRule {
 		for _, w := range rule.Warnings {
-			if w.Code == protocol.CostlyRule { // later writes may remove the cause of other warnings
+			switch rules.MistakeKind(w.Code) { // later writes may remove the cause of other warnings
+			case protocol.CostlyRule:
 				s.Notes = append(s.Notes, fmt.Sprintf("The %s is costly. %s", s.title(o), w.Message))
+			case rules.Impossible, rules.Contradiction, rules.Slashes:
+				s.Notes = append(s.Notes, fmt.Sprintf("The %s may not work as intended. %s", s.title(o), w.Message))
 			}
 		}
 	}
