@@ -90,6 +90,25 @@ func TestRedeemRecognisesInvitations(t *testing.T) {
 	})
 }
 
+// The link is stored last, so the agent's entity still has it, as after a deactivation that was undone before its wake-up.
+func TestALinkEndsWithADeactivationThatTheAgentHasMissed(t *testing.T) {
+	inCentre(t, func(t *testing.T, a *Auth, n *gatewaytest.Node) {
+		link, hash := a.Link(gatewaytest.Ana, id.ID{1: 9}, false)
+		for _, deactivated := range []bool{true, false} {
+			ana := gatewaytest.People()[0]
+			ana.Deactivated = deactivated
+			n.Put(ana)
+		}
+		synctest.Wait()
+		if err := a.ask(t.Context(), gatewaytest.Ana, id.ID{}, &agt.Command{Body: &agt.Command_IssueLink{IssueLink: &agt.IssueLink{Hash: hash, ValidMs: 1000}}}); err != nil {
+			t.Fatal(err)
+		}
+		if _, err := a.Redeem(t.Context(), "", link); err == nil || err.Code != protocol.LinkInvalid {
+			t.Errorf("got %v, want link_invalid", err)
+		}
+	})
+}
+
 func TestTokensEnd(t *testing.T) {
 	inCentre(t, func(t *testing.T, a *Auth, n *gatewaytest.Node) {
 		link, hash := a.Link(gatewaytest.Ana, id.ID{1: 9}, false)
