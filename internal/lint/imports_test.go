@@ -63,7 +63,7 @@ var owners = map[string][]string{
 	"github.com/alexedwards/argon2id":       {"gateway"},
 	"github.com/HdrHistogram/hdrhistogram":  {"bench"},
 	"github.com/yuin/goldmark":              {"web/help"},
-	"google.golang.org/grpc":                {"cluster/link"},
+	"google.golang.org/grpc":                {"cluster/link", "node/otlp"},
 	"go.opentelemetry.io":                   {"node/otlp"},
 	"github.com/minio/minio-go":             {"internal/objectstore"},
 	"github.com/jhillyerd/enmime":           {"integration/mail/receive"},

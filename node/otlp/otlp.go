@@ -21,6 +21,7 @@ import (
 	"go.opentelemetry.io/otel/sdk/resource"
 	sdktrace "go.opentelemetry.io/otel/sdk/trace"
 	"golang.org/x/time/rate"
+	"google.golang.org/grpc/credentials"
 
 	"parley/service/tracing"
 )
@@ -78,6 +79,7 @@ func open(getenv func(string) string, trust *tls.Config, log *slog.Logger) (sdkt
 	if protocol != "http/protobuf" && protocol != "grpc" {
 		return nil, fmt.Errorf("OTEL_EXPORTER_OTLP_PROTOCOL must be http/protobuf or grpc, not %q", protocol)
 	}
+	var overGRPC []otlptracegrpc.Option
 	var overHTTP []otlptracehttp.Option
 	if trust != nil && endpoint.Scheme == "https" && option("CERTIFICATE") == "" { // that variable names the only authorities
 		trust = trust.Clone()
@@ -88,12 +90,13 @@ func open(getenv func(string) string, trust *tls.Config, log *slog.Logger) (sdkt
 			}
 			trust.Certificates = []tls.Certificate{own}
 		}
+		overGRPC = append(overGRPC, otlptracegrpc.WithTLSCredentials(credentials.NewTLS(trust)))
 		overHTTP = append(overHTTP, otlptracehttp.WithTLSClientConfig(trust))
 	}
 	logInvalidVariables(log)
 	log.Info("traces are on", "collector", endpoint.Host, "protocol", protocol)
 	if protocol == "grpc" {
-		return otlptracegrpc.New(context.Background())
+		return otlptracegrpc.New(context.Background(), overGRPC...)
 	}
 	return otlptracehttp.New(context.Background(), overHTTP...)
 }

@@ -2,6 +2,8 @@ package otlp_test
 
 import (
 	"context"
+	"crypto/tls"
+	"crypto/x509"
 	"encoding/hex"
 	"fmt"
 	"io"
@@ -40,7 +42,9 @@ func (c *collector) Export(_ context.Context, r *collectorpb.ExportTraceServiceR
 	return &collectorpb.ExportTraceServiceResponse{}, nil
 }
 
-func newCollector(t *testing.T) *collector {
+func newCollector(t *testing.T) *collector { return startCollector(t, (*httptest.Server).Start) }
+
+func startCollector(t *testing.T, start func(*httptest.Server)) *collector {
 	mux, rpc := http.NewServeMux(), grpc.NewServer()
 	c := &collector{Server: httptest.NewUnstartedServer(mux), got: make(chan *tracepb.ResourceSpans, 10)}
 	collectorpb.RegisterTraceServiceServer(rpc, c)
@@ -54,7 +58,7 @@ func newCollector(t *testing.T) *collector {
 	c.Config.Protocols = new(http.Protocols)
 	c.Config.Protocols.SetHTTP1(true)
 	c.Config.Protocols.SetUnencryptedHTTP2(true)
-	c.Start()
+	start(c.Server)
 	t.Cleanup(c.Close)
 	return c
 }
@@ -68,6 +72,10 @@ func (w warnings) Write(line []byte) (int, error) {
 
 // start calls Start with only the given variables, whose names lack OTEL_.
 func start(t *testing.T, endpoint string, variables ...string) (tracing.Exporter, func(), warnings) {
+	return startTrusting(t, nil, endpoint, variables...)
+}
+
+func startTrusting(t *testing.T, trust *tls.Config, endpoint string, variables ...string) (tracing.Exporter, func(), warnings) {
 	for _, pair := range os.Environ() {
 		if name, _, _ := strings.Cut(pair, "="); strings.HasPrefix(name, "OTEL_") {
 			t.Setenv(name, "") // restores it
@@ -80,7 +88,7 @@ func start(t *testing.T, endpoint string, variables ...string) (tracing.Exporter
 		t.Setenv("OTEL_"+name, value)
 	}
 	log := make(warnings, 100)
-	e, stop := otlp.Start(os.Getenv, nil, "1.2.3", slog.New(slog.NewTextHandler(log, &slog.HandlerOptions{Level: slog.LevelWarn})))
+	e, stop := otlp.Start(os.Getenv, trust, "1.2.3", slog.New(slog.NewTextHandler(log, &slog.HandlerOptions{Level: slog.LevelWarn})))
 	t.Cleanup(stop)
 	return e, stop, log
 }
@@ -105,6 +113,26 @@ func attributes(list []*commonpb.KeyValue) map[string]any {
 		}
 	}
 	return m
+}
+
+func TestCollectorWithAPrivateAuthority(t *testing.T) {
+	for _, protocol := range []string{"http/protobuf", "grpc"} {
+		t.Run(protocol, func(t *testing.T) {
+			c := startCollector(t, func(s *httptest.Server) {
+				s.Config.Protocols, s.EnableHTTP2 = nil, true
+				s.StartTLS()
+			})
+			trust := &tls.Config{RootCAs: x509.NewCertPool()}
+			trust.RootCAs.AddCert(c.Certificate())
+			e, _, log := startTrusting(t, trust, c.URL, "EXPORTER_OTLP_PROTOCOL="+protocol, "BSP_MAX_EXPORT_BATCH_SIZE=3")
+			e.Export(timedOut(""))
+			select {
+			case <-c.got:
+			case line := <-log:
+				t.Error(line)
+			}
+		})
+	}
 }
 
 func TestSpans(t *testing.T) {
