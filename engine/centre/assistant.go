@@ -13,6 +13,9 @@ const (
 	MaxTurns           = 50
 	defaultDailyTokens = 1_000_000
 	MaxDailyTokens     = 1_000_000_000_000
+	defaultMaxTokens   = 2048 // much more than an answer needs, because reasoning counts too
+	MinAnswerTokens    = 256
+	MaxAnswerTokens    = 128_000
 )
 
 // MaxModelTime is how long an assistant may take for one answer while its model keeps writing.
@@ -31,6 +34,17 @@ func (a *Assistant) TurnLimit() int { return int(cmp.Or(a.GetMaxTurns(), default
 
 // TokenLimit returns after how many tokens in a day the assistant asks its model nothing more.
 func (a *Assistant) TokenLimit() int64 { return cmp.Or(a.GetDailyTokens(), defaultDailyTokens) }
+
+// AnswerTokens returns how many tokens the model may use for one answer, with its reasoning.
+func (a *Assistant) AnswerTokens() int { return int(cmp.Or(a.GetMaxTokens(), defaultMaxTokens)) }
+
+// Since returns the cluster version from which on all nodes know the settings of the assistant, which may be nil.
+func (a *Assistant) Since() uint32 {
+	if a.GetMaxTokens() != 0 || a.GetExtraBody() != "" {
+		return 5
+	}
+	return 0
+}
 
 // Assistant returns the settings of a bot that is an assistant and not deleted, or nil.
 func (c *Config) Assistant(bot id.ID) *Assistant {

@@ -378,6 +378,8 @@ type Assistant struct {
 	MaxTurns      int32                  `protobuf:"varint,5,opt,name=max_turns,json=maxTurns,proto3" json:"max_turns,omitempty"`          // 0 = default
 	DailyTokens   int64                  `protobuf:"varint,6,opt,name=daily_tokens,json=dailyTokens,proto3" json:"daily_tokens,omitempty"` // 0 = default
 	HelpsAgents   bool                   `protobuf:"varint,7,opt,name=helps_agents,json=helpsAgents,proto3" json:"helps_agents,omitempty"` // set in one assistant at most
+	MaxTokens     int32                  `protobuf:"varint,8,opt,name=max_tokens,json=maxTokens,proto3" json:"max_tokens,omitempty"`       // of one answer, with its reasoning; 0 = default. Since cluster version 5
+	ExtraBody     string                 `protobuf:"bytes,9,opt,name=extra_body,json=extraBody,proto3" json:"extra_body,omitempty"`        // a JSON object with further fields of each request. Since cluster version 5
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -459,6 +461,20 @@ func (x *Assistant) GetHelpsAgents() bool {
 		return x.HelpsAgents
 	}
 	return false
+}
+
+func (x *Assistant) GetMaxTokens() int32 {
+	if x != nil {
+		return x.MaxTokens
+	}
+	return 0
+}
+
+func (x *Assistant) GetExtraBody() string {
+	if x != nil {
+		return x.ExtraBody
+	}
+	return ""
 }
 
 // Connector links an inbox to a messaging channel.
@@ -745,7 +761,7 @@ const file_engine_centre_integration_proto_rawDesc = "" +
 	"\x03Bot\x12\x1d\n" +
 	"\n" +
 	"timeout_ms\x18\x01 \x01(\x03R\ttimeoutMs\x127\n" +
-	"\tassistant\x18\xa4\b \x01(\v2\x18.parley.centre.AssistantR\tassistant\"\xe4\x01\n" +
+	"\tassistant\x18\xa4\b \x01(\v2\x18.parley.centre.AssistantR\tassistant\"\xa8\x02\n" +
 	"\tAssistant\x12\x16\n" +
 	"\x03url\x18\x01 \x01(\tB\x04\x80\xb5\x18\x05R\x03url\x12\x1a\n" +
 	"\x05model\x18\x02 \x01(\tB\x04\x80\xb5\x18\x01R\x05model\x12\x16\n" +
@@ -753,7 +769,11 @@ const file_engine_centre_integration_proto_rawDesc = "" +
 	"\finstructions\x18\x04 \x01(\tB\x04\x80\xb5\x18\x01R\finstructions\x12\x1b\n" +
 	"\tmax_turns\x18\x05 \x01(\x05R\bmaxTurns\x12!\n" +
 	"\fdaily_tokens\x18\x06 \x01(\x03R\vdailyTokens\x12!\n" +
-	"\fhelps_agents\x18\a \x01(\bR\vhelpsAgents\"\xb2\x01\n" +
+	"\fhelps_agents\x18\a \x01(\bR\vhelpsAgents\x12\x1d\n" +
+	"\n" +
+	"max_tokens\x18\b \x01(\x05R\tmaxTokens\x12#\n" +
+	"\n" +
+	"extra_body\x18\t \x01(\tB\x04\x80\xb5\x18\x01R\textraBody\"\xb2\x01\n" +
 	"\tConnector\x12\x14\n" +
 	"\x05inbox\x18\x01 \x01(\fR\x05inbox\x12\x18\n" +
 	"\x04kind\x18\x02 \x01(\tB\x04\x80\xb5\x18\x01R\x04kind\x12?\n" +

@@ -16,6 +16,7 @@ const (
 	maxModelName    = 200
 	maxModelKey     = 4000
 	maxInstructions = 4000
+	maxExtraBody    = 2000
 )
 
 // validAssistant checks the settings of an assistant. Errors: entity.ErrInvalid with the field.
@@ -27,6 +28,10 @@ func validAssistant(a *centre.Assistant) error {
 		return entity.Invalid("model.name")
 	case len(a.Key) > maxModelKey || strings.ContainsFunc(a.Key, func(r rune) bool { return r <= ' ' || r > '~' }): // it becomes a header
 		return entity.Invalid("model.key")
+	case a.AnswerTokens() < centre.MinAnswerTokens || a.AnswerTokens() > centre.MaxAnswerTokens:
+		return entity.Invalid("model.max_tokens")
+	case !text(a.ExtraBody, 0, maxExtraBody):
+		return entity.Invalid("model.extra_body")
 	case !text(a.Instructions, 0, maxInstructions):
 		return entity.Invalid("instructions")
 	case a.MaxTurns < 0 || a.MaxTurns > centre.MaxTurns:

@@ -217,6 +217,9 @@ func (c *change) writable(version uint32) error {
 			return entity.ErrClusterVersion
 		}
 	}
+	if i, _ := c.object.(*centre.Integration); i.GetBot().GetAssistant().Since() > version {
+		return entity.ErrClusterVersion
+	}
 	inbox, _ := c.object.(*centre.Inbox)
 	if version < 4 && slices.ContainsFunc(inbox.GetTopics(), func(t *centre.Topic) bool { return len(t.Skills) > 0 }) {
 		return entity.ErrClusterVersion

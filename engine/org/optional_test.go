@@ -57,11 +57,19 @@ func TestOptionalSettingsStayAsTheyAre(t *testing.T) {
 func TestSettingsWaitForTheClusterVersion(t *testing.T) {
 	q, i := aQueue(), anInbox()
 	q.PullOnly, i.Proactive = true, "Questions?"
+	assistant := func(maxTokens int32, extraBody string) *cfg.Command {
+		a := &centre.Assistant{Url: "https://model.test", Model: "m", MaxTokens: maxTokens, ExtraBody: extraBody}
+		bot := &centre.Integration{Id: []byte("the id of a bot."), Name: "Ada", Kind: &centre.Integration_Bot{Bot: &centre.Bot{Assistant: a}}}
+		return &cfg.Command{Body: &cfg.Command_PutIntegration{PutIntegration: bot}, Create: true}
+	}
 	for _, tt := range []struct {
 		name    string
 		command *cfg.Command
 		since   uint32
-	}{{"pull_only", put(q), 3}, {"proactive", put(i), 2}} {
+	}{
+		{"pull_only", put(q), 3}, {"proactive", put(i), 2},
+		{"assistant", assistant(0, ""), 4}, {"model.max_tokens", assistant(4096, ""), 5}, {"model.extra_body", assistant(0, `{"seed":1}`), 5},
+	} {
 		for version := uint32(1); version <= entity.Version; version++ {
 			m := seeded(t).Machine
 			_, err := m.Decide(entity.Input{By: event.System, Body: tt.command}, &entity.Env{ClusterVersion: version})

@@ -6,6 +6,9 @@ type Model struct {
 	Name   string  `json:"name" doc:"as the server calls the model"`
 	Key    *string `json:"key,omitempty" secret:"true" doc:"can be set and never read. Without the field the key stays, unless scheme, host or port of url change. An empty text removes it"`
 	HasKey bool    `json:"has_key,omitempty" doc:"in answers: a key is stored"`
+
+	MaxTokens int32  `json:"max_tokens,omitempty" doc:"of one answer, with the model's reasoning: 256 to 128,000; default 2,048"`
+	ExtraBody string `json:"extra_body,omitempty" doc:"the text of a JSON object with further fields of each request, such as reasoning_effort; at most 2,000 characters"`
 }
 
 // AssistantSettings are the fields of a bot that is an assistant.

@@ -366,6 +366,9 @@ func TestSettingUpAnAssistant(t *testing.T) {
 			"instructions": func(b *protocol.Bot) { b.Instructions = strings.Repeat("a", 4001) },
 			"max_turns":    func(b *protocol.Bot) { b.MaxTurns = 51 },
 			"daily_tokens": func(b *protocol.Bot) { b.DailyTokens = -1 },
+
+			"model.max_tokens": func(b *protocol.Bot) { b.Model.MaxTokens = 255 },
+			"model.extra_body": func(b *protocol.Bot) { b.Model.ExtraBody = "reasoning_effort: low" },
 		} {
 			b := r.settings()
 			change(&b)
@@ -384,6 +387,19 @@ func TestSettingUpAnAssistant(t *testing.T) {
 		r.refused(r.ana, "draft_reply", protocol.DraftReply{Conv: c}, "no_assistant")
 		if done[protocol.ConfigOK](r.rig, r.ana, "config", nil).Assistant {
 			t.Error("agents are told of an assistant")
+		}
+	})
+}
+
+func TestRequestsHaveTheSettingsOfTheModel(t *testing.T) {
+	withAssistant(t, func(r *assistantRig) {
+		r.ask(1, question, ot.Say("Soon."))
+		r.put(func(b *protocol.Bot) { b.Model.MaxTokens, b.Model.ExtraBody = 8000, `{"reasoning_effort": "low"}` })
+		r.put(func(b *protocol.Bot) { b.Name = "Ada" }) // sends back what it has read
+		r.ask(2, question, ot.Say("Soon."))
+		all := r.model.Requests()
+		if len(all) != 2 || all[0].MaxTokens != 2048 || all[1].MaxTokens != 8000 || !strings.Contains(all[1].Raw, `"reasoning_effort":"low"`) {
+			t.Errorf("the requests are %+v", all)
 		}
 	})
 }

@@ -16,6 +16,7 @@ type Assistant struct {
 	Name         string
 	Instructions string // of the administrator
 	MaxLength    int    // of a message, in code points
+	MaxTokens    int    // of one answer of the model, with its reasoning
 	Messaging    bool   // the customer writes in a messaging channel
 
 	// Complete asks the model. The methods of Assistant return its errors and those of Search.
@@ -45,7 +46,6 @@ type Reply struct {
 
 // Limits of what a model writes.
 const (
-	maxTokens    = 2048 // much more than an answer needs, because reasoning counts too
 	maxSmallTalk = 300  // code points
 	maxSummary   = 1000 // code points
 )
@@ -61,7 +61,7 @@ func (a *Assistant) Answer(ctx context.Context, lines []Line, progress func(text
 	known := addressesIn(a.knowledge(articles))
 	var visible string
 	var parsed int // bytes
-	raw, err := a.Complete(ctx, openai.Request{Messages: dialogue(a.answerPrompt(articles), lines), MaxTokens: maxTokens, Progress: func(raw string) {
+	raw, err := a.Complete(ctx, openai.Request{Messages: dialogue(a.answerPrompt(articles), lines), MaxTokens: a.MaxTokens, Progress: func(raw string) {
 		// Without an article, only the whole text shows whether the customer may read it. Parsing a long text for each token would take seconds.
 		if len(articles) > 0 && !a.Messaging && (len(raw) < parsed || len(raw) > parsed+parsed/50) {
 			visible, parsed = partial(raw, known), len(raw)
@@ -106,7 +106,7 @@ func (a *Assistant) Draft(ctx context.Context, lines []Line, hint string) (Reply
 	if hint != "" {
 		task += "\n\nThe agent wants to say this. Turn it into the reply:\n" + hint
 	}
-	raw, err := a.Complete(ctx, openai.Request{Messages: prompt(a.draftPrompt(articles), task), MaxTokens: maxTokens + len(hint)/2})
+	raw, err := a.Complete(ctx, openai.Request{Messages: prompt(a.draftPrompt(articles), task), MaxTokens: a.MaxTokens + len(hint)/2})
 	out := parse(raw, addressesIn(a.knowledge(articles)+" "+hint))
 	text, sources := a.withLinks(out.text, out.sources(articles))
 	return Reply{Outcome: Answered, Text: text, Articles: articles, Sources: sources}, err
@@ -115,7 +115,7 @@ func (a *Assistant) Draft(ctx context.Context, lines []Line, hint string) (Reply
 // Summarize describes a conversation for the agent who takes it over. language is an English name such as German; empty = that of the
 // conversation. active is called whenever the model writes, and may be nil.
 func (a *Assistant) Summarize(ctx context.Context, lines []Line, language string, active func()) (string, error) {
-	r := openai.Request{Messages: prompt(summaryPrompt(cmp.Or(language, "the language of the conversation")), transcript(withOpening(lines))), MaxTokens: maxTokens}
+	r := openai.Request{Messages: prompt(summaryPrompt(cmp.Or(language, "the language of the conversation")), transcript(withOpening(lines))), MaxTokens: a.MaxTokens}
 	if active != nil {
 		r.Progress = func(string) { active() }
 	}
@@ -125,7 +125,7 @@ func (a *Assistant) Summarize(ctx context.Context, lines []Line, language string
 
 // Translate translates a text into a language with an English name such as German.
 func (a *Assistant) Translate(ctx context.Context, text, language string) (string, error) {
-	return a.Complete(ctx, openai.Request{Messages: prompt(translationPrompt(language), text), MaxTokens: maxTokens + len(text)/2})
+	return a.Complete(ctx, openai.Request{Messages: prompt(translationPrompt(language), text), MaxTokens: a.MaxTokens + len(text)/2})
 }
 
 // maxSample is how many code points of a customer's messages show their language.
@@ -137,7 +137,7 @@ func (a *Assistant) Language(ctx context.Context, lines []Line) (string, error) 
 	if sample == "" {
 		return "", nil
 	}
-	raw, err := a.Complete(ctx, openai.Request{Messages: prompt(languagePrompt, sample), MaxTokens: maxTokens})
+	raw, err := a.Complete(ctx, openai.Request{Messages: prompt(languagePrompt, sample), MaxTokens: a.MaxTokens})
 	return strings.Trim(raw, " \n.`*\"'"), err
 }
 

@@ -29,6 +29,10 @@ func (svc *Service) readAssistant(ctx context.Context, x *service.Exec, b *proto
 	a := &centre.Assistant{
 		Url: strings.TrimSpace(b.Model.URL), Model: strings.TrimSpace(b.Model.Name), Instructions: strings.TrimSpace(b.Instructions),
 		MaxTurns: b.MaxTurns, DailyTokens: b.DailyTokens, HelpsAgents: b.HelpsAgents,
+		MaxTokens: b.Model.MaxTokens, ExtraBody: strings.TrimSpace(b.Model.ExtraBody),
+	}
+	if err := openai.CheckExtraBody(a.ExtraBody); err != nil {
+		return nil, service.Invalid("model.extra_body").Say("The further fields cannot be sent: %s.", err)
 	}
 	self, _ := id.Parse(id.Bot, b.ID) // a new bot has no id
 	if old := x.Backend.Config().Assistant(self); b.Model.Key != nil {

@@ -37,7 +37,7 @@ func (svc *Service) runAssistant(bot *centre.Integration, v *conv.View) *modelRu
 	r := &modelRun{svc: svc, bot: bot, inbox: id.FromBytes(v.Inbox), language: v.Language, silence: bot.GetBot().Timeout()}
 	r.Assistant = assistant.Assistant{
 		Name: bot.Name, Instructions: bot.GetBot().GetAssistant().GetInstructions(), MaxLength: svc.MessageLimit(), Messaging: v.Messaging != nil,
-		Complete: r.complete, Search: r.search,
+		MaxTokens: bot.GetBot().GetAssistant().AnswerTokens(), Complete: r.complete, Search: r.search,
 	}
 	if most := svc.Backend.Config().Channel(v.Messaging.GetCustomer().GetChannel()).GetConnector().GetCapabilities().GetMaxLength(); most > 0 {
 		r.MaxLength = min(r.MaxLength, int(most))
@@ -60,7 +60,7 @@ func (r *modelRun) complete(ctx context.Context, req openai.Request) (string, er
 		return "", refused
 	}
 	req.Now, req.IdleTimeout = e.Now, r.silence
-	got, err := e.models.Complete(ctx, e.Outgoing, openai.Model{URL: a.Url, Name: a.Model, Key: a.Key}, req)
+	got, err := e.models.Complete(ctx, e.Outgoing, openai.Model{URL: a.Url, Name: a.Model, Key: a.Key, ExtraBody: a.ExtraBody}, req)
 	r.tokens += got.Tokens
 
 	day, _ := reserved.(*usg.Day)

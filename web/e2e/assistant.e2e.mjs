@@ -55,9 +55,17 @@ test('ci: the assistant is set up, answers from an article, and helps the agent'
   await page.getByLabel('Model', { exact: true }).fill('small');
   await page.getByLabel('API key of the server').fill('sk-secret');
   await page.getByLabel('Help agents').check();
+  await page.getByLabel('Tokens in an answer').fill('4000');
+  const fields = page.getByLabel('Further fields of each request');
+  await fields.fill('reasoning_effort: low');
+  await fields.press('Enter');
+  await fields.and(page.locator('[aria-invalid]')).waitFor();
   await look(admin, 'form');
+  await fields.fill('{"reasoning_effort": "low"}');
   await page.getByRole('button', { name: 'Create' }).click();
   await page.getByText('A key is stored.').waitFor();
+  const saved = (await boss.call('bots')).bots.find(({ name }) => name === 'Ada').model;
+  assert.deepEqual([saved.max_tokens, saved.extra_body], [4000, '{"reasoning_effort": "low"}']);
   script.push('In five days [1].');
   await page.getByLabel('A customer’s question').fill('How long do refunds take?');
   await page.keyboard.press('Enter');

@@ -9526,10 +9526,17 @@ export interface components {
             window_until?: number;
         };
         Model: {
+            /** @description the text of a JSON object with further fields of each request, such as reasoning_effort; at most 2,000 characters */
+            extra_body?: string;
             /** @description in answers: a key is stored */
             has_key?: boolean;
             /** @description can be set and never read. Without the field the key stays, unless scheme, host or port of url change. An empty text removes it */
             key?: string;
+            /**
+             * Format: int32
+             * @description of one answer, with the model's reasoning: 256 to 128,000; default 2,048
+             */
+            max_tokens?: number;
             /** @description as the server calls the model */
             name: string;
             /** @description such as https://api.openai.com/v1 */

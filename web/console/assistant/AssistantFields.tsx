@@ -12,6 +12,8 @@ export const assistantFields = (bot: Bot | undefined) => ({
   model: bot?.model?.name ?? '',
   key: '',
   removeKey: false,
+  maxTokens: String(bot?.model?.max_tokens ?? ''),
+  extraBody: bot?.model?.extra_body ?? '',
   instructions: bot?.instructions ?? '',
   turns: String(bot?.max_turns ?? 10),
   tokens: String(bot?.daily_tokens ?? 1_000_000),
@@ -22,7 +24,13 @@ type Fields = ReturnType<typeof assistantFields>;
 
 /** The part of `put_bot` that makes a bot an assistant. */
 export const assistantBody = (f: Fields) => ({
-  model: { url: f.url, name: f.model, key: f.key || (f.removeKey ? '' : undefined) },
+  model: {
+    url: f.url,
+    name: f.model,
+    key: f.key || (f.removeKey ? '' : undefined),
+    max_tokens: Math.round(Number(f.maxTokens)),
+    extra_body: f.extraBody,
+  },
   instructions: f.instructions,
   max_turns: Math.round(Number(f.turns)),
   daily_tokens: Math.round(Number(f.tokens)),
@@ -38,7 +46,7 @@ interface Props {
 
 export function AssistantFields({ fields, change, hasKey }: Props) {
   const id = useId();
-  const text = (name: 'url' | 'model' | 'key' | 'turns' | 'tokens') => ({
+  const text = (name: 'url' | 'model' | 'key' | 'maxTokens' | 'extraBody' | 'turns' | 'tokens') => ({
     value: fields[name],
     change: (value: string) => change({ ...fields, [name]: value }),
   });
@@ -87,6 +95,26 @@ export function AssistantFields({ fields, change, hasKey }: Props) {
       </div>
       <TextField type="number" label={t('maxTurns')} hint={t('maxTurnsHint')} min={1} max={50} {...text('turns')} />
       <TextField type="number" label={t('dailyTokens')} hint={t('dailyTokensHint')} min={1} {...text('tokens')} />
+      <TextField
+        type="number"
+        name="model.max_tokens"
+        label={t('maxTokens')}
+        hint={t('maxTokensHint')}
+        placeholder="2048"
+        min={256}
+        max={128_000}
+        {...text('maxTokens')}
+      />
+      <TextField
+        name="model.extra_body"
+        label={t('extraBody')}
+        hint={t('extraBodyHint')}
+        placeholder='{"reasoning_effort": "low"}'
+        dir="ltr"
+        spellCheck={false}
+        maxLength={2000}
+        {...text('extraBody')}
+      />
       <div>
         <Tick checked={fields.helpsAgents} change={(helpsAgents) => change({ ...fields, helpsAgents })}>
           {t('helpAgents')}

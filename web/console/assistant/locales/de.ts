@@ -28,6 +28,11 @@ export const words = {
   maxTurnsHint: 'Von 1 bis 50. Die nächste Frage geht in die Warteschlange.',
   dailyTokens: 'Tokens pro Tag',
   dailyTokensHint: 'Sind sie verbraucht, kommen Kunden bis Mitternacht in die Warteschlange.',
+  maxTokens: 'Tokens pro Antwort',
+  maxTokensHint: 'Das Nachdenken des Modells zählt mit. Erhöhen Sie die Grenze, wenn Antworten an ihr scheitern.',
+  extraBody: 'Weitere Felder jeder Anfrage',
+  extraBodyHint:
+    'Ein JSON-Objekt, das der Server erhält, etwa damit das Modell weniger nachdenkt. Schreiben Sie hier keine Geheimnisse hinein.',
   helpAgents: 'Dem Team helfen',
   helpsAgents: 'Hilft dem Team',
   helpAgentsHint:

@@ -28,6 +28,11 @@ export const words = {
   maxTurnsHint: 'From 1 to 50. The next question goes to the queue.',
   dailyTokens: 'Tokens in a day',
   dailyTokensHint: 'When they are used, customers go to the queue until midnight.',
+  maxTokens: 'Tokens in an answer',
+  maxTokensHint: 'The model’s reasoning counts too. Raise the limit if answers fail because they reach it.',
+  extraBody: 'Further fields of each request',
+  extraBodyHint:
+    'A JSON object that the server gets, for example to make the model reason less. Write no secrets here.',
   helpAgents: 'Help agents',
   helpsAgents: 'Helps agents',
   helpAgentsHint: 'Agents get drafts, summaries and translations from this assistant, and from no other.',

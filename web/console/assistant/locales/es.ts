@@ -27,6 +27,12 @@ export const words = {
   maxTurnsHint: 'De 1 a 50. La siguiente pregunta pasa a la cola.',
   dailyTokens: 'Tokens al día',
   dailyTokensHint: 'Cuando se agotan, los clientes pasan a la cola hasta medianoche.',
+  maxTokens: 'Tokens por respuesta',
+  maxTokensHint:
+    'El razonamiento del modelo también cuenta. Aumenta el límite si las respuestas fallan por alcanzarlo.',
+  extraBody: 'Campos adicionales de cada solicitud',
+  extraBodyHint:
+    'Un objeto JSON que recibe el servidor, por ejemplo para que el modelo razone menos. No escribas secretos aquí.',
   helpAgents: 'Ayudar a los agentes',
   helpsAgents: 'Ayuda a los agentes',
   helpAgentsHint: 'Los agentes reciben borradores, resúmenes y traducciones de este asistente y de ningún otro.',

@@ -28,6 +28,12 @@ export const words = {
   maxTurnsHint: 'De 1 à 50. La question suivante va dans la file d’attente.',
   dailyTokens: 'Jetons par jour',
   dailyTokensHint: 'Une fois épuisés, les clients vont dans la file d’attente jusqu’à minuit.',
+  maxTokens: 'Jetons par réponse',
+  maxTokensHint:
+    'Le raisonnement du modèle compte aussi. Augmentez la limite si des réponses échouent parce qu’elles l’atteignent.',
+  extraBody: 'Champs supplémentaires de chaque requête',
+  extraBodyHint:
+    'Un objet JSON que le serveur reçoit, par exemple pour que le modèle raisonne moins. N’y écrivez aucun secret.',
   helpAgents: 'Aider les conseillers',
   helpsAgents: 'Aide les conseillers',
   helpAgentsHint: 'Les conseillers reçoivent brouillons, résumés et traductions de cet assistant, et d’aucun autre.',

@@ -27,6 +27,11 @@ export const words = {
   maxTurnsHint: 'Od 1 do 50. Następne pytanie trafia do kolejki.',
   dailyTokens: 'Tokeny na dzień',
   dailyTokensHint: 'Po ich wykorzystaniu klienci do północy trafiają do kolejki.',
+  maxTokens: 'Tokeny w jednej odpowiedzi',
+  maxTokensHint: 'Rozumowanie modelu też się liczy. Zwiększ limit, jeśli odpowiedzi nie udają się z jego powodu.',
+  extraBody: 'Dodatkowe pola każdego żądania',
+  extraBodyHint:
+    'Obiekt JSON wysyłany do serwera, na przykład aby model mniej rozumował. Nie wpisuj tu poufnych danych.',
   helpAgents: 'Pomagaj konsultantom',
   helpsAgents: 'Pomaga konsultantom',
   helpAgentsHint: 'Konsultanci otrzymują propozycje odpowiedzi, podsumowania i tłumaczenia tylko od tego asystenta.',
