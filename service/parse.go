@@ -18,11 +18,9 @@ import (
 type Reader struct{ Err *protocol.Error }
 
 // Fail records that a field is invalid, unless there is an error already.
-func (r *Reader) Fail(field string) {
-	if r.Err == nil {
-		r.Err = Invalid(field)
-	}
-}
+func (r *Reader) Fail(field string) { r.fail(Invalid(field)) }
+
+func (r *Reader) fail(e *protocol.Error) { r.Err = cmp.Or(r.Err, e) }
 
 // ID reads a required id of a kind.
 func (r *Reader) ID(k id.Kind, field, s string) id.ID {
@@ -81,9 +79,18 @@ func (r *Reader) SeqCursor(after string) uint64 {
 // LimitText refuses a text with more than limit code points.
 func (r *Reader) LimitText(field, s string, limit int) string {
 	if utf8.RuneCountInString(s) > limit {
-		r.Fail(field)
+		r.fail(Invalid(field).With("limit", limit).Say("The field %s can have up to %d characters.", field, limit))
 	}
 	return s
+}
+
+// LimitList refuses a list that has no entries or more than limit.
+func (r *Reader) LimitList(field string, entries, limit int) {
+	if entries == 0 {
+		r.Fail(field)
+	} else if entries > limit {
+		r.fail(TooMany(field, limit))
+	}
 }
 
 // Text checks the text of a message: at most limit code points, and not blank unless there are files. It does not change the text.
@@ -118,8 +125,10 @@ func Parsed[V any](r *Reader, field, s string, parse func(string) (V, bool)) V {
 
 // InRange refuses a number below least or above most.
 func InRange[N int | int64](r *Reader, field string, n, least, most N) N {
-	if n < least || n > most {
-		r.Fail(field)
+	if n < least {
+		r.fail(Invalid(field).Say("The value of %s must be at least %d.", field, least))
+	} else if n > most {
+		r.fail(Invalid(field).With("limit", most).Say("The value of %s can be at most %d.", field, most))
 	}
 	return n
 }
@@ -155,7 +164,7 @@ func (r *Reader) Action(a protocol.Action) *act.Action {
 // AgentIDs reads a list of at most 500 agents.
 func (r *Reader) AgentIDs(field string, list []string) (agents []id.ID) {
 	if len(list) > maxAgentIDs {
-		r.Fail(field)
+		r.fail(TooMany(field, maxAgentIDs))
 		return nil
 	}
 	for _, s := range list {

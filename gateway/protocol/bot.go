@@ -3,7 +3,7 @@ package protocol
 // Bot is a bot as an administrator sets it up.
 type Bot struct {
 	ID        string `json:"id,omitempty" doc:"bot_…; left out: a new bot"`
-	Name      string `json:"name" doc:"customers and agents see it beside the bot's messages"`
+	Name      string `json:"name" doc:"customers and agents see it beside the bot's messages; up to 100 characters"`
 	URL       string `json:"url,omitempty" doc:"gets the events of the bot's conversations; not with model"`
 	TimeoutMS int64  `json:"timeout_ms,omitempty" doc:"a conversation goes to the queue if the bot does not answer a message in this time; 1 s to 5 min, default 15 s"`
 	Disabled  bool   `json:"disabled,omitempty" doc:"it gets no conversations, and its commands are refused"`

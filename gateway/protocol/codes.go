@@ -138,8 +138,8 @@ var Codes = []Code{
 	{"text_invalid", http.StatusUnprocessableEntity, Fix, "The text is not valid UTF-8. It was not sent."},
 	{"too_many_attachments", http.StatusUnprocessableEntity, Fix, "A message can have up to 10 files."},
 	{"attachment_invalid", http.StatusUnprocessableEntity, Fix, "This file was not accepted. Attach it again."},
-	{"set_aside_full", http.StatusConflict, Stop, "Too many e-mails are set aside. Erase some of them."},
-	{"set_aside_sender_limit", http.StatusConflict, Stop, "Too many e-mails from or about this sender are set aside."},
+	{"set_aside_full", http.StatusConflict, Stop, "An inbox can set aside 10,000 e-mails or 2 GiB, and a centre five times as much. Erase some of them."},
+	{"set_aside_sender_limit", http.StatusConflict, Stop, "Up to 1,000 e-mails or 200 MiB from or about one sender can be set aside."},
 	{"too_many_senders", http.StatusConflict, Stop, "An inbox can always accept up to 1,000 senders. Remove one first."},
 	{"rating_invalid", http.StatusUnprocessableEntity, Fix, "A rating is bad, fine or good, with a comment of at most 2,000 characters."},
 	{"rating_not_asked", http.StatusConflict, Stop, "This conversation cannot be rated."},
@@ -161,7 +161,7 @@ var Codes = []Code{
 	{"cannot_reply", http.StatusConflict, Stop, "This person's role does not allow answering customers."},
 	{"not_member", http.StatusForbidden, Stop, "Only members of the queue can do this."},
 	{"attributes_required", http.StatusConflict, Fix, "The queue requires attributes that the conversation does not have."},
-	{"too_many_sessions", http.StatusConflict, Stop, "This is open in too many places. Close one of them."},
+	{"too_many_sessions", http.StatusConflict, Stop, "A chat can be open in 16 places, and a console in 64. Close one of them."},
 
 	// Offers and assignments.
 	{OfferTaken, http.StatusConflict, Stop, "Somebody else has taken this conversation."},
@@ -169,7 +169,7 @@ var Codes = []Code{
 	{"offer_void", http.StatusConflict, Stop, "This offer is not valid any more."},
 	{"not_author", http.StatusForbidden, Stop, "Only its author or a supervisor can delete a message."},
 	{"delete_over", http.StatusConflict, Stop, "Messages can be deleted for 15 minutes. Ask a supervisor."},
-	{"too_many_deleted", http.StatusConflict, Stop, "Too many messages of this conversation are deleted."},
+	{"too_many_deleted", http.StatusConflict, Stop, "Up to 1,000 messages of a conversation can be deleted."},
 	{"snooze_invalid", http.StatusUnprocessableEntity, Fix, "Choose a time in the future, at most a year ahead."},
 	{QueueClosed, http.StatusConflict, Fix, "This queue is closed at the moment. Choose another one, or transfer it anyway."},
 	{QueueFull, http.StatusConflict, Fix, "As many conversations wait in this queue as it allows. Choose another one, or transfer it anyway."},
@@ -214,14 +214,14 @@ var Codes = []Code{
 	// Bans.
 	{Banned, http.StatusForbidden, Stop, "You cannot use this chat at the moment."},
 	{OwnAddress, http.StatusUnprocessableEntity, Fix, "This is the address from which you work. A ban would refuse customers in your own network."},
-	{"too_many_bans", http.StatusConflict, Fix, "There is no room for more bans. Lift some that are not needed."},
+	{"too_many_bans", http.StatusConflict, Fix, "A centre can have 10,000 bans. Lift some that are not needed."},
 
 	// Canned responses.
 	{"short_taken", http.StatusConflict, Fix, "Another response has this short name."},
 	{"article_changed", http.StatusConflict, Fix, "Somebody else has changed this article. Load it again."},
-	{"too_many_articles", http.StatusConflict, Fix, "There is no room for more articles. Delete some that help nobody."},
-	{"too_many_answers", http.StatusConflict, Fix, "There is no room for more canned responses. Delete some that nobody uses."},
-	{"too_many_views", http.StatusConflict, Fix, "There is no room for more views. Delete some that nobody uses."},
+	{"too_many_articles", http.StatusConflict, Fix, "A centre can have 2,000 articles. Delete some that help nobody."},
+	{"too_many_answers", http.StatusConflict, Fix, "There can be 10,000 shared canned responses, and as many personal ones. Delete some that nobody uses."},
+	{"too_many_views", http.StatusConflict, Fix, "There can be 200 shared views, and as many personal ones. Delete some that nobody uses."},
 
 	// Simulations.
 	{NoHistory, http.StatusUnprocessableEntity, Fix, "No agent had a chat in this time, so there is nothing to simulate."},
@@ -242,7 +242,7 @@ var Codes = []Code{
 	{"too_many_api_keys", http.StatusConflict, Stop, "The centre has 200 API keys. Revoke one of them first."},
 	{CursorExpired, http.StatusGone, Stop, "The events after this cursor are no longer kept, or it is from another cluster or from before a restore. Start again without a cursor."},
 	{PanelFailed, http.StatusFailedDependency, Stop, "The system behind this panel has not given a usable answer."},
-	{"too_many_integrations", http.StatusConflict, Stop, "The centre has as many integrations of this kind as it may have. Delete one of them first."},
+	{"too_many_integrations", http.StatusConflict, Stop, "A centre can have 20 webhooks, 100 bots, 500 channels and 10 panels. Delete one of this kind first."},
 	{"login_taken", http.StatusConflict, Fix, "Another agent has this login name."},
 	{"queue_name_taken", http.StatusConflict, Fix, "Another queue has this name."},
 	{"team_name_taken", http.StatusConflict, Fix, "Another team has this name. It may be archived."},

@@ -3,8 +3,8 @@ package protocol
 // PutWebhook creates or replaces a webhook.
 type PutWebhook struct {
 	ID       string   `json:"id,omitempty" doc:"whk_…; left out: a new one"`
-	Name     string   `json:"name,omitempty" doc:"left out: the host of the URL"`
-	URL      string   `json:"url"`
+	Name     string   `json:"name,omitempty" doc:"up to 100 characters; left out: the host of the URL"`
+	URL      string   `json:"url" doc:"up to 2,000 characters"`
 	Events   []string `json:"events" doc:"types such as message.created; * means all, also those of later releases"`
 	Notes    bool     `json:"notes,omitempty" doc:"it gets internal notes too"`
 	Disabled bool     `json:"disabled,omitempty" doc:"it gets nothing, and what waits for it is dropped"`

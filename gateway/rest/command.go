@@ -173,7 +173,7 @@ func (a *API) body(w http.ResponseWriter, r *http.Request, limit int64) ([]byte,
 	var large *http.MaxBytesError
 	switch {
 	case errors.As(err, &large):
-		return nil, protocol.NewError(protocol.TooLarge).With("limit", limit)
+		return nil, protocol.NewError(protocol.TooLarge).With("limit", limit).Say("The body of this request can have up to %d bytes.", limit)
 	case err != nil:
 		return nil, protocol.NewError(protocol.BadJSON)
 	}
@@ -194,17 +194,18 @@ func (a *API) checkRate(c *service.Command, caller *service.Caller, key id.ID, r
 	case caller.IsBot():
 		buckets = &a.bots
 	}
-	wait, ok := buckets.Take(caller.ID, now)
-	if ok && c.Starts && caller.Role == service.Customer {
+	if wait, ok := buckets.Take(caller.ID, now); !ok {
+		return service.TooFast(buckets.Rate).After(wait)
+	}
+	if c.Starts && caller.Role == service.Customer {
 		if err := a.Env.MayStart(a.Starts, addr, caller.Inbox, key); err != nil {
 			return err
 		}
 	}
-	if ok && c.Kind == service.Write && caller.Role == service.Customer {
-		wait, ok = a.messages.TakeFor(caller.ID, key, now)
-	}
-	if !ok {
-		return protocol.NewError(protocol.RateLimited).After(wait)
+	if c.Kind == service.Write && caller.Role == service.Customer {
+		if wait, ok := a.messages.TakeFor(caller.ID, key, now); !ok {
+			return protocol.NewError(protocol.RateLimited).After(wait)
+		}
 	}
 	return nil
 }

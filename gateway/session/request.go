@@ -68,7 +68,7 @@ func (s *Session) frame(data []byte, read time.Time) {
 	s.server.metrics.frameWait.Observe(now.Sub(read).Seconds())
 	if wait, ok := s.frames.Take(now, float64(s.server.Limits.Commands), 2*s.server.Limits.Commands); !ok && !s.loopback {
 		s.server.metrics.refused.WithLabelValues("rate").Inc()
-		s.answer(r.ID, nil, protocol.NewError(protocol.RateLimited).After(wait))
+		s.answer(r.ID, nil, service.TooFast(float64(s.server.Limits.Commands)).After(wait))
 		return
 	}
 	c := s.server.Env.Table.Find(r.Cmd)

@@ -17,7 +17,7 @@ import (
 func withActions(ctx context.Context, x *service.Exec, target id.ID, p *conv.Post, b *protocol.Send) (*conv.PostWithActions, *protocol.Error) {
 	switch {
 	case len(b.Actions) > conversation.MaxActions:
-		return nil, service.Invalid("actions")
+		return nil, service.TooMany("actions", conversation.MaxActions)
 	case b.ResolveAfterMS < 0 || b.ResolveAfterMS > conversation.MaxUndo.Milliseconds():
 		return nil, service.Invalid("resolve_after_ms")
 	}

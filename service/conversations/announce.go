@@ -24,7 +24,7 @@ const announcedFor = 24 * time.Hour
 
 func announce(ctx context.Context, x *service.Exec, b *protocol.Announce) (*protocol.AnnounceOK, *protocol.Error) {
 	if len(b.Convs) == 0 || len(b.Convs) > maxAnnounced {
-		return nil, service.Invalid("convs").With("limit", maxAnnounced)
+		return nil, service.Invalid("convs").With("limit", maxAnnounced).Say("The field convs needs 1 to %d conversations.", maxAnnounced)
 	}
 	var r service.Reader
 	text := r.Text(strings.TrimSpace(b.Text), 0, x.TextLimit)

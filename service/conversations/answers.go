@@ -78,7 +78,7 @@ func removal(answer id.ID) *ans.Command {
 func importAnswers(_ context.Context, x *service.Exec, b *protocol.ImportAnswers) (service.Plan, *protocol.Error) {
 	var r service.Reader
 	target, queue := readScope(&r, x, b.AnswerScope)
-	service.InRange(&r, "answers", len(b.Answers), 1, maxImported)
+	r.LimitList("answers", len(b.Answers), maxImported)
 	put := &ans.Put{Replace: true}
 	for _, a := range b.Answers {
 		put.Answers = append(put.Answers, &ans.Answer{Short: shortName(a.Short), Text: a.Text, Queue: queue})

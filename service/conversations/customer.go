@@ -149,9 +149,10 @@ func (svc *Service) post(ctx context.Context, x *service.Exec, b *protocol.Send,
 	}
 	if len(b.Cc) > 0 {
 		p.People = &conv.MailPeople{Cc: b.Cc}
-		if x.Caller.Role == service.Customer || len(b.Cc) > conversation.MaxRecipients {
+		if x.Caller.Role == service.Customer {
 			r.Fail("cc")
 		}
+		r.LimitList("cc", len(b.Cc), conversation.MaxRecipients)
 	}
 	var acting *conv.PostWithActions
 	if r.Err == nil && len(b.Actions) > 0 {

@@ -89,9 +89,9 @@ func listPage(ctx context.Context, x *service.Exec, b *protocol.List) (*protocol
 func listQuery(b *protocol.List, config *centre.Config) (*listing.Query, *protocol.Error) {
 	switch {
 	case len(b.Labels) > maxListFilters:
-		return nil, service.Invalid("labels").Say("A list is filtered by at most %d labels.", maxListFilters)
+		return nil, service.TooMany("labels", maxListFilters)
 	case len(b.Attributes) > maxListFilters:
-		return nil, service.Invalid("attributes").Say("A list is filtered by at most %d attributes.", maxListFilters)
+		return nil, service.TooMany("attributes", maxListFilters)
 	}
 	r := service.Reader{}
 	q := &listing.Query{
@@ -134,7 +134,7 @@ func listQuery(b *protocol.List, config *centre.Config) (*listing.Query, *protoc
 		r.Fail("after")
 	}
 	if r.Err != nil {
-		return nil, r.Err.Say("The value of %s is not allowed.", r.Err.Details["field"])
+		return nil, r.Err
 	}
 	return q, nil
 }

@@ -21,7 +21,7 @@ var textFields = map[string]conv.TextRange_Field{
 func redactMessage(ctx context.Context, x *service.Exec, b *protocol.RedactMessage) (service.Plan, *protocol.Error) {
 	var r service.Reader
 	target, v, parts := x.Target, x.Conv, &conv.Redaction{}
-	service.InRange(&r, "ranges", len(b.Ranges), 1, conversation.MaxRanges)
+	r.LimitList("ranges", len(b.Ranges), conversation.MaxRanges)
 	for _, part := range b.Ranges {
 		parts.Ranges = append(parts.Ranges, &conv.TextRange{Field: service.Word(&r, "ranges", part.Field, textFields), Start: part.Start, End: part.End})
 	}

@@ -144,7 +144,7 @@ func reportQuery(b *protocol.Report, config *centre.Config, at *time.Location) (
 		r.Fail("interval")
 	}
 	if r.Err != nil {
-		return nil, r.Err.Say("The value of %s is not allowed.", r.Err.Details["field"])
+		return nil, r.Err
 	}
 	since, until := time.UnixMilli(b.Since), time.UnixMilli(b.Until)
 	if q.By == report.By_HOUR {
