@@ -32,9 +32,12 @@ type hrCentre struct {
 	createOnly           string // a key for all queues that can only create tickets
 }
 
-func withHR(t *testing.T, f func(h *hrCentre)) {
+func withHR(t *testing.T, f func(h *hrCentre)) { withHRAt(t, 4, f) }
+
+// withHRAt is withHR at another cluster version; 0 is the newest.
+func withHRAt(t *testing.T, version uint32, f func(h *hrCentre)) {
 	bubble(t, func(t *testing.T) {
-		n := gatewaytest.Start(t, gatewaytest.Options{Lists: true, ClusterVersion: 4})
+		n := gatewaytest.Start(t, gatewaytest.Options{Lists: true, ClusterVersion: version})
 		r := newRigOn(t, n)
 		r.backend = n
 		r.configure(&cfg.Command{Body: &cfg.Command_PutQueue{PutQueue: &centre.Queue{Id: hrQueue.Bytes(), Name: "HR", Pool: gatewaytest.Pool.Bytes()}}})

@@ -30,7 +30,7 @@ var allowed = map[string]string{
 	"articles": "asd", "put_article": "sd", "delete_article": "sd", "suggest": "casd", "solved": "c",
 	"draft_reply": "asd", "summarize": "asd", "translate": "asd", "test_assistant": "d", "assistant_usage": "d",
 	"label": "casd", "set_attributes": "casd", "put_label": "d", "put_attribute": "d", "put_identity_key": "d", "put_mail": "d", "test_mail": "d", "authorize_mail": "d", "connect_mail": "d", "preview_mail": "d", "transcript": "casd", "send_mail": "asd", "mailboxes": "sd", "test_identity": "d",
-	"contacts": "asd", "edit_contact": "asd", "merge_contacts": "asd", "separate_contacts": "asd", "export_contact": "sd",
+	"contacts": "asd", "edit_contact": "asd", "put_contact": "asd", "find_contact": "asd", "merge_contacts": "asd", "separate_contacts": "asd", "export_contact": "sd",
 	"put_rule": "d", "delete_rule": "d", "try_rule": "d", "rules": "sd", "put_policy": "d", "delete_policy": "d", "policies": "sd",
 	"put_panel": "d", "panels": "d", "test_panel": "d", "panel": "asd", "press_panel_button": "asd", "events": "sd", "resend_webhook": "d", "cancel_webhook_resend": "d",
 	"create_api_key": "d", "api_keys": "d", "revoke_api_key": "d",
@@ -90,6 +90,8 @@ func bodyOf(cmd, conv, contact string) any {
 		return protocol.FindContacts{}
 	case "edit_contact":
 		return protocol.EditContact{Contact: contact, Name: "Anna"}
+	case "put_contact", "find_contact":
+		return protocol.OfSiteID{Inbox: inbox} // without a user id, so that none is created
 	case "merge_contacts":
 		return protocol.MergeContacts{Contact: contact, With: contact}
 	case "separate_contacts":

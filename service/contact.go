@@ -14,16 +14,16 @@ import (
 
 // HasDetails reports whether a card, which may be nil, says anything about a customer, and no other card has taken it over.
 func HasDetails(v *ctc.View) bool {
-	return v != nil && len(v.Joined) == 0 && len(v.Name)+len(v.Email)+len(v.Labels)+len(v.Attributes) > 0
+	return v != nil && len(v.Joined) == 0 && len(v.Name)+len(v.Email)+len(v.SiteId)+len(v.Labels)+len(v.Attributes) > 0
 }
 
 // WithoutConversation reports whether a card has details and no conversation, as after an import.
 func WithoutConversation(v *ctc.View) bool { return HasDetails(v) && len(v.Conversations) == 0 }
 
 // ReadsWithoutConversation reports whether a customer has no conversation, as after an import, and the caller may read the card anyway.
-// Such a customer belongs to no queue, so that takes access to all of them.
+// Such a customer belongs to no queue, so that takes access to all of them, or a key that has the customer's inbox.
 func (x *Exec) ReadsWithoutConversation(v *ctc.View) bool {
-	return WithoutConversation(v) && x.NeedsAllQueues() == nil
+	return WithoutConversation(v) && (x.NeedsAllQueues() == nil || x.keyHasUser(v))
 }
 
 // MaxCardLooks is how many of a customer's newest conversations are checked for those that the caller may read. Each check may read

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"sync"
 
+	"parley/engine/contact"
 	"parley/engine/conversation"
 	"parley/engine/id"
 	"parley/engine/msg/conv"
@@ -129,17 +130,17 @@ type recordGroup struct {
 }
 
 // groups reads the records of a card.
-func (e *Env) groups(ctx context.Context, card *ctc.View) (map[id.ID]*recordGroup, *protocol.Error) {
+func (x *Exec) groups(ctx context.Context, card *ctc.View) (map[id.ID]*recordGroup, *protocol.Error) {
 	records := [][]byte{card.Id}
 	for _, m := range card.Merged {
 		records = append(records, m.Contact)
 	}
 	groups := map[id.ID]*recordGroup{}
 	for _, record := range records {
-		v, key := card, e.groupOf(card, record)
+		v, key := card, x.groupOf(card, record)
 		if len(records) > 1 { // the card has the conversations of all records
 			var err *protocol.Error
-			if v, err = e.LoadRecord(ctx, id.Ref{Kind: id.Contact, ID: id.FromBytes(record)}); err != nil {
+			if v, err = x.LoadRecord(ctx, id.Ref{Kind: id.Contact, ID: id.FromBytes(record)}); err != nil {
 				return nil, err
 			}
 		}
@@ -149,7 +150,8 @@ func (e *Env) groups(ctx context.Context, card *ctc.View) (map[id.ID]*recordGrou
 		g := groups[key]
 		g.lines, g.maybeSame = append(g.lines, v.Conversations...), append(g.maybeSame, v.MaybeSame...)
 		// The customer was imported without a conversation, or new tickets have displaced the older conversations.
-		g.hidden = g.hidden || len(v.Conversations) == 0 || v.Since < v.Conversations[0].At
+		older := len(v.Conversations) == 0 || v.Since < v.Conversations[0].At
+		g.hidden = g.hidden || older && (contact.MayHaveDropped(v) || !x.keyHasUser(v))
 	}
 	return groups, nil
 }

@@ -58,6 +58,8 @@ func (s *State) decide(in entity.Input, env *entity.Env) (entity.Outcome, error)
 		return s.ended(id.FromBytes(c.Ended.Conversation), in)
 	case *ctc.Command_Update:
 		return s.update(c.Update, in, env)
+	case *ctc.Command_Put:
+		return s.putUser(c.Put, in, env)
 	case *ctc.Command_Label:
 		return s.label(c.Label, in, env)
 	case *ctc.Command_SetAttributes:

@@ -19,8 +19,11 @@ func HasImported(card *ctc.View, l *ctc.Line) bool {
 	if i := slices.IndexFunc(lines, func(o *ctc.Line) bool { return bytes.Equal(o.Conversation, l.Conversation) }); i >= 0 {
 		return lines[i].Ended || !l.Ended
 	}
-	return len(lines) >= maxConversations
+	return MayHaveDropped(card)
 }
+
+// MayHaveDropped reports whether a card is so full that it may lack some of its conversations.
+func MayHaveDropped(card *ctc.View) bool { return len(card.GetConversations()) >= maxConversations }
 
 // IdentifiedSince is the cluster version from which an import keeps what identifies a customer.
 const IdentifiedSince = 5

@@ -5,8 +5,6 @@ import (
 	"slices"
 	"time"
 
-	"google.golang.org/protobuf/proto"
-
 	"parley/engine/bans"
 	"parley/engine/centre"
 	"parley/engine/entity"
@@ -176,12 +174,13 @@ func (s *State) follow(c *ctc.Follow, in entity.Input, env *entity.Env) (entity.
 		return entity.Outcome{}, nil // it follows another record, or none
 	}
 	next := &ctc.Follow{Into: c.Into, Name: c.Name, Email: c.Email}
-	if proto.Equal(next, s.into) {
+	if s.into != nil && id.FromBytes(c.Into) == present && c.Name == s.into.Name && c.Email == s.into.Email {
 		return entity.Outcome{}, nil
 	}
+	next.Asked = id.FromBytes(next.Into) != present
 	out := wrote(&ctc.Event{Body: &ctc.Event_Followed{Followed: next}})
 	tell := s.conversations
-	if len(next.Into) > 0 && id.FromBytes(next.Into) == present {
+	if len(next.Into) > 0 && !next.Asked {
 		tell = s.newest()
 	}
 	for _, l := range tell {

@@ -16,7 +16,7 @@ func (s *State) Mask(command event.Message, config *centre.Config) event.Message
 		return command
 	}
 	inbox := cmp.Or(id.FromBytes(cmp.Or(c.GetStart(), c.GetReceive().GetStart()).GetInbox()), id.FromBytes(c.GetCreateTicket().GetInbox()),
-		id.FromBytes(c.GetImport().GetConversation().GetInbox()))
+		id.FromBytes(c.GetImport().GetConversation().GetInbox()), id.FromBytes(c.GetPut().GetInbox()))
 	if n := len(s.conversations); inbox.IsZero() && n > 0 {
 		inbox = id.FromBytes(s.conversations[n-1].Inbox)
 	}

@@ -103,7 +103,7 @@ func (s *State) Evolve(e *event.Event) {
 	if !ok {
 		return // erased
 	}
-	if s.since <= s.erasedAt && (body.GetStarting() != nil || body.GetSignedIn() != nil) { // a customer who was erased is new
+	if s.since <= s.erasedAt && (body.GetStarting() != nil || body.GetSignedIn() != nil || body.GetIdentified() != nil) { // a customer who was erased is new
 		s.since = max(e.At.UnixMilli(), s.erasedAt+1)
 	}
 	switch b := body.GetBody().(type) {

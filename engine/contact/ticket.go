@@ -76,7 +76,7 @@ func cardAccess(c *ctc.Start) conv.CardAccess {
 
 // creates reports whether the command may be the first one to a contact.
 func creates(c *ctc.Command) bool {
-	return c.GetStart() != nil || c.GetSignIn() != nil || c.GetCreateTicket() != nil || c.GetReceive() != nil || c.GetImport() != nil
+	return c.GetStart() != nil || c.GetSignIn() != nil || c.GetCreateTicket() != nil || c.GetReceive() != nil || c.GetImport() != nil || c.GetPut() != nil
 }
 
 // ByEmail returns the contact of somebody who is known only by an e-mail address, in its normal form. derive is the cluster's keyed hash.

@@ -123,8 +123,17 @@ func contactType(e *ctc.Event) string {
 		if b.Starting.Name != "" || b.Starting.Email != "" {
 			return "contact.updated"
 		}
-	case *ctc.Event_Updated, *ctc.Event_Labelled, *ctc.Event_AttributesSet, *ctc.Event_SignedIn, *ctc.Event_TakenOver, *ctc.Event_Merged, *ctc.Event_Separated:
+	case *ctc.Event_Updated, *ctc.Event_Labelled, *ctc.Event_AttributesSet, *ctc.Event_SignedIn, *ctc.Event_TakenOver, *ctc.Event_Merged, *ctc.Event_Separated,
+		*ctc.Event_Identified:
 		return "contact.updated"
+	case *ctc.Event_Joined:
+		return "contact.merged"
+	case *ctc.Event_Followed: // without Asked, only the name of the other record has changed
+		if b.Followed.Asked && len(b.Followed.Into) > 0 {
+			return "contact.merged"
+		} else if b.Followed.Asked {
+			return "contact.separated"
+		}
 	case *ctc.Event_Erased:
 		return ContactErased
 	}

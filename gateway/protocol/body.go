@@ -336,6 +336,7 @@ type Contact struct {
 	Verified    bool   `json:"verified,omitempty" doc:"the site has signed who it is"`
 	SiteID      string `json:"site_id,omitempty" doc:"the site's identifier of a verified customer: the claim sub of the token"`
 	Since       int64  `json:"since"`
+	MergedInto  string `json:"merged_into,omitempty" doc:"the record that has taken this one over"`
 
 	Labels     []string `json:"labels,omitempty"`
 	Attributes Values   `json:"attributes,omitempty"`
@@ -350,14 +351,14 @@ type Described struct {
 // Relabel adds and removes labels.
 type Relabel struct {
 	Described
-	Add    []string `json:"add,omitempty" doc:"labels by id or name"`
+	Add    []string `json:"add,omitempty" doc:"labels by id or name; a conversation or a customer can have 50"`
 	Remove []string `json:"remove,omitempty" doc:"labels by id or name"`
 }
 
 // SetAttributes sets custom attributes.
 type SetAttributes struct {
 	Described
-	Values Values `json:"values" doc:"by key; null removes the value"`
+	Values Values `json:"values" doc:"by key, up to 200; a text has up to 1,000 characters and a link 2,000; null removes the value"`
 }
 
 // Watch selects a view.

@@ -30,6 +30,28 @@ type EditContact struct {
 	Email   string `json:"email,omitempty"`
 }
 
+// OfSiteID names a customer by the user id of an inbox's site.
+type OfSiteID struct {
+	Inbox  string `json:"inbox"`
+	SiteID string `json:"site_id" doc:"your id of the user, as in the claim sub of a sign-in; 1 to 255 bytes"`
+}
+
+// PutContact is the body of put_contact. Fields that are left out stay as they are.
+type PutContact struct {
+	Inbox        string   `json:"inbox"`
+	SiteID       string   `json:"site_id" doc:"your id of the user, as in the claim sub of a sign-in; 1 to 255 bytes"`
+	Name         string   `json:"name,omitempty" doc:"at most 200 characters"`
+	Email        string   `json:"email,omitempty" doc:"a new address is not proven until the customer signs in with it"`
+	AddLabels    []string `json:"add_labels,omitempty" doc:"by id or name; a customer can have 50"`
+	RemoveLabels []string `json:"remove_labels,omitempty"`
+	Attributes   Values   `json:"attributes,omitempty" doc:"by key, up to 200; a text has up to 1,000 characters and a link 2,000; null removes the value"`
+}
+
+// PutContactOK is the answer to put_contact.
+type PutContactOK struct {
+	Contact string `json:"contact"`
+}
+
 // MergeContacts is the body of merge_contacts. The remaining record takes from the other one what it does not have, all labels, and the fields that are
 // named here.
 type MergeContacts struct {

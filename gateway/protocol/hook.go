@@ -51,6 +51,8 @@ var Hooks = []HookType{
 	{"conversation.restored", ConvData{Body: Empty{}}, "The deleted conversation was restored."},
 	{"conversation.erased", ConvData{Body: Empty{}}, "It was erased for good. Erase your copies."},
 	{"contact.updated", ContactData{}, "The name, address, labels or attributes of a customer were set, possibly to what they were."},
+	{"contact.merged", ContactData{}, "A customer's record was merged into the one in `into`: by an agent or a program, or because the visitor has signed in."},
+	{"contact.separated", ContactData{}, "The merge was undone, and the record is a customer of its own again."},
 	{"contact.erased", ContactData{}, "A customer was erased for good. Erase your copies."},
 	{"agent.presence", PresenceData{}, "An agent's state was set, possibly to what it was."},
 }
@@ -88,6 +90,7 @@ type DeletedMessage struct {
 type ContactData struct {
 	Contact string   `json:"contact"`
 	Seq     uint64   `json:"seq" doc:"ascends for a customer, with gaps"`
+	Into    string   `json:"into,omitempty" doc:"of contact.merged: the record that remains"`
 	Card    *Contact `json:"card,omitempty" doc:"the customer at the time of delivery; absent in an erasure"`
 }
 

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"sync/atomic"
 
+	"parley/engine/contact"
 	"parley/engine/id"
 	"parley/engine/msg/conv"
 	"parley/gateway/protocol"
@@ -131,6 +132,11 @@ func (svc *Service) Commands() []*service.Command {
 			Summary: "Search the customers whose conversations one may read, the most recent first."}, findContacts),
 		service.NewWrite[protocol.EditContact, protocol.Empty](service.Command{Name: "edit_contact", Needs: service.ContactEdit, Scope: service.OnContact,
 			Summary: "Change a customer's name and e-mail address."}, editContact),
+		service.NewWrite[protocol.PutContact, protocol.PutContactOK](service.Command{Name: "put_contact", Needs: service.ContactEdit, Scope: service.ByResult,
+			Since: contact.IdentifiedSince, Unmasks: func(any) bool { return true }, BlocksIf: func(*service.Exec, any) bool { return true },
+			Summary: "Create or change a customer by the user id of an inbox's site."}, putContact),
+		service.NewRead(service.Command{Name: "find_contact", Needs: service.ContactRead, Scope: service.ByResult, Unmasks: func(any) bool { return true },
+			Summary: "Return a customer's contact details and conversations, by the user id of an inbox's site."}, findContact),
 		service.NewWrite[protocol.MergeContacts, protocol.Empty](service.Command{Name: "merge_contacts", Needs: service.ContactEdit, Scope: service.OnContact,
 			Summary: "Merge two records of one customer, for agents only. It can be undone for 30 days."}, mergeContacts),
 		service.NewWrite[protocol.SeparateContacts, protocol.Empty](service.Command{Name: "separate_contacts", Needs: service.ContactEdit, Scope: service.OnContact,

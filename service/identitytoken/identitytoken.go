@@ -69,7 +69,7 @@ func Read(inbox *centre.Inbox, key *centre.IdentityKey, token string, now time.T
 	}
 	name, email, err := contact.Clean(c.Name, c.Email)
 	switch {
-	case c.IssuedAt == nil, c.Subject == "", len(c.Subject) > maxSubject, strings.ContainsFunc(c.Subject, unicode.IsControl), err != nil:
+	case c.IssuedAt == nil, !ValidSubject(c.Subject), err != nil:
 		return who, "claims"
 	case c.ExpiresAt.Sub(c.IssuedAt.Time) > longestLife:
 		return who, "too_long"
@@ -198,4 +198,9 @@ func ecKey(curve, x, y string) any {
 		return nil
 	}
 	return k
+}
+
+// ValidSubject reports whether a site's user id can be the subject of a token.
+func ValidSubject(s string) bool {
+	return s != "" && len(s) <= maxSubject && !strings.ContainsFunc(s, unicode.IsControl)
 }

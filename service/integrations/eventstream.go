@@ -45,19 +45,19 @@ const (
 
 func (svc *Service) readEvents(ctx context.Context, x *service.Exec, b *protocol.ReadEvents) (*protocol.EventsOK, *protocol.Error) {
 	types, err := readHookTypes("types", b.Types)
+	fields := service.Reader{Err: err}
+	service.InRange(&fields, "limit", b.Limit, 0, maxEvents)
+	service.InRange(&fields, "wait_ms", b.WaitMs, 0, maxEventsWait.Milliseconds())
 	switch {
-	case err != nil:
-		return nil, err
-	case b.Limit < 0 || b.Limit > maxEvents:
-		return nil, service.Invalid("limit").Say("The limit is between 1 and %d.", maxEvents)
-	case b.WaitMs < 0 || b.WaitMs > maxEventsWait.Milliseconds():
-		return nil, service.Invalid("wait_ms").Say("The wait is between 0 and %d ms.", maxEventsWait.Milliseconds())
+	case fields.Err != nil:
+		return nil, fields.Err
 	case x.Backend.ClusterVersion() < centre.Integrations.Since:
 		return nil, service.Fault(entity.ErrClusterVersion)
 	case len(types) == 0:
 		types = []string{webhook.All}
 	}
-	r := &eventReader{Exec: x, svc: svc, filter: &centre.Webhook{Events: types, Notes: b.Notes}, limit: cmp.Or(b.Limit, defaultEvents), room: restPageBytes, pause: shortestPause}
+	r := &eventReader{Exec: x, svc: svc, filter: &centre.Webhook{Events: types, Notes: b.Notes}, since: b.Since,
+		limit: cmp.Or(b.Limit, defaultEvents), room: restPageBytes, pause: shortestPause}
 	if !x.Caller.Session.IsZero() {
 		r.limit, r.room = min(r.limit, defaultEvents), service.PageBytes
 	}
@@ -119,23 +119,41 @@ type eventReader struct {
 	*service.Exec
 	svc    *Service
 	filter *centre.Webhook
-	limit  int // events of a page
-	room   int // bytes of a page
+	since  int64 // unix ms; earlier events are left out
+	limit  int   // events of a page
+	room   int   // bytes of a page
 	cursor eventstream.Cursor
 	pause  time.Duration // before the next look, if a change comes at once
 }
 
-func (r *eventReader) start(ctx context.Context, after string) *protocol.Error {
+func (r *eventReader) start(ctx context.Context, after string) (bad *protocol.Error) {
 	var err error
-	switch after {
-	case "":
+	switch {
+	case after == "" && r.since != 0:
+		r.cursor, bad = startAt(ctx, r.Env, r.since)
+		return bad
+	case after == "":
 		r.cursor, _, err = eventstream.Start(ctx, r.Backend, r.Now().Add(startMargin-eventstream.KeptFor))
-	case protocol.AfterNow:
+	case after == protocol.AfterNow:
 		r.cursor, _, err = eventstream.Start(ctx, r.Backend, time.Time{})
 	default:
 		r.cursor, err = eventstream.ParseCursor(after)
 	}
 	return streamFault(err)
+}
+
+// startAt returns a cursor before all events from the time in the field since. It may block.
+// Errors: invalid, also if some of these events are no longer kept, and those of streamFault.
+func startAt(ctx context.Context, e *service.Env, since int64) (eventstream.Cursor, *protocol.Error) {
+	if since <= 0 || since > e.Now().UnixMilli() {
+		return eventstream.Cursor{}, service.Invalid("since").Say("The field since needs a time in the past, in Unix milliseconds.")
+	}
+	cursor, oldest, err := eventstream.Start(ctx, e.Backend, time.UnixMilli(since))
+	if err == nil && since < oldest.UnixMilli() {
+		return cursor, service.Invalid("since").With("oldest", oldest.UnixMilli()).
+			Say("Events from before %s are no longer kept. Choose a later time.", oldest.UTC().Add(time.Second).Format(time.RFC3339))
+	}
+	return cursor, streamFault(err)
 }
 
 // streamFault converts an error of the package eventstream, or nil.
@@ -155,7 +173,9 @@ func streamFault(err error) *protocol.Error {
 // taken the room of others, so the rest of the page is then read without it.
 func (r *eventReader) page(ctx context.Context) (*protocol.EventsOK, *protocol.Error) {
 	ok, size := &protocol.EventsOK{Events: []protocol.Hook{}}, 0
-	wanted := func(e *event.Event) bool { return webhook.Wants(r.filter, e) || eventstream.IsErasure(e) }
+	wanted := func(e *event.Event) bool {
+		return e.At.UnixMilli() >= r.since && (webhook.Wants(r.filter, e) || eventstream.IsErasure(e))
+	}
 	for without := []uint32(nil); ; {
 		page, err := eventstream.Read(ctx, r.Backend, r.cursor, r.limit-len(ok.Events), wanted, without...)
 		if err != nil {

@@ -9,7 +9,6 @@ import (
 	"parley/engine/msg/rsd"
 	"parley/engine/resending"
 	"parley/gateway/protocol"
-	"parley/index/eventstream"
 	"parley/internal/panics"
 	"parley/service"
 )
@@ -21,18 +20,9 @@ func resendWebhook(ctx context.Context, x *service.Exec, b *protocol.ResendWebho
 		return service.Plan{}, err
 	case w.Disabled:
 		return service.Plan{}, service.Invalid("id").Say("The webhook is disabled. Enable it first.")
-	case b.Since <= 0 || b.Since > x.Now().UnixMilli():
-		return service.Plan{}, service.Invalid("since").Say("The field since needs a time in the past, in Unix milliseconds.")
 	}
-	_, oldest, bad := eventstream.Start(ctx, x.Backend, time.UnixMilli(b.Since))
-	switch {
-	case bad != nil:
-		return service.Plan{}, streamFault(bad)
-	case b.Since < oldest.UnixMilli():
-		return service.Plan{}, service.Invalid("since").With("oldest", oldest.UnixMilli()).
-			Say("Events from before %s are no longer kept. Choose a later time.", oldest.UTC().Add(time.Second).Format(time.RFC3339))
-	}
-	return service.Plan{Target: resending.Of(w.Ref().ID), Body: &rsd.Command{Body: &rsd.Command_Start{Start: b.Since}}}, nil
+	_, err = startAt(ctx, x.Env, b.Since)
+	return service.Plan{Target: resending.Of(w.Ref().ID), Body: &rsd.Command{Body: &rsd.Command_Start{Start: b.Since}}}, err
 }
 
 func cancelWebhookResend(_ context.Context, x *service.Exec, b *protocol.OfIntegration) (service.Plan, *protocol.Error) {

@@ -1,6 +1,7 @@
 package wire
 
 import (
+	"cmp"
 	"strconv"
 	"time"
 
@@ -42,6 +43,8 @@ func Hook(source id.Ref, e *event.Event, view event.Message, c *centre.Config) *
 				return nil
 			}
 			data.Card = new(Contact(v))
+			body, _ := e.Body.(*ctc.Event)
+			data.Into = mergedInto(body.GetJoined().GetInto(), body.GetFollowed())
 		}
 		h.Data = data
 	default:
@@ -94,6 +97,15 @@ func convData(e *event.Event, v *conv.View, c *centre.Config) protocol.ConvData 
 func Contact(v *ctc.View) protocol.Contact {
 	return protocol.Contact{
 		ID: id.Format(id.Contact, id.FromBytes(v.Id)), Name: v.Name, Email: v.Email, EmailProven: v.EmailProven, Verified: v.Verified, SiteID: v.SiteId, Since: v.Since,
-		Labels: Labels(v.Labels), Attributes: Values(v.Attributes),
+		Labels: Labels(v.Labels), Attributes: Values(v.Attributes), MergedInto: mergedInto(v.Joined, v.Into),
 	}
+}
+
+// mergedInto returns the record that a visitor has joined by signing in, or that a record follows. It is empty if there is none.
+func mergedInto(joined []byte, follows *ctc.Follow) string {
+	into := cmp.Or(id.FromBytes(joined), id.FromBytes(follows.GetInto()))
+	if into.IsZero() {
+		return ""
+	}
+	return id.Format(id.Contact, into)
 }

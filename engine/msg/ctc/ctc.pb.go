@@ -32,6 +32,7 @@ type Command struct {
 	//	*Command_Ended
 	//	*Command_Import
 	//	*Command_Update
+	//	*Command_Put
 	//	*Command_SameAs
 	//	*Command_Label
 	//	*Command_SetAttributes
@@ -119,6 +120,15 @@ func (x *Command) GetUpdate() *Update {
 	if x != nil {
 		if x, ok := x.Body.(*Command_Update); ok {
 			return x.Update
+		}
+	}
+	return nil
+}
+
+func (x *Command) GetPut() *Put {
+	if x != nil {
+		if x, ok := x.Body.(*Command_Put); ok {
+			return x.Put
 		}
 	}
 	return nil
@@ -270,6 +280,10 @@ type Command_Update struct {
 	Update *Update `protobuf:"bytes,3,opt,name=update,proto3,oneof"` // an agent edits the card
 }
 
+type Command_Put struct {
+	Put *Put `protobuf:"bytes,1700,opt,name=put,proto3,oneof"` // a program. Since cluster version 5
+}
+
 type Command_SameAs struct {
 	SameAs *SameAs `protobuf:"bytes,4,opt,name=same_as,json=sameAs,proto3,oneof"` // from identity: others with that e-mail
 }
@@ -333,6 +347,8 @@ func (*Command_Ended) isCommand_Body() {}
 func (*Command_Import) isCommand_Body() {}
 
 func (*Command_Update) isCommand_Body() {}
+
+func (*Command_Put) isCommand_Body() {}
 
 func (*Command_SameAs) isCommand_Body() {}
 
@@ -455,7 +471,7 @@ func (x *Import) GetInto() []byte {
 	return nil
 }
 
-// Identified is what an import adds to a card beside its details.
+// Identified is what an import or a Put adds to a card beside its details.
 type Identified struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	SiteId        string                 `protobuf:"bytes,1,opt,name=site_id,json=siteId,proto3" json:"site_id,omitempty"`
@@ -1025,7 +1041,7 @@ type Follow struct {
 	Into          []byte                 `protobuf:"bytes,1,opt,name=into,proto3" json:"into,omitempty"` // none = it is on its own again
 	Name          string                 `protobuf:"bytes,2,opt,name=name,proto3" json:"name,omitempty"`
 	Email         string                 `protobuf:"bytes,3,opt,name=email,proto3" json:"email,omitempty"`
-	Asked         bool                   `protobuf:"varint,4,opt,name=asked,proto3" json:"asked,omitempty"` // by an agent; otherwise only the name has changed
+	Asked         bool                   `protobuf:"varint,4,opt,name=asked,proto3" json:"asked,omitempty"` // by an agent; otherwise only the name has changed. Of the event: into has changed
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1603,6 +1619,91 @@ func (x *Update) GetEmail() string {
 	return ""
 }
 
+// Put creates or changes the card of a user of an inbox's site. What is left out stays as it is.
+type Put struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Inbox         []byte                 `protobuf:"bytes,1,opt,name=inbox,proto3" json:"inbox,omitempty"`
+	SiteId        string                 `protobuf:"bytes,2,opt,name=site_id,json=siteId,proto3" json:"site_id,omitempty"`
+	Name          string                 `protobuf:"bytes,3,opt,name=name,proto3" json:"name,omitempty"`
+	Email         string                 `protobuf:"bytes,4,opt,name=email,proto3" json:"email,omitempty"`
+	Labels        *centre.LabelChange    `protobuf:"bytes,5,opt,name=labels,proto3" json:"labels,omitempty"`
+	Attributes    *centre.ValueChange    `protobuf:"bytes,6,opt,name=attributes,proto3" json:"attributes,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Put) Reset() {
+	*x = Put{}
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[18]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Put) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Put) ProtoMessage() {}
+
+func (x *Put) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[18]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Put.ProtoReflect.Descriptor instead.
+func (*Put) Descriptor() ([]byte, []int) {
+	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{18}
+}
+
+func (x *Put) GetInbox() []byte {
+	if x != nil {
+		return x.Inbox
+	}
+	return nil
+}
+
+func (x *Put) GetSiteId() string {
+	if x != nil {
+		return x.SiteId
+	}
+	return ""
+}
+
+func (x *Put) GetName() string {
+	if x != nil {
+		return x.Name
+	}
+	return ""
+}
+
+func (x *Put) GetEmail() string {
+	if x != nil {
+		return x.Email
+	}
+	return ""
+}
+
+func (x *Put) GetLabels() *centre.LabelChange {
+	if x != nil {
+		return x.Labels
+	}
+	return nil
+}
+
+func (x *Put) GetAttributes() *centre.ValueChange {
+	if x != nil {
+		return x.Attributes
+	}
+	return nil
+}
+
 type SameAs struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Contacts      [][]byte               `protobuf:"bytes,1,rep,name=contacts,proto3" json:"contacts,omitempty"`
@@ -1612,7 +1713,7 @@ type SameAs struct {
 
 func (x *SameAs) Reset() {
 	*x = SameAs{}
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[18]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[19]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1624,7 +1725,7 @@ func (x *SameAs) String() string {
 func (*SameAs) ProtoMessage() {}
 
 func (x *SameAs) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[18]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[19]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1637,7 +1738,7 @@ func (x *SameAs) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SameAs.ProtoReflect.Descriptor instead.
 func (*SameAs) Descriptor() ([]byte, []int) {
-	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{18}
+	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{19}
 }
 
 func (x *SameAs) GetContacts() [][]byte {
@@ -1664,7 +1765,7 @@ type SignIn struct {
 
 func (x *SignIn) Reset() {
 	*x = SignIn{}
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[19]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[20]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1676,7 +1777,7 @@ func (x *SignIn) String() string {
 func (*SignIn) ProtoMessage() {}
 
 func (x *SignIn) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[19]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[20]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1689,7 +1790,7 @@ func (x *SignIn) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SignIn.ProtoReflect.Descriptor instead.
 func (*SignIn) Descriptor() ([]byte, []int) {
-	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{19}
+	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{20}
 }
 
 func (x *SignIn) GetBrowser() []byte {
@@ -1764,7 +1865,7 @@ type Join struct {
 
 func (x *Join) Reset() {
 	*x = Join{}
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[20]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[21]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1776,7 +1877,7 @@ func (x *Join) String() string {
 func (*Join) ProtoMessage() {}
 
 func (x *Join) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[20]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[21]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1789,7 +1890,7 @@ func (x *Join) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Join.ProtoReflect.Descriptor instead.
 func (*Join) Descriptor() ([]byte, []int) {
-	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{20}
+	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{21}
 }
 
 func (x *Join) GetInto() []byte {
@@ -1815,7 +1916,7 @@ type TakeOver struct {
 
 func (x *TakeOver) Reset() {
 	*x = TakeOver{}
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[21]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[22]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1827,7 +1928,7 @@ func (x *TakeOver) String() string {
 func (*TakeOver) ProtoMessage() {}
 
 func (x *TakeOver) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[21]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[22]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1840,7 +1941,7 @@ func (x *TakeOver) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TakeOver.ProtoReflect.Descriptor instead.
 func (*TakeOver) Descriptor() ([]byte, []int) {
-	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{21}
+	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{22}
 }
 
 func (x *TakeOver) GetFrom() []byte {
@@ -1911,7 +2012,7 @@ type Reply struct {
 
 func (x *Reply) Reset() {
 	*x = Reply{}
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[22]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[23]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1923,7 +2024,7 @@ func (x *Reply) String() string {
 func (*Reply) ProtoMessage() {}
 
 func (x *Reply) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[22]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[23]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1936,7 +2037,7 @@ func (x *Reply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reply.ProtoReflect.Descriptor instead.
 func (*Reply) Descriptor() ([]byte, []int) {
-	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{22}
+	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{23}
 }
 
 func (x *Reply) GetConversation() []byte {
@@ -2037,7 +2138,7 @@ type Event struct {
 
 func (x *Event) Reset() {
 	*x = Event{}
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[23]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[24]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2049,7 +2150,7 @@ func (x *Event) String() string {
 func (*Event) ProtoMessage() {}
 
 func (x *Event) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[23]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[24]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2062,7 +2163,7 @@ func (x *Event) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Event.ProtoReflect.Descriptor instead.
 func (*Event) Descriptor() ([]byte, []int) {
-	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{23}
+	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{24}
 }
 
 func (x *Event) GetBody() isEvent_Body {
@@ -2345,7 +2446,7 @@ type SignedIn struct {
 
 func (x *SignedIn) Reset() {
 	*x = SignedIn{}
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[24]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[25]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2357,7 +2458,7 @@ func (x *SignedIn) String() string {
 func (*SignedIn) ProtoMessage() {}
 
 func (x *SignedIn) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[24]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[25]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2370,7 +2471,7 @@ func (x *SignedIn) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SignedIn.ProtoReflect.Descriptor instead.
 func (*SignedIn) Descriptor() ([]byte, []int) {
-	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{24}
+	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{25}
 }
 
 func (x *SignedIn) GetBrowser() *Browser {
@@ -2424,7 +2525,7 @@ type Joined struct {
 
 func (x *Joined) Reset() {
 	*x = Joined{}
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[25]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[26]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2436,7 +2537,7 @@ func (x *Joined) String() string {
 func (*Joined) ProtoMessage() {}
 
 func (x *Joined) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[25]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[26]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2449,7 +2550,7 @@ func (x *Joined) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Joined.ProtoReflect.Descriptor instead.
 func (*Joined) Descriptor() ([]byte, []int) {
-	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{25}
+	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{26}
 }
 
 func (x *Joined) GetInto() []byte {
@@ -2472,7 +2573,7 @@ type Browser struct {
 
 func (x *Browser) Reset() {
 	*x = Browser{}
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[26]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[27]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2484,7 +2585,7 @@ func (x *Browser) String() string {
 func (*Browser) ProtoMessage() {}
 
 func (x *Browser) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[26]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[27]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2497,7 +2598,7 @@ func (x *Browser) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Browser.ProtoReflect.Descriptor instead.
 func (*Browser) Descriptor() ([]byte, []int) {
-	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{26}
+	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{27}
 }
 
 func (x *Browser) GetId() []byte {
@@ -2545,7 +2646,7 @@ type Starting struct {
 
 func (x *Starting) Reset() {
 	*x = Starting{}
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[27]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[28]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2557,7 +2658,7 @@ func (x *Starting) String() string {
 func (*Starting) ProtoMessage() {}
 
 func (x *Starting) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[27]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[28]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2570,7 +2671,7 @@ func (x *Starting) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Starting.ProtoReflect.Descriptor instead.
 func (*Starting) Descriptor() ([]byte, []int) {
-	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{27}
+	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{28}
 }
 
 func (x *Starting) GetConversation() []byte {
@@ -2646,7 +2747,7 @@ type StartRefused struct {
 
 func (x *StartRefused) Reset() {
 	*x = StartRefused{}
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[28]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[29]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2658,7 +2759,7 @@ func (x *StartRefused) String() string {
 func (*StartRefused) ProtoMessage() {}
 
 func (x *StartRefused) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[28]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[29]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2671,7 +2772,7 @@ func (x *StartRefused) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StartRefused.ProtoReflect.Descriptor instead.
 func (*StartRefused) Descriptor() ([]byte, []int) {
-	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{28}
+	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{29}
 }
 
 func (x *StartRefused) GetConversation() []byte {
@@ -2697,7 +2798,7 @@ type ConversationEnded struct {
 
 func (x *ConversationEnded) Reset() {
 	*x = ConversationEnded{}
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[29]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[30]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2709,7 +2810,7 @@ func (x *ConversationEnded) String() string {
 func (*ConversationEnded) ProtoMessage() {}
 
 func (x *ConversationEnded) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[29]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[30]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2722,7 +2823,7 @@ func (x *ConversationEnded) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConversationEnded.ProtoReflect.Descriptor instead.
 func (*ConversationEnded) Descriptor() ([]byte, []int) {
-	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{29}
+	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{30}
 }
 
 func (x *ConversationEnded) GetConversation() []byte {
@@ -2742,7 +2843,7 @@ type Updated struct {
 
 func (x *Updated) Reset() {
 	*x = Updated{}
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[30]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[31]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2754,7 +2855,7 @@ func (x *Updated) String() string {
 func (*Updated) ProtoMessage() {}
 
 func (x *Updated) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[30]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[31]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2767,7 +2868,7 @@ func (x *Updated) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Updated.ProtoReflect.Descriptor instead.
 func (*Updated) Descriptor() ([]byte, []int) {
-	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{30}
+	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{31}
 }
 
 func (x *Updated) GetName() string {
@@ -2793,7 +2894,7 @@ type MaybeSame struct {
 
 func (x *MaybeSame) Reset() {
 	*x = MaybeSame{}
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[31]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[32]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2805,7 +2906,7 @@ func (x *MaybeSame) String() string {
 func (*MaybeSame) ProtoMessage() {}
 
 func (x *MaybeSame) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[31]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[32]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2818,7 +2919,7 @@ func (x *MaybeSame) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MaybeSame.ProtoReflect.Descriptor instead.
 func (*MaybeSame) Descriptor() ([]byte, []int) {
-	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{31}
+	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{32}
 }
 
 func (x *MaybeSame) GetContacts() [][]byte {
@@ -2842,7 +2943,7 @@ type Line struct {
 
 func (x *Line) Reset() {
 	*x = Line{}
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[32]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[33]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2854,7 +2955,7 @@ func (x *Line) String() string {
 func (*Line) ProtoMessage() {}
 
 func (x *Line) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[32]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[33]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2867,7 +2968,7 @@ func (x *Line) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Line.ProtoReflect.Descriptor instead.
 func (*Line) Descriptor() ([]byte, []int) {
-	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{32}
+	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{33}
 }
 
 func (x *Line) GetConversation() []byte {
@@ -2936,7 +3037,7 @@ type View struct {
 
 func (x *View) Reset() {
 	*x = View{}
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[33]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[34]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2948,7 +3049,7 @@ func (x *View) String() string {
 func (*View) ProtoMessage() {}
 
 func (x *View) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[33]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[34]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2961,7 +3062,7 @@ func (x *View) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use View.ProtoReflect.Descriptor instead.
 func (*View) Descriptor() ([]byte, []int) {
-	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{33}
+	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{34}
 }
 
 func (x *View) GetId() []byte {
@@ -3147,7 +3248,7 @@ type State struct {
 
 func (x *State) Reset() {
 	*x = State{}
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[34]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[35]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3159,7 +3260,7 @@ func (x *State) String() string {
 func (*State) ProtoMessage() {}
 
 func (x *State) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[34]
+	mi := &file_engine_msg_ctc_ctc_proto_msgTypes[35]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3172,7 +3273,7 @@ func (x *State) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use State.ProtoReflect.Descriptor instead.
 func (*State) Descriptor() ([]byte, []int) {
-	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{34}
+	return file_engine_msg_ctc_ctc_proto_rawDescGZIP(), []int{35}
 }
 
 func (x *State) GetName() string {
@@ -3320,12 +3421,13 @@ var File_engine_msg_ctc_ctc_proto protoreflect.FileDescriptor
 const file_engine_msg_ctc_ctc_proto_rawDesc = "" +
 	"\n" +
 	"\x18engine/msg/ctc/ctc.proto\x12\n" +
-	"parley.ctc\x1a\x1aengine/centre/centre.proto\x1a\x1aengine/msg/conv/conv.proto\x1a engine/sensitive/sensitive.proto\"\x85\a\n" +
+	"parley.ctc\x1a\x1aengine/centre/centre.proto\x1a\x1aengine/msg/conv/conv.proto\x1a engine/sensitive/sensitive.proto\"\xab\a\n" +
 	"\aCommand\x12)\n" +
 	"\x05start\x18\x01 \x01(\v2\x11.parley.ctc.StartH\x00R\x05start\x12)\n" +
 	"\x05ended\x18\x02 \x01(\v2\x11.parley.ctc.EndedH\x00R\x05ended\x12-\n" +
 	"\x06import\x18\x8e\f \x01(\v2\x12.parley.ctc.ImportH\x00R\x06import\x12,\n" +
-	"\x06update\x18\x03 \x01(\v2\x12.parley.ctc.UpdateH\x00R\x06update\x12-\n" +
+	"\x06update\x18\x03 \x01(\v2\x12.parley.ctc.UpdateH\x00R\x06update\x12$\n" +
+	"\x03put\x18\xa4\r \x01(\v2\x0f.parley.ctc.PutH\x00R\x03put\x12-\n" +
 	"\asame_as\x18\x04 \x01(\v2\x12.parley.ctc.SameAsH\x00R\x06sameAs\x122\n" +
 	"\x05label\x18\x05 \x01(\v2\x1a.parley.centre.LabelChangeH\x00R\x05label\x12C\n" +
 	"\x0eset_attributes\x18\x06 \x01(\v2\x1a.parley.centre.ValueChangeH\x00R\rsetAttributes\x12-\n" +
@@ -3443,7 +3545,16 @@ const file_engine_msg_ctc_ctc_proto_rawDesc = "" +
 	"\fconversation\x18\x01 \x01(\fR\fconversation\">\n" +
 	"\x06Update\x12\x18\n" +
 	"\x04name\x18\x01 \x01(\tB\x04\x80\xb5\x18\x02R\x04name\x12\x1a\n" +
-	"\x05email\x18\x02 \x01(\tB\x04\x80\xb5\x18\x03R\x05email\"$\n" +
+	"\x05email\x18\x02 \x01(\tB\x04\x80\xb5\x18\x03R\x05email\"\xe0\x01\n" +
+	"\x03Put\x12\x14\n" +
+	"\x05inbox\x18\x01 \x01(\fR\x05inbox\x12\x1d\n" +
+	"\asite_id\x18\x02 \x01(\tB\x04\x80\xb5\x18\x03R\x06siteId\x12\x18\n" +
+	"\x04name\x18\x03 \x01(\tB\x04\x80\xb5\x18\x02R\x04name\x12\x1a\n" +
+	"\x05email\x18\x04 \x01(\tB\x04\x80\xb5\x18\x03R\x05email\x122\n" +
+	"\x06labels\x18\x05 \x01(\v2\x1a.parley.centre.LabelChangeR\x06labels\x12:\n" +
+	"\n" +
+	"attributes\x18\x06 \x01(\v2\x1a.parley.centre.ValueChangeR\n" +
+	"attributes\"$\n" +
 	"\x06SameAs\x12\x1a\n" +
 	"\bcontacts\x18\x01 \x03(\fR\bcontacts\"\xfb\x01\n" +
 	"\x06SignIn\x12\x18\n" +
@@ -3607,7 +3718,7 @@ func file_engine_msg_ctc_ctc_proto_rawDescGZIP() []byte {
 	return file_engine_msg_ctc_ctc_proto_rawDescData
 }
 
-var file_engine_msg_ctc_ctc_proto_msgTypes = make([]protoimpl.MessageInfo, 35)
+var file_engine_msg_ctc_ctc_proto_msgTypes = make([]protoimpl.MessageInfo, 36)
 var file_engine_msg_ctc_ctc_proto_goTypes = []any{
 	(*Command)(nil),              // 0: parley.ctc.Command
 	(*Import)(nil),               // 1: parley.ctc.Import
@@ -3627,108 +3738,112 @@ var file_engine_msg_ctc_ctc_proto_goTypes = []any{
 	(*Banned)(nil),               // 15: parley.ctc.Banned
 	(*Ended)(nil),                // 16: parley.ctc.Ended
 	(*Update)(nil),               // 17: parley.ctc.Update
-	(*SameAs)(nil),               // 18: parley.ctc.SameAs
-	(*SignIn)(nil),               // 19: parley.ctc.SignIn
-	(*Join)(nil),                 // 20: parley.ctc.Join
-	(*TakeOver)(nil),             // 21: parley.ctc.TakeOver
-	(*Reply)(nil),                // 22: parley.ctc.Reply
-	(*Event)(nil),                // 23: parley.ctc.Event
-	(*SignedIn)(nil),             // 24: parley.ctc.SignedIn
-	(*Joined)(nil),               // 25: parley.ctc.Joined
-	(*Browser)(nil),              // 26: parley.ctc.Browser
-	(*Starting)(nil),             // 27: parley.ctc.Starting
-	(*StartRefused)(nil),         // 28: parley.ctc.StartRefused
-	(*ConversationEnded)(nil),    // 29: parley.ctc.ConversationEnded
-	(*Updated)(nil),              // 30: parley.ctc.Updated
-	(*MaybeSame)(nil),            // 31: parley.ctc.MaybeSame
-	(*Line)(nil),                 // 32: parley.ctc.Line
-	(*View)(nil),                 // 33: parley.ctc.View
-	(*State)(nil),                // 34: parley.ctc.State
-	(*centre.LabelChange)(nil),   // 35: parley.centre.LabelChange
-	(*centre.ValueChange)(nil),   // 36: parley.centre.ValueChange
-	(*centre.Value)(nil),         // 37: parley.centre.Value
-	(conv.Channel)(0),            // 38: parley.conv.Channel
-	(*conv.ExternalAddress)(nil), // 39: parley.conv.ExternalAddress
-	(*conv.CreateTicket)(nil),    // 40: parley.conv.CreateTicket
-	(*conv.Post)(nil),            // 41: parley.conv.Post
-	(*conv.Creation)(nil),        // 42: parley.conv.Creation
-	(conv.Kind)(0),               // 43: parley.conv.Kind
+	(*Put)(nil),                  // 18: parley.ctc.Put
+	(*SameAs)(nil),               // 19: parley.ctc.SameAs
+	(*SignIn)(nil),               // 20: parley.ctc.SignIn
+	(*Join)(nil),                 // 21: parley.ctc.Join
+	(*TakeOver)(nil),             // 22: parley.ctc.TakeOver
+	(*Reply)(nil),                // 23: parley.ctc.Reply
+	(*Event)(nil),                // 24: parley.ctc.Event
+	(*SignedIn)(nil),             // 25: parley.ctc.SignedIn
+	(*Joined)(nil),               // 26: parley.ctc.Joined
+	(*Browser)(nil),              // 27: parley.ctc.Browser
+	(*Starting)(nil),             // 28: parley.ctc.Starting
+	(*StartRefused)(nil),         // 29: parley.ctc.StartRefused
+	(*ConversationEnded)(nil),    // 30: parley.ctc.ConversationEnded
+	(*Updated)(nil),              // 31: parley.ctc.Updated
+	(*MaybeSame)(nil),            // 32: parley.ctc.MaybeSame
+	(*Line)(nil),                 // 33: parley.ctc.Line
+	(*View)(nil),                 // 34: parley.ctc.View
+	(*State)(nil),                // 35: parley.ctc.State
+	(*centre.LabelChange)(nil),   // 36: parley.centre.LabelChange
+	(*centre.ValueChange)(nil),   // 37: parley.centre.ValueChange
+	(*centre.Value)(nil),         // 38: parley.centre.Value
+	(conv.Channel)(0),            // 39: parley.conv.Channel
+	(*conv.ExternalAddress)(nil), // 40: parley.conv.ExternalAddress
+	(*conv.CreateTicket)(nil),    // 41: parley.conv.CreateTicket
+	(*conv.Post)(nil),            // 42: parley.conv.Post
+	(*conv.Creation)(nil),        // 43: parley.conv.Creation
+	(conv.Kind)(0),               // 44: parley.conv.Kind
 }
 var file_engine_msg_ctc_ctc_proto_depIdxs = []int32{
 	14, // 0: parley.ctc.Command.start:type_name -> parley.ctc.Start
 	16, // 1: parley.ctc.Command.ended:type_name -> parley.ctc.Ended
 	1,  // 2: parley.ctc.Command.import:type_name -> parley.ctc.Import
 	17, // 3: parley.ctc.Command.update:type_name -> parley.ctc.Update
-	18, // 4: parley.ctc.Command.same_as:type_name -> parley.ctc.SameAs
-	35, // 5: parley.ctc.Command.label:type_name -> parley.centre.LabelChange
-	36, // 6: parley.ctc.Command.set_attributes:type_name -> parley.centre.ValueChange
-	19, // 7: parley.ctc.Command.sign_in:type_name -> parley.ctc.SignIn
-	20, // 8: parley.ctc.Command.join:type_name -> parley.ctc.Join
-	21, // 9: parley.ctc.Command.take_over:type_name -> parley.ctc.TakeOver
-	6,  // 10: parley.ctc.Command.receive:type_name -> parley.ctc.Receive
-	15, // 11: parley.ctc.Command.banned:type_name -> parley.ctc.Banned
-	9,  // 12: parley.ctc.Command.merge:type_name -> parley.ctc.Merge
-	10, // 13: parley.ctc.Command.separate:type_name -> parley.ctc.Separate
-	11, // 14: parley.ctc.Command.follow:type_name -> parley.ctc.Follow
-	8,  // 15: parley.ctc.Command.create_ticket:type_name -> parley.ctc.CreateTicket
-	4,  // 16: parley.ctc.Command.erase:type_name -> parley.ctc.Erase
-	5,  // 17: parley.ctc.Command.forget:type_name -> parley.ctc.Forget
-	32, // 18: parley.ctc.Import.conversation:type_name -> parley.ctc.Line
-	37, // 19: parley.ctc.Import.attributes:type_name -> parley.centre.Value
-	2,  // 20: parley.ctc.Import.identified:type_name -> parley.ctc.Identified
-	3,  // 21: parley.ctc.Identified.addresses:type_name -> parley.ctc.Address
-	38, // 22: parley.ctc.Address.channel:type_name -> parley.conv.Channel
-	14, // 23: parley.ctc.Receive.start:type_name -> parley.ctc.Start
-	39, // 24: parley.ctc.Received.from:type_name -> parley.conv.ExternalAddress
-	40, // 25: parley.ctc.CreateTicket.ticket:type_name -> parley.conv.CreateTicket
-	35, // 26: parley.ctc.Merge.labels:type_name -> parley.centre.LabelChange
-	36, // 27: parley.ctc.Merge.attributes:type_name -> parley.centre.ValueChange
-	13, // 28: parley.ctc.Merged.taken:type_name -> parley.ctc.Taken
-	37, // 29: parley.ctc.Taken.value:type_name -> parley.centre.Value
-	37, // 30: parley.ctc.Taken.before:type_name -> parley.centre.Value
-	41, // 31: parley.ctc.Start.message:type_name -> parley.conv.Post
-	37, // 32: parley.ctc.Start.answers:type_name -> parley.centre.Value
-	42, // 33: parley.ctc.Start.created:type_name -> parley.conv.Creation
-	43, // 34: parley.ctc.Start.kind:type_name -> parley.conv.Kind
-	32, // 35: parley.ctc.TakeOver.conversations:type_name -> parley.ctc.Line
-	37, // 36: parley.ctc.TakeOver.attributes:type_name -> parley.centre.Value
-	12, // 37: parley.ctc.TakeOver.merged:type_name -> parley.ctc.Merged
-	27, // 38: parley.ctc.Event.starting:type_name -> parley.ctc.Starting
-	28, // 39: parley.ctc.Event.start_refused:type_name -> parley.ctc.StartRefused
-	29, // 40: parley.ctc.Event.conversation_ended:type_name -> parley.ctc.ConversationEnded
-	30, // 41: parley.ctc.Event.updated:type_name -> parley.ctc.Updated
-	31, // 42: parley.ctc.Event.maybe_same:type_name -> parley.ctc.MaybeSame
-	35, // 43: parley.ctc.Event.labelled:type_name -> parley.centre.LabelChange
-	36, // 44: parley.ctc.Event.attributes_set:type_name -> parley.centre.ValueChange
-	24, // 45: parley.ctc.Event.signed_in:type_name -> parley.ctc.SignedIn
-	25, // 46: parley.ctc.Event.joined:type_name -> parley.ctc.Joined
-	21, // 47: parley.ctc.Event.taken_over:type_name -> parley.ctc.TakeOver
-	9,  // 48: parley.ctc.Event.merged:type_name -> parley.ctc.Merge
-	10, // 49: parley.ctc.Event.separated:type_name -> parley.ctc.Separate
-	11, // 50: parley.ctc.Event.followed:type_name -> parley.ctc.Follow
-	4,  // 51: parley.ctc.Event.erased:type_name -> parley.ctc.Erase
-	5,  // 52: parley.ctc.Event.forgotten:type_name -> parley.ctc.Forget
-	7,  // 53: parley.ctc.Event.received:type_name -> parley.ctc.Received
-	2,  // 54: parley.ctc.Event.identified:type_name -> parley.ctc.Identified
-	26, // 55: parley.ctc.SignedIn.browser:type_name -> parley.ctc.Browser
-	32, // 56: parley.ctc.View.conversations:type_name -> parley.ctc.Line
-	37, // 57: parley.ctc.View.attributes:type_name -> parley.centre.Value
-	26, // 58: parley.ctc.View.browsers:type_name -> parley.ctc.Browser
-	12, // 59: parley.ctc.View.merged:type_name -> parley.ctc.Merged
-	11, // 60: parley.ctc.View.into:type_name -> parley.ctc.Follow
-	39, // 61: parley.ctc.View.external:type_name -> parley.conv.ExternalAddress
-	3,  // 62: parley.ctc.View.addresses:type_name -> parley.ctc.Address
-	37, // 63: parley.ctc.State.attributes:type_name -> parley.centre.Value
-	26, // 64: parley.ctc.State.browsers:type_name -> parley.ctc.Browser
-	12, // 65: parley.ctc.State.merged:type_name -> parley.ctc.Merged
-	11, // 66: parley.ctc.State.into:type_name -> parley.ctc.Follow
-	39, // 67: parley.ctc.State.external:type_name -> parley.conv.ExternalAddress
-	3,  // 68: parley.ctc.State.addresses:type_name -> parley.ctc.Address
-	69, // [69:69] is the sub-list for method output_type
-	69, // [69:69] is the sub-list for method input_type
-	69, // [69:69] is the sub-list for extension type_name
-	69, // [69:69] is the sub-list for extension extendee
-	0,  // [0:69] is the sub-list for field type_name
+	18, // 4: parley.ctc.Command.put:type_name -> parley.ctc.Put
+	19, // 5: parley.ctc.Command.same_as:type_name -> parley.ctc.SameAs
+	36, // 6: parley.ctc.Command.label:type_name -> parley.centre.LabelChange
+	37, // 7: parley.ctc.Command.set_attributes:type_name -> parley.centre.ValueChange
+	20, // 8: parley.ctc.Command.sign_in:type_name -> parley.ctc.SignIn
+	21, // 9: parley.ctc.Command.join:type_name -> parley.ctc.Join
+	22, // 10: parley.ctc.Command.take_over:type_name -> parley.ctc.TakeOver
+	6,  // 11: parley.ctc.Command.receive:type_name -> parley.ctc.Receive
+	15, // 12: parley.ctc.Command.banned:type_name -> parley.ctc.Banned
+	9,  // 13: parley.ctc.Command.merge:type_name -> parley.ctc.Merge
+	10, // 14: parley.ctc.Command.separate:type_name -> parley.ctc.Separate
+	11, // 15: parley.ctc.Command.follow:type_name -> parley.ctc.Follow
+	8,  // 16: parley.ctc.Command.create_ticket:type_name -> parley.ctc.CreateTicket
+	4,  // 17: parley.ctc.Command.erase:type_name -> parley.ctc.Erase
+	5,  // 18: parley.ctc.Command.forget:type_name -> parley.ctc.Forget
+	33, // 19: parley.ctc.Import.conversation:type_name -> parley.ctc.Line
+	38, // 20: parley.ctc.Import.attributes:type_name -> parley.centre.Value
+	2,  // 21: parley.ctc.Import.identified:type_name -> parley.ctc.Identified
+	3,  // 22: parley.ctc.Identified.addresses:type_name -> parley.ctc.Address
+	39, // 23: parley.ctc.Address.channel:type_name -> parley.conv.Channel
+	14, // 24: parley.ctc.Receive.start:type_name -> parley.ctc.Start
+	40, // 25: parley.ctc.Received.from:type_name -> parley.conv.ExternalAddress
+	41, // 26: parley.ctc.CreateTicket.ticket:type_name -> parley.conv.CreateTicket
+	36, // 27: parley.ctc.Merge.labels:type_name -> parley.centre.LabelChange
+	37, // 28: parley.ctc.Merge.attributes:type_name -> parley.centre.ValueChange
+	13, // 29: parley.ctc.Merged.taken:type_name -> parley.ctc.Taken
+	38, // 30: parley.ctc.Taken.value:type_name -> parley.centre.Value
+	38, // 31: parley.ctc.Taken.before:type_name -> parley.centre.Value
+	42, // 32: parley.ctc.Start.message:type_name -> parley.conv.Post
+	38, // 33: parley.ctc.Start.answers:type_name -> parley.centre.Value
+	43, // 34: parley.ctc.Start.created:type_name -> parley.conv.Creation
+	44, // 35: parley.ctc.Start.kind:type_name -> parley.conv.Kind
+	36, // 36: parley.ctc.Put.labels:type_name -> parley.centre.LabelChange
+	37, // 37: parley.ctc.Put.attributes:type_name -> parley.centre.ValueChange
+	33, // 38: parley.ctc.TakeOver.conversations:type_name -> parley.ctc.Line
+	38, // 39: parley.ctc.TakeOver.attributes:type_name -> parley.centre.Value
+	12, // 40: parley.ctc.TakeOver.merged:type_name -> parley.ctc.Merged
+	28, // 41: parley.ctc.Event.starting:type_name -> parley.ctc.Starting
+	29, // 42: parley.ctc.Event.start_refused:type_name -> parley.ctc.StartRefused
+	30, // 43: parley.ctc.Event.conversation_ended:type_name -> parley.ctc.ConversationEnded
+	31, // 44: parley.ctc.Event.updated:type_name -> parley.ctc.Updated
+	32, // 45: parley.ctc.Event.maybe_same:type_name -> parley.ctc.MaybeSame
+	36, // 46: parley.ctc.Event.labelled:type_name -> parley.centre.LabelChange
+	37, // 47: parley.ctc.Event.attributes_set:type_name -> parley.centre.ValueChange
+	25, // 48: parley.ctc.Event.signed_in:type_name -> parley.ctc.SignedIn
+	26, // 49: parley.ctc.Event.joined:type_name -> parley.ctc.Joined
+	22, // 50: parley.ctc.Event.taken_over:type_name -> parley.ctc.TakeOver
+	9,  // 51: parley.ctc.Event.merged:type_name -> parley.ctc.Merge
+	10, // 52: parley.ctc.Event.separated:type_name -> parley.ctc.Separate
+	11, // 53: parley.ctc.Event.followed:type_name -> parley.ctc.Follow
+	4,  // 54: parley.ctc.Event.erased:type_name -> parley.ctc.Erase
+	5,  // 55: parley.ctc.Event.forgotten:type_name -> parley.ctc.Forget
+	7,  // 56: parley.ctc.Event.received:type_name -> parley.ctc.Received
+	2,  // 57: parley.ctc.Event.identified:type_name -> parley.ctc.Identified
+	27, // 58: parley.ctc.SignedIn.browser:type_name -> parley.ctc.Browser
+	33, // 59: parley.ctc.View.conversations:type_name -> parley.ctc.Line
+	38, // 60: parley.ctc.View.attributes:type_name -> parley.centre.Value
+	27, // 61: parley.ctc.View.browsers:type_name -> parley.ctc.Browser
+	12, // 62: parley.ctc.View.merged:type_name -> parley.ctc.Merged
+	11, // 63: parley.ctc.View.into:type_name -> parley.ctc.Follow
+	40, // 64: parley.ctc.View.external:type_name -> parley.conv.ExternalAddress
+	3,  // 65: parley.ctc.View.addresses:type_name -> parley.ctc.Address
+	38, // 66: parley.ctc.State.attributes:type_name -> parley.centre.Value
+	27, // 67: parley.ctc.State.browsers:type_name -> parley.ctc.Browser
+	12, // 68: parley.ctc.State.merged:type_name -> parley.ctc.Merged
+	11, // 69: parley.ctc.State.into:type_name -> parley.ctc.Follow
+	40, // 70: parley.ctc.State.external:type_name -> parley.conv.ExternalAddress
+	3,  // 71: parley.ctc.State.addresses:type_name -> parley.ctc.Address
+	72, // [72:72] is the sub-list for method output_type
+	72, // [72:72] is the sub-list for method input_type
+	72, // [72:72] is the sub-list for extension type_name
+	72, // [72:72] is the sub-list for extension extendee
+	0,  // [0:72] is the sub-list for field type_name
 }
 
 func init() { file_engine_msg_ctc_ctc_proto_init() }
@@ -3741,6 +3856,7 @@ func file_engine_msg_ctc_ctc_proto_init() {
 		(*Command_Ended)(nil),
 		(*Command_Import)(nil),
 		(*Command_Update)(nil),
+		(*Command_Put)(nil),
 		(*Command_SameAs)(nil),
 		(*Command_Label)(nil),
 		(*Command_SetAttributes)(nil),
@@ -3756,7 +3872,7 @@ func file_engine_msg_ctc_ctc_proto_init() {
 		(*Command_Erase)(nil),
 		(*Command_Forget)(nil),
 	}
-	file_engine_msg_ctc_ctc_proto_msgTypes[23].OneofWrappers = []any{
+	file_engine_msg_ctc_ctc_proto_msgTypes[24].OneofWrappers = []any{
 		(*Event_Starting)(nil),
 		(*Event_StartRefused)(nil),
 		(*Event_ConversationEnded)(nil),
@@ -3781,7 +3897,7 @@ func file_engine_msg_ctc_ctc_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_engine_msg_ctc_ctc_proto_rawDesc), len(file_engine_msg_ctc_ctc_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   35,
+			NumMessages:   36,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

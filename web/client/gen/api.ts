@@ -1072,6 +1072,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/find_contact": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Return a customer's contact details and conversations, by the user id of an inbox's site.
+         * @description Who: agent (contact.read).
+         */
+        post: operations["find_contact"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/finish_sso": {
         parameters: {
             query?: never;
@@ -1954,6 +1974,26 @@ export interface paths {
          * @description Who: administrator (integration.manage).
          */
         post: operations["put_channel"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/put_contact": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Create or change a customer by the user id of an inbox's site.
+         * @description Who: agent (contact.edit).
+         */
+        post: operations["put_contact"];
         delete?: never;
         options?: never;
         head?: never;
@@ -3824,6 +3864,40 @@ export interface webhooks {
         patch?: never;
         trace?: never;
     };
+    "contact.merged": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** A customer's record was merged into the one in `into`: by an agent or a program, or because the visitor has signed in. */
+        post: operations["on_contact_merged"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "contact.separated": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** The merge was undone, and the record is a customer of its own again. */
+        post: operations["on_contact_separated"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "contact.updated": {
         parameters: {
             query?: never;
@@ -5185,7 +5259,7 @@ export interface components {
             max_turns?: number;
             /** @description makes the bot an assistant, which has no url of its own */
             model?: components["schemas"]["Model"];
-            /** @description customers and agents see it beside the bot's messages */
+            /** @description customers and agents see it beside the bot's messages; up to 100 characters */
             name: string;
             /**
              * Format: int64
@@ -5514,6 +5588,8 @@ export interface components {
             email_proven: boolean;
             id: string;
             labels?: string[];
+            /** @description the record that has taken this one over */
+            merged_into?: string;
             name: string;
             /** Format: int64 */
             since: number;
@@ -5526,6 +5602,8 @@ export interface components {
             /** @description the customer at the time of delivery; absent in an erasure */
             card?: components["schemas"]["Contact"];
             contact: string;
+            /** @description of contact.merged: the record that remains */
+            into?: string;
             /**
              * Format: int64
              * @description ascends for a customer, with gaps
@@ -7510,7 +7588,7 @@ export interface components {
             hours?: string[];
             name?: string;
         };
-        Hook: components["schemas"]["HookConversationStarted"] | components["schemas"]["HookMessageCreated"] | components["schemas"]["HookMessageDeleted"] | components["schemas"]["HookMessageRedacted"] | components["schemas"]["HookMessageDelivery"] | components["schemas"]["HookConversationUnread"] | components["schemas"]["HookConversationAssigned"] | components["schemas"]["HookConversationUnassigned"] | components["schemas"]["HookConversationBotAssigned"] | components["schemas"]["HookConversationHandedOver"] | components["schemas"]["HookConversationTransferred"] | components["schemas"]["HookConversationJoined"] | components["schemas"]["HookConversationLeft"] | components["schemas"]["HookConversationStatusSet"] | components["schemas"]["HookConversationPrioritySet"] | components["schemas"]["HookConversationLabelled"] | components["schemas"]["HookConversationAttributesSet"] | components["schemas"]["HookConversationContactSet"] | components["schemas"]["HookConversationKindSet"] | components["schemas"]["HookConversationTargetMissed"] | components["schemas"]["HookConversationBanned"] | components["schemas"]["HookConversationResolved"] | components["schemas"]["HookConversationReopened"] | components["schemas"]["HookConversationClosed"] | components["schemas"]["HookConversationRated"] | components["schemas"]["HookConversationDeleted"] | components["schemas"]["HookConversationRestored"] | components["schemas"]["HookConversationErased"] | components["schemas"]["HookContactUpdated"] | components["schemas"]["HookContactErased"] | components["schemas"]["HookAgentPresence"];
+        Hook: components["schemas"]["HookConversationStarted"] | components["schemas"]["HookMessageCreated"] | components["schemas"]["HookMessageDeleted"] | components["schemas"]["HookMessageRedacted"] | components["schemas"]["HookMessageDelivery"] | components["schemas"]["HookConversationUnread"] | components["schemas"]["HookConversationAssigned"] | components["schemas"]["HookConversationUnassigned"] | components["schemas"]["HookConversationBotAssigned"] | components["schemas"]["HookConversationHandedOver"] | components["schemas"]["HookConversationTransferred"] | components["schemas"]["HookConversationJoined"] | components["schemas"]["HookConversationLeft"] | components["schemas"]["HookConversationStatusSet"] | components["schemas"]["HookConversationPrioritySet"] | components["schemas"]["HookConversationLabelled"] | components["schemas"]["HookConversationAttributesSet"] | components["schemas"]["HookConversationContactSet"] | components["schemas"]["HookConversationKindSet"] | components["schemas"]["HookConversationTargetMissed"] | components["schemas"]["HookConversationBanned"] | components["schemas"]["HookConversationResolved"] | components["schemas"]["HookConversationReopened"] | components["schemas"]["HookConversationClosed"] | components["schemas"]["HookConversationRated"] | components["schemas"]["HookConversationDeleted"] | components["schemas"]["HookConversationRestored"] | components["schemas"]["HookConversationErased"] | components["schemas"]["HookContactUpdated"] | components["schemas"]["HookContactMerged"] | components["schemas"]["HookContactSeparated"] | components["schemas"]["HookContactErased"] | components["schemas"]["HookAgentPresence"];
         HookAgentPresence: {
             data: components["schemas"]["PresenceData"];
             /** @description evt_…, the same as the header webhook-id, and in every attempt */
@@ -7552,6 +7630,36 @@ export interface components {
              * @enum {string}
              */
             type: "contact.erased";
+        };
+        HookContactMerged: {
+            data: components["schemas"]["ContactData"];
+            /** @description evt_…, the same as the header webhook-id, and in every attempt */
+            id: string;
+            /**
+             * Format: date-time
+             * @description of the event
+             */
+            timestamp: string;
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            type: "contact.merged";
+        };
+        HookContactSeparated: {
+            data: components["schemas"]["ContactData"];
+            /** @description evt_…, the same as the header webhook-id, and in every attempt */
+            id: string;
+            /**
+             * Format: date-time
+             * @description of the event
+             */
+            timestamp: string;
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            type: "contact.separated";
         };
         HookContactUpdated: {
             data: components["schemas"]["ContactData"];
@@ -9608,6 +9716,11 @@ export interface components {
             expect?: number;
             id: string;
         };
+        OfSiteID: {
+            inbox: string;
+            /** @description your id of the user, as in the claim sub of a sign-in; 1 to 255 bytes */
+            site_id: string;
+        };
         OfView: {
             view: string;
         };
@@ -10362,7 +10475,7 @@ export interface components {
             max_turns?: number;
             /** @description makes the bot an assistant, which has no url of its own */
             model?: components["schemas"]["Model"];
-            /** @description customers and agents see it beside the bot's messages */
+            /** @description customers and agents see it beside the bot's messages; up to 100 characters */
             name: string;
             /**
              * Format: int64
@@ -10387,6 +10500,25 @@ export interface components {
             url?: string;
             /** @description of the kind whatsapp */
             whatsapp?: components["schemas"]["PutWhatsApp"];
+        };
+        PutContact: {
+            /** @description by id or name; a customer can have 50 */
+            add_labels?: string[];
+            /** @description by key, up to 200; a text has up to 1,000 characters and a link 2,000; null removes the value */
+            attributes?: {
+                [key: string]: unknown;
+            };
+            /** @description a new address is not proven until the customer signs in with it */
+            email?: string;
+            inbox: string;
+            /** @description at most 200 characters */
+            name?: string;
+            remove_labels?: string[];
+            /** @description your id of the user, as in the claim sub of a sign-in; 1 to 255 bytes */
+            site_id: string;
+        };
+        PutContactOK: {
+            contact: string;
         };
         PutIdentityKey: {
             /**
@@ -11028,10 +11160,11 @@ export interface components {
             events: string[];
             /** @description whk_…; left out: a new one */
             id?: string;
-            /** @description left out: the host of the URL */
+            /** @description up to 100 characters; left out: the host of the URL */
             name?: string;
             /** @description it gets internal notes too */
             notes?: boolean;
+            /** @description up to 2,000 characters */
             url: string;
         };
         PutWhatsApp: {
@@ -11372,6 +11505,11 @@ export interface components {
             limit?: number;
             /** @description return internal notes too */
             notes?: boolean;
+            /**
+             * Format: int64
+             * @description only events from this time on; without after, the stream begins there. It is refused if events since then are no longer kept
+             */
+            since?: number;
             /** @description such as message.created; left out: all. Erasures are always returned */
             types?: string[];
             /**
@@ -11422,7 +11560,7 @@ export interface components {
             link: string;
         };
         Relabel: {
-            /** @description labels by id or name */
+            /** @description labels by id or name; a conversation or a customer can have 50 */
             add?: string[];
             /** @description instead of a conversation. Customers name neither for themselves */
             contact?: string;
@@ -12216,7 +12354,7 @@ export interface components {
             /** @description instead of a conversation. Customers name neither for themselves */
             contact?: string;
             conv?: string;
-            /** @description by key; null removes the value */
+            /** @description by key, up to 200; a text has up to 1,000 characters and a link 2,000; null removes the value */
             values?: {
                 [key: string]: unknown;
             };
@@ -13068,7 +13206,7 @@ export interface components {
             /** @description whk_…; left out: a new one */
             id?: string;
             last?: components["schemas"]["Attempt"];
-            /** @description left out: the host of the URL */
+            /** @description up to 100 characters; left out: the host of the URL */
             name?: string;
             /** @description it gets internal notes too */
             notes?: boolean;
@@ -13084,6 +13222,7 @@ export interface components {
              * @enum {string}
              */
             stopped_why?: "gone" | "backlog";
+            /** @description up to 2,000 characters */
             url: string;
             /**
              * Format: int64
@@ -14904,6 +15043,35 @@ export interface operations {
             default: components["responses"]["Error"];
         };
     };
+    find_contact: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["OfSiteID"];
+            };
+        };
+        responses: {
+            /** @description Done. */
+            200: {
+                headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["CardOK"];
+                };
+            };
+            default: components["responses"]["Error"];
+        };
+    };
     finish_sso: {
         parameters: {
             query?: never;
@@ -16240,6 +16408,37 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Credentials"];
+                };
+            };
+            default: components["responses"]["Error"];
+        };
+    };
+    put_contact: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Any text that is used for this request only. For 24 hours, the same request with the same key gets the first answer. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["PutContact"];
+            };
+        };
+        responses: {
+            /** @description Done. */
+            200: {
+                headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PutContactOK"];
                 };
             };
             default: components["responses"]["Error"];
@@ -19109,6 +19308,78 @@ export interface operations {
         requestBody: {
             content: {
                 "application/json": components["schemas"]["HookContactErased"];
+            };
+        };
+        responses: {
+            /** @description The webhook is disabled. */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description The event is taken. After any other answer it is sent again. */
+            "2XX": {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+        };
+    };
+    on_contact_merged: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description The same in every attempt */
+                "webhook-id": string;
+                /** @description Of the attempt, in Unix seconds */
+                "webhook-timestamp": string;
+                /** @description As Standard Webhooks prescribes */
+                "webhook-signature": string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["HookContactMerged"];
+            };
+        };
+        responses: {
+            /** @description The webhook is disabled. */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description The event is taken. After any other answer it is sent again. */
+            "2XX": {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+        };
+    };
+    on_contact_separated: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description The same in every attempt */
+                "webhook-id": string;
+                /** @description Of the attempt, in Unix seconds */
+                "webhook-timestamp": string;
+                /** @description As Standard Webhooks prescribes */
+                "webhook-signature": string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["HookContactSeparated"];
             };
         };
         responses: {
