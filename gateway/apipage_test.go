@@ -2,9 +2,11 @@ package gateway_test
 
 import (
 	"context"
+	"errors"
 	"net/http/httptest"
 	"os"
 	"os/exec"
+	"path/filepath"
 	"strings"
 	"testing"
 	"time"
@@ -53,5 +55,38 @@ func TestTheCallsOfTheAPIPage(t *testing.T) {
 	row := must[protocol.RowOK](t, answer{status: 200, body: []byte(view.String())}).Row
 	if row.Kind != "ticket" || row.Status != "resolved" || row.Last == nil || row.Last.Text != "Your parcel arrives on Monday." {
 		t.Errorf("the ticket is %s", &view)
+	}
+}
+
+// The commands and the program of docs/integrate/go-client.md work in another module.
+func TestTheProgramOfTheGoClientPage(t *testing.T) {
+	testlevel.CI(t)
+	t.Parallel()
+	page, err := os.ReadFile("../docs/integrate/go-client.md")
+	if err != nil {
+		t.Fatal(err)
+	}
+	block := func(language string) string {
+		_, code, _ := strings.Cut(string(page), "```"+language+"\n")
+		code, _, _ = strings.Cut(code, "```")
+		return code
+	}
+	clone, err := filepath.Abs("..")
+	dir := filepath.Join(t.TempDir(), "orders")
+	err = errors.Join(err, os.Mkdir(dir, 0o700), os.Symlink(clone, filepath.Join(dir, "../parley")), os.WriteFile(filepath.Join(dir, "main.go"), []byte(block("go")), 0o600))
+	if err != nil {
+		t.Fatal(err)
+	}
+	r := newRig(t)
+	key := must[protocol.CreateAPIKeyOK](t, r.call("Bearer "+r.backend.Token(gatewaytest.Adam, 0, time.Hour), "create_api_key", protocol.CreateAPIKey{Name: "Orders", Role: "agent"}))
+	server := httptest.NewServer(r.gateway)
+	defer server.Close()
+
+	// The checksums of the clone save the questions to the checksum database.
+	script := "set -e\ncp ../parley/go.sum .\n" + block("sh") + `go run . "$@"`
+	shell := exec.CommandContext(t.Context(), "bash", "-c", script, "bash", server.URL, key.Token, id.Format(id.Inbox, gatewaytest.Inbox))
+	shell.Dir = dir
+	if out, err := shell.CombinedOutput(); err != nil || !strings.Contains(string(out), "stored ctc_") || !strings.Contains(string(out), "\nevent ") {
+		t.Fatalf("%v\n%s", err, out)
 	}
 }

@@ -11,7 +11,7 @@ var folders = []struct {
 		"agents", "supervisors", "administration", "automation", "assistant", "email", "whatsapp", "simulation",
 		"sign-in", "roles", "privacy", "redaction", "centre-files", "moving",
 	}},
-	{"integrate", "Integrate", []string{"api", "page-api", "sdk", "webhooks", "bots", "channels", "panels"}},
+	{"integrate", "Integrate", []string{"api", "page-api", "sdk", "go-client", "webhooks", "bots", "channels", "panels"}},
 	{"operate", "Operate", []string{"operations", "cluster", "sizing", "overload", "tracing", "kubernetes", "backup", "attachments", "alerts", "repair", "troubleshooting"}},
 	{"reference", "Reference", []string{"configuration", "performance"}},
 	{"internals", "Internals", []string{"architecture", "development", "rules", "formats", "fault-tests", "benchmarks"}},
