@@ -84,7 +84,7 @@ type Ticket struct {
 // Send sends a message or a note.
 type Send struct {
 	Conv  string `json:"conv"`
-	Text  string `json:"text" doc:"1 to 10,000 characters unless there are files or a choice"`
+	Text  string `json:"text" required:"false" doc:"1 to 10,000 characters unless there are files or a choice"`
 	Files []File `json:"files,omitempty"`
 
 	Choices []Choice `json:"choices,omitempty" doc:"agents and programs: at most 10 buttons below the message"`
@@ -358,7 +358,7 @@ type Relabel struct {
 // SetAttributes sets custom attributes.
 type SetAttributes struct {
 	Described
-	Values Values `json:"values" doc:"by key, up to 200; a text has up to 1,000 characters and a link 2,000; null removes the value"`
+	Values Values `json:"values" required:"false" doc:"by key, up to 200; a text has up to 1,000 characters and a link 2,000; null removes the value"`
 }
 
 // Watch selects a view.
@@ -385,7 +385,7 @@ type Typing struct {
 // Peek is the whole text that the customer has typed so far. An empty text clears it.
 type Peek struct {
 	Conv string `json:"conv"`
-	Text string `json:"text"`
+	Text string `json:"text" required:"false"`
 }
 
 // Visit names the page that a customer looks at during a conversation.

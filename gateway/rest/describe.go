@@ -189,17 +189,13 @@ func (a *API) about(c *service.Command) huma.Operation {
 	return op
 }
 
-// mayOmit reports whether a command can leave out a field that the type of its body requires.
+// mayOmit reports whether a command can leave out a field that the type of its body requires, because answers share that type.
 func mayOmit(c *service.Command, field string) bool {
 	switch field {
 	case "id", "pool":
 		return strings.HasPrefix(c.Name, "put_")
 	case "name":
 		return c.Name == "put_settings" || c.Name == "try_rule"
-	case "text":
-		return c.Body == reflect.TypeFor[protocol.Send]() || c.Name == "peek"
-	case "values":
-		return c.Name == "set_attributes"
 	}
 	return false
 }
