@@ -101,14 +101,17 @@ func (d *draft) advanceDelivery(known, news *conv.Delivery) {
 	to := event.Clone(known)
 	to.State, to.At, to.Incomplete = news.State, 0, news.Incomplete
 	if to.State == conv.DeliveryState_DELIVERY_FAILED {
-		// The host masks commands, but not the answers to effects. A number is masked before it could be cut.
-		detail := d.env.Config.Masker(d.inbox).Mask(strings.ToValidUTF8(news.Detail, ""))
-		to.Code, to.Detail = cmp.Or(news.Code, DeliveryRefused), clip(detail, maxDeliveryDetail)
+		to.Code, to.Detail = cmp.Or(news.Code, DeliveryRefused), d.detailOf(news.Detail, maxDeliveryDetail)
 	}
 	if d.env.ClusterVersion >= AdditionsSince {
 		to.Keys = news.Keys
 	}
 	d.emitDelivery(to)
+}
+
+// detailOf returns what another system has said about a failure, in at most n code points. It masks that, because the host masks only commands.
+func (d *draft) detailOf(said string, n int) string {
+	return clip(d.env.Config.Masker(d.inbox).Mask(strings.ToValidUTF8(said, "")), n)
 }
 
 // deliveryVerdict handles the answer to the effect that has sent a reply.

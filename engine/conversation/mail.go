@@ -146,7 +146,7 @@ func (d *draft) mailVerdict(a *entity.Answered, m *conv.Mail) {
 	var sent conv.Mail
 	switch {
 	case a.Code != "":
-		end.State, end.Why, end.Detail = conv.MailState_MAIL_FAILED, string(a.Code), clip(a.Detail, maxMailDetail)
+		end.State, end.Why, end.Detail = conv.MailState_MAIL_FAILED, string(a.Code), d.detailOf(a.Detail, maxMailDetail)
 	case sent.UnmarshalVT(a.Reply) == nil && sent.Upto > 0:
 		end.State, end.Upto, end.Messages = sent.State, sent.Upto, sent.Messages
 	}

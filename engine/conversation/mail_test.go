@@ -164,6 +164,17 @@ func TestF52TheLastAnswerOfAClosedConversationIsMailed(t *testing.T) {
 	}
 }
 
+func TestTheAnswerOfAMailServerIsMasked(t *testing.T) {
+	k := unread(t)
+	k.cfg.Inboxes[id.FromBytes(k.s.View().Inbox)].RedactPatterns = []string{"such"}
+	k.cfg = k.cfg.Index()
+	k.advance(2 * time.Minute)
+	k.mailed(k.mail(), conversation.MailRefused, nil)
+	if got := k.shown[0].Body.(*conv.Event).GetMail().GetDetail(); got != "550 no ▇▇▇▇ user" {
+		t.Error(got)
+	}
+}
+
 func TestAFailedAddressIsMarked(t *testing.T) {
 	k := unread(t)
 	k.advance(2 * time.Minute)
