@@ -4,7 +4,6 @@ package channel
 
 import (
 	"cmp"
-	"path"
 	"slices"
 	"strings"
 
@@ -36,7 +35,9 @@ type Channel struct {
 // Takes reports whether a reply can have a file.
 func (c *Channel) Takes(name, mediaType string) bool {
 	mediaType, _, _ = strings.Cut(mediaType, ";")
-	return c.FileTypes == nil || slices.Contains(c.FileTypes, mediaType) || slices.Contains(c.FileTypes, strings.ToLower(path.Ext(name)))
+	return c.FileTypes == nil || slices.ContainsFunc(c.FileTypes, func(t string) bool {
+		return t == mediaType || t[0] == '.' && strings.HasSuffix(strings.ToLower(name), t)
+	})
 }
 
 // The channels. They must not be changed.
