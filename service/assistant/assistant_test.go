@@ -222,6 +222,7 @@ func TestGeneratedLinesDoNotShowTheLanguage(t *testing.T) {
 		{lines("Hallo", "a", "[Reaction] 👍", "b", "[Order]\n2 × bell, 3.00 EUR each", "c", "[The customer deleted a message]"), "Hallo"},
 		{lines("[In reply to an earlier message]\nJa [bitte]\n[From an advertisement or a post]\nSale"), "Ja [bitte]"},
 		{lines("[Reaction] 👍"), ""},
+		{[]assistant.Line{{Customer: true, Text: "> Which size?\n**Größe**\n42", Via: "email"}}, "Größe 42"},
 		{lines("[Eilig] Wo ist es?"), "[Eilig] Wo ist es?"},
 		{[]assistant.Line{{Customer: true, Text: "[Product] TENT\nNoch da?", Additions: []*conv.Addition{{Kind: conv.Addition_PRODUCT, Content: 10, End: 14}}}}, "Noch da?"},
 	} {

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"parley/engine/conversation"
 	"parley/engine/msg/conv"
 	"parley/internal/openai"
 )
@@ -16,6 +17,7 @@ type Line struct {
 	Text     string
 
 	Additions []*conv.Addition // in Text
+	Via       string           // as in conv.Posted
 }
 
 // File is the text of a line for a message that has only files.
@@ -129,8 +131,8 @@ var generated = regexp.MustCompile(`(?ms)\A\[In reply to an earlier message\]$|`
 
 // words returns what the author of a line has written.
 func (l Line) words() string {
-	if len(l.Additions) > 0 {
-		return conv.Words(l.Text, l.Additions)
+	if len(l.Additions) == 0 {
+		l.Text = generated.ReplaceAllString(l.Text, "")
 	}
-	return strings.TrimSpace(generated.ReplaceAllString(l.Text, ""))
+	return conversation.OwnWords(&conv.Posted{Text: l.Text, Additions: l.Additions, Via: l.Via})
 }

@@ -125,8 +125,9 @@ func linesOf(e *service.Env, v *conv.View, events []event.Event) (lines []assist
 	for i := range events {
 		text, ok := publicText(v, &events[i])
 		if ok {
+			p := events[i].Body.(*conv.Event).GetPosted()
 			lines = append(lines, assistant.Line{
-				Customer: wire.Author(scope, events[i].By).Kind == "customer", Text: e.Masker(v).Mask(text), Additions: events[i].Body.(*conv.Event).GetPosted().Additions,
+				Customer: wire.Author(scope, events[i].By).Kind == "customer", Text: e.Masker(v).Mask(text), Additions: p.Additions, Via: p.Via,
 			})
 		}
 	}
