@@ -211,7 +211,7 @@ func TestChatsOfOtherQueuesAreNotRecorded(t *testing.T) {
 func TestRulesSeeTheAttributesOfCustomers(t *testing.T) {
 	p := history(t, settings(nil), 4, all)
 	for _, chat := range p.Chats {
-		chat.AddCustomer(tier("silver"))
+		chat.AddCustomer(tier("silver"), nil)
 	}
 	gold := (len(p.Chats) + 3) / 10
 	for value, want := range map[string]int{"gold": gold, "silver": len(p.Chats) - gold, "bronze": 0} {
