@@ -111,6 +111,37 @@ for (const [template, reopensAfter, closedAfter] of [
   });
 }
 
+test('a condition that never matches is marked until it is corrected', async () => {
+  const one = await place.open('/settings/rules', {
+    self: 'Lindiwe',
+    before: ({ centre }) => centre.put('label', 'Partner', {}),
+  });
+  const { page } = one;
+  const shot = (name) => process.env.SHOTS && page.screenshot({ path: `${process.env.SHOTS}/rules-${name}.png` });
+  await fromTemplate(page, 'Priority for key accounts');
+  await addCondition(page, 'a label of the customer', 'Partner');
+  await addCondition(page, 'the addition of the channel', 'a product');
+  const any = clause(page, ANY);
+  await choose(any, 'Operator', 'is');
+  await control(any, 'Value').fill('@big.example');
+  await save(page);
+  const warning = page
+    .locator('.rule-problem')
+    .getByText('A condition tests for something that cannot occur: the customer’s e-mail address.');
+  await warning.waitFor();
+  await shot('list');
+  await entry(page, 'Priority for key accounts').getByRole('link').click();
+  await choose(any, 'Operator', 'does not contain');
+  await page.emulateMedia({ colorScheme: 'dark' });
+  await shot('dark');
+  await page.setViewportSize({ width: 380, height: 900 });
+  await shot('phone');
+  await save(page);
+  await entry(page, 'does not contain').waitFor();
+  await warning.waitFor({ state: 'detached' });
+  await one.leave();
+});
+
 test('a rule whose patterns cost too much is not saved', async () => {
   const one = await place.open('/settings/rules', {
     self: 'Lindiwe',

@@ -34,7 +34,7 @@ const PLAIN: Readonly<Record<string, string>> = {
 };
 
 /** All but ASCII and the scripts whose marks are vowels or change a consonant: those of India and South-East Asia, and kana. */
-const WITH_ACCENTS = /[^ -~\u0900-\u109f\u1780-\u17ff\u3040-\u30ff]+/gu;
+const WITH_ACCENTS = /[^\u0900-\u109f\u1780-\u17ff\u3040-\u30ff -~]+/gu;
 
 /** Returns 0 to 9 for a digit of any script. Unicode has the digits of a script in a row. */
 function asciiDigit(digit: string): string {
