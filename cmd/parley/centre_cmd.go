@@ -44,7 +44,7 @@ type centreFlags struct {
 func (c centreFlags) api(within time.Duration) (centrefile.API, error) {
 	token := strings.TrimSpace(os.Getenv("PARLEY_TOKEN"))
 	if u, err := url.Parse(c.URL); err != nil || u.Host == "" || u.Scheme != "http" && u.Scheme != "https" {
-		return nil, usageError{fmt.Errorf("--url must be an address such as https://chat.example.org, not %q", c.URL)}
+		return nil, usageError{fmt.Errorf("--url must be an address such as https://chat.example.org, not %q", centrefile.RedactURL(c.URL))}
 	}
 	if token == "" {
 		return nil, usageError{errors.New("set PARLEY_TOKEN to an API key with the role administrator (Settings, API keys)")}
@@ -171,7 +171,7 @@ func (c *centreApplyCmd) Run(ctx context.Context, s streams) error {
 		fmt.Fprintln(s.Out, "The secrets in the environment are sent, because they cannot be compared.")
 	}
 	if !c.Yes {
-		if err := confirmPlan(ctx, s, c.Diff.URL); err != nil {
+		if err := confirmPlan(ctx, s, centrefile.RedactURL(c.Diff.URL)); err != nil {
 			return err
 		}
 	}

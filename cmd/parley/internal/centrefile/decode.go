@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"parley/engine/id"
 )
 
 // renamedFrom is the key with the name that an object had before.
@@ -169,6 +171,8 @@ func (d *decoder) scalar(s *shape, key, text string, at position) any {
 		d.faults.add(at, "%s is %s, not %.60q", key, want, text)
 	case s.refers != 0 && text != "":
 		return d.resolve(kindOf(s.refers), text, at)
+	case s.mentions:
+		return MentionsByID(text, func(k id.Kind, name string) string { return d.resolve(kindOf(k), name, at) })
 	case s.words != nil && !slices.Contains(s.words, text):
 		d.faults.add(at, "%s is one of %s, not %.60q", key, strings.Join(s.words, ", "), text)
 	default:

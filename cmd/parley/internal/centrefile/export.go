@@ -35,12 +35,14 @@ func export(ctx context.Context, api API, withRetired bool, skip []string) ([]by
 	var use func(o *object)
 	byID := map[string]*object{}
 	use = func(o *object) {
-		o.kind.shape.eachReference(o.values, func(id string) {
+		referred := MentionedIDs(fmt.Sprint(o.values))
+		o.kind.shape.eachReference(o.values, func(id string) { referred = append(referred, id) })
+		for _, id := range referred {
 			if to := byID[id]; !used[id] && to != nil {
 				used[id] = true
 				use(to)
 			}
-		})
+		}
 	}
 	for _, k := range kinds {
 		for _, o := range s.objects[k] {
@@ -139,7 +141,7 @@ func (w *writer) value(s *shape, v any, indent, path string) {
 	case string:
 		if s.refers == 0 && fitsBlock(v) {
 			w.WriteString(map[bool]string{true: " |\n", false: " |-\n"}[strings.HasSuffix(v, "\n")])
-			for line := range strings.Lines(w.escape(v)) {
+			for line := range strings.Lines(w.text(s, v)) {
 				w.WriteString(strings.TrimRight(indent+line, " \n") + "\n")
 			}
 			return
@@ -193,10 +195,7 @@ func (w *writer) line(s *shape, v any, nested bool) string {
 	case variable:
 		return "(secret)"
 	case string:
-		if s.refers != 0 {
-			v = w.names[v]
-		}
-		return quote(w.escape(v), nested)
+		return quote(w.text(s, v), nested)
 	case int64:
 		if s.form == duration {
 			return s.formatDuration(v)
@@ -209,6 +208,19 @@ var (
 	plainText    = regexp.MustCompile(`^\pL[\pL\pM\pN _./@+()'’&!?,=-]*$`)
 	specialWords = []string{"true", "false", "yes", "no", "on", "off", "y", "n", "null"}
 )
+
+// text returns a text as files have it: with names in place of ids, and without a password.
+func (w *writer) text(s *shape, v string) string {
+	switch {
+	case s.refers != 0:
+		v = w.names[v]
+	case s.mentions:
+		v = MentionsByName(v, w.names)
+	case isURL(s.name):
+		v = RedactURL(v)
+	}
+	return w.escape(v)
+}
 
 // escape adds a $ to what would be read as a variable.
 func (w *writer) escape(text string) string {

@@ -20,6 +20,8 @@ type Options struct {
 
 	// WholeValues takes only a whole value for a variable, as ExportAll writes them. Texts of another centre then cannot name a variable.
 	WholeValues bool
+	// RedactedURLs accepts a URL whose password the files lack, also if the centre does not have it either.
+	RedactedURLs bool
 }
 
 // Plan is the writes that make a centre equal to files.
@@ -123,6 +125,10 @@ func (p *Plan) compare(e *entry, faults *Faults) {
 	var old values
 	if e.old != nil {
 		old = e.old.values
+	}
+	if !keepPasswords(e.values, old) && !p.options.RedactedURLs {
+		faults.add(e.node.position, "an address has %s in place of its user name and password, and the centre does not have them: write them as ${USER}:${PASSWORD}@", redacted)
+		e.faulty = true
 	}
 	sendsSecret := false
 	eachSecret(e.values, old, "", func(v variable, _ string, stored bool) {

@@ -37,6 +37,7 @@ type shape struct {
 
 	words     []string // all that a text can be; nil = any text
 	refers    id.Kind  // of the object whose id a text is
+	mentions  bool     // a text can mention agents and teams
 	required  bool
 	byDefault any             // has the same meaning as no value; nil = only the zero value has
 	setting   *centre.Setting // nil for a field that is not declared in engine/centre
@@ -151,7 +152,7 @@ func (s *shape) in(f *shape, v values) *shape {
 		return f
 	}
 	value := *f
-	value.refers = s.valueKind(v)
+	value.refers, value.mentions = s.valueKind(v), v["do"] == "note"
 	return &value
 }
 
