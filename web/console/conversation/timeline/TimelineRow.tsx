@@ -315,7 +315,8 @@ function Bubble({ line, conv, customer, newest }: { line: Line; conv: string; cu
   const face = line.tail && (!out || colleague);
   const translating = useLiveState((s) => s.centre?.assistant && line.seq >= (s.translating[conv] ?? Infinity));
   const translated = translating && translatable(line) && !large;
-  const foot = line.tail || line.delivery !== undefined || line.state === 'failed' || line.state === 'sending';
+  const foot =
+    line.tail || line.delivery !== undefined || line.undelivered || line.state === 'failed' || line.state === 'sending';
   const [near, hands] = useNear();
   return (
     <div
@@ -435,7 +436,7 @@ function Foot({ line, conv, newest, colleague }: { line: Line; conv: string; new
           <DeliveryState conv={conv} seq={line.seq} delivery={line.delivery} deleted={line.deleted === true} />
         </Suspense>
       ) : (
-        line.side === 'out' && (newest || line.state === 'sending') && <State state={line.state} />
+        line.side === 'out' && (newest || line.undelivered || line.state === 'sending') && <State state={line.state} />
       )}
     </div>
   );

@@ -32,6 +32,18 @@ test('an event that cannot be described leaves the others', () => {
   logged.mockRestore();
 });
 
+test('an imported reply is not pending in a channel, and one that has failed says so', () => {
+  const imported = [answers('Lost', NOON, { failed: true }), answers('Arrived')].map((e) => ({ ...e, imported: true }));
+  const row = { messaging: {} } as Look['row'];
+  const shown = lines(timeline([...imported, says('Back'), answers('New')], { ...look, row }));
+  expect(shown.map((line) => line.delivery?.status ?? line.state)).toEqual([
+    'undeliverable',
+    'stored',
+    undefined,
+    'pending',
+  ]);
+});
+
 describe('the way through a queue is one line', () => {
   test('it has the present name of the queue', () => {
     const row = { queue: { id: 'q', name: 'Shop' } } as Look['row'];

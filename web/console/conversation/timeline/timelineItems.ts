@@ -58,6 +58,8 @@ export interface Line {
   state?: SendState;
   /** Of a stored reply in a messaging channel; it replaces `state`. */
   delivery?: Delivery;
+  /** An imported reply that did not reach the customer. Its state is always shown. */
+  undelivered?: boolean;
   /** It is in a messaging channel, whose customer keeps it when it is deleted. */
   inChannel?: boolean;
   /** When the customer has written it, if it arrived much later. */
@@ -211,6 +213,7 @@ function itemOf(
         doubt,
         people: hidden && !people?.in_copy ? undefined : people,
         ...(!hidden && body.additions && { additions: body.additions }),
+        ...(body.failed && { undelivered: true, state: 'undeliverable' as const }),
         ...(look.row?.messaging && !note && { inChannel: true }),
         ...(body.sent_at !== undefined && at - body.sent_at > LATE_MS && { writtenAt: body.sent_at }),
         cont: false,
@@ -310,10 +313,12 @@ function group(items: TimelineItem[]): void {
 /** Adds the state to each own message; the view has the texts. */
 function states(items: TimelineItem[], row: Row | undefined, events: readonly Event[]): void {
   const inChannel = row?.messaging && deliveries(events);
+  // A channel has not sent the imported replies, so it reports nothing about them.
+  const imported = (inChannel && events.findLast((e) => e.imported)?.seq) || 0;
   const reached = row?.unreachable ? (events.findLast((e) => e.imported || e.ev === 'mail')?.seq ?? 0) : Infinity;
   for (const item of items) {
     if (item.kind !== 'line' || item.side !== 'out' || item.state) continue;
-    if (inChannel) item.delivery = inChannel.get(item.seq) ?? PENDING;
+    if (inChannel && item.seq > imported) item.delivery = inChannel.get(item.seq) ?? PENDING;
     else if (item.seq <= (row?.seen ?? 0)) item.state = 'seen';
     else if (item.seq <= (row?.delivered ?? 0)) item.state = 'delivered';
     else item.state = item.seq > reached ? 'undeliverable' : 'stored';
