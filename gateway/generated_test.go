@@ -51,6 +51,8 @@ var firstBodies = [][2]string{
 	{"events", `{}`},
 	{"export_conversations", `{}`},
 	{"export_customers", `{}`},
+	{"export_views", `{}`},
+	{"import_views", `{"views":[{"name":"Sales","query":"queue=Sales"}]}`},
 }
 
 // exampleBodies replace those of bodyOf that this centre would refuse.

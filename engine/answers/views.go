@@ -26,16 +26,16 @@ const (
 )
 
 // decideView handles the commands about views and columns. A view shows only conversations that its reader may read, so everybody may
-// know the shared ones. Supervisors change them.
+// know the shared ones. Supervisors change them. The cluster itself exports and imports all views.
 func (s *State) decideView(cmd *ans.Command, by event.Author, env *entity.Env) (entity.Outcome, error) {
-	if !s.sees(by, env) {
+	if by != event.System && !s.sees(by, env) {
 		return entity.Outcome{}, entity.ErrForbidden
 	}
 	if _, reads := cmd.Body.(*ans.Command_ReadViews); reads {
 		return entity.Outcome{Reply: &ans.Reply{Views: s.viewsByName(), Columns: s.columns}}, nil
 	}
 	switch {
-	case env.Self == Shared && !env.Config.Agent(by.ID).Leads():
+	case env.Self == Shared && by != event.System && !env.Config.Agent(by.ID).Leads():
 		return entity.Outcome{}, entity.ErrForbidden
 	case env.ClusterVersion < 3:
 		return entity.Outcome{}, entity.ErrClusterVersion

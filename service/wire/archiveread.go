@@ -39,6 +39,7 @@ func NewArchiveNames(c *centre.Config, clusterVersion uint32) *ArchiveNames {
 	addNames(n, id.Inbox, c.Inboxes)
 	addNames(n, id.Queue, c.Queues)
 	addNames(n, id.Label, c.Labels)
+	addNames(n, id.Team, c.Teams)
 	for _, b := range c.IntegrationsOf(id.Bot) {
 		n.ids[archiveName{id.Bot, spelling.Login(b.Name)}] = id.FromBytes(b.Id)
 	}

@@ -998,6 +998,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/export_views": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Return a page of the shared views and those of all agents.
+         * @description Who: administrator (centre.export).
+         */
+        post: operations["export_views"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/exported": {
         parameters: {
             query?: never;
@@ -1260,6 +1280,26 @@ export interface paths {
          * @description Who: administrator (centre.import).
          */
         post: operations["import_file"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/import_views": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Add shared views and those of agents.
+         * @description Who: administrator (centre.import).
+         */
+        post: operations["import_views"];
         delete?: never;
         options?: never;
         head?: never;
@@ -4910,6 +4950,13 @@ export interface components {
             /** @enum {string} */
             score: "bad" | "fine" | "good";
         };
+        ArchivedView: {
+            /** @description login of the only agent who has it; left out: it is shared */
+            agent?: string;
+            name: string;
+            /** @description as in put_view, with names and logins in place of ids */
+            query?: string;
+        };
         ArticleRow: {
             article: string;
             cursor: string;
@@ -7349,6 +7396,11 @@ export interface components {
             /** @description next of the previous page */
             after?: string;
         };
+        ExportViewsOK: {
+            /** @description left out: this is the last page */
+            next?: string;
+            views: components["schemas"]["ArchivedView"][];
+        };
         Exported: {
             /** @description its name, up to 200 characters */
             file: string;
@@ -8680,6 +8732,17 @@ export interface components {
             position?: string;
             /** @description why it was refused, or what was left out */
             problems?: string[];
+        };
+        ImportViews: {
+            /** @description only say what would become of them */
+            check?: boolean;
+            /**
+             * Format: int64
+             * @description as in import_conversations
+             */
+            version?: number;
+            /** @description 1 to 100 */
+            views: components["schemas"]["ArchivedView"][];
         };
         ImportedOK: {
             /** Format: int64 */
@@ -14902,6 +14965,35 @@ export interface operations {
             default: components["responses"]["Error"];
         };
     };
+    export_views: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: {
+            content: {
+                "application/json": components["schemas"]["ExportPage"];
+            };
+        };
+        responses: {
+            /** @description Done. */
+            200: {
+                headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ExportViewsOK"];
+                };
+            };
+            default: components["responses"]["Error"];
+        };
+    };
     exported: {
         parameters: {
             query?: never;
@@ -15328,6 +15420,35 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["File"];
+                };
+            };
+            default: components["responses"]["Error"];
+        };
+    };
+    import_views: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ImportViews"];
+            };
+        };
+        responses: {
+            /** @description Done. */
+            200: {
+                headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ImportOK"];
                 };
             };
             default: components["responses"]["Error"];
