@@ -40,7 +40,7 @@ func normalise(events []protocol.ArchivedEvent, startedAt int64) []protocol.Arch
 		for e.Text != "" || len(e.Files) > 0 {
 			part, files := e, min(len(e.Files), conversation.MaxAttachments)
 			part.Text, e.Text = cut(e.Text, conversation.MaxText)
-			part.Files, e.Files, e.Quoted = e.Files[:files], e.Files[files:], ""
+			part.Files, e.Files, e.Quoted, e.OriginalText = e.Files[:files], e.Files[files:], "", ""
 			if files > 0 || !spelling.Blank(part.Text) {
 				add(part)
 			}
@@ -84,7 +84,7 @@ func withLine(text, line string) string {
 
 // eventSize estimates the bytes of an event in JSON.
 func eventSize(e *protocol.ArchivedEvent) int {
-	return 80 + len(e.Text) + len(e.Quoted) + len(e.Author) + 500*len(e.Files)
+	return 80 + len(e.Text) + len(e.Quoted) + len(e.OriginalText) + len(e.Author) + 500*len(e.Files)
 }
 
 // batchLength returns how many conversations fit into one request, by an estimate of their bytes in JSON.

@@ -82,6 +82,7 @@ func readHead(ctx context.Context, c *Centre, s *Summary) ([]Record, error) {
 		return cmp.Or(cmp.Compare(articleKey(&a), articleKey(&b)), cmp.Compare(a.Text, b.Text))
 	})
 	for _, r := range all.responses {
+		r.Text = centrefile.MentionsByName(r.Text, all.names)
 		head = append(head, Record{CannedResponse: &r})
 	}
 	for _, a := range all.articles {
@@ -89,7 +90,8 @@ func readHead(ctx context.Context, c *Centre, s *Summary) ([]Record, error) {
 	}
 	s.count("canned responses", "exported", len(all.responses))
 	s.count("articles", "exported", len(all.articles))
-	return head, nil
+	views, err := readViews(ctx, c, s)
+	return append(head, views...), err
 }
 
 func readSettings(ctx context.Context, c *Centre, names map[string]string) ([]Record, error) {

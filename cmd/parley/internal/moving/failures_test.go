@@ -11,6 +11,8 @@ import (
 	"time"
 
 	"parley/cmd/parley/internal/moving"
+	"parley/gateway/gatewaytest"
+	"parley/gateway/protocol"
 )
 
 func TestACentreInUseTakesNoHistoryWithoutItsSettings(t *testing.T) {
@@ -27,9 +29,59 @@ func TestACentreInUseTakesNoHistoryWithoutItsSettings(t *testing.T) {
 	})
 }
 
-func TestTheSlowerOfTwoImportsStops(t *testing.T) {
+func TestImportsTakeTurns(t *testing.T) {
+	bubble(t, func(t *testing.T) {
+		r, source := newRig(t), recordList{{Inbox: "Old shop"}, {Article: &protocol.Article{Title: "Returns", Text: "Within 30 days."}}}
+		other := *r
+		r.API = func(ctx context.Context, command string, body, ok any) error {
+			if command == "put_inbox" {
+				time.Sleep(time.Hour)
+				_, err := other.tryImport(source, moving.Options{})
+				has(t, fmt.Sprint(err), "another import is running")
+				_, err = other.tryImport(source, moving.Options{DryRun: true})
+				equal(t, err, nil)
+			}
+			return r.send(ctx, command, body, ok)
+		}
+		r.imports(source, "inboxes: 1 created")
+		began := time.Now()
+		other.imports(source, "articles: 1 unchanged")
+		equal(t, time.Since(began) < time.Second, true)
+
+		var log strings.Builder
+		ask[any](r, "lock_import", protocol.LockImport{Run: "one that is killed"})
+		other.Log = &log
+		other.imports(source, "articles: 1 unchanged")
+		has(t, log.String(), "waiting for up to 30s")
+	})
+}
+
+func TestAnImportThatHasLostItsTurnStops(t *testing.T) {
 	bubble(t, func(t *testing.T) {
 		r := newRig(t)
+		var cutOff atomic.Bool
+		r.API = func(ctx context.Context, command string, body, ok any) error {
+			if command == "put_label" {
+				cutOff.Store(true)
+				time.Sleep(time.Minute)
+				ask[any](r, "lock_import", protocol.LockImport{Run: "another"})
+				cutOff.Store(false)
+				<-ctx.Done()
+				return ctx.Err()
+			}
+			if cutOff.Load() {
+				return io.ErrUnexpectedEOF
+			}
+			return r.send(ctx, command, body, ok)
+		}
+		_, err := r.tryImport(recordList{{Label: "Refund"}}, moving.Options{})
+		has(t, fmt.Sprint(err), "another import has begun")
+	})
+}
+
+func TestWithoutTheLockTheSlowerOfTwoImportsStops(t *testing.T) {
+	bubble(t, func(t *testing.T) {
+		r := newRigWith(t, gatewaytest.Options{ClusterVersion: 4})
 		other := *r
 		source := recordList{{Agent: &moving.Agent{Login: "ida"}}, {Team: &moving.Team{Name: "Night", Members: []string{"ida"}}}}
 		r.API = func(ctx context.Context, command string, body, ok any) error {

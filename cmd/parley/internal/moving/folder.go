@@ -10,9 +10,14 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
+	"maps"
 	"os"
 	"path/filepath"
+	"reflect"
+	"slices"
 	"unicode/utf8"
+
+	"parley/gateway/protocol"
 )
 
 // maxLine bounds the memory for one record.
@@ -55,16 +60,35 @@ func (f Folder) Read(ctx context.Context, emit func(Record) error) error {
 	if err := f.checkComplete(ctx); err != nil {
 		return err
 	}
+	named := map[string]bool{}
 	return f.eachLine(ctx, func(n int, line []byte) error {
-		r, err := decodeRecord(line)
+		r, unknown, err := decodeRecord(line)
 		if err != nil {
 			return fmt.Errorf("%s:%d: %w", f.records(), n, err)
 		}
-		if r.Conversation != nil {
-			r.Conversation.Revision = hashOf(line)
+		for _, field := range unknown {
+			if !named[field] {
+				named[field] = true
+				if err := emit(Record{Problem: fmt.Sprintf("the field %.100q is left out, because this version of parley does not know it (first in line %d)", field, n)}); err != nil {
+					return err
+				}
+			}
+		}
+		if c := r.Conversation; c != nil {
+			c.Revision = hashOf(line)
+			addSender(&c.ArchivedConversation)
 		}
 		return emit(r)
 	})
+}
+
+// addSender completes the export of an earlier release, which has neither addresses nor the field via: the customer of a conversation that
+// began by e-mail gets the next e-mails of that address.
+func addSender(c *protocol.ArchivedConversation) {
+	if c.Channel == "email" && c.Customer.Email != "" && c.Customer.SiteID == "" && len(c.Customer.Addresses) == 0 &&
+		!slices.ContainsFunc(c.Events, func(e protocol.ArchivedEvent) bool { return e.Via != "" }) {
+		c.Customer.Addresses = []protocol.ArchivedAddress{{Channel: c.Channel, ID: c.Customer.Email}}
+	}
 }
 
 func (f Folder) checkComplete(ctx context.Context) error {
@@ -74,12 +98,12 @@ func (f Folder) checkComplete(ctx context.Context) error {
 		if lines, last = n, append(last[:0], line...); n > 1 {
 			return nil
 		}
-		if r, _ := decodeRecord(line); r.Export == nil || r.Export.Format != format {
+		if r, _, _ := decodeRecord(line); r.Export == nil || r.Export.Format != format {
 			return fmt.Errorf("%s is no export in format %d, which this version of parley reads", f.records(), format)
 		}
 		return nil
 	})
-	r, _ := decodeRecord(last)
+	r, _, _ := decodeRecord(last)
 	switch {
 	case err != nil:
 		return err
@@ -115,14 +139,48 @@ func (f Folder) eachLine(ctx context.Context, visit func(n int, line []byte) err
 	return errors.Join(ctx.Err(), lines.Err())
 }
 
-func decodeRecord(line []byte) (r Record, _ error) {
+// decodeRecord also returns the paths of the fields that have a value and are unknown.
+func decodeRecord(line []byte) (r Record, unknown []string, _ error) {
 	d := json.NewDecoder(bytes.NewReader(line))
 	d.DisallowUnknownFields()
 	if err := d.Decode(&r); err != nil {
-		return Record{}, err
+		var given, read any
+		if r = (Record{}); json.Unmarshal(line, &r) != nil || json.Unmarshal(line, &given) != nil {
+			return Record{}, nil, err
+		}
+		again, _ := json.Marshal(r) // it was decoded from JSON
+		_ = json.Unmarshal(again, &read)
+		unknown = missingFields("", given, read)
 	}
-	if d.More() || !utf8.Valid(line) {
-		return Record{}, errors.New("a line must be one JSON object in UTF-8")
+	keys := 0
+	for _, field := range reflect.ValueOf(r).Fields() {
+		if !field.IsZero() {
+			keys++
+		}
 	}
-	return r, nil
+	if d.More() || !utf8.Valid(line) || keys > 1 {
+		return Record{}, nil, errors.New("a line must be one JSON object in UTF-8, with one key")
+	}
+	return r, unknown, nil
+}
+
+// missingFields returns the paths of the fields that have a value in given, and are not in read. Both are decoded JSON.
+func missingFields(path string, given, read any) (all []string) {
+	switch given := given.(type) {
+	case map[string]any:
+		fields, _ := read.(map[string]any)
+		for _, key := range slices.Sorted(maps.Keys(given)) {
+			if value, known := fields[key]; known {
+				all = append(all, missingFields(path+key+".", given[key], value)...)
+			} else if !slices.Contains([]string{"<nil>", "", "0", "false", "[]", "map[]"}, fmt.Sprint(given[key])) {
+				all = append(all, path+key)
+			}
+		}
+	case []any:
+		items, _ := read.([]any)
+		for i := range min(len(given), len(items)) {
+			all = append(all, missingFields(path, given[i], items[i])...)
+		}
+	}
+	return all
 }

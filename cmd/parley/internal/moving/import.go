@@ -3,12 +3,16 @@ package moving
 import (
 	"context"
 	"errors"
+	"fmt"
 	"hash/maphash"
 	"io"
+	"maps"
+	"slices"
 	"strings"
 
 	"github.com/google/uuid"
 
+	"parley/cmd/parley/internal/centrefile"
 	"parley/engine/id"
 	"parley/engine/spelling"
 	"parley/gateway/protocol"
@@ -52,6 +56,13 @@ func Import(ctx context.Context, from Source, to *Centre, o Options, s *Summary)
 	defer s.showProgress()()
 	w := &writer{Options: o, centre: to, source: from, summary: s, seed: maphash.MakeSeed(), withConversation: map[uint64]struct{}{},
 		largeUpload: make(chan struct{}, 1)}
+	if o.DryRun {
+		return w.run(ctx)
+	}
+	return to.whileLocked(ctx, w.run)
+}
+
+func (w *writer) run(ctx context.Context) error {
 	if err := w.readCentre(ctx); err != nil {
 		return err
 	}
@@ -59,7 +70,7 @@ func Import(ctx context.Context, from Source, to *Centre, o Options, s *Summary)
 	if _, err := w.request(ctx, []protocol.ArchivedConversation{{}}, true); err != nil {
 		return err
 	}
-	if err := from.Read(ctx, func(r Record) error { return w.write(ctx, r) }); err != nil {
+	if err := w.source.Read(ctx, func(r Record) error { return w.write(ctx, r) }); err != nil {
 		return err
 	}
 	return w.flushCustomers(ctx)
@@ -138,11 +149,30 @@ func (w *writer) write(ctx context.Context, r Record) error {
 	case r.Attribute != nil:
 		o.attribute(*r.Attribute)
 	case r.CannedResponse != nil:
-		o.response(r.CannedResponse)
+		response := *r.CannedResponse
+		w.checkMentions(fmt.Sprintf("the canned response %.60q", response.Short), response.Text)
+		response.Text = centrefile.MentionsByID(response.Text, func(k id.Kind, name string) string {
+			if w.ids[nameKey(k.Prefix(), name)] == "" {
+				w.summary.problem("the canned response %.60q no longer mentions %.60q, whom the centre lacks", response.Short, name)
+			}
+			return o.existing(k, name)
+		})
+		o.response(&response)
+	case r.View != nil:
+		return w.view(ctx, *r.View)
 	case r.Article != nil:
 		o.article(*r.Article)
 	case r.Problem != "":
 		w.summary.problem("%s", r.Problem)
 	}
 	return o.err
+}
+
+// checkMentions reports the mentions that have the id of another centre. Exports of earlier releases do not say whose it is.
+func (w *writer) checkMentions(where, text string) {
+	for _, object := range centrefile.MentionedIDs(text) {
+		if !slices.Contains(slices.Collect(maps.Values(w.ids)), object) {
+			w.summary.problem("%s mentions @%s, which is nobody in this centre: enter the mention again", where, object)
+		}
+	}
 }

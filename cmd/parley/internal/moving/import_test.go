@@ -256,7 +256,8 @@ func TestAnImportMasksCardNumbers(t *testing.T) {
 		r, c := newRig(t), pastChat("gus", day)
 		c.Inbox, c.Customer.Name, c.Subject = "Old shop", "Gus "+card, strings.Repeat("x", 185)+" "+card
 		c.Events[0].Text = strings.Repeat("word ", 1998) + card // the limit of a message is within the number
-		c.Events[3].Quoted = card
+		c.Events[3].Quoted, c.Events[3].OriginalText, c.Topic, c.Language, c.Consent = card, card, card, card, card
+		c.Events[0].Files[0].Name, c.Customer.Ban = card+".txt", &protocol.ArchivedBan{Reason: card}
 		r.imports(history{c}, "conversations: 1 created")
 		records := r.exported()
 		lacks(t, records, "4242 4242")
@@ -301,6 +302,9 @@ func TestALongConversationContinuesAfterAnInterruption(t *testing.T) {
 		errLost, requests := errors.New("the answer is lost"), 0
 		r.API = func(ctx context.Context, command string, body, ok any) error {
 			err := r.send(ctx, command, body, ok)
+			if command == "lock_import" {
+				return err
+			}
 			if requests++; requests >= 10 {
 				return errLost
 			}

@@ -25,6 +25,7 @@ type Record struct {
 	Attribute      *protocol.Attribute        `json:"attribute,omitempty"`
 	CannedResponse *CannedResponse            `json:"canned_response,omitempty"`
 	Article        *protocol.Article          `json:"article,omitempty"` // with the name of its inbox
+	View           *protocol.ArchivedView     `json:"view,omitempty"`
 	Conversation   *Conversation              `json:"conversation,omitempty"`
 	Customer       *protocol.ArchivedCustomer `json:"customer,omitempty"`
 	End            *Trailer                   `json:"end,omitempty"`
@@ -59,7 +60,7 @@ type Team struct {
 	Members []string `json:"members,omitempty"`
 }
 
-// CannedResponse is for a queue or for everyone. Its actions have names in place of ids.
+// CannedResponse is for a queue or for everyone. Its actions and mentions have names in place of ids.
 type CannedResponse struct {
 	protocol.CannedText
 	Queue   string            `json:"queue,omitempty"`

@@ -24,7 +24,7 @@ func (w *writer) settings(ctx context.Context, yaml string) error {
 	if err != nil {
 		return err
 	}
-	options := centrefile.Options{Getenv: w.Getenv, NewID: newID, WholeValues: true}
+	options := centrefile.Options{Getenv: w.Getenv, NewID: newID, WholeValues: true, RedactedURLs: true}
 	switch used, err := w.centre.hasConversations(ctx); {
 	case err != nil:
 		return err
@@ -47,6 +47,7 @@ func (w *writer) settings(ctx context.Context, yaml string) error {
 		w.summary.count(strings.ReplaceAll(section, "_", " "), protocol.ImportCreated, 1)
 		w.remember(object, name)
 	})
+	w.checkMentions("a rule", yaml)
 	if w.takesSettings = true; w.DryRun {
 		w.summary.count("settings", "written", plan.Writes())
 		return nil
@@ -87,11 +88,21 @@ func (c *Centre) hasConversations(ctx context.Context) (bool, error) {
 const noAddress = "https://bot.invalid/"
 
 // sendSetting sends a command of a plan, and keeps the version of the configuration that it has made. A bot whose address this centre does
-// not allow is stored as disabled and with noAddress, because inboxes and conversations name the bot.
+// not allow is stored as disabled and with noAddress, because inboxes and conversations name the bot. One whose password the export
+// lacks is disabled too.
 func (w *writer) sendSetting(ctx context.Context, command string, body, ok any) error {
-	err := w.centre.API(ctx, command, body, ok)
 	var bot protocol.PutBot
-	if data, _ := body.(json.RawMessage); command == "put_bot" && refusedField(err) == "url" && json.Unmarshal(data, &bot) == nil {
+	data, _ := body.(json.RawMessage)
+	isBot := command == "put_bot" && json.Unmarshal(data, &bot) == nil
+	if redacted := centrefile.HasRedactedURL(string(data)); redacted && isBot {
+		w.summary.problem("bots: %q %s", bot.Name, needsPassword)
+		bot.Disabled = true
+		body = bot
+	} else if redacted && command == "put_mail" {
+		w.summary.problem("mail accounts: one %s", needsPassword)
+	}
+	err := w.centre.API(ctx, command, body, ok)
+	if isBot && refusedField(err) == "url" {
 		w.summary.problem("bots: %q is disabled until you enter another address: %s", bot.Name, refusedContent(err))
 		bot.URL, bot.Disabled = noAddress, true
 		err = w.centre.callOnce(ctx, command, bot, ok)
