@@ -429,7 +429,8 @@ func (t *taken) say(ctx context.Context, to, customer id.ID, p *conv.Post, files
 			p.Text, rest = rest[0], rest[1:]
 		case len(files) > 0:
 		case len(missing) > 0:
-			p.Text, missing = t.limit("[Left out, because it is too large or not allowed: "+strings.Join(missing, ", ")+"]"), nil
+			p.Append(conv.Addition_SYSTEM, "", "[Left out, because it is too large or not allowed: "+strings.Join(missing, ", ")+"]", t.Service.MessageLimit())
+			missing = nil
 		default:
 			return nil
 		}

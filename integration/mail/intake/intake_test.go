@@ -378,11 +378,11 @@ func TestTheTextLimitOfTheNode(t *testing.T) {
 		name          string
 		limit, length int
 		upload        int64
-		want          string // lengths of the texts, and names of the files
+		want          string // lengths of the texts, kinds of the additions, and names of the files
 	}{
 		{"lower", 500, 1200, 25 << 20, "500 0 message.txt"},
 		{"higher than a conversation allows", 100_000, 12_000, 25 << 20, "10000 0 message.txt"},
-		{"the file is too large", 500, 1200, 1 << 10, "500 500 200 63"},
+		{"the file is too large", 500, 1200, 1 << 10, "500 500 200 63 system"},
 	} {
 		t.Run(tt.name, func(t *testing.T) {
 			in(t, func(t *testing.T, r *rig) {
@@ -392,6 +392,9 @@ func TestTheTextLimitOfTheNode(t *testing.T) {
 				c := r.count(ann, 1)[0]
 				for _, m := range r.messages(c) {
 					got = append(got, strconv.Itoa(len(m.Text)))
+					for _, a := range m.Additions {
+						got = append(got, a.Kind.Name())
+					}
 					for _, a := range m.Attachments {
 						got = append(got, a.Name)
 					}
