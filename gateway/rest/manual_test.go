@@ -22,6 +22,8 @@ var otherJSON = map[string]string{
 	`{"id":"evt_`:              "", // a webhook, whose row is abridged
 	`{"text":"A refund"`:       "", // a part of an event
 	`{"message":`:              "", // the answer of a panel
+	`{"reasoning_effort":`:     "", // options of a language model
+	`{"chat_template_kwargs":`: "",
 	`{"arrived":`:              "", // the input of a simulation
 	`{"export":`:               "", // the file of an export
 }
