@@ -51,7 +51,11 @@ func (r *redaction) maskMessage(seq uint64) error {
 
 // maskEvents adds the events before a seq to the batch that a redaction changes.
 func (r *redaction) maskEvents(parts *conv.Redaction, before uint64) error {
-	for from := parts.GetMessage().GetSeq(); from < before; from += erasedEvents {
+	from := parts.GetMessage().GetSeq()
+	if parts.GetMessage().GetWithSubject() {
+		from = 1
+	}
+	for ; from < before; from += erasedEvents {
 		events, err := r.stored.Events(from, int(min(erasedEvents, before-from)))
 		if err != nil {
 			return err
@@ -97,6 +101,10 @@ func (x *Eraser) completeRedaction(ctx context.Context, e *era.Erasure) error {
 	if err != nil || len(events) == 0 || events[0].At.UnixMilli() != e.Since || conversation.Redacted(&events[0], e.Redaction) == nil {
 		return err
 	}
-	again := &conv.Redaction{Message: conversation.RefOf(&events[0], view.(*conv.View).Contact), Ranges: e.Redaction.Ranges}
+	v := view.(*conv.View)
+	again := &conv.Redaction{Message: conversation.RefOf(&events[0], v.Contact), Ranges: e.Redaction.Ranges}
+	if again.Message != nil {
+		again.Message.WithSubject = conversation.RemovesSubject(&events[0], v, again, x.node.ClusterVersion())
+	}
 	return x.eraseAll(ctx, &conv.Command{Body: &conv.Command_RedactMessage{RedactMessage: again}}, target)
 }

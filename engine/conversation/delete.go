@@ -98,6 +98,9 @@ func (d *draft) restore(who *centre.Agent) error {
 
 func (c *core) applyDeleted(b *conv.MessageRef) {
 	c.deleted = append(slices.Clip(c.deleted), b.Seq)
+	if b.WithSubject {
+		c.subject = ""
+	}
 	if b.Seq == c.bot.GetSummarySeq() {
 		c.dropSummary()
 	}

@@ -37,8 +37,10 @@ func everyKind(t fataler) *talk {
 	k.do(event.Agent(sue), note("be kind"))
 	k.do(event.System, &conv.Command{Body: &conv.Command_KeepOriginal{KeepOriginal: &conv.Original{Hash: bytes.Repeat([]byte{8}, 32), Size: 900, Messages: []uint64{2}}}})
 	k.do(event.Agent(bo), deletion(k, k.do(event.Agent(bo), note(mentioning(sue))).Seq))
+	masked := deletion(k, 2).GetDeleteMessage()
+	masked.WithSubject = true
 	k.do(event.Agent(bo), &conv.Command{Body: &conv.Command_RedactMessage{RedactMessage: &conv.Redaction{
-		Message: deletion(k, 2).GetDeleteMessage(), Ranges: []*conv.TextRange{{Start: 1, End: 3}}}}})
+		Message: masked, Ranges: []*conv.TextRange{{Start: 1, End: 3}}}}})
 	k.do(event.Agent(bo), &conv.Command{Body: &conv.Command_Post{Post: &conv.Post{Text: "See this", Answer: name("canned").Bytes(), Attachments: []*conv.Attachment{
 		{Hash: bytes.Repeat([]byte{7}, 32), Size: 70_000, Name: "map.png", Type: "image/png", Width: 640, Height: 480}}}}})
 	k.do(event.Agent(bo), relabel([]id.ID{refund, vip}, nil))

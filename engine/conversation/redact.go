@@ -63,6 +63,9 @@ func (d *draft) redactMessage(r *conv.Redaction) error {
 
 func (c *core) applyRedacted(r *conv.Redaction) {
 	seq := r.Message.GetSeq()
+	if r.Message.GetWithSubject() {
+		c.subject = ""
+	}
 	if seq == c.bot.GetSummarySeq() {
 		c.changeBot(func(s *conv.BotState) { s.Summary = maskRanges(s.Summary, conv.TextRange_TEXT, r) })
 	}
@@ -98,7 +101,8 @@ func InRange(p *conv.Posted, r *conv.TextRange) bool {
 }
 
 // Redacted returns the body of a stored event after a redaction, or nil if it does not change. Beside the message itself, an invitation has
-// the beginning of its note, a quotation has the beginning of the message, and the original of an e-mail has the whole text.
+// the beginning of its note, a quotation has the beginning of the message, and the original of an e-mail has the whole text. The subject
+// of a ticket may have its first line.
 func Redacted(e *event.Event, r *conv.Redaction) *conv.Event {
 	before, _ := e.Body.(*conv.Event)
 	body, seq := proto.CloneOf(before), r.Message.GetSeq()
@@ -117,6 +121,10 @@ func Redacted(e *event.Event, r *conv.Redaction) *conv.Event {
 		body.GetInvited().Note = maskRanges(body.GetInvited().Note, conv.TextRange_TEXT, r)
 	case slices.Contains(body.GetOriginalKept().GetMessages(), seq):
 		body.GetOriginalKept().Hash = nil
+	case r.Message.GetWithSubject() && body.GetStarted() != nil:
+		body.GetStarted().Subject = ""
+	case r.Message.GetWithSubject() && body.GetKindSet() != nil:
+		body.GetKindSet().Subject = ""
 	}
 	if proto.Equal(before, body) {
 		return nil

@@ -32,6 +32,7 @@ func deleteMessage(ctx context.Context, x *service.Exec, b *protocol.OfMessage) 
 	if ref == nil || b.Seq != x.Position(&conv.Reply{Seq: ref.Seq, Pub: ref.Pub}) {
 		return service.Plan{}, service.Invalid("seq")
 	}
+	ref.WithSubject = conversation.RemovesSubject(&events[0], v, nil, x.Backend.ClusterVersion())
 	if ref.Files, err = filesOnlyOf(ctx, x.Env, &events[0], v); err != nil {
 		return service.Plan{}, service.Fault(err)
 	}

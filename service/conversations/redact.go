@@ -44,6 +44,7 @@ func redactMessage(ctx context.Context, x *service.Exec, b *protocol.RedactMessa
 	case slices.Contains(v.Deleted, b.Seq) && !conversation.LedBy(v, x.Backend.Config(), x.Caller.ID):
 		return service.Plan{}, service.Invalid("seq").Say("Only supervisors can mask a deleted message.")
 	}
+	parts.Message.WithSubject = conversation.RemovesSubject(&events[0], v, parts, x.Backend.ClusterVersion())
 	return service.Plan{Target: target, Body: &conv.Command{Body: &conv.Command_RedactMessage{RedactMessage: parts}}}, checkRedaction(&events[0], parts)
 }
 

@@ -16,6 +16,8 @@ import (
 	"parley/engine/event"
 	"parley/engine/id"
 	"parley/engine/msg/cfg"
+	"parley/engine/msg/conv"
+	"parley/engine/msg/ctc"
 	"parley/engine/org"
 	"parley/gateway/protocol"
 	"parley/service/backend"
@@ -343,6 +345,24 @@ func TestTheStreamHasErasuresAndNoRemovedText(t *testing.T) {
 			t.Errorf("%s", r.raw)
 		}
 		live.expect(convs[2], "conversation.erased")
+	})
+}
+
+// The redaction also rewrites the first event, which has the subject.
+func TestTheStreamDoesNotRepeatAStartThatLosesItsSubject(t *testing.T) {
+	RunDemo(t, func(t *testing.T, h *Centre) {
+		admin, contact := h.Agent(3), id.Ref{Kind: id.Contact, ID: id.ID{1: 9}}
+		r := newStreamReader(h, admin)
+		began := h.Node.Do(event.Customer(contact.ID), contact, &ctc.Command{Body: &ctc.Command_Start{Start: &ctc.Start{
+			Key: contact.ID.Bytes(), Inbox: demo.OpenInbox.Bytes(), Kind: conv.Kind_KIND_TICKET, Email: "ann@example.org", Subject: "A marker",
+			Message: &conv.Post{Text: "A marker", Via: "email"},
+		}}})
+		ticket := id.Format(id.Conversation, id.FromBytes(began.(*ctc.Reply).Conversation))
+		r.expect(ticket, "conversation.started", "A marker")
+		Do[any](admin, "redact_message", protocol.RedactMessage{Conv: ticket, Seq: 2, Ranges: []protocol.TextRange{{Start: 2, End: 8}}})
+		if r.expect(ticket, "message.redacted"); strings.Contains(r.raw, "marker") {
+			t.Errorf("%s", r.raw)
+		}
 	})
 }
 

@@ -10041,8 +10041,9 @@ type MessageRef struct {
 	Seq           uint64                 `protobuf:"varint,1,opt,name=seq,proto3" json:"seq,omitempty"`
 	Pub           uint64                 `protobuf:"varint,2,opt,name=pub,proto3" json:"pub,omitempty"` // 0 = a note
 	At            int64                  `protobuf:"varint,3,opt,name=at,proto3" json:"at,omitempty"`
-	By            []byte                 `protobuf:"bytes,4,opt,name=by,proto3" json:"by,omitempty"`       // the agent or customer who wrote it
-	Files         [][]byte               `protobuf:"bytes,5,rep,name=files,proto3" json:"files,omitempty"` // hashes of its attachments that no other message has
+	By            []byte                 `protobuf:"bytes,4,opt,name=by,proto3" json:"by,omitempty"`                                       // the agent or customer who wrote it
+	Files         [][]byte               `protobuf:"bytes,5,rep,name=files,proto3" json:"files,omitempty"`                                 // hashes of its attachments that no other message has
+	WithSubject   bool                   `protobuf:"varint,6,opt,name=with_subject,json=withSubject,proto3" json:"with_subject,omitempty"` // the subject repeats what is deleted or masked, and is removed too. Since cluster version 5
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -10110,6 +10111,13 @@ func (x *MessageRef) GetFiles() [][]byte {
 		return x.Files
 	}
 	return nil
+}
+
+func (x *MessageRef) GetWithSubject() bool {
+	if x != nil {
+		return x.WithSubject
+	}
+	return false
 }
 
 // Redaction masks parts of a stored message. It is both the command and its event, and contains no text.
@@ -13019,14 +13027,15 @@ const file_engine_msg_conv_conv_proto_rawDesc = "" +
 	"\x04code\x18\x02 \x01(\tB\x04\x80\xb5\x18\x01R\x04code\"4\n" +
 	"\x05Muted\x12\x10\n" +
 	"\x03off\x18\x01 \x01(\bR\x03off\x12\x19\n" +
-	"\bclose_at\x18\x02 \x01(\x03R\acloseAt\"l\n" +
+	"\bclose_at\x18\x02 \x01(\x03R\acloseAt\"\x8f\x01\n" +
 	"\n" +
 	"MessageRef\x12\x10\n" +
 	"\x03seq\x18\x01 \x01(\x04R\x03seq\x12\x10\n" +
 	"\x03pub\x18\x02 \x01(\x04R\x03pub\x12\x0e\n" +
 	"\x02at\x18\x03 \x01(\x03R\x02at\x12\x0e\n" +
 	"\x02by\x18\x04 \x01(\fR\x02by\x12\x1a\n" +
-	"\x05files\x18\x05 \x03(\fB\x04\x80\xb5\x18\x04R\x05files\"n\n" +
+	"\x05files\x18\x05 \x03(\fB\x04\x80\xb5\x18\x04R\x05files\x12!\n" +
+	"\fwith_subject\x18\x06 \x01(\bR\vwithSubject\"n\n" +
 	"\tRedaction\x121\n" +
 	"\amessage\x18\x01 \x01(\v2\x17.parley.conv.MessageRefR\amessage\x12.\n" +
 	"\x06ranges\x18\x02 \x03(\v2\x16.parley.conv.TextRangeR\x06ranges\"\x99\x01\n" +
