@@ -83,7 +83,7 @@ func (o *objects) queue(name string) string {
 
 func (o *objects) inbox(name, queue string) string {
 	return o.ensure(id.Inbox, "inboxes", name, func(i string) any {
-		return protocol.InboxConfig{ID: i, Name: name, Style: "messaging", Queue: o.queue(queue), Redact: &[]string{redact.Card}}
+		return protocol.InboxConfig{ID: i, Name: name, Style: "messaging", Queue: o.queue(queue), Redact: &[]string{redact.Card}, MailOriginals: new("unless_masked")}
 	})
 }
 
