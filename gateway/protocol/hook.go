@@ -64,6 +64,9 @@ type ConvData struct {
 	Actor *Who   `json:"actor,omitempty" doc:"who did it; absent when the system did, and on messages, which have from"`
 	Row   *Row   `json:"row,omitempty" doc:"the conversation at the time of delivery, without notes and marks; absent once it is erased"`
 	Body  any    `json:"-"`
+
+	Customer     *PanelCustomer `json:"customer,omitempty" doc:"only for bots: what the site has signed about the customer, as panels get it"`
+	ValueOffered *bool          `json:"value_offered,omitempty" doc:"only for bots, beside a value: a choice in this conversation has it"`
 }
 
 // MarshalJSON implements json.Marshaler.

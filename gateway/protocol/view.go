@@ -46,7 +46,7 @@ type Row struct {
 	Queue           Named  `json:"queue"`
 	Name            string `json:"name"`
 	Email           string `json:"email,omitempty"`
-	Verified        bool   `json:"verified,omitempty" doc:"the site has signed who the customer is"`
+	Verified        bool   `json:"verified,omitempty" doc:"the site has signed who the customer is; name and email may still be typed"`
 	Page            string `json:"page,omitempty"`
 	Language        string `json:"language,omitempty"`
 	Owner           *Named `json:"owner,omitempty" doc:"to whom it is assigned, or was when it ended"`

@@ -103,9 +103,14 @@ func (b *Bots) post(ctx context.Context, bot *centre.Integration, v *conv.View, 
 		return nil
 	}
 	lost, timeout := !conversation.HasBot(v, bot.Ref().ID), bot.GetBot().Timeout()
-	if row := h.Data.(protocol.ConvData).Row; row != nil && lost { // agents may have written by now
-		row.Last = nil
+	data := h.Data.(protocol.ConvData)
+	if data.Row != nil && lost { // agents may have written by now
+		data.Row.Last = nil
 	}
+	if err := b.addProofs(ctx, &data, v, &events[0]); err != nil {
+		return err
+	}
+	h.Data = data
 	request, cancel := context.WithTimeout(ctx, timeout/3) // so that one that hangs can be repeated in time
 	defer cancel()
 	_, err = b.Hooks.Post(request, bot, source, h)

@@ -48,6 +48,9 @@ type request struct {
 		Text, Why string
 		Seq       uint64
 		Row       protocol.Row
+		Customer  protocol.PanelCustomer
+		Value     string
+		Offered   *bool `json:"value_offered"`
 	}
 	at time.Time
 }

@@ -5735,6 +5735,8 @@ export interface components {
             /** @description who did it; absent when the system did, and on messages, which have from */
             actor?: components["schemas"]["Who"];
             conv: string;
+            /** @description only for bots: what the site has signed about the customer, as panels get it */
+            customer?: components["schemas"]["PanelCustomer"];
             /** @description the conversation at the time of delivery, without notes and marks; absent once it is erased */
             row?: components["schemas"]["Row"];
             /**
@@ -5742,6 +5744,8 @@ export interface components {
              * @description ascends in a conversation, with gaps
              */
             seq: number;
+            /** @description only for bots, beside a value: a choice in this conversation has it */
+            value_offered?: boolean;
         };
         ConvError: {
             error: components["schemas"]["Error"];
@@ -7752,6 +7756,8 @@ export interface components {
             /** @description who did it by hand */
             by?: components["schemas"]["Named"];
             conv: string;
+            /** @description only for bots: what the site has signed about the customer, as panels get it */
+            customer?: components["schemas"]["PanelCustomer"];
             /** @enum {string} */
             how: "accepted" | "picked" | "by_hand" | "returned" | "reopened" | "relieved";
             /** @description the conversation at the time of delivery, without notes and marks; absent once it is erased */
@@ -7761,6 +7767,8 @@ export interface components {
              * @description ascends in a conversation, with gaps
              */
             seq: number;
+            /** @description only for bots, beside a value: a choice in this conversation has it */
+            value_offered?: boolean;
         };
         HookConversationAttributesSet: {
             data: components["schemas"]["HookConversationAttributesSetData"];
@@ -7781,6 +7789,8 @@ export interface components {
             /** @description who did it; absent when the system did, and on messages, which have from */
             actor?: components["schemas"]["Who"];
             conv: string;
+            /** @description only for bots: what the site has signed about the customer, as panels get it */
+            customer?: components["schemas"]["PanelCustomer"];
             /** @description the customer's answers in a form, in its order: attributes, and built-in fields that the inbox has relabelled */
             form?: components["schemas"]["FormAnswer"][];
             /** @description the conversation at the time of delivery, without notes and marks; absent once it is erased */
@@ -7790,6 +7800,8 @@ export interface components {
              * @description ascends in a conversation, with gaps
              */
             seq: number;
+            /** @description only for bots, beside a value: a choice in this conversation has it */
+            value_offered?: boolean;
             /** @description null = removed */
             values: {
                 [key: string]: unknown;
@@ -7814,6 +7826,8 @@ export interface components {
             /** @description who did it; absent when the system did, and on messages, which have from */
             actor?: components["schemas"]["Who"];
             conv: string;
+            /** @description only for bots: what the site has signed about the customer, as panels get it */
+            customer?: components["schemas"]["PanelCustomer"];
             lifted?: boolean;
             reason: string;
             /** @description the conversation at the time of delivery, without notes and marks; absent once it is erased */
@@ -7828,6 +7842,8 @@ export interface components {
              * @description left out: until it is lifted
              */
             until?: number;
+            /** @description only for bots, beside a value: a choice in this conversation has it */
+            value_offered?: boolean;
         };
         HookConversationBotAssigned: {
             data: components["schemas"]["HookConversationBotAssignedData"];
@@ -7849,6 +7865,8 @@ export interface components {
             actor?: components["schemas"]["Who"];
             bot: components["schemas"]["Named"];
             conv: string;
+            /** @description only for bots: what the site has signed about the customer, as panels get it */
+            customer?: components["schemas"]["PanelCustomer"];
             /** @description an agent has returned the conversation to the bot */
             returned?: boolean;
             /** @description the conversation at the time of delivery, without notes and marks; absent once it is erased */
@@ -7858,6 +7876,8 @@ export interface components {
              * @description ascends in a conversation, with gaps
              */
             seq: number;
+            /** @description only for bots, beside a value: a choice in this conversation has it */
+            value_offered?: boolean;
         };
         HookConversationClosed: {
             data: components["schemas"]["HookConversationClosedData"];
@@ -7878,6 +7898,8 @@ export interface components {
             /** @description who did it; absent when the system did, and on messages, which have from */
             actor?: components["schemas"]["Who"];
             conv: string;
+            /** @description only for bots: what the site has signed about the customer, as panels get it */
+            customer?: components["schemas"]["PanelCustomer"];
             /** @enum {string} */
             reason: "agent" | "customer" | "timer" | "abandoned" | "max_wait" | "banned" | "trigger" | "bot";
             /** @description the conversation at the time of delivery, without notes and marks; absent once it is erased */
@@ -7888,6 +7910,8 @@ export interface components {
              */
             seq: number;
             survey: boolean;
+            /** @description only for bots, beside a value: a choice in this conversation has it */
+            value_offered?: boolean;
         };
         HookConversationContactSet: {
             data: components["schemas"]["HookConversationContactSetData"];
@@ -7909,6 +7933,8 @@ export interface components {
             actor?: components["schemas"]["Who"];
             contact: string;
             conv: string;
+            /** @description only for bots: what the site has signed about the customer, as panels get it */
+            customer?: components["schemas"]["PanelCustomer"];
             /** @description left out: as before */
             email?: string;
             name?: string;
@@ -7919,6 +7945,8 @@ export interface components {
              * @description ascends in a conversation, with gaps
              */
             seq: number;
+            /** @description only for bots, beside a value: a choice in this conversation has it */
+            value_offered?: boolean;
             /** @description the site has signed who the customer is */
             verified?: boolean;
         };
@@ -7972,6 +8000,8 @@ export interface components {
             actor?: components["schemas"]["Who"];
             bot: components["schemas"]["Named"];
             conv: string;
+            /** @description only for bots: what the site has signed about the customer, as panels get it */
+            customer?: components["schemas"]["PanelCustomer"];
             /** @description the conversation at the time of delivery, without notes and marks; absent once it is erased */
             row?: components["schemas"]["Row"];
             /**
@@ -7979,6 +8009,8 @@ export interface components {
              * @description ascends in a conversation, with gaps
              */
             seq: number;
+            /** @description only for bots, beside a value: a choice in this conversation has it */
+            value_offered?: boolean;
             /**
              * @description to agents: who has asked for it, or what was wrong with the bot
              * @enum {string}
@@ -8005,6 +8037,8 @@ export interface components {
             actor?: components["schemas"]["Who"];
             agent: components["schemas"]["Named"];
             conv: string;
+            /** @description only for bots: what the site has signed about the customer, as panels get it */
+            customer?: components["schemas"]["PanelCustomer"];
             /** @description the conversation at the time of delivery, without notes and marks; absent once it is erased */
             row?: components["schemas"]["Row"];
             /**
@@ -8012,6 +8046,8 @@ export interface components {
              * @description ascends in a conversation, with gaps
              */
             seq: number;
+            /** @description only for bots, beside a value: a choice in this conversation has it */
+            value_offered?: boolean;
         };
         HookConversationKindSet: {
             data: components["schemas"]["HookConversationKindSetData"];
@@ -8032,6 +8068,8 @@ export interface components {
             /** @description who did it; absent when the system did, and on messages, which have from */
             actor?: components["schemas"]["Who"];
             conv: string;
+            /** @description only for bots: what the site has signed about the customer, as panels get it */
+            customer?: components["schemas"]["PanelCustomer"];
             /** @enum {string} */
             kind: "live" | "ticket";
             /** @description the conversation at the time of delivery, without notes and marks; absent once it is erased */
@@ -8042,6 +8080,8 @@ export interface components {
              */
             seq: number;
             subject?: string;
+            /** @description only for bots, beside a value: a choice in this conversation has it */
+            value_offered?: boolean;
         };
         HookConversationLabelled: {
             data: components["schemas"]["HookConversationLabelledData"];
@@ -8063,6 +8103,8 @@ export interface components {
             actor?: components["schemas"]["Who"];
             added?: string[];
             conv: string;
+            /** @description only for bots: what the site has signed about the customer, as panels get it */
+            customer?: components["schemas"]["PanelCustomer"];
             removed?: string[];
             /** @description the conversation at the time of delivery, without notes and marks; absent once it is erased */
             row?: components["schemas"]["Row"];
@@ -8071,6 +8113,8 @@ export interface components {
              * @description ascends in a conversation, with gaps
              */
             seq: number;
+            /** @description only for bots, beside a value: a choice in this conversation has it */
+            value_offered?: boolean;
         };
         HookConversationLeft: {
             data: components["schemas"]["HookConversationLeftData"];
@@ -8092,6 +8136,8 @@ export interface components {
             actor?: components["schemas"]["Who"];
             agent: components["schemas"]["Named"];
             conv: string;
+            /** @description only for bots: what the site has signed about the customer, as panels get it */
+            customer?: components["schemas"]["PanelCustomer"];
             /** @description the conversation at the time of delivery, without notes and marks; absent once it is erased */
             row?: components["schemas"]["Row"];
             /**
@@ -8099,6 +8145,8 @@ export interface components {
              * @description ascends in a conversation, with gaps
              */
             seq: number;
+            /** @description only for bots, beside a value: a choice in this conversation has it */
+            value_offered?: boolean;
             /**
              * @description left out: by hand
              * @enum {string}
@@ -8124,6 +8172,8 @@ export interface components {
             /** @description who did it; absent when the system did, and on messages, which have from */
             actor?: components["schemas"]["Who"];
             conv: string;
+            /** @description only for bots: what the site has signed about the customer, as panels get it */
+            customer?: components["schemas"]["PanelCustomer"];
             /**
              * @description normal when left out
              * @enum {string}
@@ -8136,6 +8186,8 @@ export interface components {
              * @description ascends in a conversation, with gaps
              */
             seq: number;
+            /** @description only for bots, beside a value: a choice in this conversation has it */
+            value_offered?: boolean;
         };
         HookConversationRated: {
             data: components["schemas"]["HookConversationRatedData"];
@@ -8157,6 +8209,8 @@ export interface components {
             actor?: components["schemas"]["Who"];
             comment?: string;
             conv: string;
+            /** @description only for bots: what the site has signed about the customer, as panels get it */
+            customer?: components["schemas"]["PanelCustomer"];
             /** @description the conversation at the time of delivery, without notes and marks; absent once it is erased */
             row?: components["schemas"]["Row"];
             /** @enum {string} */
@@ -8166,6 +8220,8 @@ export interface components {
              * @description ascends in a conversation, with gaps
              */
             seq: number;
+            /** @description only for bots, beside a value: a choice in this conversation has it */
+            value_offered?: boolean;
         };
         HookConversationReopened: {
             data: components["schemas"]["HookConversationReopenedData"];
@@ -8187,6 +8243,8 @@ export interface components {
             actor?: components["schemas"]["Who"];
             by_customer: boolean;
             conv: string;
+            /** @description only for bots: what the site has signed about the customer, as panels get it */
+            customer?: components["schemas"]["PanelCustomer"];
             /** @description the conversation at the time of delivery, without notes and marks; absent once it is erased */
             row?: components["schemas"]["Row"];
             /**
@@ -8195,6 +8253,8 @@ export interface components {
              */
             seq: number;
             snooze_over?: boolean;
+            /** @description only for bots, beside a value: a choice in this conversation has it */
+            value_offered?: boolean;
         };
         HookConversationResolved: {
             data: components["schemas"]["HookConversationResolvedData"];
@@ -8222,6 +8282,8 @@ export interface components {
             /** Format: int64 */
             close_at: number;
             conv: string;
+            /** @description only for bots: what the site has signed about the customer, as panels get it */
+            customer?: components["schemas"]["PanelCustomer"];
             /** @description the API key, if a program resolved it; the name of the centre without an id, if a rule did */
             program?: components["schemas"]["Named"];
             /** @description the conversation at the time of delivery, without notes and marks; absent once it is erased */
@@ -8232,6 +8294,8 @@ export interface components {
              */
             seq: number;
             survey: boolean;
+            /** @description only for bots, beside a value: a choice in this conversation has it */
+            value_offered?: boolean;
         };
         HookConversationRestored: {
             data: components["schemas"]["ConvData"];
@@ -8273,6 +8337,8 @@ export interface components {
             /** @description to agents */
             contact?: string;
             conv: string;
+            /** @description only for bots: what the site has signed about the customer, as panels get it */
+            customer?: components["schemas"]["PanelCustomer"];
             email?: string;
             greeting?: string;
             /** @description to agents */
@@ -8295,6 +8361,8 @@ export interface components {
              */
             seq: number;
             topic?: string;
+            /** @description only for bots, beside a value: a choice in this conversation has it */
+            value_offered?: boolean;
         };
         HookConversationStatusSet: {
             data: components["schemas"]["HookConversationStatusSetData"];
@@ -8315,6 +8383,8 @@ export interface components {
             /** @description who did it; absent when the system did, and on messages, which have from */
             actor?: components["schemas"]["Who"];
             conv: string;
+            /** @description only for bots: what the site has signed about the customer, as panels get it */
+            customer?: components["schemas"]["PanelCustomer"];
             /** @description the customer was silent for inactive_ms of the queue */
             inactive?: boolean;
             /** @description the conversation at the time of delivery, without notes and marks; absent once it is erased */
@@ -8331,6 +8401,8 @@ export interface components {
              * @description of snoozed; left out: until the customer writes
              */
             until?: number;
+            /** @description only for bots, beside a value: a choice in this conversation has it */
+            value_offered?: boolean;
         };
         HookConversationTargetMissed: {
             data: components["schemas"]["HookConversationTargetMissedData"];
@@ -8351,6 +8423,8 @@ export interface components {
             /** @description who did it; absent when the system did, and on messages, which have from */
             actor?: components["schemas"]["Who"];
             conv: string;
+            /** @description only for bots: what the site has signed about the customer, as panels get it */
+            customer?: components["schemas"]["PanelCustomer"];
             /** @description left out: those of the queue apply */
             policy?: components["schemas"]["Named"];
             results?: components["schemas"]["TargetResult"][];
@@ -8361,6 +8435,8 @@ export interface components {
              * @description ascends in a conversation, with gaps
              */
             seq: number;
+            /** @description only for bots, beside a value: a choice in this conversation has it */
+            value_offered?: boolean;
         };
         HookConversationTransferred: {
             data: components["schemas"]["HookConversationTransferredData"];
@@ -8381,6 +8457,8 @@ export interface components {
             /** @description who did it; absent when the system did, and on messages, which have from */
             actor?: components["schemas"]["Who"];
             conv: string;
+            /** @description only for bots: what the site has signed about the customer, as panels get it */
+            customer?: components["schemas"]["PanelCustomer"];
             /** @description in webhooks and the event stream: the overflow of another queue has moved it */
             overflow?: components["schemas"]["Overflow"];
             queue: components["schemas"]["Named"];
@@ -8391,6 +8469,8 @@ export interface components {
              * @description ascends in a conversation, with gaps
              */
             seq: number;
+            /** @description only for bots, beside a value: a choice in this conversation has it */
+            value_offered?: boolean;
         };
         HookConversationUnassigned: {
             data: components["schemas"]["HookConversationUnassignedData"];
@@ -8411,6 +8491,8 @@ export interface components {
             /** @description who did it; absent when the system did, and on messages, which have from */
             actor?: components["schemas"]["Who"];
             conv: string;
+            /** @description only for bots: what the site has signed about the customer, as panels get it */
+            customer?: components["schemas"]["PanelCustomer"];
             /** @description the conversation at the time of delivery, without notes and marks; absent once it is erased */
             row?: components["schemas"]["Row"];
             /**
@@ -8418,6 +8500,8 @@ export interface components {
              * @description ascends in a conversation, with gaps
              */
             seq: number;
+            /** @description only for bots, beside a value: a choice in this conversation has it */
+            value_offered?: boolean;
             /** @description to agents: by_hand, or as offer_ended */
             why?: string;
         };
@@ -8459,6 +8543,8 @@ export interface components {
             /** @description buttons below the message */
             choices?: components["schemas"]["Choice"][];
             conv: string;
+            /** @description only for bots: what the site has signed about the customer, as panels get it */
+            customer?: components["schemas"]["PanelCustomer"];
             /** @description only supervisors still get the text */
             deleted?: boolean;
             /**
@@ -8503,6 +8589,8 @@ export interface components {
             to?: components["schemas"]["Named"];
             /** @description of the choice that the customer has pressed; text is its label */
             value?: string;
+            /** @description only for bots, beside a value: a choice in this conversation has it */
+            value_offered?: boolean;
             /**
              * @description how the customer has written, if not in the chat
              * @enum {string}
@@ -8528,6 +8616,8 @@ export interface components {
             /** @description who did it; absent when the system did, and on messages, which have from */
             actor?: components["schemas"]["Who"];
             conv: string;
+            /** @description only for bots: what the site has signed about the customer, as panels get it */
+            customer?: components["schemas"]["PanelCustomer"];
             /**
              * Format: int64
              * @description the seq of its event message.created
@@ -8540,6 +8630,8 @@ export interface components {
              * @description ascends in a conversation, with gaps
              */
             seq: number;
+            /** @description only for bots, beside a value: a choice in this conversation has it */
+            value_offered?: boolean;
         };
         HookMessageDelivery: {
             data: components["schemas"]["HookMessageDeliveryData"];
@@ -8563,6 +8655,8 @@ export interface components {
             /** @description of failed: refused, unreachable, deleted, banned, or the error that send would have returned */
             code?: string;
             conv: string;
+            /** @description only for bots: what the site has signed about the customer, as panels get it */
+            customer?: components["schemas"]["PanelCustomer"];
             /** @description of the customer in the channel, beside a reason */
             external_id?: string;
             /**
@@ -8586,6 +8680,8 @@ export interface components {
              * @enum {string}
              */
             status: "pending" | "unknown" | "sent" | "failed" | "delivered" | "read";
+            /** @description only for bots, beside a value: a choice in this conversation has it */
+            value_offered?: boolean;
         };
         HookMessageRedacted: {
             data: components["schemas"]["HookMessageRedactedData"];
@@ -8606,6 +8702,8 @@ export interface components {
             /** @description who did it; absent when the system did, and on messages, which have from */
             actor?: components["schemas"]["Who"];
             conv: string;
+            /** @description only for bots: what the site has signed about the customer, as panels get it */
+            customer?: components["schemas"]["PanelCustomer"];
             /**
              * Format: int64
              * @description the seq of its event message.created
@@ -8619,6 +8717,8 @@ export interface components {
              * @description ascends in a conversation, with gaps
              */
             seq: number;
+            /** @description only for bots, beside a value: a choice in this conversation has it */
+            value_offered?: boolean;
         };
         HookPanelButtonPressed: {
             data: components["schemas"]["PanelRequestData"];
@@ -12132,7 +12232,7 @@ export interface components {
             unanswered_since?: number;
             /** @description it was imported, and replies reach its customer neither in the chat nor by e-mail */
             unreachable?: boolean;
-            /** @description the site has signed who the customer is */
+            /** @description the site has signed who the customer is; name and email may still be typed */
             verified?: boolean;
         };
         RowOK: {
