@@ -30,7 +30,7 @@ type Record struct {
 	Customer       *protocol.ArchivedCustomer `json:"customer,omitempty"`
 	End            *Trailer                   `json:"end,omitempty"`
 
-	// Problem says what a source leaves out.
+	// Problem says what a source leaves out. Conversation.Load may emit one too: from any goroutine, and after Source.Read has returned.
 	Problem string `json:"-"`
 }
 

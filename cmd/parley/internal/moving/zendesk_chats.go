@@ -103,7 +103,8 @@ func (h *zendeskHistory) logComment(e *zendeskLogEvent) *zendeskComment {
 	}
 	if at := e.Content["coordinates"]; field(at, "lat") != nil {
 		place := take("location")
-		c.Body = withLine(c.Body, locationText(joined("\n", textOf(field(place, "name")), textOf(field(place, "address"))), field(at, "lat"), field(take("coordinates"), "long")))
+		name := joined("\n", textOf(field(place, "name")), textOf(field(place, "address")))
+		c.Body = withLine(c.Body, locationText(name, field(at, "lat"), field(take("coordinates"), "long")))
 	}
 	if media := textOf(take("media_url")); media != "" && len(c.Attachments) == 0 {
 		c.Attachments = []zendeskFile{{Name: fileName(media), URL: media}}
