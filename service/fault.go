@@ -142,6 +142,16 @@ func withOwner(e *protocol.Error, agent id.ID, c *centre.Config) *protocol.Error
 	return e.With("agent", id.Format(id.Agent, agent)).With("name", name)
 }
 
+// Invalid returns the error for a field whose value is not allowed.
+func Invalid(field string) *protocol.Error {
+	return protocol.NewError(protocol.Invalid).With("field", field)
+}
+
+// TooMany returns the error for a list with more entries than its limit.
+func TooMany(field string, limit int) *protocol.Error {
+	return Invalid(field).With("limit", limit).Say("The field %s can have up to %d entries.", field, limit)
+}
+
 // TooFast returns the error for a caller who has exceeded a rate of commands.
 func TooFast(perSecond float64) *protocol.Error {
 	return protocol.NewError(protocol.RateLimited).With("limit", perSecond).Say("More than %g commands a second were sent. Wait a moment.", perSecond)

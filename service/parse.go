@@ -22,6 +22,14 @@ func (r *Reader) Fail(field string) { r.fail(Invalid(field)) }
 
 func (r *Reader) fail(e *protocol.Error) { r.Err = cmp.Or(r.Err, e) }
 
+// Explained returns the error, which must exist, with a message that names the field.
+func (r *Reader) Explained() *protocol.Error {
+	if r.Err.Message != r.Err.Row().Message {
+		return r.Err
+	}
+	return r.Err.Say("The value of %s is not allowed.", r.Err.Details["field"])
+}
+
 // ID reads a required id of a kind.
 func (r *Reader) ID(k id.Kind, field, s string) id.ID {
 	i, err := id.Parse(k, s)

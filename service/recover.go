@@ -36,7 +36,7 @@ func (x *Exec) end(ok any, err *protocol.Error) {
 	}
 	x.Timer.Enter(stages.Delivery)
 	if err != nil {
-		ok, err = nil, x.command.explained(err)
+		ok = nil
 	}
 	if x.slot != nil {
 		x.slot.Release(err == nil)

@@ -9,6 +9,7 @@ import (
 	"io"
 	"mime"
 	"net/http"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -35,10 +36,13 @@ func explained(c *service.Command, err *protocol.Error) *protocol.Error {
 	if err == nil || err.Code != protocol.Invalid || err.Message != err.Row().Message {
 		return err
 	}
-	for _, f := range fieldsOf(c.Body) {
-		if f.Name == err.Details["field"] {
-			return err.Say("The value of %s (%s) is missing or not allowed.", f.Name, strings.TrimRight(f.Type+"; "+f.Doc, "; ."))
-		}
+	name, named := err.Details["field"].(string)
+	fields := fieldsOf(c.Body)
+	if i := slices.IndexFunc(fields, func(f field) bool { return f.Name == name }); i >= 0 {
+		return err.Say("The value of %s (%s) is missing or not allowed.", name, strings.TrimRight(fields[i].Type+"; "+fields[i].Doc, "; ."))
+	}
+	if i := slices.IndexFunc(fields, func(f field) bool { return f.Name == "values" || f.Name == "attributes" }); named && i >= 0 {
+		return err.Say("The attribute %.60s does not exist here, or its value is not allowed (%s).", name, fields[i].Doc)
 	}
 	return err
 }

@@ -134,7 +134,7 @@ func listQuery(b *protocol.List, config *centre.Config) (*listing.Query, *protoc
 		r.Fail("after")
 	}
 	if r.Err != nil {
-		return nil, r.Err
+		return nil, r.Explained()
 	}
 	return q, nil
 }

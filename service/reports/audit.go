@@ -51,7 +51,7 @@ func auditQuery(b *protocol.Audit) (*audit.Query, *protocol.Error) {
 		return nil, service.Invalid("until").Say("The time has to end after it begins.")
 	}
 	if r.Err != nil {
-		return nil, r.Err
+		return nil, r.Explained()
 	}
 	return q, nil
 }

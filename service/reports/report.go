@@ -144,7 +144,7 @@ func reportQuery(b *protocol.Report, config *centre.Config, at *time.Location) (
 		r.Fail("interval")
 	}
 	if r.Err != nil {
-		return nil, r.Err
+		return nil, r.Explained()
 	}
 	since, until := time.UnixMilli(b.Since), time.UnixMilli(b.Until)
 	if q.By == report.By_HOUR {

@@ -27,7 +27,7 @@ func states(ctx context.Context, x *service.Exec, b *protocol.States) (*protocol
 	team := r.Team(b.Team, config)
 	switch {
 	case r.Err != nil:
-		return nil, r.Err
+		return nil, r.Explained()
 	case b.Since < 0:
 		return nil, service.Invalid("since").Say("The value of since is not allowed.")
 	case b.Until <= b.Since:

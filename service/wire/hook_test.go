@@ -33,6 +33,8 @@ func TestHooksAreDescribed(t *testing.T) {
 				b.Overflow = &conv.Overflow{When: "closed"}
 			case *conv.UnreadChecked:
 				b.Unread = true
+			case *ctc.Follow: // contact.merged follows from the event joined
+				b.Asked = true
 			}
 			h := wire.Hook(id.Ref{}, &event.Event{Seq: 1, Body: body.Interface().(event.Message)}, source.view, &centre.Config{})
 			if h == nil {

@@ -1,22 +1,22 @@
-package service_test
+package gateway_test
 
 import (
+	"encoding/json"
 	"slices"
 	"strings"
 	"testing"
 
 	"parley/gateway/protocol"
-	"parley/service/internal/servicetest"
 )
 
 // The limits are checked in the service, by the lists of settings, and by single entities.
 func TestAnErrorAboutALimitNamesIt(t *testing.T) {
-	servicetest.RunDemo(t, func(t *testing.T, h *servicetest.Centre) {
+	inCentreWith(t, true, func(h *testCentre) {
 		type body = map[string]any
-		admin, long := h.Agent(3), strings.Repeat("x", 20_001)
-		_, conv := h.Talk()
-		contact := admin.Row(conv).Contact
-		servicetest.Do[protocol.VersionOK](admin, "put_attribute", body{"key": "remark", "name": "Remark", "subject": "contact", "type": "text"})
+		admin, long := "Bearer "+h.token(3), strings.Repeat("x", 20_001)
+		_, conv := h.talk()
+		contact := h.agent(3).row(conv).Contact
+		must[protocol.VersionOK](t, h.rest("put_attribute", body{"key": "remark", "name": "Remark", "subject": "contact", "type": "text"}, "", admin))
 		for _, tc := range []struct {
 			command      string
 			body         body
@@ -38,9 +38,13 @@ func TestAnErrorAboutALimitNamesIt(t *testing.T) {
 			{"ban", body{"contact": contact, "reason": long}, "reason", "500"},
 			{"set_attributes", body{"contact": contact, "values": body{"remark": long}}, "remark", "1,000"},
 		} {
-			a := admin.Call(tc.command, tc.body)
-			if a.Code() != protocol.Invalid || a.Detail("field") != tc.field || !strings.Contains(a.Error.Message, tc.limit) {
-				t.Errorf("%s with too much in %s: %+v, want the limit %s", tc.command, tc.field, a.Error, tc.limit)
+			var problem struct {
+				Title   string
+				Details struct{ Field string }
+			}
+			a := h.rest(tc.command, tc.body, "", admin)
+			if json.Unmarshal(a.body, &problem) != nil || problem.Details.Field != tc.field || !strings.Contains(problem.Title, tc.limit) {
+				t.Errorf("%s with too much in %s: %s, want the limit %s", tc.command, tc.field, a.body, tc.limit)
 			}
 		}
 	})
