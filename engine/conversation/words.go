@@ -28,7 +28,8 @@ type ruleMessage struct{ *conv.Posted }
 
 func (m ruleMessage) OwnWords() string { return OwnWords(m.Posted) }
 
-// additionFacts returns the kinds of the additions of a message, and their texts with the beginning of a quoted message.
+// additionFacts returns the kinds of the additions of a message, and their texts with the beginning of a quoted message. Only an answer
+// in a form keeps its label, which is the name of its field. The other labels are parley's own words.
 func additionFacts(p *conv.Posted) (kinds, texts string) {
 	if len(p.Additions) == 0 {
 		return "", ""
@@ -37,8 +38,11 @@ func additionFacts(p *conv.Posted) (kinds, texts string) {
 	text := []rune(p.Text)
 	for _, a := range p.Additions {
 		label, content := a.In(text)
+		if a.Kind == conv.Addition_FORM {
+			content = label + " " + content
+		}
 		names = append(names, a.Kind.Name())
-		lines = append(lines, strings.TrimSpace(label+" "+content+" "+a.Excerpt))
+		lines = append(lines, strings.TrimSpace(content+" "+a.Excerpt))
 	}
 	return strings.Join(names, " "), strings.Join(lines, "\n")
 }

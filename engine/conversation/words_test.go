@@ -50,6 +50,13 @@ func TestRulesTestTheCustomersOwnWords(t *testing.T) {
 		{"addition present", mail("Hello"), false},
 		{"addition_text has_word tent-2p-green", product, true},
 		{"addition_text contains stock", product, false},
+		{"addition_text is TENT-2P-GREEN", product, true},
+		{"addition_text contains post", advertised, false},
+		{"addition_text is street: Mühlenweg 3", withAddition(conv.Addition_FORM, "street: ", "Mühlenweg 3", ""), true},
+		{"text contains [Order]", withAddition(conv.Addition_ORDER, "[Order]\n", "2 × MUG", ""), true},
+		{"text is [Reaction] 👍", withAddition(conv.Addition_REACTION, "[Reaction] ", "👍", ""), true},
+		{"text contains [Order]", product, false},
+		{"text contains [urgent]", mail("> [urgent]\nThank you"), false},
 	} {
 		// A rule on label gets the message from the state.
 		for _, trigger := range []rules.Trigger{rules.Trigger_STARTED, rules.Trigger_CUSTOMER_MESSAGE, rules.Trigger_LABEL} {

@@ -155,7 +155,16 @@ func (c *condition) folded(f *Facts) string {
 	if c.field == Attribute {
 		return Attribute.fold(f.Attributes[c.key])
 	}
+	if c.mayNameAddition() && f.Values[Addition] != "" {
+		return Text.fold(f.Values[Text])
+	}
 	return f.fold(c.field)
+}
+
+// mayNameAddition reports whether the value begins like the label of an addition, such as [Order]. Before cluster version 5, that was
+// how a rule asked for one.
+func (c *condition) mayNameAddition() bool {
+	return c.field == Text && c.op != "matches" && strings.HasPrefix(c.value, "[")
 }
 
 // fold returns the value of a field as it is compared.

@@ -74,7 +74,8 @@ func (c *condition) guards(fields *guarded) (all []guard) {
 	_, numeric := number(c.value)
 	var parts []string
 	switch {
-	case c.field == Attribute && (c.op != "is" || numeric || c.value == "false"), c.field == Language && c.op == "is", c.field == Addition:
+	case c.field == Attribute && (c.op != "is" || numeric || c.value == "false"), c.field == Language && c.op == "is":
+	case c.field == Addition, c.mayNameAddition():
 	case c.op == "is":
 		fields.values |= 1 << c.field
 		return []guard{{valueAt(c.value)}}
