@@ -53,7 +53,8 @@ func (a *API) describe() {
 		Content: map[string]*huma.MediaType{"application/problem+json": {Schema: a.schema(reflect.TypeFor[Problem]())}},
 	}
 	failure.Headers["Retry-After"] = &huma.Header{Schema: &huma.Schema{Type: huma.TypeInteger}, Description: "retry_after_ms in seconds, rounded up"}
-	a.doc.Components.Responses = map[string]*huma.Response{"Error": failure}
+	// Generators name types after components, so the response cannot share its name with the schema Error.
+	a.doc.Components.Responses = map[string]*huma.Response{"Failure": failure}
 
 	complete := sync.OnceValue(a.describeProtocol)
 	older := func() *huma.OpenAPI { // OpenAPI 3.0 has no webhooks
@@ -152,7 +153,7 @@ func answerHeaders() map[string]*huma.Header {
 func (a *API) plain(tag, name, method, path, does string, body, answer reflect.Type) huma.Operation {
 	op := huma.Operation{
 		OperationID: name, Method: method, Path: path, Summary: does, Tags: []string{tag}, Security: []map[string][]string{},
-		Responses: map[string]*huma.Response{"default": {Ref: "#/components/responses/Error"}},
+		Responses: map[string]*huma.Response{"default": {Ref: "#/components/responses/Failure"}},
 	}
 	if body != nil {
 		op.RequestBody = &huma.RequestBody{Required: true, Content: a.content(body)}

@@ -105,6 +105,20 @@ func TestOnlyRequestsForbidNewFields(t *testing.T) {
 	}
 }
 
+// oapi-codegen makes a Go type of each of these components, and stops if two have the same name.
+func TestComponentsHaveDistinctNames(t *testing.T) {
+	doc, kindOf := document(t, "/api/openapi.json"), map[string]string{}
+	for _, kind := range []string{"schemas", "responses", "parameters", "headers"} {
+		for name := range at(doc, "components "+kind).(map[string]any) {
+			plain := strings.ToLower(strings.ReplaceAll(name, "-", ""))
+			if other := kindOf[plain]; other != "" {
+				t.Errorf("%s is a name in %s and in %s", name, other, kind)
+			}
+			kindOf[plain] = kind
+		}
+	}
+}
+
 // One schema describes an event for agents and for customers, so it may require only what customers get.
 func TestEventsOfCustomersFitTheDocument(t *testing.T) {
 	doc := document(t, "/api/openapi.json")

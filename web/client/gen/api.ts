@@ -13535,7 +13535,7 @@ export interface components {
     };
     responses: {
         /** @description An error. /api/docs lists the codes with their statuses. */
-        Error: {
+        Failure: {
             headers: {
                 /** @description retry_after_ms in seconds, rounded up */
                 "Retry-After"?: number;
@@ -13590,7 +13590,7 @@ export interface operations {
                     "application/json": components["schemas"]["SeqOK"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     accept_mail: {
@@ -13621,7 +13621,7 @@ export interface operations {
                     "application/json": components["schemas"]["OfConv"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     accepted_senders: {
@@ -13650,7 +13650,7 @@ export interface operations {
                     "application/json": components["schemas"]["AcceptedSendersOK"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     account: {
@@ -13679,7 +13679,7 @@ export interface operations {
                     "application/json": components["schemas"]["AccountOK"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     agents: {
@@ -13708,7 +13708,7 @@ export interface operations {
                     "application/json": components["schemas"]["AgentsOK"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     announce: {
@@ -13737,7 +13737,7 @@ export interface operations {
                     "application/json": components["schemas"]["AnnounceOK"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     answers: {
@@ -13766,7 +13766,7 @@ export interface operations {
                     "application/json": components["schemas"]["AnswersOK"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     api_keys: {
@@ -13795,7 +13795,7 @@ export interface operations {
                     "application/json": components["schemas"]["APIKeysOK"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     articles: {
@@ -13824,7 +13824,7 @@ export interface operations {
                     "application/json": components["schemas"]["ArticlesOK"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     assign: {
@@ -13855,7 +13855,7 @@ export interface operations {
                     "application/json": components["schemas"]["Empty"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     assistant_usage: {
@@ -13884,7 +13884,7 @@ export interface operations {
                     "application/json": components["schemas"]["AssistantUsageOK"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     attempts: {
@@ -13913,7 +13913,7 @@ export interface operations {
                     "application/json": components["schemas"]["AttemptsOK"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     audit: {
@@ -13942,7 +13942,7 @@ export interface operations {
                     "application/json": components["schemas"]["AuditOK"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     authorize_mail: {
@@ -13971,7 +13971,7 @@ export interface operations {
                     "application/json": components["schemas"]["AuthorizeMailOK"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     ban: {
@@ -14002,7 +14002,7 @@ export interface operations {
                     "application/json": components["schemas"]["BanOK"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     bans: {
@@ -14031,7 +14031,7 @@ export interface operations {
                     "application/json": components["schemas"]["BansOK"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     begin_second_factor: {
@@ -14060,7 +14060,7 @@ export interface operations {
                     "application/json": components["schemas"]["SecondFactorSetup"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     begin_sso: {
@@ -14086,7 +14086,7 @@ export interface operations {
                     "application/json": components["schemas"]["BeginSSOOK"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     bots: {
@@ -14115,7 +14115,7 @@ export interface operations {
                     "application/json": components["schemas"]["BotsOK"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     cancel_webhook_resend: {
@@ -14146,7 +14146,7 @@ export interface operations {
                     "application/json": components["schemas"]["Empty"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     card: {
@@ -14175,7 +14175,7 @@ export interface operations {
                     "application/json": components["schemas"]["CardOK"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     channels: {
@@ -14204,7 +14204,7 @@ export interface operations {
                     "application/json": components["schemas"]["ChannelsOK"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     config: {
@@ -14233,7 +14233,7 @@ export interface operations {
                     "application/json": components["schemas"]["ConfigOK"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     connect_mail: {
@@ -14264,7 +14264,7 @@ export interface operations {
                     "application/json": components["schemas"]["VersionOK"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     contacts: {
@@ -14293,7 +14293,7 @@ export interface operations {
                     "application/json": components["schemas"]["ContactsOK"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     create_api_key: {
@@ -14324,7 +14324,7 @@ export interface operations {
                     "application/json": components["schemas"]["CreateAPIKeyOK"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     decline: {
@@ -14355,7 +14355,7 @@ export interface operations {
                     "application/json": components["schemas"]["Empty"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     delete: {
@@ -14386,7 +14386,7 @@ export interface operations {
                     "application/json": components["schemas"]["Empty"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     delete_answer: {
@@ -14417,7 +14417,7 @@ export interface operations {
                     "application/json": components["schemas"]["Empty"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     delete_article: {
@@ -14448,7 +14448,7 @@ export interface operations {
                     "application/json": components["schemas"]["Empty"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     delete_integration: {
@@ -14479,7 +14479,7 @@ export interface operations {
                     "application/json": components["schemas"]["Empty"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     delete_message: {
@@ -14510,7 +14510,7 @@ export interface operations {
                     "application/json": components["schemas"]["Empty"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     delete_policy: {
@@ -14541,7 +14541,7 @@ export interface operations {
                     "application/json": components["schemas"]["VersionOK"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     delete_rule: {
@@ -14572,7 +14572,7 @@ export interface operations {
                     "application/json": components["schemas"]["VersionOK"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     delete_view: {
@@ -14603,7 +14603,7 @@ export interface operations {
                     "application/json": components["schemas"]["Empty"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     display: {
@@ -14629,7 +14629,7 @@ export interface operations {
                     "application/json": components["schemas"]["DisplayOK"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     displays: {
@@ -14658,7 +14658,7 @@ export interface operations {
                     "application/json": components["schemas"]["DisplaysOK"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     draft_reply: {
@@ -14687,7 +14687,7 @@ export interface operations {
                     "application/json": components["schemas"]["DraftReplyOK"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     edit_contact: {
@@ -14718,7 +14718,7 @@ export interface operations {
                     "application/json": components["schemas"]["Empty"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     end: {
@@ -14749,7 +14749,7 @@ export interface operations {
                     "application/json": components["schemas"]["Empty"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     end_display: {
@@ -14780,7 +14780,7 @@ export interface operations {
                     "application/json": components["schemas"]["Empty"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     end_session: {
@@ -14811,7 +14811,7 @@ export interface operations {
                     "application/json": components["schemas"]["Empty"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     end_wrap_up: {
@@ -14842,7 +14842,7 @@ export interface operations {
                     "application/json": components["schemas"]["Empty"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     erase: {
@@ -14873,7 +14873,7 @@ export interface operations {
                     "application/json": components["schemas"]["Empty"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     erase_set_aside_mails: {
@@ -14904,7 +14904,7 @@ export interface operations {
                     "application/json": components["schemas"]["Empty"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     erasures: {
@@ -14933,7 +14933,7 @@ export interface operations {
                     "application/json": components["schemas"]["ErasuresOK"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     events: {
@@ -14962,7 +14962,7 @@ export interface operations {
                     "application/json": components["schemas"]["EventsOK"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     export_contact: {
@@ -14996,7 +14996,7 @@ export interface operations {
                     "text/html": string;
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     export_conversations: {
@@ -15029,7 +15029,7 @@ export interface operations {
                     "application/json": components["schemas"]["ExportConversationsOK"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     export_customers: {
@@ -15062,7 +15062,7 @@ export interface operations {
                     "application/json": components["schemas"]["ExportCustomersOK"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     export_views: {
@@ -15091,7 +15091,7 @@ export interface operations {
                     "application/json": components["schemas"]["ExportViewsOK"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     exported: {
@@ -15122,7 +15122,7 @@ export interface operations {
                     "application/json": components["schemas"]["Empty"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     upload: {
@@ -15153,7 +15153,7 @@ export interface operations {
                     "application/json": components["schemas"]["FileOK"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     download: {
@@ -15203,7 +15203,7 @@ export interface operations {
                     "*/*": string;
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     find: {
@@ -15232,7 +15232,7 @@ export interface operations {
                     "application/json": components["schemas"]["RowOK"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     find_contact: {
@@ -15261,7 +15261,7 @@ export interface operations {
                     "application/json": components["schemas"]["CardOK"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     finish_sso: {
@@ -15287,7 +15287,7 @@ export interface operations {
                     "application/json": components["schemas"]["TokenOK"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     forgot_password: {
@@ -15313,7 +15313,7 @@ export interface operations {
                     "application/json": components["schemas"]["Empty"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     give_email: {
@@ -15344,7 +15344,7 @@ export interface operations {
                     "application/json": components["schemas"]["Empty"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     handover: {
@@ -15375,7 +15375,7 @@ export interface operations {
                     "application/json": components["schemas"]["Empty"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     history: {
@@ -15404,7 +15404,7 @@ export interface operations {
                     "application/json": components["schemas"]["HistoryOK"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     import_answers: {
@@ -15435,7 +15435,7 @@ export interface operations {
                     "application/json": components["schemas"]["ImportedOK"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     import_conversations: {
@@ -15464,7 +15464,7 @@ export interface operations {
                     "application/json": components["schemas"]["ImportOK"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     import_customers: {
@@ -15493,7 +15493,7 @@ export interface operations {
                     "application/json": components["schemas"]["ImportOK"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     import_file: {
@@ -15522,7 +15522,7 @@ export interface operations {
                     "application/json": components["schemas"]["File"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     import_views: {
@@ -15551,7 +15551,7 @@ export interface operations {
                     "application/json": components["schemas"]["ImportOK"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     inbox: {
@@ -15576,7 +15576,7 @@ export interface operations {
                     "application/json": components["schemas"]["Inbox"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     invite: {
@@ -15607,7 +15607,7 @@ export interface operations {
                     "application/json": components["schemas"]["Empty"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     invite_agent: {
@@ -15638,7 +15638,7 @@ export interface operations {
                     "application/json": components["schemas"]["Empty"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     issue_link: {
@@ -15669,7 +15669,7 @@ export interface operations {
                     "application/json": components["schemas"]["LinkOK"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     label: {
@@ -15700,7 +15700,7 @@ export interface operations {
                     "application/json": components["schemas"]["Empty"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     leave: {
@@ -15731,7 +15731,7 @@ export interface operations {
                     "application/json": components["schemas"]["Empty"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     link_sso: {
@@ -15760,7 +15760,7 @@ export interface operations {
                     "application/json": components["schemas"]["Empty"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     list: {
@@ -15789,7 +15789,7 @@ export interface operations {
                     "application/json": components["schemas"]["ListOK"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     live: {
@@ -15820,7 +15820,7 @@ export interface operations {
                     "application/json": components["schemas"]["Empty"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     lock_import: {
@@ -15849,7 +15849,7 @@ export interface operations {
                     "application/json": components["schemas"]["LockImportOK"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     login: {
@@ -15875,7 +15875,7 @@ export interface operations {
                     "application/json": components["schemas"]["TokenOK"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     mailboxes: {
@@ -15904,7 +15904,7 @@ export interface operations {
                     "application/json": components["schemas"]["MailboxesOK"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     make_display: {
@@ -15935,7 +15935,7 @@ export interface operations {
                     "application/json": components["schemas"]["LinkOK"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     marks: {
@@ -15964,7 +15964,7 @@ export interface operations {
                     "application/json": components["schemas"]["Empty"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     merge_contacts: {
@@ -15995,7 +15995,7 @@ export interface operations {
                     "application/json": components["schemas"]["Empty"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     mute: {
@@ -16026,7 +16026,7 @@ export interface operations {
                     "application/json": components["schemas"]["Empty"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     note: {
@@ -16057,7 +16057,7 @@ export interface operations {
                     "application/json": components["schemas"]["SendOK"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     offers: {
@@ -16086,7 +16086,7 @@ export interface operations {
                     "application/json": components["schemas"]["OffersOK"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     original_mail: {
@@ -16120,7 +16120,7 @@ export interface operations {
                     "message/rfc822": string;
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     panel: {
@@ -16149,7 +16149,7 @@ export interface operations {
                     "application/json": components["schemas"]["PanelOK"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     panels: {
@@ -16178,7 +16178,7 @@ export interface operations {
                     "application/json": components["schemas"]["PanelsOK"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     pause_status: {
@@ -16207,7 +16207,7 @@ export interface operations {
                     "application/json": components["schemas"]["PauseOK"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     peek: {
@@ -16236,7 +16236,7 @@ export interface operations {
                     "application/json": components["schemas"]["Empty"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     pick: {
@@ -16267,7 +16267,7 @@ export interface operations {
                     "application/json": components["schemas"]["Empty"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     ping: {
@@ -16296,7 +16296,7 @@ export interface operations {
                     "application/json": components["schemas"]["Empty"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     policies: {
@@ -16325,7 +16325,7 @@ export interface operations {
                     "application/json": components["schemas"]["PoliciesOK"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     presence: {
@@ -16356,7 +16356,7 @@ export interface operations {
                     "application/json": components["schemas"]["Empty"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     press_panel_button: {
@@ -16387,7 +16387,7 @@ export interface operations {
                     "application/json": components["schemas"]["PanelOK"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     preview_mail: {
@@ -16416,7 +16416,7 @@ export interface operations {
                     "application/json": components["schemas"]["PreviewMailOK"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     push_key: {
@@ -16445,7 +16445,7 @@ export interface operations {
                     "application/json": components["schemas"]["PushKeyOK"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     put_agent: {
@@ -16476,7 +16476,7 @@ export interface operations {
                     "application/json": components["schemas"]["VersionOK"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     put_answer: {
@@ -16507,7 +16507,7 @@ export interface operations {
                     "application/json": components["schemas"]["OfAnswer"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     put_article: {
@@ -16538,7 +16538,7 @@ export interface operations {
                     "application/json": components["schemas"]["OfArticle"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     put_attribute: {
@@ -16569,7 +16569,7 @@ export interface operations {
                     "application/json": components["schemas"]["VersionOK"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     put_bot: {
@@ -16600,7 +16600,7 @@ export interface operations {
                     "application/json": components["schemas"]["Credentials"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     put_channel: {
@@ -16631,7 +16631,7 @@ export interface operations {
                     "application/json": components["schemas"]["Credentials"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     put_contact: {
@@ -16662,7 +16662,7 @@ export interface operations {
                     "application/json": components["schemas"]["PutContactOK"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     put_identity_key: {
@@ -16693,7 +16693,7 @@ export interface operations {
                     "application/json": components["schemas"]["VersionOK"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     put_inbox: {
@@ -16724,7 +16724,7 @@ export interface operations {
                     "application/json": components["schemas"]["PutInboxOK"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     put_label: {
@@ -16755,7 +16755,7 @@ export interface operations {
                     "application/json": components["schemas"]["VersionOK"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     put_mail: {
@@ -16786,7 +16786,7 @@ export interface operations {
                     "application/json": components["schemas"]["VersionOK"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     put_member: {
@@ -16817,7 +16817,7 @@ export interface operations {
                     "application/json": components["schemas"]["VersionOK"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     put_panel: {
@@ -16848,7 +16848,7 @@ export interface operations {
                     "application/json": components["schemas"]["Credentials"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     put_policy: {
@@ -16879,7 +16879,7 @@ export interface operations {
                     "application/json": components["schemas"]["PutRuleOK"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     put_pool: {
@@ -16910,7 +16910,7 @@ export interface operations {
                     "application/json": components["schemas"]["VersionOK"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     put_queue: {
@@ -16941,7 +16941,7 @@ export interface operations {
                     "application/json": components["schemas"]["VersionOK"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     put_role: {
@@ -16972,7 +16972,7 @@ export interface operations {
                     "application/json": components["schemas"]["VersionOK"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     put_rule: {
@@ -17003,7 +17003,7 @@ export interface operations {
                     "application/json": components["schemas"]["PutRuleOK"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     put_settings: {
@@ -17034,7 +17034,7 @@ export interface operations {
                     "application/json": components["schemas"]["VersionOK"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     put_sign_in: {
@@ -17063,7 +17063,7 @@ export interface operations {
                     "application/json": components["schemas"]["Empty"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     put_team: {
@@ -17094,7 +17094,7 @@ export interface operations {
                     "application/json": components["schemas"]["VersionOK"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     put_view: {
@@ -17125,7 +17125,7 @@ export interface operations {
                     "application/json": components["schemas"]["OfView"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     put_webhook: {
@@ -17156,7 +17156,7 @@ export interface operations {
                     "application/json": components["schemas"]["Credentials"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     rate: {
@@ -17187,7 +17187,7 @@ export interface operations {
                     "application/json": components["schemas"]["Empty"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     read_mention: {
@@ -17218,7 +17218,7 @@ export interface operations {
                     "application/json": components["schemas"]["Empty"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     receive: {
@@ -17247,7 +17247,7 @@ export interface operations {
                     "application/json": components["schemas"]["ReceiveOK"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     redact_message: {
@@ -17278,7 +17278,7 @@ export interface operations {
                     "application/json": components["schemas"]["Empty"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     redeem: {
@@ -17304,7 +17304,7 @@ export interface operations {
                     "application/json": components["schemas"]["TokenOK"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     remove_accepted_senders: {
@@ -17335,7 +17335,7 @@ export interface operations {
                     "application/json": components["schemas"]["Empty"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     remove_second_factor: {
@@ -17366,7 +17366,7 @@ export interface operations {
                     "application/json": components["schemas"]["Empty"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     reopen: {
@@ -17397,7 +17397,7 @@ export interface operations {
                     "application/json": components["schemas"]["Empty"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     report: {
@@ -17426,7 +17426,7 @@ export interface operations {
                     "application/json": components["schemas"]["ReportOK"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     report_delivery: {
@@ -17455,7 +17455,7 @@ export interface operations {
                     "application/json": components["schemas"]["Empty"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     request_agent: {
@@ -17486,7 +17486,7 @@ export interface operations {
                     "application/json": components["schemas"]["Empty"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     resend: {
@@ -17517,7 +17517,7 @@ export interface operations {
                     "application/json": components["schemas"]["Empty"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     resend_webhook: {
@@ -17548,7 +17548,7 @@ export interface operations {
                     "application/json": components["schemas"]["Empty"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     reset_password: {
@@ -17574,7 +17574,7 @@ export interface operations {
                     "application/json": components["schemas"]["Empty"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     resolve: {
@@ -17605,7 +17605,7 @@ export interface operations {
                     "application/json": components["schemas"]["ResolveOK"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     restore: {
@@ -17636,7 +17636,7 @@ export interface operations {
                     "application/json": components["schemas"]["Empty"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     resume_outbound: {
@@ -17667,7 +17667,7 @@ export interface operations {
                     "application/json": components["schemas"]["VersionOK"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     revoke_api_key: {
@@ -17698,7 +17698,7 @@ export interface operations {
                     "application/json": components["schemas"]["Empty"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     role_options: {
@@ -17727,7 +17727,7 @@ export interface operations {
                     "application/json": components["schemas"]["RoleOptionsOK"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     rotate_secret: {
@@ -17758,7 +17758,7 @@ export interface operations {
                     "application/json": components["schemas"]["RotateSecretOK"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     rotate_token: {
@@ -17789,7 +17789,7 @@ export interface operations {
                     "application/json": components["schemas"]["RotateTokenOK"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     rules: {
@@ -17818,7 +17818,7 @@ export interface operations {
                     "application/json": components["schemas"]["RulesOK"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     search: {
@@ -17847,7 +17847,7 @@ export interface operations {
                     "application/json": components["schemas"]["SearchOK"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     send: {
@@ -17878,7 +17878,7 @@ export interface operations {
                     "application/json": components["schemas"]["SendOK"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     send_mail: {
@@ -17909,7 +17909,7 @@ export interface operations {
                     "application/json": components["schemas"]["Empty"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     send_template: {
@@ -17940,7 +17940,7 @@ export interface operations {
                     "application/json": components["schemas"]["SendOK"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     separate_contacts: {
@@ -17971,7 +17971,7 @@ export interface operations {
                     "application/json": components["schemas"]["Empty"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     set_aside_mails: {
@@ -18000,7 +18000,7 @@ export interface operations {
                     "application/json": components["schemas"]["SetAsideOK"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     set_aside_original: {
@@ -18034,7 +18034,7 @@ export interface operations {
                     "message/rfc822": string;
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     set_attributes: {
@@ -18065,7 +18065,7 @@ export interface operations {
                     "application/json": components["schemas"]["Empty"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     set_columns: {
@@ -18096,7 +18096,7 @@ export interface operations {
                     "application/json": components["schemas"]["Empty"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     set_password: {
@@ -18127,7 +18127,7 @@ export interface operations {
                     "application/json": components["schemas"]["Empty"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     set_priority: {
@@ -18158,7 +18158,7 @@ export interface operations {
                     "application/json": components["schemas"]["Empty"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     set_second_factor: {
@@ -18189,7 +18189,7 @@ export interface operations {
                     "application/json": components["schemas"]["RecoveryCodesOK"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     set_skills: {
@@ -18220,7 +18220,7 @@ export interface operations {
                     "application/json": components["schemas"]["SetSkillsOK"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     set_status: {
@@ -18251,7 +18251,7 @@ export interface operations {
                     "application/json": components["schemas"]["Empty"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     short_config: {
@@ -18280,7 +18280,7 @@ export interface operations {
                     "application/json": components["schemas"]["ShortConfigOK"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     shut_queue: {
@@ -18311,7 +18311,7 @@ export interface operations {
                     "application/json": components["schemas"]["VersionOK"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     sign_in_methods: {
@@ -18337,7 +18337,7 @@ export interface operations {
                     "application/json": components["schemas"]["SignInMethods"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     sign_in_settings: {
@@ -18366,7 +18366,7 @@ export interface operations {
                     "application/json": components["schemas"]["SignInSettingsOK"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     sign_out: {
@@ -18397,7 +18397,7 @@ export interface operations {
                     "application/json": components["schemas"]["Empty"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     solved: {
@@ -18426,7 +18426,7 @@ export interface operations {
                     "application/json": components["schemas"]["Empty"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     staffing: {
@@ -18455,7 +18455,7 @@ export interface operations {
                     "application/json": components["schemas"]["StaffingOK"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     start: {
@@ -18486,7 +18486,7 @@ export interface operations {
                     "application/json": components["schemas"]["StartOK"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     states: {
@@ -18515,7 +18515,7 @@ export interface operations {
                     "application/json": components["schemas"]["StatesOK"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     stream: {
@@ -18544,7 +18544,7 @@ export interface operations {
                     "application/json": components["schemas"]["Empty"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     subscribe_push: {
@@ -18575,7 +18575,7 @@ export interface operations {
                     "application/json": components["schemas"]["Empty"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     suggest: {
@@ -18604,7 +18604,7 @@ export interface operations {
                     "application/json": components["schemas"]["SuggestOK"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     summarize: {
@@ -18633,7 +18633,7 @@ export interface operations {
                     "application/json": components["schemas"]["SummarizeOK"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     templates: {
@@ -18662,7 +18662,7 @@ export interface operations {
                     "application/json": components["schemas"]["TemplatesOK"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     test_assistant: {
@@ -18691,7 +18691,7 @@ export interface operations {
                     "application/json": components["schemas"]["TestAssistantOK"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     test_channel: {
@@ -18720,7 +18720,7 @@ export interface operations {
                     "application/json": components["schemas"]["TestChannelOK"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     test_identity: {
@@ -18749,7 +18749,7 @@ export interface operations {
                     "application/json": components["schemas"]["TestIdentityOK"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     test_mail: {
@@ -18778,7 +18778,7 @@ export interface operations {
                     "application/json": components["schemas"]["TestMailOK"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     test_panel: {
@@ -18807,7 +18807,7 @@ export interface operations {
                     "application/json": components["schemas"]["PanelOK"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     test_sso: {
@@ -18836,7 +18836,7 @@ export interface operations {
                     "application/json": components["schemas"]["TestSSOOK"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     test_webhook: {
@@ -18865,7 +18865,7 @@ export interface operations {
                     "application/json": components["schemas"]["Attempt"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     ticket: {
@@ -18896,7 +18896,7 @@ export interface operations {
                     "application/json": components["schemas"]["StartOK"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     transcript: {
@@ -18927,7 +18927,7 @@ export interface operations {
                     "application/json": components["schemas"]["Empty"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     transfer: {
@@ -18958,7 +18958,7 @@ export interface operations {
                     "application/json": components["schemas"]["Empty"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     translate: {
@@ -18987,7 +18987,7 @@ export interface operations {
                     "application/json": components["schemas"]["TranslateOK"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     try_rule: {
@@ -19016,7 +19016,7 @@ export interface operations {
                     "application/json": components["schemas"]["TryRuleOK"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     typing: {
@@ -19045,7 +19045,7 @@ export interface operations {
                     "application/json": components["schemas"]["Empty"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     unassign: {
@@ -19076,7 +19076,7 @@ export interface operations {
                     "application/json": components["schemas"]["Empty"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     unban: {
@@ -19107,7 +19107,7 @@ export interface operations {
                     "application/json": components["schemas"]["Empty"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     unlink_sso: {
@@ -19136,7 +19136,7 @@ export interface operations {
                     "application/json": components["schemas"]["Empty"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     unmute: {
@@ -19167,7 +19167,7 @@ export interface operations {
                     "application/json": components["schemas"]["Empty"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     unsubscribe_push: {
@@ -19198,7 +19198,7 @@ export interface operations {
                     "application/json": components["schemas"]["Empty"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     view: {
@@ -19227,7 +19227,7 @@ export interface operations {
                     "application/json": components["schemas"]["RowOK"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     viewing: {
@@ -19256,7 +19256,7 @@ export interface operations {
                     "application/json": components["schemas"]["Empty"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     views: {
@@ -19285,7 +19285,7 @@ export interface operations {
                     "application/json": components["schemas"]["ViewsOK"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     visit: {
@@ -19314,7 +19314,7 @@ export interface operations {
                     "application/json": components["schemas"]["Empty"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     webhooks: {
@@ -19343,7 +19343,7 @@ export interface operations {
                     "application/json": components["schemas"]["WebhooksOK"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     what_if: {
@@ -19372,7 +19372,7 @@ export interface operations {
                     "application/json": components["schemas"]["WhatIfOK"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     why: {
@@ -19401,7 +19401,7 @@ export interface operations {
                     "application/json": components["schemas"]["WhyOK"];
                 };
             };
-            default: components["responses"]["Error"];
+            default: components["responses"]["Failure"];
         };
     };
     on_agent_presence: {
