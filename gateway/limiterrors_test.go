@@ -3,6 +3,7 @@ package gateway_test
 import (
 	"encoding/json"
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 
@@ -17,6 +18,11 @@ func TestAnErrorAboutALimitNamesIt(t *testing.T) {
 		_, conv := h.talk()
 		contact := h.agent(3).row(conv).Contact
 		must[protocol.VersionOK](t, h.rest("put_attribute", body{"key": "remark", "name": "Remark", "subject": "contact", "type": "text"}, "", admin))
+		var labels []string
+		for n := range 51 {
+			labels = append(labels, strconv.Itoa(n))
+			must[protocol.VersionOK](t, h.rest("put_label", body{"name": labels[n]}, "", admin))
+		}
 		for _, tc := range []struct {
 			command      string
 			body         body
@@ -37,6 +43,8 @@ func TestAnErrorAboutALimitNamesIt(t *testing.T) {
 			{"create_api_key", body{"name": long, "role": "agent"}, "name", "100"},
 			{"ban", body{"contact": contact, "reason": long}, "reason", "500"},
 			{"set_attributes", body{"contact": contact, "values": body{"remark": long}}, "remark", "1,000"},
+			{"label", body{"contact": contact, "add": labels}, "labels", "50"},
+			{"put_contact", body{"inbox": h.agent(3).row(conv).Inbox, "site_id": "7", "add_labels": labels}, "labels", "50"},
 		} {
 			var problem struct {
 				Title   string

@@ -41,6 +41,9 @@ func explained(c *service.Command, err *protocol.Error) *protocol.Error {
 	if i := slices.IndexFunc(fields, func(f field) bool { return f.Name == name }); i >= 0 {
 		return err.Say("The value of %s (%s) is missing or not allowed.", name, strings.TrimRight(fields[i].Type+"; "+fields[i].Doc, "; ."))
 	}
+	if i := slices.IndexFunc(fields, func(f field) bool { return f.Name == "add" || f.Name == "add_labels" }); name == "labels" && i >= 0 {
+		return err.Say("A label does not exist or cannot be set, or there are too many (%s).", fields[i].Doc)
+	}
 	if i := slices.IndexFunc(fields, func(f field) bool { return f.Name == "values" || f.Name == "attributes" }); named && i >= 0 {
 		return err.Say("The attribute %.60s does not exist here, or its value is not allowed (%s).", name, fields[i].Doc)
 	}
