@@ -118,6 +118,19 @@ func TestAKeyHasTheUsersOfItsInboxes(t *testing.T) {
 	})
 }
 
+func TestAKeyErasesOnlyTheUsersOfItsInboxes(t *testing.T) {
+	withHRAt(t, 0, func(h *hrCentre) {
+		_, key := h.program(t, protocol.CreateAPIKey{Name: "CRM", Role: "supervisor", Queues: []string{id.Format(id.Queue, gatewaytest.Queue)}})
+		own, foreign := id.Format(id.Inbox, gatewaytest.Inbox), id.Format(id.Inbox, hrInbox)
+		staff := must[protocol.PutContactOK](t, h.ask(h.admin, "put_contact", protocol.PutContact{Inbox: foreign, SiteID: "7", Name: "Cy"})).Contact
+		mia := must[protocol.PutContactOK](t, h.ask(key, "put_contact", protocol.PutContact{Inbox: own, SiteID: "7", Name: "Mia"})).Contact
+		h.expect(protocol.NotFound, key, "erase", protocol.Erase{Contact: staff})
+		h.expect(protocol.Forbidden, h.apiKey, "erase", protocol.Erase{Contact: mia})
+		h.expect("", key, "erase", protocol.Erase{Contact: mia})
+		h.expect(protocol.NotFound, h.admin, "find_contact", protocol.OfSiteID{Inbox: own, SiteID: "7"})
+	})
+}
+
 func TestPutContactNeedsClusterVersion5(t *testing.T) {
 	withHR(t, func(h *hrCentre) {
 		h.expect("cluster_version", h.admin, "put_contact", protocol.PutContact{Inbox: id.Format(id.Inbox, hrInbox), SiteID: "7"})

@@ -46,7 +46,7 @@ func (x *Exec) MayPutUser(ctx context.Context, inbox id.ID, card *ctc.View) *pro
 	}
 	_, err := x.mayReadContact(ctx, id.Ref{Kind: id.Contact, ID: id.FromBytes(card.Id)})
 	if err != nil && err.Code == protocol.NotFound {
-		return protocol.NewError(protocol.Forbidden).Say("This customer has conversations only in queues that the key does not have.")
+		return protocol.NewError(protocol.Forbidden).Say("The conversations of this customer are all deleted, or in queues that the key does not have.")
 	}
 	return err
 }

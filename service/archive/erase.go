@@ -65,7 +65,7 @@ func mayErase(ctx context.Context, x *service.Exec, customer *ctc.View) *protoco
 		}
 	}
 	switch {
-	case seen == 0 && service.WithoutConversation(customer) && x.NeedsAllQueues() != nil:
+	case seen == 0 && service.WithoutConversation(customer) && !x.ReadsWithoutConversation(customer):
 		return protocol.NewError(protocol.NotFound)
 	case hidden == 0:
 		return nil
