@@ -53,7 +53,6 @@ type writer struct {
 
 // Import writes the records of a source to a centre. After an error it can be run again, and then writes the rest.
 func Import(ctx context.Context, from Source, to *Centre, o Options, s *Summary) error {
-	defer s.showProgress()()
 	w := &writer{Options: o, centre: to, source: from, summary: s, seed: maphash.MakeSeed(), withConversation: map[uint64]struct{}{},
 		largeUpload: make(chan struct{}, 1)}
 	if o.DryRun {
@@ -63,6 +62,7 @@ func Import(ctx context.Context, from Source, to *Centre, o Options, s *Summary)
 }
 
 func (w *writer) run(ctx context.Context) error {
+	defer w.summary.showProgress()()
 	if err := w.readCentre(ctx); err != nil {
 		return err
 	}
