@@ -22,7 +22,7 @@ type account struct {
 
 	emit       func(Record) error // of Source.Read
 	attributes attributeKeys
-	byEmail    map[string]bool          // the ids of the customers who have a separate record for their e-mails
+	separated  map[string]bool          // the ids of the customers who have a second record
 	responses  map[string]distinctNames // short names, by queue
 
 	mu struct {
@@ -34,7 +34,7 @@ type account struct {
 // begin prepares a call of Source.Read.
 func (a *account) begin(emit func(Record) error) {
 	a.emit, a.logins, a.responses, a.mu.named = emit, map[int64]string{}, map[string]distinctNames{}, map[string]bool{}
-	a.byEmail = map[string]bool{}
+	a.separated = map[string]bool{}
 	a.attributes = attributeKeys{keys: map[sourceField]string{}, takenKeys: distinctNames{}, takenNames: map[string]distinctNames{}}
 }
 
@@ -50,21 +50,21 @@ func (a *account) send(r Record) error {
 	return a.emit(r)
 }
 
-// separateMail turns a customer into the one who has their e-mails. Whoever signs in reads all conversations of a record, and anybody can
-// give a website the address of somebody else. So, as in the centre, a user id shares a record only with a verified address.
-func (a *account) separateMail(c *protocol.ArchivedCustomer) {
-	if c.SiteID == "" || c.Email == "" || c.EmailVerified {
+// separate turns a customer with a user id into their second record, to which nobody signs in. Whoever signs in reads all conversations of
+// a record, and anybody can give a website the address or phone number of somebody else. So those of an unverified one are kept apart.
+func (a *account) separate(c *protocol.ArchivedCustomer) {
+	if c.SiteID == "" {
 		return
 	}
 	attributeValues{account: a, subject: ofCustomer, id: c.ID, values: c.Attributes}.set("source_user_id", "User id", c.SiteID)
-	a.byEmail[c.ID] = true
-	c.ID, c.SiteID, c.SiteInboxes, c.Verified = c.ID+"/email", "", nil, false
+	a.separated[c.ID] = true
+	c.ID, c.SiteID, c.SiteInboxes, c.Verified = c.ID+"/unverified", "", nil, false
 }
 
-// sendCustomer emits a customer from the list of all. One who has only written e-mails gets no second record.
+// sendCustomer emits a customer from the list of all. One who has no conversation in the website keeps only the second record.
 func (a *account) sendCustomer(c protocol.ArchivedCustomer) error {
-	if a.byEmail[c.ID] {
-		a.separateMail(&c)
+	if a.separated[c.ID] {
+		a.separate(&c)
 	}
 	return a.send(Record{Customer: &c})
 }

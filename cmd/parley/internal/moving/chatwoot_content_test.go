@@ -88,6 +88,22 @@ func (r *rig) outcomes() string {
 		time.Duration(row("waiting").MeanMS)*time.Millisecond)
 }
 
+// A user of the site who types the phone number of somebody else is merged with that contact, but Chatwoot shows them only their chats.
+func TestSigningInShowsNoOtherChannelOfAChatwootContact(t *testing.T) {
+	bubble(t, func(t *testing.T) {
+		r, merged := newRig(t), object{"id": 5, "identifier": "u-17", "phone_number": "+4915550101"}
+		in := func(channel, text string) object {
+			return with(with(chat(0, fromCustomer(0, text)), "sender", merged), "channel", channel)
+		}
+		source := chatwootChats(in("Channel::WebWidget", "On the site"), in("Channel::Whatsapp", "By WhatsApp"), in("Channel::Sms", "By SMS"))
+		r.imports(source.chatwoot(), "conversations: 3 created", "problems: 0")
+		user, phone := r.signsIn("Site", "u-17"), r.rowWith("By WhatsApp").Contact
+		equal(t, r.rowWith("On the site").Contact, user)
+		differ(t, phone, user)
+		equal(t, []string{r.rowWith("By SMS").Contact, r.writesByWhatsApp("Site", "", "4915550101", "Again").Contact}, []string{phone, phone})
+	})
+}
+
 func TestChatwootChatsAreAbandonedOnlyIfNobodyAnswered(t *testing.T) {
 	ask := func() object { return fromCustomer(0, "Hello") }
 	anonymous := func(attributes object) object {

@@ -183,11 +183,13 @@ func (s *chatwoot) conversation(from *chatwootConversation) *Conversation {
 	switch {
 	case from.Meta.Channel == "Channel::Email":
 		c.Kind, c.Channel = "ticket", "email"
-		s.separateMail(&c.Customer)
 	case from.Meta.Channel == chatwootWidget && sender.Identifier != "" && !slices.Contains(s.websites, inbox.Name): // the list of inboxes lacked it
 		c.Customer.SiteInboxes = append([]string{inbox.Name}, s.websites...)
 	case from.Meta.Channel == "Channel::Whatsapp", inbox.Medium == "whatsapp": // the latter by way of Twilio
 		c.setWhatsApp(from.whatsAppID())
+	}
+	if from.Meta.Channel != chatwootWidget && !c.Verified { // Chatwoot merges contacts by what a visitor types
+		s.separate(&c.Customer)
 	}
 	if from.Status == "resolved" {
 		c.EndedAt = max(c.StartedAt, int64(from.ActiveAt*1000))

@@ -129,8 +129,8 @@ func (s *zendesk) conversation(t *zendeskTicket, requester zendeskUser) *Convers
 	switch {
 	case t.Via.Channel == "whatsapp":
 		c.setWhatsApp(requester.Phone, "")
-	case !t.inMessaging() && t.Via.Channel != "chat":
-		s.separateMail(&c.Customer)
+	case !t.inMessaging() && t.Via.Channel != "chat" && c.Customer.Email != "" && !c.Customer.EmailVerified:
+		s.separate(&c.Customer)
 	}
 	if t.Status == "solved" || t.Status == "closed" {
 		c.EndedAt = t.UpdatedAt.UnixMilli()
