@@ -26,7 +26,9 @@ func addressesOf(ctx context.Context, b backend.Backend, self id.ID, card *ctc.V
 	var all []*ctc.Address
 	if card.SiteId != "" {
 		for inbox := range b.Config().Inboxes {
-			if contact.BySiteID(b.Derive, inbox, card.SiteId) == self {
+			if leads, err := leadsTo(ctx, b, contact.BySiteID(b.Derive, inbox, card.SiteId), self, card); err != nil {
+				return nil, err
+			} else if leads {
 				all = append(all, &ctc.Address{Channel: conv.Channel_WEB, Inbox: inbox.Bytes(), Id: card.SiteId})
 			}
 		}
@@ -60,11 +62,23 @@ func hasAddress(all []*ctc.Address, a *ctc.Address) bool {
 	return slices.ContainsFunc(all, func(o *ctc.Address) bool { return contact.SameAddress(o, a) })
 }
 
+// leadsTo reports whether a derived contact is a record, or still leads to it after an erasure has removed its list of imported addresses.
+func leadsTo(ctx context.Context, b backend.Backend, derived, self id.ID, card *ctc.View) (bool, *protocol.Error) {
+	if derived == self || card.ErasedAt == 0 {
+		return derived == self, nil
+	}
+	record, _, err := service.RecordOf(ctx, b, derived)
+	return record == self, err
+}
+
 // derivedFrom returns the e-mail address from which the id of a record is derived, or "". If an agent has changed the address since, the
 // first event has it.
 func derivedFrom(ctx context.Context, b backend.Backend, self id.ID, card *ctc.View) (string, *protocol.Error) {
-	if card.Email == "" || contact.ByEmail(b.Derive, card.Email) == self {
-		return card.Email, nil
+	if card.Email == "" {
+		return "", nil
+	}
+	if leads, err := leadsTo(ctx, b, contact.ByEmail(b.Derive, card.Email), self, card); leads || err != nil {
+		return card.Email, err
 	}
 	if len(card.Device) > 0 || card.External != nil { // it is that of a browser or a messaging channel
 		return "", nil

@@ -157,7 +157,7 @@ func (m *conversationImport) check(ctx context.Context) (err *protocol.Error) {
 func (m *conversationImport) outcome() string {
 	v, retention := m.view, m.Backend.Config().Inbox(m.names.Find(id.Inbox, m.from.Inbox)).Retention()
 	switch {
-	case v.GetDeletedAt() != 0, m.from.StartedAt <= m.customer.card.GetErasedAt():
+	case v.GetDeletedAt() != 0, m.from.StartedAt <= m.customer.erasedAt:
 		return protocol.ImportErased
 	case v == nil && retention > 0 && m.from.EndedAt != 0 && m.from.EndedAt < m.Now().Add(-retention).UnixMilli():
 		return protocol.ImportExpired

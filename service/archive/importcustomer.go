@@ -27,7 +27,7 @@ func (svc *Service) importCustomers(ctx context.Context, x *service.Exec, b *pro
 		switch {
 		case err != nil:
 			return err
-		case c.card.GetErasedAt() != 0:
+		case c.erasedAt != 0:
 			result.Outcome = protocol.ImportErased
 			return nil
 		case c.card.GetSince() != 0 && !c.lacks():
@@ -54,9 +54,10 @@ type customerImport struct {
 	*wire.UnarchivedCustomer
 	foreign bool // the customer is from another product
 
-	record  id.Ref
-	card    *ctc.View // before the import; nil = it is new
-	refused []string  // what cannot identify the record, as sentences
+	record   id.Ref
+	card     *ctc.View // before the import; nil = it is new
+	erasedAt int64     // when the record, or that of the e-mail address, was erased; 0 = never
+	refused  []string  // what cannot identify the record, as sentences
 }
 
 // readCustomer converts a customer whose id is in a field. inbox is that of the conversation, or "".
@@ -88,6 +89,11 @@ func (c *customerImport) check(ctx context.Context, known id.ID) (err *protocol.
 	if c.card, err = service.ViewOf[*ctc.View](ctx, c.Backend, c.record); err == nil && known.IsZero() && c.card.GetSince() == 0 {
 		err = c.findRecord(ctx, i.Addresses)
 	}
+	if c.erasedAt = max(c.erasedAt, c.card.GetErasedAt()); err == nil && known.IsZero() && c.foreign && c.Card.Email != "" {
+		var byEmail *ctc.View // its erasure holds, whatever else identifies the customer by now
+		_, byEmail, err = service.RecordOf(ctx, c.Backend, contact.ByEmail(c.Backend.Derive, c.Card.Email))
+		c.erasedAt = max(c.erasedAt, byEmail.GetErasedAt())
+	}
 	if c.Card.Identified = nil; err != nil || c.Backend.ClusterVersion() < contact.IdentifiedSince {
 		return err
 	}
@@ -98,13 +104,6 @@ func (c *customerImport) check(ctx context.Context, known id.ID) (err *protocol.
 // findRecord chooses the record of a customer who has not been imported under this id. It is the one that their first address leads to, so
 // that what they have written here is not parted from their history. Only the site's user id leads to a record that somebody signs in to.
 func (c *customerImport) findRecord(ctx context.Context, addresses []*ctc.Address) *protocol.Error {
-	if c.foreign && c.Card.Email != "" {
-		record, card, err := service.RecordOf(ctx, c.Backend, contact.ByEmail(c.Backend.Derive, c.Card.Email))
-		if err != nil || card.GetErasedAt() != 0 { // the erasure holds, whatever else identifies the customer by now
-			c.record.ID, c.card = record, card
-			return err
-		}
-	}
 	if len(addresses) == 0 {
 		return nil
 	}
@@ -115,6 +114,8 @@ func (c *customerImport) findRecord(ctx context.Context, addresses []*ctc.Addres
 	case h.IsZero() && c.foreign && first.Channel == conv.Channel_EMAIL:
 		c.record.ID = contact.ByEmail(c.Backend.Derive, first.Id)
 	case h.IsZero():
+	case first.Channel != conv.Channel_WEB && h.imported && h.card.GetErasedAt() != 0: // a user id may still lead there
+		c.erasedAt = h.card.ErasedAt
 	case first.Channel == conv.Channel_WEB, h.card != nil && h.card.SiteId == "" && !h.card.Verified && (c.foreign || !h.imported):
 		c.record.ID, c.card = h.ID, h.card
 	}

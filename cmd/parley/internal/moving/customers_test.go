@@ -111,6 +111,41 @@ func TestAnImportGivesNoAccessToTheMailOfAnUnverifiedAddress(t *testing.T) {
 	})
 }
 
+// An erasure empties the record, but the user id and the e-mail address still lead to it.
+func TestAnErasedRecordIsGivenToNobodyElse(t *testing.T) {
+	bubble(t, func(t *testing.T) {
+		r, owner := newRig(t), pastChat("yara", day)
+		owner.Customer.SiteID, owner.Customer.SiteInboxes, owner.Customer.EmailVerified = "u-17", []string{"Shop"}, true
+		r.imports(history{owner})
+		yara := r.rows()[0].Contact
+		ask[any](r, "erase", protocol.Erase{Contact: yara})
+		time.Sleep(time.Hour)
+
+		user, visitor, earlier := pastChat("user", time.Minute*5), pastChat("visitor", time.Minute*5), pastChat("user", day)
+		user.Customer.Email, user.Customer.SiteID, user.Customer.SiteInboxes = "yara@example.org", "u-18", []string{"Shop"}
+		visitor.Customer.Email, visitor.Events[3].Text, earlier.Customer = "yara@example.org", "To the visitor", user.Customer
+		r.imports(history{user, visitor}, "conversations: 2 created")
+		differ(t, r.signsIn("Shop", "u-18"), yara)
+		differ(t, r.rowWith("To the visitor").Contact, yara)
+		r.imports(history{earlier}, "conversations: 1 erased")
+	})
+}
+
+func TestAnErasedCustomerWhoHasReturnedCanBeMovedAgain(t *testing.T) {
+	bubble(t, func(t *testing.T) {
+		a := newRig(t)
+		user, mail := a.signsIn("Shop", "u-17"), a.mails("Help", "mia@example.org", "By e-mail").Contact
+		folder, _ := a.export()
+		b := newOtherRig(t)
+		b.imports(folder)
+		ask[any](b, "erase", protocol.Erase{Contact: user})
+		ask[any](b, "erase", protocol.Erase{Contact: mail})
+		time.Sleep(time.Minute)
+		equal(t, []string{b.signsIn("Shop", "u-17"), b.mails("Help", "mia@example.org", "Again").Contact}, []string{user, mail})
+		has(t, b.exported(), `"site_id":"u-17","site_inboxes":["Shop"]`, `{"channel":"email","id":"mia@example.org"}`)
+	})
+}
+
 func TestALaterRunFillsInEmptyDetails(t *testing.T) {
 	bubble(t, func(t *testing.T) {
 		r, c := newRig(t), pastChat("ivy", day)
