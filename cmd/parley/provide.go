@@ -129,6 +129,9 @@ func nodeOptions(conf config.Config, stderr io.Writer) (node.Options, error) {
 	if err != nil {
 		return node.Options{}, err
 	}
+	if network.Proxy != nil {
+		network.Proxy.Logger = log
+	}
 	slog.SetDefault(log)
 	return node.Options{
 		Config: conf, Network: network, Version: version, NewestVersion: newestVersion, Types: entityTypes(), Memory: debug.SetMemoryLimit(-1),

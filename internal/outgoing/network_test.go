@@ -9,6 +9,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"log/slog"
 	"math/big"
 	"net"
 	"net/http"
@@ -181,12 +182,20 @@ func TestErrorsNameTheProxyAndNotItsPassword(t *testing.T) {
 				server.Close()
 			}
 			address := server.Listener.Addr().String()
-			client := outgoing.New(outgoing.Options{Network: outgoing.Network{Proxy: newProxy(t, "http://"+c.user+address, "")}})
-			_, err := client.HTTP(0).Post(c.scheme+"://crm.test", "", io.MultiReader())
-			if err == nil {
-				t.Fatal("there is no error")
+			var log strings.Builder
+			proxy := newProxy(t, "http://"+c.user+address, "")
+			proxy.Logger = slog.New(slog.NewTextHandler(&log, nil))
+			client := outgoing.New(outgoing.Options{Network: outgoing.Network{Proxy: proxy}})
+			var err error
+			for range 2 {
+				if _, err = client.HTTP(0).Post(c.scheme+"://crm.test", "", io.MultiReader()); err == nil {
+					t.Fatal("there is no error")
+				}
 			}
-			for _, got := range []string{err.Error(), outgoing.Describe(err)} {
+			if strings.Count(log.String(), "\n") != 1 {
+				t.Errorf("the log does not have one line: %q", &log)
+			}
+			for _, got := range []string{err.Error(), outgoing.Describe(err), log.String()} {
 				if !strings.Contains(got, "the proxy "+address) || !strings.Contains(got, c.want) || strings.Contains(got, "hunter2") {
 					t.Errorf("got %q, want %q", got, c.want)
 				}

@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"log/slog"
 	"net"
 	"net/http"
 	"net/netip"
@@ -12,12 +13,18 @@ import (
 	"regexp"
 	"strconv"
 	"strings"
+	"time"
 
 	"golang.org/x/net/http/httpproxy"
+	"golang.org/x/time/rate"
 )
 
 // Proxy is an HTTP proxy with its exceptions. The methods of a nil Proxy must not be called, except Serves.
 type Proxy struct {
+	// Logger gets one failed request a minute. It may be nil, and is set before the first request.
+	Logger *slog.Logger
+	logged rate.Sometimes
+
 	url    *url.URL // may have a password
 	config httpproxy.Config
 	choose func(*url.URL) (*url.URL, error)
@@ -33,7 +40,7 @@ func NewProxy(address string, exceptions []string) (*Proxy, error) {
 		return nil, errors.New("is not an address such as http://proxy.example.org:3128 or http://USER:PASSWORD@proxy.example.org:3128. Write signs in a password as %2F, %23 and so on")
 	}
 	p := &Proxy{url: u, config: httpproxy.Config{HTTPProxy: address, HTTPSProxy: address, NoProxy: strings.Join(append(exceptions, local...), ",")}}
-	p.choose = p.config.ProxyFunc()
+	p.choose, p.logged.Interval = p.config.ProxyFunc(), time.Minute
 	return p, nil
 }
 
@@ -102,6 +109,15 @@ func (e *ProxyError) Unwrap() error { return e.cause }
 
 func (p *Proxy) unreachable(cause error) error {
 	return &ProxyError{fmt.Sprintf("the proxy %s cannot be reached: %s", p, Describe(cause)), cause}
+}
+
+// report logs and returns the error of a request. The callers show it only to administrators, or repeat the request silently, but the
+// operator has to repair the proxy.
+func (p *Proxy) report(err error) error {
+	if p.Logger != nil && !errors.Is(err, context.Canceled) {
+		p.logged.Do(func() { p.Logger.Warn("a request through the proxy has failed", "err", err) })
+	}
+	return err
 }
 
 // failed explains an error that has occurred before there was a connection to the host.

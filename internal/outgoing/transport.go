@@ -69,10 +69,10 @@ func (t *Transport) RoundTrip(req *http.Request) (*http.Response, error) {
 	resp, err := t.proxied.RoundTrip(req.WithContext(ctx))
 	switch {
 	case err != nil && !connected.Load():
-		return nil, t.proxy.failed(req.URL.Host, err)
+		return nil, t.proxy.report(t.proxy.failed(req.URL.Host, err))
 	case err == nil && resp.StatusCode == http.StatusProxyAuthRequired && req.URL.Scheme == "http": // such a request has no tunnel
 		_ = resp.Body.Close() // the status is enough
-		return nil, t.proxy.refused(req.URL.Host, resp.StatusCode)
+		return nil, t.proxy.report(t.proxy.refused(req.URL.Host, resp.StatusCode))
 	}
 	return resp, err
 }
