@@ -2,6 +2,7 @@ package centrefile
 
 import (
 	"fmt"
+	"net/url"
 	"regexp"
 	"slices"
 	"strconv"
@@ -60,7 +61,7 @@ func (d *decoder) decode(s *shape, key string, n *node) any {
 		}
 		d.faults.add(n.position, "%s is a secret, so it must name an environment variable, such as ${SHOP_%s}", key, strings.ToUpper(key))
 	default:
-		if text, ok := d.expand(n); ok {
+		if text, ok := d.expand(s, n); ok {
 			return d.scalar(s, key, text, n.position)
 		}
 	}
@@ -117,30 +118,38 @@ func (d *decoder) record(s *shape, n *node, also ...string) values {
 }
 
 // expand returns the text of a scalar with the values of the variables that it names. Inside a longer text, a variable that is not set stays
-// as it is and gets a note, because files from earlier releases have such texts without a further $.
-func (d *decoder) expand(n *node) (text string, ok bool) {
+// as it is and gets a note, because files from earlier releases have such texts without a further $. The user name and the password of a
+// URL must be set, and are encoded: a / would make them a part of the path, which plans show.
+func (d *decoder) expand(s *shape, n *node) (text string, ok bool) {
 	whole := reference.MatchString(n.text)
 	if d.wholeValues && !whole {
 		return n.text, true
 	}
 	ok = true
-	text = innerReference.ReplaceAllStringFunc(n.text, func(written string) string {
-		switch name := strings.Trim(written, "${}"); {
-		case strings.HasPrefix(written, "$$"):
-			return written[1:]
-		case name == "PARLEY_TOKEN":
-			d.faults.add(n.position, "PARLEY_TOKEN is the key with which the files are applied, and cannot be a value")
-		case d.getenv(name) != "":
-			return d.getenv(name)
-		case !whole:
-			d.notes = append(d.notes, fmt.Sprintf("%s: %s is not set, so %s stays in the text. Write $%[3]s if that is intended.", n.position, name, written))
-			return written
-		default:
-			d.faults.add(n.position, "the environment variable %s is not set", name)
-		}
-		ok = false
-		return ""
-	})
+	replace := func(text string, required bool, encode func(string) string) string {
+		return innerReference.ReplaceAllStringFunc(text, func(written string) string {
+			switch name := strings.Trim(written, "${}"); {
+			case strings.HasPrefix(written, "$$"):
+				return written[1:]
+			case name == "PARLEY_TOKEN":
+				d.faults.add(n.position, "PARLEY_TOKEN is the key with which the files are applied, and cannot be a value")
+			case d.getenv(name) != "":
+				return encode(d.getenv(name))
+			case !required:
+				d.notes = append(d.notes, fmt.Sprintf("%s: %s is not set, so %s stays in the text. Write $%[3]s if that is intended.", n.position, name, written))
+				return written
+			default:
+				d.faults.add(n.position, "the environment variable %s is not set", name)
+			}
+			ok = false
+			return ""
+		})
+	}
+	credentials := ""
+	if isURL(s.name) {
+		credentials = userinfo.FindString(n.text)
+	}
+	text = replace(credentials, true, url.PathEscape) + replace(n.text[len(credentials):], whole, func(value string) string { return value })
 	return text, ok
 }
 

@@ -114,7 +114,7 @@ func (m *matcher) list(k *kind, nodes []*node) {
 		}
 		e := &entry{object: object{kind: k}, node: n}
 		if k.nameBy != nil && n.get(k.nameBy.key) != nil {
-			e.label, _ = m.expand(n.get(k.nameBy.key))
+			e.label, _ = m.expand(k.nameBy, n.get(k.nameBy.key))
 		}
 		key := spelling.Login(e.label)
 		if first := m.inFiles[k][key]; first != nil && k.nameBy == nil {

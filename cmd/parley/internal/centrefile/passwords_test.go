@@ -25,3 +25,21 @@ func TestThePasswordOfAnAddressStaysInTheCentre(t *testing.T) {
 		}
 	})
 }
+
+func TestAPasswordFromAVariableIsEncoded(t *testing.T) {
+	bubble(t, func(t *testing.T) {
+		r := emptyCentre(t)
+		const file = `bots: [{name: Robin, url: "https://shop:${PASSWORD}@bot.test/${PART}"}]`
+		r.env["PART"] = "a/b"
+		if _, err := r.tryPlan(r.api, file); err == nil || !strings.Contains(err.Error(), "PASSWORD is not set") {
+			t.Errorf("without the variable: %v", err)
+		}
+		r.env["PASSWORD"] = "12/hunter#2 %"
+		if shown := r.apply(file) + r.export(); strings.Contains(shown, "hunter") {
+			t.Error(shown)
+		}
+		if r.plan(`bots: [{name: Robin, url: "https://shop:12%2Fhunter%232%20%25@bot.test/a/b"}]`).Changes() > 0 {
+			t.Error("the centre has another address")
+		}
+	})
+}
