@@ -54,6 +54,20 @@ func TestNoPageGetsACardNumber(t *testing.T) {
 	})
 }
 
+func TestACardWithoutAConversationFollowsTheInboxOfItsUserID(t *testing.T) {
+	inCentre(t, func(h *testCentre) {
+		h.maskCards(h.agent(3))
+		admin, user := "Bearer "+h.token(3), protocol.OfSiteID{Inbox: id.Format(id.Inbox, demo.OpenInbox), SiteID: "u-1"}
+		must[protocol.VersionOK](t, h.rest("put_attribute", json.RawMessage(`{"key":"plan","name":"Plan","subject":"contact","type":"text"}`), "", admin))
+		mia := must[protocol.PutContactOK](t, h.rest("put_contact", protocol.PutContact{Inbox: user.Inbox, SiteID: user.SiteID}, "", admin)).Contact
+		must[protocol.Empty](t, h.rest("edit_contact", map[string]any{"contact": mia, "name": cardNumber}, "", admin))
+		must[protocol.Empty](t, h.rest("set_attributes", map[string]any{"contact": mia, "values": protocol.Values{"plan": cardNumber}}, "", admin))
+		if c := must[protocol.CardOK](t, h.rest("find_contact", user, "", admin)).Contact; c.Name != maskedCard || c.Attributes["plan"] != maskedCard {
+			t.Errorf("the card is %+v", c)
+		}
+	})
+}
+
 func TestARefusedPatternIsExplained(t *testing.T) {
 	inCentre(t, func(h *testCentre) {
 		inbox, admin := done[protocol.ConfigOK](h.agent(3), "config", protocol.Empty{}).Inboxes[0], "Bearer "+h.token(3)

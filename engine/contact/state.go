@@ -51,7 +51,7 @@ type State struct {
 	receiving id.ID                 // the conversation that got their last message
 	received  []*ctc.Received       // their newest messages, oldest first; an erasure keeps them, so that a repetition stays one
 
-	addresses   []*ctc.Address // that an import has made lead to this card; entries are never changed
+	addresses   []*ctc.Address // that an import or a program has made lead to this card; entries are never changed
 	banImported bool
 
 	dirty         map[id.ID]bool

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"parley/engine/entity"
+	"parley/engine/msg/conv"
 	"parley/engine/msg/ctc"
 )
 
@@ -19,7 +20,11 @@ func (s *State) putUser(c *ctc.Put, in entity.Input, env *entity.Env) (out entit
 	case env.ClusterVersion < IdentifiedSince:
 		return out, entity.ErrClusterVersion
 	case s.siteID == "" || !s.verified:
-		out = wrote(&ctc.Event{Body: &ctc.Event_Identified{Identified: &ctc.Identified{SiteId: c.SiteId, Verified: true}}})
+		user := &ctc.Identified{SiteId: c.SiteId, Verified: true}
+		if len(s.addresses) == 0 { // Mask takes the inbox from the address
+			user.Addresses = []*ctc.Address{{Channel: conv.Channel_WEB, Inbox: c.Inbox, Id: c.SiteId}}
+		}
+		out = wrote(&ctc.Event{Body: &ctc.Event_Identified{Identified: user}})
 	}
 	updated, badDetails := s.update(&ctc.Update{Name: c.Name, Email: c.Email}, in, env)
 	labelled, badLabels := s.label(c.Labels, in, env)
