@@ -64,6 +64,10 @@ func Of(via string) *Channel {
 	return Web
 }
 
+// SignsIn reports whether the site can have signed who has begun a conversation in a channel. A conversation from before cluster version 4
+// has no channel, and counts as a chat.
+func SignsIn(of conv.Channel) bool { return Of(Name(of)).SignIn }
+
 // Name returns the word for the channel of a conversation in the protocol and in rules, or "" if it is not known.
 func Name(of conv.Channel) string {
 	for _, c := range all {

@@ -5,6 +5,7 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
+	"parley/engine/channel"
 	"parley/engine/entity"
 	"parley/engine/event"
 	"parley/engine/id"
@@ -27,6 +28,10 @@ func (d *draft) setContact(c *conv.SetContact) error {
 		return entity.ErrInvalid
 	case d.env.ClusterVersion < 3:
 		return entity.ErrClusterVersion
+	}
+	if c.Verified && !channel.SignsIn(d.channel) { // an address has led to the card, and the site has signed nothing
+		c = event.Clone(c)
+		c.Verified = false
 	}
 	if next == d.contact {
 		d.emit(&conv.Event{Body: &conv.Event_ContactSet{ContactSet: c}})

@@ -93,7 +93,7 @@ func (d *draft) startedEvent(c *conv.Start, inbox *centre.Inbox, messaging bool)
 	started = &conv.Started{
 		Contact: c.Contact, Inbox: c.Inbox, Queue: c.Queue, Style: style, Name: c.Name, Email: c.Email, Page: c.Page,
 		Previous: c.Previous, Number: d.env.Number(), Session: session, Key: c.Key, Language: c.Language,
-		Verified: c.Verified, Topic: c.Topic, Priority: c.Priority, Consent: c.Consent,
+		Topic: c.Topic, Priority: c.Priority, Consent: c.Consent,
 		Kind: c.Kind, Subject: c.Subject,
 	}
 	answered = d.keepProactive(started, c.Proactive, inbox)
@@ -103,6 +103,7 @@ func (d *draft) startedEvent(c *conv.Start, inbox *centre.Inbox, messaging bool)
 	if d.env.ClusterVersion >= 4 {
 		started.Channel = channel.Of(c.Message.Via).ID
 	}
+	started.Verified = c.Verified && channel.SignsIn(started.Channel)
 	started.AskEmail = c.Kind == conv.Kind_KIND_LIVE && inbox.GetAskEmail() && c.Email == "" && started.Proactive == "" && !messaging
 	return started, answered
 }

@@ -46,6 +46,29 @@ func TestABotLearnsWhatTheSiteHasSigned(t *testing.T) {
 	}
 }
 
+// An import gives a card both a user id and an id in a channel, but only a sign-in proves the user id.
+func TestAnImportedAddressIsNoSignIn(t *testing.T) {
+	inRig(t, func(r *rig) {
+		connector := "Bearer " + done[protocol.Credentials](r, r.admin, "put_channel", protocol.PutChannel{Inbox: inbox, Kind: "api", Name: "Pigeon", URL: "http://connector.test/"}).Token
+		done[any](r, r.admin, "import_customers", map[string]any{"customers": []protocol.ArchivedCustomer{{
+			ID: "1", Name: "Mia", SiteID: "u-1", SiteInboxes: []string{"Shop"}, Verified: true, Addresses: []protocol.ArchivedAddress{{Channel: "api", Inbox: "Shop", ID: "42"}},
+		}}})
+		chat := done[protocol.ReceiveOK](r, connector, "receive", map[string]any{"inbox": inbox, "id": "1", "from": map[string]string{"id": "42"}, "text": "Hello"}).Conv
+		for _, q := range r.expect("conversation.started", "Hello", "conversation.bot_assigned") {
+			if c := q.Data.Customer; c.Name != "Mia" || c.Verified || c.SiteID != "" {
+				t.Errorf("%s: %+v", q.Type, c)
+			}
+		}
+		row := func() protocol.Row { return done[protocol.RowOK](r, r.admin, "view", protocol.OfConv{Conv: chat}).Row }
+		first := row()
+		done[any](r, r.admin, "edit_contact", map[string]any{"contact": first.Contact, "name": "Mia Berg"})
+		r.after(time.Second)
+		if renamed := row(); first.Verified || renamed.Verified || renamed.Name != "Mia Berg" {
+			t.Errorf("the row is %+v, and then %+v", first, renamed)
+		}
+	})
+}
+
 func TestABotLearnsWhetherAValueWasOffered(t *testing.T) {
 	inRig(t, func(r *rig) {
 		choices := []protocol.Choice{{Label: "Refund", Value: "refund-7"}}

@@ -1,10 +1,9 @@
 package wire
 
 import (
+	"cmp"
 	"slices"
 	"strings"
-
-	"cmp"
 
 	"parley/engine/centre"
 	"parley/engine/channel"

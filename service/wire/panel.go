@@ -5,6 +5,7 @@ import (
 	"cmp"
 
 	"parley/engine/centre"
+	"parley/engine/channel"
 	"parley/engine/id"
 	"parley/engine/msg/conv"
 	"parley/engine/msg/ctc"
@@ -32,13 +33,13 @@ func shownPanels(c *centre.Config) (shown []protocol.ShownPanel) {
 
 // PanelCustomer returns the customer of a conversation for a panel. card is the record that agents see. If an agent has merged the
 // conversation's own record into it, what the site has signed about the card proves nothing about who writes here. Nor does it in a
-// conversation that an e-mail has begun as the reply to a closed one.
+// conversation that was begun outside the chat: by the reply to a closed one, or from an address that an import has given to the card.
 func PanelCustomer(v *conv.View, card *ctc.View) protocol.PanelCustomer {
 	c := protocol.PanelCustomer{
 		ID: id.Format(id.Contact, id.FromBytes(card.Id)), Name: cmp.Or(card.Name, v.Name), Email: cmp.Or(card.Email, v.Email), Attributes: Values(card.Attributes),
 		ExternalID: v.Messaging.GetCustomer().GetId(), ExternalAlias: v.Messaging.GetCustomer().GetAlias(),
 	}
-	if card.Verified && bytes.Equal(card.Id, v.Contact) && v.Channel != conv.Channel_EMAIL {
+	if card.Verified && bytes.Equal(card.Id, v.Contact) && channel.SignsIn(v.Channel) {
 		c.Verified, c.SiteID, c.EmailVerified = true, card.SiteId, card.EmailProven && card.Email != ""
 	}
 	return c
