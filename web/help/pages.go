@@ -9,10 +9,10 @@ var folders = []struct {
 	{"start", "Start", []string{index, "tour", "install", "limitations"}},
 	{"guides", "Guides", []string{
 		"agents", "supervisors", "administration", "automation", "assistant", "email", "whatsapp", "simulation",
-		"sign-in", "roles", "privacy", "redaction", "centre-files", "moving",
+		"sign-in", "roles", "privacy", "redaction", "centre-files", "moving", "chatwoot-zendesk",
 	}},
 	{"integrate", "Integrate", []string{"api", "page-api", "sdk", "go-client", "webhooks", "bots", "channels", "panels"}},
-	{"operate", "Operate", []string{"operations", "cluster", "sizing", "overload", "tracing", "kubernetes", "backup", "attachments", "alerts", "repair", "troubleshooting"}},
+	{"operate", "Operate", []string{"operations", "cluster", "sizing", "overload", "tracing", "kubernetes", "network", "backup", "attachments", "alerts", "repair", "troubleshooting"}},
 	{"reference", "Reference", []string{"configuration", "performance"}},
 	{"internals", "Internals", []string{"architecture", "development", "rules", "formats", "fault-tests", "benchmarks"}},
 }
