@@ -86,7 +86,7 @@ func (svc *Service) importEach(x *service.Exec, field string, n int, version uin
 }
 
 func importProblem(err *protocol.Error) string {
-	if field := err.Details["field"]; field != nil {
+	if field := err.Details["field"]; field != nil && err.Details["limit"] == nil {
 		return fmt.Sprintf("the value of %v is missing or not allowed", field)
 	}
 	return err.Message
@@ -142,7 +142,7 @@ func (m *conversationImport) check(ctx context.Context) (err *protocol.Error) {
 	case m.from.Revision == "":
 		return service.Invalid("revision")
 	case len(m.from.Events) > maxImportedEvents:
-		return service.Invalid("events")
+		return service.TooMany("events", maxImportedEvents)
 	}
 	if m.view, err = service.ViewOf[*conv.View](ctx, m.Backend, m.conversation); err != nil {
 		return err
