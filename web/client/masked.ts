@@ -15,12 +15,3 @@ export function masked<M extends MessageTexts>(message: M, ranges: readonly Text
   }
   return message;
 }
-
-/** Returns a message without its excerpt of another one, which was masked or deleted. */
-export function withoutExcerpt<M extends { additions?: { message_seq?: number }[] }>(message: M, seq: number): M {
-  if (!message.additions?.some((a) => a.message_seq === seq)) return message;
-  return {
-    ...message,
-    additions: message.additions.map((a) => (a.message_seq === seq ? { ...a, excerpt: undefined } : a)),
-  };
-}

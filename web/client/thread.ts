@@ -1,5 +1,5 @@
 import type { Connection } from './connection';
-import { masked, withoutExcerpt } from './masked';
+import { masked } from './masked';
 import type { Event } from './wire';
 
 /** One page of history. */
@@ -70,10 +70,6 @@ export class Thread {
     if (ev === 'message_deleted')
       this.events = this.events.map((e) =>
         e.seq === body.seq && e.ev === 'message' ? { ...e, body: { ...e.body, files: undefined, deleted: true } } : e,
-      );
-    if (ev === 'message_redacted' || ev === 'message_deleted')
-      this.events = this.events.map((e) =>
-        e.ev === 'message' && e.body.additions ? { ...e, body: withoutExcerpt(e.body, body.seq) } : e,
       );
   }
 
