@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { masked, withoutExcerpt } from '../../client/masked';
+import { masked } from '../../client/masked';
+import { withoutExcerpt } from '../session/agentThread';
 import { type Addition, partsOf } from './additions';
 
 const text = '[Product] ⛺𝟚\nIn stock?\ncard: 4111';

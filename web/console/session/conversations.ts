@@ -1,6 +1,7 @@
-import { type Connection, type Event, type Lane, type Refusal, type Row, take, Thread } from '@parley/client';
+import { type Connection, type Event, type Lane, type Refusal, type Row, take, type Thread } from '@parley/client';
 import { unread } from '../conversation/unread';
 import { asked, owns, takesPart } from '../lists/groups';
+import { AgentThread } from './agentThread';
 import { RefCounts } from './refCounts';
 import type { Store } from './store';
 
@@ -36,7 +37,7 @@ export class Conversations {
   thread(conv: string): Thread {
     let thread = this.#threads.get(conv);
     if (!thread) {
-      thread = new Thread(this.#connection, conv);
+      thread = new AgentThread(this.#connection, conv);
       this.#threads.set(conv, thread);
     }
     return thread;
