@@ -329,7 +329,8 @@ function useOpening(
     return () => cancelAnimationFrame(frame);
   }, [settled, ready, divider]);
   // A strip may appear above the messages before the reader does anything. It must not cover the first unread one.
-  const [unread, last] = [divider >= 0, items.at(-1)?.key];
+  // Only a new message ends this, because a strip can come together with a row of activity.
+  const [unread, last] = [divider >= 0, items.findLast((item) => item.kind === 'line')?.key];
   const over = useRef(false);
   const keepUnreadVisible = useEffectEvent(() => {
     const box = scroll.current;
