@@ -1,0 +1,1 @@
+import{_ as e}from"./i18n-D0-4EYCp.js";var{t,count:n,list:r}=e();export{t};
