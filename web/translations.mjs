@@ -77,7 +77,7 @@ async function serverKeys(root) {
   for (const [kind, list] of Object.entries(settings)) {
     for (const s of list) {
       const words = (s.words ?? []).flatMap((w) => (w.doc ? [`.${w.word}`, `.${w.word}.doc`] : [`.${w.word}`]));
-      fields.push(...['', '.doc', ...words].map((end) => `${kind}.${s.name}${end}`));
+      fields.push(...['', '.doc', ...(s.hint ? ['.hint'] : []), ...words].map((end) => `${kind}.${s.name}${end}`));
       phrases.push(...[s.takesEffect, s.type !== 'length' && s.unit, s.type !== 'choice' && s.none].filter(Boolean));
     }
   }

@@ -10,6 +10,8 @@ import (
 // Agents lists the settings of an agent.
 var Agents = Object{Kind: "agent", ID: id.Agent, Type: "AgentConfig", Doc: "AgentConfig is a person of the centre as an administrator sees it.", Settings: []Setting{
 	{Name: "name", Type: Text, Must: true, Min: 1, Max: maxName, Label: "Name", Doc: "Name of the agent, as customers and colleagues read it.", TakesEffect: atOnce},
+	{Name: "alias", Type: Text, Since: 5, Max: maxName, None: "the agent’s name",
+		Label: "Public alias", Doc: "The name that customers read instead of the agent’s name.", TakesEffect: atOnce},
 	{Name: "login", Type: Text, Must: true, Min: 1, Max: maxName, Valid: login,
 		Label: "Sign-in name", Doc: "Name to sign in with, in small letters. No two agents have the same.", TakesEffect: atOnce},
 	{Name: "email", Type: Text, Since: 3, Max: 254, Valid: Address, None: "none",

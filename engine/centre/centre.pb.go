@@ -351,6 +351,7 @@ type Inbox struct {
 	CloseLiveReturnMs int64                  `protobuf:"varint,747,opt,name=close_live_return_ms,json=closeLiveReturnMs,proto3" json:"close_live_return_ms,omitempty"`
 	CloseMessagingMs  int64                  `protobuf:"varint,748,opt,name=close_messaging_ms,json=closeMessagingMs,proto3" json:"close_messaging_ms,omitempty"`
 	HandoverText      string                 `protobuf:"bytes,1171,opt,name=handover_text,json=handoverText,proto3" json:"handover_text,omitempty"` // empty = the built-in sentence
+	PublicName        string                 `protobuf:"bytes,1800,opt,name=public_name,json=publicName,proto3" json:"public_name,omitempty"`       // empty = the centre's name
 	unknownFields     protoimpl.UnknownFields
 	sizeCache         protoimpl.SizeCache
 }
@@ -794,6 +795,13 @@ func (x *Inbox) GetCloseMessagingMs() int64 {
 func (x *Inbox) GetHandoverText() string {
 	if x != nil {
 		return x.HandoverText
+	}
+	return ""
+}
+
+func (x *Inbox) GetPublicName() string {
+	if x != nil {
+		return x.PublicName
 	}
 	return ""
 }
@@ -1536,6 +1544,8 @@ type Queue struct {
 	RankWaitMs         int64                  `protobuf:"varint,802,opt,name=rank_wait_ms,json=rankWaitMs,proto3" json:"rank_wait_ms,omitempty"`
 	RaiseAfterMs       int64                  `protobuf:"varint,803,opt,name=raise_after_ms,json=raiseAfterMs,proto3" json:"raise_after_ms,omitempty"`
 	Archived           bool                   `protobuf:"varint,1230,opt,name=archived,proto3" json:"archived,omitempty"`
+	ServiceLevelGoal   int32                  `protobuf:"varint,1801,opt,name=service_level_goal,json=serviceLevelGoal,proto3" json:"service_level_goal,omitempty"` // percent
+	ServiceLevelMs     int64                  `protobuf:"varint,1802,opt,name=service_level_ms,json=serviceLevelMs,proto3" json:"service_level_ms,omitempty"`       // 0 = reply_ms
 	unknownFields      protoimpl.UnknownFields
 	sizeCache          protoimpl.SizeCache
 }
@@ -1855,6 +1865,20 @@ func (x *Queue) GetArchived() bool {
 		return x.Archived
 	}
 	return false
+}
+
+func (x *Queue) GetServiceLevelGoal() int32 {
+	if x != nil {
+		return x.ServiceLevelGoal
+	}
+	return 0
+}
+
+func (x *Queue) GetServiceLevelMs() int64 {
+	if x != nil {
+		return x.ServiceLevelMs
+	}
+	return 0
 }
 
 // OverflowStep moves a waiting conversation to another queue (F66). Without a time and a condition it applies in all three conditions.
@@ -2695,6 +2719,7 @@ type Agent struct {
 	Email         string                 `protobuf:"bytes,120,opt,name=email,proto3" json:"email,omitempty"`
 	TicketLimit   int32                  `protobuf:"varint,170,opt,name=ticket_limit,json=ticketLimit,proto3" json:"ticket_limit,omitempty"`
 	Skills        []*Skill               `protobuf:"bytes,9,rep,name=skills,proto3" json:"skills,omitempty"`
+	Alias         string                 `protobuf:"bytes,1803,opt,name=alias,proto3" json:"alias,omitempty"` // empty = customers read name
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2818,6 +2843,13 @@ func (x *Agent) GetSkills() []*Skill {
 		return x.Skills
 	}
 	return nil
+}
+
+func (x *Agent) GetAlias() string {
+	if x != nil {
+		return x.Alias
+	}
+	return ""
 }
 
 type Team struct {
@@ -3364,7 +3396,7 @@ var File_engine_centre_centre_proto protoreflect.FileDescriptor
 
 const file_engine_centre_centre_proto_rawDesc = "" +
 	"\n" +
-	"\x1aengine/centre/centre.proto\x12\rparley.centre\x1a engine/sensitive/sensitive.proto\"\xb2\x10\n" +
+	"\x1aengine/centre/centre.proto\x12\rparley.centre\x1a engine/sensitive/sensitive.proto\"\xda\x10\n" +
 	"\x05Inbox\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\fR\x02id\x12\x18\n" +
 	"\x04name\x18\x02 \x01(\tB\x04\x80\xb5\x18\x01R\x04name\x12*\n" +
@@ -3430,7 +3462,9 @@ const file_engine_centre_centre_proto_rawDesc = "" +
 	"\rclose_live_ms\x18\xea\x05 \x01(\x03R\vcloseLiveMs\x120\n" +
 	"\x14close_live_return_ms\x18\xeb\x05 \x01(\x03R\x11closeLiveReturnMs\x12-\n" +
 	"\x12close_messaging_ms\x18\xec\x05 \x01(\x03R\x10closeMessagingMs\x12*\n" +
-	"\rhandover_text\x18\x93\t \x01(\tB\x04\x80\xb5\x18\x01R\fhandoverText\"U\n" +
+	"\rhandover_text\x18\x93\t \x01(\tB\x04\x80\xb5\x18\x01R\fhandoverText\x12&\n" +
+	"\vpublic_name\x18\x88\x0e \x01(\tB\x04\x80\xb5\x18\x01R\n" +
+	"publicName\"U\n" +
 	"\vIdentityKey\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\fR\x02id\x12\x1c\n" +
 	"\x06secret\x18\x02 \x01(\tB\x04\x80\xb5\x18\x05R\x06secret\x12\x18\n" +
@@ -3485,7 +3519,7 @@ const file_engine_centre_centre_proto_rawDesc = "" +
 	"\x04name\x18\x01 \x01(\tB\x04\x80\xb5\x18\x01R\x04name\x12\x14\n" +
 	"\x05level\x18\x02 \x01(\x05R\x05level\x12\x15\n" +
 	"\x06for_ms\x18\x03 \x01(\x03R\x05forMs\x12\x14\n" +
-	"\x05until\x18\x04 \x01(\x03R\x05until\"\xab\v\n" +
+	"\x05until\x18\x04 \x01(\x03R\x05until\"\x85\f\n" +
 	"\x05Queue\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\fR\x02id\x12\x18\n" +
 	"\x04name\x18\x02 \x01(\tB\x04\x80\xb5\x18\x01R\x04name\x12\x12\n" +
@@ -3536,7 +3570,9 @@ const file_engine_centre_centre_proto_rawDesc = "" +
 	"\frank_wait_ms\x18\xa2\x06 \x01(\x03R\n" +
 	"rankWaitMs\x12%\n" +
 	"\x0eraise_after_ms\x18\xa3\x06 \x01(\x03R\fraiseAfterMs\x12\x1b\n" +
-	"\barchived\x18\xce\t \x01(\bR\barchived\"Y\n" +
+	"\barchived\x18\xce\t \x01(\bR\barchived\x12-\n" +
+	"\x12service_level_goal\x18\x89\x0e \x01(\x05R\x10serviceLevelGoal\x12)\n" +
+	"\x10service_level_ms\x18\x8a\x0e \x01(\x03R\x0eserviceLevelMs\"Y\n" +
 	"\fOverflowStep\x12\x14\n" +
 	"\x05queue\x18\x01 \x01(\fR\x05queue\x12\x19\n" +
 	"\bafter_ms\x18\x02 \x01(\x03R\aafterMs\x12\x18\n" +
@@ -3592,7 +3628,7 @@ const file_engine_centre_centre_proto_rawDesc = "" +
 	"\x04form\x18\xe4\x05 \x03(\v2\x14.parley.centre.ValueR\x04form\"0\n" +
 	"\x04Pool\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\fR\x02id\x12\x18\n" +
-	"\x04name\x18\x02 \x01(\tB\x04\x80\xb5\x18\x01R\x04name\"\xb2\x03\n" +
+	"\x04name\x18\x02 \x01(\tB\x04\x80\xb5\x18\x01R\x04name\"\xcf\x03\n" +
 	"\x05Agent\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\fR\x02id\x12\x18\n" +
 	"\x04name\x18\x02 \x01(\tB\x04\x80\xb5\x18\x04R\x04name\x12\x1a\n" +
@@ -3607,7 +3643,8 @@ const file_engine_centre_centre_proto_rawDesc = "" +
 	"customRole\x12\x1a\n" +
 	"\x05email\x18x \x01(\tB\x04\x80\xb5\x18\x04R\x05email\x12\"\n" +
 	"\fticket_limit\x18\xaa\x01 \x01(\x05R\vticketLimit\x12,\n" +
-	"\x06skills\x18\t \x03(\v2\x14.parley.centre.SkillR\x06skills\"\x88\x01\n" +
+	"\x06skills\x18\t \x03(\v2\x14.parley.centre.SkillR\x06skills\x12\x1b\n" +
+	"\x05alias\x18\x8b\x0e \x01(\tB\x04\x80\xb5\x18\x01R\x05alias\"\x88\x01\n" +
 	"\x04Team\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\fR\x02id\x12\x18\n" +
 	"\x04name\x18\x02 \x01(\tB\x04\x80\xb5\x18\x01R\x04name\x12\x18\n" +

@@ -50,6 +50,15 @@ func (m *Inbox) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 		i -= len(m.unknownFields)
 		copy(dAtA[i:], m.unknownFields)
 	}
+	if len(m.PublicName) > 0 {
+		i -= len(m.PublicName)
+		copy(dAtA[i:], m.PublicName)
+		i = protohelpers.EncodeVarint(dAtA, i, uint64(len(m.PublicName)))
+		i--
+		dAtA[i] = 0x70
+		i--
+		dAtA[i] = 0xc2
+	}
 	if len(m.MailOriginals) > 0 {
 		i -= len(m.MailOriginals)
 		copy(dAtA[i:], m.MailOriginals)
@@ -1239,6 +1248,20 @@ func (m *Queue) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 		i -= len(m.unknownFields)
 		copy(dAtA[i:], m.unknownFields)
 	}
+	if m.ServiceLevelMs != 0 {
+		i = protohelpers.EncodeVarint(dAtA, i, uint64(m.ServiceLevelMs))
+		i--
+		dAtA[i] = 0x70
+		i--
+		dAtA[i] = 0xd0
+	}
+	if m.ServiceLevelGoal != 0 {
+		i = protohelpers.EncodeVarint(dAtA, i, uint64(m.ServiceLevelGoal))
+		i--
+		dAtA[i] = 0x70
+		i--
+		dAtA[i] = 0xc8
+	}
 	if m.Archived {
 		i--
 		if m.Archived {
@@ -2358,6 +2381,15 @@ func (m *Agent) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 		i -= len(m.unknownFields)
 		copy(dAtA[i:], m.unknownFields)
 	}
+	if len(m.Alias) > 0 {
+		i -= len(m.Alias)
+		copy(dAtA[i:], m.Alias)
+		i = protohelpers.EncodeVarint(dAtA, i, uint64(len(m.Alias)))
+		i--
+		dAtA[i] = 0x70
+		i--
+		dAtA[i] = 0xda
+	}
 	if m.Deactivations != 0 {
 		i = protohelpers.EncodeVarint(dAtA, i, uint64(m.Deactivations))
 		i--
@@ -3191,6 +3223,10 @@ func (m *Inbox) SizeVT() (n int) {
 	if l > 0 {
 		n += 2 + l + protohelpers.SizeOfVarint(uint64(l))
 	}
+	l = len(m.PublicName)
+	if l > 0 {
+		n += 2 + l + protohelpers.SizeOfVarint(uint64(l))
+	}
 	n += len(m.unknownFields)
 	return n
 }
@@ -3599,6 +3635,12 @@ func (m *Queue) SizeVT() (n int) {
 	if m.Archived {
 		n += 3
 	}
+	if m.ServiceLevelGoal != 0 {
+		n += 2 + protohelpers.SizeOfVarint(uint64(m.ServiceLevelGoal))
+	}
+	if m.ServiceLevelMs != 0 {
+		n += 2 + protohelpers.SizeOfVarint(uint64(m.ServiceLevelMs))
+	}
 	n += len(m.unknownFields)
 	return n
 }
@@ -3973,6 +4015,10 @@ func (m *Agent) SizeVT() (n int) {
 	}
 	if m.Deactivations != 0 {
 		n += 2 + protohelpers.SizeOfVarint(uint64(m.Deactivations))
+	}
+	l = len(m.Alias)
+	if l > 0 {
+		n += 2 + l + protohelpers.SizeOfVarint(uint64(l))
 	}
 	n += len(m.unknownFields)
 	return n
@@ -5813,6 +5859,38 @@ func (m *Inbox) UnmarshalVT(dAtA []byte) error {
 				return io.ErrUnexpectedEOF
 			}
 			m.MailOriginals = string(dAtA[iNdEx:postIndex])
+			iNdEx = postIndex
+		case 1800:
+			if wireType != 2 {
+				return fmt.Errorf("proto: wrong wireType = %d for field PublicName", wireType)
+			}
+			var stringLen uint64
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				stringLen |= uint64(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+			intStringLen := int(stringLen)
+			if intStringLen < 0 {
+				return protohelpers.ErrInvalidLength
+			}
+			postIndex := iNdEx + intStringLen
+			if postIndex < 0 {
+				return protohelpers.ErrInvalidLength
+			}
+			if postIndex > l {
+				return io.ErrUnexpectedEOF
+			}
+			m.PublicName = string(dAtA[iNdEx:postIndex])
 			iNdEx = postIndex
 		default:
 			iNdEx = preIndex
@@ -8584,6 +8662,44 @@ func (m *Queue) UnmarshalVT(dAtA []byte) error {
 				}
 			}
 			m.Archived = bool(v != 0)
+		case 1801:
+			if wireType != 0 {
+				return fmt.Errorf("proto: wrong wireType = %d for field ServiceLevelGoal", wireType)
+			}
+			m.ServiceLevelGoal = 0
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				m.ServiceLevelGoal |= int32(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+		case 1802:
+			if wireType != 0 {
+				return fmt.Errorf("proto: wrong wireType = %d for field ServiceLevelMs", wireType)
+			}
+			m.ServiceLevelMs = 0
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				m.ServiceLevelMs |= int64(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
 		default:
 			iNdEx = preIndex
 			skippy, err := protohelpers.Skip(dAtA[iNdEx:])
@@ -10811,6 +10927,38 @@ func (m *Agent) UnmarshalVT(dAtA []byte) error {
 					break
 				}
 			}
+		case 1803:
+			if wireType != 2 {
+				return fmt.Errorf("proto: wrong wireType = %d for field Alias", wireType)
+			}
+			var stringLen uint64
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				stringLen |= uint64(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+			intStringLen := int(stringLen)
+			if intStringLen < 0 {
+				return protohelpers.ErrInvalidLength
+			}
+			postIndex := iNdEx + intStringLen
+			if postIndex < 0 {
+				return protohelpers.ErrInvalidLength
+			}
+			if postIndex > l {
+				return io.ErrUnexpectedEOF
+			}
+			m.Alias = string(dAtA[iNdEx:postIndex])
+			iNdEx = postIndex
 		default:
 			iNdEx = preIndex
 			skippy, err := protohelpers.Skip(dAtA[iNdEx:])

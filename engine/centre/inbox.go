@@ -28,6 +28,8 @@ var defaultClose = []int64{Style_LIVE: 0, Style_LIVE_RETURN: 2 * hour, Style_MES
 // Inboxes lists the settings of an inbox.
 var Inboxes = Object{Kind: "inbox", ID: id.Inbox, Type: "InboxConfig", Doc: "InboxConfig is an entry point as an administrator sees it.", Settings: []Setting{
 	{Name: "name", Type: Text, Must: true, Min: 1, Max: maxName, Section: "look", Label: "Name", Doc: "Name of the inbox. The chat shows it below the centre’s name.", TakesEffect: atOnce},
+	{Name: "public_name", Type: Text, Since: 5, Max: maxName, None: "the centre’s name",
+		Section: "look", Label: "Public name", Doc: "The name that customers of this inbox read in the chat, in automatic messages and in e-mail.", TakesEffect: atOnce},
 	{Name: "style", Type: Choice, Must: true, Words: []Word{
 		{"live", "Live", "Closes at once when it is resolved"},
 		{"live_return", "Live, with return", "Open to the same agent for a while"},

@@ -17,6 +17,7 @@ const (
 	defaultBreakReturn = 2 * minute
 	defaultReply       = 3 * minute
 	defaultNextReply   = 5 * minute
+	defaultGoal        = 80
 )
 
 // noAlert is the default of the thresholds on the figures of the wall (F84).
@@ -58,6 +59,10 @@ var Queues = Object{Kind: "queue", ID: id.Queue, Type: "Queue", Doc: "Queue is w
 		Section: "limits", Label: "Longest wait", Unit: "min", Doc: "After this time in the queue the conversation ends, and the customer is told so. It begins again after a time in which nobody was available.", TakesEffect: nextWait},
 	{Name: "raise_after_ms", Type: Length, Since: 4, Min: second, Max: 7 * day, None: "never",
 		Section: "limits", Label: "Raise the priority after", Unit: "min", Doc: "After waiting so long, a conversation counts as urgent in a queue of priority 1, so that newer ones no longer pass it.", TakesEffect: nextWait},
+	{Name: "service_level_goal", Type: Number, Since: 5, Min: 1, Max: 100, Default: defaultGoal,
+		Section: "limits", Label: "Service level goal", Unit: "%", Doc: "The share of chats that an agent should accept within the threshold. The live dashboard and reports compare the service level with it.", TakesEffect: atOnce},
+	{Name: "service_level_ms", Type: Length, Since: 5, Min: second, Max: 7 * day, None: "as “Reply within”",
+		Section: "limits", Label: "Service level threshold", Unit: "s", Doc: "A chat counts as answered in time if it has waited at most this long. The threshold has no effect on routing, and a change does not affect past chats.", TakesEffect: nextWait},
 	{Name: "reply_ms", Type: Length, Since: 3, Min: 10 * second, Max: 7 * day, Default: defaultReply,
 		Section: "limits", Label: "Reply within", Unit: "min", Doc: "How long a customer may wait for an agent or for an answer. After this time the conversation counts as late, and the wall shows it to supervisors.", TakesEffect: atOnce},
 	{Name: "first_reply_ms", Type: Length, Since: 3, Min: 10 * second, Max: 7 * day, CanBeOff: true, Default: defaultReply,
@@ -145,6 +150,14 @@ func (q *Queue) MaxWait() time.Duration { return or(q.GetMaxWaitMs(), 0) }
 
 // ReplyLimit returns how long a customer may wait for an agent or an answer before the conversation counts as late.
 func (q *Queue) ReplyLimit() time.Duration { return or(q.GetReplyMs(), defaultReply) }
+
+// ServiceLevelThreshold returns the longest wait that counts as in time for the service level.
+func (q *Queue) ServiceLevelThreshold() time.Duration {
+	return or(cmp.Or(q.GetServiceLevelMs(), q.GetReplyMs()), defaultReply)
+}
+
+// ServiceLevelTarget returns the goal of the service level in percent.
+func (q *Queue) ServiceLevelTarget() int32 { return cmp.Or(q.GetServiceLevelGoal(), defaultGoal) }
 
 // ReplyTarget returns how long an agent has for the first reply in a conversation, or for a further one (T20); 0 = there is no limit.
 func (q *Queue) ReplyTarget(first bool) time.Duration {

@@ -77,6 +77,7 @@ type Setting struct {
 
 	Label       string // name on the settings pages
 	Unit        string // shown next to a number; for a length one of s, min and h, which is the unit of a plain number
+	Hint        string // one sentence of at most 15 words below the label; empty if Doc is that short
 	Doc         string // explanation for administrators in complete sentences
 	TakesEffect string // when a change takes effect
 }

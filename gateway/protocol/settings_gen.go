@@ -40,6 +40,8 @@ type Queue struct {
 	Misses             int32           `json:"misses,omitempty" doc:"How many offers in a row an agent may miss before a break begins for them. 1 to 100. Default: 2."`
 	MaxWaitMS          int64           `json:"max_wait_ms,omitempty" doc:"After this time in the queue the conversation ends, and the customer is told so. It begins again after a time in which nobody was available. 1 s to 7 d. Default: no limit."`
 	RaiseAfterMS       *int64          `json:"raise_after_ms,omitempty" doc:"After waiting so long, a conversation counts as urgent in a queue of priority 1, so that newer ones no longer pass it. 1 s to 7 d. Default: never. A change without this field leaves it as it is."`
+	ServiceLevelGoal   *int32          `json:"service_level_goal,omitempty" doc:"The share of chats that an agent should accept within the threshold. The live dashboard and reports compare the service level with it. 1 to 100. Default: 80. A change without this field leaves it as it is."`
+	ServiceLevelMS     *int64          `json:"service_level_ms,omitempty" doc:"A chat counts as answered in time if it has waited at most this long. The threshold has no effect on routing, and a change does not affect past chats. 1 s to 7 d. Default: as “Reply within”. A change without this field leaves it as it is."`
 	ReplyMS            *int64          `json:"reply_ms,omitempty" doc:"How long a customer may wait for an agent or for an answer. After this time the conversation counts as late, and the wall shows it to supervisors. 10 s to 7 d. Default: 3 min. A change without this field leaves it as it is."`
 	FirstReplyMS       *int64          `json:"first_reply_ms,omitempty" doc:"How long an agent has for the first reply after taking a conversation, in business hours. The agent is warned after half the time. After all of it the wall shows the conversation, and other agents with a free slot are offered it. If it is not set, “Reply within” applies if that is set. 10 s to 7 d, or -1 = off. Default: 3 min. A change without this field leaves it as it is."`
 	NextReplyMS        *int64          `json:"next_reply_ms,omitempty" doc:"The same for every later reply. 10 s to 7 d, or -1 = off. Default: 5 min. A change without this field leaves it as it is."`
@@ -70,6 +72,7 @@ type Queue struct {
 type InboxConfig struct {
 	ID                string    `json:"id" doc:"inb_…"`
 	Name              string    `json:"name" doc:"Name of the inbox. The chat shows it below the centre’s name. Up to 200 characters."`
+	PublicName        *string   `json:"public_name,omitempty" doc:"The name that customers of this inbox read in the chat, in automatic messages and in e-mail. Up to 200 characters. Default: the centre’s name. A change without this field leaves it as it is."`
 	Style             string    `json:"style" doc:"How long a conversation lives once it is resolved." enum:"live,live_return,messaging"`
 	Queue             string    `json:"queue" doc:"Queue in which the conversations of this inbox wait."`
 	Bot               *string   `json:"bot,omitempty" doc:"Answers new conversations first, and hands them over to the queue. It gets no tickets. Default: none. A change without this field leaves it as it is."`
@@ -144,6 +147,7 @@ type RoleConfig struct {
 type AgentConfig struct {
 	ID          string   `json:"id" doc:"agt_…"`
 	Name        string   `json:"name" doc:"Name of the agent, as customers and colleagues read it. Up to 200 characters."`
+	Alias       *string  `json:"alias,omitempty" doc:"The name that customers read instead of the agent’s name. Up to 200 characters. Default: the agent’s name. A change without this field leaves it as it is."`
 	Login       string   `json:"login" doc:"Name to sign in with, in small letters. No two agents have the same. Up to 200 characters."`
 	Email       *string  `json:"email,omitempty" doc:"Where transcripts for the agent are sent. Up to 254 characters. Default: none. A change without this field leaves it as it is."`
 	Role        string   `json:"role" doc:"What the person may do; each role includes the one before." enum:"agent,supervisor,administrator"`

@@ -128,6 +128,7 @@ type entry struct {
 	Section     string      `json:"section,omitempty"`
 	Label       string      `json:"label"`
 	Unit        string      `json:"unit,omitempty"`
+	Hint        string      `json:"hint,omitempty"`
 	Doc         string      `json:"doc"`
 	TakesEffect string      `json:"takesEffect"`
 }
@@ -149,7 +150,7 @@ func table([]byte) ([]byte, error) {
 			for _, w := range s.Words {
 				words = append(words, word(w))
 			}
-			line, err := json.Marshal(entry{s.Name, s.Type, s.Min, s.Max, s.Each, s.Unset, s.Default, s.Immediate, s.CanBeOff, s.ByStyle, s.None, s.Must, words, s.Section, s.Label, s.Unit, s.Doc, s.TakesEffect})
+			line, err := json.Marshal(entry{s.Name, s.Type, s.Min, s.Max, s.Each, s.Unset, s.Default, s.Immediate, s.CanBeOff, s.ByStyle, s.None, s.Must, words, s.Section, s.Label, s.Unit, s.Hint, s.Doc, s.TakesEffect})
 			if err != nil {
 				return nil, err
 			}

@@ -4628,6 +4628,8 @@ export interface components {
              * @enum {string}
              */
             access?: "all_queues" | "own_queues" | "";
+            /** @description The name that customers read instead of the agent’s name. Up to 200 characters. Default: the agent’s name. A change without this field leaves it as it is. */
+            alias?: string;
             /** @description Replaces the permissions and the access of the built-in role, on which it must be based. Default: none. A change without this field leaves it as it is. */
             custom_role?: string;
             /** @description Ends the person’s sessions, and nobody can sign in with the account. Past conversations stay. */
@@ -9014,6 +9016,8 @@ export interface components {
             proactive_agent?: string;
             /** @description Addresses on which the message is shown; * stands for anything, as in /tents*. Up to 50. Default: every page. */
             proactive_pages?: string[];
+            /** @description The name that customers of this inbox read in the chat, in automatic messages and in e-mail. Up to 200 characters. Default: the centre’s name. A change without this field leaves it as it is. */
+            public_name?: string;
             /** @description Conversations of this inbox are offered to nobody: they wait unassigned until an agent picks them. A change without this field leaves it as it is. */
             pull_only?: boolean;
             /** @description Queue in which the conversations of this inbox wait. */
@@ -10504,6 +10508,8 @@ export interface components {
              * @enum {string}
              */
             access?: "all_queues" | "own_queues" | "";
+            /** @description The name that customers read instead of the agent’s name. Up to 200 characters. Default: the agent’s name. A change without this field leaves it as it is. */
+            alias?: string;
             /** @description Replaces the permissions and the access of the built-in role, on which it must be based. Default: none. A change without this field leaves it as it is. */
             custom_role?: string;
             /** @description Ends the person’s sessions, and nobody can sign in with the account. Past conversations stay. */
@@ -10826,6 +10832,8 @@ export interface components {
             proactive_agent?: string;
             /** @description Addresses on which the message is shown; * stands for anything, as in /tents*. Up to 50. Default: every page. */
             proactive_pages?: string[];
+            /** @description The name that customers of this inbox read in the chat, in automatic messages and in e-mail. Up to 200 characters. Default: the centre’s name. A change without this field leaves it as it is. */
+            public_name?: string;
             /** @description Conversations of this inbox are offered to nobody: they wait unassigned until an agent picks them. A change without this field leaves it as it is. */
             pull_only?: boolean;
             /** @description Queue in which the conversations of this inbox wait. */
@@ -11133,6 +11141,16 @@ export interface components {
              * @description How long a conversation may take from its beginning until it is resolved, in business hours. After this time the wall shows it. If the customer comes back later, the time begins again. 1 min to 28 d, or -1 = off. Default: no limit. A change without this field leaves it as it is.
              */
             resolve_ms?: number;
+            /**
+             * Format: int32
+             * @description The share of chats that an agent should accept within the threshold. The live dashboard and reports compare the service level with it. 1 to 100. Default: 80. A change without this field leaves it as it is.
+             */
+            service_level_goal?: number;
+            /**
+             * Format: int64
+             * @description A chat counts as answered in time if it has waited at most this long. The threshold has no effect on routing, and a change does not affect past chats. 1 s to 7 d. Default: as “Reply within”. A change without this field leaves it as it is.
+             */
+            service_level_ms?: number;
             /**
              * @description Which agent is asked when several of the same rank can take a conversation. Default: longest_idle. A change without this field leaves it as it is. An empty text stands for the default.
              * @enum {string}
@@ -11494,6 +11512,16 @@ export interface components {
              * @description How long a conversation may take from its beginning until it is resolved, in business hours. After this time the wall shows it. If the customer comes back later, the time begins again. 1 min to 28 d, or -1 = off. Default: no limit. A change without this field leaves it as it is.
              */
             resolve_ms?: number;
+            /**
+             * Format: int32
+             * @description The share of chats that an agent should accept within the threshold. The live dashboard and reports compare the service level with it. 1 to 100. Default: 80. A change without this field leaves it as it is.
+             */
+            service_level_goal?: number;
+            /**
+             * Format: int64
+             * @description A chat counts as answered in time if it has waited at most this long. The threshold has no effect on routing, and a change does not affect past chats. 1 s to 7 d. Default: as “Reply within”. A change without this field leaves it as it is.
+             */
+            service_level_ms?: number;
             /**
              * @description Which agent is asked when several of the same rank can take a conversation. Default: longest_idle. A change without this field leaves it as it is. An empty text stands for the default.
              * @enum {string}

@@ -21,6 +21,8 @@ export interface Field {
   /** Name in the protocol. */
   name: string;
   label: string;
+  /** One short sentence, shown below the label. */
+  hint: string;
   /** Explanation of the setting. */
   doc: string;
   type: Setting['type'];
@@ -387,6 +389,7 @@ function worded(kind: Kind, s: Setting): Setting {
   return {
     ...s,
     label: fields[of] ?? s.label,
+    hint: s.hint && (fields[`${of}.hint`] ?? s.hint),
     doc: fields[`${of}.doc`] ?? s.doc,
     takesEffect: phrase(s.takesEffect),
     // The unit of a duration is an identifier in the code, and the default of a choice is one of its values; neither is
@@ -421,6 +424,7 @@ function fieldFor(kind: Kind, setting: Setting): Field {
     long: s.type === 'list' || s.max >= 300,
     none: s.none,
     label: s.label,
+    hint: s.hint ?? s.doc,
     doc: docOf(s),
     unit: s.unit,
     takesEffect: s.takesEffect,

@@ -40,6 +40,8 @@ export interface Setting {
   section?: string;
   label: string;
   unit?: string;
+  /** One sentence of at most 15 words; undefined if `doc` is that short. */
+  hint?: string;
   doc: string;
   /** When a change takes effect. */
   takesEffect: string;
