@@ -122,7 +122,7 @@ export function words(
     case 'answered':
       return {
         title: `Accept as ${agent}, answer, leave a note`,
-        text: done ? 'The customer never sees the note.' : 'Choose “accepting”, accept, answer. N writes a note.',
+        text: done ? 'The customer never sees the note.' : 'Go online, accept, answer. N writes a note.',
       };
     case 'lapsed':
       return {
@@ -171,7 +171,7 @@ export function words(
     case 'room':
       return {
         title: 'Fill the room',
-        text: done ? 'Customers come by themselves.' : 'Let simulated customers come, and look at the wall.',
+        text: done ? 'Customers come by themselves.' : 'Let simulated customers come, and look at the live dashboard.',
       };
   }
 }

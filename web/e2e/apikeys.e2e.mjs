@@ -21,16 +21,16 @@ test('ci: a key is created, used by a program and revoked', async () => {
   await page.getByRole('button', { name: 'Cancel' }).click();
   await focusReturns();
   await create.click();
-  await page.getByLabel('Name of the program').fill('Order <b>desk</b>');
-  await page.getByLabel('All of the role').uncheck();
-  await page.getByRole('button', { name: 'Create the key' }).click();
+  await page.getByLabel('Key name').fill('Order <b>desk</b>');
+  await page.getByLabel('All permissions of the role').uncheck();
+  await page.getByRole('button', { name: 'Create key' }).click();
   await page.getByRole('alert').getByText('Choose at least one permission.').waitFor();
   await page.getByLabel('conversation.read').check();
   await page.getByLabel('conversation.reply').check();
   await page.getByLabel('Expires').selectOption('After 30 days');
   await accessible(one, 'the form of a key');
   await shot(page, 'apikey-form');
-  await page.getByRole('button', { name: 'Create the key' }).click();
+  await page.getByRole('button', { name: 'Create key' }).click();
   const token = await page.getByRole('textbox', { name: 'Token' }).inputValue();
   const row = page.locator('.apikeys > li').filter({ hasText: 'Order <b>desk</b>' });
   await row.getByText('conversation.read, conversation.reply').waitFor();
@@ -51,12 +51,12 @@ test('ci: a key is created, used by a program and revoked', async () => {
   await focusReturns();
   await page.goto(new URL(`/c/${number}?id=${conv}`, page.url()).href);
   const message = page.locator('[data-line]').filter({ hasText: 'Your parcel arrives on Monday.' });
-  await message.locator('.ft').getByText('Order <b>desk</b> (program)').waitFor();
+  await message.locator('.ft').getByText('Order <b>desk</b> (API)').waitFor();
   await shot(page, 'apikey-timeline');
 
   await page.goto(new URL('/settings/audit', page.url()).href);
   await page.locator('.audit').getByText('conversation.read, conversation.reply').waitFor();
-  await page.getByRole('combobox', { name: /^Who/ }).selectOption('Order <b>desk</b> (program)');
+  await page.getByRole('combobox', { name: /^Actor/ }).selectOption('Order <b>desk</b> (API)');
   await page.waitForURL(/who=key_/);
 
   await page.goto(new URL('/settings/api-keys', page.url()).href);
@@ -65,7 +65,7 @@ test('ci: a key is created, used by a program and revoked', async () => {
   await shot(page, 'apikey-narrow');
   await row.getByRole('button', { name: /^Revoke/ }).click();
   await page.getByRole('dialog').getByRole('button', { name: 'Revoke' }).click();
-  await page.getByText('There are no API keys yet').waitFor();
+  await page.getByText('No API keys yet').waitFor();
   await focusReturns();
   assert.equal((await call('list', {})).details.reason, 'revoked');
 });

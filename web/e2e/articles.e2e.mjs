@@ -22,7 +22,7 @@ test('ci: an administrator writes an article, and everybody can read it', async 
   const one = await place.agent(0, { url: state.people.find((p) => p.role === 'administrator').url });
   const { page } = one;
   await page.goto(`${place.demo.base}/settings/articles`);
-  await page.getByText('There are no articles yet.').waitFor();
+  await page.getByText('No articles yet.').waitFor();
   await page.getByRole('button', { name: 'New article' }).click();
   await page.getByLabel('Title').fill('Returning an item');
   await page
@@ -173,7 +173,7 @@ test('of two people who edit an article, neither undoes the change of the other 
   await boss.call('put_article', { article, title: merged.title, text: 'They never expire.' });
   await page.locator('.article textarea').fill('They are valid for three years.');
   await save.click();
-  await page.getByRole('alert').filter({ hasText: 'Somebody else has changed this article' }).waitFor();
+  await page.getByRole('alert').filter({ hasText: 'Someone else has changed this article' }).waitFor();
   assert.equal((await saved()).text, 'They never expire.');
   await save.click();
   await open.waitFor();

@@ -78,7 +78,7 @@ test('ci: the assistant is set up, answers from an article, and helps the agent'
   for (const inbox of (await boss.call('config')).inboxes) await boss.call('put_inbox', { ...inbox, bot });
 
   const marta = await place.agent(0);
-  await marta.presence('Accepting');
+  await marta.presence('Online');
   const anna = await place.visitor();
   await anna.open();
   script.push('In five days [1].', '[HANDOVER] Asks about order 7.');

@@ -35,28 +35,28 @@ test('ci: the audit log lists changes with what was before, and the file has no 
 
   const [file] = await Promise.all([
     page.waitForEvent('download'),
-    page.getByRole('button', { name: 'Save as CSV' }).click(),
+    page.getByRole('button', { name: 'Export CSV' }).click(),
   ]);
   const text = await readFile(await file.path(), 'utf8');
-  assert.match(text, /^\uFEFFTime,Who,What,Name,Setting,Before,After\r\n/);
+  assert.match(text, /^\uFEFFTime,Actor,Activity,Name,Setting,Before,After\r\n/);
   assert.match(text, /,Pool,'=1\+1,Name,/);
   assert.match(text, /:\d\d:\d\d,Lindiwe[^,]*,Article,Returns,,,deleted\r\n/);
 
-  await page.getByLabel('What').selectOption('Exports');
+  await page.getByLabel('Activity').selectOption('Exports');
   await row(/Lindiwe.*Saved the file audit .*\.csv/s).waitFor();
-  await page.getByLabel('What').selectOption('Everything');
+  await page.getByLabel('Activity').selectOption('All activity');
   await row(/Saved the file/).waitFor();
   await page.emulateMedia({ colorScheme: 'dark' });
   await accessible(one, 'the audit log in the dark');
   await shot(page, 'audit-dark');
-  await page.getByLabel('What').selectOption('Agents and permissions');
+  await page.getByLabel('Activity').selectOption('Agents and permissions');
   await row(/45 s/).waitFor({ state: 'detached' });
   await row(/Agent/).waitFor();
   assert.equal(await row(/45 s/).count(), 0);
-  await page.getByLabel('Last day').pressSequentially('12202020', { delay: 100 }); // key by key, the year is 0002 at first
-  assert.equal(await page.getByLabel('Last day').inputValue(), '2020-12-20');
-  await page.getByText('There are no entries.').waitFor();
-  await page.getByLabel('Last day').fill('');
+  await page.getByLabel('End date').pressSequentially('12202020', { delay: 100 }); // key by key, the year is 0002 at first
+  assert.equal(await page.getByLabel('End date').inputValue(), '2020-12-20');
+  await page.getByText('No entries found.').waitFor();
+  await page.getByLabel('End date').fill('');
   await row(/Agent/).waitFor();
   await page.setViewportSize({ width: 360, height: 740 });
   await narrow(one, 'the audit log');

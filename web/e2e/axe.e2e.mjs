@@ -71,7 +71,7 @@ for (const [colorScheme, rules] of [['light'], ['dark', COLOURS]]) {
     await marta.page.getByRole('menuitemradio').first().waitFor();
     await accessible(marta, 'presence menu', rules);
     await marta.page.keyboard.press('Escape');
-    await marta.presence('Accepting');
+    await marta.presence('Online');
     await marta.offer.filter({ hasText: ANNA.name }).waitFor();
     await accessible(marta, 'offer', rules);
     await marta.accept();
@@ -107,7 +107,7 @@ for (const [colorScheme, rules] of [['light'], ['dark', COLOURS]]) {
     await marta.page.getByRole('link', { name: /^Support/ }).click();
     await marta.page.getByText('Longest wait').waitFor();
     await accessible(marta, 'queue', rules);
-    await marta.presence('Not accepting');
+    await marta.presence('Away');
     await marta.context.close();
     await anna.context.close();
   });
@@ -118,7 +118,7 @@ for (const [colorScheme, rules] of [['light'], ['dark', COLOURS]]) {
     await waits.begin({ name: 'Waiting', email: 'w@example.org', text: 'I wait' });
     await waits.frame.locator('.queue').waitFor();
     const ines = await place.agent(0, { url: await fresh('supervisor'), colorScheme });
-    await ines.page.getByRole('heading', { name: 'Wall' }).waitFor();
+    await ines.page.getByRole('heading', { name: 'Live dashboard' }).waitFor();
     await ines.page.locator('.agc').first().waitFor();
     await accessible(ines, 'wall', rules);
     await ines.page
@@ -161,7 +161,7 @@ test('320 px wide: nothing is lost to the side, in widget and console', async ()
     .getByRole('button', { name: /Change status$/ })
     .filter({ visible: true })
     .click();
-  await marta.page.getByRole('menuitemradio', { name: /^Accepting/ }).click();
+  await marta.page.getByRole('menuitemradio', { name: /^Online/ }).click();
   await marta.offer.filter({ hasText: ANNA.name }).waitFor();
   await narrow(marta, 'offer');
   await accessible(marta, 'offer, 320 px');

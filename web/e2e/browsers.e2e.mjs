@@ -35,7 +35,7 @@ for (const [launch, program] of [
     await anna.type('E-mail', ANNA.email);
     await anna.type('How can we help?', 'The pole set is missing');
     await anna.click('Start the chat');
-    await marta.click('Accept offers');
+    await marta.click('Go online');
     await marta.opens('Accept$', 'Reply to');
     await marta.type('Reply to', 'It left Hamburg yesterday\n');
     await anna.sees('It left Hamburg yesterday');

@@ -29,7 +29,7 @@ before(async () => {
   }
   await customer('end', { conv });
   marta = await place.agent(0);
-  await marta.presence('Accepting');
+  await marta.presence('Online');
   ines = await place.supervisor();
 });
 after(() => place.close());
@@ -165,7 +165,7 @@ test('the oldest get the last free slots, and one that was taken since it was se
   const { page } = ines;
   const { agents, inboxes, queues } = await admin.call('config');
   const agent = agents.find((a) => a.name.startsWith('Marta')).id;
-  await marta.presence('Not accepting');
+  await marta.presence('Away');
   await admin.changeAgent('Marta Kowalczyk', { limit: 5 });
   await admin.call('shut_queue', { queue: queues.find((q) => q.name === 'Support').id, state: 'open' });
   const convs = [];
@@ -189,7 +189,7 @@ test('the oldest get the last free slots, and one that was taken since it was se
   await page.getByRole('dialog').getByText('An agent has taken this conversation in the meantime.').waitFor();
   const owners = () => Promise.all(convs.map(async (c) => (await admin.call('view', { conv: c })).row.owner?.id));
   assert.deepEqual(await owners(), [agent, agent, undefined]);
-  await page.getByRole('button', { name: 'Assign beyond the limit' }).click();
+  await page.getByRole('button', { name: 'Assign over capacity' }).click();
   await until(async () => (await owners())[2] === agent, 'beyond the limit');
 });
 

@@ -30,18 +30,18 @@ test('a call blocks new chats, and the current one goes on', async () => {
   await narrow(marta, 'a call');
 
   await bar.getByRole('button', { name: 'End the call' }).click();
-  await marta.stands('Accepting');
+  await marta.stands('Online');
   await marta.accept('Ben');
 });
 
 test('ci: a telephone system reports the call of an agent', async () => {
   const jonas = await place.agent(1);
-  await jonas.presence('Not accepting');
+  await jonas.presence('Away');
   const admin = await administrator(place.demo);
   const { agents } = await admin.call('config');
   const report = { state: 'call', agent: agents.find((a) => a.name.startsWith('Jonas')).id, call: '4711' };
   await admin.call('presence', report);
   await jonas.stands('On a call');
   await admin.call('presence', { ...report, ended: true });
-  await jonas.stands('Not accepting');
+  await jonas.stands('Away');
 });

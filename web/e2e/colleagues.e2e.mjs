@@ -32,7 +32,7 @@ test('ci: a conversation is transferred, a third colleague is invited and leaves
     place.supervisor(),
   ]);
   first = marta;
-  await marta.presence('Accepting');
+  await marta.presence('Online');
   await anna.open();
   await anna.begin({ name: 'Anna', email: 'anna@posteo.example', text: 'Do the boots come in 43?' });
   await marta.accept('Anna');
@@ -55,7 +55,7 @@ test('ci: a conversation is transferred, a third colleague is invited and leaves
   await marta.page.locator('.thead').getByRole('button', { name: 'Resolve', exact: true }).waitFor();
 
   // Marta is told also when she is looking at something else.
-  await jonas.presence('Accepting');
+  await jonas.presence('Online');
   await ask(marta, 'Transfer', 'Jonas');
   await jonas.offer.getByText('Marta Kowalczyk asks you to take over').waitFor();
   await marta.page.getByRole('link', { name: 'Done today' }).click();
@@ -99,12 +99,12 @@ test('ci: a conversation is transferred, a third colleague is invited and leaves
   await jonas.say('44 it is');
   await anna.line('44 it is').waitFor();
   assert.ok(!anna.raw.some((f) => /discount|this model/.test(f)), 'the customer gets a note');
-  await jonas.presence('Not accepting'); // or the next customer would wait until his offer has lapsed
+  await jonas.presence('Away'); // or the next customer would wait until his offer has lapsed
 });
 
 test('on a phone, Back closes the dialog and not the conversation', async () => {
   const [cy, marta] = [await place.visitor(), first ?? (await place.agent(0))]; // a link signs in once
-  await marta.presence('Accepting');
+  await marta.presence('Online');
   const { page } = marta;
   await page.setViewportSize({ width: 360, height: 740 });
   await page.goto(`${place.demo.base}/work`);
@@ -138,7 +138,7 @@ test('when the owner does not reply in time, a colleague is asked to take over',
   await changeQueue('Sales', { first_reply_ms: 10_000 });
   const { marta } = await here.conversation({ text: 'Do the boots come in 43?' });
   const jonas = await here.agent(1);
-  await jonas.presence('Accepting');
+  await jonas.presence('Online');
   await jonas.offer.getByText('Marta Kowalczyk has not replied in time').waitFor();
   await marta.page.getByText('You have not replied in time. Jonas Berger was asked to take over.').waitFor();
   assert.equal(await marta.page.getByRole('button', { name: 'Withdraw' }).count(), 0, 'the queue would ask again');

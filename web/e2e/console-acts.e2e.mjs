@@ -111,14 +111,11 @@ test('only a supervisor is offered to assign beyond the limit', async () => {
   assert.deepEqual(sent(one, 'assign'), [
     { conv: one.anna, expect_owner: one.me.id, agent: one.centre.agents.Jonas.id },
   ]);
-  assert.equal(await page.getByText(/beyond the limit/i).count(), 0);
+  assert.equal(await page.getByText(/over capacity/i).count(), 0);
   await one.centre.agents.Jonas.call('presence', { state: 'not_accepting' });
   await page.getByRole('button', { name: 'Assign', exact: true }).click();
-  await page.getByRole('menuitem', { name: /^Jonas Berger.*Not accepting/ }).click();
-  await page
-    .getByRole('group', { name: 'Jonas Berger is not accepting conversations' })
-    .getByText('has no free slot')
-    .waitFor();
+  await page.getByRole('menuitem', { name: /^Jonas Berger.*Away/ }).click();
+  await page.getByRole('group', { name: 'Jonas Berger is away' }).getByText('has no free slot').waitFor();
   assert.equal(await page.getByRole('menuitem', { name: /^Assign/ }).count(), 0, 'the server would refuse it');
   await one.leave();
 });
@@ -175,7 +172,7 @@ test('a refused presence stands in its menu, with another try', async () => {
   line.refuse.delete('presence');
   await page.getByRole('menuitem', { name: 'Try again' }).click();
   await page.locator('.me .l2', { hasText: 'Break, Lunch' }).waitFor();
-  await item('Accepting').first().waitFor({ state: 'detached' });
+  await item('Online').first().waitFor({ state: 'detached' });
   await one.leave();
 });
 
@@ -233,24 +230,24 @@ test('a supervisor is asked about an agent who takes nothing or has no room, and
   const owner = async () => (await centre.agents.Ines.call('view', { conv: one.tomasz })).row.owner?.name;
   await centre.agents.Marta.call('presence', { state: 'not_accepting' });
   await assign();
-  await item(/^Marta.*Not accepting/).click();
-  await page.getByText('Marta Kowalczyk is not accepting conversations').waitFor();
+  await item(/^Marta.*Away/).click();
+  await page.getByText('Marta Kowalczyk is away').waitFor();
   await item('Somebody else').click();
   await centre.put('agent', 'Marta Kowalczyk', { limit: 0 });
   await centre.agents.Marta.call('presence', { state: 'accepting' });
-  await item(/^Marta(?!.*Not accepting)/).waitFor();
+  await item(/^Marta(?!.*Away)/).waitFor();
   await centre.agents.Marta.call('presence', { state: 'not_accepting' });
-  await item(/^Marta.*Not accepting/).click();
-  await page.getByText('Marta Kowalczyk is not accepting conversations').waitFor();
+  await item(/^Marta.*Away/).click();
+  await page.getByText('Marta Kowalczyk is away').waitFor();
   await page.getByText('Marta Kowalczyk has no free slot').waitFor();
-  await item('Assign beyond the limit').waitFor();
+  await item('Assign over capacity').waitFor();
   await item('Somebody else').click();
   await centre.agents.Marta.call('presence', { state: 'accepting' });
-  await item(/^Marta(?!.*Not accepting)/).click();
+  await item(/^Marta(?!.*Away)/).click();
   await page.getByText('Marta Kowalczyk has no free slot').waitFor();
   await accessible(one, 'the question');
   assert.deepEqual(sent(one, 'assign'), []);
-  await item('Assign beyond the limit').click();
+  await item('Assign over capacity').click();
   await page.locator('.toast').getByText('assigned to Marta Kowalczyk').waitFor();
   assert.equal(await owner(), 'Marta Kowalczyk');
   await page.locator('.toast').getByRole('button', { name: /^Undo/ }).click();

@@ -219,7 +219,7 @@ test('a digit right after B changes the status', async () => {
   const one = await place.open('/work');
   await one.row('Jürgen').waitFor();
   await one.page.keyboard.type('b2');
-  await one.page.getByRole('button', { name: /^Marta.*Not accepting/ }).waitFor();
+  await one.page.getByRole('button', { name: /^Marta.*Away/ }).waitFor();
   assert.equal(one.line.sent('presence').length, 1);
   await one.leave();
 });

@@ -11,7 +11,7 @@ let marta;
 before(async () => {
   place = await centre();
   marta = await place.agent(0);
-  await marta.presence('Accepting');
+  await marta.presence('Online');
   anna = await place.visitor();
   await anna.open();
   await anna.begin({ ...ANNA, text: 'Cheap watches' });

@@ -13,7 +13,7 @@ const shot = (page, name) => process.env.SHOTS && page.screenshot({ path: `${pro
 test('ci: a conversation goes from the bot to an agent and back', async () => {
   const marta = await place.agent(0);
   const { page } = marta;
-  await marta.presence('Accepting');
+  await marta.presence('Online');
   const anna = await place.visitor();
   await anna.page.getByRole('link', { name: 'Try the chat with a bot' }).click();
   await anna.page.waitForURL(place.demo.bot_url);
@@ -49,7 +49,7 @@ test('ci: an administrator creates a bot, gives it an inbox, and reads the hando
   await page.getByRole('listitem').filter({ hasText: 'Robin' }).getByText('Nordlicht bot').waitFor();
   await page.getByRole('link', { name: 'New bot' }).click();
   await page.getByLabel('Name', { exact: true }).fill('Kim');
-  await page.getByLabel('Address of the bot').fill(`${place.demo.base}/demo/bot`);
+  await page.getByLabel('Endpoint URL').fill(`${place.demo.base}/demo/bot`);
   await page.getByRole('button', { name: 'Create', exact: true }).click();
   assert.match(await page.getByRole('textbox', { name: 'Token' }).inputValue(), /^pak_/);
   await accessible(admin, 'a new bot');

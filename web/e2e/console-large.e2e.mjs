@@ -83,7 +83,7 @@ test('the palette, a transfer, a ticket and the reports find an agent too', asyn
   await page.getByRole('button', { name: 'Assign', exact: true }).waitFor();
   await page.keyboard.press('Control+k');
   await page.keyboard.type('assign zita');
-  await page.getByRole('option', { name: /to Zita Varga.*Not accepting/ }).waitFor();
+  await page.getByRole('option', { name: /to Zita Varga.*Away/ }).waitFor();
 
   await page.reload();
   await page.getByRole('button', { name: 'More', exact: true }).click();
@@ -253,7 +253,7 @@ test('the tables of agents load a page at a time, and keep changes and warnings 
   await page.getByRole('checkbox', { name: 'Queue 040' }).check();
   await accessible(one, 'the queues of an agent');
   await button('Done').click();
-  await page.getByLabel('Sign-in name of Quentin').fill('agent210');
+  await page.getByLabel('Username of Quentin').fill('agent210');
   await button('Save').click();
   await page.locator('[aria-invalid=true]').fill('quentin');
   await save();

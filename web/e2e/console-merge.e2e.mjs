@@ -11,7 +11,7 @@ let phone;
 before(async () => {
   place = await centre();
   marta = await place.agent(0);
-  await marta.presence('Accepting');
+  await marta.presence('Online');
   for (const [name, text] of [
     [ANNA.name, 'Where is my tent?'],
     ['Anna V.', 'Me again, from the phone'],

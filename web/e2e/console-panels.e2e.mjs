@@ -47,7 +47,7 @@ test('ci: a panel is previewed, shown beside a conversation, loaded again and pr
   const { page } = one;
   const button = (name, within = page) => within.getByRole('button', { name, exact: true });
   await page.getByLabel('Heading').fill('Shop');
-  await page.getByLabel('Address of your system').fill(`http://127.0.0.1:${shop.address().port}/panel`);
+  await page.getByLabel('Endpoint URL').fill(`http://127.0.0.1:${shop.address().port}/panel`);
   await button('Create').click();
   await button('Done').click();
   await page.getByLabel('The customer’s id on your site').fill('u-1842');

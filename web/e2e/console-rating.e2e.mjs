@@ -12,7 +12,7 @@ let ines;
 before(async () => {
   place = await centre();
   [marta, ines] = await Promise.all([place.agent(0), place.supervisor()]);
-  await marta.presence('Accepting');
+  await marta.presence('Online');
 });
 after(() => place.close());
 

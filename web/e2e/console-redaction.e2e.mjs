@@ -86,7 +86,7 @@ test('ci: a part of a stored message is masked on the open pages of both sides',
   await accessible(sofia, 'the sheet');
   await narrow(sofia, 'the sheet');
   await shoot(page, 'redact-sheet');
-  await page.getByRole('button', { name: 'Mask for good' }).click();
+  await page.getByRole('button', { name: 'Mask permanently' }).click();
   await page.getByRole('dialog').waitFor({ state: 'detached' });
   for (const one of [anna, sofia]) await one.line('My password is ▇▇▇▇▇▇▇▇').waitFor();
   for (const side of [anna.frame, page]) await side.getByText('Sensitive data was masked').waitFor();

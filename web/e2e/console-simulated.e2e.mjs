@@ -85,7 +85,7 @@ test('ci: a simulated agent sends what the console sends', async () => {
   const one = await open('/work', {});
   const { page, box, line, centre, ids } = one;
   await page.getByRole('button', { name: /Change status$/ }).click();
-  await page.getByRole('menuitemradio', { name: /^Accepting/ }).click();
+  await page.getByRole('menuitemradio', { name: /^Online/ }).click();
   await until(() => line.sent('list').some((body) => body.returns_to), 'the pane without a conversation');
   for (const name of ['Ada', 'Bo']) {
     const customer = await centre.customer(ids.live);

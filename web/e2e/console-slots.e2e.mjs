@@ -37,7 +37,7 @@ test('a pending conversation frees its slot, except during a break, and takes it
   await page.locator('.thead').getByText('Pending').waitFor();
   await narrow(one, 'pending');
   assert.deepEqual([await offer.count(), (await view(one.tomasz)).route], [0, 'queued'], 'an offer during the break');
-  await choose(page, /^Accepting/);
+  await choose(page, /^Online/);
   await offer.getByText('Tomasz').first().waitFor();
   await offer.getByRole('button', { name: /^Accept/ }).click();
   await until(async () => (await view(one.tomasz)).status === 'open', 'Tomasz');

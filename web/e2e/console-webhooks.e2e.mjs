@@ -30,11 +30,11 @@ test('ci: a webhook is created, tested, given a new secret and deleted', async (
   const button = (name) => page.getByRole('button', { name, exact: true });
   const secret = page.getByRole('textbox', { name: 'Signing secret' });
   await page.getByRole('link', { name: 'New webhook' }).click();
-  await page.getByLabel('Address of the receiver').fill('crm.example/hook');
+  await page.getByLabel('Endpoint URL').fill('crm.example/hook');
   await page.keyboard.press('Enter');
   await page.locator('[name=url][aria-invalid] + [role=alert]').getByText('it must begin with https://').waitFor();
   await shot(page, 'webhook-fault');
-  await page.getByLabel('Address of the receiver').fill(`http://127.0.0.1:${receiver.address().port}/hook`);
+  await page.getByLabel('Endpoint URL').fill(`http://127.0.0.1:${receiver.address().port}/hook`);
   await page.getByLabel('Name', { exact: true }).fill('CRM');
   await page.getByLabel('All events').uncheck();
   await page.getByLabel('message.created').check();
@@ -88,7 +88,7 @@ test('ci: a webhook is created, tested, given a new secret and deleted', async (
   await page.getByLabel('Name', { exact: true }).fill('Unsaved');
   await button('Delete').click();
   await page.getByRole('dialog').getByRole('button', { name: 'Delete' }).click();
-  await page.getByText('There are no webhooks yet').waitFor();
+  await page.getByText('No webhooks yet').waitFor();
 });
 
 test('saving keeps the change of another tab, and leaving or disabling asks first', async () => {
@@ -96,14 +96,14 @@ test('saving keeps the change of another tab, and leaving or disabling asks firs
   const button = (name, within = page) => within.getByRole('button', { name, exact: true });
   const list = page.getByRole('navigation', { name: 'Settings' }).getByRole('link', { name: 'Webhooks' });
   const host = `127.0.0.1:${receiver.address().port}`;
-  await page.getByLabel('Address of the receiver').fill(`http://${host}/old`);
+  await page.getByLabel('Endpoint URL').fill(`http://${host}/old`);
   await list.click();
   await button('Save and leave').click();
   await button('Done').click(); // the page stays for the secret
 
   const other = await page.context().newPage();
   await other.goto(page.url());
-  await other.getByLabel('Address of the receiver').fill(`http://user:hunter2@${host}/new`);
+  await other.getByLabel('Endpoint URL').fill(`http://user:hunter2@${host}/new`);
   await button('Save', other).click();
   await other.getByText('Saved', { exact: true }).waitFor();
   await page.getByLabel('Name', { exact: true }).fill('Renamed');

@@ -46,7 +46,7 @@ test('ci: on a site of the inbox: from the form to an answer', async () => {
   await anna.frame.getByText('Can we help?', { exact: true }).waitFor();
   await anna.begin({ ...ANNA, text: 'From another site' });
   const marta = await place.agent(0);
-  await marta.presence('Accepting');
+  await marta.presence('Online');
   await marta.accept(ANNA.name);
   await marta.say('Welcome');
   await anna.line('Welcome').waitFor();

@@ -135,7 +135,7 @@ test('a supervisor sees what a colleague said during a cut', async () => {
 });
 
 test('what is opened while away says that its messages come', async () => {
-  await marta.presence('Not accepting');
+  await marta.presence('Away');
   const priya = await place.visitor();
   await priya.open();
   await priya.begin({ name: 'Priya', email: 'priya@example.org', text: 'Is anybody there?' });

@@ -65,7 +65,7 @@ test('everyday: both sides at once: a customer on the left, an agent on the righ
   assert.deepEqual(one.complaints, []);
 
   const marta = await place.agent(0, { url: (await fresh('Marta')).url });
-  await marta.presence('Accepting');
+  await marta.presence('Online');
   await marta.accept(ANNA.name);
   await marta.say('I am here');
   await marta.note('The left window is me');

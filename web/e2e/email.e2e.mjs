@@ -65,10 +65,10 @@ test('ci: the page explains a wrong port and a wrong password, and shows that th
   await button(sending, 'Save account').click();
   await sending.getByText('This is missing').waitFor();
   await shot(boss, 'empty');
-  await field(sending, 'Address of the sender').fill('help@shop.example');
+  await field(sending, 'Sender address').fill('help@shop.example');
   await field(sending, 'Server').fill('127.0.0.1');
   await field(sending, 'Port').fill(String(centre.mail.imap));
-  await field(sending, 'User').fill('help@shop.example');
+  await field(sending, 'Username').fill('help@shop.example');
   await field(sending, 'Password').fill('wrong');
   await button(sending, 'Save account').click();
   await sending.getByText('Saved. Send a test e-mail').waitFor();
@@ -88,7 +88,7 @@ test('ci: the page explains a wrong port and a wrong password, and shows that th
 
   const receiving = page.getByRole('group', { name: 'Receiving e-mail' });
   await field(receiving, 'Server').fill('127.0.0.1');
-  await field(receiving, 'User').fill('help@shop.example');
+  await field(receiving, 'Username').fill('help@shop.example');
   await field(receiving, 'Password').fill('wrong');
   await receiving.getByText('More settings').click();
   await field(receiving, 'Port').fill(String(centre.mail.imap));
@@ -116,7 +116,7 @@ test('ci: the page explains a wrong port and a wrong password, and shows that th
 
 test('ci: a conversation is sent by its agent and by its customer, without notes', async () => {
   const marta = await signedIn('Marta');
-  await marta.presence('Accepting');
+  await marta.presence('Online');
   const anna = listen(await person(browser, { viewport: { width: 360, height: 640 } }));
   people.push(anna);
   await anna.page.goto(`${centre.url}/chat/${inbox}`);
@@ -305,7 +305,7 @@ test('e-mails that are not sent and a mailbox that cannot be read are shown, and
   await page.goto(`${centre.url}/settings/inboxes/${inbox}/mail`);
   await problems.getByRole('button', { name: 'Send all now' }).click();
   await mail(earlier + 5);
-  await page.getByText('No e-mail is late').waitFor();
+  await page.getByText('No delivery problems').waitFor();
 });
 
 test('an account is removed only after a question', async () => {
@@ -330,7 +330,7 @@ test('an administrator connects a Microsoft account, after declining and after a
   await page.goto(`${other.url}/settings/inboxes/${id}/mail`);
   const form = page.getByRole('group', { name: 'Microsoft 365 and Google' });
   const go = async (address, secret) => {
-    await form.getByLabel('Address of the mailbox').fill(address);
+    await form.getByLabel('Mailbox address').fill(address);
     await form.getByLabel('Client secret').fill(secret);
     await form.getByRole('button', { name: 'Continue to Microsoft' }).click();
   };

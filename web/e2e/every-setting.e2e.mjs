@@ -127,7 +127,7 @@ test('ci: chats and a ticket are served with every setting away from its default
     await until(() => one.heard('resolved').length > 0, 'the end');
   };
 
-  await kim.presence('Accepting');
+  await kim.presence('Online');
   const anna = await visit('Anna');
   const chat = await submit(anna, 'My tent leaks', 'Start the chat');
   await bot.call('handover', { conv: chat.conv });

@@ -38,7 +38,7 @@ test('ci: an administrator makes the form, and the preview shows it', async () =
 
   const fields = page.getByRole('group', { name: /^Fields(?! of)/ });
   for (const name of ['Order number', 'Plan', 'Newsletter'])
-    await fields.getByLabel('Add a field').selectOption({ label: name });
+    await fields.getByLabel('Add field').selectOption({ label: name });
   await fields.getByLabel('Required: Order number').check();
   await fields.getByLabel('Required: Name').uncheck();
   await fields.getByRole('button', { name: 'Move Order number up' }).click();
@@ -46,11 +46,11 @@ test('ci: an administrator makes the form, and the preview shows it', async () =
   await preview.getByLabel(/^Order number/).waitFor();
   await preview.getByLabel('Name (optional)').waitFor();
 
-  await page.getByRole('button', { name: 'Add a topic' }).click();
+  await page.getByRole('button', { name: 'Add topic' }).click();
   await page.keyboard.type('Returns');
   await page.getByLabel('Queue of Returns').selectOption({ label: 'Sales' });
   await page.getByLabel('Priority of Returns').selectOption('high');
-  await page.getByRole('button', { name: 'Add a topic' }).click();
+  await page.getByRole('button', { name: 'Add topic' }).click();
   await page.getByText('A topic has no name').waitFor();
   await page.keyboard.type('Something else');
   await page.getByRole('textbox', { name: /^Consent/ }).fill('I agree that my data are processed.');

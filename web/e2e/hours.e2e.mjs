@@ -37,7 +37,7 @@ test('ci: a week is set, copied and saved; a calendar is imported', async () => 
   await week.getByText('Open now, never closes').waitFor();
   await week.getByRole('switch', { name: /^Always open/ }).uncheck();
   await week.getByLabel('Monday: closes at').fill('12:30');
-  await week.getByRole('button', { name: 'Monday: Add a time' }).click();
+  await week.getByRole('button', { name: 'Monday: Add hours' }).click();
   assert.equal(await week.getByLabel('Monday: opens at').count(), 2);
   await week.getByRole('button', { name: 'Copy Monday to other days' }).click();
   if (process.env.SHOTS) await page.screenshot({ path: `${process.env.SHOTS}/hours.png` });
@@ -49,7 +49,7 @@ test('ci: a week is set, copied and saved; a calendar is imported', async () => 
     .setInputFiles({ name: 'holidays.ics', mimeType: 'text/calendar', buffer: Buffer.from(CALENDAR, 'latin1') });
   await page.getByRole('dialog').getByText('Meeting: the event is not a whole day').waitFor();
   await accessible(one, 'a calendar');
-  await page.getByRole('button', { name: 'Add the dates' }).click();
+  await page.getByRole('button', { name: 'Add dates' }).click();
   await week.getByText('Dates imported: 3.').waitFor();
   await page.waitForFunction(
     (result) => {
@@ -58,7 +58,7 @@ test('ci: a week is set, copied and saved; a calendar is imported', async () => 
     },
     await week.getByText('Dates imported: 3.').elementHandle(),
   );
-  await week.getByRole('button', { name: 'Add a date' }).click();
+  await week.getByRole('button', { name: 'Add date' }).click();
   await week.getByLabel('Date').nth(3).waitFor();
   assert.equal(await week.locator('.fault').count(), 0, 'nothing is missing before anything is typed');
   await page.getByText('Mon–Fri 09:00-12:30 + 13:00-16:00').waitFor();

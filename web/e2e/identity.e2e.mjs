@@ -27,7 +27,7 @@ const signIn = ({ page }, token) =>
 
 test('ci: the conversation follows a signed-in customer from one browser to another', async () => {
   const agent = await place.agent();
-  await agent.presence('Accepting');
+  await agent.presence('Online');
   const laptop = await place.visitor();
   await laptop.open();
   await laptop.begin({ name: 'Anna', email: 'anna@posteo.example', text: 'Where is my tent?' });

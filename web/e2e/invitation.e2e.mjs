@@ -91,10 +91,10 @@ test('an invitation from the settings offers single sign-on, and asks for no pas
   const { link } = await Lindiwe.call('issue_link', { agent: Lindiwe.id });
   const boss = await agent(browser, `${centre.url}/login#link=${link}`);
   await boss.page.goto(`${centre.url}/settings/agents/${Jonas.id}`);
-  await boss.page.getByRole('button', { name: 'Make an invitation' }).scrollIntoViewIfNeeded();
+  await boss.page.getByRole('button', { name: 'Create invitation' }).scrollIntoViewIfNeeded();
   await look(boss, 'invitation-panel');
   const invite = async () => {
-    await press(boss, 'Make an invitation');
+    await press(boss, 'Create invitation');
     const url = await boss.page.getByRole('textbox', { name: 'The link' }).inputValue();
     await boss.page.getByText('Works once, within 1 hour').waitFor();
     await press(boss, 'Done');

@@ -46,9 +46,9 @@ test('everyday: from the sign-in to the resolved conversation', async () => {
   await page.locator('.me .l2', { hasText: /\S/ }).waitFor();
 
   await press('b');
-  await page.getByRole('menuitemradio', { name: /^Accepting/ }).waitFor();
+  await page.getByRole('menuitemradio', { name: /^Online/ }).waitFor();
   await press('1');
-  await page.locator('.me .l2', { hasText: 'Accepting' }).waitFor();
+  await page.locator('.me .l2', { hasText: 'Online' }).waitFor();
 
   const anna = await place.visitor();
   await anna.page.getByRole('button', { name: 'Open chat' }).focus();

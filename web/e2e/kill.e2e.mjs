@@ -28,9 +28,9 @@ before(async () => {
   const admin = await administrator(place.demo);
   await admin.changeQueue('Support', { offer_ms: 300_000 });
   ({ anna, marta } = await place.conversation({ text: said[0], marta: { viewport: TALL } }));
-  await marta.presence('Not accepting');
+  await marta.presence('Away');
   jonas = await place.agent(1);
-  await jonas.presence('Accepting');
+  await jonas.presence('Online');
   priya = await place.visitor();
   await priya.open();
   await priya.begin({ name: 'Priya', email: 'priya@example.org', text: 'Offered to Jonas' });

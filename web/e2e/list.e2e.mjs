@@ -47,7 +47,7 @@ test('everybody who waits in a queue is found by scrolling', async () => {
 
 test('a conversation that a colleague has finished is found', async () => {
   const { page } = marta;
-  await marta.presence('Accepting');
+  await marta.presence('Online');
   const anna = await place.visitor();
   await anna.open();
   await anna.begin({ ...ANNA, text: 'Where are my boots?' });

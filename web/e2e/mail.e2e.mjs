@@ -34,7 +34,7 @@ async function deliver(message) {
 
 test('an e-mail is a ticket with its files, and its quoted part is collapsed', async () => {
   const agent = await place.agent();
-  await agent.presence('Accepting');
+  await agent.presence('Online');
   const message = await readFile(new URL('../../integration/mail/receive/testdata/outlook-de.eml', import.meta.url));
   await deliver(message);
   await agent.accept();
@@ -62,7 +62,7 @@ test('a supervisor reads a set-aside e-mail safely, turns it into a ticket, and 
   page.on('request', (request) => request.url().includes('tracked') && tracked.push(request.url()));
   const button = (name, within = page) => within.getByRole('button', { name });
   const dialog = page.getByRole('dialog');
-  await page.getByRole('link', { name: 'Set-aside e-mail' }).click();
+  await page.getByRole('link', { name: 'Suspended e-mail' }).click();
   const card = page.locator('.card', { hasText: 'Spare part' });
   await card.getByText('Newsletter or list').waitFor();
   await accessible({ page }, 'set-aside e-mail');
@@ -90,10 +90,10 @@ test('a supervisor reads a set-aside e-mail safely, turns it into a ticket, and 
   assert.deepEqual(tracked, []);
   await page.keyboard.press('Escape');
 
-  await page.getByRole('link', { name: 'Set-aside e-mail' }).click();
+  await page.getByRole('link', { name: 'Suspended e-mail' }).click();
   await button('Erase').click();
   await button('Erase', dialog).click();
-  await page.getByText('No e-mail is set aside').waitFor();
+  await page.getByText('No suspended e-mail').waitFor();
   await button('Accepted senders').click();
   await page.getByText('ida@example.org').waitFor();
   await button('Remove').click();

@@ -43,7 +43,7 @@ test('a customer at one node and an agent at another talk', async () => {
   anna = await place.visitor();
   marta = await place.agent(0);
   assert.notEqual(new URL(anna.page.url()).port, new URL(marta.page.url()).port);
-  await marta.presence('Accepting');
+  await marta.presence('Online');
   await anna.open();
   await anna.begin({ ...ANNA, text: 'Does it hold?' });
   await marta.accept();

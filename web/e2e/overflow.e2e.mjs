@@ -18,7 +18,7 @@ test('ci: an administrator adds and orders steps, and a cycle is refused at the 
     await page.keyboard.press('Control+s');
     await page.getByRole('button', { name: 'Discard' }).waitFor({ state: 'detached' });
   };
-  const add = page.getByRole('button', { name: 'Add a step' });
+  const add = page.getByRole('button', { name: 'Add step' });
   await add.click();
   await add.click();
   await page.getByLabel('Time of step 2').selectOption({ value: '0' });

@@ -11,7 +11,7 @@ const built = build();
 const place = await centre();
 try {
   const marta = await place.agent(0, { viewport: { width: 1360, height: 800 } });
-  await marta.presence('Accepting');
+  await marta.presence('Online');
   const talk = async (name, email, text, answer) => {
     const one = await place.visitor({ viewport: { width: 1100, height: 720 } });
     await one.open();

@@ -45,9 +45,9 @@ async function exported() {
 }
 
 async function confirm() {
-  assert.equal(await button('Erase for good').isDisabled(), true);
+  assert.equal(await button('Erase permanently').isDisabled(), true);
   await page.getByLabel('I understand that this cannot be undone.').check();
-  await button('Erase for good').click();
+  await button('Erase permanently').click();
 }
 
 test('ci: the export is a page in the customer’s language without notes, or JSON with them, and says if it is incomplete', async () => {
@@ -95,7 +95,7 @@ test('ci: an erased customer’s page shows the receipt', async () => {
   await accessible(one, 'the confirmation');
   await shoot('erase');
   one.line.refuse.clear();
-  await button('Erase for good').click();
+  await button('Erase permanently').click();
   await page.getByRole('heading', { name: 'This customer was erased' }).waitFor();
   assert.equal(await page.getByText(/Anna-Lena/).count(), 0);
   await shoot('erased');
@@ -144,7 +144,10 @@ test('an agent who is writing reads that the conversation was erased, and the dr
   await agent.page.getByText(`#${agent.numbers.anna} was erased`).waitFor();
   await shoot('gone', agent.page);
   assert.equal(await drafts(), 0);
-  assert.match(await agent.page.evaluate(() => document.activeElement.textContent), /^Its messages are gone/);
+  assert.match(
+    await agent.page.evaluate(() => document.activeElement.textContent),
+    /^Its messages and your unsent drafts are permanently gone/,
+  );
 });
 
 test('a conversation is erased from its menu, and deleted ones from their list', async () => {
@@ -154,15 +157,15 @@ test('a conversation is erased from its menu, and deleted ones from their list',
   await button('Any status').click();
   await page.getByRole('menuitemradio', { name: 'Deleted' }).click();
   await button('Select all 2').click();
-  await button('Erase for good…').click();
-  await page.getByRole('heading', { name: 'Erase 2 conversations for good?' }).waitFor();
+  await button('Erase permanently…').click();
+  await page.getByRole('heading', { name: 'Erase 2 conversations permanently?' }).waitFor();
   await shoot('selection');
   await confirm();
   await page.getByText('2 erased').waitFor();
 
   await page.goto(one.url + talk('maryam')(one));
   await page.locator('.thead').getByRole('button', { name: 'More' }).click();
-  await page.getByRole('menuitem', { name: 'Erase for good…' }).click();
+  await page.getByRole('menuitem', { name: 'Erase permanently…' }).click();
   await confirm();
   await button('Show receipt').click();
   for (const who of ['maryam', 'olu', 'done']) {
@@ -186,7 +189,7 @@ test('a receipt is found by the number of its conversation, by its customer, by 
   await page.getByText('No receipt found').waitFor();
   await page.getByRole('combobox', { name: 'By' }).selectOption(one.me.id);
   await shows('Customer');
-  await page.getByLabel('Last day').fill('2020-12-20');
+  await page.getByLabel('End date').fill('2020-12-20');
   await page.getByText('No receipt found').waitFor();
   await page.goto(`${one.url}/erasures?find=Anna`);
   await page.getByText('Receipts have no names or addresses.').waitFor();

@@ -16,7 +16,7 @@ const control = (within, name) => within.getByLabel(name, { exact: true });
 async function addMessage(admin, name, address, more) {
   const { page } = admin;
   await control(page, 'Name').last().fill(name);
-  await control(page, 'Time on the page').fill('');
+  await control(page, 'Time on page').fill('');
   await control(page, 'Value').first().fill(address);
   await more();
   await page.getByRole('button', { name: /^Save/ }).click();
@@ -32,11 +32,11 @@ test('ci: two messages on different pages, one in two languages, with their figu
     .first()
     .click();
   await page.getByRole('link', { name: 'Proactive message' }).click();
-  await page.getByRole('link', { name: 'Add a message' }).click();
+  await page.getByRole('link', { name: 'Add message' }).click();
   await page.locator('.rule-lead', { hasText: 'the inbox is Nordlicht Outdoor' }).waitFor();
   await addMessage(admin, 'Tents', '?tents', async () => {
     await control(page, 'Text').fill('Which tent do you need?');
-    await control(page, 'Add a language').selectOption('de');
+    await control(page, 'Add language').selectOption('de');
     await control(page, 'German').fill('Hier ist {{agent.name}}. Welches Zelt?');
     await control(page, 'Author').selectOption({ label: 'Marta Kowalczyk' });
     await accessible(admin, 'the editor of a proactive message');

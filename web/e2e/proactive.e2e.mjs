@@ -22,7 +22,7 @@ before(async () => {
     proactive_pages: ['/shop/*'],
   });
   marta = await place.agent(0);
-  await marta.presence('Accepting');
+  await marta.presence('Online');
 });
 after(() => place.close());
 

@@ -97,7 +97,7 @@ for (const [n, path] of ['', '/support'].entries()) {
     const base = proxy.base + path;
     const at = (address) => address.replace(place.demo.base, base);
     const marta = await place.agent(n, { url: at(place.demo.agents[n].url), permissions: ['notifications'] });
-    await marta.presence('Accepting');
+    await marta.presence('Online');
     const anna = await place.visitor({ url: at(place.demo.shop_url) });
     await anna.open();
     await anna.begin({ ...ANNA, text: 'Hello' });
@@ -116,7 +116,7 @@ for (const [n, path] of ['', '/support'].entries()) {
     await marta.page.getByRole('link', { name: 'Console' }).click();
     await marta.page.locator('.me').waitFor();
     assert.ok(marta.page.url().startsWith(`${base}/`), marta.page.url());
-    await marta.presence('Not accepting');
+    await marta.presence('Away');
   });
 }
 
@@ -139,7 +139,7 @@ test(
     const deliver = await notes.line();
     await phone.page.goto(place.demo.shop_url.replace(place.demo.base, base));
     const desk = await signsIn();
-    await desk.presence('Accepting');
+    await desk.presence('Online');
     const anna = await place.visitor({ url: place.demo.shop_url.replace(place.demo.base, base) });
     await anna.open();
     await anna.begin({ ...ANNA, text: 'Is the blue one back?' });

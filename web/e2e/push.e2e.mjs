@@ -73,7 +73,7 @@ test('a page in front needs no notification, and one that is over goes by itself
 
 test('an offer comes to a browser without a page, and its button accepts it', async () => {
   const desk = await place.agent(0);
-  await desk.presence('Accepting');
+  await desk.presence('Online');
   const deliver = await notes.line();
   const anna = await place.visitor();
   await anna.open();

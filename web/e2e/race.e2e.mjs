@@ -35,8 +35,8 @@ async function behind(one) {
 }
 
 test('an offer that lapses goes to the next agent', async () => {
-  await marta.presence('Accepting');
-  await jonas.presence('Accepting');
+  await marta.presence('Online');
+  await jonas.presence('Online');
   const anna = await place.visitor();
   await anna.open();
   await anna.begin({ ...ANNA, text: 'Who will it be?' });
@@ -47,7 +47,7 @@ test('an offer that lapses goes to the next agent', async () => {
   await jonas.accept(ANNA.name);
   await anna.with('Jonas Berger');
   assert.equal(await marta.offer.count(), 0);
-  await jonas.presence('Not accepting');
+  await jonas.presence('Away');
 });
 
 test('who accepts what somebody else has by now reads who has it', async () => {
@@ -69,7 +69,7 @@ test('who accepts what somebody else has by now reads who has it', async () => {
 });
 
 test('two who pick the same waiting customer at once: one has it, the other reads why not', async () => {
-  await marta.presence('Not accepting');
+  await marta.presence('Away');
   const tomasz = await place.visitor();
   await tomasz.open();
   await tomasz.begin({ name: 'Tomasz', email: 'tomasz@example.org', text: 'Pick me' });

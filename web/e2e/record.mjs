@@ -13,7 +13,7 @@ const picture = { name: 'tent.png', mimeType: 'image/png', buffer: png(40, 30) }
 
 const browser = await launch();
 const marta = await agent(browser, AGENT);
-await marta.presence('Accepting');
+await marta.presence('Online');
 const anna = await visitor(browser, SHOP);
 await anna.open();
 await anna.begin({ ...ANNA, text: 'The pole set is missing' });
@@ -25,7 +25,7 @@ await marta.line('This came').waitFor();
 await marta.note('The warehouse knows');
 await marta.say('I am looking');
 await anna.line('I am looking').waitFor();
-await marta.presence('Not accepting');
+await marta.presence('Away');
 await marta.resolve();
 await anna.rate('Good', 'Quick');
 

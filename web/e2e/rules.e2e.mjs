@@ -8,8 +8,8 @@ import { leave } from './lib/host.mjs';
 import { listen, until } from './lib/listen.mjs';
 
 const HOUR = 3_600_000;
-const ALL = 'If all of these hold';
-const ANY = 'And at least one of these';
+const ALL = 'Meet all conditions';
+const ANY = 'Meet any condition';
 
 let place;
 before(async () => {
@@ -29,7 +29,7 @@ async function fromTemplate(page, name) {
 
 async function addCondition(page, field, value) {
   const all = clause(page, ALL);
-  await all.getByRole('button', { name: 'Add a condition' }).click();
+  await all.getByRole('button', { name: 'Add condition' }).click();
   await choose(all, 'Field', field);
   await choose(all, 'Value', value);
 }
@@ -52,7 +52,7 @@ async function chat(centre, inbox, text, options) {
 // The inbox itself would keep a resolved conversation for 28 days. The customer comes back after each of the pauses.
 for (const [template, reopensAfter, closedAfter] of [
   ['Live chat: close when resolved', [], 0],
-  ['Live chat with return: close after 2 hours', [1.5, 1.5], 2.1],
+  ['Reopen window: close after 2 hours', [1.5, 1.5], 2.1],
   ['Messaging: close after 4 days', [95], 97],
 ]) {
   test(`the style “${template}” is made of a rule`, async () => {
@@ -119,8 +119,8 @@ test('a condition that never matches is marked until it is corrected', async () 
   const { page } = one;
   const shot = (name) => process.env.SHOTS && page.screenshot({ path: `${process.env.SHOTS}/rules-${name}.png` });
   await fromTemplate(page, 'Priority for key accounts');
-  await addCondition(page, 'a label of the customer', 'Partner');
-  await addCondition(page, 'the addition of the channel', 'a product');
+  await addCondition(page, 'a customer label', 'Partner');
+  await addCondition(page, 'the message extra', 'a product');
   const any = clause(page, ANY);
   await choose(any, 'Operator', 'is');
   await control(any, 'Value').fill('@big.example');
@@ -173,25 +173,25 @@ test('ci: a keyword rule is tried, saved, and named in the timeline', async () =
   const { page, says } = one;
   await fromTemplate(page, 'Label by keyword');
   const [any, then] = [clause(page, ANY), clause(page, 'Then')];
-  const tryIt = () => page.getByRole('button', { name: 'Try on the last 1,000 conversations' }).click();
+  const tryIt = () => page.getByRole('button', { name: 'Test on the last 1,000 conversations' }).click();
   await tryIt();
   await then.getByText('Enter or choose a value').waitFor();
   await choose(then, 'Value', 'Deadline');
   await choose(any, 'Operator', 'matches the pattern');
   await control(any, 'Value').fill('a'.repeat(10_000));
   await tryIt();
-  await any.getByText('At most 500 characters, these are 10,000').waitFor();
+  await any.getByText('Use at most 500 characters (now 10,000)').waitFor();
   await control(any, 'Value').fill('(Friday');
   await tryIt();
   await any.getByText('The pattern has an error').waitFor();
   await choose(any, 'Operator', 'contains');
   await control(any, 'Value').fill('friday');
-  await then.getByRole('button', { name: 'Add an action' }).click();
+  await then.getByRole('button', { name: 'Add action' }).click();
   await choose(then, 'Action', 'reply');
   await control(then, 'Text').fill('We will hurry');
-  await choose(then, 'Add a language', 'German');
+  await choose(then, 'Add language', 'German');
   await page.keyboard.type('Wir beeilen uns, ');
-  await choose(then, 'Insert a variable', '{{customer.first_name}}');
+  await choose(then, 'Insert variable', '{{customer.first_name}}');
   await page.getByText('When the customer writes and the message contains “friday”, add the label Deadline').waitFor();
   await tryIt();
   await page.getByText('would have acted: 2 of 9').waitFor();
@@ -227,7 +227,7 @@ test('the customer reads an automatic reply as a message of the centre', async (
   assert.ok(log.includes(settings.name) && !log.includes('Internal name'), log);
   await leave(customer);
   await one.page.reload();
-  await entry(one.page, 'Internal name').getByText('Acted once in 30 days').waitFor();
+  await entry(one.page, 'Internal name').getByText('Ran once in 30 days').waitFor();
   await one.leave();
 });
 
@@ -271,7 +271,7 @@ test('among 500 rules one is found, marked, moved, switched off, changed by two 
   const { id, on, actions } = (await rules())[449];
   await centre.agents.Lindiwe.call('put_rule', { id, name: 'Theirs', on, actions });
   await page.keyboard.press('Control+s');
-  await page.getByText('Somebody has changed this meanwhile').waitFor();
+  await page.getByText('Someone else has changed this').waitFor();
   await save(page);
   await page.locator('a:focus', { hasText: 'Mine' }).waitFor();
   await page.keyboard.press('Enter');
@@ -294,11 +294,11 @@ test('ci: a policy sets the targets of urgent conversations, and the list sorts 
   await page.getByRole('link', { name: 'New policy' }).click();
   await page.getByRole('textbox', { name: 'Name' }).fill('Gold');
   await addCondition(page, 'the priority', 'Urgent');
-  await page.getByLabel('First reply within').fill('soon');
+  await page.getByLabel('First reply time').fill('soon');
   await page.keyboard.press('Control+s');
   await page.getByText('Enter a time between 10 seconds and 28 days').waitFor();
-  await page.getByLabel('First reply within').fill('90 s');
-  await page.getByLabel('Resolved within').fill('2 h');
+  await page.getByLabel('First reply time').fill('90 s');
+  await page.getByLabel('Resolution time').fill('2 h');
   await accessible(one, 'the editor');
   await save(page);
   await entry(page, 'If the priority is Urgent, reply first within 90 seconds and resolve within 2 hours').waitFor();
@@ -320,13 +320,13 @@ test('ci: a policy sets the targets of urgent conversations, and the list sorts 
     .first()
     .filter({ hasText: /Bo.*due in/ })
     .click();
-  await page.locator('.kv', { hasText: /Service levelGoldReply by.*Resolve by/ }).waitFor();
+  await page.locator('.kv', { hasText: /SLA policyGoldReply by.*Resolve by/ }).waitFor();
   await one.give(convs.Bo, 'Lindiwe');
   await page.locator('.thead .chip', { hasText: /due in.*Gold/ }).waitFor();
 
   await centre.pass(100_000);
   await centre.agents.Ines.call('note', { conv: convs.Bo, text: 'Who answers?' });
-  await page.locator('.act', { hasText: 'The target for the first reply was missed.' }).waitFor();
+  await page.locator('.act', { hasText: 'The first reply SLA was breached.' }).waitFor();
   await until(async () => {
     await page.goto(`${one.url}/reports?figure=first_reply_target&by=queue&open=of.${ids.support}&missed=1`);
     await page.locator('.rep-figure').waitFor();

@@ -171,7 +171,7 @@ test('in canned responses', async () => {
 test('in notes to a colleague: invitations, transfers and mentions', async () => {
   const jonas = await place.agent(1);
   const agent = (await admin.call('config')).agents.find((a) => a.name === 'Jonas Berger').id;
-  await jonas.presence('Not accepting'); // the server knows by then that he is there
+  await jonas.presence('Away'); // the server knows by then that he is there
   const shows = (text) => until(async () => (await jonas.page.locator('body').textContent()).includes(text), text);
   for (const [i, note] of plain(200, 40).entries()) {
     await admin.call(i % 2 ? 'transfer' : 'invite', { conv, agent, note, ...(i % 2 && { anyway: true }) });

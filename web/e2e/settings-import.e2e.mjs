@@ -61,7 +61,7 @@ test('ci: imported agents get their links by e-mail, and a reply does not give a
   const { version } = await centre.config;
   const sheet = await choose(one, FILE);
   await sheet.getByText('New agents: 2. Changed: 0. Unchanged: 0.').waitFor();
-  await sheet.getByText('Row 4: the sign-in name "jm" is also in row 2').waitFor();
+  await sheet.getByText('Row 4: the username "jm" is also in row 2').waitFor();
   await sheet.getByText('Row 5: there is no queue "Suport"').waitFor();
   assert.equal((await centre.config).version, version);
   await sheet.getByRole('button', { name: 'Save agents' }).click();

@@ -41,10 +41,10 @@ test('a ready-made role is changed, given and taken away', async () => {
   const { page, centre } = one;
   const save = () => page.getByRole('button', { name: /^Save/ }).click();
   await page.getByRole('button', { name: 'Auditor' }).click();
-  await page.getByText('is created when you save').waitFor();
+  await page.getByText('Created when you save').waitFor();
   await page.getByLabel('contact.export').check();
   await page.getByLabel('Mask contact details').check();
-  await page.getByText('Does not fit').scrollIntoViewIfNeeded();
+  await page.getByText('Not available with this role').scrollIntoViewIfNeeded();
   await check(one, 'form');
   await page.getByLabel('contact.export').click();
   await save();
@@ -89,10 +89,10 @@ test('ci: an open console offers only what the new role allows', async () => {
   assert.equal(await page.locator('textarea').count(), 0);
   assert.equal(await page.getByRole('button', { name: /^(Resolve|Assign)/ }).count(), 0);
   assert.equal(await page.getByRole('link', { name: 'Bans' }).count(), 0);
-  await page.locator('.me').getByText('Not accepting').waitFor();
+  await page.locator('.me').getByText('Away').waitFor();
   assert.equal(await page.getByRole('button', { name: /^Accept/ }).count(), 0);
   await check(one, 'auditor');
-  await page.getByRole('link', { name: 'Wall' }).click();
+  await page.getByRole('link', { name: 'Live dashboard' }).click();
   await page.getByRole('region', { name: 'Agents' }).waitFor();
   await check(one, 'wall');
   await page.getByRole('link', { name: 'Settings', exact: true }).click();

@@ -63,7 +63,7 @@ test('everyday: an offer’s time: default in grey, changed, saved by key, back 
   const one = await admin('/settings/queues');
   const { page } = one;
   await page.locator('.tbl').getByRole('link', { name: 'Support' }).click();
-  const offer = one.field('An offer lasts');
+  const offer = one.field('Offer timeout');
   await offer.waitFor();
   assert.equal(await offer.inputValue(), '');
   assert.equal(await offer.getAttribute('placeholder'), '30');
@@ -94,11 +94,11 @@ test('faults stand at their fields, the bar counts them and jumps, also to anoth
   await one.field(/^Priority/).fill('120');
   await one.field('Longest wait').fill('soon');
   await page.getByText('From 1 to 100').waitFor();
-  await page.getByText('A duration such as').waitFor();
+  await page.getByText('Enter a duration').waitFor();
   await page.getByRole('link', { name: 'Agents', exact: true }).click();
-  const login = page.getByRole('textbox', { name: 'Sign-in name of Jonas Berger' });
+  const login = page.getByRole('textbox', { name: 'Username of Jonas Berger' });
   await login.fill('marta');
-  await one.bar.getByRole('button', { name: '2 fields need correcting' }).click();
+  await one.bar.getByRole('button', { name: '2 fields need attention' }).click();
   await until(
     () => page.evaluate(() => document.activeElement?.id.endsWith('-priority')),
     'the focus at the first fault',
@@ -123,7 +123,7 @@ test('somebody else saved the same field: both side by side, one is picked, the 
   const one = await admin('/settings/queues');
   const { page } = one;
   await page.locator('.tbl').getByRole('link', { name: 'Support' }).click();
-  await one.field('An offer lasts').fill('25');
+  await one.field('Offer timeout').fill('25');
   await boss.changeQueue('Support', { offer_ms: 45_000, priority: 7 });
   const clash = page.getByRole('alert').filter({ hasText: 'was saved meanwhile' });
   await clash.getByRole('cell', { name: /^45 seconds/ }).waitFor();
@@ -136,11 +136,11 @@ test('somebody else saved the same field: both side by side, one is picked, the 
   await one.saved();
   const support = await queue('Support');
   assert.deepEqual([support.offer_ms, support.priority], [25_000, 7]);
-  await one.field('An offer lasts').fill('35');
+  await one.field('Offer timeout').fill('35');
   await boss.changeQueue('Support', { offer_ms: 50_000 });
-  await clash.getByRole('button', { name: /^Take theirs/ }).click();
+  await clash.getByRole('button', { name: /^Use theirs/ }).click();
   await one.bar.waitFor({ state: 'detached' });
-  assert.equal(await one.field('An offer lasts').inputValue(), '50');
+  assert.equal(await one.field('Offer timeout').inputValue(), '50');
   await one.context.close();
 });
 
@@ -155,10 +155,10 @@ test('leaving with changes asks once, by link and by Back; between pages of the 
   await page.locator('.tbl').waitFor();
   await page
     .getByRole('navigation', { name: 'Settings' })
-    .getByRole('link', { name: /^Centre/ })
+    .getByRole('link', { name: /^General/ })
     .click();
   assert.equal(await one.field('Conversations at once').inputValue(), '6');
-  await page.getByRole('link', { name: 'Wall' }).click();
+  await page.getByRole('link', { name: 'Live dashboard' }).click();
   const sheet = page.getByRole('dialog', { name: 'Leave without saving?' });
   await sheet.getByRole('button', { name: 'Stay' }).click();
   await sheet.waitFor({ state: 'detached' });
@@ -167,15 +167,15 @@ test('leaving with changes asks once, by link and by Back; between pages of the 
   await page.getByPlaceholder(/^Find anything/).fill('wall');
   await page.keyboard.press('Enter');
   await sheet.getByRole('button', { name: 'Stay' }).click();
-  await page.getByRole('link', { name: 'Wall' }).click();
+  await page.getByRole('link', { name: 'Live dashboard' }).click();
   await accessible(one, 'leave?');
   await sheet.getByRole('button', { name: 'Leave without saving' }).click();
-  await page.getByRole('heading', { name: 'Wall' }).waitFor();
+  await page.getByRole('heading', { name: 'Live dashboard' }).waitFor();
   await page.goBack();
   await one.field('Conversations at once').fill('5');
   await page.goForward();
   await sheet.getByRole('button', { name: 'Save and leave' }).click();
-  await page.getByRole('heading', { name: 'Wall' }).waitFor();
+  await page.getByRole('heading', { name: 'Live dashboard' }).waitFor();
   assert.equal((await config()).settings.limit, 5);
   await one.context.close();
 });
@@ -205,9 +205,9 @@ test('a new queue with a member, ranked by key', async () => {
   const { page } = one;
   await page.getByRole('button', { name: 'New queue' }).click();
   await one.save();
-  await page.getByText('Name is missing').or(one.bar.getByText('1 field needs correcting')).first().waitFor();
+  await page.getByText('Name is required').or(one.bar.getByText('1 field needs attention')).first().waitFor();
   await one.field('Name').fill('Returns');
-  await page.getByLabel('Add a member').selectOption({ label: 'Marta Kowalczyk' });
+  await page.getByLabel('Add member').selectOption({ label: 'Marta Kowalczyk' });
   await page.getByRole('textbox', { name: 'Rank of Marta Kowalczyk' }).focus();
   await page.keyboard.press('Alt+ArrowDown');
   await one.save();
@@ -245,7 +245,7 @@ test('whoever takes the last member out of a queue is told who waits there, and 
 
   await one.go(`agents/${marta.id}`);
   await page.getByRole('button', { name: 'Deactivate', exact: true }).click();
-  await warning.getByLabel('Its customers go to').selectOption({ label: 'Support' });
+  await warning.getByLabel('Move its customers to').selectOption({ label: 'Support' });
   await page.getByRole('button', { name: 'Undo', exact: true }).click();
   await one.go(`queues/${repairs}`);
   await page.getByRole('button', { name: 'Remove Marta Kowalczyk' }).click();
@@ -319,13 +319,13 @@ test('a sign-in link works once; who is switched off is signed out', async () =>
     .getByRole('textbox', { name: /^Name of/ })
     .first()
     .fill('Tomasz Nowak');
-  await page.getByRole('textbox', { name: 'Sign-in name of Tomasz Nowak' }).fill('tomasz');
+  await page.getByRole('textbox', { name: 'Username of Tomasz Nowak' }).fill('tomasz');
   await page.getByRole('button', { name: /^Queues of Tomasz/ }).click();
   await page.getByRole('checkbox', { name: 'Support' }).check();
   await page.getByRole('button', { name: 'Done' }).click();
   await one.save();
   await one.saved();
-  await page.getByRole('button', { name: 'Make a link' }).click();
+  await page.getByRole('button', { name: 'Create link' }).click();
   const url = await page.getByRole('textbox', { name: 'The link' }).inputValue();
   const tomasz = await place.agent(0, { url });
   await tomasz.page.getByText('Tomasz Nowak').first().waitFor();
@@ -370,8 +370,8 @@ test('several agents at once: picked by box, range and key, changed and saved as
 
   await several.getByRole('button', { name: 'Clear the selection' }).click();
   for (const name of ['Ines Vogt', 'Jonas Berger', 'Marta Kowalczyk']) await box(name).check();
-  await several.getByRole('button', { name: 'Limit' }).click();
-  const limit = page.getByRole('textbox', { name: 'Limit of 3 agents' });
+  await several.getByRole('button', { name: 'Capacity' }).click();
+  const limit = page.getByRole('textbox', { name: 'Capacity of 3 agents' });
   await limit.fill('2000');
   await limit.press('Enter');
   await several.getByText('From 0 to 1,000').waitFor();
@@ -394,7 +394,7 @@ test('several agents at once: picked by box, range and key, changed and saved as
   const old = await config();
   await boss.call('put_agent', { ...named(old, 'Jonas Berger'), limit: 7 });
   const clash = page.getByRole('alert').filter({ hasText: 'was saved meanwhile' });
-  await clash.getByRole('button', { name: 'Take theirs, Jonas Berger: Limit' }).click();
+  await clash.getByRole('button', { name: 'Use theirs, Jonas Berger: Capacity' }).click();
   await one.save();
   await one.saved();
   const now = await config();
@@ -425,7 +425,7 @@ test('what one of several can not take is said there, and holds up nobody else',
   const row = page.getByRole('row').filter({ has: page.getByRole('checkbox', { name: 'Select Lindiwe Nkosi' }) });
   await row.getByText('This is the last administrator').waitFor();
   await page.getByText('1 change saved, 1 not').waitFor();
-  await one.bar.getByText('1 field needs correcting').waitFor();
+  await one.bar.getByText('1 field needs attention').waitFor();
   const now = await roles();
   assert.deepEqual([now['Jonas Berger'], now['Lindiwe Nkosi']], ['supervisor', 'administrator']);
   await one.bar.getByRole('button', { name: 'Discard' }).click();
@@ -519,7 +519,7 @@ test('a new centre: what it still needs, until the first conversation; the demo 
   await page.getByRole('link', { name: /^Another agent/ }).click();
   await page.getByRole('button', { name: 'New agent' }).click();
   await page.getByRole('textbox', { name: /^Name of the new agent/ }).fill('Marta');
-  await page.getByRole('textbox', { name: 'Sign-in name of Marta' }).fill('marta');
+  await page.getByRole('textbox', { name: 'Username of Marta' }).fill('marta');
   await save();
   assert.deepEqual(await there(), ['A queue', 'Another agent']);
   await page.getByRole('link', { name: /^An inbox/ }).click();
@@ -580,7 +580,7 @@ test('no violation with a fault and unsaved changes', async () => {
     .click();
   await one.page.getByRole('checkbox').first().waitFor();
   await one.page
-    .getByRole('textbox', { name: /^Limit of/ })
+    .getByRole('textbox', { name: /^Capacity of/ })
     .first()
     .fill('2000');
   await one.bar.waitFor();
@@ -611,7 +611,7 @@ test('320 px wide: nothing is lost to the side', async () => {
   }
   await one.go('agents');
   await one.page.getByRole('checkbox', { name: 'Select all shown' }).check();
-  for (const name of ['Role', 'Queues', 'Limit']) {
+  for (const name of ['Role', 'Queues', 'Capacity']) {
     await one.page.getByRole('button', { name, exact: true }).click();
     await one.page.getByText(new RegExp(`^${name} of \\d`)).waitFor();
     await fits(one, `${name} of several`);

@@ -406,19 +406,19 @@ shot('settings-members', async (page) => {
 });
 shot('settings-queue', async (page) => {
   await admin(page, support);
-  await form(page, 'An offer lasts').fill('20');
+  await form(page, 'Offer timeout').fill('20');
   await page.getByText('1 change', { exact: true }).waitFor();
 });
 shot('settings-faults', async (page) => {
   await admin(page, support);
-  await form(page, 'An offer lasts').fill('2');
+  await form(page, 'Offer timeout').fill('2');
   await form(page, 'Priority').fill('hundred');
   await page.getByRole('button', { name: /^Save/ }).click();
   await page.getByText(/2 fields? need/).waitFor();
 });
 shot('settings-conflict', async (page) => {
   const { centre } = await admin(page, support);
-  await form(page, 'An offer lasts').fill('20');
+  await form(page, 'Offer timeout').fill('20');
   await centre.put('queue', 'Support', { offer_ms: 45_000 });
   await page.getByRole('heading', { name: /^Version \d+ was saved meanwhile/ }).waitFor();
 });
@@ -426,10 +426,12 @@ shot(
   'settings-leave',
   async (page, phone) => {
     await admin(page, support);
-    await form(page, 'An offer lasts').fill('20');
+    await form(page, 'Offer timeout').fill('20');
     await (phone
       ? page.goBack()
-      : page.keyboard.press('Escape').then(() => page.locator('.side').getByRole('link', { name: 'Wall' }).click()));
+      : page.keyboard
+          .press('Escape')
+          .then(() => page.locator('.side').getByRole('link', { name: 'Live dashboard' }).click()));
     await page.getByRole('dialog').waitFor();
   },
   { looks: ['light', 'dark'] },
@@ -459,7 +461,7 @@ shot('settings-agents', async (page) => {
 for (const [what, name] of [
   ['role', 'Role'],
   ['queues', 'Queues'],
-  ['limit', 'Limit'],
+  ['limit', 'Capacity'],
 ]) {
   shot(`settings-several-${what}`, async (page) => {
     await admin(page, '/agents');

@@ -108,7 +108,7 @@ test('ci: single sign-on is set up, tested, linked, required and used', async ()
   await boss.page.getByRole('combobox', { name: 'Queues' }).selectOption({ index: 1 });
   await boss.page.getByLabel('Create an account').check();
   await boss.page.getByLabel('Link accounts by').check();
-  await boss.page.getByLabel('Longest session').fill('10');
+  await boss.page.getByLabel('Maximum session length').fill('10');
   await boss.page.getByLabel('Turn off passwords').check();
   await boss.page.getByRole('group', { name: 'Emergency administrator' }).getByRole('button').click();
   await boss.page.getByRole('dialog').getByText('Lindiwe').click();
@@ -220,6 +220,6 @@ test('ci: a second factor is required, outlasts a password reset, and is replace
   await sees(desk, 'Recovery codes left: 10');
   await look(desk, 'factor-optional');
   await press(desk, 'Remove');
-  await press(desk, 'Remove the second factor');
+  await press(desk, 'Turn off two-factor authentication');
   await sees(desk, 'Asks for a code');
 });

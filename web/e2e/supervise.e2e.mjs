@@ -27,7 +27,7 @@ test('a supervisor creates a queue and ranks its members', async () => {
     .waitFor();
   await shot(page, 'sup-queue');
 
-  await page.getByRole('link', { name: 'Agents in queues' }).click();
+  await page.getByRole('link', { name: 'Queue members' }).click();
   const cell = (name) => page.getByLabel(new RegExp(`^${name}.* in Returns`));
   await cell('Marta Kowalczyk').fill('2');
   await page.keyboard.press('ArrowDown');
@@ -36,7 +36,7 @@ test('a supervisor creates a queue and ranks its members', async () => {
   await shot(page, 'sup-grid');
   await narrow(one, 'agents in queues');
   await shot(page, 'sup-grid-phone');
-  await page.getByRole('button', { name: /^Save(?! as)/ }).click();
+  await page.getByRole('button', { name: /^Save/ }).click();
   const ranks = async () => {
     const { agents, queues } = await centre.agents.Ines.call('config');
     const { id } = queues.find((q) => q.name === 'Returns');
@@ -53,8 +53,8 @@ test('a supervisor creates a queue and ranks its members', async () => {
   await page
     .locator('input[type=file]')
     .setInputFiles({ name: 'members.csv', mimeType: 'text/csv', buffer: Buffer.from(`\uFEFF${file}`) });
-  await page.getByText('Row 3: "=1+1" is no rank from 1 to 100').waitFor();
-  await page.getByRole('button', { name: 'Enter in the table' }).click();
+  await page.getByText('Row 3: "=1+1" is not a rank from 1 to 100').waitFor();
+  await page.getByRole('button', { name: 'Apply to table' }).click();
   assert.equal(await cell('Marta Kowalczyk').inputValue(), '7');
   assert.deepEqual(await ranks(), { Jonas: 1, Marta: 2 }, 'nothing is saved before Save');
   await shot(page, 'sup-file');
@@ -74,7 +74,7 @@ test('ci: a supervisor closes a queue from the wall, who waits reads why, and it
   const row = page.getByRole('row', { name: /Sales/ });
   await row.getByRole('button', { name: 'Open or close Sales' }).click();
   const dialog = page.getByRole('dialog');
-  await dialog.getByLabel('Message to customers who wait').fill('We have a fire drill.');
+  await dialog.getByLabel('Message to waiting customers').fill('We have a fire drill.');
   await dialog.getByRole('figure').getByText('We have a fire drill.').waitFor();
   await accessible(one, 'closing a queue');
   await shot(page, 'sup-shut');

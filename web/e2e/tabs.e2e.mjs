@@ -19,12 +19,12 @@ before(async () => {
 after(() => place.close());
 
 test('presence set in one stands in the other', async () => {
-  await one.presence('Accepting');
-  await two.stands('Accepting');
+  await one.presence('Online');
+  await two.stands('Online');
   await two.presence('Break');
   await one.stands('Break');
-  await one.presence('Accepting');
-  await two.stands('Accepting');
+  await one.presence('Online');
+  await two.stands('Online');
 });
 
 test('an offer comes to both and ends in both when one accepts', async () => {

@@ -32,8 +32,8 @@ test('ci: a team is made in the settings, and chosen on the wall, in lists, in r
   };
   await page.getByRole('button', { name: 'New team' }).click();
   await page.getByLabel('Name', { exact: true }).fill('days');
-  await page.getByLabel('Add a supervisor').selectOption({ label: 'Lindiwe Nkosi' });
-  await page.getByLabel('Add the agents of a queue').selectOption({ label: 'Sales' });
+  await page.getByLabel('Add supervisor').selectOption({ label: 'Lindiwe Nkosi' });
+  await page.getByLabel('Add agents from a queue').selectOption({ label: 'Sales' });
   await page.getByRole('button', { name: /^Save/ }).click();
   await page.getByText('Another team has this name').first().waitFor();
   await page.getByLabel('Name', { exact: true }).fill(' Night shift ');
@@ -41,7 +41,7 @@ test('ci: a team is made in the settings, and chosen on the wall, in lists, in r
   await page.getByText('1 change saved').waitFor();
   const team = page.url().split('/').at(-1);
   assert.equal((await centre.config).teams.find(({ id }) => id === team).name, 'Night shift');
-  await page.getByLabel('Add a member').selectOption({ label: 'Jonas Berger' });
+  await page.getByLabel('Add member').selectOption({ label: 'Jonas Berger' });
   await page.getByText('…, Jonas Berger').waitFor();
   await check('settings');
   await page.getByRole('button', { name: 'Remove Jonas Berger' }).click();

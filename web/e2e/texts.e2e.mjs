@@ -118,7 +118,7 @@ test('naughty strings as names, in the list, on the card and in the queue', asyn
   const shop = inboxes.find((i) => !i.anonymous).id;
   const agent = agents.find((a) => a.name === 'Jonas Berger').id;
   const jonas = await place.agent(1, { viewport: { width: 1360, height: 1000 } });
-  await jonas.stands('Not accepting'); // connected: who is not is given nothing
+  await jonas.stands('Away'); // connected: who is not is given nothing
   const all = names(200);
   for (const name of all) {
     const { conv } = await stranger(place.demo.base, shop)('start', { name, email: 'x@example.org', text: name });

@@ -36,7 +36,7 @@ test('everyday: the form asks for name and e-mail, then the customer learns that
 
 test('everyday: as soon as somebody accepts chats, customers know their place; who ends the chat is told so', async () => {
   marta = await place.agent(0, ANIMATED);
-  await marta.presence('Accepting');
+  await marta.presence('Online');
   await anna.frame.getByText('You are next in line').first().waitFor();
   const next = await place.visitor();
   await next.open();
@@ -177,14 +177,14 @@ test('everyday: who writes again is back with the same agent, without a wait', a
 });
 
 test('everyday: where the inbox allows it nobody has to say who they are', async () => {
-  await marta.presence('Not accepting');
+  await marta.presence('Away');
   const admin = await administrator(place.demo);
   const { inboxes } = await admin.call('config');
   const someone = await place.visitor({ url: `${place.demo.shop_url}?key=${inboxes.find((i) => i.anonymous).id}` });
   await someone.open();
   await someone.begin({ text: 'Just a question' });
   await someone.frame.getByText('Nobody is available at the moment').first().waitFor();
-  await marta.presence('Accepting');
+  await marta.presence('Online');
   await marta.accept('Anonymous');
   await marta.line('Just a question').waitFor();
 });

@@ -58,7 +58,7 @@ test('everyday: conversations that need action: the longest wait first, taken ov
   await assign.and(page.locator(':focus')).waitFor();
   await assign.click();
   await page.getByRole('menuitem', { name: /Marta/ }).click();
-  await page.getByRole('menuitem', { name: 'Assign beyond the limit' }).click();
+  await page.getByRole('menuitem', { name: 'Assign over capacity' }).click();
   await page.getByText(/assigned to Marta/).waitFor();
   assert.equal(line.sent('assign').at(-1).conv, one.tomasz);
 
@@ -348,7 +348,7 @@ test('a supervisor sets a threshold, and is alerted on the wall and on other pag
   await page.getByRole('button', { name: /^Save/ }).click();
   const words = 'Sales: 3 waiting. The threshold is 3.';
   await page.getByText(words).first().waitFor();
-  await page.getByRole('button', { name: 'Wall', exact: true }).click();
+  await page.getByRole('button', { name: 'Live dashboard', exact: true }).click();
   const alert = page.getByRole('region', { name: 'Needs attention' }).getByText(words);
   await alert.waitFor();
   await page.locator('.kpi.is-bad', { hasText: /^Waiting.*alert: Sales/ }).waitFor();

@@ -24,7 +24,7 @@ export async function centre(options) {
     /** Anna and Marta in a conversation; marta, anna: options of their browsers. */
     async conversation({ text = 'Hello', ...browsers } = {}) {
       const marta = await place.agent(0, browsers.marta);
-      await marta.presence('Accepting');
+      await marta.presence('Online');
       const anna = await place.visitor(browsers.anna);
       await anna.open();
       await anna.begin({ ...ANNA, text });

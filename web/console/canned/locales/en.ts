@@ -54,7 +54,7 @@ export const words = {
   doNormal: 'Set priority: Normal',
   doLow: 'Set priority: Low',
   doSkill: 'Require the skill {name}',
-  doStyle: 'Set the style',
+  doStyle: 'Set the conversation type',
   doAttribute: 'Set the attribute {name}',
   doReply: 'Reply automatically',
   doNote: 'Add a note',

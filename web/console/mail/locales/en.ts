@@ -11,18 +11,18 @@ export const words = {
   saveOriginal: 'Save as .eml ({size})',
 
   setAsideMeans:
-    'These e-mails are in no conversation. They are erased after 30 days, or sooner if the inbox keeps conversations for less.',
+    'These e-mails did not become tickets. They are erased after 30 days, or the inbox’s shorter retention period.',
   setAsideLists: 'List',
   setAsideMails: 'E-mails',
   setAsideFind: 'Sender or subject',
   setAsideReason: 'Reason',
   setAsideAnyReason: 'Any reason',
-  setAsideNone: 'No e-mail is set aside',
+  setAsideNone: 'No suspended e-mail',
   setAsideNoneWhy: 'Automatic replies, newsletters, bounces and unreadable e-mails appear here.',
   setAsideNoneFound: 'No e-mail matches',
   setAsideFailed: 'The list could not be loaded. {why}',
   setAsideFull:
-    'The inbox {name} has no room for more set-aside e-mail and refuses it. Erase e-mails that you do not need.',
+    'The inbox {name} has no room for more suspended e-mail and refuses it. Erase e-mails that you do not need.',
   setAsideMore: 'Show more',
   setAsideNoSubject: 'No subject',
   setAsideNoSender: 'Unknown sender',
@@ -52,7 +52,7 @@ export const words = {
 
   acceptedSenders: 'Accepted senders',
   acceptedSendersNone: 'No sender is always accepted',
-  acceptedSendersNoneWhy: 'You can add one when you turn a set-aside e-mail into a ticket.',
+  acceptedSendersNoneWhy: 'You can add one when you turn a suspended e-mail into a ticket.',
   acceptedSenderBy: 'Added by {name}',
   removeAcceptedSender: 'Stop accepting {email} always',
 };

@@ -1,12 +1,12 @@
 export const words = {
-  asBrowser: 'As the browser',
+  asBrowser: 'Browser default',
 
   compact: 'Compact',
   normal: 'Normal',
   roomy: 'Spacious',
   look: 'Appearance',
   colours: 'Colours',
-  asDevice: 'As the device',
+  asDevice: 'System',
   light: 'Light',
   dark: 'Dark',
   rowHeight: 'Spacing of lists',
@@ -21,7 +21,7 @@ export const words = {
   badRatingsAtOnce: 'Bad ratings',
   badRatingsMean: 'A message on every page as soon as a customer leaves one',
   notifyThresholds: 'Thresholds',
-  notifyThresholdsMeans: 'A desktop notification when a figure of a queue goes beyond its threshold',
+  notifyThresholdsMeans: 'A desktop notification when a queue’s metric crosses its threshold',
   soundAndNotes: 'Sound and notifications',
   volume: 'Volume',
   soundBlocked: 'This browser plays sounds only after the first click or key on a page',

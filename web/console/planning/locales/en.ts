@@ -29,7 +29,7 @@ export const words = {
     abandonment: 'Abandoned',
     occupancy: 'Occupancy',
     tickets: 'Left a ticket',
-    automatic: 'Ended by a rule or a program',
+    automatic: 'Ended by a rule or the API',
     waiting: 'Still waiting at the end',
   },
   replayFits: {
@@ -40,7 +40,7 @@ export const words = {
   replayHidden: 'Some agents also get chats of queues that are not replayed, so the waits may be too short.',
   staffingTarget: 'Service level',
   staffingWithin: 'Answered within',
-  staffingOwnLimit: 'The queue’s limit',
+  staffingOwnLimit: 'The queue’s threshold',
   staffingSave: 'Save as CSV',
   staffingSaveAll: 'Save all queues as CSV',
   staffingNextWeek: 'Agents needed next week',

@@ -19,10 +19,10 @@ export const words = {
   exportLeftOut:
     'The file was saved, but it is incomplete. Conversations that you may not read: {n}. Somebody with access to all queues can export everything.',
   eraseCustomer: 'Erase customer',
-  eraseForGood: 'Erase for good',
-  eraseCustomerAsk: 'Erase this customer for good?',
-  eraseConvAsk: 'Erase conversation #{number} for good?',
-  eraseSomeAsk: { one: 'Erase {n} conversation for good?', other: 'Erase {n} conversations for good?' },
+  eraseForGood: 'Erase permanently',
+  eraseCustomerAsk: 'Erase this customer permanently?',
+  eraseConvAsk: 'Erase conversation #{number} permanently?',
+  eraseSomeAsk: { one: 'Erase {n} conversation permanently?', other: 'Erase {n} conversations permanently?' },
   eraseGoes: 'What is erased',
   eraseStays: 'What stays',
   eraseCustomerGoes:
@@ -46,11 +46,11 @@ export const words = {
   customerUnread:
     'There is no conversation of this customer that you can read. The customer’s details may still be stored.',
   noErasures: 'Nothing has been erased',
-  noErasuresWhy: 'When a customer or a conversation is erased for good, the receipt appears here.',
+  noErasuresWhy: 'Receipts for permanently erased customers and conversations appear here.',
   findReceipt: 'Conversation number or customer identifier',
-  receiptAnybody: 'Anybody',
-  receiptFirstDay: 'First day',
-  receiptLastDay: 'Last day',
+  receiptAnybody: 'Anyone',
+  receiptFirstDay: 'Start date',
+  receiptLastDay: 'End date',
   noReceiptFound: 'No receipt found',
   noReceiptFoundWhy:
     'Receipts have no names or addresses. A conversation that was erased with its customer has no receipt of its own.',

@@ -23,7 +23,7 @@ test('an intervention names who had the conversation, if anybody did', () => {
 
 test.each<[Partial<Entry>, string]>([
   [{ kind: 'sign_in', did: 'signed_in', address: '192.0.2.1' }, 'Signed in with a password (IP address 192.0.2.1)'],
-  [{ kind: 'sign_in', did: 'sign_in_failed', attempts: 40 }, 'Failed sign-ins with an unknown name or link: 40'],
+  [{ kind: 'sign_in', did: 'sign_in_failed', attempts: 40 }, 'Failed sign-ins with an unknown username or link: 40'],
   [
     { kind: 'sign_in', did: 'set_password', object: { kind: 'agent', id: 'b', name: 'Jonas' } },
     'Set the password of Jonas',
@@ -32,7 +32,7 @@ test.each<[Partial<Entry>, string]>([
   [{ kind: 'ban', did: 'banned', contact: 'ct_1' }, 'Banned customer ct_1 permanently'],
   [
     { kind: 'panel', button: 'refund', number: 7, object: { kind: 'panel', name: 'Shop' } },
-    'Pressed refund in the panel Shop, in conversation #7',
+    'Pressed refund in the sidebar app Shop, in conversation #7',
   ],
   [{ kind: 'removal', did: 'deleted_message', number: 7 }, 'Deleted a message of the customer in conversation #7'],
 ])('%j is a sentence', (entry, text) => {

@@ -69,7 +69,9 @@ test('what is no value keeps its text and can not be saved', () => {
   const c = config({ offer_ms: 25_000 });
   const one = new Edits().type(c, QUEUE, 'offer_ms', 'soo');
   expect(one.edit(QUEUE, 'offer_ms')).toMatchObject({ raw: 'soo', now: 25_000 });
-  expect(one.faults(c)).toEqual([{ key: QUEUE, name: 'offer_ms', fault: 'A duration such as 20 s, 3:00 or 2 h' }]);
+  expect(one.faults(c)).toEqual([
+    { key: QUEUE, name: 'offer_ms', fault: 'Enter a duration, such as 20 s, 3:00 or 2 h' },
+  ]);
   expect(one.rebase(c).count).toBe(1);
   expect(one.type(c, QUEUE, 'offer_ms', '40').faults(c)).toEqual([]);
 });

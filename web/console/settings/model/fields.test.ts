@@ -85,13 +85,13 @@ test.each([
   ['queue', 'priority', '101', 'From 1 to 100'],
   ['queue', 'name', '  ', 'Name is missing'],
   ['queue', 'name', '👋'.repeat(200), ''],
-  ['queue', 'name', 'x'.repeat(201), 'At most 200 characters, these are 201'],
+  ['queue', 'name', 'x'.repeat(201), 'Use at most 200 characters (now 201)'],
   ['queue', 'max_wait_ms', '8 d', 'From 1 second to 7 days'],
   ['inbox', 'brand', '', ''],
-  ['inbox', 'brand', 'red', 'A colour such as #0b6c80'],
+  ['inbox', 'brand', 'red', 'Enter a colour, such as #0b6c80'],
   ['inbox', 'brand', '#797979', 'Text on this colour has a contrast of 4.3:1. At least 4.5:1 is needed'],
-  ['agent', 'login', 'Marta', 'Lower-case letters, without spaces around them'],
-  ['agent', 'email', 'marta', 'An e-mail address such as anna@shop.example'],
+  ['agent', 'login', 'Marta', 'Use lower-case letters, without spaces around them'],
+  ['agent', 'email', 'marta', 'Enter an e-mail address, such as anna@shop.example'],
   ['agent', 'email', 'marta@shop.example', ''],
   ['agent', 'limit', '1001', 'From 0 to 1,000'],
   ['settings', 'break_reasons', 'Lunch\nLunch', '“Lunch” is in the list twice'],
@@ -127,9 +127,9 @@ test('how many an agent takes is a sentence, also for none and for the centre’
   expect([takes(3, 6), takes(0, 6), takes(-1, 6), takes(9, 6), takes(undefined, 0)]).toEqual([
     'Up to 3 conversations at once.',
     'Gets no conversations.',
-    'Up to 6 conversations at once, the centre’s limit.',
-    'Up to 6 conversations at once, the centre’s limit.',
-    'Up to 4 conversations at once, the centre’s limit.',
+    'Up to 6 conversations at once, the default capacity.',
+    'Up to 6 conversations at once, the default capacity.',
+    'Up to 4 conversations at once, the default capacity.',
   ]);
 });
 

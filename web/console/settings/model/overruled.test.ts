@@ -18,12 +18,12 @@ test('a setting says that another one takes its effect, as soon as the form has 
   const none = new Edits();
   const said = (edits: Edits, key: string, name: string) => overruled(config, edits, key, name);
   // The centre's default limit is 4.
-  expect(said(none, 'agent agt_1', 'limit')).toBe('No effect above 4, the centre’s limit.');
+  expect(said(none, 'agent agt_1', 'limit')).toBe('No effect above 4, the centre’s capacity.');
   expect(said(none.set(config, 'settings', 'limit', 6), 'agent agt_1', 'limit')).toBe('');
   expect(said(none.set(config, 'agent agt_1', 'limit', -1), 'agent agt_1', 'limit')).toBe('');
   expect(said(none, 'queue que_1', 'limit')).toBe('');
   expect(said(none.set(config, 'queue que_1', 'limit', 5), 'queue que_1', 'limit')).toBe(
-    'No effect above 4, the centre’s limit.',
+    'No effect above 4, the centre’s capacity.',
   );
 
   expect(said(none, 'agent agt_1', 'access')).toBe('');

@@ -2,7 +2,7 @@
 export const words = {
   signInContinue: 'Continue',
   signInBack: 'Back',
-  secondFactor: 'Second factor',
+  secondFactor: 'Two-factor authentication',
   secondFactorMeans: 'Asks for a code from an authenticator app after your password',
   scanQr:
     'Scan the QR code with an authenticator app, or type the key into it. Then enter the code that it shows. A key that you scanned earlier does not work here.',
@@ -14,7 +14,7 @@ export const words = {
   recoveryCodesLeft: 'On. Recovery codes left: {n}',
   setUpFactor: 'Set up',
   replaceFactor: 'Replace',
-  removeFactor: 'Remove the second factor',
+  removeFactor: 'Turn off two-factor authentication',
   setUpAccount: 'Set up your account',
   choosePassword:
     'Your link works only once. Choose a password to sign in with from now on. If you sign out first, you need a new invitation.',
@@ -36,7 +36,7 @@ export const words = {
   sessionSince: 'Signed in: {time}',
   thisSession: 'This browser',
   endSession: 'End session',
-  signInPageHint: 'Agents can sign in with Entra ID, Google, Okta, Keycloak or another OpenID Connect provider.',
+  signInPageHint: 'Let agents sign in with Entra ID, Google, Okta or another OpenID Connect provider.',
   ssoRedirect: 'Redirect URI to register at the provider',
   ssoIssuer: 'Issuer URL',
   ssoClientId: 'Client ID',
@@ -44,12 +44,11 @@ export const words = {
   ssoSecretKept: 'A secret is stored. Leave this empty to keep it.',
   ssoScopes: 'Additional scopes (optional)',
   ssoDomain: 'Workspace domains, separated by commas (Google only)',
-  ssoMaxSession: 'Longest session of linked accounts, in hours (optional)',
-  ssoMaxSessionHint:
-    'After this time people sign in again, so that those whom the provider has suspended lose access. Choose more than a shift.',
+  ssoMaxSession: 'Maximum session length with single sign-on, in hours (optional)',
+  ssoMaxSessionHint: 'Suspended people lose access after this time. Choose longer than a shift.',
   ssoEnabled: 'Offer single sign-on on the sign-in page',
   ssoCreates: 'Create an account at the first sign-in',
-  ssoLinksByName: 'Link accounts by their user name if SCIM has sent no ID, as Okta does for existing agents',
+  ssoLinksByName: 'Link accounts by username if SCIM has sent no ID, as Okta does for existing agents',
   ssoRequired: 'Turn off passwords, except for an emergency administrator',
   emergencyAdministrator: 'Emergency administrator',
   testSignIn: 'Test sign-in',
@@ -68,6 +67,6 @@ export const words = {
     'People get the roles, queues and teams of their groups, and lose those that only other groups have here.',
   addMapping: 'Add a mapping',
   addToMapping: 'Add…',
-  secondFactorRoles: 'Roles that need a code after the password',
+  secondFactorRoles: 'Require two-factor authentication for these roles',
   recoverAccount: 'Help an agent who cannot sign in',
 };

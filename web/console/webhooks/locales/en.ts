@@ -1,10 +1,9 @@
 /** The page of webhooks. */
 export const words = {
-  webhooksHint:
-    'A webhook tells another system what happens here, with signed requests. Failed ones are repeated for three days.',
+  webhooksHint: 'Webhooks send events to your other systems. Failed requests are retried for three days.',
   newWebhook: 'New webhook',
-  noWebhooks: 'There are no webhooks yet',
-  webhookUrl: 'Address of the receiver',
+  noWebhooks: 'No webhooks yet',
+  webhookUrl: 'Endpoint URL',
   webhookName: 'Name',
   webhookNameHint: 'Optional. Without one, the host of the address is shown.',
   webhookEvents: 'Events',
