@@ -33,6 +33,9 @@ type Comparison struct {
 	Unchanged ReplayFigures `json:"unchanged" doc:"the replay with the present configuration"`
 	Changed   ReplayFigures `json:"changed" doc:"the replay with the changes"`
 	Fit       string        `json:"fit" enum:"good,fair,poor" doc:"how well unchanged reproduces actual"`
+
+	Goal     int32 `json:"goal,omitempty" doc:"of the service level of a queue in percent, with the changes"`
+	WithinMS int64 `json:"within_ms,omitempty" doc:"threshold of the service level of a queue, with the changes"`
 }
 
 // ReplayFigures describe chats at the end of the replayed time. Shares are 0 to 1, and 0 if nothing was counted.
@@ -44,7 +47,7 @@ type ReplayFigures struct {
 	Automatic    int     `json:"automatic" doc:"chats that a rule ended at their start, or that a program answered and ended; they are outside the service level"`
 	MeanWaitMS   int64   `json:"mean_wait_ms" doc:"of the answered chats"`
 	P90WaitMS    int64   `json:"p90_wait_ms"`
-	ServiceLevel float64 `json:"service_level" doc:"as in reports, with reply_ms of each queue; a chat that still waits beyond it has missed it"`
+	ServiceLevel float64 `json:"service_level" doc:"as in reports; a threshold that the changes set applies to all chats of changed. A chat that waits beyond the threshold only in a replay has missed it"`
 	Abandonment  float64 `json:"abandonment" doc:"abandoned / (abandoned + answered)"`
 	Occupancy    float64 `json:"occupancy" doc:"time in which the members had a chat / (that + idle time while accepting)"`
 }
@@ -52,8 +55,8 @@ type ReplayFigures struct {
 // Staffing asks how many agents a queue needs next week.
 type Staffing struct {
 	Queue        string   `json:"queue"`
-	ServiceLevel *float64 `json:"service_level,omitempty" doc:"share of the chats that get an agent within the limit, 0.5 to 0.99; left out: 0.8"`
-	WithinMS     int64    `json:"within_ms,omitempty" doc:"that limit, up to 7 days; left out: reply_ms of the queue"`
+	ServiceLevel *float64 `json:"service_level,omitempty" doc:"share of the chats that get an agent within the threshold, 0.5 to 0.99; left out: the goal of the queue, within these bounds"`
+	WithinMS     int64    `json:"within_ms,omitempty" doc:"that threshold, up to 7 days; left out: that of the queue"`
 }
 
 // StaffingOK has the forecast for the week from next Monday on, and what it assumes.

@@ -2,22 +2,23 @@ package protocol
 
 // Report asks for one figure. docs/guides/supervisors.md defines the figures.
 type Report struct {
-	Metric   string `json:"metric" enum:"volume,waiting,service_level,abandoned,first_response,handling,resolution,messages,reopened,transfers,overflow_out,overflow_in,satisfaction,deflected,program_replies,bot_resolved,bot_handovers,bot_satisfaction,first_reply_target,next_reply_target,resolution_target,rule_runs,occupancy"`
-	By       string `json:"by,omitempty" enum:"queue,agent,team,topic,label,style,hour,reason" doc:"one row for each; hour is that of the day, and only bot_resolved and bot_handovers have a reason. volume has no agent and no team, deflected only queue and hour, and occupancy only these, agent and team"`
+	Metric   string `json:"metric" enum:"volume,waiting,service_level,abandoned,first_response,handling,resolution,messages,reopened,transfers,overflow_out,overflow_in,satisfaction,deflected,program_replies,bot_resolved,bot_handovers,bot_satisfaction,first_reply_target,next_reply_target,resolution_target,sla_attainment,rule_runs,occupancy"`
+	By       string `json:"by,omitempty" enum:"queue,agent,team,topic,label,style,hour,reason,inbox,channel,priority,policy" doc:"one row for each; policy is the SLA policy, hour is that of the day, and only bot_resolved and bot_handovers have a reason. volume has no agent and no team, deflected only queue and hour, and occupancy only these, agent and team"`
 	Since    int64  `json:"since" doc:"what happened at that time or later"`
 	Until    int64  `json:"until" doc:"what happened before that time"`
 	Interval string `json:"interval,omitempty" enum:"15m,hour,day,week,month" doc:"one row for each, by the clocks of the centre's time zone; left out: the whole time"`
 	Queue    string `json:"queue,omitempty" doc:"left out: all queues whose conversations one sees"`
+	Inbox    string `json:"inbox,omitempty" doc:"only its conversations; not with deflected and occupancy"`
 	Agent    string `json:"agent,omitempty"`
 	Team     string `json:"team,omitempty" doc:"only what counts for its present members"`
-	WithinMS int64  `json:"within_ms,omitempty" doc:"limit of service_level; left out: reply_ms of each queue"`
+	WithinMS int64  `json:"within_ms,omitempty" doc:"threshold of service_level; left out: the one that the queue of each chat had at the time"`
 
 	ShortMS       int64 `json:"short_ms,omitempty" doc:"of service_level and abandoned: chats that were abandoned sooner do not count"`
 	BusinessHours bool  `json:"business_hours,omitempty" doc:"of durations and service_level: only the time within the present business hours of the queue counts"`
 
 	Key           *string `json:"key,omitempty" doc:"with by: only this group; empty: what belongs to none"`
 	Conversations int     `json:"conversations,omitempty" doc:"0 to 50: name so many of the counted conversations too"`
-	Missed        bool    `json:"missed,omitempty" doc:"of service_level and satisfaction: name the conversations that are in of and not in count instead"`
+	Missed        bool    `json:"missed,omitempty" doc:"of service_level, satisfaction, sla_attainment and the targets: name the conversations that are in of and not in count instead"`
 	After         string  `json:"after,omitempty" doc:"next of the answer before: name the conversations that follow"`
 }
 
@@ -49,20 +50,25 @@ type ReportDefinition struct {
 	Unit   string `json:"unit" enum:"count,duration,share,messages"`
 	Text   string `json:"text" doc:"for people, in English"`
 	Zone   string `json:"zone" doc:"time zone of the intervals"`
+
+	Goal     int32 `json:"goal,omitempty" doc:"of service_level: the present goal in percent; left out if the queues of the report have different ones"`
+	WithinMS int64 `json:"within_ms,omitempty" doc:"of service_level: that of the request, or else the present threshold; left out if the queues of the report have different ones"`
 }
 
 // ReportRow is the figure of one interval and group.
 type ReportRow struct {
 	From       int64   `json:"from"`
 	Incomplete bool    `json:"incomplete,omitempty" doc:"the interval is not over"`
-	Key        string  `json:"key,omitempty" doc:"id of the queue, agent or label, the topic, the style or ticket, or the hour; left out: none"`
-	Name       string  `json:"name,omitempty" doc:"of the queue, agent or label"`
+	Key        string  `json:"key,omitempty" doc:"id of the queue, agent, team, label, inbox or policy; the topic, channel, priority or hour; or the style or ticket; left out: none"`
+	Name       string  `json:"name,omitempty" doc:"of what has that id"`
 	Count      uint64  `json:"count" doc:"for occupancy, this field and the next are milliseconds"`
 	Of         *uint64 `json:"of,omitempty" doc:"of a share: what the count is compared with"`
 	MeanMS     int64   `json:"mean_ms,omitempty" doc:"of a duration"`
-	MedianMS   int64   `json:"median_ms,omitempty" doc:"within 3 percent"`
-	P90MS      int64   `json:"p90_ms,omitempty" doc:"nine in ten took no longer; within 3 percent"`
+	MedianMS   int64   `json:"median_ms,omitempty" doc:"within 0.1 percent if the report counts up to 200,000 values, otherwise within 3 percent at worst"`
+	P90MS      int64   `json:"p90_ms,omitempty" doc:"nine in ten took no longer; as exact as the median"`
 	LongestMS  int64   `json:"longest_ms,omitempty"`
+	Goal       int32   `json:"goal,omitempty" doc:"of service_level by queue: the present goal of the queue in percent"`
+	WithinMS   int64   `json:"within_ms,omitempty" doc:"of service_level: the threshold against which the chats of the row were counted; left out if there are none, or several thresholds"`
 
 	Messages *Lengths `json:"messages,omitempty" doc:"of the figure messages; left out if count is 0"`
 }
@@ -70,7 +76,7 @@ type ReportRow struct {
 // Lengths is how many messages some conversations have.
 type Lengths struct {
 	Mean    float64 `json:"mean"`
-	Median  int64   `json:"median" doc:"exact below 32, otherwise within 3 percent"`
+	Median  int64   `json:"median" doc:"exact below 32, otherwise as exact as median_ms"`
 	P90     int64   `json:"p90" doc:"nine in ten have no more; as exact as the median"`
 	Longest int64   `json:"longest"`
 }

@@ -5522,10 +5522,20 @@ export interface components {
              * @enum {string}
              */
             fit: "good" | "fair" | "poor";
+            /**
+             * Format: int32
+             * @description of the service level of a queue in percent, with the changes
+             */
+            goal?: number;
             name?: string;
             queue?: string;
             /** @description the replay with the present configuration */
             unchanged: components["schemas"]["ReplayFigures"];
+            /**
+             * Format: int64
+             * @description threshold of the service level of a queue, with the changes
+             */
+            within_ms?: number;
         };
         Condition: {
             /** @description text, addition, addition_text, subject, inbox, channel, kind, queue, topic, status, priority, style, label, customer_label, language, page, email, verified, agent, score, last_from, open_hours, target, or attribute.KEY for an attribute of the conversation or the customer */
@@ -9164,7 +9174,7 @@ export interface components {
             mean: number;
             /**
              * Format: int64
-             * @description exact below 32, otherwise within 3 percent
+             * @description exact below 32, otherwise as exact as median_ms
              */
             median: number;
             /**
@@ -11798,7 +11808,7 @@ export interface components {
             p90_wait_ms: number;
             /**
              * Format: double
-             * @description as in reports, with reply_ms of each queue; a chat that still waits beyond it has missed it
+             * @description as in reports; a threshold that the changes set applies to all chats of changed. A chat that waits beyond the threshold only in a replay has missed it
              */
             service_level: number;
             /**
@@ -11826,15 +11836,17 @@ export interface components {
             /** @description of durations and service_level: only the time within the present business hours of the queue counts */
             business_hours?: boolean;
             /**
-             * @description one row for each; hour is that of the day, and only bot_resolved and bot_handovers have a reason. volume has no agent and no team, deflected only queue and hour, and occupancy only these, agent and team
+             * @description one row for each; policy is the SLA policy, hour is that of the day, and only bot_resolved and bot_handovers have a reason. volume has no agent and no team, deflected only queue and hour, and occupancy only these, agent and team
              * @enum {string}
              */
-            by?: "queue" | "agent" | "team" | "topic" | "label" | "style" | "hour" | "reason";
+            by?: "queue" | "agent" | "team" | "topic" | "label" | "style" | "hour" | "reason" | "inbox" | "channel" | "priority" | "policy";
             /**
              * Format: int64
              * @description 0 to 50: name so many of the counted conversations too
              */
             conversations?: number;
+            /** @description only its conversations; not with deflected and occupancy */
+            inbox?: string;
             /**
              * @description one row for each, by the clocks of the centre's time zone; left out: the whole time
              * @enum {string}
@@ -11843,8 +11855,8 @@ export interface components {
             /** @description with by: only this group; empty: what belongs to none */
             key?: string;
             /** @enum {string} */
-            metric: "volume" | "waiting" | "service_level" | "abandoned" | "first_response" | "handling" | "resolution" | "messages" | "reopened" | "transfers" | "overflow_out" | "overflow_in" | "satisfaction" | "deflected" | "program_replies" | "bot_resolved" | "bot_handovers" | "bot_satisfaction" | "first_reply_target" | "next_reply_target" | "resolution_target" | "rule_runs" | "occupancy";
-            /** @description of service_level and satisfaction: name the conversations that are in of and not in count instead */
+            metric: "volume" | "waiting" | "service_level" | "abandoned" | "first_response" | "handling" | "resolution" | "messages" | "reopened" | "transfers" | "overflow_out" | "overflow_in" | "satisfaction" | "deflected" | "program_replies" | "bot_resolved" | "bot_handovers" | "bot_satisfaction" | "first_reply_target" | "next_reply_target" | "resolution_target" | "sla_attainment" | "rule_runs" | "occupancy";
+            /** @description of service_level, satisfaction, sla_attainment and the targets: name the conversations that are in of and not in count instead */
             missed?: boolean;
             /** @description left out: all queues whose conversations one sees */
             queue?: string;
@@ -11867,7 +11879,7 @@ export interface components {
             until: number;
             /**
              * Format: int64
-             * @description limit of service_level; left out: reply_ms of each queue
+             * @description threshold of service_level; left out: the one that the queue of each chat had at the time
              */
             within_ms?: number;
         };
@@ -11896,11 +11908,21 @@ export interface components {
             took_ms?: number;
         };
         ReportDefinition: {
+            /**
+             * Format: int32
+             * @description of service_level: the present goal in percent; left out if the queues of the report have different ones
+             */
+            goal?: number;
             metric: string;
             /** @description for people, in English */
             text: string;
             /** @enum {string} */
             unit: "count" | "duration" | "share" | "messages";
+            /**
+             * Format: int64
+             * @description of service_level: that of the request, or else the present threshold; left out if the queues of the report have different ones
+             */
+            within_ms?: number;
             /** @description time zone of the intervals */
             zone: string;
         };
@@ -11931,9 +11953,14 @@ export interface components {
             count: number;
             /** Format: int64 */
             from: number;
+            /**
+             * Format: int32
+             * @description of service_level by queue: the present goal of the queue in percent
+             */
+            goal?: number;
             /** @description the interval is not over */
             incomplete?: boolean;
-            /** @description id of the queue, agent or label, the topic, the style or ticket, or the hour; left out: none */
+            /** @description id of the queue, agent, team, label, inbox or policy; the topic, channel, priority or hour; or the style or ticket; left out: none */
             key?: string;
             /** Format: int64 */
             longest_ms?: number;
@@ -11944,12 +11971,12 @@ export interface components {
             mean_ms?: number;
             /**
              * Format: int64
-             * @description within 3 percent
+             * @description within 0.1 percent if the report counts up to 200,000 values, otherwise within 3 percent at worst
              */
             median_ms?: number;
             /** @description of the figure messages; left out if count is 0 */
             messages?: components["schemas"]["Lengths"];
-            /** @description of the queue, agent or label */
+            /** @description of what has that id */
             name?: string;
             /**
              * Format: int64
@@ -11958,9 +11985,14 @@ export interface components {
             of?: number;
             /**
              * Format: int64
-             * @description nine in ten took no longer; within 3 percent
+             * @description nine in ten took no longer; as exact as the median
              */
             p90_ms?: number;
+            /**
+             * Format: int64
+             * @description of service_level: the threshold against which the chats of the row were counted; left out if there are none, or several thresholds
+             */
+            within_ms?: number;
         };
         Requirement: {
             /**
@@ -12764,12 +12796,12 @@ export interface components {
             queue: string;
             /**
              * Format: double
-             * @description share of the chats that get an agent within the limit, 0.5 to 0.99; left out: 0.8
+             * @description share of the chats that get an agent within the threshold, 0.5 to 0.99; left out: the goal of the queue, within these bounds
              */
             service_level?: number;
             /**
              * Format: int64
-             * @description that limit, up to 7 days; left out: reply_ms of the queue
+             * @description that threshold, up to 7 days; left out: that of the queue
              */
             within_ms?: number;
         };
