@@ -52,6 +52,9 @@ export type SupervisorPage = keyof typeof PAGES;
 
 export const opens = (page: SupervisorPage): boolean => allowsSupervisor(...PAGES[page]);
 
+/** The addresses under which the pages of the settings are. */
+export const SETTINGS_PAGES = ['/settings', '/set-aside', '/bans', '/erasures'] as const;
+
 /** The commands of `../keyboard/commands.ts` that need each permission. */
 const COMMANDS = Object.entries({
   'conversation.reply': ['reply', 'take', 'takeOver', 'sendMail', 'sendResolve'],

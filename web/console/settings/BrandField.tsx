@@ -12,7 +12,8 @@ import {
   SURFACE,
   tidyColour,
 } from './model/contrast';
-import { FaultLine, Label, useField } from './useField';
+import { Row } from './Row';
+import { useField } from './useField';
 
 /** The widget's default colour; the dark scheme uses its own shade of it. */
 const OWN = '#0b6c80';
@@ -36,8 +37,7 @@ export function BrandField({ of: key }: { of: string }) {
   const better = nearestPassing(colour);
   const edges = (['light', 'dark'] as const).map((scheme) => ({ scheme, ratio: contrast(colour, SURFACE[scheme]) }));
   return (
-    <div className="wide brand-field">
-      <Label b={b} />
+    <Row b={b} below>
       <div className="colours">
         <input type="color" aria-label={t('pickColour')} value={colour} onChange={(e) => b.set(e.target.value)} />
         <div className={`in ${b.fault ? 'bad' : ''}`}>
@@ -58,8 +58,7 @@ export function BrandField({ of: key }: { of: string }) {
         </span>
         <span className={`chip ${ratio >= LEAST ? 'ok' : 'bad'}`}>{t('textRatio', { ratio: ratioText(ratio) })}</span>
       </div>
-      <FaultLine b={b} />
-      {b.fault && isColour(text) && better !== colour && (
+      {isColour(text) && better !== colour && (
         <p className="offer-shade">
           <span className="sw8" style={{ background: better }} aria-hidden="true" />
           <button type="button" className="btn sm" onClick={() => editor.set(key, 'brand', better)}>
@@ -75,6 +74,6 @@ export function BrandField({ of: key }: { of: string }) {
               .map((e) => t(SEEN[e.scheme][e.ratio >= LEAST_EDGE ? 'good' : 'bad'], { ratio: ratioText(e.ratio) }))
               .join('. ')}
       </p>
-    </div>
+    </Row>
   );
 }

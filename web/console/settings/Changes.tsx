@@ -1,4 +1,5 @@
 import { Icon } from '../ui/Icon';
+import { usePaged } from '../ui/Pager';
 import { useEditor, useEditorState } from './editorContext';
 import { t } from './locales';
 import { type Key, kindOf, type Thing, thing } from './model/config';
@@ -7,7 +8,7 @@ import { sideOfChange } from './model/references';
 import { useMentionedAgents } from './useShownAgents';
 import { useValueText } from './useValueText';
 
-/** The old and new values of all changes on this page, and when they take effect. */
+/** The old and new values of the changes of some objects, and when they take effect. */
 export function Changes({ keys, none }: { keys: readonly Key[]; none?: string }) {
   const editor = useEditor();
   const { config, edits } = useEditorState();
@@ -15,15 +16,16 @@ export function Changes({ keys, none }: { keys: readonly Key[]; none?: string })
   const list = keys.flatMap((key) =>
     edits.fresh.has(key) ? [] : Object.entries(edits.objects.get(key) ?? {}).map(([name, e]) => ({ key, name, e })),
   );
+  const { shown, pager } = usePaged(list, 50, t('yourChanges'));
   useMentionedAgents(
-    list.map(({ key, name, e }) => {
+    shown.map(({ key, name, e }) => {
       const [f, was] = [field(kindOf(key), name), config && thing(config, key)?.[name]];
       return [sideOfChange(f, was, e.now), sideOfChange(f, e.now, was)];
     }),
   );
   if (!config) return null;
   return (
-    <section className="card" aria-labelledby="eff-changes">
+    <section className="changes" aria-labelledby="eff-changes">
       <h2 id="eff-changes">
         {t('yourChanges')}
         {list.length > 0 && <span className="count">{list.length}</span>}
@@ -34,11 +36,13 @@ export function Changes({ keys, none }: { keys: readonly Key[]; none?: string })
         </p>
       )}
       <ul className="ba">
-        {list.map(({ key, name, e }) => {
+        {shown.map(({ key, name, e }) => {
           const f = field(kindOf(key), name);
           const was = thing(config, key)?.[name];
           const label =
-            key === keys[0] ? f.label : `${String((edits.of(config, key) as Thing | undefined)?.name)}: ${f.label}`;
+            keys.length === 1 || key === 'settings'
+              ? f.label
+              : `${String((edits.of(config, key) as Thing | undefined)?.name)}: ${f.label}`;
           return (
             <li key={`${key} ${name}`}>
               <span className="k">{label}</span>
@@ -65,6 +69,7 @@ export function Changes({ keys, none }: { keys: readonly Key[]; none?: string })
           );
         })}
       </ul>
+      {pager}
     </section>
   );
 }

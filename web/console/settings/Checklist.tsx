@@ -6,7 +6,8 @@ import { usePhone } from '../ui/mediaQuery';
 import { useEditorState } from './editorContext';
 import { t } from './locales';
 import { look, type Mark, type Step, steps } from './model/checklist';
-import { Page, SettingsNav } from './Page';
+import { Page } from './Page';
+import { SettingsNav } from './SettingsNav';
 
 /**
  * The first page of the settings: the steps that a new centre still needs, and later the inboxes. On a phone it shows

@@ -4,16 +4,16 @@ import { useEditorState } from './editorContext';
 import { HoursField } from './HoursField';
 import { t } from './locales';
 import { type Attribute, idOf, type Key, kindOf } from './model/config';
-import { type Field, fieldsOf } from './model/fields';
+import { type Field, field, fieldsOf } from './model/fields';
+import { OverflowField } from './OverflowField';
+import { Row } from './Row';
 import { Searchable } from './Searchable';
 import { TextVersions } from './TextVersions';
-import { type Bound, FaultLine, Label, useField } from './useField';
+import { type Bound, useField } from './useField';
 import { useAgentMenu } from './useShownAgents';
+import { ZoneInput } from './ZoneInput';
 
-/** The explanation of the field, or the reason why another setting overrides it. */
-function Hint({ b, children = b.f.doc }: { b: Bound; children?: ReactNode }) {
-  return <p className={`hint ${b.overruled ? 't-warn' : ''}`}>{b.overruled || children}</p>;
-}
+export { Section } from './Section';
 
 /**
  * Keeps the text as typed while the field has the focus, so that `3:00` does not become `3` while somebody is typing.
@@ -28,27 +28,28 @@ export function useTyped(b: Bound) {
   };
 }
 
-/** A field for a text, a number or a duration. If it is empty, the default is shown in grey. */
+/** A field for a text, a number or a duration. If it is empty, the value that is in effect is shown in grey. */
 export function TextField({
   of: key,
   name,
-  wide = false,
   hint,
+  placeholder,
 }: {
   of: Key;
   name: string;
   wide?: boolean;
   hint?: ReactNode;
+  placeholder?: string;
 }) {
   const b = useField(key, name);
-  const zero = b.f.zero?.(b.of);
+  const zero = b.f.zero?.(b.of) ?? placeholder ?? b.f.none;
   const typed = useTyped(b);
   const ownUnit = b.f.type === 'length' && /^\s*[\d.,]+\s*[a-z:]/i.test(typed.value || (zero ?? ''));
   // The comma of the mark separates it from the unit.
   const mark = ownUnit ? t('defaultMark').replace(/^\P{L}+/u, '') : t('defaultMark');
+  const isFigure = typed.value !== '' || /^\d/.test(zero ?? '0');
   return (
-    <div className={wide ? 'wide' : ''}>
-      <Label b={b} />
+    <Row b={b} hint={hint}>
       <div className={`in ${b.fault ? 'bad' : ''}`}>
         <input
           {...b.aria}
@@ -63,13 +64,11 @@ export function TextField({
         {b.f.unit && (
           <span className="u">
             {!ownUnit && <span>{b.f.unit}</span>}
-            {zero !== undefined && typed.value === '' && /^\d/.test(zero) && <span>{mark}</span>}
+            {zero !== undefined && typed.value === '' && isFigure && !b.source && <span>{mark}</span>}
           </span>
         )}
       </div>
-      <FaultLine b={b} />
-      <Hint b={b}>{hint}</Hint>
-    </div>
+    </Row>
   );
 }
 
@@ -88,8 +87,7 @@ export function AreaField({
   const b = useField(key, name);
   const typed = useTyped(b);
   return (
-    <div className="wide">
-      <Label b={b} />
+    <Row b={b} below={rows > 4}>
       <textarea
         {...b.aria}
         {...typed}
@@ -98,9 +96,7 @@ export function AreaField({
         rows={rows}
         placeholder={placeholder}
       />
-      <FaultLine b={b} />
-      <Hint b={b} />
-    </div>
+    </Row>
   );
 }
 
@@ -110,19 +106,18 @@ export function AutomaticTextField({ of: key, name, placeholder }: { of: Key; na
   const { value, onChange, ...focus } = useTyped(b);
   const { id, ...invalid } = b.aria;
   return (
-    <div className="wide" {...focus}>
-      <Label b={b} />
-      <TextVersions {...{ id, invalid, placeholder, value }} set={(text) => onChange({ target: { value: text } })} />
-      <FaultLine b={b} />
-      <Hint b={b} />
-    </div>
+    <Row b={b} below>
+      <div {...focus}>
+        <TextVersions {...{ id, invalid, placeholder, value }} set={(text) => onChange({ target: { value: text } })} />
+      </div>
+    </Row>
   );
 }
 
 export function SwitchField({ of: key, name }: { of: Key; name: string }) {
   const b = useField(key, name);
   return (
-    <div className="swrow wide">
+    <Row b={b}>
       <input
         {...b.aria}
         type="checkbox"
@@ -131,12 +126,7 @@ export function SwitchField({ of: key, name }: { of: Key; name: string }) {
         checked={b.value === true}
         onChange={(e) => b.set(e.target.checked)}
       />
-      <div>
-        <Label b={b} />
-        <p className="hint">{b.f.doc}</p>
-        <FaultLine b={b} />
-      </div>
-    </div>
+    </Row>
   );
 }
 
@@ -144,11 +134,7 @@ export function SwitchField({ of: key, name }: { of: Key; name: string }) {
 export function CardsField({ of: key, name }: { of: Key; name: string }) {
   const b = useField(key, name);
   return (
-    <fieldset className="wide" id={b.id} tabIndex={-1}>
-      <legend className="lbl">
-        {b.f.label}
-        {b.changed && <span className="was"> {t('notSaved')}</span>}
-      </legend>
+    <Row b={b} group below>
       <div className="modes">
         {Object.entries(b.f.options ?? {}).map(([value, o]) => (
           <label key={value}>
@@ -158,9 +144,16 @@ export function CardsField({ of: key, name }: { of: Key; name: string }) {
           </label>
         ))}
       </div>
-      <FaultLine b={b} />
-      {b.overruled && <Hint b={b} />}
-    </fieldset>
+    </Row>
+  );
+}
+
+function ZoneField({ of: key }: { of: Key }) {
+  const b = useField(key, 'zone');
+  return (
+    <Row b={b}>
+      <ZoneInput {...b.aria} value={b.text} set={b.type} placeholder={b.f.none} />
+    </Row>
   );
 }
 
@@ -182,8 +175,7 @@ export function SelectField({
   const menu = useAgentMenu(b.text, b.set);
   const offered = options.filter((o) => !o.archived || o.id === b.text);
   return (
-    <div>
-      <Label b={b} />
+    <Row b={b}>
       <select
         {...b.aria}
         className={`in ${b.fault ? 'bad' : ''}`}
@@ -198,9 +190,7 @@ export function SelectField({
         ))}
       </select>
       {menu.sheet}
-      <FaultLine b={b} />
-      <Hint b={b} />
-    </div>
+    </Row>
   );
 }
 
@@ -211,7 +201,13 @@ export function Fields({ of: key, section }: { of: Key; section: string }) {
     .map((f) => <Control key={f.name} of={key} f={f} />);
 }
 
-function Control({ of: key, f }: { of: Key; f: Field }) {
+/** The controls of the named settings. */
+export function Controls({ of: key, names }: { of: Key; names: readonly string[] }) {
+  return names.map((name) => <Control key={name} of={key} f={field(kindOf(key), name)} />);
+}
+
+/** The usual control of a setting. */
+export function Control({ of: key, f }: { of: Key; f: Field }) {
   switch (f.type) {
     case 'flag':
       return <SwitchField of={key} name={f.name} />;
@@ -220,20 +216,18 @@ function Control({ of: key, f }: { of: Key; f: Field }) {
     case 'text':
     case 'list':
       if (f.name === 'required_attributes') return <RequiredField of={key} name={f.name} />;
-      if (f.name === 'greeting' || f.name === 'reminder')
+      if (f.name === 'zone') return <ZoneField of={key} />;
+      if (['greeting', 'reminder', 'handover_text'].includes(f.name))
         return <AutomaticTextField of={key} name={f.name} placeholder={f.none} />;
-      return f.long ? (
-        <AreaField of={key} name={f.name} placeholder={f.none} />
-      ) : (
-        <TextField of={key} name={f.name} wide />
-      );
+      return f.long ? <AreaField of={key} name={f.name} placeholder={f.none} /> : <TextField of={key} name={f.name} />;
     case 'opening':
       return <HoursField of={key} />;
+    case 'overflow':
+      return <OverflowField of={key} />;
     case 'reference':
       return <ReferenceField of={key} name={f.name} />;
     default:
-      // This label and its explanation are too long for half of the form.
-      return <TextField of={key} name={f.name} wide={f.name === 'language_skill_ms'} />;
+      return <TextField of={key} name={f.name} />;
   }
 }
 
@@ -249,11 +243,7 @@ function RequiredField({ of: key, name }: { of: Key; name: string }) {
     (a) => a.key && a.subject === 'conversation' && (!a.archived || chosen.includes(a.key)),
   );
   return (
-    <fieldset className="wide" id={b.id} tabIndex={-1}>
-      <legend className="lbl">
-        {b.f.label}
-        {b.changed && <span className="was"> {t('notSaved')}</span>}
-      </legend>
+    <Row b={b} group hint={t('requiredMeans')}>
       <Searchable list={list} label={t('attributesWord')} size={20}>
         {(shown) =>
           shown.map((a) => (
@@ -268,11 +258,8 @@ function RequiredField({ of: key, name }: { of: Key; name: string }) {
           ))
         }
       </Searchable>
-      <FaultLine b={b} />
-      <Hint b={b}>
-        {list.length === 0 ? <Link to="/settings/labels">{t('noAttributesMade')}</Link> : t('requiredMeans')}
-      </Hint>
-    </fieldset>
+      {list.length === 0 && <Link to="/settings/labels">{t('noAttributesMade')}</Link>}
+    </Row>
   );
 }
 
@@ -284,27 +271,4 @@ function ReferenceField({ of: key, name }: { of: Key; name: string }) {
       ? (config?.inboxes ?? []).filter((i) => config?.mail?.[i.id]?.from || i.id === config?.settings.invitation_inbox)
       : (config?.queues ?? []).filter((q) => q.id !== idOf(key) && !q.archived);
   return <SelectField of={key} name={name} options={[{ id: '', name: t('noneOption') }, ...others]} />;
-}
-
-/** A group of fields with a heading and one line of explanation on the left. */
-export function Section({
-  id,
-  title,
-  means,
-  children,
-}: {
-  id: string;
-  title: string;
-  means?: ReactNode;
-  children: ReactNode;
-}) {
-  return (
-    <section id={id}>
-      <h2>
-        {title}
-        {means && <span>{means}</span>}
-      </h2>
-      <div className="f2">{children}</div>
-    </section>
-  );
 }

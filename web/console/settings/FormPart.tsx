@@ -2,13 +2,16 @@ import { useRef } from 'react';
 import { Link } from 'react-router';
 import { Icon } from '../ui/Icon';
 import { useEditorState } from './editorContext';
-import { AreaField, Section, SwitchField, TextField } from './Fields';
+import { AreaField, Controls, Section, TextField } from './Fields';
+import { Group } from './Group';
 import { t } from './locales';
 import { activeIn, type Attribute, type Key, type Topic } from './model/config';
 import { optionsOf } from './model/fields';
 import { ALWAYS, asked, askedForTicket, builtIn, LABELLED } from './model/form';
+import { Order } from './Order';
+import { Row } from './Row';
 import { TopicSkills, useSkillHolders } from './SkillFields';
-import { FaultLine, useField } from './useField';
+import { useField } from './useField';
 
 /** What customers see before the chat: the fields, the topics and the consent. */
 export function FormPart({ of: key }: { of: Key }) {
@@ -17,75 +20,32 @@ export function FormPart({ of: key }: { of: Key }) {
       <Section id="begin" title={t('beginning')} means={t('beginningMeans')}>
         <FormFields of={key} />
       </Section>
-      <Section id="ticket" title={t('ticketForm')} means={t('ticketFormMeans')}>
-        <FormFields of={key} ticket />
-      </Section>
-      <Section id="labels" title={t('fieldLabels')} means={t('fieldLabelsMean')}>
-        {LABELLED.map((one) => (
-          <TextField key={one} of={key} name={`${one}_label`} wide />
-        ))}
-      </Section>
-      <Section id="topics" title={t('topics')} means={t('topicsMean')}>
-        <Topics of={key} />
-      </Section>
-      <Section id="consent" title={t('consent')} means={t('consentMeans')}>
-        <AreaField of={key} name="consent" placeholder={t('consentExample')} />
-        <TextField of={key} name="consent_link" wide />
-      </Section>
       <Section id="end" title={t('inTheChat')}>
-        <SwitchField of={key} name="articles" />
-        <SwitchField of={key} name="ask_email" />
-        <SwitchField of={key} name="rating" />
+        <Controls of={key} names={['articles', 'ask_email', 'rating']} />
       </Section>
-    </>
-  );
-}
-
-/** The order of a list changes with buttons, which also work by keyboard and on phones. */
-export function Order<T>({
-  name,
-  list,
-  at,
-  put,
-  fixed = false,
-}: {
-  name: string;
-  list: readonly T[];
-  at: number;
-  put: (list: T[]) => void;
-  fixed?: boolean;
-}) {
-  const swap = (to: number) => put(list.map((one, i) => (i === at ? list[to]! : i === to ? list[at]! : one)));
-  return (
-    <>
-      <button
-        type="button"
-        className="ib sm"
-        aria-label={t('moveOneUp', { name })}
-        disabled={at === 0}
-        onClick={() => swap(at - 1)}
+      <Group id="topics" title={t('topics')} of={key} names={['topics']}>
+        <Topics of={key} />
+      </Group>
+      <Group
+        id="ticket"
+        title={t('ticketForm')}
+        means={t('ticketFormMeans')}
+        of={key}
+        names={['ticket_form', 'ticket_required']}
       >
-        <Icon name="up" className="sm" />
-      </button>
-      <button
-        type="button"
-        className="ib sm"
-        aria-label={t('moveOneDown', { name })}
-        disabled={at === list.length - 1}
-        onClick={() => swap(at + 1)}
-      >
-        <Icon name="up" className="sm flip" />
-      </button>
-      <button
-        type="button"
-        className="ib sm"
-        aria-label={t('takeOutName', { name })}
-        title={t('remove')}
-        disabled={fixed}
-        onClick={() => put(list.filter((_, i) => i !== at))}
-      >
-        <Icon name="x" className="sm" />
-      </button>
+        <FormFields of={key} ticket />
+      </Group>
+      <Group id="consent" title={t('consent')} of={key} names={['consent', 'consent_link']}>
+        <AreaField of={key} name="consent" placeholder={t('consentExample')} />
+        <TextField of={key} name="consent_link" />
+      </Group>
+      <Group
+        id="labels"
+        title={t('fieldLabels')}
+        means={t('fieldLabelsMean')}
+        of={key}
+        names={LABELLED.map((one) => `${one}_label`)}
+      />
     </>
   );
 }
@@ -112,11 +72,7 @@ function FormFields({ of: key, ticket = false }: { of: Key; ticket?: boolean }) 
   const nameOf = (k: string) => all.find((a) => a.key === k)?.name ?? k;
   const others = all.filter((a) => !listed.includes(a.key));
   return (
-    <fieldset className="wide" id={form.id} tabIndex={-1}>
-      <legend className="lbl">
-        {form.f.label}
-        {(form.changed || must.changed || (!ticket && none.changed)) && <span className="was"> {t('notSaved')}</span>}
-      </legend>
+    <Row b={{ ...form, changed: form.changed || must.changed || (!ticket && none.changed) }} group below>
       {listed.length === 0 && <p className="hint">{t('noFields')}</p>}
       <ul className="asked">
         {listed.map((k, i) => (
@@ -156,11 +112,10 @@ function FormFields({ of: key, ticket = false }: { of: Key; ticket?: boolean }) 
           ))}
         </select>
       )}
-      <FaultLine b={form} />
       <p className="hint">
         {ticket && t('textLast')} {t('fieldsMean')} <Link to="/settings/labels">{t('labelsAndAttributes')}</Link>
       </p>
-    </fieldset>
+    </Row>
   );
 }
 
@@ -178,11 +133,7 @@ function Topics({ of: key }: { of: Key }) {
     setTimeout(() => list.current?.querySelector<HTMLInputElement>('li:last-child input')?.focus());
   };
   return (
-    <fieldset className="wide" id={b.id} tabIndex={-1}>
-      <legend className="lbl">
-        {b.f.label}
-        {b.changed && <span className="was"> {t('notSaved')}</span>}
-      </legend>
+    <Row b={b} group below titled>
       <ul className="asked topics" ref={list}>
         {topics.map((one, i) => (
           <li key={i}>
@@ -246,10 +197,7 @@ function Topics({ of: key }: { of: Key }) {
         <Icon name="plus" className="sm" />
         {t('addTopic')}
       </button>
-      <FaultLine b={b} />
-      <p className="hint">
-        {b.f.doc} {topics.length > 0 && holders.savedNames.length === 0 && t('topicSkillsNeedAgents')}
-      </p>
-    </fieldset>
+      {topics.length > 0 && holders.savedNames.length === 0 && <p className="hint">{t('topicSkillsNeedAgents')}</p>}
+    </Row>
   );
 }

@@ -24,7 +24,9 @@ import {
   stateAt,
   WORKDAYS,
 } from './model/hours';
-import { FaultLine, useField } from './useField';
+import { Row } from './Row';
+import { useField } from './useField';
+import { ZoneInput } from './ZoneInput';
 
 /** 2024-01-01 was a Monday. */
 const dayText = (day: number) =>
@@ -48,70 +50,64 @@ export function HoursField({ of: key }: { of: Key }) {
     if (on) local().set(kept, JSON.stringify(hours.week));
     put({ week: on ? undefined : ((JSON.parse(local().get(kept) ?? 'null') as Hours['week'] | null) ?? WORKDAYS) });
   };
+  const limited = Boolean(hours.week || hours.holidays?.length);
   const putDay = (day: DayName, spans: string[]) => put({ week: { ...hours.week, [day]: spans } });
   const copy = (from: DayName, to: string) => {
     const days = to === 'all' ? DAYS : to === 'work' ? DAYS.slice(0, 5) : [to as DayName];
     put({ week: { ...hours.week, ...Object.fromEntries(days.map((day) => [day, hours.week?.[from] ?? []])) } });
   };
   return (
-    <fieldset className="wide week" id={b.id} tabIndex={-1}>
-      <legend className="lbl">
-        {b.f.label}
-        {b.changed && <span className="was"> {t('notSaved')}</span>}
-      </legend>
-      <Preview hours={hours} zone={hours.zone || centreZone} />
-      <label className="swrow">
-        <input
-          type="checkbox"
-          role="switch"
-          className="sw"
-          checked={!hours.week}
-          onChange={(e) => always(e.target.checked)}
-        />
-        <span>
-          <span className="lbl">{t('alwaysOpen')}</span>
-          <span className="hint">{t('alwaysOpenMeans')}</span>
-        </span>
-      </label>
-      {hours.week && (
-        <>
-          <ul className="days all7">
-            {DAYS.map((day, i) => (
-              <Day
-                key={day}
-                name={dayText(i)}
-                spans={hours.week![day] ?? []}
-                put={(spans) => putDay(day, spans)}
-                copy={(to) => copy(day, to)}
-                others={DAYS.map((d, n) => [d, dayText(n)] as const).filter(([d]) => d !== day)}
-              />
-            ))}
-          </ul>
-          <p className="hint">{t('nightTimes')}</p>
-        </>
-      )}
-      <Exceptions
-        holidays={hours.holidays ?? []}
-        put={(holidays) => put({ holidays })}
-        zone={knownZone(hours.zone || centreZone) ? hours.zone || centreZone : 'UTC'}
-      />
-      <FaultLine b={b} />
-      {(hours.week || hours.holidays?.length) && (
-        <label className="zone">
-          <span className="lbl">{t('queueZone')}</span>
+    <Row b={b} group below titled>
+      <div className="week">
+        <label className="swrow">
           <input
-            className="in"
-            type="text"
-            dir="ltr"
-            spellCheck={false}
-            autoComplete="off"
-            placeholder={centreZone}
-            value={hours.zone ?? ''}
-            onChange={(e) => put({ zone: e.target.value.trim() })}
+            type="checkbox"
+            role="switch"
+            className="sw"
+            checked={!hours.week}
+            onChange={(e) => always(e.target.checked)}
           />
+          <span className="lbl">{t('alwaysOpen')}</span>
         </label>
-      )}
-    </fieldset>
+        {limited && <Preview hours={hours} zone={hours.zone || centreZone} />}
+        {hours.week && (
+          <>
+            <ul className="days all7">
+              {DAYS.map((day, i) => (
+                <Day
+                  key={day}
+                  name={dayText(i)}
+                  spans={hours.week![day] ?? []}
+                  put={(spans) => putDay(day, spans)}
+                  copy={(to) => copy(day, to)}
+                  others={DAYS.map((d, n) => [d, dayText(n)] as const).filter(([d]) => d !== day)}
+                />
+              ))}
+            </ul>
+            <p className="hint">{t('nightTimes')}</p>
+          </>
+        )}
+        <Exceptions
+          holidays={hours.holidays ?? []}
+          put={(holidays) => put({ holidays })}
+          zone={knownZone(hours.zone || centreZone) ? hours.zone || centreZone : 'UTC'}
+        />
+        {limited && (
+          <div className="zone">
+            <label className="lbl" htmlFor={`${b.id}-zone`}>
+              {t('queueZone')}
+            </label>
+            <ZoneInput
+              id={`${b.id}-zone`}
+              placeholder={centreZone}
+              value={hours.zone ?? ''}
+              set={(zone) => put({ zone })}
+            />
+            {!hours.zone && <p className="hint">{t('inheritedFrom', { label: t('centreAndBreaks') })}</p>}
+          </div>
+        )}
+      </div>
+    </Row>
   );
 }
 
@@ -303,7 +299,7 @@ function Exceptions({
   return (
     <div role="group" aria-label={t('exceptions')} className="exceptions">
       <span className="lbl">{t('exceptions')}</span>
-      <p className="hint">{t('exceptionsMean')}</p>
+      {lines.length > 0 && <p className="hint">{t('exceptionsMean')}</p>}
       {pager}
       <ul className="days">
         {shown.map(([i, one]) => (

@@ -4,17 +4,16 @@ import { loadNamespace, locale } from '../i18n';
 import { lazyPage } from '../ui/lazyComponent';
 import { rich } from '../ui/rich';
 import { BrandField } from './BrandField';
-import { Changes } from './Changes';
 import { useEditor, useEditorState } from './editorContext';
-import { AreaField, AutomaticTextField, CardsField, Section, SelectField, SwitchField, TextField } from './Fields';
+import { AreaField, CardsField, Controls, Section, SelectField, TextField } from './Fields';
 import { FormPart } from './FormPart';
+import { Group } from './Group';
 import { IdentityKey } from './IdentityKey';
 import { Install } from './Install';
 import { t } from './locales';
 import { LogoField } from './LogoField';
 import { MailPart } from './MailPart';
 import { type Inbox, keyOf } from './model/config';
-import { field } from './model/fields';
 import { previewText } from './model/versions';
 import { Gone, Page } from './Page';
 import { RULE_PAGES, type Tab, TABS } from './paths';
@@ -26,6 +25,9 @@ const ChannelPart = lazyPage(
   () => loadNamespace('integrations', loadNamespace('whatsapp', import('../channels/ChannelPart'))),
   (m) => m.ChannelPart,
 );
+
+/** The tabs whose settings the preview shows. */
+const PREVIEWED = ['look', 'proactive', 'form'];
 
 /** The settings of one inbox in tabs, with a preview of the chat that is updated while somebody types. */
 export function InboxPage() {
@@ -84,22 +86,18 @@ export function InboxPage() {
           ))}
         </nav>
       }
-      effectName={t('previewAndEffect')}
-      effect={
+      preview={
         inbox &&
-        tab !== 'channel' && (
-          <>
-            <Preview
-              inbox={inbox}
-              centre={config.settings.name}
-              greeting={previewText(queue?.greeting || inbox.greeting || '', locale())}
-            />
-            <Changes keys={[key]} none={t('previewFollows')} />
-          </>
+        PREVIEWED.includes(tab) && (
+          <Preview
+            inbox={inbox}
+            centre={config.settings.name}
+            greeting={previewText(queue?.greeting || inbox.greeting || '', locale())}
+          />
         )
       }
     >
-      {inbox && <Parts of={key} tab={tab as Tab} inbox={inbox} fresh={fresh} />}
+      {inbox && <Parts key={`${id} ${tab}`} of={key} tab={tab as Tab} inbox={inbox} fresh={fresh} />}
     </Page>
   );
 }
@@ -107,11 +105,12 @@ export function InboxPage() {
 function Parts({ of: key, tab, inbox, fresh }: { of: string; tab: Tab; inbox: Inbox; fresh: boolean }) {
   const { config } = useEditorState();
   const proactive = Boolean(inbox.proactive || config?.proactive_inboxes?.includes(inbox.id));
+  const queueField = <SelectField of={key} name="queue" options={config?.queues ?? []} none={t('pickQueue')} />;
   switch (tab) {
     case 'proactive':
       return (
         <>
-          <Section id="said" title={t('firstWord')} means={t('firstWordMeans')}>
+          <Section id="said" title={t('firstWord')} means={t('neverOverForm')}>
             <AreaField of={key} name="proactive" placeholder={t('nothing')} />
             <SelectField
               of={key}
@@ -122,10 +121,8 @@ function Parts({ of: key, tab, inbox, fresh }: { of: string; tab: Tab; inbox: In
                 ...(config?.agents ?? []).filter((a) => !a.deactivated),
               ]}
             />
-          </Section>
-          <Section id="when" title={t('whenAndWhere')} means={t('neverOverForm')}>
             <TextField of={key} name="proactive_after_ms" />
-            <AreaField of={key} name="proactive_pages" rows={3} placeholder={'/tents*\nhttps://shop.example/sale'} />
+            <AreaField of={key} name="proactive_pages" placeholder={'/tents*\nhttps://shop.example/sale'} />
           </Section>
           <Section id="rules" title={t('moreMessages')} means={t('moreMessagesMean')}>
             <div className="row wide">
@@ -154,9 +151,9 @@ function Parts({ of: key, tab, inbox, fresh }: { of: string; tab: Tab; inbox: In
     case 'work':
       return (
         <>
-          <Section id="to" title={t('queue')} means={t('queueMeans')}>
-            <SelectField of={key} name="queue" options={config?.queues ?? []} none={t('pickQueue')} />
-            <SwitchField of={key} name="pull_only" />
+          <Section id="to" title={t('queue')}>
+            {queueField}
+            <Controls of={key} names={['pull_only']} />
             <SelectField
               of={key}
               name="bot"
@@ -168,54 +165,63 @@ function Parts({ of: key, tab, inbox, fresh }: { of: string; tab: Tab; inbox: In
                 })),
               ]}
             />
-            {inbox.bot && (
-              <AutomaticTextField of={key} name="handover_text" placeholder={field('inbox', 'handover_text').none} />
-            )}
+            <Controls of={key} names={['handover_text']} />
           </Section>
-          <Section id="style" title={t('style')} means={t('styleMeans')}>
-            <CardsField of={key} name="style" />
-            <TextField of={key} name="close_after_ms" wide />
-            {(['live', 'live_return', 'messaging'] as const).map(
-              (style) =>
-                (style !== inbox.style || Boolean(inbox[`close_${style}_ms`])) && (
-                  <TextField key={style} of={key} name={`close_${style}_ms`} wide />
-                ),
-            )}
+          <Section id="style" title={t('style')}>
+            <Controls of={key} names={['style', 'close_after_ms']} />
           </Section>
+          <Group
+            id="closing"
+            title={t('otherTypes')}
+            of={key}
+            names={['messaging', 'live_return', 'live']
+              .filter((style) => style !== inbox.style || Reflect.get(inbox, `close_${style}_ms`))
+              .map((style) => `close_${style}_ms`)}
+          />
         </>
       );
     case 'privacy':
       return (
         <>
-          <Section id="peek" title={t('typingTitle')} means={t('typingMeans')}>
-            <SwitchField of={key} name="peek" />
-          </Section>
           <Section id="redact" title={t('redactTitle')} means={t('redactMeans')}>
             <RedactField of={key} />
             <AreaField of={key} name="redact_patterns" rows={2} placeholder={t('noneOption')} />
             <CardsField of={key} name="mail_originals" />
           </Section>
-          <Section id="identity" title={t('identityTitle')} means={t('identityMeans')}>
-            <SwitchField of={key} name="verified_only" />
-            <TextField of={key} name="issuer" wide />
-            {fresh ? <p className="hint wide">{t('saveInboxFirst')}</p> : <IdentityKey inbox={inbox.id} />}
-          </Section>
-          <Section id="starts" title={t('startsTitle')} means={t('startsMeans')}>
-            <TextField of={key} name="visitor_starts" />
-            <TextField of={key} name="address_starts" />
-            <TextField of={key} name="inbox_starts" />
-          </Section>
-          <Section id="retention" title={t('retentionTitle')} means={t('retentionMeans')}>
-            <TextField of={key} name="retention_days" />
-          </Section>
-          <Section id="sites" title={t('sites')} means={t('sitesMeans')}>
+          <Group
+            id="retention"
+            title={t('retentionTitle')}
+            means={t('retentionMeans')}
+            of={key}
+            names={['retention_days']}
+          />
+          <Group id="sites" title={t('sites')} of={key} names={['origins']}>
             <AreaField
               of={key}
               name="origins"
               rows={4}
               placeholder={'https://shop.example\nhttps://www.shop.example'}
             />
-          </Section>
+          </Group>
+          <Group
+            id="identity"
+            title={t('identityTitle')}
+            means={t('identityMeans')}
+            of={key}
+            names={['verified_only', 'issuer']}
+          >
+            <Controls of={key} names={['verified_only']} />
+            <TextField of={key} name="issuer" />
+            {fresh ? <p className="hint">{t('saveInboxFirst')}</p> : <IdentityKey inbox={inbox.id} />}
+          </Group>
+          <Group id="peek" title={t('typingTitle')} of={key} names={['peek']} plain={t('notSet')} />
+          <Group
+            id="starts"
+            title={t('startsTitle')}
+            means={t('startsMeans')}
+            of={key}
+            names={['visitor_starts', 'address_starts', 'inbox_starts']}
+          />
         </>
       );
     case 'mail':
@@ -227,25 +233,18 @@ function Parts({ of: key, tab, inbox, fresh }: { of: string; tab: Tab; inbox: In
     default:
       return (
         <>
-          <Section id="name" title={t('name')} means={t('inboxNameMeans')}>
-            <TextField of={key} name="name" wide />
+          <Section id="basics" title={t('basics')}>
+            <TextField of={key} name="name" />
+            <TextField of={key} name="public_name" placeholder={config?.settings.name || undefined} />
+            {fresh && queueField}
+          </Section>
+          <Section id="look" title={t('lookOf')}>
+            <BrandField of={key} />
             <LogoField of={key} />
           </Section>
-          <Section id="colour" title={t('colour')} means={t('colourMeans')}>
-            <BrandField of={key} />
-          </Section>
-          <Section id="greeting" title={t('greeting')} means={t('greetingMeans')}>
-            <AutomaticTextField of={key} name="greeting" placeholder={t('noneOption')} />
-          </Section>
-          <Section id="notice" title={t('noticeAndLinks')} means={t('noticeMeans')}>
-            <AreaField of={key} name="notice" rows={2} placeholder={t('noneOption')} />
-            <AreaField of={key} name="links" placeholder={t('noneOption')} />
-          </Section>
-          <Section id="place" title={t('placeOnPage')} means={t('placeMeans')}>
-            <CardsField of={key} name="side" />
-            <TextField of={key} name="gap_side" />
-            <TextField of={key} name="gap_below" />
-          </Section>
+          <Group id="greeting" title={t('greeting')} of={key} names={['greeting']} />
+          <Group id="notice" title={t('noticeAndLinks')} of={key} names={['notice', 'links']} plain={t('none')} />
+          <Group id="place" title={t('placeOnPage')} of={key} names={['side', 'gap_side', 'gap_below']} />
         </>
       );
   }

@@ -23,10 +23,11 @@ export function InboxesPage() {
     : [];
   const none = config?.queues.length === 0;
   const add = () => {
+    const queues = activeIn(config);
     const key = editor.begin('inbox', {
       name: '',
       style: 'live_return',
-      queue: activeIn(config)[0]?.id,
+      queue: queues.length === 1 ? queues[0]!.id : '',
       rating: true,
       redact: ['card'],
       mail_originals: 'unless_masked',

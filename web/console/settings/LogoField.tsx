@@ -1,6 +1,7 @@
 import { useRef, useState } from 'react';
 import { t } from './locales';
-import { FaultLine, Label, useField } from './useField';
+import { Row } from './Row';
+import { useField } from './useField';
 
 /** Width and height of the largest logo in pixels: twice the size at which the chat shows it. */
 const SIZE = 72;
@@ -19,8 +20,7 @@ export function LogoField({ of: key }: { of: string }) {
       );
   };
   return (
-    <div className="wide">
-      <Label b={b} />
+    <Row b={b}>
       <div className="row">
         {logo && <img src={logo} alt="" width={36} height={36} style={{ objectFit: 'contain' }} />}
         <input
@@ -39,14 +39,12 @@ export function LogoField({ of: key }: { of: string }) {
           </button>
         )}
       </div>
-      {fault ? (
+      {fault && (
         <p className="fault" role="alert">
           {fault}
         </p>
-      ) : (
-        <FaultLine b={b} />
       )}
-    </div>
+    </Row>
   );
 }
 

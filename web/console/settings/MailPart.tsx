@@ -4,7 +4,8 @@ import { useLive } from '../session/context';
 import { errorText } from '../session/errorText';
 import { Unsaved } from './ConfirmLeave';
 import { useEditor, useEditorState } from './editorContext';
-import { AreaField, Section, SwitchField, TextField } from './Fields';
+import { AreaField, Section, TextField } from './Fields';
+import { Group } from './Group';
 import { type Key as Text, t } from './locales';
 import { MailConnect } from './MailConnect';
 import { MailFindings } from './MailFindings';
@@ -44,16 +45,15 @@ export function MailPart({ of: key, inbox, fresh }: { of: Key; inbox: Inbox; fre
         </Section>
       )}
       {account && <MailProblems key={inbox.id} inbox={inbox.id} />}
-      <Section id="forms" title={t('mailForms')}>
-        <AreaField of={key} name="form_senders" placeholder={t('noneOption')} />
-      </Section>
-      <Section id="unread" title={t('mailUnread')} means={t('mailUnreadMeans')}>
-        <SwitchField of={key} name="mail_unread_off" />
-        <TextField of={key} name="mail_after_ms" />
-        <TextField of={key} name="mail_every_ms" />
-        <TextField of={key} name="mail_messages" />
-      </Section>
-      <Section id="text" title={t('mailText')}>
+      <Group id="forms" title={t('mailForms')} of={key} names={['form_senders']} />
+      <Group
+        id="unread"
+        title={t('mailUnread')}
+        means={t('mailUnreadMeans')}
+        of={key}
+        names={['mail_after_ms', 'mail_every_ms', 'mail_messages', 'mail_unread_off']}
+      />
+      <Group id="text" title={t('mailText')} of={key} names={['mail_signature', 'mail_text', 'mail_page']}>
         <AreaField
           of={key}
           name="mail_text"
@@ -61,9 +61,9 @@ export function MailPart({ of: key, inbox, fresh }: { of: Key; inbox: Inbox; fre
           placeholder={'{hello}\n\n{intro}\n\n{messages}\n\n{link}\n\n{answer}\n\n{signature}'}
         />
         <AreaField of={key} name="mail_signature" placeholder={t('noneOption')} />
-        <TextField of={key} name="mail_page" wide />
+        <TextField of={key} name="mail_page" />
         {!fresh && <Preview inbox={inbox} />}
-      </Section>
+      </Group>
     </>
   );
 }

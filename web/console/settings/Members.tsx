@@ -12,6 +12,7 @@ import { useEditor, useEditorState } from './editorContext';
 import { count, t } from './locales';
 import { type Agent, byId, keyOf, same } from './model/config';
 import { FIRST, LAST, membersOf, rankOf, withRank } from './model/members';
+import { Section } from './Section';
 import { useShownAgents } from './useShownAgents';
 
 /** Rows of a page. */
@@ -40,14 +41,20 @@ export function Members({ queue }: { queue: string }) {
     });
   });
   if (!config) return null;
-  if (loaded && !loaded.includes(queue)) return <Skeleton rows={3} height={40} />;
+  if (loaded && !loaded.includes(queue))
+    return (
+      <Section id="members" title={t('members')} summary="">
+        <Skeleton rows={3} height={40} />
+      </Section>
+    );
   const left = all.filter((a) => rankOf(a, queue) === undefined).length;
   return (
-    <section id="members">
-      <h2>
-        {t('members')}
-        <span>{count('membersMean', all.length - left)}</span>
-      </h2>
+    <Section
+      id="members"
+      title={t('members')}
+      means={count('membersMean', all.length - left)}
+      summary={count('nAgents', all.length - left)}
+    >
       <div>
         {all.length === 0 && <p className="hint none">{t('nobodyMember')}</p>}
         <ul className="mems">
@@ -73,7 +80,7 @@ export function Members({ queue }: { queue: string }) {
           </select>
         )}
       </div>
-    </section>
+    </Section>
   );
 }
 

@@ -2,11 +2,12 @@ import { useRef } from 'react';
 import { flushSync } from 'react-dom';
 import { Icon } from '../ui/Icon';
 import { useEditorState } from './editorContext';
-import { Order } from './FormPart';
 import { t } from './locales';
 import { activeIn, idOf, type Key } from './model/config';
 import { conditionText, type OverflowStep, stepsOf, timeText } from './model/overflow';
-import { FaultLine, useField } from './useField';
+import { Order } from './Order';
+import { Row } from './Row';
+import { useField } from './useField';
 
 const MAX_STEPS = 5;
 
@@ -26,11 +27,7 @@ export function OverflowField({ of: key }: { of: Key }) {
     list.current?.querySelector<HTMLElement>('li:last-child select')?.focus();
   };
   return (
-    <fieldset className="wide" id={b.id} tabIndex={-1}>
-      <legend className="lbl">
-        {b.f.label}
-        {b.changed && <span className="was"> {t('notSaved')}</span>}
-      </legend>
+    <Row b={b} group below titled>
       <ul className="asked" ref={list}>
         {steps.map((step, i) => (
           <li key={i}>
@@ -88,9 +85,7 @@ export function OverflowField({ of: key }: { of: Key }) {
         <Icon name="plus" className="sm" />
         {t('addOverflowStep')}
       </button>
-      <FaultLine b={b} />
-      {b.overruled && <p className="hint t-warn">{b.overruled}</p>}
-      <p className="hint">{b.f.doc}</p>
-    </fieldset>
+      {others.length === 0 && <p className="hint">{t('overflowNeedsQueue')}</p>}
+    </Row>
   );
 }

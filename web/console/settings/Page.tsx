@@ -1,16 +1,17 @@
-import { Fragment, type ReactNode, useEffect } from 'react';
-import { Link, NavLink } from 'react-router';
+import { type FocusEvent, Fragment, type ReactNode, useState } from 'react';
+import { Link } from 'react-router';
 import { Strips } from '../shell/Strips';
 import { Icon, type IconName } from '../ui/Icon';
 import { Empty, Skeleton } from '../ui/Placeholders';
 import { Conflicts } from './Conflicts';
 import { useEditor, useEditorState } from './editorContext';
 import { EmptiedQueues } from './EmptiedQueues';
+import { BarPlace } from './FormBar';
 import { Leavers } from './Leavers';
 import { t } from './locales';
-import { type Key, kindOf } from './model/config';
-import { mayOpen, PLACES } from './paths';
-import { arrive, SaveBar } from './SaveBar';
+import { type Key } from './model/config';
+import { useReveal } from './reveal';
+import { SaveBar } from './SaveBar';
 import { Unsaved } from './Unsaved';
 
 interface Props {
@@ -20,9 +21,11 @@ interface Props {
   /** The object that the page edits; the title shows whether it has unsaved changes. */
   of?: Key;
   actions?: ReactNode;
-  /** Links to sections, or tabs, above the form. */
+  /** Tabs above the form. */
   jump?: ReactNode;
-  /** Content of the third column: the effect of the changes, or a preview. */
+  /** A live preview, in a panel beside the form. */
+  preview?: ReactNode;
+  /** What follows the form, such as a trial of the changes. */
   effect?: ReactNode;
   effectName?: string;
   /** The form takes the full width, as for a table. */
@@ -32,16 +35,14 @@ interface Props {
   children: ReactNode;
 }
 
-/**
- * A page of the settings: the navigation on the left, the form, the effect of the changes on the right, and the save
- * bar.
- */
+/** A page of the settings: its title, one column with the form, and the save bar. */
 export function Page({
   crumbs,
   title,
   of,
   actions,
   jump,
+  preview,
   effect,
   effectName = t('effectOfChanges'),
   full = false,
@@ -51,7 +52,12 @@ export function Page({
   const { config, broken } = useEditorState();
   const editor = useEditor();
   const up = crumbs.at(-1);
-  useEffect(arrive);
+  const [barPlace, setBarPlace] = useState<HTMLElement | null>(null);
+  useReveal(of);
+  const leaveField = (e: FocusEvent) => {
+    const { typing } = editor.state;
+    if (typing && !document.getElementById(typing)?.contains(e.relatedTarget)) editor.setTyping('');
+  };
   return (
     <>
       <div className="top settop">
@@ -77,8 +83,8 @@ export function Page({
         {config && <span className="meta num version">{t('versionN', { version: config.version })}</span>}
       </div>
       <Strips />
-      <div className={`set ${full ? 'full' : ''} ${effect ? '' : 'noeff'}`}>
-        <SettingsNav />
+      {jump}
+      <div className={`set ${full ? 'full' : ''}`} onBlur={leaveField}>
         {broken ? (
           <div className="form" role="alert">
             <Empty icon="oct" title={t('settingsNotRead')}>
@@ -91,55 +97,22 @@ export function Page({
           </div>
         ) : (
           <form className="form" aria-label={title} noValidate onSubmit={(e) => e.preventDefault()}>
-            {jump}
             <Conflicts />
-            {config && !loading ? children : <Skeleton rows={6} height={60} />}
+            <BarPlace value={barPlace}>{config && !loading ? children : <Skeleton rows={6} height={60} />}</BarPlace>
+            {effect && config && (
+              <aside className="eff" aria-label={effectName}>
+                {effect}
+              </aside>
+            )}
           </form>
         )}
-        {effect && config && (
-          <aside className="eff" aria-label={effectName}>
-            {effect}
-          </aside>
-        )}
+        {preview && config && <aside className="preview">{preview}</aside>}
       </div>
       <Leavers />
       <EmptiedQueues />
       <SaveBar />
+      <div ref={setBarPlace} />
     </>
-  );
-}
-
-/** The navigation of the settings; a dot marks pages with unsaved changes. */
-export function SettingsNav() {
-  const { edits } = useEditorState();
-  const places = PLACES.map(({ group, pages }) => ({ group, pages: pages.filter((p) => mayOpen(p.path)) })).filter(
-    (g) => g.pages.length > 0,
-  );
-  const changed = ({ path, kinds }: { path: string; kinds: readonly string[] }) =>
-    edits.keys.some(
-      (k) =>
-        kinds.includes(kindOf(k)) ||
-        (path === '/settings/members' && kindOf(k) === 'agent' && edits.edit(k, 'queues') !== undefined),
-    );
-  return (
-    <nav className="snav" aria-label={t('settings')}>
-      {places.map(({ group, pages }) => (
-        <Fragment key={group}>
-          <h2 className="over">{t(group)}</h2>
-          {pages.map((p) => (
-            <NavLink key={p.path} className="nav" to={p.path}>
-              <span>{t(p.name)}</span>
-              {changed(p) && (
-                <span className="count">
-                  <i className="dot" aria-hidden="true" />
-                  <span className="vh">{t('changesNotSavedMark')}</span>
-                </span>
-              )}
-            </NavLink>
-          ))}
-        </Fragment>
-      ))}
-    </nav>
   );
 }
 

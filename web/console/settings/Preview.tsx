@@ -31,7 +31,7 @@ type State = (typeof STATES)[number][0];
 
 const SIZES = { desktop: [384, 600], phone: [390, 720] } as const;
 /** Inner width of the third column. */
-const ROOM = 246;
+const ROOM = 268;
 
 /**
  * A preview of the chat with the current content of the form; no request is sent to the server. The frame is told

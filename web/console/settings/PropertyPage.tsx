@@ -3,7 +3,6 @@ import { Link, useNavigate, useParams } from 'react-router';
 import { fold } from '../format/text';
 import { Icon } from '../ui/Icon';
 import { Empty } from '../ui/Placeholders';
-import { Changes } from './Changes';
 import { useEditor, useEditorState } from './editorContext';
 import { AreaField, CardsField, Section, SwitchField, TextField } from './Fields';
 import { t } from './locales';
@@ -183,7 +182,6 @@ export function PropertyPage() {
           </button>
         ) : undefined
       }
-      effect={<Changes keys={[key]} />}
     >
       {of && (
         <Section id="basics" title={t('basics')}>

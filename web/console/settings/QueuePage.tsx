@@ -1,30 +1,20 @@
-import { useEffect } from 'react';
-import { Link, useLocation, useNavigate, useParams } from 'react-router';
+import { Fragment, useEffect } from 'react';
+import { Link, useNavigate, useParams } from 'react-router';
 import { useLive, useLiveState } from '../session/context';
 import { Icon } from '../ui/Icon';
 import { Since } from '../ui/When';
-import { Changes } from './Changes';
 import { useEditor, useEditorState } from './editorContext';
-import { Fields, Section } from './Fields';
+import { Controls, Section } from './Fields';
+import { Group } from './Group';
 import { t } from './locales';
 import { Members } from './Members';
 import { keyOf, type Queue } from './model/config';
-import { OverflowField } from './OverflowField';
+import { field } from './model/fields';
+import { QUEUE_GROUPS as GROUPS } from './model/groups';
 import { Gone, Page } from './Page';
-import { ReplayChanges } from './ReplayChanges';
+import { Row } from './Row';
 import { Searchable } from './Searchable';
-
-const JUMPS = [
-  ['basics', 'basics'],
-  ['assignment', 'handingOut'],
-  ['hours', 'businessHours'],
-  ['limits', 'limits'],
-  ['overflow', 'overflow'],
-  ['gone', 'lostAgents'],
-  ['silent', 'silentCustomers'],
-  ['alerts', 'queueAlerts'],
-  ['members', 'members'],
-] as const;
+import { useField } from './useField';
 
 /** The settings of one queue: how its conversations are assigned, and which agents serve it. */
 export function QueuePage() {
@@ -34,14 +24,10 @@ export function QueuePage() {
   const navigate = useNavigate();
   const key = keyOf('queue', id);
   const queue = config && (edits.of(config, key) as unknown as Queue | undefined);
-  const section = useLocation().hash.slice(1);
-  const shown = Boolean(queue);
-  useEffect(() => {
-    if (shown) document.getElementById(section)?.scrollIntoView();
-  }, [section, shown]);
   if (config && !queue) return <Gone what={t('aQueue')} to="/settings/queues" icon="stNew" />;
   const fresh = edits.fresh.has(key);
-  const members = [...edits.objects.keys()].filter((k) => k.startsWith('agent ') && edits.edit(k, 'queues'));
+  const values = (config && edits.of(config, key)) ?? {};
+  const words = (name: string) => field('queue', name).words(values[name], values);
   const drop = () => (editor.forget(key), void navigate('/settings/queues'));
   return (
     <Page
@@ -58,80 +44,67 @@ export function QueuePage() {
           </button>
         ) : undefined
       }
-      jump={
-        <nav className="sjump" aria-label={t('sections')}>
-          {JUMPS.map(([to, name]) => (
-            <a
-              key={to}
-              href={`#${to}`}
-              onClick={(e) => (e.preventDefault(), document.getElementById(to)?.scrollIntoView())}
-            >
-              {t(name)}
-            </a>
-          ))}
-        </nav>
-      }
-      effect={
-        <>
-          <Changes keys={[key, ...members]} />
-          <ReplayChanges queue={id} />
-          {!fresh && <Waiting id={id} />}
-          <UsedBy id={id} />
-        </>
-      }
     >
       {queue && (
-        <>
-          <Section id="basics" title={t('basics')} means={t('basicsMeans')}>
-            <Fields of={key} section="basics" />
+        <Fragment key={id}>
+          <Section id="basics" title={t('basics')}>
+            <Controls of={key} names={GROUPS.basics} />
             {fresh && config.pools.length > 1 && <PoolField of={key} />}
           </Section>
-          <Section id="assignment" title={t('handingOut')} means={t('handingMeans')}>
-            <Fields of={key} section="assignment" />
-          </Section>
-          <Section id="hours" title={t('businessHours')} means={t('businessHoursMean')}>
-            <Fields of={key} section="hours" />
-          </Section>
-          <Section id="limits" title={t('limits')} means={t('queueLimitsMean')}>
-            <Fields of={key} section="limits" />
-          </Section>
-          <Section id="overflow" title={t('overflow')} means={t('overflowMeans')}>
-            <OverflowField of={key} />
-          </Section>
-          <Section id="gone" title={t('lostAgents')} means={t('lostAgentsMean')}>
-            <Fields of={key} section="gone" />
-          </Section>
-          <Section id="silent" title={t('silentCustomers')} means={t('silentCustomersMean')}>
-            <Fields of={key} section="silent" />
-          </Section>
-          <Section id="alerts" title={t('queueAlerts')} means={t('queueAlertsMean')}>
-            <Fields of={key} section="alerts" />
-          </Section>
+          <Group id="hours" title={t('businessHours')} of={key} names={GROUPS.hours} open={fresh} />
+          <Group id="overflow" title={t('overflow')} of={key} names={GROUPS.overflow} open={fresh} />
+          <Group
+            id="service-level"
+            title={t('serviceLevelGroup')}
+            of={key}
+            names={GROUPS.serviceLevel}
+            summary={t('goalWithin', { goal: words('service_level_goal'), time: words('service_level_ms') })}
+          />
           <Members queue={id} />
-        </>
+          <Group id="assignment" title={t('handingOut')} of={key} names={GROUPS.assignment} plain={words('strategy')} />
+          <Group id="replies" title={t('replyTimes')} of={key} names={GROUPS.replies} plain={words('reply_ms')} />
+          <Group
+            id="limits"
+            title={t('limits')}
+            means={t('queueLimitsMean')}
+            of={key}
+            names={GROUPS.limits}
+            plain={words('max_waiting')}
+          />
+          <Group id="greeting" title={t('greeting')} of={key} names={GROUPS.greeting} />
+          <Group
+            id="gone"
+            title={t('lostAgents')}
+            means={t('lostAgentsMean')}
+            of={key}
+            names={GROUPS.gone}
+            plain={words('agent_lost')}
+          />
+          <Group id="silent" title={t('silentCustomers')} of={key} names={GROUPS.silent} plain={t('notSet')} />
+          <Group id="alerts" title={t('queueAlerts')} of={key} names={GROUPS.alerts} plain={t('none')} />
+          <Group id="advanced" title={t('advancedGroup')} of={key} names={GROUPS.advanced} plain={t('notSet')} />
+          {!fresh && <Waiting id={id} />}
+          {!fresh && <UsedBy id={id} />}
+        </Fragment>
       )}
     </Page>
   );
 }
 
 function PoolField({ of: key }: { of: string }) {
-  const { config, edits } = useEditorState();
+  const { config } = useEditorState();
   const editor = useEditor();
-  const pool = String((config && edits.of(config, key)?.pool) ?? '');
+  const b = useField(key, 'pool');
   return (
-    <div>
-      <label className="lbl" htmlFor="pool">
-        {t('pool')}
-      </label>
-      <select id="pool" className="in" value={pool} onChange={(e) => editor.renew(key, { pool: e.target.value })}>
+    <Row b={b}>
+      <select {...b.aria} className="in" value={b.text} onChange={(e) => editor.renew(key, { pool: e.target.value })}>
         {config?.pools.map((p) => (
           <option key={p.id} value={p.id} dir="auto">
             {p.name}
           </option>
         ))}
       </select>
-      <p className="hint">{t('poolMeans')}</p>
-    </div>
+    </Row>
   );
 }
 
@@ -140,23 +113,21 @@ function Waiting({ id }: { id: string }) {
   useEffect(() => live.watch('queues'), [live]);
   const q = useLiveState((s) => s.queues)?.find((v) => v.id === id);
   return (
-    <section className="card" aria-labelledby="eff-waiting">
-      <h2 id="eff-waiting">
-        {t('waitingNow')}
-        <span className="count">{q?.waiting ?? t('none')}</span>
-      </h2>
-      <dl className="facts">
-        <dt>{t('longestWaitNow')}</dt>
-        <dd>{q?.oldest_since ? <Since at={q.oldest_since} /> : t('none')}</dd>
-        <dt>{t('accepting')}</dt>
-        <dd>{q?.accepting ?? 0}</dd>
-        <dt>{t('withFreeSlot')}</dt>
-        <dd>{q?.free ?? 0}</dd>
-      </dl>
-      <p className="hint">
-        {t('orderStays')} <Link to={`/queues/${id}`}>{t('seeThem')}</Link>
-      </p>
-    </section>
+    <Section id="waiting" title={t('waitingNow')} summary={q?.waiting ?? t('none')}>
+      <div>
+        <dl className="facts">
+          <dt>{t('longestWaitNow')}</dt>
+          <dd>{q?.oldest_since ? <Since at={q.oldest_since} /> : t('none')}</dd>
+          <dt>{t('accepting')}</dt>
+          <dd>{q?.accepting ?? 0}</dd>
+          <dt>{t('withFreeSlot')}</dt>
+          <dd>{q?.free ?? 0}</dd>
+        </dl>
+        <p className="hint">
+          {t('orderStays')} <Link to={`/queues/${id}`}>{t('seeThem')}</Link>
+        </p>
+      </div>
+    </Section>
   );
 }
 
@@ -165,14 +136,13 @@ function UsedBy({ id }: { id: string }) {
   const administrator = useLive().session.agent.role === 'administrator';
   const inboxes = config?.inboxes.filter((i) => i.queue === id || i.topics?.some((topic) => topic.queue === id)) ?? [];
   return (
-    <section className="card" aria-labelledby="eff-used">
-      <h2 id="eff-used">{t('usedBy')}</h2>
+    <Section id="used" title={t('usedBy')} summary={inboxes.map((i) => i.name).join(', ') || t('none')}>
       {inboxes.length === 0 ? (
         <p className="hint">{t('noInboxUses')}</p>
       ) : (
         <Searchable list={inboxes} label={t('inboxes')} size={20}>
           {(shown) => (
-            <ul>
+            <ul className="used">
               {shown.map((i) => (
                 <li key={i.id}>
                   <Icon name="inbox" className="sm" />
@@ -194,6 +164,6 @@ function UsedBy({ id }: { id: string }) {
           )}
         </Searchable>
       )}
-    </section>
+    </Section>
   );
 }

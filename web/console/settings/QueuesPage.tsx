@@ -130,7 +130,8 @@ function useNewQueue(): () => void {
     if (!config) return;
     const begun = [...edits.fresh.keys()].find((k) => kindOf(k) === 'pool');
     const pool = config.pools[0]?.id ?? idOf(begun ?? editor.begin('pool', { name: t('everybodyPool') }));
-    const key = editor.begin('queue', { name: '', pool });
+    // With the default goal this is 80/20, the usual service level.
+    const key = editor.begin('queue', { name: '', pool, service_level_ms: 20_000 });
     nameFirst(key);
     void navigate(`/settings/queues/${idOf(key)}`);
   };

@@ -7,7 +7,6 @@ import { errorText } from '../session/errorText';
 import { allows } from '../session/role';
 import { Icon } from '../ui/Icon';
 import { Empty } from '../ui/Placeholders';
-import { Changes } from './Changes';
 import { useEditor, useEditorState } from './editorContext';
 import { CardsField, Section, SwitchField, TextField } from './Fields';
 import { list, t } from './locales';
@@ -149,7 +148,6 @@ export function RolePage() {
           </button>
         )
       }
-      effect={<Changes keys={[key]} />}
     >
       <Section id="basics" title={t('basics')}>
         <TextField of={key} name="name" wide />

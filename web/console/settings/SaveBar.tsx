@@ -3,7 +3,9 @@ import { useLocation, useNavigate } from 'react-router';
 import { tag } from '../i18n';
 import { CommandKeys, useCommand } from '../keyboard/KeyListener';
 import { useLive } from '../session/context';
+import { opens } from '../session/role';
 import { Icon } from '../ui/Icon';
+import { Changes } from './Changes';
 import { useEditor, useEditorState } from './editorContext';
 import { count, t } from './locales';
 import { idOf, type Key, keyOf, kindOf, type Thing } from './model/config';
@@ -13,7 +15,14 @@ import { maskedWithOriginals } from './model/masking';
 import { shortened } from './model/retention';
 import { OriginalsConfirm } from './OriginalsConfirm';
 import { fieldId, pathOf } from './paths';
+import { ReplayChanges } from './ReplayChanges';
 import { RetentionConfirm } from './RetentionConfirm';
+import { reveal } from './reveal';
+
+export { nameFirst } from './reveal';
+
+/** The kinds of objects whose changes a replay can show. */
+const REPLAYED = new Set(['settings', 'queue', 'agent', 'inbox']);
 
 /**
  * Returns a function that saves all changes, and the question that it asks before changes that erase conversations or
@@ -58,23 +67,6 @@ export function useSave(): [save: () => Promise<boolean>, question: ReactNode] {
   return [save, question];
 }
 
-/** Id of the field to focus once its page is shown; '' if there is none. */
-let wanted = '';
-
-/** Focuses the name of a new object when its page opens. */
-export function nameFirst(key: Key): void {
-  wanted = fieldId(key, 'name');
-}
-
-/** Focuses the requested field; each page calls it after rendering. */
-export function arrive(): void {
-  const box = wanted === '' ? null : document.getElementById(wanted);
-  if (!box) return;
-  wanted = '';
-  box.scrollIntoView({ block: 'center' });
-  box.focus();
-}
-
 /** Returns a function that goes to the first field that cannot be saved, on whichever page it is. */
 function useJump(): () => void {
   const editor = useEditor();
@@ -83,9 +75,9 @@ function useJump(): () => void {
     const { config, edits } = editor.state;
     const first = config && edits.faults(config)[0];
     if (!first) return;
-    wanted = fieldId(first.key, first.name);
-    arrive();
-    if (wanted !== '') void navigate(pathOf(first.key, first.name));
+    const here = document.getElementById(fieldId(first.key, first.name));
+    if (here) reveal(here);
+    else void navigate(`${pathOf(first.key, first.name)}#${first.name}`);
   }, [editor, navigate]);
 }
 
@@ -106,7 +98,7 @@ function takesEffect(edits: Edits): string {
  */
 export function SaveBar() {
   const editor = useEditor();
-  const { edits, config, saving, refused, clashes, theirs } = useEditorState();
+  const { edits, config, saving, refused, clashes, theirs, typing, submitted } = useEditorState();
   const [save, question] = useSave();
   const jump = useJump();
   const shown = edits.count > 0;
@@ -120,7 +112,16 @@ export function SaveBar() {
     editor.discard();
     if (gone) void navigate(pathname.split('/').slice(0, 3).join('/'), { replace: true });
   };
-  const faults = config && shown ? edits.faults(config) : [];
+  const faults = (config && shown ? edits.faults(config) : []).filter(
+    ({ key, name }) => typing !== fieldId(key, name) && (submitted || edits.edit(key, name)),
+  );
+  const [panel, setPanel] = useState<'' | 'changes' | 'replay'>('');
+  if (!shown && panel) setPanel('');
+  const toggle = (name: typeof panel) => ({
+    'aria-expanded': panel === name,
+    onClick: () => setPanel(panel === name ? '' : name),
+  });
+  const replayable = opens('/reports') && edits.keys.some((k) => REPLAYED.has(kindOf(k)) && !edits.fresh.has(k));
   const names = config
     ? [...new Set(edits.keys.map((k) => String((edits.of(config, k) as Thing | undefined)?.name || t('notSaved'))))]
     : [];
@@ -130,11 +131,24 @@ export function SaveBar() {
         {shown ? count('changesUnsaved', edits.count) : ''}
       </div>
       {question}
+      {panel && (
+        <div className="save-panel">
+          {panel === 'changes' ? (
+            <Changes keys={edits.keys} />
+          ) : (
+            <ReplayChanges queue={/^\/settings\/queues\/([^/]+)/.exec(pathname)?.[1]} />
+          )}
+          <button type="button" className="ib sm" aria-label={t('close')} onClick={() => setPanel('')}>
+            <Icon name="x" className="sm" />
+          </button>
+        </div>
+      )}
       {shown && (
         <section className="save" aria-label={t('changesNotSaved')}>
-          <span className="chip warn" title={names.join(', ')}>
+          <button type="button" className="chip warn" title={names.join(', ')} {...toggle('changes')}>
             {count('changes', edits.count)}
-          </span>
+            <Icon name="cdown" className="sm" />
+          </button>
           {refused ? (
             <span className="grow t-bad" role="alert">
               <Icon name="oct" className="sm" /> {refused}
@@ -150,6 +164,11 @@ export function SaveBar() {
               {takesEffect(edits)}
               {theirs > 0 ? ` ${t('savedOtherFields', { version: theirs })}` : ''}
             </span>
+          )}
+          {replayable && (
+            <button type="button" className="btn ghost" {...toggle('replay')}>
+              {t('openWhatIf')}
+            </button>
           )}
           <button type="button" className="btn ghost" disabled={saving} onClick={discard}>
             {t('discard')}

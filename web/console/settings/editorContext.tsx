@@ -3,6 +3,7 @@ import { useLive } from '../session/context';
 import { allowsAdministrator } from '../session/role';
 import { useSubscription } from '../session/useSubscription';
 import { type EditorState, SettingsEditor } from './model/editor';
+import { markUnsaved } from './SettingsNav';
 
 const Context = createContext<SettingsEditor | null>(null);
 
@@ -28,6 +29,10 @@ export function EditorProvider({ children }: { children: ReactNode }) {
       }),
   );
   useEffect(() => void editor.load(), [editor]);
+  useEffect(() => {
+    const stop = editor.subscribe(() => markUnsaved(editor.state.edits));
+    return () => (stop(), markUnsaved(undefined));
+  }, [editor]);
   const { value: latest } = useSubscription('config', { only: {} }, { fields: ['version'] });
   // A save makes versions that the editor knows without reading them.
   const outdated = useSyncExternalStore(editor.subscribe, () => {

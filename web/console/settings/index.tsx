@@ -1,6 +1,7 @@
 import { Navigate, Route, Routes, useLocation } from 'react-router';
 import { loadNamespace } from '../i18n';
 import { lazyPage } from '../ui/lazyComponent';
+import { usePhone } from '../ui/mediaQuery';
 import { AgentsPage } from './AgentsPage';
 import { CentrePage } from './CentrePage';
 import { Checklist } from './Checklist';
@@ -8,12 +9,15 @@ import { ConfirmLeave } from './ConfirmLeave';
 import { EditorProvider } from './editorContext';
 import { InboxesPage } from './InboxesPage';
 import { InboxPage } from './InboxPage';
+import { t } from './locales';
+import { Page } from './Page';
 import { firstPage, mayOpen } from './paths';
 import { LabelsPage, PropertyPage } from './PropertyPage';
 import { MailConnected } from './MailConnect';
 import { QueuePage } from './QueuePage';
 import { QueuesPage } from './QueuesPage';
 import { RolePage, RolesPage } from './RolesPage';
+import { SettingsNav } from './SettingsNav';
 import { TeamPage, TeamsPage } from './TeamsPage';
 import './settings.css';
 
@@ -79,9 +83,18 @@ const SHARED = (
 /** The settings of the centre. The role decides which pages open; the server enforces the same rule. */
 export function Settings() {
   const { pathname } = useLocation();
+  const isList = usePhone() && pathname === '/settings';
   return (
     <EditorProvider>
-      {mayOpen(pathname) ? <Pages /> : <Navigate to={firstPage()} replace />}
+      {mayOpen(pathname) ? (
+        <Pages />
+      ) : isList ? (
+        <Page crumbs={[]} title={t('settings')}>
+          <SettingsNav />
+        </Page>
+      ) : (
+        <Navigate to={firstPage()} replace />
+      )}
       <ConfirmLeave />
     </EditorProvider>
   );

@@ -1,4 +1,4 @@
-import { allowsAdministrator, allowsSupervisor } from '../session/role';
+import { allowsAdministrator, allowsSupervisor, opens, SETTINGS_PAGES } from '../session/role';
 import { SETTINGS } from './gen/settings';
 import type { Key as Text } from './locales';
 import { idOf, type Key, type Kind, kindOf } from './model/config';
@@ -28,12 +28,25 @@ export const PLACES = [
     pages: [
       { path: '/settings/queues', name: 'queues', kinds: ['queue', 'pool'] as Kind[] },
       { path: '/settings/members', name: 'agentsInQueues', kinds: [] as Kind[] },
-      { path: '/settings/agents', name: 'agents', kinds: ['agent'] as Kind[] },
-      { path: '/settings/teams', name: 'teams', kinds: ['team'] as Kind[] },
-      { path: '/settings/roles', name: 'roles', kinds: ['role'] as Kind[] },
       { path: '/settings/labels', name: 'labelsAndAttributes', kinds: ['label', 'attribute'] as Kind[] },
       { path: RULE_PAGES.rule, name: 'rulesPage', kinds: [] as Kind[] },
       { path: RULE_PAGES.policy, name: 'serviceLevelsPage', kinds: [] as Kind[] },
+    ],
+  },
+  {
+    group: 'peopleGroup',
+    pages: [
+      { path: '/settings/agents', name: 'agents', kinds: ['agent'] as Kind[] },
+      { path: '/settings/teams', name: 'teams', kinds: ['team'] as Kind[] },
+      { path: '/settings/roles', name: 'roles', kinds: ['role'] as Kind[] },
+    ],
+  },
+  {
+    group: 'moderationGroup',
+    pages: [
+      { path: '/set-aside', name: 'setAsideMail', kinds: [] as Kind[] },
+      { path: '/bans', name: 'bans', kinds: [] as Kind[] },
+      { path: '/erasures', name: 'erasures', kinds: [] as Kind[] },
     ],
   },
   {
@@ -76,6 +89,8 @@ const PERMISSIONS: Record<string, string> = {
 
 /** Reports whether the agent can use the page of the settings to which an address belongs. */
 export function mayOpen(path: string): boolean {
+  const own = SETTINGS_PAGES.find((page) => page === path && page !== '/settings');
+  if (own) return opens(own);
   const page = path.split('/')[2] ?? '';
   const permission = PERMISSIONS[page] ?? 'config.edit';
   return OF_SUPERVISORS.includes(`/settings/${page}`) ? allowsSupervisor(permission) : allowsAdministrator(permission);

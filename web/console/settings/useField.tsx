@@ -2,8 +2,9 @@ import { useEditor, useEditorState } from './editorContext';
 import { t } from './locales';
 import { type Key, kindOf, type Thing } from './model/config';
 import { type Field, field } from './model/fields';
-import { overruled } from './model/overruled';
+import { isInert, overruled } from './model/overruled';
 import { fieldId } from './paths';
+import { unfold } from './reveal';
 
 export interface Bound {
   f: Field;
@@ -13,7 +14,12 @@ export interface Bound {
   /** The value as shown in a text field. */
   text: string;
   changed: boolean;
+  /** The error, once the field was left or Save was pressed. */
   fault: string;
+  /** Where the value comes from, if it is inherited. */
+  source: string;
+  /** No value of the setting has an effect under the other settings. */
+  inert: boolean;
   /** Why the setting has no effect; '' if it has. */
   overruled: string;
   set: (value: unknown) => void;
@@ -25,12 +31,17 @@ export interface Bound {
 /** Returns one field of an object, with unsaved changes applied. */
 export function useField(key: Key, name: string): Bound {
   const editor = useEditor();
-  const { edits, config } = useEditorState();
+  const { edits, config, typing, submitted } = useEditorState();
   const f = field(kindOf(key), name);
   const of = (config && edits.of(config, key)) ?? {};
   const edit = edits.edit(key, name);
   const id = fieldId(key, name);
-  const fault = edit?.fault ?? '';
+  const missing = submitted && !edit && edits.fresh.has(key) && config;
+  const found = missing ? edits.faults(config).find((one) => one.key === key && one.name === name) : edit;
+  const fault = typing === id ? '' : (found?.fault ?? '');
+  const source = of[name] ? undefined : f.source?.(of);
+  // An error that is shown stays until it is corrected.
+  const begin = () => !fault && document.getElementById(id)?.contains(document.activeElement) && editor.setTyping(id);
   return {
     f,
     id,
@@ -39,25 +50,19 @@ export function useField(key: Key, name: string): Bound {
     text: edit?.raw ?? f.write(of[name]),
     changed: edit !== undefined && !edits.fresh.has(key),
     fault,
+    source: source ? t('inheritedFrom', { label: source }) : '',
+    inert: config !== null && isInert(config, edits, key, name),
     overruled: config ? overruled(config, edits, key, name) : '',
-    set: (value) => editor.set(key, name, value),
-    type: (text) => editor.type(key, name, text),
+    set: (value) => (begin(), editor.set(key, name, value)),
+    type: (text) => (begin(), editor.type(key, name, text)),
     aria: { id, 'aria-invalid': fault ? true : undefined, 'aria-describedby': fault ? `${id}-fault` : undefined },
   };
 }
 
-export function Label({ b }: { b: Bound }) {
-  return (
-    <label className="lbl" htmlFor={b.id}>
-      {b.f.label}
-      {b.changed && <span className="was"> {t('notSaved')}</span>}
-    </label>
-  );
-}
-
+/** The error of a field. It opens the folded group in which it appears. */
 export function FaultLine({ b }: { b: Bound }) {
   return b.fault ? (
-    <p className="fault" id={`${b.id}-fault`}>
+    <p className="fault" id={`${b.id}-fault`} ref={unfold}>
       {b.fault}
     </p>
   ) : null;

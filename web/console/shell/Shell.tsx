@@ -11,7 +11,7 @@ import { FloatingOffers } from '../offers/Offers';
 import { ROOT } from '../root';
 import { useLive, useLiveState, useNow, useToday } from '../session/context';
 import { replyLimit, unattendable } from '../session/me';
-import { opens } from '../session/role';
+import { opens, SETTINGS_PAGES } from '../session/role';
 import { useActiveQueues } from '../session/useQueues';
 import { setColorScheme, useColorScheme } from '../ui/colorScheme';
 import { Icon } from '../ui/Icon';
@@ -20,6 +20,7 @@ import { usePhone } from '../ui/mediaQuery';
 import { usePaged } from '../ui/Pager';
 import { UNKNOWN } from '../ui/Placeholders';
 import { Presence, signOut } from './Presence';
+import { SuspendedCount } from './SuspendedCount';
 import { Toast } from './Toast';
 import { held, useUpgrade } from './Upgrade';
 import { usePanes } from './usePanes';
@@ -31,6 +32,11 @@ const TabBar = lazyComponent(
   'main',
   () => import('./PhoneNavigation'),
   (m) => m.TabBar,
+);
+const SettingsNav = lazyComponent(
+  'settings',
+  () => import('../settings/SettingsNav'),
+  (m) => m.SettingsNav,
 );
 const SignOut = lazyComponent(
   'lists',
@@ -72,10 +78,15 @@ export function Shell({ leave }: { leave: (why: string) => void }) {
   const talk = pathname.startsWith('/c/');
   const work = pathname.startsWith('/work') || talk;
   const full = pathname === '/wall' && new URLSearchParams(search).has('full');
+  const inSettings = SETTINGS_PAGES.some((page) => pathname.startsWith(page));
+  // The page from which the settings were opened.
+  const [outside, setOutside] = useState('/work');
+  if (!inSettings && pathname !== '/' && outside !== pathname + search) setOutside(pathname + search);
+  const side = inSettings ? 'in-settings' : prefs.folded ? 'folded' : '';
   usePanes();
   useUpgrade();
   useGo();
-  useCommand('fold', phone || full ? null : () => live.prefs.set({ folded: !prefs.folded }));
+  useCommand('fold', phone || full || inSettings ? null : () => live.prefs.set({ folded: !prefs.folded }));
   useEffect(() => {
     document.documentElement.dataset.density = prefs.density;
   }, [prefs.density]);
@@ -86,8 +97,8 @@ export function Shell({ leave }: { leave: (why: string) => void }) {
   // On a phone the list is hidden while a conversation is open.
   const floats = !work || (phone && talk);
   return (
-    <div className={`app ${talk ? 'in-conv' : ''} ${prefs.folded ? 'folded' : ''} ${full ? 'full' : ''}`}>
-      {!full && <Side />}
+    <div className={`app ${talk ? 'in-conv' : ''} ${side} ${full ? 'full' : ''}`}>
+      {!full && <Side back={inSettings && !phone ? outside : ''} />}
       <main className="sheet">
         {paused && (
           <Suspense>
@@ -232,17 +243,20 @@ function useGo() {
   useCommand('goQueues', to('/queues'));
   useCommand('goWall', opens('/wall') ? to('/wall') : null);
   useCommand('goReports', opens('/reports') ? to('/reports') : null);
-  useCommand('goSettings', opens('/settings') ? to('/settings') : null);
+  const settings = SETTINGS_PAGES.find(opens);
+  useCommand('goSettings', settings ? to(settings) : null);
   useCommand('goMe', to('/me'));
   useCommand('goHelp', () => void window.open(`${ROOT}help`, '_blank', 'noopener'));
   useCommand('scheme', () => setColorScheme(scheme === 'dark' ? 'light' : 'dark'));
 }
 
-function Side() {
+/** The side bar. In the settings, back is the way out of them, and their list replaces the main navigation. */
+function Side({ back }: { back: string }) {
   const live = useLive();
   const centre = useLiveState((s) => s.centre);
   const role = live.session.agent.role;
   const tip = useTip();
+  const settings = SETTINGS_PAGES.find(opens);
   return (
     <header className="side" data-pane>
       <div className="brand">
@@ -261,7 +275,12 @@ function Side() {
         </button>
       </div>
       <Presence />
-      <nav aria-label={t('mainNav')}>
+      {back && (
+        <Suspense fallback={<span className="grow" />}>
+          <SettingsNav back={back} />
+        </Suspense>
+      )}
+      <nav aria-label={t('mainNav')} hidden={back !== ''}>
         <WorkLinks />
         <QueueLinks />
         <ViewLinks />
@@ -280,28 +299,11 @@ function Side() {
                 <span>{t('reports')}</span>
               </NavLink>
             )}
-            {opens('/bans') && (
-              <NavLink className="nav" to="/bans">
-                <Icon name="ban" />
-                <span>{t('bans')}</span>
-              </NavLink>
-            )}
-            {opens('/set-aside') && (
-              <NavLink className="nav" to="/set-aside" title={t('setAsideMail')}>
-                <Icon name="mail" />
-                <span>{t('setAsideMail')}</span>
-              </NavLink>
-            )}
-            {opens('/erasures') && (
-              <NavLink className="nav" to="/erasures" title={t('erasures')}>
-                <Icon name="trash" />
-                <span>{t('erasures')}</span>
-              </NavLink>
-            )}
-            {opens('/settings') && (
-              <NavLink className="nav" to="/settings" title={tip('goSettings', t('settings'))}>
+            {settings && (
+              <NavLink className="nav" to={settings} title={tip('goSettings', t('settings'))}>
                 <Icon name="settings" />
                 <span>{t('settings')}</span>
+                <SuspendedCount />
               </NavLink>
             )}
           </>

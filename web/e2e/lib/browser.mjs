@@ -1,4 +1,5 @@
 import { chromium } from 'playwright-core';
+import { keepUnfolded } from './folds.mjs';
 import { PATIENCE_MS } from './listen.mjs';
 
 /** Features that Playwright turns off. Chromium reads only the last --disable-features, so they are repeated here. */
@@ -67,8 +68,11 @@ export function shareBrowser() {
   return () => end?.();
 }
 
-/** A person with a browser of their own: context, page, and everything the page complained about. */
-export async function person(browser, options = {}) {
+/**
+ * A person with a browser of their own: context, page, and everything the page complained about. The groups of the settings are
+ * unfolded for them, unless folded is set.
+ */
+export async function person(browser, { folded = false, ...options } = {}) {
   const context = await browser.newContext({
     viewport: { width: 1360, height: 860 },
     locale: 'en-GB',
@@ -76,6 +80,7 @@ export async function person(browser, options = {}) {
     ...options,
   });
   context.setDefaultTimeout(PATIENCE_MS);
+  if (!folded) await keepUnfolded(context);
   const page = await context.newPage();
   const complaints = [];
   const strangers = [];

@@ -51,6 +51,10 @@ export interface EditorState {
   edits: Edits;
   clashes: readonly Clash[];
   saving: boolean;
+  /** The element id of the field that is being filled in. Its error is not shown yet. */
+  typing: string;
+  /** Save was pressed, so that required fields which nobody has filled in show their error too. */
+  submitted: boolean;
   /** Why the last save was refused, in words, if the error does not belong to a field. */
   refused: string;
   /** The version that somebody else saved while there were unsaved changes here; 0 if there is none. */
@@ -78,6 +82,8 @@ export class SettingsEditor {
     edits: new Edits(),
     clashes: [],
     saving: false,
+    typing: '',
+    submitted: false,
     refused: '',
     theirs: 0,
   };
@@ -156,6 +162,11 @@ export class SettingsEditor {
     this.#edit(this.#state.edits.type(this.#config, key, name, text));
   }
 
+  /** Records the field that is being filled in; '' when it is left. */
+  setTyping(id: string): void {
+    if (id !== this.#state.typing) this.#set({ typing: id });
+  }
+
   drop(key: Key, name: string): void {
     this.#edit(this.#state.edits.drop(key, name));
   }
@@ -198,6 +209,7 @@ export class SettingsEditor {
   begin(kind: Exclude<Kind, 'settings'>, value: Thing): Key {
     const id = newId(kind, this.#asker.key());
     const key = keyOf(kind, id);
+    this.#set({ submitted: false });
     this.#edit(this.#state.edits.begin(key, { id, ...value }));
     return key;
   }
@@ -219,7 +231,7 @@ export class SettingsEditor {
    */
   async save(): Promise<Saved> {
     if (this.#state.saving) return 'refused';
-    this.#set({ saving: true, refused: '' });
+    this.#set({ saving: true, refused: '', typing: '', submitted: true });
     try {
       // Fields that the server refused are sent again, because another change may have resolved the conflict.
       const { edits } = this.#state;
@@ -244,7 +256,7 @@ export class SettingsEditor {
       this.#set({ refused: errorText(error) });
       return 'refused';
     } finally {
-      this.#set({ saving: false });
+      this.#set({ saving: false, submitted: this.#state.edits.count > 0 });
     }
   }
 
@@ -377,7 +389,7 @@ export class SettingsEditor {
       edits,
       clashes: config ? edits.clashes(config) : [],
       refused: '',
-      ...(edits.count === 0 ? { theirs: 0 } : {}),
+      ...(edits.count === 0 ? { theirs: 0, submitted: false } : {}),
     });
   }
 

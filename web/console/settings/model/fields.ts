@@ -36,6 +36,8 @@ export interface Field {
   unit?: string;
   /** Text for the default, shown while the field is empty. The default may depend on other fields of the object. */
   zero?: (of: Thing) => string;
+  /** Label of the setting whose value applies while the field is empty, if there is one. */
+  source?: (of: Thing) => string | undefined;
   /** The options of a choice, by value. */
   options?: Options;
   /** When a change takes effect, for the save bar. */
@@ -54,7 +56,8 @@ export type Options = Readonly<Record<string, { name: string; means: string }>>;
 /** Fault reports a text that cannot be parsed as a value. */
 export class Fault extends Error {}
 
-type Behaviour = Pick<Field, 'read' | 'write' | 'fault' | 'words'> & Partial<Pick<Field, 'zero' | 'unit' | 'options'>>;
+type Behaviour = Pick<Field, 'read' | 'write' | 'fault' | 'words'> &
+  Partial<Pick<Field, 'zero' | 'source' | 'unit' | 'options'>>;
 
 function wording(s: Setting, check?: (text: string) => string): Behaviour {
   return {
@@ -97,16 +100,28 @@ const UNITS: Record<Unit, TextKey> = { s: 'unitSeconds', min: 'unitMinutes', h: 
  */
 const IMMEDIATELY = -1;
 
+/** Returns the setting whose value a duration has while it is not set, as in engine/centre. */
+function inheritedFrom(s: Setting, of: Thing): Setting | undefined {
+  if (s.byStyle) return SETTINGS.inbox.find(({ name }) => name === `close_${String(of.style)}_ms` && of[name]);
+  const follows = s.name === 'service_level_ms' || (of.reply_ms && /^(first|next)_reply_ms$/.test(s.name));
+  return follows ? SETTINGS.queue.find(({ name }) => name === 'reply_ms') : undefined;
+}
+
 function span(s: Setting): Behaviour {
   const unit = s.unit as Unit;
-  const byDefault = (of: Thing) =>
-    (s.byStyle
-      ? Math.max(0, Number(of[`close_${String(of.style)}_ms`] || s.byStyle[styleNumber(of.style)]))
-      : s.default) ?? 0;
+  const byDefault = (of: Thing): number => {
+    const from = inheritedFrom(s, of);
+    if (from) return Math.max(0, Number(of[from.name] || from.default || 0));
+    return (s.byStyle ? s.byStyle[styleNumber(of.style)] : s.default) ?? 0;
+  };
   const none = s.none ?? t('atOnceWord');
   return {
     unit: t(UNITS[unit]),
     zero: (of) => (byDefault(of) === 0 ? none : spanText(byDefault(of), unit)),
+    source: (of) => {
+      const from = inheritedFrom(s, of);
+      return from && field(s.byStyle ? 'inbox' : 'queue', from.name).label;
+    },
     read: (typed) => {
       if (typed.trim() === '') return 0;
       const ms = parseSpan(typed, unit);
@@ -316,6 +331,7 @@ function automaticTextFault(typed: string): string {
 
 /** Checks that the settings table cannot express, for a text that is not empty or for each entry of a list. */
 const CHECKS: Record<string, (text: string) => string> = {
+  'settings zone': (typed) => (knownZone(typed) ? '' : t('zoneUnknown')),
   'inbox brand': brandFault,
   'inbox origins': originFault,
   'inbox greeting': automaticTextFault,

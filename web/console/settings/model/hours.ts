@@ -89,3 +89,17 @@ export function knownZone(zone: string): boolean {
     return false;
   }
 }
+
+/** The names of the time zones that this browser knows. */
+export const zones = (): string[] => [...new Set(['UTC', ...Intl.supportedValuesOf('timeZone')])];
+
+/** Returns the zone that a city or a name in the wrong case stands for: Europe/London for "london". */
+export function suggestZone(typed: string): string | undefined {
+  const wanted = typed
+    .replaceAll(/[\s_]+/g, ' ')
+    .trim()
+    .replaceAll(' ', '_')
+    .toLowerCase();
+  const found = zones().find((zone) => `/${zone.toLowerCase()}`.endsWith(`/${wanted}`));
+  return found === typed ? undefined : found;
+}

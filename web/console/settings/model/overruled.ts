@@ -17,6 +17,8 @@ const centres: Ruling = (of, other) => {
   return Number(of.limit) > limit ? t('aboveCentres', { limit }) : '';
 };
 const byHand: Ruling = (of) => (of.pull_only ? t('onlyPicked') : '');
+const withoutUnreadMail: Ruling = (of) =>
+  of.mail_unread_off ? t('switchedOffBy', { label: field('inbox', 'mail_unread_off').label }) : '';
 const withoutMessage: Ruling = (of) => (of.proactive ? '' : t('needsMessage'));
 
 /**
@@ -41,8 +43,7 @@ const RULINGS: Readonly<Record<string, Ruling>> = {
   'queue misses': byHand,
   'queue exclude_ms': byHand,
   'queue auto_accept': byHand,
-  'queue reminder': (of) =>
-    of.reminder && !of.inactive_ms ? t('needsSetting', { label: field('queue', 'inactive_ms').label }) : '',
+  'queue reminder': (of) => (of.inactive_ms ? '' : t('needsSetting', { label: field('queue', 'inactive_ms').label })),
   'inbox greeting': (of, other) => {
     const queue = other(keyOf('queue', String(of.queue)));
     return queue?.greeting ? t('greetingOverruled', { queue: String(queue.name) }) : '';
@@ -56,10 +57,28 @@ const RULINGS: Readonly<Record<string, Ruling>> = {
           : '',
     ]),
   ),
+  'inbox consent_link': (of) => (of.consent ? '' : t('needsSetting', { label: field('inbox', 'consent').label })),
+  'inbox handover_text': (of) => (of.bot ? '' : t('needsSetting', { label: field('inbox', 'bot').label })),
+  'inbox mail_after_ms': withoutUnreadMail,
+  'inbox mail_every_ms': withoutUnreadMail,
   'inbox proactive_agent': withoutMessage,
   'inbox proactive_after_ms': withoutMessage,
   'inbox proactive_pages': withoutMessage,
 };
+
+/** These settings stay on the page with their reason, because another value has an effect, or they have one in part. */
+const WARNED = new Set([
+  'agent limit',
+  'agent access',
+  'queue limit',
+  'queue overflow',
+  'queue nobody',
+  'inbox greeting',
+]);
+
+/** Reports whether no value of a setting has an effect under the other settings. */
+export const isInert = (config: Config, edits: Edits, key: Key, name: string): boolean =>
+  !WARNED.has(`${kindOf(key)} ${name}`) && overruled(config, edits, key, name) !== '';
 
 /**
  * Returns which inboxes of a queue that takes tickets have no account by which the answers could be sent; '' if all
