@@ -37,6 +37,7 @@ type Call struct {
 	InDoubt  bool   // an earlier attempt may have been executed
 	ended    atomic.Bool
 	Marked   bool // for verdicts: the batch that contains the decision marks the effect as finished
+	starved  bool // it has waited for a block of numbers
 }
 
 // Finish answers the call unless it was answered before.

@@ -63,11 +63,12 @@ func (e *entityActor) decide(c *Call) {
 	now := e.moment()
 	starved := false
 	env := entity.Env{Self: e.ref, Now: now, NewID: func() id.ID { return h.IDs.next(now) }, Derive: h.Derive, Zone: zone.OrUTC,
-		Number: func() uint64 { return e.number(&starved) }, Config: h.Node.Config(), ClusterVersion: h.Node.ClusterVersion(), Seq: e.log.seq, NextEffect: e.log.effect + 1,
+		Number: func() uint64 { return e.number(c, &starved) }, Config: h.Node.Config(), ClusterVersion: h.Node.ClusterVersion(), Seq: e.log.seq, NextEffect: e.log.effect + 1,
 		Outage: entity.Outage{Interrupted: e.lease.Interrupted.Load(), TurnedAway: e.lease.TurnedAway.Load()}}
 	out, err := e.guard(c, &env)
 	if starved {
 		// Decide has changed nothing, so it can be called again when the shard has reserved a block of numbers.
+		c.starved = true
 		c.enter(stages.Commit)
 		e.lease.parent.AwaitNumber(c)
 		return
@@ -93,8 +94,8 @@ func replyOf(r *entity.Refusal) event.Message {
 	return m
 }
 
-func (e *entityActor) number(starved *bool) uint64 {
-	number, low, ok := e.lease.numbers.take()
+func (e *entityActor) number(c *Call, starved *bool) uint64 {
+	number, low, ok := e.lease.numbers.take(e.lease.host.Journal.HighestNumber(), c.starved)
 	if low && ok {
 		e.lease.parent.ReserveNumbers()
 	}

@@ -40,6 +40,8 @@ type Journal interface {
 	// ReadIndex calls done with nil when everything that was committed before the call has been applied on this node and the node
 	// still leads the shard in that term; otherwise it calls done with an error. done must not block.
 	ReadIndex(shard uint16, term uint64, done func(error))
+	// HighestNumber returns the highest public number that this node has seen.
+	HighestNumber() *journal.HighestNumber
 }
 
 // Host contains the data that the actors of all entities of a node share. Its fields do not change after an actor has started.

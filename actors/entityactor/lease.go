@@ -49,7 +49,7 @@ type Lease struct {
 func NewLease(h *Host, p Parent, l journal.Leadership) *Lease {
 	s := &Lease{host: h, parent: p, Shard: l.Shard, Term: l.Term}
 	s.mu.flying, s.mu.waiting = map[id.Ref]int{}, map[id.Ref]func(){}
-	s.numbers.shard, s.numbers.shards = l.Shard, h.Shards
+	s.numbers.shard, s.numbers.shards = uint64(l.Shard), uint64(h.Shards)
 	return s
 }
 

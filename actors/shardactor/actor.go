@@ -180,6 +180,7 @@ func (s *shardActor) open(o opening, err error) {
 	}
 	s.ready = true
 	s.nextK = o.nextK
+	s.lease.NumbersUsed(o.nextK)
 	s.lease.opened.Store(true)
 	s.presence.open(o.sessions)
 	h.Subscribers.open(s.lease, o.sessions)

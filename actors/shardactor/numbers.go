@@ -36,7 +36,8 @@ func (s *shardActor) reserveNumbers() {
 		return
 	}
 	s.reserving = true
-	first, end := s.nextK, s.nextK+numberBlock
+	first := s.lease.NextNumbers(s.nextK)
+	end := first + numberBlock
 	s.proposeOwn(&journal.Batch{Rows: []journal.Row{ReservedNumbers(end)}}, func(s *shardActor, ok bool) {
 		s.reserving = false
 		if !ok {

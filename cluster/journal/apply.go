@@ -302,6 +302,9 @@ func (a *applier) rows(t *Batch) {
 		a.value = append(a.value[:0], format)
 		if r.Sub == SubNumbers {
 			a.value = appendRef(a.value, t.Entity)
+			if len(r.Rest) == 8 {
+				a.s.highestNumber.Raise(binary.BigEndian.Uint64(r.Rest))
+			}
 		}
 		a.value = append(a.value, r.Value...)
 		a.set()

@@ -35,18 +35,20 @@ type Store struct {
 	lineage    Lineage
 	shards     uint16
 
-	groups     [id.MaxShards]group
-	round      uint64        // number of the last round of Write
-	unsynced   atomic.Bool   // a round or a state was written after the last synced round
-	sums       sumBuffer     // used by Write
-	keys       atomic.Uint64 // number of keys that Write and Apply have passed to Pebble
-	flushing   atomic.Bool   // a call of flushDue is scheduled
-	metas      atomic.Int64  // number of rows in the caches of all groups
-	metrics    *metrics
-	disk       diskProbe
-	onChange   atomic.Pointer[func(shard uint16)] // set by OnChange
-	feedCached atomic.Int64                       // bytes in the feed caches of all groups
-	rng        struct {
+	groups   [id.MaxShards]group
+	round    uint64        // number of the last round of Write
+	unsynced atomic.Bool   // a round or a state was written after the last synced round
+	sums     sumBuffer     // used by Write
+	keys     atomic.Uint64 // number of keys that Write and Apply have passed to Pebble
+	flushing atomic.Bool   // a call of flushDue is scheduled
+	metas    atomic.Int64  // number of rows in the caches of all groups
+
+	highestNumber HighestNumber
+	metrics       *metrics
+	disk          diskProbe
+	onChange      atomic.Pointer[func(shard uint16)] // set by OnChange
+	feedCached    atomic.Int64                       // bytes in the feed caches of all groups
+	rng           struct {
 		sync.Mutex
 		io.Reader
 	}
