@@ -286,6 +286,47 @@ test('who is taken out of a queue is no longer told to pick from it', async () =
   await one.leave();
 });
 
+test('an administrator who is not in the queue joins it to take a conversation over', async () => {
+  const one = await place.open(talk('anna'), {
+    self: 'Lindiwe',
+    before: async ({ centre }) => {
+      const { id } = (await centre.config).queues.find((q) => q.name === 'Support');
+      await centre.agents.Lindiwe.call('put_member', { queue: id, agent: centre.agents.Lindiwe.id, gone: true });
+    },
+  });
+  await one.page.getByRole('button', { name: 'Join Support and take over' }).click();
+  await until(async () => (await one.me.call('view', { conv: one.anna })).row.owner.id === one.me.id, 'the new owner');
+  await one.page.getByText(/^Read.only/).waitFor({ state: 'detached' });
+  await one.leave();
+});
+
+test('the loser of an assignment race gets no button that would be refused', async () => {
+  const one = await place.open(talk('anna'));
+  const { page, line, centre } = one;
+  await centre.agents.Marta.call('unassign', { conv: one.anna });
+  line.refuse.set('pick', { code: 'assigning', message: 'The conversation is being assigned. Trying again.' });
+  await page.getByRole('button', { name: 'Pick', exact: true }).click();
+  const refused = page.locator('.bar.bad', { hasText: 'being assigned' });
+  await refused.waitFor();
+  assert.equal(await refused.getByRole('button', { name: 'Try again' }).count(), 0);
+  await one.leave();
+});
+
+test('what is typed while a dialog is loading arrives in its field', async () => {
+  const one = await place.open(talk('anna'));
+  const { page } = one;
+  let arrive;
+  const arrived = new Promise((resolve) => (arrive = resolve));
+  await page.route(/BanSheet.*\.js/, (route) => arrived.then(() => route.continue()));
+  await page.locator('.thead').getByRole('button', { name: /^More/ }).click();
+  await page.getByRole('menuitem', { name: /^Ban/ }).click();
+  await page.locator('input.ahead:focus').waitFor();
+  await page.keyboard.type('Sends spam');
+  arrive();
+  assert.equal(await page.getByRole('dialog').getByLabel('Reason').inputValue(), 'Sends spam');
+  await one.leave();
+});
+
 test('who signs out is told what becomes of their conversations', async () => {
   const one = await place.open('/work');
   const { page } = one;

@@ -204,7 +204,6 @@ test('ci: a keyword rule is tried, saved, and named in the timeline', async () =
   await page.goto(one.url + example);
   const reply = page.locator('.m', { hasText: 'Wir beeilen uns, Anna-Lena' });
   await reply.getByText('Automatic reply').waitFor();
-  await page.locator('.act', { hasText: 'The rule Label by keyword acted.' }).waitFor();
   await page.locator('.act', { hasText: /Label by keyword \(rule\) added.*Deadline/ }).waitFor();
   await page.getByRole('button', { name: 'Why here?', exact: true }).click();
   await page.locator('.why-here').getByRole('link', { name: 'Label by keyword' }).waitFor();

@@ -14,7 +14,7 @@ import { Avatar } from '../ui/Avatar';
 import { FindAgent } from '../ui/FindAgent';
 import { PopItem } from '../ui/PopMenu';
 import { Slots } from '../ui/Slots';
-import { unassignRow } from './actions';
+import { lostRace, unassignRow } from './actions';
 import { assignRefusal } from './assignRefusal';
 import { assignable, type Obstacle, obstacle, overLimit } from './obstacle';
 import { conversationLabel } from './rows';
@@ -45,7 +45,7 @@ export async function assignTo(live: Live, row: Row, agent: Named, then = () => 
     const action =
       !forced && leads(live) && (error as Refusal).code === 'full'
         ? { name: t('assignAnyway'), run: () => void assignTo(live, row, agent, then, true) }
-        : mine(row, self)
+        : mine(row, self) && !lostRace(error)
           ? { name: t('giveBackTo', { queue: row.queue.name }), run: () => void unassignRow(live, row) }
           : undefined;
     // The message belongs to this conversation. It disappears when another one is opened, where its button could be

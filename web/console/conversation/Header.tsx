@@ -1,5 +1,5 @@
 import type { Named, Row } from '@parley/client';
-import { type ReactNode, Suspense, useEffect, useState } from 'react';
+import { type ReactNode, useEffect, useState } from 'react';
 import { useNavigate } from 'react-router';
 import { copyText } from '../../kit/copy';
 import { clock, moment } from '../format/clock';
@@ -13,7 +13,7 @@ import { useLive, useLiveState, useNow } from '../session/context';
 import { replyDue } from '../session/me';
 import { allowsCommand } from '../session/role';
 import { Icon, type IconName, iconOf } from '../ui/Icon';
-import { lazyComponent } from '../ui/lazyComponent';
+import { lazySheet } from '../ui/lazyComponent';
 import { loadWithRetry } from '../ui/loadWithRetry';
 import { usePhone } from '../ui/mediaQuery';
 import { PopItem, PopLine, PopMenu } from '../ui/PopMenu';
@@ -71,39 +71,39 @@ const named = (id: string) => (
 const colleagues = () => import('./Colleagues');
 const SHEETS = {
   label: ConvLabels,
-  snooze: lazyComponent(
+  snooze: lazySheet(
     'lists',
     () => import('./SnoozeSheet'),
     (m) => m.SnoozeSheet,
   ),
-  transfer: lazyComponent('lists', colleagues, (m) => m.TransferSheet),
-  invite: lazyComponent('lists', colleagues, (m) => m.InviteSheet),
-  ticket: lazyComponent(
+  transfer: lazySheet('lists', colleagues, (m) => m.TransferSheet),
+  invite: lazySheet('lists', colleagues, (m) => m.InviteSheet),
+  ticket: lazySheet(
     'lists',
     () => import('./TicketSheet'),
     (m) => m.TicketSheet,
   ),
-  attachments: lazyComponent(
+  attachments: lazySheet(
     'lists',
     () => import('./TranscriptSheets'),
     (m) => m.AttachmentsSheet,
   ),
-  sendMail: lazyComponent(
+  sendMail: lazySheet(
     'lists',
     () => import('./TranscriptSheets'),
     (m) => m.SendSheet,
   ),
-  mute: lazyComponent(
+  mute: lazySheet(
     'lists',
     () => import('./MuteSheet'),
     (m) => m.MuteSheet,
   ),
-  ban: lazyComponent(
+  ban: lazySheet(
     'lists',
     () => import('../contacts/BanSheet'),
     (m) => m.BanSheet,
   ),
-  erase: lazyComponent(
+  erase: lazySheet(
     'privacy',
     () => import('../privacy/EraseSheet'),
     (m) => m.EraseSheet,
@@ -256,11 +256,7 @@ export function Header({
           )}
         </>
       )}
-      {Open && (
-        <Suspense>
-          <Open row={row} close={() => act.open(null)} />
-        </Suspense>
-      )}
+      {Open && <Open row={row} close={() => act.open(null)} />}
     </div>
   );
 }

@@ -21,6 +21,9 @@ const NOT = {
   unmute: 'notDone',
 } as const;
 
+/** Reports whether a command was refused because the conversation has gone, or is going, to another agent. */
+export const lostRace = (error: unknown) => /^(assigning|owner_changed|not_owner)$/.test((error as Refusal).code);
+
 const notPicked = async (error: unknown, row: Row) =>
   (await loadNamespace('lists', import('./assignRefusal'))).aboutAgent(error, '', row.queue.name);
 
@@ -46,7 +49,7 @@ async function act(
     // The server's text speaks of the agent as of somebody else.
     const why = cmd === 'pick' && !offline(error) ? await notPicked(error, row).catch(() => undefined) : undefined;
     const text = `${t(NOT[cmd])}. ${why ?? said}`;
-    const run = use ? () => void again(live, row) : undefined;
+    const run = use && !lostRace(error) ? () => void again(live, row) : undefined;
     if (live.store.state.current === conv)
       live.store.set({ refused: { conv, words: text, again: run, cause: offline(error) } });
     else

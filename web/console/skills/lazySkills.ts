@@ -1,10 +1,10 @@
-import { lazyComponent } from '../ui/lazyComponent';
+import { lazyComponent, lazySheet } from '../ui/lazyComponent';
 
 const lists = () => import('./SkillLists');
 
 export const SkillList = lazyComponent('skills', lists, (m) => m.SkillList);
 export const RequirementList = lazyComponent('skills', lists, (m) => m.RequirementList);
-export const SkillsSheet = lazyComponent(
+export const SkillsSheet = lazySheet(
   'skills',
   () => import('./SkillsSheet'),
   (m) => m.SkillsSheet,

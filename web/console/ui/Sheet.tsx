@@ -1,5 +1,6 @@
 import { type FocusEvent, type ReactNode, type TouchEvent, useEffect, useEffectEvent, useRef, useState } from 'react';
 import { t } from '../i18n';
+import { releaseKeys } from './earlyKeys';
 import { restoreFocus } from './focus';
 import { Icon, type IconName } from './Icon';
 import { useNavigationGuard } from './NavigationGuards';
@@ -72,10 +73,13 @@ export function Sheet({
   });
   useEffect(() => onBack(), [back, close]);
   useEffect(() => {
+    const early = releaseKeys();
     const before = document.activeElement as HTMLElement | null;
     box.current?.showModal();
     // React's autoFocus has no effect in a dialog that is not open yet.
     box.current?.querySelector<HTMLElement>('[data-first]')?.focus();
+    // React does not notice a value that is set directly.
+    if (early && box.current?.contains(document.activeElement)) document.execCommand('insertText', false, early);
     return () => {
       // A dialog that is removed from the page without being closed does not restore the focus.
       if (document.activeElement === null || document.activeElement === document.body) before?.focus();

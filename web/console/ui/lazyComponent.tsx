@@ -1,5 +1,6 @@
-import { type ComponentType, lazy, Suspense, useState } from 'react';
+import { type ComponentType, lazy, Suspense, useEffectEvent, useLayoutEffect, useState } from 'react';
 import { loadNamespace, type Namespace, t } from '../i18n';
+import { holdKeys, releaseKeys } from './earlyKeys';
 import { loadWithRetry } from './loadWithRetry';
 import { Empty } from './Placeholders';
 
@@ -19,6 +20,24 @@ export function lazyComponent<M, P extends object>(
   return (props) => {
     const [Part] = useState(() => (loaded.has(code) ? of(loaded.get(code) as M) : Late));
     return <Part {...props} />;
+  };
+}
+
+/** Returns a sheet whose code is loaded when it is first opened. What is typed meanwhile goes into its first field. */
+export function lazySheet<M, P extends { close: () => void }>(...of: Parameters<typeof lazyComponent<M, P>>) {
+  const Part = lazyComponent(...of) as ComponentType<P>;
+  return function LazySheet(props: P) {
+    const cancel = useEffectEvent(() => props.close());
+    useLayoutEffect(() => {
+      if (loaded.has(of[1])) return undefined;
+      holdKeys(() => cancel());
+      return () => void releaseKeys();
+    }, []);
+    return (
+      <Suspense>
+        <Part {...props} />
+      </Suspense>
+    );
   };
 }
 

@@ -64,6 +64,11 @@ const Asked = lazyComponent(
   () => import('../Colleagues'),
   (m) => m.Asked,
 );
+const JoinQueue = lazyComponent(
+  'lists',
+  () => import('./JoinQueue'),
+  (m) => m.JoinQueue,
+);
 const Plus = lazyComponent(
   'main',
   () => import('./PlusSheet'),
@@ -501,6 +506,7 @@ function ReadOnly({ row }: { row: Row }) {
   const { id, role } = useLive().session.agent;
   const awaited = useAwaited(row);
   const may = useLiveState((s) => takes(s.queues, row));
+  const manages = useLiveState((s) => s.queues?.find((q) => q.id === row.queue.id)?.manages);
   const ownerless = row.status === 'new' || row.status === 'bot';
   const words =
     row.status === 'closed'
@@ -519,14 +525,8 @@ function ReadOnly({ row }: { row: Row }) {
                 ? rich(t('readOnlyHas'), { name: <bdi>{row.owner.name}</bdi> })
                 : t('readOnly');
   const phone = usePhone();
-  const follows =
-    row.status !== 'closed' &&
-    !resolved(row) &&
-    row.status !== 'new' &&
-    row.owner &&
-    role !== 'agent' &&
-    may &&
-    allowsCommand('takeOver');
+  const leads = row.status !== 'closed' && !resolved(row) && role !== 'agent' && allowsCommand('takeOver');
+  const follows = leads && may && row.status !== 'new' && row.owner;
   return (
     <div className="bar info ro" style={{ marginBottom: 8 }}>
       <Icon name="lock" className="sm" />
@@ -535,6 +535,11 @@ function ReadOnly({ row }: { row: Row }) {
         <button type="button" className="btn sm" onClick={() => perform('takeOver')}>
           {t('takeOver')}
         </button>
+      )}
+      {leads && !may && manages && (
+        <Suspense>
+          <JoinQueue row={row} />
+        </Suspense>
       )}
       {phone && ownerless && may && (
         <button type="button" className="btn sm pri" onClick={() => perform('take')}>

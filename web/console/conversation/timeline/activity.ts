@@ -15,6 +15,8 @@ export interface ActivityItem {
   tone?: 'bad';
   /** The line is never folded, because it explains why a bot speaks or is silent. */
   apart?: true;
+  /** The id of the rule of which the line says only that it has acted. */
+  rule?: string;
   /** The view describes it with the names of labels, attributes and actions, instead of parts. */
   event?: EventOf<'labelled' | 'attributes_set' | 'priority_set' | 'skills_set' | 'action_refused'>;
 }
@@ -178,8 +180,6 @@ const together = (sentences: Part[][]): Part[] => sentences.flatMap((s, i) => (i
 export const STATUS = { pending: 'statusPending', on_hold: 'statusOnHold', snoozed: 'statusSnoozed' } as const;
 
 const CLOSED: Record<string, Key> = {
-  agent: 'closedPlain',
-  customer: 'closedByCustomer',
   timer: 'closedByTimer',
   abandoned: 'closedAbandoned',
   max_wait: 'closedMaxWait',
@@ -285,13 +285,10 @@ export function activity(event: Event, self: string, owner: Named | undefined): 
       );
     case 'closed':
       if (body.reason === 'banned') return undefined;
-      return act(
-        'stClosed',
-        by,
-        by && (body.reason === 'agent' || by.rule)
-          ? did(by, self, 'youClosed', 'nameClosed')
-          : said(CLOSED[body.reason] ?? 'closedPlain'),
-      );
+      // Nobody closes a conversation by hand: the conversation type does so at the resolution, or a ban or deletion.
+      return body.reason === 'trigger' && by
+        ? act('stClosed', by, said('nameClosed', { name: by.name }))
+        : act('stClosed', undefined, said(CLOSED[body.reason] ?? 'closedPlain'));
     case 'rated':
       return rated(body.score, body.comment ?? '', (icon, parts) => act(icon, undefined, parts));
     case 'labelled':
@@ -301,7 +298,7 @@ export function activity(event: Event, self: string, owner: Named | undefined): 
     case 'skills_set':
       return { ...act('tag', by, []), event };
     case 'rule_acted':
-      return act('bot', by ?? body.rule, said('ruleHasActed', { name: body.rule.name }));
+      return { ...act('bot', by ?? body.rule, said('ruleHasActed', { name: body.rule.name })), rule: body.rule.id };
     case 'targets_set': {
       const missed = (body.results ?? [])
         .filter(({ result }) => result === 'missed')

@@ -125,11 +125,21 @@ test('who did it stands in each line', () => {
     'Jonas assigned it to you.',
     'You gave it back to the queue.',
     'Jonas resolved it. The customer was asked for a rating.',
-    'You closed it.',
+    'Closed.',
   ]);
   expect(
     acts([event('assigned', { agent: jonas, how: 'accepted' }), says('x'), event('unassigned', { why: 'agent_gone' })]),
   ).toEqual(['Jonas accepted.', 'Jonas lost the connection. Back in the queue.']);
+});
+
+test('a rule has one line, unless the line of its action does not name it', () => {
+  const rule = { id: 'rul_1', name: 'VIP' };
+  const by = { kind: 'system', rule };
+  const acted = () => event('rule_acted', { rule }, NOON, by);
+  expect(acts([acted(), event('closed', { reason: 'trigger' }, NOON, by)])).toEqual(['VIP (rule) closed it.']);
+  expect(acts([acted(), event('message', { from: by, text: 'Soon' }, NOON, by)])).toEqual(['The rule VIP acted.']);
+  expect(acts([acted(), says('x')])).toEqual(['The rule VIP acted.']);
+  expect(acts([acted(), event('action_refused', {}, NOON, by)])).toHaveLength(2);
 });
 
 describe('lines', () => {

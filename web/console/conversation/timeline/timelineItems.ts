@@ -108,6 +108,9 @@ export interface Look {
   name: string;
 }
 
+/** Events whose lines do not name the rule that has caused them. */
+const UNNAMED = new Set(['message', 'action_refused', 'mail', 'targets_set']);
+
 const GROUP_MS = 120_000;
 /** A message that took longer to arrive shows when it was written. */
 const LATE_MS = 60_000;
@@ -136,6 +139,9 @@ export function timeline(events: readonly Event[], look: Look): TimelineItem[] {
       divided = true;
       items.push({ kind: 'new', key: `new-${look.divider}`, n: fresh });
     }
+    // The first line about an action of a rule names the rule, and so replaces the line that says only that it has acted.
+    const last = items.at(-1);
+    if (last?.kind === 'act' && last.rule && last.rule === event.by?.rule?.id && !UNNAMED.has(event.ev)) items.pop();
     items.push(...made);
   }
   const still = routing.still(look.row?.queue?.name);

@@ -314,6 +314,7 @@ export const words = {
   noteForThem: 'ملاحظة للفريق',
   transferToName: 'نقل إلى {name}',
   inviteName: 'دعوة {name}',
+  joinAndTakeOver: 'الانضمام إلى {queue} والتولّي',
   askedToTakeOver: 'طُلب من {name} تولّي {conv}',
   wasInvited: 'أُرسلت دعوة إلى {name} للمشاركة في {conv}',
   takesPart: '{name} ضمن المشاركين',

@@ -312,6 +312,7 @@ export const words = {
   noteForThem: 'Notiz für das Team',
   transferToName: 'An {name} übergeben',
   inviteName: '{name} einladen',
+  joinAndTakeOver: '{queue} beitreten und übernehmen',
   askedToTakeOver: '{name} wurde gebeten, {conv} zu übernehmen',
   wasInvited: '{name} wurde zu {conv} eingeladen',
   takesPart: '{name} nimmt teil',

@@ -310,6 +310,7 @@ export const words = {
   noteForThem: 'Note for the team',
   transferToName: 'Transfer to {name}',
   inviteName: 'Invite {name}',
+  joinAndTakeOver: 'Join {queue} and take over',
   askedToTakeOver: '{name} was asked to take over {conv}',
   wasInvited: '{name} was invited to {conv}',
   takesPart: '{name} takes part',

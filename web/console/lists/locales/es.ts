@@ -311,6 +311,7 @@ export const words = {
   noteForThem: 'Nota para el equipo',
   transferToName: 'Transferir a {name}',
   inviteName: 'Invitar a {name}',
+  joinAndTakeOver: 'Unirse a {queue} y asumir',
   askedToTakeOver: 'Se ha pedido a {name} que asuma {conv}',
   wasInvited: 'Se ha invitado a {name} a {conv}',
   takesPart: '{name} participa',

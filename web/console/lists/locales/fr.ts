@@ -314,6 +314,7 @@ export const words = {
   noteForThem: 'Note pour l’équipe',
   transferToName: 'Transférer à {name}',
   inviteName: 'Inviter {name}',
+  joinAndTakeOver: 'Rejoindre {queue} et reprendre',
   askedToTakeOver: '{name} a reçu la demande de reprendre {conv}',
   wasInvited: '{name} a reçu une invitation à {conv}',
   takesPart: '{name} participe',

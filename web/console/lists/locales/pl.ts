@@ -315,6 +315,7 @@ export const words = {
   noteForThem: 'Notatka dla zespołu',
   transferToName: 'Przekaż do: {name}',
   inviteName: 'Zaproś: {name}',
+  joinAndTakeOver: 'Dołącz do kolejki {queue} i przejmij',
   askedToTakeOver: '{conv} – prośba o przejęcie do: {name}',
   wasInvited: '{conv} – zaproszenie dla: {name}',
   takesPart: '{name} bierze udział',
