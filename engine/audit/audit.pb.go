@@ -351,6 +351,7 @@ type Entry struct {
 	SignIn        *SignIn                `protobuf:"bytes,12,opt,name=sign_in,json=signIn,proto3" json:"sign_in,omitempty"`       // SIGN_IN: of the entity, an agent
 	Ban           *Ban                   `protobuf:"bytes,13,opt,name=ban,proto3" json:"ban,omitempty"`                           // BAN: of the entity, a contact
 	SetAside      *SetAside              `protobuf:"bytes,14,opt,name=set_aside,json=setAside,proto3" json:"set_aside,omitempty"` // REMOVAL and INTERVENTION
+	Version       *cfg.Event             `protobuf:"bytes,15,opt,name=version,proto3" json:"version,omitempty"`                   // only in a history: the whole object after the change, without secrets
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -479,6 +480,13 @@ func (x *Entry) GetBan() *Ban {
 func (x *Entry) GetSetAside() *SetAside {
 	if x != nil {
 		return x.SetAside
+	}
+	return nil
+}
+
+func (x *Entry) GetVersion() *cfg.Event {
+	if x != nil {
+		return x.Version
 	}
 	return nil
 }
@@ -790,6 +798,7 @@ type Query struct {
 	Until         int64                  `protobuf:"varint,5,opt,name=until,proto3" json:"until,omitempty"` // before this time; 0 = no end
 	After         []byte                 `protobuf:"bytes,6,opt,name=after,proto3" json:"after,omitempty"`  // Position of the last entry of the page before
 	Limit         uint32                 `protobuf:"varint,7,opt,name=limit,proto3" json:"limit,omitempty"`
+	History       []byte                 `protobuf:"bytes,8,opt,name=history,proto3" json:"history,omitempty"` // only the entries of this one of Entry.Histories. Since cluster version 5
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -871,6 +880,13 @@ func (x *Query) GetLimit() uint32 {
 		return x.Limit
 	}
 	return 0
+}
+
+func (x *Query) GetHistory() []byte {
+	if x != nil {
+		return x.History
+	}
+	return nil
 }
 
 // Page answers a query. It has one entry more than the limit if there are more.
@@ -1105,7 +1121,7 @@ var File_engine_audit_audit_proto protoreflect.FileDescriptor
 
 const file_engine_audit_audit_proto_rawDesc = "" +
 	"\n" +
-	"\x18engine/audit/audit.proto\x12\fparley.audit\x1a\x18engine/event/event.proto\x1a\x18engine/msg/agt/agt.proto\x1a\x18engine/msg/cfg/cfg.proto\x1a engine/sensitive/sensitive.proto\"\x99\x04\n" +
+	"\x18engine/audit/audit.proto\x12\fparley.audit\x1a\x18engine/event/event.proto\x1a\x18engine/msg/agt/agt.proto\x1a\x18engine/msg/cfg/cfg.proto\x1a engine/sensitive/sensitive.proto\"\xc6\x04\n" +
 	"\x05Entry\x12\x0e\n" +
 	"\x02at\x18\x01 \x01(\x03R\x02at\x12\x16\n" +
 	"\x06entity\x18\x02 \x01(\fR\x06entity\x12\x10\n" +
@@ -1121,7 +1137,8 @@ const file_engine_audit_audit_proto_rawDesc = "" +
 	"\acontent\x18\v \x01(\v2\x15.parley.audit.ContentR\acontent\x12-\n" +
 	"\asign_in\x18\f \x01(\v2\x14.parley.audit.SignInR\x06signIn\x12#\n" +
 	"\x03ban\x18\r \x01(\v2\x11.parley.audit.BanR\x03ban\x123\n" +
-	"\tset_aside\x18\x0e \x01(\v2\x16.parley.audit.SetAsideR\bsetAside\"\xda\x01\n" +
+	"\tset_aside\x18\x0e \x01(\v2\x16.parley.audit.SetAsideR\bsetAside\x12+\n" +
+	"\aversion\x18\x0f \x01(\v2\x11.parley.cfg.EventR\aversion\"\xda\x01\n" +
 	"\bSetAside\x12/\n" +
 	"\x04type\x18\x01 \x01(\x0e2\x1b.parley.audit.SetAside.TypeR\x04type\x12\x14\n" +
 	"\x05count\x18\x02 \x01(\rR\x05count\x12\"\n" +
@@ -1174,7 +1191,7 @@ const file_engine_audit_audit_proto_rawDesc = "" +
 	"\x05State\x12\x0e\n" +
 	"\x02at\x18\x01 \x01(\x03R\x02at\x120\n" +
 	"\bpresence\x18\x02 \x01(\x0e2\x14.parley.agt.PresenceR\bpresence\x12\x1c\n" +
-	"\x06reason\x18\x03 \x01(\tB\x04\x80\xb5\x18\x01R\x06reason\"\xb8\x01\n" +
+	"\x06reason\x18\x03 \x01(\tB\x04\x80\xb5\x18\x01R\x06reason\"\xd2\x01\n" +
 	"\x05Query\x12\x16\n" +
 	"\x06shards\x18\x01 \x03(\rR\x06shards\x12-\n" +
 	"\x05kinds\x18\x02 \x03(\x0e2\x17.parley.audit.EntryKindR\x05kinds\x12\x10\n" +
@@ -1182,7 +1199,8 @@ const file_engine_audit_audit_proto_rawDesc = "" +
 	"\x05since\x18\x04 \x01(\x03R\x05since\x12\x14\n" +
 	"\x05until\x18\x05 \x01(\x03R\x05until\x12\x14\n" +
 	"\x05after\x18\x06 \x01(\fR\x05after\x12\x14\n" +
-	"\x05limit\x18\a \x01(\rR\x05limit\"M\n" +
+	"\x05limit\x18\a \x01(\rR\x05limit\x12\x18\n" +
+	"\ahistory\x18\b \x01(\fR\ahistory\"M\n" +
 	"\x04Page\x12-\n" +
 	"\aentries\x18\x01 \x03(\v2\x13.parley.audit.EntryR\aentries\x12\x16\n" +
 	"\x06shards\x18\x02 \x03(\rR\x06shards\"i\n" +
@@ -1263,20 +1281,21 @@ var file_engine_audit_audit_proto_depIdxs = []int32{
 	7,  // 7: parley.audit.Entry.sign_in:type_name -> parley.audit.SignIn
 	8,  // 8: parley.audit.Entry.ban:type_name -> parley.audit.Ban
 	6,  // 9: parley.audit.Entry.set_aside:type_name -> parley.audit.SetAside
-	1,  // 10: parley.audit.SetAside.type:type_name -> parley.audit.SetAside.Type
-	2,  // 11: parley.audit.SignIn.type:type_name -> parley.audit.SignIn.Type
-	3,  // 12: parley.audit.Content.type:type_name -> parley.audit.Content.Type
-	4,  // 13: parley.audit.Content.change:type_name -> parley.audit.Content.Change
-	19, // 14: parley.audit.State.presence:type_name -> parley.agt.Presence
-	0,  // 15: parley.audit.Query.kinds:type_name -> parley.audit.EntryKind
-	5,  // 16: parley.audit.Page.entries:type_name -> parley.audit.Entry
-	15, // 17: parley.audit.States.agents:type_name -> parley.audit.AgentStates
-	10, // 18: parley.audit.AgentStates.states:type_name -> parley.audit.State
-	19, // [19:19] is the sub-list for method output_type
-	19, // [19:19] is the sub-list for method input_type
-	19, // [19:19] is the sub-list for extension type_name
-	19, // [19:19] is the sub-list for extension extendee
-	0,  // [0:19] is the sub-list for field type_name
+	17, // 10: parley.audit.Entry.version:type_name -> parley.cfg.Event
+	1,  // 11: parley.audit.SetAside.type:type_name -> parley.audit.SetAside.Type
+	2,  // 12: parley.audit.SignIn.type:type_name -> parley.audit.SignIn.Type
+	3,  // 13: parley.audit.Content.type:type_name -> parley.audit.Content.Type
+	4,  // 14: parley.audit.Content.change:type_name -> parley.audit.Content.Change
+	19, // 15: parley.audit.State.presence:type_name -> parley.agt.Presence
+	0,  // 16: parley.audit.Query.kinds:type_name -> parley.audit.EntryKind
+	5,  // 17: parley.audit.Page.entries:type_name -> parley.audit.Entry
+	15, // 18: parley.audit.States.agents:type_name -> parley.audit.AgentStates
+	10, // 19: parley.audit.AgentStates.states:type_name -> parley.audit.State
+	20, // [20:20] is the sub-list for method output_type
+	20, // [20:20] is the sub-list for method input_type
+	20, // [20:20] is the sub-list for extension type_name
+	20, // [20:20] is the sub-list for extension extendee
+	0,  // [0:20] is the sub-list for field type_name
 }
 
 func init() { file_engine_audit_audit_proto_init() }

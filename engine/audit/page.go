@@ -33,7 +33,7 @@ const PositionSize = 32
 
 // CloneFor returns the query for other shards.
 func (x *Query) CloneFor(shards []uint32) *Query {
-	return &Query{Shards: shards, Kinds: x.Kinds, Who: x.Who, Since: x.Since, Until: x.Until, After: x.After, Limit: x.Limit}
+	return &Query{Shards: shards, Kinds: x.Kinds, Who: x.Who, Since: x.Since, Until: x.Until, After: x.After, Limit: x.Limit, History: x.History}
 }
 
 // Merge returns one page of those of several nodes.

@@ -2,12 +2,13 @@ package protocol
 
 // Audit asks for a page of the audit log, the newest entries first.
 type Audit struct {
-	Since int64  `json:"since,omitempty" doc:"what happened at that time or later"`
-	Until int64  `json:"until,omitempty" doc:"what happened before that time"`
-	Who   string `json:"who,omitempty" doc:"agent who did it; left out: anybody"`
-	Kind  string `json:"kind,omitempty" enum:"settings,rights,state,export,observed,take_over,intervention,removal,display,content,sign_in,ban,panel" doc:"left out: everything"`
-	After string `json:"after,omitempty" doc:"cursor of the last entry of the page before"`
-	Limit int    `json:"limit,omitempty" doc:"1 to 200; left out: 50"`
+	Since   int64  `json:"since,omitempty" doc:"what happened at that time or later"`
+	Until   int64  `json:"until,omitempty" doc:"what happened before that time"`
+	Who     string `json:"who,omitempty" doc:"agent who did it; left out: anybody"`
+	Kind    string `json:"kind,omitempty" enum:"settings,rights,state,export,observed,take_over,intervention,removal,display,content,sign_in,ban,panel" doc:"left out: everything"`
+	History string `json:"history,omitempty" doc:"only the changes of one object, with its versions: its id, or settings for the centre; deleted_rules and deleted_policies list the deletions. Not with kind. Needs cluster version 5"`
+	After   string `json:"after,omitempty" doc:"cursor of the last entry of the page before"`
+	Limit   int    `json:"limit,omitempty" doc:"1 to 200; left out: 50"`
 }
 
 // AuditOK is a page of the audit log.
@@ -41,6 +42,7 @@ type AuditEntry struct {
 	Until    int64         `json:"until,omitempty" doc:"end of a ban; left out: it has none"`
 	New      bool          `json:"new,omitempty" doc:"the object was created"`
 	Changes  []AuditChange `json:"changes,omitempty" doc:"fields of the object"`
+	Version  any           `json:"version,omitempty" doc:"only in a history: the whole object after the change, without secrets. Left out for deletions, content, mailboxes, channels and keys, and for roles that mask contact details"`
 }
 
 // AuditWho is who did something.

@@ -38,7 +38,7 @@ type Options struct {
 const Name = "audit"
 
 // format numbers the keys and values of the store, and the rules by which entries are made. An index of another format is rebuilt.
-const format = 6
+const format = 7
 
 // resetBatch is the number of entities that are written together when a shard is read again.
 const resetBatch = 1000
@@ -52,6 +52,7 @@ const (
 	keyName    = 6 // article, shared view or shared canned response: its last name
 	keyDisplay = 7 // hash of a link for wall displays: agt.TokenOpened
 	keyBan     = 8 // ban: its contact
+	keyHistory = 9 // length and name of one of audit.Entry.Histories, audit.Entry.Position: the entry with its version
 )
 
 // Index has the audit log of all shards that this node holds. It implements feed.Index, whose methods are called by one goroutine;
@@ -148,4 +149,4 @@ func (x *Index) Apply(shard uint16, upTo uint64, changes []feed.Change) error {
 }
 
 // Drop implements feed.Index.
-func (x *Index) Drop(shard uint16) error { return x.store.Drop(shard, keyBan) }
+func (x *Index) Drop(shard uint16) error { return x.store.Drop(shard, keyHistory) }

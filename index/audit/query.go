@@ -27,8 +27,8 @@ func (x *Index) Audit(ctx context.Context, q *audit.Query) (*audit.Page, error) 
 			if !held.Has(shard) {
 				continue
 			}
-			for _, k := range kinds {
-				if err := find(held, uint16(shard), byte(k), q, p); err != nil {
+			for _, prefix := range prefixes(uint16(shard), kinds, q.History) {
+				if err := find(held, prefix, q, p); err != nil {
 					return err
 				}
 			}
@@ -99,9 +99,19 @@ func statesOf(held *store.Query, shard uint16, agent []byte, q *audit.StatesQuer
 	return states, nil
 }
 
-// find adds the entries of one kind to a page that stays sorted and within its limit.
-func find(held *store.Query, shard uint16, kind byte, q *audit.Query, p *audit.Page) error {
-	prefix := store.Key(keyEntry, shard, kind)
+// prefixes returns where the entries of a history are stored, or without one, those of the kinds.
+func prefixes(shard uint16, kinds []audit.EntryKind, history []byte) (all [][]byte) {
+	if len(history) > 0 {
+		return [][]byte{historyPrefix(shard, history)}
+	}
+	for _, k := range kinds {
+		all = append(all, store.Key(keyEntry, shard, byte(k)))
+	}
+	return all
+}
+
+// find adds the entries below a prefix to a page that stays sorted and within its limit.
+func find(held *store.Query, prefix []byte, q *audit.Query, p *audit.Page) error {
 	from := prefix
 	if q.Until > 0 {
 		from = append(slices.Clone(prefix), (&audit.Entry{At: q.Until - 1}).Position()[:8]...)

@@ -31,6 +31,7 @@ type writer struct {
 	seqs     map[id.Ref]uint64
 	objects  map[string]*cfg.Event
 	entries  []*audit.Entry
+	versions map[*audit.Entry]*cfg.Event // the object after each change of the configuration
 	states   map[id.ID]*audit.State      // the last one of each agent
 	names    map[id.ID]string            // of content
 	displays map[string]*agt.TokenOpened // by hash; nil: the link has ended
@@ -42,7 +43,7 @@ type eventReader func(e id.Ref, fromSeq uint64, limit int) ([]journal.Event, err
 
 func (x *Index) writer(shard uint16, events eventReader) *writer {
 	return &writer{
-		x: x, shard: shard, events: events, seqs: map[id.Ref]uint64{}, objects: map[string]*cfg.Event{},
+		x: x, shard: shard, events: events, seqs: map[id.Ref]uint64{}, objects: map[string]*cfg.Event{}, versions: map[*audit.Entry]*cfg.Event{},
 		states: map[id.ID]*audit.State{}, names: map[id.ID]string{}, displays: map[string]*agt.TokenOpened{}, bans: map[id.ID]id.ID{},
 	}
 }
@@ -160,6 +161,7 @@ func (w *writer) configured(e *event.Event) error {
 	// The key of an integration follows it, which has an entry of its own. Only a new token is news.
 	if body.GetApiKeyPut().GetUse() == centre.KeyUse_PROGRAM || before != nil && len(entry.Secrets) > 0 {
 		w.entries = append(w.entries, entry)
+		w.versions[entry] = audit.WithoutSecrets(now)
 	}
 	return nil
 }
@@ -250,6 +252,11 @@ func stateKey(shard uint16, agent []byte, at int64, seq uint64) []byte {
 	return binary.BigEndian.AppendUint64(k, ^seq)
 }
 
+// historyPrefix returns the beginning of the keys of one history.
+func historyPrefix(shard uint16, history []byte) []byte {
+	return store.Key(keyHistory, shard, append([]byte{byte(len(history))}, history...)...)
+}
+
 // commit writes everything in one step, with the log index that the shard has reached; 0 = it has not reached one yet.
 func (w *writer) commit(upTo uint64) error {
 	b := w.x.store.Batch()
@@ -259,6 +266,11 @@ func (w *writer) commit(upTo uint64) error {
 		if e.State != nil {
 			state, _ := e.State.MarshalVT()
 			b.Set(stateKey(w.shard, e.Entity, e.At, e.Seq), state)
+		}
+		e.Version = w.versions[e]
+		for _, history := range e.Histories(e.Version) {
+			value, _ := e.MarshalVT()
+			b.Set(append(historyPrefix(w.shard, []byte(history)), e.Position()...), value)
 		}
 	}
 	for name, object := range w.objects {

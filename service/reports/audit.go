@@ -5,11 +5,16 @@ import (
 	"encoding/base64"
 
 	"parley/engine/audit"
+	"parley/engine/entity"
+	"parley/engine/id"
 	"parley/gateway/protocol"
 	"parley/index"
 	"parley/service"
 	"parley/service/wire"
 )
+
+// historySince is the cluster version from which all nodes know Query.History. An older node would answer with the whole log.
+const historySince = 5
 
 // auditLog returns a page of the audit log.
 func auditLog(ctx context.Context, x *service.Exec, b *protocol.Audit) (*protocol.AuditOK, *protocol.Error) {
@@ -17,11 +22,15 @@ func auditLog(ctx context.Context, x *service.Exec, b *protocol.Audit) (*protoco
 	if bad != nil {
 		return nil, bad
 	}
+	if len(q.History) > 0 && x.Backend.ClusterVersion() < historySince {
+		return nil, service.Fault(entity.ErrClusterVersion)
+	}
 	page, partial := index.Audit.Ask(ctx, x.Backend, q)
 	ok := &protocol.AuditOK{Entries: []protocol.AuditEntry{}, Partial: partial}
 	for _, e := range page.Entries {
 		entry := wire.AuditEntry(e, x.Backend.Config())
 		if x.Caller.Masked() {
+			entry.Version = nil
 			for _, change := range entry.Changes {
 				wire.MaskRuleParts(x.Backend.Config(), change.From, change.To)
 			}
@@ -41,8 +50,13 @@ func auditQuery(b *protocol.Audit) (*audit.Query, *protocol.Error) {
 	if b.Kind != "" {
 		q.Kinds = []audit.EntryKind{service.Parsed(&r, "kind", b.Kind, wire.EntryKindOf)}
 	}
+	if b.History != "" {
+		q.History = service.Parsed(&r, "history", b.History, historyOf)
+	}
 	q.After = r.Cursor(b.After, audit.PositionSize)
 	switch {
+	case b.History != "" && b.Kind != "":
+		return nil, service.Invalid("kind").Say("A history cannot be filtered by kind.")
 	case b.Since < 0:
 		r.Fail("since")
 	case b.Until < 0:
@@ -54,4 +68,21 @@ func auditQuery(b *protocol.Audit) (*audit.Query, *protocol.Error) {
 		return nil, r.Explained()
 	}
 	return q, nil
+}
+
+// kindsWithHistory are the kinds of ids that the objects of entries have.
+var kindsWithHistory = []id.Kind{id.Pool, id.Queue, id.Inbox, id.Agent, id.Team, id.Role, id.Label, id.Attribute, id.Rule, id.Policy,
+	id.APIKey, id.Webhook, id.Bot, id.Channel, id.Panel, id.Articles, id.View, id.Answers}
+
+// historyOf parses the name of a history.
+func historyOf(name string) ([]byte, bool) {
+	if name == audit.CentreHistory || name == audit.DeletedRules || name == audit.DeletedPolicies {
+		return []byte(name), true
+	}
+	for _, kind := range kindsWithHistory {
+		if object, err := id.Parse(kind, name); err == nil && !object.IsZero() {
+			return object.Bytes(), true
+		}
+	}
+	return nil, false
 }

@@ -91,7 +91,7 @@ func AuditEntry(e *audit.Entry, c *centre.Config) protocol.AuditEntry {
 	if e.After == nil {
 		return out
 	}
-	out.New = e.Before == nil
+	out.New, out.Version = e.Before == nil, objectVersion(e.Version)
 	out.Object, out.Changes = configChange(e.Before, e.After, c)
 	for _, name := range e.Secrets {
 		out.Changes = append(out.Changes, protocol.AuditChange{Field: name, Secret: true})

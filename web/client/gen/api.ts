@@ -5086,6 +5086,8 @@ export interface components {
         Audit: {
             /** @description cursor of the last entry of the page before */
             after?: string;
+            /** @description only the changes of one object, with its versions: its id, or settings for the centre; deleted_rules and deleted_policies list the deletions. Not with kind. Needs cluster version 5 */
+            history?: string;
             /**
              * @description left out: everything
              * @enum {string}
@@ -5175,6 +5177,8 @@ export interface components {
              * @description end of a ban; left out: it has none
              */
             until?: number;
+            /** @description only in a history: the whole object after the change, without secrets. Left out for deletions, content, mailboxes, channels and keys, and for roles that mask contact details */
+            version?: unknown;
         };
         AuditOK: {
             entries: components["schemas"]["AuditEntry"][];
