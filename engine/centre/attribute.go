@@ -24,8 +24,8 @@ const (
 // Attributes lists the settings of a custom attribute.
 var Attributes = Object{Kind: "attribute", ID: id.Attribute, Since: 3, Type: "Attribute", Doc: "Attribute is a field of conversations or contacts that the centre defines.", Settings: []Setting{
 	{Name: "key", Type: Text, Must: true, Min: 1, Max: 40, Valid: key,
-		Label: "Key", Doc: "Name of the attribute for programs: small letters, digits and _, beginning with a letter. It never changes, and no two attributes have the same.", TakesEffect: atOnce},
-	{Name: "name", Type: Text, Must: true, Min: 1, Max: maxName, Label: "Name", Doc: "Name of the attribute, as agents read it, and customers in a form before the chat.", TakesEffect: atOnce},
+		Label: "Key", Hint: "Identifies the attribute in the API. Must be unique and cannot be changed.", Doc: "Identifies the attribute in the API: lower-case letters, digits and _, starting with a letter. Must be unique and cannot be changed.", TakesEffect: atOnce},
+	{Name: "name", Type: Text, Must: true, Min: 1, Max: maxName, Label: "Attribute name", Doc: "Shown to agents, and to customers in forms.", TakesEffect: atOnce},
 	{Name: "type", Type: Choice, Must: true, Words: []Word{
 		{"text", "Text", "Up to 1,000 characters"},
 		{"number", "Number", "A number"},
@@ -33,15 +33,15 @@ var Attributes = Object{Kind: "attribute", ID: id.Attribute, Since: 3, Type: "At
 		{"choice", "Choice", "One of the choices"},
 		{"checkbox", "Checkbox", "Yes or no"},
 		{"link", "Link", "An address that begins with https:// or http://"},
-	}, Label: "Type", Doc: "What its values are. The type never changes, because conversations have values of it.", TakesEffect: atOnce},
+	}, Label: "Attribute type", Doc: "The kind of value. It cannot be changed later.", TakesEffect: atOnce},
 	{Name: "subject", Type: Choice, Must: true, Words: []Word{
 		{"conversation", "Conversation", "One conversation"},
 		{"contact", "Customer", "The customer, in all conversations"},
-	}, Label: "Applies to", Doc: "Whether each conversation has a value, or each customer. It never changes.", TakesEffect: atOnce},
+	}, Label: "Applies to", Doc: "Whether the value belongs to a conversation or a customer. It cannot be changed later.", TakesEffect: atOnce},
 	{Name: "choices", Type: List, Max: 200, Each: 100, Unique: true, None: "none",
-		Label: "Choices", Doc: "Values of an attribute of type choice, in this order. A value that is taken off the list stays where it is set.", TakesEffect: atOnce},
-	{Name: "website", Type: Flag, Label: "Websites may set it", Doc: "The page that shows the chat may set the attribute. Visitors can do so too, so nothing may depend on it.", TakesEffect: atOnce},
-	{Name: "archived", Type: Flag, Label: "Archived", Doc: "Nobody can set the attribute any more. Its values stay.", TakesEffect: atOnce},
+		Label: "Choices", Hint: "The values to choose from, in this order.", Doc: "Values of an attribute of type choice, in this order. A value that is taken off the list stays where it is set.", TakesEffect: atOnce},
+	{Name: "website", Type: Flag, Label: "Websites can set this attribute", Hint: "Visitors can change it too, so do not rely on it.", Doc: "The page that shows the chat may set the attribute. Visitors can do so too, so nothing may depend on it.", TakesEffect: atOnce},
+	{Name: "archived", Type: Flag, Label: "Archive attribute", Doc: "It can no longer be set. Existing values stay.", TakesEffect: atOnce},
 }}
 
 // key reports whether s can be the key of an attribute.

@@ -11,14 +11,14 @@ const MaxLabels = 50
 
 // Labels lists the settings of a label.
 var Labels = Object{Kind: "label", ID: id.Label, Since: 3, Type: "Label", Doc: "Label is a mark of conversations and contacts.", Settings: []Setting{
-	{Name: "name", Type: Text, Must: true, Min: 1, Max: 100, Label: "Name", Doc: "Name of the label, as agents read it. No two labels have the same.", TakesEffect: atOnce},
+	{Name: "name", Type: Text, Must: true, Min: 1, Max: 100, Label: "Label name", Doc: "Shown to agents. Must be unique.", TakesEffect: atOnce},
 	{Name: "color", Type: Choice, Words: []Word{
 		{"gray", "Gray", ""}, {"red", "Red", ""}, {"orange", "Orange", ""}, {"yellow", "Yellow", ""}, {"green", "Green", ""},
 		{"teal", "Teal", ""}, {"blue", "Blue", ""}, {"violet", "Violet", ""}, {"pink", "Pink", ""},
-	}, None: "gray", Label: "Colour", Doc: "Colour of the label.", TakesEffect: atOnce},
-	{Name: "group", Type: Text, Max: 100, None: "none", Label: "Group", Doc: "Labels of one group stand together wherever agents choose one.", TakesEffect: atOnce},
-	{Name: "website", Type: Flag, Label: "Websites may set it", Doc: "The page that shows the chat may add and remove the label. Visitors can do so too, so nothing may depend on it.", TakesEffect: atOnce},
-	{Name: "archived", Type: Flag, Label: "Archived", Doc: "Nobody can add the label any more. It stays where it is.", TakesEffect: atOnce},
+	}, None: "gray", Label: "Colour", Doc: "The colour of the label.", TakesEffect: atOnce},
+	{Name: "group", Type: Text, Max: 100, None: "none", Label: "Group", Doc: "Labels in a group are listed together.", TakesEffect: atOnce},
+	{Name: "website", Type: Flag, Label: "Websites can set this label", Hint: "Visitors can change it too, so do not rely on it.", Doc: "The page that shows the chat may add and remove the label. Visitors can do so too, so nothing may depend on it.", TakesEffect: atOnce},
+	{Name: "archived", Type: Flag, Label: "Archive label", Doc: "It can no longer be added. It stays where it is already used.", TakesEffect: atOnce},
 }}
 
 // Relabel returns the effective part of a change: labels to add that are not present, and labels to remove that are. If website

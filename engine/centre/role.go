@@ -19,24 +19,24 @@ const ReplyPermission = "conversation.reply"
 
 // Roles lists the settings of a custom role. The service checks the names of the permissions.
 var Roles = Object{Kind: "role", ID: id.Role, Since: 4, Type: "RoleConfig", Doc: "RoleConfig is a custom role.", Settings: []Setting{
-	{Name: "name", Type: Text, Must: true, Min: 1, Max: 100, Label: "Name", Doc: "Name of the role. No two roles have the same.", TakesEffect: atOnce},
+	{Name: "name", Type: Text, Must: true, Min: 1, Max: 100, Label: "Role name", Doc: "Must be unique.", TakesEffect: atOnce},
 	{Name: "base", Type: Choice, Must: true, Words: []Word{
 		{"agent", "Agent", "Acts in own and waiting conversations"},
 		{"supervisor", "Supervisor", "Also acts in the conversations of others"},
 		{"administrator", "Administrator", "Can have administrative permissions, and sees all conversations"},
-	}, Label: "Based on", Doc: "The built-in role from which the permissions are chosen. It cannot be changed while somebody has the role.", TakesEffect: atOnce},
+	}, Label: "Based on", Hint: "The built-in role whose permissions you choose from.", Doc: "The built-in role from which the permissions are chosen. It cannot be changed while somebody has the role.", TakesEffect: atOnce},
 	{Name: "scope", Type: Choice, Must: true, Words: []Word{
 		{ScopeOwn, "Own", "Those that the person has, is offered or took part in"},
 		{ScopeTeam, "Team", "Also those of the members of the person’s teams"},
 		{ScopeQueues, "Queues", "Own ones, and those of the queues that the person serves"},
 		{ScopeAll, "All", "Every conversation"},
-	}, Label: "Scope", Doc: "Which conversations the role sees.", TakesEffect: atOnce},
+	}, Label: "Scope", Doc: "Which conversations the role can see.", TakesEffect: atOnce},
 	{Name: "permissions", Type: List, Since: 4, Max: 200, Each: 100, Unique: true, None: "none",
-		Label: "Permissions", Doc: "What the role may do beside reading the conversations and customers in its scope.", TakesEffect: atOnce},
+		Label: "Permissions", Doc: "What the role can do besides reading the conversations and customers in its scope.", TakesEffect: atOnce},
 	{Name: "mask_contacts", Type: Flag, Since: 4,
-		Label: "Mask contact details", Doc: "Hides the addresses, phone numbers, attributes and visited pages of customers. Names and messages stay.", TakesEffect: atOnce},
+		Label: "Mask contact details", Doc: "Hides customers’ addresses, phone numbers, attributes and visited pages. Names and messages stay visible.", TakesEffect: atOnce},
 	{Name: "archived", Type: Flag, Since: 4,
-		Label: "Archived", Doc: "The role cannot be given any more. People who have it keep it.", TakesEffect: atOnce},
+		Label: "Archive role", Doc: "It can no longer be assigned. People who have it keep it.", TakesEffect: atOnce},
 }}
 
 // missingRole stands for a role that a copy of the configuration lacks, so that such a mistake grants nothing.

@@ -184,17 +184,17 @@ func or(ms, byDefault int64) time.Duration {
 
 // Descriptions of when a change of a setting takes effect.
 const (
-	atOnce           = "at once"
+	atOnce           = "immediately"
 	nextOffer        = "with the next offer"
 	nextReply        = "with the agent’s next message"
 	nextMessage      = "with the next message"
-	nextWait         = "for whoever joins the queue from now on"
-	nextConversation = "for conversations that begin from now on"
+	nextWait         = "for customers who join the queue from now on"
+	nextConversation = "for new conversations"
 	nextLoad         = "when a page loads the chat again"
 	nextPage         = "on pages that are opened from now on"
-	nextResolved     = "with the next one that is resolved"
+	nextResolved     = "with the next resolved conversation"
 	nextMail         = "with the next e-mail"
-	nextLost         = "with the next lost connection"
+	nextLost         = "with the next disconnection"
 )
 
 // Limits that several settings share.

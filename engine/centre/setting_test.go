@@ -1,6 +1,7 @@
 package centre_test
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 	"testing"
@@ -57,6 +58,30 @@ func TestEveryFieldHasAnEntry(t *testing.T) {
 	}
 }
 
+// The settings pages show the hint beside the control, or the Doc if there is no hint.
+func TestHintsAreShort(t *testing.T) {
+	for _, o := range centre.Objects {
+		for _, s := range o.Settings {
+			if hint := cmp.Or(s.Hint, s.Doc); len(strings.Fields(hint)) > 15 {
+				t.Errorf("%s.%s needs a hint of at most 15 words: %s", o.Kind, s.Name, hint)
+			}
+		}
+	}
+}
+
+// A search over all settings lists them by their labels.
+func TestLabelsAreUnique(t *testing.T) {
+	seen := map[string]string{}
+	for _, o := range centre.Objects {
+		for _, s := range o.Settings {
+			if other, ok := seen[s.Label]; ok {
+				t.Errorf("%s.%s and %s are both called %q", o.Kind, s.Name, other, s.Label)
+			}
+			seen[s.Label] = o.Kind + "." + s.Name
+		}
+	}
+}
+
 func typeOf(f protoreflect.FieldDescriptor) centre.Type {
 	switch k := f.Kind(); {
 	case f.IsList() && k == protoreflect.StringKind:
@@ -94,7 +119,7 @@ func TestSettingsInWords(t *testing.T) {
 		{"queue", "offer_ms", "5 s to 5 min", "30 s"},
 		{"queue", "max_wait_ms", "1 s to 7 d", "no limit"},
 		{"queue", "agent_lost", "requeue, on_next_message, keep", "requeue"},
-		{"queue", "greeting", "up to 10000 characters", "the inbox’s"},
+		{"queue", "greeting", "up to 10000 characters", "the inbox’s greeting"},
 		{"queue", "pull_only", "", ""},
 		{"inbox", "close_after_ms", "1 s to 28 d, or -1 = immediately", "live 0 s, live_return 2 h, messaging 4 d"},
 		{"inbox", "origins", "up to 100", "any site"},

@@ -18,30 +18,30 @@ const (
 // Centre lists the settings of the whole centre.
 var Centre = Object{Kind: "settings", Type: "Settings", Doc: "Settings hold for the whole centre.", Settings: []Setting{
 	{Name: "name", Type: Text, Must: true, Max: maxName, None: "no name",
-		Section: "basics", Label: "Name", Doc: "Name of the centre, as customers and agents read it.", TakesEffect: atOnce},
+		Section: "basics", Label: "Centre name", Doc: "The name that customers and agents see.", TakesEffect: atOnce},
 	{Name: "zone", Type: Text, Since: 3, Max: 64, None: "UTC",
-		Section: "basics", Label: "Time zone", Doc: "Where the centre works, such as Europe/Berlin. Conversations that are snoozed until a day come back at 9:00 there.", TakesEffect: atOnce},
+		Section: "basics", Label: "Time zone", Hint: "Used for times such as “snooze until tomorrow”.", Doc: "The centre’s time zone, such as Europe/Berlin. Conversations that are snoozed until a day come back at 9:00 in this zone.", TakesEffect: atOnce},
 	{Name: "limit", Type: Number, Min: 1, Max: maxHeld, Default: defaultLimit,
-		Section: "limits", Label: "Conversations at once", Unit: "per agent", Doc: "How many conversations an agent holds at once.", TakesEffect: atOnce},
+		Section: "limits", Label: "Default chat capacity", Unit: "per agent", Doc: "The most chats that an agent handles at once.", TakesEffect: atOnce},
 	{Name: "ticket_limit", Type: Number, Since: 3, Min: 1, Max: maxTickets, Default: defaultTicketLimit,
-		Section: "limits", Label: "Tickets at once", Unit: "per agent", Doc: "How many open tickets an agent holds beside these conversations.", TakesEffect: atOnce},
+		Section: "limits", Label: "Default ticket capacity", Unit: "per agent", Doc: "The most open tickets that an agent handles in addition to chats.", TakesEffect: atOnce},
 	{Name: "agent_grace_ms", Type: Length, Min: second, Max: hour, Default: defaultAgentGrace,
-		Section: "graces", Label: "Wait for a disconnected agent", Unit: "s", Doc: "How long an agent whose connection is lost still counts as connected.", TakesEffect: nextLost},
+		Section: "graces", Label: "Agent reconnect time", Unit: "s", Doc: "How long a disconnected agent still counts as connected.", TakesEffect: nextLost},
 	{Name: "customer_grace_ms", Type: Length, Min: second, Max: hour, Default: defaultCustomerGrace,
-		Section: "graces", Label: "Wait for a disconnected customer", Unit: "s", Doc: "How long a customer whose connection is lost keeps waiting in the queue.", TakesEffect: nextLost},
+		Section: "graces", Label: "Customer reconnect time", Unit: "s", Doc: "How long a disconnected customer keeps their place in the queue.", TakesEffect: nextLost},
 	{Name: "break_reasons", Type: List, Max: 50, Each: 100, Unique: true, None: "any reason",
-		Section: "breaks", Label: "Break reasons", Doc: "Reasons that agents choose from when they take a break, in this order.", TakesEffect: "with the next break"},
+		Section: "breaks", Label: "Break reasons", Doc: "Agents choose one of these when they take a break.", TakesEffect: "with the next break"},
 	{Name: "call_wrap_up_ms", Type: Length, Since: 3, Min: second, Max: hour, None: "none",
-		Section: "breaks", Label: "Wrap-up after a phone call", Unit: "s", Doc: "How long an agent gets no new chats after a phone call has ended.", TakesEffect: "with the next call that ends"},
+		Section: "breaks", Label: "Wrap-up time after calls", Unit: "s", Doc: "How long an agent gets no new chats after a phone call.", TakesEffect: "with the next call that ends"},
 	{Name: "open_conversations", Type: Flag, Since: 3,
-		Section: "access", Label: "Agents may read all conversations", Doc: "Every agent may read the conversations of all queues. Otherwise agents read those of their own queues, those in which they took part, and all of a customer whom they are serving.", TakesEffect: atOnce},
+		Section: "access", Label: "Agents can see all conversations", Hint: "When off, agents see their own queues and the customers they serve.", Doc: "Every agent can read the conversations of all queues. When off, agents read those of their own queues, those in which they took part, and all of a customer whom they are serving.", TakesEffect: atOnce},
 	{Name: "invitation_inbox", Type: Reference, Since: 4, Refers: id.Inbox, None: "none",
-		Section: "access", Label: "Send invitations from", Doc: "The inbox whose e-mail account sends agents their sign-in links.", TakesEffect: nextMail},
+		Section: "access", Label: "Send invitations from", Doc: "The inbox whose e-mail account sends invitations and sign-in links.", TakesEffect: nextMail},
 }}
 
 // Pools lists the settings of a pool.
 var Pools = Object{Kind: "pool", ID: id.Pool, Type: "Pool", Doc: "Pool is a set of queues that share agents.", Settings: []Setting{
-	{Name: "name", Type: Text, Must: true, Min: 1, Max: maxName, Label: "Name", Doc: "Name of the pool.", TakesEffect: atOnce},
+	{Name: "name", Type: Text, Must: true, Min: 1, Max: maxName, Label: "Pool name", Doc: "The name of the pool.", TakesEffect: atOnce},
 }}
 
 // AgentGrace returns how long an agent whose connection is lost still counts as connected.

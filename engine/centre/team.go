@@ -14,13 +14,13 @@ const (
 
 // Teams lists the settings of a team.
 var Teams = Object{Kind: "team", ID: id.Team, Since: 4, Type: "TeamConfig", Doc: "TeamConfig is a set of agents with its supervisors.", Settings: []Setting{
-	{Name: "name", Type: Text, Must: true, Min: 1, Max: 100, Label: "Name", Doc: "Name of the team. No two teams have the same.", TakesEffect: atOnce},
+	{Name: "name", Type: Text, Must: true, Min: 1, Max: 100, Label: "Team name", Doc: "Must be unique.", TakesEffect: atOnce},
 	{Name: "members", Type: References, Refers: id.Agent, Since: 4, Max: maxTeamMembers, None: "none",
-		Label: "Members", Doc: "The agents of the team. An agent can be in several teams.", TakesEffect: atOnce},
+		Label: "Members", Doc: "An agent can be in several teams.", TakesEffect: atOnce},
 	{Name: "supervisors", Type: References, Refers: id.Agent, Since: 4, Max: maxTeamSupervisors, None: "none",
-		Label: "Supervisors", Doc: "They supervise the members and their conversations in every queue. Each needs the role supervisor or administrator.", TakesEffect: atOnce},
+		Label: "Supervisors", Hint: "They supervise the team’s members and conversations in every queue.", Doc: "They supervise the members and their conversations in every queue. Each needs the role supervisor or administrator.", TakesEffect: atOnce},
 	{Name: "archived", Type: Flag, Since: 4,
-		Label: "Archived", Doc: "The team cannot be chosen or mentioned any more, and gives its supervisors no access.", TakesEffect: atOnce},
+		Label: "Archive team", Doc: "It can no longer be chosen or mentioned, and gives its supervisors no access.", TakesEffect: atOnce},
 }}
 
 // Active reports whether the team exists and is not archived.

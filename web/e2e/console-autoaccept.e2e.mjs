@@ -100,9 +100,9 @@ test('the settings say that a reminder needs a time', async () => {
   const one = await place.open((s) => `/settings/queues/${s.ids.support}`, { self: 'Ines', calm: true });
   const { page } = one;
   await page.getByLabel('Reminder').fill('Are you still there?');
-  await page.getByText('No effect without “Free the slot after”.').waitFor();
+  await page.getByText('No effect without “Customer inactivity timeout”.').waitFor();
   await shot(one, 'settings-silent');
-  await page.getByLabel('Accept automatically').scrollIntoViewIfNeeded();
+  await page.getByLabel('Auto-accept').scrollIntoViewIfNeeded();
   await shot(one, 'settings-assignment');
   await one.leave();
 });

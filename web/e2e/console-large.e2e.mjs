@@ -199,7 +199,7 @@ test('the settings load the agents that they show, and their menus find the othe
   await shot(page, 'large-inbox');
 
   await page.goto(`${one.url}/settings/audit`);
-  await page.locator('.audit li li', { hasText: /^Author.*Zoltán Nagy/ }).waitFor();
+  await page.locator('.audit li li', { hasText: /^Show as sent by.*Zoltán Nagy/ }).waitFor();
   await find(author);
   await page.waitForURL(`**who=${Zoltán.id}`);
 

@@ -98,7 +98,7 @@ test('ci: the page explains a wrong port and a wrong password, and shows that th
   await field(receiving, 'Password').press('Enter');
   await receiving.getByText('The mailbox can be read').waitFor();
 
-  await field(page, 'Signature').fill('Nordlicht, Kiel');
+  await field(page, 'E-mail signature').fill('Nordlicht, Kiel');
   await page.locator('.mailpreview', { hasText: 'Nordlicht, Kiel' }).waitFor();
   await accessible(boss, 'the page of the e-mail');
   await shot(boss, 'light');

@@ -36,7 +36,7 @@ test('ci: an administrator makes the form, and the preview shows it', async () =
   const preview = page.frameLocator('iframe[title="Preview of the chat"]');
   await preview.getByLabel(/^Name/).waitFor();
 
-  const fields = page.getByRole('group', { name: /^Fields(?! of)/ });
+  const fields = page.getByRole('group', { name: /^Pre-chat form fields/ });
   for (const name of ['Order number', 'Plan', 'Newsletter'])
     await fields.getByLabel('Add field').selectOption({ label: name });
   await fields.getByLabel('Required: Order number').check();
@@ -54,7 +54,7 @@ test('ci: an administrator makes the form, and the preview shows it', async () =
   await page.getByText('A topic has no name').waitFor();
   await page.keyboard.type('Something else');
   await page.getByRole('textbox', { name: /^Consent/ }).fill('I agree that my data are processed.');
-  await page.getByRole('textbox', { name: /^Link to the details/ }).fill('https://shop.example/privacy');
+  await page.getByRole('textbox', { name: /^Privacy policy link/ }).fill('https://shop.example/privacy');
   await preview.getByRole('link', { name: 'Details' }).waitFor();
   await accessible(one, 'the form’s settings');
 

@@ -36,7 +36,7 @@ test('what if a queue had another limit, and how many agents it needs next week'
   page.setDefaultTimeout(60_000);
 
   await page.goto(`${place.demo.base}/settings/queues/${support}`);
-  await page.getByLabel('Limit in this queue').fill('1');
+  await page.getByLabel('Agent capacity in this queue').fill('1');
   const card = page.getByRole('region', { name: 'What if' });
   await card.getByRole('button', { name: 'Replay' }).click();
   await card.getByText('Without changes, the replay is close to what happened.').waitFor();

@@ -229,7 +229,7 @@ test('a receipt names nodes and backups, and follows the erasure to its end', as
 
 test('an administrator sets how long an inbox keeps conversations', async () => {
   const admin = await place.open((s) => `/settings/inboxes/${s.ids.shop}/privacy`, { self: 'Lindiwe' });
-  await admin.page.getByLabel('Keep conversations for').fill('90');
+  await admin.page.getByLabel('Retention period').fill('90');
   await shoot('retention', admin.page);
   const stored = async () => (await admin.centre.config).inboxes.find((i) => i.id === admin.ids.shop).retention_days;
   const save = admin.page.getByRole('button', { name: 'Save', exact: true });
@@ -246,7 +246,7 @@ test('an administrator sets how long an inbox keeps conversations', async () => 
   await until(async () => (await stored()) === 90, 'the period is stored');
   await save.waitFor({ state: 'detached' });
 
-  await admin.page.getByLabel('Keep conversations for').fill('100');
+  await admin.page.getByLabel('Retention period').fill('100');
   await save.click();
   await until(async () => (await stored()) === 100, 'a longer period is stored without a question');
 });

@@ -91,8 +91,8 @@ test('faults stand at their fields, the bar counts them and jumps, also to anoth
   const one = await admin('/settings/queues');
   const { page } = one;
   await page.locator('.tbl').getByRole('link', { name: 'Sales' }).click();
-  await one.field(/^Priority/).fill('120');
-  await one.field('Longest wait').fill('soon');
+  await one.field(/^Queue priority/).fill('120');
+  await one.field('Maximum wait time').fill('soon');
   await page.getByText('From 1 to 100').waitFor();
   await page.getByText('Enter a duration').waitFor();
   await page.getByRole('link', { name: 'Agents', exact: true }).click();
@@ -105,8 +105,8 @@ test('faults stand at their fields, the bar counts them and jumps, also to anoth
   );
   await one.save();
   assert.equal((await queue('Sales')).priority, 40, 'nothing was sent');
-  await one.field(/^Priority/).fill('30');
-  await one.field('Longest wait').fill('3:00');
+  await one.field(/^Queue priority/).fill('30');
+  await one.field('Maximum wait time').fill('3:00');
   await one.save();
   await page.getByText('Another agent has this login name').waitFor();
   assert.equal(await page.evaluate(() => document.activeElement?.id.endsWith('-login')), true);
@@ -147,7 +147,7 @@ test('somebody else saved the same field: both side by side, one is picked, the 
 test('leaving with changes asks once, by link and by Back; between pages of the settings nothing is lost', async () => {
   const one = await admin('/settings/centre');
   const { page } = one;
-  await one.field('Conversations at once').fill('6');
+  await one.field('Default chat capacity').fill('6');
   await page
     .getByRole('navigation', { name: 'Settings' })
     .getByRole('link', { name: /^Queues/ })
@@ -157,7 +157,7 @@ test('leaving with changes asks once, by link and by Back; between pages of the 
     .getByRole('navigation', { name: 'Settings' })
     .getByRole('link', { name: /^General/ })
     .click();
-  assert.equal(await one.field('Conversations at once').inputValue(), '6');
+  assert.equal(await one.field('Default chat capacity').inputValue(), '6');
   await page.getByRole('link', { name: 'Live dashboard' }).click();
   const sheet = page.getByRole('dialog', { name: 'Leave without saving?' });
   await sheet.getByRole('button', { name: 'Stay' }).click();
@@ -172,7 +172,7 @@ test('leaving with changes asks once, by link and by Back; between pages of the 
   await sheet.getByRole('button', { name: 'Leave without saving' }).click();
   await page.getByRole('heading', { name: 'Live dashboard' }).waitFor();
   await page.goBack();
-  await one.field('Conversations at once').fill('5');
+  await one.field('Default chat capacity').fill('5');
   await page.goForward();
   await sheet.getByRole('button', { name: 'Save and leave' }).click();
   await page.getByRole('heading', { name: 'Live dashboard' }).waitFor();
@@ -184,9 +184,9 @@ test('a queue from which agents pick by hand; a script that does not know the se
   const one = await admin('/settings/queues');
   const { page } = one;
   await page.locator('.tbl').getByRole('link', { name: 'Support' }).click();
-  const only = page.getByRole('switch', { name: 'Only picking by hand' });
+  const only = page.getByRole('switch', { name: 'Manual assignment' });
   await only.check();
-  await page.getByRole('complementary').getByText('Takes effect: at once; offers that are out stay').waitFor();
+  await page.getByRole('complementary').getByText('Takes effect: immediately, except for open offers').waitFor();
   await one.save();
   await one.saved();
   const { pull_only: set, ...old } = await queue('Support');
@@ -205,8 +205,8 @@ test('a new queue with a member, ranked by key', async () => {
   const { page } = one;
   await page.getByRole('button', { name: 'New queue' }).click();
   await one.save();
-  await page.getByText('Name is required').or(one.bar.getByText('1 field needs attention')).first().waitFor();
-  await one.field('Name').fill('Returns');
+  await page.getByText('Queue name is required').or(one.bar.getByText('1 field needs attention')).first().waitFor();
+  await one.field('Queue name').fill('Returns');
   await page.getByLabel('Add member').selectOption({ label: 'Marta Kowalczyk' });
   await page.getByRole('textbox', { name: 'Rank of Marta Kowalczyk' }).focus();
   await page.keyboard.press('Alt+ArrowDown');
@@ -265,9 +265,9 @@ test('ci: the look: the preview follows what is typed, a colour that can not be 
   const brand = () =>
     preview.locator('html').evaluate((html) => getComputedStyle(html).getPropertyValue('--b-brand').trim());
   await preview.getByText('Start the chat').waitFor();
-  await one.field(/^Colour/).fill('#8a1538');
+  await one.field(/^Brand colour/).fill('#8a1538');
   await until(async () => (await brand()) === '#8a1538', 'the colour in the preview');
-  await one.field('Name').fill('Advice by the sea');
+  await one.field('Inbox name').fill('Advice by the sea');
   await preview.getByText('Advice by the sea').first().waitFor();
   assert.equal(
     await page.evaluate(() => document.documentElement.scrollHeight - innerHeight),
@@ -293,7 +293,7 @@ test('ci: the look: the preview follows what is typed, a colour that can not be 
   await page.getByRole('button', { name: 'Dark', exact: true }).click();
   await until(() => preview.locator('html').evaluate((html) => html.dataset.theme === 'dark'), 'the dark preview');
 
-  await one.field(/^Colour/).fill('#7a7a7a');
+  await one.field(/^Brand colour/).fill('#7a7a7a');
   await page.getByText('Text on this colour has a contrast of 4.2:1').waitFor();
   await one.save();
   assert.equal((await config()).inboxes.find((i) => i.name === 'Nordlicht advice').brand, '#0b6c80');
@@ -306,7 +306,7 @@ test('ci: the look: the preview follows what is typed, a colour that can not be 
   await page.getByText(`data-key="${saved.id}"`).waitFor();
   await page.getByText(`frame-src ${place.demo.base} blob:`).waitFor(); // without blob:, Firefox saves no file
   await page.getByRole('link', { name: /^Privacy/ }).click();
-  await one.field('Sites that may show the chat').fill('https://shop.example/\nhttps://www.shop.example');
+  await one.field('Allowed sites').fill('https://shop.example/\nhttps://www.shop.example');
   await page.getByText('only scheme and host, such as https://shop.example').waitFor();
   await one.context.close();
 });
@@ -440,7 +440,7 @@ test('what one of several can not take is said there, and holds up nobody else',
 test('a newer console waits for changes that are not saved, and asks nothing', async () => {
   const one = await admin('/settings/centre');
   const { page } = one;
-  const limit = one.field('Conversations at once');
+  const limit = one.field('Default chat capacity');
   await limit.waitFor();
   await page.clock.install();
   await page.evaluate(() => (window.marker = 'old'));
@@ -514,7 +514,7 @@ test('a new centre: what it still needs, until the first conversation; the demo 
   await accessible(one, 'a new centre');
   await page.getByRole('link', { name: /^A queue/ }).click();
   await page.getByRole('button', { name: 'New queue' }).click();
-  await page.locator('.form').getByRole('textbox', { name: 'Name' }).fill('Support');
+  await page.locator('.form').getByRole('textbox', { name: 'Queue name' }).fill('Support');
   await save();
   await page.getByRole('link', { name: /^Another agent/ }).click();
   await page.getByRole('button', { name: 'New agent' }).click();
@@ -524,7 +524,7 @@ test('a new centre: what it still needs, until the first conversation; the demo 
   assert.deepEqual(await there(), ['A queue', 'Another agent']);
   await page.getByRole('link', { name: /^An inbox/ }).click();
   await page.getByRole('button', { name: 'New inbox' }).click();
-  await page.locator('.form').getByRole('textbox', { name: 'Name' }).fill('Shop');
+  await page.locator('.form').getByRole('textbox', { name: 'Inbox name' }).fill('Shop');
   await save();
   await page.getByRole('link', { name: /^The first conversation/ }).click();
   const [, inbox] = /data-key="(inb_[^"]+)"/.exec(await page.locator('.code').first().textContent());

@@ -394,7 +394,7 @@ shot('settings', async (page, phone) => {
 });
 shot('settings-centre', async (page) => {
   await admin(page, '/centre');
-  await form(page, /Name/).first().waitFor();
+  await form(page, 'Centre name').first().waitFor();
 });
 shot('settings-queues', async (page) => {
   await admin(page, '/queues');
@@ -412,7 +412,7 @@ shot('settings-queue', async (page) => {
 shot('settings-faults', async (page) => {
   await admin(page, support);
   await form(page, 'Offer timeout').fill('2');
-  await form(page, 'Priority').fill('hundred');
+  await form(page, 'Queue priority').fill('hundred');
   await page.getByRole('button', { name: /^Save/ }).click();
   await page.getByText(/2 fields? need/).waitFor();
 });

@@ -134,14 +134,14 @@ test('an administrator gives skills, lets a topic require one, and chooses the s
   await page.getByRole('button', { name: 'Discard' }).click();
 
   await page.goto(`${one.url}/settings/queues/${ids.support}`);
-  await page.getByRole('radio', { name: /^Most free slots/ }).check();
-  await page.getByLabel('Require the customer’s language for').fill('90');
+  await page.getByRole('radio', { name: /^Most spare capacity/ }).check();
+  await page.getByLabel('Route by language for').fill('90');
   await save();
   const queue = await saved('queues', 'Support');
   assert.deepEqual([queue.strategy, queue.language_skill_ms], ['most_room', 90_000]);
 
   await page.getByRole('link', { name: 'Audit log' }).click();
-  for (const text of ['Swiss German 4', 'Beratung (Swiss German 5+ for 2 min', 'Most free slots', '90 seconds'])
+  for (const text of ['Swiss German 4', 'Beratung (Swiss German 5+ for 2 min', 'Most spare capacity', '90 seconds'])
     await page.locator('.audit b', { hasText: text }).first().waitFor();
   await one.leave();
 });

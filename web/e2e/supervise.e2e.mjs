@@ -18,7 +18,7 @@ test('a supervisor creates a queue and ranks its members', async () => {
   const { page, centre } = one;
   await page.getByRole('link', { name: 'Settings', exact: true }).click();
   await page.getByRole('button', { name: 'New queue' }).click();
-  await page.getByLabel('Name', { exact: true }).fill('Returns');
+  await page.getByLabel('Queue name').fill('Returns');
   await page.getByRole('button', { name: /^Save/ }).click();
   await page
     .getByRole('status')
@@ -117,7 +117,7 @@ test('ci: a supervisor replays the chats of a queue with another limit, and noth
   const one = await place.open((s) => `/settings/queues/${s.ids.support}`, { self: 'Ines' });
   const { page, centre } = one;
   const { version } = await centre.config;
-  await page.getByLabel('Limit in this queue').fill('1');
+  await page.getByLabel('Agent capacity in this queue').fill('1');
   const card = page.getByRole('region', { name: 'What if' });
   await card.getByRole('button', { name: 'Replay' }).click();
   await card

@@ -31,12 +31,12 @@ test('ci: a team is made in the settings, and chosen on the wall, in lists, in r
     await page.setViewportSize(size);
   };
   await page.getByRole('button', { name: 'New team' }).click();
-  await page.getByLabel('Name', { exact: true }).fill('days');
+  await page.getByLabel('Team name').fill('days');
   await page.getByLabel('Add supervisor').selectOption({ label: 'Lindiwe Nkosi' });
   await page.getByLabel('Add agents from a queue').selectOption({ label: 'Sales' });
   await page.getByRole('button', { name: /^Save/ }).click();
   await page.getByText('Another team has this name').first().waitFor();
-  await page.getByLabel('Name', { exact: true }).fill(' Night shift ');
+  await page.getByLabel('Team name').fill(' Night shift ');
   await page.getByRole('button', { name: /^Save/ }).click();
   await page.getByText('1 change saved').waitFor();
   const team = page.url().split('/').at(-1);

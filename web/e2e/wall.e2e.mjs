@@ -343,7 +343,7 @@ test('a supervisor sets a threshold, and is alerted on the wall and on other pag
   const { page, centre } = one;
   await page.getByRole('button', { name: 'Thresholds' }).click();
   await page.getByRole('menuitem', { name: 'Sales' }).click();
-  await page.getByLabel('Waiting chats reach').fill('3');
+  await page.getByLabel('Queue size alert').fill('3');
   if (process.env.SHOTS) await page.screenshot({ path: `${process.env.SHOTS}/thresholds.png` });
   await page.getByRole('button', { name: /^Save/ }).click();
   const words = 'Sales: 3 waiting. The threshold is 3.';

@@ -4628,29 +4628,29 @@ export interface components {
              * @enum {string}
              */
             access?: "all_queues" | "own_queues" | "";
-            /** @description The name that customers read instead of the agent’s name. Up to 200 characters. Default: the agent’s name. A change without this field leaves it as it is. */
+            /** @description Shown to customers instead of the agent’s name. Up to 200 characters. Default: the agent’s name. A change without this field leaves it as it is. */
             alias?: string;
             /** @description Replaces the permissions and the access of the built-in role, on which it must be based. Default: none. A change without this field leaves it as it is. */
             custom_role?: string;
-            /** @description Ends the person’s sessions, and nobody can sign in with the account. Past conversations stay. */
+            /** @description A deactivated agent is signed out and cannot sign in. Past conversations stay. */
             deactivated?: boolean;
-            /** @description Where transcripts for the agent are sent. Up to 254 characters. Default: none. A change without this field leaves it as it is. */
+            /** @description Where the agent gets invitations, password links and transcripts. Up to 254 characters. Default: none. A change without this field leaves it as it is. */
             email?: string;
             /** @description agt_… */
             id: string;
             /**
              * Format: int32
-             * @description How many conversations the agent holds at once, within the centre’s limit; 0 = none, -1 = as many as the centre allows. 0 to 1000. Default: the centre’s.
+             * @description The most chats that this agent handles at once, up to the centre’s capacity; 0 = none, -1 = the centre’s capacity. 0 to 1000. Default: the centre’s capacity.
              */
             limit?: number;
-            /** @description Name to sign in with, in small letters. No two agents have the same. Up to 200 characters. */
+            /** @description Used to sign in, in lower case. Must be unique. Up to 200 characters. */
             login: string;
-            /** @description Name of the agent, as customers and colleagues read it. Up to 200 characters. */
+            /** @description Shown to colleagues, and to customers unless the agent has an alias. Up to 200 characters. */
             name: string;
-            /** @description The queues that the agent serves, each with a rank from 1 to 100: agents with a lower rank are asked first. */
+            /** @description The queues that the agent serves, each with a rank from 1 to 100. Rank 1 gets offers first. */
             queues?: components["schemas"]["Member"][];
             /**
-             * @description What the person may do; each role includes the one before.
+             * @description What the person can do. Each role includes the previous one.
              * @enum {string}
              */
             role: "agent" | "supervisor" | "administrator";
@@ -4658,7 +4658,7 @@ export interface components {
             skills?: components["schemas"]["Skill"][];
             /**
              * Format: int32
-             * @description How many open tickets the agent holds beside these conversations, within the centre’s limit. With a limit of 0 for conversations there are no tickets either. 1 to 100. Default: the centre’s. A change without this field leaves it as it is.
+             * @description The most open tickets that this agent handles in addition to chats, up to the centre’s ticket capacity. An agent with a chat capacity of 0 gets no tickets either. 1 to 100. Default: the centre’s capacity. A change without this field leaves it as it is.
              */
             ticket_limit?: number;
         };
@@ -5052,23 +5052,23 @@ export interface components {
             waiting: number;
         };
         Attribute: {
-            /** @description Nobody can set the attribute any more. Its values stay. */
+            /** @description It can no longer be set. Existing values stay. */
             archived?: boolean;
             /** @description Values of an attribute of type choice, in this order. A value that is taken off the list stays where it is set. Up to 200. Default: none. */
             choices?: string[];
             /** @description att_… */
             id: string;
-            /** @description Name of the attribute for programs: small letters, digits and _, beginning with a letter. It never changes, and no two attributes have the same. Up to 40 characters. */
+            /** @description Identifies the attribute in the API: lower-case letters, digits and _, starting with a letter. Must be unique and cannot be changed. Up to 40 characters. */
             key: string;
-            /** @description Name of the attribute, as agents read it, and customers in a form before the chat. Up to 200 characters. */
+            /** @description Shown to agents, and to customers in forms. Up to 200 characters. */
             name: string;
             /**
-             * @description Whether each conversation has a value, or each customer. It never changes.
+             * @description Whether the value belongs to a conversation or a customer. It cannot be changed later.
              * @enum {string}
              */
             subject: "conversation" | "contact";
             /**
-             * @description What its values are. The type never changes, because conversations have values of it.
+             * @description The kind of value. It cannot be changed later.
              * @enum {string}
              */
             type: "text" | "number" | "date" | "choice" | "checkbox" | "link";
@@ -8907,136 +8907,136 @@ export interface components {
         InboxConfig: {
             /**
              * Format: int32
-             * @description How many conversations can begin from one network address. All people in an office or a school may have the same one. 1 to 10000. Default: 20. A change without this field leaves it as it is.
+             * @description The most conversations that can start from one IP address. A whole office or school may share one address. 1 to 10000. Default: 20. A change without this field leaves it as it is.
              */
             address_starts?: number;
-            /** @description Customers may begin without giving their name and e-mail address. Otherwise both are asked for, so that an answer can reach them. */
+            /** @description Customers can start without giving their name and e-mail address. When off, both are required, so that a reply can reach them. */
             anonymous?: boolean;
-            /** @description Customers see articles of the knowledge base that may answer their first question. They can go on to an agent at any time. A change without this field leaves it as it is. */
+            /** @description Customers see articles that may answer their first question. They can continue to an agent at any time. A change without this field leaves it as it is. */
             articles?: boolean;
-            /** @description Customers who gave none are asked for it once, after their first message. A change without this field leaves it as it is. */
+            /** @description Ask customers without an e-mail address for one after their first message. A change without this field leaves it as it is. */
             ask_email?: boolean;
-            /** @description Answers new conversations first, and hands them over to the queue. It gets no tickets. Default: none. A change without this field leaves it as it is. */
+            /** @description Answers new chats first, then hands them to the queue. It gets no tickets. Default: none. A change without this field leaves it as it is. */
             bot?: string;
-            /** @description Colour of the chat, #rrggbb. White or dark text on it is chosen by contrast. Up to 7 characters. Default: parley’s own. */
+            /** @description The chat’s colour, as #rrggbb. Text on it is white or dark, by contrast. Up to 7 characters. Default: built-in. */
             brand?: string;
             /**
              * Format: int64
-             * @description How long a resolved conversation of the inbox’s own style stays open: until then the customer can write on to the same agent. 1 s to 28 d, or -1 = immediately. Default: live 0 s, live_return 2 h, messaging 4 d.
+             * @description How long a resolved conversation of the inbox’s own type stays open. Until then, the customer can continue with the same agent. 1 s to 28 d, or -1 = immediately. Default: live 0 s, live_return 2 h, messaging 4 d.
              */
             close_after_ms?: number;
             /**
              * Format: int64
-             * @description How long a resolved conversation stays open if its topic has the style Live. 1 s to 28 d, or -1 = immediately. Default: at once. A change without this field leaves it as it is.
+             * @description Applies to topics with the type “Live chat”. 1 s to 28 d, or -1 = immediately. Default: immediately. A change without this field leaves it as it is.
              */
             close_live_ms?: number;
             /**
              * Format: int64
-             * @description How long a resolved conversation stays open if its topic has the style Live, with return. 1 s to 28 d, or -1 = immediately. Default: 2 h. A change without this field leaves it as it is.
+             * @description Applies to topics with the type “Live chat with reopen window”. 1 s to 28 d, or -1 = immediately. Default: 2 h. A change without this field leaves it as it is.
              */
             close_live_return_ms?: number;
             /**
              * Format: int64
-             * @description How long a resolved conversation stays open if it is a ticket, or its topic has the style Messaging. 1 s to 28 d, or -1 = immediately. Default: 4 d. A change without this field leaves it as it is.
+             * @description Applies to tickets, and to topics with the type “Messaging”. 1 s to 28 d, or -1 = immediately. Default: 4 d. A change without this field leaves it as it is.
              */
             close_messaging_ms?: number;
-            /** @description Text that customers must agree to before the chat, for example to the processing of their data. The conversation keeps it with its time. Up to 1000 characters. Default: not asked for. A change without this field leaves it as it is. */
+            /** @description Customers must agree to this before they chat, for example to the processing of their data. The conversation records the text and the time. Up to 1000 characters. Default: not asked for. A change without this field leaves it as it is. */
             consent?: string;
-            /** @description Address of the page that explains the consent. Up to 2000 characters. Default: none. A change without this field leaves it as it is. */
+            /** @description The URL of the page that explains the consent. Up to 2000 characters. Default: none. A change without this field leaves it as it is. */
             consent_link?: string;
             /** @description Replaces “E-mail” in the form, in every language. Up to 100 characters. Default: the standard label. A change without this field leaves it as it is. */
             email_label?: string;
-            /** @description What customers are asked before the chat, in this order: name, email, and keys of attributes. Their answers prove nothing. Up to 20. Default: name and email. A change without this field leaves it as it is. */
+            /** @description What customers are asked before the chat, in this order: name, email, and keys of attributes. Their answers are not verified. Up to 20. Default: name and email. A change without this field leaves it as it is. */
             form?: string[];
-            /** @description The fields without which no conversation begins, if the inbox has a list of fields. Up to 20. Default: none. A change without this field leaves it as it is. */
+            /** @description The fields that customers must fill in to start a chat, if the inbox has a list of fields. Up to 20. Default: none. A change without this field leaves it as it is. */
             form_required?: string[];
             /** @description Addresses from which forms send e-mails for customers. The customer of such an e-mail is the address in Reply-To. Senders at the inbox’s own domain need no entry. Up to 50. Default: none. A change without this field leaves it as it is. */
             form_senders?: string[];
             /**
              * Format: int32
-             * @description Distance between the button of the chat and the bottom of the window. 1 to 300. Default: 24. A change without this field leaves it as it is.
+             * @description The distance from the chat button to the bottom of the window. 1 to 300. Default: 24. A change without this field leaves it as it is.
              */
             gap_below?: number;
             /**
              * Format: int32
-             * @description Distance between the button of the chat and the side of the window. 1 to 300. Default: 24. A change without this field leaves it as it is.
+             * @description The distance from the chat button to the side of the window. 1 to 300. Default: 24. A change without this field leaves it as it is.
              */
             gap_side?: number;
-            /** @description Sent once, as soon as the conversation begins, unless the queue has a greeting. It can have variables and a version for each language. Up to 10000 characters. Default: none. */
+            /** @description Sent once when a conversation starts, unless its queue has a greeting. It can have variables and a version for each language. Up to 10000 characters. Default: none. */
             greeting?: string;
-            /** @description Tells a customer in a messaging channel that a person takes over from the bot. It can have variables and a version for each language. The built-in sentence is English if the channel does not name the customer’s language, as with WhatsApp. Up to 10000 characters. Default: built-in sentence. A change without this field leaves it as it is. */
+            /** @description Tells customers in messaging channels that an agent is taking over from the bot. It can have variables and a version for each language. The built-in text is English if the channel does not name the customer’s language, as with WhatsApp. Up to 10000 characters. Default: built-in text. A change without this field leaves it as it is. */
             handover_text?: string;
             /** @description inb_… */
             id: string;
             /**
              * Format: int32
-             * @description How many conversations can begin in this inbox on each server of the cluster. 1 to 10000. Default: no limit. A change without this field leaves it as it is.
+             * @description The most that can start in this inbox, on each server of the cluster. 1 to 10000. Default: no limit. A change without this field leaves it as it is.
              */
             inbox_starts?: number;
-            /** @description Tokens of the site are accepted only if this is their claim iss. Up to 300 characters. Default: none. A change without this field leaves it as it is. */
+            /** @description Only tokens with this value in the claim iss are accepted. Up to 300 characters. Default: none. A change without this field leaves it as it is. */
             issuer?: string;
-            /** @description Links below the notice, each a text and an address, such as “Returns https://shop.example/returns”. Up to 5. Default: none. A change without this field leaves it as it is. */
+            /** @description Shown below the notice, each as text and URL: “Returns https://shop.example/returns”. Up to 5. Default: none. A change without this field leaves it as it is. */
             links?: string[];
-            /** @description Picture at the top of the chat while no agent is there: a PNG, JPEG or WebP as a data: address. Up to 16000 characters. Default: parley’s own. A change without this field leaves it as it is. */
+            /** @description Shown at the top of the chat until an agent joins: a PNG, JPEG or WebP image as a data: URL. Up to 16000 characters. Default: built-in. A change without this field leaves it as it is. */
             logo?: string;
             /**
              * Format: int64
-             * @description How long after a customer has left unread replies are sent by e-mail. 10 s to 1 d. Default: 2 min. A change without this field leaves it as it is.
+             * @description How long to wait after the customer has left the chat. 10 s to 1 d. Default: 2 min. A change without this field leaves it as it is.
              */
             mail_after_ms?: number;
             /**
              * Format: int64
-             * @description Shortest time between two e-mails with unread replies to one customer. 1 min to 1 d. Default: 15 min. A change without this field leaves it as it is.
+             * @description The minimum time between two e-mails with unread replies to one customer. 1 min to 1 d. Default: 15 min. A change without this field leaves it as it is.
              */
             mail_every_ms?: number;
             /**
              * Format: int32
-             * @description How many unread replies one e-mail has at most. The others follow in the next one. 1 to 50. Default: 10. A change without this field leaves it as it is.
+             * @description The most unread replies in one e-mail. The rest follow in the next. 1 to 50. Default: 10. A change without this field leaves it as it is.
              */
             mail_messages?: number;
             /**
-             * @description Whether an e-mail is also stored as it arrived. Nothing is masked in an original. Default: always. A change without this field leaves it as it is. An empty text stands for the default.
+             * @description Also store each e-mail as it arrived. Originals are never masked. Default: always. A change without this field leaves it as it is. An empty text stands for the default.
              * @enum {string}
              */
             mail_originals?: "always" | "unless_masked" | "never" | "";
-            /** @description Address to which e-mails link, so that customers can continue the conversation there. Up to 2000 characters. Default: the page where the conversation began. A change without this field leaves it as it is. */
+            /** @description The page where customers continue the conversation from an e-mail. Up to 2000 characters. Default: the page where the conversation began. A change without this field leaves it as it is. */
             mail_page?: string;
-            /** @description Text below every e-mail of this inbox, such as name and address of the company. Up to 2000 characters. Default: none. A change without this field leaves it as it is. */
+            /** @description Added below every e-mail, such as your company’s name and address. Up to 2000 characters. Default: none. A change without this field leaves it as it is. */
             mail_signature?: string;
-            /** @description Text of every e-mail of this inbox. The parts in braces are filled in, in the customer’s language: {hello}, {intro}, {messages}, {link}, {answer}, {signature}. Up to 5000 characters. Default: parley’s own. A change without this field leaves it as it is. */
+            /** @description Text of every e-mail of this inbox. The parts in braces are filled in, in the customer’s language: {hello}, {intro}, {messages}, {link}, {answer}, {signature}. Up to 5000 characters. Default: built-in text. A change without this field leaves it as it is. */
             mail_text?: string;
-            /** @description Replies that a customer who has left has not read are not sent by e-mail. A change without this field leaves it as it is. */
+            /** @description Customers who have left the chat get no e-mail with unread replies. A change without this field leaves it as it is. */
             mail_unread_off?: boolean;
-            /** @description Name of the inbox. The chat shows it below the centre’s name. Up to 200 characters. */
+            /** @description Shown to agents, and in the header of the chat. Up to 200 characters. */
             name: string;
             /** @description Replaces “Name” in the form, in every language. Up to 100 characters. Default: the standard label. A change without this field leaves it as it is. */
             name_label?: string;
             /** @description The list of fields does not apply. Without topics and consent, the chat opens in the message field and shows the greeting as a message. A change without this field leaves it as it is. */
             no_form?: boolean;
-            /** @description Line below the top of the chat, such as “We are closed on 24 December”. Up to 300 characters. Default: none. A change without this field leaves it as it is. */
+            /** @description A banner in the chat, such as “We are closed on 24 December”. Up to 300 characters. Default: none. A change without this field leaves it as it is. */
             notice?: string;
-            /** @description Sites that may embed the chat: addresses such as https://shop.example, without a path. Up to 100. Default: any site. */
+            /** @description Sites that can embed the chat, such as https://shop.example, without a path. Up to 100. Default: any site. */
             origins?: string[];
-            /** @description Agents see a customer’s text before it is sent; the form says so. Not every country allows it. */
+            /** @description Agents see a customer’s text before it is sent, and the form says so. Not every country allows this. */
             peek?: boolean;
-            /** @description Shown above the closed chat to visitors without an open conversation, until they answer or close it. A conversation begins only with their answer. Up to 300 characters. Default: nothing. */
+            /** @description Shown above the chat button to visitors without an open conversation, until they answer or dismiss it. A conversation starts only when they answer. Up to 300 characters. Default: none. */
             proactive?: string;
             /**
              * Format: int64
-             * @description Time on the page before the message is shown. 1 s to 10 min. Default: at once.
+             * @description Time on the page before the message appears. 1 s to 10 min. Default: immediately.
              */
             proactive_after_ms?: number;
-            /** @description The agent in whose name the message is shown. Default: the centre. */
+            /** @description The agent who appears as the sender of the message. Default: the centre. */
             proactive_agent?: string;
-            /** @description Addresses on which the message is shown; * stands for anything, as in /tents*. Up to 50. Default: every page. */
+            /** @description URLs that show the message. Use * as a wildcard, as in /tents*. Up to 50. Default: every page. */
             proactive_pages?: string[];
-            /** @description The name that customers of this inbox read in the chat, in automatic messages and in e-mail. Up to 200 characters. Default: the centre’s name. A change without this field leaves it as it is. */
+            /** @description The brand that customers see in the chat, automatic messages and e-mail. Up to 200 characters. Default: the centre’s name. A change without this field leaves it as it is. */
             public_name?: string;
-            /** @description Conversations of this inbox are offered to nobody: they wait unassigned until an agent picks them. A change without this field leaves it as it is. */
+            /** @description Conversations are not offered. Agents pick them from the list. A change without this field leaves it as it is. */
             pull_only?: boolean;
-            /** @description Queue in which the conversations of this inbox wait. */
+            /** @description Where new conversations of this inbox go. */
             queue: string;
-            /** @description Customers are asked once how it was, with three faces and room for a word, if an agent has answered. */
+            /** @description Customers are asked once for a rating, with three faces and an optional comment, if an agent has replied. */
             rating?: boolean;
             /** @description Numbers that are masked before a text is stored, except for their last four characters: card for payment cards, iban for bank accounts. Up to 2. Default: none. A change without this field leaves it as it is. */
             redact?: string[];
@@ -9044,16 +9044,16 @@ export interface components {
             redact_patterns?: string[];
             /**
              * Format: int32
-             * @description Closed conversations are erased for good this long after they ended, and a customer with the last of them. Reports keep their figures. 1 to 36500. Default: for ever. A change without this field leaves it as it is.
+             * @description Closed conversations are erased permanently this long after they ended, and a customer with the last of them. Reports keep their metrics. 1 to 36500. Default: forever. A change without this field leaves it as it is.
              */
             retention_days?: number;
             /**
-             * @description Side of the page on which the chat stands, unless the page sets another. Default: right. A change without this field leaves it as it is. An empty text stands for the default.
+             * @description The side on which the chat appears, unless the page overrides it. Default: right. A change without this field leaves it as it is. An empty text stands for the default.
              * @enum {string}
              */
             side?: "right" | "left" | "";
             /**
-             * @description How long a conversation lives once it is resolved.
+             * @description Whether customers can reopen a resolved conversation, and for how long.
              * @enum {string}
              */
             style: "live" | "live_return" | "messaging";
@@ -9063,17 +9063,17 @@ export interface components {
             text_label?: string;
             /** @description What customers are asked for a ticket, which is answered by e-mail, in this order: name, email, subject, text, and keys of attributes. E-mail address and text are always asked for. Up to 20. Default: email, subject and text. A change without this field leaves it as it is. */
             ticket_form?: string[];
-            /** @description The fields without which no ticket can be left, if the inbox has a list of them. Up to 20. Default: none. A change without this field leaves it as it is. */
+            /** @description The fields that customers must fill in to leave a ticket, if the inbox has a list of them. Up to 20. Default: none. A change without this field leaves it as it is. */
             ticket_required?: string[];
             /** @description Replaces “What is it about?” in the form, in every language. Up to 100 characters. Default: the standard label. A change without this field leaves it as it is. */
             topic_label?: string;
-            /** @description Customers choose one before the chat. It decides in which queue they wait, and can set style and priority. Up to 50. Default: none. A change without this field leaves it as it is. */
+            /** @description Customers choose a topic before the chat. It decides their queue, and can set the conversation type and priority. Up to 50. Default: none. A change without this field leaves it as it is. */
             topics?: components["schemas"]["Topic"][];
-            /** @description Only customers whom the site has signed in with a token can use the chat. Everybody else is refused. A change without this field leaves it as it is. */
+            /** @description Only visitors whom your site has signed in with a token can chat. A change without this field leaves it as it is. */
             verified_only?: boolean;
             /**
              * Format: int32
-             * @description How many conversations one browser can begin, half of them at once. 1 to 10000. Default: 20. A change without this field leaves it as it is.
+             * @description The most that one browser can start, half of them at once. 1 to 10000. Default: 20. A change without this field leaves it as it is.
              */
             visitor_starts?: number;
         };
@@ -9133,18 +9133,18 @@ export interface components {
             valid_ms?: number;
         };
         Label: {
-            /** @description Nobody can add the label any more. It stays where it is. */
+            /** @description It can no longer be added. It stays where it is already used. */
             archived?: boolean;
             /**
-             * @description Colour of the label. Default: gray.
+             * @description The colour of the label. Default: gray.
              * @enum {string}
              */
             color?: "gray" | "red" | "orange" | "yellow" | "green" | "teal" | "blue" | "violet" | "pink";
-            /** @description Labels of one group stand together wherever agents choose one. Up to 100 characters. Default: none. */
+            /** @description Labels in a group are listed together. Up to 100 characters. Default: none. */
             group?: string;
             /** @description lbl_… */
             id: string;
-            /** @description Name of the label, as agents read it. No two labels have the same. Up to 100 characters. */
+            /** @description Shown to agents. Must be unique. Up to 100 characters. */
             name: string;
             /** @description The page that shows the chat may add and remove the label. Visitors can do so too, so nothing may depend on it. */
             website?: boolean;
@@ -10219,7 +10219,7 @@ export interface components {
         Pool: {
             /** @description pol_… */
             id: string;
-            /** @description Name of the pool. Up to 200 characters. */
+            /** @description The name of the pool. Up to 200 characters. */
             name: string;
         };
         PresenceData: {
@@ -10522,13 +10522,13 @@ export interface components {
              * @enum {string}
              */
             access?: "all_queues" | "own_queues" | "";
-            /** @description The name that customers read instead of the agent’s name. Up to 200 characters. Default: the agent’s name. A change without this field leaves it as it is. */
+            /** @description Shown to customers instead of the agent’s name. Up to 200 characters. Default: the agent’s name. A change without this field leaves it as it is. */
             alias?: string;
             /** @description Replaces the permissions and the access of the built-in role, on which it must be based. Default: none. A change without this field leaves it as it is. */
             custom_role?: string;
-            /** @description Ends the person’s sessions, and nobody can sign in with the account. Past conversations stay. */
+            /** @description A deactivated agent is signed out and cannot sign in. Past conversations stay. */
             deactivated?: boolean;
-            /** @description Where transcripts for the agent are sent. Up to 254 characters. Default: none. A change without this field leaves it as it is. */
+            /** @description Where the agent gets invitations, password links and transcripts. Up to 254 characters. Default: none. A change without this field leaves it as it is. */
             email?: string;
             /**
              * Format: int64
@@ -10539,17 +10539,17 @@ export interface components {
             id?: string;
             /**
              * Format: int32
-             * @description How many conversations the agent holds at once, within the centre’s limit; 0 = none, -1 = as many as the centre allows. 0 to 1000. Default: the centre’s.
+             * @description The most chats that this agent handles at once, up to the centre’s capacity; 0 = none, -1 = the centre’s capacity. 0 to 1000. Default: the centre’s capacity.
              */
             limit?: number;
-            /** @description Name to sign in with, in small letters. No two agents have the same. Up to 200 characters. */
+            /** @description Used to sign in, in lower case. Must be unique. Up to 200 characters. */
             login: string;
-            /** @description Name of the agent, as customers and colleagues read it. Up to 200 characters. */
+            /** @description Shown to colleagues, and to customers unless the agent has an alias. Up to 200 characters. */
             name: string;
-            /** @description The queues that the agent serves, each with a rank from 1 to 100: agents with a lower rank are asked first. */
+            /** @description The queues that the agent serves, each with a rank from 1 to 100. Rank 1 gets offers first. */
             queues?: components["schemas"]["Member"][];
             /**
-             * @description What the person may do; each role includes the one before.
+             * @description What the person can do. Each role includes the previous one.
              * @enum {string}
              */
             role: "agent" | "supervisor" | "administrator";
@@ -10557,7 +10557,7 @@ export interface components {
             skills?: components["schemas"]["Skill"][];
             /**
              * Format: int32
-             * @description How many open tickets the agent holds beside these conversations, within the centre’s limit. With a limit of 0 for conversations there are no tickets either. 1 to 100. Default: the centre’s. A change without this field leaves it as it is.
+             * @description The most open tickets that this agent handles in addition to chats, up to the centre’s ticket capacity. An agent with a chat capacity of 0 gets no tickets either. 1 to 100. Default: the centre’s capacity. A change without this field leaves it as it is.
              */
             ticket_limit?: number;
         };
@@ -10590,7 +10590,7 @@ export interface components {
             title: string;
         };
         PutAttribute: {
-            /** @description Nobody can set the attribute any more. Its values stay. */
+            /** @description It can no longer be set. Existing values stay. */
             archived?: boolean;
             /** @description Values of an attribute of type choice, in this order. A value that is taken off the list stays where it is set. Up to 200. Default: none. */
             choices?: string[];
@@ -10601,17 +10601,17 @@ export interface components {
             expect?: number;
             /** @description att_… */
             id?: string;
-            /** @description Name of the attribute for programs: small letters, digits and _, beginning with a letter. It never changes, and no two attributes have the same. Up to 40 characters. */
+            /** @description Identifies the attribute in the API: lower-case letters, digits and _, starting with a letter. Must be unique and cannot be changed. Up to 40 characters. */
             key: string;
-            /** @description Name of the attribute, as agents read it, and customers in a form before the chat. Up to 200 characters. */
+            /** @description Shown to agents, and to customers in forms. Up to 200 characters. */
             name: string;
             /**
-             * @description Whether each conversation has a value, or each customer. It never changes.
+             * @description Whether the value belongs to a conversation or a customer. It cannot be changed later.
              * @enum {string}
              */
             subject: "conversation" | "contact";
             /**
-             * @description What its values are. The type never changes, because conversations have values of it.
+             * @description The kind of value. It cannot be changed later.
              * @enum {string}
              */
             type: "text" | "number" | "date" | "choice" | "checkbox" | "link";
@@ -10718,42 +10718,42 @@ export interface components {
         PutInbox: {
             /**
              * Format: int32
-             * @description How many conversations can begin from one network address. All people in an office or a school may have the same one. 1 to 10000. Default: 20. A change without this field leaves it as it is.
+             * @description The most conversations that can start from one IP address. A whole office or school may share one address. 1 to 10000. Default: 20. A change without this field leaves it as it is.
              */
             address_starts?: number;
-            /** @description Customers may begin without giving their name and e-mail address. Otherwise both are asked for, so that an answer can reach them. */
+            /** @description Customers can start without giving their name and e-mail address. When off, both are required, so that a reply can reach them. */
             anonymous?: boolean;
-            /** @description Customers see articles of the knowledge base that may answer their first question. They can go on to an agent at any time. A change without this field leaves it as it is. */
+            /** @description Customers see articles that may answer their first question. They can continue to an agent at any time. A change without this field leaves it as it is. */
             articles?: boolean;
-            /** @description Customers who gave none are asked for it once, after their first message. A change without this field leaves it as it is. */
+            /** @description Ask customers without an e-mail address for one after their first message. A change without this field leaves it as it is. */
             ask_email?: boolean;
-            /** @description Answers new conversations first, and hands them over to the queue. It gets no tickets. Default: none. A change without this field leaves it as it is. */
+            /** @description Answers new chats first, then hands them to the queue. It gets no tickets. Default: none. A change without this field leaves it as it is. */
             bot?: string;
-            /** @description Colour of the chat, #rrggbb. White or dark text on it is chosen by contrast. Up to 7 characters. Default: parley’s own. */
+            /** @description The chat’s colour, as #rrggbb. Text on it is white or dark, by contrast. Up to 7 characters. Default: built-in. */
             brand?: string;
             /**
              * Format: int64
-             * @description How long a resolved conversation of the inbox’s own style stays open: until then the customer can write on to the same agent. 1 s to 28 d, or -1 = immediately. Default: live 0 s, live_return 2 h, messaging 4 d.
+             * @description How long a resolved conversation of the inbox’s own type stays open. Until then, the customer can continue with the same agent. 1 s to 28 d, or -1 = immediately. Default: live 0 s, live_return 2 h, messaging 4 d.
              */
             close_after_ms?: number;
             /**
              * Format: int64
-             * @description How long a resolved conversation stays open if its topic has the style Live. 1 s to 28 d, or -1 = immediately. Default: at once. A change without this field leaves it as it is.
+             * @description Applies to topics with the type “Live chat”. 1 s to 28 d, or -1 = immediately. Default: immediately. A change without this field leaves it as it is.
              */
             close_live_ms?: number;
             /**
              * Format: int64
-             * @description How long a resolved conversation stays open if its topic has the style Live, with return. 1 s to 28 d, or -1 = immediately. Default: 2 h. A change without this field leaves it as it is.
+             * @description Applies to topics with the type “Live chat with reopen window”. 1 s to 28 d, or -1 = immediately. Default: 2 h. A change without this field leaves it as it is.
              */
             close_live_return_ms?: number;
             /**
              * Format: int64
-             * @description How long a resolved conversation stays open if it is a ticket, or its topic has the style Messaging. 1 s to 28 d, or -1 = immediately. Default: 4 d. A change without this field leaves it as it is.
+             * @description Applies to tickets, and to topics with the type “Messaging”. 1 s to 28 d, or -1 = immediately. Default: 4 d. A change without this field leaves it as it is.
              */
             close_messaging_ms?: number;
-            /** @description Text that customers must agree to before the chat, for example to the processing of their data. The conversation keeps it with its time. Up to 1000 characters. Default: not asked for. A change without this field leaves it as it is. */
+            /** @description Customers must agree to this before they chat, for example to the processing of their data. The conversation records the text and the time. Up to 1000 characters. Default: not asked for. A change without this field leaves it as it is. */
             consent?: string;
-            /** @description Address of the page that explains the consent. Up to 2000 characters. Default: none. A change without this field leaves it as it is. */
+            /** @description The URL of the page that explains the consent. Up to 2000 characters. Default: none. A change without this field leaves it as it is. */
             consent_link?: string;
             /** @description Replaces “E-mail” in the form, in every language. Up to 100 characters. Default: the standard label. A change without this field leaves it as it is. */
             email_label?: string;
@@ -10762,97 +10762,97 @@ export interface components {
              * @description version of the configuration that was read; the change is refused with config_changed if there is a newer one; 0 = do not check
              */
             expect?: number;
-            /** @description What customers are asked before the chat, in this order: name, email, and keys of attributes. Their answers prove nothing. Up to 20. Default: name and email. A change without this field leaves it as it is. */
+            /** @description What customers are asked before the chat, in this order: name, email, and keys of attributes. Their answers are not verified. Up to 20. Default: name and email. A change without this field leaves it as it is. */
             form?: string[];
-            /** @description The fields without which no conversation begins, if the inbox has a list of fields. Up to 20. Default: none. A change without this field leaves it as it is. */
+            /** @description The fields that customers must fill in to start a chat, if the inbox has a list of fields. Up to 20. Default: none. A change without this field leaves it as it is. */
             form_required?: string[];
             /** @description Addresses from which forms send e-mails for customers. The customer of such an e-mail is the address in Reply-To. Senders at the inbox’s own domain need no entry. Up to 50. Default: none. A change without this field leaves it as it is. */
             form_senders?: string[];
             /**
              * Format: int32
-             * @description Distance between the button of the chat and the bottom of the window. 1 to 300. Default: 24. A change without this field leaves it as it is.
+             * @description The distance from the chat button to the bottom of the window. 1 to 300. Default: 24. A change without this field leaves it as it is.
              */
             gap_below?: number;
             /**
              * Format: int32
-             * @description Distance between the button of the chat and the side of the window. 1 to 300. Default: 24. A change without this field leaves it as it is.
+             * @description The distance from the chat button to the side of the window. 1 to 300. Default: 24. A change without this field leaves it as it is.
              */
             gap_side?: number;
-            /** @description Sent once, as soon as the conversation begins, unless the queue has a greeting. It can have variables and a version for each language. Up to 10000 characters. Default: none. */
+            /** @description Sent once when a conversation starts, unless its queue has a greeting. It can have variables and a version for each language. Up to 10000 characters. Default: none. */
             greeting?: string;
-            /** @description Tells a customer in a messaging channel that a person takes over from the bot. It can have variables and a version for each language. The built-in sentence is English if the channel does not name the customer’s language, as with WhatsApp. Up to 10000 characters. Default: built-in sentence. A change without this field leaves it as it is. */
+            /** @description Tells customers in messaging channels that an agent is taking over from the bot. It can have variables and a version for each language. The built-in text is English if the channel does not name the customer’s language, as with WhatsApp. Up to 10000 characters. Default: built-in text. A change without this field leaves it as it is. */
             handover_text?: string;
             /** @description inb_… */
             id?: string;
             /**
              * Format: int32
-             * @description How many conversations can begin in this inbox on each server of the cluster. 1 to 10000. Default: no limit. A change without this field leaves it as it is.
+             * @description The most that can start in this inbox, on each server of the cluster. 1 to 10000. Default: no limit. A change without this field leaves it as it is.
              */
             inbox_starts?: number;
-            /** @description Tokens of the site are accepted only if this is their claim iss. Up to 300 characters. Default: none. A change without this field leaves it as it is. */
+            /** @description Only tokens with this value in the claim iss are accepted. Up to 300 characters. Default: none. A change without this field leaves it as it is. */
             issuer?: string;
-            /** @description Links below the notice, each a text and an address, such as “Returns https://shop.example/returns”. Up to 5. Default: none. A change without this field leaves it as it is. */
+            /** @description Shown below the notice, each as text and URL: “Returns https://shop.example/returns”. Up to 5. Default: none. A change without this field leaves it as it is. */
             links?: string[];
-            /** @description Picture at the top of the chat while no agent is there: a PNG, JPEG or WebP as a data: address. Up to 16000 characters. Default: parley’s own. A change without this field leaves it as it is. */
+            /** @description Shown at the top of the chat until an agent joins: a PNG, JPEG or WebP image as a data: URL. Up to 16000 characters. Default: built-in. A change without this field leaves it as it is. */
             logo?: string;
             /**
              * Format: int64
-             * @description How long after a customer has left unread replies are sent by e-mail. 10 s to 1 d. Default: 2 min. A change without this field leaves it as it is.
+             * @description How long to wait after the customer has left the chat. 10 s to 1 d. Default: 2 min. A change without this field leaves it as it is.
              */
             mail_after_ms?: number;
             /**
              * Format: int64
-             * @description Shortest time between two e-mails with unread replies to one customer. 1 min to 1 d. Default: 15 min. A change without this field leaves it as it is.
+             * @description The minimum time between two e-mails with unread replies to one customer. 1 min to 1 d. Default: 15 min. A change without this field leaves it as it is.
              */
             mail_every_ms?: number;
             /**
              * Format: int32
-             * @description How many unread replies one e-mail has at most. The others follow in the next one. 1 to 50. Default: 10. A change without this field leaves it as it is.
+             * @description The most unread replies in one e-mail. The rest follow in the next. 1 to 50. Default: 10. A change without this field leaves it as it is.
              */
             mail_messages?: number;
             /**
-             * @description Whether an e-mail is also stored as it arrived. Nothing is masked in an original. Default: always. A change without this field leaves it as it is. An empty text stands for the default.
+             * @description Also store each e-mail as it arrived. Originals are never masked. Default: always. A change without this field leaves it as it is. An empty text stands for the default.
              * @enum {string}
              */
             mail_originals?: "always" | "unless_masked" | "never" | "";
-            /** @description Address to which e-mails link, so that customers can continue the conversation there. Up to 2000 characters. Default: the page where the conversation began. A change without this field leaves it as it is. */
+            /** @description The page where customers continue the conversation from an e-mail. Up to 2000 characters. Default: the page where the conversation began. A change without this field leaves it as it is. */
             mail_page?: string;
-            /** @description Text below every e-mail of this inbox, such as name and address of the company. Up to 2000 characters. Default: none. A change without this field leaves it as it is. */
+            /** @description Added below every e-mail, such as your company’s name and address. Up to 2000 characters. Default: none. A change without this field leaves it as it is. */
             mail_signature?: string;
-            /** @description Text of every e-mail of this inbox. The parts in braces are filled in, in the customer’s language: {hello}, {intro}, {messages}, {link}, {answer}, {signature}. Up to 5000 characters. Default: parley’s own. A change without this field leaves it as it is. */
+            /** @description Text of every e-mail of this inbox. The parts in braces are filled in, in the customer’s language: {hello}, {intro}, {messages}, {link}, {answer}, {signature}. Up to 5000 characters. Default: built-in text. A change without this field leaves it as it is. */
             mail_text?: string;
-            /** @description Replies that a customer who has left has not read are not sent by e-mail. A change without this field leaves it as it is. */
+            /** @description Customers who have left the chat get no e-mail with unread replies. A change without this field leaves it as it is. */
             mail_unread_off?: boolean;
-            /** @description Name of the inbox. The chat shows it below the centre’s name. Up to 200 characters. */
+            /** @description Shown to agents, and in the header of the chat. Up to 200 characters. */
             name: string;
             /** @description Replaces “Name” in the form, in every language. Up to 100 characters. Default: the standard label. A change without this field leaves it as it is. */
             name_label?: string;
             /** @description The list of fields does not apply. Without topics and consent, the chat opens in the message field and shows the greeting as a message. A change without this field leaves it as it is. */
             no_form?: boolean;
-            /** @description Line below the top of the chat, such as “We are closed on 24 December”. Up to 300 characters. Default: none. A change without this field leaves it as it is. */
+            /** @description A banner in the chat, such as “We are closed on 24 December”. Up to 300 characters. Default: none. A change without this field leaves it as it is. */
             notice?: string;
-            /** @description Sites that may embed the chat: addresses such as https://shop.example, without a path. Up to 100. Default: any site. */
+            /** @description Sites that can embed the chat, such as https://shop.example, without a path. Up to 100. Default: any site. */
             origins?: string[];
-            /** @description Agents see a customer’s text before it is sent; the form says so. Not every country allows it. */
+            /** @description Agents see a customer’s text before it is sent, and the form says so. Not every country allows this. */
             peek?: boolean;
-            /** @description Shown above the closed chat to visitors without an open conversation, until they answer or close it. A conversation begins only with their answer. Up to 300 characters. Default: nothing. */
+            /** @description Shown above the chat button to visitors without an open conversation, until they answer or dismiss it. A conversation starts only when they answer. Up to 300 characters. Default: none. */
             proactive?: string;
             /**
              * Format: int64
-             * @description Time on the page before the message is shown. 1 s to 10 min. Default: at once.
+             * @description Time on the page before the message appears. 1 s to 10 min. Default: immediately.
              */
             proactive_after_ms?: number;
-            /** @description The agent in whose name the message is shown. Default: the centre. */
+            /** @description The agent who appears as the sender of the message. Default: the centre. */
             proactive_agent?: string;
-            /** @description Addresses on which the message is shown; * stands for anything, as in /tents*. Up to 50. Default: every page. */
+            /** @description URLs that show the message. Use * as a wildcard, as in /tents*. Up to 50. Default: every page. */
             proactive_pages?: string[];
-            /** @description The name that customers of this inbox read in the chat, in automatic messages and in e-mail. Up to 200 characters. Default: the centre’s name. A change without this field leaves it as it is. */
+            /** @description The brand that customers see in the chat, automatic messages and e-mail. Up to 200 characters. Default: the centre’s name. A change without this field leaves it as it is. */
             public_name?: string;
-            /** @description Conversations of this inbox are offered to nobody: they wait unassigned until an agent picks them. A change without this field leaves it as it is. */
+            /** @description Conversations are not offered. Agents pick them from the list. A change without this field leaves it as it is. */
             pull_only?: boolean;
-            /** @description Queue in which the conversations of this inbox wait. */
+            /** @description Where new conversations of this inbox go. */
             queue: string;
-            /** @description Customers are asked once how it was, with three faces and room for a word, if an agent has answered. */
+            /** @description Customers are asked once for a rating, with three faces and an optional comment, if an agent has replied. */
             rating?: boolean;
             /** @description Numbers that are masked before a text is stored, except for their last four characters: card for payment cards, iban for bank accounts. Up to 2. Default: none. A change without this field leaves it as it is. */
             redact?: string[];
@@ -10860,16 +10860,16 @@ export interface components {
             redact_patterns?: string[];
             /**
              * Format: int32
-             * @description Closed conversations are erased for good this long after they ended, and a customer with the last of them. Reports keep their figures. 1 to 36500. Default: for ever. A change without this field leaves it as it is.
+             * @description Closed conversations are erased permanently this long after they ended, and a customer with the last of them. Reports keep their metrics. 1 to 36500. Default: forever. A change without this field leaves it as it is.
              */
             retention_days?: number;
             /**
-             * @description Side of the page on which the chat stands, unless the page sets another. Default: right. A change without this field leaves it as it is. An empty text stands for the default.
+             * @description The side on which the chat appears, unless the page overrides it. Default: right. A change without this field leaves it as it is. An empty text stands for the default.
              * @enum {string}
              */
             side?: "right" | "left" | "";
             /**
-             * @description How long a conversation lives once it is resolved.
+             * @description Whether customers can reopen a resolved conversation, and for how long.
              * @enum {string}
              */
             style: "live" | "live_return" | "messaging";
@@ -10879,17 +10879,17 @@ export interface components {
             text_label?: string;
             /** @description What customers are asked for a ticket, which is answered by e-mail, in this order: name, email, subject, text, and keys of attributes. E-mail address and text are always asked for. Up to 20. Default: email, subject and text. A change without this field leaves it as it is. */
             ticket_form?: string[];
-            /** @description The fields without which no ticket can be left, if the inbox has a list of them. Up to 20. Default: none. A change without this field leaves it as it is. */
+            /** @description The fields that customers must fill in to leave a ticket, if the inbox has a list of them. Up to 20. Default: none. A change without this field leaves it as it is. */
             ticket_required?: string[];
             /** @description Replaces “What is it about?” in the form, in every language. Up to 100 characters. Default: the standard label. A change without this field leaves it as it is. */
             topic_label?: string;
-            /** @description Customers choose one before the chat. It decides in which queue they wait, and can set style and priority. Up to 50. Default: none. A change without this field leaves it as it is. */
+            /** @description Customers choose a topic before the chat. It decides their queue, and can set the conversation type and priority. Up to 50. Default: none. A change without this field leaves it as it is. */
             topics?: components["schemas"]["Topic"][];
-            /** @description Only customers whom the site has signed in with a token can use the chat. Everybody else is refused. A change without this field leaves it as it is. */
+            /** @description Only visitors whom your site has signed in with a token can chat. A change without this field leaves it as it is. */
             verified_only?: boolean;
             /**
              * Format: int32
-             * @description How many conversations one browser can begin, half of them at once. 1 to 10000. Default: 20. A change without this field leaves it as it is.
+             * @description The most that one browser can start, half of them at once. 1 to 10000. Default: 20. A change without this field leaves it as it is.
              */
             visitor_starts?: number;
         };
@@ -10902,10 +10902,10 @@ export interface components {
             warnings?: components["schemas"]["SkillWarning"][];
         };
         PutLabel: {
-            /** @description Nobody can add the label any more. It stays where it is. */
+            /** @description It can no longer be added. It stays where it is already used. */
             archived?: boolean;
             /**
-             * @description Colour of the label. Default: gray.
+             * @description The colour of the label. Default: gray.
              * @enum {string}
              */
             color?: "gray" | "red" | "orange" | "yellow" | "green" | "teal" | "blue" | "violet" | "pink";
@@ -10914,11 +10914,11 @@ export interface components {
              * @description version of the configuration that was read; the change is refused with config_changed if there is a newer one; 0 = do not check
              */
             expect?: number;
-            /** @description Labels of one group stand together wherever agents choose one. Up to 100 characters. Default: none. */
+            /** @description Labels in a group are listed together. Up to 100 characters. Default: none. */
             group?: string;
             /** @description lbl_… */
             id?: string;
-            /** @description Name of the label, as agents read it. No two labels have the same. Up to 100 characters. */
+            /** @description Shown to agents. Must be unique. Up to 100 characters. */
             name: string;
             /** @description The page that shows the chat may add and remove the label. Visitors can do so too, so nothing may depend on it. */
             website?: boolean;
@@ -10995,52 +10995,52 @@ export interface components {
             expect?: number;
             /** @description pol_… */
             id?: string;
-            /** @description Name of the pool. Up to 200 characters. */
+            /** @description The name of the pool. Up to 200 characters. */
             name: string;
         };
         PutQueue: {
             /**
-             * @description What happens to conversations whose agent has lost the connection or signed out. Default: requeue.
+             * @description What happens to the conversations of an agent who disconnects or signs out. Default: requeue.
              * @enum {string}
              */
             agent_lost?: "requeue" | "on_next_message" | "keep";
             /**
              * Format: int32
-             * @description Supervisors are alerted when this share of today’s chats was abandoned, from the fifth chat on. 1 to 100. Default: no alert. A change without this field leaves it as it is.
+             * @description Alert supervisors when today’s abandonment rate reaches this, from the fifth chat on. 1 to 100. Default: no alert. A change without this field leaves it as it is.
              */
             alert_abandoned?: number;
             /**
              * Format: int32
-             * @description Supervisors are alerted when fewer members accept conversations while the queue is open. 1 to 100000. Default: no alert. A change without this field leaves it as it is.
+             * @description Alert supervisors when fewer members are online while the queue is open. 1 to 100000. Default: no alert. A change without this field leaves it as it is.
              */
             alert_accepting?: number;
             /**
              * Format: int32
-             * @description Supervisors are alerted when today’s service level is lower, from the fifth chat on. 1 to 100. Default: no alert. A change without this field leaves it as it is.
+             * @description Alert supervisors when today’s service level is below this, from the fifth chat on. 1 to 100. Default: no alert. A change without this field leaves it as it is.
              */
             alert_service_level?: number;
             /**
              * Format: int64
-             * @description Supervisors are alerted when a chat has waited this long for an agent. 1 s to 1 d. Default: no alert. A change without this field leaves it as it is.
+             * @description Alert supervisors when a chat has waited this long for an agent. 1 s to 1 d. Default: no alert. A change without this field leaves it as it is.
              */
             alert_wait_ms?: number;
             /**
              * Format: int32
-             * @description Supervisors are alerted when this many chats wait, or more. 1 to 100000. Default: no alert. A change without this field leaves it as it is.
+             * @description Alert supervisors when at least this many chats are waiting. 1 to 100000. Default: no alert. A change without this field leaves it as it is.
              */
             alert_waiting?: number;
-            /** @description The queue is no longer used, and its past conversations stay. It can have no members, and no inbox or other queue can lead to it. A change without this field leaves it as it is. */
+            /** @description Retires the queue and keeps its past conversations. An archived queue can have no members, and no inbox or other queue can route to it. A change without this field leaves it as it is. */
             archived?: boolean;
-            /** @description The chosen agent gets the conversation without being asked, and the console plays a sound. A conversation whose agent has not replied in time is still offered to others. A change without this field leaves it as it is. */
+            /** @description Conversations are assigned without asking the agent, and the console plays a sound. If the agent does not reply in time, the conversation is still offered to others. A change without this field leaves it as it is. */
             auto_accept?: boolean;
             /**
              * Format: int64
-             * @description How long a customer who returns waits for their agent to end a break before other agents are asked. 1 s to 1 d. Default: 2 min.
+             * @description How long a returning customer waits for their agent to end a break before other agents are asked. 1 s to 1 d. Default: 2 min.
              */
             break_return_ms?: number;
             /**
              * Format: int64
-             * @description How long an agent who declined a conversation is not offered it again; after a missed offer at most 10 seconds. 1 s to 1 h. Default: 1 min.
+             * @description How long before an agent who declined a conversation is offered it again. After a missed offer, it is at most 10 seconds. 1 s to 1 h. Default: 1 min.
              */
             exclude_ms?: number;
             /**
@@ -11048,63 +11048,63 @@ export interface components {
              * @description version of the configuration that was read; the change is refused with config_changed if there is a newer one; 0 = do not check
              */
             expect?: number;
-            /** @description The queue that gets the conversations of this one while it has no members. Choose one when the last member leaves, or when two queues are merged. Default: none. A change without this field leaves it as it is. */
+            /** @description Takes this queue’s conversations while it has no members. Choose one when the last member leaves, or when you merge two queues. Default: none. A change without this field leaves it as it is. */
             fallback?: string;
             /**
              * Format: int64
-             * @description How long an agent has for the first reply after taking a conversation, in business hours. The agent is warned after half the time. After all of it the wall shows the conversation, and other agents with a free slot are offered it. If it is not set, “Reply within” applies if that is set. 10 s to 7 d, or -1 = off. Default: 3 min. A change without this field leaves it as it is.
+             * @description How long an agent has for the first reply after taking a conversation, in business hours. The agent is warned at half time. When it is breached, the live dashboard shows the conversation, and other agents with capacity are offered it. If it is empty and “Mark as late after” is set, that time applies. 10 s to 7 d, or -1 = off. Default: 3 min. A change without this field leaves it as it is.
              */
             first_reply_ms?: number;
-            /** @description Sent once, as soon as the conversation begins, in place of the inbox’s greeting. It can have variables and a version for each language. Up to 10000 characters. Default: the inbox’s. */
+            /** @description Sent once when a conversation starts, instead of the inbox’s greeting. It can have variables and a version for each language. Up to 10000 characters. Default: the inbox’s greeting. */
             greeting?: string;
-            /** @description When the queue is open, by day of the week, with holidays and other exceptions. Outside of these hours customers leave a message. Default: always open. A change without this field leaves it as it is. */
+            /** @description The weekly opening hours of the queue, with holidays and other exceptions. Outside these hours, customers leave a message. Default: always open. A change without this field leaves it as it is. */
             hours?: components["schemas"]["Hours"];
             /** @description que_… */
             id?: string;
             /**
              * Format: int64
-             * @description If the customer does not answer the agent’s last message in this time, the chat becomes pending and uses no slot. It returns to the agent when the customer writes. 10 s to 1 d. Default: never. A change without this field leaves it as it is.
+             * @description If the customer does not answer the agent’s last message within this time, the chat becomes pending and no longer counts toward capacity. It returns to the agent when the customer writes. 10 s to 1 d. Default: never. A change without this field leaves it as it is.
              */
             inactive_ms?: number;
             /**
              * Format: int64
-             * @description How long a new conversation is only offered to agents with a skill that is named like the code of the customer’s language, such as de. It does not apply if no member has that skill. 1 s to 7 d. Default: not required. A change without this field leaves it as it is.
+             * @description For this long, a new conversation is only offered to agents with a skill named after the code of the customer’s language, such as de. It does not apply if no member has that skill. 1 s to 7 d. Default: off. A change without this field leaves it as it is.
              */
             language_skill_ms?: number;
             /**
              * Format: int64
-             * @description How long a new chat is only offered to the agent who had the customer’s previous conversation. Others are asked at once if that agent does not accept conversations or declines. 20 seconds are usual. 1 s to 1 h. Default: off. A change without this field leaves it as it is.
+             * @description For this long, a new chat is only offered to the agent who had the customer’s previous conversation. Others are asked immediately if that agent is not online or declines. 20 seconds is typical. 1 s to 1 h. Default: off. A change without this field leaves it as it is.
              */
             last_agent_ms?: number;
             /**
              * Format: int32
-             * @description How many conversations of this queue an agent holds at once, within the agent’s own limit. 1 to 1000. Default: no limit.
+             * @description The most conversations from this queue that one agent handles at once. The agent’s own capacity still applies. 1 to 1000. Default: no limit.
              */
             limit?: number;
             /**
              * Format: int64
-             * @description After this time in the queue the conversation ends, and the customer is told so. It begins again after a time in which nobody was available. 1 s to 7 d. Default: no limit.
+             * @description After this long in the queue, the conversation ends and the customer is told. The time restarts after a period in which nobody was available. 1 s to 7 d. Default: no limit.
              */
             max_wait_ms?: number;
             /**
              * Format: int32
-             * @description While so many conversations wait, new customers get what is set for times when nobody is available. 1 to 100000. Default: no limit. A change without this field leaves it as it is.
+             * @description While this many conversations wait, the queue is full, and “When nobody is available” applies to new customers. 1 to 100000. Default: no limit. A change without this field leaves it as it is.
              */
             max_waiting?: number;
             /**
              * Format: int32
-             * @description How many offers in a row an agent may miss before a break begins for them. 1 to 100. Default: 2.
+             * @description An agent who misses this many offers is put on a break. 1 to 100. Default: 2.
              */
             misses?: number;
-            /** @description Name of the queue, as agents and customers read it. No two queues have the same. Up to 200 characters. */
+            /** @description Shown to agents and customers. Must be unique. Up to 200 characters. */
             name: string;
             /**
              * Format: int64
-             * @description The same for every later reply. 10 s to 7 d, or -1 = off. Default: 5 min. A change without this field leaves it as it is.
+             * @description Like the first reply time, for every later reply. 10 s to 7 d, or -1 = off. Default: 5 min. A change without this field leaves it as it is.
              */
             next_reply_ms?: number;
             /**
-             * @description What customers can do while the queue is closed or full, or no agent serves it. Default: wait. A change without this field leaves it as it is. An empty text stands for the default.
+             * @description What customers can do while the queue is closed, full or unstaffed. Default: wait. A change without this field leaves it as it is. An empty text stands for the default.
              * @enum {string}
              */
             nobody?: "wait" | "ticket" | "";
@@ -11114,45 +11114,45 @@ export interface components {
              */
             offer_ms?: number;
             /**
-             * @description Which of the waiting conversations with the same priority is offered first. One without a policy is due after “Reply within”. Default: age. A change without this field leaves it as it is. An empty text stands for the default.
+             * @description Which conversation is offered first among those with the same priority. One without an SLA policy is due at the time in “Mark as late after”. Default: age. A change without this field leaves it as it is. An empty text stands for the default.
              * @enum {string}
              */
             order?: "age" | "due" | "";
-            /** @description Moves waiting chats to another queue, where they keep their age. The first step that applies is taken. A step is skipped while its queue is closed or full, or no agent serves it. Up to 5. Default: none. A change without this field leaves it as it is. */
+            /** @description Moves waiting chats to another queue, where they keep their waiting time. The first matching step applies. A step is skipped while its queue is closed, full or unstaffed. Up to 5. Default: none. A change without this field leaves it as it is. */
             overflow?: components["schemas"]["OverflowStep"][];
-            /** @description Queues of one pool share agents. A queue stays in its pool. */
+            /** @description Queues in a pool share agents. The pool cannot be changed later. */
             pool?: string;
             /**
              * Format: int32
-             * @description Which queue comes first for agents who serve several: the one with the lowest number. 1 to 100. Default: 50.
+             * @description Agents in several queues get conversations from the lowest number first. 1 to 100. Default: 50.
              */
             priority?: number;
-            /** @description An agent who picks a conversation from the list may hold more than the limit. Offers never exceed it. */
+            /** @description Agents at capacity can still pick conversations from the list. Offers never exceed capacity. */
             pull_beyond_limit?: boolean;
-            /** @description Conversations of this queue are offered to nobody: they wait until an agent picks them from the list. A change without this field leaves it as it is. */
+            /** @description Conversations are not offered. Agents pick them from the list. A change without this field leaves it as it is. */
             pull_only?: boolean;
             /**
              * Format: int64
-             * @description After waiting so long, a conversation counts as urgent in a queue of priority 1, so that newer ones no longer pass it. 1 s to 7 d. Default: never. A change without this field leaves it as it is.
+             * @description After this wait, a conversation counts as urgent in a queue of priority 1, so that newer ones no longer pass it. 1 s to 7 d. Default: never. A change without this field leaves it as it is.
              */
             raise_after_ms?: number;
             /**
              * Format: int64
-             * @description How long a chat waits for an agent of a better rank who has a free slot but has not answered another offer yet. Without it, the next rank is asked at once. 1 s to 1 h. Default: off. A change without this field leaves it as it is.
+             * @description How long a chat waits for a higher-ranked agent who has capacity but has not answered another offer yet. When off, the next rank is asked immediately. 1 s to 1 h. Default: off. A change without this field leaves it as it is.
              */
             rank_wait_ms?: number;
-            /** @description Sent automatically after half of the time that frees the slot. Without that time, no reminder is sent. It can have variables and a version for each language. Up to 10000 characters. Default: none. A change without this field leaves it as it is. */
+            /** @description Sent to the customer halfway through the inactivity timeout, and never without one. It can have variables and a version for each language. Up to 10000 characters. Default: none. A change without this field leaves it as it is. */
             reminder?: string;
             /**
              * Format: int64
-             * @description How long a customer may wait for an agent or for an answer. After this time the conversation counts as late, and the wall shows it to supervisors. 10 s to 7 d. Default: 3 min. A change without this field leaves it as it is.
+             * @description How long a customer may wait for an agent or a reply before the live dashboard shows the conversation as late. If set, it is also the default for the first reply time, the next reply time and the service level threshold. 10 s to 7 d. Default: 3 min. A change without this field leaves it as it is.
              */
             reply_ms?: number;
             /** @description Keys of the attributes that a conversation must have before an agent can resolve it. Up to 50. Default: none. A change without this field leaves it as it is. */
             required_attributes?: string[];
             /**
              * Format: int64
-             * @description How long a conversation may take from its beginning until it is resolved, in business hours. After this time the wall shows it. If the customer comes back later, the time begins again. 1 min to 28 d, or -1 = off. Default: no limit. A change without this field leaves it as it is.
+             * @description The time from the start of a conversation until it is resolved, in business hours. The live dashboard shows a breach. The time restarts if the customer comes back later. 1 min to 28 d, or -1 = off. Default: no limit. A change without this field leaves it as it is.
              */
             resolve_ms?: number;
             /**
@@ -11162,22 +11162,22 @@ export interface components {
             service_level_goal?: number;
             /**
              * Format: int64
-             * @description A chat counts as answered in time if it has waited at most this long. The threshold has no effect on routing, and a change does not affect past chats. 1 s to 7 d. Default: as “Reply within”. A change without this field leaves it as it is.
+             * @description A chat counts as answered in time if it has waited at most this long. The threshold has no effect on routing, and a change does not affect past chats. 1 s to 7 d. Default: same as “Mark as late after”. A change without this field leaves it as it is.
              */
             service_level_ms?: number;
             /**
-             * @description Which agent is asked when several of the same rank can take a conversation. Default: longest_idle. A change without this field leaves it as it is. An empty text stands for the default.
+             * @description Who gets the offer when several agents of the same rank are available. Default: longest_idle. A change without this field leaves it as it is. An empty text stands for the default.
              * @enum {string}
              */
             strategy?: "longest_idle" | "least_loaded" | "most_room" | "";
             /**
              * Format: int64
-             * @description How long the agent’s slot stays in use after a chat has ended, for notes and labels. The agent can end this time earlier. 1 s to 1 h. Default: none. A change without this field leaves it as it is.
+             * @description How long an ended chat still counts toward the agent’s capacity, to leave time for notes and labels. The agent can finish earlier. 1 s to 1 h. Default: none. A change without this field leaves it as it is.
              */
             wrap_up_ms?: number;
         };
         PutRole: {
-            /** @description The role cannot be given any more. People who have it keep it. A change without this field leaves it as it is. */
+            /** @description It can no longer be assigned. People who have it keep it. A change without this field leaves it as it is. */
             archived?: boolean;
             /**
              * @description The built-in role from which the permissions are chosen. It cannot be changed while somebody has the role.
@@ -11191,14 +11191,14 @@ export interface components {
             expect?: number;
             /** @description rol_… */
             id?: string;
-            /** @description Hides the addresses, phone numbers, attributes and visited pages of customers. Names and messages stay. A change without this field leaves it as it is. */
+            /** @description Hides customers’ addresses, phone numbers, attributes and visited pages. Names and messages stay visible. A change without this field leaves it as it is. */
             mask_contacts?: boolean;
-            /** @description Name of the role. No two roles have the same. Up to 100 characters. */
+            /** @description Must be unique. Up to 100 characters. */
             name: string;
-            /** @description What the role may do beside reading the conversations and customers in its scope. Up to 200. Default: none. A change without this field leaves it as it is. */
+            /** @description What the role can do besides reading the conversations and customers in its scope. Up to 200. Default: none. A change without this field leaves it as it is. */
             permissions?: string[];
             /**
-             * @description Which conversations the role sees.
+             * @description Which conversations the role can see.
              * @enum {string}
              */
             scope: "own" | "team" | "queues" | "all";
@@ -11250,19 +11250,19 @@ export interface components {
         PutSettings: {
             /**
              * Format: int64
-             * @description How long an agent whose connection is lost still counts as connected. 1 s to 1 h. Default: 30 s.
+             * @description How long a disconnected agent still counts as connected. 1 s to 1 h. Default: 30 s.
              */
             agent_grace_ms?: number;
-            /** @description Reasons that agents choose from when they take a break, in this order. Up to 50. Default: any reason. */
+            /** @description Agents choose one of these when they take a break. Up to 50. Default: any reason. */
             break_reasons?: string[];
             /**
              * Format: int64
-             * @description How long an agent gets no new chats after a phone call has ended. 1 s to 1 h. Default: none. A change without this field leaves it as it is.
+             * @description How long an agent gets no new chats after a phone call. 1 s to 1 h. Default: none. A change without this field leaves it as it is.
              */
             call_wrap_up_ms?: number;
             /**
              * Format: int64
-             * @description How long a customer whose connection is lost keeps waiting in the queue. 1 s to 1 h. Default: 1 min.
+             * @description How long a disconnected customer keeps their place in the queue. 1 s to 1 h. Default: 1 min.
              */
             customer_grace_ms?: number;
             /**
@@ -11270,23 +11270,23 @@ export interface components {
              * @description version of the configuration that was read; the change is refused with config_changed if there is a newer one; 0 = do not check
              */
             expect?: number;
-            /** @description The inbox whose e-mail account sends agents their sign-in links. Default: none. A change without this field leaves it as it is. */
+            /** @description The inbox whose e-mail account sends invitations and sign-in links. Default: none. A change without this field leaves it as it is. */
             invitation_inbox?: string;
             /**
              * Format: int32
-             * @description How many conversations an agent holds at once. 1 to 1000. Default: 4.
+             * @description The most chats that an agent handles at once. 1 to 1000. Default: 4.
              */
             limit?: number;
-            /** @description Name of the centre, as customers and agents read it. Up to 200 characters. Default: no name. */
+            /** @description The name that customers and agents see. Up to 200 characters. Default: no name. */
             name?: string;
-            /** @description Every agent may read the conversations of all queues. Otherwise agents read those of their own queues, those in which they took part, and all of a customer whom they are serving. A change without this field leaves it as it is. */
+            /** @description Every agent can read the conversations of all queues. When off, agents read those of their own queues, those in which they took part, and all of a customer whom they are serving. A change without this field leaves it as it is. */
             open_conversations?: boolean;
             /**
              * Format: int32
-             * @description How many open tickets an agent holds beside these conversations. 1 to 100. Default: 5. A change without this field leaves it as it is.
+             * @description The most open tickets that an agent handles in addition to chats. 1 to 100. Default: 5. A change without this field leaves it as it is.
              */
             ticket_limit?: number;
-            /** @description Where the centre works, such as Europe/Berlin. Conversations that are snoozed until a day come back at 9:00 there. Up to 64 characters. Default: UTC. A change without this field leaves it as it is. */
+            /** @description The centre’s time zone, such as Europe/Berlin. Conversations that are snoozed until a day come back at 9:00 in this zone. Up to 64 characters. Default: UTC. A change without this field leaves it as it is. */
             zone?: string;
         };
         PutSignIn: {
@@ -11322,7 +11322,7 @@ export interface components {
             second_factor_roles?: string[];
         };
         PutTeam: {
-            /** @description The team cannot be chosen or mentioned any more, and gives its supervisors no access. A change without this field leaves it as it is. */
+            /** @description It can no longer be chosen or mentioned, and gives its supervisors no access. A change without this field leaves it as it is. */
             archived?: boolean;
             /**
              * Format: int64
@@ -11331,9 +11331,9 @@ export interface components {
             expect?: number;
             /** @description tem_… */
             id?: string;
-            /** @description The agents of the team. An agent can be in several teams. Up to 1000. Default: none. A change without this field leaves it as it is. */
+            /** @description An agent can be in several teams. Up to 1000. Default: none. A change without this field leaves it as it is. */
             members?: string[];
-            /** @description Name of the team. No two teams have the same. Up to 100 characters. */
+            /** @description Must be unique. Up to 100 characters. */
             name: string;
             /** @description They supervise the members and their conversations in every queue. Each needs the role supervisor or administrator. Up to 100. Default: none. A change without this field leaves it as it is. */
             supervisors?: string[];
@@ -11376,106 +11376,106 @@ export interface components {
         };
         Queue: {
             /**
-             * @description What happens to conversations whose agent has lost the connection or signed out. Default: requeue.
+             * @description What happens to the conversations of an agent who disconnects or signs out. Default: requeue.
              * @enum {string}
              */
             agent_lost?: "requeue" | "on_next_message" | "keep";
             /**
              * Format: int32
-             * @description Supervisors are alerted when this share of today’s chats was abandoned, from the fifth chat on. 1 to 100. Default: no alert. A change without this field leaves it as it is.
+             * @description Alert supervisors when today’s abandonment rate reaches this, from the fifth chat on. 1 to 100. Default: no alert. A change without this field leaves it as it is.
              */
             alert_abandoned?: number;
             /**
              * Format: int32
-             * @description Supervisors are alerted when fewer members accept conversations while the queue is open. 1 to 100000. Default: no alert. A change without this field leaves it as it is.
+             * @description Alert supervisors when fewer members are online while the queue is open. 1 to 100000. Default: no alert. A change without this field leaves it as it is.
              */
             alert_accepting?: number;
             /**
              * Format: int32
-             * @description Supervisors are alerted when today’s service level is lower, from the fifth chat on. 1 to 100. Default: no alert. A change without this field leaves it as it is.
+             * @description Alert supervisors when today’s service level is below this, from the fifth chat on. 1 to 100. Default: no alert. A change without this field leaves it as it is.
              */
             alert_service_level?: number;
             /**
              * Format: int64
-             * @description Supervisors are alerted when a chat has waited this long for an agent. 1 s to 1 d. Default: no alert. A change without this field leaves it as it is.
+             * @description Alert supervisors when a chat has waited this long for an agent. 1 s to 1 d. Default: no alert. A change without this field leaves it as it is.
              */
             alert_wait_ms?: number;
             /**
              * Format: int32
-             * @description Supervisors are alerted when this many chats wait, or more. 1 to 100000. Default: no alert. A change without this field leaves it as it is.
+             * @description Alert supervisors when at least this many chats are waiting. 1 to 100000. Default: no alert. A change without this field leaves it as it is.
              */
             alert_waiting?: number;
-            /** @description The queue is no longer used, and its past conversations stay. It can have no members, and no inbox or other queue can lead to it. A change without this field leaves it as it is. */
+            /** @description Retires the queue and keeps its past conversations. An archived queue can have no members, and no inbox or other queue can route to it. A change without this field leaves it as it is. */
             archived?: boolean;
-            /** @description The chosen agent gets the conversation without being asked, and the console plays a sound. A conversation whose agent has not replied in time is still offered to others. A change without this field leaves it as it is. */
+            /** @description Conversations are assigned without asking the agent, and the console plays a sound. If the agent does not reply in time, the conversation is still offered to others. A change without this field leaves it as it is. */
             auto_accept?: boolean;
             /**
              * Format: int64
-             * @description How long a customer who returns waits for their agent to end a break before other agents are asked. 1 s to 1 d. Default: 2 min.
+             * @description How long a returning customer waits for their agent to end a break before other agents are asked. 1 s to 1 d. Default: 2 min.
              */
             break_return_ms?: number;
             /**
              * Format: int64
-             * @description How long an agent who declined a conversation is not offered it again; after a missed offer at most 10 seconds. 1 s to 1 h. Default: 1 min.
+             * @description How long before an agent who declined a conversation is offered it again. After a missed offer, it is at most 10 seconds. 1 s to 1 h. Default: 1 min.
              */
             exclude_ms?: number;
-            /** @description The queue that gets the conversations of this one while it has no members. Choose one when the last member leaves, or when two queues are merged. Default: none. A change without this field leaves it as it is. */
+            /** @description Takes this queue’s conversations while it has no members. Choose one when the last member leaves, or when you merge two queues. Default: none. A change without this field leaves it as it is. */
             fallback?: string;
             /**
              * Format: int64
-             * @description How long an agent has for the first reply after taking a conversation, in business hours. The agent is warned after half the time. After all of it the wall shows the conversation, and other agents with a free slot are offered it. If it is not set, “Reply within” applies if that is set. 10 s to 7 d, or -1 = off. Default: 3 min. A change without this field leaves it as it is.
+             * @description How long an agent has for the first reply after taking a conversation, in business hours. The agent is warned at half time. When it is breached, the live dashboard shows the conversation, and other agents with capacity are offered it. If it is empty and “Mark as late after” is set, that time applies. 10 s to 7 d, or -1 = off. Default: 3 min. A change without this field leaves it as it is.
              */
             first_reply_ms?: number;
-            /** @description Sent once, as soon as the conversation begins, in place of the inbox’s greeting. It can have variables and a version for each language. Up to 10000 characters. Default: the inbox’s. */
+            /** @description Sent once when a conversation starts, instead of the inbox’s greeting. It can have variables and a version for each language. Up to 10000 characters. Default: the inbox’s greeting. */
             greeting?: string;
-            /** @description When the queue is open, by day of the week, with holidays and other exceptions. Outside of these hours customers leave a message. Default: always open. A change without this field leaves it as it is. */
+            /** @description The weekly opening hours of the queue, with holidays and other exceptions. Outside these hours, customers leave a message. Default: always open. A change without this field leaves it as it is. */
             hours?: components["schemas"]["Hours"];
             /** @description que_… */
             id: string;
             /**
              * Format: int64
-             * @description If the customer does not answer the agent’s last message in this time, the chat becomes pending and uses no slot. It returns to the agent when the customer writes. 10 s to 1 d. Default: never. A change without this field leaves it as it is.
+             * @description If the customer does not answer the agent’s last message within this time, the chat becomes pending and no longer counts toward capacity. It returns to the agent when the customer writes. 10 s to 1 d. Default: never. A change without this field leaves it as it is.
              */
             inactive_ms?: number;
             /**
              * Format: int64
-             * @description How long a new conversation is only offered to agents with a skill that is named like the code of the customer’s language, such as de. It does not apply if no member has that skill. 1 s to 7 d. Default: not required. A change without this field leaves it as it is.
+             * @description For this long, a new conversation is only offered to agents with a skill named after the code of the customer’s language, such as de. It does not apply if no member has that skill. 1 s to 7 d. Default: off. A change without this field leaves it as it is.
              */
             language_skill_ms?: number;
             /**
              * Format: int64
-             * @description How long a new chat is only offered to the agent who had the customer’s previous conversation. Others are asked at once if that agent does not accept conversations or declines. 20 seconds are usual. 1 s to 1 h. Default: off. A change without this field leaves it as it is.
+             * @description For this long, a new chat is only offered to the agent who had the customer’s previous conversation. Others are asked immediately if that agent is not online or declines. 20 seconds is typical. 1 s to 1 h. Default: off. A change without this field leaves it as it is.
              */
             last_agent_ms?: number;
             /**
              * Format: int32
-             * @description How many conversations of this queue an agent holds at once, within the agent’s own limit. 1 to 1000. Default: no limit.
+             * @description The most conversations from this queue that one agent handles at once. The agent’s own capacity still applies. 1 to 1000. Default: no limit.
              */
             limit?: number;
             /**
              * Format: int64
-             * @description After this time in the queue the conversation ends, and the customer is told so. It begins again after a time in which nobody was available. 1 s to 7 d. Default: no limit.
+             * @description After this long in the queue, the conversation ends and the customer is told. The time restarts after a period in which nobody was available. 1 s to 7 d. Default: no limit.
              */
             max_wait_ms?: number;
             /**
              * Format: int32
-             * @description While so many conversations wait, new customers get what is set for times when nobody is available. 1 to 100000. Default: no limit. A change without this field leaves it as it is.
+             * @description While this many conversations wait, the queue is full, and “When nobody is available” applies to new customers. 1 to 100000. Default: no limit. A change without this field leaves it as it is.
              */
             max_waiting?: number;
             /**
              * Format: int32
-             * @description How many offers in a row an agent may miss before a break begins for them. 1 to 100. Default: 2.
+             * @description An agent who misses this many offers is put on a break. 1 to 100. Default: 2.
              */
             misses?: number;
-            /** @description Name of the queue, as agents and customers read it. No two queues have the same. Up to 200 characters. */
+            /** @description Shown to agents and customers. Must be unique. Up to 200 characters. */
             name: string;
             /**
              * Format: int64
-             * @description The same for every later reply. 10 s to 7 d, or -1 = off. Default: 5 min. A change without this field leaves it as it is.
+             * @description Like the first reply time, for every later reply. 10 s to 7 d, or -1 = off. Default: 5 min. A change without this field leaves it as it is.
              */
             next_reply_ms?: number;
             /**
-             * @description What customers can do while the queue is closed or full, or no agent serves it. Default: wait. A change without this field leaves it as it is. An empty text stands for the default.
+             * @description What customers can do while the queue is closed, full or unstaffed. Default: wait. A change without this field leaves it as it is. An empty text stands for the default.
              * @enum {string}
              */
             nobody?: "wait" | "ticket" | "";
@@ -11485,45 +11485,45 @@ export interface components {
              */
             offer_ms?: number;
             /**
-             * @description Which of the waiting conversations with the same priority is offered first. One without a policy is due after “Reply within”. Default: age. A change without this field leaves it as it is. An empty text stands for the default.
+             * @description Which conversation is offered first among those with the same priority. One without an SLA policy is due at the time in “Mark as late after”. Default: age. A change without this field leaves it as it is. An empty text stands for the default.
              * @enum {string}
              */
             order?: "age" | "due" | "";
-            /** @description Moves waiting chats to another queue, where they keep their age. The first step that applies is taken. A step is skipped while its queue is closed or full, or no agent serves it. Up to 5. Default: none. A change without this field leaves it as it is. */
+            /** @description Moves waiting chats to another queue, where they keep their waiting time. The first matching step applies. A step is skipped while its queue is closed, full or unstaffed. Up to 5. Default: none. A change without this field leaves it as it is. */
             overflow?: components["schemas"]["OverflowStep"][];
-            /** @description Queues of one pool share agents. A queue stays in its pool. */
+            /** @description Queues in a pool share agents. The pool cannot be changed later. */
             pool: string;
             /**
              * Format: int32
-             * @description Which queue comes first for agents who serve several: the one with the lowest number. 1 to 100. Default: 50.
+             * @description Agents in several queues get conversations from the lowest number first. 1 to 100. Default: 50.
              */
             priority?: number;
-            /** @description An agent who picks a conversation from the list may hold more than the limit. Offers never exceed it. */
+            /** @description Agents at capacity can still pick conversations from the list. Offers never exceed capacity. */
             pull_beyond_limit?: boolean;
-            /** @description Conversations of this queue are offered to nobody: they wait until an agent picks them from the list. A change without this field leaves it as it is. */
+            /** @description Conversations are not offered. Agents pick them from the list. A change without this field leaves it as it is. */
             pull_only?: boolean;
             /**
              * Format: int64
-             * @description After waiting so long, a conversation counts as urgent in a queue of priority 1, so that newer ones no longer pass it. 1 s to 7 d. Default: never. A change without this field leaves it as it is.
+             * @description After this wait, a conversation counts as urgent in a queue of priority 1, so that newer ones no longer pass it. 1 s to 7 d. Default: never. A change without this field leaves it as it is.
              */
             raise_after_ms?: number;
             /**
              * Format: int64
-             * @description How long a chat waits for an agent of a better rank who has a free slot but has not answered another offer yet. Without it, the next rank is asked at once. 1 s to 1 h. Default: off. A change without this field leaves it as it is.
+             * @description How long a chat waits for a higher-ranked agent who has capacity but has not answered another offer yet. When off, the next rank is asked immediately. 1 s to 1 h. Default: off. A change without this field leaves it as it is.
              */
             rank_wait_ms?: number;
-            /** @description Sent automatically after half of the time that frees the slot. Without that time, no reminder is sent. It can have variables and a version for each language. Up to 10000 characters. Default: none. A change without this field leaves it as it is. */
+            /** @description Sent to the customer halfway through the inactivity timeout, and never without one. It can have variables and a version for each language. Up to 10000 characters. Default: none. A change without this field leaves it as it is. */
             reminder?: string;
             /**
              * Format: int64
-             * @description How long a customer may wait for an agent or for an answer. After this time the conversation counts as late, and the wall shows it to supervisors. 10 s to 7 d. Default: 3 min. A change without this field leaves it as it is.
+             * @description How long a customer may wait for an agent or a reply before the live dashboard shows the conversation as late. If set, it is also the default for the first reply time, the next reply time and the service level threshold. 10 s to 7 d. Default: 3 min. A change without this field leaves it as it is.
              */
             reply_ms?: number;
             /** @description Keys of the attributes that a conversation must have before an agent can resolve it. Up to 50. Default: none. A change without this field leaves it as it is. */
             required_attributes?: string[];
             /**
              * Format: int64
-             * @description How long a conversation may take from its beginning until it is resolved, in business hours. After this time the wall shows it. If the customer comes back later, the time begins again. 1 min to 28 d, or -1 = off. Default: no limit. A change without this field leaves it as it is.
+             * @description The time from the start of a conversation until it is resolved, in business hours. The live dashboard shows a breach. The time restarts if the customer comes back later. 1 min to 28 d, or -1 = off. Default: no limit. A change without this field leaves it as it is.
              */
             resolve_ms?: number;
             /**
@@ -11533,17 +11533,17 @@ export interface components {
             service_level_goal?: number;
             /**
              * Format: int64
-             * @description A chat counts as answered in time if it has waited at most this long. The threshold has no effect on routing, and a change does not affect past chats. 1 s to 7 d. Default: as “Reply within”. A change without this field leaves it as it is.
+             * @description A chat counts as answered in time if it has waited at most this long. The threshold has no effect on routing, and a change does not affect past chats. 1 s to 7 d. Default: same as “Mark as late after”. A change without this field leaves it as it is.
              */
             service_level_ms?: number;
             /**
-             * @description Which agent is asked when several of the same rank can take a conversation. Default: longest_idle. A change without this field leaves it as it is. An empty text stands for the default.
+             * @description Who gets the offer when several agents of the same rank are available. Default: longest_idle. A change without this field leaves it as it is. An empty text stands for the default.
              * @enum {string}
              */
             strategy?: "longest_idle" | "least_loaded" | "most_room" | "";
             /**
              * Format: int64
-             * @description How long the agent’s slot stays in use after a chat has ended, for notes and labels. The agent can end this time earlier. 1 s to 1 h. Default: none. A change without this field leaves it as it is.
+             * @description How long an ended chat still counts toward the agent’s capacity, to leave time for notes and labels. The agent can finish earlier. 1 s to 1 h. Default: none. A change without this field leaves it as it is.
              */
             wrap_up_ms?: number;
         };
@@ -12072,7 +12072,7 @@ export interface components {
             too_old?: boolean;
         };
         RoleConfig: {
-            /** @description The role cannot be given any more. People who have it keep it. A change without this field leaves it as it is. */
+            /** @description It can no longer be assigned. People who have it keep it. A change without this field leaves it as it is. */
             archived?: boolean;
             /**
              * @description The built-in role from which the permissions are chosen. It cannot be changed while somebody has the role.
@@ -12081,14 +12081,14 @@ export interface components {
             base: "agent" | "supervisor" | "administrator";
             /** @description rol_… */
             id: string;
-            /** @description Hides the addresses, phone numbers, attributes and visited pages of customers. Names and messages stay. A change without this field leaves it as it is. */
+            /** @description Hides customers’ addresses, phone numbers, attributes and visited pages. Names and messages stay visible. A change without this field leaves it as it is. */
             mask_contacts?: boolean;
-            /** @description Name of the role. No two roles have the same. Up to 100 characters. */
+            /** @description Must be unique. Up to 100 characters. */
             name: string;
-            /** @description What the role may do beside reading the conversations and customers in its scope. Up to 200. Default: none. A change without this field leaves it as it is. */
+            /** @description What the role can do besides reading the conversations and customers in its scope. Up to 200. Default: none. A change without this field leaves it as it is. */
             permissions?: string[];
             /**
-             * @description Which conversations the role sees.
+             * @description Which conversations the role can see.
              * @enum {string}
              */
             scope: "own" | "team" | "queues" | "all";
@@ -12640,38 +12640,38 @@ export interface components {
         Settings: {
             /**
              * Format: int64
-             * @description How long an agent whose connection is lost still counts as connected. 1 s to 1 h. Default: 30 s.
+             * @description How long a disconnected agent still counts as connected. 1 s to 1 h. Default: 30 s.
              */
             agent_grace_ms?: number;
-            /** @description Reasons that agents choose from when they take a break, in this order. Up to 50. Default: any reason. */
+            /** @description Agents choose one of these when they take a break. Up to 50. Default: any reason. */
             break_reasons?: string[];
             /**
              * Format: int64
-             * @description How long an agent gets no new chats after a phone call has ended. 1 s to 1 h. Default: none. A change without this field leaves it as it is.
+             * @description How long an agent gets no new chats after a phone call. 1 s to 1 h. Default: none. A change without this field leaves it as it is.
              */
             call_wrap_up_ms?: number;
             /**
              * Format: int64
-             * @description How long a customer whose connection is lost keeps waiting in the queue. 1 s to 1 h. Default: 1 min.
+             * @description How long a disconnected customer keeps their place in the queue. 1 s to 1 h. Default: 1 min.
              */
             customer_grace_ms?: number;
-            /** @description The inbox whose e-mail account sends agents their sign-in links. Default: none. A change without this field leaves it as it is. */
+            /** @description The inbox whose e-mail account sends invitations and sign-in links. Default: none. A change without this field leaves it as it is. */
             invitation_inbox?: string;
             /**
              * Format: int32
-             * @description How many conversations an agent holds at once. 1 to 1000. Default: 4.
+             * @description The most chats that an agent handles at once. 1 to 1000. Default: 4.
              */
             limit?: number;
-            /** @description Name of the centre, as customers and agents read it. Up to 200 characters. Default: no name. */
+            /** @description The name that customers and agents see. Up to 200 characters. Default: no name. */
             name: string;
-            /** @description Every agent may read the conversations of all queues. Otherwise agents read those of their own queues, those in which they took part, and all of a customer whom they are serving. A change without this field leaves it as it is. */
+            /** @description Every agent can read the conversations of all queues. When off, agents read those of their own queues, those in which they took part, and all of a customer whom they are serving. A change without this field leaves it as it is. */
             open_conversations?: boolean;
             /**
              * Format: int32
-             * @description How many open tickets an agent holds beside these conversations. 1 to 100. Default: 5. A change without this field leaves it as it is.
+             * @description The most open tickets that an agent handles in addition to chats. 1 to 100. Default: 5. A change without this field leaves it as it is.
              */
             ticket_limit?: number;
-            /** @description Where the centre works, such as Europe/Berlin. Conversations that are snoozed until a day come back at 9:00 there. Up to 64 characters. Default: UTC. A change without this field leaves it as it is. */
+            /** @description The centre’s time zone, such as Europe/Berlin. Conversations that are snoozed until a day come back at 9:00 in this zone. Up to 64 characters. Default: UTC. A change without this field leaves it as it is. */
             zone?: string;
         };
         Share: {
@@ -13007,13 +13007,13 @@ export interface components {
             queues: string[];
         };
         TeamConfig: {
-            /** @description The team cannot be chosen or mentioned any more, and gives its supervisors no access. A change without this field leaves it as it is. */
+            /** @description It can no longer be chosen or mentioned, and gives its supervisors no access. A change without this field leaves it as it is. */
             archived?: boolean;
             /** @description tem_… */
             id: string;
-            /** @description The agents of the team. An agent can be in several teams. Up to 1000. Default: none. A change without this field leaves it as it is. */
+            /** @description An agent can be in several teams. Up to 1000. Default: none. A change without this field leaves it as it is. */
             members?: string[];
-            /** @description Name of the team. No two teams have the same. Up to 100 characters. */
+            /** @description Must be unique. Up to 100 characters. */
             name: string;
             /** @description They supervise the members and their conversations in every queue. Each needs the role supervisor or administrator. Up to 100. Default: none. A change without this field leaves it as it is. */
             supervisors?: string[];

@@ -98,7 +98,10 @@ test('a value that went back and forth is measured against what was seen', () =>
 test('a new object needs its fields, is one change, and is known once the server has it', () => {
   const c = config();
   const one = new Edits().begin('queue que_2', { id: 'que_2', name: '', pool: 'pol_1' });
-  expect([one.count, one.faults(c)]).toEqual([1, [{ key: 'queue que_2', name: 'name', fault: 'Name is missing' }]]);
+  expect([one.count, one.faults(c)]).toEqual([
+    1,
+    [{ key: 'queue que_2', name: 'name', fault: 'Queue name is required' }],
+  ]);
   const two = one.type(c, 'queue que_2', 'name', 'Sales');
   expect([two.count, two.faults(c), two.of(c, 'queue que_2')]).toEqual([
     1,

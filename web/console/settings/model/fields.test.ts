@@ -10,7 +10,7 @@ test('an empty field is the zero, and shows the default that the zero means', ()
   );
   expect(shown).toEqual([
     ['priority', 0, '', '50'],
-    ['language_skill_ms', 0, '', 'not required'],
+    ['language_skill_ms', 0, '', 'off'],
     ['last_agent_ms', 0, '', 'off'],
     ['rank_wait_ms', 0, '', 'off'],
     ['offer_ms', 0, '', '30'],
@@ -18,6 +18,8 @@ test('an empty field is the zero, and shows the default that the zero means', ()
     ['misses', 0, '', '2'],
     ['max_wait_ms', 0, '', 'no limit'],
     ['raise_after_ms', 0, '', 'never'],
+    ['service_level_goal', 0, '', '80'],
+    ['service_level_ms', 0, '', 'same as “Mark as late after”'],
     ['reply_ms', 0, '', '3'],
     ['first_reply_ms', 0, '', '3'],
     ['next_reply_ms', 0, '', '5'],
@@ -65,7 +67,7 @@ test('an inbox that closes immediately has 0 in its field, and the default leave
 
 test('a retention period is said with its unit', () => {
   expect([0, 1, 100].map((v) => field('inbox', 'retention_days').words(v, {}))).toEqual([
-    'for ever',
+    'forever',
     '1 day',
     '100 days',
   ]);
@@ -74,7 +76,7 @@ test('a retention period is said with its unit', () => {
 test('of an agent 0 is a value and nothing is the centre’s', () => {
   const limit = field('agent', 'limit');
   expect([limit.read(''), limit.read('0'), limit.write(-1), limit.write(0)]).toEqual([-1, 0, '', '0']);
-  expect([-1, 0, 3].map((v) => limit.words(v, {}))).toEqual(['the centre’s', 'no conversations', '3']);
+  expect([-1, 0, 3].map((v) => limit.words(v, {}))).toEqual(['the centre’s capacity', 'no conversations', '3']);
 });
 
 test.each([
@@ -83,7 +85,7 @@ test.each([
   ['queue', 'offer_ms', '5 min', ''],
   ['queue', 'offer_ms', '301', 'From 5 seconds to 5 minutes'],
   ['queue', 'priority', '101', 'From 1 to 100'],
-  ['queue', 'name', '  ', 'Name is missing'],
+  ['queue', 'name', '  ', 'Queue name is required'],
   ['queue', 'name', '👋'.repeat(200), ''],
   ['queue', 'name', 'x'.repeat(201), 'Use at most 200 characters (now 201)'],
   ['queue', 'max_wait_ms', '8 d', 'From 1 second to 7 days'],
