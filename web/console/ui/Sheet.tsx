@@ -17,6 +17,15 @@ function ignoreSecondClick(e: MouseEvent) {
   e.stopPropagation();
 }
 
+/** Types a text into the field of a sheet that has the focus, or else into its first text field. */
+function typeInto(sheet: HTMLElement, text: string) {
+  const field =
+    sheet.querySelector<HTMLElement>(':is(input, textarea):focus') ?? sheet.querySelector<HTMLElement>(TEXT);
+  field?.focus();
+  // React does not notice a value that is set directly.
+  if (field) document.execCommand('insertText', false, text);
+}
+
 /** What stood in the text fields of a sheet when they got the focus. */
 function useTyped() {
   const first = useRef(new Map<HTMLInputElement | HTMLTextAreaElement, string>());
@@ -78,8 +87,7 @@ export function Sheet({
     box.current?.showModal();
     // React's autoFocus has no effect in a dialog that is not open yet.
     box.current?.querySelector<HTMLElement>('[data-first]')?.focus();
-    // React does not notice a value that is set directly.
-    if (early && box.current?.contains(document.activeElement)) document.execCommand('insertText', false, early);
+    if (early) typeInto(box.current!, early);
     return () => {
       // A dialog that is removed from the page without being closed does not restore the focus.
       if (document.activeElement === null || document.activeElement === document.body) before?.focus();
