@@ -27,13 +27,15 @@ func (x *Query) CloneFor(shards []uint32) *Query {
 }
 
 // FieldsVersion counts the releases that added fields to Query. Older nodes ignore those that they do not know.
-const FieldsVersion = 5
+const FieldsVersion = 6
 
 // Understood reports whether a page of another node follows all fields of the query, apart from Parked and ReturnsTo, which Merge applies.
 func (x *Query) Understood(p *Page) bool {
 	newer := x.Column != 0 || x.Mine || x.Unassigned || x.Ended != nil || x.Deleted || len(x.Labels) > 0 || len(x.Attributes) > 0 || x.Style != 0 || x.Text != "" ||
 		len(x.Inbox) > 0 || x.Unsent || x.All || x.EndedBefore != 0
 	switch {
+	case x.Channel != 0 || x.Priority != nil || x.Sla != 0 || x.Backlog || x.Column == Column_INBOX:
+		return p.Version >= 6
 	case len(x.Owners) > 0:
 		return p.Version >= 4
 	case x.Sort == Sort_FIRST_DUE:
@@ -46,18 +48,19 @@ func (x *Query) Understood(p *Page) bool {
 	return true
 }
 
-// ByScopeOnly reports whether ended conversations are selected by nothing but queue, inbox, kind, style and status, whose totals an index keeps.
+// ByScopeOnly reports whether ended conversations are selected by nothing but queue, inbox, channel, kind, style and status, whose totals an index keeps.
 func (x *Query) ByScopeOnly() bool {
 	return proto.Equal(x, &Query{
-		Queue: x.Queue, Inbox: x.Inbox, Kind: x.Kind, Style: x.Style, Viewer: x.Viewer, Queues: x.Queues, Readable: x.Readable,
+		Queue: x.Queue, Inbox: x.Inbox, Channel: x.Channel, Kind: x.Kind, Style: x.Style, Viewer: x.Viewer, Queues: x.Queues, Readable: x.Readable,
 		Status: x.Status, Ended: x.Ended, Mine: x.Mine, Unassigned: x.Unassigned,
 		Sort: x.Sort, Column: x.Column, Descending: x.Descending, Now: x.Now, After: x.After, Limit: x.Limit, CountLimit: x.CountLimit, Shards: x.Shards,
+		Backlog: x.Backlog,
 	})
 }
 
 // SelectsEnded reports whether a resolved or closed conversation can match.
 func (x *Query) SelectsEnded() bool {
-	return !x.Parked && (x.Status == 0 || x.Status == conv.Status_RESOLVED || x.Status == conv.Status_CLOSED) && (x.Ended == nil || *x.Ended)
+	return !x.Parked && x.Sla != Sla_OVERDUE && (x.Status == 0 || x.Status == conv.Status_RESOLVED || x.Status == conv.Status_CLOSED) && (x.Ended == nil || *x.Ended)
 }
 
 // SortsByTime reports whether ended conversations are in the order of their start or of their last activity.
@@ -67,8 +70,12 @@ func (x *Query) SortsByTime() bool {
 
 // MayReadHistory reports whether the cost of the query can follow the number of ended conversations, and not the size of its page.
 func (x *Query) MayReadHistory() bool {
-	return x.SelectsEnded() && (x.Text != "" || len(x.Attributes) > 0 || !x.SortsByTime() || x.CountLimit == 0 && !x.ByScopeOnly())
+	normal := x.Priority != nil && *x.Priority == 0
+	return x.SelectsEnded() && (x.Text != "" || len(x.Attributes) > 0 || normal || !x.SortsByTime() || x.CountLimit == 0 && !x.ByScopeOnly())
 }
+
+// NeedsDue reports whether the answer depends on the times of targets.
+func (x *Query) NeedsDue() bool { return x.Sort == Sort_FIRST_DUE || x.Sla != 0 || x.Backlog }
 
 // unsentFor is how long a conversation whose replies could not be sent by e-mail or in its messaging channel is listed as unsent.
 const unsentFor = 7 * 24 * time.Hour
@@ -134,21 +141,24 @@ func Abandoned(v *conv.View) bool {
 	return conversation.Ended(v) && v.GetAssignedAt() == 0 && v.GetKind() == conv.Kind_KIND_LIVE && conversation.BotOf(v).IsZero()
 }
 
-// Due returns the earliest target of a conversation in unix seconds; 0 = none.
-func Due(v *conv.View, c *centre.Config, zone func(string) *time.Location) uint32 {
+// Due returns the earliest target of a conversation in unix milliseconds; 0 = none.
+func Due(v *conv.View, c *centre.Config, zone func(string) *time.Location) int64 {
 	reply, resolution := conversation.Clocks(v, c, zone)
-	return uint32(min(cmp.Or(reply.Due, resolution.Due), cmp.Or(resolution.Due, reply.Due)) / 1000)
+	return min(cmp.Or(reply.Due, resolution.Due), cmp.Or(resolution.Due, reply.Due))
 }
 
+// Overdue reports whether the time of a target has come, as the conversation itself decides it. due is 0 if there is none.
+func Overdue(due, now int64) bool { return due != 0 && due <= now }
+
 // Rank returns the position of a conversation in a sort: lower ranks come first. due is the result of Due.
-func (t Times) Rank(s Sort, due uint32) int64 {
+func (t Times) Rank(s Sort, due int64) int64 {
 	switch {
 	case s == Sort_NEWEST_START:
 		return -t.Started
 	case s == Sort_NEWEST_ACTIVITY:
 		return -t.Active
 	case s == Sort_FIRST_DUE && due != 0:
-		return int64(due)
+		return due / 1000 // older nodes rank by seconds
 	case s == Sort_OLDEST_UNANSWERED && t.Unanswered != 0:
 		return t.Unanswered
 	}
@@ -170,10 +180,12 @@ func Merge(q *Query, pages ...*Page) *Page {
 		}
 		all.Rows = append(all.Rows, p.Rows...)
 		all.Shards = append(all.Shards, p.Shards...)
+		all.Backlog = append(all.Backlog, p.Backlog...)
 		all.Total += p.Total
 		all.More = all.More || p.More
 		all.Mine, all.Unassigned, all.All = all.Mine+p.Mine, all.Unassigned+p.Unassigned, all.All+p.All
 	}
+	all.Backlog = mergeBacklog(all.Backlog)
 	if most := uint64(q.CountLimit); most > 0 {
 		all.Total, all.Mine, all.Unassigned, all.All = min(all.Total, most), min(all.Mine, most), min(all.Unassigned, most), min(all.All, most)
 	}

@@ -88,6 +88,7 @@ const (
 	Column_STARTED      Column = 4
 	Column_DURATION     Column = 5
 	Column_IDLE         Column = 6
+	Column_INBOX        Column = 7 // by its name
 )
 
 // Enum value maps for Column.
@@ -100,6 +101,7 @@ var (
 		4: "STARTED",
 		5: "DURATION",
 		6: "IDLE",
+		7: "INBOX",
 	}
 	Column_value = map[string]int32{
 		"COLUMN_UNSET": 0,
@@ -109,6 +111,7 @@ var (
 		"STARTED":      4,
 		"DURATION":     5,
 		"IDLE":         6,
+		"INBOX":        7,
 	}
 )
 
@@ -192,6 +195,56 @@ func (Figure) EnumDescriptor() ([]byte, []int) {
 	return file_engine_listing_listing_proto_rawDescGZIP(), []int{2}
 }
 
+// Sla selects conversations by the targets for their replies and their resolution (conversation.Clocks).
+type Sla int32
+
+const (
+	Sla_SLA_UNSET Sla = 0
+	Sla_OVERDUE   Sla = 1 // a target that is still owed is past its time
+	Sla_BREACHED  Sla = 2 // it is overdue, or has recorded a missed target
+)
+
+// Enum value maps for Sla.
+var (
+	Sla_name = map[int32]string{
+		0: "SLA_UNSET",
+		1: "OVERDUE",
+		2: "BREACHED",
+	}
+	Sla_value = map[string]int32{
+		"SLA_UNSET": 0,
+		"OVERDUE":   1,
+		"BREACHED":  2,
+	}
+)
+
+func (x Sla) Enum() *Sla {
+	p := new(Sla)
+	*p = x
+	return p
+}
+
+func (x Sla) String() string {
+	return protoimpl.X.EnumStringOf(x.Descriptor(), protoreflect.EnumNumber(x))
+}
+
+func (Sla) Descriptor() protoreflect.EnumDescriptor {
+	return file_engine_listing_listing_proto_enumTypes[3].Descriptor()
+}
+
+func (Sla) Type() protoreflect.EnumType {
+	return &file_engine_listing_listing_proto_enumTypes[3]
+}
+
+func (x Sla) Number() protoreflect.EnumNumber {
+	return protoreflect.EnumNumber(x)
+}
+
+// Deprecated: Use Sla.Descriptor instead.
+func (Sla) EnumDescriptor() ([]byte, []int) {
+	return file_engine_listing_listing_proto_rawDescGZIP(), []int{3}
+}
+
 // Query selects conversations. A filter that is not set selects all.
 type Query struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -214,7 +267,7 @@ type Query struct {
 	Kind          *conv.Kind             `protobuf:"varint,110,opt,name=kind,proto3,enum=parley.conv.Kind,oneof" json:"kind,omitempty"`
 	Column        Column                 `protobuf:"varint,280,opt,name=column,proto3,enum=parley.listing.Column" json:"column,omitempty"` // instead of sort
 	Descending    bool                   `protobuf:"varint,281,opt,name=descending,proto3" json:"descending,omitempty"`                    // the opposite order of a column
-	Now           int64                  `protobuf:"varint,282,opt,name=now,proto3" json:"now,omitempty"`                                  // up to when an open conversation has lasted, unix ms; the same for all pages
+	Now           int64                  `protobuf:"varint,282,opt,name=now,proto3" json:"now,omitempty"`                                  // up to when an open conversation has lasted and targets have run, unix ms; the same for all pages of a duration
 	Mine          bool                   `protobuf:"varint,283,opt,name=mine,proto3" json:"mine,omitempty"`                                // the viewer has it or takes part; of those that have ended: took part
 	Unassigned    bool                   `protobuf:"varint,284,opt,name=unassigned,proto3" json:"unassigned,omitempty"`                    // not ended, and nobody has it
 	Ended         *bool                  `protobuf:"varint,285,opt,name=ended,proto3,oneof" json:"ended,omitempty"`                        // resolved or closed
@@ -232,6 +285,10 @@ type Query struct {
 	CountLimit    uint32                 `protobuf:"varint,1331,opt,name=count_limit,json=countLimit,proto3" json:"count_limit,omitempty"` // the counts of the page stop there; 0 = they are exact
 	Parked        bool                   `protobuf:"varint,1332,opt,name=parked,proto3" json:"parked,omitempty"`                           // pending, on hold or snoozed
 	ReturnsTo     []byte                 `protobuf:"bytes,1333,opt,name=returns_to,json=returnsTo,proto3" json:"returns_to,omitempty"`     // waits, and this agent had it last
+	Channel       conv.Channel           `protobuf:"varint,1400,opt,name=channel,proto3,enum=parley.conv.Channel" json:"channel,omitempty"`
+	Priority      *int32                 `protobuf:"varint,1401,opt,name=priority,proto3,oneof" json:"priority,omitempty"` // as in conv.Rank
+	Sla           Sla                    `protobuf:"varint,1402,opt,name=sla,proto3,enum=parley.listing.Sla" json:"sla,omitempty"`
+	Backlog       bool                   `protobuf:"varint,1403,opt,name=backlog,proto3" json:"backlog,omitempty"` // the page has the backlog
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -525,6 +582,34 @@ func (x *Query) GetReturnsTo() []byte {
 	return nil
 }
 
+func (x *Query) GetChannel() conv.Channel {
+	if x != nil {
+		return x.Channel
+	}
+	return conv.Channel(0)
+}
+
+func (x *Query) GetPriority() int32 {
+	if x != nil && x.Priority != nil {
+		return *x.Priority
+	}
+	return 0
+}
+
+func (x *Query) GetSla() Sla {
+	if x != nil {
+		return x.Sla
+	}
+	return Sla_SLA_UNSET
+}
+
+func (x *Query) GetBacklog() bool {
+	if x != nil {
+		return x.Backlog
+	}
+	return false
+}
+
 // Position is a place in the order of a list, also when no conversation is there any more.
 type Position struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -592,7 +677,8 @@ type Row struct {
 	View          *conv.View             `protobuf:"bytes,1,opt,name=view,proto3" json:"view,omitempty"`
 	Owner         []byte                 `protobuf:"bytes,2,opt,name=owner,proto3" json:"owner,omitempty"` // as in Query
 	Rank          int64                  `protobuf:"varint,3,opt,name=rank,proto3" json:"rank,omitempty"`
-	Key           []byte                 `protobuf:"bytes,280,opt,name=key,proto3" json:"key,omitempty"` // the value of the column, in a form that sorts by its bytes
+	Key           []byte                 `protobuf:"bytes,280,opt,name=key,proto3" json:"key,omitempty"`         // the value of the column, in a form that sorts by its bytes
+	Missed        bool                   `protobuf:"varint,1400,opt,name=missed,proto3" json:"missed,omitempty"` // it has recorded a missed target
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -655,6 +741,13 @@ func (x *Row) GetKey() []byte {
 	return nil
 }
 
+func (x *Row) GetMissed() bool {
+	if x != nil {
+		return x.Missed
+	}
+	return false
+}
+
 // Page is a part of a list, in its order.
 type Page struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -666,6 +759,7 @@ type Page struct {
 	Mine          uint64                 `protobuf:"varint,281,opt,name=mine,proto3" json:"mine,omitempty"`          // what total would be with mine alone, with unassigned alone, and with neither
 	Unassigned    uint64                 `protobuf:"varint,282,opt,name=unassigned,proto3" json:"unassigned,omitempty"`
 	All           uint64                 `protobuf:"varint,283,opt,name=all,proto3" json:"all,omitempty"`
+	Backlog       []*Backlog             `protobuf:"bytes,1400,rep,name=backlog,proto3" json:"backlog,omitempty"` // after Merge sorted by queue and inbox
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -756,11 +850,120 @@ func (x *Page) GetAll() uint64 {
 	return 0
 }
 
+func (x *Page) GetBacklog() []*Backlog {
+	if x != nil {
+		return x.Backlog
+	}
+	return nil
+}
+
+// Backlog counts the conversations of one queue and one inbox that a query selects and that have not ended.
+type Backlog struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Queue         []byte                 `protobuf:"bytes,1,opt,name=queue,proto3" json:"queue,omitempty"`
+	Inbox         []byte                 `protobuf:"bytes,2,opt,name=inbox,proto3" json:"inbox,omitempty"`
+	Total         uint32                 `protobuf:"varint,3,opt,name=total,proto3" json:"total,omitempty"`
+	Waiting       uint32                 `protobuf:"varint,4,opt,name=waiting,proto3" json:"waiting,omitempty"`                            // live conversations that wait for an agent
+	OldestSince   int64                  `protobuf:"varint,5,opt,name=oldest_since,json=oldestSince,proto3" json:"oldest_since,omitempty"` // of these, unix ms
+	Tickets       uint32                 `protobuf:"varint,6,opt,name=tickets,proto3" json:"tickets,omitempty"`                            // that wait for an agent
+	Assigned      uint32                 `protobuf:"varint,7,opt,name=assigned,proto3" json:"assigned,omitempty"`                          // live conversations in the status open
+	Overdue       uint32                 `protobuf:"varint,8,opt,name=overdue,proto3" json:"overdue,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Backlog) Reset() {
+	*x = Backlog{}
+	mi := &file_engine_listing_listing_proto_msgTypes[4]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Backlog) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Backlog) ProtoMessage() {}
+
+func (x *Backlog) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_listing_listing_proto_msgTypes[4]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Backlog.ProtoReflect.Descriptor instead.
+func (*Backlog) Descriptor() ([]byte, []int) {
+	return file_engine_listing_listing_proto_rawDescGZIP(), []int{4}
+}
+
+func (x *Backlog) GetQueue() []byte {
+	if x != nil {
+		return x.Queue
+	}
+	return nil
+}
+
+func (x *Backlog) GetInbox() []byte {
+	if x != nil {
+		return x.Inbox
+	}
+	return nil
+}
+
+func (x *Backlog) GetTotal() uint32 {
+	if x != nil {
+		return x.Total
+	}
+	return 0
+}
+
+func (x *Backlog) GetWaiting() uint32 {
+	if x != nil {
+		return x.Waiting
+	}
+	return 0
+}
+
+func (x *Backlog) GetOldestSince() int64 {
+	if x != nil {
+		return x.OldestSince
+	}
+	return 0
+}
+
+func (x *Backlog) GetTickets() uint32 {
+	if x != nil {
+		return x.Tickets
+	}
+	return 0
+}
+
+func (x *Backlog) GetAssigned() uint32 {
+	if x != nil {
+		return x.Assigned
+	}
+	return 0
+}
+
+func (x *Backlog) GetOverdue() uint32 {
+	if x != nil {
+		return x.Overdue
+	}
+	return 0
+}
+
 var File_engine_listing_listing_proto protoreflect.FileDescriptor
 
 const file_engine_listing_listing_proto_rawDesc = "" +
 	"\n" +
-	"\x1cengine/listing/listing.proto\x12\x0eparley.listing\x1a\x1aengine/centre/centre.proto\x1a\x1aengine/msg/conv/conv.proto\x1a engine/sensitive/sensitive.proto\"\x84\t\n" +
+	"\x1cengine/listing/listing.proto\x12\x0eparley.listing\x1a\x1aengine/centre/centre.proto\x1a\x1aengine/msg/conv/conv.proto\x1a engine/sensitive/sensitive.proto\"\xa7\n" +
+	"\n" +
 	"\x05Query\x12\x16\n" +
 	"\x06viewer\x18\x01 \x01(\fR\x06viewer\x12\x16\n" +
 	"\x06queues\x18\x02 \x03(\fR\x06queues\x12\x14\n" +
@@ -812,18 +1015,29 @@ const file_engine_listing_listing_proto_rawDesc = "" +
 	" \x01(\bR\x06parked\x12\x1e\n" +
 	"\n" +
 	"returns_to\x18\xb5\n" +
-	" \x01(\fR\treturnsToB\a\n" +
+	" \x01(\fR\treturnsTo\x12/\n" +
+	"\achannel\x18\xf8\n" +
+	" \x01(\x0e2\x14.parley.conv.ChannelR\achannel\x12 \n" +
+	"\bpriority\x18\xf9\n" +
+	" \x01(\x05H\x02R\bpriority\x88\x01\x01\x12&\n" +
+	"\x03sla\x18\xfa\n" +
+	" \x01(\x0e2\x13.parley.listing.SlaR\x03sla\x12\x19\n" +
+	"\abacklog\x18\xfb\n" +
+	" \x01(\bR\abacklogB\a\n" +
 	"\x05_kindB\b\n" +
-	"\x06_ended\"U\n" +
+	"\x06_endedB\v\n" +
+	"\t_priority\"U\n" +
 	"\bPosition\x12\x12\n" +
 	"\x04rank\x18\x01 \x01(\x03R\x04rank\x12\"\n" +
 	"\fconversation\x18\x02 \x01(\fR\fconversation\x12\x11\n" +
-	"\x03key\x18\x98\x02 \x01(\fR\x03key\"i\n" +
+	"\x03key\x18\x98\x02 \x01(\fR\x03key\"\x82\x01\n" +
 	"\x03Row\x12%\n" +
 	"\x04view\x18\x01 \x01(\v2\x11.parley.conv.ViewR\x04view\x12\x14\n" +
 	"\x05owner\x18\x02 \x01(\fR\x05owner\x12\x12\n" +
 	"\x04rank\x18\x03 \x01(\x03R\x04rank\x12\x11\n" +
-	"\x03key\x18\x98\x02 \x01(\fR\x03key\"\xd5\x01\n" +
+	"\x03key\x18\x98\x02 \x01(\fR\x03key\x12\x17\n" +
+	"\x06missed\x18\xf8\n" +
+	" \x01(\bR\x06missed\"\x89\x02\n" +
 	"\x04Page\x12'\n" +
 	"\x04rows\x18\x01 \x03(\v2\x13.parley.listing.RowR\x04rows\x12\x12\n" +
 	"\x04more\x18\x02 \x01(\bR\x04more\x12\x14\n" +
@@ -834,12 +1048,23 @@ const file_engine_listing_listing_proto_rawDesc = "" +
 	"\n" +
 	"unassigned\x18\x9a\x02 \x01(\x04R\n" +
 	"unassigned\x12\x11\n" +
-	"\x03all\x18\x9b\x02 \x01(\x04R\x03all*S\n" +
+	"\x03all\x18\x9b\x02 \x01(\x04R\x03all\x122\n" +
+	"\abacklog\x18\xf8\n" +
+	" \x03(\v2\x17.parley.listing.BacklogR\abacklog\"\xd8\x01\n" +
+	"\aBacklog\x12\x14\n" +
+	"\x05queue\x18\x01 \x01(\fR\x05queue\x12\x14\n" +
+	"\x05inbox\x18\x02 \x01(\fR\x05inbox\x12\x14\n" +
+	"\x05total\x18\x03 \x01(\rR\x05total\x12\x18\n" +
+	"\awaiting\x18\x04 \x01(\rR\awaiting\x12!\n" +
+	"\foldest_since\x18\x05 \x01(\x03R\voldestSince\x12\x18\n" +
+	"\atickets\x18\x06 \x01(\rR\atickets\x12\x1a\n" +
+	"\bassigned\x18\a \x01(\rR\bassigned\x12\x18\n" +
+	"\aoverdue\x18\b \x01(\rR\aoverdue*S\n" +
 	"\x04Sort\x12\x13\n" +
 	"\x0fNEWEST_ACTIVITY\x10\x00\x12\x10\n" +
 	"\fNEWEST_START\x10\x01\x12\x15\n" +
 	"\x11OLDEST_UNANSWERED\x10\x02\x12\r\n" +
-	"\tFIRST_DUE\x10\x03*`\n" +
+	"\tFIRST_DUE\x10\x03*k\n" +
 	"\x06Column\x12\x10\n" +
 	"\fCOLUMN_UNSET\x10\x00\x12\b\n" +
 	"\x04NAME\x10\x01\x12\t\n" +
@@ -848,12 +1073,17 @@ const file_engine_listing_listing_proto_rawDesc = "" +
 	"\x06SERVED\x10\x03\x12\v\n" +
 	"\aSTARTED\x10\x04\x12\f\n" +
 	"\bDURATION\x10\x05\x12\b\n" +
-	"\x04IDLE\x10\x06*A\n" +
+	"\x04IDLE\x10\x06\x12\t\n" +
+	"\x05INBOX\x10\a*A\n" +
 	"\x06Figure\x12\x10\n" +
 	"\fFIGURE_UNSET\x10\x00\x12\f\n" +
 	"\bANSWERED\x10\x01\x12\b\n" +
 	"\x04LATE\x10\x02\x12\r\n" +
-	"\tABANDONED\x10\x03B\x17Z\x15parley/engine/listingb\x06proto3"
+	"\tABANDONED\x10\x03*/\n" +
+	"\x03Sla\x12\r\n" +
+	"\tSLA_UNSET\x10\x00\x12\v\n" +
+	"\aOVERDUE\x10\x01\x12\f\n" +
+	"\bBREACHED\x10\x02B\x17Z\x15parley/engine/listingb\x06proto3"
 
 var (
 	file_engine_listing_listing_proto_rawDescOnce sync.Once
@@ -867,38 +1097,44 @@ func file_engine_listing_listing_proto_rawDescGZIP() []byte {
 	return file_engine_listing_listing_proto_rawDescData
 }
 
-var file_engine_listing_listing_proto_enumTypes = make([]protoimpl.EnumInfo, 3)
-var file_engine_listing_listing_proto_msgTypes = make([]protoimpl.MessageInfo, 4)
+var file_engine_listing_listing_proto_enumTypes = make([]protoimpl.EnumInfo, 4)
+var file_engine_listing_listing_proto_msgTypes = make([]protoimpl.MessageInfo, 5)
 var file_engine_listing_listing_proto_goTypes = []any{
 	(Sort)(0),            // 0: parley.listing.Sort
 	(Column)(0),          // 1: parley.listing.Column
 	(Figure)(0),          // 2: parley.listing.Figure
-	(*Query)(nil),        // 3: parley.listing.Query
-	(*Position)(nil),     // 4: parley.listing.Position
-	(*Row)(nil),          // 5: parley.listing.Row
-	(*Page)(nil),         // 6: parley.listing.Page
-	(conv.Status)(0),     // 7: parley.conv.Status
-	(conv.Kind)(0),       // 8: parley.conv.Kind
-	(*centre.Value)(nil), // 9: parley.centre.Value
-	(centre.Style)(0),    // 10: parley.centre.Style
-	(*conv.View)(nil),    // 11: parley.conv.View
+	(Sla)(0),             // 3: parley.listing.Sla
+	(*Query)(nil),        // 4: parley.listing.Query
+	(*Position)(nil),     // 5: parley.listing.Position
+	(*Row)(nil),          // 6: parley.listing.Row
+	(*Page)(nil),         // 7: parley.listing.Page
+	(*Backlog)(nil),      // 8: parley.listing.Backlog
+	(conv.Status)(0),     // 9: parley.conv.Status
+	(conv.Kind)(0),       // 10: parley.conv.Kind
+	(*centre.Value)(nil), // 11: parley.centre.Value
+	(centre.Style)(0),    // 12: parley.centre.Style
+	(conv.Channel)(0),    // 13: parley.conv.Channel
+	(*conv.View)(nil),    // 14: parley.conv.View
 }
 var file_engine_listing_listing_proto_depIdxs = []int32{
-	7,  // 0: parley.listing.Query.status:type_name -> parley.conv.Status
+	9,  // 0: parley.listing.Query.status:type_name -> parley.conv.Status
 	0,  // 1: parley.listing.Query.sort:type_name -> parley.listing.Sort
-	4,  // 2: parley.listing.Query.after:type_name -> parley.listing.Position
-	8,  // 3: parley.listing.Query.kind:type_name -> parley.conv.Kind
+	5,  // 2: parley.listing.Query.after:type_name -> parley.listing.Position
+	10, // 3: parley.listing.Query.kind:type_name -> parley.conv.Kind
 	1,  // 4: parley.listing.Query.column:type_name -> parley.listing.Column
-	9,  // 5: parley.listing.Query.attributes:type_name -> parley.centre.Value
-	10, // 6: parley.listing.Query.style:type_name -> parley.centre.Style
+	11, // 5: parley.listing.Query.attributes:type_name -> parley.centre.Value
+	12, // 6: parley.listing.Query.style:type_name -> parley.centre.Style
 	2,  // 7: parley.listing.Query.figure:type_name -> parley.listing.Figure
-	11, // 8: parley.listing.Row.view:type_name -> parley.conv.View
-	5,  // 9: parley.listing.Page.rows:type_name -> parley.listing.Row
-	10, // [10:10] is the sub-list for method output_type
-	10, // [10:10] is the sub-list for method input_type
-	10, // [10:10] is the sub-list for extension type_name
-	10, // [10:10] is the sub-list for extension extendee
-	0,  // [0:10] is the sub-list for field type_name
+	13, // 8: parley.listing.Query.channel:type_name -> parley.conv.Channel
+	3,  // 9: parley.listing.Query.sla:type_name -> parley.listing.Sla
+	14, // 10: parley.listing.Row.view:type_name -> parley.conv.View
+	6,  // 11: parley.listing.Page.rows:type_name -> parley.listing.Row
+	8,  // 12: parley.listing.Page.backlog:type_name -> parley.listing.Backlog
+	13, // [13:13] is the sub-list for method output_type
+	13, // [13:13] is the sub-list for method input_type
+	13, // [13:13] is the sub-list for extension type_name
+	13, // [13:13] is the sub-list for extension extendee
+	0,  // [0:13] is the sub-list for field type_name
 }
 
 func init() { file_engine_listing_listing_proto_init() }
@@ -912,8 +1148,8 @@ func file_engine_listing_listing_proto_init() {
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_engine_listing_listing_proto_rawDesc), len(file_engine_listing_listing_proto_rawDesc)),
-			NumEnums:      3,
-			NumMessages:   4,
+			NumEnums:      4,
+			NumMessages:   5,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

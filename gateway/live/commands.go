@@ -52,8 +52,8 @@ func policyFor(r *request) policy {
 	p := policies[r.command.Name]
 	switch b := r.body.(type) {
 	case *protocol.List:
-		p.byMention = b.Sort != "due" && b.Column != "served"
-		if b.Figure == "late" {
+		p.byMention = b.Sort != "due" && b.Column != "served" && b.Column != "inbox"
+		if b.Figure == "late" || b.SLA != "" || b.Backlog { // a time can pass without an event
 			p.maxAge = p.pause
 		} else if r.window > 0 || b.Unsent || b.Deleted || b.Column == "duration" {
 			p.maxAge = 15 * time.Second

@@ -29,6 +29,8 @@ type ConsoleConfig struct {
 	Teams           []Named  `json:"teams,omitempty" doc:"by name, without the archived ones; the command agents finds their members"`
 	SupervisedTeams []string `json:"supervised_teams,omitempty" doc:"those of which the caller is a supervisor"`
 
+	Inboxes []ShownInbox `json:"inboxes,omitempty" doc:"by name"`
+
 	Labels     []Label             `json:"labels"`
 	Attributes []Attribute         `json:"attributes"`
 	Skills     []string            `json:"skills" doc:"that agents have"`
@@ -37,6 +39,14 @@ type ConsoleConfig struct {
 	Archived   []string            `json:"archived,omitempty" doc:"the queues that are archived"`
 	Panels     []ShownPanel        `json:"panels,omitempty"`
 	BotInboxes []string            `json:"bot_inboxes,omitempty" doc:"the inboxes that have a bot which is not disabled"`
+}
+
+// ShownInbox is an inbox as every agent knows it.
+type ShownInbox struct {
+	ID    string `json:"id"`
+	Name  string `json:"name"`
+	Queue string `json:"queue" doc:"in which its conversations wait, unless a topic or a rule names another one"`
+	Mail  bool   `json:"mail,omitempty" doc:"it sends e-mail"`
 }
 
 // Colleague is an agent as other agents know them.

@@ -32,6 +32,9 @@ func (w *writer) listRow(r *ListRow) {
 	w.nonZero(`,"reply_due":`, r.ReplyDue)
 	w.nonZero(`,"resolve_due":`, r.ResolveDue)
 	w.optional(`,"policy":`, r.Policy)
+	if r.Breached {
+		w.raw(`,"breached":true`)
+	}
 	if r.Last != nil {
 		w.line(`,"last":`, r.Last)
 	}
@@ -44,6 +47,7 @@ func (w *writer) listRow(r *ListRow) {
 	w.text(`,"kind":`, r.Kind)
 	w.optional(`,"subject":`, r.Subject)
 	w.nonZero(`,"deleted_at":`, r.DeletedAt)
+	w.optional(`,"channel":`, r.Channel)
 	w.optional(`,"channel_name":`, r.ChannelName)
 	w.nonZero(`,"undelivered":`, int64(r.Undelivered))
 	w.nonZero(`,"mail_next":`, r.MailNext)

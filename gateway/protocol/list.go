@@ -8,6 +8,9 @@ type List struct {
 	Status     string `json:"status,omitempty" enum:"bot,new,open,pending,on_hold,snoozed,resolved,closed"`
 	Contact    string `json:"contact,omitempty"`
 	Inbox      string `json:"inbox,omitempty"`
+	Channel    string `json:"channel,omitempty" enum:"web,email,api,whatsapp" doc:"where it began; those from before cluster version 4 have none"`
+	Priority   string `json:"priority,omitempty" enum:"urgent,high,normal,low"`
+	SLA        string `json:"sla,omitempty" enum:"breached,overdue" doc:"overdue: reply_due or resolve_due has come, whatever the status; breached: also those that have missed a target earlier, whether or not they have ended"`
 	Unsent     bool   `json:"unsent,omitempty" doc:"only those with an e-mail that is late, or with replies that have failed by e-mail or in a messaging channel in the last 7 days"`
 	Kind       string `json:"kind,omitempty" enum:"live,ticket"`
 	Abandoned  bool   `json:"abandoned,omitempty" doc:"only conversations that ended before an agent had them"`
@@ -28,12 +31,13 @@ type List struct {
 	Labels     []string `json:"labels,omitempty" doc:"those that have all of these labels"`
 	Attributes Values   `json:"attributes,omitempty" doc:"those that have all of these values"`
 
-	Column     string `json:"column,omitempty" enum:"name,email,served,started,duration,idle" doc:"sort by this column, instead of sort: lowest value first, among equal ones the least idle; served: by queue, then agent"`
+	Column     string `json:"column,omitempty" enum:"name,email,served,started,duration,idle,inbox" doc:"sort by this column, instead of sort: lowest value first, among equal ones the least idle; served: by queue, then agent; inbox: by its name"`
 	Descending bool   `json:"descending,omitempty" doc:"the opposite order of a column"`
 	Sort       string `json:"sort,omitempty" enum:"activity,started,unanswered,due" doc:"newest activity first, which is the default; newest start first; longest unanswered customer first; least time left for a reply or the resolution first"`
 	After      string `json:"after,omitempty" doc:"cursor of the last row of the previous page"`
 	Limit      *int   `json:"limit,omitempty" doc:"1 to 200; default 50"`
 	CountLimit int    `json:"count_limit,omitempty" doc:"total and counts stop at this number, which keeps the list fast in a long history; default: they are exact"`
+	Backlog    bool   `json:"backlog,omitempty" doc:"also count those that have not ended by queue and inbox"`
 }
 
 // ListOK is the answer to list.
@@ -43,6 +47,20 @@ type ListOK struct {
 	Total   int       `json:"total" doc:"conversations on all pages, at most count_limit"`
 	Counts  Counts    `json:"counts"`
 	Partial bool      `json:"partial,omitempty" doc:"part of the cluster did not answer, so conversations may be missing"`
+
+	Backlog []Backlog `json:"backlog,omitempty" doc:"if it was asked for: an entry for each queue and inbox that have such conversations"`
+}
+
+// Backlog counts the conversations of a list that have not ended, in one queue and one inbox. count_limit does not apply.
+type Backlog struct {
+	Queue       string `json:"queue"`
+	Inbox       string `json:"inbox"`
+	Total       int    `json:"total"`
+	Waiting     int    `json:"waiting" doc:"live conversations in the status new"`
+	OldestSince int64  `json:"oldest_since,omitempty" doc:"the earliest queued_at of these"`
+	Tickets     int    `json:"tickets" doc:"tickets in the status new"`
+	Assigned    int    `json:"assigned" doc:"live conversations in the status open"`
+	Overdue     int    `json:"overdue" doc:"of any kind and status, as the filter sla selects them"`
 }
 
 // Counts are the totals of the same list with mine, with unassigned, and with neither.
@@ -78,6 +96,7 @@ type ListRow struct {
 	ReplyDue        int64    `json:"reply_due,omitempty" doc:"by when the customer should have a reply"`
 	ResolveDue      int64    `json:"resolve_due,omitempty" doc:"by when it should be resolved, in business hours"`
 	Policy          string   `json:"policy,omitempty" doc:"name of the service level policy that sets these times"`
+	Breached        bool     `json:"breached,omitempty" doc:"as the filter sla selects it"`
 	Last            *Line    `json:"last,omitempty"`
 	Score           string   `json:"score,omitempty" enum:"bad,fine,good"`
 	RatedAt         int64    `json:"rated_at,omitempty" doc:"first rating; a later change keeps it"`
@@ -86,6 +105,7 @@ type ListRow struct {
 	Kind            string   `json:"kind" required:"false" enum:"live,ticket"`
 	Subject         string   `json:"subject,omitempty" doc:"of a ticket"`
 	DeletedAt       int64    `json:"deleted_at,omitempty"`
+	Channel         string   `json:"channel,omitempty" enum:"web,email,api,whatsapp" doc:"as in Row"`
 	ChannelName     string   `json:"channel_name,omitempty" doc:"of its messaging channel"`
 	Undelivered     int      `json:"undelivered,omitempty" doc:"replies in that channel that have failed, or whose fate is unknown"`
 	MailNext        int64    `json:"mail_next,omitempty" doc:"as in Row"`

@@ -30,6 +30,7 @@ type Hit struct {
 	Marks   []int  `json:"marks,omitempty" doc:"begin and end of each match in the snippet, in code points"`
 	Contact string `json:"contact"`
 	Name    string `json:"name"`
+	Inbox   string `json:"inbox" required:"false"`
 	Queue   Named  `json:"queue"`
 	Status  string `json:"status" enum:"bot,new,open,pending,on_hold,snoozed,resolved,closed"`
 	Kind    string `json:"kind" enum:"live,ticket"`

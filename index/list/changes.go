@@ -101,7 +101,7 @@ func (x *Index) Changes(ctx context.Context, q *listing.ChangesQuery) (*listing.
 	cancel()
 	for _, n := range q.Shards {
 		if n < id.MaxShards {
-			x.shards[n].refresh(listing.Sort_NEWEST_ACTIVITY)
+			x.shards[n].refresh(false)
 		}
 	}
 	after, known := q.After[x.opts.Instance]

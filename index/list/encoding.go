@@ -12,11 +12,11 @@ import (
 
 var errRecord = errors.New("conversations: a record of the index cannot be read")
 
-// record encodes a conversation for the store: the agents, the first wait, the entry if it has postings, and the head row of the state.
+// record encodes a conversation for the store: the agents, the first wait, whether it has missed a target, the entry if it has postings, and the head row of the state.
 // The entry is there so that exactly the postings that were written are removed when the conversation changes.
 func (t *tracked) record(posted *entry) []byte {
 	t.state.Dirty() // rows of sessions, which lists do not show
-	b := append(t.wait.appendTo(appendSets(nil, t.agents)), bit(posted != nil))
+	b := append(t.wait.appendTo(appendSets(nil, t.agents)), bit(t.missed), bit(posted != nil))
 	if posted != nil {
 		b = posted.appendTo(binary.BigEndian.AppendUint64(appendIDs(b, posted.contact), uint64(posted.times.Active)))
 	}
@@ -26,7 +26,8 @@ func (t *tracked) record(posted *entry) []byte {
 func readRecord(c id.ID, data []byte) (*tracked, error) {
 	r := reader{data}
 	t := &tracked{id: c, state: conversation.New(), agents: r.set()}
-	if t.wait.read(&r); r.take(1)[0] != 0 {
+	t.wait.read(&r)
+	if t.missed = r.take(1)[0] != 0; r.take(1)[0] != 0 {
 		t.posted = &entry{id: c, contact: r.ids(1)[0]}
 		t.posted.read(&r, int64(r.uint64()))
 	}
@@ -42,7 +43,7 @@ func readRecord(c id.ID, data []byte) (*tracked, error) {
 
 // appendTo encodes the entry of a conversation that has ended, without the id, the contact and the time of the last activity.
 func (e *entry) appendTo(b []byte) []byte {
-	b = append(b, bit(e.abandoned)|bit(e.ticket)<<1|bit(e.queueByRule)<<2, e.score, e.style, byte(e.status))
+	b = append(b, bit(e.abandoned)|bit(e.ticket)<<1|bit(e.queueByRule)<<2|bit(e.missed)<<3, e.score, e.style, byte(e.status), e.channel, e.priority)
 	b = binary.AppendUvarint(b, uint64(e.times.Active-e.times.Started))
 	for _, n := range [...]uint32{e.seq, e.rated, e.lasted, e.deleted, e.unsent, e.queue, e.owner, e.inbox, e.topic} {
 		b = binary.AppendUvarint(b, uint64(n))
@@ -58,8 +59,9 @@ func (e *entry) appendTo(b []byte) []byte {
 
 // read decodes what appendTo has encoded. It reuses the slices of the entry.
 func (e *entry) read(r *reader, active int64) {
-	head := r.take(4)
+	head := r.take(6)
 	e.status, e.abandoned, e.ticket, e.queueByRule, e.score, e.style = conv.Status(head[3]), head[0]&1 != 0, head[0]&2 != 0, head[0]&4 != 0, head[1], head[2]
+	e.missed, e.channel, e.priority = head[0]&8 != 0, head[4], head[5]
 	e.times.Active, e.times.Started = active, active-int64(r.uvarint())
 	e.seq, e.rated, e.lasted, e.deleted, e.unsent = r.number(), r.number(), r.number(), r.number(), r.number()
 	e.queue, e.owner, e.inbox, e.topic = r.number(), r.number(), r.number(), r.number()

@@ -1,6 +1,8 @@
 package list
 
 import (
+	"cmp"
+
 	"parley/engine/conversation"
 	"parley/engine/event"
 	"parley/engine/id"
@@ -24,12 +26,16 @@ type entry struct {
 	seq          uint32                // of the last event
 	rated        uint32                // unix time of the rating in seconds, 0 = none
 	unsent       uint32                // see listing.UnsentUntil
-	due          uint32                // see listing.Due
+	due          int64                 // see listing.Due
+	waitsSince   int64                 // for an agent, in unix milliseconds; 0 = it does not wait
 	counted      [figureCount][]uint32 // for each figure, the queues that have counted it
 	status       conv.Status
 	abandoned    bool
 	ticket       bool
 	queueByRule  bool
+	missed       bool // it has recorded a missed target
+	channel      uint8
+	priority     uint8
 	score        uint8 // of the rating
 	style        uint8
 }
@@ -45,6 +51,7 @@ type tracked struct {
 	seq      uint64  // of the last event
 	agents   []id.ID // who had it or wrote in it, sorted
 	wait     firstWait
+	missed   bool       // as in entry; the state keeps only the results of its present targets
 	entry    entry      // as of the last look
 	text     []byte     // likewise, see searchText
 	row      *conv.View // likewise, made when a page first has it; shared with the callers of Query
@@ -67,8 +74,10 @@ func (t *tracked) apply(e *event.Event) {
 	}
 	t.state.Evolve(e)
 	t.wait.apply(e)
-	if m, ok := e.Body.(*conv.Event); ok && (m.GetMessageDeleted() != nil || m.GetMessageRedacted() != nil) {
-		t.lostText = true
+	m, _ := e.Body.(*conv.Event)
+	t.lostText = t.lostText || m.GetMessageDeleted() != nil || m.GetMessageRedacted() != nil
+	for _, clock := range m.GetTargetsSet().GetResults() {
+		t.missed = t.missed || clock.Result == conv.Result_MISSED
 	}
 	t.seq = e.Seq
 	for _, a := range conversation.Participants(e) {
@@ -102,10 +111,10 @@ func (t *tracked) refresh(x *Index) {
 		inbox: x.ids.number(id.FromBytes(v.Inbox)), abandoned: listing.Abandoned(v), ticket: v.Kind == conv.Kind_KIND_TICKET,
 		rated: uint32(v.RatedAt / 1000), score: uint8(v.Score), style: uint8(v.Style), deleted: deletedAt(v), unsent: listing.UnsentUntil(v),
 		present: x.ids.numbers(present(v)), labels: x.ids.numbers(id.ListFromBytes(v.Labels)), lasted: uint32(max(0, v.EndedAt-v.StartedAt) / 1000),
-		topic: x.ids.number(topicID(v.Topic)), queueByRule: v.QueueByRule,
+		topic: x.ids.number(topicID(v.Topic)), queueByRule: v.QueueByRule, missed: t.missed, channel: uint8(v.Channel), priority: uint8(v.Rank.GetPriority()),
 	}
 	if v.Status == conv.Status_NEW {
-		t.entry.returnsTo = x.ids.number(id.FromBytes(v.LastAgent))
+		t.entry.returnsTo, t.entry.waitsSince = x.ids.number(id.FromBytes(v.LastAgent)), cmp.Or(v.QueuedAt, v.StartedAt)
 	}
 	if x.opts.Config != nil {
 		t.entry.due = listing.Due(v, x.opts.Config(), zone.OrUTC)

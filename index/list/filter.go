@@ -40,10 +40,15 @@ type filter struct {
 	ended        *bool // nil = both
 	deletedFor   int64 // deleted since then, in seconds; 0 = not deleted
 	style        uint8
+	channel      uint8
+	priority     *int32 // nil = any
+	sla          listing.Sla
+	now          int64 // in milliseconds
 	figure       figureFilter
 	words        []word   // of the text
 	attributes   [][]byte // as in the text
 	sortsByText  bool
+	sortsByInbox bool
 	masked       bool // the viewer may not learn the addresses of customers
 
 	onlyMine, onlyUnassigned bool
@@ -78,7 +83,8 @@ func (x *Index) filter(q *listing.Query) filter {
 		contact: id.FromBytes(q.Contact), status: q.Status, since: q.Since, until: cmp.Or(q.Until, math.MaxInt64), abandoned: q.Abandoned, kind: q.Kind,
 		ratedSince: q.RatedSince / 1000, score: uint8(q.Score), inbox: number(q.Inbox), everything: q.All, endedBefore: q.EndedBefore,
 		ended: q.Ended, parked: q.Parked, returnsTo: number(q.ReturnsTo), style: uint8(q.Style), onlyMine: q.Mine, onlyUnassigned: q.Unassigned,
-		sortsByText: q.Column == listing.Column_NAME || q.Column == listing.Column_EMAIL,
+		sortsByText: q.Column == listing.Column_NAME || q.Column == listing.Column_EMAIL, sortsByInbox: q.Column == listing.Column_INBOX,
+		channel: uint8(q.Channel), priority: q.Priority, sla: q.Sla, now: q.Now,
 	}
 	if q.Figure != 0 {
 		f.figure, f.queue = figureFilter{index: x, figure: q.Figure, queue: id.FromBytes(q.Queue), number: f.queue, now: q.Now}, 0
@@ -147,12 +153,16 @@ func (f *filter) matchesOwner(n uint32) bool {
 }
 
 func (f *filter) narrowsScopes() bool {
-	return f.status != 0 || f.queue != 0 || f.inbox != 0 || f.style != 0 || f.kind != nil
+	return f.status != 0 || f.queue != 0 || f.inbox != 0 || f.style != 0 || f.channel != 0 || f.kind != nil
 }
 
 func (f *filter) matchesScope(e *entry) bool {
 	return f.matchesStatus(e.status) && (f.queue == 0 || f.queue == e.queue) && (f.inbox == 0 || f.inbox == e.inbox) && (f.style == 0 || f.style == e.style) &&
-		(f.kind == nil || e.ticket == (*f.kind == conv.Kind_KIND_TICKET))
+		(f.channel == 0 || f.channel == e.channel) && (f.kind == nil || e.ticket == (*f.kind == conv.Kind_KIND_TICKET))
+}
+
+func (f *filter) matchesSLA(e *entry) bool {
+	return f.sla == 0 || listing.Overdue(e.due, f.now) || f.sla == listing.Sla_BREACHED && e.missed
 }
 
 // matches checks all but the text and the viewer. w is nil for a posting.
@@ -162,7 +172,7 @@ func (f *filter) matches(e *entry, w *firstWait) bool {
 		(!f.abandoned || e.abandoned) && f.unsentAt <= int64(e.unsent) && (f.returnsTo == 0 || f.returnsTo == e.returnsTo) &&
 		(f.everything || (e.deleted != 0) == (f.deletedFor != 0) && f.deletedFor <= int64(e.deleted)) &&
 		(f.endedBefore == 0 || e.deleted != erased && e.times.Started+(int64(e.lasted)+1)*1000 < f.endedBefore) &&
-		containsAll(e.labels, f.labels) && f.figure.selects(e, w)
+		(f.priority == nil || *f.priority == int32(e.priority)) && f.matchesSLA(e) && containsAll(e.labels, f.labels) && f.figure.selects(e, w)
 }
 
 func containsAll(set, wanted []uint32) bool {

@@ -144,11 +144,12 @@ func (c *centre) happen(t *rapid.T) {
 		c.write(on, event.Customer(contact), &conv.Event{Body: &conv.Event_Started{Started: &conv.Started{
 			Contact: contact.Bytes(), Queue: pick(t, "queue", aQueue, 3).Bytes(), Inbox: pick(t, "inbox", anInbox, 3).Bytes(), Number: uint64(on[15]), Name: fmt.Sprint("customer-", on[15]%7), Style: centreconfig.Style(rapid.IntRange(1, 3).Draw(t, "style")),
 			Topic: rapid.SampledFrom([]string{"", "Billing", "Removed"}).Draw(t, "topic"), QueueByRule: rapid.Bool().Draw(t, "by a rule"),
+			Channel: conv.Channel(rapid.IntRange(0, 2).Draw(t, "channel")),
 		}}})
 		return
 	}
 	by, body := event.System, &conv.Event{}
-	switch rapid.IntRange(0, 13).Draw(t, "what") {
+	switch rapid.IntRange(0, 15).Draw(t, "what") {
 	case 0, 1:
 		by, body.Body = event.Customer(contact), &conv.Event_Posted{Posted: &conv.Posted{Text: "Hello?"}}
 	case 2:
@@ -177,6 +178,10 @@ func (c *centre) happen(t *rapid.T) {
 		}).Draw(t, "mail")}
 	case 13:
 		body.Body = &conv.Event_StatusSet{StatusSet: &conv.StatusSet{Status: rapid.SampledFrom([]conv.Status{conv.Status_PENDING, conv.Status_ON_HOLD, conv.Status_SNOOZED}).Draw(t, "parked")}}
+	case 14:
+		body.Body = &conv.Event_PrioritySet{PrioritySet: &conv.PrioritySet{Priority: rapid.Int32Range(0, 2).Draw(t, "priority")}}
+	case 15:
+		body.Body = &conv.Event_TargetsSet{TargetsSet: &conv.TargetsSet{Results: []*conv.Clock{{Result: conv.Result(rapid.IntRange(2, 3).Draw(t, "result"))}}}}
 	}
 	c.write(on, by, body)
 }
@@ -230,9 +235,9 @@ func (c *centre) query(t *rapid.T) *listing.Query {
 		q.Until = q.Since + rapid.Int64Range(0, c.now-begin).Draw(t, "until")
 	}
 	if rapid.IntRange(0, 2).Draw(t, "column?") == 0 {
-		q.Column, q.Descending, q.Now = listing.Column(rapid.IntRange(1, 6).Draw(t, "column")), rapid.Bool().Draw(t, "descending"), c.now
+		q.Column, q.Descending, q.Now = listing.Column(rapid.IntRange(1, 7).Draw(t, "column")), rapid.Bool().Draw(t, "descending"), c.now
 	}
-	switch rapid.IntRange(0, 18).Draw(t, "filter") {
+	switch rapid.IntRange(0, 23).Draw(t, "filter") {
 	case 0:
 		q.Mine = true
 	case 1:
@@ -259,6 +264,12 @@ func (c *centre) query(t *rapid.T) *listing.Query {
 		q.Parked = true
 	case 14:
 		q.ReturnsTo = pick(t, "returns to", anAgent, 4).Bytes()
+	case 15:
+		q.Channel = conv.Channel(rapid.IntRange(1, 3).Draw(t, "channel"))
+	case 16:
+		q.Priority = new(rapid.Int32Range(0, 2).Draw(t, "priority"))
+	case 17, 18:
+		q.Sla, q.Now = listing.Sla(rapid.IntRange(1, 2).Draw(t, "sla")), c.now
 	case 9, 10:
 		q.Figure = listing.Figure(rapid.IntRange(1, 3).Draw(t, "figure"))
 	}
@@ -282,7 +293,7 @@ func (c *centre) ask(q *listing.Query) *listing.Page {
 
 func same(t *rapid.T, got, want *listing.Row) {
 	g, w := got.View, want.View
-	if string(g.Id) != string(w.Id) || got.Rank != want.Rank || string(got.Owner) != string(want.Owner) || g.Status != w.Status || g.Route != w.Route ||
+	if string(g.Id) != string(w.Id) || got.Rank != want.Rank || got.Missed != want.Missed || string(got.Owner) != string(want.Owner) || g.Status != w.Status || g.Route != w.Route ||
 		g.Name != w.Name || g.Last.GetText() != w.Last.GetText() || g.Score != w.Score || g.RatedAt != w.RatedAt || g.Comment != w.Comment || string(g.Queue) != string(w.Queue) || g.EndedAt != w.EndedAt {
 		t.Fatalf("listed %v\n  want %v", got, want)
 	}

@@ -56,6 +56,9 @@ func history(t testing.TB, o Options, conversations int64) *Index {
 			if e.agents = []uint32{e.owner}; dice.IntN(20) == 0 {
 				e.times.Active += dice.Int64N(72 * time.Hour.Milliseconds())
 			}
+			if e.channel = uint8(conv.Channel_WEB); n%100 == 0 {
+				e.channel, e.priority, e.missed = uint8(conv.Channel_EMAIL), 1, true
+			}
 			binary.BigEndian.PutUint64(e.id[:], dice.Uint64())
 			binary.BigEndian.PutUint64(e.id[8:], dice.Uint64())
 			p := postings{batch: b, shard: s.number, growth: map[term]size{}}
@@ -87,6 +90,12 @@ func pageQueries(conversations int64) []namedQuery {
 		{"an agent's own", &listing.Query{Viewer: oneAgent.Bytes(), Mine: true}},
 		{"by queue", &listing.Query{Queue: nth(1, 3).Bytes()}},
 		{"by an old inbox", &listing.Query{Inbox: retiredInbox.Bytes()}},
+		{"by channel", &listing.Query{Channel: conv.Channel_EMAIL}},
+		{"by priority", &listing.Query{Priority: new(int32(1))}},
+		{"by the normal priority", &listing.Query{Priority: new(int32)}},
+		{"breached", &listing.Query{Sla: listing.Sla_BREACHED}},
+		{"overdue", &listing.Query{Sla: listing.Sla_OVERDUE}},
+		{"grouped by inbox", &listing.Query{Column: listing.Column_INBOX}},
 		{"by agent", &listing.Query{Owner: oneAgent.Bytes()}},
 		{"by another agent", &listing.Query{Viewer: oneAgent.Bytes(), Owner: nth(2, 4).Bytes()}},
 		{"by customer", &listing.Query{Contact: nth(3, 7).Bytes()}},

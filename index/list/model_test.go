@@ -14,6 +14,7 @@ import (
 	"parley/engine/id"
 	"parley/engine/listing"
 	"parley/engine/msg/conv"
+	"parley/internal/zone"
 )
 
 // model is the log of some conversations, and the slow way to list them: each query replays all events of all conversations.
@@ -94,6 +95,18 @@ func (m *model) counts(c id.ID, q *listing.Query) bool {
 	return q.Figure == listing.Figure_LATE && wanted() && q.Now != 0 // these waits began at the time 0
 }
 
+// missed reports whether a conversation has recorded a missed target.
+func (m *model) missed(c id.ID) bool {
+	return slices.ContainsFunc(m.log[c], func(raw journal.Event) bool {
+		e, err := event.Decode(raw.Data, func() event.Message { return &conv.Event{} })
+		if err != nil {
+			panic(err)
+		}
+		results := e.Body.(*conv.Event).GetTargetsSet().GetResults()
+		return len(results) > 0 && results[0].Result == conv.Result_MISSED
+	})
+}
+
 // list returns all conversations that a query selects, in order and without a limit.
 func (m *model) list(q *listing.Query) []*listing.Row {
 	var rows []*listing.Row
@@ -142,7 +155,12 @@ func (m *model) list(q *listing.Query) []*listing.Row {
 		if q.Mine && !mine || q.Unassigned && (ended || owner != nil || v.Status == conv.Status_BOT) {
 			continue
 		}
-		row := &listing.Row{View: v, Owner: owner, Rank: listing.TimesOf(v).Rank(q.Sort, 0)}
+		due := listing.Due(v, config, zone.OrUTC)
+		if q.Channel != 0 && q.Channel != v.Channel || q.Priority != nil && *q.Priority != v.Rank.GetPriority() ||
+			q.Sla != 0 && (due == 0 || due > q.Now) && (q.Sla == listing.Sla_OVERDUE || !m.missed(c)) {
+			continue
+		}
+		row := &listing.Row{View: v, Owner: owner, Missed: m.missed(c), Rank: listing.TimesOf(v).Rank(q.Sort, 0)}
 		if q.Column != 0 {
 			row.Rank = -listing.TimesOf(v).Active
 		}
@@ -170,6 +188,8 @@ func column(q *listing.Query, a, b *conv.View) int {
 	switch q.Column {
 	case listing.Column_NAME:
 		return strings.Compare(a.Name, b.Name)
+	case listing.Column_INBOX:
+		return bytes.Compare(a.Inbox, b.Inbox)
 	case listing.Column_STARTED:
 		return cmp.Compare(a.StartedAt, b.StartedAt)
 	case listing.Column_DURATION:

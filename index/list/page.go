@@ -17,7 +17,7 @@ type page struct {
 	rows  []rowPosition
 	place listing.Position  // of the conversation that is looked at; its fields are copied if it stays
 	key   []byte            // likewise
-	names map[uint64][]byte // of queues and agents, by their numbers
+	names map[uint64][]byte // the values of the column served or inbox, by the numbers of what they name
 
 	oldestFirst bool // it is sorted by a time, and begins with the earliest
 	masked      bool // as in filter
@@ -25,29 +25,49 @@ type page struct {
 
 type rowPosition struct {
 	*listing.Position
-	shard uint16
+	shard  uint16
+	missed bool
 }
 
 func (x *Index) newPage(q *listing.Query) *page {
-	oldestFirst := q.Column == listing.Column_STARTED && !q.Descending || q.Column == listing.Column_IDLE && q.Descending
+	oldestFirst := q.Column == listing.Column_STARTED && !q.Descending || (q.Column == listing.Column_IDLE || q.Column == listing.Column_INBOX) && q.Descending
 	return &page{index: x, query: q, names: map[uint64][]byte{}, oldestFirst: oldestFirst, masked: x.masks(q)}
 }
 
-// activeIn returns when an ended conversation with at most this span must have been active last to enter the page as it is now.
-func (pg *page) activeIn(span int64) period {
+// activeIn returns when an ended conversation of a term with at most this span must have been active last to enter the page as it is now.
+// In the order by inbox only a scope tells that: it has one inbox, within which the order is by time.
+func (pg *page) activeIn(t term, span int64) period {
 	q, p := pg.query, period{0, endOfTime}
-	if !q.SortsByTime() {
+	var after, end *listing.Position
+	if after = q.After; len(pg.rows) > int(q.Limit) {
+		end = pg.rows[q.Limit].Position
+	}
+	if q.Column == listing.Column_INBOX && t.kind == byScope {
+		key := pg.inbox(inScope(t.of).inbox)
+		order := func(p *listing.Position) int {
+			return q.Compare(&listing.Position{Key: key}, &listing.Position{Key: p.Key})
+		}
+		if after != nil && order(after) < 0 || end != nil && order(end) > 0 {
+			return period{1, 0}
+		}
+		if !bytes.Equal(key, after.GetKey()) {
+			after = nil
+		}
+		if !bytes.Equal(key, end.GetKey()) {
+			end = nil
+		}
+	} else if !q.SortsByTime() {
 		return p
 	}
 	first, last := &p.to, &p.from
 	if pg.oldestFirst {
 		first, last = last, first
 	}
-	if q.After != nil {
-		*first = pg.timeOf(q.After)
+	if after != nil {
+		*first = pg.timeOf(after)
 	}
-	if len(pg.rows) > int(q.Limit) {
-		*last = pg.timeOf(pg.rows[q.Limit].Position)
+	if end != nil {
+		*last = pg.timeOf(end)
 	}
 	if q.Column == listing.Column_STARTED || q.Column == listing.Column_COLUMN_UNSET && q.Sort == listing.Sort_NEWEST_START {
 		p.to += span
@@ -62,7 +82,7 @@ func (pg *page) timeOf(p *listing.Position) int64 {
 		var started [8]byte
 		copy(started[:], p.Key)
 		return int64(min(binary.BigEndian.Uint64(started[:]), endOfTime))
-	case q.Column == listing.Column_IDLE || q.Sort == listing.Sort_NEWEST_ACTIVITY || q.Sort == listing.Sort_NEWEST_START:
+	case q.Column != listing.Column_COLUMN_UNSET || q.Sort == listing.Sort_NEWEST_ACTIVITY || q.Sort == listing.Sort_NEWEST_START:
 		return clamp(-p.Rank)
 	}
 	return clamp(math.MaxInt64 - max(p.Rank, 0))
@@ -86,7 +106,7 @@ func (pg *page) add(shard uint16, e *entry, text []byte) {
 		pg.rows = pg.rows[:most-1]
 	}
 	at, _ := slices.BinarySearchFunc(pg.rows, p, func(r rowPosition, p *listing.Position) int { return pg.query.Compare(r.Position, p) })
-	pg.rows = slices.Insert(pg.rows, at, rowPosition{&listing.Position{Key: bytes.Clone(p.Key), Rank: p.Rank, Conversation: e.id.Bytes()}, shard})
+	pg.rows = slices.Insert(pg.rows, at, rowPosition{&listing.Position{Key: bytes.Clone(p.Key), Rank: p.Rank, Conversation: e.id.Bytes()}, shard, e.missed})
 }
 
 // isBehind reports whether a text alone shows that its conversation cannot enter a page that is sorted by name or e-mail address.
@@ -114,6 +134,8 @@ func (pg *page) columnOf(e *entry, text []byte) []byte {
 		return part(text, 1)
 	case listing.Column_SERVED:
 		return pg.served(e)
+	case listing.Column_INBOX:
+		return pg.inbox(e.inbox)
 	case listing.Column_STARTED:
 		return number(e.times.Started)
 	case listing.Column_DURATION:
@@ -123,6 +145,17 @@ func (pg *page) columnOf(e *entry, text []byte) []byte {
 		return number((pg.query.Now - e.times.Started) / 1000)
 	}
 	return nil
+}
+
+// inbox returns the name of an inbox as it is sorted, and its id, which keeps inboxes with equal names apart.
+func (pg *page) inbox(n uint32) []byte {
+	name, known := pg.names[uint64(n)]
+	if !known && pg.index.opts.Config != nil {
+		inbox := pg.index.ids.id(n)
+		name = append([]byte(spelling.Search(pg.index.opts.Config().Inbox(inbox).GetName())+"\x00"), inbox[:]...)
+		pg.names[uint64(n)] = name
+	}
+	return name
 }
 
 // served returns the names of queue and owner, as they are sorted.

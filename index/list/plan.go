@@ -51,6 +51,9 @@ func (f *filter) choose(s *sizes, scoped func() plan, mine bool) plan {
 		return s.plan(term{kind: deleted})
 	}
 	best := plan{postings: math.MaxInt64}
+	if f.sla != 0 {
+		best = s.plan(term{kind: missedTarget})
+	}
 	for _, terms := range f.narrowing(mine) {
 		if p := s.plan(terms...); p.postings < best.postings {
 			best = p
@@ -66,7 +69,7 @@ func (f *filter) choose(s *sizes, scoped func() plan, mine bool) plan {
 	switch all := s.of(term{kind: listed}).postings; {
 	case f.needsText(f.lists(mine)) && best.postings > all/share:
 		return s.plan(term{kind: withText})
-	case best.postings > all-all/share:
+	case best.postings > all-all/share && !f.sortsByInbox: // see page.activeIn
 		best = s.plan(term{kind: listed})
 	}
 	if f.everything {
@@ -88,6 +91,9 @@ func (f *filter) narrowing(mine bool) (groups [][]term) {
 	one(f.owner != 0, numbered(byOwner, f.owner))
 	one(f.returnsTo != 0, numbered(byReturnsTo, f.returnsTo))
 	one(f.score != 0, numbered(byScore, uint32(f.score)))
+	if f.priority != nil {
+		one(*f.priority != 0, numbered(byPriority, uint32(*f.priority)))
+	}
 	one(f.abandoned, term{kind: abandoned})
 	one(f.unsentAt != 0, term{kind: unsent})
 	for _, l := range f.labels {

@@ -40,6 +40,8 @@ const (
 	byScore
 	abandoned
 	unsent
+	byPriority // other than normal
+	missedTarget
 
 	// Only tracked conversations have these.
 	byReturnsTo
@@ -65,7 +67,7 @@ func scopeOf(e *entry) (s id.ID) {
 	binary.BigEndian.PutUint32(s[0:], e.queue)
 	binary.BigEndian.PutUint32(s[4:], e.inbox)
 	binary.BigEndian.PutUint32(s[8:], e.topic)
-	s[12], s[13], s[14], s[15] = e.style, bit(e.ticket), bit(e.queueByRule), byte(e.status)
+	s[12], s[13], s[14], s[15] = e.style, e.channel, bit(e.ticket)|bit(e.queueByRule)<<1, byte(e.status)
 	return s
 }
 
@@ -73,7 +75,7 @@ func scopeOf(e *entry) (s id.ID) {
 func inScope(s id.ID) entry {
 	return entry{
 		queue: binary.BigEndian.Uint32(s[0:]), inbox: binary.BigEndian.Uint32(s[4:]), topic: binary.BigEndian.Uint32(s[8:]),
-		style: s[12], ticket: s[13] != 0, queueByRule: s[14] != 0, status: conv.Status(s[15]),
+		style: s[12], channel: s[13], ticket: s[14]&1 != 0, queueByRule: s[14]&2 != 0, status: conv.Status(s[15]),
 	}
 }
 
@@ -85,6 +87,9 @@ func termsOf(e *entry) []term {
 		return append(all, term{kind: erasedOnly})
 	default:
 		return append(all, term{kind: deleted})
+	}
+	if e.missed { // those in memory have no such group, because they also breach a target without an event
+		all = append(all, term{kind: missedTarget})
 	}
 	return appendListedTerms(append(all, term{kind: listed}), e)
 }
@@ -104,6 +109,9 @@ func appendListedTerms(all []term, e *entry) []term {
 	}
 	if e.score != 0 {
 		all = append(all, numbered(byScore, uint32(e.score)))
+	}
+	if e.priority != 0 {
+		all = append(all, numbered(byPriority, uint32(e.priority)))
 	}
 	if e.abandoned {
 		all = append(all, term{kind: abandoned})

@@ -2,6 +2,7 @@ package list
 
 import (
 	"context"
+	"maps"
 	"slices"
 
 	"parley/engine/id"
@@ -23,7 +24,7 @@ func (x *Index) Query(ctx context.Context, q *listing.Query) (*listing.Page, err
 	}
 	for _, n := range q.Shards {
 		if n < id.MaxShards {
-			x.shards[n].refresh(q.Sort) // gives numbers to what the filter may name
+			x.shards[n].refresh(q.NeedsDue()) // gives numbers to what the filter may name
 		}
 	}
 	p, s := &listing.Page{Version: listing.FieldsVersion}, x.newScan(q)
@@ -43,6 +44,7 @@ func (x *Index) Query(ctx context.Context, q *listing.Query) (*listing.Page, err
 		}
 	}
 	rows := s.page.rows
+	p.Backlog = slices.Collect(maps.Values(s.backlog))
 	p.Total, p.Mine, p.Unassigned, p.All, p.More = s.total(), s.mine, s.unassigned, s.all, len(rows) > int(q.Limit)
 	for _, r := range rows[:min(len(rows), int(q.Limit))] {
 		v, err := x.shards[r.shard].view(id.FromBytes(r.Conversation))
@@ -53,7 +55,7 @@ func (x *Index) Query(ctx context.Context, q *listing.Query) (*listing.Page, err
 			p.Shards = slices.DeleteFunc(p.Shards, func(n uint32) bool { return n == uint32(r.shard) })
 			continue
 		}
-		p.Rows = append(p.Rows, &listing.Row{View: v, Owner: listing.Owner(v), Rank: r.Rank, Key: r.Key})
+		p.Rows = append(p.Rows, &listing.Row{View: v, Owner: listing.Owner(v), Rank: r.Rank, Key: r.Key, Missed: r.missed})
 	}
 	return p, nil
 }

@@ -26,6 +26,8 @@ type scan struct {
 	all, mine, unassigned, both uint64
 	countLimit                  uint64
 
+	backlog map[[2]uint32]*listing.Backlog // by queue and inbox; nil if the query does not ask for it
+
 	read, steps int // postings; these and the seeks
 	tested      int // tracked conversations
 }
@@ -39,6 +41,9 @@ func (x *Index) newScan(q *listing.Query) *scan {
 	}
 	if s.deletedFor != 0 && !s.everything {
 		s.narrowed = append(s.narrowed, []term{{kind: deleted}})
+	}
+	if q.Backlog {
+		s.backlog = map[[2]uint32]*listing.Backlog{}
 	}
 	if s.countLimit == 0 {
 		s.countLimit = math.MaxUint64
@@ -174,8 +179,27 @@ func (s *scan) take(shard uint16, t *tracked) {
 	s.unassigned += uint64(bit(unassigned))
 	s.both += uint64(bit(mine && unassigned))
 	if (!s.onlyMine || mine) && (!s.onlyUnassigned || unassigned) {
-		s.page.add(shard, e, text)
+		if s.page.add(shard, e, text); s.backlog != nil && !e.ended() {
+			s.addToBacklog(e)
+		}
 	}
+}
+
+func (s *scan) addToBacklog(e *entry) {
+	of := [2]uint32{e.queue, e.inbox}
+	if s.backlog[of] == nil {
+		s.backlog[of] = &listing.Backlog{Queue: s.index.ids.id(e.queue).Bytes(), Inbox: s.index.ids.id(e.inbox).Bytes()}
+	}
+	one := listing.Backlog{Total: 1, Overdue: uint32(bit(listing.Overdue(e.due, s.now)))}
+	switch {
+	case e.status == conv.Status_NEW && e.ticket:
+		one.Tickets = 1
+	case e.status == conv.Status_NEW:
+		one.Waiting, one.OldestSince = 1, e.waitsSince
+	case e.status == conv.Status_OPEN && !e.ticket:
+		one.Assigned = 1
+	}
+	s.backlog[of].Add(&one)
 }
 
 // postingScan reads the postings of one shard.
@@ -217,7 +241,7 @@ func (s *scan) wanted(p *pass, t *sizedTerm, class int) period {
 	if s.counts(p) {
 		return selected
 	}
-	return selected.within(s.page.activeIn(spans[class]))
+	return selected.within(s.page.activeIn(t.term, spans[class]))
 }
 
 // needs reports whether a pass would read anything.

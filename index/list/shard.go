@@ -11,7 +11,6 @@ import (
 	"parley/engine/conversation"
 	"parley/engine/event"
 	"parley/engine/id"
-	"parley/engine/listing"
 	"parley/engine/msg/conv"
 	"parley/index/store"
 )
@@ -52,7 +51,7 @@ type shard struct {
 		sizes   sizes
 		scans   uint64 // of the groups so far
 
-		dueVersion uint64 // of the configuration at the last query by the time left
+		dueVersion uint64 // of the configuration at the last query that needed the times of targets
 	}
 }
 
@@ -210,10 +209,10 @@ func (s *shard) seqs() (map[id.ID]uint64, error) {
 }
 
 // refresh updates the entries of the shard. The time left depends on the configuration, which changes without an event of the conversation.
-func (s *shard) refresh(sort listing.Sort) {
+func (s *shard) refresh(needsDue bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if config := s.index.opts.Config; sort == listing.Sort_FIRST_DUE && config != nil {
+	if config := s.index.opts.Config; needsDue && config != nil {
 		if version := config().Version; version != s.mu.dueVersion {
 			s.mu.dueVersion = version
 			maps.Copy(s.mu.stale, s.mu.tracked)

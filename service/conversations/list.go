@@ -22,12 +22,14 @@ var sorts = map[string]listing.Sort{
 
 var columns = map[string]listing.Column{
 	"": listing.Column_COLUMN_UNSET, "name": listing.Column_NAME, "email": listing.Column_EMAIL, "served": listing.Column_SERVED,
-	"started": listing.Column_STARTED, "duration": listing.Column_DURATION, "idle": listing.Column_IDLE,
+	"started": listing.Column_STARTED, "duration": listing.Column_DURATION, "idle": listing.Column_IDLE, "inbox": listing.Column_INBOX,
 }
 
 var queueFigures = map[string]listing.Figure{
 	"": listing.Figure_FIGURE_UNSET, "answered": listing.Figure_ANSWERED, "late": listing.Figure_LATE, "abandoned": listing.Figure_ABANDONED,
 }
+
+var slaStates = map[string]listing.Sla{"": listing.Sla_SLA_UNSET, "overdue": listing.Sla_OVERDUE, "breached": listing.Sla_BREACHED}
 
 // maxListText is the longest text that lists are searched for, in code points.
 const maxListText = 200
@@ -79,9 +81,12 @@ func listPage(ctx context.Context, x *service.Exec, b *protocol.List) (*protocol
 	ok := &protocol.ListOK{Rows: make([]protocol.ListRow, 0, len(page.Rows)), More: page.More, Total: int(page.Total), Partial: partial,
 		Counts: protocol.Counts{Mine: int(page.Mine), Unassigned: int(page.Unassigned), All: int(page.All)}}
 	for _, r := range page.Rows {
-		row := wire.ListRow(r, c)
+		row := wire.ListRow(r, c, q.Now)
 		row.Cursor = cursor(q, r)
 		ok.Rows = append(ok.Rows, row)
+	}
+	for _, counts := range page.Backlog {
+		ok.Backlog = append(ok.Backlog, wire.Backlog(counts))
 	}
 	return ok, nil
 }
@@ -100,7 +105,7 @@ func listQuery(b *protocol.List, config *centre.Config) (*listing.Query, *protoc
 		Mine: b.Mine, Unassigned: b.Unassigned, Ended: b.Ended, Deleted: b.Deleted, Text: r.LimitText("text", b.Text, maxListText),
 		Labels: readLabels(&r, b.Labels, config.Labels), Attributes: readValues(&r, b.Attributes), Column: service.Word(&r, "column", b.Column, columns), Descending: b.Descending,
 		Inbox: r.OptionalID(id.Inbox, "inbox", b.Inbox), Unsent: b.Unsent, Figure: service.Word(&r, "figure", b.Figure, queueFigures),
-		Owners: r.Team(b.Team, config).GetMembers(),
+		Owners: r.Team(b.Team, config).GetMembers(), Sla: service.Word(&r, "sla", b.SLA, slaStates), Backlog: b.Backlog,
 	}
 	if b.Parked {
 		q.SetParked()
@@ -117,6 +122,12 @@ func listQuery(b *protocol.List, config *centre.Config) (*listing.Query, *protoc
 	}
 	if b.Kind != "" {
 		q.Kind = new(service.Parsed(&r, "kind", b.Kind, wire.KindOf))
+	}
+	if b.Channel != "" {
+		q.Channel = service.Parsed(&r, "channel", b.Channel, wire.ChannelOf)
+	}
+	if b.Priority != "" {
+		q.Priority = new(service.Parsed(&r, "priority", b.Priority, wire.PriorityOf))
 	}
 	if b.Score != "" {
 		q.Score = service.Parsed(&r, "score", b.Score, wire.ScoreOf)

@@ -25,6 +25,7 @@ func TestListRefusesWhatMakesNoSense(t *testing.T) {
 		cursor := Do[protocol.ListOK](agent, "list", protocol.List{}).Rows[0].Cursor
 		for field, body := range map[string]string{
 			"limit": `{"limit":0}`, "sort": `{"sort":"oldest"}`, "status": `{"status":"status_unset"}`, "queue": `{"queue":"cnv_1"}`, "owner": `{"owner":"ana"}`,
+			"channel": `{"channel":"fax"}`, "priority": `{"priority":"top"}`, "sla": `{"sla":"met"}`,
 			"contact": `{"contact":"x"}`, "since": `{"since":-1}`, "count_limit": `{"count_limit":-1}`, "score": `{"score":"great"}`, "rated_since": `{"rated_since":-1}`, "until": `{"until":-1}`, "after": fmt.Sprintf(`{"sort":"started","after":%q}`, cursor),
 		} {
 			if a := agent.Call("list", []byte(body)); a.Code() != protocol.Invalid || !strings.Contains(string(a.Body), "The value of "+field) {
@@ -74,6 +75,11 @@ func TestListsShowLabelsAndPriority(t *testing.T) {
 		row := Do[protocol.ListOK](r.As(service.Agent), "list", protocol.List{}).Rows[0]
 		if !slices.Equal(row.Labels, []string{label}) || row.Priority != "urgent" {
 			t.Errorf("labels %v, priority %q", row.Labels, row.Priority)
+		}
+		for body, want := range map[*protocol.List]int{{Priority: "urgent"}: 1, {Priority: "normal"}: 0, {Channel: "web"}: 1, {Channel: "email"}: 0} {
+			if got := Do[protocol.ListOK](r.As(service.Agent), "list", *body).Total; got != want {
+				t.Errorf("%+v: %d conversations, want %d", *body, got, want)
+			}
 		}
 	})
 }
@@ -284,6 +290,50 @@ func TestListsByColumnAndFilter(t *testing.T) {
 			if a := agent.Call("list", q); a.Code() != protocol.Invalid {
 				t.Errorf("%+v: %s", q, a.Body)
 			}
+		}
+	})
+}
+
+// A conversation is overdue from the moment at which a target is due, also while it waits. It stays breached after the reply and the end.
+func TestListOfBreachedConversations(t *testing.T) {
+	Run(t, func(t *testing.T, r *Centre) {
+		agent := r.As(service.Agent)
+		Do[protocol.PutRuleOK](r.As(service.Administrator), "put_policy", protocol.Policy{Name: "VIP", FirstReplyMS: 20_000})
+		r.Pass(time.Second)
+		c := Do[protocol.StartOK](r.Visitor(1), "start", protocol.Start{Text: "Hello"}).Conv
+		check := func(when string, overdue, breached int) {
+			t.Helper()
+			for sla, want := range map[string]int{"overdue": overdue, "breached": breached} {
+				if l := Do[protocol.ListOK](agent, "list", protocol.List{SLA: sla}); l.Total != want || want > 0 && !l.Rows[0].Breached {
+					t.Errorf("%s: %d %s, want %d: %+v", when, l.Total, sla, want, l.Rows)
+				}
+			}
+		}
+		row := agent.Row(c)
+		r.Pass(time.Until(time.UnixMilli(row.ReplyDue - 1)))
+		check("just in time", 0, 0)
+		r.Pass(time.Millisecond)
+		check("waiting", 1, 1)
+		want := []protocol.Backlog{{Queue: row.Queue.ID, Inbox: row.Inbox, Total: 1, Waiting: 1, OldestSince: row.QueuedAt, Overdue: 1}}
+		if got := Do[protocol.ListOK](agent, "list", protocol.List{Backlog: true}).Backlog; !slices.Equal(got, want) {
+			t.Errorf("backlog %+v, want %+v", got, want)
+		}
+		r.Node.Connect(gatewaytest.Ana)
+		Do[protocol.Empty](agent, "pick", protocol.OfConv{Conv: c})
+		Do[protocol.SendOK](agent, "send", protocol.Send{Conv: c, Text: "Hello."})
+		check("answered", 0, 1)
+		Do[protocol.Empty](r.Visitor(1), "end", protocol.OfConv{Conv: c})
+		check("ended", 0, 1)
+	})
+}
+
+func TestAgentsKnowTheInboxesOfTheirConversations(t *testing.T) {
+	Run(t, func(t *testing.T, r *Centre) {
+		agent := r.As(service.Agent)
+		row := agent.Row(Do[protocol.StartOK](r.Visitor(1), "start", protocol.Start{Text: "Hello"}).Conv)
+		inboxes := Do[protocol.ShortConfigOK](agent, "short_config", protocol.ShortConfig{}).Config.Inboxes
+		if !slices.ContainsFunc(inboxes, func(i protocol.ShownInbox) bool { return i.ID == row.Inbox && i.Name != "" && i.Queue == row.Queue.ID }) {
+			t.Errorf("%s is not among %+v", row.Inbox, inboxes)
 		}
 	})
 }

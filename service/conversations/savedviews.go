@@ -66,7 +66,7 @@ func deleteView(_ context.Context, x *service.Exec, b *protocol.OfView) (service
 func setColumns(_ context.Context, x *service.Exec, b *protocol.SetColumns) (service.Plan, *protocol.Error) {
 	var r service.Reader
 	for i, c := range b.Columns {
-		if columns[c] == 0 || slices.Contains(b.Columns[:i], c) {
+		if columns[c] == 0 || c == "inbox" || slices.Contains(b.Columns[:i], c) {
 			r.Fail("columns")
 		}
 	}

@@ -1,6 +1,7 @@
 package wire
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 
@@ -27,10 +28,16 @@ func ConsoleConfig(c *centre.Config) protocol.ConsoleConfig {
 		}
 	}
 	for i, inbox := range c.Inboxes {
+		out.Inboxes = append(out.Inboxes, protocol.ShownInbox{
+			ID: id.Format(id.Inbox, i), Name: inbox.Name, Queue: id.Format(id.Queue, id.FromBytes(inbox.Queue)), Mail: c.Mailboxes[i].GetSmtp() != nil,
+		})
 		if slices.ContainsFunc(c.IntegrationsOf(id.Bot), func(b *centre.Integration) bool { return !b.Disabled && slices.Equal(b.Id, inbox.Bot) }) {
 			out.BotInboxes = append(out.BotInboxes, id.Format(id.Inbox, i))
 		}
 	}
+	slices.SortFunc(out.Inboxes, func(a, b protocol.ShownInbox) int {
+		return cmp.Or(cmp.Compare(a.Name, b.Name), cmp.Compare(a.ID, b.ID))
+	})
 	slices.Sort(out.Archived)
 	slices.Sort(out.Unserved)
 	slices.Sort(out.BotInboxes)

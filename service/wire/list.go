@@ -2,6 +2,7 @@ package wire
 
 import (
 	"parley/engine/centre"
+	"parley/engine/channel"
 	"parley/engine/conversation"
 	"parley/engine/id"
 	"parley/engine/listing"
@@ -10,8 +11,8 @@ import (
 	"parley/internal/zone"
 )
 
-// ListRow returns the row of a conversation in a list.
-func ListRow(r *listing.Row, c *centre.Config) protocol.ListRow {
+// ListRow returns the row of a conversation in a list at a time in unix milliseconds.
+func ListRow(r *listing.Row, c *centre.Config, now int64) protocol.ListRow {
 	v := r.View
 	s, times, customer := ScopeOf(v, c), listing.TimesOf(v), conversation.Customer(v)
 	row := protocol.ListRow{
@@ -23,6 +24,7 @@ func ListRow(r *listing.Row, c *centre.Config) protocol.ListRow {
 	}
 	reply, resolution := conversation.Clocks(v, c, zone.OrUTC)
 	row.ReplyWarn, row.ReplyDue, row.ResolveDue, row.Policy = reply.Near, reply.Due, resolution.Due, policyName(v, c)
+	row.Channel, row.Breached = channel.Name(v.Channel), r.Missed || listing.Overdue(reply.Due, now) || listing.Overdue(resolution.Due, now)
 	if v.Messaging != nil {
 		row.ChannelName = c.Integrations[id.FromBytes(v.Messaging.Customer.GetChannel())].GetName()
 		row.Undelivered = len(conversation.UndeliveredReplies(v))
@@ -36,6 +38,14 @@ func ListRow(r *listing.Row, c *centre.Config) protocol.ListRow {
 	return row
 }
 
+// Backlog returns the counts of a queue and an inbox.
+func Backlog(b *listing.Backlog) protocol.Backlog {
+	return protocol.Backlog{
+		Queue: id.Format(id.Queue, id.FromBytes(b.Queue)), Inbox: id.Format(id.Inbox, id.FromBytes(b.Inbox)), Total: int(b.Total),
+		Waiting: int(b.Waiting), OldestSince: b.OldestSince, Tickets: int(b.Tickets), Assigned: int(b.Assigned), Overdue: int(b.Overdue),
+	}
+}
+
 // Hit returns a conversation that a search has found.
 func Hit(h *listing.Hit, c *centre.Config) protocol.Hit {
 	v := h.View
@@ -47,7 +57,18 @@ func Hit(h *listing.Hit, c *centre.Config) protocol.Hit {
 	return protocol.Hit{
 		Conv: id.Format(id.Conversation, s.Conv), Number: v.Number, Seq: h.Seq, At: h.At, Note: h.Note, Snippet: h.Snippet, Marks: marks,
 		Contact: id.Format(id.Contact, id.FromBytes(customer.Contact)), Name: customer.Name, Queue: s.queue(v.Queue), Status: Status(v.Status), Kind: kinds.at(v.Kind),
+		Inbox: id.Format(id.Inbox, id.FromBytes(v.Inbox)),
 	}
+}
+
+// ChannelOf parses a channel.
+func ChannelOf(word string) (conv.Channel, bool) {
+	for n := range conv.Channel_name {
+		if c := conv.Channel(n); word != "" && channel.Name(c) == word {
+			return c, true
+		}
+	}
+	return 0, false
 }
 
 // StatusOf parses a status.

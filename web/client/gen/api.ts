@@ -5241,6 +5241,37 @@ export interface components {
             ticket?: boolean;
             topics?: components["schemas"]["TopicAvailability"][];
         };
+        Backlog: {
+            /**
+             * Format: int64
+             * @description live conversations in the status open
+             */
+            assigned: number;
+            inbox: string;
+            /**
+             * Format: int64
+             * @description the earliest queued_at of these
+             */
+            oldest_since?: number;
+            /**
+             * Format: int64
+             * @description of any kind and status, as the filter sla selects them
+             */
+            overdue: number;
+            queue: string;
+            /**
+             * Format: int64
+             * @description tickets in the status new
+             */
+            tickets: number;
+            /** Format: int64 */
+            total: number;
+            /**
+             * Format: int64
+             * @description live conversations in the status new
+             */
+            waiting: number;
+        };
         Backup: {
             /** Format: int64 */
             at: number;
@@ -5626,6 +5657,8 @@ export interface components {
             bot_inboxes?: string[];
             /** @description with the queues and without the agents */
             centre: components["schemas"]["Centre"];
+            /** @description by name */
+            inboxes?: components["schemas"]["ShownInbox"][];
             labels: components["schemas"]["Label"][];
             /** @description the command agents finds the others */
             more_agents?: boolean;
@@ -7633,6 +7666,7 @@ export interface components {
             at: number;
             contact: string;
             conv: string;
+            inbox?: string;
             /** @enum {string} */
             kind: "live" | "ticket";
             /** @description begin and end of each match in the snippet, in code points */
@@ -9258,11 +9292,18 @@ export interface components {
             attributes?: {
                 [key: string]: unknown;
             };
+            /** @description also count those that have not ended by queue and inbox */
+            backlog?: boolean;
             /**
-             * @description sort by this column, instead of sort: lowest value first, among equal ones the least idle; served: by queue, then agent
+             * @description where it began; those from before cluster version 4 have none
              * @enum {string}
              */
-            column?: "name" | "email" | "served" | "started" | "duration" | "idle";
+            channel?: "web" | "email" | "api" | "whatsapp";
+            /**
+             * @description sort by this column, instead of sort: lowest value first, among equal ones the least idle; served: by queue, then agent; inbox: by its name
+             * @enum {string}
+             */
+            column?: "name" | "email" | "served" | "started" | "duration" | "idle" | "inbox";
             contact?: string;
             /**
              * Format: int64
@@ -9296,6 +9337,8 @@ export interface components {
             owner?: string;
             /** @description only those that are pending, on hold or snoozed */
             parked?: boolean;
+            /** @enum {string} */
+            priority?: "urgent" | "high" | "normal" | "low";
             queue?: string;
             /**
              * Format: int64
@@ -9314,6 +9357,11 @@ export interface components {
              * @description started at that time or later
              */
             since?: number;
+            /**
+             * @description overdue: reply_due or resolve_due has come, whatever the status; breached: also those that have missed a target earlier, whether or not they have ended
+             * @enum {string}
+             */
+            sla?: "breached" | "overdue";
             /**
              * @description newest activity first, which is the default; newest start first; longest unanswered customer first; least time left for a reply or the resolution first
              * @enum {string}
@@ -9338,6 +9386,8 @@ export interface components {
             until?: number;
         };
         ListOK: {
+            /** @description if it was asked for: an entry for each queue and inbox that have such conversations */
+            backlog?: components["schemas"]["Backlog"][];
             counts: components["schemas"]["Counts"];
             more: boolean;
             /** @description part of the cluster did not answer, so conversations may be missing */
@@ -9355,6 +9405,13 @@ export interface components {
              * @description last message of either side
              */
             active_at: number;
+            /** @description as the filter sla selects it */
+            breached?: boolean;
+            /**
+             * @description as in Row
+             * @enum {string}
+             */
+            channel?: "web" | "email" | "api" | "whatsapp";
             /** @description of its messaging channel */
             channel_name?: string;
             /** @description of the rating, shortened to 200 characters */
@@ -12695,6 +12752,14 @@ export interface components {
             /** @description if the request has no etag */
             config?: components["schemas"]["ConsoleConfig"];
             etag: string;
+        };
+        ShownInbox: {
+            id: string;
+            /** @description it sends e-mail */
+            mail?: boolean;
+            name: string;
+            /** @description in which its conversations wait, unless a topic or a rule names another one */
+            queue: string;
         };
         ShownPanel: {
             id: string;

@@ -3,6 +3,7 @@ import type { Attribute, Config, Label } from '../settings/model/config';
 
 export type ConsoleConfig = NonNullable<AnswerOf<'short_config'>['config']>;
 export type Colleague = ConsoleConfig['agents'][number];
+export type Inbox = NonNullable<ConsoleConfig['inboxes']>[number];
 
 /** A team that is not archived. */
 export interface Team extends Named {
@@ -34,6 +35,8 @@ export interface Properties {
   skills: readonly string[];
   /** The panels of the company's own systems (F88). */
   panels?: Config['panels'];
+  /** By name. */
+  inboxes?: readonly Inbox[];
   /** Ids of the inboxes that have an active bot. */
   botInboxes?: readonly string[];
 }
@@ -75,6 +78,7 @@ export function namesOf(
       archived: config.archived,
       skills,
       panels,
+      inboxes: config.inboxes,
       botInboxes: config.bot_inboxes ?? [],
     },
   };
