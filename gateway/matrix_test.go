@@ -24,8 +24,8 @@ var allowed = map[string]string{
 	"put_settings": "d", "put_pool": "d", "put_queue": "sd", "put_member": "sd", "shut_queue": "sd", "make_display": "sd", "displays": "sd", "end_display": "sd", "put_inbox": "d", "put_agent": "d", "config": "asd", "short_config": "asd", "agents": "asd", "audit": "d", "issue_link": "d", "set_password": "asd",
 	"put_team": "d",
 	"put_role": "d", "role_options": "d",
-	"invite_agent": "d",
-	"answers":      "asd", "put_answer": "asd", "import_answers": "asd", "delete_answer": "asd",
+	"invite_agent": "d", "accounts": "d",
+	"answers": "asd", "put_answer": "asd", "import_answers": "asd", "delete_answer": "asd",
 	"views": "asd", "put_view": "asd", "delete_view": "asd", "set_columns": "asd",
 	"articles": "asd", "put_article": "sd", "delete_article": "sd", "suggest": "casd", "solved": "c",
 	"draft_reply": "asd", "summarize": "asd", "translate": "asd", "test_assistant": "d", "assistant_usage": "d",
@@ -293,6 +293,8 @@ func bodyOf(cmd, conv, contact string) any {
 		return protocol.Audit{}
 	case "api_keys", "config", "short_config", "agents", "mailboxes", "views", "ping", "push_key", "unsubscribe_push":
 		return protocol.Empty{}
+	case "accounts":
+		return protocol.Accounts{Agents: []string{ana}}
 	case "issue_link", "invite_agent":
 		return protocol.IssueLink{Agent: ana}
 	case "sign_in_settings", "put_sign_in", "test_sso", "link_sso", "end_session", "begin_second_factor", "set_second_factor":

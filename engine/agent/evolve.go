@@ -86,6 +86,9 @@ func (m *Machine) applySignIn(body *agt.Event) {
 		m.tokens[k] = &agt.Token{TokenHash: ev.TokenOpened.TokenHash, Until: ev.TokenOpened.Until, Since: ev.TokenOpened.Since, Name: ev.TokenOpened.Name,
 			Address: cmp.Or(ev.TokenOpened.Address, m.tokens[k].GetAddress())}
 		m.touch(rowToken, ev.TokenOpened.TokenHash)
+		if ev.TokenOpened.SignIn {
+			m.head.SignedInAt = ev.TokenOpened.Since
+		}
 	case *agt.Event_TokenClosed:
 		m.dropToken(string(ev.TokenClosed.TokenHash))
 	case *agt.Event_PasswordSet:

@@ -18,6 +18,9 @@ const (
 	maxEncoded  = 512                 // bytes of an encoded password
 )
 
+// lastSignInSince is the cluster version from which an agent keeps the time of the last sign-in.
+const lastSignInSince = 5
+
 // DisplayTokenPrefix begins the hash of a token that is a link for wall displays, and not a session.
 const DisplayTokenPrefix = "display:"
 
@@ -145,10 +148,12 @@ func (m *Machine) addToken(o *outcome, c *agt.OpenToken) {
 	}
 	now := o.env.Now.UnixMilli()
 	until := now + c.ValidMs
-	if !bytes.HasPrefix(hash, []byte(DisplayTokenPrefix)) {
+	session := !bytes.HasPrefix(hash, []byte(DisplayTokenPrefix))
+	if session {
 		until = o.env.Config.CapSession(o.env.Self.ID, now, until)
 	}
-	o.event(&agt.Event{Body: &agt.Event_TokenOpened{TokenOpened: &agt.TokenOpened{TokenHash: hash, Until: until, Since: now, Name: name, Address: address, Sso: c.Sso}}})
+	o.event(&agt.Event{Body: &agt.Event_TokenOpened{TokenOpened: &agt.TokenOpened{TokenHash: hash, Until: until, Since: now, Name: name, Address: address, Sso: c.Sso,
+		SignIn: session && o.env.ClusterVersion >= lastSignInSince}}})
 }
 
 // renewToken extends a session that is in use. Every page requests this at its gateway, but only one request has an effect: the

@@ -18,7 +18,7 @@ func (m *Machine) View(self id.ID, c *centre.Config) *agt.View {
 		Tickets: int32(m.workload(true)), TicketLimit: int32(c.TicketLimit(self)),
 		IdleSince: m.head.IdleSince, Version: m.head.Version, Misses: m.head.Misses, Password: m.password.GetEncoded(),
 		Done: m.worked(), Mentions: m.mentionsNewestFirst(), Unreported: m.head.Unreported, By: m.head.By, Say: m.head.Say,
-		WrapUps: m.head.WrapUps, SecondFactor: m.secondFactor,
+		WrapUps: m.head.WrapUps, SecondFactor: m.secondFactor, SignedInAt: m.head.SignedInAt,
 	}
 	for _, r := range sortedKeys(m.reservations) {
 		row := m.reservations[r]

@@ -62,6 +62,9 @@ func applyAgentEvent(v *agt.View, e *event.Event, m *agt.Event) *agt.View {
 		n.Connected = b.SessionDisconnected.GraceUntil == 0
 	case *agt.Event_TokenOpened: // or renewed
 		n.Tokens = append(without(n.Tokens, b.TokenOpened.TokenHash), &agt.Token{TokenHash: b.TokenOpened.TokenHash, Until: b.TokenOpened.Until, Since: b.TokenOpened.Since, Name: b.TokenOpened.Name})
+		if b.TokenOpened.SignIn {
+			n.SignedInAt = b.TokenOpened.Since
+		}
 	case *agt.Event_TokenClosed:
 		n.Tokens = without(n.Tokens, b.TokenClosed.TokenHash)
 	}
@@ -75,6 +78,7 @@ func shallowCopy(v *agt.View) *agt.View {
 		Workload: v.Workload, Limit: v.Limit, Tickets: v.Tickets, TicketLimit: v.TicketLimit, Reservations: v.Reservations, Done: v.Done,
 		IdleSince: v.IdleSince, Version: v.Version, Misses: v.Misses, Password: v.Password, SecondFactor: v.SecondFactor, Tokens: v.Tokens,
 		PushSubscriptions: v.PushSubscriptions, Mentions: v.Mentions, Unreported: v.Unreported, By: v.By, Say: v.Say, WrapUps: v.WrapUps,
+		SignedInAt: v.SignedInAt,
 	}
 }
 

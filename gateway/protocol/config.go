@@ -262,8 +262,12 @@ type OnlyAgents struct {
 // AgentPageQuery selects a numbered page of the agents, sorted by name. All conditions that are given have to hold.
 type AgentPageQuery struct {
 	Text        string   `json:"text,omitempty" doc:"the name contains it, whatever its case and accents are"`
-	Details     bool     `json:"details,omitempty" doc:"for supervisors and administrators: the text may also be in the login or a skill"`
+	Details     bool     `json:"details,omitempty" doc:"for supervisors and administrators: the text may also be in the alias, the login, the e-mail address or a skill"`
 	Among       []string `json:"among,omitempty" doc:"only agents with these ids; an empty list matches nobody"`
+	Role        string   `json:"role,omitempty" doc:"the id of a custom role, or a built-in role for those who have no custom role"`
+	Queue       string   `json:"queue,omitempty" doc:"only agents of this queue"`
+	Team        string   `json:"team,omitempty" doc:"only members of this team"`
+	Skill       string   `json:"skill,omitempty" doc:"only agents who have a skill with this name, at any level"`
 	Deactivated bool     `json:"deactivated,omitempty" doc:"also those who are deactivated"`
 	Include     string   `json:"include,omitempty" doc:"an agent who matches in any case, and is in the answer even if on another page"`
 	Number      int      `json:"number,omitempty" doc:"from 1; beyond the end = the last page. By default the page of include, or else the first"`
@@ -291,6 +295,7 @@ type ConfigOK struct {
 
 	SinceVersion uint64         `json:"since_version,omitempty" doc:"that of the request, if what has not changed since is left out"`
 	MemberCounts map[string]int `json:"member_counts,omitempty" doc:"with only: by queue, the number of its active members"`
+	SkillCounts  map[string]int `json:"skill_counts,omitempty" doc:"with only: by the name of a skill, the number of active agents who have it"`
 	AgentPage    *AgentPage     `json:"agent_page,omitempty" doc:"with only.page"`
 
 	Labels     []Label     `json:"labels"`

@@ -102,6 +102,25 @@ type AccountSession struct {
 	Current bool   `json:"current,omitempty"`
 }
 
+// Accounts asks for the state of the accounts of some agents.
+type Accounts struct {
+	Agents []string `json:"agents" doc:"at most 200; unknown ones are left out"`
+}
+
+// AccountsOK answers accounts.
+type AccountsOK struct {
+	Accounts []AccountSummary `json:"accounts" doc:"in the order of the request"`
+}
+
+// AccountSummary says when an agent has signed in, and whether the account is protected by a code.
+type AccountSummary struct {
+	Agent        string `json:"agent"`
+	LastSignInAt int64  `json:"last_sign_in_at,omitempty" doc:"left out: none is known. For a session that began before cluster version 5 and has ended, the last change of presence"`
+	SecondFactor bool   `json:"second_factor"`
+	Required     bool   `json:"second_factor_required" doc:"by the agent's role"`
+	Linked       bool   `json:"linked" doc:"to an identity of the provider of single sign-on"`
+}
+
 // EndSession ends one of the caller's sessions.
 type EndSession struct {
 	ID string `json:"id"`

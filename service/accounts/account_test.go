@@ -1,6 +1,7 @@
 package accounts_test
 
 import (
+	"slices"
 	"testing"
 	"time"
 
@@ -28,6 +29,41 @@ func TestAgentsEndTheirOwnSessions(t *testing.T) {
 			t.Errorf("a session that has ended: %s", a)
 		}
 		Do[protocol.AccountOK](desk, "account", protocol.Empty{})
+	})
+}
+
+func TestTheLastSignInOutlivesItsSession(t *testing.T) {
+	t.Run("version 4", func(t *testing.T) { testLastSignIn(t, 4, false) })
+	t.Run("version 5", func(t *testing.T) { testLastSignIn(t, 5, true) })
+}
+
+func testLastSignIn(t *testing.T, version uint32, kept bool) {
+	RunWith(t, gatewaytest.Options{ClusterVersion: version}, func(t *testing.T, r *Centre) {
+		admin := r.As(service.Administrator)
+		ask := protocol.Accounts{Agents: []string{id.Format(id.Agent, id.ID{1: 9}), id.Format(id.Agent, gatewaytest.Ana)}}
+		last := func() int64 {
+			found := Do[protocol.AccountsOK](admin, "accounts", ask).Accounts
+			if len(found) != 1 || found[0].Agent != ask.Agents[1] || found[0].SecondFactor {
+				t.Fatalf("the accounts: %+v", found)
+			}
+			return found[0].LastSignInAt
+		}
+		if at := last(); at != 0 {
+			t.Errorf("version %d, before the first sign-in: %d", version, at)
+		}
+		ana := r.As(service.Agent)
+		session := Do[protocol.AccountOK](ana, "account", protocol.Empty{}).Sessions[0]
+		r.Pass(time.Minute)
+		if at := last(); at == 0 || at != session.Since {
+			t.Errorf("version %d, signed in at %d: %d", version, session.Since, at)
+		}
+		Do[protocol.Empty](ana, "end_session", protocol.EndSession{ID: session.ID})
+		if at := last(); (at == session.Since) != kept {
+			t.Errorf("version %d, after the session of %d: %d", version, session.Since, at)
+		}
+		if a := admin.Call("accounts", protocol.Accounts{Agents: slices.Repeat(ask.Agents, 101)}); a.Detail("field") != "agents" {
+			t.Errorf("202 agents: %s", a)
+		}
 	})
 }
 

@@ -85,6 +85,8 @@ func (svc *Service) Commands() []*service.Command {
 			Summary: "Remove the link between an account and its identity at the provider."}, svc.unlinkSSO),
 		service.NewRead(service.Command{Name: "account", Needs: service.AccountUse, Or: service.SignInManage, Scope: service.OnAccount,
 			Summary: "Return how an agent signs in, and the agent's sessions."}, readAccount),
+		service.NewRead(service.Command{Name: "accounts", Needs: service.AgentManage, Query: true,
+			Summary: "Return the last sign-in of some agents, and whether they use two-factor authentication."}, readAccounts),
 		service.NewWrite[protocol.EndSession, protocol.Empty](service.Command{Name: "end_session", Needs: service.AccountUse,
 			Summary: "End one of one's own sessions."}, endSession),
 		service.NewRead(service.Command{Name: "begin_second_factor", Needs: service.AccountUse, Summary: "Return a new secret for an authenticator app."}, beginSecondFactor),

@@ -1,6 +1,7 @@
 package settings
 
 import (
+	"bytes"
 	"cmp"
 	"slices"
 	"strings"
@@ -17,14 +18,14 @@ type searchableAgent struct {
 	agent   *centre.Agent
 	id      string
 	name    string
-	details string // name, login and skills
+	details string // name, alias, login, e-mail address and skills
 }
 
 // agentRows returns all agents in the order in which config lists them.
 func agentRows(c *centre.Config) []searchableAgent {
 	rows := make([]searchableAgent, 0, len(c.Agents))
 	for i, a := range c.Agents {
-		details := []string{a.Name, a.Login}
+		details := []string{a.Name, a.Alias, a.Login, a.Email}
 		for _, s := range a.Skills {
 			details = append(details, s.Name)
 		}
@@ -41,6 +42,55 @@ func agentRows(c *centre.Config) []searchableAgent {
 	return rows
 }
 
+// agentFilter returns whether an agent has the role, the queue, the team and the skill of a query. What does not exist matches nobody.
+func agentFilter(r *service.Reader, c *centre.Config, q *protocol.AgentPageQuery) func(*centre.Agent) bool {
+	var conditions []func(*centre.Agent) bool
+	require := func(condition func(*centre.Agent) bool) { conditions = append(conditions, condition) }
+	if custom, err := id.Parse(id.Role, q.Role); err == nil {
+		require(func(a *centre.Agent) bool { return bytes.Equal(a.CustomRole, custom[:]) })
+	} else if q.Role != "" {
+		role := service.Word(r, "only.page.role", q.Role, service.StaffRoles)
+		require(func(a *centre.Agent) bool { return a.Role == role && len(a.CustomRole) == 0 })
+	}
+	if q.Queue != "" {
+		queue := r.ID(id.Queue, "only.page.queue", q.Queue)
+		require(func(a *centre.Agent) bool {
+			return slices.ContainsFunc(a.Queues, func(m *centre.Member) bool { return bytes.Equal(m.Queue, queue[:]) })
+		})
+	}
+	if q.Team != "" {
+		members := map[id.ID]bool{}
+		for _, member := range id.ListFromBytes(c.Teams[r.ID(id.Team, "only.page.team", q.Team)].GetMembers()) {
+			members[member] = true
+		}
+		require(func(a *centre.Agent) bool { return members[id.FromBytes(a.Id)] })
+	}
+	if q.Skill != "" {
+		key := centre.SkillKey(r.LimitText("only.page.skill", q.Skill, service.MaxNameSearched))
+		require(func(a *centre.Agent) bool { return centre.LevelsOf(a.Skills)[key] > 0 })
+	}
+	return func(a *centre.Agent) bool {
+		return !slices.ContainsFunc(conditions, func(holds func(*centre.Agent) bool) bool { return !holds(a) })
+	}
+}
+
+// skillCounts returns the number of active agents who have each of the skills.
+func skillCounts(c *centre.Config, names []string) map[string]int {
+	byKey := map[string]int{}
+	for i, a := range c.Agents {
+		if !a.Deactivated {
+			for key := range c.SkillsOf(i) {
+				byKey[key]++
+			}
+		}
+	}
+	counts := map[string]int{}
+	for _, name := range names {
+		counts[name] = byKey[centre.SkillKey(name)]
+	}
+	return counts
+}
+
 // agentPage finds a page of rows and adds its agents to the map. Errors: invalid.
 func (svc *Service) agentPage(x *service.Exec, c *centre.Config, q *protocol.AgentPageQuery, agents map[id.ID]*centre.Agent) (*protocol.AgentPage, *protocol.Error) {
 	var r service.Reader
@@ -48,6 +98,7 @@ func (svc *Service) agentPage(x *service.Exec, c *centre.Config, q *protocol.Age
 	if q.Number < 0 {
 		r.Fail("only.page.number")
 	}
+	passes := agentFilter(&r, c, q)
 	if r.Err != nil {
 		return nil, r.Err
 	}
@@ -60,7 +111,7 @@ func (svc *Service) agentPage(x *service.Exec, c *centre.Config, q *protocol.Age
 			agents[id.FromBytes(row.agent.Id)] = row.agent
 			number = cmp.Or(number, len(found)/size+1)
 			found = append(found, row)
-		} else if (q.Deactivated || !row.agent.Deactivated) && (q.Among == nil || among[row.id]) &&
+		} else if (q.Deactivated || !row.agent.Deactivated) && (q.Among == nil || among[row.id]) && passes(row.agent) &&
 			(strings.Contains(row.name, text) || details && strings.Contains(row.details, text)) {
 			found = append(found, row)
 		}

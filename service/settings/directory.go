@@ -29,6 +29,7 @@ type directory struct {
 	agents  []*listedAgent           // by name
 	members map[string][]int         // by queue, the indexes of its first active members in agents
 	rows    func() []searchableAgent // made when the settings first ask for a page
+	skills  func() map[string]int    // the number of agents by skill; made when it is first needed
 }
 
 type listedAgent struct {
@@ -49,6 +50,7 @@ func (all *directories) of(c *centre.Config) *directory {
 	if all.newest == nil || all.newest.config != c {
 		d := &directory{config: c, shared: wire.ConsoleConfig(c), agents: listAgents(c, all.newest)}
 		d.rows = sync.OnceValue(func() []searchableAgent { return agentRows(c) })
+		d.skills = sync.OnceValue(func() map[string]int { return skillCounts(c, d.shared.Skills) })
 		d.index()
 		all.newest = d
 	}

@@ -1,6 +1,7 @@
 package settings_test
 
 import (
+	"encoding/json"
 	"fmt"
 	"slices"
 	"strings"
@@ -57,6 +58,46 @@ func TestAgentsAreFoundPageByPage(t *testing.T) {
 		} {
 			if e := marta.Call("agents", q).Error; e == nil || e.Details["field"] != field {
 				t.Errorf("a wrong %s: %v", field, e)
+			}
+		}
+	})
+}
+
+func TestAPageOfAgentsIsFiltered(t *testing.T) {
+	RunDemo(t, func(t *testing.T, h *Centre) {
+		admin := h.Agent(3)
+		queue := Do[protocol.ConfigOK](admin, "config", protocol.Empty{}).Queues[0].ID
+		ids := hire(h, 4, queue)
+		role := Do[protocol.VersionOK](admin, "put_role", protocol.PutRole{RoleConfig: protocol.RoleConfig{Name: "Trainee", Base: "agent", Scope: "own"}}).ID
+		var team protocol.PutTeam
+		h.NoError(json.Unmarshal(fmt.Appendf(nil, `{"name":"North","members":[%q,%q]}`, ids[0], ids[1]), &team))
+		north := Do[protocol.VersionOK](admin, "put_team", team).ID
+		for i, a := range map[int]protocol.AgentConfig{
+			1: {Role: "agent", CustomRole: &role, Skills: &[]protocol.Skill{{Name: "Welsh", Level: 1}}},
+			3: {Role: "supervisor", Deactivated: true, Skills: &[]protocol.Skill{{Name: "welsh", Level: 5}}},
+		} {
+			a.ID, a.Name, a.Login = ids[i], fmt.Sprintf("Temp %03d", i), fmt.Sprint("temp", i)
+			Do[protocol.VersionOK](admin, "put_agent", protocol.PutAgent{AgentConfig: a})
+		}
+		read := func(q protocol.AgentPageQuery) Answer {
+			q.Text, q.Deactivated = "temp", true
+			return admin.Call("config", protocol.ReadConfig{Only: &protocol.OnlyAgents{Page: &q}})
+		}
+		for want, q := range map[string]protocol.AgentPageQuery{
+			"[0 2]": {Role: "agent"}, "[1]": {Role: role}, "[3]": {Role: "supervisor"}, "[0 1]": {Team: north}, "[1 3]": {Skill: "WELSH"},
+			"[0]": {Team: north, Queue: queue}, "[]": {Skill: "Wel"},
+		} {
+			ok, found := Must[protocol.ConfigOK](t, read(q)), []int{}
+			for _, a := range ok.AgentPage.IDs {
+				found = append(found, slices.Index(ids, a))
+			}
+			if fmt.Sprint(found) != want || ok.AgentPage.Total != len(found) || ok.SkillCounts["Welsh"] != 1 {
+				t.Errorf("%+v finds %v of %d, want %s; skills %v", q, found, ok.AgentPage.Total, want, ok.SkillCounts)
+			}
+		}
+		for field, q := range map[string]protocol.AgentPageQuery{"role": {Role: "boss"}, "queue": {Queue: north}, "team": {Team: queue}} {
+			if a := read(q); a.Detail("field") != "only.page."+field {
+				t.Errorf("a wrong %s: %s", field, a)
 			}
 		}
 	})

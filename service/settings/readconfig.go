@@ -37,7 +37,7 @@ func (svc *Service) config(_ context.Context, x *service.Exec, b *protocol.ReadC
 	}
 	ok := wire.Config(&narrowed)
 	if b.Only != nil {
-		ok.AgentPage, ok.MemberCounts = page, map[string]int{}
+		ok.AgentPage, ok.SkillCounts, ok.MemberCounts = page, svc.directories.of(c).skills(), map[string]int{}
 		for q := range c.Queues {
 			ok.MemberCounts[id.Format(id.Queue, q)] = len(c.Members(q))
 		}

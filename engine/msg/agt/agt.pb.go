@@ -2793,10 +2793,11 @@ type TokenOpened struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	TokenHash     []byte                 `protobuf:"bytes,1,opt,name=token_hash,json=tokenHash,proto3" json:"token_hash,omitempty"`
 	Until         int64                  `protobuf:"varint,2,opt,name=until,proto3" json:"until,omitempty"`
-	Since         int64                  `protobuf:"varint,3,opt,name=since,proto3" json:"since,omitempty"`      // of the sign-in; 0 = not told
-	Name          string                 `protobuf:"bytes,4,opt,name=name,proto3" json:"name,omitempty"`         // of a link for wall displays; since cluster version 3
-	Address       string                 `protobuf:"bytes,550,opt,name=address,proto3" json:"address,omitempty"` // from which the agent has signed in; empty = loopback. Since cluster version 4
-	Sso           bool                   `protobuf:"varint,1400,opt,name=sso,proto3" json:"sso,omitempty"`       // by single sign-on. Since cluster version 4
+	Since         int64                  `protobuf:"varint,3,opt,name=since,proto3" json:"since,omitempty"`                 // of the sign-in; 0 = not told
+	Name          string                 `protobuf:"bytes,4,opt,name=name,proto3" json:"name,omitempty"`                    // of a link for wall displays; since cluster version 3
+	Address       string                 `protobuf:"bytes,550,opt,name=address,proto3" json:"address,omitempty"`            // from which the agent has signed in; empty = loopback. Since cluster version 4
+	Sso           bool                   `protobuf:"varint,1400,opt,name=sso,proto3" json:"sso,omitempty"`                  // by single sign-on. Since cluster version 4
+	SignIn        bool                   `protobuf:"varint,5,opt,name=sign_in,json=signIn,proto3" json:"sign_in,omitempty"` // neither a renewal nor a link for wall displays. Since cluster version 5
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2869,6 +2870,13 @@ func (x *TokenOpened) GetAddress() string {
 func (x *TokenOpened) GetSso() bool {
 	if x != nil {
 		return x.Sso
+	}
+	return false
+}
+
+func (x *TokenOpened) GetSignIn() bool {
+	if x != nil {
+		return x.SignIn
 	}
 	return false
 }
@@ -4126,7 +4134,8 @@ type View struct {
 	TicketLimit       int32                  `protobuf:"varint,171,opt,name=ticket_limit,json=ticketLimit,proto3" json:"ticket_limit,omitempty"`
 	By                []byte                 `protobuf:"bytes,390,opt,name=by,proto3" json:"by,omitempty"` // the supervisor who set the presence
 	Say               string                 `protobuf:"bytes,391,opt,name=say,proto3" json:"say,omitempty"`
-	WrapUps           []*WrapUp              `protobuf:"bytes,820,rep,name=wrap_ups,json=wrapUps,proto3" json:"wrap_ups,omitempty"` // oldest first
+	WrapUps           []*WrapUp              `protobuf:"bytes,820,rep,name=wrap_ups,json=wrapUps,proto3" json:"wrap_ups,omitempty"`            // oldest first
+	SignedInAt        int64                  `protobuf:"varint,17,opt,name=signed_in_at,json=signedInAt,proto3" json:"signed_in_at,omitempty"` // as in Head
 	unknownFields     protoimpl.UnknownFields
 	sizeCache         protoimpl.SizeCache
 }
@@ -4329,6 +4338,13 @@ func (x *View) GetWrapUps() []*WrapUp {
 	return nil
 }
 
+func (x *View) GetSignedInAt() int64 {
+	if x != nil {
+		return x.SignedInAt
+	}
+	return 0
+}
+
 type Token struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	TokenHash     []byte                 `protobuf:"bytes,1,opt,name=token_hash,json=tokenHash,proto3" json:"token_hash,omitempty"`
@@ -4485,7 +4501,8 @@ type Head struct {
 	Unreported    bool                   `protobuf:"varint,162,opt,name=unreported,proto3" json:"unreported,omitempty"`                  // as in PresenceSet
 	By            []byte                 `protobuf:"bytes,390,opt,name=by,proto3" json:"by,omitempty"`                                   // likewise
 	Say           string                 `protobuf:"bytes,391,opt,name=say,proto3" json:"say,omitempty"`
-	WrapUps       []*WrapUp              `protobuf:"bytes,820,rep,name=wrap_ups,json=wrapUps,proto3" json:"wrap_ups,omitempty"` // oldest first; one for a conversation at most
+	WrapUps       []*WrapUp              `protobuf:"bytes,820,rep,name=wrap_ups,json=wrapUps,proto3" json:"wrap_ups,omitempty"`            // oldest first; one for a conversation at most
+	SignedInAt    int64                  `protobuf:"varint,12,opt,name=signed_in_at,json=signedInAt,proto3" json:"signed_in_at,omitempty"` // of the last TokenOpened with sign_in; 0 = none
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -4637,6 +4654,13 @@ func (x *Head) GetWrapUps() []*WrapUp {
 		return x.WrapUps
 	}
 	return nil
+}
+
+func (x *Head) GetSignedInAt() int64 {
+	if x != nil {
+		return x.SignedInAt
+	}
+	return 0
 }
 
 // Session is a live session: a row named by it.
@@ -5143,7 +5167,7 @@ const file_engine_msg_agt_agt_proto_rawDesc = "" +
 	"\x04hash\x18\x01 \x01(\fR\x04hash\x12\x14\n" +
 	"\x05until\x18\x02 \x01(\x03R\x05until\"\"\n" +
 	"\fLinkRedeemed\x12\x12\n" +
-	"\x04hash\x18\x01 \x01(\fR\x04hash\"\xa6\x01\n" +
+	"\x04hash\x18\x01 \x01(\fR\x04hash\"\xbf\x01\n" +
 	"\vTokenOpened\x12\x1d\n" +
 	"\n" +
 	"token_hash\x18\x01 \x01(\fR\ttokenHash\x12\x14\n" +
@@ -5152,7 +5176,8 @@ const file_engine_msg_agt_agt_proto_rawDesc = "" +
 	"\x04name\x18\x04 \x01(\tB\x04\x80\xb5\x18\x01R\x04name\x12\x1f\n" +
 	"\aaddress\x18\xa6\x04 \x01(\tB\x04\x80\xb5\x18\x04R\aaddress\x12\x11\n" +
 	"\x03sso\x18\xf8\n" +
-	" \x01(\bR\x03sso\",\n" +
+	" \x01(\bR\x03sso\x12\x17\n" +
+	"\asign_in\x18\x05 \x01(\bR\x06signIn\",\n" +
 	"\vTokenClosed\x12\x1d\n" +
 	"\n" +
 	"token_hash\x18\x01 \x01(\fR\ttokenHash\"-\n" +
@@ -5253,7 +5278,7 @@ const file_engine_msg_agt_agt_proto_rawDesc = "" +
 	"\x05until\x18\x05 \x01(\x03R\x05until\":\n" +
 	"\x04Done\x12\"\n" +
 	"\fconversation\x18\x01 \x01(\fR\fconversation\x12\x0e\n" +
-	"\x02at\x18\x02 \x01(\x03R\x02at\"\xf4\x06\n" +
+	"\x02at\x18\x02 \x01(\x03R\x02at\"\x96\a\n" +
 	"\x04View\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\fR\x02id\x120\n" +
 	"\bpresence\x18\x02 \x01(\x0e2\x14.parley.agt.PresenceR\bpresence\x12\x1c\n" +
@@ -5283,7 +5308,9 @@ const file_engine_msg_agt_agt_proto_rawDesc = "" +
 	"\fticket_limit\x18\xab\x01 \x01(\x05R\vticketLimit\x12\x0f\n" +
 	"\x02by\x18\x86\x03 \x01(\fR\x02by\x12\x17\n" +
 	"\x03say\x18\x87\x03 \x01(\tB\x04\x80\xb5\x18\x02R\x03say\x12.\n" +
-	"\bwrap_ups\x18\xb4\x06 \x03(\v2\x12.parley.agt.WrapUpR\awrapUps\"\x8d\x01\n" +
+	"\bwrap_ups\x18\xb4\x06 \x03(\v2\x12.parley.agt.WrapUpR\awrapUps\x12 \n" +
+	"\fsigned_in_at\x18\x11 \x01(\x03R\n" +
+	"signedInAt\"\x8d\x01\n" +
 	"\x05Token\x12\x1d\n" +
 	"\n" +
 	"token_hash\x18\x01 \x01(\fR\ttokenHash\x12\x14\n" +
@@ -5295,7 +5322,7 @@ const file_engine_msg_agt_agt_proto_rawDesc = "" +
 	"\fSecondFactor\x12\x12\n" +
 	"\x04salt\x18\x01 \x01(\fR\x04salt\x12\x12\n" +
 	"\x04step\x18\x02 \x01(\x03R\x04step\x12.\n" +
-	"\x13used_recovery_codes\x18\x03 \x01(\rR\x11usedRecoveryCodes\"\x8f\x04\n" +
+	"\x13used_recovery_codes\x18\x03 \x01(\rR\x11usedRecoveryCodes\"\xb1\x04\n" +
 	"\x04Head\x12\x18\n" +
 	"\aversion\x18\x01 \x01(\x04R\aversion\x120\n" +
 	"\bpresence\x18\x02 \x01(\x0e2\x14.parley.agt.PresenceR\bpresence\x12\x1c\n" +
@@ -5320,7 +5347,9 @@ const file_engine_msg_agt_agt_proto_rawDesc = "" +
 	"unreported\x12\x0f\n" +
 	"\x02by\x18\x86\x03 \x01(\fR\x02by\x12\x17\n" +
 	"\x03say\x18\x87\x03 \x01(\tB\x04\x80\xb5\x18\x02R\x03say\x12.\n" +
-	"\bwrap_ups\x18\xb4\x06 \x03(\v2\x12.parley.agt.WrapUpR\awrapUps\">\n" +
+	"\bwrap_ups\x18\xb4\x06 \x03(\v2\x12.parley.agt.WrapUpR\awrapUps\x12 \n" +
+	"\fsigned_in_at\x18\f \x01(\x03R\n" +
+	"signedInAt\">\n" +
 	"\aSession\x12\x14\n" +
 	"\x05since\x18\x01 \x01(\x03R\x05since\x12\x1d\n" +
 	"\n" +

@@ -2888,6 +2888,16 @@ func (m *TokenOpened) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 		i--
 		dAtA[i] = 0xb2
 	}
+	if m.SignIn {
+		i--
+		if m.SignIn {
+			dAtA[i] = 1
+		} else {
+			dAtA[i] = 0
+		}
+		i--
+		dAtA[i] = 0x28
+	}
 	if len(m.Name) > 0 {
 		i -= len(m.Name)
 		copy(dAtA[i:], m.Name)
@@ -4453,6 +4463,13 @@ func (m *View) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 			dAtA[i] = 0xd2
 		}
 	}
+	if m.SignedInAt != 0 {
+		i = protohelpers.EncodeVarint(dAtA, i, uint64(m.SignedInAt))
+		i--
+		dAtA[i] = 0x1
+		i--
+		dAtA[i] = 0x88
+	}
 	if len(m.PushSubscriptions) > 0 {
 		for iNdEx := len(m.PushSubscriptions) - 1; iNdEx >= 0; iNdEx-- {
 			size, err := m.PushSubscriptions[iNdEx].MarshalToSizedBufferVT(dAtA[:i])
@@ -4794,6 +4811,11 @@ func (m *Head) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 		dAtA[i] = 0xa
 		i--
 		dAtA[i] = 0x82
+	}
+	if m.SignedInAt != 0 {
+		i = protohelpers.EncodeVarint(dAtA, i, uint64(m.SignedInAt))
+		i--
+		dAtA[i] = 0x60
 	}
 	if m.GraceLimit != 0 {
 		i = protohelpers.EncodeVarint(dAtA, i, uint64(m.GraceLimit))
@@ -6257,6 +6279,9 @@ func (m *TokenOpened) SizeVT() (n int) {
 	if l > 0 {
 		n += 1 + l + protohelpers.SizeOfVarint(uint64(l))
 	}
+	if m.SignIn {
+		n += 2
+	}
 	l = len(m.Address)
 	if l > 0 {
 		n += 2 + l + protohelpers.SizeOfVarint(uint64(l))
@@ -6947,6 +6972,9 @@ func (m *View) SizeVT() (n int) {
 			n += 2 + l + protohelpers.SizeOfVarint(uint64(l))
 		}
 	}
+	if m.SignedInAt != 0 {
+		n += 2 + protohelpers.SizeOfVarint(uint64(m.SignedInAt))
+	}
 	if len(m.Mentions) > 0 {
 		for _, e := range m.Mentions {
 			l = e.SizeVT()
@@ -7071,6 +7099,9 @@ func (m *Head) SizeVT() (n int) {
 	}
 	if m.GraceLimit != 0 {
 		n += 1 + protohelpers.SizeOfVarint(uint64(m.GraceLimit))
+	}
+	if m.SignedInAt != 0 {
+		n += 1 + protohelpers.SizeOfVarint(uint64(m.SignedInAt))
 	}
 	if m.Call != nil {
 		l = m.Call.SizeVT()
@@ -13241,6 +13272,26 @@ func (m *TokenOpened) UnmarshalVT(dAtA []byte) error {
 			}
 			m.Name = string(dAtA[iNdEx:postIndex])
 			iNdEx = postIndex
+		case 5:
+			if wireType != 0 {
+				return fmt.Errorf("proto: wrong wireType = %d for field SignIn", wireType)
+			}
+			var v int
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				v |= int(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+			m.SignIn = bool(v != 0)
 		case 550:
 			if wireType != 2 {
 				return fmt.Errorf("proto: wrong wireType = %d for field Address", wireType)
@@ -16896,6 +16947,25 @@ func (m *View) UnmarshalVT(dAtA []byte) error {
 				return err
 			}
 			iNdEx = postIndex
+		case 17:
+			if wireType != 0 {
+				return fmt.Errorf("proto: wrong wireType = %d for field SignedInAt", wireType)
+			}
+			m.SignedInAt = 0
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				m.SignedInAt |= int64(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
 		case 90:
 			if wireType != 2 {
 				return fmt.Errorf("proto: wrong wireType = %d for field Mentions", wireType)
@@ -17705,6 +17775,25 @@ func (m *Head) UnmarshalVT(dAtA []byte) error {
 				b := dAtA[iNdEx]
 				iNdEx++
 				m.GraceLimit |= int64(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+		case 12:
+			if wireType != 0 {
+				return fmt.Errorf("proto: wrong wireType = %d for field SignedInAt", wireType)
+			}
+			m.SignedInAt = 0
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				m.SignedInAt |= int64(b&0x7F) << shift
 				if b < 0x80 {
 					break
 				}

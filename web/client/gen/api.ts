@@ -84,6 +84,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/accounts": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Return the last sign-in of some agents, and whether they use two-factor authentication.
+         * @description Who: administrator (agent.manage).
+         */
+        post: operations["accounts"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/agents": {
         parameters: {
             query?: never;
@@ -4564,6 +4584,27 @@ export interface components {
             /** Format: int64 */
             since?: number;
         };
+        AccountSummary: {
+            agent: string;
+            /**
+             * Format: int64
+             * @description left out: none is known. For a session that began before cluster version 5 and has ended, the last change of presence
+             */
+            last_sign_in_at?: number;
+            /** @description to an identity of the provider of single sign-on */
+            linked: boolean;
+            second_factor: boolean;
+            /** @description by the agent's role */
+            second_factor_required: boolean;
+        };
+        Accounts: {
+            /** @description at most 200; unknown ones are left out */
+            agents: string[];
+        };
+        AccountsOK: {
+            /** @description in the order of the request */
+            accounts: components["schemas"]["AccountSummary"][];
+        };
         Action: {
             /**
              * @description those after set_priority only in rules
@@ -4681,7 +4722,7 @@ export interface components {
             among?: string[];
             /** @description also those who are deactivated */
             deactivated?: boolean;
-            /** @description for supervisors and administrators: the text may also be in the login or a skill */
+            /** @description for supervisors and administrators: the text may also be in the alias, the login, the e-mail address or a skill */
             details?: boolean;
             /** @description an agent who matches in any case, and is in the answer even if on another page */
             include?: string;
@@ -4695,6 +4736,14 @@ export interface components {
              * @description from 1; beyond the end = the last page. By default the page of include, or else the first
              */
             number?: number;
+            /** @description only agents of this queue */
+            queue?: string;
+            /** @description the id of a custom role, or a built-in role for those who have no custom role */
+            role?: string;
+            /** @description only agents who have a skill with this name, at any level */
+            skill?: string;
+            /** @description only members of this team */
+            team?: string;
             /** @description the name contains it, whatever its case and accents are */
             text?: string;
         };
@@ -5627,6 +5676,10 @@ export interface components {
              * @description that of the request, if what has not changed since is left out
              */
             since_version?: number;
+            /** @description with only: by the name of a skill, the number of active agents who have it */
+            skill_counts?: {
+                [key: string]: number;
+            };
             teams?: components["schemas"]["TeamConfig"][];
             /** Format: int64 */
             version: number;
@@ -13806,6 +13859,35 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["AccountOK"];
+                };
+            };
+            default: components["responses"]["Failure"];
+        };
+    };
+    accounts: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes the command a part of this trace, if traces are on. */
+                traceparent?: components["parameters"]["traceparent"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["Accounts"];
+            };
+        };
+        responses: {
+            /** @description Done. */
+            200: {
+                headers: {
+                    "X-Request-Id": components["headers"]["X-Request-Id"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["AccountsOK"];
                 };
             };
             default: components["responses"]["Failure"];
