@@ -67,7 +67,7 @@ export const words = {
   doNormal: 'تغيير الأولوية: عادية',
   doLow: 'تغيير الأولوية: منخفضة',
   doSkill: 'اشتراط المهارة {name}',
-  doStyle: 'ضبط النمط',
+  doStyle: 'ضبط نوع المحادثة',
   doAttribute: 'ضبط السمة {name}',
   doReply: 'الرد تلقائيًا',
   doNote: 'إضافة ملاحظة',

@@ -53,7 +53,7 @@ export const words = {
   doNormal: 'Priorität setzen: Normal',
   doLow: 'Priorität setzen: Niedrig',
   doSkill: 'Fähigkeit {name} verlangen',
-  doStyle: 'Stil setzen',
+  doStyle: 'Gesprächstyp setzen',
   doAttribute: 'Attribut {name} setzen',
   doReply: 'Automatisch antworten',
   doNote: 'Notiz hinzufügen',

@@ -53,7 +53,7 @@ export const words = {
   doNormal: 'Cambiar la prioridad: Normal',
   doLow: 'Cambiar la prioridad: Baja',
   doSkill: 'Requerir la habilidad {name}',
-  doStyle: 'Fijar el estilo',
+  doStyle: 'Fijar el tipo de conversación',
   doAttribute: 'Fijar el atributo {name}',
   doReply: 'Responder automáticamente',
   doNote: 'Añadir una nota',

@@ -53,7 +53,7 @@ export const words = {
   doNormal: 'Changer la priorité : Normale',
   doLow: 'Changer la priorité : Basse',
   doSkill: 'Exiger la compétence {name}',
-  doStyle: 'Définir le style',
+  doStyle: 'Définir le type de conversation',
   doAttribute: 'Définir l’attribut {name}',
   doReply: 'Répondre automatiquement',
   doNote: 'Ajouter une note',

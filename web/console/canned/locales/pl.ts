@@ -58,7 +58,7 @@ export const words = {
   doNormal: 'Ustaw priorytet: Normalny',
   doLow: 'Ustaw priorytet: Niski',
   doSkill: 'Wymagaj umiejętności {name}',
-  doStyle: 'Ustaw styl',
+  doStyle: 'Ustaw typ rozmowy',
   doAttribute: 'Ustaw atrybut {name}',
   doReply: 'Odpowiedz automatycznie',
   doNote: 'Dodaj notatkę',

@@ -61,7 +61,7 @@ export const words = {
   agentsChanged: 'معدّل',
   agentsNoLogin: 'الصف {row}: لا يوجد اسم دخول ولا عنوان بريد إلكتروني',
   agentsNoName: 'الصف {row}: الموظف الجديد «{name}» بلا اسم',
-  agentsTwice: 'الصف {row}: اسم الدخول «{name}» موجود أيضًا في الصف {other}',
+  agentsTwice: 'الصف {row}: اسم المستخدم «{name}» موجود أيضًا في الصف {other}',
   agentsSharedEmail: 'الصف {row}: لدى عدة موظفين العنوان {name}، لذا يحتاج الصف إلى اسم دخول',
   agentsQueue: 'الصف {row}: لا توجد قائمة «{name}»',
   agentsValue: 'الصف {row}: القيمة «{name}» غير مسموح بها في العمود {column}',

@@ -15,12 +15,12 @@ export const words = {
   setAsideFind: 'Absender oder Betreff',
   setAsideReason: 'Grund',
   setAsideAnyReason: 'Jeder Grund',
-  setAsideNone: 'Keine E-Mail ist aussortiert',
+  setAsideNone: 'Keine E-Mail ist gesperrt',
   setAsideNoneWhy: 'Hier erscheinen automatische Antworten, Newsletter, Rückläufer und unlesbare E-Mails.',
   setAsideNoneFound: 'Keine E-Mail passt',
   setAsideFailed: 'Die Liste konnte nicht geladen werden. {why}',
   setAsideFull:
-    'Der Kanal {name} hat keinen Platz für weitere aussortierte E-Mails und weist sie ab. Löschen Sie E-Mails, die Sie nicht brauchen.',
+    'Der Kanal {name} hat keinen Platz für weitere gesperrte E-Mails und weist sie ab. Löschen Sie E-Mails, die Sie nicht brauchen.',
   setAsideMore: 'Mehr anzeigen',
   setAsideNoSubject: 'Kein Betreff',
   setAsideNoSender: 'Unbekannter Absender',
@@ -50,7 +50,7 @@ export const words = {
   eraseMailsMeans: 'Das lässt sich nicht rückgängig machen. Kopien in Ihrem Postfach und in Sicherungen bleiben.',
   acceptedSenders: 'Zugelassene Absender',
   acceptedSendersNone: 'Kein Absender wird immer angenommen',
-  acceptedSendersNoneWhy: 'Sie können einen hinzufügen, wenn Sie eine aussortierte E-Mail in ein Ticket umwandeln.',
+  acceptedSendersNoneWhy: 'Sie können einen hinzufügen, wenn Sie eine gesperrte E-Mail in ein Ticket umwandeln.',
   acceptedSenderBy: 'Hinzugefügt von {name}',
   removeAcceptedSender: '{email} nicht mehr immer annehmen',
 };

@@ -15,12 +15,12 @@ export const words = {
   setAsideFind: 'Remitente o asunto',
   setAsideReason: 'Motivo',
   setAsideAnyReason: 'Cualquier motivo',
-  setAsideNone: 'No hay correos apartados',
+  setAsideNone: 'No hay correos suspendidos',
   setAsideNoneWhy: 'Aquí aparecen las respuestas automáticas, los boletines, los rebotes y los correos ilegibles.',
   setAsideNoneFound: 'Ningún correo coincide',
   setAsideFailed: 'No se ha podido cargar la lista. {why}',
   setAsideFull:
-    'El canal {name} no tiene espacio para más correos apartados y los rechaza. Borra los que no necesites.',
+    'El canal {name} no tiene espacio para más correos suspendidos y los rechaza. Borra los que no necesites.',
   setAsideMore: 'Mostrar más',
   setAsideNoSubject: 'Sin asunto',
   setAsideNoSender: 'Remitente desconocido',
@@ -49,7 +49,7 @@ export const words = {
   eraseMailsMeans: 'No se puede deshacer. Lo que haya en tu buzón y en las copias de seguridad se conserva.',
   acceptedSenders: 'Remitentes aceptados',
   acceptedSendersNone: 'Ningún remitente se acepta siempre',
-  acceptedSendersNoneWhy: 'Puedes añadir uno al convertir un correo apartado en ticket.',
+  acceptedSendersNoneWhy: 'Puedes añadir uno al convertir un correo suspendido en ticket.',
   acceptedSenderBy: 'Añadido por {name}',
   removeAcceptedSender: 'Dejar de aceptar siempre a {email}',
 };

@@ -15,13 +15,13 @@ export const words = {
   setAsideFind: 'Expéditeur ou objet',
   setAsideReason: 'Motif',
   setAsideAnyReason: 'Tous les motifs',
-  setAsideNone: 'Aucun e-mail n’est mis de côté',
+  setAsideNone: 'Aucun e-mail n’est suspendu',
   setAsideNoneWhy:
     'Les réponses automatiques, les newsletters, les avis de non-remise et les e-mails illisibles apparaissent ici.',
   setAsideNoneFound: 'Aucun e-mail ne correspond',
   setAsideFailed: 'La liste n’a pas pu être chargée. {why}',
   setAsideFull:
-    'Le canal {name} n’a plus de place pour les e-mails mis de côté et les refuse. Effacez ceux dont vous n’avez pas besoin.',
+    'Le canal {name} n’a plus de place pour les e-mails suspendus et les refuse. Effacez ceux dont vous n’avez pas besoin.',
   setAsideMore: 'Afficher plus',
   setAsideNoSubject: 'Sans objet',
   setAsideNoSender: 'Expéditeur inconnu',
@@ -51,7 +51,7 @@ export const words = {
   eraseMailsMeans: 'Cette action est irréversible. Les copies dans votre boîte et dans les sauvegardes restent.',
   acceptedSenders: 'Expéditeurs acceptés',
   acceptedSendersNone: 'Aucun expéditeur n’est accepté d’office',
-  acceptedSendersNoneWhy: 'Vous pouvez en ajouter un en convertissant en ticket un e-mail mis de côté.',
+  acceptedSendersNoneWhy: 'Vous pouvez en ajouter un en convertissant en ticket un e-mail suspendu.',
   acceptedSenderBy: 'Ajouté par {name}',
   removeAcceptedSender: 'Ne plus accepter d’office {email}',
 };

@@ -15,12 +15,12 @@ export const words = {
   setAsideFind: 'Nadawca lub temat',
   setAsideReason: 'Powód',
   setAsideAnyReason: 'Dowolny powód',
-  setAsideNone: 'Brak odfiltrowanych e-maili',
+  setAsideNone: 'Brak zawieszonych e-maili',
   setAsideNoneWhy: 'Tu pojawiają się automatyczne odpowiedzi, newslettery, zwroty i nieczytelne e-maile.',
   setAsideNoneFound: 'Żaden e-mail nie pasuje',
   setAsideFailed: 'Nie udało się wczytać listy. {why}',
   setAsideFull:
-    'Kanał {name} nie ma miejsca na kolejne odfiltrowane e-maile i je odrzuca. Usuń te, których nie potrzebujesz.',
+    'Kanał {name} nie ma miejsca na kolejne zawieszone e-maile i je odrzuca. Usuń te, których nie potrzebujesz.',
   setAsideMore: 'Pokaż więcej',
   setAsideNoSubject: 'Bez tematu',
   setAsideNoSender: 'Nieznany nadawca',
@@ -54,7 +54,7 @@ export const words = {
   eraseMailsMeans: 'Nie można tego cofnąć. Kopie w Twojej skrzynce i w kopiach zapasowych pozostają.',
   acceptedSenders: 'Akceptowani nadawcy',
   acceptedSendersNone: 'Żaden nadawca nie jest zawsze akceptowany',
-  acceptedSendersNoneWhy: 'Możesz go dodać, zamieniając odfiltrowany e-mail w zgłoszenie.',
+  acceptedSendersNoneWhy: 'Możesz go dodać, zamieniając zawieszony e-mail w zgłoszenie.',
   acceptedSenderBy: 'Dodane przez: {name}',
   removeAcceptedSender: 'Przestań zawsze akceptować {email}',
 };

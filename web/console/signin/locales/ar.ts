@@ -1,7 +1,7 @@
 export const words = {
   signInContinue: 'متابعة',
   signInBack: 'رجوع',
-  secondFactor: 'العامل الثاني',
+  secondFactor: 'المصادقة الثنائية',
   secondFactorMeans: 'يطلب رمزًا من تطبيق المصادقة بعد كلمة المرور',
   scanQr:
     'امسح رمز QR بتطبيق مصادقة أو اكتب المفتاح فيه، ثم أدخل الرمز الذي يظهر. المفتاح الذي مسحته سابقًا لا يعمل هنا.',
@@ -13,7 +13,7 @@ export const words = {
   recoveryCodesLeft: 'مفعّل. رموز الاسترداد المتبقية: {n}',
   setUpFactor: 'إعداد',
   replaceFactor: 'استبدال',
-  removeFactor: 'إزالة العامل الثاني',
+  removeFactor: 'إيقاف المصادقة الثنائية',
   setUpAccount: 'إعداد حسابك',
   choosePassword:
     'يعمل رابطك مرة واحدة فقط. اختر كلمة مرور لتسجيل الدخول بها من الآن. إذا سجّلت الخروج قبل ذلك فستحتاج إلى دعوة جديدة.',

@@ -1,7 +1,7 @@
 export const words = {
   signInContinue: 'Weiter',
   signInBack: 'Zurück',
-  secondFactor: 'Zweiter Faktor',
+  secondFactor: 'Zwei-Faktor-Authentifizierung',
   secondFactorMeans: 'Fragt nach dem Passwort einen Code aus einer Authenticator-App ab',
   scanQr:
     'Scannen Sie den QR-Code mit einer Authenticator-App oder tippen Sie dort den Schlüssel ein. Geben Sie dann den angezeigten Code ein. Ein früher gescannter Schlüssel funktioniert hier nicht.',
@@ -14,7 +14,7 @@ export const words = {
   recoveryCodesLeft: 'Aktiv. Übrige Wiederherstellungscodes: {n}',
   setUpFactor: 'Einrichten',
   replaceFactor: 'Ersetzen',
-  removeFactor: 'Zweiten Faktor entfernen',
+  removeFactor: 'Zwei-Faktor-Authentifizierung ausschalten',
   setUpAccount: 'Konto einrichten',
   choosePassword:
     'Ihr Link gilt nur einmal. Wählen Sie ein Passwort, mit dem Sie sich künftig anmelden. Wenn Sie sich vorher abmelden, brauchen Sie eine neue Einladung.',

@@ -1,7 +1,7 @@
 export const words = {
   signInContinue: 'Continuar',
   signInBack: 'Volver',
-  secondFactor: 'Segundo factor',
+  secondFactor: 'Autenticación de dos factores',
   secondFactorMeans: 'Pide un código de una aplicación de autenticación tras la contraseña',
   scanQr:
     'Escanea el código QR con una aplicación de autenticación o escribe en ella la clave. Después, introduce el código que muestra. Una clave escaneada antes no sirve aquí.',
@@ -14,7 +14,7 @@ export const words = {
   recoveryCodesLeft: 'Activado. Códigos de recuperación restantes: {n}',
   setUpFactor: 'Configurar',
   replaceFactor: 'Sustituir',
-  removeFactor: 'Quitar el segundo factor',
+  removeFactor: 'Desactivar la autenticación de dos factores',
   setUpAccount: 'Configura tu cuenta',
   choosePassword:
     'Tu enlace solo funciona una vez. Elige una contraseña para iniciar sesión a partir de ahora. Si cierras la sesión antes, necesitarás una nueva invitación.',

@@ -1,7 +1,7 @@
 export const words = {
   signInContinue: 'Continuer',
   signInBack: 'Retour',
-  secondFactor: 'Second facteur',
+  secondFactor: 'Authentification à deux facteurs',
   secondFactorMeans: 'Demande un code d’une application d’authentification après le mot de passe',
   scanQr:
     'Scannez le code QR avec une application d’authentification, ou saisissez-y la clé. Entrez ensuite le code affiché. Une clé scannée auparavant ne fonctionne pas ici.',
@@ -14,7 +14,7 @@ export const words = {
   recoveryCodesLeft: 'Activé. Codes de récupération restants : {n}',
   setUpFactor: 'Configurer',
   replaceFactor: 'Remplacer',
-  removeFactor: 'Retirer le second facteur',
+  removeFactor: 'Désactiver l’authentification à deux facteurs',
   setUpAccount: 'Configurez votre compte',
   choosePassword:
     'Votre lien ne fonctionne qu’une fois. Choisissez un mot de passe pour vos prochaines connexions. Si vous vous déconnectez avant, il vous faudra une nouvelle invitation.',

@@ -1,7 +1,7 @@
 export const words = {
   signInContinue: 'Dalej',
   signInBack: 'Wróć',
-  secondFactor: 'Drugi składnik',
+  secondFactor: 'Uwierzytelnianie dwuskładnikowe',
   secondFactorMeans: 'Po haśle wymaga kodu z aplikacji uwierzytelniającej',
   scanQr:
     'Zeskanuj kod QR aplikacją uwierzytelniającą lub wpisz w niej klucz. Potem podaj wyświetlony kod. Klucz zeskanowany wcześniej tutaj nie zadziała.',
@@ -14,7 +14,7 @@ export const words = {
   recoveryCodesLeft: 'Włączony. Pozostałe kody odzyskiwania: {n}',
   setUpFactor: 'Skonfiguruj',
   replaceFactor: 'Zastąp',
-  removeFactor: 'Usuń drugi składnik',
+  removeFactor: 'Wyłącz uwierzytelnianie dwuskładnikowe',
   setUpAccount: 'Skonfiguruj konto',
   choosePassword:
     'Twój link działa tylko raz. Wybierz hasło, którym będziesz się logować. Jeśli wcześniej się wylogujesz, potrzebne będzie nowe zaproszenie.',

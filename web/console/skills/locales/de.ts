@@ -67,7 +67,7 @@ export const words = {
     not_accepting: 'Nicht verfügbar',
     no_room: 'Kein freier Platz oder eine andere offene Anfrage',
     wrap_up: 'In der Nachbearbeitung eines Chats',
-    no_queue_room: 'Am Limit dieser Warteschlange',
+    no_queue_room: 'Kapazität in dieser Warteschlange erreicht',
     lacks_skill: 'Ohne erforderliche Fähigkeit oder Stufe',
     passed_over: 'Zuvor abgelehnt oder verpasst',
     unanswered: 'Der Server konnte nicht rechtzeitig anfragen',

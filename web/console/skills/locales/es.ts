@@ -67,7 +67,7 @@ export const words = {
     not_accepting: 'No disponible',
     no_room: 'Sin puesto libre, o con otra solicitud abierta',
     wrap_up: 'En el trabajo posterior a un chat',
-    no_queue_room: 'En el límite de esta cola',
+    no_queue_room: 'Sin capacidad en esta cola',
     lacks_skill: 'Sin la habilidad o el nivel requeridos',
     passed_over: 'Ya la rechazó o la perdió',
     unanswered: 'El servidor no pudo preguntar a tiempo',

@@ -67,7 +67,7 @@ export const words = {
     not_accepting: 'Indisponible',
     no_room: 'Aucune place libre, ou une autre demande en cours',
     wrap_up: 'En post-traitement après un chat',
-    no_queue_room: 'À la limite de cette file',
+    no_queue_room: 'Capacité atteinte dans cette file',
     lacks_skill: 'Sans la compétence ou le niveau requis',
     passed_over: 'L’a déjà refusée ou manquée',
     unanswered: 'Le serveur n’a pas pu demander à temps',

@@ -66,7 +66,7 @@ export const words = {
     not_accepting: 'Nie przyjmuje',
     no_room: 'Brak wolnego miejsca lub inne otwarte zapytanie',
     wrap_up: 'W trakcie pracy po czacie',
-    no_queue_room: 'Osiągnięty limit tej kolejki',
+    no_queue_room: 'Brak pojemności w tej kolejce',
     lacks_skill: 'Brak wymaganej umiejętności lub poziomu',
     passed_over: 'Wcześniej odrzucone lub nieodebrane',
     unanswered: 'Serwer nie zdążył zapytać',
