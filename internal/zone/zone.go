@@ -3,6 +3,7 @@ package zone
 
 import (
 	"fmt"
+	"strings"
 	"sync"
 	"time"
 	_ "time/tzdata" // for machines without a database
@@ -32,4 +33,21 @@ func OrUTC(name string) *time.Location {
 		return time.UTC
 	}
 	return at
+}
+
+var regions = []string{"Europe", "America", "Asia", "Africa", "Australia", "Pacific", "Atlantic", "Indian"}
+
+// Suggest returns the zone that has the name of a city, such as Europe/London for "london", or "" if there is none.
+func Suggest(city string) string {
+	words := strings.Fields(strings.ToLower(strings.ReplaceAll(city, "_", " ")))
+	for i, word := range words {
+		words[i] = strings.ToUpper(word[:1]) + word[1:]
+	}
+	for _, region := range regions {
+		name := region + "/" + strings.Join(words, "_")
+		if _, err := time.LoadLocation(name); err == nil {
+			return name
+		}
+	}
+	return ""
 }

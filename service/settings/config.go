@@ -63,10 +63,18 @@ func testIdentity(_ context.Context, x *service.Exec, b *protocol.TestIdentity) 
 	return &protocol.TestIdentityOK{Accepted: why == "", Why: why, ID: who.Subject, Name: who.Name, Email: who.Email}, nil
 }
 
+// unknownZone refuses a time zone. For the name of a city it says which zone is meant.
+func unknownZone(field, name string) *protocol.Error {
+	if meant := zone.Suggest(name); meant != "" {
+		return service.Invalid(field).Say("This time zone is not known. Use %s.", meant)
+	}
+	return service.Invalid(field)
+}
+
 func putSettings(_ context.Context, x *service.Exec, b *protocol.PutSettings) (service.Plan, *protocol.Error) {
 	if b.Zone != nil {
 		if _, err := zone.Find(*b.Zone); err != nil {
-			return service.Plan{}, service.Invalid("zone")
+			return service.Plan{}, unknownZone("zone", *b.Zone)
 		}
 	}
 	if err := guardInvitationInbox(x, &b.Settings); err != nil {
@@ -84,7 +92,7 @@ func putPool(_ context.Context, x *service.Exec, b *protocol.PutPool) (service.P
 func putQueue(_ context.Context, x *service.Exec, b *protocol.PutQueue) (service.Plan, *protocol.Error) {
 	if b.Hours != nil {
 		if _, err := zone.Find(b.Hours.Zone); err != nil {
-			return service.Plan{}, service.Invalid("hours")
+			return service.Plan{}, unknownZone("hours", b.Hours.Zone)
 		}
 	}
 	o := &centre.Queue{}
