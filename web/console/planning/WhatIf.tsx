@@ -31,6 +31,22 @@ const FIGURES: Record<string, (f: Figures) => string | number> = {
   waiting: (f) => f.waiting,
 };
 
+/** The figures that are better when they are higher (1) or lower (-1). The others have no good direction. */
+const DIRECTIONS: Partial<Record<keyof Figures, 1 | -1>> = {
+  mean_wait_ms: -1,
+  p90_wait_ms: -1,
+  service_level: 1,
+  abandonment: -1,
+  waiting: -1,
+};
+
+/** Says whether the changes make a figure better or worse. */
+function Verdict({ figure, from, to }: { figure: keyof Figures; from: Figures; to: Figures }) {
+  const gain = (Number(to[figure]) - Number(from[figure])) * (DIRECTIONS[figure] ?? 0);
+  if (!gain) return null;
+  return <span className={`chip ${gain > 0 ? 'ok' : 'bad'}`}>{t(gain > 0 ? 'replayBetter' : 'replayWorse')}</span>;
+}
+
 interface Props {
   /** The commands that saving would send. */
   changes: NonNullable<BodyOf<'what_if'>['changes']>;
@@ -145,11 +161,18 @@ function Comparison({ result, queue = '' }: { result: Result; queue: string | un
           {Object.entries(FIGURES).map(([figure, of]) => {
             const values = CASES.map((name) => of(shown[name]));
             if (values.every((value) => value === 0)) return null;
+            const differs = values[1] !== values[2];
+            const comparable = differs && !values.slice(1).includes(UNKNOWN);
             return (
-              <tr key={figure} className={values[1] === values[2] ? undefined : 'differs'}>
+              <tr key={figure} className={differs ? 'differs' : undefined}>
                 <th scope="row">{list('replayFigures')[figure]}</th>
                 {values.map((value, i) => (
-                  <td key={CASES[i]}>{typeof value === 'number' ? number(value) : value}</td>
+                  <td key={CASES[i]}>
+                    {typeof value === 'number' ? number(value) : value}
+                    {CASES[i] === 'changed' && comparable && (
+                      <Verdict figure={figure as keyof Figures} from={shown.unchanged} to={shown.changed} />
+                    )}
+                  </td>
                 ))}
               </tr>
             );

@@ -9,6 +9,8 @@ export const words = {
     month: 'آخر 30 يومًا',
   },
   replayOnlyQueue: 'قائمة الانتظار هذه وفائضها فقط',
+  replayBetter: 'أفضل',
+  replayWorse: 'أسوأ',
   startReplay: 'إعادة التشغيل',
   stopReplay: 'إيقاف',
   simulating: 'المحاكاة جارية…',

@@ -10,6 +10,8 @@ export const words = {
     month: 'Letzte 30 Tage',
   },
   replayOnlyQueue: 'Nur diese Warteschlange und ihr Überlauf',
+  replayBetter: 'Besser',
+  replayWorse: 'Schlechter',
   startReplay: 'Nachspielen',
   stopReplay: 'Anhalten',
   simulating: 'Die Simulation läuft …',

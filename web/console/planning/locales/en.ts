@@ -9,6 +9,8 @@ export const words = {
     month: 'Last 30 days',
   },
   replayOnlyQueue: 'Only this queue and its overflow',
+  replayBetter: 'Better',
+  replayWorse: 'Worse',
   startReplay: 'Replay',
   stopReplay: 'Stop',
   simulating: 'The simulation is running…',

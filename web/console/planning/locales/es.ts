@@ -10,6 +10,8 @@ export const words = {
     month: 'Últimos 30 días',
   },
   replayOnlyQueue: 'Solo esta cola y su desbordamiento',
+  replayBetter: 'Mejor',
+  replayWorse: 'Peor',
   startReplay: 'Reproducir',
   stopReplay: 'Detener',
   simulating: 'La simulación está en curso…',

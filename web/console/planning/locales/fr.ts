@@ -10,6 +10,8 @@ export const words = {
     month: '30 derniers jours',
   },
   replayOnlyQueue: 'Seulement cette file et son débordement',
+  replayBetter: 'Mieux',
+  replayWorse: 'Moins bien',
   startReplay: 'Rejouer',
   stopReplay: 'Arrêter',
   simulating: 'La simulation est en cours…',

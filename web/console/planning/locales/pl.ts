@@ -10,6 +10,8 @@ export const words = {
     month: 'Ostatnie 30 dni',
   },
   replayOnlyQueue: 'Tylko ta kolejka i jej przepełnienie',
+  replayBetter: 'Lepiej',
+  replayWorse: 'Gorzej',
   startReplay: 'Odtwórz',
   stopReplay: 'Zatrzymaj',
   simulating: 'Trwa symulacja…',
