@@ -52,6 +52,7 @@ test('ci: a banned customer is told so until a supervisor lifts the ban', async 
   await anna.frame.getByRole('heading', { name: 'You cannot use this chat' }).waitFor();
   await marta.page.getByText('You banned the customer.').waitFor();
   const ines = await place.supervisor();
+  await ines.page.getByRole('link', { name: /^Settings/ }).click();
   await ines.page.getByRole('link', { name: 'Bans' }).click();
   await ines.page.getByText('Sells watches').waitFor();
   await ines.page.getByText(/^Until .*, by Marta/).waitFor();

@@ -34,7 +34,6 @@ BEGIN:VEVENT\r\nDTSTART:20091001T100000Z\r\nDTEND:20091001T110000Z\r\nSUMMARY:Me
 test('ci: a week is set, copied and saved; a calendar is imported', async () => {
   const one = await settings();
   const { page, week } = one;
-  await week.getByText('Open now, never closes').waitFor();
   await week.getByRole('switch', { name: /^Always open/ }).uncheck();
   await week.getByLabel('Monday: closes at').fill('12:30');
   await week.getByRole('button', { name: 'Monday: Add hours' }).click();
@@ -61,7 +60,8 @@ test('ci: a week is set, copied and saved; a calendar is imported', async () => 
   await week.getByRole('button', { name: 'Add date' }).click();
   await week.getByLabel('Date').nth(3).waitFor();
   assert.equal(await week.locator('.fault').count(), 0, 'nothing is missing before anything is typed');
-  await page.getByText('Mon–Fri 09:00-12:30 + 13:00-16:00').waitFor();
+  await page.getByRole('button', { name: '1 change' }).click();
+  await page.locator('.changes').getByText('Mon–Fri 09:00-12:30 + 13:00-16:00').waitFor();
   await page.getByRole('radio', { name: /^Leave a ticket/ }).check();
   await page.getByText(/^Tickets cannot be answered yet: .*Nordlicht/).waitFor();
   await page.getByRole('radio', { name: /^Wait in the chat/ }).check();

@@ -62,6 +62,7 @@ test('a supervisor reads a set-aside e-mail safely, turns it into a ticket, and 
   page.on('request', (request) => request.url().includes('tracked') && tracked.push(request.url()));
   const button = (name, within = page) => within.getByRole('button', { name });
   const dialog = page.getByRole('dialog');
+  await page.getByRole('link', { name: /^Settings \d+$/ }).click();
   await page.getByRole('link', { name: 'Suspended e-mail' }).click();
   const card = page.locator('.card', { hasText: 'Spare part' });
   await card.getByText('Newsletter or list').waitFor();
@@ -90,6 +91,7 @@ test('a supervisor reads a set-aside e-mail safely, turns it into a ticket, and 
   assert.deepEqual(tracked, []);
   await page.keyboard.press('Escape');
 
+  await page.getByRole('link', { name: /^Settings/ }).click();
   await page.getByRole('link', { name: 'Suspended e-mail' }).click();
   await button('Erase').click();
   await button('Erase', dialog).click();

@@ -37,6 +37,7 @@ test('what if a queue had another limit, and how many agents it needs next week'
 
   await page.goto(`${place.demo.base}/settings/queues/${support}`);
   await page.getByLabel('Agent capacity in this queue').fill('1');
+  await page.getByRole('button', { name: 'What if…' }).click();
   const card = page.getByRole('region', { name: 'What if' });
   await card.getByRole('button', { name: 'Replay' }).click();
   await card.getByText('Without changes, the replay is close to what happened.').waitFor();
@@ -47,6 +48,7 @@ test('what if a queue had another limit, and how many agents it needs next week'
     .allTextContents();
   const [actual, unchanged, changed] = levels.map((text) => parseInt(text));
   assert.ok(Math.abs(actual - unchanged) <= 2 && changed < unchanged - 5, levels.join());
+  await card.getByRole('row', { name: /^Service level.*Worse$/ }).waitFor();
   const replayed = card.getByLabel('Customers of').getByRole('option');
   assert.ok((await replayed.count()) > 2);
   await card.getByLabel('Only this queue and its overflow').check();
@@ -55,9 +57,10 @@ test('what if a queue had another limit, and how many agents it needs next week'
   assert.deepEqual(await replayed.allTextContents(), ['All queues', 'Support']);
   await look(ines, 'what-if', card);
   await page.getByRole('button', { name: 'Discard' }).click();
-  await card.getByText('Replay again to see their effect.').waitFor();
+  await card.waitFor({ state: 'detached' });
   assert.equal((await admin.call('config')).version, version);
 
+  await page.getByRole('link', { name: 'Back to work' }).click();
   await page.getByRole('link', { name: 'Reports' }).click();
   await page.route(
     '**/api/v1/staffing',

@@ -36,7 +36,7 @@ test('ci: two messages on different pages, one in two languages, with their figu
   await page.locator('.rule-lead', { hasText: 'the inbox is Nordlicht Outdoor' }).waitFor();
   await addMessage(admin, 'Tents', '?tents', async () => {
     await control(page, 'Text').fill('Which tent do you need?');
-    await control(page, 'Add language').selectOption('de');
+    await control(page, 'Add language').fill('German');
     await control(page, 'German').fill('Hier ist {{agent.name}}. Welches Zelt?');
     await control(page, 'Author').selectOption({ label: 'Marta Kowalczyk' });
     await accessible(admin, 'the editor of a proactive message');

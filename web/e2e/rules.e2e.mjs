@@ -189,7 +189,7 @@ test('ci: a keyword rule is tried, saved, and named in the timeline', async () =
   await then.getByRole('button', { name: 'Add action' }).click();
   await choose(then, 'Action', 'reply');
   await control(then, 'Text').fill('We will hurry');
-  await choose(then, 'Add language', 'German');
+  await control(then, 'Add language').fill('German');
   await page.keyboard.type('Wir beeilen uns, ');
   await choose(then, 'Insert variable', '{{customer.first_name}}');
   await page.getByText('When the customer writes and the message contains “friday”, add the label Deadline').waitFor();

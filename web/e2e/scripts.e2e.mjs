@@ -194,6 +194,7 @@ test('in reasons of bans', async () => {
     await admin.call('ban', { contact: (await admin.call('view', { conv: id })).row.contact, reason });
   }
   const ines = await place.supervisor();
+  await ines.page.getByRole('link', { name: /^Settings/ }).click();
   await ines.page.getByRole('link', { name: 'Bans' }).click();
   await until(async () => {
     const all = await ines.page.locator('body').textContent();

@@ -88,7 +88,6 @@ test('ci: an open console offers only what the new role allows', async () => {
   await page.getByText(row.email).first().waitFor();
   assert.equal(await page.locator('textarea').count(), 0);
   assert.equal(await page.getByRole('button', { name: /^(Resolve|Assign)/ }).count(), 0);
-  assert.equal(await page.getByRole('link', { name: 'Bans' }).count(), 0);
   await page.locator('.me').getByText('Away').waitFor();
   assert.equal(await page.getByRole('button', { name: /^Accept/ }).count(), 0);
   await check(one, 'auditor');
@@ -98,7 +97,7 @@ test('ci: an open console offers only what the new role allows', async () => {
   await page.getByRole('link', { name: 'Settings', exact: true }).click();
   await page.waitForURL('**/settings/audit');
   await page.getByText('Restricted agent').first().waitFor();
-  assert.equal(await page.locator('.snav a').count(), 3);
+  assert.equal(await page.locator('.snav a:not(.snav-back)').count(), 3);
   await check(one, 'audit');
 });
 

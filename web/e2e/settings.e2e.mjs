@@ -69,8 +69,8 @@ test('everyday: an offer’s time: default in grey, changed, saved by key, back 
   assert.equal(await offer.getAttribute('placeholder'), '30');
   assert.equal(await one.bar.count(), 0);
   await offer.fill('20');
-  await one.bar.getByText('1 change', { exact: true }).waitFor();
-  await page.getByRole('complementary').getByText('20 seconds').waitFor();
+  await one.bar.getByRole('button', { name: '1 change' }).click();
+  await page.locator('.changes').getByText('20 seconds').waitFor();
   await page.keyboard.press('Control+s');
   await one.saved();
   assert.equal((await queue('Support')).offer_ms, 20_000);
@@ -93,6 +93,7 @@ test('faults stand at their fields, the bar counts them and jumps, also to anoth
   await page.locator('.tbl').getByRole('link', { name: 'Sales' }).click();
   await one.field(/^Queue priority/).fill('120');
   await one.field('Maximum wait time').fill('soon');
+  await page.keyboard.press('Tab');
   await page.getByText('From 1 to 100').waitFor();
   await page.getByText('Enter a duration').waitFor();
   await page.getByRole('link', { name: 'Agents', exact: true }).click();
@@ -158,7 +159,7 @@ test('leaving with changes asks once, by link and by Back; between pages of the 
     .getByRole('link', { name: /^General/ })
     .click();
   assert.equal(await one.field('Default chat capacity').inputValue(), '6');
-  await page.getByRole('link', { name: 'Live dashboard' }).click();
+  await page.getByRole('link', { name: 'Back to work' }).click();
   const sheet = page.getByRole('dialog', { name: 'Leave without saving?' });
   await sheet.getByRole('button', { name: 'Stay' }).click();
   await sheet.waitFor({ state: 'detached' });
@@ -167,15 +168,15 @@ test('leaving with changes asks once, by link and by Back; between pages of the 
   await page.getByPlaceholder(/^Find anything/).fill('wall');
   await page.keyboard.press('Enter');
   await sheet.getByRole('button', { name: 'Stay' }).click();
-  await page.getByRole('link', { name: 'Live dashboard' }).click();
+  await page.getByRole('link', { name: 'Back to work' }).click();
   await accessible(one, 'leave?');
   await sheet.getByRole('button', { name: 'Leave without saving' }).click();
-  await page.getByRole('heading', { name: 'Live dashboard' }).waitFor();
+  await page.waitForURL('**/work');
   await page.goBack();
   await one.field('Default chat capacity').fill('5');
   await page.goForward();
   await sheet.getByRole('button', { name: 'Save and leave' }).click();
-  await page.getByRole('heading', { name: 'Live dashboard' }).waitFor();
+  await page.waitForURL('**/work');
   assert.equal((await config()).settings.limit, 5);
   await one.context.close();
 });
@@ -186,7 +187,8 @@ test('a queue from which agents pick by hand; a script that does not know the se
   await page.locator('.tbl').getByRole('link', { name: 'Support' }).click();
   const only = page.getByRole('switch', { name: 'Manual assignment' });
   await only.check();
-  await page.getByRole('complementary').getByText('Takes effect: immediately, except for open offers').waitFor();
+  await one.bar.getByRole('button', { name: '1 change' }).click();
+  await page.locator('.changes').getByText('Takes effect: immediately, except for open offers').waitFor();
   await one.save();
   await one.saved();
   const { pull_only: set, ...old } = await queue('Support');
@@ -205,7 +207,7 @@ test('a new queue with a member, ranked by key', async () => {
   const { page } = one;
   await page.getByRole('button', { name: 'New queue' }).click();
   await one.save();
-  await page.getByText('Queue name is required').or(one.bar.getByText('1 field needs attention')).first().waitFor();
+  await page.getByText('Queue name is required').waitFor();
   await one.field('Queue name').fill('Returns');
   await page.getByLabel('Add member').selectOption({ label: 'Marta Kowalczyk' });
   await page.getByRole('textbox', { name: 'Rank of Marta Kowalczyk' }).focus();
@@ -215,6 +217,7 @@ test('a new queue with a member, ranked by key', async () => {
   const made = await queue('Returns');
   const marta = (await config()).agents.find((a) => a.name === 'Marta Kowalczyk');
   assert.equal(marta.queues.find((m) => m.queue === made.id).rank, 2);
+  await page.getByRole('link', { name: 'Back to work' }).click();
   await page
     .getByRole('navigation', { name: 'Main' })
     .getByRole('link', { name: /^Returns/ })
@@ -294,6 +297,7 @@ test('ci: the look: the preview follows what is typed, a colour that can not be 
   await until(() => preview.locator('html').evaluate((html) => html.dataset.theme === 'dark'), 'the dark preview');
 
   await one.field(/^Brand colour/).fill('#7a7a7a');
+  await page.keyboard.press('Tab');
   await page.getByText('Text on this colour has a contrast of 4.2:1').waitFor();
   await one.save();
   assert.equal((await config()).inboxes.find((i) => i.name === 'Nordlicht advice').brand, '#0b6c80');
@@ -307,6 +311,7 @@ test('ci: the look: the preview follows what is typed, a colour that can not be 
   await page.getByText(`frame-src ${place.demo.base} blob:`).waitFor(); // without blob:, Firefox saves no file
   await page.getByRole('link', { name: /^Privacy/ }).click();
   await one.field('Allowed sites').fill('https://shop.example/\nhttps://www.shop.example');
+  await page.keyboard.press('Tab');
   await page.getByText('only scheme and host, such as https://shop.example').waitFor();
   await one.context.close();
 });
@@ -545,6 +550,12 @@ test('an agent does not get in, and a supervisor not into the pages of administr
     const one = await fresh(role);
     await one.page.goto(`${place.demo.base}/settings/inboxes`);
     await one.page.waitForURL(leadsTo);
+    if (role === 'supervisor') {
+      const back = one.page.getByRole('link', { name: 'Back to work' });
+      await back.waitFor();
+      assert.equal(await one.page.getByRole('link', { name: /^Inboxes/ }).count(), 0);
+      await back.click();
+    }
     await one.page.getByRole('link', { name: /^My work/ }).waitFor();
     assert.equal(
       await one.page
@@ -553,7 +564,6 @@ test('an agent does not get in, and a supervisor not into the pages of administr
         .count(),
       links,
     );
-    assert.equal(await one.page.getByRole('link', { name: /^Inboxes/ }).count(), 0);
     await one.context.close();
   }
 });
@@ -583,6 +593,7 @@ test('no violation with a fault and unsaved changes', async () => {
     .getByRole('textbox', { name: /^Capacity of/ })
     .first()
     .fill('2000');
+  await one.page.keyboard.press('Tab');
   await one.bar.waitFor();
   await accessibleInBothSchemes(one, 'a fault, the bar, the queues of an agent');
   await one.context.close();
@@ -591,7 +602,7 @@ test('no violation with a fault and unsaved changes', async () => {
 /** Neither the page nor a part that scrolls in it goes to the side; tables and tabs may, in a box of their own. */
 async function fits({ page }, what) {
   const wide = await page.evaluate(() =>
-    [document.documentElement, ...document.querySelectorAll('.set, .form, .eff, .settop, .save')]
+    [document.documentElement, ...document.querySelectorAll('.set, .form, .settop, .save')]
       .filter((e) => e.scrollWidth > e.clientWidth + 1)
       .map((e) => `${e.className || e.tagName} ${e.scrollWidth} > ${e.clientWidth}`),
   );

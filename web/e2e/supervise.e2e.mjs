@@ -118,6 +118,7 @@ test('ci: a supervisor replays the chats of a queue with another limit, and noth
   const { page, centre } = one;
   const { version } = await centre.config;
   await page.getByLabel('Agent capacity in this queue').fill('1');
+  await page.getByRole('button', { name: 'What if…' }).click();
   const card = page.getByRole('region', { name: 'What if' });
   await card.getByRole('button', { name: 'Replay' }).click();
   await card
@@ -125,8 +126,10 @@ test('ci: a supervisor replays the chats of a queue with another limit, and noth
     .getByRole('row', { name: /^Service level/ })
     .waitFor();
   assert.equal(await card.getByLabel('Customers of').inputValue(), one.ids.support);
-  await page.getByRole('button', { name: 'Discard' }).click();
+  await card.getByLabel('Time to replay').selectOption('day');
   await card.getByText('Replay again to see their effect.').waitFor();
+  await page.getByRole('button', { name: 'Discard' }).click();
+  await card.waitFor({ state: 'detached' });
   assert.equal((await centre.config).version, version);
   await one.leave();
 });

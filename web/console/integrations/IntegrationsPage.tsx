@@ -64,7 +64,6 @@ export function IntegrationsPage<T extends Entry, L>(props: Props<T, L>) {
       <Page
         crumbs={[home]}
         title={texts.title}
-        full
         actions={
           <Link className="btn sm" to={`${path}/new`}>
             <Icon name="plus" className="sm" />
@@ -113,7 +112,7 @@ export function IntegrationsPage<T extends Entry, L>(props: Props<T, L>) {
     deleted: () => (refresh(), setDeletedId(id)),
   };
   return (
-    <Page crumbs={[home, [texts.title, path]]} title={id === 'new' ? texts.create : (entry?.name ?? texts.title)} full>
+    <Page crumbs={[home, [texts.title, path]]} title={id === 'new' ? texts.create : (entry?.name ?? texts.title)}>
       <div className="integration" key={id}>
         {fault}
         {fresh && (fresh.secret || fresh.token) && <Credentials secrets={fresh} close={() => setCreated({ id })} />}

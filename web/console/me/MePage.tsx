@@ -31,11 +31,11 @@ export function MePage({ leave }: { leave: (why: string) => void }) {
         <h1 className="grow">{t('mySettings')}</h1>
       </div>
       <div className="page" role="region" aria-label={t('settings')} tabIndex={0}>
+        <Account leave={leave} />
         <Look />
         <Writing />
         <Alerts />
         <KeySettings />
-        <Account leave={leave} />
       </div>
     </>
   );

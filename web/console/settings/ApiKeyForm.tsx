@@ -4,6 +4,7 @@ import { blank } from '../../kit/blank';
 import { useLive } from '../session/context';
 import { errorText } from '../session/errorText';
 import { useEditorState } from './editorContext';
+import { FormBar } from './FormBar';
 import { count, list, t } from './locales';
 import { field } from './model/fields';
 import { Searchable } from './Searchable';
@@ -54,11 +55,16 @@ export function ApiKeyForm({ permissions, close }: { permissions: Permission[]; 
     }
   };
   return (
-    <div role="group" className="apikey-form" aria-label={t('newApiKey')} onChange={() => setError('')}>
-      <div>
-        <label className="lbl" htmlFor="apikey-name">
-          {t('keyName')}
-        </label>
+    <div role="group" className="apikey-form form-rows" aria-label={t('newApiKey')} onChange={() => setError('')}>
+      <div className="frow">
+        <div className="about">
+          <label className="lbl" htmlFor="apikey-name">
+            {t('keyName')}
+          </label>
+          <p id="apikey-name-hint" className="hint">
+            {t('keyNameHint')}
+          </p>
+        </div>
         <input
           id="apikey-name"
           className="in"
@@ -71,9 +77,6 @@ export function ApiKeyForm({ permissions, close }: { permissions: Permission[]; 
           onChange={(e) => setName(e.target.value)}
           onKeyDown={(e) => e.key === 'Enter' && !e.nativeEvent.isComposing && !busy && void create()}
         />
-        <p id="apikey-name-hint" className="hint">
-          {t('keyNameHint')}
-        </p>
       </div>
       <label>
         <span className="lbl">{t('role')}</span>
@@ -114,19 +117,19 @@ export function ApiKeyForm({ permissions, close }: { permissions: Permission[]; 
           ))}
         </select>
       </label>
-      {error && (
-        <p className="fault" role="alert">
-          {error}
-        </p>
-      )}
-      <div className="row">
+      <FormBar>
+        {error && (
+          <p className="fault grow" role="alert">
+            {error}
+          </p>
+        )}
+        <button type="button" className="btn ghost" disabled={busy} onClick={() => close()}>
+          {t('cancelKey')}
+        </button>
         <button type="button" className="btn pri" disabled={busy} onClick={() => void create()}>
           {t('createKey')}
         </button>
-        <button type="button" className="btn" disabled={busy} onClick={() => close()}>
-          {t('cancelKey')}
-        </button>
-      </div>
+      </FormBar>
     </div>
   );
 }

@@ -48,7 +48,6 @@ export function ApiKeysPage() {
     <Page
       crumbs={[[t('settings'), '/settings']]}
       title={t('apiKeys')}
-      full
       actions={
         list &&
         !creating &&

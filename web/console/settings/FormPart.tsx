@@ -17,7 +17,7 @@ import { useField } from './useField';
 export function FormPart({ of: key }: { of: Key }) {
   return (
     <>
-      <Section id="begin" title={t('beginning')} means={t('beginningMeans')}>
+      <Section id="begin" title={t('beginning')}>
         <FormFields of={key} />
       </Section>
       <Section id="end" title={t('inTheChat')}>
@@ -29,13 +29,13 @@ export function FormPart({ of: key }: { of: Key }) {
       <Group
         id="ticket"
         title={t('ticketForm')}
-        means={t('ticketFormMeans')}
+
         of={key}
         names={['ticket_form', 'ticket_required']}
       >
         <FormFields of={key} ticket />
       </Group>
-      <Group id="consent" title={t('consent')} of={key} names={['consent', 'consent_link']}>
+      <Group id="consent" title={t('consent')} of={key} names={['consent', 'consent_link']} plain={t('none')}>
         <AreaField of={key} name="consent" placeholder={t('consentExample')} />
         <TextField of={key} name="consent_link" />
       </Group>
@@ -44,6 +44,7 @@ export function FormPart({ of: key }: { of: Key }) {
         title={t('fieldLabels')}
         means={t('fieldLabelsMean')}
         of={key}
+        plain={t('notSet')}
         names={LABELLED.map((one) => `${one}_label`)}
       />
     </>
@@ -72,7 +73,13 @@ function FormFields({ of: key, ticket = false }: { of: Key; ticket?: boolean }) 
   const nameOf = (k: string) => all.find((a) => a.key === k)?.name ?? k;
   const others = all.filter((a) => !listed.includes(a.key));
   return (
-    <Row b={{ ...form, changed: form.changed || must.changed || (!ticket && none.changed) }} group below>
+    <Row
+      b={{ ...form, changed: form.changed || must.changed || (!ticket && none.changed) }}
+      hint={t(ticket ? 'ticketFormMeans' : 'beginningMeans')}
+      group
+      below
+      titled
+    >
       {listed.length === 0 && <p className="hint">{t('noFields')}</p>}
       <ul className="asked">
         {listed.map((k, i) => (

@@ -151,7 +151,7 @@ function Parts({ of: key, tab, inbox, fresh }: { of: string; tab: Tab; inbox: In
     case 'work':
       return (
         <>
-          <Section id="to" title={t('queue')}>
+          <Section id="to" title={t('workGroup')}>
             {queueField}
             <Controls of={key} names={['pull_only']} />
             <SelectField
@@ -165,10 +165,7 @@ function Parts({ of: key, tab, inbox, fresh }: { of: string; tab: Tab; inbox: In
                 })),
               ]}
             />
-            <Controls of={key} names={['handover_text']} />
-          </Section>
-          <Section id="style" title={t('style')}>
-            <Controls of={key} names={['style', 'close_after_ms']} />
+            <Controls of={key} names={['handover_text', 'style', 'close_after_ms']} />
           </Section>
           <Group
             id="closing"

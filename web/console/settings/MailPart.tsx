@@ -32,7 +32,14 @@ export function MailPart({ of: key, inbox, fresh }: { of: Key; inbox: Inbox; fre
   return (
     <>
       {!fresh && <MailConnect key={`connect ${inbox.id}`} inbox={inbox.id} account={account} />}
-      <Section id="account" title={t('mailSending')} means={t('mailSendingMeans')}>
+      {account && <MailProblems key={inbox.id} inbox={inbox.id} />}
+      <Section
+        id="account"
+        title={t('mailSending')}
+        means={t('mailSendingMeans')}
+        summary={account?.from || t('notSet')}
+        open={fresh}
+      >
         {fresh ? (
           <p className="hint wide">{t('saveInboxFirst')}</p>
         ) : (
@@ -40,11 +47,15 @@ export function MailPart({ of: key, inbox, fresh }: { of: Key; inbox: Inbox; fre
         )}
       </Section>
       {!fresh && (
-        <Section id="receiving" title={t('mailReceiving')} means={t('mailReceivingMeans')}>
+        <Section
+          id="receiving"
+          title={t('mailReceiving')}
+          means={t('mailReceivingMeans')}
+          summary={account?.imap?.host || t('notSet')}
+        >
           <Account key={inbox.id} inbox={inbox.id} part="imap" account={account} />
         </Section>
       )}
-      {account && <MailProblems key={inbox.id} inbox={inbox.id} />}
       <Group id="forms" title={t('mailForms')} of={key} names={['form_senders']} />
       <Group
         id="unread"

@@ -8,7 +8,7 @@ import { Icon } from '../ui/Icon';
 import { Changes } from './Changes';
 import { useEditor, useEditorState } from './editorContext';
 import { count, t } from './locales';
-import { idOf, type Key, keyOf, kindOf, type Thing } from './model/config';
+import { idOf, keyOf, kindOf, type Thing } from './model/config';
 import type { Edits } from './model/edits';
 import { field } from './model/fields';
 import { maskedWithOriginals } from './model/masking';

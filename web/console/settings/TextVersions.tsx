@@ -2,8 +2,9 @@ import { type AriaAttributes, useRef } from 'react';
 import { flushSync } from 'react-dom';
 import { languageName } from '../offers/Offers';
 import { Icon } from '../ui/Icon';
+import { LanguageInput } from './LanguageInput';
 import { t } from './locales';
-import { joinVersions, LANGUAGES, splitVersions, VARIABLES, type Version } from './model/versions';
+import { joinVersions, splitVersions, VARIABLES, type Version } from './model/versions';
 
 /** Edits an automatic text, with one field for each of its languages. */
 export function TextVersions({
@@ -24,7 +25,6 @@ export function TextVersions({
 }) {
   const box = useRef<HTMLDivElement>(null);
   const versions = splitVersions(value);
-  const unused = LANGUAGES.filter((language) => !versions.some((v) => v.language === language));
   const fields = () => [...box.current!.querySelectorAll('textarea')];
   const change = (next: Version[]) => {
     flushSync(() => set(joinVersions(next)));
@@ -82,21 +82,13 @@ export function TextVersions({
             <option key={name}>{`{{${name}}}`}</option>
           ))}
         </select>
-        {unused.length > 0 && (
-          <select
-            className="in"
-            aria-label={t('addVersion')}
-            value=""
-            onChange={(e) => change([...versions, { language: e.target.value, text: '' }])}
-          >
-            <option value="">{t('addVersion')}</option>
-            {unused.map((language) => (
-              <option key={language} value={language}>
-                {languageName(language)}
-              </option>
-            ))}
-          </select>
-        )}
+        <LanguageInput
+          aria-label={t('addVersion')}
+          placeholder={t('addVersion')}
+          value=""
+          without={versions.map((v) => v.language)}
+          set={(language) => change([...versions, { language, text: '' }])}
+        />
       </div>
       {value.includes('{{customer.') && <p className="hint">{t('fallbackMeans')}</p>}
     </div>

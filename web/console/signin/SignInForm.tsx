@@ -48,6 +48,21 @@ export function SignInForm({ stored, groups, saved }: { stored: Stored; groups: 
   );
   return (
     <IntegrationForm isNew={false} draft={draft} put={put}>
+      <h2>{t('secondFactor')}</h2>
+      <fieldset>
+        <legend className="lbl">{t('secondFactorRoles')}</legend>
+        {ROLES.map((role) => (
+          <Tick
+            key={role}
+            checked={roles.includes(role)}
+            change={(on) =>
+              set('second_factor_roles')(ROLES.filter((one) => (one === role ? on : roles.includes(one))))
+            }
+          >
+            {roleName(role)}
+          </Tick>
+        ))}
+      </fieldset>
       <h2>{t('sso')}</h2>
       <Address label={t('ssoRedirect')} url={stored.redirect_uri} />
       {text('issuer', 'ssoIssuer')}
@@ -100,21 +115,6 @@ export function SignInForm({ stored, groups, saved }: { stored: Stored; groups: 
       {text('groups_claim', 'groupsClaim', 'groupsClaimHint')}
       <p className="hint">{t('mappingsHint')}</p>
       <Mappings mappings={fields.mappings} groups={[...groups, ...stored.groups]} change={set('mappings')} />
-      <h2>{t('secondFactor')}</h2>
-      <fieldset>
-        <legend className="lbl">{t('secondFactorRoles')}</legend>
-        {ROLES.map((role) => (
-          <Tick
-            key={role}
-            checked={roles.includes(role)}
-            change={(on) =>
-              set('second_factor_roles')(ROLES.filter((one) => (one === role ? on : roles.includes(one))))
-            }
-          >
-            {roleName(role)}
-          </Tick>
-        ))}
-      </fieldset>
     </IntegrationForm>
   );
 }

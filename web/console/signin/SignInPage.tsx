@@ -24,7 +24,6 @@ export function SignInPage() {
     <Page
       crumbs={[[settingsText('settings'), '/settings']]}
       title={settingsText('signInPage')}
-      full
       loading={!stored && !error}
     >
       <div className="integration signin-settings">

@@ -19,7 +19,7 @@ test('an empty field is the zero, and shows the default that the zero means', ()
     ['max_wait_ms', 0, '', 'no limit'],
     ['raise_after_ms', 0, '', 'never'],
     ['service_level_goal', 0, '', '80'],
-    ['service_level_ms', 0, '', 'same as “Mark as late after”'],
+    ['service_level_ms', 0, '', '180'],
     ['reply_ms', 0, '', '3'],
     ['first_reply_ms', 0, '', '3'],
     ['next_reply_ms', 0, '', '5'],

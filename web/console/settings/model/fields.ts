@@ -445,6 +445,7 @@ function fieldFor(kind: Kind, setting: Setting): Field {
     unit: s.unit,
     takesEffect: s.takesEffect,
     ...usual,
+    ...(key === 'inbox public_name' ? { source: () => field('settings', 'name').label } : {}),
     ...(words ? { words: (v: unknown, of: Thing) => words(v, usual.words(v, of)) } : {}),
   };
 }

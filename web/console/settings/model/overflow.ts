@@ -14,11 +14,11 @@ export const timeText = (ms = 0) => (ms ? t('overflowAfter', { time: durationTex
 export const conditionText = ({ when, after_ms }: OverflowStep) =>
   t(when ? CONDITIONS[when] : after_ms ? 'overflowAlways' : 'overflowIfAny');
 
-/** Formats steps: `Support (after 1 min, if full)`. nameOf returns the name of a queue. */
+/** Formats steps: `Support after 1 min if full`. nameOf returns the name of a queue. */
 export function stepsText(value: unknown, nameOf: (id: string) => string): string {
   return (
     stepsOf(value)
-      .map((s) => `${nameOf(s.queue)} (${timeText(s.after_ms)}, ${conditionText(s)})`)
+      .map((s) => `${nameOf(s.queue)} ${timeText(s.after_ms)}${s.when || !s.after_ms ? ` ${conditionText(s)}` : ''}`)
       .join(', ') || t('none')
   );
 }
