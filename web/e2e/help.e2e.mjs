@@ -54,6 +54,18 @@ test('dark, and on a phone without anything wider than the window', async () => 
   await quiet(one);
 });
 
+test('the theme of the console comes before that of the device', async () => {
+  const one = await reader({ colorScheme: 'dark' });
+  const { page } = one;
+  const scheme = () => page.evaluate(() => getComputedStyle(document.documentElement).colorScheme);
+  await page.goto(`${demo.base}/help`);
+  assert.equal(await scheme(), 'dark');
+  await page.evaluate(() => localStorage.setItem('mantine-color-scheme-value', 'light'));
+  await page.reload();
+  assert.equal(await scheme(), 'light');
+  await quiet(one);
+});
+
 test('everyday: search leads to the place; what is not there says so; without a script too', async () => {
   const one = await reader({ javaScriptEnabled: false });
   const { page } = one;

@@ -45,6 +45,7 @@ func New(files fs.FS, style []byte) (*Help, error) {
 	}
 	sum := sha256.New()
 	sum.Write(style)
+	sum.Write(themeScript)
 	var faults []error
 	for _, name := range append(names, index+".md") {
 		source, err := fs.ReadFile(files, name)
@@ -113,7 +114,7 @@ func (h *Help) check() (faults []error) {
 	return faults
 }
 
-// ServeHTTP answers /help, /help/FOLDER/NAME, /help/search?q=, /help/help.css and the pictures. Policies are the gateway's, as for all pages.
+// ServeHTTP answers /help, /help/FOLDER/NAME, /help/search?q=, /help/help.css, /help/theme.js and the pictures. Policies are the gateway's, as for all pages.
 func (h *Help) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	name := strings.Trim(strings.TrimPrefix(path.Clean(r.URL.Path), "/help"), "/")
 	head := w.Header()
@@ -137,6 +138,11 @@ func (h *Help) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	if name == "help.css" {
 		head.Set("Content-Type", "text/css; charset=utf-8")
 		_, _ = w.Write(h.style) // the reader is gone, there is nobody to tell
+		return
+	}
+	if name == "theme.js" {
+		head.Set("Content-Type", "text/javascript; charset=utf-8")
+		_, _ = w.Write(themeScript)
 		return
 	}
 	if picture := h.pictures[name]; picture != nil {

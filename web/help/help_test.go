@@ -53,7 +53,9 @@ func TestPages(t *testing.T) {
 		{"the picture", "/help/pictures/architecture.svg", 200, "<svg"},
 		{"none", "/help/nothing", 404, "no such page"},
 		{"not out of the folder", "/help/../../etc/passwd", 404, "no such page"},
-		{"the sheet", "/help/help.css", 200, "prefers-color-scheme: dark) { :root {"},
+		{"the sheet", "/help/help.css", 200, `[data-theme="dark"] {`},
+		{"the theme is chosen first", "/help/operate/operations", 200, `<script src="../../help/theme.js">`},
+		{"the theme of the console", "/help/theme.js", 200, "mantine-color-scheme-value"},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
 			w := get(h, tc.target)
@@ -126,7 +128,7 @@ func TestFaults(t *testing.T) {
 		})
 	}
 	h, _ := help.New(fstest.MapFS{"index.md": {Data: []byte("# A\n\n<script>alert(1)</script>\n\n[x](javascript:alert(1))")}}, nil)
-	if body := get(h, "/help").Body.String(); strings.Contains(body, "<script") || strings.Contains(body, "javascript:") {
+	if body := get(h, "/help").Body.String(); strings.Contains(body, "<script>") || strings.Contains(body, "javascript:") {
 		t.Fatal("a text brought code in")
 	}
 }

@@ -13,7 +13,7 @@ type view struct {
 	Hits     []Hit
 }
 
-// layout is the one page around every text. It has no script: what it does, a browser does by itself.
+// layout is the one page around every text. Its only script chooses the colours.
 var layout = template.Must(template.New("help").Parse(`<!doctype html>
 <html lang="en">
 <head>
@@ -22,6 +22,7 @@ var layout = template.Must(template.New("help").Parse(`<!doctype html>
 <title>{{.Title}} · parley help</title>
 <link rel="icon" type="image/svg+xml" href="data:image/svg+xml,%3Csvg xmlns='http://www.w3.org/2000/svg' viewBox='0 0 24 24'%3E%3Cpath d='M4 11.500C4 7.400 7.400 4.500 12 4.500s8 2.900 8 7-3.400 7-8 7c-.9 0-1.700-.1-2.500-.3L5 20l.9-3.600C4.700 15.100 4 13.400 4 11.500z' fill='%230b6c80'/%3E%3C/svg%3E">
 <link rel="stylesheet" href="/help/help.css">
+<script src="/help/theme.js"></script>
 </head>
 <body class="help">
 <a class="skip" href="#text">Skip to the text</a>
