@@ -125,13 +125,16 @@ function Announce({ cards }: { cards: readonly Card[] }) {
   const open = cards.filter((c) => c.state === 'open');
   const newest = open.at(-1);
   const row = newest && live.store.state.rows.get(newest.conv);
+  const invitation = row && asked(row, live.session.agent.id);
   const late = newest && newest.until - now <= 10_000;
   const text = newest
     ? late
       ? t('offerTenSeconds')
-      : row
-        ? t('newOfferFrom', { queue: row.queue.name, name: nameOf(row) })
-        : t('newOffer')
+      : invitation
+        ? `${t(questionWords(invitation), { name: invitation.by.name })}: ${nameOf(row)}`
+        : row
+          ? t('newOfferFrom', { queue: row.queue.name, name: nameOf(row) })
+          : t('newOffer')
     : '';
   const ended = cards.filter((c) => c.state === 'ended').at(-1);
   return (

@@ -516,9 +516,13 @@ function Speak({ conv, name }: { conv: string; name: string }) {
   const newest = events.at(-1);
   if (from.current === 0) from.current = newest?.seq ?? 0;
   const say = newest?.ev === 'message' && newest.seq > from.current && newest.body.from.kind === 'customer';
+  const parts = say ? [newest.body.text, ...(newest.body.files ?? []).map((file) => file.name)] : [];
   return (
     <div className="vh" role="status">
-      {say ? `${newest.body.note ? t('note') : name}: ${newest.body.text}` : ''}
+      {/* Each message is a new element, because screen readers are silent if the same text is set again. */}
+      {say && (
+        <span key={newest.seq}>{`${newest.body.note ? t('note') : name}: ${parts.filter(Boolean).join(', ')}`}</span>
+      )}
     </div>
   );
 }
