@@ -24,6 +24,7 @@ type OfArticle struct {
 type FindArticles struct {
 	Article string `json:"article,omitempty" doc:"only this one, whatever the other fields say"`
 	Query   string `json:"query,omitempty" doc:"words in the title or the text"`
+	Inbox   string `json:"inbox,omitempty" doc:"only the articles for this inbox, including those for all inboxes"`
 	After   string `json:"after,omitempty" doc:"cursor of the last article that is known"`
 	Limit   int    `json:"limit,omitempty" doc:"1 to 200, 50 when left out"`
 }

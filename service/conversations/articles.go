@@ -4,6 +4,7 @@ import (
 	"context"
 	"crypto/hmac"
 	"encoding/base64"
+	"math"
 	"strconv"
 	"strings"
 	"unicode/utf8"
@@ -55,18 +56,26 @@ func findArticles(ctx context.Context, x *service.Exec, b *protocol.FindArticles
 		r.Fail("after")
 	}
 	find.After = after
+	inbox := id.FromBytes(r.OptionalID(id.Inbox, "inbox", b.Inbox))
 	c := &art.Command{Body: &art.Command_Find{Find: find}}
 	if b.Article != "" {
-		c.Body = &art.Command_Get{Get: &art.Get{Id: r.IDBytes(id.Articles, "article", b.Article)}}
+		c.Body, inbox = &art.Command_Get{Get: &art.Get{Id: r.IDBytes(id.Articles, "article", b.Article)}}, id.ID{}
 	}
 	if r.Err != nil {
 		return nil, r.Err
 	}
-	reply, failed := x.Wait(ctx, articles.Base, c)
+	var found *art.Reply
+	var failed *protocol.Error
+	if inbox.IsZero() {
+		var reply event.Message
+		reply, failed = x.Wait(ctx, articles.Base, c)
+		found, _ = reply.(*art.Reply)
+	} else {
+		found, failed = findForInbox(ctx, x.Backend, inbox, find)
+	}
 	if failed != nil {
 		return nil, failed
 	}
-	found, _ := reply.(*art.Reply)
 	ok := &protocol.ArticlesOK{Articles: []protocol.ArticleRow{}}
 	for _, f := range found.GetFound() {
 		ok.Articles = append(ok.Articles, protocol.ArticleRow{
@@ -145,16 +154,30 @@ func PublicArticles(ctx context.Context, b backend.Backend, inbox id.ID, query s
 	if utf8.RuneCountInString(query) > maxArticleQuery {
 		return nil, service.Invalid("q")
 	}
+	found, err := findForInbox(ctx, b, inbox, &art.Find{Query: query, Limit: math.MaxInt32})
 	var all []*art.Article
-	for find := (&art.Find{Query: query, Limit: articles.MaxFound}); ; {
+	for _, f := range found.GetFound() {
+		all = append(all, f.Article)
+	}
+	return all, err
+}
+
+// findForInbox answers a Find with the articles that the customers of an inbox may read. Its limit may exceed articles.MaxFound.
+func findForInbox(ctx context.Context, b backend.Backend, inbox id.ID, asked *art.Find) (*art.Reply, *protocol.Error) {
+	all := &art.Reply{}
+	for find := (&art.Find{Query: asked.Query, After: asked.After, Limit: min(asked.Limit+1, articles.MaxFound)}); ; {
 		reply, err := service.AskArticles(ctx, b, &art.Command{Body: &art.Command_Find{Find: find}})
 		if err != nil {
 			return nil, err
 		}
 		for _, f := range reply.GetFound() {
-			if of := id.FromBytes(f.Article.Inbox); of.IsZero() || of == inbox {
-				all = append(all, f.Article)
+			if of := id.FromBytes(f.Article.Inbox); !of.IsZero() && of != inbox {
+				continue
 			}
+			if all.More = len(all.Found) == int(asked.Limit); all.More {
+				return all, nil
+			}
+			all.Found = append(all.Found, f)
 		}
 		if !reply.GetMore() {
 			return all, nil
@@ -162,7 +185,7 @@ func PublicArticles(ctx context.Context, b backend.Backend, inbox id.ID, query s
 		if err := cpushare.Yield(ctx); err != nil {
 			return nil, service.Fault(err)
 		}
-		find = &art.Find{Query: query, Limit: articles.MaxFound, After: reply.Found[len(reply.Found)-1].After}
+		find = &art.Find{Query: asked.Query, Limit: articles.MaxFound, After: reply.Found[len(reply.Found)-1].After}
 	}
 }
 

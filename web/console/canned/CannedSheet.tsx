@@ -1,5 +1,6 @@
 import type { BodyOf, Canned, Refusal } from '@parley/client';
 import { type FormEvent, useEffect, useEffectEvent, useId, useRef, useState } from 'react';
+import { useOpenInbox } from '../conversation/useOpenInbox';
 import { saveCsv } from '../files/csv';
 import { ImportPreview, rowFaultText } from '../files/ImportPreview';
 import { t as files } from '../files/locales';
@@ -175,15 +176,16 @@ function Responses({ values, insert, edit }: Pick<Props, 'values' | 'insert'> & 
 /** Articles of the knowledge base, whose text can be inserted like a response. */
 function Articles({ query, insert }: { query: string; insert: (answer: Canned) => void }) {
   const live = useLive();
+  const inbox = useOpenInbox();
   const [found, setFound] = useState<readonly { article: string; title: string; text: string }[]>([]);
   useEffect(() => {
     let current = true;
-    live.connection.call('articles', { query, limit: 10 }).then(
+    live.connection.call('articles', { query, inbox, limit: 10 }).then(
       (ok) => current && setFound(ok.articles),
       () => current && setFound([]),
     );
     return () => void (current = false);
-  }, [live, query]);
+  }, [live, query, inbox]);
   if (found.length === 0) return null;
   return (
     <>
@@ -219,7 +221,7 @@ function Articles({ query, insert }: { query: string; insert: (answer: Canned) =
 }
 
 /** Examples of variables, in the syntax that responses use. */
-const VARIABLES = '{{customer.name|there}}, {{agent.name}}, {{queue.name}}';
+const VARIABLES = '{{customer.name|there}}, {{agent.name}}, {{queue.name}}, {{inbox.name}}';
 
 function Editor({ edited, done, cancel }: { edited: Edited; done: () => void; cancel: () => void }) {
   const live = useLive();

@@ -5,6 +5,7 @@ import type { Entry } from '../keyboard/paletteSearch';
 import { t } from '../lists/locales';
 import { useLive } from '../session/context';
 import { Sheet, SheetTitle } from '../ui/Sheet';
+import { useOpenInbox } from './useOpenInbox';
 
 export interface Article {
   article: string;
@@ -19,10 +20,11 @@ const NONE: Entry[] = [];
 
 /**
  * Returns entries of the palette for the articles that contain the typed words. The server does not rank them, so it is
- * asked for more than are shown.
+ * asked for more than are shown. While a conversation is open, only the articles of its inbox are found.
  */
 export function useArticles(query: string, read: (article: Article) => void): Entry[] {
   const { connection } = useLive();
+  const inbox = useOpenInbox();
   const [found, setFound] = useState({ query: '', entries: NONE });
   useEffect(() => {
     if (query === '') return;
@@ -35,7 +37,7 @@ export function useArticles(query: string, read: (article: Article) => void): En
       run: () => read(a),
     });
     const ask = () =>
-      connection.request('articles', { query, limit: 30 }).then(
+      connection.request('articles', { query, inbox, limit: 30 }).then(
         (ok) => current && setFound({ query, entries: ok.articles.map(entry) }),
         () => {},
       );
@@ -44,7 +46,7 @@ export function useArticles(query: string, read: (article: Article) => void): En
       current = false;
       clearTimeout(timer);
     };
-  }, [connection, query, read]);
+  }, [connection, query, inbox, read]);
   return found.query === query ? found.entries : NONE;
 }
 
