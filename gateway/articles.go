@@ -66,7 +66,7 @@ func (g *Gateway) articles(ctx context.Context, r *http.Request) ([]byte, *proto
 
 // pageOf returns the list, in the language that the address names or the reader prefers.
 func pageOf(r *http.Request, inbox *centre.Inbox, c *centre.Config, all []*art.Article) *articlePage {
-	p := &articlePage{Title: inbox.Name, Centre: c.Settings.GetName(), Brand: cmp.Or(inbox.Brand, "#0b6c80"), Inbox: id.Format(id.Inbox, id.FromBytes(inbox.Id)), Query: r.URL.Query().Get("q"), Up: "../", Chosen: r.URL.Query().Get("lang")}
+	p := &articlePage{Title: inbox.NameForCustomers(), Centre: c.PublicName(inbox), Brand: cmp.Or(inbox.Brand, "#0b6c80"), Inbox: id.Format(id.Inbox, id.FromBytes(inbox.Id)), Query: r.URL.Query().Get("q"), Up: "../", Chosen: r.URL.Query().Get("lang")}
 	var known []language.Tag
 	for _, a := range all {
 		base := baseOf(a.Language)
@@ -124,7 +124,7 @@ var articleLayout = template.Must(template.New("articles").Parse(`<!doctype html
 <html lang="{{.Language}}" dir="{{.Direction}}">
 <meta charset="utf-8">
 <meta name="viewport" content="width=device-width">
-<title>{{.Title}} · {{.Centre}}</title>
+<title>{{.Title}}{{if ne .Title .Centre}} · {{.Centre}}{{end}}</title>
 <style>
 :root{color-scheme:light dark;--brand:{{.Brand}}}
 body{font:16px/1.6 system-ui,sans-serif;max-width:44rem;margin:0 auto;padding:1.5rem 1rem 4rem;background:light-dark(#fff,#16181b);color:light-dark(#1d2125,#e6e8ea)}

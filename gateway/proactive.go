@@ -1,7 +1,6 @@
 package gateway
 
 import (
-	"cmp"
 	"encoding/json"
 	"fmt"
 	"io"
@@ -72,12 +71,12 @@ func (g *Gateway) proactiveShown(w http.ResponseWriter, r *http.Request) {
 	}
 }
 
-// authorName returns in whose name a message is shown: that of the agent, who may be nil, or else that of the centre.
+// authorName returns in whose name a message is shown: that of the agent, who may be nil, or else that of the brand.
 func authorName(c *centre.Config, b *centre.Inbox, a *centre.Agent) string {
 	if a != nil && !a.Deactivated {
-		return a.Name
+		return a.NameForCustomers()
 	}
-	return cmp.Or(c.Settings.GetName(), b.Name)
+	return c.BrandName(b)
 }
 
 func scriptHeaders(w http.ResponseWriter, cache string) {

@@ -95,7 +95,7 @@ func (c *Config) proactiveMessage(r *rules.Compiled, inbox *Inbox, language stri
 		m.Author = a
 	}
 	m.Text = strings.TrimSpace(template.Render(r.Actions[0].Text, template.Values{
-		Language: language, Agent: m.Author.GetName(), Queue: c.Queue(id.FromBytes(inbox.Queue)).GetName(),
+		Language: language, Agent: m.Author.NameForCustomers(), Inbox: c.BrandName(inbox), Queue: c.Queue(id.FromBytes(inbox.Queue)).GetName(),
 	}))
 	if utf8.RuneCountInString(m.Text) > MaxProactive { // because of long names
 		m.Text = m.Text[:spelling.CharacterStart(m.Text, len(string([]rune(m.Text)[:MaxProactive])))]
@@ -116,8 +116,8 @@ func (c *Config) checkProactive(r *rules.Rule) *RuleError {
 		return &RuleError{"actions", -1, errors.New("a rule on visit has one action, reply, because there is no conversation yet")}
 	}
 	text := r.Actions[0].Text
-	if name := template.Other(text, "agent.name", "queue.name"); name != "" {
-		return &RuleError{"actions", 0, fmt.Errorf("a proactive message has the variables agent.name and queue.name, but not %.60q", name)}
+	if name := template.Other(text, "agent.name", "queue.name", "inbox.name"); name != "" {
+		return &RuleError{"actions", 0, fmt.Errorf("a proactive message has the variables agent.name, queue.name and inbox.name, but not %.60q", name)}
 	}
 	if utf8.RuneCountInString(text) > maxGreeting {
 		return nil // checkAction refuses it

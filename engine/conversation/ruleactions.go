@@ -40,7 +40,7 @@ func (d *draft) decideRuleAction(a *act.Action) error {
 	case act.Do_REPLY:
 		return d.replyByRule(d.render(a.Text))
 	case act.Do_NOTE:
-		return d.postByRule(&conv.Post{Text: d.render(a.Text), Note: true})
+		return d.postByRule(&conv.Post{Text: d.renderWith(a.Text, (*centre.Agent).GetName), Note: true})
 	case act.Do_NOTIFY:
 		return d.notify(a)
 	}

@@ -12,6 +12,8 @@ import (
 	"parley/engine/event"
 	"parley/engine/id"
 	"parley/engine/msg/cfg"
+	"parley/engine/rules"
+	"parley/engine/template"
 )
 
 // Decide handles one change. The reply contains the version of the configuration with the change. A change without effect writes
@@ -206,7 +208,7 @@ func (m *Machine) complete(c *change, given []string) {
 	}
 }
 
-// writable refuses objects and fields that are unknown to nodes of the cluster's version. Errors: entity.ErrClusterVersion.
+// writable refuses objects, fields and variables that are unknown to nodes of the cluster's version. Errors: entity.ErrClusterVersion.
 func (c *change) writable(version uint32) error {
 	if c.settings.Since > version {
 		return entity.ErrClusterVersion
@@ -222,6 +224,15 @@ func (c *change) writable(version uint32) error {
 	}
 	inbox, _ := c.object.(*centre.Inbox)
 	if version < 4 && slices.ContainsFunc(inbox.GetTopics(), func(t *centre.Topic) bool { return len(t.Skills) > 0 }) {
+		return entity.ErrClusterVersion
+	}
+	queue, _ := c.object.(*centre.Queue)
+	texts := []string{inbox.GetGreeting(), inbox.GetHandoverText(), queue.GetGreeting(), queue.GetReminder()}
+	rule, _ := c.object.(*rules.Rule)
+	for _, a := range rule.GetActions() {
+		texts = append(texts, a.GetText())
+	}
+	if slices.ContainsFunc(texts, func(text string) bool { return template.Since(text) > version }) {
 		return entity.ErrClusterVersion
 	}
 	return nil

@@ -10,8 +10,8 @@ import (
 
 // Values are the values of the variables.
 type Values struct {
-	Language                              string // of the customer, such as de-AT
-	Customer, Email, Agent, Queue, Number string
+	Language                                     string // of the customer, such as de-AT
+	Customer, Email, Agent, Queue, Inbox, Number string
 }
 
 var (
@@ -31,6 +31,8 @@ func (v *Values) of(name string) (value string, known bool) {
 		return v.Agent, true
 	case "queue.name":
 		return v.Queue, true
+	case "inbox.name":
+		return v.Inbox, true
 	case "conversation.number":
 		return v.Number, true
 	}
@@ -112,6 +114,16 @@ func Other(text string, names ...string) string {
 		}
 	}
 	return ""
+}
+
+// Since returns the cluster version from which all nodes fill in the variables of a text; 0 = every version does.
+func Since(text string) uint32 {
+	for _, m := range variable.FindAllStringSubmatch(text, -1) {
+		if strings.EqualFold(m[1], "inbox.name") {
+			return 5
+		}
+	}
+	return 0
 }
 
 // Unknown returns the first variable of a text that does not exist, or "".

@@ -15,13 +15,14 @@ func TestRender(t *testing.T) {
 		{"Hi {{customer.name|there}}!", "", "", "Hi there!"},
 		{"Hi {{customer.name}}{{agent.name}}", "", "{{agent.name}}\n[de]\n$1", "Hi {{agent.name}}\n[de]\n$1"},
 		{"{{unknown}} [de] [link](https://example.org)", "de", "", "{{unknown}} [de] [link](https://example.org)"},
+		{"Welcome to {{inbox.name}}", "", "", "Welcome to Nordlicht"},
 		{versions, "en", "", "Hello"},
 		{versions, "de-CH", "", "Hallo"},
 		{versions, "de-at", "", "Servus"},
 		{versions, "fr", "", ""},
 		{"[de]\nHallo\n[fr]\nBonjour", "pl", "", "Hallo"},
 	} {
-		if got := template.Render(tt.text, template.Values{Language: tt.language, Customer: tt.customer}); got != tt.want {
+		if got := template.Render(tt.text, template.Values{Language: tt.language, Customer: tt.customer, Inbox: "Nordlicht"}); got != tt.want {
 			t.Errorf("%q in %q: %q, want %q", tt.text, tt.language, got, tt.want)
 		}
 	}

@@ -60,12 +60,12 @@ func (t *topic) relay(scope *wire.Scope, v actors.Volatile) {
 	customers := func(f *Follow) bool { return !f.agent && t.answers(v.By) }
 	switch v.Kind {
 	case "typing":
-		typing := func(note bool) protocol.Push {
+		typing := func(scope *wire.Scope, note bool) protocol.Push {
 			return protocol.Push{Ev: "typing", Conv: t.name(), Body: protocol.TypingPush{Who: wire.Author(scope, v.By), On: v.On, Note: note}}
 		}
-		t.push(typing(v.Note), colleagues)
+		t.push(typing(scope, v.Note), colleagues)
 		if !v.Note {
-			t.push(typing(false), customers)
+			t.push(typing(scope.ForCustomer(), false), customers)
 		}
 	case "viewing":
 		t.push(protocol.Push{Ev: "viewing", Conv: t.name(), Body: protocol.ViewingPush{Who: wire.Author(scope, v.By), On: v.On, Tab: v.Text}},
@@ -77,8 +77,11 @@ func (t *topic) relay(scope *wire.Scope, v actors.Volatile) {
 	case actors.KindStream:
 		// A later event may be the finished message or a handover. After any other one, the next chunk makes up for this one.
 		if v.Text == "" || t.mu.view.GetSeq() <= v.Seen {
-			t.push(protocol.Push{Ev: "stream", Conv: t.name(), Body: protocol.StreamPush{From: wire.Author(scope, v.By), Text: v.Text}},
-				func(f *Follow) bool { return !f.is(v.By) })
+			stream := func(scope *wire.Scope) protocol.Push {
+				return protocol.Push{Ev: "stream", Conv: t.name(), Body: protocol.StreamPush{From: wire.Author(scope, v.By), Text: v.Text}}
+			}
+			t.push(stream(scope), agents)
+			t.push(stream(scope.ForCustomer()), func(f *Follow) bool { return !f.agent })
 		}
 	case actors.KindVisit:
 		t.visited(v)

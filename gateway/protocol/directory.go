@@ -47,12 +47,15 @@ type ShownInbox struct {
 	Name  string `json:"name"`
 	Queue string `json:"queue" doc:"in which its conversations wait, unless a topic or a rule names another one"`
 	Mail  bool   `json:"mail,omitempty" doc:"it sends e-mail"`
+
+	PublicName string `json:"public_name,omitempty" doc:"the value of the variable inbox.name"`
 }
 
 // Colleague is an agent as other agents know them.
 type Colleague struct {
 	ID          string   `json:"id"`
 	Name        string   `json:"name"`
+	PublicName  string   `json:"public_name,omitempty" doc:"the alias, which customers read instead of the name"`
 	Role        string   `json:"role" enum:"agent,supervisor,administrator"`
 	Queues      []string `json:"queues,omitempty" doc:"that the agent serves"`
 	Teams       []string `json:"teams,omitempty" doc:"of which the agent is a member, without the archived ones"`

@@ -150,6 +150,7 @@ type AssignedBody struct {
 
 // UnassignedBody reports that the conversation no longer has an owner.
 type UnassignedBody struct {
+	PublicUnassigned
 	Why string `json:"why" required:"false" doc:"to agents: by_hand, or as offer_ended"`
 }
 

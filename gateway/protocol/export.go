@@ -101,7 +101,7 @@ type DataConversation struct {
 type DataMessage struct {
 	At      int64  `json:"at"`
 	From    string `json:"from" enum:"customer,agent,bot,system"`
-	Name    string `json:"name,omitempty" doc:"of the agent or the bot, or the address of somebody in copy who has written in place of the customer"`
+	Name    string `json:"name,omitempty" doc:"of the agent (the alias, if there is one) or the bot, the public name of the inbox for system, or the address of somebody in copy who has written in place of the customer"`
 	Text    string `json:"text"`
 	Quoted  string `json:"quoted,omitempty" doc:"what an e-mail repeats: its signature and earlier messages"`
 	Via     string `json:"via,omitempty" enum:"email,api,whatsapp"`

@@ -19,7 +19,7 @@ var PublicEvents = map[string]PublicBody{
 	"started":          PublicStarted{},
 	"message":          PublicMessage{},
 	"assigned":         PublicAssigned{},
-	"unassigned":       PublicNothing{},
+	"unassigned":       PublicUnassigned{},
 	"resolved":         PublicResolved{},
 	"reopened":         PublicReopened{},
 	"closed":           PublicClosed{},
@@ -73,6 +73,13 @@ type PublicAssigned struct {
 	How   string `json:"how" enum:"accepted,picked,by_hand,returned,reopened,relieved"`
 }
 
+// PublicUnassigned reports that the customer waits again.
+type PublicUnassigned struct {
+	Transferred bool `json:"transferred,omitempty" doc:"the conversation was passed on; left out if its agent is gone"`
+}
+
+func (PublicUnassigned) public() {}
+
 // PublicBot names the bot that gets or loses the conversation.
 type PublicBot struct {
 	Bot Named `json:"bot"`
@@ -85,7 +92,7 @@ type PublicResolved struct {
 	By      string `json:"by" enum:"agent,customer,bot,timer" doc:"timer: the customer has not answered the bot"`
 	Survey  bool   `json:"survey"`
 	CloseAt int64  `json:"close_at"`
-	Program *Named `json:"program,omitempty" doc:"the API key, if a program resolved it; the name of the centre without an id, if a rule did"`
+	Program *Named `json:"program,omitempty" doc:"the API key, if a program resolved it; the public name of the inbox or the centre without an id, if a rule did"`
 }
 
 // PublicReopened reports that the conversation continues.
@@ -128,7 +135,7 @@ type PublicMail struct {
 	Why   string `json:"why,omitempty" enum:"mail_refused,mail_returned,mail_rejected,mail_given_up,mail_off,mail_withheld" doc:"of failed"`
 }
 
-// PublicNothing is the empty body of unassigned, and of kinds that this gateway does not know (other).
+// PublicNothing is the empty body of kinds that this gateway does not know (other).
 type PublicNothing struct{}
 
 func (PublicStarted) public()  {}

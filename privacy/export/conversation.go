@@ -37,18 +37,23 @@ func (c *collector) addConversation(ctx context.Context, begun id.ID) error {
 		c.data.LeftOut++
 		return nil
 	}
-	row := wire.RowOf(v, c.config)
+	row, inbox := wire.RowOf(v, c.config), c.config.Inbox(id.FromBytes(v.Inbox))
 	out := protocol.DataConversation{
-		Conv: row.Conv, Number: row.Number, Kind: row.Kind, Inbox: c.config.Inbox(id.FromBytes(v.Inbox)).GetName(), Queue: row.Queue.Name,
+		Conv: row.Conv, Number: row.Number, Kind: row.Kind, Inbox: inbox.NameForCustomers(), Queue: row.Queue.Name,
 		StartedAt: row.StartedAt, EndedAt: row.EndedAt, DeletedAt: row.DeletedAt, Subject: row.Subject, Topic: row.Topic, Page: row.Page, Language: row.Language,
 		Labels: c.labels(v.Labels), Attributes: c.values(v.Attributes), Messages: []protocol.DataMessage{},
 	}
-	scope := wire.ScopeOf(v, c.config)
+	scope := wire.ScopeOf(v, c.config).ForCustomer()
 	scope.Original, scope.Reader = true, c.Reader
 	err = backend.EachEventOf(ctx, c.backend, ref, func(e *event.Event) bool {
 		c.addEvent(&out, scope, e)
 		return true
 	})
+	for i := range out.Messages {
+		if m := &out.Messages[i]; m.From == "system" && m.Name == "" {
+			m.Name = inbox.GetPublicName()
+		}
+	}
 	c.data.Conversations = append(c.data.Conversations, out)
 	return err
 }

@@ -17,6 +17,7 @@ type Assistant struct {
 	Instructions string // of the administrator
 	MaxLength    int    // of a message, in code points
 	MaxTokens    int    // of one answer of the model, with its reasoning
+	Company      string // the public name of the inbox; may be empty
 	Messaging    bool   // the customer writes in a messaging channel
 
 	// Complete asks the model. The methods of Assistant return its errors and those of Search.

@@ -121,6 +121,14 @@ func TestOnlyAddressesOfTheCompanyStay(t *testing.T) {
 	}
 }
 
+func TestTheModelKnowsThePublicName(t *testing.T) {
+	r := newRig("Yes [1].")
+	r.Company = "Nordlicht"
+	if _, err := r.Answer(t.Context(), lines("return?"), func(string) {}); err != nil || !strings.Contains(r.prompts[0][0].Content, "Nordlicht") {
+		t.Errorf("got %v after %q", err, r.prompts)
+	}
+}
+
 func TestAnswersInAMessagingChannel(t *testing.T) {
 	for _, c := range []struct {
 		script         []string

@@ -37,7 +37,7 @@ func (svc *Service) runAssistant(bot *centre.Integration, v *conv.View) *modelRu
 	r := &modelRun{svc: svc, bot: bot, inbox: id.FromBytes(v.Inbox), language: v.Language, silence: bot.GetBot().Timeout()}
 	r.Assistant = assistant.Assistant{
 		Name: bot.Name, Instructions: bot.GetBot().GetAssistant().GetInstructions(), MaxLength: svc.MessageLimit(), Messaging: v.Messaging != nil,
-		MaxTokens: bot.GetBot().GetAssistant().AnswerTokens(), Complete: r.complete, Search: r.search,
+		MaxTokens: bot.GetBot().GetAssistant().AnswerTokens(), Complete: r.complete, Search: r.search, Company: svc.Backend.Config().Inbox(r.inbox).GetPublicName(),
 	}
 	if most := svc.Backend.Config().Channel(v.Messaging.GetCustomer().GetChannel()).GetConnector().GetCapabilities().GetMaxLength(); most > 0 {
 		r.MaxLength = min(r.MaxLength, int(most))

@@ -81,7 +81,7 @@ func additions(p *conv.Posted, v *conv.View) (all []protocol.Addition) {
 
 // ChannelReply returns the event of a public message for the connector of its conversation. It has only what the customer may see.
 func ChannelReply(replyID string, e *event.Event, v *conv.View, c *centre.Config) protocol.ChannelReply {
-	s, to := ScopeOf(v, c), v.Messaging.GetCustomer()
+	s, to := ScopeOf(v, c).ForCustomer(), v.Messaging.GetCustomer()
 	_, body := publicBody(s, e)
 	m, _ := body.(protocol.PublicMessage)
 	r := protocol.ChannelReply{

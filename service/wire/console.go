@@ -29,7 +29,7 @@ func ConsoleConfig(c *centre.Config) protocol.ConsoleConfig {
 	}
 	for i, inbox := range c.Inboxes {
 		out.Inboxes = append(out.Inboxes, protocol.ShownInbox{
-			ID: id.Format(id.Inbox, i), Name: inbox.Name, Queue: id.Format(id.Queue, id.FromBytes(inbox.Queue)), Mail: c.Mailboxes[i].GetSmtp() != nil,
+			ID: id.Format(id.Inbox, i), Name: inbox.Name, PublicName: c.BrandName(inbox), Queue: id.Format(id.Queue, id.FromBytes(inbox.Queue)), Mail: c.Mailboxes[i].GetSmtp() != nil,
 		})
 		if slices.ContainsFunc(c.IntegrationsOf(id.Bot), func(b *centre.Integration) bool { return !b.Disabled && slices.Equal(b.Id, inbox.Bot) }) {
 			out.BotInboxes = append(out.BotInboxes, id.Format(id.Inbox, i))
@@ -68,7 +68,7 @@ func skillNames(c *centre.Config) []string {
 // Colleague returns an agent as other agents know them.
 func Colleague(a *centre.Agent, c *centre.Config) protocol.Colleague {
 	p := Person(a)
-	out := protocol.Colleague{ID: p.ID, Name: p.Name, Role: p.Role, Deactivated: a.Deactivated, SeesAll: c.Settings.GetOpenConversations() && len(a.CustomRole) == 0 || c.SeesAll(a)}
+	out := protocol.Colleague{ID: p.ID, Name: p.Name, PublicName: a.Alias, Role: p.Role, Deactivated: a.Deactivated, SeesAll: c.Settings.GetOpenConversations() && len(a.CustomRole) == 0 || c.SeesAll(a)}
 	out.CannotReply = !c.CustomRoleOf(a).Replies()
 	for _, m := range a.Queues {
 		out.Queues = append(out.Queues, id.Format(id.Queue, id.FromBytes(m.Queue)))

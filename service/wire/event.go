@@ -58,7 +58,7 @@ func body(s *Scope, e *event.Event) (string, any) {
 		if b.Unassigned.Why == conv.OfferEnd_OFFER_END_UNSET {
 			why = "by_hand"
 		}
-		return "unassigned", protocol.UnassignedBody{Why: why}
+		return "unassigned", protocol.UnassignedBody{PublicUnassigned: unassigned(b.Unassigned), Why: why}
 	case *conv.Event_BotAssigned:
 		return "bot_assigned", protocol.BotAssignedBody{PublicBot: protocol.PublicBot{Bot: botNamed(b.BotAssigned.Bot, s.Config)}, Returned: b.BotAssigned.Returned}
 	case *conv.Event_HandedOver:

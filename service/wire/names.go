@@ -2,6 +2,8 @@
 package wire
 
 import (
+	"cmp"
+
 	"parley/engine/centre"
 	"parley/engine/id"
 	"parley/engine/msg/conv"
@@ -18,10 +20,28 @@ type Scope struct {
 	View     *conv.View // nil: nothing is deleted, and nobody is invited
 	Original bool       // the reader still gets their text
 	Reader   id.ID      // the agent who reads; zero reads no notes to one agent
+
+	aliases bool // agents are named as customers read them
+}
+
+// ForCustomer returns a copy of the scope in which agents have their aliases. Everything that a customer gets needs it.
+func (s Scope) ForCustomer() *Scope {
+	s.aliases = true
+	return &s
 }
 
 // AgentName returns the name of an agent, or an empty string if the configuration does not contain the agent.
-func (s *Scope) AgentName(agent id.ID) string { return s.Config.Agent(agent).GetName() }
+func (s *Scope) AgentName(agent id.ID) string {
+	if s.aliases {
+		return s.Config.Agent(agent).NameForCustomers()
+	}
+	return s.Config.Agent(agent).GetName()
+}
+
+// publicName returns the name under which automatic messages appear in the conversation.
+func (s *Scope) publicName() string {
+	return s.Config.PublicName(s.Config.Inbox(id.FromBytes(s.View.GetInbox())))
+}
 
 // Named returns id and name of an agent, of the API key of a program, of a bot, or of a rule.
 func Named(who id.ID, c *centre.Config) protocol.Named {
@@ -38,7 +58,14 @@ func Named(who id.ID, c *centre.Config) protocol.Named {
 	return protocol.Named{ID: id.Format(id.Agent, who), Name: a.GetName()}
 }
 
-func (s *Scope) agent(b []byte) protocol.Named { return Named(id.FromBytes(b), s.Config) }
+func (s *Scope) agent(b []byte) protocol.Named {
+	who := id.FromBytes(b)
+	n := Named(who, s.Config)
+	if s.aliases {
+		n.Name = cmp.Or(s.AgentName(who), n.Name)
+	}
+	return n
+}
 
 func (s *Scope) agentOrNone(b []byte) *protocol.Named {
 	if len(b) == 0 {

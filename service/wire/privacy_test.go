@@ -21,12 +21,13 @@ import (
 )
 
 // forCustomers lists the fields of events, views and configuration that reach customers. All others are private, also those that are
-// added later: a field gets into this list only if docs/internals/rules.md 2.5 allows it.
+// added later: a field gets into this list only if docs/internals/rules.md 2.5 allows it. The names of agents, inboxes and the centre are not listed,
+// because an alias and a public name replace them here.
 var forCustomers = strings.Fields(`
 centre.APIKey.name conv.Posted.by
-centre.Agent.name centre.Queue.name centre.Settings.name centre.Topic.name
+centre.Agent.alias centre.Inbox.public_name centre.Queue.name centre.Topic.name
 centre.Attribute.choices centre.Attribute.key centre.Attribute.name
-centre.Inbox.brand centre.Inbox.consent centre.Inbox.consent_link centre.Inbox.id centre.Inbox.links centre.Inbox.logo centre.Inbox.name centre.Inbox.notice
+centre.Inbox.brand centre.Inbox.consent centre.Inbox.consent_link centre.Inbox.id centre.Inbox.links centre.Inbox.logo centre.Inbox.notice
 centre.Inbox.name_label centre.Inbox.email_label centre.Inbox.subject_label centre.Inbox.topic_label centre.Inbox.text_label
 conv.BotAssigned.bot conv.HandedOver.bot centre.Integration.name
 conv.Assigned.agent conv.Joined.agent conv.Left.agent
@@ -144,8 +145,14 @@ func TestCustomersGetOnlyListedFields(t *testing.T) {
 		sent = append(sent, wire.Inbox(b, config))
 	}
 	for _, e := range events {
-		public, _ := wire.Public(scope, &event.Event{Pub: 1, Body: e})
-		sent = append(sent, public)
+		if e.GetPosted() != nil {
+			reply := wire.ChannelReply("", &event.Event{By: event.Agent(id.FromBytes(view.Agent)), Body: e}, view, config)
+			sent = append(sent, reply.From)
+		}
+		for _, by := range []event.Author{{}, event.System, event.Agent(id.FromBytes(view.Agent))} {
+			public, _ := wire.Public(scope, &event.Event{Pub: 1, By: by, Body: e})
+			sent = append(sent, public)
+		}
 	}
 	text, err := json.Marshal(sent)
 	if err != nil {

@@ -16,7 +16,7 @@ func Public(s *Scope, e *event.Event) (protocol.PublicEvent, bool) {
 	if e.Pub == 0 {
 		return protocol.PublicEvent{}, false
 	}
-	ev, body := publicBody(s, e)
+	ev, body := publicBody(s.ForCustomer(), e)
 	return protocol.PublicEvent{Ev: ev, Conv: id.Format(id.Conversation, s.Conv), Seq: e.Pub, At: e.At.UnixMilli(), Body: body}, true
 }
 
@@ -31,13 +31,13 @@ func publicBody(s *Scope, e *event.Event) (string, protocol.PublicBody) {
 		}
 		m := message(s, e, b.Posted)
 		if e.By.IsAutomatic() { // the name of a rule is internal
-			m.From = protocol.Who{Kind: "system", Name: s.Config.Settings.GetName()}
+			m.From = protocol.Who{Kind: "system", Name: s.publicName()}
 		}
 		return "message", m
 	case *conv.Event_Assigned:
 		return "assigned", protocol.PublicAssigned{Agent: s.agent(b.Assigned.Agent), How: publicHow(b.Assigned.How)}
 	case *conv.Event_Unassigned:
-		return "unassigned", protocol.PublicNothing{}
+		return "unassigned", unassigned(b.Unassigned)
 	case *conv.Event_BotAssigned:
 		return "bot_assigned", protocol.PublicBot{Bot: botNamed(b.BotAssigned.Bot, s.Config)}
 	case *conv.Event_HandedOver:
@@ -46,7 +46,7 @@ func publicBody(s *Scope, e *event.Event) (string, protocol.PublicBody) {
 		r := b.Resolved
 		body := protocol.PublicResolved{By: closeReasons.at(r.By), Survey: r.Survey, CloseAt: r.CloseAt, Program: Author(s, e.By).Program}
 		if e.By.IsRule() {
-			body.Program = &protocol.Named{Name: s.Config.Settings.GetName()}
+			body.Program = &protocol.Named{Name: s.publicName()}
 		}
 		return "resolved", body
 	case *conv.Event_Reopened:
@@ -93,6 +93,10 @@ func closeReason(e *event.Event, b *conv.Closed) string {
 	return closeReasons.at(b.Reason)
 }
 
+func unassigned(b *conv.Unassigned) protocol.PublicUnassigned {
+	return protocol.PublicUnassigned{Transferred: b.Why == conv.OfferEnd_OFFER_END_UNSET}
+}
+
 func started(s *Scope, b *conv.Started) protocol.PublicStarted {
 	return protocol.PublicStarted{
 		Number: b.Number, Queue: s.queue(b.Queue), Name: b.Name, Greeting: b.Greeting,
@@ -103,7 +107,7 @@ func started(s *Scope, b *conv.Started) protocol.PublicStarted {
 func message(s *Scope, e *event.Event, b *conv.Posted) protocol.PublicMessage {
 	m := protocol.PublicMessage{From: Author(s, e.By), Key: protocol.FormatKey(e.Key), Deleted: slices.Contains(s.View.GetDeleted(), e.Seq)}
 	if e.By == event.System {
-		m.From.Name = s.Config.Settings.GetName()
+		m.From.Name = s.publicName()
 	}
 	if !m.Deleted {
 		m.Files = files(b.Attachments)

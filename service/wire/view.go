@@ -131,7 +131,7 @@ func ConvOf(v *conv.View, c *centre.Config, own *conv.Mark) protocol.Conv {
 
 // nameConv is nameRow for customers.
 func nameConv(out *protocol.Conv, v *conv.View, c *centre.Config) {
-	out.Conv, out.Agent = id.Format(id.Conversation, id.FromBytes(v.Id)), ScopeOf(v, c).agentOrNone(listing.Owner(v))
+	out.Conv, out.Agent = id.Format(id.Conversation, id.FromBytes(v.Id)), ScopeOf(v, c).ForCustomer().agentOrNone(listing.Owner(v))
 	out.Bot = botOrNone(conversation.BotOf(v).Bytes(), c)
 }
 
@@ -174,14 +174,14 @@ func last(line *protocol.Line, v *conv.View, c *centre.Config) *protocol.Line {
 // Inbox returns an inbox for the loader script and the widget.
 func Inbox(b *centre.Inbox, c *centre.Config) *protocol.Inbox {
 	out := &protocol.Inbox{
-		ID: id.Format(id.Inbox, id.FromBytes(b.Id)), Name: b.Name, Anonymous: !asksWho(b, c), Peek: b.Peek, Rating: b.Rating,
-		Brand: b.Brand, Centre: c.Settings.GetName(), Form: form(c.Form(b)), TicketForm: form(c.TicketForm(b)), Topics: topics(b), Consent: b.Consent, ConsentLink: b.ConsentLink, Articles: b.Articles,
+		ID: id.Format(id.Inbox, id.FromBytes(b.Id)), Name: b.NameForCustomers(), Anonymous: !asksWho(b, c), Peek: b.Peek, Rating: b.Rating,
+		Brand: b.Brand, Centre: c.PublicName(b), Form: form(c.Form(b)), TicketForm: form(c.TicketForm(b)), Topics: topics(b), Consent: b.Consent, ConsentLink: b.ConsentLink, Articles: b.Articles,
 		Logo: b.Logo, Notice: b.Notice, Mail: c.Mailboxes[id.FromBytes(b.Id)].GetSmtp() != nil, NoForm: b.NoForm, Labels: b.FieldLabels(),
 		Bot: botOrNone(c.InboxBot(b).GetId(), c),
 	}
 	if b.NoForm {
 		q := c.Queue(id.FromBytes(b.Queue))
-		out.Greeting = template.Render(cmp.Or(q.GetGreeting(), b.Greeting), template.Values{Queue: q.GetName()})
+		out.Greeting = template.Render(cmp.Or(q.GetGreeting(), b.Greeting), template.Values{Queue: q.GetName(), Inbox: c.BrandName(b)})
 	}
 	for _, l := range b.Links {
 		text, address := centre.Link(l)

@@ -232,6 +232,24 @@ func TestRepliesArriveAndARepetitionIsKnown(t *testing.T) {
 	}
 }
 
+func TestAnEmailHasOnlyPublicNames(t *testing.T) {
+	p := &post{}
+	a, conf := p.serve(t, time.Now().Add(time.Hour))
+	a.Name = ""
+	s, l := newSender(t, a, conf)
+	l.config.Agents[ana] = &centre.Agent{Name: "MARKER", Alias: "Mia"}
+	l.config.Inboxes[inbox] = &centre.Inbox{Id: inbox.Bytes(), Name: "MARKER", PublicName: "Nordlicht", MailSignature: "Your {inbox} team"}
+	if _, err := send(s, &conv.Mail{Kind: conv.MailKind_TRANSCRIPT, Upto: 4}); err != nil {
+		t.Fatal(err)
+	}
+	raw := p.mails()[0]
+	for _, want := range []string{`From: "Nordlicht"`, "Subject: Conversation #129 with Nordlicht", "Mia, ", "Your Nordlicht team"} {
+		if !strings.Contains(raw, want) || strings.Contains(raw, "MARKER") {
+			t.Fatalf("want %q and no marker in %s", want, raw)
+		}
+	}
+}
+
 func TestNothingIsSentThatWasRead(t *testing.T) {
 	p := &post{}
 	a, conf := p.serve(t, time.Now().Add(time.Hour))

@@ -47,7 +47,7 @@ type Mail struct {
 	Language  string // of the recipient; unknown ones get English
 	Template  string // empty = Template
 	Signature string
-	Inbox     string // its name
+	Inbox     string // its name for customers
 	Name      string // of the customer, or of the agent who is invited
 	Login     string // of that agent
 	Number    uint64 // of the conversation

@@ -35,6 +35,18 @@ func TestOnlyWhatTheCustomerSees(t *testing.T) {
 	}
 }
 
+func TestMessagesHaveTheAliasAndThePublicName(t *testing.T) {
+	inbox := id.ID{3}
+	c := &centre.Config{
+		Agents:  map[id.ID]*centre.Agent{{1}: {Name: "Marta", Alias: "Mia"}},
+		Inboxes: map[id.ID]*centre.Inbox{inbox: {Name: "Shop 2", PublicName: "Nordlicht"}},
+	}
+	all := text.Messages([]event.Event{posted(1, 1, event.System, "Welcome", false), posted(2, 2, event.Agent(id.ID{1}), "Hello", false)}, &conv.View{Inbox: inbox.Bytes()}, c)
+	if len(all) != 2 || all[0].Author != "Nordlicht" || all[1].Author != "Mia" {
+		t.Errorf("%+v", all)
+	}
+}
+
 func TestABotIsLabelledAndItsChoicesAreListed(t *testing.T) {
 	e := posted(1, 1, event.Bot(id.ID{1}), "What for?", false)
 	e.Body.(*conv.Event).GetPosted().Choices = []*conv.Choice{{Label: "A <b>refund", Value: "r-4711"}}

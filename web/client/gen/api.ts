@@ -5582,6 +5582,8 @@ export interface components {
             deactivated?: boolean;
             id: string;
             name: string;
+            /** @description the alias, which customers read instead of the name */
+            public_name?: string;
             /** @description that the agent serves */
             queues?: string[];
             /** @enum {string} */
@@ -5716,6 +5718,10 @@ export interface components {
             /** @description the command agents finds the others */
             more_agents?: boolean;
             panels?: components["schemas"]["ShownPanel"][];
+            /** @description by inbox: the value of the variable inbox.name */
+            public_names?: {
+                [key: string]: string;
+            };
             /** @description by queue: the keys of the attributes that are required before a conversation is resolved */
             required: {
                 [key: string]: string[];
@@ -6003,7 +6009,7 @@ export interface components {
             files?: components["schemas"]["File"][];
             /** @enum {string} */
             from: "customer" | "agent" | "bot" | "system";
-            /** @description of the agent or the bot, or the address of somebody in copy who has written in place of the customer */
+            /** @description of the agent (the alias, if there is one) or the bot, the public name of the inbox for system, or the address of somebody in copy who has written in place of the customer */
             name?: string;
             note?: boolean;
             /** @description with notes: what the agent has written, if text is its translation */
@@ -7562,6 +7568,8 @@ export interface components {
             after?: string;
             /** @description only this one, whatever the other fields say */
             article?: string;
+            /** @description only the articles for this inbox, including those for all inboxes */
+            inbox?: string;
             /**
              * Format: int64
              * @description 1 to 200, 50 when left out
@@ -8387,7 +8395,7 @@ export interface components {
             conv: string;
             /** @description only for bots: what the site has signed about the customer, as panels get it */
             customer?: components["schemas"]["PanelCustomer"];
-            /** @description the API key, if a program resolved it; the name of the centre without an id, if a rule did */
+            /** @description the API key, if a program resolved it; the public name of the inbox or the centre without an id, if a rule did */
             program?: components["schemas"]["Named"];
             /** @description the conversation at the time of delivery, without notes and marks; absent once it is erased */
             row?: components["schemas"]["Row"];
@@ -8603,6 +8611,8 @@ export interface components {
              * @description ascends in a conversation, with gaps
              */
             seq: number;
+            /** @description the conversation was passed on; left out if its agent is gone */
+            transferred?: boolean;
             /** @description only for bots, beside a value: a choice in this conversation has it */
             value_offered?: boolean;
             /** @description to agents: by_hand, or as offer_ended */
@@ -10427,7 +10437,7 @@ export interface components {
             by: "agent" | "customer" | "bot" | "timer";
             /** Format: int64 */
             close_at: number;
-            /** @description the API key, if a program resolved it; the name of the centre without an id, if a rule did */
+            /** @description the API key, if a program resolved it; the public name of the inbox or the centre without an id, if a rule did */
             program?: components["schemas"]["Named"];
             survey: boolean;
         };
@@ -13389,6 +13399,8 @@ export interface components {
             expect_owner?: string;
         };
         UnassignedBody: {
+            /** @description the conversation was passed on; left out if its agent is gone */
+            transferred?: boolean;
             /** @description to agents: by_hand, or as offer_ended */
             why?: string;
         };

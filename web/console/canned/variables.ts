@@ -15,7 +15,7 @@ export function unfilled(text: string, from = 0): { from: number; to: number } |
 }
 
 /** The variables for which the console has values. */
-const KNOWN = /^(customer|agent|queue|name)\b/i;
+const KNOWN = /^(customer|agent|queue|inbox|name)\b/i;
 
 /**
  * Returns the variables that must not reach a customer: all in a text from a canned response, and the known ones in

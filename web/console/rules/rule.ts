@@ -33,7 +33,7 @@ export const MAX = {
 
 /** What is known of a visitor, as in engine/centre/proactive.go. */
 const VISIT_FIELDS = ['inbox', 'page', 'language', 'open_hours'];
-export const VISIT_VARIABLES = ['agent.name', 'queue.name'];
+export const VISIT_VARIABLES = ['agent.name', 'queue.name', 'inbox.name'];
 
 export const TARGETS = ['first_reply_ms', 'next_reply_ms', 'resolve_ms'] as const;
 

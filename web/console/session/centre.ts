@@ -39,6 +39,8 @@ export interface Properties {
   inboxes?: readonly Inbox[];
   /** Ids of the inboxes that have an active bot. */
   botInboxes?: readonly string[];
+  /** The public aliases of the known agents, by id. */
+  aliases?: Readonly<Record<string, string | undefined>>;
 }
 
 /** The parts of the state that follow from the configuration and the agents that are known. */
@@ -80,6 +82,7 @@ export function namesOf(
       panels,
       inboxes: config.inboxes,
       botInboxes: config.bot_inboxes ?? [],
+      aliases: Object.fromEntries(known.map((a) => [a.id, a.public_name])),
     },
   };
 }

@@ -18,7 +18,7 @@ import { t } from '../../canned/locales';
 import { useScope } from '../../canned/useScope';
 import { filled, unfilled } from '../../canned/variables';
 import { usePrefs } from '../../keyboard/KeyListener';
-import { useLive, useOwnName } from '../../session/context';
+import { useLive, useLiveState, useOwnName } from '../../session/context';
 import type { Live } from '../../session/live';
 import { masksContacts } from '../../session/role';
 import { lazyComponent } from '../../ui/lazyComponent';
@@ -193,7 +193,9 @@ function useCanned(
   actions.current = draft.actions;
   const send = useRef(enter);
   send.current = enter;
-  const agent = useOwnName();
+  const brand = useLiveState((s) => s.properties?.inboxes?.find((i) => i.id === row.inbox)?.public_name);
+  const ownName = useOwnName();
+  const agent = useLiveState((s) => s.properties?.aliases?.[live.session.agent.id]) ?? ownName;
   const values = {
     'customer.name': row.name,
     'customer.first_name': firstName(row.name),
@@ -205,6 +207,7 @@ function useCanned(
     agent,
     'queue.name': row.queue.name,
     queue: row.queue.name,
+    'inbox.name': brand,
   };
 
   const word = (): Typed | null => {

@@ -13,6 +13,7 @@ export const VARIABLES = [
   'customer.email',
   'agent.name',
   'queue.name',
+  'inbox.name',
   'conversation.number',
 ];
 
