@@ -88,7 +88,7 @@ test('ci: a conversation is transferred, a third colleague is invited and leaves
   await ines.page.getByRole('heading', { name: /^Invitations/ }).waitFor();
   await ines.say('It runs small');
   await anna.line('It runs small').waitFor();
-  await anna.frame.getByText('Ines Vogt joined').waitFor();
+  await anna.frame.getByRole('log').getByText('Ines Vogt joined').waitFor();
   await anna.say('Thank you both');
   await ines.line('Thank you both').waitFor();
   await narrow(ines, 'invited');

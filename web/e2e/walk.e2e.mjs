@@ -46,7 +46,7 @@ test('everyday: as soon as somebody accepts chats, customers know their place; w
   await next.frame.getByRole('button', { name: 'More' }).click();
   await next.frame.getByRole('menuitem', { name: 'End the chat' }).click();
   await next.frame.getByRole('button', { name: 'End', exact: true }).click();
-  await next.frame.getByText('You ended this chat').waitFor();
+  await next.frame.getByRole('log').getByText('You ended this chat').waitFor();
   await next.context.close();
 });
 

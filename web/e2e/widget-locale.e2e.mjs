@@ -151,6 +151,20 @@ test('right to left: the send button stands left, own lines too, Latin names kee
   });
 });
 
+test('the text follows the font size of the browser', async () => {
+  await look('chat', {}, async (one) => {
+    const size = await one.frame
+      .locator('.wo .b')
+      .first()
+      .evaluate((bubble) => {
+        document.documentElement.style.fontSize = '200%';
+        return getComputedStyle(bubble).fontSize;
+      });
+    assert.equal(size, '28px');
+    await narrow(one, 'large text');
+  });
+});
+
 test('zoomed to 200 %, send and text are in reach; forced colours keep edges', async () => {
   // At 200 % a window of 1280 x 720 has 640 x 360 CSS pixels.
   await look('chat', { viewport: { width: 640, height: 360 }, deviceScaleFactor: 2 }, async (one) => {

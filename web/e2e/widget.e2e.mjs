@@ -236,7 +236,7 @@ test('rating, and writing again', async () => {
   await frame.getByRole('button', { name: 'Send rating' }).click();
   const rate = await game.wait('rate');
   assert.deepEqual(rate.body, { conv: 'cnv_1', score: 'good', comment: 'Fast 😊' });
-  await frame.getByText('Thank you').waitFor();
+  await frame.locator(':focus', { hasText: 'Thank you' }).waitFor();
   await frame.getByRole('button', { name: 'Write again' }).click();
   await frame.getByLabel('Write a message').fill('One more thing');
   await frame.getByLabel('Write a message').press('Enter');

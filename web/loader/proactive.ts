@@ -41,12 +41,12 @@ interface Chat {
 
 const SHEET = `
 :host{all:initial!important;--b:#0b6c80;--on:#fff;--z:2147483000;--x:24px;--y:24px;--card:#fff;--ink:#121a1c;--edge:#1020241f}
-section{position:fixed;bottom:calc(74px + var(--y));right:var(--x);z-index:var(--z);box-sizing:border-box;width:300px;max-width:calc(100vw - 48px);max-height:calc(100vh - 98px - var(--y));overflow:auto;padding:14px 16px 12px;border-radius:16px;background:var(--card);color:var(--ink);box-shadow:0 0 0 1px var(--edge),0 16px 40px #10202433;font:14px/1.45 system-ui,sans-serif}
+section{position:fixed;bottom:calc(74px + var(--y));right:var(--x);z-index:var(--z);box-sizing:border-box;width:21.43em;max-width:calc(100vw - 48px);max-height:calc(100vh - 98px - var(--y));overflow:auto;padding:14px 16px 12px;border-radius:16px;background:var(--card);color:var(--ink);box-shadow:0 0 0 1px var(--edge),0 16px 40px #10202433;font:.875em/1.45 system-ui,sans-serif}
 section:empty{display:none}
 .left{right:auto;left:var(--x)}.low{bottom:var(--y)}
 b{font-weight:600}p{margin:2px 0 12px;overflow-wrap:anywhere;white-space:pre-line}
 div{display:flex;gap:8px}
-button{min-height:44px;padding:0 14px;border:0;border-radius:8px;background:none;color:inherit;font:600 14px/1 system-ui,sans-serif;cursor:pointer}
+button{min-height:44px;padding:0 14px;border:0;border-radius:8px;background:none;color:inherit;font:600 1em/1 system-ui,sans-serif;cursor:pointer}
 button:first-child{background:var(--b);color:var(--on)}
 button:focus-visible{outline:2px solid var(--ink);outline-offset:2px}
 .dark{--card:#1b2325;--ink:#e6ecee;--edge:#ffffff24}

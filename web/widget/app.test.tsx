@@ -57,6 +57,35 @@ async function chat() {
   return { world, peer, session, drawn };
 }
 
+test('the live region has the newest announcement, and none that is no longer true', async () => {
+  const { peer, drawn } = await chat();
+  const region = document.querySelector('p.vh[role=status]')!;
+  let seq = 1;
+  const after = async (ev: string, body: object) => {
+    peer.say({ ev, conv: 'cnv_1', seq: ++seq, at: Date.now(), body } as never);
+    await drawn();
+    return region.textContent.trim();
+  };
+  const [marta, ines] = [
+    { kind: 'agent', id: 'agt_1', name: 'Marta' },
+    { kind: 'agent', id: 'agt_2', name: 'Ines' },
+  ];
+  expect(await after('assigned', { agent: marta, how: 'accepted' })).toBe('You are talking to Marta');
+  expect(await after('message', { from: marta, text: '**Yes**' })).toBe('Marta: Yes');
+  const first = region.firstChild;
+  expect(await after('message', { from: marta, text: '**Yes**' })).toBe('Marta: Yes');
+  expect(region.firstChild).not.toBe(first);
+  expect(await after('message_deleted', { seq })).toBe('');
+  const files = [{ hash: 'a', name: 'label.pdf', size: 1, type: 'application/pdf' }];
+  expect(await after('message', { from: marta, text: 'Here', files })).toBe('Marta: Here\nFile label.pdf');
+  expect(await after('joined', { agent: ines })).toBe('Ines joined');
+  expect(await after('assigned', { agent: ines, how: 'accepted' })).toBe('You were transferred to Ines');
+  expect(await after('unassigned', { transferred: true })).toBe('You were transferred. You keep your place in line');
+  expect(await after('assigned', { agent: marta, how: 'accepted' })).toBe('You are talking to Marta');
+  expect(await after('unassigned', {})).toBe('You are waiting again. You keep your place');
+  expect(await after('closed', { reason: 'banned' })).toBe('This chat is closed');
+});
+
 test('a question that an agent has answered by accepting is gone, and a double tap does not answer it', async () => {
   const { peer, drawn } = await chat();
   const event = (seq: number, ev: string, status: string) =>

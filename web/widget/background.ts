@@ -4,10 +4,12 @@ import { handOver } from './popout';
 import { adoptOrphans } from './orphans';
 import { renew } from './renewal';
 import type { Session } from './session';
+import { soundForMessages } from './sound';
 
 /** Starts what the chat does unseen. It is loaded after the first page. */
 export function work(session: Session, host: Host, key: string, store: Store): void {
   handOver(window, key, store);
   adoptOrphans(session, store, `parley:${key}:out:`, window);
   renew(session, host, window);
+  soundForMessages(session, store, `parley:${key}:sounded`);
 }

@@ -52,7 +52,7 @@ interface Given {
   items: readonly Item[];
   conv: Conv | null;
   online: boolean;
-  /** Name of the centre, used where no person is named. */
+  /** Public name of the inbox or the centre, used where no person is named. */
   centre?: string;
   /** The greeting of a chat without a form, which is a message because it was shown as one before the chat began. */
   greeting?: string;
@@ -146,6 +146,7 @@ export function lines({
     if (event.ev === 'resolved' || event.ev === 'reopened') over = event.ev === 'resolved';
     if (event.ev === 'resolved' || event.ev === 'unassigned') here = '';
     const former = agent;
+    const passedOn = here !== '';
     if (event.ev === 'assigned') {
       if (over) continue; // only decides who gets the conversation if the customer writes again
       if (event.body.agent.id === here) continue; // the agent had parked the conversation, which is not shown to customers
@@ -158,7 +159,7 @@ export function lines({
     }
     if (event.ev === 'unassigned' || event.ev === 'handed_over') agent = undefined; // an agent who resolves a waiting conversation is not named
     if (event.ev === 'unassigned' && events[events.indexOf(event) + 1]?.ev === 'bot_assigned') continue; // the customer does not wait
-    for (const text of said(event, agent, former)) {
+    for (const text of said(event, agent, former, passedOn)) {
       date(event.at);
       // A greeting is shown without a time; other notes include it.
       out.push({ kind: 'note', key: `note ${event.seq}`, text, at: event.ev === 'started' ? 0 : event.at });
@@ -245,8 +246,11 @@ function grouped(out: (Line | Note | Question)[]): (Line | Note | Question)[] {
   return out;
 }
 
-/** Returns the texts that tell a customer about an event; empty if the event does not affect them. */
-function said({ ev, body }: Event, agent: Named | undefined, former: Named | undefined): string[] {
+/**
+ * Returns the texts that tell a customer about an event; empty if the event does not affect them. passedOn: an agent
+ * had the conversation until this event.
+ */
+function said({ ev, body }: Event, agent: Named | undefined, former: Named | undefined, passedOn: boolean): string[] {
   const name = agent?.name ?? t('we');
   switch (ev) {
     case 'started':
@@ -254,7 +258,7 @@ function said({ ev, body }: Event, agent: Named | undefined, former: Named | und
     case 'assigned': {
       // A supervisor who reopens the conversation of a colleague is new to the customer.
       const back = body.how === 'returned' || (body.how === 'reopened' && body.agent.id === former?.id);
-      return [t(back ? 'backWithYou' : 'talkingTo', { name })];
+      return [t(back ? 'backWithYou' : passedOn ? 'transferredTo' : 'talkingTo', { name })];
     }
     case 'bot_assigned':
       return [t('talkingTo', { name })];
@@ -264,7 +268,7 @@ function said({ ev, body }: Event, agent: Named | undefined, former: Named | und
     case 'left':
       return [t(ev, { name: body.agent.name })];
     case 'unassigned':
-      return [t('somebodyElse')];
+      return [t(body.transferred ? 'transferred' : 'somebodyElse')];
     case 'kind_set':
       return [t(body.kind === 'live' ? 'becameChat' : 'becameMessage')];
     case 'resolved':

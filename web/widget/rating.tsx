@@ -1,6 +1,6 @@
 import './rating.css';
 import { type Conv, Refusal, type Score } from '@parley/client';
-import { useState } from 'preact/hooks';
+import { useEffect, useRef, useState } from 'preact/hooks';
 import { check, down, mail as envelope, meh, oct, reply, sad, smile } from '../kit/icons';
 import { useCalm } from './hooks';
 import { Icon } from './icon';
@@ -34,7 +34,16 @@ export function Rating({ session, conv, write, keep, mail }: Props) {
   const [comment, setComment] = useState(session.draft(draft));
   const [state, setState] = useState<'asking' | 'sending' | 'thanks'>('asking');
   const [fault, setFault] = useState('');
-  const calm = useCalm(state === 'thanks');
+  const thanked = state === 'thanks';
+  const calm = useCalm(thanked);
+  const box = useRef<HTMLDivElement & HTMLFormElement>(null);
+  const wasThanked = useRef(thanked);
+  // The button that was pressed is gone, so the focus moves to what has replaced it.
+  useEffect(() => {
+    if (wasThanked.current !== thanked && document.activeElement === document.body && session.host.focused)
+      box.current?.querySelector<HTMLElement>('[role=status], :checked')?.focus();
+    wasThanked.current = thanked;
+  }, [thanked, session]);
   const name = conv.agent?.name.split(/\s/u)[0];
 
   function put(text: string): void {
@@ -44,6 +53,7 @@ export function Rating({ session, conv, write, keep, mail }: Props) {
 
   async function submit(event: Event): Promise<void> {
     event.preventDefault();
+    if (state === 'sending') return;
     if (!score) return setFault(t('chooseFirst'));
     setFault('');
     setState('sending');
@@ -78,10 +88,10 @@ export function Rating({ session, conv, write, keep, mail }: Props) {
       </button>
     </div>
   );
-  if (state === 'thanks' && score) {
+  if (thanked && score) {
     return (
-      <div class="pad thanks" style={calm}>
-        <p role="status">
+      <div ref={box} class="pad thanks" style={calm}>
+        <p role="status" tabIndex={-1}>
           <Icon of={check} /> {t('thanks', { score: t(score) })}
         </p>
         <p class="meta">{t('changeable')}</p>
@@ -93,7 +103,7 @@ export function Rating({ session, conv, write, keep, mail }: Props) {
     );
   }
   return (
-    <form class="pad" style={calm} onSubmit={(e) => void submit(e)}>
+    <form ref={box} class="pad" style={calm} onSubmit={(e) => void submit(e)}>
       <h2 id="rq">{name ? t('howWasWith', { name }) : t('howWas')}</h2>
       <div class="faces" role="radiogroup" aria-labelledby="rq">
         {FACES.map(([value, face]) => (
@@ -129,7 +139,7 @@ export function Rating({ session, conv, write, keep, mail }: Props) {
           {fault}
         </p>
       )}
-      <button class="btn pri" type="submit" disabled={state === 'sending'}>
+      <button class="btn pri" type="submit" aria-disabled={state === 'sending'}>
         {t('sendRating')}
       </button>
       {after}

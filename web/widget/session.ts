@@ -36,7 +36,7 @@ import { originOf } from '../kit/gateway';
 import type { CustomerStatus, User } from '../loader/messages';
 import type { Describer } from './describer';
 import type { Host, Proactive } from './host';
-import { authorName, count, t } from './i18n';
+import { count, t } from './i18n';
 import { Tick } from './tick';
 import { answerWords, formerAgent, type Place, ticketWords, waitWords } from './wait';
 
@@ -652,7 +652,6 @@ export class Session extends Emitter<{ change: null; say: string }> {
       if (!conv.last && this.current === event.conv) this.#moveFormText(event.conv);
       this.#message(event);
     }
-    this.#spoken(event, next);
     if (event.ev === 'started' && event.body.greeting)
       this.#tellEvent('greeting_displayed', { conversation: event.conv });
     this.#tellEvent('new_event', { kind: event.ev, conversation: event.conv });
@@ -677,7 +676,6 @@ export class Session extends Emitter<{ change: null; say: string }> {
     if (from.kind === 'customer') return;
     this.lane.mark(event.conv, event.seq);
     this.#stopTyping(event.conv);
-    if (!this.host.mode.open || document.visibilityState === 'hidden') this.tick.sound(this.connection.env.now());
     if (this.caughtUp !== null) this.caughtUp++;
   }
 
@@ -876,18 +874,6 @@ export class Session extends Emitter<{ change: null; say: string }> {
   #none(conv: string): void {
     this.convs = this.convs.map((c) => (c.conv === conv ? { ...c, unread: 0 } : c));
     this.#tellHost();
-  }
-
-  /** Announces new messages from others and changes of the conversation to screen readers. */
-  #spoken(event: Event, conv: Conv): void {
-    if (event.ev === 'message') {
-      const { from, text, files, choices = [] } = event.body;
-      const said = [text || count('files', files?.length ?? 0), ...choices.map((c) => c.label)].join('\n');
-      if (from.kind !== 'customer') this.emit('say', `${authorName(from)}: ${said}`);
-    } else if (event.ev === 'kind_set') this.emit('say', this.wait.title);
-    else if (event.ev === 'handed_over') this.emit('say', t('handedOver'));
-    else if (event.ev === 'assigned' && !ended(conv)) this.emit('say', t('isHere', { name: event.body.agent.name }));
-    else if (event.ev === 'resolved' || event.ev === 'closed') this.emit('say', t('hasEnded'));
   }
 
   #tellHost(): void {

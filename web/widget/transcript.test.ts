@@ -1,8 +1,6 @@
 // @vitest-environment happy-dom
-import { memory } from '@parley/client';
-import { expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import type { Line, Note } from './lines';
-import { Tick } from './tick';
 import { transcript } from './transcript';
 
 test('a transcript has every line once, in order, with who wrote it; dividers are left out', () => {
@@ -36,35 +34,4 @@ test('a transcript has every line once, in order, with who wrote it; dividers ar
   expect(text.startsWith('Shop, 4823\n\n')).toBe(true);
   expect(bodies).toEqual(['', 'You: Hello\nthere', 'You are talking to Marta', 'Marta: [label.pdf]']);
   expect(text).not.toContain('Today');
-});
-
-test('a tick sounds only after a gesture, not more often than every 3 s, and not when it is off', () => {
-  const node = {
-    frequency: {},
-    gain: { setValueAtTime() {}, exponentialRampToValueAtTime() {} },
-    connect: () => node,
-    start() {},
-    stop() {},
-  };
-  vi.stubGlobal(
-    'AudioContext',
-    class {
-      state = 'running';
-      currentTime = 0;
-      resume = () => Promise.resolve();
-      createOscillator = () => node;
-      createGain = () => node;
-    },
-  );
-  const store = memory();
-  const tick = new Tick(store, 'sound');
-  expect(tick.sound(0)).toBe(false);
-  tick.wake();
-  expect([0, 2999, 3000].map((now) => tick.sound(now))).toEqual([true, false, true]);
-  tick.on = false;
-  expect(tick.sound(9000)).toBe(false);
-  expect(new Tick(store, 'sound').on).toBe(false);
-  tick.on = true;
-  expect(tick.sound(9000)).toBe(true);
-  vi.unstubAllGlobals();
 });

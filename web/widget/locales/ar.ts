@@ -179,7 +179,7 @@ export const ar = {
   download: 'تنزيل {name}، {size}',
   notLoaded: 'لم يُحمَّل. حاول مرة أخرى',
   loading: 'جارٍ التحميل',
-  files: { zero: 'لا ملفات', one: 'ملف واحد', two: 'ملفان', few: '{n} ملفات', many: '{n} ملفًا', other: '{n} ملف' },
+  fileNamed: 'الملف {name}',
 
   messages: 'الرسائل',
   isWriting: '{name} يكتب الآن',
@@ -215,7 +215,8 @@ export const ar = {
   joined: 'انضم إلى المحادثة: {name}',
   left: 'غادر المحادثة: {name}',
   backWithYou: '{name} معك من جديد',
-  isHere: '{name} هنا',
+  transferredTo: 'تم تحويل محادثتك إلى {name}',
+  transferred: 'تم تحويل محادثتك. مكانك محفوظ',
   somebodyElse: 'أنت في الانتظار من جديد. مكانك محفوظ',
   youEnded: 'أنهيت هذه المحادثة',
   masked: 'تم حجب بيانات حساسة',

@@ -159,7 +159,7 @@ export const de = {
   download: '{name} herunterladen, {size}',
   notLoaded: 'Nicht geladen. Noch einmal versuchen',
   loading: 'Lädt',
-  files: { one: '{n} Datei', other: '{n} Dateien' },
+  fileNamed: 'Datei {name}',
 
   messages: 'Nachrichten',
   isWriting: '{name} schreibt',
@@ -189,7 +189,8 @@ export const de = {
   joined: '{name} nimmt jetzt auch teil',
   left: '{name} hat das Gespräch verlassen',
   backWithYou: '{name} ist wieder für Sie da',
-  isHere: '{name} ist da',
+  transferredTo: 'Sie wurden an {name} weitergeleitet',
+  transferred: 'Sie wurden weitergeleitet und behalten Ihren Platz',
   somebodyElse: 'Sie warten wieder und behalten Ihren Platz',
   youEnded: 'Sie haben diesen Chat beendet',
   masked: 'Sensible Daten wurden geschwärzt',

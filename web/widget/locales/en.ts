@@ -162,7 +162,7 @@ export const en = {
   download: 'Download {name}, {size}',
   notLoaded: 'Not loaded. Try again',
   loading: 'Loading',
-  files: { one: '{n} file', other: '{n} files' },
+  fileNamed: 'File {name}',
 
   messages: 'Messages',
   isWriting: '{name} is writing',
@@ -192,7 +192,8 @@ export const en = {
   joined: '{name} joined',
   left: '{name} left',
   backWithYou: '{name} is back with you',
-  isHere: '{name} is here',
+  transferredTo: 'You were transferred to {name}',
+  transferred: 'You were transferred. You keep your place in line',
   somebodyElse: 'You are waiting again. You keep your place',
   youEnded: 'You ended this chat',
   masked: 'Sensitive data was masked',

@@ -158,7 +158,7 @@ export const es = {
   download: 'Descargar {name}, {size}',
   notLoaded: 'No se cargó. Inténtelo otra vez',
   loading: 'Cargando',
-  files: { one: '{n} archivo', other: '{n} archivos' },
+  fileNamed: 'Archivo {name}',
 
   messages: 'Mensajes',
   isWriting: '{name} está escribiendo',
@@ -188,7 +188,8 @@ export const es = {
   joined: '{name} participa ahora',
   left: '{name} ha salido',
   backWithYou: '{name} vuelve a estar con usted',
-  isHere: '{name} está aquí',
+  transferredTo: 'Hemos transferido su chat a {name}',
+  transferred: 'Hemos transferido su chat. Conserva su puesto',
   somebodyElse: 'Vuelve a estar en espera. Conserva su puesto',
   youEnded: 'Usted terminó este chat',
   masked: 'Se han ocultado datos sensibles',

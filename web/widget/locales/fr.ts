@@ -159,7 +159,7 @@ export const fr = {
   download: 'Télécharger {name}, {size}',
   notLoaded: 'Non chargé. Réessayez',
   loading: 'Chargement',
-  files: { one: '{n} fichier', other: '{n} fichiers' },
+  fileNamed: 'Fichier {name}',
 
   messages: 'Messages',
   isWriting: '{name} écrit',
@@ -189,7 +189,8 @@ export const fr = {
   joined: '{name} participe maintenant',
   left: '{name} a quitté la conversation',
   backWithYou: '{name} est de retour avec vous',
-  isHere: '{name} est là',
+  transferredTo: 'Votre conversation a été transférée à {name}',
+  transferred: 'Votre conversation a été transférée. Vous gardez votre place',
   somebodyElse: 'Vous attendez à nouveau. Vous gardez votre place',
   youEnded: 'Vous avez terminé ce chat',
   masked: 'Des données sensibles ont été masquées',

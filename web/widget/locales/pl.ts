@@ -174,7 +174,7 @@ export const pl = {
   download: 'Pobierz {name}, {size}',
   notLoaded: 'Nie wczytano. Spróbuj ponownie',
   loading: 'Wczytywanie',
-  files: { one: '{n} plik', few: '{n} pliki', many: '{n} plików', other: '{n} pliku' },
+  fileNamed: 'Plik {name}',
 
   messages: 'Wiadomości',
   isWriting: '{name} pisze',
@@ -209,7 +209,8 @@ export const pl = {
   joined: '{name} bierze teraz udział',
   left: '{name} już nie bierze udziału',
   backWithYou: '{name} znów z Tobą rozmawia',
-  isHere: '{name} już tu jest',
+  transferredTo: 'Twoją rozmowę przejmuje: {name}',
+  transferred: 'Twoja rozmowa została przekazana. Zachowujesz swoje miejsce',
   somebodyElse: 'Znowu czekasz. Zachowujesz swoje miejsce',
   youEnded: 'Ten czat kończysz Ty',
   masked: 'Poufne dane zostały zamaskowane',
