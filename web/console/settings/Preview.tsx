@@ -6,6 +6,7 @@ import { useEditorState } from './editorContext';
 import { t } from './locales';
 import type { Inbox } from './model/config';
 import { fieldsBefore, LABELLED } from './model/form';
+import { BRAND } from './model/versions';
 
 /** The states that the preview can show; web/widget/preview.ts simulates them in the actual frame. */
 const STATES = [
@@ -45,21 +46,23 @@ export function Preview({ inbox, centre, greeting }: { inbox: Inbox; centre: str
   const theme = picked ?? scheme;
   const [phone, setPhone] = useState(false);
   const { config } = useEditorState();
+  const brand = inbox.public_name || centre || inbox.name;
+  const greeted = greeting.replaceAll(BRAND, () => brand);
   const look = JSON.stringify({
     parley: 'preview',
-    greeting,
+    greeting: greeted,
     inbox: {
       id: inbox.id,
-      name: inbox.name,
+      name: inbox.public_name || inbox.name,
       anonymous: inbox.anonymous === true,
       peek: inbox.peek === true,
       rating: inbox.rating === true,
       brand: inbox.brand ?? '',
-      centre: centre || inbox.name,
+      centre: brand,
       form: fieldsBefore(inbox, config?.attributes ?? []),
       ticket_form: fieldsBefore(inbox, config?.attributes ?? [], true),
       no_form: inbox.no_form,
-      greeting: inbox.no_form ? greeting : undefined,
+      greeting: inbox.no_form ? greeted : undefined,
       labels: Object.fromEntries(LABELLED.map((one) => [one, inbox[`${one}_label`] || undefined])),
       topics: inbox.topics?.map((one) => one.name).filter(Boolean),
       consent: inbox.consent,

@@ -36,11 +36,13 @@ export function joinVersions(versions: readonly Version[]): string {
   return versions.map(({ language, text }) => (language ? `[${language}]\n${text}` : text)).join('\n');
 }
 
-/** Returns a text as a customer of a language reads it of whom nothing else is known. */
+export const BRAND = '{{inbox.name}}';
+
+/** Returns a text as a customer of a language reads it of whom nothing else is known. BRAND stays in it. */
 export function previewText(text: string, language: string): string {
   const versions = splitVersions(text);
   const version = versions.find((v) => v.language === language) ?? versions.find((v) => v.text.trim() !== '');
-  return (version?.text ?? '').replace(VARIABLE, '$2').trim();
+  return (version?.text ?? '').replace(VARIABLE, (_, name: string, fallback = '') => (name.toLowerCase() === 'inbox.name' ? BRAND : fallback)).trim();
 }
 
 /** Returns the first variable of a text that does not exist. */
