@@ -5718,10 +5718,6 @@ export interface components {
             /** @description the command agents finds the others */
             more_agents?: boolean;
             panels?: components["schemas"]["ShownPanel"][];
-            /** @description by inbox: the value of the variable inbox.name */
-            public_names?: {
-                [key: string]: string;
-            };
             /** @description by queue: the keys of the attributes that are required before a conversation is resolved */
             required: {
                 [key: string]: string[];
@@ -12821,6 +12817,8 @@ export interface components {
             /** @description it sends e-mail */
             mail?: boolean;
             name: string;
+            /** @description the value of the variable inbox.name */
+            public_name?: string;
             /** @description in which its conversations wait, unless a topic or a rule names another one */
             queue: string;
         };

@@ -42,7 +42,9 @@ export const BRAND = '{{inbox.name}}';
 export function previewText(text: string, language: string): string {
   const versions = splitVersions(text);
   const version = versions.find((v) => v.language === language) ?? versions.find((v) => v.text.trim() !== '');
-  return (version?.text ?? '').replace(VARIABLE, (_, name: string, fallback = '') => (name.toLowerCase() === 'inbox.name' ? BRAND : fallback)).trim();
+  return (version?.text ?? '')
+    .replace(VARIABLE, (_, name: string, fallback = '') => (name.toLowerCase() === 'inbox.name' ? BRAND : fallback))
+    .trim();
 }
 
 /** Returns the first variable of a text that does not exist. */
