@@ -96,10 +96,15 @@ test('a supervisor sees the offers to an agent', async () => {
   await one.leave();
 });
 
-test('the settings say that a reminder needs a time', async () => {
+test('a reminder is hidden without a timeout, unless it has changed', async () => {
   const one = await place.open((s) => `/settings/queues/${s.ids.support}`, { self: 'Ines', calm: true });
   const { page } = one;
+  const timeout = page.getByRole('textbox', { name: /^Customer inactivity timeout/ });
+  await timeout.waitFor();
+  assert.equal(await page.getByLabel('Reminder').count(), 0);
+  await timeout.fill('5');
   await page.getByLabel('Reminder').fill('Are you still there?');
+  await timeout.fill('');
   await page.getByText('No effect without “Customer inactivity timeout”.').waitFor();
   await shot(one, 'settings-silent');
   await page.getByLabel('Auto-accept').scrollIntoViewIfNeeded();

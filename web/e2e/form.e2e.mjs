@@ -51,7 +51,11 @@ test('ci: an administrator makes the form, and the preview shows it', async () =
   await page.getByLabel('Queue of Returns').selectOption({ label: 'Sales' });
   await page.getByLabel('Priority of Returns').selectOption('high');
   await page.getByRole('button', { name: 'Add topic' }).click();
-  await page.getByText('A topic has no name').waitFor();
+  await page
+    .getByLabel(/^Queue of/)
+    .nth(1)
+    .waitFor();
+  assert.equal(await page.locator('#topics .fault').count(), 0, 'no error before the topics are left');
   await page.keyboard.type('Something else');
   await page.getByRole('textbox', { name: /^Consent/ }).fill('I agree that my data are processed.');
   await page.getByRole('textbox', { name: /^Privacy policy link/ }).fill('https://shop.example/privacy');

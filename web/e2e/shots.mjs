@@ -50,7 +50,12 @@ function shot(name, reach, { looks = LOOKS, options = {} } = {}) {
 }
 
 async function take({ name, reach, options, phone, looks }) {
-  const { context, page } = await person(browser, { reducedMotion: 'reduce', ...options, ...(phone && PHONE) });
+  const { context, page } = await person(browser, {
+    reducedMotion: 'reduce',
+    folded: true,
+    ...options,
+    ...(phone && PHONE),
+  });
   page.setDefaultTimeout(PATIENCE_MS);
   try {
     await reach(page, phone);
@@ -384,7 +389,7 @@ shot('reports', async (page) => {
 // Settings
 const admin = (page, path, options) =>
   inside(page, (s) => `/settings${typeof path === 'function' ? path(s) : path}`, { self: 'Lindiwe', ...options });
-const support = ({ ids }) => `/queues/${ids.support}`;
+const support = ({ ids }) => `/queues/${ids.support}#offer_ms`;
 const form = (page, name) => page.locator('.form').getByRole('textbox', { name });
 shot('settings', async (page, phone) => {
   await admin(page, '');
@@ -403,6 +408,14 @@ shot('settings-queues', async (page) => {
 shot('settings-members', async (page) => {
   await admin(page, '/members');
   await page.locator('.ranks td').first().waitFor();
+});
+shot('settings-queue-folded', async (page) => {
+  await admin(page, ({ ids }) => `/queues/${ids.support}`);
+  await page
+    .locator('#members')
+    .getByText(/agents$/)
+    .first()
+    .waitFor();
 });
 shot('settings-queue', async (page) => {
   await admin(page, support);
@@ -429,9 +442,7 @@ shot(
     await form(page, 'Offer timeout').fill('20');
     await (phone
       ? page.goBack()
-      : page.keyboard
-          .press('Escape')
-          .then(() => page.locator('.side').getByRole('link', { name: 'Live dashboard' }).click()));
+      : page.keyboard.press('Escape').then(() => page.getByRole('link', { name: 'Back to work' }).click()));
     await page.getByRole('dialog').waitFor();
   },
   { looks: ['light', 'dark'] },
@@ -452,6 +463,7 @@ shot('settings-contrast', async (page) => {
   await form(page, /colour/i)
     .first()
     .fill('#7f8a8c');
+  await page.keyboard.press('Tab');
   await page.waitForTimeout(600);
 });
 shot('settings-agents', async (page) => {
