@@ -6,15 +6,14 @@ import { rich } from '../ui/rich';
 import { Sheet } from '../ui/Sheet';
 
 /** Asks why a colleague's transfer is declined. It closes when the offer ends. */
-export function DeclineSheet({ offer, by }: { offer: string; by: Named }) {
+export function DeclineSheet({ offer, by, close }: { offer: string; by: Named; close: () => void }) {
   const live = useLive();
   const card = useLiveState((s) => s.offers.find((c) => c.offer === offer && c.state === 'open'));
   const [reason, setReason] = useState('');
   useEffect(() => {
-    if (!card) live.store.set({ declining: null });
-  }, [card, live]);
+    if (!card) close();
+  }, [card, close]);
   if (!card) return null;
-  const close = () => live.store.set({ declining: null });
   const decline = (e: FormEvent) => {
     e.preventDefault();
     close();

@@ -15,7 +15,7 @@ import { opens, SETTINGS_PAGES } from '../session/role';
 import { useActiveQueues } from '../session/useQueues';
 import { setColorScheme, useColorScheme } from '../ui/colorScheme';
 import { Icon } from '../ui/Icon';
-import { lazyComponent, preload } from '../ui/lazyComponent';
+import { lazyComponent, lazySheet, preload } from '../ui/lazyComponent';
 import { usePhone } from '../ui/mediaQuery';
 import { usePaged } from '../ui/Pager';
 import { UNKNOWN } from '../ui/Placeholders';
@@ -26,8 +26,8 @@ import { held, useUpgrade } from './Upgrade';
 import { usePanes } from './usePanes';
 
 const palette = () => import('../keyboard/Palette');
-const Palette = lazyComponent('lists', palette, (m) => m.Palette);
-const TicketSheet = lazyComponent('lists', palette, (m) => m.TicketSheet);
+const Palette = lazySheet('lists', palette, (m) => m.Palette);
+const TicketSheet = lazySheet('lists', palette, (m) => m.TicketSheet);
 const TabBar = lazyComponent(
   'main',
   () => import('./PhoneNavigation'),
@@ -53,7 +53,7 @@ const ThresholdAlerts = lazyComponent(
   () => import('../wall/ThresholdAlerts'),
   (m) => m.ThresholdAlerts,
 );
-const DeclineSheet = lazyComponent(
+const DeclineSheet = lazySheet(
   'lists',
   () => import('../offers/DeclineSheet'),
   (m) => m.DeclineSheet,
@@ -129,9 +129,7 @@ export function Shell({ leave }: { leave: (why: string) => void }) {
       <Title />
       <KeyListener />
       {declining && (
-        <Suspense>
-          <DeclineSheet key={declining.offer} {...declining} />
-        </Suspense>
+        <DeclineSheet key={declining.offer} {...declining} close={() => live.store.set({ declining: null })} />
       )}
       <KeysCommand />
       <PaletteCommand />
@@ -149,16 +147,8 @@ function PaletteCommand() {
   useEffect(() => void preload('lists', palette), []);
   return (
     <>
-      {ticket && (
-        <Suspense>
-          <TicketSheet close={() => setTicket(false)} />
-        </Suspense>
-      )}
-      {open && (
-        <Suspense>
-          <Palette close={() => setOpen(false)} newTicket={() => setTicket(true)} />
-        </Suspense>
-      )}
+      {ticket && <TicketSheet close={() => setTicket(false)} />}
+      {open && <Palette close={() => setOpen(false)} newTicket={() => setTicket(true)} />}
     </>
   );
 }

@@ -21,7 +21,7 @@ import { usePrefs } from '../../keyboard/KeyListener';
 import { useLive, useLiveState, useOwnName } from '../../session/context';
 import type { Live } from '../../session/live';
 import { masksContacts } from '../../session/role';
-import { lazyComponent } from '../../ui/lazyComponent';
+import { lazySheet } from '../../ui/lazyComponent';
 import { touch } from '../../ui/mediaQuery';
 import { useDrawn } from '../../ui/useDrawn';
 import { MentionedReaders } from '../NewReaders';
@@ -32,7 +32,7 @@ import { Colleagues, useMention } from './useMention';
 import { useListbox } from './useSuggestions';
 import '../../canned/canned.css';
 
-const Sheet = lazyComponent(
+const Sheet = lazySheet(
   'canned',
   () => import('../../canned/CannedSheet'),
   (m) => m.CannedSheet,
@@ -81,15 +81,13 @@ export function InsertLists({ row, note, box, draft, ref, early, enter, sheet, s
       {note && draft.text.includes('@') && <MentionedReaders row={row} note={draft.text} />}
       <ActionChips actions={draft.actions} set={(rest) => (draft.setActions(rest), box.current?.focus())} />
       {sheet && (
-        <Suspense>
-          <Sheet
-            list={canned.source}
-            text={draft.text}
-            values={canned.values}
-            close={() => setSheet(false)}
-            insert={(answer) => (setSheet(false), requestAnimationFrame(() => canned.insert(answer)))}
-          />
-        </Suspense>
+        <Sheet
+          list={canned.source}
+          text={draft.text}
+          values={canned.values}
+          close={() => setSheet(false)}
+          insert={(answer) => (setSheet(false), requestAnimationFrame(() => canned.insert(answer)))}
+        />
       )}
     </>
   );
