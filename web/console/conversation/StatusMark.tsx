@@ -5,7 +5,7 @@ import { rated } from './rows';
 
 const LOOK: Record<Status, { icon: IconName; word: Key; tone: string }> = {
   bot: { icon: 'bot', word: 'statusBot', tone: 's-bot' },
-  new: { icon: 'stNew', word: 'statusNew', tone: 's-new' },
+  new: { icon: 'stNew', word: 'statusWaiting', tone: 's-new' },
   open: { icon: 'stOpen', word: 'statusOpen', tone: 's-open' },
   pending: { icon: 'stPending', word: 'statusPending', tone: 's-park' },
   on_hold: { icon: 'stHold', word: 'statusOnHold', tone: 's-park' },
@@ -20,7 +20,6 @@ export function statusWord(row: Standing): string {
   if (row.deleted_at) return t('isDeleted');
   if (row.resolve_at !== undefined) return t('statusResolved');
   if (row.status === 'new' && row.route === 'offered') return t('statusOffered');
-  if (row.status === 'new' && row.route !== undefined) return t('statusWaiting');
   return t((LOOK[row.status] ?? LOOK.open).word);
 }
 

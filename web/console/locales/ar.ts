@@ -556,7 +556,6 @@ export const words = {
   nameGaveToBot: '{name}: أُعيدت إلى الروبوت.',
   botUnanswered: 'حُلّت لأن العميل لم يرد على الروبوت.',
   statusBot: 'مع الروبوت',
-  statusNew: 'جديدة',
   statusOpen: 'مفتوحة',
   statusPending: 'معلّقة',
   statusOnHold: 'موقوفة',

@@ -560,7 +560,6 @@ export const words = {
   nameGaveToBot: '{name} hat es dem Bot zurückgegeben.',
   botUnanswered: 'Gelöst, weil der Kunde dem Bot nicht geantwortet hat.',
   statusBot: 'Beim Bot',
-  statusNew: 'Neu',
   statusOpen: 'Offen',
   statusPending: 'Wartet auf Antwort',
   statusOnHold: 'Zurückgestellt',

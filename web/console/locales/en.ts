@@ -434,7 +434,6 @@ export const words = {
   nameGaveToBot: '{name} gave it back to the bot.',
   botUnanswered: 'Resolved, because the customer did not answer the bot.',
   statusBot: 'With the bot',
-  statusNew: 'New',
   statusOpen: 'Open',
   statusPending: 'Pending',
   statusOnHold: 'On hold',

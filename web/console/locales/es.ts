@@ -551,7 +551,6 @@ export const words = {
   nameGaveToBot: '{name} se la devolvió al bot.',
   botUnanswered: 'Resuelta porque el cliente no respondió al bot.',
   statusBot: 'Con el bot',
-  statusNew: 'Nueva',
   statusOpen: 'Abierta',
   statusPending: 'Pendiente',
   statusOnHold: 'En espera',

@@ -557,7 +557,6 @@ export const words = {
   nameGaveToBot: '{name} l’a rendue au bot.',
   botUnanswered: 'Résolue, car le client n’a pas répondu au bot.',
   statusBot: 'Avec le bot',
-  statusNew: 'Nouvelle',
   statusOpen: 'Ouverte',
   statusPending: 'En attente',
   statusOnHold: 'Suspendue',

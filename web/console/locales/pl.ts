@@ -555,7 +555,6 @@ export const words = {
   nameGaveToBot: '{name} oddaje ją botowi.',
   botUnanswered: 'Rozwiązana, bo klient nie odpowiedział botowi.',
   statusBot: 'Obsługuje bot',
-  statusNew: 'Nowa',
   statusOpen: 'Otwarta',
   statusPending: 'Oczekuje',
   statusOnHold: 'Wstrzymana',
