@@ -20,6 +20,7 @@ export type Namespace =
   | 'main'
   | 'assistant'
   | 'canned'
+  | 'keyboard'
   | 'lists'
   | 'me'
   | 'wall'

@@ -23,11 +23,12 @@ import { Sheet } from '../ui/Sheet';
 import { COMMANDS, type Group } from './commands';
 import { available, perform } from './KeyListener';
 import { caps } from './keymap';
-import { type Entry, search, used, withArticles } from './paletteSearch';
+import { type Entry, search, used, withArticles, withDestinations } from './paletteSearch';
+import { useDestinations } from './useDestinations';
 
 export { TicketSheet } from '../conversation/TicketSheet';
 
-/** The command palette: finds actions for the selection, pages, conversations, people and articles by name. */
+/** The command palette: finds actions for the selection, pages, settings, conversations, people and articles by name. */
 export function Palette({ close, newTicket }: { close: () => void; newTicket: () => void }) {
   const live = useLive();
   const navigate = useNavigate();
@@ -38,13 +39,21 @@ export function Palette({ close, newTicket }: { close: () => void; newTicket: ()
   const [chosen, choose] = useState<string>();
   const [recent] = useState(() => (live.kept.get(name) ?? '').split('\n').filter(Boolean));
   // The actions depend on what was on screen when the palette was opened.
-  const [entries] = useState(() => collect(live, navigate, newTicket));
+  const [commands] = useState(() => collect(live, navigate, newTicket));
+  const destinations = useDestinations();
+  const entries = useMemo(
+    () => withDestinations(commands, destinations, (path) => void navigate(path)),
+    [commands, destinations, navigate],
+  );
+  /** The queues or inboxes of which one is chosen for a setting. */
+  const [objects, setObjects] = useState<Entry[]>();
   const [inserts] = useState(() => available('reply'));
   const assignees = useAssignees(typed);
   const others = useOthers(navigate);
   const [reading, read] = useState<Article | null>(null);
   const articles = useArticles(typed.trim(), read);
   const found = useMemo(() => {
+    if (objects) return search(objects, typed, []);
     const ids = new Set(entries.map((e) => e.id));
     const text = typed.trim();
     const all: Entry = {
@@ -60,7 +69,7 @@ export function Palette({ close, newTicket }: { close: () => void; newTicket: ()
       recent,
     );
     return text === '' ? matches : [...withArticles(matches, articles, text), all];
-  }, [entries, assignees, others, articles, typed, recent, navigate]);
+  }, [objects, entries, assignees, others, articles, typed, recent, navigate]);
   const at = Math.max(
     0,
     found.findIndex((e) => e.id === chosen),
@@ -75,17 +84,38 @@ export function Palette({ close, newTicket }: { close: () => void; newTicket: ()
   };
   const list = useId();
   const box = useRef<HTMLDivElement>(null);
+  const input = useRef<HTMLInputElement>(null);
   useEffect(() => {
     box.current?.querySelector('[aria-selected=true]')?.scrollIntoView({ block: 'nearest' });
   }, [at, found]);
 
+  const finish = (action: () => void) => {
+    close();
+    // Runs after the sheet has restored the focus, because the command may move it.
+    requestAnimationFrame(() => requestAnimationFrame(action));
+  };
+  const ask = async (entry: Entry) => {
+    const group = t('settingOfWhich', { name: entry.name });
+    const offered = await entry.choices!().catch(() => []);
+    if (!box.current) return; // the palette was closed meanwhile
+    const all = offered.map((one) => ({
+      id: one.path,
+      group,
+      name: one.name,
+      icon: 'arrow',
+      run: () => void navigate(one.path),
+    }));
+    if (all.length < 2) return finish((all[0] ?? entry).run);
+    setObjects(all);
+    setTyped('');
+    input.current?.focus();
+  };
   const run = (entry: Entry | undefined) => {
     if (!entry) return;
     if (articles.includes(entry)) return entry.run();
-    live.kept.set(name, used(recent, entry.id).join('\n'));
-    close();
-    // Runs after the sheet has restored the focus, because the command may move it.
-    requestAnimationFrame(() => requestAnimationFrame(entry.run));
+    if (!objects) live.kept.set(name, used(recent, entry.id).join('\n'));
+    if (entry.choices) void ask(entry);
+    else finish(entry.run);
   };
   const keys = (e: KeyboardEvent) => {
     const to = { ArrowDown: at + 1, ArrowUp: at - 1, PageDown: at + 8, PageUp: at - 8 }[e.key];
@@ -101,6 +131,7 @@ export function Palette({ close, newTicket }: { close: () => void; newTicket: ()
         )
       );
     else if (e.key === 'Enter' && !composes(e.nativeEvent)) void (e.preventDefault(), run(found[at]));
+    else if (e.key === 'Backspace' && typed === '') setObjects(undefined);
   };
   if (reading) return <ArticleSheet article={reading} inserts={inserts} close={close} />;
   return (
@@ -108,6 +139,7 @@ export function Palette({ close, newTicket }: { close: () => void; newTicket: ()
       <div className="q">
         <Icon name="search" />
         <input
+          ref={input}
           role="combobox"
           aria-expanded="true"
           aria-controls={list}

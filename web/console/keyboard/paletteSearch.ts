@@ -15,9 +15,35 @@ export interface Entry {
   keys?: string[];
   /** Additional words by which it is found. */
   also?: string;
+  /** Other names for a page or a setting. An entry that has this list is found only by the beginnings of words. */
+  terms?: readonly string[];
+  /** Loads the objects of which one has to be chosen before a setting can be opened. */
+  choices?: (() => Promise<{ name: string; path: string }[]>) | undefined;
   /** Shown only after something was typed. */
   quiet?: boolean;
   run: () => void;
+}
+
+/** A page, a report or a setting. `path` is opened if there is nothing to choose from. */
+export interface Destination extends Omit<Entry, 'run'> {
+  path: string;
+  /** The command that opens the page, and that is listed in its place. */
+  command?: string | undefined;
+}
+
+/** Adds destinations to the entries, before the conversations. A command that opens the same page gets its terms instead. */
+export function withDestinations(
+  entries: readonly Entry[],
+  all: readonly Destination[],
+  open: (path: string) => void,
+): Entry[] {
+  const commands = new Map<string, Destination>(
+    all.flatMap((one) => (one.command ? [[`cmd:${one.command}`, one] as const] : [])),
+  );
+  const own = entries.map((e) => (commands.has(e.id) ? { ...e, also: commands.get(e.id)!.terms?.join(' ') } : e));
+  const added = all.filter((one) => !one.command).map((one) => ({ ...one, quiet: true, run: () => open(one.path) }));
+  const talks = own.findIndex((e) => e.id.startsWith('conv:'));
+  return own.toSpliced(talks < 0 ? own.length : talks, 0, ...added);
 }
 
 const MOST = 60;
@@ -43,7 +69,7 @@ export function search<E extends Entry>(
   }
   const groups = [...new Set(entries.map((e) => e.group))];
   const found = entries.flatMap((e) => {
-    const score = rank(e, words);
+    const score = e.terms ? rankByTerms(e, words) : rank(e, words);
     return score < 0 ? [] : [{ e, score }];
   });
   found.sort((a, b) => groups.indexOf(a.e.group) - groups.indexOf(b.e.group) || a.score - b.score);
@@ -82,6 +108,25 @@ function rank(e: Entry, words: string[]): number {
     else return -1;
   }
   return score;
+}
+
+const partsOf = (text: string) => fold(text).match(/[\p{L}\p{M}\p{N}]+/gu) ?? [];
+
+/**
+ * `rank` for pages and settings. There are hundreds, so the middle of a word does not count. The whole name or a whole
+ * term is best. A typed plural also finds the singular.
+ */
+function rankByTerms({ name, terms = [], also = '' }: Entry, typed: string[]): number {
+  const words = partsOf(typed.join(' '));
+  if (words.length === 0) return -1;
+  const has = (text: string) => {
+    const parts = partsOf(text);
+    return words.every((word) => parts.some((part) => part.startsWith(word) || word === `${part}s`));
+  };
+  if ([name, ...terms].some((text) => partsOf(text).join('') === words.join(''))) return 0;
+  if (has(name)) return 2;
+  if (terms.some(has)) return 4;
+  return has(`${name} ${also}`) ? 6 : -1;
 }
 
 /** The entries used last, newest first, at most five. */

@@ -405,6 +405,7 @@ export const words = {
   someNot: { other: '{done}، تعذّر: {n}. ‏#{number}: {why}' },
   usedLast: 'المستخدم مؤخرًا',
   moreConvs: 'محادثات أخرى',
+  settingOfWhich: '{name}: اختر أين تغيّره',
   foundArticles: 'المقالات',
   insertInReply: 'إدراج في الرد',
   queueNamed: 'القائمة: {queue}',

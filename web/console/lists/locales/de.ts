@@ -412,6 +412,7 @@ export const words = {
   someNot: { one: '{done}, {n} nicht. #{number}: {why}', other: '{done}, {n} nicht. Zuerst #{number}: {why}' },
   usedLast: 'Zuletzt verwendet',
   moreConvs: 'Weitere Gespräche',
+  settingOfWhich: '{name}: Wählen Sie, wo Sie es ändern',
   foundArticles: 'Artikel',
   insertInReply: 'In die Antwort einfügen',
   queueNamed: 'Warteschlange: {queue}',

@@ -410,6 +410,7 @@ export const words = {
   someNot: { one: '{done}, {n} not. #{number}: {why}', other: '{done}, {n} not. First #{number}: {why}' },
   usedLast: 'Last used',
   moreConvs: 'More conversations',
+  settingOfWhich: '{name}: choose where to change it',
   foundArticles: 'Articles',
   insertInReply: 'Insert in the reply',
   queueNamed: 'Queue: {queue}',

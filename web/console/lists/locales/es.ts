@@ -411,6 +411,7 @@ export const words = {
   someNot: { one: '{done}, {n} no. #{number}: {why}', other: '{done}, {n} no. Primero #{number}: {why}' },
   usedLast: 'Usado recientemente',
   moreConvs: 'Más conversaciones',
+  settingOfWhich: '{name}: elige dónde cambiarlo',
   foundArticles: 'Artículos',
   insertInReply: 'Insertar en la respuesta',
   queueNamed: 'Cola: {queue}',

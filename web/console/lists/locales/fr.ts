@@ -414,6 +414,7 @@ export const words = {
   someNot: { one: '{done}, {n} échec. #{number} : {why}', other: '{done}, {n} échecs. D’abord #{number} : {why}' },
   usedLast: 'Dernières utilisées',
   moreConvs: 'Autres conversations',
+  settingOfWhich: '{name} : choisissez où le modifier',
   foundArticles: 'Articles',
   insertInReply: 'Insérer dans la réponse',
   queueNamed: 'File : {queue}',

@@ -426,6 +426,7 @@ export const words = {
   },
   usedLast: 'Ostatnio używane',
   moreConvs: 'Więcej rozmów',
+  settingOfWhich: '{name}: wybierz, gdzie to zmienić',
   foundArticles: 'Artykuły',
   insertInReply: 'Wstaw do odpowiedzi',
   queueNamed: 'Kolejka: {queue}',
