@@ -118,7 +118,7 @@ test('a condition that never matches is marked until it is corrected', async () 
   });
   const { page } = one;
   const shot = (name) => process.env.SHOTS && page.screenshot({ path: `${process.env.SHOTS}/rules-${name}.png` });
-  await fromTemplate(page, 'Priority for key accounts');
+  await fromTemplate(page, 'VIP: high priority by e-mail domain');
   await addCondition(page, 'a customer label', 'Partner');
   await addCondition(page, 'the message extra', 'a product');
   const any = clause(page, ANY);
@@ -130,7 +130,7 @@ test('a condition that never matches is marked until it is corrected', async () 
     .getByText('A condition tests for something that cannot occur: the customer’s e-mail address.');
   await warning.waitFor();
   await shot('list');
-  await entry(page, 'Priority for key accounts').getByRole('link').click();
+  await entry(page, 'VIP: high priority by e-mail domain').getByRole('link').click();
   await choose(any, 'Operator', 'does not contain');
   await page.emulateMedia({ colorScheme: 'dark' });
   await shot('dark');
@@ -290,7 +290,8 @@ test('among 500 rules one is found, marked, moved, switched off, changed by two 
 test('ci: a policy sets the targets of urgent conversations, and the list sorts by the time left', async () => {
   const one = await place.open('/settings/service-levels', { self: 'Lindiwe', calm: true });
   const { page, centre, ids } = one;
-  await page.getByRole('link', { name: 'New policy' }).click();
+  await page.getByRole('button', { name: 'New policy' }).click();
+  await page.getByRole('link', { name: 'Start without a template' }).click();
   await page.getByRole('textbox', { name: 'Name' }).fill('Gold');
   await addCondition(page, 'the priority', 'Urgent');
   await page.getByLabel('First reply time').fill('soon');

@@ -58,11 +58,19 @@ export function AssistantFields({ fields, change, hasKey }: Props) {
           {t('whatLeavesCentre')}
         </a>
       </p>
-      <TextField type="url" label={t('modelUrl')} hint={t('modelUrlHint')} maxLength={2000} {...text('url')} />
+      <TextField
+        type="url"
+        name="model.url"
+        label={t('modelUrl')}
+        hint={t('modelUrlHint')}
+        maxLength={2000}
+        {...text('url')}
+      />
       <TextField label={t('modelName')} maxLength={200} {...text('model')} />
       <div>
         <TextField
           type="password"
+          name="model.key"
           autoComplete="new-password"
           label={t('modelKey')}
           hint={t(hasKey ? 'modelKeyStored' : 'modelKeyHint')}

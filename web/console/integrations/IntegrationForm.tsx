@@ -9,6 +9,9 @@ import {
   useState,
 } from 'react';
 import { Refusal } from '@parley/client';
+import { moment } from '../format/clock';
+import { HistoryButton } from '../history/HistoryButton';
+import type { Version } from '../history/versions';
 import { useLive } from '../session/context';
 import { errorText } from '../session/errorText';
 import { Unsaved } from '../settings/ConfirmLeave';
@@ -19,8 +22,8 @@ import { t } from './locales';
 import type { Draft } from './useDraft';
 import './integrations.css';
 
-/** A refusal. `field` is the name of the input that it is about, if the form has one. */
-type Fault = { text: string; field?: string | undefined };
+/** A refusal. `fields` are the names of the inputs that it is about, as far as the form has them. */
+type Fault = { text: string; fields: readonly string[] };
 
 const FaultContext = createContext<Fault | null>(null);
 
@@ -41,12 +44,19 @@ export function IntegrationForm<F>({ isNew, draft, put, question, children }: Pr
   const [busy, setBusy] = useState(false);
   const [asking, setAsking] = useState(false);
   useHold(draft.changes > 0 ? settingsText('whenSavedOrDiscarded') : '');
+  const report = (text: string, about: readonly unknown[]) => {
+    const inputs = [...(box.current?.querySelectorAll('input') ?? [])].filter(({ name }) => about.includes(name));
+    setFault({ text, fields: inputs.map(({ name }) => name) });
+    inputs[0]?.focus();
+  };
   const refused = (refusal: unknown) => {
-    const field = refusal instanceof Refusal ? refusal.details?.['field'] : undefined;
-    const input = [...(box.current?.querySelectorAll('input') ?? [])].find(({ name }) => name === field);
-    setFault({ text: refusalText(refusal), field: input?.name });
-    input?.focus();
+    report(refusalText(refusal), refusal instanceof Refusal ? [refusal.details?.['field']] : []);
     return false;
+  };
+  const restore = ({ at, value, secrets }: Version) => {
+    draft.restore(value);
+    live.toast(settingsText('versionRestored', { time: moment(at) }));
+    if (secrets.length > 0) report(settingsText('secretNotRestored'), secrets);
   };
   const save = () => {
     setBusy(true);
@@ -74,7 +84,7 @@ export function IntegrationForm<F>({ isNew, draft, put, question, children }: Pr
       onKeyDown={onKeyDown}
     >
       <FaultContext value={fault}>{children}</FaultContext>
-      {fault && !fault.field && (
+      {fault?.fields.length === 0 && (
         <p className="fault" role="alert">
           {fault.text}
         </p>
@@ -83,6 +93,7 @@ export function IntegrationForm<F>({ isNew, draft, put, question, children }: Pr
         <button type="button" className="btn pri" aria-disabled={busy} onClick={() => void submit()}>
           {t(isNew ? 'createIntegration' : 'saveIntegration')}
         </button>
+        {draft.id && <HistoryButton of={draft.id} restore={restore} />}
       </div>
       {asking && question && (
         <Confirm
@@ -110,7 +121,7 @@ type TextProps = { label: string; hint?: string; value: string; change: (value: 
 export function TextField({ label, hint, change, ...input }: TextProps & InputHTMLAttributes<HTMLInputElement>) {
   const id = useId();
   const fault = useContext(FaultContext);
-  const error = input.name && fault?.field === input.name ? fault.text : '';
+  const error = input.name && fault?.fields.includes(input.name) ? fault.text : '';
   return (
     <div>
       <label className="lbl" htmlFor={id}>

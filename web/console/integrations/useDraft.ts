@@ -1,15 +1,22 @@
 import { useState } from 'react';
 
 export interface Draft<F> {
+  /** The id of the integration; undefined for a new one. */
+  id: string | undefined;
   fields: F;
   change: (fields: Partial<F>) => void;
   /** Returns the function that changes one field. */
   set: <K extends keyof F>(name: K) => (value: F[K]) => void;
+  /** Fills the form with an earlier version of the integration. The fields with secrets keep their values. */
+  restore: (version: unknown) => void;
   /** How many fields are not saved. */
   changes: number;
   /** Calls `put` with the changed fields, and with the others as they are stored at this moment. */
   save: (put: (fields: F) => Promise<unknown>) => Promise<void>;
 }
+
+/** The fields of the forms that hold secrets, which earlier versions do not have. An address may contain a token. */
+const SECRETS = ['url', 'programUrl', 'key', 'removeKey'];
 
 /** Returns the fields whose values are not those of `base`. */
 const differing = <F extends object>(fields: Partial<F>, base: Partial<F>) =>
@@ -32,8 +39,15 @@ export function useDraft<T, F extends object>(
   const base = saved && saved.over === entry ? saved.fields : fieldsOf(entry);
   const change = (fields: Partial<F>) => setEdits((old) => differing({ ...old, ...fields }, base));
   return {
+    id: (entry as { id?: string } | undefined)?.id,
     fields: { ...base, ...edits },
     change,
+    restore: (version) =>
+      change(
+        Object.fromEntries(
+          Object.entries(fieldsOf(version as T)).filter(([name]) => !SECRETS.includes(name)),
+        ) as Partial<F>,
+      ),
     set: (name) => (value) => change({ [name]: value } as unknown as Partial<F>),
     changes: Object.keys(differing(edits, base)).length,
     save: async (put) => {

@@ -1,7 +1,8 @@
 import type { SendCommand } from '@parley/client';
-import { Fragment, type ReactNode, useState } from 'react';
-import { Link, useLocation, useParams } from 'react-router';
+import { Fragment, type ReactNode, Suspense, useState } from 'react';
+import { Link, useLocation, useNavigate, useParams } from 'react-router';
 import type { Part } from '../conversation/timeline/activity';
+import { DeletedButton, HistoryList, readsHistory } from '../history/HistoryButton';
 import { refusal } from '../session/errorText';
 import { t as settings } from '../settings/locales';
 import { Page } from '../settings/Page';
@@ -9,11 +10,15 @@ import { Empty, Skeleton } from '../ui/Placeholders';
 import { EntryList } from './EntryList';
 import type { Commands } from './orderedList';
 import type { Entry } from './rule';
+import { NewEntry, Templates } from './Templates';
 import { type Loaded, useOrderedList } from './useOrderedList';
 import type { Vocabulary } from './vocabulary';
 import './rules.css';
 
-/** Shows the list of rules or policies at `path`, the editor of one at `path/ID`, and that of a new one at `path/new`. */
+/**
+ * Shows the list of rules or policies at `path`, the editor of one at `path/ID`, and that of a new one at `path/new`.
+ * The address of a deleted one shows its history.
+ */
 export function EntriesPage<T extends Entry>({
   commands,
   path,
@@ -22,6 +27,8 @@ export function EntriesPage<T extends Entry>({
   none,
   sentence,
   add,
+  templates,
+  deleted,
   editor,
 }: {
   commands: (call: SendCommand) => Commands<T>;
@@ -31,25 +38,50 @@ export function EntriesPage<T extends Entry>({
   /** The text for an empty list. */
   none: string;
   sentence: (entry: T, words: Vocabulary) => Part[];
-  /** Returns the button that adds an entry. */
-  add: (loaded: Loaded<T>) => ReactNode;
+  /** The name of the button that adds an entry. */
+  add: string;
+  templates: () => ReadonlyMap<string, T>;
+  /** The name of the history of deletions. */
+  deleted: 'deleted_rules' | 'deleted_policies';
   editor: (loaded: Loaded<T>, saved: T | undefined) => ReactNode;
 }) {
   const { loaded, error, again } = useOrderedList(commands);
   const { id } = useParams();
   const { search } = useLocation();
+  const navigate = useNavigate();
   // The editor stays open if somebody else deletes its entry.
   const [opened, setOpened] = useState<T>();
   const saved = loaded?.rows.find((row) => row.entry.id === id)?.entry ?? (opened?.id === id ? opened : undefined);
   if (saved !== opened) setOpened(saved);
   if (loaded && (saved || (id === 'new' && !loaded.readOnly)))
     return <Fragment key={`${id}${search}`}>{editor(loaded, saved)}</Fragment>;
+  const offered = ({ words }: Loaded<T>) =>
+    [...templates()].map(([key, entry]) => ({ id: key, name: entry.name, sentence: sentence(entry, words) }));
+  const showsDeleted = loaded && readsHistory() && /^(rul|sla)_[0-9a-f]{32}$/.test(id ?? '');
+  const home = [settings('settings'), '/settings'] as const;
+  if (showsDeleted)
+    return (
+      <Page crumbs={[home, [title, path]]} title={settings('deletedTitle')}>
+        <p className="hint rule-means">{settings('deletedRestoreMeans')}</p>
+        <Suspense>
+          <HistoryList
+            of={id!}
+            restore={loaded.readOnly ? undefined : (fill) => void navigate(`${path}/new`, { state: { fill } })}
+          />
+        </Suspense>
+      </Page>
+    );
   return (
     <Page
-      crumbs={[[settings('settings'), '/settings']]}
+      crumbs={[home]}
       title={title}
       full
-      actions={loaded && !loaded.readOnly && add(loaded)}
+      actions={
+        <>
+          <DeletedButton of={deleted} path={path} />
+          {loaded && !loaded.readOnly && <NewEntry name={add} path={path} templates={offered(loaded)} />}
+        </>
+      }
     >
       <p className="hint rule-means">{means}</p>
       {error !== undefined && (
@@ -71,7 +103,10 @@ export function EntriesPage<T extends Entry>({
           </Link>
         </Empty>
       ) : loaded.rows.length === 0 ? (
-        <Empty icon="list" title={none} />
+        <>
+          <Empty icon="list" title={none} />
+          {!loaded.readOnly && <Templates path={path} templates={offered(loaded)} />}
+        </>
       ) : (
         <EntryList loaded={loaded} path={path} sentence={sentence} />
       )}

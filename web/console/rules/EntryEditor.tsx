@@ -1,12 +1,15 @@
-import { type ReactNode, useRef, useState } from 'react';
+import { Fragment, type ReactNode, useEffect, useRef, useState } from 'react';
 import { Link, useNavigate } from 'react-router';
 import type { Part } from '../conversation/timeline/activity';
+import { HistoryButton } from '../history/HistoryButton';
 import { CommandKeys, useCommand } from '../keyboard/KeyListener';
 import { t as lists } from '../lists/locales';
 import { useLive } from '../session/context';
 import { Unsaved } from '../settings/ConfirmLeave';
 import { t as settings } from '../settings/locales';
+import { copyName } from '../settings/model/copies';
 import { Page } from '../settings/Page';
+import { ToolButton } from '../settings/ToolButton';
 import { useHold } from '../shell/Upgrade';
 import { Confirm } from '../ui/Confirm';
 import { Clause, WithFault } from './controls';
@@ -16,6 +19,7 @@ import { type Entry, faultOf, MAX } from './rule';
 import { SentenceText } from './SentenceText';
 import type { Draft } from './useDraft';
 import type { Loaded } from './useOrderedList';
+import { type Filled, useRestore } from './useRestore';
 import type { Vocabulary } from './vocabulary';
 
 /** The fields whose faults are shown at their controls. */
@@ -63,8 +67,32 @@ export function EntryEditor<T extends Entry>({
   useCommand('save', () => void submit(), true);
   useHold(draft.changed ? settings('whenSavedOrDiscarded') : '');
   const general = draft.faults.find((fault) => !AT_CONTROL.test(fault.field));
+  const { round, restore } = useRestore(draft);
+  const duplicate = () => {
+    const others = rows.map((row) => row.entry);
+    const state: Filled<T> = { fill: { value: { ...draft.value, name: copyName(name, others, MAX.name) } } };
+    void navigate(`${parent[1]}/new`, { state });
+  };
+  // A template has a name, so the focus starts at the first value that it leaves open.
+  const [fromTemplate] = useState(!id && name !== '');
+  useEffect(() => {
+    const values = document.querySelectorAll<HTMLInputElement>('.rule-row :is(input, select)');
+    if (fromTemplate) [...values].find(({ value }) => value === '')?.focus();
+  }, [fromTemplate]);
   return (
-    <Page crumbs={[[settings('settings'), '/settings'], parent]} title={saved?.entry.name ?? untitled} effect={effect}>
+    <Page
+      crumbs={[[settings('settings'), '/settings'], parent]}
+      title={saved?.entry.name ?? untitled}
+      effect={effect}
+      actions={
+        saved && (
+          <>
+            {!readOnly && <ToolButton icon="copy" name={settings('duplicate')} run={duplicate} />}
+            <HistoryButton of={id!} restore={readOnly ? undefined : restore} />
+          </>
+        )
+      }
+    >
       <div className="rule-lead">
         <p>
           <SentenceText parts={sentence(draft.value, words)} />
@@ -99,7 +127,7 @@ export function EntryEditor<T extends Entry>({
           {t('entryActive')}
         </label>
       </Clause>
-      {children}
+      <Fragment key={round}>{children}</Fragment>
       {!readOnly && (
         <div className="rule-buttons">
           <p className="t-bad" role="alert" dir="auto">

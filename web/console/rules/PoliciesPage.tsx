@@ -1,7 +1,6 @@
-import { Link } from 'react-router';
+import { useSearchParams } from 'react-router';
 import { t as settings } from '../settings/locales';
 import { RULE_PAGES } from '../settings/paths';
-import { Icon } from '../ui/Icon';
 import { Conditions } from './Conditions';
 import { Clause, DurationField, WithFault } from './controls';
 import { EntriesPage } from './EntriesPage';
@@ -10,6 +9,7 @@ import { list, t } from './locales';
 import { policyCommands } from './orderedList';
 import { type Policy, policyFaults, TARGETS } from './rule';
 import { policySentence } from './sentence';
+import { policyTemplates } from './templates';
 import { useDraft } from './useDraft';
 import type { Loaded } from './useOrderedList';
 
@@ -25,12 +25,9 @@ export function PoliciesPage() {
       means={t('policiesMean')}
       none={t('noPolicies')}
       sentence={policySentence}
-      add={() => (
-        <Link className="btn sm" to={`${PATH}/new`}>
-          <Icon name="plus" className="sm" />
-          {t('newPolicy')}
-        </Link>
-      )}
+      add={t('newPolicy')}
+      templates={policyTemplates}
+      deleted="deleted_policies"
       editor={(loaded, saved) => <PolicyEditor loaded={loaded} saved={saved} />}
     />
   );
@@ -38,7 +35,9 @@ export function PoliciesPage() {
 
 function PolicyEditor({ loaded, saved }: { loaded: Loaded<Policy>; saved: Policy | undefined }) {
   const { words, readOnly } = loaded;
-  const draft = useDraft<Policy>(saved ?? { name: '' }, loaded, policyFaults);
+  const [search] = useSearchParams();
+  const template = policyTemplates().get(search.get('template') ?? '');
+  const draft = useDraft<Policy>(saved ?? template ?? { name: '' }, loaded, policyFaults);
   const { value: policy, change, faults } = draft;
   return (
     <EntryEditor

@@ -1,10 +1,8 @@
-import { Suspense, useState } from 'react';
-import { Link, useSearchParams } from 'react-router';
+import { Suspense } from 'react';
+import { useSearchParams } from 'react-router';
 import { WhatIf } from '../planning/lazyWhatIf';
 import { t as settings } from '../settings/locales';
 import { RULE_PAGES } from '../settings/paths';
-import { Icon } from '../ui/Icon';
-import { Sheet, SheetTitle } from '../ui/Sheet';
 import { Actions } from './Actions';
 import { Conditions } from './Conditions';
 import { Clause, DurationField, Select, WithFault } from './controls';
@@ -15,12 +13,10 @@ import { ruleCommands } from './orderedList';
 import { ProactiveMessage } from './ProactiveMessage';
 import { isTestable, type Rule, ruleFaults, withTrigger } from './rule';
 import { ruleSentence } from './sentence';
-import { SentenceText } from './SentenceText';
 import { templates } from './templates';
 import { Trial } from './Trial';
 import { useDraft } from './useDraft';
 import type { Loaded } from './useOrderedList';
-import type { Vocabulary } from './vocabulary';
 
 const PATH = RULE_PAGES.rule;
 
@@ -36,44 +32,11 @@ export function RulesPage() {
       means={t('rulesMean')}
       none={t('noRules')}
       sentence={ruleSentence}
-      add={({ words }) => <NewRule words={words} />}
+      add={t('newRule')}
+      templates={templates}
+      deleted="deleted_rules"
       editor={(loaded, saved) => <RuleEditor loaded={loaded} saved={saved} />}
     />
-  );
-}
-
-/** The button for a new rule, and the templates that it offers. */
-function NewRule({ words }: { words: Vocabulary }) {
-  const [open, setOpen] = useState(false);
-  const close = () => setOpen(false);
-  return (
-    <>
-      <button type="button" className="btn sm" onClick={() => setOpen(true)}>
-        <Icon name="plus" className="sm" />
-        {t('newRule')}
-      </button>
-      {open && (
-        <Sheet label={t('newRule')} close={close} className="rule-templates">
-          <SheetTitle text={t('newRule')} close={close} />
-          <Link className="btn" to={`${PATH}/new`}>
-            {t('emptyRule')}
-          </Link>
-          <h3 className="over">{t('ruleTemplatesTitle')}</h3>
-          <ul>
-            {[...templates()].map(([id, rule]) => (
-              <li key={id}>
-                <Link to={`${PATH}/new?template=${id}`}>
-                  <b>{rule.name}</b>
-                  <p className="rule-sentence">
-                    <SentenceText parts={ruleSentence(rule, words)} />
-                  </p>
-                </Link>
-              </li>
-            ))}
-          </ul>
-        </Sheet>
-      )}
-    </>
   );
 }
 

@@ -1,7 +1,8 @@
 import { list, t } from './locales';
-import type { Condition, Rule } from './rule';
+import type { Condition, Policy, Rule } from './rule';
 
-const HOUR = 3_600_000;
+const MINUTE = 60_000;
+const HOUR = 60 * MINUTE;
 
 const is = (field: string, value: string): Condition => ({ field, op: 'is', value });
 
@@ -16,6 +17,28 @@ const closeAfter = (after_ms?: number, ...also: Condition[]): Omit<Rule, 'name'>
 /** Returns the most common rules by their names in addresses. Values that depend on the centre are left empty. */
 export function templates(): Map<string, Rule> {
   const rules: Record<string, Omit<Rule, 'name'>> = {
+    key_account: {
+      on: 'started',
+      any: [{ field: 'email', op: 'contains', value: '' }],
+      actions: [{ do: 'set_priority', value: 'high' }],
+    },
+    vip_label: {
+      on: 'started',
+      all: [is('customer_label', '')],
+      actions: [{ do: 'set_priority', value: 'high' }],
+    },
+    auto_close: {
+      on: 'status',
+      after_ms: 72 * HOUR,
+      all: [is('status', 'pending')],
+      actions: [{ do: 'set_status', value: 'resolved' }],
+    },
+    proactive: {
+      on: 'visit',
+      after_ms: 30_000,
+      all: [is('open_hours', 'true')],
+      actions: [{ do: 'reply', value: t('templatePageText') }],
+    },
     close_at_once: closeAfter(undefined, is('channel', 'web')),
     close_after_hours: closeAfter(2 * HOUR, is('channel', 'web')),
     close_after_days: closeAfter(96 * HOUR),
@@ -47,11 +70,6 @@ export function templates(): Map<string, Rule> {
       actions: [{ do: 'reply', value: t('templateLeaveMessageText') }],
     },
     language: { on: 'started', all: [is('language', '')], actions: [{ do: 'transfer', value: '' }] },
-    key_account: {
-      on: 'started',
-      any: [{ field: 'email', op: 'contains', value: '' }],
-      actions: [{ do: 'set_priority', value: 'high' }],
-    },
     reminder: {
       on: 'status',
       after_ms: 24 * HOUR,
@@ -68,4 +86,21 @@ export function templates(): Map<string, Rule> {
     },
   };
   return new Map(Object.entries(rules).map(([id, rule]) => [id, { name: list('ruleTemplates')[id]!, ...rule }]));
+}
+
+/** Returns the most common policies by their names in addresses. Each can be saved as it is. */
+export function policyTemplates(): Map<string, Policy> {
+  const policies: Record<string, Omit<Policy, 'name'>> = {
+    vip: {
+      any: [is('priority', 'high'), is('priority', 'urgent')],
+      first_reply_ms: MINUTE,
+      next_reply_ms: 2 * MINUTE,
+      resolve_ms: 4 * HOUR,
+    },
+    chats: { all: [is('kind', 'live')], first_reply_ms: 2 * MINUTE, next_reply_ms: 5 * MINUTE },
+    tickets: { all: [is('kind', 'ticket')], first_reply_ms: 4 * HOUR, next_reply_ms: 8 * HOUR, resolve_ms: 24 * HOUR },
+  };
+  return new Map(
+    Object.entries(policies).map(([id, policy]) => [id, { name: list('policyTemplates')[id]!, ...policy }]),
+  );
 }

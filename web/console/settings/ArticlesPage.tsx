@@ -5,6 +5,7 @@ import { markup } from '../../kit/markup';
 import { LANGUAGES, number } from '../i18n';
 import { useCommand } from '../keyboard/KeyListener';
 import { languageName } from '../offers/Offers';
+import { HistoryButton } from '../history/HistoryButton';
 import { address } from '../root';
 import { useLive } from '../session/context';
 import { refusal } from '../session/errorText';
@@ -76,7 +77,9 @@ export function ArticlesPage() {
       title={s('articles')}
       full
       actions={
-        !edited && (
+        edited ? (
+          edited.article && <HistoryButton of={edited.article} />
+        ) : (
           <button type="button" className="btn sm" onClick={() => setEdited(NEW)}>
             <Icon name="plus" className="sm" />
             {t('newArticle')}

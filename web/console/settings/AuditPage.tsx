@@ -1,16 +1,13 @@
 import type { BodyOf, Named } from '@parley/client';
-import { useEffect, useEffectEvent, useMemo, useState } from 'react';
+import { useEffect, useEffectEvent, useState } from 'react';
 import { Link, useSearchParams } from 'react-router';
 import { authorName } from '../format/author';
 import { moment } from '../format/clock';
 import { csv, saveCsv } from '../files/csv';
 import { number } from '../i18n';
 import { convPath } from '../lists/buckets';
-import { ruleValueText } from '../rules/auditText';
-import { Vocabulary } from '../rules/vocabulary';
 import { useLive } from '../session/context';
 import { refusal } from '../session/errorText';
-import { presenceWord } from '../session/me';
 import { list, t } from '../supervise/locales';
 import { DayField } from '../ui/DayField';
 import { Icon } from '../ui/Icon';
@@ -19,6 +16,7 @@ import { Empty, Skeleton } from '../ui/Placeholders';
 import { useChange } from '../ui/useTyped';
 import { fullDateTooltip } from '../ui/When';
 import { RowBoundary } from '../ui/RowBoundary';
+import { AuditChanges, useWords } from './AuditChanges';
 import { useEditorState } from './editorContext';
 import { t as s } from './locales';
 import {
@@ -27,21 +25,15 @@ import {
   auditTable,
   changesOf,
   changeText,
-  deletesRule,
   type Entry,
   ENTRY_KINDS,
-  fieldName,
   objectOf,
-  RULE,
-  valueOf,
   whoDid,
-  type Words,
 } from './model/audit';
 import { keyOf, type Kind, KINDS } from './model/config';
 import { Page } from './Page';
 import { pathOf, RULE_PAGES } from './paths';
 import { useAgentMenu, useMentionedAgents } from './useShownAgents';
-import { useValueText } from './useValueText';
 import './audit.css';
 
 /** The audit log: who changed what, and when. The filters stand in the address. */
@@ -176,21 +168,13 @@ export function AuditPage() {
         <ol className="audit">
           {shown.map((entry) => (
             <RowBoundary as="li" key={entry.cursor}>
-              <Row entry={entry} words={words} />
+              <Row entry={entry} />
             </RowBoundary>
           ))}
         </ol>
       )}
     </Page>
   );
-}
-
-/** Returns the function that formats the values of settings, rules and policies. */
-function useWords(): Words {
-  const { config } = useEditorState();
-  const ofSettings = useValueText();
-  const vocabulary = useMemo(() => config && new Vocabulary(config, []), [config]);
-  return (key, name, value) => (key === RULE ? ruleValueText(name, value, vocabulary!) : ofSettings(key, name, value));
 }
 
 /** The programs that have an API key, and those of the entries, whose keys may be revoked. */
@@ -209,13 +193,13 @@ function usePrograms(entries: readonly Entry[]): Named[] {
 /** How many entries a file has at most. */
 const MOST = 10_000;
 
-function Row({ entry, words }: { entry: Entry; words: Words }) {
+function Row({ entry }: { entry: Entry }) {
   const { object } = entry;
   const kind = object?.kind === 'mail' || object?.kind === 'identity_key' ? 'inbox' : object?.kind;
   const name = <b dir="auto">{object?.name || objectOf(entry)}</b>;
   const page = KINDS.some((k) => k === kind)
     ? pathOf(keyOf(kind as Kind, object?.id))
-    : (kind === 'rule' || kind === 'policy') && !deletesRule(entry) && `${RULE_PAGES[kind]}/${object?.id}`;
+    : (kind === 'rule' || kind === 'policy') && `${RULE_PAGES[kind]}/${object?.id}`;
   const actionText = auditActionText(entry);
   const chip = changeText(entry);
   const to = entry.contact
@@ -245,32 +229,7 @@ function Row({ entry, words }: { entry: Entry; words: Words }) {
               </>
             )}
           </p>
-          <ul>
-            {entry.state && (
-              <li>
-                <span className="k">{t('auditState')}</span>{' '}
-                <b dir="auto">{presenceWord(entry.state.state, entry.state.reason)}</b>
-              </li>
-            )}
-            {changesOf(entry).map((change) => (
-              <li key={change.field}>
-                <span className="k">{fieldName(entry, change)}</span>{' '}
-                {change.secret ? (
-                  <span className="meta">{t('secretChanged')}</span>
-                ) : (
-                  <span dir="auto">
-                    {!entry.new && (
-                      <>
-                        <s>{valueOf(entry, change, change.from, words)}</s> <Icon name="arrow" className="sm" />
-                        <span className="vh"> {s('becomes')} </span>{' '}
-                      </>
-                    )}
-                    <b>{valueOf(entry, change, change.to, words)}</b>
-                  </span>
-                )}
-              </li>
-            ))}
-          </ul>
+          <AuditChanges entry={entry} />
         </div>
       )}
     </li>

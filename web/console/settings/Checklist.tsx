@@ -1,11 +1,11 @@
-import { useEffect, useRef, useState } from 'react';
-import { Link, Navigate } from 'react-router';
+import { useEffect, useState } from 'react';
+import { Navigate } from 'react-router';
 import { useLive, useLiveState } from '../session/context';
-import { Icon } from '../ui/Icon';
 import { usePhone } from '../ui/mediaQuery';
+import { ChecklistSteps } from './ChecklistSteps';
 import { useEditorState } from './editorContext';
 import { t } from './locales';
-import { look, type Mark, type Step, steps } from './model/checklist';
+import { look, type Mark, progress } from './model/checklist';
 import { Page } from './Page';
 import { SettingsNav } from './SettingsNav';
 
@@ -15,7 +15,7 @@ import { SettingsNav } from './SettingsNav';
  */
 export function Checklist() {
   const phone = usePhone();
-  const { list, over, hide } = useSteps();
+  const { done, over, hide } = useSteps();
   if (phone) {
     return (
       <>
@@ -23,9 +23,9 @@ export function Checklist() {
           <h1>{t('settings')}</h1>
         </div>
         <div className="set only">
-          {list && !over && (
+          {done && !over && (
             <div className="form">
-              <Steps list={list} hide={hide} />
+              <ChecklistSteps done={done} hide={hide} />
             </div>
           )}
           <SettingsNav />
@@ -36,14 +36,13 @@ export function Checklist() {
   if (over) return <Navigate to="/settings/inboxes" replace />;
   return (
     <Page crumbs={[]} title={t('settings')}>
-      {list && <Steps list={list} hide={hide} />}
+      {done && <ChecklistSteps done={done} hide={hide} />}
     </Page>
   );
 }
 
 /**
- * Returns the steps, or null until they are known. over means that they are not shown any more; this does not change
- * while the list is on screen.
+ * Returns the steps that are done, or null until that is known. over means that the list is not shown any more.
  */
 function useSteps() {
   const live = useLive();
@@ -52,68 +51,22 @@ function useSteps() {
   const name = `parley.begin.${live.session.agent.id}`;
   const [mark] = useState(() => live.kept.get(name) as Mark);
   const [hidden, setHidden] = useState(false);
-  const seen = useRef(false);
   useEffect(() => live.watch('queues'), [live]);
   // The figures of the queues are needed only if the steps were shown before in this browser.
   const known = config !== null && (mark === null || figures !== null || config.queues.length === 0);
-  const list = known
-    ? steps(
+  const some = (figure: (q: NonNullable<typeof figures>[number]) => number) =>
+    (figures ?? []).some((q) => figure(q) > 0);
+  const done = known
+    ? progress(
         config,
-        live.session.agent.id,
-        (figures ?? []).some((q) => q.waiting + (q.assigned ?? 0) + (q.ended ?? 0) > 0),
+        some((q) => q.accepting),
+        mark === 'done' || some((q) => (q.assigned ?? 0) + (q.ended ?? 0)),
       )
     : null;
-  const now = list ? look(mark, list) : mark;
-  if (now === 'begun' && list) seen.current = true;
+  const now = done ? look(mark, done) : mark;
   useEffect(() => {
-    if (now) live.kept.set(name, now);
-  }, [live, name, now]);
+    if (now) live.kept.set(name, hidden ? 'over' : now);
+  }, [live, name, now, hidden]);
   const hide = () => (live.kept.set(name, 'over'), setHidden(true));
-  return { list, over: hidden || (now === 'over' && !seen.current), hide };
-}
-
-function Steps({ list, hide }: { list: readonly Step[]; hide: () => void }) {
-  const all = list.every((s) => s.done);
-  const next = list.find((s) => !s.done && s.to !== '');
-  return (
-    <section id="begin">
-      <h2>
-        {all ? t('centreRuns') : t('untilFirst')}
-        <span>{all ? t('allThere') : t('stillNeeds')}</span>
-      </h2>
-      <div>
-        <ol className="begin">
-          {list.map((s) => (
-            <li key={s.name} className={s.done ? 'done' : s === next ? 'next' : ''}>
-              <Line step={s} />
-            </li>
-          ))}
-        </ol>
-        <button type="button" className="btn sm ghost" onClick={hide}>
-          {all ? t('toSettings') : t('hideList')}
-        </button>
-      </div>
-    </section>
-  );
-}
-
-function Line({ step }: { step: Step }) {
-  const words = (
-    <>
-      <Icon name={step.done ? 'stResolved' : 'stNew'} />
-      <span>
-        <b>{step.name}</b>
-        {step.done && <span className="vh">{t('isThere')}</span>}
-        <span className="hint">{step.means}</span>
-      </span>
-    </>
-  );
-  return step.to === '' ? (
-    <div>{words}</div>
-  ) : (
-    <Link to={step.to}>
-      {words}
-      <Icon name="cright" className="sm" />
-    </Link>
-  );
+  return { done, over: hidden || now === 'over', hide };
 }

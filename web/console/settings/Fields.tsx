@@ -183,6 +183,9 @@ export function SelectField({
         onChange={(e) => menu.change(e.target.value)}
       >
         {none && b.text === '' && <option value="">{none}</option>}
+        {b.fault && b.text !== '' && !offered.some((o) => o.id === b.text) && (
+          <option value={b.text}>{t('notFound')}</option>
+        )}
         {(agents ? menu.listed(offered) : offered).map((o) => (
           <option key={o.id} value={o.id} dir="auto">
             {o.name}
@@ -269,6 +272,6 @@ function ReferenceField({ of: key, name }: { of: Key; name: string }) {
   const others =
     name === 'invitation_inbox'
       ? (config?.inboxes ?? []).filter((i) => config?.mail?.[i.id]?.from || i.id === config?.settings.invitation_inbox)
-      : (config?.queues ?? []).filter((q) => q.id !== idOf(key) && !q.archived);
+      : (config?.queues ?? []).filter((q) => q.id !== idOf(key));
   return <SelectField of={key} name={name} options={[{ id: '', name: t('noneOption') }, ...others]} />;
 }

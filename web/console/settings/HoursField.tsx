@@ -9,6 +9,7 @@ import { loadWithRetry } from '../ui/loadWithRetry';
 import { usePaged } from '../ui/Pager';
 import { PopItem, PopMenu } from '../ui/PopMenu';
 import type { Props as CalendarProps } from './CalendarImport';
+import { CopyHours } from './CopyHours';
 import { useEditorState } from './editorContext';
 import { t } from './locales';
 import type { Key } from './model/config';
@@ -106,6 +107,7 @@ export function HoursField({ of: key }: { of: Key }) {
             {!hours.zone && <p className="hint">{t('inheritedFrom', { label: t('centreAndBreaks') })}</p>}
           </div>
         )}
+        {limited && <CopyHours of={key} />}
       </div>
     </Row>
   );

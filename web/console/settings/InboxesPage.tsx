@@ -5,6 +5,7 @@ import { useEditor, useEditorState } from './editorContext';
 import { count, t } from './locales';
 import { activeIn, idOf, type Inbox, keyOf } from './model/config';
 import { field } from './model/fields';
+import { beginInbox } from './model/newObjects';
 import { Page } from './Page';
 import { nameFirst } from './SaveBar';
 import { Searchable } from './Searchable';
@@ -24,14 +25,7 @@ export function InboxesPage() {
   const none = config?.queues.length === 0;
   const add = () => {
     const queues = activeIn(config);
-    const key = editor.begin('inbox', {
-      name: '',
-      style: 'live_return',
-      queue: queues.length === 1 ? queues[0]!.id : '',
-      rating: true,
-      redact: ['card'],
-      mail_originals: 'unless_masked',
-    });
+    const key = beginInbox(editor, queues.length === 1 ? queues[0]!.id : '');
     nameFirst(key);
     void navigate(`/settings/inboxes/${idOf(key)}/look`);
   };

@@ -10,6 +10,7 @@ import { BarPlace } from './FormBar';
 import { Leavers } from './Leavers';
 import { t } from './locales';
 import { type Key } from './model/config';
+import { ObjectActions } from './ObjectActions';
 import { useReveal } from './reveal';
 import { SaveBar } from './SaveBar';
 import { Unsaved } from './Unsaved';
@@ -80,6 +81,7 @@ export function Page({
         {of && <Unsaved of={of} />}
         <span className="grow" />
         {actions}
+        {of && <ObjectActions of={of} />}
         {config && <span className="meta num version">{t('versionN', { version: config.version })}</span>}
       </div>
       <Strips />

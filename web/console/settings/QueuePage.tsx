@@ -1,7 +1,6 @@
 import { Fragment, useEffect } from 'react';
 import { Link, useNavigate, useParams } from 'react-router';
 import { useLive, useLiveState } from '../session/context';
-import { Icon } from '../ui/Icon';
 import { Since } from '../ui/When';
 import { useEditor, useEditorState } from './editorContext';
 import { Controls, Section } from './Fields';
@@ -13,7 +12,7 @@ import { field } from './model/fields';
 import { QUEUE_GROUPS as GROUPS } from './model/groups';
 import { Gone, Page } from './Page';
 import { Row } from './Row';
-import { Searchable } from './Searchable';
+import { UsedBy } from './UsedBy';
 import { useField } from './useField';
 
 /** The settings of one queue: how its conversations are assigned, and which agents serve it. */
@@ -127,43 +126,6 @@ function Waiting({ id }: { id: string }) {
           {t('orderStays')} <Link to={`/queues/${id}`}>{t('seeThem')}</Link>
         </p>
       </div>
-    </Section>
-  );
-}
-
-function UsedBy({ id }: { id: string }) {
-  const { config } = useEditorState();
-  const administrator = useLive().session.agent.role === 'administrator';
-  const inboxes = config?.inboxes.filter((i) => i.queue === id || i.topics?.some((topic) => topic.queue === id)) ?? [];
-  return (
-    <Section id="used" title={t('usedBy')} summary={inboxes.map((i) => i.name).join(', ') || t('none')}>
-      {inboxes.length === 0 ? (
-        <p className="hint">{t('noInboxUses')}</p>
-      ) : (
-        <Searchable list={inboxes} label={t('inboxes')} size={20}>
-          {(shown) => (
-            <ul className="used">
-              {shown.map((i) => (
-                <li key={i.id}>
-                  <Icon name="inbox" className="sm" />
-                  {administrator ? (
-                    <Link className="cut" dir="auto" to={`/settings/inboxes/${i.id}/work`}>
-                      {i.name}
-                    </Link>
-                  ) : (
-                    <span className="cut" dir="auto">
-                      {i.name}
-                    </span>
-                  )}
-                  <span className="meta cut" dir="auto">
-                    {i.topics?.flatMap((topic) => (topic.queue === id ? topic.name : [])).join(', ')}
-                  </span>
-                </li>
-              ))}
-            </ul>
-          )}
-        </Searchable>
-      )}
     </Section>
   );
 }

@@ -5,9 +5,10 @@ import { Icon } from '../ui/Icon';
 import { Empty } from '../ui/Placeholders';
 import { useEditor, useEditorState } from './editorContext';
 import { t } from './locales';
-import { idOf, keyOf, kindOf, type Queue } from './model/config';
+import { idOf, keyOf, type Queue } from './model/config';
 import { field } from './model/fields';
 import { managed, memberCounts } from './model/members';
+import { beginQueue } from './model/newObjects';
 import { Page } from './Page';
 import { nameFirst } from './SaveBar';
 import { Searchable } from './Searchable';
@@ -118,20 +119,13 @@ export function QueuesPage() {
   );
 }
 
-/**
- * Returns a function that creates a queue and opens it. For the first queue it also creates the pool that the agents
- * share.
- */
+/** Returns a function that begins a queue and opens it. */
 function useNewQueue(): () => void {
   const editor = useEditor();
   const navigate = useNavigate();
   return () => {
-    const { config, edits } = editor.state;
-    if (!config) return;
-    const begun = [...edits.fresh.keys()].find((k) => kindOf(k) === 'pool');
-    const pool = config.pools[0]?.id ?? idOf(begun ?? editor.begin('pool', { name: t('everybodyPool') }));
-    // With the default goal this is 80/20, the usual service level.
-    const key = editor.begin('queue', { name: '', pool, service_level_ms: 20_000 });
+    if (!editor.state.config) return;
+    const key = beginQueue(editor);
     nameFirst(key);
     void navigate(`/settings/queues/${idOf(key)}`);
   };

@@ -1,5 +1,6 @@
 import { Fragment, useEffect, useRef, useSyncExternalStore } from 'react';
 import { Link, NavLink } from 'react-router';
+import { perform } from '../keyboard/KeyListener';
 import { Icon } from '../ui/Icon';
 import { SuspendedCount } from '../shell/SuspendedCount';
 import { t } from './locales';
@@ -42,6 +43,10 @@ export function SettingsNav({ back }: { back?: string }) {
           {t('leaveSettings')}
         </Link>
       )}
+      <button type="button" className="snav-find" onClick={() => perform('palette')}>
+        <Icon name="search" className="sm" />
+        {t('findSetting')}
+      </button>
       {places.map(({ group, pages }) => (
         <Fragment key={group}>
           <h2 className="over">{t(group)}</h2>

@@ -18,6 +18,7 @@ export function useValueText(): (key: Key, name: string, value: unknown) => stri
       if (name === 'overflow') return stepsText(value, queue);
       if (name === 'proactive_agent') return config.agents.find((a) => a.id === value)?.name ?? t('theCentreWord');
       if (name === 'invitation_inbox') return config.inboxes.find((i) => i.id === value)?.name ?? t('none');
+      if (name === 'pool') return config.pools.find((pool) => pool.id === value)?.name ?? t('none');
       if (name === 'custom_role') return config.roles?.find((role) => role.id === value)?.name ?? t('none');
       if (name === 'bot') return config.bots?.find((bot) => bot.id === value)?.name ?? t('noBot');
       if (name === 'queues')

@@ -54,7 +54,7 @@ const ofKey = (entry: Entry) => entry.object?.kind === 'api_key';
 const ofRule = ({ object }: Entry) => object?.kind === 'rule' || object?.kind === 'policy';
 
 /** Reports whether the entry is about the deletion of a rule or a policy. */
-export const deletesRule = (entry: Entry): boolean => ofRule(entry) && entry.changes?.[0]?.field === 'deleted';
+const deletesRule = (entry: Entry): boolean => ofRule(entry) && entry.changes?.[0]?.field === 'deleted';
 
 const KEY_FIELDS = { permissions: 'keyPermissions', queues: 'keyQueues', until: 'keyExpires' } as const;
 

@@ -1,58 +1,40 @@
-import { t } from '../locales';
-import type { Config } from './config';
+import { activeIn, type Config } from './config';
+import { memberCounts } from './members';
 
-/** One step that a new centre needs before customers can write to it. */
-export interface Step {
-  name: string;
-  /** The purpose of the step, or what has to be done before it. */
-  means: string;
-  done: boolean;
-  /** Address of the page for this step; '' if another step has to be done first. */
-  to: string;
+export const STEPS = ['queue', 'inbox', 'online', 'chat'] as const;
+export type Step = (typeof STEPS)[number];
+
+/** What a centre has done on its way to the first chat. */
+export type Progress = Readonly<Record<Step, boolean>>;
+
+/**
+ * Returns the steps that are done. A queue counts once it has a member. `online` means that an agent is online, and
+ * `answered` that an agent has taken a conversation.
+ */
+export function progress(config: Config, online: boolean, answered: boolean): Progress {
+  const members = memberCounts(config);
+  const served = activeIn(config).filter((q) => members[q.id]);
+  const { inboxes } = config;
+  return {
+    queue: inboxes.length === 0 ? served.length > 0 : inboxes.some((i) => served.some((q) => q.id === i.queue)),
+    inbox: inboxes.length > 0,
+    online: online || answered,
+    chat: answered,
+  };
 }
 
-/** Returns the steps in order. talked means that there has been a conversation; self is the agent who is signed in. */
-export function steps(
-  config: Pick<Config, 'queues' | 'agents' | 'inboxes' | 'member_counts'>,
-  self: string,
-  talked: boolean,
-): Step[] {
-  const [inbox] = config.inboxes;
-  const queue = config.queues.length > 0;
-  return [
-    { name: t('stepQueue'), means: t('stepQueueMeans'), done: queue, to: '/settings/queues' },
-    {
-      name: t('stepAgent'),
-      means: t('stepAgentMeans'),
-      done:
-        Object.values(config.member_counts ?? {}).some((n) => n > 1) ||
-        config.agents.some((a) => a.id !== self && (a.queues ?? []).length > 0),
-      to: '/settings/agents',
-    },
-    {
-      name: t('stepInbox'),
-      means: queue ? t('stepInboxMeans') : t('stepInboxNeeds'),
-      done: inbox !== undefined,
-      to: queue ? '/settings/inboxes' : '',
-    },
-    {
-      name: t('stepFirst'),
-      done: talked,
-      to: inbox ? `/settings/inboxes/${inbox.id}/install` : '',
-      means: inbox ? t('stepFirstMeans') : t('stepFirstNeeds'),
-    },
-  ];
-}
-
-/** The state of the list, as stored in this browser: 'begun' if steps were missing, 'over' if it is not shown again. */
-export type Mark = 'begun' | 'over' | null;
+/**
+ * The state of the list, as stored in this browser: 'begun' while steps are missing, 'done' once they are taken, and
+ * 'over' if it is not shown again.
+ */
+export type Mark = 'begun' | 'done' | 'over' | null;
 
 /**
  * Returns the new state of the list. The list starts only if a part of the centre's configuration is missing. A
  * centre that is complete when it is first opened was set up elsewhere and does not need the list just for its first
  * conversation.
  */
-export function look(mark: Mark, list: readonly Step[]): Mark {
-  if (mark === 'over' || list.every((s) => s.done)) return 'over';
-  return mark ?? (list.slice(0, -1).every((s) => s.done) ? 'over' : 'begun');
+export function look(mark: Mark, done: Progress): Mark {
+  if (mark === 'begun' && STEPS.every((step) => done[step])) return 'done';
+  return mark ?? (done.queue && done.inbox ? 'over' : 'begun');
 }
