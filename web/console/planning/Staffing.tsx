@@ -38,9 +38,9 @@ export function Staffing() {
   useEffect(() => live.watch('queues'), [live]);
   const queues = useLiveState((s) => s.queues);
   const queue = queues?.find((q) => q.id === search.get('queue')) ?? queues?.[0];
-  const level = LEVELS.find((n) => String(n) === search.get('level')) ?? 80;
+  const level = LEVELS.find((n) => String(n) === search.get('level'));
   const within = LIMITS.find((s) => String(s) === search.get('within')) ?? 0;
-  const target = { service_level: level / 100, within_ms: within * 1000 };
+  const target = { ...(level && { service_level: level / 100 }), within_ms: within * 1000 };
   const [attempt, setAttempt] = useState(0);
   const question = queue && JSON.stringify({ queue: queue.id, ...target });
   const [answer, setAnswer] = useState<{ question: string; forecast?: Forecast; error?: unknown }>();
@@ -90,12 +90,10 @@ export function Staffing() {
             queue?.id ?? '',
             queues?.map((q) => option(q.id, q.name)),
           )}
-          {select(
-            t('staffingTarget'),
-            'level',
-            level,
-            LEVELS.map((n) => option(n, percent(n / 100))),
-          )}
+          {select(t('staffingTarget'), 'level', level ?? '', [
+            option('', t('staffingOwnGoal')),
+            ...LEVELS.map((n) => option(n, percent(n / 100))),
+          ])}
           {select(t('staffingWithin'), 'within', within || '', [
             option('', t('staffingOwnLimit')),
             ...LIMITS.map((s) => option(s, durationText(s * 1000))),

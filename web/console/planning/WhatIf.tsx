@@ -3,19 +3,17 @@ import { useEffect, useId, useState } from 'react';
 import { clock } from '../format/clock';
 import { percent } from '../format/units';
 import { number } from '../i18n';
-import { useLive } from '../session/context';
+import { useLive, useZone } from '../session/context';
 import { errorText } from '../session/errorText';
 import { Icon } from '../ui/Icon';
 import { UNKNOWN } from '../ui/Placeholders';
 import { list, t } from './locales';
+import { REPLAY_PERIODS, type ReplayPeriod, replayedTime } from './replayPeriod';
 import { simulate } from './simulate';
 import './planning.css';
 
 type Result = AnswerOf<'what_if'>;
 type Figures = Result['total']['actual'];
-
-const HOURS = { hour: 1, day: 24, week: 7 * 24, month: 30 * 24 };
-type Period = keyof typeof HOURS;
 
 const CASES = ['actual', 'unchanged', 'changed'] as const;
 
@@ -59,8 +57,9 @@ interface Props {
 /** Replays a past period with unsaved changes, and shows the figures beside what happened. */
 export function WhatIf({ changes, queue, invalid = false }: Props) {
   const live = useLive();
+  const zone = useZone();
   const title = useId();
-  const [period, setPeriod] = useState<Period>('week');
+  const [period, setPeriod] = useState<ReplayPeriod>('week');
   const [narrow, setNarrow] = useState(false);
   const [running, setRunning] = useState<AbortController>();
   const [answer, setAnswer] = useState<{ question: string; result?: Result; why?: string }>();
@@ -69,10 +68,9 @@ export function WhatIf({ changes, queue, invalid = false }: Props) {
   const question = JSON.stringify([period, changes, queues]);
   const run = async () => {
     const request = new AbortController();
-    const until = Math.ceil(live.now());
     setRunning(request);
     setAnswer(undefined);
-    const body = { since: until - HOURS[period] * 3_600_000, until, changes, queues };
+    const body = { ...replayedTime(period, live.now(), zone), changes, queues };
     const got = await simulate(live, 'what_if', body, request.signal).then(
       (result) => ({ result }),
       (error: unknown) => ({ why: errorText(error) }),
@@ -91,9 +89,9 @@ export function WhatIf({ changes, queue, invalid = false }: Props) {
           className="in"
           aria-label={t('replayPeriod')}
           value={period}
-          onChange={(e) => setPeriod(e.target.value as Period)}
+          onChange={(e) => setPeriod(e.target.value as ReplayPeriod)}
         >
-          {Object.keys(HOURS).map((name) => (
+          {REPLAY_PERIODS.map((name) => (
             <option key={name} value={name}>
               {list('replayPeriods')[name]}
             </option>

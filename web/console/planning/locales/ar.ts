@@ -42,6 +42,7 @@ export const words = {
   replayHidden:
     'يتلقى بعض الموظفين أيضًا دردشات من قوائم انتظار لا يُعاد تشغيلها، لذا قد تكون أوقات الانتظار أقصر من الواقع.',
   staffingTarget: 'مستوى الخدمة',
+  staffingOwnGoal: 'هدف قائمة الانتظار',
   staffingWithin: 'الرد خلال',
   staffingOwnLimit: 'حد قائمة الانتظار',
   staffingSave: 'حفظ بصيغة CSV',

@@ -44,6 +44,7 @@ export const words = {
   replayHidden:
     'Einige Agenten erhalten auch Chats aus Warteschlangen, die nicht nachgespielt werden. Die Wartezeiten können daher zu kurz sein.',
   staffingTarget: 'Servicelevel',
+  staffingOwnGoal: 'Ziel der Warteschlange',
   staffingWithin: 'Angenommen innerhalb von',
   staffingOwnLimit: 'Frist der Warteschlange',
   staffingSave: 'Als CSV speichern',

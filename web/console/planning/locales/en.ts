@@ -41,6 +41,7 @@ export const words = {
   },
   replayHidden: 'Some agents also get chats of queues that are not replayed, so the waits may be too short.',
   staffingTarget: 'Service level',
+  staffingOwnGoal: 'The queue’s goal',
   staffingWithin: 'Answered within',
   staffingOwnLimit: 'The queue’s threshold',
   staffingSave: 'Save as CSV',

@@ -43,6 +43,7 @@ export const words = {
   replayHidden:
     'Algunos agentes reciben también chats de colas que no se reproducen, así que las esperas pueden ser demasiado cortas.',
   staffingTarget: 'Nivel de servicio',
+  staffingOwnGoal: 'Objetivo de la cola',
   staffingWithin: 'Atendidos en',
   staffingOwnLimit: 'El límite de la cola',
   staffingSave: 'Guardar como CSV',

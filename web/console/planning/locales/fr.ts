@@ -43,6 +43,7 @@ export const words = {
   replayHidden:
     'Certains conseillers reçoivent aussi des chats de files qui ne sont pas rejouées. Les attentes peuvent donc être trop courtes.',
   staffingTarget: 'Niveau de service',
+  staffingOwnGoal: 'Objectif de la file',
   staffingWithin: 'Pris en charge en',
   staffingOwnLimit: 'Le délai de la file',
   staffingSave: 'Enregistrer en CSV',

@@ -43,6 +43,7 @@ export const words = {
   replayHidden:
     'Niektórzy konsultanci dostają też czaty z kolejek, które nie są odtwarzane, więc czasy oczekiwania mogą być zaniżone.',
   staffingTarget: 'Poziom obsługi',
+  staffingOwnGoal: 'Cel kolejki',
   staffingWithin: 'Przyjęte w ciągu',
   staffingOwnLimit: 'Limit kolejki',
   staffingSave: 'Zapisz jako CSV',
