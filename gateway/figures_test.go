@@ -32,7 +32,7 @@ func recount(h *testCentre, convs []string) figures {
 		var age int64       // when the customer began to wait, kept when the conversation comes back to the queue
 		var since time.Time // of its first wait
 		late := func(until time.Time) {
-			if q := h.node.Config().Queue(queue); waits && !had && until.Sub(since) >= q.ReplyLimit() {
+			if q := h.node.Config().Queue(queue); waits && !had && until.Sub(since) > q.ServiceLevelThreshold() {
 				out["late "+q.GetName()]++
 			}
 		}

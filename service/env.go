@@ -48,7 +48,8 @@ type Env struct {
 	// Panics records the panics of requests; nil: they are not recovered.
 	Panics *panics.Reporter
 
-	uniques atomic.Uint64 // counts the calls of Unique
+	uniques    atomic.Uint64 // counts the calls of Unique
+	thresholds thresholdLog
 }
 
 // Mail is what commands need of the part that sends e-mail.

@@ -22,11 +22,11 @@ type recountCmd struct {
 	config.Flags
 	Config   string        `help:"Configuration file." placeholder:"FILE" env:"PARLEY_CONFIG"`
 	Metric   string        `help:"Only this figure, as in the command report, or states: what agents did." placeholder:"NAME"`
-	By       string        `help:"queue, agent, team, topic, label, style, hour or reason." placeholder:"GROUP"`
+	By       string        `help:"queue, inbox, channel, priority, policy, agent, team, topic, label, style, hour or reason." placeholder:"GROUP"`
 	Since    string        `help:"First day, in the centre's time zone, or a time as in RFC 3339. Default: the beginning." placeholder:"DATE"`
 	Until    string        `help:"Day or time before which the report ends. Default: now." placeholder:"DATE"`
 	Interval string        `help:"15m, hour, day, week or month." placeholder:"LENGTH"`
-	Within   time.Duration `help:"Limit of the service level. Default: that of each queue." placeholder:"LENGTH"`
+	Within   time.Duration `help:"Threshold of the service level. Default: that of each queue at the time." placeholder:"LENGTH"`
 	Short    time.Duration `help:"Chats that were abandoned sooner do not count." placeholder:"LENGTH"`
 	Business bool          `name:"business-hours" help:"Count only the time within the business hours of each queue."`
 	JSON     bool          `name:"json" help:"Print one JSON object."`

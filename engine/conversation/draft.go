@@ -19,7 +19,7 @@ import (
 type draft struct {
 	core
 	had     bool // an agent had the conversation before this decision
-	overdue bool // its wait for the first agent has reached the limit of the queue
+	overdue bool // its wait for the first agent is longer than the threshold of the service level
 	returns bool // this decision reopened the conversation for its last agent
 	acting  bool // an action is running
 	in      entity.Input
@@ -41,7 +41,7 @@ func (s *State) draft(in entity.Input, env *entity.Env) draft {
 	d := draft{core: s.core, had: s.assignedAt != 0, readTo: s.marks["c"].seen, in: in, env: env, sender: in.By, examinedStatus: cmp.Or(s.status, conv.Status_NEW)}
 	d.examinedAttributes, d.examinedLabels = s.ruleState.GetCustomerAttributes(), s.ruleState.GetCustomerLabels()
 	if d.queuedN != 0 && !d.had && !d.ticket() && env.ClusterVersion >= 3 {
-		d.overdue = d.now()-d.rank.GetSinceMs() >= env.Config.Queue(d.queue).ReplyLimit().Milliseconds()
+		d.overdue = d.now()-d.rank.GetSinceMs() > env.Config.Queue(d.queue).ServiceLevelThreshold().Milliseconds()
 	}
 	return d
 }

@@ -38,10 +38,11 @@ type Chat struct {
 	gaveUp  bool          // the customer has ended the first wait
 	actual  outcome
 
-	hidden   bool // the viewer may not read it any more
-	imported bool
-	customer []*centre.Value // the attributes of the customer
-	labels   [][]byte        // of the customer
+	hidden     bool // the viewer may not read it any more
+	imported   bool
+	importedAt int64           // unix ms
+	customer   []*centre.Value // the attributes of the customer
+	labels     [][]byte        // of the customer
 }
 
 // Record reads a chat from its events, for a period that ends at until. It returns nil for a ticket, and for a conversation whose first
@@ -141,7 +142,7 @@ func (r *recorder) recordContent(e *event.Event, body *conv.Event) {
 	switch b := body.Body.(type) {
 	case *conv.Event_Started:
 		s := b.Started
-		r.imported = e.Imported != nil
+		r.imported, r.importedAt = e.Imported != nil, e.Imported.GetWrittenAt()
 		r.contact, r.startedIn = id.FromBytes(s.Contact), id.FromBytes(s.Queue)
 		r.at, r.start = e.At, &conv.Start{Inbox: s.Inbox, Topic: s.Topic, Name: s.Name, Email: s.Email, Page: s.Page, Language: s.Language, Verified: s.Verified, Message: post.GetPost()}
 	case *conv.Event_AttributesSet:

@@ -10,6 +10,7 @@ import (
 	"parley/engine/centre"
 	"parley/engine/id"
 	"parley/engine/msg/agt"
+	"parley/engine/report"
 )
 
 // Summary has the figures of a period. A chat belongs to the queue in which it really waited first, so that all summaries of a period
@@ -24,8 +25,8 @@ type Figures struct {
 	Answered, Abandoned, Tickets, Waiting int
 
 	Automatic int // ended without an agent and not abandoned; as in the reports, they are outside the service level
-	InTime    int // answered within the queue's limit
-	Overdue   int // still waiting, and beyond that limit
+	InTime    int // answered within the threshold
+	Overdue   int // still waiting beyond the threshold in a replay, although its wait had really ended
 
 	waits         []time.Duration // of the answered chats, sorted
 	busy, working int64           // milliseconds in which the members had a chat; those and the idle ones in which they accepted chats
@@ -34,7 +35,8 @@ type Figures struct {
 // Chats returns how many chats began.
 func (f *Figures) Chats() int { return f.Answered + f.Abandoned + f.Tickets + f.Waiting + f.Automatic }
 
-// ServiceLevel returns the chats that were answered in time as a share of those for which that is decided; 0 if there is none.
+// ServiceLevel returns the chats that were answered in time as a share of those for which that is decided; 0 if there is none. For what really
+// happened, this is the figure of the reports. Overdue keeps a replay in which nobody is served from looking good.
 func (f *Figures) ServiceLevel() float64 { return share(f.InTime, f.Answered+f.Abandoned+f.Overdue) }
 
 // Abandonment returns the abandoned chats as a share of these and the answered ones.
@@ -92,7 +94,7 @@ func FitOf(actual, replayed *Figures) Fit {
 // summarize counts the outcomes of the period's chats.
 func (p *Period) summarize(c *centre.Config, of func(chat int) *outcome) Summary {
 	s := Summary{Total: &Figures{}, Queues: map[id.ID]*Figures{}}
-	held := map[id.ID][]span{}
+	held, thresholds := map[id.ID][]span{}, report.NewThresholds(c, p.Thresholds)
 	for i, chat := range p.Chats {
 		o := of(i)
 		for _, h := range o.holdsUntil(p.Until) {
@@ -105,12 +107,13 @@ func (p *Period) summarize(c *centre.Config, of func(chat int) *outcome) Summary
 		if s.Queues[chat.queue] == nil {
 			s.Queues[chat.queue] = &Figures{}
 		}
-		end, wait, limit := o.end, o.waited(chat.at, p.Until), c.Queue(chat.queue).ReplyLimit()
+		end, wait := o.end, o.waited(chat.at, p.Until)
 		if end == abandoned && chat.left() && wait >= chat.actual.wait { // simulated customers leave without a ticket or a program's answer
 			end = chat.actual.end
 		}
-		s.Total.count(end, wait, limit)
-		s.Queues[chat.queue].count(end, wait, limit)
+		late := wait > o.threshold(thresholds, chat.importedAt, p.Until) && (end != waiting || chat.actual.end != waiting)
+		s.Total.count(end, wait, late)
+		s.Queues[chat.queue].count(end, wait, late)
 	}
 	period := span{p.Since.UnixMilli(), p.Until.UnixMilli()}
 	for agent, states := range p.States {
@@ -133,11 +136,11 @@ func (p *Period) summarize(c *centre.Config, of func(chat int) *outcome) Summary
 	return s
 }
 
-func (f *Figures) count(end waitEnd, wait, limit time.Duration) {
+func (f *Figures) count(end waitEnd, wait time.Duration, late bool) {
 	switch end {
 	case answered:
 		f.Answered, f.waits = f.Answered+1, append(f.waits, wait)
-		if wait < limit {
+		if !late {
 			f.InTime++
 		}
 	case abandoned:
@@ -145,7 +148,7 @@ func (f *Figures) count(end waitEnd, wait, limit time.Duration) {
 	case automatic:
 		f.Automatic++
 	case waiting:
-		if f.Waiting++; wait >= limit {
+		if f.Waiting++; late {
 			f.Overdue++
 		}
 	default:

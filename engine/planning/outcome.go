@@ -24,8 +24,9 @@ const (
 type outcome struct {
 	progress report.Progress
 	end      waitEnd
-	wait     time.Duration // unset while it waits
-	holds    []hold        // those that have ended
+	wait     time.Duration       // unset while it waits
+	answer   *report.Measurement // of an answered chat
+	holds    []hold              // those that have ended
 }
 
 // hold is a time in which an agent had a chat.
@@ -50,6 +51,7 @@ func (o *outcome) observe(e *event.Event) {
 		switch m.Kind {
 		case report.Kind_ANSWERED:
 			o.endWait(answered, m.Value)
+			o.answer = m
 		case report.Kind_ABANDONED:
 			o.endWait(abandoned, m.Value)
 		case report.Kind_HELD:
@@ -79,6 +81,15 @@ func (o *outcome) holdsUntil(until time.Time) []hold {
 		return o.holds
 	}
 	return append(o.holds, hold{agent: id.FromBytes(o.progress.Agent), span: span{o.progress.Held, until.UnixMilli()}})
+}
+
+// threshold returns the threshold of the service level for the chat: that of the queue in which its wait ended, or in which it still waits.
+func (o *outcome) threshold(all report.Thresholds, importedAt int64, until time.Time) time.Duration {
+	queue, at := o.progress.Queue, until.UnixMilli()
+	if o.answer != nil {
+		queue, at = o.answer.Queue, o.answer.At
+	}
+	return time.Duration(all.At(id.FromBytes(queue), max(at, importedAt))) * time.Millisecond
 }
 
 // waited returns how long a chat that began at a time has waited by the end of the period.

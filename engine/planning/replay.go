@@ -14,6 +14,7 @@ import (
 	"parley/engine/contact"
 	"parley/engine/id"
 	"parley/engine/msg/agt"
+	"parley/engine/report"
 	"parley/engine/simulation"
 )
 
@@ -32,6 +33,7 @@ type Period struct {
 	Chats        []*Chat
 	States       map[id.ID][]*audit.State // by agent, oldest first
 	Zone         func(name string) *time.Location
+	Thresholds   []*report.PastThreshold // of the service level, which were replaced since the beginning
 
 	arrivals []simulation.Arrival // of Chats
 }
@@ -85,7 +87,7 @@ func medianAcceptance(chats []*Chat) time.Duration {
 	return times[len(times)/2]
 }
 
-// Actual returns the figures of what happened. The configuration provides the members, the limit and the wrap-up time of each queue.
+// Actual returns the figures of what happened. The configuration provides the members, the present threshold and the wrap-up time of each queue.
 func (p *Period) Actual(c *centre.Config) Summary {
 	return p.summarize(c, func(i int) *outcome { return &p.Chats[i].actual })
 }

@@ -4,6 +4,8 @@ import (
 	"bytes"
 	"slices"
 
+	"google.golang.org/protobuf/proto"
+
 	"parley/engine/event"
 	"parley/engine/id"
 	"parley/engine/msg/art"
@@ -22,9 +24,16 @@ func (p *Progress) Apply(e *event.Event) (out []*Measurement, changed bool) {
 	if other {
 		p.Uncounted++
 	}
-	m := measuring{Progress: p, seq: e.Seq, pub: e.Pub, at: e.At.UnixMilli()}
+	m := measuring{Progress: p, seq: e.Seq, pub: e.Pub, at: e.At.UnixMilli(), importedAt: e.Imported.GetWrittenAt()}
+	if len(p.Arrivals) > 0 && p.Arrivals[0].At != m.at {
+		p.Arrivals = nil
+	}
+	queue := p.Queue
 	if !m.apply(body, e.By) && !other {
 		return nil, false
+	}
+	if len(queue) > 0 && !bytes.Equal(queue, p.Queue) {
+		m.moved(queue)
 	}
 	p.Seq = e.Seq
 	return m.out, true
@@ -60,16 +69,47 @@ func WithoutConversation(e *event.Event) (out []Recounted) {
 // measuring is the measurement of one event.
 type measuring struct {
 	*Progress
-	seq uint64
-	pub uint64
-	at  int64
-	out []*Measurement
+	seq        uint64
+	pub        uint64
+	at         int64
+	importedAt int64
+	out        []*Measurement
 }
 
 func (m *measuring) add(k Kind, value int64) *Measurement {
-	one := &Measurement{Kind: k, At: m.at, Seq: m.seq, Value: value, Queue: m.Queue, Agent: m.Agent, Topic: m.Topic, Style: m.Style, Ticket: m.Ticket}
+	one := &Measurement{Kind: k, At: m.at, Seq: m.seq, Value: value, Queue: m.Queue, Agent: m.Agent, Topic: m.Topic, Style: m.Style, Ticket: m.Ticket,
+		Inbox: m.Inbox, Channel: m.Channel, Priority: m.Priority, Policy: m.Policy}
 	m.out = append(m.out, one)
 	return one
+}
+
+// moved measures that the conversation has left a queue for the present one, unless it has been there before.
+func (m *measuring) moved(from []byte) {
+	wasIn := func(queue []byte) bool {
+		return slices.ContainsFunc(m.EarlierQueues, func(q []byte) bool { return bytes.Equal(q, queue) })
+	}
+	if !wasIn(from) {
+		m.EarlierQueues = append(slices.Clip(m.EarlierQueues), from)
+	}
+	if !wasIn(m.Queue) {
+		entered := m.add(Kind_ENTERED, 0)
+		entered.Agent, entered.EarlierQueues = nil, m.EarlierQueues
+		m.Arrivals = append(m.Arrivals, entered)
+	}
+}
+
+// classify sets priority and policy. Rules choose them in events that follow the start or a move at the same time, so these are measured again.
+func (m *measuring) classify(priority int32, policy []byte) (changed bool) {
+	if priority == m.Priority && bytes.Equal(policy, m.Policy) {
+		return false
+	}
+	m.Priority, m.Policy = priority, policy
+	for _, arrival := range m.Arrivals {
+		again := proto.CloneOf(arrival)
+		again.Priority, again.Policy = priority, policy
+		m.out = append(m.out, again)
+	}
+	return true
 }
 
 // apply reports whether the event matters.
@@ -77,8 +117,10 @@ func (m *measuring) apply(body *conv.Event, by event.Author) bool {
 	switch b := body.Body.(type) {
 	case *conv.Event_Started:
 		m.Queue, m.Topic, m.Style, m.Ticket = b.Started.Queue, b.Started.Topic, b.Started.Style, b.Started.Kind == conv.Kind_KIND_TICKET
-		m.Began = m.at
-		m.add(Kind_STARTED, 0)
+		m.Inbox, m.Channel, m.Priority, m.Began = b.Started.Inbox, b.Started.Channel, b.Started.Priority, m.at
+		m.Arrivals = []*Measurement{m.add(Kind_STARTED, 0)}
+	case *conv.Event_PrioritySet:
+		return m.classify(b.PrioritySet.Priority, m.Policy)
 	case *conv.Event_KindSet:
 		m.Ticket = b.KindSet.Kind == conv.Kind_KIND_TICKET
 		if !m.Ticket { // the customer is at the end of the line and waits from here on
@@ -126,7 +168,7 @@ func (m *measuring) apply(body *conv.Event, by event.Author) bool {
 		m.add(Kind_RULE_ACTED, 0).Agent = b.RuleActed.Rule
 	case *conv.Event_TargetsSet:
 		measureTargets(b.TargetsSet, m.add)
-		return len(m.out) > 0
+		return m.classify(m.Priority, b.TargetsSet.Targets.GetPolicy()) || len(m.out) > 0
 	case *conv.Event_Transferred:
 		m.transferred()
 	case *conv.Event_Unassigned, *conv.Event_StatusSet:
@@ -172,14 +214,18 @@ var targetKinds = map[conv.Target]Kind{
 	conv.Target_FIRST_REPLY: Kind_FIRST_REPLY_TARGET, conv.Target_NEXT_REPLY: Kind_NEXT_REPLY_TARGET, conv.Target_RESOLUTION: Kind_RESOLUTION_TARGET,
 }
 
-// measureTargets adds the targets that were met or missed. It needs no state, so the recount uses it too.
+// measureTargets adds the targets that were met or missed. add gives them the policy before the event, which is that of a clock that has stopped.
+// It needs no state, so the recount uses it too.
 func measureTargets(b *conv.TargetsSet, add func(Kind, int64) *Measurement) {
 	for _, clock := range b.Results {
 		switch clock.Result {
 		case conv.Result_MET:
 			add(targetKinds[clock.Target], 1)
 		case conv.Result_MISSED:
-			add(targetKinds[clock.Target], 0)
+			missed := add(targetKinds[clock.Target], 0)
+			if proto.Equal(clock, b.Targets.GetReply()) || proto.Equal(clock, b.Targets.GetResolution()) {
+				missed.Policy = b.Targets.Policy
+			}
 		}
 	}
 }
@@ -198,7 +244,7 @@ func (m *measuring) assigned(b *conv.Assigned) {
 	}
 	m.Agent = b.Agent
 	if m.Queued != 0 && !m.Ticket {
-		m.add(Kind_ANSWERED, m.at-m.Queued)
+		m.add(Kind_ANSWERED, m.at-m.Queued).ImportedAt = m.importedAt
 	}
 	if len(b.Queue) > 0 {
 		m.Queue = b.Queue
@@ -254,7 +300,7 @@ func (m *measuring) respond(agent id.ID) {
 func (m *measuring) end(by event.Author) {
 	m.release()
 	if m.Queued != 0 && !m.Ticket && !(by.IsProgram() && m.ProgramReplied) {
-		m.add(Kind_ABANDONED, m.at-m.Queued)
+		m.add(Kind_ABANDONED, m.at-m.Queued).ImportedAt = m.importedAt
 	}
 	m.measureEnd()
 	m.Uncounted = m.pub

@@ -12,7 +12,8 @@ type Metric struct {
 	NoAgent bool   // it happens before an agent has the conversation, so there is none to group by
 	counts  Kind
 	good    int64  // only values from this one on are counted; 0 = all
-	within  bool   // only values below the limit of the service level are counted
+	within  bool   // only values up to the threshold of the service level are counted
+	policy  bool   // only measurements with an SLA policy are counted, of all kinds in of
 	of      []Kind // what the count is compared with; none: nothing
 }
 
@@ -30,11 +31,11 @@ const (
 // Metrics are all figures that are counted from measurements, in the order of the documentation.
 var Metrics = []*Metric{
 	{Name: "volume", Unit: Count, counts: Kind_STARTED, NoAgent: true,
-		Means: "conversations that began, chats and tickets"},
+		Means: "conversations that began, chats and tickets. A queue also counts those that came to it from another queue, each once, so the queues can add up to more than the total"},
 	{Name: "waiting", Unit: Duration, counts: Kind_ANSWERED,
 		Means: "how long customers of chats waited for their first agent. A chat counts once, when it gets that agent, in the queue in which it waited"},
 	{Name: "service_level", Unit: Share, counts: Kind_ANSWERED, within: true, of: []Kind{Kind_ANSWERED, Kind_ABANDONED},
-		Means: "chats that got their first agent within the limit, as a share of all that got one or were abandoned. The limit is *Reply within* of each queue, unless the report names another"},
+		Means: "chats that got their first agent within the threshold, as a share of all that got one or were abandoned. A wait of exactly the threshold is in time. The threshold is the one that the queue had when the wait ended, unless the report names another"},
 	{Name: "abandoned", Unit: Share, counts: Kind_ABANDONED, of: []Kind{Kind_ANSWERED, Kind_ABANDONED},
 		Means: "chats that ended before an agent had them, as a share of these and those that got an agent"},
 	{Name: "first_response", Unit: Duration, counts: Kind_RESPONDED,
@@ -64,13 +65,15 @@ var Metrics = []*Metric{
 	{Name: "bot_handovers", Unit: Count, counts: Kind_BOT_HANDED_OVER,
 		Means: "how often conversations went from a bot to a queue or an agent. By reason: who asked for it, or what was wrong with the bot. By agent: the bot"},
 	{Name: "bot_satisfaction", Unit: Share, counts: Kind_BOT_RATED, good: 3, of: []Kind{Kind_BOT_RATED},
-		Means: "good ratings as a share of all, of conversations that ended with a bot and in which no agent wrote. They count in no other figure. By agent: the bot"},
+		Means: "good ratings as a share of all, of conversations that ended with a bot and in which no agent wrote. They count in no other metric. By agent: the bot"},
 	{Name: "first_reply_target", Unit: Share, counts: Kind_FIRST_REPLY_TARGET, good: 1, of: []Kind{Kind_FIRST_REPLY_TARGET},
-		Means: "first replies within their target, as a share of these and the targets that were missed. It is measured while the centre has a service level policy"},
+		Means: "first replies within their target, as a share of these and the targets that were missed. It is measured while the centre has an SLA policy"},
 	{Name: "next_reply_target", Unit: Share, counts: Kind_NEXT_REPLY_TARGET, good: 1, of: []Kind{Kind_NEXT_REPLY_TARGET},
-		Means: "further replies within their target, as a share of these and the targets that were missed. It is measured while the centre has a service level policy"},
+		Means: "further replies within their target, as a share of these and the targets that were missed. It is measured while the centre has an SLA policy"},
 	{Name: "resolution_target", Unit: Share, counts: Kind_RESOLUTION_TARGET, good: 1, of: []Kind{Kind_RESOLUTION_TARGET},
-		Means: "resolutions within their target, as a share of these and the targets that were missed. It is measured while the centre has a service level policy"},
+		Means: "resolutions within their target, as a share of these and the targets that were missed. It is measured while the centre has an SLA policy"},
+	{Name: "sla_attainment", Unit: Share, counts: Kind_FIRST_REPLY_TARGET, good: 1, policy: true, of: []Kind{Kind_FIRST_REPLY_TARGET, Kind_NEXT_REPLY_TARGET, Kind_RESOLUTION_TARGET},
+		Means: "targets that were met, as a share of these and the breached ones, in conversations with an SLA policy. Each first reply, next reply and resolution counts by itself, when it is met or breached"},
 	{Name: "rule_runs", Unit: Count, counts: Kind_RULE_ACTED,
 		Means: "how often rules have acted. By agent: the rule"},
 }
@@ -106,6 +109,20 @@ func (m *Metric) Groups(by By) bool {
 	return !m.NoAgent || by != By_AGENT && by != By_TEAM
 }
 
+// HasThreshold reports whether the figure is the service level.
+func (m *Metric) HasThreshold() bool { return m.within }
+
+// Since returns the cluster version from which on all nodes understand the query.
+func (x *Query) Since() uint32 {
+	if len(x.Inbox) > 0 || x.By >= By_INBOX || Find(x.Metric).policy {
+		return 5
+	}
+	return 0
+}
+
+// isCounted reports whether a measurement of a kind can add to the count of the figure, and not only to what that is compared with.
+func (m *Metric) isCounted(k Kind) bool { return k == m.counts || k == Kind_ENTERED || m.policy }
+
 // HasTarget reports whether the figure is the share of conversations that meet a target, which the others miss.
 func (m *Metric) HasTarget() bool { return m.within || m.good > 0 }
 
@@ -113,6 +130,9 @@ func (m *Metric) HasTarget() bool { return m.within || m.good > 0 }
 func (m *Metric) Kinds() []Kind {
 	if m == Occupancy || slices.Contains(m.of, m.counts) {
 		return m.of
+	}
+	if m.counts == Kind_STARTED {
+		return []Kind{Kind_STARTED, Kind_ENTERED}
 	}
 	return append([]Kind{m.counts}, m.of...)
 }

@@ -12,7 +12,7 @@ import (
 
 // Occupancy is the figure that is counted from the timelines of agents, and not from measurements. Its rows count milliseconds.
 var Occupancy = &Metric{Name: "occupancy", Unit: Share,
-	Means: "time in which agents had at least one chat, as a share of that time and the time in which they were accepting and had none. Tickets do not count. By queue: all work of its present members"}
+	Means: "time in which agents had at least one chat, as a share of that time and the time in which they were online and had none. Tickets do not count. By queue: all work of its present members"}
 
 // Apply follows the next event of an agent, and adds a change of the activity to the timeline.
 func (x *Workload) Apply(e *event.Event) {

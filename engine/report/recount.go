@@ -17,6 +17,7 @@ import (
 func Recount(events []event.Event) (out []*Measurement, labels []id.ID) {
 	h := history(events)
 	rated := -1
+	var queues []id.ID // in which it has been
 	for i := range h {
 		b := h.body(i)
 		if l := b.GetLabelled(); l != nil {
@@ -31,14 +32,15 @@ func Recount(events []event.Event) (out []*Measurement, labels []id.ID) {
 		chat := !h.dimensions(i).Ticket
 		switch {
 		case b.GetStarted() != nil:
-			add(Kind_STARTED, 0)
+			h.classify(add(Kind_STARTED, 0), i)
 		case h.assigns(i):
 			if from := h.heldSince(i); from >= 0 && !bytes.Equal(h.body(from).GetAssigned().Agent, b.GetAssigned().Agent) {
 				add(Kind_TRANSFERRED, 0)
 				add(Kind_HELD, h.between(from, i))
 			}
 			if from := h.waitsSince(i); from >= 0 && chat {
-				add(Kind_ANSWERED, h.between(from, i)).Agent = b.GetAssigned().Agent
+				m := add(Kind_ANSWERED, h.between(from, i))
+				m.Agent, m.ImportedAt = b.GetAssigned().Agent, h[i].Imported.GetWrittenAt()
 			}
 		case b.GetQueued().GetOverflow() != nil:
 			add(Kind_OVERFLOWED_OUT, 0).Queue = b.GetQueued().Overflow.From
@@ -75,7 +77,7 @@ func Recount(events []event.Event) (out []*Measurement, labels []id.ID) {
 				add(Kind_BOT_RESOLVED, int64(why)).Agent = h.bot(i)
 			}
 			if from := h.waitsSince(i); from >= 0 && chat && h.ends(i) && !(h[i].By.IsProgram() && h.last(i, h.programReplies) >= 0) {
-				add(Kind_ABANDONED, h.between(from, i))
+				add(Kind_ABANDONED, h.between(from, i)).ImportedAt = h[i].Imported.GetWrittenAt()
 			}
 			if h.last(i, h.assigns) >= 0 && h.bot(i) == nil {
 				began := h.last(i, func(n int) bool { return h.body(n).GetStarted() != nil || h.reopens(n) || h.handsOver(n) })
@@ -100,6 +102,14 @@ func Recount(events []event.Event) (out []*Measurement, labels []id.ID) {
 					m.Wrote = append(m.Wrote, a.Bytes())
 				}
 			}
+		}
+		if queue := h.queueAfter(i); !queue.IsZero() && !slices.Contains(queues, queue) {
+			if len(queues) > 0 {
+				m := add(Kind_ENTERED, 0)
+				m.Queue, m.Agent, m.EarlierQueues = queue.Bytes(), nil, id.ListBytes(queues)
+				h.classify(m, i)
+			}
+			queues = append(queues, queue)
 		}
 	}
 	return out, labels
@@ -289,6 +299,26 @@ func (h history) asksSince(i int) int {
 	return h.first(max(from, anew), i, func(n int) bool { return h.queues(n) || h.assigns(n) })
 }
 
+// queueAfter returns the queue to which the conversation belongs after the event.
+func (h history) queueAfter(i int) id.ID {
+	if queue := h.body(i).GetAssigned().GetQueue(); h.assigns(i) && len(queue) > 0 {
+		return id.FromBytes(queue)
+	}
+	return id.FromBytes(h.dimensions(i).Queue)
+}
+
+// classify gives a measurement the priority and the policy that the events at its time have set after it.
+func (h history) classify(m *Measurement, i int) {
+	for n := i + 1; n < len(h) && h.between(i, n) == 0; n++ {
+		if p := h.body(n).GetPrioritySet(); p != nil {
+			m.Priority = p.Priority
+		}
+		if t := h.body(n).GetTargetsSet(); t != nil {
+			m.Policy = t.Targets.GetPolicy()
+		}
+	}
+}
+
 // dimensions returns a measurement with what the conversation was grouped by at the event.
 func (h history) dimensions(i int) *Measurement {
 	m := &Measurement{At: h[i].At.UnixMilli(), Seq: h[i].Seq}
@@ -296,6 +326,13 @@ func (h history) dimensions(i int) *Measurement {
 		b := h.body(n)
 		if s := b.GetStarted(); s != nil {
 			m.Queue, m.Topic, m.Style, m.Ticket = s.Queue, s.Topic, s.Style, s.Kind == conv.Kind_KIND_TICKET
+			m.Inbox, m.Channel, m.Priority = s.Inbox, s.Channel, s.Priority
+		}
+		if p := b.GetPrioritySet(); p != nil {
+			m.Priority = p.Priority
+		}
+		if t := b.GetTargetsSet(); t != nil && n < i {
+			m.Policy = t.Targets.GetPolicy()
 		}
 		if k := b.GetKindSet(); k != nil {
 			m.Ticket = k.Kind == conv.Kind_KIND_TICKET

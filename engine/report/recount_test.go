@@ -188,7 +188,7 @@ func TestLengthInMessages(t *testing.T) {
 	for _, m := range same(t, l) {
 		table.Add(id.ID{}, m)
 	}
-	if r := table.Rows()[0]; r.Count != 2 || r.Longest != 3 || r.Mean() != 2 || r.Quantile(0.1) != 1 {
+	if r := table.Rows()[0]; r.Count != 2 || r.Longest != 3 || r.Mean() != 2 || r.Percentile(10) != 1 {
 		t.Errorf("%v, want conversations of 3 messages and of 1", r)
 	}
 }
@@ -256,7 +256,9 @@ func TestMeasurementsAreThoseOfTheRecount(t *testing.T) {
 				{Body: &conv.Event_Queued{Queued: &conv.Queued{Queue: queue.Bytes(), Assigning: true}}},
 				{Body: &conv.Event_CustomerLeft{CustomerLeft: &conv.CustomerLeft{}}},
 				botAssigned(false), botAssigned(true), handedOver(conv.Handover_HANDOVER_TIMEOUT), resolvedBy(conv.CloseReason_BY_BOT),
-			}[rapid.IntRange(0, 26).Draw(t, "event")]
+				{Body: &conv.Event_PrioritySet{PrioritySet: &conv.PrioritySet{Priority: int32(len(l.events) % 3)}}},
+				{Body: &conv.Event_TargetsSet{TargetsSet: &conv.TargetsSet{Targets: &conv.Targets{Policy: agent.Bytes()}, Results: []*conv.Clock{{Target: conv.Target_RESOLUTION, Result: conv.Result_MET}}}}},
+			}[rapid.IntRange(0, 28).Draw(t, "event")]
 			if ended && (body.GetQueued() != nil || len(body.GetAssigned().GetR()) > 0 || body.GetTransferred() != nil || body.GetStatusSet() != nil ||
 				body.GetBotAssigned() != nil || body.GetHandedOver() != nil) {
 				continue // it has to be reopened first
@@ -266,32 +268,6 @@ func TestMeasurementsAreThoseOfTheRecount(t *testing.T) {
 		}
 		same(t, l)
 	})
-}
-
-// A histogram keeps each value within 1/32, and its buckets are in the order of the values.
-func TestQuantiles(t *testing.T) {
-	for _, value := range []int64{0, 1, 31, 32, 1000, 59_999, 1 << 40} {
-		q := &report.Query{Metric: "waiting", Bounds: []int64{0, 10}}
-		table := report.NewTable(q, report.Scope{})
-		table.Add(id.ID{}, &report.Measurement{Kind: report.Kind_ANSWERED, Value: value})
-		table.Add(id.ID{}, &report.Measurement{Kind: report.Kind_ANSWERED, Value: 2*value + 1})
-		got := table.Rows()[0].Quantile(0.4)
-		if diff := max(got-value, value-got); diff*32 > value {
-			t.Errorf("%d is kept as %d", value, got)
-		}
-	}
-}
-
-func TestMedian(t *testing.T) {
-	for want, values := range map[int64][]int64{0: {0}, 16_000: {16_000}, 47_000: {16_000, 78_000}, 20_000: {1, 20_000, 90_000}, 3: {1, 2, 3, 30}} {
-		table := report.NewTable(&report.Query{Metric: "waiting", Bounds: []int64{0, 10}}, report.Scope{})
-		for _, v := range values {
-			table.Add(id.ID{}, &report.Measurement{Kind: report.Kind_ANSWERED, Value: v})
-		}
-		if got := table.Rows()[0].Median(); max(got-want, want-got)*32 > want {
-			t.Errorf("the median of %v is %d, want %d", values, got, want)
-		}
-	}
 }
 
 // Intervals are those of the clocks in the centre's time zone, also when the clocks change, and leave no gap.

@@ -11,6 +11,7 @@ import (
 	protoimpl "google.golang.org/protobuf/runtime/protoimpl"
 	centre "parley/engine/centre"
 	agt "parley/engine/msg/agt"
+	conv "parley/engine/msg/conv"
 	_ "parley/engine/sensitive"
 	reflect "reflect"
 	sync "sync"
@@ -40,6 +41,7 @@ const (
 	Kind_TRANSFERRED        Kind = 9
 	Kind_SOLVED             Kind = 10  // by an article, so there is no conversation; value: how many questions
 	Kind_PROGRAM_REPLIED    Kind = 11  // agent: the API key of the program
+	Kind_ENTERED            Kind = 12  // it has come into a queue in which it has not been before, after its start
 	Kind_BOT_RESOLVED       Kind = 100 // it has ended while a bot had it; agent: the bot; value: conv.CloseReason
 	Kind_BOT_HANDED_OVER    Kind = 101 // agent: the bot; value: conv.Handover
 	Kind_BOT_RATED          Kind = 102 // only a bot has written; agent: the bot; value: the score
@@ -67,6 +69,7 @@ var (
 		9:   "TRANSFERRED",
 		10:  "SOLVED",
 		11:  "PROGRAM_REPLIED",
+		12:  "ENTERED",
 		100: "BOT_RESOLVED",
 		101: "BOT_HANDED_OVER",
 		102: "BOT_RATED",
@@ -91,6 +94,7 @@ var (
 		"TRANSFERRED":        9,
 		"SOLVED":             10,
 		"PROGRAM_REPLIED":    11,
+		"ENTERED":            12,
 		"BOT_RESOLVED":       100,
 		"BOT_HANDED_OVER":    101,
 		"BOT_RATED":          102,
@@ -185,40 +189,52 @@ func (Activity) EnumDescriptor() ([]byte, []int) {
 type By int32
 
 const (
-	By_NOTHING By = 0
-	By_QUEUE   By = 1
-	By_AGENT   By = 2
-	By_TOPIC   By = 3
-	By_LABEL   By = 4
-	By_STYLE   By = 5
-	By_HOUR    By = 6 // of the day
-	By_REASON  By = 7 // why a bot has lost the conversation
-	By_TEAM    By = 8 // of the agent, at present
+	By_NOTHING  By = 0
+	By_QUEUE    By = 1
+	By_AGENT    By = 2
+	By_TOPIC    By = 3
+	By_LABEL    By = 4
+	By_STYLE    By = 5
+	By_HOUR     By = 6 // of the day
+	By_REASON   By = 7 // why a bot has lost the conversation
+	By_TEAM     By = 8 // of the agent, at present
+	By_INBOX    By = 9 // this and the following ones since cluster version 5
+	By_CHANNEL  By = 10
+	By_PRIORITY By = 11
+	By_POLICY   By = 12
 )
 
 // Enum value maps for By.
 var (
 	By_name = map[int32]string{
-		0: "NOTHING",
-		1: "QUEUE",
-		2: "AGENT",
-		3: "TOPIC",
-		4: "LABEL",
-		5: "STYLE",
-		6: "HOUR",
-		7: "REASON",
-		8: "TEAM",
+		0:  "NOTHING",
+		1:  "QUEUE",
+		2:  "AGENT",
+		3:  "TOPIC",
+		4:  "LABEL",
+		5:  "STYLE",
+		6:  "HOUR",
+		7:  "REASON",
+		8:  "TEAM",
+		9:  "INBOX",
+		10: "CHANNEL",
+		11: "PRIORITY",
+		12: "POLICY",
 	}
 	By_value = map[string]int32{
-		"NOTHING": 0,
-		"QUEUE":   1,
-		"AGENT":   2,
-		"TOPIC":   3,
-		"LABEL":   4,
-		"STYLE":   5,
-		"HOUR":    6,
-		"REASON":  7,
-		"TEAM":    8,
+		"NOTHING":  0,
+		"QUEUE":    1,
+		"AGENT":    2,
+		"TOPIC":    3,
+		"LABEL":    4,
+		"STYLE":    5,
+		"HOUR":     6,
+		"REASON":   7,
+		"TEAM":     8,
+		"INBOX":    9,
+		"CHANNEL":  10,
+		"PRIORITY": 11,
+		"POLICY":   12,
 	}
 )
 
@@ -264,6 +280,12 @@ type Measurement struct {
 	Ticket        bool                   `protobuf:"varint,10,opt,name=ticket,proto3" json:"ticket,omitempty"`
 	Messages      int64                  `protobuf:"varint,11,opt,name=messages,proto3" json:"messages,omitempty"` // of ENDED: since the start or the end before it, without notes
 	Wrote         [][]byte               `protobuf:"bytes,390,rep,name=wrote,proto3" json:"wrote,omitempty"`       // of RATED: the agents for whom it counts, instead of agent; empty in older ones, and if nobody wrote
+	Inbox         []byte                 `protobuf:"bytes,12,opt,name=inbox,proto3" json:"inbox,omitempty"`
+	Channel       conv.Channel           `protobuf:"varint,13,opt,name=channel,proto3,enum=parley.conv.Channel" json:"channel,omitempty"`
+	Priority      int32                  `protobuf:"varint,14,opt,name=priority,proto3" json:"priority,omitempty"`                               // as in conv.Rank
+	Policy        []byte                 `protobuf:"bytes,15,opt,name=policy,proto3" json:"policy,omitempty"`                                    // empty = none
+	EarlierQueues [][]byte               `protobuf:"bytes,16,rep,name=earlier_queues,json=earlierQueues,proto3" json:"earlier_queues,omitempty"` // of ENTERED
+	ImportedAt    int64                  `protobuf:"varint,17,opt,name=imported_at,json=importedAt,proto3" json:"imported_at,omitempty"`         // of ANSWERED and ABANDONED: when the event was imported; 0 = it happened in this centre
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -382,6 +404,48 @@ func (x *Measurement) GetWrote() [][]byte {
 	return nil
 }
 
+func (x *Measurement) GetInbox() []byte {
+	if x != nil {
+		return x.Inbox
+	}
+	return nil
+}
+
+func (x *Measurement) GetChannel() conv.Channel {
+	if x != nil {
+		return x.Channel
+	}
+	return conv.Channel(0)
+}
+
+func (x *Measurement) GetPriority() int32 {
+	if x != nil {
+		return x.Priority
+	}
+	return 0
+}
+
+func (x *Measurement) GetPolicy() []byte {
+	if x != nil {
+		return x.Policy
+	}
+	return nil
+}
+
+func (x *Measurement) GetEarlierQueues() [][]byte {
+	if x != nil {
+		return x.EarlierQueues
+	}
+	return nil
+}
+
+func (x *Measurement) GetImportedAt() int64 {
+	if x != nil {
+		return x.ImportedAt
+	}
+	return 0
+}
+
 // Progress is what is known of a conversation to measure its next event.
 type Progress struct {
 	state          protoimpl.MessageState `protogen:"open.v1"`
@@ -406,6 +470,12 @@ type Progress struct {
 	ProgramReplied bool                   `protobuf:"varint,400,opt,name=program_replied,json=programReplied,proto3" json:"program_replied,omitempty"` // a program has written to the customer
 	Bot            []byte                 `protobuf:"bytes,1010,opt,name=bot,proto3" json:"bot,omitempty"`                                             // that has the conversation, or had it when it ended
 	RatedBot       []byte                 `protobuf:"bytes,1011,opt,name=rated_bot,json=ratedBot,proto3" json:"rated_bot,omitempty"`                   // for which the rating counts
+	Inbox          []byte                 `protobuf:"bytes,18,opt,name=inbox,proto3" json:"inbox,omitempty"`
+	Channel        conv.Channel           `protobuf:"varint,19,opt,name=channel,proto3,enum=parley.conv.Channel" json:"channel,omitempty"`
+	Priority       int32                  `protobuf:"varint,20,opt,name=priority,proto3" json:"priority,omitempty"`
+	Policy         []byte                 `protobuf:"bytes,21,opt,name=policy,proto3" json:"policy,omitempty"`
+	EarlierQueues  [][]byte               `protobuf:"bytes,22,rep,name=earlier_queues,json=earlierQueues,proto3" json:"earlier_queues,omitempty"` // that it has left, each once
+	Arrivals       []*Measurement         `protobuf:"bytes,23,rep,name=arrivals,proto3" json:"arrivals,omitempty"`                                // STARTED and ENTERED at the time of the last event
 	unknownFields  protoimpl.UnknownFields
 	sizeCache      protoimpl.SizeCache
 }
@@ -587,6 +657,48 @@ func (x *Progress) GetRatedBot() []byte {
 	return nil
 }
 
+func (x *Progress) GetInbox() []byte {
+	if x != nil {
+		return x.Inbox
+	}
+	return nil
+}
+
+func (x *Progress) GetChannel() conv.Channel {
+	if x != nil {
+		return x.Channel
+	}
+	return conv.Channel(0)
+}
+
+func (x *Progress) GetPriority() int32 {
+	if x != nil {
+		return x.Priority
+	}
+	return 0
+}
+
+func (x *Progress) GetPolicy() []byte {
+	if x != nil {
+		return x.Policy
+	}
+	return nil
+}
+
+func (x *Progress) GetEarlierQueues() [][]byte {
+	if x != nil {
+		return x.EarlierQueues
+	}
+	return nil
+}
+
+func (x *Progress) GetArrivals() []*Measurement {
+	if x != nil {
+		return x.Arrivals
+	}
+	return nil
+}
+
 // Timeline has the changes of an agent's activity. The agent is away before the first one.
 type Timeline struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -719,25 +831,29 @@ func (x *Workload) GetTimeline() *Timeline {
 
 // Query asks for one figure.
 type Query struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Metric        string                 `protobuf:"bytes,1,opt,name=metric,proto3" json:"metric,omitempty"` // name of a Metric
-	By            By                     `protobuf:"varint,2,opt,name=by,proto3,enum=parley.report.By" json:"by,omitempty"`
-	Bounds        []int64                `protobuf:"varint,3,rep,packed,name=bounds,proto3" json:"bounds,omitempty"`                              // start of each interval, and the end of the last one; unix ms
-	Queue         []byte                 `protobuf:"bytes,4,opt,name=queue,proto3" json:"queue,omitempty"`                                        // empty = all
-	Agent         []byte                 `protobuf:"bytes,5,opt,name=agent,proto3" json:"agent,omitempty"`                                        // empty = all
-	Team          []byte                 `protobuf:"bytes,1280,opt,name=team,proto3" json:"team,omitempty"`                                       // only what counts for its present members; empty = all
-	Within        int64                  `protobuf:"varint,6,opt,name=within,proto3" json:"within,omitempty"`                                     // limit of the service level in ms; 0 = that of each queue
-	Viewer        []byte                 `protobuf:"bytes,7,opt,name=viewer,proto3" json:"viewer,omitempty"`                                      // the agent who asks; only the queues that the agent sees and the members of the agent's teams are counted
-	Shards        []uint32               `protobuf:"varint,8,rep,packed,name=shards,proto3" json:"shards,omitempty"`                              // only the conversations of these
-	Hours         []uint32               `protobuf:"varint,9,rep,packed,name=hours,proto3" json:"hours,omitempty"`                                // by HOUR: which hour each interval is; they are added up
-	Key           *string                `protobuf:"bytes,10,opt,name=key,proto3,oneof" json:"key,omitempty"`                                     // only this group, as in Row
-	Conversations uint32                 `protobuf:"varint,11,opt,name=conversations,proto3" json:"conversations,omitempty"`                      // how many of the counted conversations the answer names
-	Short         int64                  `protobuf:"varint,12,opt,name=short,proto3" json:"short,omitempty"`                                      // chats that were abandoned sooner do not count, in ms
-	BusinessHours bool                   `protobuf:"varint,13,opt,name=business_hours,json=businessHours,proto3" json:"business_hours,omitempty"` // of a duration only the part within the business hours of its queue counts
-	Missed        bool                   `protobuf:"varint,14,opt,name=missed,proto3" json:"missed,omitempty"`                                    // the answer names the conversations that miss the figure's target, instead of those that meet it
-	After         *Counted               `protobuf:"bytes,15,opt,name=after,proto3" json:"after,omitempty"`                                       // the answer names only conversations that follow this one
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	state          protoimpl.MessageState `protogen:"open.v1"`
+	Metric         string                 `protobuf:"bytes,1,opt,name=metric,proto3" json:"metric,omitempty"` // name of a Metric
+	By             By                     `protobuf:"varint,2,opt,name=by,proto3,enum=parley.report.By" json:"by,omitempty"`
+	Bounds         []int64                `protobuf:"varint,3,rep,packed,name=bounds,proto3" json:"bounds,omitempty"`                                // start of each interval, and the end of the last one; unix ms
+	Queue          []byte                 `protobuf:"bytes,4,opt,name=queue,proto3" json:"queue,omitempty"`                                          // empty = all
+	Agent          []byte                 `protobuf:"bytes,5,opt,name=agent,proto3" json:"agent,omitempty"`                                          // empty = all
+	Team           []byte                 `protobuf:"bytes,1280,opt,name=team,proto3" json:"team,omitempty"`                                         // only what counts for its present members; empty = all
+	Within         int64                  `protobuf:"varint,6,opt,name=within,proto3" json:"within,omitempty"`                                       // threshold of the service level in ms; 0 = that of each queue at the time
+	Viewer         []byte                 `protobuf:"bytes,7,opt,name=viewer,proto3" json:"viewer,omitempty"`                                        // the agent who asks; only the queues that the agent sees and the members of the agent's teams are counted
+	Shards         []uint32               `protobuf:"varint,8,rep,packed,name=shards,proto3" json:"shards,omitempty"`                                // only the conversations of these
+	Hours          []uint32               `protobuf:"varint,9,rep,packed,name=hours,proto3" json:"hours,omitempty"`                                  // by HOUR: which hour each interval is; they are added up
+	Key            *string                `protobuf:"bytes,10,opt,name=key,proto3,oneof" json:"key,omitempty"`                                       // only this group, as in Row
+	Conversations  uint32                 `protobuf:"varint,11,opt,name=conversations,proto3" json:"conversations,omitempty"`                        // how many of the counted conversations the answer names
+	Short          int64                  `protobuf:"varint,12,opt,name=short,proto3" json:"short,omitempty"`                                        // chats that were abandoned sooner do not count, in ms
+	BusinessHours  bool                   `protobuf:"varint,13,opt,name=business_hours,json=businessHours,proto3" json:"business_hours,omitempty"`   // of a duration only the part within the business hours of its queue counts
+	Missed         bool                   `protobuf:"varint,14,opt,name=missed,proto3" json:"missed,omitempty"`                                      // the answer names the conversations that miss the figure's target, instead of those that meet it
+	After          *Counted               `protobuf:"bytes,15,opt,name=after,proto3" json:"after,omitempty"`                                         // the answer names only conversations that follow this one
+	Inbox          []byte                 `protobuf:"bytes,16,opt,name=inbox,proto3" json:"inbox,omitempty"`                                         // empty = all. Since cluster version 5
+	Entered        bool                   `protobuf:"varint,17,opt,name=entered,proto3" json:"entered,omitempty"`                                    // volume also counts conversations that came from another queue; an older node does not
+	PastThresholds []*PastThreshold       `protobuf:"bytes,18,rep,name=past_thresholds,json=pastThresholds,proto3" json:"past_thresholds,omitempty"` // those that were replaced since the first bound, oldest first; an older node ignores them
+	ExtraBits      uint32                 `protobuf:"varint,19,opt,name=extra_bits,json=extraBits,proto3" json:"extra_bits,omitempty"`               // the highest precision that histograms may have, see bucketOf; an older node answers with 0
+	unknownFields  protoimpl.UnknownFields
+	sizeCache      protoimpl.SizeCache
 }
 
 func (x *Query) Reset() {
@@ -882,23 +998,114 @@ func (x *Query) GetAfter() *Counted {
 	return nil
 }
 
+func (x *Query) GetInbox() []byte {
+	if x != nil {
+		return x.Inbox
+	}
+	return nil
+}
+
+func (x *Query) GetEntered() bool {
+	if x != nil {
+		return x.Entered
+	}
+	return false
+}
+
+func (x *Query) GetPastThresholds() []*PastThreshold {
+	if x != nil {
+		return x.PastThresholds
+	}
+	return nil
+}
+
+func (x *Query) GetExtraBits() uint32 {
+	if x != nil {
+		return x.ExtraBits
+	}
+	return 0
+}
+
+// PastThreshold is a threshold of the service level that a queue had before the present one.
+type PastThreshold struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Queue         []byte                 `protobuf:"bytes,1,opt,name=queue,proto3" json:"queue,omitempty"`
+	Until         int64                  `protobuf:"varint,2,opt,name=until,proto3" json:"until,omitempty"` // when it was replaced, unix ms
+	Ms            int64                  `protobuf:"varint,3,opt,name=ms,proto3" json:"ms,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *PastThreshold) Reset() {
+	*x = PastThreshold{}
+	mi := &file_engine_report_report_proto_msgTypes[5]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *PastThreshold) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*PastThreshold) ProtoMessage() {}
+
+func (x *PastThreshold) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_report_report_proto_msgTypes[5]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use PastThreshold.ProtoReflect.Descriptor instead.
+func (*PastThreshold) Descriptor() ([]byte, []int) {
+	return file_engine_report_report_proto_rawDescGZIP(), []int{5}
+}
+
+func (x *PastThreshold) GetQueue() []byte {
+	if x != nil {
+		return x.Queue
+	}
+	return nil
+}
+
+func (x *PastThreshold) GetUntil() int64 {
+	if x != nil {
+		return x.Until
+	}
+	return 0
+}
+
+func (x *PastThreshold) GetMs() int64 {
+	if x != nil {
+		return x.Ms
+	}
+	return 0
+}
+
 // Row is the figure of one interval and group.
 type Row struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	From          int64                  `protobuf:"varint,1,opt,name=from,proto3" json:"from,omitempty"` // start of the interval
-	Key           string                 `protobuf:"bytes,2,opt,name=key,proto3" json:"key,omitempty"`    // id, topic, style or hour of the group; empty = none
+	Key           string                 `protobuf:"bytes,2,opt,name=key,proto3" json:"key,omitempty"`    // id, topic, word or hour of the group; empty = none
 	Count         uint64                 `protobuf:"varint,3,opt,name=count,proto3" json:"count,omitempty"`
 	Of            uint64                 `protobuf:"varint,4,opt,name=of,proto3" json:"of,omitempty"`   // the count that it is compared with
 	Sum           int64                  `protobuf:"varint,5,opt,name=sum,proto3" json:"sum,omitempty"` // of the values
 	Longest       int64                  `protobuf:"varint,6,opt,name=longest,proto3" json:"longest,omitempty"`
-	Histogram     []*Bucket              `protobuf:"bytes,7,rep,name=histogram,proto3" json:"histogram,omitempty"` // of the values, ascending
+	Histogram     []*Bucket              `protobuf:"bytes,7,rep,name=histogram,proto3" json:"histogram,omitempty"`                   // of the values, ascending
+	ExtraBits     uint32                 `protobuf:"varint,8,opt,name=extra_bits,json=extraBits,proto3" json:"extra_bits,omitempty"` // precision of the histogram
+	Threshold     int64                  `protobuf:"varint,9,opt,name=threshold,proto3" json:"threshold,omitempty"`                  // of the service level: against which the chats were counted, in ms; -1 = several
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *Row) Reset() {
 	*x = Row{}
-	mi := &file_engine_report_report_proto_msgTypes[5]
+	mi := &file_engine_report_report_proto_msgTypes[6]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -910,7 +1117,7 @@ func (x *Row) String() string {
 func (*Row) ProtoMessage() {}
 
 func (x *Row) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_report_report_proto_msgTypes[5]
+	mi := &file_engine_report_report_proto_msgTypes[6]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -923,7 +1130,7 @@ func (x *Row) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Row.ProtoReflect.Descriptor instead.
 func (*Row) Descriptor() ([]byte, []int) {
-	return file_engine_report_report_proto_rawDescGZIP(), []int{5}
+	return file_engine_report_report_proto_rawDescGZIP(), []int{6}
 }
 
 func (x *Row) GetFrom() int64 {
@@ -975,6 +1182,20 @@ func (x *Row) GetHistogram() []*Bucket {
 	return nil
 }
 
+func (x *Row) GetExtraBits() uint32 {
+	if x != nil {
+		return x.ExtraBits
+	}
+	return 0
+}
+
+func (x *Row) GetThreshold() int64 {
+	if x != nil {
+		return x.Threshold
+	}
+	return 0
+}
+
 type Bucket struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	N             uint32                 `protobuf:"varint,1,opt,name=n,proto3" json:"n,omitempty"` // see bucketOf
@@ -985,7 +1206,7 @@ type Bucket struct {
 
 func (x *Bucket) Reset() {
 	*x = Bucket{}
-	mi := &file_engine_report_report_proto_msgTypes[6]
+	mi := &file_engine_report_report_proto_msgTypes[7]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -997,7 +1218,7 @@ func (x *Bucket) String() string {
 func (*Bucket) ProtoMessage() {}
 
 func (x *Bucket) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_report_report_proto_msgTypes[6]
+	mi := &file_engine_report_report_proto_msgTypes[7]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1010,7 +1231,7 @@ func (x *Bucket) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Bucket.ProtoReflect.Descriptor instead.
 func (*Bucket) Descriptor() ([]byte, []int) {
-	return file_engine_report_report_proto_rawDescGZIP(), []int{6}
+	return file_engine_report_report_proto_rawDescGZIP(), []int{7}
 }
 
 func (x *Bucket) GetN() uint32 {
@@ -1039,7 +1260,7 @@ type Answer struct {
 
 func (x *Answer) Reset() {
 	*x = Answer{}
-	mi := &file_engine_report_report_proto_msgTypes[7]
+	mi := &file_engine_report_report_proto_msgTypes[8]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1051,7 +1272,7 @@ func (x *Answer) String() string {
 func (*Answer) ProtoMessage() {}
 
 func (x *Answer) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_report_report_proto_msgTypes[7]
+	mi := &file_engine_report_report_proto_msgTypes[8]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1064,7 +1285,7 @@ func (x *Answer) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Answer.ProtoReflect.Descriptor instead.
 func (*Answer) Descriptor() ([]byte, []int) {
-	return file_engine_report_report_proto_rawDescGZIP(), []int{7}
+	return file_engine_report_report_proto_rawDescGZIP(), []int{8}
 }
 
 func (x *Answer) GetRows() []*Row {
@@ -1101,7 +1322,7 @@ type Counted struct {
 
 func (x *Counted) Reset() {
 	*x = Counted{}
-	mi := &file_engine_report_report_proto_msgTypes[8]
+	mi := &file_engine_report_report_proto_msgTypes[9]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1113,7 +1334,7 @@ func (x *Counted) String() string {
 func (*Counted) ProtoMessage() {}
 
 func (x *Counted) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_report_report_proto_msgTypes[8]
+	mi := &file_engine_report_report_proto_msgTypes[9]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1126,7 +1347,7 @@ func (x *Counted) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Counted.ProtoReflect.Descriptor instead.
 func (*Counted) Descriptor() ([]byte, []int) {
-	return file_engine_report_report_proto_rawDescGZIP(), []int{8}
+	return file_engine_report_report_proto_rawDescGZIP(), []int{9}
 }
 
 func (x *Counted) GetConversation() []byte {
@@ -1161,7 +1382,7 @@ var File_engine_report_report_proto protoreflect.FileDescriptor
 
 const file_engine_report_report_proto_rawDesc = "" +
 	"\n" +
-	"\x1aengine/report/report.proto\x12\rparley.report\x1a\x1aengine/centre/centre.proto\x1a\x18engine/msg/agt/agt.proto\x1a engine/sensitive/sensitive.proto\"\xbf\x02\n" +
+	"\x1aengine/report/report.proto\x12\rparley.report\x1a\x1aengine/centre/centre.proto\x1a\x18engine/msg/agt/agt.proto\x1a\x1aengine/msg/conv/conv.proto\x1a engine/sensitive/sensitive.proto\"\x81\x04\n" +
 	"\vMeasurement\x12'\n" +
 	"\x04kind\x18\x01 \x01(\x0e2\x13.parley.report.KindR\x04kind\x12\x0e\n" +
 	"\x02at\x18\x02 \x01(\x03R\x02at\x12\x10\n" +
@@ -1175,7 +1396,14 @@ const file_engine_report_report_proto_rawDesc = "" +
 	"\x06ticket\x18\n" +
 	" \x01(\bR\x06ticket\x12\x1a\n" +
 	"\bmessages\x18\v \x01(\x03R\bmessages\x12\x15\n" +
-	"\x05wrote\x18\x86\x03 \x03(\fR\x05wrote\"\xb0\x04\n" +
+	"\x05wrote\x18\x86\x03 \x03(\fR\x05wrote\x12\x14\n" +
+	"\x05inbox\x18\f \x01(\fR\x05inbox\x12.\n" +
+	"\achannel\x18\r \x01(\x0e2\x14.parley.conv.ChannelR\achannel\x12\x1a\n" +
+	"\bpriority\x18\x0e \x01(\x05R\bpriority\x12\x16\n" +
+	"\x06policy\x18\x0f \x01(\fR\x06policy\x12%\n" +
+	"\x0eearlier_queues\x18\x10 \x03(\fR\rearlierQueues\x12\x1f\n" +
+	"\vimported_at\x18\x11 \x01(\x03R\n" +
+	"importedAt\"\x89\x06\n" +
 	"\bProgress\x12\x10\n" +
 	"\x03seq\x18\x01 \x01(\x04R\x03seq\x12\x14\n" +
 	"\x05queue\x18\x02 \x01(\fR\x05queue\x12\x14\n" +
@@ -1198,7 +1426,13 @@ const file_engine_report_report_proto_rawDesc = "" +
 	"\x05wrote\x18\x86\x03 \x03(\fR\x05wrote\x12(\n" +
 	"\x0fprogram_replied\x18\x90\x03 \x01(\bR\x0eprogramReplied\x12\x11\n" +
 	"\x03bot\x18\xf2\a \x01(\fR\x03bot\x12\x1c\n" +
-	"\trated_bot\x18\xf3\a \x01(\fR\bratedBot\"Y\n" +
+	"\trated_bot\x18\xf3\a \x01(\fR\bratedBot\x12\x14\n" +
+	"\x05inbox\x18\x12 \x01(\fR\x05inbox\x12.\n" +
+	"\achannel\x18\x13 \x01(\x0e2\x14.parley.conv.ChannelR\achannel\x12\x1a\n" +
+	"\bpriority\x18\x14 \x01(\x05R\bpriority\x12\x16\n" +
+	"\x06policy\x18\x15 \x01(\fR\x06policy\x12%\n" +
+	"\x0eearlier_queues\x18\x16 \x03(\fR\rearlierQueues\x126\n" +
+	"\barrivals\x18\x17 \x03(\v2\x1a.parley.report.MeasurementR\barrivals\"Y\n" +
 	"\bTimeline\x12\x14\n" +
 	"\x05times\x18\x01 \x03(\x03R\x05times\x127\n" +
 	"\n" +
@@ -1209,7 +1443,7 @@ const file_engine_report_report_proto_rawDesc = "" +
 	"\bpresence\x18\x02 \x01(\x0e2\x14.parley.agt.PresenceR\bpresence\x12\x18\n" +
 	"\aoffered\x18\x03 \x03(\fR\aoffered\x12\x12\n" +
 	"\x04held\x18\x04 \x03(\fR\x04held\x123\n" +
-	"\btimeline\x18\x05 \x01(\v2\x17.parley.report.TimelineR\btimeline\"\xcd\x03\n" +
+	"\btimeline\x18\x05 \x01(\v2\x17.parley.report.TimelineR\btimeline\"\xe3\x04\n" +
 	"\x05Query\x12\x1c\n" +
 	"\x06metric\x18\x01 \x01(\tB\x04\x80\xb5\x18\x01R\x06metric\x12!\n" +
 	"\x02by\x18\x02 \x01(\x0e2\x11.parley.report.ByR\x02by\x12\x16\n" +
@@ -1228,8 +1462,17 @@ const file_engine_report_report_proto_rawDesc = "" +
 	"\x05short\x18\f \x01(\x03R\x05short\x12%\n" +
 	"\x0ebusiness_hours\x18\r \x01(\bR\rbusinessHours\x12\x16\n" +
 	"\x06missed\x18\x0e \x01(\bR\x06missed\x12,\n" +
-	"\x05after\x18\x0f \x01(\v2\x16.parley.report.CountedR\x05afterB\x06\n" +
-	"\x04_key\"\xb8\x01\n" +
+	"\x05after\x18\x0f \x01(\v2\x16.parley.report.CountedR\x05after\x12\x14\n" +
+	"\x05inbox\x18\x10 \x01(\fR\x05inbox\x12\x18\n" +
+	"\aentered\x18\x11 \x01(\bR\aentered\x12E\n" +
+	"\x0fpast_thresholds\x18\x12 \x03(\v2\x1c.parley.report.PastThresholdR\x0epastThresholds\x12\x1d\n" +
+	"\n" +
+	"extra_bits\x18\x13 \x01(\rR\textraBitsB\x06\n" +
+	"\x04_key\"K\n" +
+	"\rPastThreshold\x12\x14\n" +
+	"\x05queue\x18\x01 \x01(\fR\x05queue\x12\x14\n" +
+	"\x05until\x18\x02 \x01(\x03R\x05until\x12\x0e\n" +
+	"\x02ms\x18\x03 \x01(\x03R\x02ms\"\xf5\x01\n" +
 	"\x03Row\x12\x12\n" +
 	"\x04from\x18\x01 \x01(\x03R\x04from\x12\x16\n" +
 	"\x03key\x18\x02 \x01(\tB\x04\x80\xb5\x18\x01R\x03key\x12\x14\n" +
@@ -1237,7 +1480,10 @@ const file_engine_report_report_proto_rawDesc = "" +
 	"\x02of\x18\x04 \x01(\x04R\x02of\x12\x10\n" +
 	"\x03sum\x18\x05 \x01(\x03R\x03sum\x12\x18\n" +
 	"\alongest\x18\x06 \x01(\x03R\alongest\x123\n" +
-	"\thistogram\x18\a \x03(\v2\x15.parley.report.BucketR\thistogram\",\n" +
+	"\thistogram\x18\a \x03(\v2\x15.parley.report.BucketR\thistogram\x12\x1d\n" +
+	"\n" +
+	"extra_bits\x18\b \x01(\rR\textraBits\x12\x1c\n" +
+	"\tthreshold\x18\t \x01(\x03R\tthreshold\",\n" +
 	"\x06Bucket\x12\f\n" +
 	"\x01n\x18\x01 \x01(\rR\x01n\x12\x14\n" +
 	"\x05count\x18\x02 \x01(\x04R\x05count\"\x86\x01\n" +
@@ -1249,7 +1495,7 @@ const file_engine_report_report_proto_rawDesc = "" +
 	"\fconversation\x18\x01 \x01(\fR\fconversation\x12\x0e\n" +
 	"\x02at\x18\x02 \x01(\x03R\x02at\x12\x14\n" +
 	"\x05value\x18\x03 \x01(\x03R\x05value\x12\x1c\n" +
-	"\tabandoned\x18\x04 \x01(\bR\tabandoned*\xf7\x02\n" +
+	"\tabandoned\x18\x04 \x01(\bR\tabandoned*\x84\x03\n" +
 	"\x04Kind\x12\x0e\n" +
 	"\n" +
 	"KIND_UNSET\x10\x00\x12\v\n" +
@@ -1265,7 +1511,8 @@ const file_engine_report_report_proto_rawDesc = "" +
 	"\n" +
 	"\x06SOLVED\x10\n" +
 	"\x12\x13\n" +
-	"\x0fPROGRAM_REPLIED\x10\v\x12\x10\n" +
+	"\x0fPROGRAM_REPLIED\x10\v\x12\v\n" +
+	"\aENTERED\x10\f\x12\x10\n" +
 	"\fBOT_RESOLVED\x10d\x12\x13\n" +
 	"\x0fBOT_HANDED_OVER\x10e\x12\r\n" +
 	"\tBOT_RATED\x10f\x12\x12\n" +
@@ -1280,7 +1527,7 @@ const file_engine_report_report_proto_rawDesc = "" +
 	"\bActivity\x12\b\n" +
 	"\x04AWAY\x10\x00\x12\b\n" +
 	"\x04IDLE\x10\x01\x12\b\n" +
-	"\x04BUSY\x10\x02*h\n" +
+	"\x04BUSY\x10\x02*\x9a\x01\n" +
 	"\x02By\x12\v\n" +
 	"\aNOTHING\x10\x00\x12\t\n" +
 	"\x05QUEUE\x10\x01\x12\t\n" +
@@ -1291,7 +1538,13 @@ const file_engine_report_report_proto_rawDesc = "" +
 	"\x04HOUR\x10\x06\x12\n" +
 	"\n" +
 	"\x06REASON\x10\a\x12\b\n" +
-	"\x04TEAM\x10\bB\x16Z\x14parley/engine/reportb\x06proto3"
+	"\x04TEAM\x10\b\x12\t\n" +
+	"\x05INBOX\x10\t\x12\v\n" +
+	"\aCHANNEL\x10\n" +
+	"\x12\f\n" +
+	"\bPRIORITY\x10\v\x12\n" +
+	"\n" +
+	"\x06POLICY\x10\fB\x16Z\x14parley/engine/reportb\x06proto3"
 
 var (
 	file_engine_report_report_proto_rawDescOnce sync.Once
@@ -1306,40 +1559,46 @@ func file_engine_report_report_proto_rawDescGZIP() []byte {
 }
 
 var file_engine_report_report_proto_enumTypes = make([]protoimpl.EnumInfo, 3)
-var file_engine_report_report_proto_msgTypes = make([]protoimpl.MessageInfo, 9)
+var file_engine_report_report_proto_msgTypes = make([]protoimpl.MessageInfo, 10)
 var file_engine_report_report_proto_goTypes = []any{
-	(Kind)(0),           // 0: parley.report.Kind
-	(Activity)(0),       // 1: parley.report.Activity
-	(By)(0),             // 2: parley.report.By
-	(*Measurement)(nil), // 3: parley.report.Measurement
-	(*Progress)(nil),    // 4: parley.report.Progress
-	(*Timeline)(nil),    // 5: parley.report.Timeline
-	(*Workload)(nil),    // 6: parley.report.Workload
-	(*Query)(nil),       // 7: parley.report.Query
-	(*Row)(nil),         // 8: parley.report.Row
-	(*Bucket)(nil),      // 9: parley.report.Bucket
-	(*Answer)(nil),      // 10: parley.report.Answer
-	(*Counted)(nil),     // 11: parley.report.Counted
-	(centre.Style)(0),   // 12: parley.centre.Style
-	(agt.Presence)(0),   // 13: parley.agt.Presence
+	(Kind)(0),             // 0: parley.report.Kind
+	(Activity)(0),         // 1: parley.report.Activity
+	(By)(0),               // 2: parley.report.By
+	(*Measurement)(nil),   // 3: parley.report.Measurement
+	(*Progress)(nil),      // 4: parley.report.Progress
+	(*Timeline)(nil),      // 5: parley.report.Timeline
+	(*Workload)(nil),      // 6: parley.report.Workload
+	(*Query)(nil),         // 7: parley.report.Query
+	(*PastThreshold)(nil), // 8: parley.report.PastThreshold
+	(*Row)(nil),           // 9: parley.report.Row
+	(*Bucket)(nil),        // 10: parley.report.Bucket
+	(*Answer)(nil),        // 11: parley.report.Answer
+	(*Counted)(nil),       // 12: parley.report.Counted
+	(centre.Style)(0),     // 13: parley.centre.Style
+	(conv.Channel)(0),     // 14: parley.conv.Channel
+	(agt.Presence)(0),     // 15: parley.agt.Presence
 }
 var file_engine_report_report_proto_depIdxs = []int32{
 	0,  // 0: parley.report.Measurement.kind:type_name -> parley.report.Kind
-	12, // 1: parley.report.Measurement.style:type_name -> parley.centre.Style
-	12, // 2: parley.report.Progress.style:type_name -> parley.centre.Style
-	1,  // 3: parley.report.Timeline.activities:type_name -> parley.report.Activity
-	13, // 4: parley.report.Workload.presence:type_name -> parley.agt.Presence
-	5,  // 5: parley.report.Workload.timeline:type_name -> parley.report.Timeline
-	2,  // 6: parley.report.Query.by:type_name -> parley.report.By
-	11, // 7: parley.report.Query.after:type_name -> parley.report.Counted
-	9,  // 8: parley.report.Row.histogram:type_name -> parley.report.Bucket
-	8,  // 9: parley.report.Answer.rows:type_name -> parley.report.Row
-	11, // 10: parley.report.Answer.conversations:type_name -> parley.report.Counted
-	11, // [11:11] is the sub-list for method output_type
-	11, // [11:11] is the sub-list for method input_type
-	11, // [11:11] is the sub-list for extension type_name
-	11, // [11:11] is the sub-list for extension extendee
-	0,  // [0:11] is the sub-list for field type_name
+	13, // 1: parley.report.Measurement.style:type_name -> parley.centre.Style
+	14, // 2: parley.report.Measurement.channel:type_name -> parley.conv.Channel
+	13, // 3: parley.report.Progress.style:type_name -> parley.centre.Style
+	14, // 4: parley.report.Progress.channel:type_name -> parley.conv.Channel
+	3,  // 5: parley.report.Progress.arrivals:type_name -> parley.report.Measurement
+	1,  // 6: parley.report.Timeline.activities:type_name -> parley.report.Activity
+	15, // 7: parley.report.Workload.presence:type_name -> parley.agt.Presence
+	5,  // 8: parley.report.Workload.timeline:type_name -> parley.report.Timeline
+	2,  // 9: parley.report.Query.by:type_name -> parley.report.By
+	12, // 10: parley.report.Query.after:type_name -> parley.report.Counted
+	8,  // 11: parley.report.Query.past_thresholds:type_name -> parley.report.PastThreshold
+	10, // 12: parley.report.Row.histogram:type_name -> parley.report.Bucket
+	9,  // 13: parley.report.Answer.rows:type_name -> parley.report.Row
+	12, // 14: parley.report.Answer.conversations:type_name -> parley.report.Counted
+	15, // [15:15] is the sub-list for method output_type
+	15, // [15:15] is the sub-list for method input_type
+	15, // [15:15] is the sub-list for extension type_name
+	15, // [15:15] is the sub-list for extension extendee
+	0,  // [0:15] is the sub-list for field type_name
 }
 
 func init() { file_engine_report_report_proto_init() }
@@ -1354,7 +1613,7 @@ func file_engine_report_report_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_engine_report_report_proto_rawDesc), len(file_engine_report_report_proto_rawDesc)),
 			NumEnums:      3,
-			NumMessages:   9,
+			NumMessages:   10,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

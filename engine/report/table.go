@@ -4,19 +4,20 @@ import (
 	"bytes"
 	"cmp"
 	"fmt"
-	"maps"
 	"slices"
 	"sort"
 	"time"
 
 	"parley/engine/centre"
+	"parley/engine/channel"
 	"parley/engine/id"
 )
 
 // CloneFor returns the same query for other shards.
 func (x *Query) CloneFor(shards []uint32) *Query {
 	return &Query{Metric: x.Metric, By: x.By, Bounds: x.Bounds, Queue: x.Queue, Agent: x.Agent, Team: x.Team, Within: x.Within, Viewer: x.Viewer, Hours: x.Hours, Shards: shards, Key: x.Key, Conversations: x.Conversations,
-		Short: x.Short, BusinessHours: x.BusinessHours, Missed: x.Missed, After: x.After}
+		Short: x.Short, BusinessHours: x.BusinessHours, Missed: x.Missed, After: x.After,
+		Inbox: x.Inbox, Entered: x.Entered, PastThresholds: x.PastThresholds, ExtraBits: x.ExtraBits}
 }
 
 // Scope is what counts measurements beside the query. Sees may be nil: then all queues are counted.
@@ -33,13 +34,17 @@ type Scope struct {
 type Table struct {
 	query   *Query
 	metric  *Metric
+	kinds   []Kind // of the metric
 	scope   Scope
 	sees    map[id.ID]bool
 	members map[id.ID]bool // of the query's team
-	limits  map[id.ID]int64
 	hours   map[id.ID]centre.Hours
 	rows    map[rowKey]*row
 	found   []*Counted
+
+	thresholds Thresholds
+	extraBits  uint32 // precision of the histograms
+	buckets    int    // in all histograms
 }
 
 type rowKey struct {
@@ -54,7 +59,8 @@ type row struct {
 
 // NewTable returns an empty table for a query with a known metric.
 func NewTable(q *Query, s Scope) *Table {
-	t := &Table{query: q, metric: Find(q.Metric), scope: s, sees: map[id.ID]bool{}, limits: map[id.ID]int64{}, hours: map[id.ID]centre.Hours{}, rows: map[rowKey]*row{}}
+	t := &Table{query: q, metric: Find(q.Metric), kinds: Find(q.Metric).Kinds(), scope: s, sees: map[id.ID]bool{}, hours: map[id.ID]centre.Hours{}, rows: map[rowKey]*row{},
+		thresholds: NewThresholds(s.Config, q.PastThresholds), extraBits: min(q.ExtraBits, MaxExtraBits)}
 	if len(q.Team) > 0 {
 		t.members = map[id.ID]bool{}
 		for _, agent := range s.Config.Teams[id.FromBytes(q.Team)].GetMembers() {
@@ -67,10 +73,7 @@ func NewTable(q *Query, s Scope) *Table {
 // Add counts a measurement if it belongs to the report.
 func (t *Table) Add(conversation id.ID, m *Measurement) {
 	n, in := interval(t.query.Bounds, m.At)
-	if !in || !slices.Contains(t.metric.Kinds(), m.Kind) || len(t.query.Queue) > 0 && !bytes.Equal(t.query.Queue, m.Queue) {
-		return
-	}
-	if m.Kind == Kind_ABANDONED && m.Value < t.query.Short {
+	if !in || !t.includes(m) {
 		return
 	}
 	agents := make([]id.ID, 0, 4)
@@ -120,6 +123,23 @@ func (t *Table) Add(conversation id.ID, m *Measurement) {
 	}
 }
 
+// includes reports whether the figure needs a measurement, and the filters of the query that are not about agents select it.
+func (t *Table) includes(m *Measurement) bool {
+	q := t.query
+	switch {
+	case !slices.Contains(t.kinds, m.Kind), t.metric.policy && len(m.Policy) == 0:
+		return false
+	case len(q.Queue) > 0 && !bytes.Equal(q.Queue, m.Queue), len(q.Inbox) > 0 && !bytes.Equal(q.Inbox, m.Inbox):
+		return false
+	case m.Kind == Kind_ENTERED: // a total has the conversation once, from the first of its queues that the viewer sees
+		return q.Entered && (q.OfQueues() || !slices.ContainsFunc(m.EarlierQueues, func(queue []byte) bool { return t.seen(id.FromBytes(queue)) }))
+	}
+	return m.Kind != Kind_ABANDONED || m.Value >= q.Short
+}
+
+// OfQueues reports whether each row of the answer is about one queue.
+func (x *Query) OfQueues() bool { return len(x.Queue) > 0 || x.By == By_QUEUE }
+
 // interval returns the number of the interval that contains the time.
 func interval(bounds []int64, at int64) (n int, in bool) {
 	n = sort.Search(len(bounds), func(i int) bool { return bounds[i] > at })
@@ -140,6 +160,9 @@ func (t *Table) seen(queue id.ID) bool {
 
 // styles are the groups of a report by style.
 var styles = map[centre.Style]string{centre.Style_LIVE: "live", centre.Style_LIVE_RETURN: "live_return", centre.Style_MESSAGING: "messaging"}
+
+// priorities are the groups of a report by priority, beside normal.
+var priorities = map[int32]string{1: "urgent", 2: "high", 4: "low"}
 
 // agents returns for whom a measurement counts.
 func (x *Measurement) agents() [][]byte {
@@ -165,6 +188,14 @@ func (t *Table) group(m *Measurement) string {
 	switch t.query.By {
 	case By_QUEUE:
 		return id.Format(id.Queue, id.FromBytes(m.Queue))
+	case By_INBOX:
+		return id.Format(id.Inbox, id.FromBytes(m.Inbox))
+	case By_POLICY:
+		return id.Format(id.Policy, id.FromBytes(m.Policy))
+	case By_CHANNEL:
+		return channel.Name(m.Channel)
+	case By_PRIORITY:
+		return cmp.Or(priorities[m.Priority], "normal")
 	case By_TOPIC:
 		return m.Topic
 	case By_STYLE:
@@ -188,7 +219,13 @@ func (t *Table) count(conversation id.ID, from int64, key string, m *Measurement
 	if slices.Contains(t.metric.of, m.Kind) {
 		r.Of++
 	}
-	if m.Kind != t.metric.counts || m.Value < t.metric.good || t.metric.within && t.lasted(m, m.Value) >= t.limit(id.FromBytes(m.Queue)) {
+	counted := t.metric.isCounted(m.Kind) && m.Value >= t.metric.good
+	if t.metric.within {
+		threshold := t.threshold(m)
+		r.AddThreshold(threshold)
+		counted = counted && t.lasted(m, m.Value) <= threshold
+	}
+	if !counted {
 		if t.query.Missed {
 			t.miss(conversation, m)
 		}
@@ -205,7 +242,7 @@ func (t *Table) count(conversation id.ID, from int64, key string, m *Measurement
 	t.find(&Counted{Conversation: conversation.Bytes(), At: m.At, Value: value})
 	r.Sum += value
 	r.Longest = max(r.Longest, value)
-	r.histogram[bucketOf(value)]++
+	t.addValues(r, value, 1)
 }
 
 // value returns the duration or the length that a measurement adds to the figure.
@@ -280,26 +317,11 @@ func (t *Table) Answer() *Answer {
 	return &Answer{Rows: t.Rows(), Conversations: first(int(t.query.Conversations), t.found)}
 }
 
-// limit returns how long a customer may wait for the service level to count the conversation.
-func (t *Table) limit(queue id.ID) int64 {
-	if t.query.Within > 0 {
-		return t.query.Within
-	}
-	limit, known := t.limits[queue]
-	if !known {
-		limit = t.scope.Config.Queue(queue).ReplyLimit().Milliseconds()
-		t.limits[queue] = limit
-	}
-	return limit
-}
-
 // Rows returns what was counted.
 func (t *Table) Rows() []*Row {
 	rows := make([]*Row, 0, len(t.rows))
 	for _, r := range t.rows {
-		for _, n := range slices.Sorted(maps.Keys(r.histogram)) {
-			r.Histogram = append(r.Histogram, &Bucket{N: n, Count: r.histogram[n]})
-		}
+		r.putHistogram(t.extraBits)
 		rows = append(rows, &r.Row)
 	}
 	slices.SortFunc(rows, compareRows)
@@ -312,7 +334,7 @@ func compareRows(a, b *Row) int {
 
 // Merge adds up the answers of several nodes to a query.
 func Merge(q *Query, answers ...*Answer) *Answer {
-	all, t := &Answer{}, &Table{rows: map[rowKey]*row{}}
+	all, t := &Answer{}, &Table{rows: map[rowKey]*row{}, extraBits: min(q.ExtraBits, MaxExtraBits)}
 	for _, a := range answers {
 		all.Shards, all.Conversations = append(all.Shards, a.Shards...), append(all.Conversations, a.Conversations...)
 		for _, r := range a.Rows {
@@ -321,43 +343,10 @@ func Merge(q *Query, answers ...*Answer) *Answer {
 			sum.Of += r.Of
 			sum.Sum += r.Sum
 			sum.Longest = max(sum.Longest, r.Longest)
-			for _, b := range r.Histogram {
-				sum.histogram[b.N] += b.Count
-			}
+			sum.AddThreshold(r.Threshold)
+			t.addHistogram(sum, r)
 		}
 	}
 	all.Rows, all.Conversations = t.Rows(), first(int(q.Conversations), all.Conversations)
 	return all
-}
-
-// Mean returns the mean of the values.
-func (x *Row) Mean() float64 {
-	if x.Count == 0 {
-		return 0
-	}
-	return float64(x.Sum) / float64(x.Count)
-}
-
-// Quantile returns the value that a share of the values does not exceed, within 3 percent.
-func (x *Row) Quantile(share float64) int64 {
-	return x.at(uint64(share * float64(x.Count)))
-}
-
-// Median returns the middle value, or the rounded mean of the two in the middle, within 3 percent.
-func (x *Row) Median() int64 {
-	if x.Count == 0 {
-		return 0
-	}
-	return (x.at((x.Count-1)/2) + x.at(x.Count/2) + 1) / 2
-}
-
-// at returns the value that has rank values before it.
-func (x *Row) at(rank uint64) int64 {
-	var seen uint64
-	for _, b := range x.Histogram {
-		if seen += b.Count; seen > rank || seen == x.Count {
-			return min(middleOf(b.N), x.Longest)
-		}
-	}
-	return 0
 }

@@ -63,7 +63,7 @@ func queueRow(c *centre.Config, q id.ID, d *que.Digest, now time.Time) protocol.
 	row.PerAssignmentMS = pace(d, now)
 	row.WaitMS = estimate(row.Waiting+1, row.PerAssignmentMS)
 	row.WaitFromMS, row.WaitToMS = waitRange(d, row.Waiting+1)
-	row.Late = late(d, now.Add(-c.Queue(q).ReplyLimit()))
+	row.Late = late(d, now.Add(-c.Queue(q).ServiceLevelThreshold()))
 	hours := c.Hours(q, zone.OrUTC)
 	row.Closed, row.OpensAt = !hours.OpenAt(now), opensAt(hours, now)
 	if o := c.Queue(q).GetOverride(); o.At(now) {
@@ -78,11 +78,11 @@ func queueRow(c *centre.Config, q id.ID, d *que.Digest, now time.Time) protocol.
 	return row
 }
 
-// late returns the number of conversations whose first wait was too long, including those that have been waiting since the given
-// time or longer. The digest of a long queue contains only every nth conversation, so the result is an estimate there.
+// late returns the number of conversations whose first wait was too long, including those that have been waiting since before the
+// given time. The digest of a long queue contains only every nth conversation, so the result is an estimate there.
 func late(d *que.Digest, since time.Time) int {
 	n, last := int(d.GetLate()), len(d.GetFirst())
-	waits := func(r *conv.Rank) bool { return !r.GetAgain() && r.GetSinceMs() <= since.UnixMilli() }
+	waits := func(r *conv.Rank) bool { return !r.GetAgain() && r.GetSinceMs() < since.UnixMilli() }
 	for _, e := range d.GetFirst() {
 		if waits(e.Rank) {
 			n++

@@ -99,9 +99,9 @@ func (f *figureFilter) selects(e *entry, w *firstWait) bool {
 	if set := e.counted[f.figure-1]; len(set) > 0 && f.queue.IsZero() || slices.Contains(set, f.number) {
 		return true
 	}
-	// Who still waits is late by the present limit, as on the wall.
+	// Who still waits is late by the present threshold, as on the wall.
 	if f.figure != listing.Figure_LATE || w == nil || w.queue.IsZero() || !f.queue.IsZero() && f.queue != w.queue || f.index.opts.Config == nil {
 		return false
 	}
-	return f.now-w.since >= f.index.opts.Config().Queue(w.queue).ReplyLimit().Milliseconds()
+	return f.now-w.since > f.index.opts.Config().Queue(w.queue).ServiceLevelThreshold().Milliseconds()
 }

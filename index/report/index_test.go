@@ -87,7 +87,7 @@ func (l *centreLog) happen(t *rapid.T, c id.ID) {
 	}
 	switch what := rapid.IntRange(0, 9).Draw(t, "what"); {
 	case len(written) == 0:
-		l.write(c, customer, &conv.Event{Body: &conv.Event_Started{Started: &conv.Started{Queue: queue.Bytes(), Topic: rapid.SampledFrom([]string{"", "order"}).Draw(t, "topic")}}}, queued)
+		l.write(c, customer, &conv.Event{Body: &conv.Event_Started{Started: &conv.Started{Queue: queue.Bytes(), Inbox: queue.Bytes(), Topic: rapid.SampledFrom([]string{"", "order"}).Draw(t, "topic")}}}, queued)
 	case what == 0:
 		l.write(c, customer, &conv.Event{Body: &conv.Event_Rated{Rated: &conv.Rated{Score: rapid.Int32Range(1, 3).Draw(t, "score")}}})
 	case what == 1:
@@ -157,7 +157,7 @@ func TestFiguresAreThoseOfTheRecount(t *testing.T) {
 		defer x.Close()
 		for _, m := range report.Metrics {
 			for by := range report.By(len(report.By_name)) {
-				q := &report.Query{Metric: m.Name, By: by, Viewer: supervisor.Bytes(), Shards: []uint32{uint32(l.shard)}}
+				q := &report.Query{Metric: m.Name, By: by, Entered: true, ExtraBits: report.MaxExtraBits, Viewer: supervisor.Bytes(), Shards: []uint32{uint32(l.shard)}}
 				q.Bounds, _ = report.Bounds(begin, l.now.Add(time.Millisecond), "hour", berlin)
 				if by == report.By_HOUR {
 					q.Bounds, q.Hours = report.Hours(begin, l.now.Add(time.Millisecond), berlin)

@@ -104,7 +104,7 @@ func measurements(held *store.Query, shard uint16, kind report.Kind, p period, a
 		if err != nil {
 			return err
 		}
-		*m = report.Measurement{Queue: m.Queue[:0], Agent: m.Agent[:0]}
+		*m = report.Measurement{Queue: m.Queue[:0], Agent: m.Agent[:0], Inbox: m.Inbox[:0], Policy: m.Policy[:0]}
 		if err := m.UnmarshalVT(e.Value); err != nil {
 			return err
 		}

@@ -73,6 +73,10 @@ func countedQueues(q *report.Query, config *centre.Config) func(queue id.ID) boo
 		len(q.Agent) > 0 || q.Key != nil || q.Conversations > 0 || q.Missed || q.BusinessHours {
 		return nil
 	}
+	// Cells have no histograms, and those of the queues do not add up to the total of volume.
+	if unit := report.Find(q.Metric).Unit; unit != report.Count && unit != report.Share || q.Entered && !q.OfQueues() {
+		return nil
+	}
 	viewer, team, supervised := id.FromBytes(q.Viewer), config.Teams[id.FromBytes(q.Team)], 0
 	for _, member := range team.GetMembers() {
 		if config.SupervisesMember(viewer, id.FromBytes(member)) {
@@ -90,7 +94,7 @@ func countedQueues(q *report.Query, config *centre.Config) func(queue id.ID) boo
 	return nil
 }
 
-// appendSum appends the sum of the rows of a queue, if there are any. report.Merge adds up the equal buckets of its histogram.
+// appendSum appends the sum of the rows of a queue, if there are any.
 func appendSum(rows []*report.Row, parts []queueRows, queue id.ID, from int64, by report.By) []*report.Row {
 	var sum *report.Row
 	for _, part := range parts {
@@ -104,8 +108,8 @@ func appendSum(rows []*report.Row, parts []queueRows, queue id.ID, from int64, b
 			}
 			rows = append(rows, sum)
 		}
-		sum.Count, sum.Of, sum.Sum, sum.Longest = sum.Count+r.Count, sum.Of+r.Of, sum.Sum+r.Sum, max(sum.Longest, r.Longest)
-		sum.Histogram = append(sum.Histogram, r.Histogram...)
+		sum.Count, sum.Of = sum.Count+r.Count, sum.Of+r.Of
+		sum.AddThreshold(r.Threshold)
 	}
 	return rows
 }
@@ -120,7 +124,8 @@ func summarize(held *store.Query, q *report.Query, p period, config *centre.Conf
 		}
 		for _, team := range teams {
 			if tables[team] == nil {
-				byQueue := &report.Query{Metric: q.Metric, By: report.By_QUEUE, Bounds: []int64{p.from, p.before}, Team: team.Bytes(), Within: q.Within, Short: q.Short}
+				byQueue := &report.Query{Metric: q.Metric, By: report.By_QUEUE, Bounds: []int64{p.from, p.before}, Team: team.Bytes(), Within: q.Within, Short: q.Short,
+					Inbox: q.Inbox, Entered: q.Entered, PastThresholds: q.PastThresholds}
 				tables[team] = report.NewTable(byQueue, report.Scope{Config: config})
 			}
 			tables[team].Add(conversation, m)

@@ -37,7 +37,7 @@ func withTeams(members []id.ID) *centre.Config {
 	}).Index()
 }
 
-// Repeated reports share summaries, while events come late, ratings change, and so do teams and limits.
+// Repeated reports share summaries, while events come late, ratings change, and so do teams and thresholds.
 func TestRepeatedReportsAreThoseOfTheRecount(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		l, config := &centreLog{shard: 7, now: firstDay, events: map[id.ID][]event.Event{}}, withTeams(agents[:1])
@@ -64,6 +64,7 @@ func TestRepeatedReportsAreThoseOfTheRecount(t *testing.T) {
 			viewer := rapid.SampledFrom([]id.ID{supervisor, salesLead}).Draw(t, "viewer")
 			q := &report.Query{Viewer: viewer.Bytes(), Shards: []uint32{uint32(l.shard)}, By: report.By(rapid.IntRange(0, 1).Draw(t, "by")),
 				Queue: rapid.SampledFrom([]id.ID{{}, support}).Draw(t, "queue").Bytes(), Team: rapid.SampledFrom([]id.ID{{}, teams[0], teams[1]}).Draw(t, "team").Bytes()}
+			q.Inbox = rapid.SampledFrom([]id.ID{{}, sales}).Draw(t, "inbox").Bytes()
 			since := firstDay.UnixMilli() + rapid.Int64Range(0, 20_000).Draw(t, "since")
 			q.Bounds = []int64{since, since + 100_000, since + time.Hour.Milliseconds()}
 			var all []report.Recounted
@@ -71,7 +72,8 @@ func TestRepeatedReportsAreThoseOfTheRecount(t *testing.T) {
 				measured, _ := report.Recount(events)
 				all = append(all, report.Recounted{Conversation: c, Measured: measured})
 			}
-			for _, q.Metric = range []string{"service_level", "satisfaction", "first_response"} {
+			for _, q.Metric = range []string{"service_level", "satisfaction", "first_response", "volume"} {
+				q.Entered = q.Metric == "volume"
 				got, err := x.Report(t.Context(), q)
 				want := report.CountRecounted(q, report.Scope{Config: config, Sees: func(queue id.ID) bool { return config.Sees(viewer, queue) }}, all).Rows
 				if err != nil || !slices.EqualFunc(got.Rows, want, func(a, b *report.Row) bool { return proto.Equal(a, b) }) {

@@ -18,20 +18,25 @@ const (
 	keepUnused = 2 * time.Minute
 	// maxSummaryBytes is the size at which all summaries are dropped.
 	maxSummaryBytes = 32 << 20
-	// The estimated sizes of a summary, a team or a cell, and of a bucket of a histogram.
-	cellBytes, bucketBytes = 320, 96
+	// cellBytes is the estimated size of a summary, a team or a cell.
+	cellBytes = 320
 )
 
 // series identifies what a summary counts.
 type series struct {
-	metric        *report.Metric
-	within, short int64
-	byTeam        bool
-	shards        [id.MaxShards / 64]uint64
+	metric          *report.Metric
+	within, short   int64
+	inbox           id.ID
+	byTeam, entered bool
+	changedAt       int64 // the last change of a threshold that the query knows; a gateway may learn of one later than this node
+	shards          [id.MaxShards / 64]uint64
 }
 
 func seriesOf(q *report.Query) series {
-	s := series{metric: report.Find(q.Metric), within: q.Within, short: q.Short, byTeam: len(q.Team) > 0}
+	s := series{metric: report.Find(q.Metric), within: q.Within, short: q.Short, inbox: id.FromBytes(q.Inbox), byTeam: len(q.Team) > 0, entered: q.Entered}
+	if n := len(q.PastThresholds); n > 0 {
+		s.changedAt = q.PastThresholds[n-1].Until
+	}
 	for _, n := range q.Shards {
 		s.shards[n/64] |= 1 << (n % 64)
 	}
@@ -124,9 +129,9 @@ func (c *summaries) enter(of series, p period, config *centre.Config, now int64)
 	return s, isNew
 }
 
-// countAlike reports whether two configurations have the same teams and limits of the service level.
+// countAlike reports whether two configurations have the same teams and thresholds of the service level.
 func countAlike(a, b *centre.Config) bool {
-	return a == b || maps.Equal(a.Teams, b.Teams) && maps.EqualFunc(a.Queues, b.Queues, func(a, b *centre.Queue) bool { return a.ReplyLimit() == b.ReplyLimit() })
+	return a == b || maps.Equal(a.Teams, b.Teams) && maps.EqualFunc(a.Queues, b.Queues, func(a, b *centre.Queue) bool { return a.ServiceLevelThreshold() == b.ServiceLevelThreshold() })
 }
 
 // finish ends the counting of a summary.
@@ -144,8 +149,8 @@ func (c *summaries) finish(of series, p period, s *summary) {
 	s.bytes = cellBytes
 	for team, rows := range s.cells {
 		s.bytes += cellBytes
-		for queue, r := range rows {
-			s.bytes += cellBytes + bucketBytes*len(r.Histogram)
+		for queue := range rows {
+			s.bytes += cellBytes
 			if cell := [2]id.ID{team, queue}; !c.mu.known[cell] {
 				c.mu.known[cell], c.mu.queues[team] = true, append(c.mu.queues[team], queue)
 			}

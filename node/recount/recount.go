@@ -48,6 +48,10 @@ func Figures(store *journal.Store, q Query, now time.Time) (figures []*protocol.
 	if err != nil {
 		return nil, err
 	}
+	thresholds, err := thresholdsIn(store)
+	if err != nil {
+		return nil, err
+	}
 	var log []report.Recounted
 	var partial bool
 	read := sync.OnceFunc(func() { log, partial, err = recountAll(store) }) // takes long, so the options are checked before
@@ -65,6 +69,7 @@ func Figures(store *journal.Store, q Query, now time.Time) (figures []*protocol.
 				return report.CountTimelines(checked, scope, timelines, now.UnixMilli()), partial
 			}
 			read()
+			checked.PastThresholds = thresholds.Since(checked.Bounds[0])
 			return report.CountRecounted(checked, scope, log), partial
 		})
 		if err != nil {
@@ -102,6 +107,20 @@ func centreIn(store *journal.Store) (*centre.Config, error) {
 		return nil, err
 	}
 	return m.(*org.Machine).Config(), nil
+}
+
+// thresholdsIn returns the earlier thresholds of the service level that the log contains.
+func thresholdsIn(store *journal.Store) (*report.ThresholdLog, error) {
+	v, err := store.View(0)
+	if err != nil {
+		return nil, err
+	}
+	events, err := eventsOf(v, org.Self, org.Type().Event)
+	thresholds := &report.ThresholdLog{}
+	for n := range events {
+		thresholds.Apply(&events[n])
+	}
+	return thresholds, errors.Join(err, v.Close())
 }
 
 // dayIn reads a date in the centre's time zone, or a time.

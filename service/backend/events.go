@@ -19,7 +19,12 @@ func EachEvent(ctx context.Context, b Backend, conversation id.ID, public bool, 
 
 // EachEventOf is EachEvent for all events of any entity.
 func EachEventOf(ctx context.Context, b Backend, entity id.Ref, f func(*event.Event) bool) error {
-	return eachEvent(ctx, b, actors.History{Target: entity, Limit: logPage}, f)
+	return EachEventAfter(ctx, b, entity, 0, f)
+}
+
+// EachEventAfter is EachEventOf for the events after a seq.
+func EachEventAfter(ctx context.Context, b Backend, entity id.Ref, seq uint64, f func(*event.Event) bool) error {
+	return eachEvent(ctx, b, actors.History{Target: entity, After: seq, Limit: logPage}, f)
 }
 
 func eachEvent(ctx context.Context, b Backend, h actors.History, f func(*event.Event) bool) error {

@@ -1,6 +1,7 @@
 package reports
 
 import (
+	"cmp"
 	"context"
 	"encoding/base64"
 	"encoding/binary"
@@ -8,6 +9,7 @@ import (
 
 	"parley/engine/centre"
 	"parley/engine/conversation"
+	"parley/engine/entity"
 	"parley/engine/id"
 	"parley/engine/report"
 	"parley/gateway/protocol"
@@ -20,7 +22,7 @@ import (
 // Groups are the values of by.
 var Groups = map[string]report.By{
 	"": report.By_NOTHING, "queue": report.By_QUEUE, "agent": report.By_AGENT, "topic": report.By_TOPIC, "label": report.By_LABEL, "style": report.By_STYLE, "hour": report.By_HOUR,
-	"reason": report.By_REASON, "team": report.By_TEAM,
+	"reason": report.By_REASON, "team": report.By_TEAM, "inbox": report.By_INBOX, "channel": report.By_CHANNEL, "priority": report.By_PRIORITY, "policy": report.By_POLICY,
 }
 
 var units = map[report.Unit]string{report.Count: "count", report.Duration: "duration", report.Share: "share", report.Messages: "messages"}
@@ -31,14 +33,21 @@ const maxCounted = 50
 // reportOn returns one figure of the queues that a supervisor sees.
 func reportOn(ctx context.Context, x *service.Exec, b *protocol.Report) (*protocol.ReportOK, *protocol.Error) {
 	var counted []*report.Counted
+	var tooNew bool
 	ok, bad := Count(b, x.Backend.Config(), x.Now(), func(q *report.Query) (*report.Answer, bool) {
+		if tooNew = q.Since() > x.Backend.ClusterVersion(); tooNew {
+			return &report.Answer{}, true
+		}
 		if q.Viewer = x.Caller.ID.Bytes(); q.Conversations > 0 {
 			q.Conversations++ // one more shows that others follow
 		}
-		a, partial := index.Report.Ask(ctx, x.Backend, q)
+		a, partial := ask(ctx, x.Env, q)
 		counted = a.Conversations
 		return a, partial
 	})
+	if tooNew {
+		return nil, service.Fault(entity.ErrClusterVersion)
+	}
 	if bad != nil {
 		return nil, bad
 	}
@@ -62,6 +71,16 @@ func reportOn(ctx context.Context, x *service.Exec, b *protocol.Report) (*protoc
 	return ok, nil
 }
 
+// ask is index.Report.Ask, with the thresholds that the service level had in the time of the query.
+func ask(ctx context.Context, e *service.Env, q *report.Query) (a *report.Answer, partial bool) {
+	var err error
+	if report.Find(q.Metric).HasThreshold() && q.Within == 0 {
+		q.PastThresholds, err = e.PastThresholds(ctx, q.Bounds[0])
+	}
+	a, partial = index.Report.Ask(ctx, e.Backend, q)
+	return a, partial || err != nil
+}
+
 // nextCounted encodes the conversation behind which the next page begins.
 func nextCounted(c *report.Counted) string {
 	b := binary.BigEndian.AppendUint64(binary.BigEndian.AppendUint64(nil, uint64(c.Value)), uint64(c.At))
@@ -82,10 +101,31 @@ func Count(b *protocol.Report, config *centre.Config, now time.Time, count func(
 	metric := report.Find(q.Metric)
 	ok := &protocol.ReportOK{Partial: partial, Rows: []protocol.ReportRow{},
 		Definition: protocol.ReportDefinition{Metric: metric.Name, Unit: units[metric.Unit], Text: metric.Means, Zone: at.String()}}
+	if metric.HasThreshold() {
+		ok.Definition.Goal, ok.Definition.WithinMS = commonTarget(q, config)
+	}
 	for _, r := range filled(q, a.Rows, now.UnixMilli()) {
 		ok.Rows = append(ok.Rows, reportRow(q, metric, r, config, now.UnixMilli()))
 	}
 	return ok, nil
+}
+
+// commonTarget returns the present goal and threshold of the service level. Each is zero unless all queues of the query have the same.
+func commonTarget(q *report.Query, c *centre.Config) (goal int32, withinMS int64) {
+	goals, thresholds := map[int32]bool{}, map[int64]bool{}
+	for i, queue := range c.Queues {
+		if (id.FromBytes(q.Queue) == i || len(q.Queue) == 0 && !queue.Archived) && (len(q.Viewer) == 0 || c.Sees(id.FromBytes(q.Viewer), i)) {
+			goal, withinMS = queue.ServiceLevelTarget(), queue.ServiceLevelThreshold().Milliseconds()
+			goals[goal], thresholds[withinMS] = true, true
+		}
+	}
+	if len(goals) > 1 {
+		goal = 0
+	}
+	if len(thresholds) > 1 {
+		withinMS = 0
+	}
+	return goal, cmp.Or(q.Within, withinMS)
 }
 
 // filled adds the intervals until now in which nothing happened. A report by groups has no row for them.
@@ -111,7 +151,8 @@ func tooManyRows(n int) *protocol.Error {
 func reportQuery(b *protocol.Report, config *centre.Config, at *time.Location) (*report.Query, *protocol.Error) {
 	r := service.Reader{}
 	q := &report.Query{Metric: b.Metric, By: service.Word(&r, "by", b.By, Groups), Queue: r.OptionalID(id.Queue, "queue", b.Queue), Agent: r.Principal("agent", b.Agent), Within: b.WithinMS,
-		Team: r.Team(b.Team, config).GetId(), Short: b.ShortMS, BusinessHours: b.BusinessHours, Key: b.Key, Conversations: uint32(min(max(b.Conversations, 0), maxCounted)), Missed: b.Missed}
+		Team: r.Team(b.Team, config).GetId(), Short: b.ShortMS, BusinessHours: b.BusinessHours, Key: b.Key, Conversations: uint32(min(max(b.Conversations, 0), maxCounted)), Missed: b.Missed,
+		Inbox: r.OptionalID(id.Inbox, "inbox", b.Inbox), Entered: b.Metric == "volume", ExtraBits: report.MaxExtraBits}
 	metric := report.Find(b.Metric)
 	switch {
 	case metric == nil || metric == report.ProactiveShown:
@@ -120,6 +161,8 @@ func reportQuery(b *protocol.Report, config *centre.Config, at *time.Location) (
 		r.Fail("agent")
 	case len(q.Team) > 0 && !metric.Groups(report.By_TEAM):
 		return nil, service.Invalid("team").Say("The figure %s counts for no agent, so it cannot be filtered by team.", metric.Name)
+	case len(q.Inbox) > 0 && !metric.Groups(report.By_INBOX):
+		return nil, service.Invalid("inbox").Say("The figure %s is not counted by inbox.", metric.Name)
 	case !metric.Groups(q.By):
 		r.Fail("by")
 	case b.Since < 0:
@@ -165,12 +208,16 @@ func reportRow(q *report.Query, m *report.Metric, r *report.Row, c *centre.Confi
 	row := protocol.ReportRow{From: r.From, Key: r.Key, Name: groupName(q.By, r.Key, c), Count: r.Count, Incomplete: r.From <= now && now < q.End(r.From)}
 	switch m.Unit {
 	case report.Share:
-		row.Of = &r.Of
+		row.Of, row.WithinMS = &r.Of, max(r.Threshold, 0)
+		if m.HasThreshold() && q.By == report.By_QUEUE {
+			queue, _ := id.Parse(id.Queue, r.Key)
+			row.Goal = c.Queue(queue).ServiceLevelTarget()
+		}
 	case report.Duration:
-		row.MeanMS, row.MedianMS, row.P90MS, row.LongestMS = int64(r.Mean()), r.Median(), r.Quantile(0.9), r.Longest
+		row.MeanMS, row.MedianMS, row.P90MS, row.LongestMS = int64(r.Mean()), r.Median(), r.Percentile(90), r.Longest
 	case report.Messages:
 		if r.Count > 0 {
-			row.Messages = &protocol.Lengths{Mean: r.Mean(), Median: r.Median(), P90: r.Quantile(0.9), Longest: r.Longest}
+			row.Messages = &protocol.Lengths{Mean: r.Mean(), Median: r.Median(), P90: r.Percentile(90), Longest: r.Longest}
 		}
 	}
 	return row
@@ -184,6 +231,12 @@ func groupName(by report.By, key string, c *centre.Config) string {
 	case report.By_AGENT:
 		i, _ := id.Parse(service.PrincipalKind(key), key)
 		return wire.Named(i, c).Name
+	case report.By_INBOX:
+		i, _ := id.Parse(id.Inbox, key)
+		return c.Inbox(i).GetName()
+	case report.By_POLICY:
+		i, _ := id.Parse(id.Policy, key)
+		return c.Rules[i].GetName()
 	case report.By_TEAM:
 		i, _ := id.Parse(id.Team, key)
 		return c.Teams[i].GetName()

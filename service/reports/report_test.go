@@ -36,6 +36,8 @@ func TestReportRefusesWhatMakesNoSense(t *testing.T) {
 			"The value of agent":                        {Metric: "volume", By: "agent", Until: 1},
 			"The value of by is":                        {Metric: "deflected", By: "topic", Until: 1},
 			"by is not allowed":                         {Metric: "occupancy", By: "label", Until: 1},
+			"deflected is not counted by inbox":         {Metric: "deflected", Inbox: id.Format(id.Inbox, id.ID{1}), Until: 1},
+			"The value of inbox":                        {Metric: "volume", Inbox: "Shop", Until: 1},
 			"The value of queue":                        {Metric: "volume", Queue: "Sales", Until: 1},
 			"A report by hour covers at most ten years": {Metric: "volume", By: "hour", Until: 20 * year},
 			"The value of since":                        {Metric: "volume", Since: -1, Until: 1},

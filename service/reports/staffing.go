@@ -19,18 +19,20 @@ import (
 )
 
 const (
-	forecastDays        = 28 // of history
-	defaultServiceLevel = 0.8
-	maxWithin           = 7 * 24 * time.Hour // as of reply_ms
-	intervalsInQuery    = report.MaxRows / 5 // each has a row for each style
+	forecastDays     = 28                 // of history
+	minGoal, maxGoal = 0.5, 0.99          // of the service level
+	maxWithin        = 7 * 24 * time.Hour // as of service_level_ms
+	intervalsInQuery = report.MaxRows / 5 // each has a row for each style
 )
 
 // staffing forecasts the chats of a queue for next week, and finds the agents that they need (F91).
 func (svc *Service) staffing(ctx context.Context, x *service.Exec, b *protocol.Staffing) (*protocol.StaffingOK, *protocol.Error) {
 	var r service.Reader
-	config, queue, target := x.Backend.Config(), r.ID(id.Queue, "queue", b.Queue), *cmp.Or(b.ServiceLevel, new(defaultServiceLevel))
+	config, queue := x.Backend.Config(), r.ID(id.Queue, "queue", b.Queue)
+	goal := min(max(float64(config.Queue(queue).ServiceLevelTarget())/100, minGoal), maxGoal)
+	target := *cmp.Or(b.ServiceLevel, &goal)
 	switch {
-	case target < 0.5 || target > 0.99:
+	case target < minGoal || target > maxGoal:
 		return nil, service.Invalid("service_level").Say("The service level is a share from 0.5 to 0.99.")
 	case b.WithinMS < 0 || b.WithinMS > maxWithin.Milliseconds():
 		return nil, service.Invalid("within_ms")
@@ -38,7 +40,7 @@ func (svc *Service) staffing(ctx context.Context, x *service.Exec, b *protocol.S
 	f := &forecast{Exec: x, queue: queue, hours: config.Hours(queue, zone.OrUTC).Regular(),
 		wrapUp: time.Duration(config.Queue(queue).WrapUpMs) * time.Millisecond, now: x.Now().In(zone.OrUTC(config.Settings.GetZone()))}
 	ok := &protocol.StaffingOK{Zone: f.now.Location().String(), ServiceLevel: target, Concurrency: concurrency(config, queue),
-		WithinMS: cmp.Or(b.WithinMS, config.Queue(queue).ReplyLimit().Milliseconds())}
+		WithinMS: cmp.Or(b.WithinMS, config.Queue(queue).ServiceLevelThreshold().Milliseconds())}
 	if bad := svc.simulate(ctx, x, func(ctx context.Context) error { return f.run(ctx, ok) }); bad != nil {
 		return nil, bad
 	}

@@ -106,19 +106,29 @@ func (r *replay) run(ctx context.Context, changes []protocol.ConfigChange) (*pro
 		}
 	}
 	r.EstimateShifts()
+	past, err := r.Env.PastThresholds(ctx, r.Since.UnixMilli())
+	if err != nil {
+		return nil, err
+	}
+	r.Thresholds = past
+	actual := r.Actual(r.present)
 	unchanged, err := r.Replay(r.present, yielding(ctx))
 	changed := unchanged
 	if err == nil && r.changed != r.present {
+		r.Thresholds = slices.DeleteFunc(past, func(p *report.PastThreshold) bool { // a new threshold is tried on all chats
+			queue := id.FromBytes(p.Queue)
+			return r.changed.Queue(queue).ServiceLevelThreshold() != r.present.Queue(queue).ServiceLevelThreshold()
+		})
 		changed, err = r.Replay(r.changed, yielding(ctx))
 	}
 	if err != nil {
 		return nil, err
 	}
-	actual := r.Actual(r.present)
 	ok := &protocol.WhatIfOK{Until: r.Until.UnixMilli(), Total: comparison(actual.Total, unchanged.Total, changed.Total), HiddenQueues: hidden}
 	for q := range actual.Queues {
 		c := comparison(actual.Queues[q], unchanged.Queues[q], changed.Queues[q])
 		c.Queue, c.Name = id.Format(id.Queue, q), r.present.Queue(q).GetName()
+		c.Goal, c.WithinMS = r.changed.Queue(q).ServiceLevelTarget(), r.changed.Queue(q).ServiceLevelThreshold().Milliseconds()
 		ok.Queues = append(ok.Queues, c)
 	}
 	slices.SortFunc(ok.Queues, func(a, b protocol.Comparison) int { return cmp.Compare(a.Name, b.Name) })
