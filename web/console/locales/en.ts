@@ -1,31 +1,40 @@
 /*
  * What things are called, in every text of the console. One thing has one word in a language, whatever page it is on.
  *
- * English            German                  Polish                    French                  Spanish              Arabic
- * agent              Agent / Team            konsultant                conseiller              agente               موظف
- * customer           Kunde / Kundin          klient                    client                  cliente              عميل
- * conversation       Gespräch                rozmowa                   conversation            conversación         محادثة
- * queue              Warteschlange           kolejka                   file d’attente          cola                 قائمة انتظار
- * offer              Anfrage                 zapytanie                 demande                 solicitud            طلب
- * accept, decline    annehmen, ablehnen      przyjąć, odrzucić         accepter, refuser       aceptar, rechazar    قبول، رفض
- * missed (offer)     verpasst                nieodebrane               manquée                 perdida              فائت
- * pick (from queue)  übernehmen              podjąć                    prendre en charge       atender              استلام
- * take over          übernehmen (von)        przejąć                   reprendre               asumir               تولّي
- * assign             zuweisen                przypisać                 attribuer               asignar              إسناد
- * back to the queue  zurück in die W.        zwrócić do kolejki        remettre dans la file   devolver a la cola   إعادة إلى القائمة
- * resolve, resolved  lösen, gelöst           rozwiązać, rozwiązana     résoudre, résolue       resolver, resuelta   حل، تم الحل
- * reopen             wieder öffnen           otworzyć ponownie         rouvrir                 reabrir              إعادة فتح
- * closed             geschlossen             zamknięta                 fermée                  cerrada              مغلقة
- * note               Notiz                   notatka                   note                    nota                 ملاحظة
- * status (presence)  Status                  status                    statut                  estado               الحالة
- * on a break         in der Pause            na przerwie               en pause                en pausa             في استراحة
- * slot (capacity)    Platz                   miejsce                   place                   puesto               خانة
- * wallboard          Wallboard               tablica                   tableau de supervision  panel en vivo        لوحة المتابعة
- * customer card      Kundenkarte             karta klienta             fiche client            ficha del cliente    بطاقة العميل
- * inbox (a chat)     Kanal                   kanał                     canal                   canal                قناة
- * ticket             Ticket                  zgłoszenie                ticket                  ticket               تذكرة
- * canned response    Textbaustein            gotowa odpowiedź          réponse type            respuesta predef.    رد جاهز
- * pool               Pool                    pula                      groupe                  grupo                مجموعة
+ * English             German                 Polish                 French                     Spanish               Arabic
+ * agent               Agent / Team           konsultant             conseiller                 agente                موظف
+ * customer            Kunde / Kundin         klient                 client                     cliente               عميل
+ * conversation        Gespräch               rozmowa                conversation               conversación          محادثة
+ * queue               Warteschlange          kolejka                file d’attente             cola                  قائمة انتظار
+ * offer               Anfrage                zapytanie              demande                    solicitud             طلب
+ * accept, decline     annehmen, ablehnen     przyjąć, odrzucić      accepter, refuser          aceptar, rechazar     قبول، رفض
+ * missed (offer)      verpasst               nieodebrane            manquée                    perdida               فائت
+ * pick (from queue)   übernehmen             podjąć                 prendre en charge          atender               استلام
+ * take over           übernehmen (von)       przejąć                reprendre                  asumir                تولّي
+ * assign              zuweisen               przypisać              attribuer                  asignar               إسناد
+ * back to the queue   zurück in die W.       zwrócić do kolejki     remettre dans la file      devolver a la cola    إعادة إلى القائمة
+ * resolve, resolved   lösen, gelöst          rozwiązać, rozwiązana  résoudre, résolue          resolver, resuelta    حل، تم الحل
+ * reopen              wieder öffnen          otworzyć ponownie      rouvrir                    reabrir               إعادة فتح
+ * closed              geschlossen            zamknięta              fermée                     cerrada               مغلقة
+ * note                Notiz                  notatka                note                       nota                  ملاحظة
+ * status (presence)   Status                 status                 statut                     estado                الحالة
+ * on a break          in der Pause           na przerwie            en pause                   en pausa              في استراحة
+ * slot                Platz                  miejsce                place                      puesto                خانة
+ * live dashboard      Live-Dashboard         pulpit na żywo         tableau de bord en direct  panel en vivo         لوحة المتابعة
+ * online, away        online, abwesend       online, zaraz wracam   en ligne, absent           en línea, ausente     متصل، بعيد
+ * capacity            Kapazität              pojemność              capacité                   capacidad             السعة
+ * threshold           Schwellenwert          próg                   seuil                      umbral                الحد
+ * SLA policy          SLA-Richtlinie         zasada SLA             politique SLA              política de SLA       سياسة SLA
+ * breach              Verstoß                naruszenie             violation                  incumplimiento        خرق
+ * conversation type   Gesprächstyp           typ rozmowy            type de conversation       tipo de conversación  نوع المحادثة
+ * reopen window       Wiedereröffnungsfrist  czas na powrót         délai de réouverture       plazo de reapertura   مهلة إعادة الفتح
+ * suspended (e-mail)  gesperrt               zawieszony             suspendu                   suspendido            معزول
+ * sidebar app         Seitenleisten-App      aplikacja              application latérale       app                   تطبيق
+ * customer card       Kundenkarte            karta klienta          fiche client               ficha del cliente     بطاقة العميل
+ * inbox (a chat)      Kanal                  kanał                  canal                      canal                 قناة
+ * ticket              Ticket                 zgłoszenie             ticket                     ticket                تذكرة
+ * canned response     Textbaustein           gotowa odpowiedź       réponse type               respuesta predef.     رد جاهز
+ * pool                Pool                   pula                   groupe                     grupo                 مجموعة
  *
  * The reader is addressed with Sie, Ty, vous, tú and the singular; buttons are infinitives (Polish and Spanish where that
  * is usual, else the imperative). A colleague's gender is not known: no text may need it ("Przyjęte przez: {name}").

@@ -46,7 +46,7 @@ export const words = {
   staffingTarget: 'Servicelevel',
   staffingOwnGoal: 'Ziel der Warteschlange',
   staffingWithin: 'Angenommen innerhalb von',
-  staffingOwnLimit: 'Frist der Warteschlange',
+  staffingOwnLimit: 'Schwellenwert der Warteschlange',
   staffingSave: 'Als CSV speichern',
   staffingSaveAll: 'Alle Warteschlangen als CSV speichern',
   staffingNextWeek: 'Benötigte Agenten nächste Woche',

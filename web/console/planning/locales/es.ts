@@ -45,7 +45,7 @@ export const words = {
   staffingTarget: 'Nivel de servicio',
   staffingOwnGoal: 'Objetivo de la cola',
   staffingWithin: 'Atendidos en',
-  staffingOwnLimit: 'El límite de la cola',
+  staffingOwnLimit: 'El umbral de la cola',
   staffingSave: 'Guardar como CSV',
   staffingSaveAll: 'Guardar todas las colas como CSV',
   staffingNextWeek: 'Agentes necesarios la próxima semana',

@@ -45,7 +45,7 @@ export const words = {
   staffingTarget: 'Niveau de service',
   staffingOwnGoal: 'Objectif de la file',
   staffingWithin: 'Pris en charge en',
-  staffingOwnLimit: 'Le délai de la file',
+  staffingOwnLimit: 'Le seuil de la file',
   staffingSave: 'Enregistrer en CSV',
   staffingSaveAll: 'Enregistrer toutes les files en CSV',
   staffingNextWeek: 'Conseillers nécessaires la semaine prochaine',

@@ -45,7 +45,7 @@ export const words = {
   staffingTarget: 'Poziom obsługi',
   staffingOwnGoal: 'Cel kolejki',
   staffingWithin: 'Przyjęte w ciągu',
-  staffingOwnLimit: 'Limit kolejki',
+  staffingOwnLimit: 'Próg kolejki',
   staffingSave: 'Zapisz jako CSV',
   staffingSaveAll: 'Zapisz wszystkie kolejki jako CSV',
   staffingNextWeek: 'Konsultanci potrzebni w przyszłym tygodniu',

@@ -33,8 +33,8 @@ export const words = {
   noDelay: 'ohne Wartezeit',
   ruleDelayMeans:
     'Schreiben Sie 30 s, 5 min, 2 h oder 4 d. Die Regel wird nur ausgeführt, wenn ihre Bedingungen danach noch gelten.',
-  ifAll: 'Falls all dies gilt',
-  ifAny: 'Und mindestens eines hiervon',
+  ifAll: 'Alle Bedingungen erfüllen',
+  ifAny: 'Eine der Bedingungen erfüllen',
   ruleThen: 'Dann',
   addCondition: 'Bedingung hinzufügen',
   removeCondition: 'Bedingung entfernen',
@@ -53,7 +53,7 @@ export const words = {
   valueNeeded: 'Geben Sie einen Wert ein oder wählen Sie einen aus',
   actionNeeded: 'Fügen Sie mindestens eine Aktion hinzu',
   durationNeeded: 'Geben Sie eine Dauer wie 2 h ein, mindestens {min} und höchstens {max}',
-  styleOnlyAtStart: 'Der Stil lässt sich nur beim Beginn eines Gesprächs und ohne Wartezeit setzen',
+  styleOnlyAtStart: 'Der Gesprächstyp lässt sich nur beim Beginn eines Gesprächs und ohne Wartezeit setzen',
   trialTitle: 'Vor dem Speichern testen',
   trialMeans: 'Sehen Sie, wo diese Regel ausgeführt worden wäre. Kein Gespräch wird geändert.',
   tryRule: 'An den letzten 1.000 Gesprächen testen',
@@ -86,7 +86,7 @@ export const words = {
   templateLeaveMessageText:
     'Wir haben gerade geschlossen. Hinterlassen Sie eine Nachricht, und wir antworten, sobald wir wieder da sind.',
   policiesMean:
-    'Eine Richtlinie legt die Zielzeiten der Gespräche fest, die ihre Bedingungen erfüllen. Die erste passende gilt. Ohne Richtlinie gelten die Zielzeiten der Warteschlange.',
+    'SLA-Richtlinien setzen Ziele für Antwort und Lösung. Es gilt die erste passende, sonst die Ziele der Warteschlange.',
   noPolicies: 'Es gibt noch keine Richtlinien',
   newPolicy: 'Neue Richtlinie',
   deletePolicyMeans:
@@ -106,9 +106,9 @@ export const words = {
     tickets: 'Tickets',
   },
   policyTargetNames: {
-    first_reply_ms: 'Erste Antwort innerhalb von',
-    next_reply_ms: 'Weitere Antworten innerhalb von',
-    resolve_ms: 'Gelöst innerhalb von',
+    first_reply_ms: 'Zeit bis zur ersten Antwort',
+    next_reply_ms: 'Zeit bis zur nächsten Antwort',
+    resolve_ms: 'Lösungszeit',
   },
   policyTargets: {
     first_reply_ms: 'höchstens {time} bis zur ersten Antwort',
@@ -124,8 +124,8 @@ export const words = {
     label: 'sich die Labels ändern',
     attribute: 'sich ein Attribut ändert',
     rated: 'der Kunde bewertet',
-    target_near: 'eine Zielzeit bald abläuft',
-    target_missed: 'eine Zielzeit überschritten wird',
+    target_near: 'ein SLA-Verstoß bevorsteht',
+    target_missed: 'ein SLA verletzt wird',
     visit: 'ein Besucher eine Seite öffnet',
   },
   ruleFields: {
@@ -137,7 +137,7 @@ export const words = {
     topic: 'das Thema',
     status: 'der Status',
     priority: 'die Priorität',
-    style: 'der Stil',
+    style: 'der Gesprächstyp',
     label: 'ein Label',
     language: 'die Sprache des Kunden',
     page: 'die Adresse der Seite',
@@ -212,7 +212,7 @@ export const words = {
     set_status: 'den Status auf {value} setzen',
     set_priority: 'die Priorität auf {value} setzen',
     require_skill: 'die Fähigkeit {value} verlangen',
-    set_style: 'den Stil auf {value} setzen',
+    set_style: 'den Gesprächstyp auf {value} setzen',
     set_attribute: 'das Attribut {value} setzen',
     reply: 'mit {value} antworten',
     note: 'die Notiz {value} hinzufügen',
@@ -238,7 +238,7 @@ export const words = {
   },
   ruleTemplates: {
     close_at_once: 'Live-Chat: beim Lösen schließen',
-    close_after_hours: 'Live-Chat mit Rückkehr: nach 2 Stunden schließen',
+    close_after_hours: 'Wiedereröffnungsfrist: nach 2 Stunden schließen',
     close_after_days: 'Messaging: nach 4 Tagen schließen',
     keyword: 'Label nach Stichwort',
     out_of_hours: 'Außerhalb der Geschäftszeiten antworten',
@@ -252,6 +252,6 @@ export const words = {
     proactive: 'Proaktive Nachricht nach 30 Sekunden',
     reminder: 'Kunden ohne Antwort erinnern',
     bad_rating: 'Schlechte Bewertung melden',
-    escalate: 'Überschrittene Zielzeit eskalieren',
+    escalate: 'SLA-Verstoß eskalieren',
   },
 };

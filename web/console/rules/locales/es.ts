@@ -33,8 +33,8 @@ export const words = {
   noDelay: 'sin espera',
   ruleDelayMeans:
     'Escribe 30 s, 5 min, 2 h o 4 d. La regla solo actúa si sus condiciones se siguen cumpliendo después de ese tiempo.',
-  ifAll: 'Si se cumple todo esto',
-  ifAny: 'Y al menos una de estas',
+  ifAll: 'Cumplir todas las condiciones',
+  ifAny: 'Cumplir cualquier condición',
   ruleThen: 'Entonces',
   addCondition: 'Añadir una condición',
   removeCondition: 'Quitar la condición',
@@ -54,7 +54,7 @@ export const words = {
   valueNeeded: 'Escribe o elige un valor',
   actionNeeded: 'Añade al menos una acción',
   durationNeeded: 'Escribe un tiempo entre {min} y {max}, como 2 h',
-  styleOnlyAtStart: 'El estilo solo se puede fijar cuando empieza una conversación, sin espera',
+  styleOnlyAtStart: 'El tipo de conversación solo se puede fijar cuando empieza una conversación, sin espera',
   trialTitle: 'Prueba antes de guardar',
   trialMeans: 'Mira dónde habría actuado esta regla. No se cambia ninguna conversación.',
   tryRule: 'Probar con las últimas 1000 conversaciones',
@@ -85,7 +85,7 @@ export const words = {
   templatePageText: '¿Tienes alguna pregunta? Te ayudamos con gusto.',
   templateLeaveMessageText: 'Ahora estamos cerrados. Deja un mensaje y responderemos en cuanto volvamos.',
   policiesMean:
-    'Una política fija los objetivos de las conversaciones que cumplen sus condiciones. Se aplica la primera que coincide. Sin ninguna, se aplican los objetivos de la cola.',
+    'Las políticas de SLA fijan objetivos de respuesta y resolución. Se aplica la primera que coincide o, si no, los de la cola.',
   noPolicies: 'Todavía no hay políticas',
   newPolicy: 'Nueva política',
   deletePolicyMeans:
@@ -105,9 +105,9 @@ export const words = {
     tickets: 'Tickets',
   },
   policyTargetNames: {
-    first_reply_ms: 'Primera respuesta en',
-    next_reply_ms: 'Siguientes respuestas en',
-    resolve_ms: 'Resuelta en',
+    first_reply_ms: 'Tiempo de primera respuesta',
+    next_reply_ms: 'Tiempo de siguiente respuesta',
+    resolve_ms: 'Tiempo de resolución',
   },
   policyTargets: {
     first_reply_ms: 'dar la primera respuesta en {time}',
@@ -123,8 +123,8 @@ export const words = {
     label: 'cambian las etiquetas',
     attribute: 'cambia un atributo',
     rated: 'el cliente da una valoración',
-    target_near: 'un objetivo está por vencer',
-    target_missed: 'se incumple un objetivo',
+    target_near: 'un SLA está a punto de incumplirse',
+    target_missed: 'se incumple un SLA',
     visit: 'un visitante abre una página',
   },
   ruleFields: {
@@ -136,7 +136,7 @@ export const words = {
     topic: 'el tema',
     status: 'el estado',
     priority: 'la prioridad',
-    style: 'el estilo',
+    style: 'el tipo de conversación',
     label: 'una etiqueta',
     language: 'el idioma del cliente',
     page: 'la dirección de la página',
@@ -211,7 +211,7 @@ export const words = {
     set_status: 'cambiar el estado a {value}',
     set_priority: 'cambiar la prioridad a {value}',
     require_skill: 'requerir la habilidad {value}',
-    set_style: 'cambiar el estilo a {value}',
+    set_style: 'cambiar el tipo de conversación a {value}',
     set_attribute: 'fijar el atributo {value}',
     reply: 'responder {value}',
     note: 'añadir la nota {value}',
@@ -237,7 +237,7 @@ export const words = {
   },
   ruleTemplates: {
     close_at_once: 'Chat en vivo: cerrar al resolver',
-    close_after_hours: 'Chat en vivo con retorno: cerrar tras 2 horas',
+    close_after_hours: 'Plazo de reapertura: cerrar tras 2 horas',
     close_after_days: 'Mensajería: cerrar tras 4 días',
     keyword: 'Etiquetar por palabra clave',
     out_of_hours: 'Responder fuera del horario de atención',
@@ -251,6 +251,6 @@ export const words = {
     proactive: 'Mensaje proactivo tras 30 segundos',
     reminder: 'Recordar al cliente que no ha respondido',
     bad_rating: 'Avisar de una mala valoración',
-    escalate: 'Escalar un objetivo incumplido',
+    escalate: 'Escalar un incumplimiento de SLA',
   },
 };

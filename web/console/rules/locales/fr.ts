@@ -33,8 +33,8 @@ export const words = {
   noDelay: 'sans délai',
   ruleDelayMeans:
     'Écrivez 30 s, 5 min, 2 h ou 4 d. La règle n’agit que si ses conditions sont encore remplies après ce délai.',
-  ifAll: 'Si tout ceci est vrai',
-  ifAny: 'Et au moins l’une de ces conditions',
+  ifAll: 'Répondre à toutes les conditions',
+  ifAny: 'Répondre à l’une des conditions',
   ruleThen: 'Alors',
   addCondition: 'Ajouter une condition',
   removeCondition: 'Retirer la condition',
@@ -54,7 +54,7 @@ export const words = {
   valueNeeded: 'Saisissez ou choisissez une valeur',
   actionNeeded: 'Ajoutez au moins une action',
   durationNeeded: 'Saisissez une durée entre {min} et {max}, comme 2 h',
-  styleOnlyAtStart: 'Le style ne peut être défini qu’au début d’une conversation, sans délai',
+  styleOnlyAtStart: 'Le type de conversation ne peut être défini qu’au début d’une conversation, sans délai',
   trialTitle: 'Essayer avant d’enregistrer',
   trialMeans: 'Voyez où cette règle aurait agi. Aucune conversation n’est modifiée.',
   tryRule: 'Essayer sur les 1 000 dernières conversations',
@@ -85,7 +85,7 @@ export const words = {
   templatePageText: 'Vous avez une question ? Nous vous aidons volontiers.',
   templateLeaveMessageText: 'Nous sommes fermés pour le moment. Laissez un message, nous répondrons dès notre retour.',
   policiesMean:
-    'Une politique fixe les objectifs des conversations qui remplissent ses conditions. La première qui correspond s’applique. À défaut, les objectifs de la file d’attente s’appliquent.',
+    'Les politiques SLA fixent des objectifs de réponse et de résolution. La première qui correspond s’applique, sinon ceux de la file.',
   noPolicies: 'Il n’y a pas encore de politiques',
   newPolicy: 'Nouvelle politique',
   deletePolicyMeans:
@@ -105,9 +105,9 @@ export const words = {
     tickets: 'Tickets',
   },
   policyTargetNames: {
-    first_reply_ms: 'Première réponse sous',
-    next_reply_ms: 'Réponses suivantes sous',
-    resolve_ms: 'Résolue sous',
+    first_reply_ms: 'Délai de première réponse',
+    next_reply_ms: 'Délai de réponse suivante',
+    resolve_ms: 'Délai de résolution',
   },
   policyTargets: {
     first_reply_ms: 'donner la première réponse sous {time}',
@@ -123,8 +123,8 @@ export const words = {
     label: 'les étiquettes changent',
     attribute: 'un attribut change',
     rated: 'le client donne une évaluation',
-    target_near: 'un objectif arrive à échéance',
-    target_missed: 'un objectif est manqué',
+    target_near: 'un SLA est sur le point d’être enfreint',
+    target_missed: 'un SLA est enfreint',
     visit: 'un visiteur ouvre une page',
   },
   ruleFields: {
@@ -136,7 +136,7 @@ export const words = {
     topic: 'le sujet',
     status: 'le statut',
     priority: 'la priorité',
-    style: 'le style',
+    style: 'le type de conversation',
     label: 'une étiquette',
     language: 'la langue du client',
     page: 'l’adresse de la page',
@@ -211,7 +211,7 @@ export const words = {
     set_status: 'définir le statut sur {value}',
     set_priority: 'définir la priorité sur {value}',
     require_skill: 'exiger la compétence {value}',
-    set_style: 'définir le style sur {value}',
+    set_style: 'définir le type de conversation sur {value}',
     set_attribute: 'définir l’attribut {value}',
     reply: 'répondre {value}',
     note: 'ajouter la note {value}',
@@ -237,7 +237,7 @@ export const words = {
   },
   ruleTemplates: {
     close_at_once: 'Chat en direct : fermer dès la résolution',
-    close_after_hours: 'Chat en direct avec retour : fermer après 2 heures',
+    close_after_hours: 'Délai de réouverture : fermer après 2 heures',
     close_after_days: 'Messagerie : fermer après 4 jours',
     keyword: 'Étiqueter par mot-clé',
     out_of_hours: 'Répondre hors des horaires d’ouverture',
@@ -251,6 +251,6 @@ export const words = {
     proactive: 'Message proactif après 30 secondes',
     reminder: 'Relancer un client qui n’a pas répondu',
     bad_rating: 'Signaler une mauvaise évaluation',
-    escalate: 'Escalader un objectif manqué',
+    escalate: 'Escalader une violation de SLA',
   },
 };
