@@ -2,7 +2,6 @@ import type { Canned, Row } from '@parley/client';
 import {
   type KeyboardEvent,
   type RefObject,
-  Suspense,
   useEffect,
   useEffectEvent,
   useId,
