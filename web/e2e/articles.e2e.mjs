@@ -161,7 +161,7 @@ test('of two people who edit an article, neither undoes the change of the other 
   ];
   await open.click();
   await boss.call('put_article', { article, title: 'Gift cards and vouchers', text: 'They are valid for two years.' });
-  await page.locator('.article select').first().selectOption('en');
+  await page.getByRole('combobox', { name: 'Language' }).fill('English');
   await save.click();
   await open.click();
   const merged = await saved();

@@ -15,6 +15,7 @@ import type { Version } from '../history/versions';
 import { useLive } from '../session/context';
 import { errorText } from '../session/errorText';
 import { Unsaved } from '../settings/ConfirmLeave';
+import { FormBar } from '../settings/FormBar';
 import { t as settingsText } from '../settings/locales';
 import { useHold } from '../shell/Upgrade';
 import { Confirm } from '../ui/Confirm';
@@ -79,22 +80,22 @@ export function IntegrationForm<F>({ isNew, draft, put, question, children }: Pr
     <div
       ref={box}
       role="presentation"
-      className="integration-form"
+      className="integration-form form-rows"
       onChange={() => setFault(null)}
       onKeyDown={onKeyDown}
     >
       <FaultContext value={fault}>{children}</FaultContext>
-      {fault?.fields.length === 0 && (
-        <p className="fault" role="alert">
-          {fault.text}
-        </p>
-      )}
-      <div className="row">
+      <FormBar>
+        {fault?.fields.length === 0 && (
+          <p className="fault grow" role="alert">
+            {fault.text}
+          </p>
+        )}
+        {draft.id && <HistoryButton of={draft.id} restore={restore} />}
         <button type="button" className="btn pri" aria-disabled={busy} onClick={() => void submit()}>
           {t(isNew ? 'createIntegration' : 'saveIntegration')}
         </button>
-        {draft.id && <HistoryButton of={draft.id} restore={restore} />}
-      </div>
+      </FormBar>
       {asking && question && (
         <Confirm
           title={question.title}
@@ -123,30 +124,34 @@ export function TextField({ label, hint, change, ...input }: TextProps & InputHT
   const fault = useContext(FaultContext);
   const error = input.name && fault?.fields.includes(input.name) ? fault.text : '';
   return (
-    <div>
-      <label className="lbl" htmlFor={id}>
-        {label}
-      </label>
-      <input
-        id={id}
-        className="in"
-        dir={input.type === 'url' ? 'ltr' : 'auto'}
-        autoComplete="off"
-        aria-invalid={error ? true : undefined}
-        aria-describedby={error ? `${id}-fault` : hint && `${id}-hint`}
-        onChange={(e) => change(e.target.value)}
-        {...input}
-      />
-      {error && (
-        <p id={`${id}-fault`} className="fault" role="alert">
-          {error}
-        </p>
-      )}
-      {hint && (
-        <p id={`${id}-hint`} className="hint">
-          {hint}
-        </p>
-      )}
+    <div className="frow">
+      <div className="about">
+        <label className="lbl" htmlFor={id}>
+          {label}
+        </label>
+        {hint && (
+          <p id={`${id}-hint`} className="hint">
+            {hint}
+          </p>
+        )}
+      </div>
+      <div className="control">
+        <input
+          id={id}
+          className="in"
+          dir={input.type === 'url' ? 'ltr' : 'auto'}
+          autoComplete="off"
+          aria-invalid={error ? true : undefined}
+          aria-describedby={error ? `${id}-fault` : hint && `${id}-hint`}
+          onChange={(e) => change(e.target.value)}
+          {...input}
+        />
+        {error && (
+          <p id={`${id}-fault`} className="fault" role="alert">
+            {error}
+          </p>
+        )}
+      </div>
     </div>
   );
 }

@@ -6,6 +6,7 @@ import { CommandKeys, useCommand } from '../keyboard/KeyListener';
 import { t as lists } from '../lists/locales';
 import { useLive } from '../session/context';
 import { Unsaved } from '../settings/ConfirmLeave';
+import { FormBar } from '../settings/FormBar';
 import { t as settings } from '../settings/locales';
 import { copyName } from '../settings/model/copies';
 import { Page } from '../settings/Page';
@@ -129,8 +130,8 @@ export function EntryEditor<T extends Entry>({
       </Clause>
       <Fragment key={round}>{children}</Fragment>
       {!readOnly && (
-        <div className="rule-buttons">
-          <p className="t-bad" role="alert" dir="auto">
+        <FormBar>
+          <p className="t-bad rule-refusal" role="alert" dir="auto">
             {general?.text}
           </p>
           {general?.theirs && (
@@ -141,6 +142,15 @@ export function EntryEditor<T extends Entry>({
               <SentenceText parts={sentence(general.theirs as T, words)} />
             </p>
           )}
+          {saved && (
+            <button type="button" className="btn bad" onClick={() => setDeleting(true)}>
+              {t('deleteEntry')}
+            </button>
+          )}
+          <span className="grow" />
+          <Link className="btn ghost" to={parent[1]} state={{ shown: id }} onClick={() => (finished.current = true)}>
+            {lists('cancel')}
+          </Link>
           <button
             type="button"
             className="btn pri"
@@ -150,16 +160,7 @@ export function EntryEditor<T extends Entry>({
           >
             {settings(draft.busy ? 'saving' : 'save')} <CommandKeys id="save" />
           </button>
-          <Link className="btn" to={parent[1]} state={{ shown: id }} onClick={() => (finished.current = true)}>
-            {lists('cancel')}
-          </Link>
-          <span className="grow" />
-          {saved && (
-            <button type="button" className="btn bad" onClick={() => setDeleting(true)}>
-              {t('deleteEntry')}
-            </button>
-          )}
-        </div>
+        </FormBar>
       )}
       {deleting && (
         <Confirm

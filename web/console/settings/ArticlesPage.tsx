@@ -2,9 +2,8 @@ import type { Refusal } from '@parley/client';
 import { createElement, useEffect, useEffectEvent, useState } from 'react';
 import { blank } from '../../kit/blank';
 import { markup } from '../../kit/markup';
-import { LANGUAGES, number } from '../i18n';
+import { number } from '../i18n';
 import { useCommand } from '../keyboard/KeyListener';
-import { languageName } from '../offers/Offers';
 import { HistoryButton } from '../history/HistoryButton';
 import { address } from '../root';
 import { useLive } from '../session/context';
@@ -16,6 +15,8 @@ import { usePaged } from '../ui/Pager';
 import { Empty, Skeleton } from '../ui/Placeholders';
 import { Unsaved } from './ConfirmLeave';
 import { useEditorState } from './editorContext';
+import { FormBar } from './FormBar';
+import { LanguageInput } from './LanguageInput';
 import { t as s } from './locales';
 import { managed } from './model/members';
 import { Page } from './Page';
@@ -75,7 +76,6 @@ export function ArticlesPage() {
     <Page
       crumbs={[[s('settings'), '/settings']]}
       title={s('articles')}
-      full
       actions={
         edited ? (
           edited.article && <HistoryButton of={edited.article} />
@@ -197,8 +197,8 @@ function Editor({ article: opened, done }: { article: Article; done: () => void 
   useCommand('save', () => void (ready && save()), true);
   const shown = inbox || config?.inboxes[0]?.id;
   return (
-    <div className="article">
-      <label>
+    <div className="article form-rows">
+      <label className="wide">
         <span className="lbl">{t('articleTitle')}</span>
         <input
           className="in"
@@ -222,48 +222,29 @@ function Editor({ article: opened, done }: { article: Article; done: () => void 
         />
       </label>
       {!blank(text) && (
-        <div className="shown" dir="auto" aria-label={t('articlePreview')} role="group">
-          {markup(text, createElement)}
+        <div>
+          <div className="shown" dir="auto" aria-label={t('articlePreview')} role="group">
+            {markup(text, createElement)}
+          </div>
         </div>
       )}
-      <div className="row">
-        <label>
-          <span className="lbl">{t('articleLanguage')}</span>
-          <select className="in" value={language} onChange={(e) => put({ language: e.target.value })}>
-            <option value="">{t('anyLanguage')}</option>
-            {[...new Set([...Object.keys(LANGUAGES), ...(language ? [language] : [])])].map((l) => (
-              <option key={l} value={l}>
-                {languageName(l)}
-              </option>
-            ))}
-          </select>
-        </label>
-        <label>
-          <span className="lbl">{t('articleInbox')}</span>
-          <select className="in" value={inbox} onChange={(e) => put({ inbox: e.target.value })}>
-            <option value="">{t('allInboxes')}</option>
-            {config?.inboxes.map((i) => (
-              <option key={i.id} value={i.id} dir="auto">
-                {i.name}
-              </option>
-            ))}
-          </select>
-        </label>
-      </div>
+      <label>
+        <span className="lbl">{t('articleLanguage')}</span>
+        <LanguageInput value={language} placeholder={t('anyLanguage')} set={(code) => put({ language: code })} />
+      </label>
+      <label>
+        <span className="lbl">{t('articleInbox')}</span>
+        <select className="in" value={inbox} onChange={(e) => put({ inbox: e.target.value })}>
+          <option value="">{t('allInboxes')}</option>
+          {config?.inboxes.map((i) => (
+            <option key={i.id} value={i.id} dir="auto">
+              {i.name}
+            </option>
+          ))}
+        </select>
+      </label>
       {foreign && <p className="hint">{t('articleOfOtherQueues')}</p>}
-      {why && (
-        <p className="t-bad" role="alert">
-          {why}
-        </p>
-      )}
-      <div className="row">
-        <button type="button" className="btn pri" disabled={!ready} onClick={() => void save()}>
-          {t('saveArticle')}
-        </button>
-        <button type="button" className="btn" onClick={done}>
-          {t('cancelArticle')}
-        </button>
-        <span className="grow" />
+      <FormBar>
         {article.article && shown && (
           <a className="btn" href={`${address()}/articles/${shown}/${article.article}`} target="_blank" rel="noopener">
             {t('publicPage')}
@@ -279,7 +260,16 @@ function Editor({ article: opened, done }: { article: Article; done: () => void 
             {t(asks ? 'deleteArticleAsk' : 'deleteArticle')}
           </button>
         )}
-      </div>
+        <p className="grow t-bad" role="alert">
+          {why}
+        </p>
+        <button type="button" className="btn ghost" onClick={done}>
+          {t('cancelArticle')}
+        </button>
+        <button type="button" className="btn pri" disabled={!ready} onClick={() => void save()}>
+          {t('saveArticle')}
+        </button>
+      </FormBar>
       <Unsaved changes={changed ? 1 : 0} save={save} stops={() => true} />
     </div>
   );

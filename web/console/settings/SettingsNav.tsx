@@ -1,5 +1,5 @@
 import { Fragment, useEffect, useRef, useSyncExternalStore } from 'react';
-import { Link, NavLink } from 'react-router';
+import { Link, NavLink, useLocation } from 'react-router';
 import { perform } from '../keyboard/KeyListener';
 import { Icon } from '../ui/Icon';
 import { SuspendedCount } from '../shell/SuspendedCount';
@@ -24,7 +24,10 @@ export function markUnsaved(edits: Edits | undefined): void {
 export function SettingsNav({ back }: { back?: string }) {
   const edits = useSyncExternalStore(subscribe, () => unsaved);
   const list = useRef<HTMLElement>(null);
-  useEffect(() => void list.current?.querySelector('[aria-current]')?.scrollIntoView({ block: 'nearest' }), []);
+  const { pathname } = useLocation();
+  useEffect(() => {
+    if (pathname !== '/settings') list.current?.querySelector('[aria-current]')?.scrollIntoView({ block: 'nearest' });
+  }, [pathname]);
   const places = PLACES.map(({ group, pages }) => ({ group, pages: pages.filter((p) => mayOpen(p.path)) })).filter(
     (g) => g.pages.length > 0,
   );
