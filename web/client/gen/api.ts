@@ -2547,7 +2547,7 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Count a figure over time, or by queue, agent, team, topic, label or style.
+         * Count a figure over time, or by queue, inbox, channel, priority, policy, agent, team, topic, label or style.
          * @description Who: supervisor (report.read).
          */
         post: operations["report"];
