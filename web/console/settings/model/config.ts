@@ -82,7 +82,11 @@ export function byId<T extends { id: string }>(list: readonly T[]): ReadonlyMap<
 export function withThing(config: Config, key: Key, value: Thing): Config {
   const kind = kindOf(key);
   if (kind === 'settings') return { ...config, settings: value as Settings };
-  const list = ((config[LISTS[kind]] ?? []) as { id: string; name: string }[]).filter((o) => o.id !== idOf(key));
+  const all = (config[LISTS[kind]] ?? []) as { id: string; name: string }[];
+  const id = idOf(key);
+  const at = all.findIndex((o) => o.id === id);
+  if (at >= 0 && all[at]!.name === value.name) return { ...config, [LISTS[kind]]: (all as Thing[]).with(at, value) };
+  const list = all.filter((o) => o.id !== id);
   const next = [...list, value as { id: string; name: string }].sort(
     (a, b) => a.name.localeCompare(b.name) || (a.id < b.id ? -1 : 1),
   );

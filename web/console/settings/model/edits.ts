@@ -86,6 +86,21 @@ export class Edits {
     return this.#with(key, name, { was, now, ...wrong(field(kindOf(key), name), now) });
   }
 
+  /** Changes one field of many objects, without copying all changes for each of them. */
+  each(config: Config, keys: readonly Key[], name: string, now: (of: Thing) => unknown): Edits {
+    const objects = new Map(this.objects);
+    for (const key of keys) {
+      const of = this.of(config, key);
+      if (!of) continue;
+      const before = this.objects.get(key);
+      const alone = new Edits(new Map(before && [[key, before]]), this.fresh);
+      const fields = alone.set(config, key, name, now(of)).objects.get(key);
+      if (fields) objects.set(key, fields);
+      else objects.delete(key);
+    }
+    return new Edits(objects, this.fresh);
+  }
+
   /** Changes a field to the value of a text; a text that cannot be parsed is kept as typed. */
   type(config: Config, key: Key, name: string, text: string): Edits {
     const f = field(kindOf(key), name);

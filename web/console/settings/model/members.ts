@@ -95,11 +95,13 @@ export interface Emptied {
 /** Returns the queues that have members as saved, but none after the changes. */
 export function emptied(config: Config, edits: Edits): Emptied[] {
   const now = agentsWith(config, edits);
-  const left = edited(config, edits);
+  const left = new Set(
+    edited(config, edits).flatMap((a) => (a.deactivated ? [] : (a.queues ?? []).map((m) => m.queue))),
+  );
   const served = ({ id }: Queue) =>
     now.some(serves(id)) || (config.member_counts?.[id] ?? 0) > config.agents.filter(serves(id)).length;
   return config.queues
-    .filter((q) => left.some(serves(q.id)) && !served(q))
+    .filter((q) => left.has(q.id) && !served(q))
     .map((q) => {
       const queue = edits.of(config, keyOf('queue', q.id)) as unknown as Queue;
       return {
@@ -123,8 +125,7 @@ export function leavers(config: Config, edits: Edits): Leaver[] {
   return edited(config, edits).flatMap((agent) => {
     const now = edits.of(config, keyOf('agent', agent.id)) as unknown as Agent;
     if (agent.deactivated || now.deactivated) return [];
-    return config.queues
-      .filter((q) => rankOf(agent, q.id) !== undefined && rankOf(now, q.id) === undefined)
-      .map((queue) => ({ agent, queue }));
+    const left = (agent.queues ?? []).filter((m) => rankOf(now, m.queue) === undefined);
+    return left.flatMap((m) => byId(config.queues).get(m.queue) ?? []).map((queue) => ({ agent, queue }));
   });
 }
