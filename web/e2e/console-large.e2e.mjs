@@ -143,7 +143,7 @@ test('the wall and the tables of the settings show a page at a time', async () =
   assert.equal(await rank(), 7);
 
   await page.goto(`${one.url}/settings/agents/${centre.agents.Zita.id}`);
-  await page.locator(`tr[data-agent=${centre.agents.Zita.id}][aria-current]`).waitFor();
+  await page.getByRole('heading', { name: 'Zita Varga' }).waitFor();
 
   await page.goto(`${one.url}/settings/queues/${ids.sales}`);
   await page.locator('.addmem').selectOption({ label: 'Find an agent…' });
@@ -239,8 +239,11 @@ test('the tables of agents load a page at a time, and keep changes and warnings 
   const save = async () => (await button('Save').click(), page.getByText(/changes? saved/).waitFor());
 
   // A selection and an unsaved name outlast their page.
+  const table = () => page.getByRole('link', { name: 'Agents', exact: true }).last().click();
+  await page.getByRole('link', { name: 'Open Ada Abara 111', exact: true }).click();
+  await page.getByRole('textbox', { name: 'Name', exact: true }).fill('Quentin');
+  await table();
   await page.getByRole('checkbox', { name: 'Select Ada Abara 1', exact: true }).check();
-  await page.getByLabel('Name of Ada Abara 111', { exact: true }).fill('Quentin');
   await search.fill('polish');
   await rows(2);
   await page.getByText('1 not shown').waitFor();
@@ -253,23 +256,24 @@ test('the tables of agents load a page at a time, and keep changes and warnings 
   await page.getByRole('checkbox', { name: 'Queue 040' }).check();
   await accessible(one, 'the queues of an agent');
   await button('Done').click();
-  await page.getByLabel('Username of Quentin').fill('agent210');
+  await page.getByRole('link', { name: 'Open Quentin' }).click();
+  await page.getByRole('textbox', { name: 'Username' }).fill('agent210');
   await button('Save').click();
   await page.locator('[aria-invalid=true]').fill('quentin');
   await save();
 
   // Zofia, who is on the last page, has the skill too.
-  const deactivate = async ({ id }) => {
-    await page.locator(`tr[data-agent=${id}] .pick a`).click();
-    await page.locator(`tr[data-agent=${id}][aria-current]`).waitFor();
+  const deactivate = async ({ id, name }) => {
+    await table();
+    await search.fill(name);
+    await page.locator(`tr[data-agent=${id}] a`).click();
+    await page.getByRole('heading', { name }).waitFor();
     await button('Deactivate').click();
   };
-  const warning = page.locator('.eff .t-warn', { hasText: 'Polish' });
-  await search.fill('wolny');
+  const warning = page.locator('.t-warn', { hasText: 'Polish' });
   await deactivate(centre.agents.Aaron);
   await until(() => line.sent('config').at(-1).only.members_of.length > 0 && line.unanswered.size === 0, 'Support');
   assert.equal(await warning.count(), 0);
-  await search.fill('wrona');
   await deactivate(centre.agents.Zofia);
   await warning.waitFor();
   await button('Discard').click();
@@ -284,7 +288,7 @@ test('the tables of agents load a page at a time, and keep changes and warnings 
   await page.goto(`${one.url}/settings/teams/${id}`);
   await page.getByText('1 to 50 of 60').waitFor();
   await page.locator('.addmem').last().selectOption({ label: 'Sales' });
-  await page.locator('.eff').getByText('Marta Kowalczyk').waitFor();
+  await page.getByText('1 change', { exact: true }).waitFor();
   await next.click();
   await page.locator('.mem', { hasText: 'Marta Kowalczyk' }).waitFor();
   await search.fill('ada');
@@ -308,6 +312,7 @@ test('the tables of agents load a page at a time, and keep changes and warnings 
   await page.goto(`${one.url}/settings/agents`);
   await rows(50);
   const buffer = Buffer.from('login,name\nquentin,Quentin Roux\n');
+  await button('Import agents').click();
   await page.locator('input[type=file]').setInputFiles({ name: 'agents.csv', mimeType: 'text/csv', buffer });
   await page
     .getByRole('dialog')

@@ -24,7 +24,8 @@ const open = (path, prepare) => place.open(path, { self: 'Lindiwe', calm: true, 
 
 async function choose({ page }, text) {
   const file = { name: 'agents.csv', mimeType: 'text/csv', buffer: Buffer.from(text, 'latin1') };
-  await page.getByLabel('Import agents').setInputFiles(file);
+  await page.getByRole('button', { name: 'Import agents' }).click();
+  await page.locator('dialog input[type=file]').setInputFiles(file);
   return page.getByRole('dialog');
 }
 
@@ -92,7 +93,7 @@ test('ci: imported agents get their links by e-mail, and a reply does not give a
 test('without the setting the page offers links; with it, one agent is invited or the failure is explained', async () => {
   const one = await open('/settings/agents', (s) => giveAccount(s, 'wrong'));
   const { page, centre } = one;
-  await page.getByLabel('Import agents').waitFor({ state: 'attached' });
+  await page.getByRole('table').waitFor();
   await look(one, 'agents');
   const sheet = await choose(one, FILE);
   await sheet.getByRole('cell', { name: 'Zoë Lefèvre' }).waitFor();

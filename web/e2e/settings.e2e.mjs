@@ -320,11 +320,8 @@ test('a sign-in link works once; who is switched off is signed out', async () =>
   const one = await admin('/settings/agents');
   const { page } = one;
   await page.getByRole('button', { name: 'New agent' }).click();
-  await page
-    .getByRole('textbox', { name: /^Name of/ })
-    .first()
-    .fill('Tomasz Nowak');
-  await page.getByRole('textbox', { name: 'Username of Tomasz Nowak' }).fill('tomasz');
+  await page.getByRole('textbox', { name: 'Name', exact: true }).fill('Tomasz Nowak');
+  await page.getByRole('textbox', { name: 'Username' }).fill('tomasz');
   await page.getByRole('button', { name: /^Queues of Tomasz/ }).click();
   await page.getByRole('checkbox', { name: 'Support' }).check();
   await page.getByRole('button', { name: 'Done' }).click();
@@ -340,8 +337,10 @@ test('a sign-in link works once; who is switched off is signed out', async () =>
 
   await page.getByRole('button', { name: 'Deactivate' }).click();
   await page.getByText('Tomasz can still sign in until you save.').waitFor();
+  await page.getByRole('link', { name: 'Agents', exact: true }).last().click();
   const row = page.getByRole('row').filter({ has: page.getByRole('checkbox', { name: 'Select Tomasz Nowak' }) });
   await row.getByText('not saved').waitFor();
+  await row.locator('time').waitFor(); // the last sign-in
   await one.save();
   await one.saved();
   await tomasz.page.getByRole('button', { name: 'Sign in' }).waitFor();
@@ -424,11 +423,12 @@ test('what one of several can not take is said there, and holds up nobody else',
   for (const name of ['Jonas Berger', 'Lindiwe Nkosi'])
     await page.getByRole('checkbox', { name: `Select ${name}` }).check();
   await page.getByRole('button', { name: 'Role', exact: true }).click();
-  await page.getByText('Role of 2 agents, including you').waitFor();
   await page.getByRole('menuitemradio', { name: 'Supervisor' }).click();
+  await page.getByRole('alert').getByText('Lindiwe Nkosi is the last administrator and stays unchanged').waitFor();
+  await page.getByLabel('Role of Lindiwe Nkosi').selectOption('supervisor');
   await one.save();
   const row = page.getByRole('row').filter({ has: page.getByRole('checkbox', { name: 'Select Lindiwe Nkosi' }) });
-  await row.getByText('This is the last administrator').waitFor();
+  await row.getByText('Lindiwe Nkosi is the last administrator').waitFor();
   await page.getByText('1 change saved, 1 not').waitFor();
   await one.bar.getByText('1 field needs attention').waitFor();
   const now = await roles();

@@ -77,7 +77,6 @@ test('an administrator gives skills, lets a topic require one, and chooses the s
     calm: true,
     before: async ({ centre, ids }) => {
       await centre.put('agent', 'Jonas Berger', { skills: [{ name: 'Tents', level: 1 }] });
-      for (const name of ['Eighth Agent', 'Ninth Agent']) await centre.hire(name, {}); // a shorter table has no search
       await centre.put('inbox', 'Nordlicht Outdoor', { topics: [{ name: 'Beratung', queue: ids.support }] });
     },
   });
@@ -103,6 +102,7 @@ test('an administrator gives skills, lets a topic require one, and chooses the s
     .click();
   await save();
   assert.deepEqual((await saved('agents', ELODIE)).skills, [{ name: 'Swiss German', level: 4 }]);
+  await page.getByRole('link', { name: 'Agents', exact: true }).last().click();
   await page.getByLabel('Find an agent').fill('tents');
   await page.getByLabel('Select Marta Kowalczyk').waitFor({ state: 'detached' });
   await page.getByLabel('Select Jonas Berger').waitFor();
@@ -163,7 +163,7 @@ test('the table of agents and an offer show skills, and the last agent with a re
       await page.screenshot({ path: `${process.env.SHOTS}/${name}-${colorScheme}.png` });
     }
   };
-  const german = page.getByRole('link', { name: 'German 4' });
+  const german = page.getByRole('row').filter({ hasText: 'German 4' }).getByRole('link');
   await look('agents', german);
   await german.click();
   const warning = page.getByText('No member of Support has German 3+.');

@@ -1,5 +1,5 @@
 import type { BodyOf, Canned, Refusal } from '@parley/client';
-import { type FormEvent, useEffect, useEffectEvent, useId, useRef, useState } from 'react';
+import { type FormEvent, useEffect, useId, useRef, useState } from 'react';
 import { useOpenInbox } from '../conversation/useOpenInbox';
 import { saveCsv } from '../files/csv';
 import { ImportPreview, rowFaultText } from '../files/ImportPreview';
@@ -12,7 +12,6 @@ import type { Live } from '../session/live';
 import { allows } from '../session/role';
 import { useActiveQueues } from '../session/useQueues';
 import { Icon } from '../ui/Icon';
-import { usePaged } from '../ui/Pager';
 import { Sheet } from '../ui/Sheet';
 import { useDrawn } from '../ui/useDrawn';
 import { ActionEditor } from './ActionEditor';
@@ -20,12 +19,13 @@ import { type Fault, parts, read, write } from './cannedFile';
 import type { CannedList } from './cannedList';
 import { filled } from './variables';
 import { count, t } from './locales';
+import { useResponses } from './useResponses';
 import { useScope } from './useScope';
 import './canned.css';
 
-type Edited = Pick<Canned, 'short' | 'text' | 'scope' | 'queue' | 'actions'> & { answer?: string };
+export type Edited = Pick<Canned, 'short' | 'text' | 'scope' | 'queue' | 'actions'> & { answer?: string };
 
-const NEW: Edited = { short: '', text: '', scope: 'own' };
+export const NEW: Edited = { short: '', text: '', scope: 'own' };
 
 interface Props {
   list: CannedList;
@@ -81,32 +81,10 @@ export function CannedSheet({ list, text, values, insert, close }: Props) {
 }
 
 function Responses({ values, insert, edit }: Pick<Props, 'values' | 'insert'> & { edit: (answer: Canned) => void }) {
-  const live = useLive();
   const scope = useScope();
   const [query, setQuery] = useState('');
-  const [found, setFound] = useState<{ answers: readonly Canned[]; more: boolean } | null>(null);
-  const [problem, setProblem] = useState('');
-  const page = (after?: string) => live.connection.call('answers', { query, after });
-  const loadFirstPage = useEffectEvent(() => {
-    let current = true;
-    page().then(
-      (next) => current && (setFound(next), setProblem('')),
-      (error: unknown) => current && setProblem(errorText(error)),
-    );
-    return () => void (current = false);
-  });
-  useEffect(() => loadFirstPage(), [query]);
-  const on = () =>
-    page(found?.answers.at(-1)?.cursor).then(
-      // Another list may have taken its place since.
-      (next) =>
-        setFound((old) => (old && old === found ? { ...next, answers: [...old.answers, ...next.answers] } : old)),
-      (error: unknown) => setProblem(errorText(error)),
-    );
-  const { shown, pager } = usePaged(found?.answers ?? [], 50, t('cannedResponses'), {
-    reset: query,
-    more: found?.more ? on : undefined,
-  });
+  const { shown, pager, problem, loaded } = useResponses(query);
+  const none = loaded && shown.length === 0;
   const drawn = useDrawn(shown.length, 10);
   return (
     <>
@@ -125,7 +103,7 @@ function Responses({ values, insert, edit }: Pick<Props, 'values' | 'insert'> & 
           {problem}
         </p>
       )}
-      {found?.answers.length === 0 && (
+      {none && (
         <p className="meta" role="status">
           {query === '' ? (
             <>
@@ -168,7 +146,7 @@ function Responses({ values, insert, edit }: Pick<Props, 'values' | 'insert'> & 
           </li>
         ))}
       </ul>
-      {(query !== '' || found?.answers.length === 0) && <Articles query={query} insert={insert} />}
+      {(query !== '' || none) && <Articles query={query} insert={insert} />}
     </>
   );
 }
@@ -223,7 +201,7 @@ function Articles({ query, insert }: { query: string; insert: (answer: Canned) =
 /** Examples of variables, in the syntax that responses use. */
 const VARIABLES = '{{customer.name|there}}, {{agent.name}}, {{queue.name}}, {{inbox.name}}';
 
-function Editor({ edited, done, cancel }: { edited: Edited; done: () => void; cancel: () => void }) {
+export function Editor({ edited, done, cancel }: { edited: Edited; done: () => void; cancel: () => void }) {
   const live = useLive();
   const id = useId();
   const [short, setShort] = useState(edited.short);
@@ -344,7 +322,7 @@ const scopeOf = (whose: string): Pick<Canned, 'scope' | 'queue'> =>
 const COLUMNS = 'short_name, text';
 
 /** Buttons that import responses from a file and export them. */
-function Files({ open }: { open: (file: OpenFile | null) => void }) {
+export function Files({ open }: { open: (file: OpenFile | null) => void }) {
   const live = useLive();
   const queues = useLiveState((s) => s.centre)?.queues ?? [];
   const input = useRef<HTMLInputElement>(null);
@@ -407,13 +385,21 @@ const faultText = (f: Fault) =>
     ? rowFaultText({ ...f, what: f.what })
     : t(FAULTS[f.what], { row: f.row, name: f.name });
 
-function Import({ file, done, changed }: { file: OpenFile; done: () => void; changed: () => void }) {
+interface ImportProps {
+  file: OpenFile;
+  /** Who can use the responses whose rows do not say it, until something else is chosen. */
+  scope?: string;
+  done: () => void;
+  changed: () => void;
+}
+
+export function Import({ file, scope: usual = 'own', done, changed }: ImportProps) {
   const live = useLive();
   const id = useId();
   const queues = useLiveState((s) => s.centre)?.queues ?? [];
   const source = useSource(file);
   const scope = useScope();
-  const [whose, setWhose] = useState('own');
+  const [whose, setWhose] = useState(usual);
   const [said, setSaid] = useState('');
   const [busy, setBusy] = useState(false);
   const found = read(source.text, queues, scopeOf(whose));

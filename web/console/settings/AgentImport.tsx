@@ -1,4 +1,5 @@
 import { useEffect, useMemo, useRef, useState } from 'react';
+import { save as saveFile } from '../../kit/save';
 import { FaultList, ImportPreview, rowFaultText } from '../files/ImportPreview';
 import { t } from '../files/locales';
 import { type OpenFile, openFile, useSource } from '../files/source';
@@ -12,34 +13,82 @@ import { Sheet } from '../ui/Sheet';
 import { useEditor, useEditorState } from './editorContext';
 import { InviteImported, Progress } from './InviteImported';
 import { t as s } from './locales';
-import { type AgentRow, type AgentTable, readAgents } from './model/agentImport';
-import type { Config } from './model/config';
-import { field, optionsOf } from './model/fields';
+import { writeAgents } from './model/agentExport';
+import { type AgentRow, type AgentTable, type Column, columnLabel, COLUMNS, readAgents } from './model/agentImport';
+import { byId, type Config } from './model/config';
+import { optionsOf } from './model/fields';
 import { saveAgents, type SavedAgents } from './model/saveAgents';
 import { useLoadAgents } from './useShownAgents';
+import './agents.css';
 
 /** The button that imports agents from a CSV file. */
 export function AgentImport() {
-  const live = useLive();
   const { config } = useEditorState();
   const phone = usePhone();
-  const [file, setFile] = useState<OpenFile | null>(null);
-  const load = useLoadAgents();
-  const open = async (chosen: OpenFile | null) => chosen && (await load('all')) && setFile(chosen);
+  const [step, setStep] = useState<OpenFile | 'choose' | null>(null);
+  const close = () => setStep(null);
   return (
     <>
-      <label className="btn sm" title={s('importAgents')}>
+      <button type="button" className="btn sm" title={s('importAgents')} onClick={() => setStep('choose')}>
         {phone && <Icon name="up" className="sm" />}
         <span className={phone ? 'vh' : undefined}>{s('importAgents')}</span>
-        <input
-          type="file"
-          accept=".csv,.txt,.tsv,text/csv"
-          className="vh"
-          onChange={(e) => void openFile(live, e.target).then(open)}
-        />
-      </label>
-      {file && config && <AgentSheet file={file} present={config} close={() => setFile(null)} />}
+      </button>
+      {step === 'choose' && config && <FileSheet config={config} open={setStep} close={close} />}
+      {step && step !== 'choose' && config && <AgentSheet file={step} present={config} close={close} />}
     </>
+  );
+}
+
+const COLUMN_HINTS = [
+  [['name', 'alias'], 'columnName'],
+  [['login', 'email'], 'columnLogin'],
+  [['role'], 'columnRole'],
+  [['queues', 'skills'], 'columnQueues'],
+  [['members', 'supervisors'], 'columnTeams'],
+  [['limit'], 'columnLimit'],
+] as const;
+
+/** Explains the columns, offers the template, and asks for the file. */
+function FileSheet({ config, open, close }: { config: Config; open: (file: OpenFile) => void; close: () => void }) {
+  const live = useLive();
+  const load = useLoadAgents();
+  const input = useRef<HTMLInputElement>(null);
+  const read = async (chosen: OpenFile | null) => chosen && (await load('all')) && open(chosen);
+  const template = () =>
+    saveFile('agents-template.csv', new Blob(['\uFEFF', writeAgents([], config)], { type: 'text/csv;charset=utf-8' }));
+  return (
+    <Sheet label={s('importAgents')} close={close} className="agent-file">
+      <h2>{s('importAgents')}</h2>
+      <p>{s('importAgentsMeans')}</p>
+      <dl>
+        {COLUMN_HINTS.map(([columns, hint]) => (
+          <div key={hint}>
+            <dt>{columns.map(columnLabel).join(', ')}</dt>
+            <dd>{s(hint)}</dd>
+          </div>
+        ))}
+      </dl>
+      <input
+        ref={input}
+        type="file"
+        hidden
+        accept=".csv,.txt,.tsv,text/csv"
+        onChange={(e) => void openFile(live, e.target).then(read)}
+      />
+      <div className="row">
+        <button type="button" className="btn pri" data-first onClick={() => input.current?.click()}>
+          {s('chooseAgentFile')}
+        </button>
+        <button type="button" className="btn" onClick={template}>
+          <Icon name="down" className="sm" />
+          {s('downloadTemplate')}
+        </button>
+        <span className="grow" />
+        <button type="button" className="btn ghost" onClick={close}>
+          {s('cancelKey')}
+        </button>
+      </div>
+    </Sheet>
   );
 }
 
@@ -51,6 +100,10 @@ function AgentSheet({ file, present, close }: { file: OpenFile; present: Config;
   const [config] = useState(present);
   const found = useMemo(() => readAgents(source.text, config), [source.text, config]);
   const changes = useMemo(() => found?.rows.filter((r) => r.change !== 'same') ?? [], [found]);
+  const columns = useMemo(
+    () => COLUMNS.filter((column) => changes.some((r) => cell(r, column, config) !== '')),
+    [changes, config],
+  );
   const [done, setDone] = useState<number | null>(null);
   const [saved, setSaved] = useState<SavedAgents | null>(null);
   const stop = useRef(new AbortController()).current;
@@ -81,9 +134,13 @@ function AgentSheet({ file, present, close }: { file: OpenFile; present: Config;
           problem={found ? undefined : t('agentsNoColumn')}
           summary={found && summary(found)}
           faults={found?.faults.map(faultText) ?? []}
-          columns={[t('rowNumber'), t('agentsChange'), ...SHOWN.map((name) => field('agent', name).label)]}
+          columns={[t('rowNumber'), t('agentsChange'), ...columns.map(columnLabel)]}
           rows={changes}
-          cells={(r) => cells(r, config)}
+          cells={(r) => [
+            r.row,
+            t(r.change === 'new' ? 'agentsNew' : 'agentsChanged'),
+            ...columns.map((c) => cell(r, c, config)),
+          ]}
         />
       )}
       {saving && <Progress done={done} of={changes.length} />}
@@ -103,32 +160,37 @@ function AgentSheet({ file, present, close }: { file: OpenFile; present: Config;
   );
 }
 
-const SHOWN = ['name', 'login', 'email', 'role', 'queues', 'skills', 'limit'];
-
-function cells({ row, change, agent }: AgentRow, { queues, roles }: Config) {
-  return [
-    row,
-    t(change === 'new' ? 'agentsNew' : 'agentsChanged'),
-    agent.name,
-    agent.login,
-    agent.email ?? '',
-    (roles?.find(({ id }) => id === agent.custom_role) ?? optionsOf('agent', 'role')[agent.role]!).name,
-    (agent.queues ?? []).map((m) => `${queues.find((q) => q.id === m.queue)?.name}: ${m.rank || 1}`).join('\n'),
-    (agent.skills ?? []).map((skill) => `${skill.name}: ${skill.level}`).join('\n'),
-    (agent.limit ?? -1) < 0 ? '' : String(agent.limit),
-  ];
+function cell({ agent, teams }: AgentRow, column: Column, { queues, roles }: Config): string {
+  switch (column) {
+    case 'role':
+      return (roles?.find(({ id }) => id === agent.custom_role) ?? optionsOf('agent', 'role')[agent.role]!).name;
+    case 'queues':
+      return (agent.queues ?? []).map((m) => `${byId(queues).get(m.queue)?.name}: ${m.rank || 1}`).join('\n');
+    case 'skills':
+      return (agent.skills ?? []).map((skill) => `${skill.name}: ${skill.level}`).join('\n');
+    case 'limit':
+      return (agent.limit ?? -1) < 0 ? '' : String(agent.limit);
+    case 'members':
+    case 'supervisors':
+      return teams?.[column]?.join('\n') ?? '';
+    default:
+      return agent[column] ?? '';
+  }
 }
 
 const MAX_LISTED = 30;
 
-function summary({ rows, ignored, newSkills }: AgentTable): string {
+const listed = (names: readonly string[]) =>
+  names.slice(0, MAX_LISTED).join(', ') + (names.length > MAX_LISTED ? ', …' : '');
+
+function summary({ rows, ignored, newSkills, newTeams }: AgentTable): string {
   const of = (change: AgentRow['change']) => number(rows.filter((r) => r.change === change).length);
   const counts = t('agentsSummary', { added: of('new'), changed: of('changed'), same: of('same') });
-  const skills = newSkills.slice(0, MAX_LISTED).join(', ') + (newSkills.length > MAX_LISTED ? ', …' : '');
   return [
     counts,
     ignored.length > 0 && t('agentsIgnored', { names: ignored.join(', ') }),
-    skills && t('agentsNewSkills', { names: skills }),
+    newTeams.length > 0 && t('agentsNewTeams', { names: listed(newTeams) }),
+    newSkills.length > 0 && t('agentsNewSkills', { names: listed(newSkills) }),
   ]
     .filter(Boolean)
     .join(' ');
@@ -140,16 +202,18 @@ const FAULTS = {
   twice: 'agentsTwice',
   sharedEmail: 'agentsSharedEmail',
   queue: 'agentsQueue',
+  role: 'agentsRole',
+  notSupervisor: 'agentsNotSupervisor',
   value: 'agentsValue',
 } as const;
 
 function faultText(f: AgentTable['faults'][number]): string {
   if (f.what === 'cells' || f.what === 'quote') return rowFaultText({ ...f, what: f.what });
-  const column = 'column' in f && f.column ? field('agent', f.column).label : '';
+  const column = 'column' in f && f.column ? columnLabel(f.column) : '';
   return t(FAULTS[f.what], { row: f.row, name: f.name, column, other: 'other' in f ? (f.other ?? '') : '' });
 }
 
-function Result({ saved: { rows, refused, error }, of }: { saved: SavedAgents; of: number }) {
+function Result({ saved: { rows, refused, refusedTeams, error }, of }: { saved: SavedAgents; of: number }) {
   const n = rows.filter((r) => r.change !== 'same').length;
   return (
     <div className="import">
@@ -161,6 +225,11 @@ function Result({ saved: { rows, refused, error }, of }: { saved: SavedAgents; o
           {errorText(error)}
         </p>
       )}
+      {refusedTeams.map((team) => (
+        <p key={team.name} className="t-bad" role="alert">
+          {t('agentsTeamRefused', { name: team.name, why: errorText(team.error) })}
+        </p>
+      ))}
       {refused.length > 0 && (
         <div className="left-out t-bad" tabIndex={0} role="group" aria-label={t('notImported', { n: refused.length })}>
           <FaultList faults={refused.map((r) => t('agentsRow', { row: r.row, why: errorText(r.error) }))} />

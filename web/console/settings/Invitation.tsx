@@ -54,7 +54,7 @@ export function Invitation({ id }: { id: string }) {
   };
   return (
     <>
-      <div className="row invitation">
+      <div className="row">
         <button type="button" className="btn sm" disabled={busy || !email} onClick={() => void invite()}>
           {t('inviteByEmail')}
         </button>

@@ -9,6 +9,7 @@ import { Icon } from '../ui/Icon';
 import { Empty } from '../ui/Placeholders';
 import { useEditor, useEditorState } from './editorContext';
 import { CardsField, Section, SwitchField, TextField } from './Fields';
+import { Group } from './Group';
 import { list, t } from './locales';
 import { type CustomRole, idOf, type Key, keyOf, kindOf } from './model/config';
 import { field } from './model/fields';
@@ -150,17 +151,23 @@ export function RolePage() {
       }
     >
       <Section id="basics" title={t('basics')}>
-        <TextField of={key} name="name" wide />
+        <TextField of={key} name="name" />
         <CardsField of={key} name="base" />
-        <SwitchField of={key} name="archived" />
       </Section>
-      <Section id="scope" title={t('roleAccess')} means={field('role', 'scope').doc}>
+      <Section id="scope" title={t('roleAccess')}>
         <CardsField of={key} name="scope" />
         <SwitchField of={key} name="mask_contacts" />
       </Section>
-      <Section id="permissions" title={label('permissions')} means={t('everyRoleReads')}>
+      <Section
+        id="permissions"
+        title={label('permissions')}
+        means={t('everyRoleReads')}
+        summary={t('permissionsChosen', { n: (of as CustomRole | undefined)?.permissions?.length ?? 0 })}
+        open={edits.fresh.has(key)}
+      >
         <PermissionsField of={key} />
       </Section>
+      {!edits.fresh.has(key) && <Group of={key} id="archive" title={label('archived')} names={['archived']} />}
     </Page>
   );
 }
@@ -176,6 +183,12 @@ function PermissionsField({ of: key }: { of: Key }) {
   const { permissions } = useRoleOptions();
   const role = b.of as CustomRole;
   const chosen = role.permissions ?? [];
+  const offered = permissions.filter((p) => fits(role, p) && allows(p.name)).map((p) => p.name);
+  // A role that is not made from a template has all permissions that fit it, until one of them is changed.
+  const editor = useEditor();
+  const { edits } = useEditorState();
+  const initial = edits.fresh.get(key)?.name === '' && !edits.edit(key, 'permissions') ? offered.join() : '';
+  useEffect(() => void (initial && editor.renew(key, { permissions: initial.split(',') })), [editor, key, initial]);
   const set = (changed: Permission, on: boolean) => {
     const wanted = ({ name, requires }: Permission) =>
       on
@@ -187,7 +200,7 @@ function PermissionsField({ of: key }: { of: Key }) {
     <fieldset className="wide role-permissions" id={b.id} tabIndex={-1} aria-label={b.f.label}>
       <FaultLine b={b} />
       {permissions
-        .filter((p) => chosen.includes(p.name) || (fits(role, p) && allows(p.name)))
+        .filter((p) => chosen.includes(p.name) || offered.includes(p.name))
         .map((p) => (
           <label key={p.name}>
             <input type="checkbox" checked={chosen.includes(p.name)} onChange={(e) => set(p, e.target.checked)} />

@@ -7,7 +7,8 @@ import { useEditorState } from './editorContext';
 import { t } from './locales';
 import { type Agent, idOf, type Key, kindOf, type Queue, type Topic } from './model/config';
 import { rankOf } from './model/members';
-import { FaultLine, useField } from './useField';
+import { Row } from './Row';
+import { useField } from './useField';
 import { useShownAgents } from './useShownAgents';
 
 /** The agents who have skills, with the unsaved changes applied, and the names of the saved skills. */
@@ -45,7 +46,8 @@ const lackText = (queue: Queue, missing: readonly Requirement[]) =>
   rich(t('noMemberHasSkills'), { queue: <bdi>{queue.name}</bdi>, skills: <bdi>{skillsText(missing)}</bdi> });
 
 /** Warns about the topics that an agent could take as saved, and that nobody can take after the changes. */
-function LostSkills({ of: key, agents }: { of: Key; agents: readonly Agent[] }) {
+export function LostSkills({ of: key }: { of: Key }) {
+  const { agents } = useSkillHolders();
   const { config, edits, membersOf } = useEditorState();
   const saved = edits.objects.has(key) && config?.agents.find((a) => a.id === idOf(key));
   const takes = (agent: Agent, { skills, queue }: Topic) => lacking(skills, queue, [agent]).length === 0;
@@ -78,20 +80,12 @@ export function SkillsField({ of: key }: { of: Key }) {
     [large, savedNames, agents],
   );
   return (
-    <fieldset id={b.id} tabIndex={-1}>
-      <legend className="lbl">
-        {b.f.label}
-        {b.changed && <span className="was"> {t('notSaved')}</span>}
-      </legend>
+    <Row b={b} group below titled>
       <Suspense>
         <SkillList value={(b.value as Skill[] | undefined) ?? []} names={names} set={b.set} />
       </Suspense>
-      <FaultLine b={b} />
-      <div role="status">
-        <LostSkills of={key} agents={agents} />
-      </div>
-      <p className="hint">{b.f.doc}</p>
-    </fieldset>
+      <div role="status">{!b.of.deactivated && <LostSkills of={key} />}</div>
+    </Row>
   );
 }
 

@@ -1,4 +1,5 @@
 import { type ReactNode, useState } from 'react';
+import { Link } from 'react-router';
 import { Avatar } from '../ui/Avatar';
 import { useAgentSearch } from '../ui/FindAgent';
 import { Icon } from '../ui/Icon';
@@ -13,6 +14,7 @@ import { membersOf } from './model/members';
 import { useAgentPage } from './useAgentPage';
 import { FaultLine, useField } from './useField';
 import { useLoadAgents, useShownAgents } from './useShownAgents';
+import './agents.css';
 
 /** The ids of more members, which only an unsaved team can have, might not fit into a request. */
 const AMONG_MOST = 1000;
@@ -73,7 +75,7 @@ function AgentList({
     <section id={b.id} tabIndex={-1} aria-labelledby={`${b.id}-title`}>
       <h2>
         <bdi id={`${b.id}-title`}>{b.f.label}</bdi>
-        <span>{b.f.doc}</span>
+        <span>{b.f.hint}</span>
       </h2>
       <div>
         {tools}
@@ -124,6 +126,11 @@ function AgentList({
                   </option>
                 ))}
             </select>
+          )}
+          {name === 'members' && (
+            <Link className="many" to="/settings/agents">
+              {t('changeManyAgents')}
+            </Link>
           )}
         </div>
       </div>

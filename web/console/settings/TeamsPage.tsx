@@ -4,13 +4,14 @@ import { number } from '../i18n';
 import { Icon } from '../ui/Icon';
 import { usePaged } from '../ui/Pager';
 import { Empty } from '../ui/Placeholders';
-import { Changes } from './Changes';
 import { useEditor, useEditorState } from './editorContext';
-import { Section, SwitchField, TextField } from './Fields';
+import { Section, TextField } from './Fields';
 import { Find, named } from './Find';
+import { Group } from './Group';
 import { t } from './locales';
-import { idOf, keyOf, type Team } from './model/config';
+import { idOf, keyOf } from './model/config';
 import { field } from './model/fields';
+import { teamsWith } from './model/teams';
 import { Gone, Page } from './Page';
 import { nameFirst } from './SaveBar';
 import { TeamAgents } from './TeamAgents';
@@ -28,9 +29,7 @@ export function TeamsPage() {
   const words = useValueText();
   const { config, edits } = useEditorState();
   const [text, setText] = useState('');
-  const fresh = [...edits.fresh.keys()].filter((key) => key.startsWith('team '));
-  const keys = [...fresh, ...(config?.teams ?? []).map(({ id }) => keyOf('team', id))];
-  const teams = config ? keys.map((key) => edits.of(config, key) as Team) : [];
+  const teams = config ? teamsWith(config, edits) : [];
   const { shown, pager } = usePaged(named(teams, text), PAGE, t('teams'), { reset: text });
   useMentionedAgents(shown.map((team) => team.supervisors));
   const label = (name: string) => field('team', name).label;
@@ -129,13 +128,14 @@ export function TeamPage() {
           </button>
         )
       }
-      effect={<Changes keys={[key]} />}
     >
       <Section id="basics" title={t('basics')}>
-        <TextField of={key} name="name" wide />
-        <SwitchField of={key} name="archived" />
+        <TextField of={key} name="name" />
       </Section>
       <TeamAgents key={key} of={key} />
+      {!edits.fresh.has(key) && (
+        <Group of={key} id="archive" title={field('team', 'archived').label} names={['archived']} />
+      )}
     </Page>
   );
 }

@@ -2,6 +2,7 @@ import { Navigate, Route, Routes, useLocation } from 'react-router';
 import { loadNamespace } from '../i18n';
 import { lazyPage } from '../ui/lazyComponent';
 import { usePhone } from '../ui/mediaQuery';
+import { AgentPage } from './AgentPage';
 import { AgentsPage } from './AgentsPage';
 import { CentrePage } from './CentrePage';
 import { Checklist } from './Checklist';
@@ -18,6 +19,7 @@ import { QueuePage } from './QueuePage';
 import { QueuesPage } from './QueuesPage';
 import { RolePage, RolesPage } from './RolesPage';
 import { SettingsNav } from './SettingsNav';
+import { SkillsPage } from './SkillsPage';
 import { TeamPage, TeamsPage } from './TeamsPage';
 import './settings.css';
 
@@ -35,6 +37,11 @@ const AuditPage = lazyPage(
   'supervise',
   () => loadNamespace('rules', import('./AuditPage')),
   (m) => m.AuditPage,
+);
+const CannedPage = lazyPage(
+  'canned',
+  () => import('../canned/CannedPage'),
+  (m) => m.CannedPage,
 );
 const GridPage = lazyPage(
   'supervise',
@@ -70,6 +77,7 @@ const PoliciesPage = lazyPage('rules', rules, (m) => m.PoliciesPage);
 const SHARED = (
   <>
     <Route path="articles" element={<ArticlesPage />} />
+    <Route path="canned" element={<CannedPage />} />
     <Route path="queues" element={<QueuesPage />} />
     <Route path="queues/:id" element={<QueuePage />} />
     <Route path="members" element={<GridPage />} />
@@ -111,7 +119,8 @@ function Pages() {
       <Route path="inboxes/:id/:tab" element={<InboxPage />} />
       <Route path="mail-connected" element={<MailConnected />} />
       <Route path="agents" element={<AgentsPage />} />
-      <Route path="agents/:id" element={<AgentsPage />} />
+      <Route path="agents/:id" element={<AgentPage />} />
+      <Route path="skills" element={<SkillsPage />} />
       <Route path="teams" element={<TeamsPage />} />
       <Route path="teams/:id" element={<TeamPage />} />
       <Route path="roles" element={<RolesPage />} />

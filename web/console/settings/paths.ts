@@ -21,6 +21,7 @@ export const PLACES = [
     pages: [
       { path: '/settings/inboxes', name: 'inboxesAndWidget', kinds: ['inbox'] as Kind[] },
       { path: '/settings/articles', name: 'articles', kinds: [] as Kind[] },
+      { path: '/settings/canned', name: 'cannedPage', kinds: [] as Kind[] },
     ],
   },
   {
@@ -39,6 +40,7 @@ export const PLACES = [
       { path: '/settings/agents', name: 'agents', kinds: ['agent'] as Kind[] },
       { path: '/settings/teams', name: 'teams', kinds: ['team'] as Kind[] },
       { path: '/settings/roles', name: 'roles', kinds: ['role'] as Kind[] },
+      { path: '/settings/skills', name: 'skillsPage', kinds: [] as Kind[] },
     ],
   },
   {
@@ -63,6 +65,7 @@ export const PLACES = [
 /** The pages that supervisors can open. */
 const OF_SUPERVISORS: readonly string[] = [
   '/settings/articles',
+  '/settings/canned',
   '/settings/queues',
   '/settings/members',
   RULE_PAGES.rule,
@@ -78,6 +81,8 @@ const PERMISSIONS: Record<string, string> = {
   agents: 'agent.manage',
   teams: 'agent.manage',
   roles: 'agent.manage',
+  skills: 'agent.manage',
+  canned: 'canned_response.edit',
   rules: 'report.read',
   'service-levels': 'report.read',
   'api-keys': 'api_key.manage',

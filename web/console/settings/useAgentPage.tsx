@@ -12,6 +12,8 @@ const TYPING_MS = 150;
 interface AgentPage {
   shown: readonly Agent[];
   pager: ReactNode;
+  /** The number of agents on all pages. */
+  total: number;
   /** No page has arrived yet. */
   loading: boolean;
   /** The page that was asked for has not arrived yet; the previous one is shown. */
@@ -28,11 +30,10 @@ export function useAgentPage(filter: Omit<PageQuery, 'number' | 'limit'>, label:
   const editor = useEditor();
   const load = useLoadAgents();
   const { config, edits, membersOf, page: answered } = useEditorState();
-  const { include, text } = filter;
-  const [chosen, choose] = useState<Pick<PageQuery, 'include' | 'text' | 'number'>>({ include, text });
-  // Without a number, the page with the included agent is shown.
-  if (chosen.include !== include) choose({ include, text });
-  else if (chosen.text !== text) choose({ include, text, number: text ? 1 : undefined });
+  // Another search or filter begins at the first page. The members of a team change while its page is edited.
+  const wanted = JSON.stringify({ ...filter, among: undefined });
+  const [chosen, choose] = useState<{ wanted: string; number?: number }>({ wanted });
+  if (chosen.wanted !== wanted) choose({ wanted, number: 1 });
   const query = { ...filter, number: chosen.number, limit: PAGE };
   const key = JSON.stringify(query);
   const searched = useRef(filter.text);
@@ -48,12 +49,13 @@ export function useAgentPage(filter: Omit<PageQuery, 'number' | 'limit'>, label:
   const pending = !config || (membersOf !== undefined && JSON.stringify(answered) !== key);
   const [loading, setLoading] = useState(pending);
   if (loading && !pending) setLoading(false);
-  if (!config || loading) return { shown: [], pager: null, loading: true, pending };
-  const { shown, number, total } = agentPage(config, edits, { ...(answered ?? query), include });
-  const turn = (to: number) => choose({ include, text, number: to + 1 });
+  if (!config || loading) return { shown: [], pager: null, total: 0, loading: true, pending };
+  const { shown, number, total } = agentPage(config, edits, answered ?? query);
+  const turn = (to: number) => choose({ wanted, number: to + 1 });
   return {
     shown,
     pager: <Pager page={((pending && chosen.number) || number) - 1} size={PAGE} {...{ total, label, turn }} />,
+    total,
     loading,
     pending,
     turnedTo: chosen.number,

@@ -21,6 +21,7 @@ export const words = {
   responseText: 'النص',
   variablesMean: 'تُملأ هذه الحقول: {variables}. يُستخدم النص بعد | إذا غابت القيمة.',
   whoUsesIt: 'من يمكنه استخدامه',
+  responseUses: 'مرات الاستخدام',
   saveResponse: 'حفظ',
   cancelEdit: 'إلغاء',
   deleteResponse: 'حذف',

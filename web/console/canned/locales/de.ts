@@ -21,6 +21,7 @@ export const words = {
   responseText: 'Text',
   variablesMean: 'Diese werden ausgefüllt: {variables}. Der Text nach | steht dort, wenn der Wert fehlt.',
   whoUsesIt: 'Wer ihn nutzen kann',
+  responseUses: 'Verwendet',
   saveResponse: 'Speichern',
   cancelEdit: 'Abbrechen',
   deleteResponse: 'Löschen',

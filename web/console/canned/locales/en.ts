@@ -22,6 +22,7 @@ export const words = {
   responseText: 'Text',
   variablesMean: 'These are filled in: {variables}. The text after | is used when the value is missing.',
   whoUsesIt: 'Who can use it',
+  responseUses: 'Times used',
   saveResponse: 'Save',
   cancelEdit: 'Cancel',
   deleteResponse: 'Delete',

@@ -21,6 +21,7 @@ export const words = {
   responseText: 'Texto',
   variablesMean: 'Estos campos se rellenan: {variables}. El texto después de | se usa cuando falta el valor.',
   whoUsesIt: 'Quién puede usarla',
+  responseUses: 'Usos',
   saveResponse: 'Guardar',
   cancelEdit: 'Cancelar',
   deleteResponse: 'Eliminar',

@@ -21,6 +21,7 @@ export const words = {
   responseText: 'Texte',
   variablesMean: 'Ces champs sont remplis : {variables}. Le texte après | est utilisé si la valeur manque.',
   whoUsesIt: 'Qui peut l’utiliser',
+  responseUses: 'Utilisations',
   saveResponse: 'Enregistrer',
   cancelEdit: 'Annuler',
   deleteResponse: 'Supprimer',

@@ -21,6 +21,7 @@ export const words = {
   responseText: 'Tekst',
   variablesMean: 'Te pola wypełniają się same: {variables}. Tekst po | pojawia się, gdy brakuje wartości.',
   whoUsesIt: 'Kto może jej używać',
+  responseUses: 'Użycia',
   saveResponse: 'Zapisz',
   cancelEdit: 'Anuluj',
   deleteResponse: 'Usuń odpowiedź',

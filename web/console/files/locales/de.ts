@@ -54,12 +54,13 @@ export const words = {
   rowNumber: 'Zeile',
   rowTooManyCells:
     'Zeile {row}: Es gibt mehr Zellen als Spalten. Ein Text, der „{name}“ enthält, muss in Anführungszeichen stehen',
-  agentsNoColumn:
-    'Die Datei braucht eine Spalte „login“ oder „email“. Die weiteren Spalten sind name, role, queues, skills und limit.',
+  agentsNoColumn: 'Die Datei braucht eine Spalte „username“ oder „email“. Die Vorlage zeigt alle Spalten.',
   agentsSummary: 'Neue Agenten: {added}. Geändert: {changed}. Unverändert: {same}.',
   agentsIgnored: 'Diese Spalten werden nicht gelesen: {names}.',
   agentsNewSkills:
     'Neue Fähigkeiten: {names}. Soll eine Zahl zum Namen gehören, schreiben Sie die Stufe hinter einen Doppelpunkt, etwa „Tier 1: 3“.',
+  agentsNewTeams: 'Diese Teams werden angelegt: {names}.',
+  agentsTeamRefused: 'Das Team „{name}“ wurde nicht gespeichert: {why}',
   agentsChange: 'Änderung',
   agentsNew: 'Neu',
   agentsChanged: 'Geändert',
@@ -69,6 +70,8 @@ export const words = {
   agentsSharedEmail:
     'Zeile {row}: Mehrere Agenten haben die Adresse {name}, daher braucht die Zeile einen Benutzernamen',
   agentsQueue: 'Zeile {row}: Es gibt keine Warteschlange „{name}“',
+  agentsRole: 'Zeile {row}: Die Rolle „{name}“ gibt es nicht. Zuerst unter Rollen anlegen',
+  agentsNotSupervisor: 'Zeile {row}: Nur Supervisoren und Administratoren können das Team „{name}“ leiten',
   agentsValue: 'Zeile {row}: „{name}“ ist in der Spalte {column} nicht erlaubt',
   agentsRow: 'Zeile {row}: {why}',
   agentsSave: 'Agenten speichern',

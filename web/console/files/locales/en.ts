@@ -53,12 +53,13 @@ export const words = {
   rowNumber: 'Row',
   rowTooManyCells:
     'Row {row}: there are more cells than columns. A text that contains "{name}" needs quotation marks around it',
-  agentsNoColumn:
-    'The file needs a column "login" or "email". The other columns are name, role, queues, skills and limit.',
+  agentsNoColumn: 'The file needs a column "username" or "email". The template shows all columns.',
   agentsSummary: 'New agents: {added}. Changed: {changed}. Unchanged: {same}.',
   agentsIgnored: 'These columns are not read: {names}.',
   agentsNewSkills:
     'New skills: {names}. To keep a number in the name of a skill, write the level behind a colon, as in "Tier 1: 3".',
+  agentsNewTeams: 'These teams will be created: {names}.',
+  agentsTeamRefused: 'The team "{name}" was not saved: {why}',
   agentsChange: 'Change',
   agentsNew: 'New',
   agentsChanged: 'Changed',
@@ -67,6 +68,8 @@ export const words = {
   agentsTwice: 'Row {row}: the username "{name}" is also in row {other}',
   agentsSharedEmail: 'Row {row}: several agents have the address {name}, so the row needs a username',
   agentsQueue: 'Row {row}: there is no queue "{name}"',
+  agentsRole: 'Row {row}: there is no role "{name}". Create it under Roles first',
+  agentsNotSupervisor: 'Row {row}: only a supervisor or an administrator can supervise the team "{name}"',
   agentsValue: 'Row {row}: "{name}" is not allowed in the column {column}',
   agentsRow: 'Row {row}: {why}',
   agentsSave: 'Save agents',

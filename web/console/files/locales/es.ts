@@ -52,12 +52,13 @@ export const words = {
   cancelImport: 'Cancelar',
   rowNumber: 'Fila',
   rowTooManyCells: 'Fila {row}: hay más celdas que columnas. Un texto que contiene «{name}» debe ir entre comillas',
-  agentsNoColumn:
-    'El archivo necesita una columna «login» o «email». Las demás columnas son name, role, queues, skills y limit.',
+  agentsNoColumn: 'El archivo necesita una columna «username» o «email». La plantilla muestra todas las columnas.',
   agentsSummary: 'Agentes nuevos: {added}. Con cambios: {changed}. Sin cambios: {same}.',
   agentsIgnored: 'Estas columnas no se leen: {names}.',
   agentsNewSkills:
     'Habilidades nuevas: {names}. Para que un número forme parte del nombre, escribe el nivel tras dos puntos, como en «Tier 1: 3».',
+  agentsNewTeams: 'Se crearán estos equipos: {names}.',
+  agentsTeamRefused: 'No se guardó el equipo «{name}»: {why}',
   agentsChange: 'Cambio',
   agentsNew: 'Nuevo',
   agentsChanged: 'Modificado',
@@ -67,6 +68,8 @@ export const words = {
   agentsSharedEmail:
     'Fila {row}: varios agentes tienen la dirección {name}, así que la fila necesita un nombre de usuario',
   agentsQueue: 'Fila {row}: no existe la cola «{name}»',
+  agentsRole: 'Fila {row}: no existe el rol «{name}». Créalo antes en Roles',
+  agentsNotSupervisor: 'Fila {row}: solo un supervisor o un administrador puede supervisar el equipo «{name}»',
   agentsValue: 'Fila {row}: «{name}» no se permite en la columna {column}',
   agentsRow: 'Fila {row}: {why}',
   agentsSave: 'Guardar agentes',

@@ -54,12 +54,13 @@ export const words = {
   rowNumber: 'Ligne',
   rowTooManyCells:
     'Ligne {row} : il y a plus de cellules que de colonnes. Un texte qui contient « {name} » doit être entre guillemets',
-  agentsNoColumn:
-    'Le fichier doit avoir une colonne « login » ou « email ». Les autres colonnes sont name, role, queues, skills et limit.',
+  agentsNoColumn: 'Le fichier doit avoir une colonne « username » ou « email ». Le modèle montre toutes les colonnes.',
   agentsSummary: 'Nouveaux conseillers : {added}. Modifiés : {changed}. Inchangés : {same}.',
   agentsIgnored: 'Ces colonnes ne sont pas lues : {names}.',
   agentsNewSkills:
     'Nouvelles compétences : {names}. Pour garder un nombre dans le nom, écrivez le niveau après deux-points, par exemple « Tier 1: 3 ».',
+  agentsNewTeams: 'Ces équipes seront créées : {names}.',
+  agentsTeamRefused: 'L’équipe « {name} » n’a pas été enregistrée : {why}',
   agentsChange: 'Modification',
   agentsNew: 'Nouveau',
   agentsChanged: 'Modifié',
@@ -69,6 +70,8 @@ export const words = {
   agentsSharedEmail:
     'Ligne {row} : plusieurs conseillers ont l’adresse {name}, la ligne doit donc avoir un identifiant',
   agentsQueue: 'Ligne {row} : il n’y a pas de file « {name} »',
+  agentsRole: 'Ligne {row} : le rôle « {name} » n’existe pas. Créez-le d’abord sous Rôles',
+  agentsNotSupervisor: 'Ligne {row} : seul un superviseur ou un administrateur peut superviser l’équipe « {name} »',
   agentsValue: 'Ligne {row} : « {name} » n’est pas autorisé dans la colonne {column}',
   agentsRow: 'Ligne {row} : {why}',
   agentsSave: 'Enregistrer les conseillers',

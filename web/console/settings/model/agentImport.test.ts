@@ -1,8 +1,9 @@
 import { Refusal, type SendCommand } from '@parley/client';
 import { expect, test } from 'vitest';
 import { guessed } from '../../files/examples.setup';
+import { writeAgents } from './agentExport';
 import { readAgents } from './agentImport';
-import type { Agent, Config } from './config';
+import type { Agent, Config, Team } from './config';
 import { saveAgents } from './saveAgents';
 
 const ana: Agent = {
@@ -59,6 +60,7 @@ test.each([
     faults: [],
     ignored: ['Room'],
     newSkills: ['French', 'Office 365'],
+    newTeams: [],
   });
   expect(readAgents(FILE, { ...config, agents: [{ ...agent, id: 'agt_2' }] })!.rows[0]!.change).toBe('same');
 });
@@ -135,7 +137,7 @@ test('faulty rows are named and left out', () => {
     { row: 6, what: 'noName', name: 'ed' },
     { row: 7, what: 'noLogin', name: '' },
     { row: 8, what: 'value', name: 'gus(at)shop', column: 'email' },
-    { row: 9, what: 'value', name: 'boss', column: 'role' },
+    { row: 9, what: 'role', name: 'boss' },
     { row: 10, what: 'value', name: 'Sales 101', column: 'queues' },
     { row: 11, what: 'value', name: 'German 7', column: 'skills' },
     { row: 12, what: 'value', name: '1.5', column: 'limit' },
@@ -192,4 +194,63 @@ test.each([
   const agents = [{ ...ana, custom_role: 'rol_2' }];
   const [row] = readAgents(`login,role\nana,${cell}`, { ...config, roles, agents })!.rows;
   expect(row && `${row.change} ${row.agent.role} ${row.agent.custom_role}`).toBe(want);
+});
+
+const bo: Agent = { id: 'agt_2', name: 'Bo', login: 'bo', role: 'agent', limit: -1 };
+const teams: Team[] = [
+  { id: 'tem_1', name: 'North, East', members: [ana.id, bo.id], supervisors: [ana.id] },
+  { id: 'tem_2', name: 'Former', members: [ana.id], archived: true },
+];
+
+test('teams and aliases are read, and missing teams are named', () => {
+  const file = [
+    'Username,Name,Public alias,Role,Team,Supervised teams',
+    'ana,,,,"north, east","North, East"',
+    'bo,,Max,,Team 2,',
+    'cy,Cy,,supervisor,"team 2; North, East",Nights',
+    'di,Di,,,,Nights',
+    'ed,Ed,,,Former,',
+  ].join('\n');
+  const found = readAgents(file, { ...config, agents: [ana, bo], teams })!;
+  expect(found.rows.map((r) => [r.change, r.agent.alias, r.teams])).toEqual([
+    ['same', undefined, { members: ['North, East'], supervisors: ['North, East'] }],
+    ['changed', 'Max', { members: ['Team 2'], supervisors: [] }],
+    ['new', undefined, { members: ['Team 2', 'North, East'], supervisors: ['Nights'] }],
+  ]);
+  expect(found.newTeams).toEqual(['Team 2', 'Nights']);
+  expect(found.faults).toEqual([
+    { row: 5, what: 'notSupervisor', name: 'Nights' },
+    { row: 6, what: 'value', name: 'Former', column: 'members' },
+  ]);
+});
+
+test('an export changes nothing when it is imported, and the template has every column', () => {
+  const roles: Config['roles'] = [{ id: 'rol_1', name: 'Trainee', base: 'agent', scope: 'own' }];
+  const queues = [{ queue: 'que_2' }, { queue: 'que_3', rank: 4 }, { queue: 'que_4', rank: 1 }];
+  const skills = [{ name: 'Tier 1', level: 2 }];
+  const agents = [ana, { ...bo, name: '=Bo "B"; Jr', alias: 'Max', custom_role: 'rol_1', limit: 0, queues, skills }];
+  const centre = { ...config, agents, roles, teams };
+  const found = readAgents(writeAgents(agents, centre), centre)!;
+  expect(found).toMatchObject({ rows: [{ change: 'same' }, { change: 'same' }], faults: [], ignored: [] });
+  const [, moved] = readAgents(writeAgents(agents, centre), { ...centre, agents: [] })!.rows;
+  expect(moved!.agent).toMatchObject({ name: '=Bo "B"; Jr', alias: 'Max', custom_role: 'rol_1', limit: 0, skills });
+  expect(readAgents(writeAgents([], centre), centre)).toMatchObject({ rows: [], faults: [], ignored: [] });
+});
+
+test('teams are saved after their agents and before the own account, and keep who is not in the file', async () => {
+  const centre = { ...config, agents: [ana, bo], teams: [{ ...teams[0]!, members: ['agt_9', ana.id, bo.id] }] };
+  const written: string[] = [];
+  let { version } = centre;
+  const call = (async (cmd: string, body: Team & Agent & { expect: number }) => {
+    if (cmd === 'config') return { ...centre, version };
+    if (body.expect !== version) throw new Refusal({ code: 'config_changed', message: '' });
+    if (body.name === 'Full') throw new Refusal({ code: 'invalid', message: '' });
+    written.push(`${body.name} ${body.members ?? ''}`.trim());
+    return { id: body.id || `agt_${body.login}`, version: (version += 1) };
+  }) as SendCommand;
+  const file = 'login,name,teams\nana,Anna,South\nbo,Bo,"North, East"\ncy,Cy,South|Full';
+  const stop = new AbortController().signal;
+  const saved = await saveAgents({ call, config: centre, file, self: ana.id, stop, progress: () => {} });
+  expect(written).toEqual(['Cy', 'North, East agt_9,agt_2', 'South agt_cy,agt_1', 'Anna']);
+  expect(saved).toMatchObject({ refused: [], refusedTeams: [{ name: 'Full' }] });
 });

@@ -1,19 +1,23 @@
 import { nameKey, readCsv, type Row, type RowFault, sameName } from '../../files/readCsv';
-import { type Agent, type Config, type CustomRole, type Member, type Role, same } from './config';
+import { t } from '../locales';
+import { type Agent, type Config, type CustomRole, type Member, type Role, same, type Team } from './config';
 import { field, optionsOf } from './fields';
 import { FIRST, LAST } from './members';
+import { type TeamList, teamsByAgent } from './teams';
 
 /** An agent as a row of the file makes it. That of a new agent has an empty id. */
 export interface AgentRow {
   row: number;
   agent: Agent;
   change: 'new' | 'changed' | 'same';
+  /** The names of the teams that list the agent, for the columns that the file has. */
+  teams?: Partial<Record<TeamList, string[]>>;
 }
 
 /** Why a row is left out. name is the value; other is the row that has the same sign-in name. */
 export interface AgentFault {
   row: number;
-  what: 'noLogin' | 'noName' | 'twice' | 'sharedEmail' | 'queue' | 'value';
+  what: 'noLogin' | 'noName' | 'twice' | 'sharedEmail' | 'queue' | 'role' | 'notSupervisor' | 'value';
   name: string;
   column?: Column;
   other?: number;
@@ -26,20 +30,37 @@ export interface AgentTable {
   ignored: string[];
   /** The skills that no agent has yet. A number behind one of them can be its level or a part of its name. */
   newSkills: string[];
+  /** The teams that saving creates. */
+  newTeams: string[];
 }
 
 /** The English titles of the columns. Those of the page's own language are known too. */
 const TITLES = {
   name: /^(name|fullname|displayname|agent)$/,
+  alias: /^(public)?alias$/,
   login: /^(login|signinname|username)$/,
   email: /^e?mail(address|adresse)?$/,
   role: /^role$/,
   queues: /^queues?$/,
   skills: /^skills?$/,
-  limit: /^limit$/,
+  limit: /^(limit|capacity)$/,
+  members: /^(teams?|teamnames?|équipes?|equipos?|zespół|zespoły|الفريق|الفرق)$/,
+  supervisors: /^(supervises|supervisedteams?|supervisorof)$/,
 };
 export type Column = keyof typeof TITLES;
-const COLUMNS = Object.keys(TITLES) as Column[];
+export const COLUMNS = Object.keys(TITLES) as Column[];
+
+/** These columns have the teams that list the agent. The others are fields of the agent. */
+export const TEAM_LISTS: readonly TeamList[] = ['members', 'supervisors'];
+type Setting = Exclude<Column, TeamList>;
+const SETTINGS = COLUMNS.filter((c): c is Setting => !TEAM_LISTS.includes(c as TeamList));
+
+export function columnLabel(column: Column): string {
+  if (column === 'members') return t('teams');
+  return column === 'supervisors' ? t('supervisedTeams') : field('agent', column).label;
+}
+
+export type Centre = Pick<Config, 'agents' | 'queues' | 'roles' | 'teams'>;
 
 /** The titles of the parts of a name, as personnel lists have them in the languages of the console. */
 const NAME_PARTS = {
@@ -73,8 +94,8 @@ class Refused extends Error {
  * The agents in a file with one row for each. A field whose column the file lacks stays as it is, and so does an agent
  * who is not in the file. Undefined: the file has no column for sign-in names or e-mail addresses.
  */
-export function readAgents(file: string, config: Pick<Config, 'agents' | 'queues' | 'roles'>): AgentTable | undefined {
-  const labels = COLUMNS.map((c) => letters(field('agent', c).label));
+export function readAgents(file: string, config: Centre): AgentTable | undefined {
+  const labels = COLUMNS.map((c) => letters(columnLabel(c)));
   const columnOf = (title: string) =>
     COLUMNS.find((c, i) => TITLES[c].test(letters(title)) || labels[i] === letters(title));
   const table = readCsv(file, (row) => row.some((cell) => ['login', 'email'].includes(columnOf(cell) ?? '')));
@@ -87,7 +108,7 @@ export function readAgents(file: string, config: Pick<Config, 'agents' | 'queues
   if (first! >= 0 && rest >= 0) [columns[first!], columns[rest]] = ['firstName', 'lastName'];
   const ignored = table.header.cells.filter((title, i) => title && (!columns[i] || columns.indexOf(columns[i]) < i));
   const reader = new Reader(config, columns, table.rows);
-  const found: AgentTable = { rows: [], faults: table.faults, ignored, newSkills: [] };
+  const found: AgentTable = { rows: [], faults: table.faults, ignored, newSkills: [], newTeams: [] };
   for (const row of table.rows) {
     try {
       found.rows.push(reader.read(row));
@@ -98,6 +119,7 @@ export function readAgents(file: string, config: Pick<Config, 'agents' | 'queues
   }
   found.faults.sort((a, b) => a.row - b.row);
   found.newSkills = reader.newSkills(found.rows);
+  found.newTeams = reader.newTeams(found.rows);
   return found;
 }
 
@@ -106,6 +128,11 @@ class Reader {
   #byLogin: Map<string, Agent>;
   #byEmail = new Map<string, Agent[]>();
   #queues: Map<string, string>;
+  #archivedQueues: Set<string>;
+  #teams: Map<string, Team>;
+  /** The first spelling of each team that does not exist yet. */
+  #newTeams = new Map<string, string>();
+  #teamsOf: Record<TeamList, Map<string, Team[]>>;
   #skills = new Set<string>();
   /** The words behind which a number is a part of the skill's name, as in "Tier 1". */
   #stems = new Set<string | undefined>(['tier', 'level']);
@@ -116,13 +143,16 @@ class Reader {
   #seenEmails = new Set<string>();
 
   constructor(
-    { agents, queues, roles }: Pick<Config, 'agents' | 'queues' | 'roles'>,
+    { agents, queues, roles, teams }: Centre,
     columns: readonly (Source | undefined)[],
     rows: readonly Row[],
   ) {
     this.#columns = columns;
     this.#byLogin = new Map(agents.map((a) => [nameKey(a.login), a]));
     this.#queues = new Map(queues.filter((q) => !q.archived).map((q) => [nameKey(q.name), q.id]));
+    this.#archivedQueues = new Set(queues.filter((q) => q.archived).map((q) => q.id));
+    this.#teams = new Map(teams?.map((team) => [nameKey(team.name), team]));
+    this.#teamsOf = { members: teamsByAgent(teams), supervisors: teamsByAgent(teams, 'supervisors') };
     this.#customRoles = new Map(roles?.map((role) => [nameKey(role.name), role]));
     for (const a of agents) {
       if (a.email) this.#byEmail.set(nameKey(a.email), [...(this.#byEmail.get(nameKey(a.email)) ?? []), a]);
@@ -146,11 +176,17 @@ class Reader {
     return [...new Set(names.filter((name) => !this.#skills.has(nameKey(name))))];
   }
 
+  newTeams(rows: readonly AgentRow[]): string[] {
+    const names = new Set(rows.flatMap(({ teams }) => Object.values(teams ?? {}).flat()));
+    return [...names].filter((name) => !this.#teams.has(nameKey(name)));
+  }
+
   read({ row, cells }: Row): AgentRow {
     const cell = (column: Source) =>
       this.#columns.includes(column) ? (cells[this.#columns.indexOf(column)] ?? '') : undefined;
-    const [name, email, role, queues, skills, limit] = [
+    const [name, alias, email, role, queues, skills, limit] = [
       (cell('name') || fullName(cell('firstName') ?? '', cell('lastName') ?? '')).replace(/\s+/g, ' '),
+      cell('alias')?.replace(/\s+/g, ' '),
       cell('email'),
       cell('role'),
       cell('queues'),
@@ -162,14 +198,35 @@ class Reader {
     const agent: Agent = { id: '', name: '', login, role: 'agent', limit: -1, ...old };
     if (name) agent.name = checked('name', name);
     if (!agent.name) throw new Refused('noName', login);
+    if (alias || (alias === '' && agent.alias)) agent.alias = checked('alias', alias);
     if (email && !EMAIL.test(email)) throw new Refused('value', email, { column: 'email' });
     if (email) agent.email = checked('email', email);
     if (role) this.#giveRole(agent, role);
     if (queues !== undefined) agent.queues = this.#members(queues, old?.queues ?? []);
     if (skills !== undefined) agent.skills = this.#skillsOf(skills, old?.skills ?? []);
     if (limit !== undefined) agent.limit = limitOf(limit);
-    const unchanged = old && same(agent.custom_role, old.custom_role) && COLUMNS.every((c) => same(agent[c], old[c]));
-    return { row, agent, change: !old ? 'new' : unchanged ? 'same' : 'changed' };
+    let unchanged = old && same(agent.custom_role, old.custom_role) && SETTINGS.every((c) => same(agent[c], old[c]));
+    let teams: AgentRow['teams'];
+    for (const list of TEAM_LISTS.filter((column) => this.#columns.includes(column))) {
+      const before = (this.#teamsOf[list].get(agent.id) ?? []).map((team) => team.name);
+      const names = this.#teamNames(cell(list)!, list);
+      const added = names.find((team) => !before.includes(team));
+      if (added && list === 'supervisors' && agent.role === 'agent') throw new Refused('notSupervisor', added);
+      unchanged &&= !added && names.length === before.length;
+      teams = { ...teams, [list]: names };
+    }
+    return { row, agent, change: !old ? 'new' : unchanged ? 'same' : 'changed', ...(teams && { teams }) };
+  }
+
+  /** A number at the end, as in "Team 2", is always a part of the name. */
+  #teamNames(cell: string, column: TeamList): string[] {
+    const names = entries(cell, (text) => this.#teams.has(nameKey(text)), false).map(({ name }) => {
+      const team = this.#teams.get(nameKey(name));
+      if (team?.archived || field('team', 'name').fault(name)) throw new Refused('value', name, { column });
+      if (!team && !this.#newTeams.has(nameKey(name))) this.#newTeams.set(nameKey(name), name);
+      return team?.name ?? this.#newTeams.get(nameKey(name))!;
+    });
+    return [...new Set(names)];
   }
 
   /** The base of an agent's custom role changes nothing, so that a file without custom roles lifts no restriction. */
@@ -182,7 +239,7 @@ class Reader {
     } else if (custom && (!custom.archived || custom.id === agent.custom_role)) {
       agent.role = custom.base;
       agent.custom_role = custom.id;
-    } else throw new Refused('value', name, { column: 'role' });
+    } else throw custom ? new Refused('value', name, { column: 'role' }) : new Refused('role', name);
   }
 
   /** Without a sign-in name, a row is about the agent with its address, and a new agent signs in with the address. */
@@ -200,7 +257,8 @@ class Reader {
   }
 
   #members(cell: string, old: readonly Member[]): Member[] {
-    const members = new Map<string, Member>();
+    // A file cannot name an archived queue, so it does not take anybody out of one.
+    const members = new Map(old.filter((m) => this.#archivedQueues.has(m.queue)).map((m) => [m.queue, m]));
     for (const { name, number } of entries(cell, (text) => this.#queues.has(nameKey(text)))) {
       const queue = this.#queues.get(nameKey(name));
       if (!queue) throw new Refused('queue', number === undefined ? name : `${name} ${number}`);
@@ -242,7 +300,7 @@ function fullName(first: string, rest: string): string {
   return words.includes(` ${nameKey(first)} `) && !sameName(first, rest) ? rest : `${first} ${rest}`.trim();
 }
 
-function checked(column: Column, text: string): string {
+function checked(column: Setting, text: string): string {
   if (field('agent', column).fault(text)) throw new Refused('value', text, { column });
   return text;
 }
@@ -266,7 +324,7 @@ interface Entry {
  * The entries of a cell such as "Support, Sales: 2", each with the rank or level behind it. A known name can contain a
  * separator or end with a number, so the longest known one is taken first.
  */
-function entries(cell: string, known: (name: string) => boolean): Entry[] {
+function entries(cell: string, known: (name: string) => boolean, numbers = true): Entry[] {
   const parts = cell.split(/([,;|،\r\n])/); // the separators have the odd indexes
   const found: Entry[] = [];
   const entry = (from: number, to: number): Entry => {
@@ -274,7 +332,7 @@ function entries(cell: string, known: (name: string) => boolean): Entry[] {
       .slice(from, to + 1)
       .join('')
       .trim();
-    const numbered = known(text) ? null : /^(.*?\S)(?:\s*[:=(]\s*(\d+)\)?|\s+(\d{1,2}))$/.exec(text);
+    const numbered = !numbers || known(text) ? null : /^(.*?\S)(?:\s*[:=(]\s*(\d+)\)?|\s+(\d{1,2}))$/.exec(text);
     if (!numbered) return { name: text };
     return { name: numbered[1]!, number: Number(numbered[2] ?? numbered[3]), bare: numbered[3] && text };
   };

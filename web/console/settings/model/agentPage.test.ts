@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { agentPage } from './agentPage';
+import { agentPage, allMatching } from './agentPage';
 import type { Config } from './config';
 import { Edits } from './edits';
 
@@ -10,9 +10,32 @@ test('an agent who was found stays while the name is changed', () => {
   expect(agentPage(config, edits, { text: 'kowal' }).shown).toHaveLength(1);
 });
 
-test('a new agent who is open is on every page', () => {
+test('a new agent is added to the first page of the server', () => {
   const edits = new Edits().begin('agent agt_2', { id: 'agt_2', name: '' });
-  const paged = { ...config, agent_page: { ids: ['agt_1'], number: 2, total: 51 } };
-  const { shown } = agentPage(paged, edits, { text: 'kowal', include: 'agt_2' });
-  expect(shown.map((a) => a.id)).toEqual(['agt_2', 'agt_1']);
+  const ids = (number: number) =>
+    agentPage({ ...config, agent_page: { ids: ['agt_1'], number, total: 51 } }, edits, {}).shown.map((a) => a.id);
+  expect([ids(1), ids(2)]).toEqual([['agt_2', 'agt_1'], ['agt_1']]);
+});
+
+test.each([
+  [{ role: 'agent' }, 'a'],
+  [{ role: 'rol_1' }, 'b'],
+  [{ queue: 'que_1' }, 'ac'],
+  [{ team: 'tem_1' }, 'ab'],
+  [{ team: 'tem_1', queue: 'que_1' }, 'a'],
+  [{ skill: 'WELSH' }, 'b'],
+  [{ skill: 'Wel' }, ''],
+  [{ text: 'c@shop', details: true }, 'c'],
+])('the filter %j', (query, want) => {
+  const queues = [{ queue: 'que_1' }];
+  const centre = {
+    agents: [
+      { id: 'a', name: 'A', role: 'agent', queues },
+      { id: 'b', name: 'B', role: 'agent', custom_role: 'rol_1', skills: [{ name: 'Welsh', level: 1 }] },
+      { id: 'c', name: 'C', role: 'supervisor', queues, email: 'c@shop.example' },
+    ],
+    teams: [{ id: 'tem_1', members: ['a', 'b'] }],
+  } as Config;
+  const found = allMatching(centre, new Edits(), query).map((a) => a.id);
+  expect(found.join('')).toBe(want);
 });

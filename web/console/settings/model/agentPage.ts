@@ -1,8 +1,10 @@
 import { fold } from '../../format/text';
 import { type Agent, byId, type Config } from './config';
 import type { Edits } from './edits';
-import { agentsWith } from './members';
+import { agentsWith, rankOf } from './members';
 import type { PageQuery } from './reader';
+import { roleOf } from './roles';
+import { levelOf } from './skills';
 
 /** Rows of a page. */
 export const PAGE = 50;
@@ -17,32 +19,42 @@ export function agentPage(
   edits: Edits,
   query: PageQuery,
 ): { shown: Agent[]; number: number; total: number } {
-  const matches = matcher(query);
-  const all = agentsWith(config, edits);
   if (config.agent_page) {
+    const matches = matcher(config, query);
+    const all = agentsWith(config, edits);
     const { ids, number, total } = config.agent_page;
     const onlyUnsaved = (a: Agent) => {
       const saved = byId(config.agents).get(a.id);
       return matches(a) && !(saved && matches(saved)) && !ids.includes(a.id);
     };
-    const first = all.filter((a) => (number === 1 || a.id === query.include) && onlyUnsaved(a));
+    const first = number === 1 ? all.filter(onlyUnsaved) : [];
     return { shown: [...first, ...ids.flatMap((id) => byId(all).get(id) ?? [])], number, total };
   }
-  // A row stays while its name is being changed.
-  const found = all.filter((a) => matches(a) || matches(byId(config.agents).get(a.id) ?? a));
-  const wanted = query.number ?? Math.floor(found.findIndex((a) => a.id === query.include) / PAGE) + 1;
-  const number = Math.max(1, Math.min(wanted, Math.ceil(found.length / PAGE)));
+  const found = allMatching(config, edits, query);
+  const number = Math.max(1, Math.min(query.number ?? 1, Math.ceil(found.length / PAGE)));
   return { shown: found.slice((number - 1) * PAGE, number * PAGE), number, total: found.length };
 }
 
-function matcher({ text = '', details, among, deactivated, include }: PageQuery): (agent: Agent) => boolean {
+/** Returns the agents on all pages. The configuration must have all agents. */
+export function allMatching(config: Config, edits: Edits, query: PageQuery): Agent[] {
+  const matches = matcher(config, query);
+  // A row stays while its name, or what the filter asks for, is being changed.
+  return agentsWith(config, edits).filter((a) => matches(a) || matches(byId(config.agents).get(a.id) ?? a));
+}
+
+function matcher(config: Config, query: PageQuery): (agent: Agent) => boolean {
+  const { text = '', details, among, deactivated, role, queue, team, skill } = query;
   const wanted = fold(text.trim());
   const ids = among && new Set(among);
+  const members = new Set(config.teams?.find(({ id }) => id === team)?.members);
   const searched = (a: Agent) =>
-    details ? [a.name, a.login, ...(a.skills ?? []).map((s) => s.name)].join(' ') : a.name;
+    details ? [a.name, a.alias, a.login, a.email, ...(a.skills ?? []).map((s) => s.name)].join(' ') : a.name;
   return (a) =>
-    a.id === include ||
-    ((deactivated || !a.deactivated) &&
-      (ids?.has(a.id) ?? true) &&
-      (wanted === '' || fold(searched(a)).includes(wanted)));
+    (deactivated || !a.deactivated) &&
+    (ids?.has(a.id) ?? true) &&
+    (!role || roleOf(a) === role) &&
+    (!queue || rankOf(a, queue) !== undefined) &&
+    (!team || members.has(a.id)) &&
+    (!skill || levelOf(a, skill) !== undefined) &&
+    (wanted === '' || fold(searched(a)).includes(wanted));
 }

@@ -217,7 +217,11 @@ test('one who is refused holds up no other, says why, and is asked again with th
     ['agt_3', 'supervisor'],
   ]);
   expect(editor.state.edits.faults(editor.state.config!)).toEqual([
-    { key: 'agent agt_0', name: 'role', fault: 'This would leave nobody who can change settings.' },
+    {
+      key: 'agent agt_0',
+      name: 'role',
+      fault: 'Nagt_0 is the last administrator. Make somebody else an administrator first.',
+    },
   ]);
   editor.set('agent agt_2', 'role', 'administrator');
   expect(await editor.save()).toBe('saved');
@@ -295,4 +299,19 @@ test('two people who change the members of a team both get their changes', async
   s.put('team tem_1', { members: ['a', 'c', 'e'] });
   expect(await editor.save()).toBe('saved');
   expect(s.config.teams[0]!.members).toEqual(['c', 'e', 'd']);
+});
+
+test('a save of many objects writes each once, and shows its progress in few steps', async () => {
+  const { s, editor } = await loaded();
+  for (let i = 0; i < 200; i += 1)
+    s.put(`agent agt_n${i}`, { id: `agt_n${i}`, name: `N${i}`, login: `n${i}`, role: 'agent', limit: -1 });
+  await editor.load();
+  const all = s.config.agents.map((a) => `agent ${a.id}`);
+  editor.each(all, 'limit', () => 9);
+  let shown = 0;
+  editor.subscribe(() => (shown += 1));
+  const { version } = s.config;
+  expect(await editor.save()).toBe('saved');
+  expect([s.config.version - version, editor.state.edits.count, editor.state.config]).toEqual([201, 0, s.config]);
+  expect(shown).toBeLessThan(30);
 });

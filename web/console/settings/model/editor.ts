@@ -1,5 +1,6 @@
 import { type BodyOf, Refusal, type SendCommand } from '@parley/client';
 import { errorText } from '../../session/errorText';
+import { t } from '../locales';
 import {
   type Agent,
   type Config,
@@ -24,6 +25,9 @@ const AGAIN = 12;
 /** The first retries follow at once. The others wait this long, for the end of somebody else's save of many objects. */
 const AT_ONCE = 4;
 const PAUSE_MS = 1000;
+
+/** Showing a write compares and draws all changes, so a save shows its progress in about this many steps. */
+const STEPS = 25;
 
 /** The part of the connection that the settings use. */
 export interface EditorConnection {
@@ -93,6 +97,8 @@ export class SettingsEditor {
   #loading = Promise.resolve(true);
   /** A load has not sent its request yet. */
   #due = false;
+  /** Objects that were written and are still changes in the state, with the fields that were changed. */
+  #written: { key: Key; value: Thing; names: string[]; version: number }[] = [];
 
   constructor(asker: EditorConnection) {
     this.#asker = asker;
@@ -137,6 +143,7 @@ export class SettingsEditor {
    * Returns whether it was used.
    */
   #take({ config, membersOf, page }: Read): boolean {
+    this.#settle();
     const { config: old, edits } = this.#state;
     if (old && config.version < old.version) return false;
     const next = edits.rebase(config);
@@ -176,12 +183,7 @@ export class SettingsEditor {
    * changes nothing.
    */
   each(keys: readonly Key[], name: string, now: (of: Thing) => unknown): void {
-    let { edits } = this.#state;
-    for (const key of keys) {
-      const of = edits.of(this.#config, key);
-      if (of) edits = edits.set(this.#config, key, name, now(of));
-    }
-    this.#edit(edits);
+    this.#edit(this.#state.edits.each(this.#config, keys, name, now));
   }
 
   hold(clash: Clash): void {
@@ -242,12 +244,15 @@ export class SettingsEditor {
         return 'clash';
       }
       let refused: Kind | undefined;
-      for (const key of this.#inOrder()) {
+      const keys = this.#inOrder();
+      for (const key of keys) {
         if (refused !== undefined && kindOf(key) !== refused) break;
         const done = await this.#put(key);
+        if (this.#written.length >= keys.length / STEPS) this.#settle();
         if (done === 'refused') refused = kindOf(key);
         if (done === 'clash' || this.#state.refused !== '') return done;
       }
+      this.#settle();
       if (refused === undefined) this.#set({ theirs: 0 });
       // The creator of a queue may have become a member of it, and only the server sorts the agents of a large centre.
       if (this.#asker.supervisor || this.#state.membersOf) await this.load();
@@ -256,6 +261,7 @@ export class SettingsEditor {
       this.#set({ refused: errorText(error) });
       return 'refused';
     } finally {
+      this.#settle();
       this.#set({ saving: false, submitted: this.#state.edits.count > 0 });
     }
   }
@@ -281,19 +287,8 @@ export class SettingsEditor {
     if (!value || !(objects.has(key) || fresh.has(key))) return 'saved';
     try {
       const version = await this.#write(key, value);
-      const config = { ...withThing(this.#config, key, value), version: Math.max(version, this.#config.version) };
-      if (config.member_counts && kindOf(key) === 'agent')
-        config.member_counts = countsWith(this.#config, value as Agent);
-      let { edits } = this.#state;
-      // A field that was corrected during the write is now a change of the written value.
-      const shown = this.of<Thing>(key) ?? value;
-      for (const name of Object.keys(objects.get(key) ?? {}))
-        edits =
-          edits.edit(key, name)?.raw === undefined
-            ? edits.drop(key, name).set(config, key, name, shown[name])
-            : edits.hold(config, { key, name });
-      edits = edits.rebase(config);
-      this.#set({ config, edits, clashes: edits.clashes(config) });
+      this.#written.push({ key, value, names: Object.keys(objects.get(key) ?? {}), version });
+      if (version === 0) this.#settle();
       if (version === 0) await this.load();
       return 'saved';
     } catch (error) {
@@ -303,12 +298,36 @@ export class SettingsEditor {
     }
   }
 
+  /** Moves the objects that were written from the changes into the configuration. */
+  #settle(): void {
+    const written = this.#written.splice(0);
+    if (written.length === 0) return;
+    let config = this.#config;
+    for (const { key, value, version } of written) {
+      const counted = config.member_counts && kindOf(key) === 'agent';
+      const counts = counted && { member_counts: countsWith(config, value as Agent) };
+      config = { ...withThing(config, key, value), ...counts, version: Math.max(version, config.version) };
+    }
+    let { edits } = this.#state;
+    for (const { key, value, names } of written) {
+      // A field that was corrected during the write is now a change of the written value.
+      const shown = this.of<Thing>(key) ?? value;
+      for (const name of names)
+        edits =
+          edits.edit(key, name)?.raw === undefined
+            ? edits.drop(key, name).set(config, key, name, shown[name])
+            : edits.hold(config, { key, name });
+    }
+    edits = edits.rebase(config);
+    this.#set({ config, edits, clashes: edits.clashes(config) });
+  }
+
   /**
    * Writes an object and returns the version of the configuration with it, or 0 if that has unread changes of others.
    * The server does not check the version of a write without effect.
    */
   async #write(key: Key, value: Thing): Promise<number> {
-    let { version } = this.#config;
+    let version = Math.max(this.#config.version, this.#written.at(-1)?.version ?? 0);
     let unread = false;
     for (const { cmd, body } of this.#commands(key, value)) {
       const sent = cmd === 'put_member' ? body : { ...body, expect: version };
@@ -350,12 +369,12 @@ export class SettingsEditor {
 
   #refuse(key: Key, error: unknown): void {
     const name = error instanceof Refusal ? this.#about(key, error) : '';
-    const said = error instanceof Refusal && error.code === 'invalid' ? invalidText(error) : errorText(error);
+    const who = String(this.of<Thing>(key)?.name ?? idOf(key));
+    const said = error instanceof Refusal ? refusalText(error, who) : errorText(error);
     try {
       this.#set({ edits: this.#state.edits.refuse(this.#config, key, name, said) });
     } catch {
       // There is no control for that field, so the save bar shows the error.
-      const who = String(this.of<Thing>(key)?.name ?? idOf(key));
       this.#set({ refused: `${who}: ${errorText(error)}` });
     }
   }
@@ -397,4 +416,9 @@ export class SettingsEditor {
     this.#state = { ...this.#state, ...change };
     for (const listener of this.#listeners) listener();
   }
+}
+
+function refusalText(error: Refusal, name: string): string {
+  if (error.code === 'last_administrator') return t('lastAdministrator', { name });
+  return error.code === 'invalid' ? invalidText(error) : errorText(error);
 }
