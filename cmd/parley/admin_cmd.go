@@ -41,7 +41,7 @@ func (c folderClient) call(ctx context.Context, path string, r admin.OperatorReq
 // adminLinkCmd is `parley admin link`.
 type adminLinkCmd struct {
 	folderClient
-	Login string `arg:"" optional:"" help:"Sign-in name of any agent. Default: the only administrator."`
+	Login string `arg:"" optional:"" help:"Username of any agent. Default: the only administrator."`
 	JSON  bool   `name:"json" help:"Print one JSON object."`
 }
 

@@ -101,5 +101,5 @@ test('the wall follows 100 changes of status a second', async () => {
       await page.screenshot({ path: `${process.env.SHOTS}/wall-${name}.png` });
     }
   for (const agent of working) await agent.call('presence', { state: 'not_accepting' });
-  await page.getByRole('button', { name: /^Not accepting, 20\d$/ }).waitFor();
+  await page.getByRole('button', { name: /^Away, 20\d$/ }).waitFor();
 });
