@@ -128,3 +128,36 @@ func TestWallDisplayHasTheRatingsOfTheLastHour(t *testing.T) {
 		}
 	})
 }
+
+// A display counts a breach as soon as the target is overdue, in each status, and has the goal and the threshold in effect.
+func TestWallDisplayCountsBreaches(t *testing.T) {
+	inCentreWith(t, true, func(h *testCentre) {
+		admin, agent := h.agent(3), h.agent(0)
+		done[protocol.PutRuleOK](admin, "put_policy", protocol.Policy{Name: "VIP", FirstReplyMS: 20_000, CalendarHours: true})
+		h.pass(time.Second)
+		var convs [4]string
+		for n := range convs {
+			_, convs[n] = h.talk()
+		}
+		h.pass(time.Second)
+		for _, conv := range convs[2:] {
+			done[protocol.Empty](agent, "pick", protocol.OfConv{Conv: conv})
+		}
+		queues := []string{admin.row(convs[0]).Queue.ID}
+		link := done[protocol.LinkOK](admin, "make_display", protocol.Team{Queues: queues}).Link
+		expect := func(when string, breached int) {
+			t.Helper()
+			ok := must[protocol.DisplayOK](t, h.rest("display", protocol.Display{Link: link, Queues: queues}, "", ""))
+			if q := ok.Queues[0]; ok.Partial || q.Breached != breached || q.ServiceLevelGoal != 80 || q.ServiceLevelMS != q.ReplyMS {
+				t.Errorf("%s: %+v, want %d breached", when, ok, breached)
+			}
+		}
+		expect("before the target", 0)
+		h.pass(20 * time.Second)
+		expect("after the target", 4)
+		done[protocol.Empty](agent, "set_status", map[string]any{"conv": convs[2], "status": "pending"})
+		done[protocol.SendOK](agent, "send", protocol.Send{Conv: convs[3], Text: "Hello"})
+		h.pass(5 * time.Second)
+		expect("one is pending, and one has a reply", 3)
+	})
+}

@@ -23,6 +23,7 @@ type DisplayOK struct {
 	Lately       Share          `json:"lately" doc:"service level of the last 30 minutes"`
 	Satisfaction Share          `json:"satisfaction" doc:"good ratings since midnight"`
 	LastHour     Share          `json:"last_hour" doc:"good ratings of the last hour"`
+	Partial      bool           `json:"partial,omitempty" doc:"part of the cluster did not answer, so breached may be too low"`
 }
 
 // DisplayQueue is a queue on a wall display.
@@ -33,6 +34,11 @@ type DisplayQueue struct {
 	ReplyMS     int64  `json:"reply_ms" doc:"who waits for longer is late"`
 	Accepting   int    `json:"accepting"`
 	Closed      bool   `json:"closed,omitempty"`
+
+	Tickets          int   `json:"tickets,omitempty" doc:"that wait"`
+	Breached         int   `json:"breached,omitempty" doc:"conversations of any status whose reply_due or resolve_due has come"`
+	ServiceLevelGoal int32 `json:"service_level_goal,omitempty" doc:"in percent"`
+	ServiceLevelMS   int64 `json:"service_level_ms,omitempty" doc:"the threshold of the service level"`
 }
 
 // Share is a part of a number.

@@ -384,6 +384,9 @@ type QueueRow struct {
 	Manages         bool      `json:"manages,omitempty" doc:"the agent may use shut_queue"`
 	Lacks           []Lack    `json:"lacks,omitempty" doc:"up to 10 sets of skills, the one with the most conversations first"`
 
+	ServiceLevelGoal int32 `json:"service_level_goal,omitempty" doc:"the goal in effect, in percent; left out by nodes before cluster version 5"`
+	ServiceLevelMS   int64 `json:"service_level_ms,omitempty" doc:"the threshold in effect; likewise"`
+
 	Thresholds *Thresholds `json:"thresholds,omitempty" doc:"the queue's settings alert_*; left out if none is set"`
 }
 

@@ -14,6 +14,7 @@ import (
 	"parley/engine/agent"
 	"parley/engine/event"
 	"parley/engine/id"
+	"parley/engine/listing"
 	"parley/engine/msg/agt"
 	"parley/engine/msg/que"
 	"parley/engine/report"
@@ -169,6 +170,12 @@ func displayFigures(ctx context.Context, e *service.Env, maker id.ID, queues []i
 			ok.Free += int(max(0, v.Limit-v.Workload))
 		}
 	}
+	open, partial := index.List.Ask(ctx, e.Backend, &listing.Query{Viewer: maker.Bytes(), Readable: true, Sla: listing.Sla_OVERDUE, Backlog: true, Now: now.UnixMilli(), Limit: 1})
+	ok.Partial = partial // no error, because a node of an earlier release does not know this query
+	breached := map[id.ID]int{}
+	for _, r := range open.Backlog {
+		breached[id.FromBytes(r.Queue)] += int(r.Overdue)
+	}
 	for _, q := range queues {
 		d, err := service.ViewOf[*que.Digest](ctx, e.Backend, id.Ref{Kind: id.Queue, ID: q})
 		if err != nil {
@@ -176,7 +183,7 @@ func displayFigures(ctx context.Context, e *service.Env, maker id.ID, queues []i
 		}
 		row := wire.QueueRow(q, d, c, func(a id.ID) *agt.View { return agents[a] })
 		ok.Queues = append(ok.Queues, protocol.DisplayQueue{Name: row.Name, Waiting: row.Waiting, OldestSince: row.OldestSince, ReplyMS: row.ReplyMS, Accepting: row.Accepting,
-			Closed: !c.Hours(q, zone.OrUTC).OpenAt(now)})
+			Closed: !c.Hours(q, zone.OrUTC).OpenAt(now), Tickets: row.Tickets, Breached: breached[q], ServiceLevelGoal: row.ServiceLevelGoal, ServiceLevelMS: row.ServiceLevelMS})
 	}
 	midnight := report.DayStart(now, zone.OrUTC(c.Settings.GetZone()))
 	for _, of := range []struct {

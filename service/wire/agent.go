@@ -78,6 +78,7 @@ func QueueRow(queue id.ID, d *que.Digest, c *centre.Config, agent func(id.ID) *a
 		ReplyMS:  c.Queue(queue).ReplyLimit().Milliseconds(),
 		Assigned: int(d.GetAssigned()), Ended: int(d.GetEnded()), First: []protocol.Waiting{},
 		Tickets: int(d.GetTickets()), OldestTicket: d.GetOldestTicket(), Thresholds: thresholds(c.Queue(queue)),
+		ServiceLevelGoal: c.Queue(queue).ServiceLevelTarget(), ServiceLevelMS: c.Queue(queue).ServiceLevelThreshold().Milliseconds(),
 	}
 	for _, e := range d.GetFirst() {
 		r.First = append(r.First, protocol.Waiting{

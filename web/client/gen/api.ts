@@ -6168,6 +6168,8 @@ export interface components {
             last_hour: components["schemas"]["Share"];
             /** @description service level of the last 30 minutes */
             lately: components["schemas"]["Share"];
+            /** @description part of the cluster did not answer, so breached may be too low */
+            partial?: boolean;
             queues: components["schemas"]["DisplayQueue"][];
             /** @description good ratings since midnight */
             satisfaction: components["schemas"]["Share"];
@@ -6177,6 +6179,11 @@ export interface components {
         DisplayQueue: {
             /** Format: int64 */
             accepting: number;
+            /**
+             * Format: int64
+             * @description conversations of any status whose reply_due or resolve_due has come
+             */
+            breached?: number;
             closed?: boolean;
             name: string;
             /** Format: int64 */
@@ -6186,6 +6193,21 @@ export interface components {
              * @description who waits for longer is late
              */
             reply_ms: number;
+            /**
+             * Format: int32
+             * @description in percent
+             */
+            service_level_goal?: number;
+            /**
+             * Format: int64
+             * @description the threshold of the service level
+             */
+            service_level_ms?: number;
+            /**
+             * Format: int64
+             * @description that wait
+             */
+            tickets?: number;
             /** Format: int64 */
             waiting: number;
         };
@@ -11762,6 +11784,16 @@ export interface components {
              * @description after this wait for an agent or an answer a conversation is late
              */
             reply_ms: number;
+            /**
+             * Format: int32
+             * @description the goal in effect, in percent; left out by nodes before cluster version 5
+             */
+            service_level_goal?: number;
+            /**
+             * Format: int64
+             * @description the threshold in effect; likewise
+             */
+            service_level_ms?: number;
             /** @description the queue's settings alert_*; left out if none is set */
             thresholds?: components["schemas"]["Thresholds"];
             /**
