@@ -82,7 +82,7 @@ func wallSubscriptions(team string) []protocol.Subscribe {
 		rows(protocol.List{Score: "bad", RatedSince: midnight(), Team: team, Limit: new(50)}),
 		rows(protocol.List{Sort: "unanswered", Kind: "live", Ended: new(false)}),
 		slowRows(protocol.List{Sort: "unanswered", Kind: "ticket", Ended: new(false)}),
-		slowRows(protocol.List{Column: "started", Ended: new(false)}),
+		subscription("list", protocol.List{Sort: "due", Ended: new(false), Backlog: true, CountLimit: 1}, "rows", "backlog"),
 		subscription("list", protocol.List{Unsent: true, Column: "started", Limit: new(200)}, "rows", "more"),
 		subscription("mailboxes", protocol.Empty{}),
 	}

@@ -21,7 +21,7 @@ after(() => place.close());
 test('the wall keeps its layout with tickets and a queue that is late and closed', async () => {
   const { page } = one;
   await page.locator('.kpi', { hasText: 'Tickets' }).waitFor();
-  await page.locator('.kpi', { hasText: 'Service level' }).getByText('without those who still wait').waitFor();
+  await page.locator('.kpi', { hasText: 'Service level' }).getByText('excludes chats that still wait').waitFor();
   assert.equal(await page.locator('.kpis').evaluate((at) => getComputedStyle(at).textDecorationLine), 'none');
   assert.ok(await page.locator('.wallq').evaluate((at) => at.scrollWidth <= at.clientWidth));
 });

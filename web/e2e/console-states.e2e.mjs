@@ -61,7 +61,7 @@ test('an offer on another page, and the wall as a table', async () => {
   const ines = await place.open('/wall', { self: 'Ines' });
   await ines.page.locator('.agc').first().waitFor();
   await ines.page.getByRole('button', { name: 'Table' }).click();
-  await ines.page.getByRole('heading', { name: 'Figures' }).waitFor();
+  await ines.page.getByRole('heading', { name: 'Metrics' }).waitFor();
   await accessibleInBothSchemes(ines, 'wall as a table');
   await ines.leave();
 });

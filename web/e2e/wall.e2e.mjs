@@ -35,15 +35,15 @@ test('everyday: conversations that need action: the longest wait first, taken ov
   const row = (name) => feed.getByRole('listitem').filter({ hasText: name });
   await row('Tomasz').getByText('has been waiting in Sales for longer than 1:00').waitFor();
   await row('Anna-Lena').waitFor();
-  const waits = (await feed.locator('li[data-conv^=cnv_] > .meta.num').allTextContents())
+  const waits = (await feed.locator('li[data-conv^=cnv_]:not(:has(.chip)) > .meta.num').allTextContents())
     .map((text) => text.match(/(\d+):(\d\d)/))
     .map(([, m, s]) => m * 60 + Number(s));
-  assert.ok(waits.length >= 3, `${waits.length} rows`);
+  assert.ok(waits.length >= 2, `${waits.length} rows`);
   assert.deepEqual(
     waits,
     waits.toSorted((a, b) => b - a),
   );
-  await row('Anna-Lena').getByText('is waiting for an answer from Marta').waitFor();
+  await row('Anna-Lena').getByText('is waiting for a reply from Marta').waitFor();
   await row('Anna-Lena')
     .getByText(/^\d+:\d\d so far$/)
     .waitFor();
@@ -65,6 +65,49 @@ test('everyday: conversations that need action: the longest wait first, taken ov
   await row('Anna-Lena').getByRole('button', { name: 'Take over' }).click();
   await page.waitForURL(`**/c/${one.numbers.anna}?id=${one.anna}`);
   await one.box.and(page.locator(':focus')).waitFor();
+  await one.leave();
+});
+
+test('ci: breaches of waiting chats show at once, and inboxes that share a queue have their own numbers', async () => {
+  const chats = [];
+  const one = await place.open('/wall', {
+    self: 'Ines',
+    calm: true,
+    async before({ centre, ids }) {
+      const { Lindiwe, Marta, Jonas } = centre.agents;
+      for (const agent of [Marta, Jonas]) await agent.call('presence', { state: 'not_accepting' });
+      await centre.put('queue', 'Support', { service_level_goal: 90, service_level_ms: 20_000 });
+      const outlet = (await Lindiwe.call('put_inbox', { name: 'Outlet', queue: ids.support, anonymous: true })).id;
+      for (const [name, inbox] of Object.entries({ Ada: ids.shop, Bo: ids.shop, Cy: outlet })) {
+        const customer = await centre.customer(inbox);
+        const { conv } = await customer.call('start', { text: 'Hello', name, email: `${name}@example.org` });
+        chats.push({ customer, conv });
+      }
+    },
+  });
+  const { page, centre } = one;
+  const support = page.getByRole('row', { name: /^Support/ });
+  await support.getByText('nobody online').waitFor();
+  await support.getByText('goal: 90% in 20 sec').waitFor();
+  await centre.agents.Lindiwe.call('put_policy', { name: 'VIP', first_reply_ms: 10_000, calendar_hours: true });
+  for (const { customer, conv } of chats.slice(0, 2)) await customer.call('send', { conv, text: 'Anybody there?' });
+  const feed = page.getByRole('region', { name: /^Needs attention/ });
+  await feed.getByText('SLA breached: VIP').nth(1).waitFor();
+  await page.locator('.kpi.is-bad', { hasText: /^SLA breached[23]/ }).waitFor();
+  await support.locator('.chip', { hasText: 'SLA breached' }).waitFor();
+  await accessible(one, 'the live dashboard with breaches');
+
+  await page.getByRole('button', { name: 'By inbox' }).click();
+  await page.getByRole('link', { name: '2 waiting in Nordlicht Outdoor' }).waitFor();
+  await page.getByRole('link', { name: '1 waiting in Outlet' }).waitFor();
+  await page.getByRole('button', { name: 'Table', exact: true }).click();
+  const [file] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: /CSV/ }).click()]);
+  assert.match(readFileSync(await file.path(), 'utf8'), /^\uFEFFInbox,Waiting,.*\r\n(.*\r\n)*Outlet,1,/);
+  await page.getByRole('combobox', { name: 'Inbox' }).selectOption('Nordlicht Outdoor');
+  await page.reload();
+  await page.getByRole('link', { name: '2 waiting in Support' }).waitFor();
+  await page.getByRole('link', { name: '2 breached in Support' }).click();
+  await until(async () => (await page.locator('.arow', { hasText: /Ada|Bo|Cy/ }).count()) === 2, 'the two breaches');
   await one.leave();
 });
 
@@ -130,7 +173,7 @@ test('the service level, and a sound when a queue goes past its limit', async ()
   const figure = page.locator('.kpi', { hasText: 'Service level' });
   await figure.getByText(/^last 30 min: \d+%$/).waitFor();
   assert.match(await figure.textContent(), /100%/, 'everybody who has an agent got one at once');
-  const sound = page.getByRole('button', { name: 'Sound when a queue is late' });
+  const sound = page.getByRole('button', { name: 'Play a sound' });
   await sound.click();
   await page
     .locator('button[aria-pressed=true]', { has: page.locator('svg') })
@@ -245,7 +288,7 @@ test('a bookmark with a name and queues shows these queues and their agents', as
     [],
     'no figure opens more than the team has',
   );
-  await page.locator('.kpi', { hasText: 'Free slots' }).click();
+  await page.locator('.kpi', { hasText: 'Free capacity' }).click();
   await page.waitForURL('**/wall?*state=accepting*');
   await page.goto(`${one.url}/wall?queues=${ids.sales},${ids.support}`);
   await page.locator('div.kpi', { hasText: 'Abandoned' }).waitFor();
@@ -264,9 +307,9 @@ test('ci: a wall display shows the figures of a queue without signing in, until 
   await page.getByRole('button', { name: 'All queues' }).click();
   await page.getByLabel('Title of the display').fill('Shop & Sales');
   await page.getByRole('checkbox', { name: 'Sales' }).check();
-  await page.getByRole('button', { name: 'Make a link' }).click();
+  await page.getByRole('button', { name: 'Create link' }).click();
   const address = await page.getByRole('textbox', { name: 'Link for a wall display' }).inputValue();
-  await page.getByRole('button', { name: /^End Shop & Sales / }).waitFor();
+  await page.getByRole('button', { name: /^Revoke Shop & Sales / }).waitFor();
   await accessible(one, 'a new link for a wall display');
   if (process.env.SHOTS) await page.screenshot({ path: `${process.env.SHOTS}/wall-link.png` });
 
@@ -295,9 +338,9 @@ test('ci: a wall display shows the figures of a queue without signing in, until 
   await display.getByText('Orders').first().waitFor();
   assert.equal(requests, 1, 'the server has sent the change');
 
-  await page.getByRole('button', { name: /^End / }).click();
-  await page.getByRole('button', { name: /^End / }).waitFor({ state: 'detached' });
-  await display.getByText('This link does not work any more').waitFor();
+  await page.getByRole('button', { name: /^Revoke / }).click();
+  await page.getByRole('button', { name: /^Revoke / }).waitFor({ state: 'detached' });
+  await display.getByText('This link no longer works').waitFor();
   await screen.close();
   await one.leave();
 });
@@ -341,7 +384,7 @@ test('the figures of yesterday are not on the wall', async () => {
 test('a supervisor sets a threshold, and is alerted on the wall and on other pages', async () => {
   const one = await place.open('/wall', { self: 'Ines' });
   const { page, centre } = one;
-  await page.getByRole('button', { name: 'Thresholds' }).click();
+  await page.getByRole('button', { name: 'Alert thresholds' }).click();
   await page.getByRole('menuitem', { name: 'Sales' }).click();
   await page.getByLabel('Queue size alert').fill('3');
   if (process.env.SHOTS) await page.screenshot({ path: `${process.env.SHOTS}/thresholds.png` });
@@ -375,7 +418,7 @@ test('tickets have an age, and old ones are named; a closed queue is one line wi
   const feed = page.getByRole('region', { name: /^Needs attention/ });
   await feed
     .getByRole('listitem')
-    .filter({ hasText: 'jana@example.org has been waiting for an answer to a ticket in Support.' })
+    .filter({ hasText: 'jana@example.org is waiting for a reply to a ticket in Support.' })
     .waitFor();
   await page
     .locator('.kpi', { hasText: 'Tickets' })

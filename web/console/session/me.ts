@@ -43,7 +43,8 @@ export function waitingIn(queues: readonly QueueView[] | null, queue?: string): 
 }
 
 /** Whether a queue is closed and nobody accepts its conversations, so that they have to wait until it opens. */
-export const unattendable = (q: QueueView | undefined): boolean => q?.closed === true && q.accepting === 0;
+export const unattendable = (q: Pick<QueueView, 'closed' | 'accepting'> | undefined): boolean =>
+  q?.closed === true && q.accepting === 0;
 
 /** The limit of a queue that is not known yet, which is also the default. */
 const REPLY_MS = 3 * 60_000;

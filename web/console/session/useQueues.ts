@@ -11,3 +11,10 @@ export function activeQueues({ centre, properties }: Pick<State, 'centre' | 'pro
 export function useActiveQueues(): Named[] {
   return activeQueues({ centre: useLiveState((s) => s.centre), properties: useLiveState((s) => s.properties) });
 }
+
+/** Returns the queues that are not archived and whose conversations the agent does not see. The page must watch the queues. */
+export function useHiddenQueues(): Named[] {
+  const seen = useLiveState((s) => s.queues);
+  const ids = new Set(seen?.map((q) => q.id));
+  return useActiveQueues().filter((q) => seen !== null && !ids.has(q.id));
+}

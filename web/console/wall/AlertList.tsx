@@ -6,11 +6,11 @@ import { useMailState } from '../conversation/SendNow';
 import { clock } from '../format/clock';
 import { convPath } from '../lists/buckets';
 import { takes } from '../lists/groups';
-import type { ListQuery } from '../lists/listTypes';
+import type { ListQuery, ListRow } from '../lists/listTypes';
 import { useStableRows } from '../lists/useStableRows';
 import { useLive, useLiveState } from '../session/context';
 import { errorText } from '../session/errorText';
-import type { QueueView, WallSummary } from '../session/me';
+import type { QueueView } from '../session/me';
 import { allows, allowsAdministrator } from '../session/role';
 import { MoveAll, SetState } from '../supervise/lazyState';
 import { Icon, iconOf } from '../ui/Icon';
@@ -19,20 +19,18 @@ import { Skeleton } from '../ui/Placeholders';
 import { PopMenu } from '../ui/PopMenu';
 import { rich } from '../ui/rich';
 import { type Alert, type Hint, hints, type Unattended, unattended } from './alerts';
+import { sumOf } from './backlog';
+import { listLink } from './links';
 import { t } from './locales';
 import { mailAlerts } from './mailAlerts';
+import type { WallState } from './tiles';
 import { useRows } from './useRows';
-import { presenceLink, type Scope, showsConversation } from './useScope';
+import { presenceLink, showsConversation } from './useScope';
 import { statesOf, useAlsoWatched } from './useWallAgents';
 
 const CHATS: ListQuery = { sort: 'unanswered', kind: 'live', ended: false };
 const TICKETS: ListQuery = { sort: 'unanswered', kind: 'ticket', ended: false };
-/**
- * The oldest first, because only the first page is read: those that should have been resolved, also if nobody waits for
- * an answer.
- */
-const UNRESOLVED: ListQuery = { ended: false, column: 'started' };
-/** Tickets get old within a day, and the times for resolving are long, so these lists need not follow each message. */
+/** Tickets get old within a day, so their list does not need to follow each message. */
 const SLOW = { pauseMs: 15_000 };
 
 /** Old tickets that are named; a link leads to the others. */
@@ -41,54 +39,44 @@ const TICKETS_MOST = 5;
 const PAGE = 30;
 
 /**
- * Figures beyond their thresholds, problems with e-mail, which no tile shows, then conversations that need action, the
- * longest wait first, then queues and agents.
+ * Breached conversations, metrics beyond their thresholds, problems with e-mail, which no tile shows, then other
+ * conversations that need action, then queues and agents. `due` has the conversations with the least time left.
  */
-export function AlertList({
-  queues,
-  summary,
-  scope,
-  breaches,
-  now,
-}: {
-  queues: readonly QueueView[];
-  summary: WallSummary;
-  scope: Scope | undefined;
-  /** Figures that are beyond their thresholds. */
-  breaches: readonly Hint[];
-  now: number;
-}) {
-  const chats = useRows(CHATS);
-  const tickets = useRows(TICKETS, SLOW);
-  const unresolved = useRows(UNRESOLVED, SLOW);
+export function AlertList({ state, due }: { state: WallState; due: readonly ListRow[] }) {
+  const { queues, summary, scope, inbox, exceeded, access, backlog, now } = state;
+  const chats = useRows({ ...CHATS, inbox });
+  const tickets = useRows({ ...TICKETS, inbox }, SLOW);
   // The supervisor of a team gets its conversations in other queues only with this filter.
-  const ofTeam = useRows(scope?.team ? { sort: 'unanswered', ended: false, team: scope.team } : null, SLOW);
+  const ofTeam = useRows(scope?.team ? { sort: 'unanswered', ended: false, team: scope.team, inbox } : null, SLOW);
   const administrator = allowsAdministrator('config.edit');
   const [held, hold] = useState(false);
   const shown = useRef<Unattended[]>([]);
   const hinted = useRef<Hint[]>([]);
-  const breached = useRef(breaches);
-  if (!held) breached.current = breaches;
-  const mailNow = useMailState({ queues: scope?.queues });
+  const figuresShown = useRef(exceeded);
+  if (!held) figuresShown.current = exceeded;
+  const mailNow = useMailState({ inbox, queues: scope?.queues });
   const mailShown = useRef(mailNow);
   if (!held) mailShown.current = mailNow;
   const agents = useLiveState((s) => s.agents);
   const [search] = useSearchParams();
   if (!held) hinted.current = hints(queues, statesOf(summary.alerts, agents), (p) => presenceLink(search, p));
-  const listed = [ofTeam, unresolved, chats, tickets].flatMap((list) => list.value?.rows ?? []);
+  const listed = [...[ofTeam, tickets, chats].flatMap((list) => list.value?.rows ?? []), ...due];
   const inScope = [...new Map(listed.map((r) => [r.conv, r])).values()].filter((r) => showsConversation(scope, r));
   const owners = inScope.flatMap((r) => (r.owner && r.unanswered_since !== undefined ? r.owner.id : []));
   useAlsoWatched(owners);
   if (!held) shown.current = unattended(inScope, queues, statesOf(owners, agents), now);
-  const old = shown.current.filter((of) => of.row.kind === 'ticket');
+  const old = shown.current.filter((of) => of.row.kind === 'ticket' && !of.breached);
   const rest = new Set(old.slice(TICKETS_MOST));
   const late = shown.current.filter((of) => !rest.has(of));
   const others = hinted.current;
-  const figures = breached.current;
+  const figures = figuresShown.current;
   const mail = mailAlerts(mailShown.current, scope, administrator);
   const hands = useStableRows(hold, [...figures, ...mail, ...late, ...others].map((of) => of.key).join());
   const unnamed = summary.more_alerts ?? 0;
-  const urgent = unnamed + figures.length + late.length + mail.length + others.filter((of) => of.tone !== '').length;
+  // The lists have only their first pages, and the wall of a team leaves out what other agents have.
+  const unlisted = held || !backlog ? 0 : Math.max(0, sumOf(backlog).overdue - late.filter((of) => of.breached).length);
+  const urgent =
+    unnamed + unlisted + figures.length + late.length + mail.length + others.filter((of) => of.tone !== '').length;
   const hint = (of: Hint) => (
     <Line key={of.key} need={of} now={now}>
       <Link className="btn sm" to={of.to}>
@@ -99,18 +87,35 @@ export function AlertList({
       {of.move && allows('conversation.assign') && <MoveAll from={of.move} name={of.about} />}
     </Line>
   );
+  const conversation = (of: Unattended) => (
+    <Line key={of.key} need={of} now={now} to={convPath(of.row.number, undefined, undefined, of.row.conv)}>
+      <Acts of={of} queues={queues} done={of.row.kind === 'ticket' ? tickets.refresh : chats.refresh} />
+    </Line>
+  );
   const lines = [
+    ...late.filter((of) => of.breached).map(conversation),
+    ...(unlisted > 0
+      ? [
+          <li key="breached">
+            <span className="gl bad">
+              <Icon name="oct" />
+            </span>
+            <p>{t('moreBreached', { n: unlisted })}</p>
+            <span className="acts meta">
+              <Link className="btn sm" to={listLink('breached', { inbox })}>
+                {t('showBreached')}
+              </Link>
+            </span>
+          </li>,
+        ]
+      : []),
     ...figures.map(hint),
     ...mail.map((of) => (
       <Line key={of.key} need={of} now={now} to={of.to}>
         {of.act}
       </Line>
     )),
-    ...late.map((of) => (
-      <Line key={of.key} need={of} now={now} to={convPath(of.row.number, undefined, undefined, of.row.conv)}>
-        <Acts of={of} queues={queues} done={of.row.kind === 'ticket' ? tickets.refresh : chats.refresh} />
-      </Line>
-    )),
+    ...late.filter((of) => !of.breached).map(conversation),
     ...(rest.size > 0
       ? [
           <li key="tickets">
@@ -119,7 +124,7 @@ export function AlertList({
             </span>
             <p>{t('moreOldTickets')}</p>
             <span className="acts meta">
-              <Link className="btn sm" to="/all?kind=ticket&status=new">
+              <Link className="btn sm" to={listLink('tickets', { inbox })}>
                 {t('showTickets')}
               </Link>
             </span>
@@ -153,9 +158,15 @@ export function AlertList({
         {page.pager}
       </div>
       {lines.length === 0 ? (
-        chats.value || chats.error ? (
+        (chats.value || chats.error) && (backlog || state.backlogFailed) ? (
           <p className="meta" style={{ padding: 16 }}>
-            {t('nothingNeedsYou')}
+            {t(
+              state.backlogFailed
+                ? 'breachesUnknown'
+                : access === 'all'
+                  ? 'nothingNeedsYou'
+                  : 'nothingReadableNeedsYou',
+            )}
           </p>
         ) : (
           <Skeleton rows={2} height={60} />
@@ -179,7 +190,17 @@ export function Line({ need, now, to, children }: { need: Alert; now: number; to
       <span className={`gl ${need.tone}`}>
         <Icon name={iconOf(need.icon)} />
       </span>
-      <p>{rich(need.words, { name: to ? <Link to={to}>{name}</Link> : name })}</p>
+      <p>
+        {rich(need.words, { name: to ? <Link to={to}>{name}</Link> : name })}
+        {need.breached && (
+          <>
+            {' '}
+            <span className="chip bad">
+              <bdi>{need.breached}</bdi>
+            </span>
+          </>
+        )}
+      </p>
       {need.since !== undefined && (
         <span className="meta num">{t(need.lasts ? 'waitedSoFar' : 'ago', { time: clock(now - need.since) })}</span>
       )}

@@ -3,19 +3,39 @@ import { type CSSProperties, useEffect, useState } from 'react';
 import { useLocation, useSearchParams } from 'react-router';
 import { clock } from '../format/clock';
 import { t as main, tag } from '../i18n';
-import { lateness } from '../lists/ListRow';
 import { Bell } from '../notifications/sound';
 import { useNow } from '../session/context';
 import { linkOf } from '../session/session';
 import { Icon } from '../ui/Icon';
-import { Empty, Skeleton } from '../ui/Placeholders';
+import { Empty, Skeleton, UNKNOWN } from '../ui/Placeholders';
+import { StatusName } from './cells';
 import { followDisplay } from './followDisplay';
-import { count, t } from './locales';
-import { MARK, type Tone, WORD } from './Queues';
-import { lastHour, percentOrNone } from './Tables';
+import { t } from './locales';
+import { statusOf, waitTone } from './status';
+import { TileList } from './TileList';
+import { breachedTile, longestWaitTile, satisfactionTile, serviceLevelTile, type Tile, waitingTile } from './tiles';
 import { useLateSound } from './useLateSound';
 
-const share = (s: DisplayOK['today']) => percentOrNone(s.of ? s.count / s.of : undefined);
+const answered = ({ count: within, of: all }: DisplayOK['today']) => ({ within, all });
+
+function displayTiles(ok: DisplayOK, queues: DisplayOK['queues'], now: number): Tile[] {
+  const breached = queues.reduce((n, q) => n + (q.breached ?? 0), 0);
+  const unserved = queues.some((q) => !q.closed && q.waiting > 0);
+  const { within: good, all } = answered(ok.satisfaction);
+  return [
+    waitingTile(queues, now),
+    longestWaitTile(queues, now),
+    breachedTile(ok.partial && breached === 0 ? undefined : breached, ok.partial === true),
+    serviceLevelTile(queues, { today: answered(ok.today), lately: answered(ok.lately) }, now),
+    {
+      name: t('accepting'),
+      value: String(ok.accepting),
+      tone: unserved && ok.accepting === 0 ? 'bad' : unserved && ok.free === 0 ? 'warn' : '',
+      lines: [ok.accepting === 0 ? t('nobodyAccepts') : `${t('freeSlots')}: ${ok.free}`],
+    },
+    satisfactionTile({ all, good, lately: answered(ok.last_hour) }),
+  ];
+}
 
 /**
  * The figures of some queues on a screen without sign-in. The secret of its link is in the fragment of the address, which
@@ -40,11 +60,15 @@ export function Display() {
     [hash, title, ids],
   );
   const ok = shown?.ok;
-  const queues = (ok?.queues ?? []).map((q) => {
-    const wait = q.oldest_since === undefined ? 0 : now - q.oldest_since;
-    return { ...q, wait, tone: (q.oldest_since === undefined || q.closed ? '' : lateness(wait, q.reply_ms)) as Tone };
-  });
-  useLateSound(bell, sound, ok && queues.filter((q) => q.tone === 'bad').map((q) => q.name));
+  const queues = (ok?.queues ?? []).map((q) => ({ ...q, breached: q.breached ?? (ok?.partial ? undefined : 0) }));
+  useLateSound(
+    bell,
+    sound,
+    ok && [
+      ...queues.filter((q) => waitTone(q, now) === 'bad').map((q) => q.name),
+      ...queues.filter((q) => q.breached).map((q) => `breached ${q.name}`),
+    ],
+  );
   useEffect(() => {
     document.title = `${title || t('wall')} · parley`;
   }, [title]);
@@ -57,51 +81,6 @@ export function Display() {
         </Empty>
       </main>
     );
-  const worst = queues.some((q) => q.tone === 'bad') ? 'bad' : queues.some((q) => q.tone === 'warn') ? 'warn' : '';
-  const longest = queues.filter((q) => !q.closed && q.oldest_since !== undefined).sort((a, b) => b.wait - a.wait)[0];
-  const unserved = queues.some((q) => !q.closed && q.waiting > 0);
-  // The last part says that the tone is not about lateness, and so has no word of its own.
-  const figures: [name: string, value: string, words: string, tone: Tone, plain?: boolean][] = ok
-    ? [
-        [main('statusWaiting'), String(queues.reduce((n, q) => n + q.waiting, 0)), '', worst],
-        [t('waitLongest'), longest ? clock(longest.wait) : t('noneNow'), longest?.name ?? '', longest?.tone ?? ''],
-        [
-          t('serviceLevel'),
-          share(ok.today),
-          ok.today.of
-            ? worst === 'bad'
-              ? t('lateNotCounted')
-              : t('lastHalfHour', { share: share(ok.lately) })
-            : t('noChatsYet'),
-          '',
-        ],
-        [
-          t('accepting'),
-          String(ok.accepting),
-          ok.accepting === 0 ? t('nobodyAccepts') : '',
-          unserved && ok.accepting === 0 ? 'bad' : '',
-          true,
-        ],
-        [
-          t('freeSlots'),
-          String(ok.free),
-          ok.free > 0 ? '' : t(ok.accepting === 0 ? 'nobodyAccepts' : 'allInUse'),
-          unserved && ok.free === 0 ? 'warn' : '',
-          true,
-        ],
-        [
-          t('satisfaction'),
-          share(ok.satisfaction),
-          [
-            ok.satisfaction.of ? count('ratingsToday', ok.satisfaction.of) : t('noRatings'),
-            lastHour({ all: ok.satisfaction.of, lately: { within: ok.last_hour.count, all: ok.last_hour.of } }),
-          ]
-            .filter(Boolean)
-            .join('; '),
-          '',
-        ],
-      ]
-    : [];
   return (
     <div className="app full wall-display" style={{ '--rows': queues.length + 1 } as CSSProperties}>
       <main className="sheet">
@@ -145,25 +124,7 @@ export function Display() {
             )
           ) : (
             <>
-              <ul className="card kpis six">
-                {figures.map(([name, value, words, tone, plain]) => (
-                  <li key={name}>
-                    <div className={`kpi ${tone && `is-${tone}`}`}>
-                      <span className="k">{name}</span>
-                      <span className="v">{value}</span>
-                      <span className={`w ${tone ? `t-${tone}` : 'q'}`}>
-                        {tone && (
-                          <>
-                            <Icon name={MARK[tone]} />
-                            {!plain && <span>{t(WORD[tone])}</span>}
-                          </>
-                        )}{' '}
-                        <bdi>{words}</bdi>
-                      </span>
-                    </div>
-                  </li>
-                ))}
-              </ul>
+              <TileList tiles={displayTiles(ok, queues, now)} />
               <section className="card wallq">
                 <table className="tbl blocks">
                   <thead>
@@ -171,6 +132,7 @@ export function Display() {
                       <th>{t('queue')}</th>
                       <th className="r">{main('statusWaiting')}</th>
                       <th className="r">{t('oldest')}</th>
+                      <th className="r">{t('breachedNow')}</th>
                       <th className="r">{t('accepting')}</th>
                     </tr>
                   </thead>
@@ -179,12 +141,7 @@ export function Display() {
                       <tr key={q.name}>
                         <td>
                           <span className="q-name">
-                            <Icon
-                              name={q.closed ? 'moon' : MARK[q.tone]}
-                              className={q.tone ? `t-${q.tone}` : q.closed ? '' : 't-ok'}
-                            />
-                            <bdi className="cut">{q.name}</bdi>
-                            {q.tone && <span className={`chip ${q.tone}`}>{t(WORD[q.tone])}</span>}
+                            <StatusName status={statusOf([q], now)} name={q.name} />
                             {q.closed && <span className="chip">{main('statusClosed')}</span>}
                           </span>
                         </td>
@@ -192,7 +149,10 @@ export function Display() {
                           {q.waiting}
                         </td>
                         <td className="r" data-of={t('oldest')}>
-                          {q.oldest_since === undefined ? t('noneNow') : clock(q.wait)}
+                          {q.oldest_since === undefined ? t('noneNow') : clock(now - q.oldest_since)}
+                        </td>
+                        <td className="r" data-of={t('breachedNow')}>
+                          {q.breached ?? UNKNOWN}
                         </td>
                         <td className="r" data-of={t('accepting')}>
                           {q.accepting}

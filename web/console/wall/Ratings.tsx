@@ -14,13 +14,13 @@ const LATELY_MS = 3_600_000;
 const RATED_TODAY = '/all?status=rated';
 
 /** Returns today's ratings of a scope, or of all queues that the reader sees; null while they are not known. */
-export function useRatings(scope: Scope | undefined): Ratings | null {
+export function useRatings(scope: Scope | undefined, inbox: string | undefined): Ratings | null {
   const team = scope?.team;
   const centreDay = useCentreDay();
   const day = scope?.query === null ? null : centreDay;
-  const today = useFigures('satisfaction', day, team);
-  const lately = useFigures('satisfaction', day && LATELY_MS, team);
-  const bad = useRows(day && { score: 'bad', rated_since: day.since, team, limit: 50 }).value?.rows;
+  const today = useFigures('satisfaction', day, { team, inbox });
+  const lately = useFigures('satisfaction', day && LATELY_MS, { team, inbox });
+  const bad = useRows(day && { score: 'bad', rated_since: day.since, team, inbox, limit: 50 }).value?.rows;
   if (!today || !lately || !bad) return null;
   const sum = (rows: ReportRow[]) => answeredOf(rows.filter((row) => team || showsQueue(scope, row.key!)));
   const { all, within: good } = sum(today);

@@ -1,139 +1,45 @@
 import type { ReactNode } from 'react';
 import { Link } from 'react-router';
-import { clock } from '../format/clock';
-import { csv, saveCsv } from '../files/csv';
-import { percent } from '../format/units';
+import { number } from '../i18n';
 import { useLiveState } from '../session/context';
-import type { Live } from '../session/live';
-import { type AgentView, presenceWord, type QueueView, type WallSummary } from '../session/me';
-import { UNKNOWN } from '../ui/Placeholders';
-import { inHand, type Ratings, satisfaction, serviceLevel, type Totals } from './alerts';
-import { count, t } from './locales';
-import { Queues } from './Queues';
-import type { Breach } from './thresholds';
-import type { ServiceLevel } from './useServiceLevel';
+import { type AgentView, presenceWord, type WallSummary } from '../session/me';
+import { inHand } from './alerts';
+import { t } from './locales';
+import type { Tile } from './tiles';
 import { statesOf } from './useWallAgents';
+
+/** Formats how long a state has lasted, such as `11 min`. As `11:00` it would read as a time of day. */
+function lasted(ms: number): string {
+  const seconds = Math.max(0, Math.floor(ms / 1000));
+  const [minutes, hours] = [Math.floor(seconds / 60), Math.floor(seconds / 3600)];
+  const text = (n: number, unit: string) => number(n, { style: 'unit', unit });
+  if (minutes === 0) return text(seconds, 'second');
+  return hours === 0 ? text(minutes, 'minute') : `${text(hours, 'hour')} ${text(minutes % 60, 'minute')}`;
+}
 
 /** Returns an agent's presence, how long it has lasted, and whether the connection is lost. */
 export function stateOf(a: AgentView, now: number): string {
-  const state = `${presenceWord(a.presence, a.reason)}${a.since ? ` ${clock(now - a.since)}` : ''}`;
+  const word = presenceWord(a.presence, a.reason);
+  const state = a.since ? t('stateFor', { state: word, time: lasted(now - a.since) }) : word;
   return !a.connected && a.presence !== 'offline' ? t('connectionLostState', { state }) : state;
 }
 
-/** Returns a share as a percentage, or the text for a figure that has no value. */
-export function percentOrNone(share: number | undefined): string {
-  return share === undefined ? t('noneNow') : percent(share);
-}
-
-/** The satisfaction of the last hour with the number of ratings; '' if there is none of today either. */
-export function lastHour(ratings: Pick<Ratings, 'all' | 'lately'> | null): string {
-  if (!ratings?.lately.all) return ratings?.all ? t('noRatingsLastHour') : '';
-  return t('ratedLastHour', {
-    share: percentOrNone(ratings.lately.within / ratings.lately.all),
-    n: ratings.lately.all,
-  });
-}
-
-/** Saves the current figures of queues and agents as a CSV file; waits are in whole seconds. */
-export function saveTables(
-  live: Live,
-  queues: readonly QueueView[],
-  agents: AgentView[],
-  service: ServiceLevel | null,
-  now: number,
-): void {
-  const seconds = (since: number | undefined) => (since ? Math.max(0, Math.round((now - since) / 1000)) : '');
-  const today = (queue: string) => {
-    const { within = 0, abandoned = 0, all = 0 } = service?.queues.get(queue) ?? {};
-    return service ? [all ? Number((within / all).toFixed(4)) : '', all - abandoned, abandoned] : ['', '', ''];
-  };
-  const rows = [
-    [
-      t('queue'),
-      t('statusWaiting'),
-      t('oldestSeconds'),
-      t('accepting'),
-      t('freeAgents'),
-      t('serviceLevelToday'),
-      t('answeredToday'),
-      t('abandonedToday'),
-      t('waitingTickets'),
-      t('oldestTicketSeconds'),
-    ],
-    ...queues.map((q) => [
-      q.name,
-      q.waiting,
-      seconds(q.oldest_since),
-      q.accepting,
-      q.free,
-      ...today(q.id),
-      q.tickets ?? 0,
-      seconds(q.oldest_ticket),
-    ]),
-    [],
-    [t('agent'), t('presence'), t('sinceSeconds'), t('inHand'), t('limit')],
-    ...agents.map((a) => [a.name, presenceWord(a.presence, a.reason), seconds(a.since), inHand(a), a.limit]),
-  ];
-  saveCsv(live, `wall ${new Date(now).toISOString().slice(0, 16).replace(':', '')}.csv`, csv(rows));
-}
-
-/** The wall as plain tables, for screen readers and for export. */
+/** The wall as plain tables, for screen readers and for export. `children` is the table of queues or inboxes. */
 export function Tables({
-  queues,
+  tiles,
   summary,
   pager,
-  sums,
-  ratings,
-  service,
-  breaches,
   now,
+  children,
 }: {
-  queues: readonly QueueView[];
+  tiles: readonly Tile[];
   summary: WallSummary;
   pager: ReactNode;
-  sums: Totals;
-  ratings: Ratings | null;
-  service: ServiceLevel | null;
-  breaches: readonly Breach[];
   now: number;
+  children: ReactNode;
 }) {
   const known = useLiveState((s) => s.agents);
   const shown = statesOf(summary.page, known);
-  const figures: [string, string][] = [
-    [t('statusWaiting'), String(sums.waiting)],
-    [t('waitLongest'), sums.oldest ? `${clock(now - sums.oldest.oldest_since!)}, ${sums.oldest.name}` : t('noneNow')],
-    [t('queuesBeyondLimit'), String(sums.late)],
-    [
-      t('waitingTickets'),
-      sums.oldestTicket
-        ? `${sums.tickets}, ${t('oldestTicket', { time: clock(now - sums.oldestTicket.oldest_ticket!) })}`
-        : String(sums.tickets),
-    ],
-    [
-      t('serviceLevel'),
-      service?.today.all
-        ? t('serviceOf', {
-            share: percentOrNone(serviceLevel(service.today)),
-            lately: percentOrNone(serviceLevel(service.lately)),
-          })
-        : t('noChatsYet'),
-    ],
-    [t('accepting'), `${sums.accepting} ${t('ofHere', { here: sums.here })}`],
-    [t('freeSlots'), t('nOf', { n: sums.free, all: sums.limit })],
-    [t('inHand'), String(sums.inHand)],
-    [t('abandonedToday'), service ? t('nOf', { n: service.today.abandoned, all: service.today.all }) : UNKNOWN],
-    [
-      t('satisfaction'),
-      [
-        ratings?.all
-          ? `${percentOrNone(satisfaction(ratings))}, ${count('ratingsToday', ratings.all)}`
-          : t('noRatings'),
-        lastHour(ratings),
-      ]
-        .filter(Boolean)
-        .join('; '),
-    ],
-  ];
   return (
     <>
       <section className="card" aria-labelledby="tf">
@@ -142,16 +48,19 @@ export function Tables({
         </div>
         <table className="tbl figures">
           <tbody>
-            {figures.map(([k, v]) => (
-              <tr key={k}>
-                <th scope="row">{k}</th>
-                <td className="r">{v}</td>
+            {tiles.map(({ name, value, of, tone, lines, caveat, alert }) => (
+              <tr key={name}>
+                <th scope="row">{name}</th>
+                <td className="r">{of ? `${value} ${of}` : value}</td>
+                <td className={alert ? 't-bad' : tone ? `t-${tone}` : 'meta'}>
+                  {[...lines, caveat, alert && `${t('beyondThreshold')}: ${alert}`].filter(Boolean).join('; ')}
+                </td>
               </tr>
             ))}
           </tbody>
         </table>
       </section>
-      <Queues queues={queues} today={service?.queues} breaches={breaches} now={now} />
+      {children}
       <section className="card" aria-labelledby="ta">
         <div className="hd2">
           <h2 id="ta" className="grow">

@@ -2,7 +2,7 @@ import { useEffect, useRef } from 'react';
 import { useLocation } from 'react-router';
 import { useLive, useLiveState, useNow } from '../session/context';
 import { t } from './locales';
-import { findBreaches, breachesText, needsTodaysFigures } from './thresholds';
+import { findExceeded, exceededText, needsTodaysFigures } from './thresholds';
 import { useTodaysFigures } from './useServiceLevel';
 
 /** A figure alerts again only after it was within its threshold for this long. */
@@ -21,13 +21,13 @@ export function ThresholdAlerts() {
   const lastSeen = useRef(new Map<string, number>());
   const since = useRef(new Map<string, number>());
   useEffect(() => {
-    const breaches = online ? findBreaches(queues, today, now) : [];
-    since.current = new Map(breaches.map((b) => [b.key, since.current.get(b.key) ?? now]));
-    const all = breaches.filter((b) => now - since.current.get(b.key)! >= LASTS_MS);
+    const exceeded = online ? findExceeded(queues, today, now) : [];
+    since.current = new Map(exceeded.map((b) => [b.key, since.current.get(b.key) ?? now]));
+    const all = exceeded.filter((b) => now - since.current.get(b.key)! >= LASTS_MS);
     const news = all.filter((b) => now - (lastSeen.current.get(b.key) ?? 0) > QUIET_MS);
     for (const b of all) lastSeen.current.set(b.key, now);
     if (news.length === 0) return;
-    const said = breachesText(news);
+    const said = exceededText(news);
     const open = () => live.go('/wall');
     if (!wall) live.toast(said, { bad: true, action: { name: t('wall'), run: open } });
     live.notifier.thresholds({ title: t('needsYou'), body: said, open });

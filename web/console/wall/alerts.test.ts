@@ -59,10 +59,10 @@ test.each([
     [],
   ],
   [
-    'late for an agent and for an answer, the longest wait first',
+    'late for an agent and for an answer, the breach first',
     queue('q'),
     [row('y', { unanswered_since: NOW - LIMIT, reply_due: NOW }), waits('x', NOW - 2 * LIMIT)],
-    ['x', 'y'],
+    ['y', 'x'],
   ],
   [
     'the limit of the queue',
@@ -72,7 +72,7 @@ test.each([
       row('y', { unanswered_since: NOW - 10_000, reply_due: NOW }),
       row('no limit', { unanswered_since: 1 }),
     ],
-    ['x', 'y'],
+    ['y', 'x'],
   ],
   ['nobody accepts', queue('q', { accepting: 0, free: 0 }), [waits('x', NOW)], ['x']],
   [
@@ -111,7 +111,7 @@ test.each([
     'not resolved in time, also while parked',
     queue('q'),
     [row('x', { status: 'pending', resolve_due: NOW }), row('y', { resolve_due: NOW + 1 })],
-    ['x resolve'],
+    ['x'],
   ],
   [
     'parked or ended',
@@ -123,6 +123,23 @@ test.each([
   const agents = [agent('a'), agent('b', { presence: 'break', reason: 'lunch' })];
   expect(unattended(rows, [q], agents, NOW).map((n) => n.key)).toEqual(want);
 });
+
+test.each(['new', 'open', 'pending', 'on_hold', 'snoozed'] as const)(
+  'a breach shows in the status %s, once',
+  (status) => {
+    const vip = { status, policy: 'VIP', unanswered_since: NOW - 20_000 };
+    const rows = [
+      row('chat', { ...vip, reply_due: NOW, resolve_due: NOW }),
+      row('ticket', { ...vip, kind: 'ticket', reply_due: NOW }),
+      row('in time', { ...vip, reply_due: NOW + 1 }),
+    ];
+    for (const q of [queue('q'), queue('q', { closed: true, accepting: 0 })])
+      expect(unattended(rows, [q], [], NOW).map((n) => [n.key, n.tone, n.breached])).toEqual([
+        ['chat', 'bad', 'SLA breached: VIP'],
+        ['ticket', 'bad', 'SLA breached: VIP'],
+      ]);
+  },
+);
 
 test('queues without a free slot, agents who missed offers or were cut off', () => {
   const agents = [
@@ -152,10 +169,9 @@ test('a closed queue in which somebody waits is one line at the end, without an 
     ['full-day', 'warn'],
     ['closed-night', ''],
   ]);
-  expect(totals([night], summarize([], {}), NOW)).toMatchObject({
+  expect(totals([night], summarize([], {}))).toMatchObject({
     waiting: 8,
     attendable: 0,
-    late: 0,
     oldest: undefined,
     tickets: 2,
     oldestTicket: night,
@@ -188,15 +204,14 @@ describe('totals', () => {
   });
 
   test('of nothing', () =>
-    expect(totals([], summarize([], {}), NOW)).toMatchObject({
+    expect(totals([], summarize([], {}))).toMatchObject({
       waiting: 0,
-      late: 0,
       oldest: undefined,
       free: 0,
       limit: 0,
     }));
   test('whoever is cut off accepts nothing', () => {
-    const t = totals([], summarize([agent('x'), agent('cut', { connected: false, workload: 1 })], {}), NOW);
+    const t = totals([], summarize([agent('x'), agent('cut', { connected: false, workload: 1 })], {}));
     expect(t).toMatchObject({ accepting: 1, here: 1, free: 4, limit: 4, inHand: 1 });
   });
   test('slots are those of who accepts; more than the limit is no room below nothing', () => {
@@ -209,11 +224,9 @@ describe('totals', () => {
         [agent('x', { workload: 6 }), agent('y', { workload: 1 }), agent('z', { presence: 'break', workload: 2 })],
         {},
       ),
-      NOW,
     );
     expect(t).toMatchObject({
       waiting: 4,
-      late: 1,
       accepting: 2,
       here: 3,
       free: 3,

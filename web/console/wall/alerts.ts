@@ -6,7 +6,6 @@ import {
   effectivePresence,
   presenceWord,
   type QueueView,
-  replyDue,
   replyLimit,
   unattendable,
   waitingIn,
@@ -27,6 +26,8 @@ export interface Alert {
   /** Server's time at which it happened, or with `lasts` since when it lasts, if known. */
   since?: number;
   lasts?: boolean;
+  /** Says that an SLA target is overdue, and of which policy. */
+  breached?: string;
 }
 
 /** A conversation in which somebody has to act. */
@@ -54,10 +55,11 @@ const OLD_TICKET_MS = 24 * 3_600_000;
 export const oldTicket = (since: number | undefined, now: number): boolean =>
   since !== undefined && now - since >= OLD_TICKET_MS;
 
+const isOverdue = (due: number | undefined, now: number): due is number => due !== undefined && now >= due;
+
 /**
- * Customers who wait for longer than their queue allows, or for somebody who is not there, tickets that are old, and
- * conversations that should have been resolved; the longest wait first.
- * Those of a queue that is closed are left out while nobody can answer them.
+ * Conversations with an overdue SLA target, whatever their status. Then customers who wait for longer than their queue
+ * allows or for somebody who is not there, and old tickets. In both groups the longest wait comes first.
  */
 export function unattended(
   rows: readonly ListRow[],
@@ -65,58 +67,52 @@ export function unattended(
   agents: readonly AgentView[],
   now: number,
 ): Unattended[] {
-  const out: Unattended[] = [];
-  for (const row of rows) {
-    if (row.resolve_due !== undefined && now >= row.resolve_due)
-      out.push({
-        key: `${row.conv} resolve`,
-        row,
-        about: row.name || `#${row.number}`,
-        tone: 'warn',
-        icon: 'stResolved',
-        words: t('needResolve', { name }),
-        since: row.resolve_due,
-      });
+  const out = rows.flatMap((row): Unattended | [] => {
+    const [reply, resolution] = [row.reply_due, row.resolve_due];
+    const about = { key: row.conv, row, about: row.name || row.email || `#${row.number}` };
     const since = row.unanswered_since ?? (row.status === 'new' ? row.queued_at : undefined);
-    if (since === undefined || (row.status !== 'new' && row.status !== 'open')) continue;
-    const queue = queues.find((q) => q.id === row.queue.id);
-    const limit = replyLimit(queues, row.queue.id);
-    const about = { key: row.conv, row, since, lasts: true, about: row.name || row.email || `#${row.number}` };
-    const { due } = row.status === 'new' ? { due: since + limit } : replyDue(row);
-    const late = now >= due;
-    const agent = agents.find((a) => a.id === row.owner?.id);
-    if ((row.status === 'new' || !agent || absence(agent)) && unattendable(queue)) continue;
-    if (row.kind === 'ticket') {
-      if (oldTicket(since, now))
-        out.push({ ...about, tone: 'warn', icon: 'note', words: t('needTicket', { name, queue: row.queue.name }) });
-    } else if (row.status === 'new') {
-      if (queue?.accepting === 0)
-        out.push({ ...about, tone: 'bad', icon: 'user', words: t('needNobody', { name, queue: row.queue.name }) });
-      else if (late)
-        out.push({
-          ...about,
-          tone: 'bad',
-          icon: 'oct',
-          words: t('needLate', { name, queue: row.queue.name, time: clock(limit) }),
-        });
-    } else if (agent && absence(agent)) {
-      const state = presenceWord(effectivePresence(agent), agent.reason);
-      out.push({
-        ...about,
-        tone: 'bad',
-        icon: 'user',
-        words: t('needAnswerAbsent', { name, agent: agent.name, state }),
-      });
-    } else if (late) {
-      out.push({
-        ...about,
-        tone: 'warn',
-        icon: 'clock',
-        words: t('needAnswer', { name, agent: row.owner?.name ?? '' }),
-      });
-    }
+    const need = since === undefined ? undefined : waitOf(row, since, queues, agents, now);
+    if (!isOverdue(reply, now) && !isOverdue(resolution, now))
+      return need ? { ...about, ...need, since: since!, lasts: true } : [];
+    const breached = row.policy ? t('breachedPolicy', { policy: row.policy }) : t('breachedChip');
+    const breach = { ...about, breached, tone: 'bad', icon: 'oct' } as const;
+    if (!isOverdue(reply, now)) return { ...breach, words: t('needResolve', { name }), since: resolution! };
+    const words =
+      need?.words ??
+      (row.status === 'open' && row.owner
+        ? t('needAnswer', { name, agent: row.owner.name })
+        : t('needReply', { name, queue: row.queue.name }));
+    return { ...breach, words, since: since ?? reply, lasts: since !== undefined };
+  });
+  return out.sort((a, b) => Number(!a.breached) - Number(!b.breached) || a.since - b.since);
+}
+
+/** Says why a customer's wait needs a supervisor. A queue that is closed needs none while nobody can answer. */
+function waitOf(
+  row: ListRow,
+  since: number,
+  queues: readonly QueueView[],
+  agents: readonly AgentView[],
+  now: number,
+): Pick<Alert, 'tone' | 'icon' | 'words'> | undefined {
+  if (row.status !== 'new' && row.status !== 'open') return undefined;
+  const queue = queues.find((q) => q.id === row.queue.id);
+  const agent = agents.find((a) => a.id === row.owner?.id);
+  if ((row.status === 'new' || !agent || absence(agent)) && unattendable(queue)) return undefined;
+  if (row.kind === 'ticket') {
+    const words = t('needTicket', { name, queue: row.queue.name });
+    return oldTicket(since, now) ? { tone: 'warn', icon: 'note', words } : undefined;
   }
-  return out.sort((a, b) => a.since - b.since);
+  if (row.status === 'open') {
+    if (!agent || !absence(agent)) return undefined;
+    const state = presenceWord(effectivePresence(agent), agent.reason);
+    return { tone: 'bad', icon: 'user', words: t('needAnswerAbsent', { name, agent: agent.name, state }) };
+  }
+  if (queue?.accepting === 0)
+    return { tone: 'bad', icon: 'user', words: t('needNobody', { name, queue: row.queue.name }) };
+  const limit = replyLimit(queues, row.queue.id);
+  const words = t('needLate', { name, queue: row.queue.name, time: clock(limit) });
+  return now >= since + limit ? { tone: 'bad', icon: 'oct', words } : undefined;
 }
 
 /** The ratings of a day: all of them, the good ones, and the conversations with a bad one. */
@@ -289,9 +285,8 @@ export const inHand = (a: AgentView): number => Math.max(0, a.workload - (a.offe
 
 export interface Totals {
   waiting: number;
-  /** Those of `waiting` that somebody can answer now. The next two are about the same queues. */
+  /** Those of `waiting` that somebody can answer now. `oldest` is one of their queues. */
   attendable: number;
-  late: number;
   oldest: QueueView | undefined;
   tickets: number;
   /** The queue with the oldest ticket that waits. */
@@ -316,14 +311,13 @@ export const isLate =
 export const headcount = ({ counts }: WallSummary): number => Object.values(counts).reduce((sum, n) => sum + n, 0);
 
 /** The figures of the wall, computed from the two views. */
-export function totals(queues: readonly QueueView[], agents: WallSummary, now: number): Totals {
+export function totals(queues: readonly QueueView[], agents: WallSummary): Totals {
   const attended = queues.filter((q) => !unattendable(q));
   const first = (all: readonly QueueView[], since: (q: QueueView) => number | undefined) =>
     all.filter((q) => since(q) !== undefined).sort((a, b) => since(a)! - since(b)!)[0];
   return {
     waiting: waitingIn(queues) ?? 0,
     attendable: waitingIn(attended) ?? 0,
-    late: queues.filter(isLate(now)).length,
     oldest: first(attended, (q) => q.oldest_since),
     tickets: queues.reduce((n, q) => n + (q.tickets ?? 0), 0),
     oldestTicket: first(queues, (q) => q.oldest_ticket),

@@ -1,15 +1,15 @@
 import { clock } from '../format/clock';
 import { percent } from '../format/units';
 import { number } from '../i18n';
-import type { Metric } from '../reports/report';
 import { type QueueView, unattendable } from '../session/me';
 import { type Hint, serviceLevel, type Today } from './alerts';
+import { countedToday } from './links';
 import { t } from './locales';
 
 export type ThresholdFigure = keyof NonNullable<QueueView['thresholds']>;
 
 /** A figure of a queue that is beyond its threshold (docs/internals/rules.md, F84). */
-export interface Breach extends Hint {
+export interface Exceeded extends Hint {
   queue: string;
   figure: ThresholdFigure;
 }
@@ -25,12 +25,12 @@ export const needsTodaysFigures = ({ thresholds }: QueueView): boolean =>
   Boolean(thresholds?.service_level ?? thresholds?.abandoned);
 
 /** The figures that are beyond their thresholds. Nobody is expected to answer in a closed queue without agents. */
-export function findBreaches(
+export function findExceeded(
   queues: readonly QueueView[],
   today: ReadonlyMap<string, Today> | undefined,
   now: number,
-): Breach[] {
-  const out: Breach[] = [];
+): Exceeded[] {
+  const out: Exceeded[] = [];
   for (const q of queues) {
     if (!q.thresholds || unattendable(q)) continue;
     const { waiting, wait_ms: longest, accepting, service_level: level, abandoned } = q.thresholds;
@@ -55,7 +55,7 @@ export function findBreaches(
     if (!day || day.all < LEAST_CHATS) continue;
     if (level && day.within * 100 < level * day.all) {
       const words = t('alertLevel', { name, value: percent(serviceLevel(day)!, 1), limit: percent(level / 100, 1) });
-      add('service_level', words, countedToday('service_level', q.id, true), t('showChats'));
+      add('service_level', words, countedToday('service_level', { queue: q.id }, true), t('showChats'));
     }
     if (abandoned && day.abandoned * 100 >= abandoned * day.all) {
       const words = t('alertAbandoned', {
@@ -63,22 +63,18 @@ export function findBreaches(
         value: percent(day.abandoned / day.all, 1),
         limit: percent(abandoned / 100, 1),
       });
-      add('abandoned', words, countedToday('abandoned', q.id), t('showChats'));
+      add('abandoned', words, countedToday('abandoned', { queue: q.id }), t('showChats'));
     }
   }
   return out;
 }
 
-/** The number of breaches that a message names. */
+/** The number of exceeded thresholds that a message names. */
 const MOST_NAMED = 3;
 
-/** Returns the text of a message about breaches. It names the first ones and counts the others. */
-export function breachesText(all: readonly Breach[]): string {
+/** Returns the text of a message about exceeded thresholds. It names the first ones and counts the others. */
+export function exceededText(all: readonly Exceeded[]): string {
   const named = all.slice(0, MOST_NAMED).map((b) => b.words.replace(name, () => b.about));
   const others = all.length - named.length;
   return [...named, ...(others > 0 ? [t('moreAlerts', { n: number(others) })] : [])].join(' ');
 }
-
-/** The address of today's report of a queue, with the list of the chats that it counts, or of those that missed its target. */
-export const countedToday = (figure: Metric, queue: string, missed = false): string =>
-  `/reports?figure=${figure}&period=today&by=queue&queue=${queue}&open=of.${queue}${missed ? '&missed=1' : ''}`;

@@ -4,6 +4,8 @@ import { begins, dateOf, plus, type ReportRow } from '../reports/report';
 import { useLiveState, useNow } from '../session/context';
 import { useSubscription } from '../session/useSubscription';
 
+export type Selection = { by?: 'queue' | 'inbox'; team?: string; inbox?: string };
+
 type Day = { since: number; until: number };
 
 /** Returns today in the time zone of the centre; null until that is known. */
@@ -18,16 +20,16 @@ export function useCentreDay(): Day | null {
 }
 
 /**
- * Subscribes to a figure of each queue, for a day or for the last `period` milliseconds. Returns undefined without a
+ * Subscribes to a figure of each queue or inbox, for a day or for the last `period` milliseconds. Returns undefined without a
  * period, and while a part of the cluster does not answer, because the figures would be wrong.
  */
 export function useFigures(
   metric: BodyOf<'report'>['metric'],
   period: Day | number | null,
-  team?: string,
+  { by = 'queue', team, inbox }: Selection = {},
 ): ReportRow[] | undefined {
   const [day, windowMs] = typeof period === 'number' ? [{}, period] : [period];
-  const body = day && ({ metric, by: 'queue', team, ...day } as BodyOf<'report'>);
+  const body = day && ({ metric, by, team, inbox, ...day } as BodyOf<'report'>);
   const { value, error } = useSubscription('report', body, { windowMs });
   return error || value?.partial ? undefined : value?.rows;
 }
