@@ -30,7 +30,7 @@ test('the overview of the demo has figures, hours, queues and agents, and its li
     await agents.getByRole('table').waitFor();
     return (await page.getByText('A part of the cluster did not answer').count()) === 0;
   }, 'the index has the whole history');
-  await page.getByRole('link', { name: /^Occupancy [\d.]+% \S+ points before: [\d.]+%$/ }).waitFor();
+  await page.getByRole('link', { name: /^Occupancy [\d.]+% \S+ points previous: [\d.]+%$/ }).waitFor();
   assert.equal(await page.locator('.ov-heat tbody tr').count(), 7);
   assert.equal(await agents.getByRole('row').count(), 1 + 8);
   await accessible(ines, 'the overview');
@@ -46,7 +46,7 @@ test('the overview of the demo has figures, hours, queues and agents, and its li
 
   const volume = Number((await page.locator('.ov-main .v').first().textContent()).replace(',', ''));
   const [head, ...rows] = await saved(page, queues.getByRole('button', { name: 'Save as CSV' }));
-  assert.match(head, /^\uFEFFQueue,Conversations,Service level,Waiting time \(s\),/);
+  assert.match(head, /^\uFEFFQueue,Conversations,Service level,SLA attainment,Wait time \(s\),/);
   assert.equal(
     rows.reduce((n, row) => n + Number(row.split(',')[1]), 0),
     volume,
@@ -59,14 +59,13 @@ test('the overview of the demo has figures, hours, queues and agents, and its li
   await page.getByRole('columnheader', { name: 'With chats (h)' }).waitFor();
   await shot('occupancy');
   // The second choice is made before the page has drawn the first.
-  await page.locator('.rep-choice select').evaluateAll(([figure, period]) => {
-    figure.value = 'rule_runs';
-    figure.dispatchEvent(new Event('change', { bubbles: true }));
+  await page.locator('.rep-choice select').evaluateAll(([period]) => {
+    document.querySelector('.rep-list a[href*=rule_runs]').click();
     period.value = 'week';
     period.dispatchEvent(new Event('change', { bubbles: true }));
   });
-  await page.getByRole('heading', { name: 'Runs of rules' }).waitFor();
-  await page.getByLabel('Show by').selectOption({ label: 'Rule' });
+  await page.getByRole('heading', { name: 'Rule runs' }).waitFor();
+  await page.getByLabel('Group by').selectOption({ label: 'Rule' });
   await page.getByRole('link', { name: 'Overview' }).click();
   await agents.getByRole('table').waitFor();
   const size = page.viewportSize();

@@ -12,13 +12,20 @@ before(async () => {
 });
 after(() => place.close());
 
+/** Opens a report from the list, and waits until its page is drawn. */
+async function choose(page, name) {
+  const link = page.getByRole('navigation', { name: 'All reports' }).getByRole('link', { name, exact: true });
+  await link.click();
+  await link.and(page.locator('[aria-current]')).waitFor();
+}
+
 test('everyday: figures with their definition, by time and by queue, and as a file', async () => {
   const one = await place.open('/reports', { self: 'Ines' });
   const { page } = one;
   await page.getByRole('link', { name: /^Conversations 9/ }).click();
   const table = page.getByRole('region', { name: 'Conversations' }).getByRole('table');
-  await table.getByRole('row', { name: /not over yet/ }).waitFor();
-  await page.getByText('Conversations that began, chats and tickets.').waitFor();
+  await table.getByRole('row', { name: /in progress/ }).waitFor();
+  await page.getByText('Chats and tickets that started in the period.').waitFor();
   await accessible(one, 'a report');
 
   // The conversations began within some hours, so soon after midnight they are those of two days.
@@ -34,17 +41,17 @@ test('everyday: figures with their definition, by time and by queue, and as a fi
   await tomasz.waitFor();
   await accessible(one, 'the conversations behind a figure');
 
-  await page.getByLabel('Show by').selectOption('Queue');
+  await page.getByLabel('Group by').selectOption('Queue');
   await table.getByRole('cell', { name: 'Sales' }).waitFor();
   const [file] = await Promise.all([
     page.waitForEvent('download'),
     page.getByRole('button', { name: 'Save as CSV' }).click(),
   ]);
   assert.match(file.suggestedFilename(), /^volume .*\.csv$/);
-  assert.match(await readFile(await file.path(), 'utf8'), /^\uFEFFQueue,Number\r\n(.*\r\n)*Sales,\d+\r\n/);
+  assert.match(await readFile(await file.path(), 'utf8'), /^\uFEFFQueue,Count\r\n(.*\r\n)*Sales,\d+\r\n/);
 
-  await page.getByLabel('Figure').selectOption('Service level');
-  await page.getByRole('combobox', { name: 'Limit' }).selectOption('20');
+  await choose(page, 'Service level');
+  await page.getByRole('combobox', { name: 'Threshold' }).selectOption('20');
   await page.getByLabel('Abandoned chats').selectOption('10');
   await page.getByLabel('Time counted').selectOption('Business hours only');
   await until(
@@ -57,9 +64,9 @@ test('everyday: figures with their definition, by time and by queue, and as a fi
   await page.getByRole('columnheader', { name: 'Share' }).waitFor();
   if (process.env.SHOTS) await page.screenshot({ path: `${process.env.SHOTS}/limit.png` });
 
-  await page.getByLabel('Figure').selectOption('Length in messages');
-  await page.getByLabel('Show by').selectOption('Day');
-  const lengths = page.getByRole('region', { name: 'Length in messages' });
+  await choose(page, 'Messages per conversation');
+  await page.getByLabel('Group by').selectOption('Day');
+  const lengths = page.getByRole('region', { name: 'Messages per conversation' });
   await lengths
     .getByRole('row', { name: /^Total 2 2 2 2 1$/ })
     .getByRole('button')
@@ -74,14 +81,40 @@ test('everyday: figures with their definition, by time and by queue, and as a fi
     page.getByRole('button', { name: 'Save as CSV' }).click(),
   ]);
   const text = await readFile(await days.path(), 'utf8');
-  assert.match(text, /^\uFEFFDay,Median,Mean,90 % within,Longest,Number,not over yet\r\n(.*,0\r\n){6}.*,1\r\n$/);
+  assert.match(text, /^\uFEFFDay,Median,Average,90th percentile,Longest,Count,in progress\r\n(.*,0\r\n){6}.*,1\r\n$/);
   assert.match(text, / 00:00,2,2,2,2,1,/);
 
-  await page.getByLabel('Figure').selectOption('Waiting time');
+  await choose(page, 'Wait time');
   await page.getByRole('columnheader', { name: 'Median' }).waitFor();
-  await page.getByRole('combobox', { name: 'Time', exact: true }).selectOption('Last 12 months');
-  await page.getByLabel('Show by').selectOption('15 minutes');
+  await page.getByRole('combobox', { name: 'Period', exact: true }).selectOption('Last 12 months');
+  await page.getByLabel('Group by').selectOption('15 minutes');
   await page.getByText(/This report would have \d\d,\d{3} rows/).waitFor();
+  await one.leave();
+});
+
+test('reports group and filter by inbox, sort by a heading, and draw the goal', async () => {
+  const one = await place.open('/reports?figure=volume&by=inbox', { self: 'Ines' });
+  const { page } = one;
+  const counts = async () => (await page.locator('.rep-table tr:not(.whole) .rep-n').allTextContents()).map(Number);
+  await page.getByRole('button', { name: 'Count', exact: true }).click();
+  await page.locator('th[aria-sort=descending]', { hasText: 'Count' }).waitFor();
+  const [most, least] = await counts();
+  assert.ok(most > least);
+  await page.getByRole('button', { name: 'Count', exact: true }).click();
+  await page.reload();
+  await page.locator('th[aria-sort=ascending]', { hasText: 'Count' }).waitFor();
+  assert.deepEqual(await counts(), [least, most]);
+  await page.getByRole('combobox', { name: /^Inbox/ }).selectOption('Nordlicht advice');
+  await until(async () => (await counts()).length === 1, 'one inbox');
+  const [file] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: /CSV/ }).click()]);
+  assert.match(await readFile(await file.path(), 'utf8'), /^\uFEFFInbox,Count\r\nNordlicht advice,\d+\r\n$/);
+  await page.goto(`${one.url}/reports?figure=service_level`);
+  await page.locator('.rep-legend', { hasText: 'Goal: 80%' }).waitFor();
+  await choose(page, 'Overview');
+  await page
+    .getByRole('link', { name: /^SLA attainment/ })
+    .and(page.locator('.kpi'))
+    .waitFor();
   await one.leave();
 });
 
@@ -110,7 +143,7 @@ test('the conversations behind a figure come in pages, and Back returns to them'
     [names.length, new Set(names).size, await table.getByRole('button', { name: 'Show more' }).count()],
     [59, 59, 0],
   );
-  await page.getByLabel('Figure').selectOption('Solved by articles');
+  await choose(page, 'Solved by articles');
   await page.getByText('A solved question begins no conversation').waitFor();
   assert.doesNotMatch(page.url(), /open=|pages=/);
   await page.getByRole('link', { name: 'See which articles solved questions' }).click();
@@ -137,7 +170,7 @@ test('the service level opens the chats that met it, and those that missed it', 
   assert.deepEqual(others, []);
   await accessible(one, 'the chats that missed the service level');
   await met.click();
-  await table.getByRole('heading', { name: 'Within the limit' }).waitFor();
+  await table.getByRole('heading', { name: 'Within threshold' }).waitFor();
   await until(async () => (await table.getByRole('listitem').count()) === 5, 'the five chats within the limit');
   await one.leave();
 });
@@ -154,13 +187,13 @@ test('the overview shows the figures that it has, tries again, and compares equa
   const { page, line } = one;
   const figure = (name) => page.locator('.ov-main .kpi', { hasText: name }).locator('.v');
   await figure('Conversations').getByText(/\d/).waitFor();
-  assert.doesNotMatch(await figure('First response').textContent(), /\d/);
+  assert.doesNotMatch(await figure('First reply time').textContent(), /\d/);
   await page.getByRole('region', { name: 'Agents' }).getByText('Choose a queue or a team.').waitFor();
   assert.equal(line.sent('report').filter((r) => r.by === 'agent').length, 2);
   if (process.env.SHOTS) await page.screenshot({ path: `${process.env.SHOTS}/overview-failed.png` });
   line.refuse.clear();
   await page.getByRole('button', { name: 'Try again' }).click();
-  await figure('First response').getByText(/\d/).waitFor();
+  await figure('First reply time').getByText(/\d/).waitFor();
 
   const yesterday = () =>
     line
@@ -176,7 +209,7 @@ test('the overview shows the figures that it has, tries again, and compares equa
 test('what agents did, as bars over the day, with times and as a file', async () => {
   const one = await place.open('/reports?figure=states&period=today', { self: 'Ines' });
   const { page } = one;
-  const marta = page.getByRole('region', { name: 'Agent states' }).getByRole('row', { name: /^Marta Kowalczyk/ });
+  const marta = page.getByRole('region', { name: 'Agent status' }).getByRole('row', { name: /^Marta Kowalczyk/ });
   await marta.waitFor();
   assert.ok((await marta.locator('rect.accepting').count()) > 0);
   await accessible(one, 'agent states');
@@ -189,9 +222,9 @@ test('what agents did, as bars over the day, with times and as a file', async ()
     await readFile(await file.path(), 'utf8'),
     /^\uFEFFAgent,From,Until,State,Reason,Duration \(s\)\r\n(.*\r\n)*Marta Kowalczyk,/,
   );
-  await page.getByRole('combobox', { name: 'Time', exact: true }).selectOption('Last 12 months');
-  await page.getByText('Agent states are shown for at most 31 days.').waitFor();
-  await page.getByRole('combobox', { name: 'Time', exact: true }).selectOption('Last 7 days');
+  await page.getByRole('combobox', { name: 'Period', exact: true }).selectOption('Last 12 months');
+  await page.getByText('Agent status is shown for at most 31 days.').waitFor();
+  await page.getByRole('combobox', { name: 'Period', exact: true }).selectOption('Last 7 days');
   await marta.first().waitFor();
   await page.setViewportSize({ width: 360, height: 740 });
   await narrow(one, 'agent states');

@@ -330,7 +330,7 @@ test('ci: a policy sets the targets of urgent conversations, and the list sorts 
   await until(async () => {
     await page.goto(`${one.url}/reports?figure=first_reply_target&by=queue&open=of.${ids.support}&missed=1`);
     await page.locator('.rep-figure').waitFor();
-    return page.getByRole('heading', { name: 'Missed' }).isVisible();
+    return page.getByRole('heading', { name: 'Breached' }).isVisible();
   }, 'the missed target in the report');
   await page.locator('.rep-behind').getByRole('link', { name: /Bo$/ }).waitFor();
   await one.leave();

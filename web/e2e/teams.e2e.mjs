@@ -139,7 +139,8 @@ test('a supervisor without queues works with a team that the console does not kn
   const agents = page.getByRole('region', { name: 'Agents' });
   await agents.getByText('Marta Kowalczyk').waitFor();
   await agents.getByText(/of 211/).waitFor();
-  await page.getByText('You do not have access to all queues').waitFor();
+  await page.getByText('You do not have access to these queues, so').waitFor();
+  await page.locator('.kpi', { hasText: 'Service level' }).getByText('no access').waitFor();
   await page
     .locator('.feeds')
     .getByText(/^Anna-Lena/)
@@ -163,7 +164,9 @@ test('a supervisor without queues works with a team that the console does not kn
     .waitFor();
   if (process.env.SHOTS) await page.screenshot({ path: `${process.env.SHOTS}/teams-refused.png` });
   await page.getByRole('link', { name: 'Reports' }).click();
-  await page.getByRole('link', { name: 'Show the figures of your teams' }).click();
-  await page.getByRole('row', { name: /^Temps/ }).waitFor();
+  await page.getByText('You do not have access to the queues of this report.').waitFor();
+  assert.equal(await page.locator('.ov').count(), 0, 'zeros would be wrong');
+  await page.getByRole('link', { name: 'Show your team’s overview' }).click();
+  await page.getByRole('row', { name: /^Marta/ }).waitFor();
   await one.leave();
 });

@@ -9,6 +9,7 @@ import { useLive } from '../session/context';
 import { Skeleton } from '../ui/Placeholders';
 import { t } from './locales';
 import type { Counted, Report } from './report';
+import { whyNot } from './whyNot';
 
 /** An address loads at most so many pages by itself, because each of them is a report of its own. */
 const MOST_AT_ONCE = 20;
@@ -32,11 +33,10 @@ interface Props {
   zone: string;
   pages: number;
   show: (pages: number) => void;
-  whyNot: (error: unknown) => string;
 }
 
 /** The conversations behind a figure: the longest first, then the newest. */
-export function DrillDown({ body, title, all, zone, pages, show, whyNot }: Props) {
+export function DrillDown({ body, title, all, zone, pages, show }: Props) {
   const live = useLive();
   const [loaded, setLoaded] = useState<Report[]>([]);
   const [most, setMost] = useState(MOST_AT_ONCE);
@@ -53,7 +53,7 @@ export function DrillDown({ body, title, all, zone, pages, show, whyNot }: Props
     return () => {
       outdated = true;
     };
-  }, [live, body, after, loading, whyNot]);
+  }, [live, body, after, loading]);
   const more = () => {
     setWhy('');
     setMost(loaded.length + 1);

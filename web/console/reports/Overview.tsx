@@ -2,11 +2,14 @@ import type { ReactNode } from 'react';
 import { Link, useSearchParams } from 'react-router';
 import { csv, saveCsv } from '../files/csv';
 import { number, tag } from '../i18n';
-import { useLive, useLiveState } from '../session/context';
+import { useLive } from '../session/context';
+import { useInboxes, useInboxName } from '../session/useInboxes';
 import { Icon } from '../ui/Icon';
 import { usePaged } from '../ui/Pager';
 import { Skeleton } from '../ui/Placeholders';
 import { useChange } from '../ui/useTyped';
+import { useNothingText } from './Access';
+import { goalText } from './goalText';
 import { list, t } from './locales';
 import {
   changeOf,
@@ -21,38 +24,49 @@ import {
   OF_AGENTS,
   previousOf,
 } from './overviewFigures';
-import { type Choice, heightOf, type Metric, momentsOf, type Report } from './report';
+import {
+  addressOf,
+  type Choice,
+  fileName,
+  filtersByInbox,
+  filtersOf,
+  heightOf,
+  momentsOf,
+  type Report,
+} from './report';
+import { SortHeading, useSort } from './SortHeading';
+import { NAME, sorted } from './sorting';
 import { isInvalid, type Loaded, useReports } from './useReports';
 import { valueText } from './valueText';
+import { whyNot } from './whyNot';
 import './overview.css';
 
 interface Props {
   choice: Choice;
   zone: string;
-  whyNot: (error: unknown, grouped?: boolean) => string;
 }
 
-/** The main figures against the previous period, a heat map of the hours, and tables of queues and agents. */
+/** The main metrics against the previous period, a heat map of the hours, and tables of inboxes, queues and agents. */
 export function Overview(props: Props) {
+  const inboxes = useInboxes();
   return (
     <>
       <MainFigures {...props} />
-      <HeatMap {...props} />
+      {heatFigures(props.choice).length > 0 && <HeatMap {...props} />}
+      {inboxes.length > 0 && !props.choice.inbox && <Groups by="inbox" {...props} />}
       <Groups by="queue" {...props} />
       <Groups by="agent" {...props} />
     </>
   );
 }
 
-const filtersOf = ({ queue, team }: Choice) => ({ ...(queue && { queue }), ...(team && { team }) });
-const mainFigures = ({ team }: Choice) => (team ? OF_AGENTS : MAIN);
+/** Leaves out the metrics that the chosen inbox cannot filter. */
+const ofInbox = (figures: readonly MainFigure[], { inbox }: Choice) =>
+  figures.filter((f) => !inbox || filtersByInbox(f.metric));
 
-/** The address of one figure in the same period. */
-function addressOf(choice: Choice, figure: Metric, more: Record<string, string> = {}): string {
-  const { period, first, last } = choice;
-  const days = period === 'days' && { first, last };
-  return `/reports?${new URLSearchParams({ figure, period, ...days, ...filtersOf(choice), ...more })}`;
-}
+const mainFigures = (choice: Choice) => ofInbox(choice.team ? OF_AGENTS : MAIN, choice);
+
+const heatFigures = (choice: Choice) => HEAT.filter((f) => mainFigures(choice).includes(f));
 
 const daysText = ({ first, last }: Pick<Choice, 'first' | 'last'>) =>
   new Intl.DateTimeFormat(tag(), { dateStyle: 'medium', timeZone: 'UTC' }).formatRange(
@@ -68,13 +82,14 @@ function Part({
   title,
   beside,
   loaded: { answer, again },
-  whyNot,
+  grouped,
   children,
 }: {
   title: string;
   beside?: ReactNode;
   loaded: Loaded;
-  whyNot: Props['whyNot'];
+  /** Its rows are groups. */
+  grouped?: boolean;
   children: (reports: (Report | undefined)[], at: number) => ReactNode;
 }) {
   return (
@@ -86,7 +101,7 @@ function Part({
       {answer?.reports.some((r) => r?.partial) && <p className="ov-note t-warn">{t('partialReport')}</p>}
       {answer?.error !== undefined && (
         <p className="ov-note row t-warn" role="alert">
-          {whyNot(answer.error)}
+          {whyNot(answer.error, grouped)}
           {!isInvalid(answer.error) && (
             <button type="button" className="btn sm" onClick={again}>
               {t('tryAgain')}
@@ -99,11 +114,7 @@ function Part({
   );
 }
 
-function MainFigures({ choice, zone, whyNot }: Props) {
-  const me = useLive().session.agent.id;
-  const limitedToTeams = useLiveState(
-    ({ properties }) => properties?.teams.some((team) => team.supervised) && !properties.seeAll.includes(me),
-  );
+function MainFigures({ choice, zone }: Props) {
   const figures = mainFigures(choice);
   const period = momentsOf(choice, zone);
   const loaded = useReports((now) =>
@@ -112,7 +123,7 @@ function MainFigures({ choice, zone, whyNot }: Props) {
     ),
   );
   return (
-    <Part title={daysText(choice)} loaded={loaded} whyNot={whyNot}>
+    <Part title={daysText(choice)} loaded={loaded}>
       {(reports, now) => {
         const value = (i: number, { unit }: MainFigure) => reports[i]?.rows[0] && heightOf(reports[i]!.rows[0], unit);
         return (
@@ -124,6 +135,7 @@ function MainFigures({ choice, zone, whyNot }: Props) {
                     <span className="k">{list('figureNames')[f.metric]}</span>
                     <span className="v">{valueText(value(i, f), f.unit)}</span>
                     <Change of={f} now={value(i, f)} before={value(i + figures.length, f)} />
+                    {reports[i] && <Goal report={reports[i]} />}
                   </Link>
                 </li>
               ))}
@@ -132,16 +144,24 @@ function MainFigures({ choice, zone, whyNot }: Props) {
               {t(now < period.until ? 'comparedUntilNow' : 'comparedWith', { days: daysText(daysBefore(choice)) })}{' '}
               {t('durationsAreMedians')} {t('zoneOfReport', { zone })}
             </p>
-            {limitedToTeams && !choice.team && (
-              <p className="ov-note">
-                {t('ownQueuesOnly')}{' '}
-                <Link to={addressOf(choice, 'handling', { by: 'team' })}>{t('figuresOfTeams')}</Link>
-              </p>
-            )}
           </>
         );
       }}
     </Part>
+  );
+}
+
+/** The goal of the service level, and whether it was reached. */
+function Goal({ report: { definition, rows } }: { report: Report }) {
+  const text = goalText(definition);
+  const below = rows.some(({ count, of = 0 }) => count * 100 < (definition.goal ?? 0) * of);
+  return (
+    text && (
+      <span className={`w ${below ? 't-warn' : 'q'}`}>
+        {below && <Icon name="warn" />}
+        {below ? t('goalNotReached', { goal: text }) : text}
+      </span>
+    )
   );
 }
 
@@ -168,10 +188,11 @@ function Change({ of, now, before }: { of: MainFigure; now: number | undefined; 
 const HOURS = Array.from({ length: 24 }, (_, hour) => hour);
 const SHADES = 5;
 
-function HeatMap({ choice, zone, whyNot }: Props) {
+function HeatMap({ choice, zone }: Props) {
+  const nothing = useNothingText(choice);
   const [search] = useSearchParams();
   const set = useChange();
-  const offered = HEAT.filter((f) => mainFigures(choice).includes(f));
+  const offered = heatFigures(choice);
   const { metric, unit } = offered.find((f) => f.metric === search.get('heat')) ?? offered[0]!;
   const days = heatDays(choice);
   const loaded = useReports(() => [{ metric, interval: 'hour', ...momentsOf(days, zone), ...filtersOf(choice) }]);
@@ -186,11 +207,11 @@ function HeatMap({ choice, zone, whyNot }: Props) {
     </select>
   );
   return (
-    <Part title={t('hoursOfWeek')} beside={figures} loaded={loaded} whyNot={whyNot}>
+    <Part title={t('hoursOfWeek')} beside={figures} loaded={loaded}>
       {([report]) => {
         const cells = heatOf(report!.rows, unit, zone);
         const highest = Math.max(...cells.flat().map((value) => value ?? 0));
-        if (highest === 0) return <p className="ov-note meta">{t('nothingCounted')}</p>;
+        if (highest === 0) return <p className="ov-note meta">{nothing}</p>;
         return (
           <>
             <div className="ov-scroll" role="group" aria-label={t('hoursOfWeek')} tabIndex={0}>
@@ -237,30 +258,44 @@ function HeatMap({ choice, zone, whyNot }: Props) {
 }
 
 const PAGE = 15;
+const TITLES = { inbox: 'inboxesOfReport', queue: 'queues', agent: 'agents' } as const;
 
-function Groups({ by, choice, zone, whyNot }: Props & { by: keyof typeof COLUMNS }) {
+/** Both counts of conversations are called volume. */
+const idOf = (c: MainFigure) => (c.unit === 'count' ? 'volume' : c.metric);
+
+function Groups({ by, choice, zone }: Props & { by: keyof typeof COLUMNS }) {
   const live = useLive();
-  const columns: readonly MainFigure[] = COLUMNS[choice.team ? 'agent' : by];
+  const nothing = useNothingText(choice);
+  const inbox = useInboxName(choice.inbox);
+  const ofAgents = COLUMNS.agent.filter((c) => by !== 'inbox' || filtersByInbox(c.metric));
+  const columns = ofInbox(choice.team ? ofAgents : COLUMNS[by], choice);
+  const sort = useSort(`sort_${by}`, columns.map(idOf), { column: 'volume', descending: true });
   const loaded = useReports(() =>
     columns.map(({ metric }) => ({ metric, by, ...momentsOf(choice, zone), ...filtersOf(choice) })),
   );
   // A table without one of its columns would have wrong counts and a wrong order.
   const complete = loaded.answer?.reports.every(Boolean);
-  const groups = complete
+  const joined = complete
     ? groupsOf(
         columns,
         loaded.answer!.reports.map((r) => r!.rows),
       )
     : [];
-  const title = t(by === 'queue' ? 'queues' : 'agents');
-  const { shown, pager } = usePaged(groups, PAGE, title, { reset: JSON.stringify(choice) });
-  const heading = (c: MainFigure) => list('figureNames')[c.unit === 'count' ? 'volume' : c.metric]!;
+  const column = columns.findIndex((c) => idOf(c) === sort.column);
+  const groups = sorted(joined, sort, (g) => (column < 0 ? g.name : g.values[column]));
+  const title = t(TITLES[by]);
+  const { shown, pager } = usePaged(groups, PAGE, title, { reset: JSON.stringify([choice, sort]) });
+  const heading = (c: MainFigure) => list('figureNames')[idOf(c)]!;
   const save = () => {
     const head = columns.map((c) => heading(c) + (c.unit === 'duration' ? ' (s)' : ''));
     const cell = (value: number | undefined, i: number) =>
       value === undefined ? '' : columns[i]!.unit === 'duration' ? Math.floor(value / 1000) : Number(value.toFixed(4));
     const rows = groups.map((g) => [g.name, ...g.values.map(cell)]);
-    saveCsv(live, `${by}s ${choice.first} ${choice.last}.csv`, csv([[list('groupNames')[by]!, ...head], ...rows]));
+    saveCsv(
+      live,
+      fileName(by === 'inbox' ? 'inboxes' : `${by}s`, choice, inbox),
+      csv([[list('groupNames')[by]!, ...head], ...rows]),
+    );
   };
   const button = (
     <button type="button" className="btn sm" disabled={groups.length === 0} onClick={save}>
@@ -269,20 +304,22 @@ function Groups({ by, choice, zone, whyNot }: Props & { by: keyof typeof COLUMNS
     </button>
   );
   return (
-    <Part title={title} beside={button} loaded={loaded} whyNot={(error) => whyNot(error, true)}>
+    <Part title={title} beside={button} loaded={loaded} grouped>
       {() =>
         groups.length === 0 ? (
-          complete && <p className="ov-note meta">{t('nothingCounted')}</p>
+          complete && <p className="ov-note meta">{nothing}</p>
         ) : (
           <div className="rep-table">
             <table className="tbl blocks">
               <thead>
                 <tr>
-                  <th>{list('groupNames')[by]}</th>
-                  {columns.map((c, i) => (
-                    <th key={i} className="r">
+                  <SortHeading sort={sort} column={NAME}>
+                    {list('groupNames')[by]}
+                  </SortHeading>
+                  {columns.map((c) => (
+                    <SortHeading key={idOf(c)} sort={sort} column={idOf(c)}>
                       {heading(c)}
-                    </th>
+                    </SortHeading>
                   ))}
                 </tr>
               </thead>

@@ -12,7 +12,10 @@ import { usePaged } from '../ui/Pager';
 import { Empty, Skeleton, UNKNOWN } from '../ui/Placeholders';
 import { list, t } from './locales';
 import { begins, type Choice, queryOf } from './report';
+import { SortHeading, useSort } from './SortHeading';
+import { NAME, sorted } from './sorting';
 import { type AgentStates, daysOf, lasted, type Span, spansOf, type State, type States } from './states';
+import { whyNot } from './whyNot';
 
 const PAGE = 100;
 const SHOWN = ['accepting', 'not_accepting', 'break', 'call'] as const satisfies State[];
@@ -27,12 +30,10 @@ export function StatesOfAgents({
   choice,
   zone,
   got,
-  whyNot,
 }: {
   choice: Choice;
   zone: string;
   got: (states: States | undefined) => void;
-  whyNot: (error: unknown) => string;
 }) {
   const live = useLive();
   const online = useLiveState((s) => s.net.kind === 'online');
@@ -56,15 +57,20 @@ export function StatesOfAgents({
     return () => {
       outdated = true;
     };
-  }, [live, online, query, got, whyNot]);
+  }, [live, online, query, got]);
   const states = answer?.query === query ? answer.states : undefined;
+  const sort = useSort('sort', SHOWN, { column: NAME, descending: false });
   const period = states ? daysOf(choice.first, choice.last, zone) : [];
   const rows = period
     .flatMap(({ day, from, until }) =>
-      states!.agents.map((a) => ({ day, a, spans: spansOf(a, from, Math.min(until, states!.until)) })),
+      sorted(
+        states!.agents.map((a) => ({ day, a, spans: spansOf(a, from, Math.min(until, states!.until)) })),
+        sort,
+        ({ a, spans }) => (sort.column === NAME ? a.name : lasted(spans, sort.column as State).ms),
+      ),
     )
     .filter(({ spans }) => spans.some((s) => s.state !== 'offline'));
-  const { shown, pager } = usePaged(rows, PAGE, t('agents'), { reset: query });
+  const { shown, pager } = usePaged(rows, PAGE, t('agents'), { reset: `${query} ${sort.column} ${sort.descending}` });
   if (answer?.query !== query) return <Skeleton rows={4} height={60} />;
   if (!states) return <Empty icon="warn" title={answer.why!} />;
   const days = period
@@ -96,12 +102,14 @@ export function StatesOfAgents({
           <table className="tbl blocks rep-states">
             <thead>
               <tr>
-                <th>{list('groupNames')['agent']}</th>
+                <SortHeading sort={sort} column={NAME}>
+                  {list('groupNames')['agent']}
+                </SortHeading>
                 <td />
                 {SHOWN.map((state) => (
-                  <th key={state} className="r">
+                  <SortHeading key={state} sort={sort} column={state}>
                     {presenceWord(state)}
-                  </th>
+                  </SortHeading>
                 ))}
                 <td />
               </tr>

@@ -38,8 +38,8 @@ test('the heat map has the mean of each hour of the week, by the clocks of the c
 test('an agent who has only been accepting has a row, and what belongs to no agent has none', () => {
   const handling = [{ from: 0, key: 'a', name: 'Ada', count: 2, median_ms: 9 }];
   const occupancy = [{ from: 0, key: 'b', name: 'Bo', count: 0, of: 5 }];
-  expect(groupsOf(COLUMNS.agent, [handling, [{ from: 0, count: 1 }], handling, [], occupancy])).toEqual([
-    { key: 'a', name: 'Ada', values: [2, undefined, 9, undefined, undefined] },
-    { key: 'b', name: 'Bo', values: [0, undefined, undefined, undefined, 0] },
+  expect(groupsOf(COLUMNS.agent, [handling, [], [{ from: 0, count: 1 }], handling, [], occupancy])).toEqual([
+    { key: 'a', name: 'Ada', values: [2, undefined, undefined, 9, undefined, undefined] },
+    { key: 'b', name: 'Bo', values: [0, undefined, undefined, undefined, undefined, 0] },
   ]);
 });

@@ -12,6 +12,7 @@ export interface MainFigure {
 export const MAIN: readonly MainFigure[] = [
   { metric: 'volume', unit: 'count', better: 0 },
   { metric: 'service_level', unit: 'share', better: 1 },
+  { metric: 'sla_attainment', unit: 'share', better: 1 },
   { metric: 'waiting', unit: 'duration', better: -1 },
   { metric: 'abandoned', unit: 'share', better: -1 },
   { metric: 'first_response', unit: 'duration', better: -1 },
@@ -23,11 +24,14 @@ export const MAIN: readonly MainFigure[] = [
 const main = (...metrics: Metric[]) => MAIN.filter((f) => metrics.includes(f.metric));
 
 /** The main figures of agents and teams. The others are about customers who have no agent yet. */
-export const OF_AGENTS = main('first_response', 'handling', 'satisfaction', 'occupancy');
+export const OF_AGENTS = main('sla_attainment', 'first_response', 'handling', 'satisfaction', 'occupancy');
 
-/** The columns of the two tables. The first one of agents counts the times that `handling` has measured. */
+const OF_QUEUES = main('volume', 'service_level', 'sla_attainment', 'waiting', 'abandoned', 'handling', 'satisfaction');
+
+/** The columns of the tables. The first one of agents counts the times that `handling` has measured. */
 export const COLUMNS = {
-  queue: main('volume', 'service_level', 'waiting', 'abandoned', 'handling', 'satisfaction'),
+  inbox: OF_QUEUES,
+  queue: OF_QUEUES,
   agent: [{ metric: 'handling', unit: 'count', better: 0 }, ...OF_AGENTS],
 } satisfies Record<string, MainFigure[]>;
 

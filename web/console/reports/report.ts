@@ -33,6 +33,7 @@ export const METRICS = [
   'bot_satisfaction',
   'program_replies',
   'occupancy',
+  'sla_attainment',
   'first_reply_target',
   'next_reply_target',
   'resolution_target',
@@ -42,9 +43,22 @@ export const METRICS = [
 export const PERIODS = ['today', 'yesterday', 'week', 'month', 'year', 'days'] as const;
 export const INTERVALS = ['15m', 'hour', 'day', 'week', 'month'] as const;
 /** `hours` is the hour of the day. */
-export const GROUPS = ['hours', 'queue', 'agent', 'topic', 'label', 'style'] as const;
+export const GROUPS = [
+  'hours',
+  'inbox',
+  'queue',
+  'agent',
+  'channel',
+  'priority',
+  'policy',
+  'topic',
+  'label',
+  'style',
+] as const;
 
-/** Limits of the service level that can be chosen, in seconds. */
+export const isInterval = (by: string): boolean => (INTERVALS as readonly string[]).includes(by);
+
+/** Thresholds of the service level that can be chosen, in seconds. */
 export const LIMITS = [10, 20, 30, 60, 120, 180, 300, 600] as const;
 
 /** Abandoned chats can be left out if they waited less than so many seconds. */
@@ -67,10 +81,11 @@ export interface Choice {
   metric: Metric;
   period: Period;
   by: Shown;
+  inbox: string;
   queue: string;
   team: string;
   agent: string;
-  /** The limit of the service level in seconds; 0: that of each queue. */
+  /** The threshold of the service level in seconds; 0: that of each queue. */
   within: number;
   /** Chats that were abandoned within so many seconds do not count. */
   short: number;
@@ -179,6 +194,9 @@ export const ofBots = (metric: Metric): boolean => metric.startsWith('bot_');
 export const filtersByAgent = (metric: Metric): boolean =>
   metric !== 'rule_runs' && !ofBots(metric) && (OTHER_GROUPS[metric] ?? GROUPS).includes('agent');
 
+/** Solved questions and the time of agents belong to no inbox. */
+export const filtersByInbox = (metric: Metric): boolean => !['deflected', 'occupancy', 'states'].includes(metric);
+
 export const filtersByTeam = (metric: Metric): boolean => metric === 'overview' || filtersByAgent(metric);
 
 /** Returns the figure of an address. One that has only a grouping shows the volume. */
@@ -201,6 +219,7 @@ export function choiceOf(search: URLSearchParams, now: number, zone: string): Ch
     within,
     short,
     business,
+    inbox: filtersByInbox(metric) ? (search.get('inbox') ?? '') : '',
     queue: search.get('queue') ?? '',
     team: filtersByTeam(metric) ? (search.get('team') ?? '') : '',
     agent: filtersByAgent(metric) ? (search.get('agent') ?? '') : '',
@@ -208,15 +227,10 @@ export function choiceOf(search: URLSearchParams, now: number, zone: string): Ch
 }
 
 export function queryOf(
-  { metric, by, queue, team, agent, within, short, business, ...days }: Choice,
+  { metric, by, inbox, queue, team, agent, within, short, business, ...days }: Choice,
   zone: string,
 ): Query {
-  const shown =
-    metric === 'states'
-      ? {}
-      : (INTERVALS as readonly string[]).includes(by)
-        ? { interval: by }
-        : { by: by === 'hours' ? 'hour' : by };
+  const shown = metric === 'states' ? {} : isInterval(by) ? { interval: by } : { by: by === 'hours' ? 'hour' : by };
   const options = {
     ...(within > 0 && { within_ms: within * 1000 }),
     ...(short > 0 && { short_ms: short * 1000 }),
@@ -226,12 +240,31 @@ export function queryOf(
     metric,
     ...shown,
     ...momentsOf(days, zone),
+    ...(inbox && { inbox }),
     ...(queue && { queue }),
     ...(team && { team }),
     ...(agent && { agent }),
     ...options,
   };
 }
+
+/** The filters that the overview has too. */
+export const filtersOf = ({ inbox, queue, team }: Choice) => ({
+  ...(inbox && { inbox }),
+  ...(queue && { queue }),
+  ...(team && { team }),
+});
+
+/** The address of one metric with the same period and filters. */
+export function addressOf(choice: Choice, figure: Metric, more: Record<string, string> = {}): string {
+  const { period, first, last } = choice;
+  const days = period === 'days' && { first, last };
+  return `/reports?${new URLSearchParams({ figure, period, ...days, ...filtersOf(choice), ...more })}`;
+}
+
+/** The name of a CSV file. `inbox` is the name of the inbox by which it is filtered. */
+export const fileName = (subject: string, { business, first, last }: Choice, inbox?: string): string =>
+  `${[subject, inbox, business && 'business hours', first, last].filter(Boolean).join(' ')}.csv`;
 
 /** The body of the command `report`. */
 export interface Query {
@@ -240,6 +273,7 @@ export interface Query {
   until: number;
   interval?: string;
   by?: string;
+  inbox?: string;
   queue?: string;
   team?: string;
   agent?: string;

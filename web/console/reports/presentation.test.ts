@@ -1,0 +1,52 @@
+import { expect, test } from 'vitest';
+import { ticksOf } from './axis';
+import { csvLines } from './columns';
+import { choiceOf, METRICS, queryOf, type Report } from './report';
+import { REPORT_GROUPS } from './ReportList';
+import { NAME, sorted, sortOf, toggled } from './sorting';
+
+const choice = (search: string) => choiceOf(new URLSearchParams(search), 0, 'UTC');
+
+test('the list has each report once', () =>
+  expect(['overview', ...Object.values(REPORT_GROUPS).flat()].toSorted()).toEqual(METRICS.toSorted()));
+
+test.each([
+  [0, 'count', [0, 1]],
+  [3, 'count', [0, 1, 2, 3]],
+  [827, 'count', [0, 200, 400, 600, 800, 1000]],
+  [1, 'share', [0, 0.2, 0.4, 0.6, 0.8, 1]],
+  [0.07, 'share', [0, 0.02, 0.04, 0.06, 0.08]],
+  [5, 'duration', [0, 1000]],
+  [401_000, 'duration', [0, 120_000, 240_000, 360_000, 480_000]],
+  [300_000_000, 'duration', [0, 86_400_000, 172_800_000, 259_200_000, 345_600_000]],
+] as const)('an axis up to %d (%s) has round marks', (highest, unit, want) =>
+  expect(ticksOf(highest, unit)).toEqual(want),
+);
+
+test('a table sorts in both directions, with missing values last', () => {
+  const usual = { column: NAME, descending: false };
+  const order = (text: string) => sorted([2, undefined, 10, 0], sortOf(text, ['share'], usual), (n) => n);
+  expect([order('share'), order('-share')]).toEqual([
+    [0, 2, 10, undefined],
+    [10, 2, 0, undefined],
+  ]);
+  expect(sortOf('-colour', ['share'], usual)).toBe(usual);
+  expect([toggled(usual, 'share'), toggled(usual, NAME)]).toEqual(['-share', '-name']);
+});
+
+test('the inbox filters and groups every report of conversations', () => {
+  const asked = (figure: string) => queryOf(choice(`figure=${figure}&inbox=inb_1&by=inbox`), 'UTC');
+  expect(asked('volume')).toMatchObject({ inbox: 'inb_1', by: 'inbox' });
+  for (const figure of ['deflected', 'occupancy', 'states']) expect(JSON.stringify(asked(figure))).not.toContain('inb');
+});
+
+test('the file of the service level has the goal and the threshold of each queue', () => {
+  const report = {
+    definition: { unit: 'share', zone: 'UTC' },
+    rows: [{ from: 0, key: 'q', name: 'Sales', count: 2, of: 3, goal: 90, within_ms: 20_000 }],
+  } as Report;
+  expect(csvLines(report, choice('figure=service_level&by=queue'))).toEqual([
+    ['Queue', 'Share', 'Within threshold', 'Late or abandoned', 'Total', 'Goal', 'Threshold (s)'],
+    ['Sales', 0.6667, 2, 1, 3, 0.9, 20],
+  ]);
+});
