@@ -70,8 +70,7 @@ func (c *heldConversation) offered(now time.Time) (*notification, time.Duration)
 		return nil, wait
 	}
 	o.notified = true
-	queue := c.w.n.Backend.Config().Queue(id.FromBytes(c.mu.view.Queue))
-	return ofOffer(o, queue.GetName(), c.customerName(), c.mu.view.Last.GetText(), now), rest
+	return ofOffer(o, sourceOf(c.mu.view, c.w.n.Backend.Config()), c.customerName(), c.mu.view.Last.GetText(), now), rest
 }
 
 // unseen returns a notification if messages have been unread for longer than patience, and the time until the next one may be

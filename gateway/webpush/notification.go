@@ -8,8 +8,10 @@ import (
 	"strings"
 	"time"
 
+	"parley/engine/centre"
 	"parley/engine/id"
 	"parley/engine/msg/agt"
+	"parley/engine/msg/conv"
 	"parley/gateway/protocol"
 )
 
@@ -47,7 +49,7 @@ type payload struct {
 	URL     string `json:"url"`               // opened when the notification is pressed
 	Accept  string `json:"accept,omitempty"`  // opened by the button
 	Lasts   int64  `json:"lasts,omitempty"`   // milliseconds until it is of no use; relative, because the browser's clock may be wrong
-	Queue   string `json:"queue,omitempty"`   // queue of an offer
+	Queue   string `json:"queue,omitempty"`   // of an offer; see sourceOf
 	Unnamed bool   `json:"unnamed,omitempty"` // the customer has given no name
 	By      string `json:"by,omitempty"`      // who mentioned the agent
 }
@@ -102,4 +104,13 @@ func named(name string) string {
 func short(text string) string {
 	runes := []rune(strings.Join(strings.Fields(text), " "))
 	return string(runes[:min(len(runes), maxText)])
+}
+
+// sourceOf returns where an offer comes from: its queue, behind its inbox if the centre has several.
+func sourceOf(v *conv.View, c *centre.Config) string {
+	queue := c.Queue(id.FromBytes(v.Queue)).GetName()
+	if inbox := c.Inbox(id.FromBytes(v.Inbox)); inbox != nil && len(c.Inboxes) > 1 {
+		return inbox.Name + " · " + queue
+	}
+	return queue
 }

@@ -83,7 +83,7 @@ test('an offer comes to a browser without a page, and its button accepts it', as
   await until(async () => (await worker.evaluate(() => self.shows)) === 5, 'the notification is shown');
   await until(async () => (await notes.shown()).length === 1, 'the notification stands');
   const [note] = await notes.shown();
-  assert.match(note.title, /^Offer from Support, \d\d s$/);
+  assert.match(note.title, /^Offer from Nordlicht Outdoor · Support, \d\d s$/);
   assert.equal(note.body, `${ANNA.name}: Is the blue one back?`);
   const url = await notes.press('accept');
   assert.match(url, /^\/work\?accept=off_/);
