@@ -74,6 +74,7 @@ test('a ticket that the agent creates for herself is on hold, and shows her repl
   await sheet.getByLabel('Subject').fill('Refund');
   await sheet.locator('textarea').fill('Has phoned');
   await sheet.locator('[type=email]').fill('tina@example.org');
+  await sheet.getByRole('combobox', { name: /^Inbox/ }).selectOption({ label: 'Nordlicht Outdoor' });
   await sheet.locator('select').last().selectOption(one.me.id);
   await sheet.getByRole('button', { name: 'Create ticket' }).click();
   await page.getByRole('button', { name: 'Open', exact: true }).click();

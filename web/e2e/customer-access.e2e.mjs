@@ -33,6 +33,7 @@ test('ci: an agent answers an entered ticket and sees nothing else of its custom
   await sheet.getByLabel('Subject').fill('Lost parcel');
   await sheet.getByLabel('Internal note').fill('Has telephoned');
   await sheet.getByLabel('E-mail').fill(email);
+  await sheet.getByRole('combobox', { name: /^Inbox/ }).selectOption({ label: 'Nordlicht Outdoor' });
   await sheet.getByRole('combobox', { name: /^Queue/ }).selectOption({ label: 'Support' });
   await sheet.getByRole('button', { name: 'Create ticket' }).click();
   await page.getByRole('button', { name: 'Open', exact: true }).click();

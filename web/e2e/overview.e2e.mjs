@@ -82,7 +82,10 @@ test('the overview of the demo has figures, hours, queues and agents, and its li
   const exportList = page.getByRole('button', { name: 'Export list' });
   const lines = await saved(page, exportList);
   assert.equal(lines.length, 1 + volume + 1);
-  assert.match(lines[1], /^\d+,'=1\+1,anna@example.org,Chat,Waiting,Support,.*,'@SUM\(A1\)$/);
+  assert.match(
+    lines[1],
+    /^\d+,'=1\+1,anna@example.org,Chat,Waiting,Support,.*,'@SUM\(A1\),Website,Normal,0,Nordlicht Outdoor$/,
+  );
   await shot('export');
 
   await page.goto(`${place.demo.base}/search?q=voucher`);

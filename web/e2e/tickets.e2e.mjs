@@ -106,6 +106,7 @@ test('an agent writes a ticket down for somebody who has telephoned', async () =
   await sheet.getByLabel('Internal note').fill('Has telephoned');
   await sheet.getByLabel('Name').fill('Greta');
   await sheet.getByLabel('E-mail').fill('greta@example.org');
+  await sheet.getByRole('combobox', { name: /^Inbox/ }).selectOption({ label: 'Nordlicht Outdoor' });
   await accessible(jonas, 'the dialog without a conversation');
   await narrow(jonas, 'the dialog without a conversation');
   if (process.env.SHOTS) await jonas.page.screenshot({ path: `${process.env.SHOTS}/phone.png` });

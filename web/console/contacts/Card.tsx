@@ -1,6 +1,7 @@
 import { ended, type Row } from '@parley/client';
 import { memo, type ReactNode, Suspense, useEffect, useMemo, useState } from 'react';
 import { Link, useNavigate } from 'react-router';
+import { InboxTag } from '../conversation/InboxTag';
 import { people } from '../conversation/people';
 import { Chips } from '../conversation/properties/Labels';
 import { PropertyList } from '../conversation/properties/PropertyList';
@@ -16,6 +17,7 @@ import { languageName } from '../offers/Offers';
 import { useLive, useLiveState } from '../session/context';
 import { allows, allowsSupervisor, hidesQueues, masksContacts } from '../session/role';
 import { useCurrentRow } from '../session/useCurrentRow';
+import { useInboxName } from '../session/useInboxes';
 import { Why } from '../skills/lazySkills';
 import { Avatar } from '../ui/Avatar';
 import { Copy } from '../ui/Copy';
@@ -58,6 +60,7 @@ export const Card = memo(function Card({
   );
   const same = (card?.maybe_same ?? []).filter((r) => r.conv !== row.conv);
   const team = useTeam(row);
+  const inbox = useInboxName(row.inbox);
   const visits = useLiveState((s) => s.visits.get(row.conv));
   const titles = new Set(visits?.map((v) => v.title));
   const alike = titles.size < (visits?.length ?? 0); // then the addresses tell the pages apart
@@ -195,6 +198,12 @@ export const Card = memo(function Card({
             <dd className="under">
               <SendNow what={{ conv: row.conv }} />
             </dd>
+          )}
+          {inbox !== undefined && (
+            <>
+              <dt>{t('convInbox')}</dt>
+              <dd dir="auto">{inbox}</dd>
+            </>
           )}
           {row.messaging && (
             <>
@@ -565,6 +574,7 @@ export function Past({ row: read, open }: { row: Row; open: (conv: string) => vo
           </>
         )}
       </span>
+      <InboxTag id={row.inbox} />
     </button>
   );
 }

@@ -22,6 +22,7 @@ import { Action, Sheet } from '../ui/Sheet';
 import { When } from '../ui/When';
 import { leaveRow, muteRow, pickRow, reopenRow, resolveRow, returnToBot, setStatus, unassignRow } from './actions';
 import { typeAhead } from './composer/typeAhead';
+import { InboxTag } from './InboxTag';
 import { ConvLabels, loadLabels } from './properties/lazyProperties';
 import { nameOf } from './rows';
 import { StatusMark } from './StatusMark';
@@ -111,7 +112,7 @@ const SHEETS = {
 };
 
 /**
- * Name, status, number and queue of the conversation, and the available actions. write focuses the reply field after
+ * Name, status, number, inbox and queue of the conversation, and the available actions. write focuses the reply field after
  * the agent has taken the conversation.
  */
 export function Header({
@@ -207,6 +208,7 @@ export function Header({
             </>
           )}
         </div>
+        <InboxTag id={row.inbox} />
       </div>
       <button
         type="button"

@@ -1,11 +1,12 @@
 import type { Refusal, Row } from '@parley/client';
-import { useState } from 'react';
+import { useRef, useState } from 'react';
 import { t as main } from '../i18n';
 import { t } from '../lists/locales';
 import { useLive, useLiveState } from '../session/context';
 import { errorText, refusal } from '../session/errorText';
 import { masksContacts } from '../session/role';
 import { useAgents } from '../session/useAgents';
+import { useInboxes } from '../session/useInboxes';
 import { useActiveQueues } from '../session/useQueues';
 import { useAgentSearch } from '../ui/FindAgent';
 import { Sheet } from '../ui/Sheet';
@@ -36,6 +37,7 @@ export function TicketSheet({ row, customer, close }: { row?: Row; customer?: Cu
   const live = useLive();
   const centre = useLiveState((s) => s.centre);
   const active = useActiveQueues();
+  const inboxes = useInboxes();
   const draft = row?.conv ?? customer?.contact ?? 'new';
   // A click beside the sheet or Escape closes it: what was typed is there when it is opened again.
   const empty = {
@@ -43,6 +45,7 @@ export function TicketSheet({ row, customer, close }: { row?: Row; customer?: Cu
     text: '',
     name: '',
     email: masksContacts() ? '' : (row?.email ?? customer?.email ?? ''),
+    inbox: '',
     queue: row?.queue.id ?? '',
     agent: '',
   };
@@ -62,6 +65,7 @@ export function TicketSheet({ row, customer, close }: { row?: Row; customer?: Cu
     );
   };
   const [error, setError] = useState<Refusal | null>(null);
+  const queueChosen = useRef(false);
   const [busy, setBusy] = useState(false);
   const field = (name: keyof typeof form) => ({
     value: form[name],
@@ -69,6 +73,12 @@ export function TicketSheet({ row, customer, close }: { row?: Row; customer?: Cu
   });
   const queues = centre ? active : row ? [row.queue] : [];
   const queue = form.queue || (queues[0]?.id ?? '');
+  // A ticket that is created from a conversation has the inbox of that one.
+  const inbox = row ? undefined : inboxes.find((i) => i.id === form.inbox);
+  const chooseInbox = (id: string) => {
+    const ofInbox = queues.find((q) => q.id === inboxes.find((i) => i.id === id)?.queue);
+    change({ inbox: id, queue: queueChosen.current ? queue : (ofInbox?.id ?? queue) });
+  };
   const members = useLiveState((s) => s.properties?.members);
   const people = useAgents(queue ? { queues: [queue], can_reply: true } : null);
   const agents = people.agents.filter((a) => !members || members[queue]?.includes(a.id));
@@ -84,6 +94,7 @@ export function TicketSheet({ row, customer, close }: { row?: Row; customer?: Cu
           conv: row?.conv,
           contact: customer?.contact,
           ...form,
+          inbox: inbox?.id,
           queue,
           agent,
           text: withIds(form.text, named),
@@ -126,9 +137,31 @@ export function TicketSheet({ row, customer, close }: { row?: Row; customer?: Cu
             <input className="in" type="email" dir="ltr" required={!row} {...field('email')} />
           </label>
         )}
+        {!row && inboxes.length > 0 && (
+          <label>
+            {t('convInbox')}
+            <select className="in" required value={inbox?.id ?? ''} onChange={(e) => chooseInbox(e.target.value)}>
+              <option value="" disabled>
+                {t('chooseInbox')}
+              </option>
+              {inboxes.map((i) => (
+                <option key={i.id} value={i.id} dir="auto">
+                  {i.name}
+                </option>
+              ))}
+            </select>
+            <span className={`meta ${inbox && !inbox.mail ? 't-warn' : ''}`}>
+              {t(inbox && !inbox.mail ? 'ticketInboxNoMail' : 'ticketInboxMeans')}
+            </span>
+          </label>
+        )}
         <label>
           {t('queue')}
-          <select className="in" {...field('queue')} value={queue}>
+          <select
+            className="in"
+            value={queue}
+            onChange={(e) => ((queueChosen.current = true), change({ queue: e.target.value }))}
+          >
             {queues.map((q) => (
               <option key={q.id} value={q.id} dir="auto">
                 {q.name}

@@ -7,7 +7,7 @@ import { Icon } from '../ui/Icon';
 import { usePhone } from '../ui/mediaQuery';
 import { type Source, tableOf } from './conversationTables';
 import { csv, saveCsv } from './csv';
-import { MOST_ROWS, readPages } from './exportPages';
+import { grouped, MOST_ROWS, readPages } from './exportPages';
 import { t } from './locales';
 
 /** Saves a whole list of conversations as a CSV file. Meanwhile it shows the progress, and a click stops it. */
@@ -20,7 +20,7 @@ export function ExportButton({ of }: { of: Source }) {
   useEffect(() => () => running.current?.abort(), []);
   const run = async () => {
     const { signal } = (running.current = new AbortController());
-    const { head, load } = tableOf(of, live, zone);
+    const { head, groupBy, load } = tableOf(of, live, zone);
     setProgress({ done: 0, total: 0 });
     try {
       const rows = await readPages(load, (done, total) => setProgress({ done, total }), signal);
@@ -30,7 +30,7 @@ export function ExportButton({ of }: { of: Source }) {
         saveCsv(
           live,
           `conversations ${wallTime(live.now(), zone).replace('T', ' ').replace(':', '')}.csv`,
-          csv([head, ...rows]),
+          csv([head, ...grouped(rows, groupBy)]),
         );
     } catch (error) {
       if (!signal.aborted) live.toast(errorText(error), { bad: true });

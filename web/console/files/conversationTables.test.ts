@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { loadNamespace } from '../i18n';
 import { tableOf } from './conversationTables';
+import { grouped } from './exportPages';
 
 test.each([
   { metric: 'waiting', unit: 'duration', head: ['Duration (s)'], want: [0] },
@@ -9,8 +10,26 @@ test.each([
 ])('a conversation without a wait in the report of $metric', async ({ metric, missed, unit, head, want }) => {
   await loadNamespace('files');
   const conversations = [{ conv: 'c', number: 1, name: 'Anna', at: 1, abandoned: missed }];
-  const live = { connection: { call: async () => ({ definition: { unit }, conversations }) } };
+  const live = { store: { state: {} }, connection: { call: async () => ({ definition: { unit }, conversations }) } };
   const table = tableOf({ report: { metric, missed } as never, total: 1 }, live as never, 'UTC');
   const { rows } = await table.load(undefined);
   expect([table.head.slice(3), rows[0]!.cells.slice(3)]).toEqual([head, want]);
+});
+
+test.each([
+  { names: ['Outlet', 'Shop'], head: 'Inbox', want: ['2,Outlet', '3,Shop', '1,Shop'] },
+  { names: ['Shop'], head: 'SLA breached', want: ['3,1', '2,0', '1,0'] },
+])('a list that is grouped by inbox, with the inboxes $names', async ({ names, head, want }) => {
+  await Promise.all([loadNamespace('files'), loadNamespace('lists')]);
+  const rows = [
+    { number: 3, inbox: 'Shop', breached: true },
+    { number: 2, inbox: 'Outlet' },
+    { number: 1, inbox: 'Shop' },
+  ].map((row) => ({ ...row, status: 'open', queue: { name: 'Sales' } }));
+  const state = { properties: { labels: [], inboxes: names.map((name) => ({ id: name, name })) } };
+  const live = { store: { state }, countLimit: () => ({}), connection: { call: async () => ({ rows }) } };
+  const table = tableOf({ list: { column: 'inbox' } }, live as never, 'UTC');
+  const cells = (await table.load(undefined)).rows.map((row) => row.cells);
+  expect(table.head.at(-1)).toBe(head);
+  expect(grouped(cells, table.groupBy).map((row) => `${row[0]},${row.at(-1)}`)).toEqual(want);
 });

@@ -1,8 +1,12 @@
 import type { BodyOf } from '@parley/client';
+import { PRIORITIES } from '../conversation/properties/Labels';
 import { rated } from '../conversation/rows';
 import { statusWord } from '../conversation/StatusMark';
 import { wallTime } from '../format/snooze';
+import { CHANNELS } from '../lists/channels';
 import type { ListQuery, ListRow } from '../lists/listTypes';
+import { t as lists } from '../lists/locales';
+import { inboxName, shownInboxes } from '../session/inboxes';
 import type { Live } from '../session/live';
 import { type Cells, MOST_ROWS, type Page } from './exportPages';
 import { list, t } from './locales';
@@ -12,6 +16,8 @@ export type Source = { list: ListQuery } | { search: string } | { report: BodyOf
 
 export interface Table {
   head: string[];
+  /** The column by which the rows are grouped. */
+  groupBy?: number;
   load: (after: string | undefined) => Promise<Page>;
 }
 
@@ -20,9 +26,19 @@ export function tableOf(source: Source, live: Live, zone: string): Table {
   const { connection, store } = live;
   const names = list('exportColumns');
   const time = (at: number | undefined) => (at ? wallTime(at, zone).replace('T', ' ') : '');
+  const withInbox = shownInboxes(store.state).length > 0;
+  const inboxOf = (of: { inbox?: string }) => inboxName(store.state, of.inbox) ?? '';
   if ('search' in source)
     return {
-      head: [names['number']!, names['customer']!, t('queue'), names['status']!, names['time']!, names['text']!],
+      head: [
+        names['number']!,
+        names['customer']!,
+        t('queue'),
+        names['status']!,
+        names['time']!,
+        names['text']!,
+        ...(withInbox ? [t('convInbox')] : []),
+      ],
       async load(after) {
         const { hits, total, next, partial } = await connection.call('search', {
           query: source.search,
@@ -31,7 +47,15 @@ export function tableOf(source: Source, live: Live, zone: string): Table {
         });
         const rows = hits.map((h) => ({
           key: h.conv,
-          cells: [h.number, h.name, h.queue.name, statusWord({ ...h, route: 'queued' }), time(h.at), h.snippet],
+          cells: [
+            h.number,
+            h.name,
+            h.queue.name,
+            statusWord({ ...h, route: 'queued' }),
+            time(h.at),
+            h.snippet,
+            ...(withInbox ? [inboxOf(h)] : []),
+          ],
         }));
         return { rows, total, next, partial };
       },
@@ -87,11 +111,16 @@ export function tableOf(source: Source, live: Live, zone: string): Table {
     [names['comment']!, (r) => r.comment ?? ''],
     [names['subject']!, (r) => r.subject ?? ''],
     [names['last']!, (r) => (r.last?.deleted ? '' : (r.last?.text ?? ''))],
+    [lists('convChannel'), (r) => (r.channel ? lists(CHANNELS[r.channel]) : '')],
+    [lists('convPriority'), (r) => lists(PRIORITIES[r.priority ?? 'normal'])],
+    [lists('slaBreached'), (r) => (r.breached ? 1 : 0)],
   ];
+  if (withInbox) columns.push([t('convInbox'), inboxOf]);
   // In any other order a conversation that changes meanwhile could move to a page that was read before.
-  const { column: _, descending: __, ...filters } = source.list;
+  const { column, descending: _, ...filters } = source.list;
   return {
     head: columns.map(([name]) => name),
+    groupBy: withInbox && column === 'inbox' ? columns.length - 1 : undefined,
     async load(after) {
       const { rows, total, more, partial } = await connection.call('list', {
         ...filters,

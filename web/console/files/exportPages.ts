@@ -35,3 +35,10 @@ export async function readPages(
   } while (after !== undefined);
   return [...rows.values()];
 }
+
+/** Returns the rows sorted by a column, and otherwise in their order. */
+export function grouped(rows: Cells[], by: number | undefined): Cells[] {
+  if (by === undefined) return rows;
+  const { compare } = new Intl.Collator();
+  return rows.toSorted((a, b) => compare(String(a[by]), String(b[by])));
+}

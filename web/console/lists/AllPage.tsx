@@ -1,5 +1,6 @@
 import { type CSSProperties, Suspense, useRef, useState } from 'react';
 import { Link, useNavigate, useSearchParams } from 'react-router';
+import { InboxTag } from '../conversation/InboxTag';
 import { Chips } from '../conversation/properties/lazyProperties';
 import { nameOf, writer } from '../conversation/rows';
 import { RatingMark, StatusMark } from '../conversation/StatusMark';
@@ -11,6 +12,7 @@ import { t as main } from '../i18n';
 import { Offers } from '../offers/Offers';
 import { useLive, useNow } from '../session/context';
 import { allows, masksContacts } from '../session/role';
+import { useInboxName } from '../session/useInboxes';
 import { Strips } from '../shell/Strips';
 import { Avatar } from '../ui/Avatar';
 import { Icon } from '../ui/Icon';
@@ -129,30 +131,42 @@ function All({ current }: { current?: string }) {
             </Empty>
           }
         >
-          {(row) => (
-            <div className={wide ? 'arowx' : undefined}>
-              {wide && (
-                <input
-                  type="checkbox"
-                  className="ck"
-                  aria-label={main('selectConv', { name: nameOf(row), number: row.number })}
-                  checked={picked.has(row.conv)}
-                  disabled={gone.has(row.conv)}
-                  onChange={(e) => toggle(row, (e.nativeEvent as MouseEvent).shiftKey)}
+          {(row, i) => (
+            <>
+              {query.column === 'inbox' && row.inbox !== rows?.[i - 1]?.inbox && <InboxHeading id={row.inbox} />}
+              <div className={wide ? 'arowx' : undefined}>
+                {wide && (
+                  <input
+                    type="checkbox"
+                    className="ck"
+                    aria-label={main('selectConv', { name: nameOf(row), number: row.number })}
+                    checked={picked.has(row.conv)}
+                    disabled={gone.has(row.conv)}
+                    onChange={(e) => toggle(row, (e.nativeEvent as MouseEvent).shiftKey)}
+                  />
+                )}
+                <Line
+                  row={row}
+                  to={allPath(search, row)}
+                  current={row.conv === current}
+                  columns={wide ? columns : undefined}
+                  due={query.sort === 'due' || query.sla === 'overdue'}
                 />
-              )}
-              <Line
-                row={row}
-                to={allPath(search, row)}
-                current={row.conv === current}
-                columns={wide ? columns : undefined}
-                due={query.sort === 'due'}
-              />
-            </div>
+              </div>
+            </>
           )}
         </PagedList>
       </div>
     </>
+  );
+}
+
+function InboxHeading({ id }: { id: string }) {
+  const name = useInboxName(id);
+  return name === undefined ? null : (
+    <h2 className="lgroup cut">
+      <bdi>{name}</bdi>
+    </h2>
   );
 }
 
@@ -188,7 +202,7 @@ function Line({
   to: string;
   current: boolean;
   columns: readonly Column[] | undefined;
-  /** The list is sorted by the time left. */
+  /** The list is sorted or filtered by the time left. */
   due: boolean;
 }) {
   const { session } = useLive();
@@ -208,6 +222,7 @@ function Line({
             <span className="chip">{row.channel_name ?? main('ticket')}</span>
           </>
         )}
+        {columns && !has('served') && <InboxTag id={row.inbox} />}
       </span>
       <span className="sub cut" dir="auto">
         {due && <TimeLeft row={row} />}
@@ -220,6 +235,7 @@ function Line({
         {row.last?.deleted ? main('messageDeleted') : row.last ? oneLine(row.last.text) : (row.subject ?? ' ')}
       </span>
       <span className={`sub cut who ${columns && !has('served') ? 'off' : ''}`}>
+        {(!columns || has('served')) && <InboxTag id={row.inbox} />}
         {(row.labels ?? row.priority) && (
           <Suspense>
             <Chips ids={row.labels} priority={row.priority} />

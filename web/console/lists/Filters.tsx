@@ -1,10 +1,11 @@
 import { type ReactNode, useState } from 'react';
 import { Link, useSearchParams } from 'react-router';
-import { useProperties } from '../conversation/properties/Labels';
+import { PRIORITIES, useProperties } from '../conversation/properties/Labels';
 import { number } from '../i18n';
 import { periodOf } from '../reports/report';
 import { useLiveState, useNow, useZone } from '../session/context';
 import { allowsSupervisor } from '../session/role';
+import { useInboxes } from '../session/useInboxes';
 import type { Attribute } from '../settings/model/config';
 import { DayField } from '../ui/DayField';
 import { useAgentSearch } from '../ui/FindAgent';
@@ -13,6 +14,7 @@ import { usePhone } from '../ui/mediaQuery';
 import { PopItem, PopMenu } from '../ui/PopMenu';
 import { useChange, useTyped } from '../ui/useTyped';
 import { allPath } from './buckets';
+import { CHANNELS } from './channels';
 import { COLUMNS } from './columns';
 import { queryOf } from './filterQuery';
 import { COUNT_LIMIT, type Counts } from './listing';
@@ -52,13 +54,17 @@ const PERIODS: typeof STATUSES = [
   ['year', 'startedYear'],
   ['days', 'startedDays'],
 ];
+const SLA_STATES: typeof STATUSES = [
+  ['breached', 'slaBreached'],
+  ['overdue', 'slaOverdue'],
+];
 const named = (of: typeof STATUSES) => of.map(([id, name]) => ({ id, name: t(name) }));
 
 /**
  * These are shown when somebody asks for more, or when they are set. Where there is little room, this holds for all.
  */
-const FURTHER = ['period', 'style', 'attribute'];
-const ALL = ['status', 'kind', 'queue', 'team', 'owner', 'label', ...FURTHER, 'by'];
+const FURTHER = ['sla', 'channel', 'priority', 'period', 'style', 'attribute'];
+const ALL = ['status', 'kind', 'inbox', 'queue', 'team', 'owner', 'label', ...FURTHER, 'by'];
 
 /** The query that the address stands for. */
 export function useQuery(search: URLSearchParams): ListQuery {
@@ -108,6 +114,7 @@ export function Whose({ counts }: { counts: Counts | undefined }) {
 export function Filters({ beside, children }: { beside: boolean; children: ReactNode }) {
   const centre = useLiveState((s) => s.centre);
   const properties = useProperties();
+  const inboxes = useInboxes();
   const attributes = properties.attributes.filter((a) => a.subject === 'conversation');
   const [search] = useSearchParams();
   const [more, setMore] = useState(false);
@@ -134,6 +141,9 @@ export function Filters({ beside, children }: { beside: boolean; children: React
           ]}
         />
       )}
+      {shows('inbox') && (inboxes.length > 0 || search.has('inbox')) && (
+        <Choice field="inbox" all={t('anyInbox')} of={properties.inboxes ?? []} />
+      )}
       {shows('queue') && <Choice field="queue" all={t('allQueues')} of={centre?.queues ?? []} />}
       {shows('team') && (properties.teams.length > 0 || search.has('team')) && (
         <Choice field="team" all={t('anyTeam')} of={properties.teams} missing={t('teamArchived')} />
@@ -142,6 +152,9 @@ export function Filters({ beside, children }: { beside: boolean; children: React
       {shows('label') && properties.labels.length > 0 && (
         <Choice field="label" all={t('anyLabel')} of={properties.labels} />
       )}
+      {shows('sla') && <Choice field="sla" all={t('anySla')} of={named(SLA_STATES)} />}
+      {shows('channel') && <Choice field="channel" all={t('anyChannel')} of={named(Object.entries(CHANNELS))} />}
+      {shows('priority') && <Choice field="priority" all={t('anyPriority')} of={named(Object.entries(PRIORITIES))} />}
       {shows('period') && <Choice field="period" all={t('startedAnyTime')} of={named(PERIODS)} />}
       {search.get('period') === 'days' && <Days />}
       {shows('style') && <Choice field="style" all={t('anyStyle')} of={named(STYLES)} />}
@@ -166,6 +179,7 @@ export function Filters({ beside, children }: { beside: boolean; children: React
           all={t('newestFirst')}
           of={[
             { id: 'due', name: t('timeLeftFirst') },
+            ...(inboxes.length > 0 || search.get('by') === 'inbox' ? [{ id: 'inbox', name: t('groupByInbox') }] : []),
             ...COLUMNS.flatMap(({ id, name }) => [
               { id, name: `${t(name)} ↑` },
               { id: `-${id}`, name: `${t(name)} ↓` },

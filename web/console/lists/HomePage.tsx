@@ -1,6 +1,7 @@
 import type { Named } from '@parley/client';
 import { useEffect, useRef, useState } from 'react';
 import { Link } from 'react-router';
+import { InboxTag } from '../conversation/InboxTag';
 import { leftAt, lookedAt } from '../conversation/lastViewed';
 import { nameOf } from '../conversation/rows';
 import { useReturned, waitsForAgent } from '../conversation/useReturning';
@@ -28,6 +29,7 @@ interface Waits {
   conv: string;
   number: number;
   who: Named;
+  inbox?: string;
   what: string;
   text?: string;
   at: number;
@@ -93,7 +95,7 @@ function Lines({ of, more, empty = false }: All & { empty?: boolean }) {
         {t('waitsMean')}
       </Empty>
     ) : null;
-  const lines = all.map(({ conv, number, who, what, text, at }) => (
+  const lines = all.map(({ conv, number, who, inbox, what, text, at }) => (
     <Link key={`${conv} ${what}`} data-conv={conv} className="arow" to={`/c/${number}?id=${conv}`}>
       <Avatar id={who.id} name={who.name} />
       <span className="cut" style={{ gridArea: 'name' }}>
@@ -109,6 +111,9 @@ function Lines({ of, more, empty = false }: All & { empty?: boolean }) {
             : <bdi>{text}</bdi>
           </>
         )}
+      </span>
+      <span className="who">
+        <InboxTag id={inbox} />
       </span>
       <When at={at} className="sub num at" />
     </Link>
@@ -184,6 +189,7 @@ export function waits(
         conv: r.conv,
         number: r.number,
         who: { id: r.contact, name: nameOf(r) },
+        inbox: r.inbox,
         what: t(r.kind === 'ticket' ? 'aTicket' : 'cameBack'),
         text: r.subject ?? (r.last && oneLine(r.last.text)),
         at: r.unanswered_since ?? r.snooze_ended_at ?? r.queued_at ?? r.started_at,

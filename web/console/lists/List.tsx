@@ -17,6 +17,7 @@ import { perform, useCommand, useTip } from '../keyboard/KeyListener';
 import { Offers } from '../offers/Offers';
 import { useLive, useLiveState, useToday } from '../session/context';
 import { allows } from '../session/role';
+import { useInboxes } from '../session/useInboxes';
 import { AcceptOffers, Presence } from '../shell/Presence';
 import { Strips } from '../shell/Strips';
 import { Icon } from '../ui/Icon';
@@ -55,6 +56,7 @@ export function List({ current, quiet }: { current: string | undefined; quiet: b
   const pane = useRef<HTMLElement>(null);
   const phone = usePhone();
   const filter = useFilter();
+  const inboxes = useInboxes().length > 0;
   const rows = useLiveState((s) => s.rows);
   const me = useLiveState((s) => s.me);
   const self = live.session.agent.id;
@@ -108,7 +110,13 @@ export function List({ current, quiet }: { current: string | undefined; quiet: b
       <Strips writing />
       {phone && <Tickets />}
       {!quiet && <Offers pane={pane} />}
-      <div className="rows" role="region" aria-label={t('conversations')} tabIndex={0} {...hold}>
+      <div
+        className={`rows ${inboxes ? 'with-inbox' : ''}`}
+        role="region"
+        aria-label={t('conversations')}
+        tabIndex={0}
+        {...hold}
+      >
         {bucket === 'new' ? (
           <Suspense>
             <Waiting queue={filter.queue} plain current={current} />

@@ -3,6 +3,7 @@ import { memo, type MouseEvent, type PointerEvent, Suspense, useRef, useState } 
 import { deliveries, PENDING } from '../channels/delivery';
 import { reopenRow, resolveRow } from '../conversation/actions';
 import { typeAhead } from '../conversation/composer/typeAhead';
+import { InboxTag } from '../conversation/InboxTag';
 import { Chips } from '../conversation/properties/lazyProperties';
 import { byCustomer, nameOf, online, onlineGlyph, writer } from '../conversation/rows';
 import { RatingMark, StatusMark } from '../conversation/StatusMark';
@@ -38,7 +39,7 @@ interface Props {
 }
 
 /**
- * One conversation in two lines. Lists can have a thousand rows, so each has one set of listeners, renders no hidden
+ * One conversation in two lines, and its inbox in a third. Lists can have a thousand rows, so each has one set of listeners, renders no hidden
  * buttons and uses an ordinary link.
  */
 export const ListRow = memo(function ListRow({ row, current, group, filter, picked, pick, mark }: Props) {
@@ -121,6 +122,7 @@ export const ListRow = memo(function ListRow({ row, current, group, filter, pick
         ) : (
           <Sign row={row} unread={unread} peek={now.peek !== undefined} group={group} />
         )}
+        <InboxTag id={row.inbox} />
       </a>
       {picked !== undefined && (
         <input

@@ -1,4 +1,5 @@
 import { Link } from 'react-router';
+import { InboxTag } from '../conversation/InboxTag';
 import { toldOf } from '../conversation/mentions';
 import { t as main } from '../i18n';
 import { useLive, useLiveState } from '../session/context';
@@ -32,6 +33,9 @@ export function MentionsPage() {
               <span className="cut">{unread ? <b>{said}</b> : said}</span>
               <span className="sub cut">
                 <span className="num">#{number}</span> <bdi>{rows.get(conv)?.name}</bdi>
+              </span>
+              <span className="who">
+                <InboxTag id={rows.get(conv)?.inbox} />
               </span>
               <When at={at} className="sub num at" />
             </Link>

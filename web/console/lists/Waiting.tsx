@@ -4,6 +4,7 @@ import { useNavigate } from 'react-router';
 import { Assignees } from '../conversation/Assignees';
 import { assignRefusal } from '../conversation/assignRefusal';
 import { typeAhead } from '../conversation/composer/typeAhead';
+import { InboxTag } from '../conversation/InboxTag';
 import { byCustomer, nameOf, online, onlineGlyph, writer } from '../conversation/rows';
 import { clock } from '../format/clock';
 import { oneLine } from '../format/text';
@@ -164,6 +165,7 @@ function Waiter({ listed, place, queue, plain, gone, current, look }: WaiterProp
             {where && `, ${where}`}
           </div>
         )}
+        <InboxTag id={listed.inbox} />
       </div>
       {!below && (
         <span className="sub" style={{ textAlign: 'end' }}>

@@ -31,5 +31,7 @@ test('addresses carry the filters', () => {
     '/all?status=open',
     '/c/7?id=cnv_2&in=all&status=open',
   ]);
+  const further = 'inbox=inb_1&channel=email&priority=high&sla=breached&by=inbox';
+  expect(allPath(new URLSearchParams(further))).toBe(`/all?${further}`);
   expect([bucketOf('reply'), bucketOf('nonsense'), bucketOf(null)]).toEqual(['reply', undefined, undefined]);
 });

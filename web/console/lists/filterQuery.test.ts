@@ -15,6 +15,8 @@ test.each([
   ['status=snoozed&queue=que_1&style=messaging', { status: 'snoozed', queue: 'que_1', style: 'messaging' }],
   ['status=rated&of=mine', { rated_since: Date.parse('2026-12-20T23:00Z'), mine: true }],
   ['status=active&label=lbl_1&by=-idle', { ended: false, labels: ['lbl_1'], column: 'idle', descending: true }],
+  ['inbox=inb_1&channel=email&priority=normal', { inbox: 'inb_1', channel: 'email', priority: 'normal' }],
+  ['sla=breached&by=inbox', { sla: 'breached', column: 'inbox', descending: false }],
   ['attribute=size&value=42.5', { attributes: { size: 42.5 } }],
   ['attribute=paid&value=false', { attributes: { paid: false } }],
   ['attribute=city&value=Berlin', { attributes: { city: 'Berlin' } }],

@@ -26,7 +26,18 @@ export interface Moment {
 /** The query that an address stands for. attributes are those of the centre. */
 export function queryOf(search: URLSearchParams, attributes: readonly Attribute[], { now, zone }: Moment): ListQuery {
   const query: ListQuery = {};
-  for (const name of ['queue', 'owner', 'team', 'kind', 'style', 'text'] as const)
+  for (const name of [
+    'inbox',
+    'queue',
+    'owner',
+    'team',
+    'kind',
+    'channel',
+    'priority',
+    'sla',
+    'style',
+    'text',
+  ] as const)
     if (search.has(name)) Object.assign(query, { [name]: search.get(name) });
   const status = search.get('status');
   if (status !== null) Object.assign(query, MORE_STATUSES[status]?.({ now, zone }) ?? { status: status as Status });

@@ -32,7 +32,7 @@ afterEach(() => void vi.useRealTimers());
 function open(server: Server, query: ListQuery = {}) {
   const { subscriptions, push, open: windows } = fakeSubscriptions(server.read);
   const ask = (async (cmd: string, body: object) => server.read(body, cmd)) as SendCommand;
-  const list = new Listing({ ask, subscriptions, query, counted: true, self: 'me' });
+  const list = new Listing({ ask, subscriptions, query, counted: true, now: () => 0, self: 'me' });
   return { list, push, windows, close: list.watch(() => {}) };
 }
 

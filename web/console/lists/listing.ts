@@ -44,6 +44,8 @@ interface Options {
   counted: boolean;
   /** The id of the agent who reads the list. */
   self: string;
+  /** The server's time. */
+  now: () => number;
 }
 
 /**
@@ -187,7 +189,7 @@ export class Listing {
         rated_at: old.rated_at,
         cursor: old.cursor,
       };
-      return { row: now, left: !matchesQuery(this.#options.query, now, this.#options.self) };
+      return { row: now, left: !matchesQuery(this.#options.query, now, this.#options.self, this.#options.now()) };
     } catch (error) {
       return { row: old, left: (error as Refusal).code === 'not_found' };
     }

@@ -20,12 +20,15 @@ test.each<[ListQuery, Partial<Became>]>([
   [{}, { deleted_at: 1 }],
   [{ deleted: true }, {}],
   [{ attributes: { city: 'Berlin', paid: true } }, { attributes: { city: 'Berlin', paid: false } }],
+  [{ priority: 'normal' }, { priority: 'high' }],
+  [{ priority: 'high' }, {}],
+  [{ sla: 'overdue' }, { resolve_due: 101 }],
   [{ score: 'bad' }, { score: 'good' }],
   [{ status: 'open' }, { status: 'snoozed' }],
   [{ unassigned: true }, {}],
   [{ unassigned: true }, { owner: undefined, status: 'bot' }],
 ])('a conversation that left the list %j', (query, change) => {
-  expect(matchesQuery(query, { ...row, ...change }, 'me')).toBe(false);
+  expect(matchesQuery(query, { ...row, ...change }, 'me', 100)).toBe(false);
 });
 
 test.each<[ListQuery, Partial<Became>]>([
@@ -36,10 +39,12 @@ test.each<[ListQuery, Partial<Became>]>([
     { owner: undefined, ended_at: 1 },
   ],
   [{ labels: ['vip'] }, { labels: ['late', 'vip'] }],
+  [{ priority: 'normal', sla: 'breached' }, {}],
+  [{ sla: 'overdue' }, { reply_due: 100, resolve_due: 200 }],
   [{ text: ' Zoe  TENT ' }, {}],
   [{ deleted: true }, { deleted_at: 1 }],
   [{ attributes: { city: 'berlin', paid: true } }, { attributes: { city: 'Berlin', paid: true } }],
   [{ since: 1, until: 2, style: 'messaging', contact: 'ctc_1', column: 'idle' }, {}],
 ])('a conversation that is only further down in the list %j', (query, change) => {
-  expect(matchesQuery(query, { ...row, ...change }, 'me')).toBe(true);
+  expect(matchesQuery(query, { ...row, ...change }, 'me', 100)).toBe(true);
 });

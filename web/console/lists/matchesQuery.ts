@@ -3,12 +3,15 @@ import type { Became, ListQuery } from './listTypes';
 
 /**
  * Whether a conversation still matches a query, at any position. It was in the list before, so what never changes is
- * not compared: its customer, its style, when it started, and the figures that have counted it.
+ * not compared: its customer, inbox, channel and style, when it started, the figures that have counted it, and that it
+ * has breached a target.
  */
-export function matchesQuery(query: ListQuery, row: Became, self: string): boolean {
+export function matchesQuery(query: ListQuery, row: Became, self: string, now: number): boolean {
   const { queue, owner, status, score, kind = 'live', labels = [], attributes = {}, participants = [] } = row;
   const ended = row.ended_at !== undefined;
   if (query.unassigned && (ended || owner || status === 'bot')) return false;
+  if (query.priority && query.priority !== (row.priority ?? 'normal')) return false;
+  if (query.sla === 'overdue' && now < Math.min(row.reply_due ?? Infinity, row.resolve_due ?? Infinity)) return false;
   if (query.team && !owner && !ended) return false;
   if (query.ended !== undefined && query.ended !== ended) return false;
   if ((query.deleted ?? false) !== (row.deleted_at !== undefined)) return false;

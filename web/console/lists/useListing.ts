@@ -17,7 +17,7 @@ function listingOf(live: Live, key: string): Listing {
   const { connection, subscriptions, session } = live;
   const ask: Ask = (cmd, body) =>
     cmd === 'list' ? connection.call(cmd, { ...body, ...live.countLimit(1) }) : connection.request(cmd, body);
-  const listing = new Listing({ ask, subscriptions, query, counted, self: session.agent.id });
+  const listing = new Listing({ ask, subscriptions, query, counted, self: session.agent.id, now: () => live.now() });
   last.set(live, { key, listing });
   return listing;
 }

@@ -738,6 +738,7 @@ export const words = {
   show: 'عرض',
   everythingMine: 'كل محادثاتي',
   allQueues: 'كل القوائم',
+  convInbox: 'القناة',
   oneQueue: 'قائمة واحدة',
   removeFilter: 'إزالة عامل التصفية {name}',
   filter: 'تصفية',

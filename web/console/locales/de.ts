@@ -742,6 +742,7 @@ export const words = {
   show: 'Anzeigen',
   everythingMine: 'Alle meine Gespräche',
   allQueues: 'Alle Warteschlangen',
+  convInbox: 'Kanal',
   oneQueue: 'eine Warteschlange',
   removeFilter: 'Filter {name} entfernen',
   filter: 'Filter',

@@ -618,6 +618,7 @@ export const words = {
   show: 'Show',
   everythingMine: 'All my conversations',
   allQueues: 'All queues',
+  convInbox: 'Inbox',
   oneQueue: 'one queue',
   removeFilter: 'Remove the filter {name}',
   filter: 'Filter',

@@ -732,6 +732,7 @@ export const words = {
   show: 'Mostrar',
   everythingMine: 'Todas mis conversaciones',
   allQueues: 'Todas las colas',
+  convInbox: 'Canal',
   oneQueue: 'una cola',
   removeFilter: 'Quitar el filtro {name}',
   filter: 'Filtrar',

@@ -739,6 +739,7 @@ export const words = {
   show: 'Afficher',
   everythingMine: 'Toutes mes conversations',
   allQueues: 'Toutes les files',
+  convInbox: 'Canal',
   oneQueue: 'une file',
   removeFilter: 'Retirer le filtre {name}',
   filter: 'Filtrer',

@@ -750,6 +750,7 @@ export const words = {
   show: 'Pokaż',
   everythingMine: 'Wszystkie moje rozmowy',
   allQueues: 'Wszystkie kolejki',
+  convInbox: 'Kanał',
   oneQueue: 'jedna kolejka',
   removeFilter: 'Usuń filtr {name}',
   filter: 'Filtruj',

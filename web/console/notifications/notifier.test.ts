@@ -56,6 +56,7 @@ beforeEach(() => {
     prefs: () => prefs,
     inFront: () => at.inFront,
     hidden: () => at.hidden,
+    source: (of) => of.queue.name,
     open: () => {},
     accept: () => {},
     desktop: { show: (n) => (shown.push(n), Promise.resolve()), hide: (t) => (hiddenTags.push(t), Promise.resolve()) },

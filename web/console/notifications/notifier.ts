@@ -21,6 +21,8 @@ export interface Surroundings {
   inFront: () => boolean;
   /** Whether the page is hidden. Messages are notified only then, offers also while another program is in front. */
   hidden: () => boolean;
+  /** Names the queue of a conversation, and its inbox if there are several. */
+  source: (row: Row) => string;
   open: (row: Row | undefined) => void;
   accept: (card: OfferCard) => void;
 }
@@ -61,7 +63,7 @@ export class Notifier {
       const seconds = Math.round((card.until - now) / 1000);
       void this.#at.desktop.show({
         tag: card.offer,
-        title: t('offerFromSeconds', { queue: row.queue.name, seconds }),
+        title: t('offerFromSeconds', { queue: this.#at.source(row), seconds }),
         body: about(row),
         accept: () => this.#at.accept(card),
         open: () => this.#at.open(undefined),

@@ -1,6 +1,7 @@
 import type { Named } from '@parley/client';
 import { Suspense, useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { Link } from 'react-router';
+import { InboxTag } from '../conversation/InboxTag';
 import { Chips } from '../conversation/properties/lazyProperties';
 import { nameOf, online } from '../conversation/rows';
 import { clock } from '../format/clock';
@@ -9,6 +10,7 @@ import { count, t, tag } from '../i18n';
 import { CommandKeys, useCommand, useTip } from '../keyboard/KeyListener';
 import { asked, questionWords } from '../lists/groups';
 import { useLive, useLiveState, useNow } from '../session/context';
+import { sourceOf } from '../session/inboxes';
 import { activeRequirements, skillsText } from '../skills/skills';
 import { FileName } from '../ui/FileName';
 import { Icon } from '../ui/Icon';
@@ -133,7 +135,7 @@ function Announce({ cards }: { cards: readonly Card[] }) {
       : invitation
         ? `${t(questionWords(invitation), { name: invitation.by.name })}: ${nameOf(row)}`
         : row
-          ? t('newOfferFrom', { queue: row.queue.name, name: nameOf(row) })
+          ? t('newOfferFrom', { queue: sourceOf(live.store.state, row), name: nameOf(row) })
           : t('newOffer')
     : '';
   const ended = cards.filter((c) => c.state === 'ended').at(-1);
@@ -252,6 +254,7 @@ function Whole({ card, settled, answer, keys }: OfferProps & { keys: boolean }) 
       )}
       {asks.text !== '' && <q dir="auto">{oneLine(asks.text)}</q>}
       <div className="facts">
+        <InboxTag id={row?.inbox} />
         {row?.priority && (
           <Suspense>
             <Chips priority={row.priority} />
@@ -386,6 +389,7 @@ function Short({ card, settled, answer }: OfferProps) {
             .filter(Boolean)
             .join(', ')}
         </span>
+        <InboxTag id={row?.inbox} />
       </span>
       <button
         type="button"

@@ -49,6 +49,7 @@ import { renameCentre, renameRow } from './centre';
 import { Conversations } from './conversations';
 import { Directory } from './directory';
 import { refusal } from './errorText';
+import { inboxName, sourceOf } from './inboxes';
 import type { AgentsPush, AgentView, Me, Mention, QueueView, WallQuery } from './me';
 import { PrefStore } from './prefs';
 import { applyRole } from './role';
@@ -133,6 +134,7 @@ export class Live {
       prefs: () => this.prefs.value,
       inFront: () => globalThis.document?.visibilityState === 'visible' && document.hasFocus(),
       hidden: () => globalThis.document?.visibilityState === 'hidden',
+      source: (row) => sourceOf(this.store.state, row),
       open: (row) => this.#open(row),
       accept: (card) => void this.answer(card, 'accept'),
     });
@@ -509,11 +511,13 @@ export class Live {
     const returned = came.how === 'returned';
     if (returned && !this.thread(conv).events.findLast((e) => e.ev === 'reopened')?.body.snooze_over)
       return this.notifier.message(row, row.last?.text ?? '', this.now());
+    const inbox = inboxName(this.store.state, row.inbox);
+    const label = conversationLabel(row) + (inbox === undefined ? '' : ` (${inbox})`);
     const said = returned
-      ? t('snoozeEndedFor', { conv: conversationLabel(row) })
+      ? t('snoozeEndedFor', { conv: label })
       : came.by
-        ? t('gaveYou', { name: firstName(came.by.name), conv: conversationLabel(row) })
-        : t(came.how === 'automatic' ? 'newForYou' : 'wereGiven', { conv: conversationLabel(row) });
+        ? t('gaveYou', { name: firstName(came.by.name), conv: label })
+        : t(came.how === 'automatic' ? 'newForYou' : 'wereGiven', { conv: label });
     this.notifier.given(row, said, this.now());
     this.toast(said, {
       action: { name: t('open'), run: () => this.#open(row) },

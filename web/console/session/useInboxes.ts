@@ -1,19 +1,9 @@
 import type { Inbox } from './centre';
 import { useLiveState } from './context';
-import type { State } from './store';
+import { inboxName, shownInboxes } from './inboxes';
 
-const NONE: readonly Inbox[] = [];
-
-/** Returns the inboxes by name, or none if the centre has only one: pages then do not mention it. */
-export function shownInboxes({ properties }: Pick<State, 'properties'>): readonly Inbox[] {
-  return properties?.inboxes && properties.inboxes.length > 1 ? properties.inboxes : NONE;
-}
-
-/** Returns the name of an inbox; undefined if the centre has only one. */
-export function inboxName(state: Pick<State, 'properties'>, id: string | undefined): string | undefined {
-  return shownInboxes(state).find((inbox) => inbox.id === id)?.name;
-}
-
+/** Returns the inboxes by name, or none if the centre has only one. */
 export const useInboxes = (): readonly Inbox[] => useLiveState(shownInboxes);
 
+/** Returns the name of an inbox; undefined if the centre has only one. */
 export const useInboxName = (id: string | undefined): string | undefined => useLiveState((s) => inboxName(s, id));

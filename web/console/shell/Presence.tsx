@@ -151,9 +151,7 @@ export function Presence({ pill = false }: { pill?: boolean }) {
               </b>
               <Icon name="cdown" className="sm" />
               <span className="l2">
-                <span className="meta cut" title={word}>
-                  {word}
-                </span>
+                <span className="meta">{word}</span>
                 {me && <MySlots me={me} />}
               </span>
             </>

@@ -1,6 +1,7 @@
 import { type Hit, Refusal } from '@parley/client';
 import { Fragment, type KeyboardEvent, useRef } from 'react';
 import { Link, useNavigate, useSearchParams } from 'react-router';
+import { InboxTag } from '../../conversation/InboxTag';
 import { useProperties } from '../../conversation/properties/Labels';
 import { StatusMark } from '../../conversation/StatusMark';
 import { Export } from '../../files/lazyExport';
@@ -291,8 +292,9 @@ function HitRow({ hit, to, current }: { hit: Hit; to: string; current: boolean }
         {hit.note && <Icon name="lock" className="sm" />}
         {atMatches(hit).map((part, i) => (i % 2 ? <mark key={i}>{part}</mark> : part))}
       </span>
-      <span className="sub cut who" dir="auto">
-        {hit.queue.name}
+      <span className="sub cut who">
+        <InboxTag id={hit.inbox} />
+        <bdi>{hit.queue.name}</bdi>
       </span>
       <span className="sub st">
         <StatusMark row={{ ...hit, route: 'queued' }} />
