@@ -41,7 +41,7 @@ test('a ready-made role is changed, given and taken away', async () => {
   const { page, centre } = one;
   const save = () => page.getByRole('button', { name: /^Save/ }).click();
   await page.getByRole('button', { name: 'Auditor' }).click();
-  await page.getByText('Created when you save').waitFor();
+  await page.getByText('Available as soon as you save').waitFor();
   await page.getByLabel('contact.export').check();
   await page.getByLabel('Mask contact details').check();
   await page.getByText('Not available with this role').scrollIntoViewIfNeeded();

@@ -97,7 +97,8 @@ test('faults stand at their fields, the bar counts them and jumps, also to anoth
   await page.getByText('From 1 to 100').waitFor();
   await page.getByText('Enter a duration').waitFor();
   await page.getByRole('link', { name: 'Agents', exact: true }).click();
-  const login = page.getByRole('textbox', { name: 'Username of Jonas Berger' });
+  await page.getByRole('link', { name: 'Open Jonas Berger' }).click();
+  const login = page.getByRole('textbox', { name: 'Username' });
   await login.fill('marta');
   await one.bar.getByRole('button', { name: '2 fields need attention' }).click();
   await until(
