@@ -112,7 +112,7 @@ test('an administrator gives skills, lets a topic require one, and chooses the s
   await topic.getByRole('button', { name: 'Require a skill' }).click();
   await topic.getByLabel('How long Swiss German is required').selectOption({ value: '120000' });
   await topic.getByLabel('Level of Swiss German').selectOption('5');
-  await topic.getByText('No member of Support has Swiss German 5+.').waitFor();
+  await topic.getByText('No member of Support has Swiss German 5+').waitFor();
   await accessible(one, 'the skills of a topic');
   await save();
   const required = [{ name: 'Swiss German', level: 5, for_ms: 120_000 }];
@@ -166,7 +166,7 @@ test('the table of agents and an offer show skills, and the last agent with a re
   const german = page.getByRole('row').filter({ hasText: 'German 4' }).getByRole('link');
   await look('agents', german);
   await german.click();
-  const warning = page.getByText('No member of Support has German 3+.');
+  const warning = page.getByText('No member of Support has German 3+');
   await page.getByLabel('Level of German').selectOption('2');
   await look('last-skill', warning);
   await page.getByLabel('Level of German').selectOption('3');
@@ -208,7 +208,7 @@ test('an agent changes the skills that a conversation requires, and one with a t
   await page.getByRole('button', { name: 'Change required skills' }).click();
   await sheet.getByLabel('Level of German').selectOption('5');
   await sheet.getByRole('button', { name: 'Save' }).click();
-  await page.getByText('No member of Support has German 5+.').first().waitFor();
+  await page.getByText('No member of Support has German 5+').first().waitFor();
 
   await centre.agents.Ines.call('set_skills', { conv, skills: [{ name: 'German', level: 4, for_ms: 1_000 }] });
   await page.locator('.act', { hasText: 'German 4+ for 1 sec' }).waitFor();

@@ -42,6 +42,7 @@ test('ci: a team is made in the settings, and chosen on the wall, in lists, in r
   const team = page.url().split('/').at(-1);
   assert.equal((await centre.config).teams.find(({ id }) => id === team).name, 'Night shift');
   await page.getByLabel('Add member').selectOption({ label: 'Jonas Berger' });
+  await page.getByRole('button', { name: '1 change' }).click();
   await page.getByText('…, Jonas Berger').waitFor();
   await check('settings');
   await page.getByRole('button', { name: 'Remove Jonas Berger' }).click();

@@ -178,7 +178,7 @@ export function QueuesMenu({ of: key, agent, who }: { of: string; agent: Agent; 
           aria-label={changed(t('queuesOfAre', { name: who, queues: said || t('none') }), b.changed)}
           onClick={() => setOpen(!open)}
         >
-          <span className="cut" dir="auto">
+          <span className="cut" dir="auto" title={said}>
             {said || t('none')}
           </span>
           <Icon name="cdown" className="sm" />
