@@ -2,16 +2,17 @@ import { Icon } from '../ui/Icon';
 import { usePaged } from '../ui/Pager';
 import { useEditor, useEditorState } from './editorContext';
 import { t } from './locales';
-import { type Key, kindOf, type Thing, thing } from './model/config';
+import { kindOf, type Thing, thing } from './model/config';
 import { field } from './model/fields';
 import { sideOfChange } from './model/references';
 import { useMentionedAgents } from './useShownAgents';
 import { useValueText } from './useValueText';
 
-/** The old and new values of the changes of some objects, and when they take effect. */
-export function Changes({ keys, none }: { keys: readonly Key[]; none?: string }) {
+/** The old and new values of all unsaved changes, and when they take effect. */
+export function Changes() {
   const editor = useEditor();
   const { config, edits } = useEditorState();
+  const { keys } = edits;
   const words = useValueText();
   const list = keys.flatMap((key) =>
     edits.fresh.has(key) ? [] : Object.entries(edits.objects.get(key) ?? {}).map(([name, e]) => ({ key, name, e })),
@@ -30,11 +31,7 @@ export function Changes({ keys, none }: { keys: readonly Key[]; none?: string })
         {t('yourChanges')}
         {list.length > 0 && <span className="count">{list.length}</span>}
       </h2>
-      {list.length === 0 && (
-        <p className="hint">
-          {none ?? t(keys.some((key) => edits.fresh.has(key)) ? 'createdWhenSaved' : 'nothingChanged')}
-        </p>
-      )}
+      {list.length === 0 && <p className="hint">{t('createdWhenSaved')}</p>}
       <ul className="ba">
         {shown.map(({ key, name, e }) => {
           const f = field(kindOf(key), name);

@@ -37,7 +37,6 @@ export function TextField({
 }: {
   of: Key;
   name: string;
-  wide?: boolean;
   hint?: ReactNode;
   placeholder?: string;
 }) {

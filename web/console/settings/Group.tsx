@@ -31,7 +31,7 @@ export function Group({ of: key, names, summary, plain, children, ...section }: 
   );
   const line = (set.length > 0 ? set : effective.slice(0, 1)).map((f) => {
     const value = words(key, f.name, of[f.name]);
-    if (f.type === 'flag' && of[f.name]) return f.label;
+    if (f.type === 'flag' && of[f.name] && fields.length > 1) return f.label;
     return fields.length === 1 || f.label.startsWith(section.title)
       ? value
       : t('labelValue', { label: f.label, value });

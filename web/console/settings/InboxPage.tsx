@@ -211,7 +211,7 @@ function Parts({ of: key, tab, inbox, fresh }: { of: string; tab: Tab; inbox: In
             <TextField of={key} name="issuer" />
             {fresh ? <p className="hint">{t('saveInboxFirst')}</p> : <IdentityKey inbox={inbox.id} />}
           </Group>
-          <Group id="peek" title={t('typingTitle')} of={key} names={['peek']} plain={t('notSet')} />
+          <Group id="peek" title={t('typingTitle')} of={key} names={['peek']} />
           <Group
             id="starts"
             title={t('startsTitle')}

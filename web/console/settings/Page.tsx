@@ -28,7 +28,6 @@ interface Props {
   preview?: ReactNode;
   /** What follows the form, such as a trial of the changes. */
   effect?: ReactNode;
-  effectName?: string;
   /** The form takes the full width, as for a table. */
   full?: boolean;
   /** Placeholders are shown instead of the form. */
@@ -45,7 +44,6 @@ export function Page({
   jump,
   preview,
   effect,
-  effectName = t('effectOfChanges'),
   full = false,
   loading = false,
   children,
@@ -102,7 +100,7 @@ export function Page({
             <Conflicts />
             <BarPlace value={barPlace}>{config && !loading ? children : <Skeleton rows={6} height={60} />}</BarPlace>
             {effect && config && (
-              <aside className="eff" aria-label={effectName}>
+              <aside className="eff" aria-label={t('effectOfChanges')}>
                 {effect}
               </aside>
             )}

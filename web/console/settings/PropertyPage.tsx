@@ -185,7 +185,7 @@ export function PropertyPage() {
     >
       {of && (
         <Section id="basics" title={t('basics')}>
-          <TextField of={key} name="name" wide />
+          <TextField of={key} name="name" />
           {kind === 'label' ? <LabelFields of={key} /> : <AttributeFields key={key} of={key} />}
           <SwitchField of={key} name="website" />
           <SwitchField of={key} name="archived" />
@@ -218,7 +218,7 @@ function LabelFields({ of: key }: { of: Key }) {
         ))}
         <FaultLine b={b} />
       </fieldset>
-      <TextField of={key} name="group" wide />
+      <TextField of={key} name="group" />
     </>
   );
 }
@@ -248,7 +248,7 @@ function AttributeFields({ of: key }: { of: Key }) {
     <>
       {fresh ? (
         <>
-          <TextField of={key} name="key" wide />
+          <TextField of={key} name="key" />
           <CardsField of={key} name="type" />
           <CardsField of={key} name="subject" />
         </>

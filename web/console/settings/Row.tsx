@@ -1,6 +1,7 @@
-import { type ReactNode, useState } from 'react';
+import { type ReactNode, useContext, useState } from 'react';
 import { useLocation } from 'react-router';
 import { t } from './locales';
+import { FoldTitle } from './Section';
 import { type Bound, FaultLine } from './useField';
 
 /**
@@ -26,6 +27,7 @@ export function Row({
   children: ReactNode;
 }) {
   const [explained, setExplained] = useState(false);
+  const repeats = useContext(FoldTitle) === b.f.label;
   const named = useLocation().hash === `#${b.f.name}`;
   if (b.inert && !b.changed && !b.fault && !named) return null;
   const [Box, Label] = group ? (['fieldset', 'span'] as const) : (['div', 'label'] as const);
@@ -36,7 +38,7 @@ export function Row({
       {...(group && { id: b.id, tabIndex: -1, 'aria-labelledby': label })}
     >
       <div className="about">
-        <Label className={titled ? 'vh' : 'lbl'} id={label} {...(!group && { htmlFor: b.id })}>
+        <Label className={titled || repeats ? 'vh' : 'lbl'} id={label} {...(!group && { htmlFor: b.id })}>
           {b.f.label}
           {b.changed && <span className="was"> {t('notSaved')}</span>}
         </Label>

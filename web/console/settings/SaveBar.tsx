@@ -134,7 +134,7 @@ export function SaveBar() {
       {panel && (
         <div className="save-panel">
           {panel === 'changes' ? (
-            <Changes keys={edits.keys} />
+            <Changes />
           ) : (
             <ReplayChanges queue={/^\/settings\/queues\/([^/]+)/.exec(pathname)?.[1]} />
           )}

@@ -1,5 +1,8 @@
-import { type ReactNode, useState } from 'react';
+import { createContext, type ReactNode, useState } from 'react';
 import { Icon } from '../ui/Icon';
+
+/** The title of the folded group around a row, which does not repeat it as its label. */
+export const FoldTitle = createContext('');
 
 export interface SectionProps {
   id: string;
@@ -33,7 +36,9 @@ export function Section({ id, title, means, summary, open = false, children }: S
         <Icon name="cdown" className="sm" />
       </summary>
       {means && <p className="hint">{means}</p>}
-      <div className="f2">{children}</div>
+      <div className="f2">
+        <FoldTitle value={title}>{children}</FoldTitle>
+      </div>
     </details>
   );
 }

@@ -50,23 +50,25 @@ export function SettingsNav({ back }: { back?: string }) {
         <Icon name="search" className="sm" />
         {t('findSetting')}
       </button>
-      {places.map(({ group, pages }) => (
-        <Fragment key={group}>
-          <h2 className="over">{t(group)}</h2>
-          {pages.map((p) => (
-            <NavLink key={p.path} to={p.path}>
-              <span>{t(p.name)}</span>
-              {p.path === '/set-aside' && <SuspendedCount />}
-              {changed(p) && (
-                <span className="count">
-                  <i className="dot" aria-hidden="true" />
-                  <span className="vh">{t('changesNotSavedMark')}</span>
-                </span>
-              )}
-            </NavLink>
-          ))}
-        </Fragment>
-      ))}
+      <div className="snav-pages">
+        {places.map(({ group, pages }) => (
+          <Fragment key={group}>
+            <h2 className="over">{t(group)}</h2>
+            {pages.map((p) => (
+              <NavLink key={p.path} to={p.path}>
+                <span>{t(p.name)}</span>
+                {p.path === '/set-aside' && <SuspendedCount />}
+                {changed(p) && (
+                  <span className="count">
+                    <i className="dot" aria-hidden="true" />
+                    <span className="vh">{t('changesNotSavedMark')}</span>
+                  </span>
+                )}
+              </NavLink>
+            ))}
+          </Fragment>
+        ))}
+      </div>
     </nav>
   );
 }

@@ -763,7 +763,6 @@ export const words = {
   auditLog: 'سجل التدقيق',
   centreAndBreaks: 'عام',
   createdWhenSaved: 'هذا عنصر جديد، ويُنشأ عند الحفظ.',
-  nothingChanged: 'لم يتغير شيء. تظهر تغييراتك هنا مع القيمة القديمة حتى تحفظ.',
   tightest: 'تسري أدنى سعة: للمركز أو القائمة أو الموظف.',
   limits: 'السعة',
   access: 'الوصول',

@@ -799,7 +799,6 @@ export const words = {
   auditLog: 'Änderungsprotokoll',
   centreAndBreaks: 'Allgemein',
   createdWhenSaved: 'Dieser Eintrag ist neu und wird beim Speichern angelegt.',
-  nothingChanged: 'Nichts ist geändert. Ihre Änderungen stehen hier mit dem alten Wert, bis Sie speichern.',
   tightest: 'Es gilt die niedrigste Kapazität von Contact Center, Warteschlange und Agent.',
   limits: 'Kapazität',
   access: 'Zugriff',

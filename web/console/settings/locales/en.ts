@@ -185,7 +185,6 @@ export const words = {
   auditLog: 'Audit log',
   centreAndBreaks: 'General',
   createdWhenSaved: 'Created when you save.',
-  nothingChanged: 'No unsaved changes.',
   tightest: 'The lowest capacity applies: the centre’s, the queue’s or the agent’s.',
   limits: 'Capacity',
   access: 'Access',

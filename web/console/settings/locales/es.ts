@@ -799,7 +799,6 @@ export const words = {
   auditLog: 'Registro de auditoría',
   centreAndBreaks: 'General',
   createdWhenSaved: 'Este elemento es nuevo y se crea al guardar.',
-  nothingChanged: 'No se ha cambiado nada. Tus cambios aparecen aquí con el valor anterior hasta que guardes.',
   tightest: 'Se aplica la capacidad más baja: del centro, la cola o el agente.',
   limits: 'Capacidad',
   access: 'Acceso',

@@ -815,8 +815,6 @@ export const words = {
   auditLog: 'Journal d’audit',
   centreAndBreaks: 'Général',
   createdWhenSaved: 'Cet élément est nouveau et sera créé à l’enregistrement.',
-  nothingChanged:
-    'Rien n’a été modifié. Vos modifications s’affichent ici avec l’ancienne valeur jusqu’à l’enregistrement.',
   tightest: 'La capacité la plus basse s’applique : centre, file ou conseiller.',
   limits: 'Capacité',
   access: 'Accès',

@@ -783,7 +783,6 @@ export const words = {
   auditLog: 'Dziennik zmian',
   centreAndBreaks: 'Ogólne',
   createdWhenSaved: 'To nowy element. Powstanie po zapisaniu.',
-  nothingChanged: 'Nic nie zmieniono. Zmiany będą tu widoczne wraz z poprzednią wartością, dopóki ich nie zapiszesz.',
   tightest: 'Obowiązuje najniższa pojemność: centrum, kolejki lub konsultanta.',
   limits: 'Pojemność',
   access: 'Dostęp',
