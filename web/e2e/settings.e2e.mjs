@@ -172,12 +172,12 @@ test('leaving with changes asks once, by link and by Back; between pages of the 
   await page.getByRole('link', { name: 'Back to work' }).click();
   await accessible(one, 'leave?');
   await sheet.getByRole('button', { name: 'Leave without saving' }).click();
-  await page.waitForURL('**/work');
+  await page.getByRole('navigation', { name: 'Main' }).waitFor();
   await page.goBack();
   await one.field('Default chat capacity').fill('5');
   await page.goForward();
   await sheet.getByRole('button', { name: 'Save and leave' }).click();
-  await page.waitForURL('**/work');
+  await page.getByRole('navigation', { name: 'Main' }).waitFor();
   assert.equal((await config()).settings.limit, 5);
   await one.context.close();
 });
