@@ -308,7 +308,7 @@ test('ci: a wall display shows the figures of a queue without signing in, until 
   await page.getByLabel('Title of the display').fill('Shop & Sales');
   await page.getByRole('checkbox', { name: 'Sales' }).check();
   await page.getByRole('button', { name: 'Create link' }).click();
-  const address = await page.getByRole('textbox', { name: 'Link for a wall display' }).inputValue();
+  const address = await page.getByRole('textbox', { name: 'Link for a live dashboard display' }).inputValue();
   await page.getByRole('button', { name: /^Revoke Shop & Sales / }).waitFor();
   await accessible(one, 'a new link for a wall display');
   if (process.env.SHOTS) await page.screenshot({ path: `${process.env.SHOTS}/wall-link.png` });

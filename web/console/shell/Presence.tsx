@@ -1,7 +1,7 @@
 import type { BodyOf, Centre } from '@parley/client';
 import { type KeyboardEvent, type ReactNode, useEffect, useEffectEvent, useRef, useState } from 'react';
 import { useNavigate } from 'react-router';
-import { clock } from '../format/clock';
+import { lasted } from '../format/units';
 import { count, t } from '../i18n';
 import { inText, perform, useCommand, useTip } from '../keyboard/KeyListener';
 import { mine } from '../lists/groups';
@@ -200,7 +200,7 @@ export function signOut(live: Live, leave: (why: string) => void): void {
 
 function Header({ since, word }: { since: number; word: string }) {
   const now = useNow();
-  return <div className="pmenu-label num">{t('wordFor', { word, time: clock(now - since) })}</div>;
+  return <div className="pmenu-label num">{t('wordFor', { word, time: lasted(now - since) })}</div>;
 }
 
 /** The workload already includes open offers, except tickets, so they are subtracted to show them separately. */
@@ -252,7 +252,7 @@ function OnCall({ me }: { me: Me }) {
     <div className="bar info">
       <span className="pz call" />
       <span className="num">
-        {t('wordFor', { word: presenceWord(me.presence, me.reason), time: clock(now - me.since) })}
+        {t('wordFor', { word: presenceWord(me.presence, me.reason), time: lasted(now - me.since) })}
       </span>
       {over ? (
         <AcceptOffers className="btn sm">{t('acceptOffers')}</AcceptOffers>

@@ -1,21 +1,12 @@
 import type { ReactNode } from 'react';
 import { Link } from 'react-router';
-import { number } from '../i18n';
+import { lasted } from '../format/units';
 import { useLiveState } from '../session/context';
 import { type AgentView, presenceWord, type WallSummary } from '../session/me';
 import { inHand } from './alerts';
 import { t } from './locales';
 import type { Tile } from './tiles';
 import { statesOf } from './useWallAgents';
-
-/** Formats how long a state has lasted, such as `11 min`. As `11:00` it would read as a time of day. */
-function lasted(ms: number): string {
-  const seconds = Math.max(0, Math.floor(ms / 1000));
-  const [minutes, hours] = [Math.floor(seconds / 60), Math.floor(seconds / 3600)];
-  const text = (n: number, unit: string) => number(n, { style: 'unit', unit });
-  if (minutes === 0) return text(seconds, 'second');
-  return hours === 0 ? text(minutes, 'minute') : `${text(hours, 'hour')} ${text(minutes % 60, 'minute')}`;
-}
 
 /** Returns an agent's presence, how long it has lasted, and whether the connection is lost. */
 export function stateOf(a: AgentView, now: number): string {

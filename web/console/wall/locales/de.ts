@@ -89,7 +89,7 @@ export const words = {
   endLink: 'Beenden',
   linkShownOnce: 'Kopieren Sie den Link jetzt. Er wird nicht wieder angezeigt.',
   displayEnded: 'Dieser Link gilt nicht mehr',
-  displayEndedWhy: 'Supervisoren können auf dem Wallboard einen neuen erstellen.',
+  displayEndedWhy: 'Supervisoren können im Live-Dashboard einen neuen erstellen.',
   badRatings: 'Schlechte Bewertungen heute',
   needsYou: 'Braucht Aufmerksamkeit',
   nothingNeedsYou: 'Nichts braucht Aufmerksamkeit.',

@@ -76,10 +76,10 @@ export const words = {
   noQueuesOfInbox: 'These queues have no open conversations of this inbox, and had no chats of it today.',
   inboxFailed: 'Conversations cannot be counted by inbox at the moment.',
   displayTitle: 'Title of the display',
-  displayLinks: 'Links for wall displays',
+  displayLinks: 'Links for live dashboard displays',
   displayLinksMean:
     'A link shows the metrics of these queues without signing in. It shows no names, and works for a year or until you revoke it or change your password.',
-  displayLink: 'Link for a wall display',
+  displayLink: 'Link for a live dashboard display',
   makeDisplayLink: 'Create link',
   madeAt: 'Created {time}',
   linkNeedsQueue: 'Choose at least one queue first.',

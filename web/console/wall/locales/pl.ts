@@ -92,7 +92,7 @@ export const words = {
   endLink: 'Wyłącz',
   linkShownOnce: 'Skopiuj link teraz. Nie będzie pokazany ponownie.',
   displayEnded: 'Ten link już nie działa',
-  displayEndedWhy: 'Nowy link można utworzyć na tablicy.',
+  displayEndedWhy: 'Nowy link można utworzyć na pulpicie na żywo.',
   badRatings: 'Złe oceny z dzisiaj',
   needsYou: 'Wymaga uwagi',
   nothingNeedsYou: 'Nic nie wymaga uwagi.',
