@@ -275,7 +275,7 @@ test('among 500 rules one is found, marked, moved, switched off, changed by two 
   await page.locator('a:focus', { hasText: 'Mine' }).waitFor();
   await page.keyboard.press('Enter');
   await page.setViewportSize({ width: 360, height: 740 });
-  await page.getByRole('button', { name: 'Delete' }).click();
+  await page.getByRole('button', { name: 'Delete', exact: true }).click();
   await narrow(one, 'the editor');
   await page.getByRole('dialog', { name: 'Delete “Mine”?' }).getByRole('button', { name: 'Delete' }).click();
   await page.locator('.rule-list').waitFor();

@@ -75,12 +75,11 @@ function Controls({ step }: { step: Step }) {
   };
   /** Returns the handler of a button. After a save that has failed, it saves again without creating a second object. */
   const saved = (change: (name: string) => unknown) => (name: string) => {
-    if (saving) return;
     if (![...edits.fresh.keys()].some((key) => key.startsWith(`${step} `))) change(name);
     void save();
   };
   const button = (name: string, run: () => void) => (
-    <button type="button" className="btn pri" onClick={run}>
+    <button type="button" className="btn pri" disabled={saving} onClick={run}>
       {name}
     </button>
   );
@@ -130,6 +129,7 @@ function Controls({ step }: { step: Step }) {
 
 /** A name with a proposal, and the button that creates an object with it. */
 function Named(props: { label: string; usual: string; action: string; create: (name: string) => void }) {
+  const { saving } = useEditorState();
   const [name, setName] = useState('');
   const create = () => props.create(name.trim() || props.usual);
   return (
@@ -141,11 +141,12 @@ function Named(props: { label: string; usual: string; action: string; create: (n
         dir="auto"
         autoComplete="off"
         maxLength={200}
+        disabled={saving}
         value={name}
         onChange={(e) => setName(e.target.value)}
         onKeyDown={(e) => e.key === 'Enter' && !composes(e.nativeEvent) && create()}
       />
-      <button type="button" className="btn pri" onClick={create}>
+      <button type="button" className="btn pri" disabled={saving} onClick={create}>
         {props.action}
       </button>
     </>

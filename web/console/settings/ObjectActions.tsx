@@ -33,8 +33,7 @@ function useRestore(key: Key): (version: Version) => Promise<void> {
   return async ({ at, value, secrets }) => {
     if (!(await loadAgents({ agents: idsIn(value).filter((id) => id.startsWith('agt_')) }))) return;
     const fields = restoredFields(editor.state.config!, key, value);
-    for (const name of Object.keys(editor.state.edits.objects.get(key) ?? {})) editor.drop(key, name);
-    for (const field of fields) editor.set(key, field.name, field.value);
+    editor.restore(key, fields);
     const wrong = fields.find(({ fault }) => fault !== '');
     const said = fields.length > 0 ? t('versionRestored', { time: moment(at) }) : t('versionIsSame');
     live.toast(secrets.length > 0 ? `${said} ${t('accountsNotRestored')}` : said);

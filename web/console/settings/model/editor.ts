@@ -186,6 +186,16 @@ export class SettingsEditor {
     this.#edit(this.#state.edits.each(this.#config, keys, name, now));
   }
 
+  /** Replaces the unsaved changes of an object by the fields of an earlier version. The server judges those with a fault on saving. */
+  restore(key: Key, fields: readonly { name: string; value: unknown; fault: string }[]): void {
+    let edits = this.#state.edits.forget(key);
+    for (const { name, value, fault } of fields) {
+      edits = edits.set(this.#config, key, name, value);
+      if (fault) edits = edits.refuse(this.#config, key, name, fault);
+    }
+    this.#edit(edits);
+  }
+
   hold(clash: Clash): void {
     this.#edit(this.#state.edits.hold(this.#config, clash));
   }
