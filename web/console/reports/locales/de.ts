@@ -105,7 +105,8 @@ export const words = {
     states: 'Status der Agenten',
   },
   figureMeans: {
-    volume: 'Gespräche, die begonnen haben: Chats und Tickets.',
+    volume:
+      'Gespräche, die begonnen haben: Chats und Tickets. Eine Warteschlange zählt auch die aus anderen Warteschlangen; die Summe zählt jedes Gespräch einmal.',
     waiting:
       'Wie lange Kunden in Chats auf den ersten Agenten gewartet haben. Ein Chat zählt einmal, sobald er diesen Agenten bekommt, in der Warteschlange, in der er gewartet hat.',
     service_level:

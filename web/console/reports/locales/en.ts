@@ -104,7 +104,8 @@ export const words = {
   } as Record<string, string>,
   /** As docs/guides/supervisors.md defines the figures. */
   figureMeans: {
-    volume: 'Chats and tickets that started in the period.',
+    volume:
+      'Chats and tickets that started in the period. A queue also counts those that came from another queue; the total counts each once.',
     waiting: 'How long chats waited for their first agent. Each chat counts once, in the queue in which it waited.',
     service_level:
       'The share of answered and abandoned chats that got an agent within the threshold. Each chat counts against the threshold that its queue had at the time, unless you choose another.',

@@ -103,7 +103,8 @@ export const words = {
     states: 'Estados de los agentes',
   },
   figureMeans: {
-    volume: 'Conversaciones que empezaron, chats y tickets.',
+    volume:
+      'Conversaciones que empezaron, chats y tickets. Una cola también cuenta las que llegaron de otra cola; el total cuenta cada una una sola vez.',
     waiting:
       'Cuánto esperaron los clientes de los chats a su primer agente. Un chat cuenta una vez, cuando recibe a ese agente, en la cola en la que esperaba.',
     service_level:

@@ -104,7 +104,8 @@ export const words = {
     states: 'Statuts des conseillers',
   },
   figureMeans: {
-    volume: 'Conversations qui ont commencé, chats et tickets.',
+    volume:
+      'Conversations qui ont commencé, chats et tickets. Une file compte aussi celles venues d’une autre file ; le total compte chacune une fois.',
     waiting:
       'Temps pendant lequel les clients des chats ont attendu leur premier conseiller. Un chat compte une fois, quand il obtient ce conseiller, dans la file où il attendait.',
     service_level:

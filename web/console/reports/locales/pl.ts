@@ -102,7 +102,8 @@ export const words = {
     states: 'Statusy konsultantów',
   },
   figureMeans: {
-    volume: 'Rozmowy, które się rozpoczęły: czaty i zgłoszenia.',
+    volume:
+      'Rozmowy, które się rozpoczęły: czaty i zgłoszenia. Kolejka liczy też te, które przeszły z innej kolejki; suma liczy każdą rozmowę raz.',
     waiting:
       'Jak długo klienci czatów czekali na pierwszego konsultanta. Czat liczy się raz, gdy dostaje tego konsultanta, w kolejce, w której czekał.',
     service_level:
