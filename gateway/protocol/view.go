@@ -372,7 +372,7 @@ type QueueRow struct {
 	WaitToMS        int64     `json:"wait_to_ms,omitempty" doc:"the range of that wait, as in the push queue"`
 	Assigned        int       `json:"assigned" doc:"conversations that got their first agent, since the queue was created"`
 	Ended           int       `json:"ended" doc:"conversations that ended before an agent had them, since the queue was created"`
-	Late            int       `json:"late" doc:"conversations that waited for their first agent for reply_ms or longer, since the queue was created, also those that still wait"`
+	Late            int       `json:"late" doc:"conversations that waited for their first agent for longer than the threshold of the service level, since the queue was created, also those that still wait"`
 	First           []Waiting `json:"first" doc:"the first 20 in order"`
 	Tickets         int       `json:"tickets,omitempty" doc:"tickets that wait; the other figures are those of live conversations"`
 	OldestTicket    int64     `json:"oldest_ticket,omitempty" doc:"since when the oldest of them waits"`

@@ -74,6 +74,16 @@ func (m *morning) listed(q protocol.List) uint64 {
 	return uint64(Do[protocol.ListOK](m.boss, "list", q).Total)
 }
 
+// displayed returns today's service level on a wall display.
+func (m *morning) displayed(queues ...string) protocol.Share {
+	m.T.Helper()
+	ok, refused := (&reports.Displays{Env: m.Services.Env}).Show(m.T.Context(), demo.People[2].ID, queues)
+	if refused != nil {
+		m.T.Fatal(refused)
+	}
+	return ok.Today
+}
+
 func (m *morning) whatIf(changes ...protocol.ConfigChange) protocol.WhatIfOK {
 	m.T.Helper()
 	return Do[protocol.WhatIfOK](m.boss, "what_if", protocol.WhatIf{Since: m.since, Until: m.until, Changes: changes})
@@ -131,13 +141,10 @@ func TestAllPagesAgree(t *testing.T) {
 			}
 		}
 
-		display, refused := (&reports.Displays{Env: h.Services.Env}).Show(t.Context(), demo.People[2].ID, []string{m.sales, m.support})
-		if refused != nil {
-			t.Fatal(refused)
-		}
+		display := m.displayed(m.sales, m.support)
 		replay, waiting := m.whatIf().Total, m.report(protocol.Report{Metric: "waiting"}).Rows[0]
 		same(t, "chats", 7, map[string]uint64{"what-if": uint64(replay.Chats), "the list": m.listed(protocol.List{Since: m.since, Until: m.until})})
-		same(t, "service level", 0.5, map[string]float64{"what-if": replay.Actual.ServiceLevel, "a display": float64(display.Today.Count) / float64(display.Today.Of)})
+		same(t, "service level", 0.5, map[string]float64{"what-if": replay.Actual.ServiceLevel, "a display": float64(display.Count) / float64(display.Of)})
 		same(t, "abandoned", 1.0/6, map[string]float64{"what-if": replay.Actual.Abandonment})
 		same(t, "waits", [2]int64{waiting.MeanMS, waiting.P90MS}, map[string][2]int64{"what-if": {replay.Actual.MeanWaitMS, replay.Actual.P90WaitMS}})
 	})
@@ -152,6 +159,7 @@ func TestANewThresholdLeavesThePastAlone(t *testing.T) {
 		h.Pass(time.Minute)
 		same(t, "service level", protocol.Share{Count: 2, Of: 4}, map[string]protocol.Share{
 			"a report":          m.share(level),
+			"a display":         m.displayed(m.sales),
 			"in business hours": m.share(protocol.Report{Metric: "service_level", Queue: m.sales, BusinessHours: true}),
 		})
 		same(t, "within 5 s", protocol.Share{Count: 1, Of: 4}, map[string]protocol.Share{"a report": m.share(protocol.Report{Metric: "service_level", Queue: m.sales, WithinMS: 5000})})

@@ -194,7 +194,7 @@ func displayFigures(ctx context.Context, e *service.Env, maker id.ID, queues []i
 		{"service_level", midnight, &ok.Today}, {"service_level", now.Add(-lately), &ok.Lately},
 		{"satisfaction", midnight, &ok.Satisfaction}, {"satisfaction", now.Add(-time.Hour), &ok.LastHour},
 	} {
-		a, partial := index.Report.Ask(ctx, e.Backend, &report.Query{Metric: of.metric, By: report.By_QUEUE, Viewer: maker.Bytes(), Bounds: []int64{of.since.UnixMilli(), now.UnixMilli() + 1}})
+		a, partial := ask(ctx, e, &report.Query{Metric: of.metric, By: report.By_QUEUE, Viewer: maker.Bytes(), Bounds: []int64{of.since.UnixMilli(), now.UnixMilli() + 1}})
 		if partial {
 			return nil, protocol.NewError(protocol.Busy)
 		}

@@ -11757,7 +11757,7 @@ export interface components {
             lacks?: components["schemas"]["Lack"][];
             /**
              * Format: int64
-             * @description conversations that waited for their first agent for reply_ms or longer, since the queue was created, also those that still wait
+             * @description conversations that waited for their first agent for longer than the threshold of the service level, since the queue was created, also those that still wait
              */
             late: number;
             /** @description the agent may use shut_queue */
