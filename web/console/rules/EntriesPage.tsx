@@ -99,7 +99,7 @@ export function EntriesPage<T extends Entry>({
           {settings('olderLink')}
           <br />
           <Link className="btn" style={{ marginTop: 10 }} to={path}>
-            {settings('allOfThem')}
+            {settings('showAllEntries')}
           </Link>
         </Empty>
       ) : loaded.rows.length === 0 ? (

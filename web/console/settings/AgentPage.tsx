@@ -55,7 +55,7 @@ export function AgentPage() {
       actions={
         edits.fresh.has(key) && (
           <button type="button" className="btn sm ghost" onClick={drop}>
-            {t('dropIt')}
+            {t('discardNew')}
           </button>
         )
       }
@@ -148,7 +148,7 @@ function Teams({ of: key }: { of: Key }) {
 function Account({ agent, self }: { agent: Agent; self: boolean }) {
   const b = useField(keyOf('agent', agent.id), 'deactivated');
   const off = b.changed !== (b.value === true);
-  const name = firstName(agent.name) || t('theyName');
+  const name = firstName(agent.name) || t('thisAgent');
   const means = off ? t('offMeans', { name }) : t('onMeans', { name });
   return (
     <Section

@@ -195,7 +195,7 @@ function Password({ agent }: { agent: Agent }) {
           onKeyDown={(e) => e.key === 'Enter' && (e.preventDefault(), void set())}
         />
         <button type="button" className="btn sm" disabled={busy || text === ''} onClick={() => void set()}>
-          {t('setIt')}
+          {t('setValue')}
         </button>
       </div>
       <p id="password-said" className={said?.bad ? 'fault' : 'hint'} role="status">

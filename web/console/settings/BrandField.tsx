@@ -51,7 +51,7 @@ export function BrandField({ of: key }: { of: string }) {
             placeholder={OWN}
             maxLength={9}
           />
-          <span className="u">{text === '' ? t('parleysOwn') : ''}</span>
+          <span className="u">{text === '' ? t('defaultColour') : ''}</span>
         </div>
         <span className="swatch" style={{ background: colour, color: ink }} aria-hidden="true">
           {t('send')}

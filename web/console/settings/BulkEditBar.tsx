@@ -174,7 +174,7 @@ function Limit({ agents }: { agents: readonly Agent[] }) {
           />
         </div>
         <button type="button" className="btn sm" onClick={put}>
-          {t('setIt')}
+          {t('setValue')}
         </button>
       </div>
       <p id="limit-of-all-says" className={fault ? 'fault' : 'hint'}>

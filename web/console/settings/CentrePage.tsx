@@ -11,7 +11,7 @@ export function CentrePage() {
       <Section id="basics" title={t('centre')}>
         <Controls of="settings" names={GROUPS.basics} />
       </Section>
-      <Section id="limits" title={t('limits')} means={t('tightest')}>
+      <Section id="limits" title={t('limits')} means={t('lowestCapacityApplies')}>
         <Controls of="settings" names={GROUPS.limits} />
       </Section>
       <Group id="breaks" title={t('breaks')} of="settings" names={GROUPS.breaks} />

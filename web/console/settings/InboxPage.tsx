@@ -64,7 +64,7 @@ export function InboxPage() {
             className="btn sm ghost"
             onClick={() => (editor.forget(key), void navigate('/settings/inboxes'))}
           >
-            {t('dropIt')}
+            {t('discardNew')}
           </button>
         ) : undefined
       }
@@ -110,7 +110,7 @@ function Parts({ of: key, tab, inbox, fresh }: { of: string; tab: Tab; inbox: In
     case 'proactive':
       return (
         <>
-          <Section id="said" title={t('firstWord')} means={t('neverOverForm')}>
+          <Section id="said" title={t('proactiveMessage')} means={t('neverOverForm')}>
             <AreaField of={key} name="proactive" placeholder={t('nothing')} />
             <SelectField
               of={key}

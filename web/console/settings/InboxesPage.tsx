@@ -105,7 +105,7 @@ export function InboxesPage() {
                               style={{ background: i.brand || 'var(--b-brand)' }}
                               aria-hidden="true"
                             />{' '}
-                            {i.brand || t('parleysOwn')}
+                            {i.brand || t('defaultColour')}
                           </span>
                         </td>
                       </tr>

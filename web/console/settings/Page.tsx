@@ -124,7 +124,7 @@ export function Gone({ what, to, icon }: { what: string; to: string; icon: IconN
         {t('olderLink')}
         <br />
         <Link className="btn" style={{ marginTop: 10 }} to={to}>
-          {t('allOfThem')}
+          {t('showAllEntries')}
         </Link>
       </Empty>
     </Page>

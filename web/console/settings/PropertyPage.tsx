@@ -178,7 +178,7 @@ export function PropertyPage() {
       actions={
         edits.fresh.has(key) ? (
           <button type="button" className="btn sm ghost" onClick={drop}>
-            {t('dropIt')}
+            {t('discardNew')}
           </button>
         ) : undefined
       }

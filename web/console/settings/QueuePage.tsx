@@ -39,7 +39,7 @@ export function QueuePage() {
       actions={
         fresh ? (
           <button type="button" className="btn sm ghost" onClick={drop}>
-            {t('dropIt')}
+            {t('discardNew')}
           </button>
         ) : undefined
       }
@@ -60,7 +60,13 @@ export function QueuePage() {
             summary={t('goalWithin', { goal: words('service_level_goal'), time: words('service_level_ms') })}
           />
           <Members queue={id} />
-          <Group id="assignment" title={t('handingOut')} of={key} names={GROUPS.assignment} plain={words('strategy')} />
+          <Group
+            id="assignment"
+            title={t('assignmentGroup')}
+            of={key}
+            names={GROUPS.assignment}
+            plain={words('strategy')}
+          />
           <Group id="replies" title={t('replyTimes')} of={key} names={GROUPS.replies} plain={words('reply_ms')} />
           <Group
             id="limits"
@@ -123,7 +129,7 @@ function Waiting({ id }: { id: string }) {
           <dd>{q?.free ?? 0}</dd>
         </dl>
         <p className="hint">
-          {t('orderStays')} <Link to={`/queues/${id}`}>{t('seeThem')}</Link>
+          {t('orderStays')} <Link to={`/queues/${id}`}>{t('viewConversations')}</Link>
         </p>
       </div>
     </Section>

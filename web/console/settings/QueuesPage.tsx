@@ -61,7 +61,7 @@ export function QueuesPage() {
                       {t('priority')}
                     </th>
                     <th scope="col" className="r">
-                      {t('offerLasts')}
+                      {t('offerTimeout')}
                     </th>
                     <th scope="col" className="r">
                       {t('longestWaitNow')}
@@ -94,7 +94,7 @@ export function QueuesPage() {
                         <td className="r" data-of={t('priority')}>
                           {say('priority')}
                         </td>
-                        <td className="r" data-of={t('offerLasts')}>
+                        <td className="r" data-of={t('offerTimeout')}>
                           {say('offer_ms')}
                         </td>
                         <td className="r" data-of={t('longestWaitNow')}>

@@ -145,7 +145,7 @@ export function RolePage() {
       actions={
         edits.fresh.has(key) && (
           <button type="button" className="btn sm ghost" onClick={drop}>
-            {t('dropIt')}
+            {t('discardNew')}
           </button>
         )
       }

@@ -124,7 +124,7 @@ export function TeamPage() {
       actions={
         edits.fresh.has(key) && (
           <button type="button" className="btn sm ghost" onClick={drop}>
-            {t('dropIt')}
+            {t('discardNew')}
           </button>
         )
       }
