@@ -41,7 +41,7 @@ var Hooks = []HookType{
 	{"conversation.attributes_set", ConvData{Body: AttributesSetBody{}}, "Custom attributes were set or removed."},
 	{"conversation.contact_set", ConvData{Body: ContactSetBody{}}, "Its customer has signed in, has another name or address, or was merged."},
 	{"conversation.kind_set", ConvData{Body: PublicKindSet{}}, "It has become a ticket, or a live conversation again."},
-	{"conversation.target_missed", ConvData{Body: TargetsBody{}}, "A target of a service level policy was missed."},
+	{"conversation.target_missed", ConvData{Body: TargetsBody{}}, "A target of an SLA policy was breached."},
 	{"conversation.banned", ConvData{Body: BannedBody{}}, "Its customer was banned, or the ban has ended."},
 	{"conversation.resolved", ConvData{Body: PublicResolved{}}, "It was resolved."},
 	{"conversation.reopened", ConvData{Body: ReopenedBody{}}, "A resolved or parked conversation continues."},
@@ -49,11 +49,11 @@ var Hooks = []HookType{
 	{"conversation.rated", ConvData{Body: PublicRated{}}, "The customer has rated it."},
 	{"conversation.deleted", ConvData{Body: Empty{}}, "A supervisor has deleted it, and can restore it."},
 	{"conversation.restored", ConvData{Body: Empty{}}, "The deleted conversation was restored."},
-	{"conversation.erased", ConvData{Body: Empty{}}, "It was erased for good. Erase your copies."},
+	{"conversation.erased", ConvData{Body: Empty{}}, "It was erased permanently. Erase your copies."},
 	{"contact.updated", ContactData{}, "The name, address, labels or attributes of a customer were set, possibly to what they were."},
 	{"contact.merged", ContactData{}, "A customer's record was merged into the one in `into`: by an agent or a program, or because the visitor has signed in."},
 	{"contact.separated", ContactData{}, "The merge was undone, and the record is a customer of its own again."},
-	{"contact.erased", ContactData{}, "A customer was erased for good. Erase your copies."},
+	{"contact.erased", ContactData{}, "A customer was erased permanently. Erase your copies."},
 	{"agent.presence", PresenceData{}, "An agent's state was set, possibly to what it was."},
 }
 

@@ -3916,7 +3916,7 @@ export interface webhooks {
         };
         get?: never;
         put?: never;
-        /** A customer was erased for good. Erase your copies. */
+        /** A customer was erased permanently. Erase your copies. */
         post: operations["on_contact_erased"];
         delete?: never;
         options?: never;
@@ -4103,7 +4103,7 @@ export interface webhooks {
         };
         get?: never;
         put?: never;
-        /** It was erased for good. Erase your copies. */
+        /** It was erased permanently. Erase your copies. */
         post: operations["on_conversation_erased"];
         delete?: never;
         options?: never;
@@ -4324,7 +4324,7 @@ export interface webhooks {
         };
         get?: never;
         put?: never;
-        /** A target of a service level policy was missed. */
+        /** A target of an SLA policy was breached. */
         post: operations["on_conversation_target_missed"];
         delete?: never;
         options?: never;
