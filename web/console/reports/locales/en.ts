@@ -174,7 +174,7 @@ export const words = {
     label: 'Label',
     style: 'Conversation type',
   } as Record<string, string>,
-  channelsOfReport: { web: 'Web chat', email: 'E-mail', api: 'API', whatsapp: 'WhatsApp' } as Record<string, string>,
+  channelsOfReport: { web: 'Website', email: 'E-mail', api: 'API', whatsapp: 'WhatsApp' } as Record<string, string>,
   prioritiesOfReport: { urgent: 'Urgent', high: 'High', normal: 'Normal', low: 'Low' } as Record<string, string>,
   reasonNames: {
     bot: 'Decided by the bot',
