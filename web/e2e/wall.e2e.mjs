@@ -77,7 +77,9 @@ test('ci: breaches of waiting chats show at once, and inboxes that share a queue
       const { Lindiwe, Marta, Jonas } = centre.agents;
       for (const agent of [Marta, Jonas]) await agent.call('presence', { state: 'not_accepting' });
       await centre.put('queue', 'Support', { service_level_goal: 90, service_level_ms: 20_000 });
-      const outlet = (await Lindiwe.call('put_inbox', { name: 'Outlet', queue: ids.support, anonymous: true })).id;
+      const outlet = (
+        await Lindiwe.call('put_inbox', { name: 'Outlet', queue: ids.support, style: 'live', anonymous: true })
+      ).id;
       for (const [name, inbox] of Object.entries({ Ada: ids.shop, Bo: ids.shop, Cy: outlet })) {
         const customer = await centre.customer(inbox);
         const { conv } = await customer.call('start', { text: 'Hello', name, email: `${name}@example.org` });

@@ -21,11 +21,6 @@ import type { Filter } from './FilterButton';
 import { heldByOther, mine, resolved, since } from './groups';
 import { writeOn } from './listHooks';
 
-/** Returns how urgent a wait is, from its share of the queue's limit. */
-export function lateness(waited: number, limit: number): '' | 'warn' | 'bad' {
-  return waited >= limit ? 'bad' : waited >= limit * 0.75 ? 'warn' : '';
-}
-
 interface Props {
   row: Row;
   current: boolean;

@@ -54,6 +54,11 @@ export function replyLimit(queues: readonly QueueView[] | null, queue: string): 
   return queues?.find((q) => q.id === queue)?.reply_ms ?? REPLY_MS;
 }
 
+/** Returns how urgent a wait is, from its share of the queue's limit. */
+export function lateness(waited: number, limit: number): '' | 'warn' | 'bad' {
+  return waited >= limit ? 'bad' : waited >= limit * 0.75 ? 'warn' : '';
+}
+
 /** By when an agent should reply, and when they are warned; in business hours. Infinity: the queue sets no limit. */
 export function replyDue({
   reply_warn: warn = Infinity,

@@ -1,5 +1,4 @@
-import { lateness } from '../lists/ListRow';
-import { unattendable } from '../session/me';
+import { lateness, unattendable } from '../session/me';
 import type { IconName } from '../ui/Icon';
 import { oldTicket } from './alerts';
 import type { WallQueue } from './backlog';

@@ -1,4 +1,4 @@
-import { expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import type { AgentView, QueueView } from '../session/me';
 import { type Backlog, queuesOfInbox, withBreaches } from './backlog';
 import { inboxRows } from './Inboxes';
@@ -6,8 +6,6 @@ import { statusOf } from './status';
 import { summarize } from './summary';
 import { stateOf } from './Tables';
 import { tilesOf, type WallState } from './tiles';
-
-vi.mock('../ui/mediaQuery', () => ({})); // it needs a window
 
 const NOW = 1_000_000;
 const queue = (id: string, more: Partial<QueueView> = {}) =>
