@@ -6,7 +6,7 @@ const PANE = '[data-pane], main';
 /** Remembers where the focus was, and restores it if Escape removes its element. */
 export function trackFocus(): void {
   document.addEventListener('focusin', ({ target: control }) => {
-    if (control instanceof HTMLElement && !control.closest('dialog, .popover'))
+    if (control instanceof HTMLElement && !control.closest('dialog, .popover, input.ahead'))
       recent = [{ control, pane: control.closest<HTMLElement>(PANE) }, ...recent.slice(0, 1)];
   });
   document.addEventListener('keydown', (e) => e.key === 'Escape' && restoreFocus(), true);
