@@ -49,7 +49,7 @@ function useSteps() {
   const { config } = useEditorState();
   const figures = useLiveState((s) => s.queues);
   const name = `parley.begin.${live.session.agent.id}`;
-  const [mark] = useState(() => live.kept.get(name) as Mark);
+  const [mark, setMark] = useState(() => live.kept.get(name) as Mark);
   const [hidden, setHidden] = useState(false);
   useEffect(() => live.watch('queues'), [live]);
   // The figures of the queues are needed only if the steps were shown before in this browser.
@@ -64,6 +64,7 @@ function useSteps() {
       )
     : null;
   const now = done ? look(mark, done) : mark;
+  if (now !== mark) setMark(now);
   useEffect(() => {
     if (now) live.kept.set(name, hidden ? 'over' : now);
   }, [live, name, now, hidden]);
