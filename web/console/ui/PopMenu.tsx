@@ -48,7 +48,8 @@ function Items({
     const timer = requestAnimationFrame(() => (items().find((i) => i.ariaChecked === 'true') ?? items()[0])?.focus());
     return () => {
       cancelAnimationFrame(timer);
-      before?.focus();
+      // A sheet that the menu has opened may be loading.
+      if (!document.activeElement?.matches('input.ahead')) before?.focus();
     };
   }, []);
   const keys = (e: KeyboardEvent) => {
