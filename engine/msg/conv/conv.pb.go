@@ -8949,7 +8949,7 @@ type Assigned struct {
 	Queue         []byte                 `protobuf:"bytes,5,opt,name=queue,proto3" json:"queue,omitempty"`                                // to which the conversation belongs from then on; empty = as before
 	ReplyUntil    int64                  `protobuf:"varint,180,opt,name=reply_until,json=replyUntil,proto3" json:"reply_until,omitempty"` // when the time for the agent's reply is over (T20); 0 = nobody has to reply
 	Automatic     bool                   `protobuf:"varint,820,opt,name=automatic,proto3" json:"automatic,omitempty"`                     // of ACCEPTED: the queue has accepted for the agent. Since cluster version 4
-	Late          bool                   `protobuf:"varint,620,opt,name=late,proto3" json:"late,omitempty"`                               // the wait for its first agent ends, and took as long as the queue allows for a reply, or longer
+	Late          bool                   `protobuf:"varint,620,opt,name=late,proto3" json:"late,omitempty"`                               // the wait for its first agent ends, and took longer than the threshold of the service level
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }

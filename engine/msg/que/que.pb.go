@@ -1069,7 +1069,7 @@ type Left struct {
 	Why           LeftWhy                `protobuf:"varint,3,opt,name=why,proto3,enum=parley.que.LeftWhy" json:"why,omitempty"`
 	Took          int64                  `protobuf:"varint,4,opt,name=took,proto3" json:"took,omitempty"`   // of an assignment: milliseconds in which somebody waited and nobody was assigned; 0 = unknown
 	Again         bool                   `protobuf:"varint,5,opt,name=again,proto3" json:"again,omitempty"` // an agent has had the conversation before: it is counted already
-	Late          bool                   `protobuf:"varint,6,opt,name=late,proto3" json:"late,omitempty"`   // its first wait was as long as the queue allows for a reply, or longer
+	Late          bool                   `protobuf:"varint,6,opt,name=late,proto3" json:"late,omitempty"`   // its first wait was longer than the threshold of the service level
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
