@@ -51,7 +51,7 @@ var texts = map[string][len(languages)]string{
 	"ticket":        {"Ticket", "Ticket", "Zgłoszenie", "Ticket", "Ticket", "تذكرة"},
 	"subject":       {"Subject", "Betreff", "Temat", "Objet", "Asunto", "الموضوع"},
 	"deleted":       {"Deleted", "Gelöscht", "Usunięto", "Supprimé", "Eliminado", "محذوفة"},
-	"inbox":         {"Inbox", "Kanal", "Kanał", "Canal", "Canal", "القناة"},
+	"inbox":         {"Inbox", "Posteingang", "Skrzynka", "Boîte de réception", "Bandeja de entrada", "صندوق الوارد"},
 	"queue":         {"Queue", "Warteschlange", "Kolejka", "File d’attente", "Cola", "قائمة الانتظار"},
 	"topic":         {"Topic", "Thema", "Kategoria", "Sujet", "Tema", "الفئة"},
 	"page":          {"Page", "Seite", "Strona", "Page", "Página", "الصفحة"},

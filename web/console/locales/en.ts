@@ -31,7 +31,9 @@
  * suspended (e-mail)  gesperrt               zawieszony             suspendu                   suspendido            معزول
  * sidebar app         Seitenleisten-App      aplikacja              application latérale       app                   تطبيق
  * customer card       Kundenkarte            karta klienta          fiche client               ficha del cliente     بطاقة العميل
- * inbox (a chat)      Kanal                  kanał                  canal                      canal                 قناة
+ * inbox               Posteingang            skrzynka               boîte de réception         bandeja de entrada    صندوق الوارد
+ * mailbox             Postfach               skrzynka pocztowa      boîte aux lettres          buzón                 صندوق البريد
+ * channel             Kanal                  kanał                  canal                      canal                 قناة
  * ticket              Ticket                 zgłoszenie             ticket                     ticket                تذكرة
  * canned response     Textbaustein           gotowa odpowiedź       réponse type               respuesta predef.     رد جاهز
  * pool                Pool                   pula                   groupe                     grupo                 مجموعة

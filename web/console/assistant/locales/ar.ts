@@ -35,7 +35,7 @@ export const words = {
   helpAgentsHint: 'يحصل الموظفون على المسودات والملخصات والترجمات من هذا المساعد وحده.',
   tryAssistant: 'تجربة',
   tryAssistantHint: 'تستخدم التجربة الإعدادات المحفوظة ولا تبدأ محادثة.',
-  trialInbox: 'بمقالات القناة',
+  trialInbox: 'بمقالات صندوق الوارد',
   trialQuestion: 'سؤال عميل',
   askAssistant: 'اسأل',
   trialAnswer: 'سيقرأ العميل:',

@@ -39,7 +39,7 @@ export const words = {
     'Das Team erhält Entwürfe, Zusammenfassungen und Übersetzungen von diesem Assistenten und von keinem anderen.',
   tryAssistant: 'Ausprobieren',
   tryAssistantHint: 'Der Versuch verwendet die gespeicherten Einstellungen und beginnt kein Gespräch.',
-  trialInbox: 'Mit den Artikeln des Kanals',
+  trialInbox: 'Mit den Artikeln des Posteingangs',
   trialQuestion: 'Frage eines Kunden',
   askAssistant: 'Fragen',
   trialAnswer: 'Diese Antwort würde gesendet:',

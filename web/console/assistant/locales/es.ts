@@ -38,7 +38,7 @@ export const words = {
   helpAgentsHint: 'Los agentes reciben borradores, resúmenes y traducciones de este asistente y de ningún otro.',
   tryAssistant: 'Probar',
   tryAssistantHint: 'La prueba usa los ajustes guardados y no inicia ninguna conversación.',
-  trialInbox: 'Con los artículos del canal',
+  trialInbox: 'Con los artículos de la bandeja de entrada',
   trialQuestion: 'Pregunta de un cliente',
   askAssistant: 'Preguntar',
   trialAnswer: 'El cliente leería:',

@@ -39,7 +39,7 @@ export const words = {
   helpAgentsHint: 'Les conseillers reçoivent brouillons, résumés et traductions de cet assistant, et d’aucun autre.',
   tryAssistant: 'Essayer',
   tryAssistantHint: 'L’essai utilise les réglages enregistrés et n’ouvre aucune conversation.',
-  trialInbox: 'Avec les articles du canal',
+  trialInbox: 'Avec les articles de la boîte de réception',
   trialQuestion: 'Question d’un client',
   askAssistant: 'Demander',
   trialAnswer: 'Le client lirait :',

@@ -37,7 +37,7 @@ export const words = {
   helpAgentsHint: 'Konsultanci otrzymują propozycje odpowiedzi, podsumowania i tłumaczenia tylko od tego asystenta.',
   tryAssistant: 'Wypróbuj',
   tryAssistantHint: 'Próba używa zapisanych ustawień i nie rozpoczyna rozmowy.',
-  trialInbox: 'Z artykułami kanału',
+  trialInbox: 'Z artykułami skrzynki',
   trialQuestion: 'Pytanie klienta',
   askAssistant: 'Zapytaj',
   trialAnswer: 'Klient przeczytałby:',

@@ -31,7 +31,7 @@ export const words = {
   limitButtons: 'أقصى عدد للأزرار',
   limitWindow: 'مهلة الرد، بالساعات',
   channelLimitsHint: 'أدخل 0 إذا كانت الخدمة لا تدعم الملفات أو الأزرار. تبدأ مهلة الرد مع كل رسالة من العميل.',
-  inboxForConnector: 'معرّف القناة، لبرنامج الربط',
+  inboxForConnector: 'معرّف صندوق الوارد، لبرنامج الربط',
   addedQuotation: 'ردًا على رسالة سابقة',
   addedReplyTo: 'ردًا على',
   addedForward: 'رسالة محوَّلة',

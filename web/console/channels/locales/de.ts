@@ -33,7 +33,7 @@ export const words = {
   limitWindow: 'Antwortfenster, in Stunden',
   channelLimitsHint:
     'Geben Sie 0 ein, wenn der Messenger keine Dateien oder keine Schaltflächen kennt. Das Antwortfenster beginnt mit jeder Nachricht des Kunden.',
-  inboxForConnector: 'Kennung des Kanals, für das Verbindungsprogramm',
+  inboxForConnector: 'Kennung des Posteingangs, für das Verbindungsprogramm',
   addedQuotation: 'Antwort auf eine frühere Nachricht',
   addedReplyTo: 'Antwort auf',
   addedForward: 'Weitergeleitet',

@@ -33,7 +33,7 @@ export const words = {
   limitWindow: 'Plazo de respuesta, en horas',
   channelLimitsHint:
     'Escriba 0 si el servicio no admite archivos o botones. El plazo de respuesta empieza con cada mensaje del cliente.',
-  inboxForConnector: 'Identificador del canal, para el conector',
+  inboxForConnector: 'Identificador de la bandeja de entrada, para el conector',
   addedQuotation: 'En respuesta a un mensaje anterior',
   addedReplyTo: 'En respuesta a',
   addedForward: 'Reenviado',

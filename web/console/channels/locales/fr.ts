@@ -33,7 +33,7 @@ export const words = {
   limitWindow: 'Délai de réponse, en heures',
   channelLimitsHint:
     'Saisissez 0 si la messagerie n’a pas de fichiers ou pas de boutons. Le délai de réponse commence à chaque message du client.',
-  inboxForConnector: 'Identifiant du canal, pour le connecteur',
+  inboxForConnector: 'Identifiant de la boîte de réception, pour le connecteur',
   addedQuotation: 'En réponse à un message précédent',
   addedReplyTo: 'En réponse à',
   addedForward: 'Transféré',

@@ -33,7 +33,7 @@ export const words = {
   limitWindow: 'Okno odpowiedzi, w godzinach',
   channelLimitsHint:
     'Wpisz 0, jeśli komunikator nie obsługuje plików lub przycisków. Okno odpowiedzi zaczyna się od każdej wiadomości klienta.',
-  inboxForConnector: 'Identyfikator kanału dla programu łączącego',
+  inboxForConnector: 'Identyfikator skrzynki dla programu łączącego',
   addedQuotation: 'Odpowiedź na wcześniejszą wiadomość',
   addedReplyTo: 'Odpowiedź na',
   addedForward: 'Przekazano dalej',

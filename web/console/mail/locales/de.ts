@@ -9,7 +9,7 @@ export const words = {
   originalFailed: 'Das Original konnte nicht geladen werden. {why}',
   saveOriginal: 'Als .eml speichern ({size})',
   setAsideMeans:
-    'Diese E-Mails gehören zu keinem Gespräch. Sie werden nach 30 Tagen gelöscht, oder früher, wenn der Kanal Gespräche kürzer aufbewahrt.',
+    'Diese E-Mails gehören zu keinem Gespräch. Sie werden nach 30 Tagen gelöscht, oder früher, wenn der Posteingang Gespräche kürzer aufbewahrt.',
   setAsideLists: 'Liste',
   setAsideMails: 'E-Mails',
   setAsideFind: 'Absender oder Betreff',
@@ -20,7 +20,7 @@ export const words = {
   setAsideNoneFound: 'Keine E-Mail passt',
   setAsideFailed: 'Die Liste konnte nicht geladen werden. {why}',
   setAsideFull:
-    'Der Kanal {name} hat keinen Platz für weitere gesperrte E-Mails und weist sie ab. Löschen Sie E-Mails, die Sie nicht brauchen.',
+    'Der Posteingang {name} hat keinen Platz für weitere gesperrte E-Mails und weist sie ab. Löschen Sie E-Mails, die Sie nicht brauchen.',
   setAsideMore: 'Mehr anzeigen',
   setAsideNoSubject: 'Kein Betreff',
   setAsideNoSender: 'Unbekannter Absender',

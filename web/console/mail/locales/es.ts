@@ -9,7 +9,7 @@ export const words = {
   originalFailed: 'No se ha podido cargar el original. {why}',
   saveOriginal: 'Guardar como .eml ({size})',
   setAsideMeans:
-    'Estos correos no están en ninguna conversación. Se borran a los 30 días, o antes si el canal conserva las conversaciones menos tiempo.',
+    'Estos correos no están en ninguna conversación. Se borran a los 30 días, o antes si la bandeja de entrada conserva las conversaciones menos tiempo.',
   setAsideLists: 'Lista',
   setAsideMails: 'Correos',
   setAsideFind: 'Remitente o asunto',
@@ -20,7 +20,7 @@ export const words = {
   setAsideNoneFound: 'Ningún correo coincide',
   setAsideFailed: 'No se ha podido cargar la lista. {why}',
   setAsideFull:
-    'El canal {name} no tiene espacio para más correos suspendidos y los rechaza. Borra los que no necesites.',
+    'La bandeja de entrada {name} no tiene espacio para más correos suspendidos y los rechaza. Borra los que no necesites.',
   setAsideMore: 'Mostrar más',
   setAsideNoSubject: 'Sin asunto',
   setAsideNoSender: 'Remitente desconocido',

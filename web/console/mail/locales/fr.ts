@@ -9,7 +9,7 @@ export const words = {
   originalFailed: 'L’original n’a pas pu être chargé. {why}',
   saveOriginal: 'Enregistrer en .eml ({size})',
   setAsideMeans:
-    'Ces e-mails ne sont dans aucune conversation. Ils sont effacés après 30 jours, ou plus tôt si le canal conserve les conversations moins longtemps.',
+    'Ces e-mails ne sont dans aucune conversation. Ils sont effacés après 30 jours, ou plus tôt si la boîte de réception conserve les conversations moins longtemps.',
   setAsideLists: 'Liste',
   setAsideMails: 'E-mails',
   setAsideFind: 'Expéditeur ou objet',
@@ -21,7 +21,7 @@ export const words = {
   setAsideNoneFound: 'Aucun e-mail ne correspond',
   setAsideFailed: 'La liste n’a pas pu être chargée. {why}',
   setAsideFull:
-    'Le canal {name} n’a plus de place pour les e-mails suspendus et les refuse. Effacez ceux dont vous n’avez pas besoin.',
+    'La boîte de réception {name} n’a plus de place pour les e-mails suspendus et les refuse. Effacez ceux dont vous n’avez pas besoin.',
   setAsideMore: 'Afficher plus',
   setAsideNoSubject: 'Sans objet',
   setAsideNoSender: 'Expéditeur inconnu',

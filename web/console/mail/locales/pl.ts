@@ -9,7 +9,7 @@ export const words = {
   originalFailed: 'Nie udało się wczytać oryginału. {why}',
   saveOriginal: 'Zapisz jako .eml ({size})',
   setAsideMeans:
-    'Te e-maile nie należą do żadnej rozmowy. Są trwale usuwane po 30 dniach lub wcześniej, jeśli kanał przechowuje rozmowy krócej.',
+    'Te e-maile nie należą do żadnej rozmowy. Są trwale usuwane po 30 dniach lub wcześniej, jeśli skrzynka przechowuje rozmowy krócej.',
   setAsideLists: 'Lista',
   setAsideMails: 'E-maile',
   setAsideFind: 'Nadawca lub temat',
@@ -20,7 +20,7 @@ export const words = {
   setAsideNoneFound: 'Żaden e-mail nie pasuje',
   setAsideFailed: 'Nie udało się wczytać listy. {why}',
   setAsideFull:
-    'Kanał {name} nie ma miejsca na kolejne zawieszone e-maile i je odrzuca. Usuń te, których nie potrzebujesz.',
+    'Skrzynka {name} nie ma miejsca na kolejne zawieszone e-maile i je odrzuca. Usuń te, których nie potrzebujesz.',
   setAsideMore: 'Pokaż więcej',
   setAsideNoSubject: 'Bez tematu',
   setAsideNoSender: 'Nieznany nadawca',
@@ -51,7 +51,7 @@ export const words = {
     many: 'Usuń trwale tych {n} e-maili',
     other: 'Usuń trwale te e-maile ({n})',
   },
-  eraseMailsMeans: 'Nie można tego cofnąć. Kopie w Twojej skrzynce i w kopiach zapasowych pozostają.',
+  eraseMailsMeans: 'Nie można tego cofnąć. Kopie w Twojej skrzynce pocztowej i w kopiach zapasowych pozostają.',
   acceptedSenders: 'Akceptowani nadawcy',
   acceptedSendersNone: 'Żaden nadawca nie jest zawsze akceptowany',
   acceptedSendersNoneWhy: 'Możesz go dodać, zamieniając zawieszony e-mail w zgłoszenie.',

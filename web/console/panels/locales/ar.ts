@@ -13,7 +13,7 @@ export const words = {
   noPanels: 'لا توجد تطبيقات بعد',
   panelName: 'العنوان',
   panelUrl: 'عنوان نظامك',
-  panelInboxes: 'في هذه القنوات فقط',
+  panelInboxes: 'في صناديق الوارد هذه فقط',
   panelInboxesHint: 'إن لم تختر شيئًا فستظهر في كلها.',
   panelShown: 'إظهارها للموظفين',
   panelHidden: 'مخفية',

@@ -13,7 +13,7 @@ export const words = {
   noPanels: 'Noch keine Seitenleisten-Apps',
   panelName: 'Überschrift',
   panelUrl: 'Adresse Ihres Systems',
-  panelInboxes: 'Nur in diesen Kanälen',
+  panelInboxes: 'Nur in diesen Posteingängen',
   panelInboxesHint: 'Ohne Auswahl erscheint es in allen.',
   panelShown: 'Den Agenten anzeigen',
   panelHidden: 'Ausgeblendet',

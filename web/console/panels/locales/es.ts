@@ -13,7 +13,7 @@ export const words = {
   noPanels: 'Aún no hay apps',
   panelName: 'Título',
   panelUrl: 'Dirección de tu sistema',
-  panelInboxes: 'Solo en estos canales',
+  panelInboxes: 'Solo en estas bandejas de entrada',
   panelInboxesHint: 'Si no eliges ninguno, se muestra en todos.',
   panelShown: 'Mostrar a los agentes',
   panelHidden: 'Oculto',

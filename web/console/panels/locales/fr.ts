@@ -14,7 +14,7 @@ export const words = {
   noPanels: 'Aucune application pour l’instant',
   panelName: 'Titre',
   panelUrl: 'Adresse de votre système',
-  panelInboxes: 'Seulement dans ces canaux',
+  panelInboxes: 'Seulement dans ces boîtes de réception',
   panelInboxesHint: 'Sans choix, il apparaît dans tous.',
   panelShown: 'Afficher aux conseillers',
   panelHidden: 'Masqué',

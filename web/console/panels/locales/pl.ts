@@ -13,7 +13,7 @@ export const words = {
   noPanels: 'Nie ma jeszcze aplikacji',
   panelName: 'Nagłówek',
   panelUrl: 'Adres Twojego systemu',
-  panelInboxes: 'Tylko w tych kanałach',
+  panelInboxes: 'Tylko w tych skrzynkach',
   panelInboxesHint: 'Bez wyboru jest widoczny we wszystkich.',
   panelShown: 'Pokazuj konsultantom',
   panelHidden: 'Ukryty',

@@ -130,7 +130,7 @@ export const words = {
     satisfaction:
       'Gute Bewertungen als Anteil an allen. Ein Gespräch zählt einmal, mit seiner letzten Bewertung, zur Zeit der ersten.',
     deflected:
-      'Fragen, die ein vorgeschlagener Artikel gelöst hat, als Anteil an diesen und allen begonnenen Gesprächen. Eine Frage zählt in der Warteschlange ihres Kanals.',
+      'Fragen, die ein vorgeschlagener Artikel gelöst hat, als Anteil an diesen und allen begonnenen Gesprächen. Eine Frage zählt in der Warteschlange ihres Posteingangs.',
     occupancy:
       'Zeit, in der Agenten mindestens einen Chat hatten, als Anteil an dieser Zeit und der Zeit, in der sie verfügbar waren und keinen hatten. Tickets zählen nicht. Nach Warteschlange: die ganze Arbeit ihrer jetzigen Mitglieder.',
     sla_attainment:

@@ -12,7 +12,7 @@ export const words = {
   firstDay: 'Primer día',
   lastDay: 'Último día',
   groupedBy: 'Agrupar por',
-  everyInbox: 'Todas las bandejas',
+  everyInbox: 'Todas las bandejas de entrada',
   inboxesOfReport: 'Bandejas de entrada',
   allTeams: 'Todos los equipos',
   archivedTeam: 'Equipo archivado',
@@ -127,7 +127,7 @@ export const words = {
     satisfaction:
       'Valoraciones buenas como parte de todas. Una conversación cuenta una vez, con su última valoración, en el momento de la primera.',
     deflected:
-      'Preguntas que resolvió un artículo sugerido, como parte de estas y de todas las conversaciones iniciadas. Una pregunta cuenta en la cola de su canal.',
+      'Preguntas que resolvió un artículo sugerido, como parte de estas y de todas las conversaciones iniciadas. Una pregunta cuenta en la cola de su bandeja de entrada.',
     occupancy:
       'Tiempo en que los agentes tenían al menos un chat, como parte de ese tiempo y del tiempo en que aceptaban y no tenían ninguno. Los tickets no cuentan. Por cola: todo el trabajo de sus miembros actuales.',
     sla_attainment:

@@ -12,7 +12,7 @@ export const words = {
   firstDay: 'Premier jour',
   lastDay: 'Dernier jour',
   groupedBy: 'Regrouper par',
-  everyInbox: 'Toutes les boîtes',
+  everyInbox: 'Toutes les boîtes de réception',
   inboxesOfReport: 'Boîtes de réception',
   allTeams: 'Toutes les équipes',
   archivedTeam: 'Équipe archivée',
@@ -128,7 +128,7 @@ export const words = {
     satisfaction:
       'Bonnes évaluations en part de toutes. Une conversation compte une fois, avec sa dernière note, au moment de la première.',
     deflected:
-      'Questions résolues par un article proposé, en part de celles-ci et de toutes les conversations commencées. Une question compte dans la file d’attente de son canal.',
+      'Questions résolues par un article proposé, en part de celles-ci et de toutes les conversations commencées. Une question compte dans la file d’attente de sa boîte de réception.',
     occupancy:
       'Temps où les conseillers avaient au moins un chat, en part de ce temps et du temps où ils étaient disponibles sans en avoir. Les tickets ne comptent pas. Par file : tout le travail de ses membres actuels.',
     sla_attainment:

@@ -125,7 +125,7 @@ export const words = {
     overflow_in: 'Rozmowy, które trafiły do kolejki przez przelew z innej.',
     satisfaction: 'Dobre oceny jako część wszystkich. Rozmowa liczy się raz, z ostatnią oceną, w czasie pierwszej.',
     deflected:
-      'Pytania rozwiązane przez zaproponowany artykuł jako część tych pytań i wszystkich rozpoczętych rozmów. Pytanie liczy się w kolejce swojego kanału.',
+      'Pytania rozwiązane przez zaproponowany artykuł jako część tych pytań i wszystkich rozpoczętych rozmów. Pytanie liczy się w kolejce swojej skrzynki.',
     occupancy:
       'Czas, w którym konsultanci mieli co najmniej jeden czat, jako część tego czasu i czasu, w którym przyjmowali rozmowy i nie mieli żadnego. Zgłoszenia się nie liczą. Według kolejki: cała praca jej obecnych członków.',
     sla_attainment:

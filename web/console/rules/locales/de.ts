@@ -48,7 +48,8 @@ export const words = {
   chooseValue: 'Auswählen …',
   noValues: 'Es gibt noch keine',
   patternMeans: 'Ein regulärer Ausdruck in RE2-Syntax, etwa erstattung|retoure.',
-  inboxClosesToo: 'Auch der Kanal schließt gelöste Gespräche nach seiner eigenen Frist. Die frühere der beiden gilt.',
+  inboxClosesToo:
+    'Auch der Posteingang schließt gelöste Gespräche nach seiner eigenen Frist. Die frühere der beiden gilt.',
   nameNeeded: 'Geben Sie einen Namen ein',
   valueNeeded: 'Geben Sie einen Wert ein oder wählen Sie einen aus',
   actionNeeded: 'Fügen Sie mindestens eine Aktion hinzu',
@@ -79,7 +80,7 @@ export const words = {
   showText: 'die Nachricht {value} zeigen',
   messageAuthor: 'Absender',
   proactiveMeans:
-    'Jede Sprache hat bis zu 300 Zeichen. Besucher sehen die erste passende Nachricht, die sie weder beantwortet noch geschlossen haben. Ihre Website braucht beide Zeilen aus dem Reiter „Einbau“ des Kanals.',
+    'Jede Sprache hat bis zu 300 Zeichen. Besucher sehen die erste passende Nachricht, die sie weder beantwortet noch geschlossen haben. Ihre Website braucht beide Zeilen aus dem Reiter „Einbau“ des Posteingangs.',
   trialOfVisitMeans:
     'Besuche werden nicht gespeichert. Die Bedingungen werden deshalb an den Seiten geprüft, auf denen Chats begonnen haben.',
   templatePageText: 'Haben Sie eine Frage? Wir helfen gern.',
@@ -131,8 +132,8 @@ export const words = {
   ruleFields: {
     text: 'die Nachricht',
     subject: 'der Betreff',
-    inbox: 'der Kanal',
-    channel: 'der Ursprung',
+    inbox: 'der Posteingang',
+    channel: 'der Kanal',
     queue: 'die Warteschlange',
     topic: 'das Thema',
     status: 'der Status',

@@ -49,7 +49,7 @@ export const words = {
   noValues: 'Todavía no hay',
   patternMeans: 'Una expresión regular con sintaxis RE2, como reembolso|cambio.',
   inboxClosesToo:
-    'El canal también cierra las conversaciones resueltas tras su propio plazo. Se aplica el que llegue antes.',
+    'La bandeja de entrada también cierra las conversaciones resueltas tras su propio plazo. Se aplica el que llegue antes.',
   nameNeeded: 'Escribe un nombre',
   valueNeeded: 'Escribe o elige un valor',
   actionNeeded: 'Añade al menos una acción',
@@ -79,7 +79,7 @@ export const words = {
   showText: 'mostrar el mensaje {value}',
   messageAuthor: 'Autor',
   proactiveMeans:
-    'Cada idioma tiene hasta 300 caracteres. Los visitantes ven el primer mensaje aplicable que no han respondido ni cerrado. Tu sitio necesita las dos líneas de la pestaña «Instalación» del canal.',
+    'Cada idioma tiene hasta 300 caracteres. Los visitantes ven el primer mensaje aplicable que no han respondido ni cerrado. Tu sitio necesita las dos líneas de la pestaña «Instalación» de la bandeja de entrada.',
   trialOfVisitMeans:
     'Las visitas no se guardan, así que las condiciones se prueban con las páginas donde empezaron los chats.',
   templatePageText: '¿Tienes alguna pregunta? Te ayudamos con gusto.',
@@ -130,8 +130,8 @@ export const words = {
   ruleFields: {
     text: 'el mensaje',
     subject: 'el asunto',
-    inbox: 'el canal',
-    channel: 'el origen',
+    inbox: 'la bandeja de entrada',
+    channel: 'el canal',
     queue: 'la cola',
     topic: 'el tema',
     status: 'el estado',

@@ -49,7 +49,7 @@ export const words = {
   noValues: 'Il n’y en a pas encore',
   patternMeans: 'Une expression régulière en syntaxe RE2, comme remboursement|retour.',
   inboxClosesToo:
-    'Le canal ferme aussi les conversations résolues après son propre délai. Le plus court des deux s’applique.',
+    'La boîte de réception ferme aussi les conversations résolues après son propre délai. Le plus court des deux s’applique.',
   nameNeeded: 'Saisissez un nom',
   valueNeeded: 'Saisissez ou choisissez une valeur',
   actionNeeded: 'Ajoutez au moins une action',
@@ -79,7 +79,7 @@ export const words = {
   showText: 'afficher le message {value}',
   messageAuthor: 'Auteur',
   proactiveMeans:
-    'Chaque langue a jusqu’à 300 caractères. Les visiteurs voient le premier message applicable auquel ils n’ont pas répondu et qu’ils n’ont pas fermé. Votre site a besoin des deux lignes de l’onglet « Installation » du canal.',
+    'Chaque langue a jusqu’à 300 caractères. Les visiteurs voient le premier message applicable auquel ils n’ont pas répondu et qu’ils n’ont pas fermé. Votre site a besoin des deux lignes de l’onglet « Installation » de la boîte de réception.',
   trialOfVisitMeans:
     'Les visites ne sont pas enregistrées. Les conditions sont donc testées sur les pages où des chats ont commencé.',
   templatePageText: 'Vous avez une question ? Nous vous aidons volontiers.',
@@ -130,8 +130,8 @@ export const words = {
   ruleFields: {
     text: 'le message',
     subject: 'l’objet',
-    inbox: 'le canal',
-    channel: 'l’origine',
+    inbox: 'la boîte de réception',
+    channel: 'le canal',
     queue: 'la file d’attente',
     topic: 'le sujet',
     status: 'le statut',

@@ -47,7 +47,8 @@ export const words = {
   chooseValue: 'Wybierz…',
   noValues: 'Jeszcze nie ma żadnych',
   patternMeans: 'Wyrażenie regularne w składni RE2, na przykład zwrot|reklamacja.',
-  inboxClosesToo: 'Kanał także zamyka rozwiązane rozmowy po własnym czasie. Obowiązuje wcześniejszy z tych terminów.',
+  inboxClosesToo:
+    'Skrzynka także zamyka rozwiązane rozmowy po własnym czasie. Obowiązuje wcześniejszy z tych terminów.',
   nameNeeded: 'Wpisz nazwę',
   valueNeeded: 'Wpisz lub wybierz wartość',
   actionNeeded: 'Dodaj co najmniej jedno działanie',
@@ -77,7 +78,7 @@ export const words = {
   showText: 'pokaż wiadomość {value}',
   messageAuthor: 'Nadawca',
   proactiveMeans:
-    'Każdy język ma do 300 znaków. Odwiedzający widzą pierwszą pasującą wiadomość, na którą nie odpowiedzieli i której nie zamknęli. Twoja witryna potrzebuje obu wierszy z karty „Instalacja” kanału.',
+    'Każdy język ma do 300 znaków. Odwiedzający widzą pierwszą pasującą wiadomość, na którą nie odpowiedzieli i której nie zamknęli. Twoja witryna potrzebuje obu wierszy z karty „Instalacja” skrzynki.',
   trialOfVisitMeans: 'Wizyty nie są zapisywane, więc warunki są sprawdzane na stronach, na których zaczęły się czaty.',
   templatePageText: 'Masz pytanie? Chętnie pomożemy.',
   templateLeaveMessageText: 'Teraz nie pracujemy. Zostaw wiadomość, a odpowiemy zaraz po powrocie.',
@@ -126,8 +127,8 @@ export const words = {
   ruleFields: {
     text: 'wiadomość',
     subject: 'tytuł',
-    inbox: 'kanał',
-    channel: 'źródło',
+    inbox: 'skrzynka',
+    channel: 'kanał',
     queue: 'kolejka',
     topic: 'temat',
     status: 'status',

@@ -21,7 +21,8 @@ export const words = {
     'settings.call_wrap_up_ms.doc':
       'Pendant combien de temps un conseiller ne reçoit pas de nouveaux chats après un appel.',
     'settings.invitation_inbox': 'Envoyer les invitations depuis',
-    'settings.invitation_inbox.doc': 'Le canal dont le compte e-mail envoie aux conseillers leurs liens de connexion.',
+    'settings.invitation_inbox.doc':
+      'La boîte de réception dont le compte e-mail envoie aux conseillers leurs liens de connexion.',
     'settings.open_conversations': 'Les conseillers peuvent lire toutes les conversations',
     'settings.open_conversations.hint': 'Sinon, les conseillers voient leurs files et les clients qu’ils servent.',
     'settings.open_conversations.doc':
@@ -36,9 +37,9 @@ export const words = {
     'queue.priority.doc':
       'La file qui passe en premier chez les conseillers qui en ont plusieurs : celle au plus petit nombre.',
     'queue.greeting': 'Message d’accueil de la file',
-    'queue.greeting.hint': 'Envoyé au début d’une conversation, à la place de celui du canal.',
+    'queue.greeting.hint': 'Envoyé au début d’une conversation, à la place de celui de la boîte de réception.',
     'queue.greeting.doc':
-      'Envoyé une fois, dès le début de la conversation, à la place de celui du canal. Le texte peut avoir des variables et une version par langue.',
+      'Envoyé une fois, dès le début de la conversation, à la place de celui de la boîte de réception. Le texte peut avoir des variables et une version par langue.',
     'queue.strategy': 'Méthode d’attribution',
     'queue.strategy.doc':
       'Quel conseiller est sollicité quand plusieurs de même rang peuvent prendre une conversation.',
@@ -165,7 +166,7 @@ export const words = {
     'queue.archived': 'Archiver la file',
     'queue.archived.hint': 'Retire la file et conserve ses conversations passées.',
     'queue.archived.doc':
-      'La file n’est plus utilisée, et ses anciennes conversations restent. Elle ne peut pas avoir de membres, et aucun canal ni aucune autre file ne peut y mener.',
+      'La file n’est plus utilisée, et ses anciennes conversations restent. Elle ne peut pas avoir de membres, et aucune boîte de réception ni aucune autre file ne peut y mener.',
     'queue.fallback': 'File de secours',
     'queue.fallback.hint': 'Reçoit les conversations tant que cette file n’a aucun membre.',
     'queue.fallback.doc':
@@ -191,7 +192,7 @@ export const words = {
     'queue.nobody.wait.doc': 'Le message reste dans le chat et attend un conseiller',
     'queue.nobody.ticket': 'Laisser un ticket',
     'queue.nobody.ticket.doc': 'Le client laisse un ticket, auquel on répond par e-mail',
-    'inbox.name': 'Nom du canal',
+    'inbox.name': 'Nom de la boîte de réception',
     'inbox.name.doc': 'Visible des conseillers et dans l’en-tête du chat.',
     'inbox.public_name': 'Nom public',
     'inbox.public_name.doc': 'La marque que les clients voient dans le chat, les messages automatiques et les e-mails.',
@@ -204,7 +205,7 @@ export const words = {
     'inbox.style.messaging': 'Messagerie',
     'inbox.style.messaging.doc': 'Dure des jours, les réponses peuvent prendre du temps',
     'inbox.queue': 'File d’attente',
-    'inbox.queue.doc': 'File dans laquelle attendent les conversations de ce canal.',
+    'inbox.queue.doc': 'File dans laquelle attendent les conversations de cette boîte de réception.',
     'inbox.anonymous': 'Autoriser les chats anonymes',
     'inbox.anonymous.hint': 'Les clients peuvent commencer sans nom ni adresse e-mail.',
     'inbox.anonymous.doc':
@@ -258,7 +259,7 @@ export const words = {
       'Les conversations fermées sont effacées définitivement après ce délai, et un client avec la dernière d’entre elles. Les rapports gardent leurs chiffres.',
     'inbox.inbox_starts': 'Nouvelles conversations de tous les clients',
     'inbox.inbox_starts.doc':
-      'Combien de conversations peuvent commencer dans cette boîte sur chaque serveur du cluster.',
+      'Combien de conversations peuvent commencer dans cette boîte de réception sur chaque serveur du cluster.',
     'inbox.bot': 'Bot',
     'inbox.bot.doc':
       'Répond d’abord aux nouvelles conversations, puis les passe à la file. Il ne reçoit pas de tickets.',
@@ -266,12 +267,12 @@ export const words = {
     'inbox.handover_text.hint': 'Indique aux clients des messageries qu’un conseiller prend le relais du bot.',
     'inbox.handover_text.doc':
       'Indique au client d’un canal de messagerie qu’une personne prend le relais du bot. Il peut avoir des variables et une version par langue. La phrase intégrée est en anglais si le canal n’indique pas la langue du client, comme avec WhatsApp.',
-    'inbox.pull_only': 'Attribution manuelle pour ce canal',
+    'inbox.pull_only': 'Attribution manuelle pour cette boîte de réception',
     'inbox.pull_only.doc': 'Les conversations ne sont pas proposées. Les conseillers les prennent dans la liste.',
     'inbox.close_after_ms': 'Délai de réouverture',
     'inbox.close_after_ms.hint': 'Le temps pendant lequel une réponse du client rouvre une conversation résolue.',
     'inbox.close_after_ms.doc':
-      'Combien de temps une conversation résolue qui a le type de conversation du canal reste ouverte : jusque-là, le client peut continuer avec le même conseiller.',
+      'Combien de temps une conversation résolue qui a le type de conversation de la boîte de réception reste ouverte : jusque-là, le client peut continuer avec le même conseiller.',
     'inbox.close_live_ms': 'Délai de réouverture des chats en direct',
     'inbox.close_live_ms.doc': 'S’applique aux sujets de type « Chat en direct ».',
     'inbox.close_live_return_ms': 'Délai de réouverture des chats réouvrables',
@@ -296,7 +297,7 @@ export const words = {
     'inbox.form_senders': 'Expéditeurs des formulaires de contact',
     'inbox.form_senders.hint': 'Pour les e-mails de ces adresses, le client est l’adresse Reply-To.',
     'inbox.form_senders.doc':
-      'Adresses depuis lesquelles des formulaires envoient des e-mails pour les clients. Le client d’un tel e-mail est l’adresse dans Reply-To. Les expéditeurs du domaine du canal n’ont pas à y figurer.',
+      'Adresses depuis lesquelles des formulaires envoient des e-mails pour les clients. Le client d’un tel e-mail est l’adresse dans Reply-To. Les expéditeurs du domaine de la boîte de réception n’ont pas à y figurer.',
     'inbox.brand': 'Couleur de la marque',
     'inbox.brand.doc': 'Couleur du chat, #rrggbb. Le texte, blanc ou sombre, est choisi selon le contraste.',
     'inbox.logo': 'Logo',
@@ -336,7 +337,7 @@ export const words = {
     'inbox.form_required': 'Champs pré-chat obligatoires',
     'inbox.form_required.hint': 'Les clients doivent les remplir pour commencer un chat.',
     'inbox.form_required.doc':
-      'Les champs sans lesquels aucune conversation ne commence, si le canal a une liste de champs.',
+      'Les champs sans lesquels aucune conversation ne commence, si la boîte de réception a une liste de champs.',
     'inbox.ticket_form': 'Champs d’un ticket',
     'inbox.ticket_form.hint': 'Ce qui est demandé aux clients qui laissent un ticket.',
     'inbox.ticket_form.doc':
@@ -344,7 +345,7 @@ export const words = {
     'inbox.ticket_required': 'Champs obligatoires d’un ticket',
     'inbox.ticket_required.hint': 'Les clients doivent les remplir pour laisser un ticket.',
     'inbox.ticket_required.doc':
-      'Les champs sans lesquels aucun ticket ne peut être laissé, si le canal en a une liste.',
+      'Les champs sans lesquels aucun ticket ne peut être laissé, si la boîte de réception en a une liste.',
     'inbox.topics': 'Sujets',
     'inbox.topics.hint': 'Les clients choisissent un sujet, qui détermine leur file.',
     'inbox.topics.doc':
@@ -375,10 +376,10 @@ export const words = {
     'inbox.mail_text': 'Modèle d’e-mail',
     'inbox.mail_text.hint': 'Le texte de chaque e-mail. Les parties entre accolades sont remplies.',
     'inbox.mail_text.doc':
-      'Texte de chaque e-mail de ce canal. Les parties entre accolades sont remplies dans la langue du client : {hello}, {intro}, {messages}, {link}, {answer}, {signature}.',
+      'Texte de chaque e-mail de cette boîte de réception. Les parties entre accolades sont remplies dans la langue du client : {hello}, {intro}, {messages}, {link}, {answer}, {signature}.',
     'inbox.mail_signature': 'Signature d’e-mail',
     'inbox.mail_signature.doc':
-      'Texte sous chaque e-mail de ce canal, par exemple le nom et l’adresse de l’entreprise.',
+      'Texte sous chaque e-mail de cette boîte de réception, par exemple le nom et l’adresse de l’entreprise.',
     'inbox.mail_page': 'Lien du chat dans les e-mails',
     'inbox.mail_page.doc':
       'Adresse à laquelle les e-mails renvoient, pour que les clients y poursuivent la conversation.',
@@ -534,7 +535,7 @@ export const words = {
     'per hour': 'par heure',
     'per minute': 'par minute',
     'no name': 'aucun nom',
-    'the inbox’s greeting': 'le message d’accueil du canal',
+    'the inbox’s greeting': 'le message d’accueil de la boîte de réception',
     'the centre’s capacity': 'la capacité du centre',
     'the centre’s name': 'le nom du centre',
     'the agent’s name': 'le nom du conseiller',
@@ -621,7 +622,7 @@ export const words = {
       'Créer et modifier les conseillers, leurs mots de passe et leurs liens de connexion. Cela donne accès à tous les comptes sans autorisations supplémentaires.',
     'config.read': 'Lire la configuration.',
     'config.edit':
-      'Modifier les paramètres, les groupes, les canaux, les comptes e-mail, les étiquettes et les attributs.',
+      'Modifier les paramètres, les groupes, les boîtes de réception, les comptes e-mail, les étiquettes et les attributs.',
     'channel.use': 'Transmettre les messages des clients dans les canaux API et signaler la remise des réponses.',
     'audit.read': 'Lire le journal d’audit.',
     'centre.export': 'Exporter toutes les conversations avec leurs clients.',
@@ -735,8 +736,8 @@ export const words = {
   invitationSent: 'L’invitation a été envoyée à {email}. Son lien fonctionne une fois, pendant 7 jours.',
   invitationPaused: 'Aucune invitation n’est envoyée pendant la pause qui suit une restauration.',
   invitationNeedsEmail: 'Enregistrez d’abord une adresse e-mail.',
-  noInvitations: 'Les invitations par e-mail nécessitent un canal dont le compte e-mail les envoie.',
-  chooseInvitationInbox: 'Choisir le canal',
+  noInvitations: 'Les invitations par e-mail nécessitent une boîte de réception dont le compte e-mail les envoie.',
+  chooseInvitationInbox: 'Choisir la boîte de réception',
   makeInvitation: 'Créer une invitation',
   invitationSetsUp: 'Donnez une invitation aux nouveaux conseillers : elle leur fait aussi choisir un mot de passe.',
   makeLink: 'Créer un lien',
@@ -852,11 +853,11 @@ export const words = {
   defaultMark: ', par défaut',
   noneOption: 'Aucune',
 
-  anInbox: 'canal',
-  inboxes: 'Canaux',
-  newInbox: 'Nouveau canal',
+  anInbox: 'boîte de réception',
+  inboxes: 'Boîtes de réception',
+  newInbox: 'Nouvelle boîte de réception',
   notSaved: 'non enregistré',
-  partsOfInbox: 'Parties de ce canal',
+  partsOfInbox: 'Parties de cette boîte de réception',
   needsFixing: 'à corriger',
   proactiveMessage: 'Message proactif',
   nothing: 'Rien',
@@ -887,7 +888,7 @@ export const words = {
   topicName: 'Nom du sujet',
   queueOfTopic: 'File d’attente de {name}',
   styleOfTopic: 'Type de conversation de {name}',
-  styleOfInbox: 'Par défaut du canal',
+  styleOfInbox: 'Par défaut de la boîte de réception',
   priorityOfTopic: 'Priorité de {name}',
   urgentTopic: 'Urgent',
   highTopic: 'Priorité haute',
@@ -909,16 +910,16 @@ export const words = {
   mailSending: 'Envoi d’e-mails',
   mailSendingMeans: 'Le compte par lequel les réponses et les conversations sont envoyées.',
   mailReceiving: 'Réception d’e-mails',
-  mailReceivingMeans: 'La boîte dont les e-mails deviennent des conversations.',
+  mailReceivingMeans: 'La boîte aux lettres dont les e-mails deviennent des conversations.',
   mailProblems: 'Problèmes',
   mailProblemsMeans: 'Les e-mails qui n’ont pas été envoyés ou reçus.',
   mailNoProblems: 'Aucun e-mail n’est en retard, en échec ou écarté.',
   mailLate: 'Un e-mail de la conversation avec {name} n’est pas encore envoyé. Prochain essai : {time}',
   mailNotSent: 'Des réponses à {name} n’ont pas pu être envoyées par e-mail.',
   mailMoreUnsent: 'D’autres conversations ont des e-mails non envoyés.',
-  mailboxFailing: 'La boîte ne peut pas être lue depuis {time}.',
+  mailboxFailing: 'La boîte aux lettres ne peut pas être lue depuis {time}.',
   mailHeld:
-    'Un e-mail de {time} n’a pas encore pu être reçu. Il est toujours dans la boîte, et un nouvel essai aura lieu.',
+    'Un e-mail de {time} n’a pas encore pu être reçu. Il est toujours dans la boîte aux lettres, et un nouvel essai aura lieu.',
   mailNotSending: 'Le serveur refuse le compte depuis {time}. Les e-mails attendent et seront envoyés plus tard.',
   mailConnect: 'Microsoft 365 et Google',
   mailConnectMeans: 'Connectez-vous chez le fournisseur pour configurer l’envoi et la réception.',
@@ -926,7 +927,7 @@ export const words = {
   mailRegister: 'Inscrivez d’abord parley comme application chez {provider}, avec l’URI de redirection ci-dessous.',
   mailRegisterHow: 'Comment l’inscrire',
   mailRedirect: 'URI de redirection',
-  mailMailbox: 'Adresse de la boîte',
+  mailMailbox: 'Adresse de la boîte aux lettres',
   mailTenant: 'ID de l’annuaire (locataire)',
   mailClient: 'ID client',
   mailClientSecret: 'Secret client',
@@ -937,14 +938,14 @@ export const words = {
   mailConnected: 'Le compte est connecté. Testez l’envoi et la réception ci-dessous.',
   mailNotConnected: 'Le compte n’a pas été connecté.',
   mailSignInOver:
-    'Cette connexion a expiré ou a été commencée dans un autre onglet. Reconnectez le compte sur la page du canal.',
+    'Cette connexion a expiré ou a été commencée dans un autre onglet. Reconnectez le compte sur la page de la boîte de réception.',
   mailConnectAgain:
     'La connexion vaut pour un seul serveur et un seul utilisateur. Reconnectez le compte, ou saisissez un mot de passe.',
   mailByOAuth: 'inutile avec OAuth',
   mailReplyAddress: 'Adresse de réponse',
   mailReplyMissing:
-    'L’e-mail n’est pas arrivé en 3 minutes : des réponses de clients risquent de se perdre. Vérifiez que le canal reçoit les e-mails et regardez dans le dossier de spam. Si le serveur ne distribue pas les adresses avec un signe plus, indiquez-le sous « Autres réglages ».',
-  mailLeftOut: 'Un e-mail de {time} a été écarté. Il est toujours dans la boîte.',
+    'L’e-mail n’est pas arrivé en 3 minutes : des réponses de clients risquent de se perdre. Vérifiez que la boîte de réception reçoit les e-mails et regardez dans le dossier de spam. Si le serveur ne distribue pas les adresses avec un signe plus, indiquez-le sous « Autres réglages ».',
+  mailLeftOut: 'Un e-mail de {time} a été écarté. Il est toujours dans la boîte aux lettres.',
   mailForms: 'Formulaires de contact',
   mailUnread: 'Réponses non lues',
   mailUnreadMeans: 'Ce que reçoivent les clients partis.',
@@ -989,7 +990,7 @@ export const words = {
   mail_sender_refused: 'Le serveur refuse l’adresse de l’expéditeur. Elle doit appartenir au compte.',
   mail_recipient_refused: 'Le serveur refuse le destinataire. Vérifiez l’adresse.',
   mail_content_refused: 'Le serveur refuse l’e-mail.',
-  mail_mail_off: 'Le canal n’a pas de compte qui envoie des e-mails.',
+  mail_mail_off: 'La boîte de réception n’a pas de compte qui envoie des e-mails.',
   mail_dns_failed: 'Le domaine n’a pas pu être consulté. Réessayez plus tard.',
   mail_spf_missing:
     'Le domaine n’a pas d’enregistrement SPF. Ajoutez-en un qui nomme votre serveur de messagerie, sinon les e-mails peuvent passer pour indésirables.',
@@ -1003,7 +1004,7 @@ export const words = {
   mail_dmarc_missing: 'Le domaine n’a pas d’enregistrement DMARC. Certains grands fournisseurs en exigent un.',
   mail_dmarc_found: 'Le domaine a un enregistrement DMARC.',
   mail_mailbox_ready:
-    'La boîte peut être lue. Les nouveaux e-mails deviennent des tickets, et les réponses rejoignent leur conversation.',
+    'La boîte aux lettres peut être lue. Les nouveaux e-mails deviennent des tickets, et les réponses rejoignent leur conversation.',
   mail_account_refused:
     'Le serveur ne laisse pas le compte envoyer pour le moment, par exemple à cause d’une limite quotidienne ou d’une boîte pleine.',
   mail_token_refused:
@@ -1014,7 +1015,7 @@ export const words = {
   mail_reply_refused:
     'Un e-mail envoyé à l’adresse à laquelle les clients répondent n’a pas pu être remis. Si le serveur ne distribue pas les adresses avec un signe plus, indiquez-le sous « Autres réglages ».',
   mail_reply_waiting: 'En attente d’un e-mail à l’adresse à laquelle les clients répondent…',
-  mail_folder_unknown: 'La boîte n’a pas ce dossier. Vérifiez son nom.',
+  mail_folder_unknown: 'La boîte aux lettres n’a pas ce dossier. Vérifiez son nom.',
   identityTitle: 'Authentification des visiteurs',
   identityMeans: 'Votre site peut prouver par un jeton signé qui est son visiteur.',
   identityKey: 'Clé de votre site',
@@ -1074,11 +1075,11 @@ export const words = {
   greeting: 'Message d’accueil',
   greetingOverruled: 'Sans effet : la file {queue} a son propre message d’accueil.',
   ticketsNeedMail:
-    'On ne peut pas encore répondre aux tickets : {inboxes} n’a pas de compte pour envoyer des e-mails. Configurez-le sur la page du canal, sous « E-mail ».',
+    'On ne peut pas encore répondre aux tickets : {inboxes} n’a pas de compte pour envoyer des e-mails. Configurez-le sur la page de la boîte de réception, sous « E-mail ».',
   aboveCentres: 'Sans effet au-delà de {limit}, la capacité du centre.',
   onlyPicked: 'Sans effet : cette file utilise l’attribution manuelle.',
   allOpen: 'Sans effet : tous les conseillers peuvent lire toutes les conversations.',
-  ownStyleTime: 'C’est le type de conversation du canal lui-même, donc « {label} » s’applique.',
+  ownStyleTime: 'C’est le type de conversation de la boîte de réception elle-même, donc « {label} » s’applique.',
   fieldLabels: 'Libellés des champs',
   fieldLabelsMean:
     'Vos propres mots pour les champs intégrés. Une réponse garde le libellé sous lequel elle a été donnée.',
@@ -1099,11 +1100,11 @@ export const words = {
     'Les règles affichent des messages selon la page, la langue et les heures d’ouverture, et les comptent. Elles passent avant le message ci-dessus',
   addMessageRule: 'Ajouter un message',
   sitesNeedLine: 'Votre site a besoin d’une ligne de plus : voir {install}.',
-  inboxesAndWidget: 'Canaux et widget',
+  inboxesAndWidget: 'Boîtes de réception',
   needsQueueFirst: 'Il faut d’abord une file',
-  noInboxYet: 'Pas encore de canal',
-  whatIsInbox: 'Un canal regroupe le widget et l’adresse e-mail d’une marque, reliés à une file.',
-  inbox: 'Canal',
+  noInboxYet: 'Pas encore de boîte de réception',
+  whatIsInbox: 'Une boîte de réception regroupe le widget et l’adresse e-mail d’une marque, reliés à une file.',
+  inbox: 'Boîte de réception',
   leadsTo: 'Mène à',
   lookOf: 'Apparence',
   anySite: 'tous les sites',
@@ -1111,7 +1112,7 @@ export const words = {
   onYourSite: 'Sur votre site',
   twoLinesMean: 'Le chat et son message proactif ; n’importe où dans la page',
   oneLineMeans: 'Une ligne, n’importe où dans la page',
-  saveInboxFirst: 'Enregistrez d’abord ce canal.',
+  saveInboxFirst: 'Enregistrez d’abord cette boîte de réception.',
   linesToPaste: '{lines} à placer dans votre page',
   tryOnPage: 'Essayer sur une page',
   hostedPage: 'Page de chat',
@@ -1258,7 +1259,7 @@ export const words = {
   orderStays: 'Les modifications ne changent pas leur ordre.',
   viewConversations: 'Les afficher',
   usedBy: 'Utilisée par',
-  noInboxUses: 'Aucun canal, aucune file ni aucune règle ne mène encore à cette file.',
+  noInboxUses: 'Aucune boîte de réception, aucune file ni aucune règle ne mène encore à cette file.',
   usedByTopic: 'Sujet « {name} »',
   usedByFallback: 'File de repli',
   usedByRule: 'Règle',
@@ -1288,9 +1289,9 @@ export const words = {
   duplicate: 'Dupliquer',
   duplicateName: 'Dupliquer « {name} »',
   duplicateQueueMeans:
-    'La copie reçoit les paramètres, les horaires et le débordement de cette file. Aucun canal, règle ou politique SLA n’y renvoie encore.',
+    'La copie reçoit les paramètres, les horaires et le débordement de cette file. Aucune boîte de réception, règle ou politique SLA n’y renvoie encore.',
   duplicateInboxMeans:
-    'La copie reçoit les paramètres de ce canal. Sa boîte aux lettres, sa messagerie, sa clé d’identité, ses articles et ses règles ne sont pas copiés.',
+    'La copie reçoit les paramètres de cette boîte de réception. Sa boîte aux lettres, sa messagerie, sa clé d’identité, ses articles et ses règles ne sont pas copiés.',
   duplicateMembers: 'Ajouter les mêmes membres avec leur rang ({n})',
   copyOfName: '{name} (copie)',
   copyNotSaved: 'Ceci est une copie. Enregistrez pour la créer.',
@@ -1407,11 +1408,11 @@ export const words = {
   createQueue: 'Créer la file',
   joinQueue: 'Rejoindre {name}',
   stepAgent: 'Ajouter des conseillers',
-  stepInbox: 'Créer un canal',
-  stepInboxMeans: 'Un canal est le chat d’un site ou d’une marque. Il mène à votre file d’attente.',
-  inboxNameLabel: 'Nom du canal',
+  stepInbox: 'Créer une boîte de réception',
+  stepInboxMeans: 'Une boîte de réception est le chat d’un site ou d’une marque. Elle mène à votre file d’attente.',
+  inboxNameLabel: 'Nom de la boîte de réception',
   firstInboxName: 'Site web',
-  createInbox: 'Créer le canal',
+  createInbox: 'Créer la boîte de réception',
   stepOnline: 'Se mettre en ligne',
   stepOnlineMeans: 'Les chats ne sont proposés qu’aux conseillers en ligne.',
   stepFirst: 'Répondre à votre premier chat',

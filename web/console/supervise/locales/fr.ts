@@ -10,7 +10,7 @@ export const words = {
   auditGone: 'supprimé',
   auditRevoked: 'révoquée',
   articlesMean:
-    'Les clients voient les articles qui peuvent répondre à leur première question avant de joindre un agent, si la boîte a l’option « Proposer d’abord des articles ». Tout le monde peut les lire sur une page publique.',
+    'Les clients voient les articles qui peuvent répondre à leur première question avant de joindre un agent, si la boîte de réception a l’option « Proposer d’abord des articles ». Tout le monde peut les lire sur une page publique.',
   newArticle: 'Nouvel article',
   findArticle: 'Chercher un article',
   noArticles: 'Il n’y a pas encore d’articles. Commencez par la question la plus fréquente.',
@@ -22,9 +22,9 @@ export const words = {
   articlePreview: 'Aperçu',
   articleLanguage: 'Langue',
   anyLanguage: 'Toutes',
-  articleInbox: 'Boîte',
-  articleOfOtherQueues: 'Vous ne pouvez modifier que les articles d’un canal dont vous gérez la file.',
-  allInboxes: 'Toutes les boîtes',
+  articleInbox: 'Boîte de réception',
+  articleOfOtherQueues: 'Vous ne pouvez modifier que les articles d’une boîte de réception dont vous gérez la file.',
+  allInboxes: 'Toutes les boîtes de réception',
   articleChanged:
     'Une autre personne a modifié cet article depuis que vous l’avez ouvert. Enregistrez de nouveau pour remplacer sa modification, ou annulez pour la garder.',
   saveArticle: 'Enregistrer l’article',
@@ -108,7 +108,7 @@ export const words = {
   resume: 'Réactiver',
   resumeAsk: 'Réactiver les e-mails et les notifications push ?',
   resumeMeans:
-    'Ne réactivez que si ce centre remplace l’original et que l’original est arrêté. Sinon, les deux lisent les mêmes boîtes et écrivent aux mêmes clients.',
+    'Ne réactivez que si ce centre remplace l’original et que l’original est arrêté. Sinon, les deux lisent les mêmes boîtes aux lettres et écrivent aux mêmes clients.',
   resumeWaiting:
     'E-mails et requêtes à envoyer : {n}. Date de la sauvegarde : {time}. Depuis, l’original a pu envoyer les e-mails de la sauvegarde, ou un conseiller a pu supprimer les réponses qu’ils contiennent.',
   resumeSend: 'Tout envoyer. Les clients peuvent en recevoir certains deux fois.',
@@ -120,7 +120,7 @@ export const words = {
     settings: 'Centre',
     pool: 'Groupe',
     queue: 'File d’attente',
-    inbox: 'Canal',
+    inbox: 'Boîte de réception',
     agent: 'Conseiller',
     label: 'Étiquette',
     attribute: 'Attribut',

@@ -23,7 +23,7 @@ export const words = {
   articleLanguage: 'Język',
   anyLanguage: 'Dowolny',
   articleInbox: 'Skrzynka',
-  articleOfOtherQueues: 'Możesz zmieniać tylko artykuły kanału, którego kolejką zarządzasz.',
+  articleOfOtherQueues: 'Możesz zmieniać tylko artykuły skrzynki, której kolejką zarządzasz.',
   allInboxes: 'Wszystkie skrzynki',
   articleChanged:
     'Ktoś inny zmienił ten artykuł po jego otwarciu. Zapisz ponownie, aby zastąpić tę zmianę, albo anuluj, aby ją zachować.',
@@ -107,7 +107,7 @@ export const words = {
   resume: 'Wznów',
   resumeAsk: 'Wznowić e-maile i powiadomienia push?',
   resumeMeans:
-    'Wznów tylko wtedy, gdy to centrum zastępuje oryginał, a oryginał jest zatrzymany. Inaczej oba będą czytać te same skrzynki i pisać do tych samych klientów.',
+    'Wznów tylko wtedy, gdy to centrum zastępuje oryginał, a oryginał jest zatrzymany. Inaczej oba będą czytać te same skrzynki pocztowe i pisać do tych samych klientów.',
   resumeWaiting:
     'E-maile i żądania czekające na wysłanie: {n}. Data kopii zapasowej: {time}. Od tego czasu oryginał mógł wysłać e-maile z kopii albo konsultant mógł usunąć zawarte w nich odpowiedzi.',
   resumeSend: 'Wyślij wszystkie. Klienci mogą dostać niektóre dwa razy.',
@@ -119,7 +119,7 @@ export const words = {
     settings: 'Centrum',
     pool: 'Pula',
     queue: 'Kolejka',
-    inbox: 'Kanał',
+    inbox: 'Skrzynka',
     agent: 'Konsultant',
     label: 'Etykieta',
     attribute: 'Atrybut',

@@ -66,11 +66,11 @@ export const words = {
   chosenQueues: 'Algunas colas',
   wallInbox: 'Bandeja de entrada',
   wallInboxes: 'Bandejas de entrada',
-  wallAllInboxes: 'Todas las bandejas',
+  wallAllInboxes: 'Todas las bandejas de entrada',
   wallGroupBy: 'Agrupar por',
   byQueue: 'Por cola',
-  byInbox: 'Por bandeja',
-  ofAllInboxes: 'para todas las bandejas',
+  byInbox: 'Por bandeja de entrada',
+  ofAllInboxes: 'para todas las bandejas de entrada',
   sharedByInboxes:
     'Los agentes y las alertas son de toda la cola, que varias bandejas pueden compartir. Las demás cifras solo cuentan esta bandeja.',
   agentsOfQueues:
