@@ -40,7 +40,7 @@ test('ci: a conversation is transferred, a third colleague is invited and leaves
 
   // Jonas does not accept conversations, so Marta is asked first.
   const sheet = await ask(marta, 'Transfer', 'Jonas', 'Wants a discount');
-  await sheet.getByRole('alert').getByText('not accepting').waitFor();
+  await sheet.getByRole('alert').getByText('The agent is away').waitFor();
   await accessible(marta, 'the dialog');
   await sheet.getByRole('button', { name: 'Transfer anyway' }).click();
   await marta.page.getByText('Jonas Berger has not answered yet').waitFor();

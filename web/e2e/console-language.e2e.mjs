@@ -25,7 +25,7 @@ const catalogues = (page) =>
 test('the sign-in page speaks the language of the browser, and loads no other', async () => {
   const one = await place.open('/login', { signedOut: true, locale: 'pl-PL' });
   await one.page.getByRole('button', { name: 'Zaloguj się' }).click();
-  await one.page.getByText('Podaj login').waitFor();
+  await one.page.getByText('Wpisz nazwę użytkownika').waitFor();
   assert.equal(await one.page.getAttribute('html', 'lang'), 'pl');
   assert.deepEqual(await catalogues(one.page), ['main-pl']);
   await one.leave();
