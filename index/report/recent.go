@@ -42,9 +42,9 @@ func (x *Index) sumRecent(ctx context.Context, held *store.Query, q *report.Quer
 	if counts == nil || left.from < max(0, now-recentFor.Milliseconds()) || !slices.IsSorted(q.Bounds) {
 		return nil, []period{left}, nil
 	}
-	of := seriesOf(q)
+	of, team := seriesOf(q), id.FromBytes(q.Team)
 	for n := 0; n+1 < len(q.Bounds) && q.Bounds[n] < now; n++ {
-		var parts []queueRows
+		parts := map[id.ID][]queueRows{} // by the group of the cells
 		for _, p := range (period{q.Bounds[n], min(q.Bounds[n+1], now)}).split() {
 			s, err := x.summaries.get(ctx, of, p, config, now, func() (cells, error) { return summarize(held, q, p, config) })
 			if err != nil {
@@ -53,14 +53,20 @@ func (x *Index) sumRecent(ctx context.Context, held *store.Query, q *report.Quer
 			if left.from < p.from {
 				rest = append(rest, period{left.from, p.from})
 			}
-			if rows := s.cells[id.FromBytes(q.Team)]; rows != nil {
-				parts = append(parts, rows)
+			if of.byInbox {
+				for inbox, rows := range s.cells {
+					parts[inbox] = append(parts[inbox], rows)
+				}
+			} else if rows := s.cells[team]; rows != nil {
+				parts[team] = append(parts[team], rows)
 			}
 			left.from = p.before
 		}
-		for _, queue := range x.summaries.queues(id.FromBytes(q.Team)) {
-			if (len(q.Queue) == 0 || id.FromBytes(q.Queue) == queue) && counts(queue) {
-				rows = appendSum(rows, parts, queue, q.Bounds[n], q.By)
+		for group, ofGroup := range parts {
+			for _, queue := range x.summaries.queues(group) {
+				if (len(q.Queue) == 0 || id.FromBytes(q.Queue) == queue) && counts(queue) {
+					rows = appendSum(rows, ofGroup, group, queue, q.Bounds[n], q.By)
+				}
 			}
 		}
 	}
@@ -69,8 +75,8 @@ func (x *Index) sumRecent(ctx context.Context, held *store.Query, q *report.Quer
 
 // countedQueues returns which queues count for the viewer of a query, or nil if the query needs more than the cells of summaries.
 func countedQueues(q *report.Query, config *centre.Config) func(queue id.ID) bool {
-	if q.By != report.By_NOTHING && q.By != report.By_QUEUE || q.Metric == report.Occupancy.Name ||
-		len(q.Agent) > 0 || q.Key != nil || q.Conversations > 0 || q.Missed || q.BusinessHours {
+	hasCells := q.By == report.By_NOTHING || q.By == report.By_QUEUE || q.By == report.By_INBOX && len(q.Team) == 0
+	if !hasCells || q.Metric == report.Occupancy.Name || len(q.Agent) > 0 || q.Key != nil || q.Conversations > 0 || q.Missed || q.BusinessHours {
 		return nil
 	}
 	// Cells have no histograms, and those of the queues do not add up to the total of volume.
@@ -94,8 +100,8 @@ func countedQueues(q *report.Query, config *centre.Config) func(queue id.ID) boo
 	return nil
 }
 
-// appendSum appends the sum of the rows of a queue, if there are any.
-func appendSum(rows []*report.Row, parts []queueRows, queue id.ID, from int64, by report.By) []*report.Row {
+// appendSum appends the sum of the rows of a queue in a group, if there are any.
+func appendSum(rows []*report.Row, parts []queueRows, group, queue id.ID, from int64, by report.By) []*report.Row {
 	var sum *report.Row
 	for _, part := range parts {
 		r := part[queue]
@@ -103,8 +109,11 @@ func appendSum(rows []*report.Row, parts []queueRows, queue id.ID, from int64, b
 			continue
 		}
 		if sum == nil {
-			if sum = (&report.Row{From: from}); by == report.By_QUEUE {
+			switch sum = (&report.Row{From: from}); by {
+			case report.By_QUEUE:
 				sum.Key = r.Key
+			case report.By_INBOX:
+				sum.Key = id.Format(id.Inbox, group)
 			}
 			rows = append(rows, sum)
 		}
@@ -114,21 +123,30 @@ func appendSum(rows []*report.Row, parts []queueRows, queue id.ID, from int64, b
 	return rows
 }
 
-// summarize counts the metric of a query in a period for each queue, whoever sees it. If the query names a team, it does so for each team.
+// summarize counts the metric of a query in a period for each queue, whoever sees it. If the query names a team, it does so for each team,
+// and if it is by inbox, for each inbox.
 func summarize(held *store.Query, q *report.Query, p period, config *centre.Config) (cells, error) {
 	tables := map[id.ID]*report.Table{}
-	var teams []id.ID
+	var groups []id.ID
 	add := func(conversation id.ID, m *report.Measurement) {
-		if teams = append(teams[:0], id.ID{}); len(q.Team) > 0 {
-			teams = appendTeams(teams[:0], m, config)
+		switch {
+		case len(q.Team) > 0:
+			groups = appendTeams(groups[:0], m, config)
+		case q.By == report.By_INBOX:
+			groups = append(groups[:0], id.FromBytes(m.Inbox))
+		default:
+			groups = append(groups[:0], id.ID{})
 		}
-		for _, team := range teams {
-			if tables[team] == nil {
-				byQueue := &report.Query{Metric: q.Metric, By: report.By_QUEUE, Bounds: []int64{p.from, p.before}, Team: team.Bytes(), Within: q.Within, Short: q.Short,
+		for _, group := range groups {
+			if tables[group] == nil {
+				byQueue := &report.Query{Metric: q.Metric, By: report.By_QUEUE, Bounds: []int64{p.from, p.before}, Within: q.Within, Short: q.Short,
 					Inbox: q.Inbox, Entered: q.Entered, PastThresholds: q.PastThresholds}
-				tables[team] = report.NewTable(byQueue, report.Scope{Config: config})
+				if len(q.Team) > 0 {
+					byQueue.Team = group.Bytes()
+				}
+				tables[group] = report.NewTable(byQueue, report.Scope{Config: config})
 			}
-			tables[team].Add(conversation, m)
+			tables[group].Add(conversation, m)
 		}
 	}
 	for _, n := range q.Shards {
@@ -139,11 +157,11 @@ func summarize(held *store.Query, q *report.Query, p period, config *centre.Conf
 		}
 	}
 	all := cells{}
-	for team, table := range tables {
-		all[team] = queueRows{}
+	for group, table := range tables {
+		all[group] = queueRows{}
 		for _, r := range table.Rows() {
 			queue, _ := id.Parse(id.Queue, r.Key) // zero for the empty key
-			all[team][queue] = r
+			all[group][queue] = r
 		}
 	}
 	return all, nil

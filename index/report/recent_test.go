@@ -62,7 +62,8 @@ func TestRepeatedReportsAreThoseOfTheRecount(t *testing.T) {
 				config = (&centre.Config{Queues: map[id.ID]*centre.Queue{sales: {ReplyMs: 1}, support: {}}, Agents: config.Agents, Teams: config.Teams}).Index()
 			}
 			viewer := rapid.SampledFrom([]id.ID{supervisor, salesLead}).Draw(t, "viewer")
-			q := &report.Query{Viewer: viewer.Bytes(), Shards: []uint32{uint32(l.shard)}, By: report.By(rapid.IntRange(0, 1).Draw(t, "by")),
+			q := &report.Query{Viewer: viewer.Bytes(), Shards: []uint32{uint32(l.shard)},
+				By:    rapid.SampledFrom([]report.By{report.By_NOTHING, report.By_QUEUE, report.By_INBOX}).Draw(t, "by"),
 				Queue: rapid.SampledFrom([]id.ID{{}, support}).Draw(t, "queue").Bytes(), Team: rapid.SampledFrom([]id.ID{{}, teams[0], teams[1]}).Draw(t, "team").Bytes()}
 			q.Inbox = rapid.SampledFrom([]id.ID{{}, sales}).Draw(t, "inbox").Bytes()
 			since := firstDay.UnixMilli() + rapid.Int64Range(0, 20_000).Draw(t, "since")

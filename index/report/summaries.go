@@ -18,7 +18,7 @@ const (
 	keepUnused = 2 * time.Minute
 	// maxSummaryBytes is the size at which all summaries are dropped.
 	maxSummaryBytes = 32 << 20
-	// cellBytes is the estimated size of a summary, a team or a cell.
+	// cellBytes is the estimated size of a summary, a group or a cell.
 	cellBytes = 320
 )
 
@@ -27,13 +27,15 @@ type series struct {
 	metric          *report.Metric
 	within, short   int64
 	inbox           id.ID
-	byTeam, entered bool
+	byTeam, byInbox bool
+	entered         bool
 	changedAt       int64 // the last change of a threshold that the query knows; a gateway may learn of one later than this node
 	shards          [id.MaxShards / 64]uint64
 }
 
 func seriesOf(q *report.Query) series {
-	s := series{metric: report.Find(q.Metric), within: q.Within, short: q.Short, inbox: id.FromBytes(q.Inbox), byTeam: len(q.Team) > 0, entered: q.Entered}
+	s := series{metric: report.Find(q.Metric), within: q.Within, short: q.Short, inbox: id.FromBytes(q.Inbox), byTeam: len(q.Team) > 0,
+		byInbox: q.By == report.By_INBOX, entered: q.Entered}
 	if n := len(q.PastThresholds); n > 0 {
 		s.changedAt = q.PastThresholds[n-1].Until
 	}
@@ -43,7 +45,7 @@ func seriesOf(q *report.Query) series {
 	return s
 }
 
-// cells has the rows of a summary by team and queue. The team is zero unless the series is by team.
+// cells has the rows of a summary by group and queue. The group is a team or an inbox if the series is by one of these, and otherwise zero.
 type cells map[id.ID]queueRows
 
 type queueRows map[id.ID]*report.Row
@@ -65,7 +67,7 @@ type summaries struct {
 		sync.Mutex
 		of     map[period]map[series]*summary
 		config *centre.Config    // by which they are counted
-		queues map[id.ID][]id.ID // of all cells so far, by team; only appended to
+		queues map[id.ID][]id.ID // of all cells so far, by group; only appended to
 		known  map[[2]id.ID]bool // the same as a set
 		bytes  int
 		swept  int64 // unix ms
@@ -147,12 +149,12 @@ func (c *summaries) finish(of series, p period, s *summary) {
 		c.mu.known, c.mu.queues = map[[2]id.ID]bool{}, map[id.ID][]id.ID{}
 	}
 	s.bytes = cellBytes
-	for team, rows := range s.cells {
+	for group, rows := range s.cells {
 		s.bytes += cellBytes
 		for queue := range rows {
 			s.bytes += cellBytes
-			if cell := [2]id.ID{team, queue}; !c.mu.known[cell] {
-				c.mu.known[cell], c.mu.queues[team] = true, append(c.mu.queues[team], queue)
+			if cell := [2]id.ID{group, queue}; !c.mu.known[cell] {
+				c.mu.known[cell], c.mu.queues[group] = true, append(c.mu.queues[group], queue)
 			}
 		}
 	}
@@ -174,11 +176,11 @@ func (c *summaries) remove(p period, drops func(series, *summary) bool) {
 	}
 }
 
-// queues returns the queues of a team in all summaries that get has returned.
-func (c *summaries) queues(team id.ID) []id.ID {
+// queues returns the queues of a group in all summaries that get has returned.
+func (c *summaries) queues(group id.ID) []id.ID {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	return c.mu.queues[team]
+	return c.mu.queues[group]
 }
 
 // invalidate drops the summaries to which measurements belong that were just written. A changed rating has the time of the first one.
