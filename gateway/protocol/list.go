@@ -57,7 +57,7 @@ type Backlog struct {
 	Inbox       string `json:"inbox"`
 	Total       int    `json:"total"`
 	Waiting     int    `json:"waiting" doc:"live conversations in the status new"`
-	OldestSince int64  `json:"oldest_since,omitempty" doc:"the earliest queued_at of these"`
+	OldestSince int64  `json:"oldest_since,omitempty" doc:"since when the oldest of these waits; as in QueueRow, one that has come back keeps its age"`
 	Tickets     int    `json:"tickets" doc:"tickets in the status new"`
 	Assigned    int    `json:"assigned" doc:"live conversations in the status open"`
 	Overdue     int    `json:"overdue" doc:"of any kind and status, as the filter sla selects them"`

@@ -27,7 +27,7 @@ type entry struct {
 	rated        uint32                // unix time of the rating in seconds, 0 = none
 	unsent       uint32                // see listing.UnsentUntil
 	due          int64                 // see listing.Due
-	waitsSince   int64                 // for an agent, in unix milliseconds; 0 = it does not wait
+	waitsSince   int64                 // its age in the queue, in unix milliseconds; 0 = it does not wait
 	counted      [figureCount][]uint32 // for each figure, the queues that have counted it
 	status       conv.Status
 	abandoned    bool
@@ -114,7 +114,7 @@ func (t *tracked) refresh(x *Index) {
 		topic: x.ids.number(topicID(v.Topic)), queueByRule: v.QueueByRule, missed: t.missed, channel: uint8(v.Channel), priority: uint8(v.Rank.GetPriority()),
 	}
 	if v.Status == conv.Status_NEW {
-		t.entry.returnsTo, t.entry.waitsSince = x.ids.number(id.FromBytes(v.LastAgent)), cmp.Or(v.QueuedAt, v.StartedAt)
+		t.entry.returnsTo, t.entry.waitsSince = x.ids.number(id.FromBytes(v.LastAgent)), cmp.Or(v.Rank.GetSinceMs(), v.StartedAt)
 	}
 	if x.opts.Config != nil {
 		t.entry.due = listing.Due(v, x.opts.Config(), zone.OrUTC)

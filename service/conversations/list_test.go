@@ -322,6 +322,10 @@ func TestListOfBreachedConversations(t *testing.T) {
 		Do[protocol.Empty](agent, "pick", protocol.OfConv{Conv: c})
 		Do[protocol.SendOK](agent, "send", protocol.Send{Conv: c, Text: "Hello."})
 		check("answered", 0, 1)
+		Do[protocol.Empty](agent, "unassign", protocol.OfConv{Conv: c})
+		if got := Do[protocol.ListOK](agent, "list", protocol.List{Backlog: true}).Backlog; len(got) != 1 || got[0].OldestSince != row.QueuedAt {
+			t.Errorf("back in the queue: %+v, want it to keep its age %d", got, row.QueuedAt)
+		}
 		Do[protocol.Empty](r.Visitor(1), "end", protocol.OfConv{Conv: c})
 		check("ended", 0, 1)
 	})

@@ -5299,7 +5299,7 @@ export interface components {
             inbox: string;
             /**
              * Format: int64
-             * @description the earliest queued_at of these
+             * @description since when the oldest of these waits; as in QueueRow, one that has come back keeps its age
              */
             oldest_since?: number;
             /**
