@@ -26,7 +26,7 @@ var (
 	address = regexp.MustCompile(`(?:"[^"]*"|[^\s<>(),;:@"]+)@[^\s<>(),;:@"]+`)
 	phone   = regexp.MustCompile(`\+?\p{Nd}(?:[\p{Zs}\p{Pd}()./]{0,2}\p{Nd}){8,}`) // more digits than a date has
 	handle  = regexp.MustCompile(`\B@[\pL\d_][\pL\d_.]*[\pL\d_]`)
-	// ofCentre matches the encoded ids of agents, queues and inboxes, which are often named by an address.
+	// ofCentre matches the encoded ids of agents, queues and inboxes, whose names and aliases are not those of customers, although they may be addresses.
 	ofCentre = regexp.MustCompile(`^"(agt|que|inb)_`)
 )
 
@@ -105,7 +105,7 @@ func appendObject(out []byte, field string, object []byte) ([]byte, bool) {
 			out = append(out, `"`+Placeholder+`"`...)
 		case name == "reason" && v[0] == '"' && jsonscan.Member(object, "message_seq") != nil:
 			out, ok = appendValue(out, name, withoutHandles(v, object))
-		case name == "name" && ofCentre.Match(jsonscan.Member(object, "id")):
+		case (name == "name" || name == "alias") && ofCentre.Match(jsonscan.Member(object, "id")):
 			out = append(out, v...)
 		default:
 			out, ok = appendValue(out, name, v)

@@ -18,6 +18,7 @@ func TestJSON(t *testing.T) {
 		{"nested and empty values", ` {"a": [[], {}, [null, true, -1.5e3, "]"]], "pages": [{}]} `, `{"a":[[],{},[null,true,-1.5e3,"]"]],"pages":[]}`},
 		{"a quotation", `{"quoted":"ä@b.de wrote"}`, `{"quoted":"•••••• wrote"}`},
 		{"an inbox", `{"id":"inb_1","name":"help@shop.example"}`, ""},
+		{"an agent", `{"id":"agt_1","alias":"Mia"}`, ""},
 		{"a bounce", `{"detail":"550 a@b.example: unknown"}`, `{"detail":"550 •••: unknown"}`},
 		{"a refused reply", `{"message_seq":7,"reason":"Anna_B (@anna.b, 77) is gone.","external_id":"77","alias":"@anna_b"}`,
 			`{"message_seq":7,"reason":"••• (•••, •••) is gone.","external_id":"•••","alias":"•••"}`},
