@@ -39,7 +39,7 @@ test('ci: the audit log lists changes with what was before, and the file has no 
   ]);
   const text = await readFile(await file.path(), 'utf8');
   assert.match(text, /^\uFEFFTime,Actor,Activity,Name,Setting,Before,After\r\n/);
-  assert.match(text, /,Pool,'=1\+1,Name,/);
+  assert.match(text, /,Pool,'=1\+1,Pool name,/);
   assert.match(text, /:\d\d:\d\d,Lindiwe[^,]*,Article,Returns,,,deleted\r\n/);
 
   await page.getByLabel('Activity').selectOption('Exports');

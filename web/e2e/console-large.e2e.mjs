@@ -177,6 +177,8 @@ test('the settings load the agents that they show, and their menus find the othe
   await Lindiwe.call('put_queue', { name: 'Seasonal', pool: pools[0].id, archived: true });
   await page.goto(`${one.url}/settings/members`);
   await page.locator('.ranks th', { hasText: 'Support' }).waitFor();
+  assert.equal(await page.getByText('Seasonal').count(), 0);
+  await page.getByRole('link', { name: 'Back to work' }).click();
   await page.getByRole('link', { name: /^Support/ }).waitFor();
   assert.equal(await page.getByText('Seasonal').count(), 0);
   const earlier = line.sent('config').length;

@@ -140,7 +140,7 @@ test('ci: chats and a ticket are served with every setting away from its default
   await ben.frame.getByLabel(inbox.name_label).fill('Ben');
   const second = await submit(ben, 'My stove is broken', 'Start the chat');
   await bot.call('handover', { conv: second.conv });
-  await ben.with(agent.name);
+  await ben.with(agent.alias);
   await serve(ben, second, { shown: inbox.name_label });
 
   // The widget offers the form for tickets while the queue is closed and no bot answers.

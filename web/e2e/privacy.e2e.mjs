@@ -234,7 +234,7 @@ test('an administrator sets how long an inbox keeps conversations', async () => 
   const stored = async () => (await admin.centre.config).inboxes.find((i) => i.id === admin.ids.shop).retention_days;
   const save = admin.page.getByRole('button', { name: 'Save', exact: true });
   await admin.page.keyboard.press('Control+s');
-  await admin.page.getByText(/kept for 90 days and then erased for good/).waitFor();
+  await admin.page.getByText(/kept for 90 days and then erased permanently/).waitFor();
   await admin.page.getByText('older already: about 0').waitFor();
   await accessible(admin, 'the question about retention');
   await shoot('retention-ask', admin.page);

@@ -194,7 +194,7 @@ test('ci: a keyword rule is tried, saved, and named in the timeline', async () =
   await choose(then, 'Insert variable', '{{customer.first_name}}');
   await page.getByText('When the customer writes and the message contains “friday”, add the label Deadline').waitFor();
   await tryIt();
-  await page.getByText('would have acted: 2 of 9').waitFor();
+  await page.getByText('Matching conversations: 2 of 9').waitFor();
   const example = await page.getByRole('link', { name: /Anna-Lena/ }).getAttribute('href');
   assert.equal(example, talk('anna')(one));
   await accessible(one, 'the editor');

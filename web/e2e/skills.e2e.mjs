@@ -55,7 +55,7 @@ test('ci: a conversation waits for the agent with its skill; the wall and “Why
   assert.deepEqual(line.sent('why'), []);
   await page.getByRole('button', { name: 'Why here?', exact: true }).click();
   const why = page.locator('.why-here');
-  await why.getByText('nobody who could take it is accepting. It needs an agent with German 3+.').waitFor();
+  await why.getByText('nobody who could take it is online. It needs an agent with German 3+.').waitFor();
   await why.locator('dl > div', { hasText: 'Away or on a break' }).getByText(ELODIE).waitFor();
 
   const { Élodie } = centre.agents;
