@@ -68,7 +68,7 @@ func TestOfferReachesAClosedPage(t *testing.T) {
 			t.Fatalf("the phone was told %+v", got)
 		}
 		n := got[0]
-		if n.Tag != offer || !strings.HasPrefix(n.Title, "Offer from Shop · Sales, ") || n.Body != "Anonymous: Hello" || n.URL != "/work" || n.Accept != "/work?accept="+offer {
+		if n.Tag != offer || !strings.HasPrefix(n.Title, "Offer from Nordlicht advice · Sales, ") || n.Body != "Anonymous: Hello" || n.URL != "/work" || n.Accept != "/work?accept="+offer {
 			t.Errorf("told %+v", n)
 		}
 		if ttl := n.header.Get("TTL"); n.header.Get("Urgency") != "high" || len(ttl) != 2 || n.header.Get("Topic") == "" {
