@@ -190,6 +190,7 @@ test('the settings load the agents that they show, and their menus find the othe
   const member = async () => (await Lindiwe.call('agents', { queues: [support.id], text: 'nagy' })).agents.length;
   await until(member, 'Zoltán in Support');
 
+  await centre.put('inbox', inboxes[0].name, { proactive: 'Can we help?' });
   await page.goto(`${one.url}/settings/inboxes/${inboxes[0].id}/proactive`);
   const author = page.locator('select:has(option[value=find])');
   await find(author);

@@ -94,6 +94,7 @@ test('an administrator gives skills, lets a topic require one, and chooses the s
   await skills.getByLabel('Level of Swiss German').selectOption('4');
   await skills.getByRole('button', { name: 'Add a skill' }).click();
   await page.keyboard.type('swiss german');
+  await page.keyboard.press('Control+s');
   await skills.getByText('“swiss german” is in the list twice').waitFor();
   await accessible(one, 'the skills of an agent');
   await skills
