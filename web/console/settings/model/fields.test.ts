@@ -42,6 +42,11 @@ test('an empty field is the zero, and shows the default that the zero means', ()
   ]);
 });
 
+test('business hours that differ only in their time zone read differently', () => {
+  const words = (zone?: string) => field('queue', 'hours').words({ zone, week: { mon: ['09:00-17:00'] } }, {});
+  expect([words(), words('Europe/London')]).toEqual(['Mon 09:00-17:00', 'Mon 09:00-17:00, Europe/London']);
+});
+
 test('the default of an inbox hangs on its style', () => {
   const close = field('inbox', 'close_after_ms');
   expect(

@@ -253,9 +253,10 @@ function opening(s: Setting): Behaviour {
         : t('spanNeeds');
     },
     words: (v) => {
-      const { week, holidays = [] } = (v ?? {}) as Hours;
+      const { zone, week, holidays = [] } = (v ?? {}) as Hours;
       return [
         week ? weekText(week) || t('neverOpens') : always,
+        zone,
         ...holidays.slice(0, 3).map((h) => h.name || h.date),
         holidays.length > 3 && '…',
       ]
