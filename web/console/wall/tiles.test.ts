@@ -83,6 +83,11 @@ test('the service level is compared with the goal in effect', () => {
   expect(level(8, [queue('q', { service_level_goal: 90 }), queue('r')])).toContain('1 queue below its goal');
 });
 
+test('the service level does not say that there are no chats while the first one waits', () => {
+  const tile = tiles({ queues: [queue('q', { waiting: 1 })] })['Service level'];
+  expect(tile!.at(-1)).toBe('excludes chats that still wait');
+});
+
 test('the tiles claim nothing about queues that the reader may not see', () => {
   const none = tiles({ queues: [], access: 'none' });
   for (const name of ['Waiting', 'Longest wait', 'Service level', 'Abandoned', 'Tickets', 'Satisfaction'])

@@ -83,6 +83,7 @@ export function serviceLevelTile(
   const below = goal ? isBelowGoal(today, goal) : queuesBelow > 0;
   const differ = queues.some((q) => q.service_level_goal) ? t('goalsDiffer') : '';
   const overdue = queues.some((q) => waitTone(q, now) === 'bad' || (q.waiting > 0 && q.breached));
+  const uncounted = queues.some((q) => q.waiting > 0) ? 'lateNotCounted' : 'noChatsYet';
   return {
     name: t('serviceLevel'),
     value: percentOrNone(serviceLevel(today)),
@@ -93,7 +94,7 @@ export function serviceLevelTile(
         : below
           ? count('queuesBelowGoal', queuesBelow)
           : differ,
-      today.all ? t('lastHalfHour', { share: percentOrNone(serviceLevel(lately)) }) : t('noChatsYet'),
+      today.all ? t('lastHalfHour', { share: percentOrNone(serviceLevel(lately)) }) : t(uncounted),
     ],
     caveat: overdue && today.all ? t('lateNotCounted') : undefined,
   };
