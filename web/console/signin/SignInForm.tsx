@@ -1,7 +1,9 @@
 import { useState } from 'react';
 import type { components } from '../../client/gen/api';
 import { IntegrationForm, TextField, Tick } from '../integrations/IntegrationForm';
+import { t as integrationText } from '../integrations/locales';
 import { useDraft } from '../integrations/useDraft';
+import { address } from '../root';
 import { useLive } from '../session/context';
 import { beginSso } from '../session/sso';
 import { useAgents } from '../session/useAgents';
@@ -64,6 +66,12 @@ export function SignInForm({ stored, groups, saved }: { stored: Stored; groups: 
         ))}
       </fieldset>
       <h2>{t('sso')}</h2>
+      <p className="hint">
+        {t('signInPageHint')}{' '}
+        <a href={`${address()}/help/guides/sign-in`} target="_blank" rel="noopener">
+          {integrationText('integrationGuide')}
+        </a>
+      </p>
       <Address label={t('ssoRedirect')} url={stored.redirect_uri} />
       {text('issuer', 'ssoIssuer')}
       {text('client_id', 'ssoClientId')}

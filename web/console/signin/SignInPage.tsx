@@ -1,9 +1,7 @@
 import { useState } from 'react';
 import { useLocation } from 'react-router';
 import type { components } from '../../client/gen/api';
-import { t as integrationText } from '../integrations/locales';
 import { useLoaded } from '../integrations/useLoaded';
-import { address } from '../root';
 import { useLive } from '../session/context';
 import { t as settingsText } from '../settings/locales';
 import { Page } from '../settings/Page';
@@ -27,12 +25,6 @@ export function SignInPage() {
       loading={!stored && !error}
     >
       <div className="integration signin-settings">
-        <p className="hint">
-          {t('signInPageHint')}{' '}
-          <a href={`${address()}/help/guides/sign-in`} target="_blank" rel="noopener">
-            {integrationText('integrationGuide')}
-          </a>
-        </p>
         <Problem text={error} />
         {test && <TestResult test={test} />}
         {stored && <SignInForm stored={stored} groups={test?.groups ?? []} saved={reload} />}
