@@ -27,7 +27,8 @@ export const TERMS: Readonly<Record<string, string>> = {
   '/settings/articles': 'knowledge base, help center, help centre, guide, faq, solutions, self-service',
   '/settings/queues': 'groups, departments, team inboxes, routing',
   '/settings/members': 'group membership, assign agents',
-  '/settings/agents': 'users, teammates, team members, staff, operators, seats, invite, import, csv, deactivate',
+  '/settings/agents':
+    'users, teammates, team members, staff, operators, seats, invite, import users, import agents, csv, deactivate',
   '/settings/teams': 'groups, team leads',
   '/settings/roles': 'permissions, custom roles, access, light agents',
   '/settings/skills': 'skills-based routing',
