@@ -633,6 +633,7 @@ export const words = {
   requireOrReset: 'فرضها أو إعادة تعيينها',
   invitationLabel: 'الدعوة',
   invitationMeans: 'يرسل رابطًا يسجّل به الوكيل الدخول ويختار كلمة مرور.',
+  emptyUntilUpgrade: 'اترك هذا الحقل فارغًا حتى يُكمل المشغّل ترقية الخادم.',
   lastAdministrator: '{name} هو آخر مسؤول. اجعل شخصًا آخر مسؤولًا أولًا.',
   learnMore: 'معرفة المزيد',
   leaveSettings: 'العودة إلى العمل',

@@ -669,6 +669,7 @@ export const words = {
   requireOrReset: 'Vorschreiben oder zurücksetzen',
   invitationLabel: 'Einladung',
   invitationMeans: 'Sendet einen Link zum Anmelden und Wählen eines Passworts.',
+  emptyUntilUpgrade: 'Dieses Feld muss leer bleiben, bis der Betreiber das Upgrade des Servers abgeschlossen hat.',
   lastAdministrator: '{name} ist der letzte Administrator. Zuerst muss jemand anderes Administrator werden.',
   learnMore: 'Mehr erfahren',
   leaveSettings: 'Zurück zur Arbeit',

@@ -54,6 +54,7 @@ export const words = {
   requireOrReset: 'Require or reset it',
   invitationLabel: 'Invitation',
   invitationMeans: 'Sends a link with which the agent signs in and chooses a password.',
+  emptyUntilUpgrade: 'Leave this empty until the operator has completed the server’s upgrade.',
   lastAdministrator: '{name} is the last administrator. Make somebody else an administrator first.',
   learnMore: 'Learn more',
   leaveSettings: 'Back to work',

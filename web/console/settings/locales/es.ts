@@ -669,6 +669,7 @@ export const words = {
   requireOrReset: 'Exigir o restablecer',
   invitationLabel: 'Invitación',
   invitationMeans: 'Envía un enlace para iniciar sesión y elegir una contraseña.',
+  emptyUntilUpgrade: 'Deja este campo vacío hasta que el operador complete la actualización del servidor.',
   lastAdministrator: '{name} es el último administrador. Da antes ese rol a otra persona.',
   learnMore: 'Más información',
   leaveSettings: 'Volver al trabajo',

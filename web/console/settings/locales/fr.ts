@@ -683,6 +683,7 @@ export const words = {
   requireOrReset: 'Exiger ou réinitialiser',
   invitationLabel: 'Invitation',
   invitationMeans: 'Envoie un lien pour se connecter et choisir un mot de passe.',
+  emptyUntilUpgrade: 'Laissez ce champ vide jusqu’à ce que l’opérateur ait terminé la mise à niveau du serveur.',
   lastAdministrator: '{name} est le dernier administrateur. Donnez d’abord ce rôle à quelqu’un d’autre.',
   learnMore: 'En savoir plus',
   leaveSettings: 'Retour au travail',

@@ -653,6 +653,7 @@ export const words = {
   requireOrReset: 'Wymagaj lub zresetuj',
   invitationLabel: 'Zaproszenie',
   invitationMeans: 'Wysyła link, którym agent loguje się i wybiera hasło.',
+  emptyUntilUpgrade: 'Zostaw to pole puste, dopóki operator nie zakończy aktualizacji serwera.',
   lastAdministrator: '{name} to ostatni administrator. Najpierw nadaj tę rolę komuś innemu.',
   learnMore: 'Więcej informacji',
   leaveSettings: 'Wróć do pracy',

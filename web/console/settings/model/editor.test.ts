@@ -2,6 +2,7 @@ import { Refusal } from '@parley/client';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { type Config, thing, withThing } from './config';
 import { SettingsEditor } from './editor';
+import { beginQueue } from './newObjects';
 
 /** A fake server with one queue and one agent that records the commands it receives. */
 function server() {
@@ -314,4 +315,18 @@ test('a save of many objects writes each once, and shows its progress in few ste
   expect(await editor.save()).toBe('saved');
   expect([s.config.version - version, editor.state.edits.count, editor.state.config]).toEqual([201, 0, s.config]);
   expect(shown).toBeLessThan(30);
+});
+
+test('a cluster that is not upgraded yet refuses a new queue at its threshold, and takes it without one', async () => {
+  const { s, editor } = await loaded();
+  const key = beginQueue(editor, 'Sales');
+  s.refuse.set('put_queue', new Refusal({ code: 'cluster_version', message: '' }));
+  expect(await editor.save()).toBe('refused');
+  expect(editor.state.edits.faults(s.config)).toEqual([
+    { key, name: 'service_level_ms', fault: 'Leave this empty until the operator has completed the server’s upgrade.' },
+  ]);
+  s.refuse.clear();
+  editor.type(key, 'service_level_ms', '');
+  expect(await editor.save()).toBe('saved');
+  expect(s.told).toMatchObject([['put_queue', { name: 'Sales', service_level_ms: 0 }]]);
 });

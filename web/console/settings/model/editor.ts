@@ -29,6 +29,13 @@ const PAUSE_MS = 1000;
 /** Showing a write compares and draws all changes, so a save shows its progress in about this many steps. */
 const STEPS = 25;
 
+/** The settings that came with the newest cluster version. Every cluster whose upgrade is not complete refuses them. */
+const NEWEST: Partial<Record<Kind, string[]>> = {
+  queue: ['service_level_ms', 'service_level_goal'],
+  inbox: ['public_name'],
+  agent: ['alias'],
+};
+
 /** The part of the connection that the settings use. */
 export interface EditorConnection {
   /** Sends one command with one key, which is repeated after a reconnect. Errors: Refusal. */
@@ -399,6 +406,7 @@ export class SettingsEditor {
     if (code === 'role_base') return kindOf(key) === 'role' ? 'base' : 'role';
     if (code === 'attribute_key_taken') return 'key';
     if (code === 'queue_archived' && this.#state.edits.edit(key, 'archived')) return 'archived';
+    if (code === 'cluster_version') return NEWEST[kindOf(key)]?.find((name) => this.of<Thing>(key)?.[name]) ?? '';
     if (code === 'overflow_cycle') return 'overflow';
     if (code === 'unknown_skill') return 'topics';
     if (code === 'last_administrator') return this.#state.edits.edit(key, 'deactivated') ? 'deactivated' : 'role';
@@ -430,5 +438,6 @@ export class SettingsEditor {
 
 function refusalText(error: Refusal, name: string): string {
   if (error.code === 'last_administrator') return t('lastAdministrator', { name });
+  if (error.code === 'cluster_version') return t('emptyUntilUpgrade');
   return error.code === 'invalid' ? invalidText(error) : errorText(error);
 }
