@@ -45,7 +45,7 @@ test('the overview of the demo has figures, hours, queues and agents, and its li
   await page.emulateMedia({ colorScheme: 'light' });
 
   const volume = Number((await page.locator('.ov-main .v').first().textContent()).replace(',', ''));
-  const [head, ...rows] = await saved(page, queues.getByRole('button', { name: 'Save as CSV' }));
+  const [head, ...rows] = await saved(page, queues.getByRole('button', { name: 'Export CSV' }));
   assert.match(head, /^\uFEFFQueue,Conversations,Service level,SLA attainment,Wait time \(s\),/);
   assert.equal(
     rows.reduce((n, row) => n + Number(row.split(',')[1]), 0),

@@ -83,8 +83,8 @@ test('what if a queue had another limit, and how many agents it needs next week'
   assert.ok(chats > 0 && agents > 0, `${chats} chats, ${agents} agents`);
 
   for (const [name, shown] of [
-    ['Save as CSV', 1],
-    ['Save all queues as CSV', queues.length],
+    ['Export CSV', 1],
+    ['Export all queues', queues.length],
   ]) {
     const [file] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name }).click()]);
     const text = await readFile(await file.path(), 'utf8');

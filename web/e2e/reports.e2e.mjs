@@ -45,7 +45,7 @@ test('everyday: figures with their definition, by time and by queue, and as a fi
   await table.getByRole('cell', { name: 'Sales' }).waitFor();
   const [file] = await Promise.all([
     page.waitForEvent('download'),
-    page.getByRole('button', { name: 'Save as CSV' }).click(),
+    page.getByRole('button', { name: 'Export CSV' }).click(),
   ]);
   assert.match(file.suggestedFilename(), /^volume .*\.csv$/);
   assert.match(await readFile(await file.path(), 'utf8'), /^\uFEFFQueue,Count\r\n(.*\r\n)*Sales,\d+\r\n/);
@@ -78,7 +78,7 @@ test('everyday: figures with their definition, by time and by queue, and as a fi
   if (process.env.SHOTS) await page.screenshot({ path: `${process.env.SHOTS}/messages.png` });
   const [days] = await Promise.all([
     page.waitForEvent('download'),
-    page.getByRole('button', { name: 'Save as CSV' }).click(),
+    page.getByRole('button', { name: 'Export CSV' }).click(),
   ]);
   const text = await readFile(await days.path(), 'utf8');
   assert.match(text, /^\uFEFFDay,Median,Average,90th percentile,Longest,Count,in progress\r\n(.*,0\r\n){6}.*,1\r\n$/);
@@ -216,7 +216,7 @@ test('what agents did, as bars over the day, with times and as a file', async ()
   if (process.env.SHOTS) await page.screenshot({ path: `${process.env.SHOTS}/states.png` });
   const [file] = await Promise.all([
     page.waitForEvent('download'),
-    page.getByRole('button', { name: 'Save as CSV' }).click(),
+    page.getByRole('button', { name: 'Export CSV' }).click(),
   ]);
   assert.match(
     await readFile(await file.path(), 'utf8'),

@@ -102,7 +102,7 @@ test('without the setting the page offers links; with it, one agent is invited o
   await sheet.getByText('Invitations by e-mail need an inbox').waitFor();
   await look(one, 'saved');
   const download = page.waitForEvent('download');
-  await sheet.getByRole('button', { name: 'Save links as CSV (2)' }).click();
+  await sheet.getByRole('button', { name: 'Export links (2)' }).click();
   const [, link] = /jm@posteo.*#link=(\S+)/.exec(await readFile(await (await download).path(), 'utf8'));
   const { agent } = await centre.ask('redeem', { link });
   assert.equal(agent.name, 'Jürgen Müller');

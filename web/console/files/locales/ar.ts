@@ -79,7 +79,7 @@ export const words = {
   agentsAlsoKnown: 'أيضًا للموظفين غير الجدد في الملف',
   agentsLinksMean: 'يسجّل كل رابط دخول موظفه مرة واحدة خلال 7 أيام. لا تعطه لأي شخص آخر.',
   agentsInvite: 'دعوة بالبريد الإلكتروني ({n})',
-  agentsSaveLinks: 'حفظ الروابط بصيغة CSV ({n})',
+  agentsSaveLinks: 'تصدير الروابط ({n})',
   agentsInvited: 'الدعوات المرسلة: {n}.',
   rowOpenQuote: 'الصف {row}: علامة اقتباس غير مغلقة',
 };

@@ -83,7 +83,7 @@ export const words = {
   agentsAlsoKnown: 'Auch für die Agenten in der Datei, die nicht neu sind',
   agentsLinksMean: 'Jeder Link meldet seinen Agenten einmal an und gilt 7 Tage. Geben Sie ihn niemand anderem.',
   agentsInvite: 'Per E-Mail einladen ({n})',
-  agentsSaveLinks: 'Links als CSV speichern ({n})',
+  agentsSaveLinks: 'Links exportieren ({n})',
   agentsInvited: 'Gesendete Einladungen: {n}.',
   rowOpenQuote: 'Zeile {row}: Ein Anführungszeichen wird nicht geschlossen',
 };

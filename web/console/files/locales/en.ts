@@ -81,7 +81,7 @@ export const words = {
   agentsAlsoKnown: 'Also for the agents in the file who are not new',
   agentsLinksMean: 'Each link signs its agent in once, within 7 days. Give it to nobody else.',
   agentsInvite: 'Invite by e-mail ({n})',
-  agentsSaveLinks: 'Save links as CSV ({n})',
+  agentsSaveLinks: 'Export links ({n})',
   agentsInvited: 'Invitations sent: {n}.',
   rowOpenQuote: 'Row {row}: a quotation mark is not closed',
 };

@@ -82,7 +82,7 @@ export const words = {
   agentsLinksMean:
     'Cada enlace inicia la sesión de su agente una vez, en un plazo de 7 días. No se lo des a nadie más.',
   agentsInvite: 'Invitar por correo ({n})',
-  agentsSaveLinks: 'Guardar enlaces como CSV ({n})',
+  agentsSaveLinks: 'Exportar enlaces ({n})',
   agentsInvited: 'Invitaciones enviadas: {n}.',
   rowOpenQuote: 'Fila {row}: hay unas comillas sin cerrar',
 };

@@ -83,7 +83,7 @@ export const words = {
   agentsAlsoKnown: 'Aussi pour les conseillers du fichier qui ne sont pas nouveaux',
   agentsLinksMean: 'Chaque lien connecte son conseiller une fois, dans les 7 jours. Ne le donnez à personne d’autre.',
   agentsInvite: 'Inviter par e-mail ({n})',
-  agentsSaveLinks: 'Enregistrer les liens en CSV ({n})',
+  agentsSaveLinks: 'Exporter les liens ({n})',
   agentsInvited: 'Invitations envoyées : {n}.',
   rowOpenQuote: 'Ligne {row} : un guillemet n’est pas fermé',
 };

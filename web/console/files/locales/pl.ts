@@ -79,7 +79,7 @@ export const words = {
   agentsAlsoKnown: 'Także dla konsultantów z pliku, którzy nie są nowi',
   agentsLinksMean: 'Każdy link loguje swojego konsultanta raz, w ciągu 7 dni. Nie dawaj go nikomu innemu.',
   agentsInvite: 'Zaproś e-mailem ({n})',
-  agentsSaveLinks: 'Zapisz linki jako CSV ({n})',
+  agentsSaveLinks: 'Eksportuj linki ({n})',
   agentsInvited: 'Wysłane zaproszenia: {n}.',
   rowOpenQuote: 'Wiersz {row}: cudzysłów nie jest zamknięty',
 };

@@ -45,8 +45,8 @@ export const words = {
   staffingOwnGoal: 'هدف قائمة الانتظار',
   staffingWithin: 'الرد خلال',
   staffingOwnLimit: 'حد قائمة الانتظار',
-  staffingSave: 'حفظ بصيغة CSV',
-  staffingSaveAll: 'حفظ كل قوائم الانتظار بصيغة CSV',
+  staffingSave: 'تصدير CSV',
+  staffingSaveAll: 'تصدير كل قوائم الانتظار',
   staffingNextWeek: 'الموظفون المطلوبون الأسبوع القادم',
   staffingMeans:
     'بهذا العدد من الموظفين يُرد على {share} من الدردشات خلال {within}. يخدمون هذه القائمة فقط ويقبلون فورًا. أضف وقتًا للاستراحات والغياب.',

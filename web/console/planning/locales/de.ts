@@ -47,8 +47,8 @@ export const words = {
   staffingOwnGoal: 'Ziel der Warteschlange',
   staffingWithin: 'Angenommen innerhalb von',
   staffingOwnLimit: 'Schwellenwert der Warteschlange',
-  staffingSave: 'Als CSV speichern',
-  staffingSaveAll: 'Alle Warteschlangen als CSV speichern',
+  staffingSave: 'CSV exportieren',
+  staffingSaveAll: 'Alle Warteschlangen exportieren',
   staffingNextWeek: 'Benötigte Agenten nächste Woche',
   staffingMeans:
     'Mit diesen Agenten werden {share} der Chats innerhalb von {within} angenommen. Sie bedienen nur diese Warteschlange und nehmen sofort an. Planen Sie Pausen und Abwesenheiten zusätzlich ein.',

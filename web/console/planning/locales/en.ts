@@ -44,8 +44,8 @@ export const words = {
   staffingOwnGoal: 'The queue’s goal',
   staffingWithin: 'Answered within',
   staffingOwnLimit: 'The queue’s threshold',
-  staffingSave: 'Save as CSV',
-  staffingSaveAll: 'Save all queues as CSV',
+  staffingSave: 'Export CSV',
+  staffingSaveAll: 'Export all queues',
   staffingNextWeek: 'Agents needed next week',
   staffingMeans:
     'With these agents, {share} of the chats are answered within {within}. They serve only this queue, and accept at once. Add time for breaks and absences.',

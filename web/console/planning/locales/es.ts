@@ -46,8 +46,8 @@ export const words = {
   staffingOwnGoal: 'Objetivo de la cola',
   staffingWithin: 'Atendidos en',
   staffingOwnLimit: 'El umbral de la cola',
-  staffingSave: 'Guardar como CSV',
-  staffingSaveAll: 'Guardar todas las colas como CSV',
+  staffingSave: 'Exportar CSV',
+  staffingSaveAll: 'Exportar todas las colas',
   staffingNextWeek: 'Agentes necesarios la próxima semana',
   staffingMeans:
     'Con estos agentes, el {share} de los chats se atiende en {within}. Atienden solo esta cola y aceptan de inmediato. Añade tiempo para pausas y ausencias.',

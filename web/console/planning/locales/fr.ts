@@ -46,8 +46,8 @@ export const words = {
   staffingOwnGoal: 'Objectif de la file',
   staffingWithin: 'Pris en charge en',
   staffingOwnLimit: 'Le seuil de la file',
-  staffingSave: 'Enregistrer en CSV',
-  staffingSaveAll: 'Enregistrer toutes les files en CSV',
+  staffingSave: 'Exporter en CSV',
+  staffingSaveAll: 'Exporter toutes les files',
   staffingNextWeek: 'Conseillers nécessaires la semaine prochaine',
   staffingMeans:
     'Avec ces conseillers, {share} des chats sont pris en charge en {within}. Ils ne servent que cette file et acceptent aussitôt. Prévoyez en plus les pauses et les absences.',

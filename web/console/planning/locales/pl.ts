@@ -46,8 +46,8 @@ export const words = {
   staffingOwnGoal: 'Cel kolejki',
   staffingWithin: 'Przyjęte w ciągu',
   staffingOwnLimit: 'Próg kolejki',
-  staffingSave: 'Zapisz jako CSV',
-  staffingSaveAll: 'Zapisz wszystkie kolejki jako CSV',
+  staffingSave: 'Eksportuj CSV',
+  staffingSaveAll: 'Eksportuj wszystkie kolejki',
   staffingNextWeek: 'Konsultanci potrzebni w przyszłym tygodniu',
   staffingMeans:
     'Przy tylu konsultantach {share} czatów zostanie przyjętych w ciągu {within}. Obsługują tylko tę kolejkę i przyjmują od razu. Dolicz czas na przerwy i nieobecności.',

@@ -36,7 +36,7 @@ export const words = {
   hoursCounted: 'الوقت المحسوب',
   allHours: 'على مدار الساعة',
   businessHoursOnly: 'ساعات العمل فقط',
-  saveReport: 'حفظ بصيغة CSV',
+  saveReport: 'تصدير CSV',
   notOver: 'لم تنتهِ بعد',
   messagesOfOne: 'الرسائل: {n}',
   moreBehind: 'عرض المزيد',

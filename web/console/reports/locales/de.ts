@@ -38,7 +38,7 @@ export const words = {
   hoursCounted: 'Gezählte Zeit',
   allHours: 'Rund um die Uhr',
   businessHoursOnly: 'Nur Geschäftszeiten',
-  saveReport: 'Als CSV speichern',
+  saveReport: 'CSV exportieren',
   notOver: 'noch nicht vorbei',
   messagesOfOne: 'Nachrichten: {n}',
   moreBehind: 'Mehr anzeigen',

@@ -36,7 +36,7 @@ export const words = {
   hoursCounted: 'Time counted',
   allHours: 'Calendar hours',
   businessHoursOnly: 'Business hours only',
-  saveReport: 'Save as CSV',
+  saveReport: 'Export CSV',
   notOver: 'in progress',
   messagesOfOne: 'Messages: {n}',
   moreBehind: 'Show more',

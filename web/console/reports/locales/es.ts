@@ -36,7 +36,7 @@ export const words = {
   hoursCounted: 'Tiempo contado',
   allHours: 'Las 24 horas',
   businessHoursOnly: 'Solo horario de atención',
-  saveReport: 'Guardar como CSV',
+  saveReport: 'Exportar CSV',
   notOver: 'en curso',
   messagesOfOne: 'Mensajes: {n}',
   moreBehind: 'Mostrar más',

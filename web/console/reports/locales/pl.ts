@@ -36,7 +36,7 @@ export const words = {
   hoursCounted: 'Liczony czas',
   allHours: 'Całą dobę',
   businessHoursOnly: 'Tylko godziny pracy',
-  saveReport: 'Zapisz jako CSV',
+  saveReport: 'Eksportuj CSV',
   notOver: 'jeszcze trwa',
   messagesOfOne: 'Wiadomości: {n}',
   moreBehind: 'Pokaż więcej',

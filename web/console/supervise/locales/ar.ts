@@ -150,7 +150,7 @@ export const words = {
   placeOf: '{name} في {queue}',
   placeOfUnsaved: '{name} في {queue}، غير محفوظ',
   importGrid: 'استيراد CSV',
-  saveGrid: 'حفظ بصيغة CSV',
+  saveGrid: 'تصدير CSV',
   noLoginColumn: 'يحتاج الملف إلى عمود "login" بأسماء الدخول، وعمود لكل قائمة انتظار',
   fileChangesNothing: 'لا يغيّر الملف شيئًا',
   fileChanges: 'المواضع التي يغيّرها الملف: {n}. راجعها هنا ثم احفظ.',

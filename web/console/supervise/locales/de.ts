@@ -152,7 +152,7 @@ export const words = {
   placeOf: '{name} in {queue}',
   placeOfUnsaved: '{name} in {queue}, nicht gespeichert',
   importGrid: 'CSV importieren',
-  saveGrid: 'Als CSV speichern',
+  saveGrid: 'CSV exportieren',
   noLoginColumn: 'Die Datei braucht eine Spalte „login“ mit den Benutzernamen und eine für jede Warteschlange',
   fileChangesNothing: 'Die Datei ändert nichts',
   fileChanges: 'Plätze, die die Datei ändert: {n}. Hier prüfen, dann speichern.',

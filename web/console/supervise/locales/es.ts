@@ -152,7 +152,7 @@ export const words = {
   placeOf: '{name} en {queue}',
   placeOfUnsaved: '{name} en {queue}, sin guardar',
   importGrid: 'Importar CSV',
-  saveGrid: 'Guardar como CSV',
+  saveGrid: 'Exportar CSV',
   noLoginColumn: 'El archivo necesita una columna «login» con los nombres de acceso y una por cada cola',
   fileChangesNothing: 'El archivo no cambia nada',
   fileChanges: 'Puestos que cambia el archivo: {n}. Revísalos aquí y guarda.',

@@ -153,7 +153,7 @@ export const words = {
   placeOf: '{name} dans {queue}',
   placeOfUnsaved: '{name} dans {queue}, non enregistré',
   importGrid: 'Importer un CSV',
-  saveGrid: 'Enregistrer en CSV',
+  saveGrid: 'Exporter en CSV',
   noLoginColumn: 'Le fichier doit avoir une colonne « login » avec les identifiants, et une par file d’attente',
   fileChangesNothing: 'Le fichier ne change rien',
   fileChanges: 'Places modifiées par le fichier : {n}. Vérifiez-les ici, puis enregistrez.',

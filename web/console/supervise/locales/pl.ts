@@ -152,7 +152,7 @@ export const words = {
   placeOf: '{name} w {queue}',
   placeOfUnsaved: '{name} w {queue}, nie zapisano',
   importGrid: 'Importuj CSV',
-  saveGrid: 'Zapisz jako CSV',
+  saveGrid: 'Eksportuj CSV',
   noLoginColumn: 'Plik musi mieć kolumnę „login” z nazwami logowania i po jednej dla każdej kolejki',
   fileChangesNothing: 'Plik niczego nie zmienia',
   fileChanges: 'Miejsca zmieniane przez plik: {n}. Sprawdź je tutaj, a potem zapisz.',

@@ -2,7 +2,7 @@ export const words = {
   showAs: 'العرض كـ',
   tiles: 'بطاقات',
   table: 'جدول',
-  saveCsv: 'حفظ بصيغة CSV',
+  saveCsv: 'تصدير CSV',
   leaveFull: 'الخروج من ملء الشاشة',
   fullScreen: 'ملء الشاشة',
   centreNow: 'المؤشرات الحالية',

@@ -2,7 +2,7 @@ export const words = {
   showAs: 'Anzeigen als',
   tiles: 'Kacheln',
   table: 'Tabelle',
-  saveCsv: 'Als CSV speichern',
+  saveCsv: 'CSV exportieren',
   leaveFull: 'Vollbild beenden',
   fullScreen: 'Vollbild',
   centreNow: 'Aktuelle Kennzahlen',

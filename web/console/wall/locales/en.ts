@@ -2,7 +2,7 @@ export const words = {
   showAs: 'Show as',
   tiles: 'Tiles',
   table: 'Table',
-  saveCsv: 'Save as CSV',
+  saveCsv: 'Export CSV',
   leaveFull: 'Exit full screen',
   fullScreen: 'Full screen',
   centreNow: 'Current metrics',

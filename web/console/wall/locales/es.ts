@@ -2,7 +2,7 @@ export const words = {
   showAs: 'Mostrar como',
   tiles: 'Tarjetas',
   table: 'Tabla',
-  saveCsv: 'Guardar como CSV',
+  saveCsv: 'Exportar CSV',
   leaveFull: 'Salir de pantalla completa',
   fullScreen: 'Pantalla completa',
   centreNow: 'Indicadores actuales',

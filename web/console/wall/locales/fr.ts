@@ -2,7 +2,7 @@ export const words = {
   showAs: 'Afficher en',
   tiles: 'Tuiles',
   table: 'Tableau',
-  saveCsv: 'Enregistrer en CSV',
+  saveCsv: 'Exporter en CSV',
   leaveFull: 'Quitter le plein écran',
   fullScreen: 'Plein écran',
   centreNow: 'Indicateurs actuels',

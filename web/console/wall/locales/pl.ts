@@ -2,7 +2,7 @@ export const words = {
   showAs: 'Pokaż jako',
   tiles: 'Kafelki',
   table: 'Tabela',
-  saveCsv: 'Zapisz jako CSV',
+  saveCsv: 'Eksportuj CSV',
   leaveFull: 'Wyjdź z pełnego ekranu',
   fullScreen: 'Pełny ekran',
   centreNow: 'Bieżące wskaźniki',
