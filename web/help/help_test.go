@@ -54,6 +54,7 @@ func TestPages(t *testing.T) {
 		{"none", "/help/nothing", 404, "no such page"},
 		{"not out of the folder", "/help/../../etc/passwd", 404, "no such page"},
 		{"the sheet", "/help/help.css", 200, `[data-theme="dark"] {`},
+		{"the theme without a script", "/help/help.css", 200, "(prefers-color-scheme: dark) { :root:not([data-theme]) {\n  --ink: #fff;\n} }"},
 		{"the theme is chosen first", "/help/operate/operations", 200, `<script src="../../help/theme.js">`},
 		{"the theme of the console", "/help/theme.js", 200, "mantine-color-scheme-value"},
 	} {
