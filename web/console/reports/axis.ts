@@ -15,7 +15,8 @@ function roundUp(n: number): number {
 /** Returns round values for the marks of an axis, from 0 to the first one that is at least `highest`. */
 export function ticksOf(highest: number, unit: Unit): number[] {
   const scale = unit === 'share' ? 100 : 1;
-  const top = Math.round(highest * scale * 1e6) / 1e6;
+  // Shares that are all 0 get the whole axis.
+  const top = Math.round(highest * scale * 1e6) / 1e6 || scale;
   const least = top / MOST_STEPS;
   const step =
     unit === 'duration'

@@ -42,9 +42,9 @@ export const words = {
   replayHidden:
     'يتلقى بعض الموظفين أيضًا دردشات من قوائم انتظار لا يُعاد تشغيلها، لذا قد تكون أوقات الانتظار أقصر من الواقع.',
   staffingTarget: 'مستوى الخدمة',
-  staffingOwnGoal: 'هدف قائمة الانتظار',
+  staffingOwnGoal: 'حسب القائمة',
   staffingWithin: 'الرد خلال',
-  staffingOwnLimit: 'حد قائمة الانتظار',
+  staffingOwnLimit: 'حسب القائمة',
   staffingSave: 'تصدير CSV',
   staffingSaveAll: 'تصدير كل قوائم الانتظار',
   staffingNextWeek: 'الموظفون المطلوبون الأسبوع القادم',

@@ -44,9 +44,9 @@ export const words = {
   replayHidden:
     'Einige Agenten erhalten auch Chats aus Warteschlangen, die nicht nachgespielt werden. Die Wartezeiten können daher zu kurz sein.',
   staffingTarget: 'Servicelevel',
-  staffingOwnGoal: 'Ziel der Warteschlange',
+  staffingOwnGoal: 'Laut Warteschlange',
   staffingWithin: 'Angenommen innerhalb von',
-  staffingOwnLimit: 'Schwellenwert der Warteschlange',
+  staffingOwnLimit: 'Laut Warteschlange',
   staffingSave: 'CSV exportieren',
   staffingSaveAll: 'Alle Warteschlangen exportieren',
   staffingNextWeek: 'Benötigte Agenten nächste Woche',

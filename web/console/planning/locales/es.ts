@@ -43,9 +43,9 @@ export const words = {
   replayHidden:
     'Algunos agentes reciben también chats de colas que no se reproducen, así que las esperas pueden ser demasiado cortas.',
   staffingTarget: 'Nivel de servicio',
-  staffingOwnGoal: 'Objetivo de la cola',
+  staffingOwnGoal: 'Según la cola',
   staffingWithin: 'Atendidos en',
-  staffingOwnLimit: 'El umbral de la cola',
+  staffingOwnLimit: 'Según la cola',
   staffingSave: 'Exportar CSV',
   staffingSaveAll: 'Exportar todas las colas',
   staffingNextWeek: 'Agentes necesarios la próxima semana',

@@ -43,9 +43,9 @@ export const words = {
   replayHidden:
     'Certains conseillers reçoivent aussi des chats de files qui ne sont pas rejouées. Les attentes peuvent donc être trop courtes.',
   staffingTarget: 'Niveau de service',
-  staffingOwnGoal: 'Objectif de la file',
+  staffingOwnGoal: 'Selon la file',
   staffingWithin: 'Pris en charge en',
-  staffingOwnLimit: 'Le seuil de la file',
+  staffingOwnLimit: 'Selon la file',
   staffingSave: 'Exporter en CSV',
   staffingSaveAll: 'Exporter toutes les files',
   staffingNextWeek: 'Conseillers nécessaires la semaine prochaine',

@@ -43,9 +43,9 @@ export const words = {
   replayHidden:
     'Niektórzy konsultanci dostają też czaty z kolejek, które nie są odtwarzane, więc czasy oczekiwania mogą być zaniżone.',
   staffingTarget: 'Poziom obsługi',
-  staffingOwnGoal: 'Cel kolejki',
+  staffingOwnGoal: 'Według kolejki',
   staffingWithin: 'Przyjęte w ciągu',
-  staffingOwnLimit: 'Próg kolejki',
+  staffingOwnLimit: 'Według kolejki',
   staffingSave: 'Eksportuj CSV',
   staffingSaveAll: 'Eksportuj wszystkie kolejki',
   staffingNextWeek: 'Konsultanci potrzebni w przyszłym tygodniu',
