@@ -130,7 +130,7 @@ const inside = async (page, path, options) => {
 shot('sign-in', (page) => inside(page, '/login', { calm: true, signedOut: true }));
 shot('sign-in-refused', async (page) => {
   await inside(page, '/login', { calm: true, signedOut: true });
-  await page.getByLabel('Name').fill('marta');
+  await page.getByLabel('Username').fill('marta');
   await page.getByLabel('Password').fill('wrong');
   await page.getByRole('button', { name: 'Sign in' }).click();
   await page.getByRole('alert').waitFor();

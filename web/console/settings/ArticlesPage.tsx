@@ -223,6 +223,7 @@ function Editor({ article: opened, done }: { article: Article; done: () => void 
       </label>
       {!blank(text) && (
         <div>
+          <span className="lbl">{t('articlePreview')}</span>
           <div className="shown" dir="auto" aria-label={t('articlePreview')} role="group">
             {markup(text, createElement)}
           </div>

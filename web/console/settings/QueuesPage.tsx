@@ -64,7 +64,7 @@ export function QueuesPage() {
                       {t('offerTimeout')}
                     </th>
                     <th scope="col" className="r">
-                      {t('longestWaitNow')}
+                      {field('queue', 'max_wait_ms').label}
                     </th>
                     <th scope="col" className="r">
                       {t('members')}
@@ -97,7 +97,7 @@ export function QueuesPage() {
                         <td className="r" data-of={t('offerTimeout')}>
                           {say('offer_ms')}
                         </td>
-                        <td className="r" data-of={t('longestWaitNow')}>
+                        <td className="r" data-of={field('queue', 'max_wait_ms').label}>
                           {say('max_wait_ms')}
                         </td>
                         <td className="r" data-of={t('members')}>

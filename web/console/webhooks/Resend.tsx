@@ -37,6 +37,7 @@ export function Resend({ id, disabled }: { id: string; disabled: boolean }) {
   return (
     <section className="integration-part" aria-label={t('resendTitle')}>
       <div className="row">
+        <h2 className="grow">{t('resendTitle')}</h2>
         <button type="button" className="btn sm" disabled={disabled} onClick={() => setAsking(true)}>
           {t('resendSince')}
         </button>
