@@ -260,7 +260,7 @@ function HeatMap({ choice, zone }: Props) {
 const PAGE = 15;
 const TITLES = { inbox: 'inboxesOfReport', queue: 'queues', agent: 'agents' } as const;
 
-/** Both counts of conversations are called volume. */
+/** Both counts of conversations are sorted as volume. */
 const idOf = (c: MainFigure) => (c.unit === 'count' ? 'volume' : c.metric);
 
 function Groups({ by, choice, zone }: Props & { by: keyof typeof COLUMNS }) {
@@ -285,7 +285,7 @@ function Groups({ by, choice, zone }: Props & { by: keyof typeof COLUMNS }) {
   const groups = sorted(joined, sort, (g) => (column < 0 ? g.name : g.values[column]));
   const title = t(TITLES[by]);
   const { shown, pager } = usePaged(groups, PAGE, title, { reset: JSON.stringify([choice, sort]) });
-  const heading = (c: MainFigure) => list('figureNames')[idOf(c)]!;
+  const heading = (c: MainFigure) => (idOf(c) === c.metric ? list('figureNames')[c.metric]! : t('handledCount'));
   const save = () => {
     const head = columns.map((c) => heading(c) + (c.unit === 'duration' ? ' (s)' : ''));
     const cell = (value: number | undefined, i: number) =>

@@ -36,6 +36,7 @@ export const words = {
   hoursCounted: 'الوقت المحسوب',
   allHours: 'على مدار الساعة',
   businessHoursOnly: 'ساعات العمل فقط',
+  handledCount: 'تمت معالجتها',
   saveReport: 'تصدير CSV',
   notOver: 'لم تنتهِ بعد',
   messagesOfOne: 'الرسائل: {n}',

@@ -38,6 +38,7 @@ export const words = {
   hoursCounted: 'Gezählte Zeit',
   allHours: 'Rund um die Uhr',
   businessHoursOnly: 'Nur Geschäftszeiten',
+  handledCount: 'Bearbeitet',
   saveReport: 'CSV exportieren',
   notOver: 'noch nicht vorbei',
   messagesOfOne: 'Nachrichten: {n}',

@@ -36,6 +36,7 @@ export const words = {
   hoursCounted: 'Time counted',
   allHours: 'Calendar hours',
   businessHoursOnly: 'Business hours only',
+  handledCount: 'Handled',
   saveReport: 'Export CSV',
   notOver: 'in progress',
   messagesOfOne: 'Messages: {n}',

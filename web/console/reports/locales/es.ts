@@ -36,6 +36,7 @@ export const words = {
   hoursCounted: 'Tiempo contado',
   allHours: 'Las 24 horas',
   businessHoursOnly: 'Solo horario de atención',
+  handledCount: 'Gestionadas',
   saveReport: 'Exportar CSV',
   notOver: 'en curso',
   messagesOfOne: 'Mensajes: {n}',

@@ -37,6 +37,7 @@ export const words = {
   hoursCounted: 'Temps compté',
   allHours: '24 h sur 24',
   businessHoursOnly: 'Heures d’ouverture seulement',
+  handledCount: 'Traitées',
   saveReport: 'Exporter en CSV',
   notOver: 'en cours',
   messagesOfOne: 'Messages : {n}',

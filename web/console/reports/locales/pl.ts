@@ -36,6 +36,7 @@ export const words = {
   hoursCounted: 'Liczony czas',
   allHours: 'Całą dobę',
   businessHoursOnly: 'Tylko godziny pracy',
+  handledCount: 'Obsłużone',
   saveReport: 'Eksportuj CSV',
   notOver: 'jeszcze trwa',
   messagesOfOne: 'Wiadomości: {n}',
