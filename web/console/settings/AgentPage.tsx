@@ -6,7 +6,7 @@ import { allows } from '../session/role';
 import { SetState } from '../supervise/lazyState';
 import { rich } from '../ui/rich';
 import { AccountState } from './AccountStatus';
-import { QueuesMenu, RoleSelect } from './AgentRow';
+import { QueuesMenu, RoleSelect, useRole } from './AgentRow';
 import { AgentSignIn, PlainRow } from './AgentSignIn';
 import { useEditor, useEditorState } from './editorContext';
 import { Controls, TextField } from './Fields';
@@ -71,8 +71,7 @@ function Profile({ of: key, agent }: { of: Key; agent: Agent }) {
   const fresh = edits.fresh.has(key);
   // The next step after saving a new agent is the invitation.
   const [wasFresh] = useState(fresh);
-  const role = useField(key, 'role');
-  const custom = useField(key, 'custom_role');
+  const role = useRole(key);
   const queues = useField(key, 'queues');
   const served = config!.queues.filter((q) => rankOf(agent, q.id) !== undefined).map((q) => q.name);
   const offers = agent.deactivated
@@ -86,7 +85,7 @@ function Profile({ of: key, agent }: { of: Key; agent: Agent }) {
         <TextField of={key} name="name" />
         <TextField of={key} name="alias" placeholder={agent.name || undefined} />
         <Controls of={key} names={['login', 'email']} />
-        <Row b={{ ...role, changed: role.changed || custom.changed }}>
+        <Row b={role}>
           <RoleSelect of={key} />
         </Row>
         {agent.role !== 'agent' && !agent.custom_role && <Controls of={key} names={['access']} />}

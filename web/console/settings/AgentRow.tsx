@@ -15,7 +15,7 @@ import { FIRST, rankOf, withRank } from './model/members';
 import { centreLimit } from './model/overruled';
 import { giveRole, roleChoices, roleOf } from './model/roles';
 import { CHOICES, Searchable } from './Searchable';
-import { FaultLine, useField } from './useField';
+import { type Bound, FaultLine, useField, withParts } from './useField';
 
 interface Props {
   agent: Agent;
@@ -59,12 +59,12 @@ export function AgentRow({ agent, account, teams, skills, picks }: Props) {
         <FaultLine b={useField(key, 'deactivated')} />
       </td>
       <td data-h={t('role')}>
-        <Cell of={key} names={['role', 'custom_role']}>
+        <Cell b={useRole(key)}>
           <RoleSelect of={key} label={t('roleOf', { name: who })} />
         </Cell>
       </td>
       <td data-h={t('queuesRank')}>
-        <Cell of={key} names={['queues']}>
+        <Cell b={useField(key, 'queues')}>
           <QueuesMenu of={key} agent={agent} who={who} />
         </Cell>
       </td>
@@ -73,7 +73,7 @@ export function AgentRow({ agent, account, teams, skills, picks }: Props) {
         <Names label={field('agent', 'skills').label} names={(agent.skills ?? []).map((s) => `${s.name} ${s.level}`)} />
       )}
       <td data-h={t('limitShort')}>
-        <Cell of={key} names={['limit']}>
+        <Cell b={useField(key, 'limit')}>
           <LimitInput of={key} label={t('limitOf', { name: who })} />
         </Cell>
       </td>
@@ -116,12 +116,10 @@ function LimitInput({ of: key, label }: { of: string; label: string }) {
   );
 }
 
-/** A control of the table with its error. It is marked if one of the fields has an unsaved change. */
-function Cell({ of: key, names, children }: { of: string; names: readonly string[]; children: ReactNode }) {
-  const { edits } = useEditorState();
-  const b = useField(key, names[0]!);
+/** A control of the table with its error. It is marked if it has an unsaved change. */
+function Cell({ b, children }: { b: Bound; children: ReactNode }) {
   return (
-    <span className={`cell ${!edits.fresh.has(key) && names.some((name) => edits.edit(key, name)) ? 'chg' : ''}`}>
+    <span className={`cell ${b.changed ? 'chg' : ''}`}>
       {children}
       <FaultLine b={b} />
       {b.overruled && <p className="hint t-warn">{b.overruled}</p>}
@@ -129,17 +127,19 @@ function Cell({ of: key, names, children }: { of: string; names: readonly string
   );
 }
 
+/** Returns the built-in and the custom role of an agent as one field. */
+export const useRole = (key: string): Bound => withParts(useField(key, 'role'), useField(key, 'custom_role'));
+
 /** Chooses a built-in or a custom role. */
 export function RoleSelect({ of: key, label }: { of: string; label?: string }) {
-  const b = useField(key, 'role');
-  const edited = useField(key, 'custom_role').changed || b.changed;
+  const b = useRole(key);
   const editor = useEditor();
   const role = roleOf(b.of as Agent);
   return (
     <select
       {...b.aria}
       className={`in ${b.fault ? 'bad' : ''}`}
-      aria-label={label && changed(label, edited)}
+      aria-label={label && changed(label, b.changed)}
       value={role}
       onChange={(e) => giveRole(editor, [key], e.target.value)}
     >

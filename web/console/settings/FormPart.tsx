@@ -11,7 +11,7 @@ import { ALWAYS, asked, askedForTicket, builtIn, LABELLED } from './model/form';
 import { Order } from './Order';
 import { Row } from './Row';
 import { TopicSkills, useSkillHolders } from './SkillFields';
-import { useField } from './useField';
+import { useField, withParts } from './useField';
 
 /** What customers see before the chat: the fields, the topics and the consent. */
 export function FormPart({ of: key }: { of: Key }) {
@@ -57,6 +57,7 @@ function FormFields({ of: key, ticket = false }: { of: Key; ticket?: boolean }) 
   const form = useField(key, ticket ? 'ticket_form' : 'form');
   const must = useField(key, ticket ? 'ticket_required' : 'form_required');
   const none = useField(key, 'no_form');
+  const anonymous = useField(key, 'anonymous');
   const { keys: listed, required } = (ticket ? askedForTicket : asked)(form.of);
   const fixed = ticket ? ALWAYS : [];
   const put = (next: string[], needed: string[] = required) => {
@@ -74,7 +75,7 @@ function FormFields({ of: key, ticket = false }: { of: Key; ticket?: boolean }) 
   const others = all.filter((a) => !listed.includes(a.key));
   return (
     <Row
-      b={{ ...form, changed: form.changed || must.changed || (!ticket && none.changed) }}
+      b={ticket ? withParts(form, must) : withParts(form, must, none, anonymous)}
       hint={t(ticket ? 'ticketFormMeans' : 'beginningMeans')}
       group
       below

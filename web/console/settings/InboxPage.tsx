@@ -171,9 +171,7 @@ function Parts({ of: key, tab, inbox, fresh }: { of: string; tab: Tab; inbox: In
             id="closing"
             title={t('otherTypes')}
             of={key}
-            names={['messaging', 'live_return', 'live']
-              .filter((style) => style !== inbox.style || Reflect.get(inbox, `close_${style}_ms`))
-              .map((style) => `close_${style}_ms`)}
+            names={['close_messaging_ms', 'close_live_return_ms', 'close_live_ms']}
           />
         </>
       );

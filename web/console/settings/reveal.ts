@@ -4,7 +4,13 @@ import type { Key } from './model/config';
 import { fieldId } from './paths';
 
 /** Settings that are edited with the control of another one. */
-const EDITED_WITH: Record<string, string> = { form_required: 'form', no_form: 'form', ticket_required: 'ticket_form' };
+const EDITED_WITH: Record<string, string> = {
+  anonymous: 'form',
+  custom_role: 'role',
+  form_required: 'form',
+  no_form: 'form',
+  ticket_required: 'ticket_form',
+};
 
 /** Id of the field to focus once its page is shown; '' if there is none. */
 let wanted = '';

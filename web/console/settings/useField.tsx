@@ -55,9 +55,22 @@ export function useField(key: Key, name: string): Bound {
     overruled: config ? overruled(config, edits, key, name) : '',
     set: (value) => (begin(), editor.set(key, name, value)),
     type: (text) => (begin(), editor.type(key, name, text)),
-    aria: { id, 'aria-invalid': fault ? true : undefined, 'aria-describedby': fault ? `${id}-fault` : undefined },
+    aria: ariaOf(id, fault),
   };
 }
+
+/** Returns a field whose control also edits other settings, with their errors and their unsaved changes. */
+export function withParts(b: Bound, ...parts: Bound[]): Bound {
+  const all = [b, ...parts];
+  const fault = all.find((one) => one.fault)?.fault ?? '';
+  return { ...b, fault, changed: all.some((one) => one.changed), aria: ariaOf(b.id, fault) };
+}
+
+const ariaOf = (id: string, fault: string): Bound['aria'] => ({
+  id,
+  'aria-invalid': fault ? true : undefined,
+  'aria-describedby': fault ? `${id}-fault` : undefined,
+});
 
 /** The error of a field. It opens the folded group in which it appears. */
 export function FaultLine({ b }: { b: Bound }) {

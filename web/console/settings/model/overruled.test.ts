@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Config } from './config';
 import { Edits } from './edits';
-import { overruled } from './overruled';
+import { isInert, overruled } from './overruled';
 
 const config: Config = {
   version: 1,
@@ -49,4 +49,14 @@ test('a setting says that another one takes its effect, as soon as the form has 
   expect(said(none.set(config, 'queue que_1', 'greeting', ''), 'inbox inb_1', 'greeting')).toBe('');
   expect(said(none, 'inbox inb_1', 'proactive_pages')).not.toBe('');
   expect(said(none.set(config, 'inbox inb_1', 'proactive', 'Hi'), 'inbox inb_1', 'proactive_pages')).toBe('');
+});
+
+test('the closing time of the inbox’s own conversation type is hidden unless it is the one that applies', () => {
+  const hidden = (edits: Edits) => isInert(config, edits, 'inbox inb_1', 'close_live_ms');
+  const own = new Edits().set(config, 'inbox inb_1', 'close_live_ms', 60_000);
+  expect([new Edits(), own, own.set(config, 'inbox inb_1', 'close_after_ms', 1000)].map(hidden)).toEqual([
+    true,
+    false,
+    true,
+  ]);
 });

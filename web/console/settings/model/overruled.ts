@@ -52,7 +52,7 @@ const RULINGS: Readonly<Record<string, Ruling>> = {
     ['live', 'live_return', 'messaging'].map((style): [string, Ruling] => [
       `inbox close_${style}_ms`,
       (of) =>
-        of.style === style && of.close_after_ms
+        of.style === style && (of.close_after_ms || !of[`close_${style}_ms`])
           ? t('ownStyleTime', { label: field('inbox', 'close_after_ms').label })
           : '',
     ]),
