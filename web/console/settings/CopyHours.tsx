@@ -37,10 +37,11 @@ export function CopyHours({ of: key }: { of: Key }) {
 function CopySheet({ of: key, others, close }: { of: Key; others: readonly Queue[]; close: () => void }) {
   const live = useLive();
   const editor = useEditor();
-  const [parts, setParts] = useState<HoursParts>({ week: true, holidays: true });
+  const source = editor.of<Queue>(key)?.hours ?? {};
+  // Copying only holidays must not open the other queues around the clock.
+  const [parts, setParts] = useState<HoursParts>({ week: Boolean(source.week), holidays: true });
   const [chosen, choose] = useState<readonly string[]>([]);
   const copy = () => {
-    const source = editor.of<Queue>(key)?.hours ?? {};
     const keys = chosen.map((id) => keyOf('queue', id));
     editor.each(keys, 'hours', (queue) => withHoursOf(source, (queue.hours ?? {}) as Hours, parts));
     live.toast(t('hoursCopied', { n: chosen.length }));
