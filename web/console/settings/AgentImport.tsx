@@ -183,11 +183,13 @@ const MAX_LISTED = 30;
 const listed = (names: readonly string[]) =>
   names.slice(0, MAX_LISTED).join(', ') + (names.length > MAX_LISTED ? ', …' : '');
 
-function summary({ rows, ignored, newSkills, newTeams }: AgentTable): string {
+function summary({ rows, ignored, newSkills, newTeams, emptied }: AgentTable): string {
+  const lost = COLUMNS.flatMap((c) => (emptied[c] ? `${columnLabel(c)} (${number(emptied[c])})` : []));
   const of = (change: AgentRow['change']) => number(rows.filter((r) => r.change === change).length);
   const counts = t('agentsSummary', { added: of('new'), changed: of('changed'), same: of('same') });
   return [
     counts,
+    lost.length > 0 && t('agentsEmptied', { columns: lost.join(', ') }),
     ignored.length > 0 && t('agentsIgnored', { names: ignored.join(', ') }),
     newTeams.length > 0 && t('agentsNewTeams', { names: listed(newTeams) }),
     newSkills.length > 0 && t('agentsNewSkills', { names: listed(newSkills) }),

@@ -56,6 +56,7 @@ export const words = {
   agentsIgnored: 'لا تُقرأ هذه الأعمدة: {names}.',
   agentsNewSkills:
     'مهارات جديدة: {names}. لإبقاء رقم ضمن اسم المهارة، اكتب المستوى بعد نقطتين، مثل "\u2066Tier 1: 3\u2069".',
+  agentsEmptied: 'تزيل الخلايا الفارغة القيم الحالية: {columns}. للاحتفاظ بها، احذف العمود من الملف.',
   agentsNewTeams: 'ستُنشأ هذه الفرق: {names}.',
   agentsTeamRefused: 'لم يُحفظ الفريق «{name}»: {why}',
   agentsChange: 'التغيير',

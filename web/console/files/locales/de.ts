@@ -59,6 +59,8 @@ export const words = {
   agentsIgnored: 'Diese Spalten werden nicht gelesen: {names}.',
   agentsNewSkills:
     'Neue Fähigkeiten: {names}. Soll eine Zahl zum Namen gehören, schreiben Sie die Stufe hinter einen Doppelpunkt, etwa „Tier 1: 3“.',
+  agentsEmptied:
+    'Leere Zellen entfernen vorhandene Angaben: {columns}. Ohne die Spalte in der Datei bleiben sie erhalten.',
   agentsNewTeams: 'Diese Teams werden angelegt: {names}.',
   agentsTeamRefused: 'Das Team „{name}“ wurde nicht gespeichert: {why}',
   agentsChange: 'Änderung',

@@ -58,6 +58,7 @@ export const words = {
   agentsIgnored: 'These columns are not read: {names}.',
   agentsNewSkills:
     'New skills: {names}. To keep a number in the name of a skill, write the level behind a colon, as in "Tier 1: 3".',
+  agentsEmptied: 'Empty cells remove what agents have now: {columns}. To keep it, delete the column from the file.',
   agentsNewTeams: 'These teams will be created: {names}.',
   agentsTeamRefused: 'The team "{name}" was not saved: {why}',
   agentsChange: 'Change',

@@ -57,6 +57,8 @@ export const words = {
   agentsIgnored: 'Estas columnas no se leen: {names}.',
   agentsNewSkills:
     'Habilidades nuevas: {names}. Para que un número forme parte del nombre, escribe el nivel tras dos puntos, como en «Tier 1: 3».',
+  agentsEmptied:
+    'Las celdas vacías eliminan los valores actuales: {columns}. Sin esa columna en el archivo, se conservan.',
   agentsNewTeams: 'Se crearán estos equipos: {names}.',
   agentsTeamRefused: 'No se guardó el equipo «{name}»: {why}',
   agentsChange: 'Cambio',

@@ -59,6 +59,8 @@ export const words = {
   agentsIgnored: 'Ces colonnes ne sont pas lues : {names}.',
   agentsNewSkills:
     'Nouvelles compétences : {names}. Pour garder un nombre dans le nom, écrivez le niveau après deux-points, par exemple « Tier 1: 3 ».',
+  agentsEmptied:
+    'Les cellules vides suppriment les valeurs actuelles : {columns}. Pour les garder, retirez la colonne du fichier.',
   agentsNewTeams: 'Ces équipes seront créées : {names}.',
   agentsTeamRefused: 'L’équipe « {name} » n’a pas été enregistrée : {why}',
   agentsChange: 'Modification',

@@ -56,6 +56,7 @@ export const words = {
   agentsIgnored: 'Te kolumny są pomijane: {names}.',
   agentsNewSkills:
     'Nowe umiejętności: {names}. Aby liczba pozostała częścią nazwy, wpisz poziom po dwukropku, np. „Tier 1: 3”.',
+  agentsEmptied: 'Puste komórki usuwają obecne dane konsultantów: {columns}. Aby je zachować, usuń kolumnę z pliku.',
   agentsNewTeams: 'Zostaną utworzone zespoły: {names}.',
   agentsTeamRefused: 'Zespół „{name}” nie został zapisany: {why}',
   agentsChange: 'Zmiana',

@@ -61,6 +61,7 @@ test.each([
     ignored: ['Room'],
     newSkills: ['French', 'Office 365'],
     newTeams: [],
+    emptied: {},
   });
   expect(readAgents(FILE, { ...config, agents: [{ ...agent, id: 'agt_2' }] })!.rows[0]!.change).toBe('same');
 });
@@ -222,6 +223,11 @@ test('teams and aliases are read, and missing teams are named', () => {
     { row: 5, what: 'notSupervisor', name: 'Nights' },
     { row: 6, what: 'value', name: 'Former', column: 'members' },
   ]);
+});
+
+test('the values that empty cells remove are counted', () => {
+  const file = 'username,name,email,role,alias,queues,teams\nana,,,,,,\nbo,,,,,,\ncy,Cy,,,,,';
+  expect(readAgents(file, { ...config, agents: [ana, bo], teams })!.emptied).toEqual({ queues: 1, members: 2 });
 });
 
 test('an export changes nothing when it is imported, and the template has every column', () => {

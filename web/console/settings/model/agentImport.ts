@@ -32,6 +32,8 @@ export interface AgentTable {
   newSkills: string[];
   /** The teams that saving creates. */
   newTeams: string[];
+  /** By column, the number of agents who lose a value because their cell is empty. */
+  emptied: Partial<Record<Column, number>>;
 }
 
 /** The English titles of the columns. Those of the page's own language are known too. */
@@ -108,7 +110,14 @@ export function readAgents(file: string, config: Centre): AgentTable | undefined
   if (first! >= 0 && rest >= 0) [columns[first!], columns[rest]] = ['firstName', 'lastName'];
   const ignored = table.header.cells.filter((title, i) => title && (!columns[i] || columns.indexOf(columns[i]) < i));
   const reader = new Reader(config, columns, table.rows);
-  const found: AgentTable = { rows: [], faults: table.faults, ignored, newSkills: [], newTeams: [] };
+  const found: AgentTable = {
+    rows: [],
+    faults: table.faults,
+    ignored,
+    newSkills: [],
+    newTeams: [],
+    emptied: reader.emptied,
+  };
   for (const row of table.rows) {
     try {
       found.rows.push(reader.read(row));
@@ -124,6 +133,7 @@ export function readAgents(file: string, config: Centre): AgentTable | undefined
 }
 
 class Reader {
+  readonly emptied: AgentTable['emptied'] = {};
   #columns: readonly (Source | undefined)[];
   #byLogin: Map<string, Agent>;
   #byEmail = new Map<string, Agent[]>();
@@ -215,7 +225,17 @@ class Reader {
       unchanged &&= !added && names.length === before.length;
       teams = { ...teams, [list]: names };
     }
+    for (const column of COLUMNS)
+      if (old && cell(column) === '' && this.#loses(old, agent, column))
+        this.emptied[column] = (this.emptied[column] ?? 0) + 1;
     return { row, agent, change: !old ? 'new' : unchanged ? 'same' : 'changed', ...(teams && { teams }) };
+  }
+
+  /** Reports whether the empty cell of a column removes a value of an agent. */
+  #loses(old: Agent, now: Agent, column: Column): boolean {
+    if (column === 'members' || column === 'supervisors') return this.#teamsOf[column].has(old.id);
+    // An empty name may be replaced by the columns with its parts.
+    return column !== 'name' && !same(old[column], now[column]);
   }
 
   /** A number at the end, as in "Team 2", is always a part of the name. */
