@@ -41,7 +41,7 @@ export const METRICS = [
   'states',
 ] as const;
 export const PERIODS = ['today', 'yesterday', 'week', 'month', 'year', 'days'] as const;
-export const INTERVALS = ['15m', 'hour', 'day', 'week', 'month'] as const;
+const INTERVALS = ['15m', 'hour', 'day', 'week', 'month'] as const;
 /** `hours` is the hour of the day. */
 export const GROUPS = [
   'hours',

@@ -22,7 +22,7 @@ import { agentsWith } from './model/members';
 import type { PageQuery } from './model/reader';
 import { teamsByAgent, teamsWith } from './model/teams';
 import { Page } from './Page';
-import { nameFirst } from './SaveBar';
+import { nameFirst } from './reveal';
 import { useAgentPage } from './useAgentPage';
 import { useLoadAgents } from './useShownAgents';
 import './agents.css';

@@ -1,8 +1,9 @@
-import { Controls, Section } from './Fields';
+import { Controls } from './Fields';
 import { Group } from './Group';
 import { t } from './locales';
 import { CENTRE_GROUPS as GROUPS } from './model/groups';
 import { Page } from './Page';
+import { Section } from './Section';
 
 /** The settings that apply to the whole centre. */
 export function CentrePage() {

@@ -4,7 +4,7 @@ import { useEditorState } from './editorContext';
 import { HoursField } from './HoursField';
 import { t } from './locales';
 import { type Attribute, idOf, type Key, kindOf } from './model/config';
-import { type Field, field, fieldsOf } from './model/fields';
+import { type Field, field } from './model/fields';
 import { OverflowField } from './OverflowField';
 import { Row } from './Row';
 import { Searchable } from './Searchable';
@@ -12,8 +12,6 @@ import { TextVersions } from './TextVersions';
 import { type Bound, useField } from './useField';
 import { useAgentMenu } from './useShownAgents';
 import { ZoneInput } from './ZoneInput';
-
-export { Section } from './Section';
 
 /**
  * Keeps the text as typed while the field has the focus, so that `3:00` does not become `3` while somebody is typing.
@@ -100,7 +98,7 @@ export function AreaField({
 }
 
 /** A text that is sent automatically, with its languages and variables. */
-export function AutomaticTextField({ of: key, name, placeholder }: { of: Key; name: string; placeholder?: string }) {
+function AutomaticTextField({ of: key, name, placeholder }: { of: Key; name: string; placeholder?: string }) {
   const b = useField(key, name);
   const { value, onChange, ...focus } = useTyped(b);
   const { id, ...invalid } = b.aria;
@@ -196,20 +194,13 @@ export function SelectField({
   );
 }
 
-/** The controls of all settings in a section. */
-export function Fields({ of: key, section }: { of: Key; section: string }) {
-  return fieldsOf(kindOf(key))
-    .filter((f) => f.section === section)
-    .map((f) => <Control key={f.name} of={key} f={f} />);
-}
-
 /** The controls of the named settings. */
 export function Controls({ of: key, names }: { of: Key; names: readonly string[] }) {
   return names.map((name) => <Control key={name} of={key} f={field(kindOf(key), name)} />);
 }
 
 /** The usual control of a setting. */
-export function Control({ of: key, f }: { of: Key; f: Field }) {
+function Control({ of: key, f }: { of: Key; f: Field }) {
   switch (f.type) {
     case 'flag':
       return <SwitchField of={key} name={f.name} />;

@@ -2,7 +2,7 @@ import { useRef } from 'react';
 import { Link } from 'react-router';
 import { Icon } from '../ui/Icon';
 import { useEditorState } from './editorContext';
-import { AreaField, Controls, Section, TextField } from './Fields';
+import { AreaField, Controls, TextField } from './Fields';
 import { Group } from './Group';
 import { t } from './locales';
 import { activeIn, type Attribute, type Key, type Topic } from './model/config';
@@ -10,6 +10,7 @@ import { optionsOf } from './model/fields';
 import { ALWAYS, asked, askedForTicket, builtIn, LABELLED } from './model/form';
 import { Order } from './Order';
 import { Row } from './Row';
+import { Section } from './Section';
 import { TopicSkills, useSkillHolders } from './SkillFields';
 import { useField, withParts } from './useField';
 

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import { useEditorState } from './editorContext';
-import { Control } from './Fields';
+import { Controls } from './Fields';
 import { t } from './locales';
 import { type Key, kindOf, same } from './model/config';
 import { field } from './model/fields';
@@ -48,7 +48,7 @@ export function Group({ of: key, names, summary, plain, children, ...section }: 
         </>
       }
     >
-      {children ?? fields.map((f) => <Control key={f.name} of={key} f={f} />)}
+      {children ?? <Controls of={key} names={names} />}
     </Section>
   );
 }

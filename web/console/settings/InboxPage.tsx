@@ -5,7 +5,7 @@ import { lazyPage } from '../ui/lazyComponent';
 import { rich } from '../ui/rich';
 import { BrandField } from './BrandField';
 import { useEditor, useEditorState } from './editorContext';
-import { AreaField, CardsField, Controls, Section, SelectField, TextField } from './Fields';
+import { AreaField, CardsField, Controls, SelectField, TextField } from './Fields';
 import { FormPart } from './FormPart';
 import { Group } from './Group';
 import { IdentityKey } from './IdentityKey';
@@ -19,6 +19,7 @@ import { Gone, Page } from './Page';
 import { RULE_PAGES, type Tab, TABS } from './paths';
 import { Preview } from './Preview';
 import { RedactField } from './RedactField';
+import { Section } from './Section';
 
 const ChannelPart = lazyPage(
   'channels',

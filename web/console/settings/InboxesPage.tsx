@@ -7,7 +7,7 @@ import { activeIn, idOf, type Inbox, keyOf } from './model/config';
 import { field } from './model/fields';
 import { beginInbox } from './model/newObjects';
 import { Page } from './Page';
-import { nameFirst } from './SaveBar';
+import { nameFirst } from './reveal';
 import { Searchable } from './Searchable';
 import { Unsaved } from './Unsaved';
 

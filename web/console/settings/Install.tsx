@@ -2,8 +2,8 @@ import { useState } from 'react';
 import { copyText } from '../../kit/copy';
 import { address, ROOT } from '../root';
 import { Icon } from '../ui/Icon';
-import { Section } from './Fields';
 import { t } from './locales';
+import { Section } from './Section';
 
 /** Returns the HTML that a site adds to its pages. The key is not secret. */
 export function snippet(origin: string, inbox: string, proactive: boolean): string {

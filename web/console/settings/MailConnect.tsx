@@ -4,10 +4,10 @@ import { address } from '../root';
 import { useLive } from '../session/context';
 import { errorText } from '../session/errorText';
 import { useEditor } from './editorContext';
-import { Section } from './Fields';
 import { type Key as Text, t } from './locales';
 import type { Mail } from './model/config';
 import { Page } from './Page';
+import { Section } from './Section';
 
 const PROVIDERS = { microsoft: 'Microsoft', google: 'Google' };
 type Provider = keyof typeof PROVIDERS;

@@ -4,13 +4,14 @@ import { useLive } from '../session/context';
 import { errorText } from '../session/errorText';
 import { Unsaved } from './ConfirmLeave';
 import { useEditor, useEditorState } from './editorContext';
-import { AreaField, Section, TextField } from './Fields';
+import { AreaField, TextField } from './Fields';
 import { Group } from './Group';
 import { type Key as Text, t } from './locales';
 import { MailConnect } from './MailConnect';
 import { MailFindings } from './MailFindings';
 import { MailProblems } from './MailProblems';
 import type { Inbox, Key, Mail, MailFinding, MailPreview } from './model/config';
+import { Section } from './Section';
 
 interface Said {
   bad: boolean;

@@ -5,8 +5,8 @@ import { moment, time } from '../format/clock';
 import { convPath } from '../lists/buckets';
 import type { ListRow } from '../lists/listTypes';
 import { rich } from '../ui/rich';
-import { Section } from './Fields';
 import { t } from './locales';
+import { Section } from './Section';
 
 /** Conversations that are named. */
 const UNSENT_MOST = 10;

@@ -3,7 +3,7 @@ import { Link, useNavigate, useParams } from 'react-router';
 import { useLive, useLiveState } from '../session/context';
 import { Since } from '../ui/When';
 import { useEditor, useEditorState } from './editorContext';
-import { Controls, Section } from './Fields';
+import { Controls } from './Fields';
 import { Group } from './Group';
 import { t } from './locales';
 import { Members } from './Members';
@@ -12,6 +12,7 @@ import { field } from './model/fields';
 import { QUEUE_GROUPS as GROUPS } from './model/groups';
 import { Gone, Page } from './Page';
 import { Row } from './Row';
+import { Section } from './Section';
 import { UsedBy } from './UsedBy';
 import { useField } from './useField';
 

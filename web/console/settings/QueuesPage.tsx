@@ -10,7 +10,7 @@ import { field } from './model/fields';
 import { managed, memberCounts } from './model/members';
 import { beginQueue } from './model/newObjects';
 import { Page } from './Page';
-import { nameFirst } from './SaveBar';
+import { nameFirst } from './reveal';
 import { Searchable } from './Searchable';
 import { Unsaved } from './Unsaved';
 

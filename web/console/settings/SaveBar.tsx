@@ -19,8 +19,6 @@ import { ReplayChanges } from './ReplayChanges';
 import { RetentionConfirm } from './RetentionConfirm';
 import { reveal } from './reveal';
 
-export { nameFirst } from './reveal';
-
 /** The kinds of objects whose changes a replay can show. */
 const REPLAYED = new Set(['settings', 'queue', 'agent', 'inbox']);
 

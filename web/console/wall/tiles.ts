@@ -29,8 +29,7 @@ export interface Tile {
 }
 
 /** Returns a share as a percentage, or the text for a metric that has no value. */
-export const percentOrNone = (share: number | undefined): string =>
-  share === undefined ? t('noneNow') : percent(share);
+const percentOrNone = (share: number | undefined): string => (share === undefined ? t('noneNow') : percent(share));
 
 type NamedQueue = QueueState & Goal & { name: string };
 

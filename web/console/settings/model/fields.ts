@@ -26,8 +26,6 @@ export interface Field {
   /** Explanation of the setting. */
   doc: string;
   type: Setting['type'];
-  /** Section of the page that contains its control. */
-  section: string;
   /** The text may be long, so its control has several lines. */
   long: boolean;
   /** What an empty field means, in words. */
@@ -437,7 +435,6 @@ function fieldFor(kind: Kind, setting: Setting): Field {
     kind,
     name: s.name,
     type: s.type,
-    section: s.section ?? '',
     long: s.type === 'list' || s.max >= 300,
     none: s.none,
     label: s.label,

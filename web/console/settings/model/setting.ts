@@ -36,7 +36,7 @@ export interface Setting {
   none?: string;
   must?: boolean;
   words?: readonly { word: string; label: string; doc: string }[];
-  /** Section of the page that contains its control. */
+  /** For a setting of an inbox, the tab that contains its control. */
   section?: string;
   label: string;
   unit?: string;
