@@ -10,6 +10,7 @@ import { FormBar } from '../settings/FormBar';
 import { t as settings } from '../settings/locales';
 import { copyName } from '../settings/model/copies';
 import { Page } from '../settings/Page';
+import { SavePanel } from '../settings/SavePanel';
 import { ToolButton } from '../settings/ToolButton';
 import { useHold } from '../shell/Upgrade';
 import { Confirm } from '../ui/Confirm';
@@ -34,7 +35,7 @@ export function EntryEditor<T extends Entry>({
   untitled,
   sentence,
   deleteMeans,
-  effect,
+  trials = {},
   children,
 }: {
   loaded: Loaded<T>;
@@ -44,12 +45,14 @@ export function EntryEditor<T extends Entry>({
   untitled: string;
   sentence: (entry: T, words: Vocabulary) => Part[];
   deleteMeans: string;
-  effect?: ReactNode;
+  /** The ways to try the draft, by the name of the button that opens each. */
+  trials?: Record<string, ReactNode>;
   children: ReactNode;
 }) {
   const live = useLive();
   const navigate = useNavigate();
   const [deleting, setDeleting] = useState(false);
+  const [trial, setTrial] = useState('');
   const { id, name, off } = draft.value;
   const saved = rows.find((row) => row.entry.id === id);
   const finished = useRef(false);
@@ -84,7 +87,6 @@ export function EntryEditor<T extends Entry>({
     <Page
       crumbs={[[settings('settings'), '/settings'], parent]}
       title={saved?.entry.name ?? untitled}
-      effect={effect}
       actions={
         saved && (
           <>
@@ -130,7 +132,7 @@ export function EntryEditor<T extends Entry>({
       </Clause>
       <Fragment key={round}>{children}</Fragment>
       {!readOnly && (
-        <FormBar>
+        <FormBar above={trials[trial] && <SavePanel close={() => setTrial('')}>{trials[trial]}</SavePanel>}>
           <p className="t-bad rule-refusal" role="alert" dir="auto">
             {general?.text}
           </p>
@@ -148,6 +150,17 @@ export function EntryEditor<T extends Entry>({
             </button>
           )}
           <span className="grow" />
+          {Object.keys(trials).map((one) => (
+            <button
+              key={one}
+              type="button"
+              className="btn ghost"
+              aria-expanded={one === trial}
+              onClick={() => setTrial(one === trial ? '' : one)}
+            >
+              {one}
+            </button>
+          ))}
           <Link className="btn ghost" to={parent[1]} state={{ shown: id }} onClick={() => (finished.current = true)}>
             {lists('cancel')}
           </Link>

@@ -60,21 +60,19 @@ function RuleEditor({ loaded, saved }: { loaded: Loaded<Rule>; saved: Rule | und
       untitled={t('newRule')}
       sentence={ruleSentence}
       deleteMeans={t('deleteRuleMeans')}
-      effect={
-        !readOnly && (
-          <>
-            <Trial draft={draft} />
-            {!proactive && (
-              <Suspense>
-                <WhatIf
-                  changes={[{ cmd: 'put_rule', body: { ...rule, name: t('newRule') } }]}
-                  invalid={ruleFaults(rule).length > 0}
-                />
-              </Suspense>
-            )}
-          </>
-        )
-      }
+      trials={{
+        [t('trialTitle')]: <Trial draft={draft} />,
+        ...(!proactive && {
+          [settings('openWhatIf')]: (
+            <Suspense>
+              <WhatIf
+                changes={[{ cmd: 'put_rule', body: { ...rule, name: t('newRule') } }]}
+                invalid={ruleFaults(rule).length > 0}
+              />
+            </Suspense>
+          ),
+        }),
+      }}
     >
       <Clause title={t('ruleWhen')} readOnly={readOnly}>
         <WithFault faults={faults} field="on">

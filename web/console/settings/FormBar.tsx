@@ -5,7 +5,16 @@ import { createPortal } from 'react-dom';
 export const BarPlace = createContext<HTMLElement | null>(null);
 
 /** The buttons of a form that saves itself, in the place of the save bar. Save comes last. */
-export function FormBar({ children }: { children: ReactNode }) {
+export function FormBar({ above, children }: { above?: ReactNode; children: ReactNode }) {
   const place = useContext(BarPlace);
-  return place && createPortal(<div className="form-bar">{children}</div>, place);
+  return (
+    place &&
+    createPortal(
+      <>
+        {above}
+        <div className="form-bar">{children}</div>
+      </>,
+      place,
+    )
+  );
 }

@@ -26,8 +26,6 @@ interface Props {
   jump?: ReactNode;
   /** A live preview, in a panel beside the form. */
   preview?: ReactNode;
-  /** What follows the form, such as a trial of the changes. */
-  effect?: ReactNode;
   /** The form takes the full width, as for a table. */
   full?: boolean;
   /** Placeholders are shown instead of the form. */
@@ -36,18 +34,7 @@ interface Props {
 }
 
 /** A page of the settings: its title, one column with the form, and the save bar. */
-export function Page({
-  crumbs,
-  title,
-  of,
-  actions,
-  jump,
-  preview,
-  effect,
-  full = false,
-  loading = false,
-  children,
-}: Props) {
+export function Page({ crumbs, title, of, actions, jump, preview, full = false, loading = false, children }: Props) {
   const { config, broken } = useEditorState();
   const editor = useEditor();
   const up = crumbs.at(-1);
@@ -99,11 +86,6 @@ export function Page({
           <form className="form" aria-label={title} noValidate onSubmit={(e) => e.preventDefault()}>
             <Conflicts />
             <BarPlace value={barPlace}>{config && !loading ? children : <Skeleton rows={6} height={60} />}</BarPlace>
-            {effect && config && (
-              <aside className="eff" aria-label={t('effectOfChanges')}>
-                {effect}
-              </aside>
-            )}
           </form>
         )}
         {preview && config && <aside className="preview">{preview}</aside>}
@@ -111,7 +93,7 @@ export function Page({
       <Leavers />
       <EmptiedQueues />
       <SaveBar />
-      <div ref={setBarPlace} />
+      <div ref={setBarPlace} className="bar-place" />
     </>
   );
 }

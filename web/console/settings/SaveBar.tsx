@@ -18,6 +18,7 @@ import { fieldId, pathOf } from './paths';
 import { ReplayChanges } from './ReplayChanges';
 import { RetentionConfirm } from './RetentionConfirm';
 import { reveal } from './reveal';
+import { SavePanel } from './SavePanel';
 
 /** The kinds of objects whose changes a replay can show. */
 const REPLAYED = new Set(['settings', 'queue', 'agent', 'inbox']);
@@ -130,16 +131,13 @@ export function SaveBar() {
       </div>
       {question}
       {panel && (
-        <div className="save-panel">
+        <SavePanel close={() => setPanel('')}>
           {panel === 'changes' ? (
             <Changes />
           ) : (
             <ReplayChanges queue={/^\/settings\/queues\/([^/]+)/.exec(pathname)?.[1]} />
           )}
-          <button type="button" className="ib sm" aria-label={t('close')} onClick={() => setPanel('')}>
-            <Icon name="x" className="sm" />
-          </button>
-        </div>
+        </SavePanel>
       )}
       {shown && (
         <section className="save" aria-label={t('changesNotSaved')}>
