@@ -11,10 +11,10 @@ import { DayField } from '../ui/DayField';
 import { useAgentSearch } from '../ui/FindAgent';
 import { Icon } from '../ui/Icon';
 import { usePhone } from '../ui/mediaQuery';
-import { PopItem, PopMenu } from '../ui/PopMenu';
 import { useChange, useTyped } from '../ui/useTyped';
 import { allPath } from './buckets';
 import { CHANNELS } from './channels';
+import { Choice } from './Choice';
 import { COLUMNS } from './columns';
 import { queryOf } from './filterQuery';
 import { COUNT_LIMIT, type Counts } from './listing';
@@ -273,64 +273,6 @@ function Value({ of: { name, type, choices = [] } }: { of: Attribute }) {
         </option>
       ))}
     </select>
-  );
-}
-
-/** One filter: its current value and a menu to change it. with: a field that belongs to the value and goes with it. */
-function Choice({
-  field,
-  all,
-  of,
-  missing,
-  with: also,
-  set,
-}: {
-  field: string;
-  all: string;
-  of: readonly { id: string; name: string }[];
-  /** The name of a choice in the address that is not offered any more. */
-  missing?: string;
-  with?: string;
-  /** Gets the choice, which otherwise goes to the address. */
-  set?: (id: string) => void;
-}) {
-  const [open, setOpen] = useState(false);
-  const [search] = useSearchParams();
-  const change = useChange();
-  const at = search.get(field);
-  const choose = (id: string) => {
-    setOpen(false);
-    if (set) set(id);
-    else change({ [field]: id, ...(also && { [also]: '' }) });
-  };
-  const name = at === null ? all : (of.find((o) => o.id === at)?.name ?? missing ?? at);
-  return (
-    <PopMenu
-      open={open}
-      setOpen={setOpen}
-      label={all}
-      target={
-        <button
-          type="button"
-          className={`chip ${at === null ? '' : 'acc'}`}
-          aria-haspopup="menu"
-          aria-expanded={open}
-          onClick={() => setOpen(!open)}
-        >
-          <span className="cut">{name}</span>
-          <Icon name="cdown" />
-        </button>
-      }
-    >
-      <PopItem checked={at === null} onClick={() => choose('')}>
-        {all}
-      </PopItem>
-      {of.map((o) => (
-        <PopItem key={o.id} checked={at === o.id} onClick={() => choose(o.id)}>
-          <bdi>{o.name}</bdi>
-        </PopItem>
-      ))}
-    </PopMenu>
   );
 }
 

@@ -5,6 +5,7 @@ import { clock, moment, time } from '../format/clock';
 import { useLive, useLiveState, useNow } from '../session/context';
 import { lateness, type QueueView, unattendable, waitingIn } from '../session/me';
 import { allowsSupervisor, hidesQueues } from '../session/role';
+import { useInboxes } from '../session/useInboxes';
 import { Strips } from '../shell/Strips';
 import { Shut } from '../supervise/lazyShut';
 import { MoveAll } from '../supervise/lazyState';
@@ -13,6 +14,7 @@ import { Icon } from '../ui/Icon';
 import { Empty, Skeleton } from '../ui/Placeholders';
 import { rich } from '../ui/rich';
 import { RowBoundary } from '../ui/RowBoundary';
+import { Choice } from './Choice';
 import { t } from './locales';
 import { VisibilityHint } from './VisibilityHint';
 import { Waiting } from './Waiting';
@@ -88,6 +90,8 @@ export function QueuePage() {
   const queues = useLiveState((s) => s.queues);
   const centre = useLiveState((s) => s.centre);
   useEffect(() => live.watch('queues'), [live]);
+  const inboxes = useInboxes();
+  const inbox = useSearchParams()[0].get('inbox') ?? undefined;
   const every = id === 'all';
   const queue = queues?.find((q) => q.id === id);
   const name = every ? t('allWaiting') : (queue?.name ?? centre?.queues.find((q) => q.id === id)?.name ?? t('queue'));
@@ -99,7 +103,11 @@ export function QueuePage() {
         </h1>
         <Then now={every ? waitingIn(queues) : queue?.waiting} />
         {queue && (
-          <Link className="btn sm" to={`/all?queue=${queue.id}`} title={t('allOfQueue')}>
+          <Link
+            className="btn sm"
+            to={`/all?${new URLSearchParams({ queue: queue.id, ...(inbox && { inbox }) })}`}
+            title={t('allOfQueue')}
+          >
             {t('showAllOf')}
           </Link>
         )}
@@ -128,13 +136,18 @@ export function QueuePage() {
         </div>
       )}
       {queue && <Figures queue={queue} />}
+      {(every || queue) && (inboxes.length > 0 || inbox) && (
+        <div className="chips" role="group" aria-label={t('filter')}>
+          <Choice field="inbox" all={t('anyInbox')} of={inboxes} />
+        </div>
+      )}
       {queue && queue.waiting > 1 && <p className="meta lnote">{t('orderOfQueue')}</p>}
       {every || queue ? (
         <div className="grow" style={{ overflow: 'auto' }} role="region" aria-label={t('statusWaiting')} tabIndex={0}>
-          <Waiting queue={queue?.id} />
+          <Waiting queue={queue?.id} inbox={inbox} />
           {(waitingIn(queues, queue?.id) ?? 0) > 0 && (
             <p className="lnote">
-              <Export of={{ list: { status: 'new', kind: 'live', queue: queue?.id } }} />
+              <Export of={{ list: { status: 'new', kind: 'live', queue: queue?.id, inbox } }} />
             </p>
           )}
         </div>

@@ -32,10 +32,13 @@ import { PagedList } from './PagedList';
  */
 export function Waiting({
   queue,
+  inbox,
   plain = false,
   current,
 }: {
   queue: string | undefined;
+  /** Only the conversations of this inbox are listed. Their places in the queue are then not known. */
+  inbox?: string;
   plain?: boolean;
   current?: string;
 }) {
@@ -51,12 +54,14 @@ export function Waiting({
   return (
     <div className={plain ? 'plainq' : ''}>
       <PagedList
-        query={{ status: 'new', kind: 'live', sort: 'unanswered', ...(queue === undefined ? {} : { queue }) }}
+        query={{ status: 'new', kind: 'live', sort: 'unanswered', inbox, ...(queue === undefined ? {} : { queue }) }}
         counted={false}
         first={first?.map((w) => w.conv)}
         beside={{ current, open: (row) => look(row, { stay: true }) }}
         empty={
-          counted === undefined || (counted > 0 && sees) ? (
+          inbox ? (
+            <Empty icon="search" title={t('noConvFound')} />
+          ) : counted === undefined || (counted > 0 && sees) ? (
             <Skeleton rows={3} height={60} />
           ) : counted === 0 ? (
             <Empty icon="check" title={t('nobodyWaits')}>
@@ -72,7 +77,7 @@ export function Waiting({
         {(row, i, gone) => (
           <Waiter
             listed={row}
-            place={i + 1}
+            place={inbox ? undefined : i + 1}
             queue={queue === undefined ? row.queue.name : undefined}
             plain={plain}
             gone={gone}
@@ -87,7 +92,7 @@ export function Waiting({
 
 interface WaiterProps {
   listed: ListRow;
-  place: number;
+  place: number | undefined;
   queue?: string;
   plain: boolean;
   gone: boolean;
