@@ -10,10 +10,10 @@ import { count, t, tag } from '../i18n';
 import { CommandKeys, useCommand, useTip } from '../keyboard/KeyListener';
 import { asked, questionWords } from '../lists/groups';
 import { useLive, useLiveState, useNow } from '../session/context';
-import { sourceOf } from '../session/inboxes';
 import { activeRequirements, skillsText } from '../skills/skills';
 import { FileName } from '../ui/FileName';
 import { Icon } from '../ui/Icon';
+import { announcement } from './announcement';
 import { keepHeight } from './keepHeight';
 import { type OfferCard as Card, ring } from './offerCards';
 import { question } from './subjects';
@@ -127,17 +127,8 @@ function Announce({ cards }: { cards: readonly Card[] }) {
   const open = cards.filter((c) => c.state === 'open');
   const newest = open.at(-1);
   const row = newest && live.store.state.rows.get(newest.conv);
-  const invitation = row && asked(row, live.session.agent.id);
   const late = newest && newest.until - now <= 10_000;
-  const text = newest
-    ? late
-      ? t('offerTenSeconds')
-      : invitation
-        ? `${t(questionWords(invitation), { name: invitation.by.name })}: ${nameOf(row)}`
-        : row
-          ? t('newOfferFrom', { queue: sourceOf(live.store.state, row), name: nameOf(row) })
-          : t('newOffer')
-    : '';
+  const text = newest ? (late ? t('offerTenSeconds') : announcement(live.store.state, row, live.session.agent.id)) : '';
   const ended = cards.filter((c) => c.state === 'ended').at(-1);
   return (
     <div className="vh" role="status">

@@ -22,6 +22,7 @@ import { Icon } from '../../ui/Icon';
 import { lazyComponent } from '../../ui/lazyComponent';
 import { Empty } from '../../ui/Placeholders';
 import { RowBoundary } from '../../ui/RowBoundary';
+import { announcement } from './announcement';
 import { reuseUnchanged } from './reuseUnchanged';
 import { timeline, type TimelineItem } from './timelineItems';
 import { PeekBubble, StreamBubble, TimelineRow } from './TimelineRow';
@@ -513,16 +514,12 @@ function Speak({ conv, name }: { conv: string; name: string }) {
   useLiveState((s) => s.lines.get(conv));
   const { events } = live.thread(conv);
   const from = useRef(events.at(-1)?.seq ?? 0);
-  const newest = events.at(-1);
-  if (from.current === 0) from.current = newest?.seq ?? 0;
-  const say = newest?.ev === 'message' && newest.seq > from.current && newest.body.from.kind === 'customer';
-  const parts = say ? [newest.body.text, ...(newest.body.files ?? []).map((file) => file.name)] : [];
+  if (from.current === 0) from.current = events.at(-1)?.seq ?? 0;
+  const said = announcement(events, from.current, name);
   return (
     <div className="vh" role="status">
       {/* Each message is a new element, because screen readers are silent if the same text is set again. */}
-      {say && (
-        <span key={newest.seq}>{`${newest.body.note ? t('note') : name}: ${parts.filter(Boolean).join(', ')}`}</span>
-      )}
+      {said && <span key={said.seq}>{said.text}</span>}
     </div>
   );
 }
