@@ -1,15 +1,15 @@
 import { type ReactNode, Suspense, useState } from 'react';
-import { loadNamespace } from '../i18n';
 import { allowsAdministrator } from '../session/role';
 import { t } from '../settings/locales';
 import { ToolButton } from '../settings/ToolButton';
 import type { IconName } from '../ui/Icon';
 import { lazyComponent } from '../ui/lazyComponent';
 import { Sheet, SheetTitle } from '../ui/Sheet';
+import { withAuditTexts } from './auditTexts';
 import type { Version } from './versions';
 import './history.css';
 
-const code = () => loadNamespace('rules', import('./HistoryList'));
+const code = () => withAuditTexts(import('./HistoryList'));
 export const HistoryList = lazyComponent('supervise', code, (m) => m.HistoryList);
 const DeletedList = lazyComponent('supervise', code, (m) => m.DeletedList);
 

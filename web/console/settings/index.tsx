@@ -1,4 +1,5 @@
 import { Navigate, Route, Routes, useLocation } from 'react-router';
+import { withAuditTexts } from '../history/auditTexts';
 import { loadNamespace } from '../i18n';
 import { lazyPage } from '../ui/lazyComponent';
 import { usePhone } from '../ui/mediaQuery';
@@ -35,7 +36,7 @@ const ArticlesPage = lazyPage(
 );
 const AuditPage = lazyPage(
   'supervise',
-  () => loadNamespace('rules', import('./AuditPage')),
+  () => withAuditTexts(import('./AuditPage')),
   (m) => m.AuditPage,
 );
 const CannedPage = lazyPage(

@@ -1,9 +1,10 @@
 import { expect, test } from 'vitest';
+import { withAuditTexts } from '../../history/auditTexts';
 import { loadNamespace } from '../../i18n';
 import { t } from '../../supervise/locales';
 import { auditActionText, auditTable, type Entry, valueOf } from './audit';
 
-await loadNamespace('supervise');
+await withAuditTexts(loadNamespace('supervise'));
 await loadNamespace('settings');
 
 test('a queue that was closed by hand until the time of the entry follows its hours again', () => {
@@ -63,4 +64,18 @@ test('an API key is described with the words of its page', () => {
     ['Queues', '', 'Sales'],
     ['', '', 'revoked'],
   ]);
+});
+
+test.each([
+  ['webhook', { field: 'disabled', to: true }, ['Disabled', 'no', 'yes']],
+  [
+    'webhook',
+    { field: 'events', from: '*', to: 'conversation.closed' },
+    ['Events', 'All events', 'conversation.closed'],
+  ],
+  ['bot', { field: 'assistant.max_turns', from: 5, to: 8 }, ['Answers in a conversation', '5', '8']],
+  ['sign_in', { field: 'client_id', to: 'parley' }, ['Client ID', 'none', 'parley']],
+])('a change of a %s has the words of its form: %j', (kind, change, want) => {
+  const entry = { at: 0, kind: 'rights', by: { kind: 'operator' }, object: { kind }, changes: [change] } as Entry;
+  expect(auditTable([entry], 'UTC', () => '')[1]!.slice(4)).toEqual(want);
 });

@@ -10,6 +10,7 @@ import { SETTINGS } from '../gen/settings';
 import { t as s } from '../locales';
 import { type Key, keyOf, type Kind, KINDS } from './config';
 import { field } from './fields';
+import { integrationLabel, integrationValue } from './integrationFields';
 import { sideOfChange } from './references';
 
 export type Entry = components['schemas']['AuditEntry'];
@@ -64,7 +65,7 @@ export function changesOf(entry: Entry): Change[] {
   return (entry.changes ?? []).filter((c) => !ofKey(entry) || (c.field !== 'token' && c.field !== 'revoked'));
 }
 
-/** Names of fields that are no settings are those of the protocol, such as `smtp.host`. */
+/** A field that has no label is named as in the protocol, such as `smtp.host`. */
 export function fieldName(entry: Entry, { field: name }: Change): string {
   const kind = kindOf(entry);
   if (setting(kind, name)) return field(kind!, name).label;
@@ -72,7 +73,7 @@ export function fieldName(entry: Entry, { field: name }: Change): string {
   if (ofKey(entry) && name === 'role') return field('agent', name).label;
   if (ofKey(entry) && name in KEY_FIELDS) return s(KEY_FIELDS[name as keyof typeof KEY_FIELDS]);
   if (name === 'outbound') return t('auditOutbound');
-  return name === 'by_hand' ? t('openOrClose') : name;
+  return name === 'by_hand' ? t('openOrClose') : (integrationLabel(entry.object?.kind, name) ?? name);
 }
 
 export function valueOf(entry: Entry, { field: name, from, to }: Change, value: unknown, words: Words): string {
@@ -87,6 +88,7 @@ export function valueOf(entry: Entry, { field: name, from, to }: Change, value: 
     return (value as string[])
       .map((one) => (name === 'queues' ? words(keyOf('queue', one), 'queue', one) : one))
       .join(', ');
+  if (integrationLabel(entry.object?.kind, name)) return integrationValue(name, value, from ?? to);
   if (name === 'until' && typeof value === 'number') return full(value);
   if (name === 'outbound') return list('auditOutbounds')[String(value)] ?? '';
   if (name !== 'by_hand') return value === undefined ? s('none') : String(value);
