@@ -174,6 +174,7 @@ test('ci: a keyword rule is tried, saved, and named in the timeline', async () =
   await fromTemplate(page, 'Label by keyword');
   const [any, then] = [clause(page, ANY), clause(page, 'Then')];
   const tryIt = () => page.getByRole('button', { name: 'Test on the last 1,000 conversations' }).click();
+  await page.getByRole('button', { name: 'Test this rule' }).click();
   await tryIt();
   await then.getByText('Enter or choose a value').waitFor();
   await choose(then, 'Value', 'Deadline');
