@@ -112,16 +112,17 @@ function AgentSheet({ file, present, close }: { file: OpenFile; present: Config;
   useHold(saving ? t('agentsWhenSaved') : '');
   const save = async () => {
     setDone(0);
-    const result = await saveAgents({
-      call: (cmd, body) => live.connection.call(cmd, body),
-      file: source.text,
-      config,
-      self: live.session.agent.id,
-      stop: stop.signal,
-      progress: setDone,
-    });
+    const result = await editor.saveWith(() =>
+      saveAgents({
+        call: (cmd, body) => live.connection.call(cmd, body),
+        file: source.text,
+        config,
+        self: live.session.agent.id,
+        stop: stop.signal,
+        progress: setDone,
+      }),
+    );
     setSaved(result);
-    void editor.load();
   };
   const title = done === null ? t('previewOf', { name: file.name }) : t('agentsImportOf', { name: file.name });
   const known = saved?.rows ?? (changes.length === 0 ? found?.rows : undefined);

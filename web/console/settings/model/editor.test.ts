@@ -330,3 +330,12 @@ test('a cluster that is not upgraded yet refuses a new queue at its threshold, a
   expect(await editor.save()).toBe('saved');
   expect(s.told).toMatchObject([['put_queue', { name: 'Sales', service_level_ms: 0 }]]);
 });
+
+test('writes that bypass the editor count as a save, after which their result is read', async () => {
+  const { s, editor } = await loaded();
+  const saving = await editor.saveWith(async () => {
+    s.put('agent agt_1', { name: 'Mara' });
+    return editor.state.saving;
+  });
+  expect([saving, editor.state.saving, editor.state.config!.agents[0]!.name]).toEqual([true, false, 'Mara']);
+});

@@ -283,6 +283,17 @@ export class SettingsEditor {
     }
   }
 
+  /** Runs many writes that bypass the editor. The configuration is read and drawn once afterwards, not after each. */
+  async saveWith<T>(write: () => Promise<T>): Promise<T> {
+    this.#set({ saving: true });
+    try {
+      return await write();
+    } finally {
+      await this.load();
+      this.#set({ saving: false });
+    }
+  }
+
   /**
    * Returns the objects in the order in which they are written. New administrators come before other agents, so that
    * the last administrator can give up the role. Teams follow their agents. The user's own account comes last, because the user may not be
