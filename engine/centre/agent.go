@@ -10,7 +10,7 @@ import (
 // Agents lists the settings of an agent.
 var Agents = Object{Kind: "agent", ID: id.Agent, Type: "AgentConfig", Doc: "AgentConfig is a person of the centre as an administrator sees it.", Settings: []Setting{
 	{Name: "name", Type: Text, Must: true, Min: 1, Max: maxName, Label: "Name", Doc: "Shown to colleagues, and to customers unless the agent has an alias.", TakesEffect: atOnce},
-	{Name: "alias", Type: Text, Since: 5, Max: maxName, None: "the agent’s name",
+	{Name: "alias", Type: Text, Since: 5, Max: maxName, Valid: notBlank, None: "the agent’s name",
 		Label: "Public alias", Doc: "Shown to customers instead of the agent’s name.", TakesEffect: atOnce},
 	{Name: "login", Type: Text, Must: true, Min: 1, Max: maxName, Valid: login,
 		Label: "Username", Doc: "Used to sign in, in lower case. Must be unique.", TakesEffect: atOnce},

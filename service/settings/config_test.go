@@ -229,6 +229,9 @@ func (d *settingsClient) beyond(s *centre.Setting) (out []any) {
 		if s.Min > 0 {
 			out = append(out, "", "  ")
 		}
+		if s.Name == "alias" || s.Name == "public_name" {
+			out = append(out, "  ")
+		}
 	case centre.Choice:
 		out = append(out, "nonsense")
 		if s.Must {
