@@ -37,6 +37,7 @@ type ReportConversation struct {
 	Conv   string `json:"conv"`
 	Number uint64 `json:"number"`
 	Name   string `json:"name" doc:"of the customer; empty if anonymous"`
+	Inbox  string `json:"inbox" required:"false"`
 	At     int64  `json:"at" doc:"when it was counted"`
 	TookMS int64  `json:"took_ms,omitempty" doc:"of a duration; the wait of a chat that missed the service level"`
 

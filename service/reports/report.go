@@ -59,7 +59,8 @@ func reportOn(ctx context.Context, x *service.Exec, b *protocol.Report) (*protoc
 		// A conversation may have moved to a queue that the caller does not see. A deleted one is listed only among the deleted ones.
 		conv := id.FromBytes(c.Conversation)
 		if v, err := x.View(ctx, conv); err == nil && v.DeletedAt == 0 {
-			one := protocol.ReportConversation{Conv: id.Format(id.Conversation, conv), Number: v.Number, Name: conversation.Customer(v).Name, At: c.At, Abandoned: c.Abandoned}
+			one := protocol.ReportConversation{Conv: id.Format(id.Conversation, conv), Number: v.Number, Name: conversation.Customer(v).Name,
+				Inbox: id.Format(id.Inbox, id.FromBytes(v.Inbox)), At: c.At, Abandoned: c.Abandoned}
 			if report.Find(b.Metric).Unit == report.Messages {
 				one.Messages = c.Value
 			} else {

@@ -115,7 +115,8 @@ func TestReportCountsMessages(t *testing.T) {
 		q := protocol.Report{Metric: "messages", Until: time.Now().Add(time.Hour).UnixMilli(), Conversations: 1}
 		got := Do[protocol.ReportOK](boss, "report", q)
 		want := protocol.Lengths{Mean: 3, Median: 3, P90: 3, Longest: 3}
-		if *got.Rows[0].Messages != want || got.Conversations[0].Messages != 3 || got.Conversations[0].TookMS != 0 {
+		if *got.Rows[0].Messages != want || got.Conversations[0].Messages != 3 || got.Conversations[0].TookMS != 0 ||
+			got.Conversations[0].Inbox != id.Format(id.Inbox, gatewaytest.Inbox) {
 			t.Errorf("%+v, %+v", got.Rows[0].Messages, got.Conversations)
 		}
 		Do[protocol.Empty](boss, "erase", of)

@@ -33,3 +33,12 @@ test.each([
   expect(table.head.at(-1)).toBe(head);
   expect(grouped(cells, table.groupBy).map((row) => `${row[0]},${row.at(-1)}`)).toEqual(want);
 });
+
+test('the conversations behind a metric have their inbox in a centre with several', async () => {
+  await loadNamespace('files');
+  const state = { properties: { inboxes: ['Outlet', 'Shop'].map((name) => ({ id: name, name })) } };
+  const answer = { definition: { unit: 'count' }, conversations: [{ conv: 'c', number: 1, at: 1, inbox: 'Shop' }] };
+  const live = { store: { state }, connection: { call: async () => answer } };
+  const table = tableOf({ report: { metric: 'volume' } as never, total: 1 }, live as never, 'UTC');
+  expect([table.head.at(-1), (await table.load(undefined)).rows[0]!.cells.at(-1)]).toEqual(['Inbox', 'Shop']);
+});

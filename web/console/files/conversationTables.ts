@@ -71,7 +71,9 @@ export function tableOf(source: Source, live: Live, zone: string): Table {
         'time',
         metric === 'messages' ? 'messages' : 'seconds',
         ...(waits ? ['abandoned'] : []),
-      ].map((c) => names[c]!),
+      ]
+        .map((c) => names[c]!)
+        .concat(withInbox ? t('convInbox') : []),
       async load(after) {
         const {
           conversations = [],
@@ -88,6 +90,7 @@ export function tableOf(source: Source, live: Live, zone: string): Table {
             time(c.at),
             timed ? Math.floor((c.took_ms ?? 0) / 1000) : (c.messages ?? ''),
             ...(waits ? [c.abandoned ? 1 : 0] : []),
+            ...(withInbox ? [inboxOf(c)] : []),
           ],
         }));
         return { rows, total: source.total, next, partial };
