@@ -9,6 +9,7 @@ import (
 // The histories that are not named by the id of an object.
 const (
 	CentreHistory   = "settings"
+	SignInHistory   = "sign_in"
 	DeletedRules    = "deleted_rules"
 	DeletedPolicies = "deleted_policies"
 )
@@ -21,6 +22,9 @@ func (x *Entry) Histories(now *cfg.Event) []string {
 	}
 	if now.GetSettingsPut() != nil {
 		return []string{CentreHistory}
+	}
+	if now.GetSignInPut() != nil {
+		return []string{SignInHistory}
 	}
 	object := Object(now)
 	if object == nil || object.Descriptor().Fields().ByName("id") == nil {

@@ -6,7 +6,7 @@ type Audit struct {
 	Until   int64  `json:"until,omitempty" doc:"what happened before that time"`
 	Who     string `json:"who,omitempty" doc:"agent who did it; left out: anybody"`
 	Kind    string `json:"kind,omitempty" enum:"settings,rights,state,export,observed,take_over,intervention,removal,display,content,sign_in,ban,panel" doc:"left out: everything"`
-	History string `json:"history,omitempty" doc:"only the changes of one object, with its versions: its id, or settings for the centre; deleted_rules and deleted_policies list the deletions. Not with kind. Needs cluster version 5"`
+	History string `json:"history,omitempty" doc:"only the changes of one object, with its versions: its id, settings for the centre, or sign_in; deleted_rules and deleted_policies list the deletions. Not with kind. Needs cluster version 5"`
 	After   string `json:"after,omitempty" doc:"cursor of the last entry of the page before"`
 	Limit   int    `json:"limit,omitempty" doc:"1 to 200; left out: 50"`
 }

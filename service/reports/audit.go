@@ -76,7 +76,7 @@ var kindsWithHistory = []id.Kind{id.Pool, id.Queue, id.Inbox, id.Agent, id.Team,
 
 // historyOf parses the name of a history.
 func historyOf(name string) ([]byte, bool) {
-	if name == audit.CentreHistory || name == audit.DeletedRules || name == audit.DeletedPolicies {
+	if name == audit.CentreHistory || name == audit.SignInHistory || name == audit.DeletedRules || name == audit.DeletedPolicies {
 		return []byte(name), true
 	}
 	for _, kind := range kindsWithHistory {

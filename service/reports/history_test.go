@@ -71,6 +71,19 @@ func TestHistoryHasTheWholeVersionsOfOneObject(t *testing.T) {
 	})
 }
 
+func TestSignInHasAHistory(t *testing.T) {
+	Run(t, func(t *testing.T, r *Centre) {
+		admin := r.As(service.Administrator)
+		for _, role := range []string{"agent", "supervisor"} {
+			r.Pass(time.Second)
+			Do[protocol.Empty](admin, "put_sign_in", protocol.SignInSettings{SecondFactorRoles: []string{role}})
+		}
+		if got := fmt.Sprint(versions(t, admin, "sign_in", "second_factor_roles")); got != "[[supervisor] [agent]]" {
+			t.Errorf("the roles: %s", got)
+		}
+	})
+}
+
 func TestDeletedRuleKeepsItsVersions(t *testing.T) {
 	Run(t, func(t *testing.T, r *Centre) {
 		admin := r.As(service.Administrator)

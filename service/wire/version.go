@@ -35,6 +35,8 @@ func objectVersion(e *cfg.Event) any {
 			return Policy(b.RulePut)
 		}
 		return Rule(b.RulePut)
+	case *cfg.Event_SignInPut:
+		return SignIn(b.SignInPut)
 	case *cfg.Event_IntegrationPut:
 		return integrationVersion(b.IntegrationPut)
 	}

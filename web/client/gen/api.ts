@@ -5135,7 +5135,7 @@ export interface components {
         Audit: {
             /** @description cursor of the last entry of the page before */
             after?: string;
-            /** @description only the changes of one object, with its versions: its id, or settings for the centre; deleted_rules and deleted_policies list the deletions. Not with kind. Needs cluster version 5 */
+            /** @description only the changes of one object, with its versions: its id, settings for the centre, or sign_in; deleted_rules and deleted_policies list the deletions. Not with kind. Needs cluster version 5 */
             history?: string;
             /**
              * @description left out: everything
@@ -12044,6 +12044,7 @@ export interface components {
              */
             at: number;
             conv: string;
+            inbox?: string;
             /**
              * Format: int64
              * @description of the figure messages

@@ -91,7 +91,7 @@ export function IntegrationForm<F>({ isNew, draft, put, question, children }: Pr
             {fault.text}
           </p>
         )}
-        {draft.id && <HistoryButton of={draft.id} restore={restore} />}
+        {draft.history && <HistoryButton of={draft.history} restore={restore} />}
         <button type="button" className="btn pri" aria-disabled={busy} onClick={() => void submit()}>
           {t(isNew ? 'createIntegration' : 'saveIntegration')}
         </button>

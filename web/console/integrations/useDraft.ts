@@ -1,8 +1,8 @@
 import { useState } from 'react';
 
 export interface Draft<F> {
-  /** The id of the integration; undefined for a new one. */
-  id: string | undefined;
+  /** The name of its history, which is the id of an integration; undefined for a new one. */
+  history: string | undefined;
   fields: F;
   change: (fields: Partial<F>) => void;
   /** Returns the function that changes one field. */
@@ -16,7 +16,7 @@ export interface Draft<F> {
 }
 
 /** The fields of the forms that hold secrets, which earlier versions do not have. An address may contain a token. */
-const SECRETS = ['url', 'programUrl', 'key', 'removeKey'];
+const SECRETS = ['url', 'programUrl', 'key', 'removeKey', 'client_secret'];
 
 /** Returns the fields whose values are not those of `base`. */
 const differing = <F extends object>(fields: Partial<F>, base: Partial<F>) =>
@@ -39,7 +39,7 @@ export function useDraft<T, F extends object>(
   const base = saved && saved.over === entry ? saved.fields : fieldsOf(entry);
   const change = (fields: Partial<F>) => setEdits((old) => differing({ ...old, ...fields }, base));
   return {
-    id: (entry as { id?: string } | undefined)?.id,
+    history: (entry as { id?: string } | undefined)?.id,
     fields: { ...base, ...edits },
     change,
     restore: (version) =>

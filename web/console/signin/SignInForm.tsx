@@ -49,7 +49,11 @@ export function SignInForm({ stored, groups, saved }: { stored: Stored; groups: 
     <TextField name={name} dir="ltr" label={t(label)} hint={hint && t(hint)} value={fields[name]} change={set(name)} />
   );
   return (
-    <IntegrationForm isNew={false} draft={draft} put={put}>
+    <IntegrationForm
+      isNew={false}
+      draft={{ ...draft, history: 'sign_in', restore: (settings) => draft.restore({ settings }) }}
+      put={put}
+    >
       <h2>{t('secondFactor')}</h2>
       <fieldset>
         <legend className="lbl">{t('secondFactorRoles')}</legend>
