@@ -28,7 +28,6 @@ export function Manage({ id, name, secret = true, token = false, replaced, delet
   const close = () => setAsking(null);
   return (
     <section className="integration-part" aria-label={secret || token ? t('credentials') : undefined}>
-      {(secret || token) && <h2>{t(!token ? 'signingSecret' : secret ? 'credentials' : 'integrationToken')}</h2>}
       <div className="row">
         {secret && (
           <button type="button" className="btn sm" onClick={() => (setLeaked(false), setAsking('secret'))}>
