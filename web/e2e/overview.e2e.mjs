@@ -28,7 +28,7 @@ test('the overview of the demo has figures, hours, queues and agents, and its li
     await page.goto(`${place.demo.base}/reports`);
     await page.getByText('Durations are medians.').waitFor();
     await agents.getByRole('table').waitFor();
-    return (await page.getByText('A part of the cluster did not answer').count()) === 0;
+    return (await page.getByText('Part of the cluster did not answer').count()) === 0;
   }, 'the index has the whole history');
   await page.getByRole('link', { name: /^Occupancy [\d.]+% \S+ points previous: [\d.]+%$/ }).waitFor();
   assert.equal(await page.locator('.ov-heat tbody tr').count(), 7);

@@ -45,6 +45,9 @@ export function Spoken({ session }: { session: Session }) {
   );
   const stopped = session.state.kind === 'stopped';
   useEffect(() => void (stopped && setSaid([])), [stopped]);
+  // What was said about the wait, such as that nobody is available, ends with that state.
+  const { title } = session.wait;
+  useEffect(() => () => setSaid((all) => all.filter((a) => !a.text.startsWith(title))), [title]);
   const position = session.place?.shown ?? 0;
   // oxlint-disable-next-line react/exhaustive-deps -- a position that is not due yet is announced after a later render
   useEffect(() => {

@@ -1,6 +1,7 @@
 import { type BodyOf, Refusal } from '@parley/client';
 import { Fragment, Suspense, useEffect, useState } from 'react';
 import { clock } from '../format/clock';
+import { lasted as inUnits } from '../format/units';
 import { csv, saveCsv } from '../files/csv';
 import { wallTime } from '../format/snooze';
 import { tag } from '../i18n';
@@ -195,7 +196,7 @@ function Row({
                   <Fragment key={reason}>
                     <br />
                     <small className="meta">
-                      <bdi>{reasonWord(reason)}</bdi> {clock(part)}
+                      <bdi>{reasonWord(reason)}</bdi>, {inUnits(part)}
                     </small>
                   </Fragment>
                 ))}

@@ -27,7 +27,7 @@ type Permission = Options['permissions'][number];
 const BASES = ['agent', 'supervisor', 'administrator'];
 const COLUMNS = ['base', 'scope', 'permissions', 'mask_contacts', 'archived'] as const;
 
-const label = (name: string) => field('role', name).label;
+const label = (name: string) => (name === 'archived' ? t('archivedColumn') : field('role', name).label);
 
 /** Loads the permissions and the ready-made roles. */
 function useRoleOptions(): Options {
@@ -168,7 +168,9 @@ export function RolePage() {
       >
         <PermissionsField of={key} />
       </Section>
-      {!edits.fresh.has(key) && <Group of={key} id="archive" title={label('archived')} names={['archived']} />}
+      {!edits.fresh.has(key) && (
+        <Group of={key} id="archive" title={field('role', 'archived').label} names={['archived']} />
+      )}
     </Page>
   );
 }

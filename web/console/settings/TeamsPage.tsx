@@ -33,7 +33,7 @@ export function TeamsPage() {
   const teams = config ? teamsWith(config, edits) : [];
   const { shown, pager } = usePaged(named(teams, text), PAGE, t('teams'), { reset: text });
   useMentionedAgents(shown.map((team) => team.supervisors));
-  const label = (name: string) => field('team', name).label;
+  const label = (name: string) => (name === 'archived' ? t('archivedColumn') : field('team', name).label);
   const add = () => {
     const key = editor.begin('team', { name: '' });
     nameFirst(key);

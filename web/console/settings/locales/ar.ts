@@ -1191,6 +1191,7 @@ export const words = {
   restoreMeans: 'تستبدل الاستعادة محتوى النموذج بإصدار سابق. لا يتغير شيء حتى تحفظ.',
   versionRestored: 'يعرض النموذج إصدار {time}. احفظ لتطبيقه.',
   versionIsSame: 'لهذا الإصدار إعدادات الإصدار الحالي نفسها.',
+  archivedColumn: 'مؤرشف',
   versionNamesArchived: '«{name}» في الأرشيف. استبدله أو أخرجه من الأرشيف.',
   versionNamesDeactivated: 'حساب {name} معطّل. اختر شخصًا آخر أو فعّله.',
   versionNamesDeleted: 'تشير هذه القيمة إلى عنصر محذوف. اختر قيمة أخرى.',

@@ -1267,6 +1267,7 @@ export const words = {
     'Wiederherstellen ersetzt den Inhalt des Formulars durch eine frühere Version. Sie gilt erst nach dem Speichern.',
   versionRestored: 'Das Formular zeigt die Version von {time}. Speichern Sie, um sie zu übernehmen.',
   versionIsSame: 'Diese Version hat dieselben Einstellungen wie die aktuelle.',
+  archivedColumn: 'Archiviert',
   versionNamesArchived: '„{name}“ ist archiviert. Ersetzen Sie den Eintrag oder holen Sie ihn aus dem Archiv.',
   versionNamesDeactivated:
     'Das Konto von {name} ist deaktiviert. Wählen Sie eine andere Person oder aktivieren Sie es.',

@@ -630,6 +630,7 @@ export const words = {
   restoreMeans: 'Restore replaces what is in the form with an earlier version. Nothing changes until you save.',
   versionRestored: 'The form shows the version of {time}. Save to apply it.',
   versionIsSame: 'This version has the same settings as the current one.',
+  archivedColumn: 'Archived',
   versionNamesArchived: '“{name}” is archived. Replace it, or take it out of the archive.',
   versionNamesDeactivated: 'The account of {name} is deactivated. Choose somebody else, or activate it.',
   versionNamesDeleted: 'This value refers to something that was deleted. Choose another one.',

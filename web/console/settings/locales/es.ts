@@ -1256,6 +1256,7 @@ export const words = {
     'Restaurar sustituye el contenido del formulario por una versión anterior. Nada cambia hasta que guardes.',
   versionRestored: 'El formulario muestra la versión de {time}. Guarda para aplicarla.',
   versionIsSame: 'Esta versión tiene los mismos ajustes que la actual.',
+  archivedColumn: 'Archivado',
   versionNamesArchived: 'El elemento «{name}» está archivado. Sustitúyelo o desarchívalo.',
   versionNamesDeactivated: 'La cuenta de {name} está desactivada. Elige a otra persona o actívala.',
   versionNamesDeleted: 'Este valor se refiere a algo que se eliminó. Elige otro.',

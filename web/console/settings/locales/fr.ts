@@ -1275,6 +1275,7 @@ export const words = {
     'Restaurer remplace le contenu du formulaire par une version antérieure. Rien ne change avant l’enregistrement.',
   versionRestored: 'Le formulaire affiche la version de {time}. Enregistrez pour l’appliquer.',
   versionIsSame: 'Cette version a les mêmes paramètres que la version actuelle.',
+  archivedColumn: 'Archivé',
   versionNamesArchived: 'L’élément « {name} » est archivé. Remplacez-le ou désarchivez-le.',
   versionNamesDeactivated: 'Le compte de {name} est désactivé. Choisissez une autre personne ou activez-le.',
   versionNamesDeleted: 'Cette valeur désigne un élément supprimé. Choisissez-en une autre.',

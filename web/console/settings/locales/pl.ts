@@ -1230,6 +1230,7 @@ export const words = {
     'Przywrócenie zastępuje zawartość formularza wcześniejszą wersją. Nic się nie zmieni, dopóki nie zapiszesz.',
   versionRestored: 'Formularz pokazuje wersję z {time}. Zapisz, aby ją zastosować.',
   versionIsSame: 'Ta wersja ma te same ustawienia co bieżąca.',
+  archivedColumn: 'W archiwum',
   versionNamesArchived: 'Element „{name}” jest zarchiwizowany. Zastąp go albo wyjmij z archiwum.',
   versionNamesDeactivated: 'Konto {name} jest dezaktywowane. Wybierz inną osobę albo je aktywuj.',
   versionNamesDeleted: 'Ta wartość wskazuje na coś, co usunięto. Wybierz inną.',
