@@ -6,7 +6,7 @@ i{width:24px;height:24px;scale:1.5;background:radial-gradient(circle at 8.5px 11
 .open i{scale:1;width:11px;height:11px;background:0;clip-path:none;border:solid;border-width:0 2px 2px 0;rotate:45deg;translate:0 -3px}
 span:empty,.hidden button,.phone.open button{display:none}
 span{position:absolute;top:-2px;right:-2px;min-width:18px;height:18px;padding:0 5px;box-sizing:border-box;border-radius:9px;background:#c32f33;color:#fff;box-shadow:0 0 0 2px #fff;font:600 11px/18px system-ui}
-iframe{bottom:calc(74px + var(--y));width:min(384px,100vw - 8px - var(--x));height:min(640px,100vh - 96px - var(--y));border-radius:16px;box-shadow:0 0 0 1px #1020241f,0 16px 40px #10202433;color-scheme:normal}
+iframe{bottom:calc(74px + var(--y));width:min(24em,100vw - 8px - var(--x));height:min(40em,100vh - 96px - var(--y));border-radius:16px;box-shadow:0 0 0 1px #1020241f,0 16px 40px #10202433;color-scheme:normal}
 div:not(.open) iframe{visibility:hidden;opacity:0}
 .left button,.left iframe,:host(.left) div:not(.right)>*{right:auto;left:var(--x)}.hidden iframe{bottom:var(--y)}
 .phone iframe{inset:0!important;width:100%;height:100dvh;border-radius:0}

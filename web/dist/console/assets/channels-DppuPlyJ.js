@@ -1,0 +1,1 @@
+var e={web:`channelWeb`,email:`email`,whatsapp:`channelWhatsApp`,api:`channelApi`};export{e as t};

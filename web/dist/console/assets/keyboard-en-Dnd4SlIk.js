@@ -1,0 +1,1 @@
+var e={localTerms:{}};export{e as words};

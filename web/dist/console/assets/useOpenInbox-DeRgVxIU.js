@@ -1,0 +1,1 @@
+import{ai as e}from"./first-DnLtJvJm.js";function t(){return e(e=>e.current?e.rows.get(e.current)?.inbox:void 0)}export{t};

@@ -1,1 +1,0 @@
-import{S as e}from"./first-BecQW5uE.js";function t(t,n){return e(`list`,t&&{...t,count_limit:1},{...n,fields:[`rows`]})}export{t};

@@ -1,1 +1,0 @@
-import{Jr as e}from"./first-BecQW5uE.js";var t=[],n=()=>e(e=>e.properties?.teams)??t;export{n as t};

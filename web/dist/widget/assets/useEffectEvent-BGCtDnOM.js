@@ -1,1 +1,0 @@
-import{Z as e}from"./index-BtU-LWt1.js";function t(t){let n=e(t);return n.current=t,()=>n.current()}export{t};
