@@ -9,7 +9,7 @@ import (
 
 // Outgoing configures the connections to other systems.
 type Outgoing struct {
-	Allow   string `yaml:"allow" doc:"Private and special addresses that webhooks, bots, models, channels, panels and the identity provider may have, as addresses or networks separated by spaces or commas, such as 127.0.0.1 10.0.0.0/8; empty: only public ones."`
+	Allow   string `yaml:"allow" doc:"Private and special addresses that webhooks, bots, models, channels, sidebar apps and the identity provider may have, as addresses or networks separated by spaces or commas, such as 127.0.0.1 10.0.0.0/8; empty: only public ones."`
 	Proxy   string `yaml:"proxy" secret:"" doc:"Proxy for all HTTP requests to other systems, such as http://proxy.example.org:3128 or http://USER:PASSWORD@proxy.example.org:3128. It must refuse private addresses itself. Empty: none."`
 	NoProxy string `yaml:"no_proxy" doc:"Hosts that are reached without outgoing.proxy, as domains, addresses or networks separated by spaces or commas, such as corp.example 10.0.0.0/8. Loopback and link-local addresses always are."`
 	CAFile  string `yaml:"ca_file" path:"" doc:"PEM file with certificate authorities that all connections to other systems trust beside the public ones; empty: none."`
