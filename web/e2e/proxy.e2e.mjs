@@ -146,7 +146,7 @@ test(
     await deliver(await service.take());
     await until(async () => (await notes.shown()).length === 1, 'the notification stands');
     const [{ title, body, icon, actions }] = await notes.shown();
-    assert.match(title, /^Anfrage aus Support, \d\d s$/);
+    assert.match(title, /^Anfrage aus Nordlicht Outdoor · Support, \d\d s$/);
     assert.equal(body, `${ANNA.name}: Is the blue one back?`);
     assert.deepEqual(
       actions.map((a) => a.title),
