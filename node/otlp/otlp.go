@@ -45,12 +45,12 @@ func Start(getenv func(string) string, trust *tls.Config, version string, log *s
 	if err != nil {
 		otel.Handle(err) // the valid attributes are used
 	}
-	provider := sdktrace.NewTracerProvider(sdktrace.WithBatcher(out), sdktrace.WithResource(service))
 	seldom := &rate.Sometimes{Interval: time.Minute}
 	failed := func(err error) {
 		seldom.Do(func() { log.Warn("traces cannot be sent to the collector and are dropped", "err", err) })
 	}
 	otel.SetErrorHandler(otel.ErrorHandlerFunc(failed))
+	provider := sdktrace.NewTracerProvider(sdktrace.WithBatcher(reporting{out, failed}), sdktrace.WithResource(service))
 	return exporter{provider.Tracer("parley")}, func() {
 		ctx, cancel := context.WithTimeout(context.Background(), flushWithin)
 		defer cancel()
@@ -58,6 +58,20 @@ func Start(getenv func(string) string, trust *tls.Config, version string, log *s
 			failed(err)
 		}
 	}
+}
+
+// reporting passes the errors of an exporter to its own log. The SDK would pass them to the handler of the process, which belongs to
+// the exporter that was started last.
+type reporting struct {
+	sdktrace.SpanExporter
+	failed func(error)
+}
+
+func (r reporting) ExportSpans(ctx context.Context, spans []sdktrace.ReadOnlySpan) error {
+	if err := r.SpanExporter.ExportSpans(ctx, spans); err != nil {
+		r.failed(err)
+	}
+	return nil
 }
 
 // open reads the variables that the SDK leaves to its caller. It returns nil if they ask for no traces, and does not connect yet.
