@@ -123,12 +123,15 @@ func (r *remote) get(ctx context.Context, address string) ([]byte, error) {
 		if err != nil {
 			return nil, err
 		}
+		if pause > 0 {
+			refused = "" // even a new credential may expire during a pause, which another request can have caused
+		}
 		data, after, err := r.send(ctx, address, credential)
 		switch status, answered := errors.AsType[statusError](err); {
 		case status == http.StatusUnauthorized && r.renew != nil && refused == "":
 			refused = credential
 		case status == http.StatusTooManyRequests && limited < maxLimited:
-			limited, refused = limited+1, "" // a new credential may expire during the pause
+			limited++
 			r.pause(max(after, retryDelay(limited)))
 		case err == nil, errors.Is(err, ErrGone), answered && status < 500, failures+1 == attempts, !answered && !r.reached.Load():
 			return data, err
