@@ -64,8 +64,10 @@ func idle(t *testing.T, entities int) float64 {
 	for i := range entities {
 		all.Add(1)
 		n.Ask(actors.Ask{Target: fakeRef(i), By: sender, Deadline: time.Second, Body: newText("none"), Done: func(actors.Answer) { all.Done() }})
+		if i%20 == 0 {
+			all.Wait() // the runtime keeps a record for each goroutine of its busiest moment, which would be counted
+		}
 		if i%500 == 0 {
-			all.Wait()
 			time.Sleep(2 * time.Second) // their deadlines have passed
 		}
 	}
