@@ -2,6 +2,7 @@ import type { AnswerOf } from '@parley/client';
 import { useMemo, useState } from 'react';
 import { wallTime } from '../format/snooze';
 import { number, tag } from '../i18n';
+import { ticksOf } from '../reports/axis';
 import { t } from './locales';
 
 type Forecast = AnswerOf<'staffing'>;
@@ -9,6 +10,7 @@ type Interval = Forecast['intervals'][number] & { time: string };
 type Scale = Pick<Interval, 'arrivals' | 'agents'>;
 
 const highest = (intervals: readonly Scale[], of: keyof Scale) => Math.max(...intervals.map((i) => i[of]));
+const axisTop = (intervals: readonly Scale[], of: keyof Scale) => ticksOf(highest(intervals, of), 'count').at(-1)!;
 const sum = (intervals: readonly Scale[], of: keyof Scale) => intervals.reduce((all, i) => all + i[of], 0);
 const decimal = (n: number) => number(n, { maximumFractionDigits: 1 });
 
@@ -23,17 +25,17 @@ export function StaffingDays({ forecast: { intervals, zone } }: { forecast: Fore
     }
     return [...all];
   }, [intervals, zone]);
-  const scale = { agents: highest(intervals, 'agents'), arrivals: highest(intervals, 'arrivals') };
+  const scale = { agents: axisTop(intervals, 'agents'), arrivals: axisTop(intervals, 'arrivals') };
   return (
     <>
       <ul className="staffing-keys" aria-hidden="true">
         <li>
           <i className="key-agents" />
-          {t('staffingAgents')} (0–{number(scale.agents)})
+          {t('staffingAgents')}
         </li>
         <li>
           <i className="key-chats" />
-          {t('staffingChats')} (0–{decimal(scale.arrivals)})
+          {t('staffingChats')}
         </li>
       </ul>
       {days.map(([name, ofDay]) => (
@@ -46,7 +48,7 @@ export function StaffingDays({ forecast: { intervals, zone } }: { forecast: Fore
 /** The chart of a day. Its values are in a table that the day's name opens, so the drawing is hidden from screen readers. */
 function Day({ name, intervals, scale }: { name: string; intervals: readonly Interval[]; scale: Scale }) {
   const [open, setOpen] = useState(false);
-  const y = (i: Interval, of: keyof Scale) => 100 - (98 * i[of]) / (scale[of] || 1);
+  const y = (i: Interval, of: keyof Scale) => 100 - (100 * i[of]) / scale[of];
   return (
     <div className="staffing-day">
       <button type="button" className="link" aria-expanded={open} onClick={() => setOpen(!open)}>
@@ -60,6 +62,8 @@ function Day({ name, intervals, scale }: { name: string; intervals: readonly Int
         })}
       </span>
       <div className="staffing-chart" aria-hidden="true" dir="ltr">
+        <Axis top={scale.agents} className="of-agents" />
+        <Axis top={scale.arrivals} className="of-chats" />
         <svg viewBox={`0 0 ${intervals.length} 100`} preserveAspectRatio="none">
           {intervals.map((i, x) => (
             <g key={i.from}>
@@ -71,7 +75,9 @@ function Day({ name, intervals, scale }: { name: string; intervals: readonly Int
           <polyline points={intervals.map((i, x) => `${x + 0.5},${y(i, 'arrivals')}`).join(' ')} />
         </svg>
         {[0, 1, 2, 3].map((quarter) => (
-          <span key={quarter}>{intervals[Math.floor((quarter * intervals.length) / 4)]!.time}</span>
+          <span key={quarter} style={{ gridColumn: quarter + 2 }}>
+            {intervals[Math.floor((quarter * intervals.length) / 4)]!.time}
+          </span>
         ))}
       </div>
       {open && (
@@ -94,6 +100,16 @@ function Day({ name, intervals, scale }: { name: string; intervals: readonly Int
           </tbody>
         </table>
       )}
+    </div>
+  );
+}
+
+/** The highest and the lowest value of a scale, beside the chart. */
+function Axis({ top, className }: { top: number; className: string }) {
+  return (
+    <div className={`staffing-axis num ${className}`}>
+      <span>{number(top)}</span>
+      <span>{number(0)}</span>
     </div>
   );
 }
