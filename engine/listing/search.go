@@ -8,7 +8,17 @@ import (
 
 // CloneFor returns the same search for other shards.
 func (x *Search) CloneFor(shards []uint32) *Search {
-	return &Search{Viewer: x.Viewer, Clauses: x.Clauses, Excluded: x.Excluded, Since: x.Since, Until: x.Until, After: x.After, Limit: x.Limit, Shards: shards}
+	return &Search{Viewer: x.Viewer, Clauses: x.Clauses, Excluded: x.Excluded, Since: x.Since, Until: x.Until, After: x.After, Limit: x.Limit, Shards: shards,
+		Inboxes: x.Inboxes, ExcludedInboxes: x.ExcludedInboxes}
+}
+
+// ByInbox reports whether the search leaves out some inboxes.
+func (x *Search) ByInbox() bool { return len(x.Inboxes)+len(x.ExcludedInboxes) > 0 }
+
+// Covers reports whether the search includes the conversations of an inbox.
+func (x *Search) Covers(inbox []byte) bool {
+	same := func(other []byte) bool { return bytes.Equal(inbox, other) }
+	return (len(x.Inboxes) == 0 || slices.ContainsFunc(x.Inboxes, same)) && !slices.ContainsFunc(x.ExcludedInboxes, same)
 }
 
 // MergeFound combines the pages of several nodes into one of at most limit hits. A conversation that two nodes know, because its

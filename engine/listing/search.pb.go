@@ -25,17 +25,19 @@ const (
 
 // Search selects conversations by what was written in them. All clauses must match.
 type Search struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Viewer        []byte                 `protobuf:"bytes,1,opt,name=viewer,proto3" json:"viewer,omitempty"` // the agent who searches, and who finds what they may read
-	Clauses       []*Clause              `protobuf:"bytes,2,rep,name=clauses,proto3" json:"clauses,omitempty"`
-	Since         int64                  `protobuf:"varint,3,opt,name=since,proto3" json:"since,omitempty"` // last message then or later, unix ms
-	Until         int64                  `protobuf:"varint,4,opt,name=until,proto3" json:"until,omitempty"` // started before; 0 = no limit
-	After         *Position              `protobuf:"bytes,5,opt,name=after,proto3" json:"after,omitempty"`  // of the last hit of the page before
-	Limit         uint32                 `protobuf:"varint,6,opt,name=limit,proto3" json:"limit,omitempty"`
-	Shards        []uint32               `protobuf:"varint,7,rep,packed,name=shards,proto3" json:"shards,omitempty"` // only the conversations of these
-	Excluded      []*Clause              `protobuf:"bytes,8,rep,name=excluded,proto3" json:"excluded,omitempty"`     // none of them may match; nodes of cluster version 3 ignore them
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	state           protoimpl.MessageState `protogen:"open.v1"`
+	Viewer          []byte                 `protobuf:"bytes,1,opt,name=viewer,proto3" json:"viewer,omitempty"` // the agent who searches, and who finds what they may read
+	Clauses         []*Clause              `protobuf:"bytes,2,rep,name=clauses,proto3" json:"clauses,omitempty"`
+	Since           int64                  `protobuf:"varint,3,opt,name=since,proto3" json:"since,omitempty"` // last message then or later, unix ms
+	Until           int64                  `protobuf:"varint,4,opt,name=until,proto3" json:"until,omitempty"` // started before; 0 = no limit
+	After           *Position              `protobuf:"bytes,5,opt,name=after,proto3" json:"after,omitempty"`  // of the last hit of the page before
+	Limit           uint32                 `protobuf:"varint,6,opt,name=limit,proto3" json:"limit,omitempty"`
+	Shards          []uint32               `protobuf:"varint,7,rep,packed,name=shards,proto3" json:"shards,omitempty"`                                   // only the conversations of these
+	Excluded        []*Clause              `protobuf:"bytes,8,rep,name=excluded,proto3" json:"excluded,omitempty"`                                       // none of them may match; nodes of cluster version 3 ignore them
+	Inboxes         [][]byte               `protobuf:"bytes,9,rep,name=inboxes,proto3" json:"inboxes,omitempty"`                                         // only the conversations of these; empty = of all; since cluster version 5
+	ExcludedInboxes [][]byte               `protobuf:"bytes,10,rep,name=excluded_inboxes,json=excludedInboxes,proto3" json:"excluded_inboxes,omitempty"` // since cluster version 5
+	unknownFields   protoimpl.UnknownFields
+	sizeCache       protoimpl.SizeCache
 }
 
 func (x *Search) Reset() {
@@ -120,6 +122,20 @@ func (x *Search) GetShards() []uint32 {
 func (x *Search) GetExcluded() []*Clause {
 	if x != nil {
 		return x.Excluded
+	}
+	return nil
+}
+
+func (x *Search) GetInboxes() [][]byte {
+	if x != nil {
+		return x.Inboxes
+	}
+	return nil
+}
+
+func (x *Search) GetExcludedInboxes() [][]byte {
+	if x != nil {
+		return x.ExcludedInboxes
 	}
 	return nil
 }
@@ -439,7 +455,7 @@ var File_engine_listing_search_proto protoreflect.FileDescriptor
 
 const file_engine_listing_search_proto_rawDesc = "" +
 	"\n" +
-	"\x1bengine/listing/search.proto\x12\x0eparley.listing\x1a\x1cengine/listing/listing.proto\x1a\x1aengine/msg/conv/conv.proto\x1a engine/sensitive/sensitive.proto\"\x90\x02\n" +
+	"\x1bengine/listing/search.proto\x12\x0eparley.listing\x1a\x1cengine/listing/listing.proto\x1a\x1aengine/msg/conv/conv.proto\x1a engine/sensitive/sensitive.proto\"\xd5\x02\n" +
 	"\x06Search\x12\x16\n" +
 	"\x06viewer\x18\x01 \x01(\fR\x06viewer\x120\n" +
 	"\aclauses\x18\x02 \x03(\v2\x16.parley.listing.ClauseR\aclauses\x12\x14\n" +
@@ -448,7 +464,10 @@ const file_engine_listing_search_proto_rawDesc = "" +
 	"\x05after\x18\x05 \x01(\v2\x18.parley.listing.PositionR\x05after\x12\x14\n" +
 	"\x05limit\x18\x06 \x01(\rR\x05limit\x12\x16\n" +
 	"\x06shards\x18\a \x03(\rR\x06shards\x122\n" +
-	"\bexcluded\x18\b \x03(\v2\x16.parley.listing.ClauseR\bexcluded\"\xb2\x02\n" +
+	"\bexcluded\x18\b \x03(\v2\x16.parley.listing.ClauseR\bexcluded\x12\x18\n" +
+	"\ainboxes\x18\t \x03(\fR\ainboxes\x12)\n" +
+	"\x10excluded_inboxes\x18\n" +
+	" \x03(\fR\x0fexcludedInboxes\"\xb2\x02\n" +
 	"\x06Clause\x12\x18\n" +
 	"\x04text\x18\x01 \x01(\tB\x04\x80\xb5\x18\x02R\x04text\x12\x14\n" +
 	"\x05begun\x18\x02 \x01(\bR\x05begun\x12\x14\n" +

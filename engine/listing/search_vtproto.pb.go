@@ -50,6 +50,24 @@ func (m *Search) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 		i -= len(m.unknownFields)
 		copy(dAtA[i:], m.unknownFields)
 	}
+	if len(m.ExcludedInboxes) > 0 {
+		for iNdEx := len(m.ExcludedInboxes) - 1; iNdEx >= 0; iNdEx-- {
+			i -= len(m.ExcludedInboxes[iNdEx])
+			copy(dAtA[i:], m.ExcludedInboxes[iNdEx])
+			i = protohelpers.EncodeVarint(dAtA, i, uint64(len(m.ExcludedInboxes[iNdEx])))
+			i--
+			dAtA[i] = 0x52
+		}
+	}
+	if len(m.Inboxes) > 0 {
+		for iNdEx := len(m.Inboxes) - 1; iNdEx >= 0; iNdEx-- {
+			i -= len(m.Inboxes[iNdEx])
+			copy(dAtA[i:], m.Inboxes[iNdEx])
+			i = protohelpers.EncodeVarint(dAtA, i, uint64(len(m.Inboxes[iNdEx])))
+			i--
+			dAtA[i] = 0x4a
+		}
+	}
 	if len(m.Excluded) > 0 {
 		for iNdEx := len(m.Excluded) - 1; iNdEx >= 0; iNdEx-- {
 			size, err := m.Excluded[iNdEx].MarshalToSizedBufferVT(dAtA[:i])
@@ -520,6 +538,18 @@ func (m *Search) SizeVT() (n int) {
 			n += 1 + l + protohelpers.SizeOfVarint(uint64(l))
 		}
 	}
+	if len(m.Inboxes) > 0 {
+		for _, b := range m.Inboxes {
+			l = len(b)
+			n += 1 + l + protohelpers.SizeOfVarint(uint64(l))
+		}
+	}
+	if len(m.ExcludedInboxes) > 0 {
+		for _, b := range m.ExcludedInboxes {
+			l = len(b)
+			n += 1 + l + protohelpers.SizeOfVarint(uint64(l))
+		}
+	}
 	n += len(m.unknownFields)
 	return n
 }
@@ -965,6 +995,70 @@ func (m *Search) UnmarshalVT(dAtA []byte) error {
 			if err := m.Excluded[len(m.Excluded)-1].UnmarshalVT(dAtA[iNdEx:postIndex]); err != nil {
 				return err
 			}
+			iNdEx = postIndex
+		case 9:
+			if wireType != 2 {
+				return fmt.Errorf("proto: wrong wireType = %d for field Inboxes", wireType)
+			}
+			var byteLen int
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				byteLen |= int(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+			if byteLen < 0 {
+				return protohelpers.ErrInvalidLength
+			}
+			postIndex := iNdEx + byteLen
+			if postIndex < 0 {
+				return protohelpers.ErrInvalidLength
+			}
+			if postIndex > l {
+				return io.ErrUnexpectedEOF
+			}
+			m.Inboxes = append(m.Inboxes, make([]byte, postIndex-iNdEx))
+			copy(m.Inboxes[len(m.Inboxes)-1], dAtA[iNdEx:postIndex])
+			iNdEx = postIndex
+		case 10:
+			if wireType != 2 {
+				return fmt.Errorf("proto: wrong wireType = %d for field ExcludedInboxes", wireType)
+			}
+			var byteLen int
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				byteLen |= int(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+			if byteLen < 0 {
+				return protohelpers.ErrInvalidLength
+			}
+			postIndex := iNdEx + byteLen
+			if postIndex < 0 {
+				return protohelpers.ErrInvalidLength
+			}
+			if postIndex > l {
+				return io.ErrUnexpectedEOF
+			}
+			m.ExcludedInboxes = append(m.ExcludedInboxes, make([]byte, postIndex-iNdEx))
+			copy(m.ExcludedInboxes[len(m.ExcludedInboxes)-1], dAtA[iNdEx:postIndex])
 			iNdEx = postIndex
 		default:
 			iNdEx = preIndex

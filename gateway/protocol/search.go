@@ -2,7 +2,7 @@ package protocol
 
 // Search finds conversations by their text.
 type Search struct {
-	Query string `json:"query" doc:"words, all of which must be found, phrases in quotes, -word for what must not be found, and filters: from:, queue:, status:, label:, is:ticket, before:2026-11-01 and after:; at most 500 characters"`
+	Query string `json:"query" doc:"words, all of which must be found, phrases in quotes, -word for what must not be found, and filters: from:, queue:, inbox:, status:, label:, is:ticket, before:2026-11-01 and after:; at most 500 characters"`
 	After string `json:"after,omitempty" doc:"next of the previous page"`
 	Limit int    `json:"limit,omitempty" doc:"1 to 100; default 50"`
 }

@@ -6,29 +6,47 @@ import (
 	"parley/engine/centre"
 	"parley/engine/conversation"
 	"parley/engine/id"
+	"parley/engine/listing"
 )
 
-// access says which documents a viewer may read. It is made once for a search, because each segment has the scopes of most agents.
+// access says which documents a search may find. It is made once for a search, because each segment has the scopes of most agents.
 type access struct {
-	viewer   id.ID
+	search   *listing.Search
 	config   *centre.Config
 	tookPart lookup
-	// scopes finds the documents that the viewer sees by their scope. If hidden is set, it finds the others, because that takes fewer lookups.
-	scopes []lookup
-	hidden bool
+	seen     selection // by the viewer
+	inboxes  selection // of the search
 }
 
-func newAccess(viewer id.ID, config *centre.Config) *access {
-	return &access{viewer: viewer, config: config, tookPart: lookup{field: fieldTraits, term: trait(traitReader, viewer[:]...)}}
+// selection finds the documents of some scopes. If inverse is set, its lookups find the others, because that takes fewer of them.
+type selection struct {
+	lookups []lookup
+	inverse bool
+}
+
+func newAccess(search *listing.Search, config *centre.Config) *access {
+	return &access{search: search, config: config, tookPart: lookup{field: fieldTraits, term: trait(traitReader, padded(search.Viewer)...)}}
 }
 
 func (a *access) sees(scope string) bool {
-	return conversation.SeenBy(scopeView(scope), a.config, a.viewer)
+	return conversation.SeenBy(scopeView(scope), a.config, id.FromBytes(a.search.Viewer))
 }
 
-// decide sets the lookups for an index that has the given scopes. A queue whose scopes are all seen, or all hidden, takes one lookup.
+func (a *access) covers(scope string) bool {
+	return !a.search.ByInbox() || a.search.Covers(scopeView(scope).Inbox)
+}
+
+// decide sets the lookups for an index that has the given scopes.
 func (a *access) decide(scopes []string) {
-	type queue struct{ seen, hidden []string }
+	a.seen, a.inboxes = selectScopes(scopes, a.sees), selection{inverse: true}
+	if a.search.ByInbox() {
+		a.inboxes = selectScopes(scopes, a.covers)
+	}
+}
+
+// selectScopes selects the scopes for which wanted is true. A queue whose scopes are all wanted, or none, takes one lookup.
+func selectScopes(scopes []string, wanted func(scope string) bool) selection {
+	type queue struct{ in, out []string }
 	queues := map[string]*queue{}
 	for _, s := range scopes {
 		q := queues[queueOfScope(s)]
@@ -36,10 +54,10 @@ func (a *access) decide(scopes []string) {
 			q = &queue{}
 			queues[queueOfScope(s)] = q
 		}
-		if a.sees(s) {
-			q.seen = append(q.seen, s)
+		if wanted(s) {
+			q.in = append(q.in, s)
 		} else {
-			q.hidden = append(q.hidden, s)
+			q.out = append(q.out, s)
 		}
 	}
 	add := func(to []lookup, queue string, some, others []string) []lookup {
@@ -51,23 +69,24 @@ func (a *access) decide(scopes []string) {
 		}
 		return to
 	}
-	var seen, hidden []lookup
+	var in, out []lookup
 	for name, q := range queues {
-		seen, hidden = add(seen, name, q.seen, q.hidden), add(hidden, name, q.hidden, q.seen)
+		in, out = add(in, name, q.in, q.out), add(out, name, q.out, q.in)
 	}
-	if a.scopes, a.hidden = seen, len(hidden) < len(seen); a.hidden {
-		a.scopes = hidden
+	if len(out) < len(in) {
+		return selection{lookups: out, inverse: true}
 	}
+	return selection{lookups: in}
 }
 
-// keepReadable removes the documents that the viewer neither sees by their scope nor took part in.
-func (m *matcher) keepReadable(a *access, docs *roaring.Bitmap) {
-	byScope, tookPart := m.union(a.scopes...), m.union(a.tookPart)
-	if a.hidden {
-		byScope.AndNot(tookPart)
+// keepSelected removes the documents that are not in a selection, unless one of the exceptions finds them.
+func (m *matcher) keepSelected(s selection, docs *roaring.Bitmap, exceptions ...lookup) {
+	byScope, excepted := m.union(s.lookups...), m.union(exceptions...)
+	if s.inverse {
+		byScope.AndNot(excepted)
 		docs.AndNot(byScope)
 	} else {
-		byScope.Or(tookPart)
+		byScope.Or(excepted)
 		docs.And(byScope)
 	}
 }

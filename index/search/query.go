@@ -156,12 +156,12 @@ func (x *Index) progress(shards []uint32, found *listing.Found) {
 
 // scan collects the documents that match, in the overlay and in all segments. It stops without an error when ctx ends.
 func (x *Index) scan(ctx context.Context, p *plan, fresh *overlay, config *centre.Config, top *page) error {
-	may, seen := newAccess(id.FromBytes(top.search.Viewer), config), map[string]bool{}
+	may, seen := newAccess(top.search, config), map[string]bool{}
 	for _, r := range fresh.documents {
 		if _, known := seen[r.scope]; !known {
 			seen[r.scope] = may.sees(r.scope)
 		}
-		if top.selects(&r.record) && (seen[r.scope] || r.has(may.tookPart)) && p.matches(r.has, nil) {
+		if top.selects(&r.record) && (seen[r.scope] || r.has(may.tookPart)) && may.covers(r.scope) && p.matches(r.has, nil) {
 			top.total++
 			top.offer(&r.record)
 		}
@@ -190,7 +190,8 @@ func (m *matcher) scan(p *plan, may *access, fresh *overlay, top *page) {
 	if found.IsEmpty() {
 		return
 	}
-	m.keepReadable(may, found)
+	m.keepSelected(may.seen, found, may.tookPart)
+	m.keepSelected(may.inboxes, found)
 	for _, shard := range m.segment.shards {
 		if !top.shards[shard] {
 			m.add(fieldTraits, []byte(shardTrait(shard)))

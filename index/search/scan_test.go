@@ -39,6 +39,7 @@ func TestScanFindsWhatALookAtEverythingFinds(t *testing.T) {
 	}
 	defer func() { _ = x.Close() }()
 	all, shardOf := make([]*dialogue, count), func(n int) uint16 { return uint16(1 + n%3) }
+	inboxes := [][]byte{id.ID{15: 1}.Bytes(), id.ID{15: 2}.Bytes(), nil}
 	write := func(from, to int) {
 		batch := index.NewBatch()
 		for n := from; n < to; n++ {
@@ -49,6 +50,7 @@ func TestScanFindsWhatALookAtEverythingFinds(t *testing.T) {
 			if q := dice.IntN(queues + 1); q < queues {
 				d.view.Queue = queue(q).Bytes()
 			}
+			d.view.Inbox = inboxes[dice.IntN(2)*dice.IntN(3)]
 			if dice.IntN(50) == 0 {
 				d.view.DeletedAt = 1
 			}
@@ -66,6 +68,7 @@ func TestScanFindsWhatALookAtEverythingFinds(t *testing.T) {
 		some := func(name string) *dialogue { return all[rapid.IntRange(0, count-1).Draw(t, name)] }
 		viewer, word := agent(rapid.IntRange(0, agents-1).Draw(t, "viewer")), rapid.SampledFrom([]string{"", "hel", "help"}).Draw(t, "word")
 		q := &listing.Search{Viewer: viewer.Bytes(), Clauses: []*listing.Clause{{Text: word, Begun: true}}}
+		q.Inboxes, q.ExcludedInboxes = inboxes[:rapid.IntRange(0, 2).Draw(t, "inboxes")], inboxes[1:rapid.IntRange(1, 2).Draw(t, "excluded")]
 		if rapid.Bool().Draw(t, "has since") {
 			q.Since = some("since").active()
 		}
@@ -88,7 +91,7 @@ func TestScanFindsWhatALookAtEverythingFinds(t *testing.T) {
 		total := 0
 		for n, d := range all {
 			r := record{id: id.FromBytes(d.view.Id), started: d.view.StartedAt, active: d.active(), shard: shardOf(n)}
-			if n < len(fresh.ids) || !d.findable() || !top.selects(&r) || !strings.Contains(d.messages[0].text, word) ||
+			if n < len(fresh.ids) || !d.findable() || !top.selects(&r) || !q.Covers(d.view.Inbox) || !strings.Contains(d.messages[0].text, word) ||
 				d.readers[0] != viewer && !conversation.SeenBy(d.view, config, viewer) {
 				continue
 			}

@@ -11,6 +11,7 @@ import (
 	"unicode/utf8"
 
 	"parley/engine/centre"
+	"parley/engine/entity"
 	"parley/engine/id"
 	"parley/engine/listing"
 	"parley/engine/msg/conv"
@@ -43,6 +44,9 @@ func search(ctx context.Context, x *service.Exec, b *protocol.Search) (*protocol
 	p := queryParser{query: q, config: c, zone: zone.OrUTC(c.Settings.GetZone())}
 	if err := p.parse(b.Query); err != nil {
 		return nil, err
+	}
+	if q.ByInbox() && x.Backend.ClusterVersion() < 5 { // older nodes would ignore the filter
+		return nil, service.Fault(entity.ErrClusterVersion)
 	}
 	found, partial := index.Search.Ask(ctx, x.Backend, q)
 	ok := &protocol.SearchOK{Hits: []protocol.Hit{}, Total: int(found.Total), AtMost: found.AtMost, Partial: partial, Behind: found.Behind, Missing: int(found.Missing)}
@@ -97,7 +101,7 @@ func (p *queryParser) parse(text string) *protocol.Error {
 	switch clauses := len(p.query.Clauses) + len(p.query.Excluded); {
 	case clauses > maxClauses:
 		return wrongQuery("too_many", "", "A search may have at most %d words and filters.", maxClauses)
-	case clauses == 0 && p.query.Since == 0 && p.query.Until == 0:
+	case clauses == 0 && p.query.Since == 0 && p.query.Until == 0 && !p.query.ByInbox():
 		return wrongQuery("nothing", "", "Type a word, a number, or a filter such as queue:sales.")
 	}
 	return nil
@@ -110,7 +114,7 @@ type term struct {
 	quoted, excluded bool
 }
 
-var filters = []string{"from", "queue", "status", "label", "is", "before", "after"}
+var filters = []string{"from", "queue", "inbox", "status", "label", "is", "before", "after"}
 
 // quotes are the quotation marks that keyboards and word processors write. Any of them ends what any other has begun.
 const quotes = `"“”„«»`
@@ -141,8 +145,11 @@ func (p *queryParser) add(t term) *protocol.Error {
 		return nil
 	}
 	t.begun = t.begun && !t.excluded // or -re would hide every refund and return while -red is typed
-	if t.filter == "before" || t.filter == "after" {
+	switch t.filter {
+	case "before", "after":
 		return p.limitDays(t)
+	case "inbox":
+		return p.limitInboxes(t)
 	}
 	c, err := p.clause(t)
 	switch {
@@ -237,6 +244,20 @@ func kindClause(name string) (*listing.Clause, *protocol.Error) {
 		return nil, wrongQuery("no_kind", name, "After is: comes ticket or live, not %q.", name)
 	}
 	return &listing.Clause{Kind: &kind}, nil
+}
+
+// limitInboxes applies the filter inbox. A conversation has one inbox, so several of these filters find those of any of them.
+func (p *queryParser) limitInboxes(t term) *protocol.Error {
+	ids := idsNamed(p.config.Inboxes, term{value: t.value})
+	switch {
+	case len(ids) == 0:
+		return wrongQuery("no_inbox", t.value, "There is no inbox with the name %q.", t.value)
+	case t.excluded:
+		p.query.ExcludedInboxes = append(p.query.ExcludedInboxes, ids...)
+	default:
+		p.query.Inboxes = append(p.query.Inboxes, ids...)
+	}
+	return nil
 }
 
 // limitDays applies the filter before or after. Neither can be excluded.

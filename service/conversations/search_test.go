@@ -162,7 +162,7 @@ func TestSearchSaysWhatIsWrong(t *testing.T) {
 	Run(t, func(t *testing.T, r *Centre) {
 		for query, cause := range map[string]string{
 			strings.Repeat("a", 10_000): "at most 500 characters", strings.Repeat("a ", 30): "at most 20 words", `""""`: "Type a word", "": "Type a word", ".*": "Type a word",
-			"queue:xyz": "no queue with the name \"xyz\"", "label:xyz": "no label", "status:xyz": "waiting, open", "is:note": "ticket or live", "before:tomorrow": "2026-11-01", "-after:2026-11-01": "not a date",
+			"queue:xyz": "no queue with the name \"xyz\"", "inbox:xyz": "no inbox", "label:xyz": "no label", "status:xyz": "waiting, open", "is:note": "ticket or live", "before:tomorrow": "2026-11-01", "-after:2026-11-01": "not a date",
 		} {
 			if a := r.As(service.Agent).Call("search", protocol.Search{Query: query}); a.Code() != protocol.Invalid || !strings.Contains(strings.ReplaceAll(string(a.Body), `\"`, `"`), cause) {
 				t.Errorf("%.20q: %s", query, a.Body)
@@ -218,6 +218,25 @@ func TestSearchShowsWhatMayBeRead(t *testing.T) {
 		r.Pass(indexed)
 		check("erased", r.As(service.Supervisor), "hello", 0)
 		check("erased", r.As(service.Supervisor), "after:1999-01-01", 0)
+	})
+}
+
+// The filter by inbox gives the same results before and after the conversations are written to the index.
+func TestSearchByInbox(t *testing.T) {
+	Run(t, func(t *testing.T, r *Centre) {
+		admin := r.As(service.Administrator)
+		outlet := protocol.InboxConfig{ID: id.Format(id.Inbox, id.ID{15: 77}), Name: "Outlet", Style: "messaging", Queue: id.Format(id.Queue, gatewaytest.Queue), Anonymous: true}
+		Do[protocol.VersionOK](admin, "put_inbox", protocol.PutInbox{InboxConfig: outlet})
+		inOutlet := Do[protocol.StartOK](r.VisitorOf(outlet.ID, 98), "start", protocol.Start{Text: "Zelt"}).Conv
+		inShop := Do[protocol.StartOK](r.VisitorOf(id.Format(id.Inbox, gatewaytest.Inbox), 99), "start", protocol.Start{Text: "Zelt"}).Conv
+		for _, wait := range []time.Duration{time.Second, indexed} {
+			r.Pass(wait)
+			for query, want := range map[string]string{"inbox:outlet": inOutlet, "zelt inbox:out": inOutlet, "zelt -inbox:outlet": inShop} {
+				if found := Do[protocol.SearchOK](admin, "search", protocol.Search{Query: query}); found.Total != 1 || found.Hits[0].Conv != want {
+					t.Errorf("after %v, %s finds %+v, want %s", wait, query, found, want)
+				}
+			}
+		}
 	})
 }
 

@@ -12579,7 +12579,7 @@ export interface components {
              * @description 1 to 100; default 50
              */
             limit?: number;
-            /** @description words, all of which must be found, phrases in quotes, -word for what must not be found, and filters: from:, queue:, status:, label:, is:ticket, before:2026-11-01 and after:; at most 500 characters */
+            /** @description words, all of which must be found, phrases in quotes, -word for what must not be found, and filters: from:, queue:, inbox:, status:, label:, is:ticket, before:2026-11-01 and after:; at most 500 characters */
             query: string;
         };
         SearchOK: {

@@ -13,6 +13,7 @@ import { dateOf, plus } from '../../reports/report';
 import { useLiveState, useNow, useZone } from '../../session/context';
 import { refusal } from '../../session/errorText';
 import { useAgents } from '../../session/useAgents';
+import { useInboxes } from '../../session/useInboxes';
 import { Strips } from '../../shell/Strips';
 import { Avatar } from '../../ui/Avatar';
 import { Icon } from '../../ui/Icon';
@@ -30,6 +31,7 @@ import './search.css';
 const MEANS: Record<Filter, Key> = {
   from: 'filterFrom',
   queue: 'filterQueue',
+  inbox: 'filterInbox',
   label: 'filterLabel',
   status: 'filterStatus',
   is: 'filterIs',
@@ -43,6 +45,7 @@ const WRONG: Partial<Record<string, Key>> = {
   too_many: 'queryTooMany',
   nothing: 'queryNothing',
   no_queue: 'queryNoQueue',
+  no_inbox: 'queryNoInbox',
   no_label: 'queryNoLabel',
   no_status: 'queryNoStatus',
   no_kind: 'queryNoKind',
@@ -205,18 +208,26 @@ function Summary({ found, again }: { found: Found; again: () => void }) {
   );
 }
 
+/** Returns the filters that are offered. A centre with one inbox needs none for it. */
+function useFilters(): readonly Filter[] {
+  return useInboxes().length > 0 ? FILTERS : FILTERS.filter((filter) => filter !== 'inbox');
+}
+
 /** Below the field: the filters, or the values of the one that is being typed. */
 function Filters({ text, set }: { text: string; set: (text: string) => void }) {
   const centre = useLiveState((s) => s.centre);
   const from = /from:"?([^"]{1,200})$/i.exec(text)?.[1];
   const { agents } = useAgents(from ? { text: from } : null);
   const { labels } = useProperties();
+  const inboxes = useInboxes();
+  const filters = useFilters();
   const today = dateOf(useNow(60_000), useZone());
   const names = (of: readonly { name: string }[] = []) => of.map(({ name }) => name);
   const days = [0, 7, 30].map((n) => plus(today, -n));
   const typed = valuesFor(text, {
     from: names(agents),
     queue: names(centre?.queues),
+    inbox: names(inboxes),
     label: names(labels),
     status: ['bot', 'waiting', 'open', 'pending', 'on_hold', 'snoozed', 'resolved', 'closed'],
     is: ['ticket', 'live'],
@@ -234,7 +245,7 @@ function Filters({ text, set }: { text: string; set: (text: string) => void }) {
         <span className="meta">{t(MEANS[typed.filter])}</span>
       </>
     );
-  return FILTERS.map((filter) => (
+  return filters.map((filter) => (
     <button
       key={filter}
       type="button"
@@ -249,11 +260,12 @@ function Filters({ text, set }: { text: string; set: (text: string) => void }) {
 
 /** Before anything was typed: what can be found, and what each filter means. */
 function Help({ add }: { add: (filter: Filter) => void }) {
+  const filters = useFilters();
   return (
     <div className="finding">
       <p>{t('searchMeans')}</p>
       <dl>
-        {FILTERS.map((filter) => (
+        {filters.map((filter) => (
           <Fragment key={filter}>
             <dt>
               <button type="button" className="chip" onClick={() => add(filter)}>

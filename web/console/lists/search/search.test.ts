@@ -74,6 +74,7 @@ describe('filters', () => {
   const values: Record<Filter, string[]> = {
     from: ['Anna Berg', 'Jonas'],
     queue: ['Sales', 'Support DE'],
+    inbox: [],
     label: [],
     status: ['open'],
     is: ['ticket', 'live'],

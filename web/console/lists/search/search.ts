@@ -82,7 +82,7 @@ export function atMatches({ snippet, marks = [] }: Pick<Hit, 'snippet' | 'marks'
 }
 
 /** The filters that a query can have (service/conversations/search.go). */
-export const FILTERS = ['from', 'queue', 'label', 'status', 'is', 'before', 'after'] as const;
+export const FILTERS = ['from', 'queue', 'inbox', 'label', 'status', 'is', 'before', 'after'] as const;
 export type Filter = (typeof FILTERS)[number];
 
 export const EXAMPLE = 'from:anna queue:sales before:2026-11-01 refund';
