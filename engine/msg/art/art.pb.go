@@ -22,14 +22,65 @@ const (
 	_ = protoimpl.EnforceVersion(protoimpl.MaxVersion - 20)
 )
 
+// Visibility says who reads an article. Whoever may read one visibility may also read those before it.
+type Visibility int32
+
+const (
+	Visibility_PUBLISHED Visibility = 0 // customers, bots and agents
+	Visibility_INTERNAL  Visibility = 1 // agents
+	Visibility_DRAFT     Visibility = 2 // those who edit articles
+)
+
+// Enum value maps for Visibility.
+var (
+	Visibility_name = map[int32]string{
+		0: "PUBLISHED",
+		1: "INTERNAL",
+		2: "DRAFT",
+	}
+	Visibility_value = map[string]int32{
+		"PUBLISHED": 0,
+		"INTERNAL":  1,
+		"DRAFT":     2,
+	}
+)
+
+func (x Visibility) Enum() *Visibility {
+	p := new(Visibility)
+	*p = x
+	return p
+}
+
+func (x Visibility) String() string {
+	return protoimpl.X.EnumStringOf(x.Descriptor(), protoreflect.EnumNumber(x))
+}
+
+func (Visibility) Descriptor() protoreflect.EnumDescriptor {
+	return file_engine_msg_art_art_proto_enumTypes[0].Descriptor()
+}
+
+func (Visibility) Type() protoreflect.EnumType {
+	return &file_engine_msg_art_art_proto_enumTypes[0]
+}
+
+func (x Visibility) Number() protoreflect.EnumNumber {
+	return protoreflect.EnumNumber(x)
+}
+
+// Deprecated: Use Visibility.Descriptor instead.
+func (Visibility) EnumDescriptor() ([]byte, []int) {
+	return file_engine_msg_art_art_proto_rawDescGZIP(), []int{0}
+}
+
 // Article is a text of the knowledge base.
 type Article struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Id            []byte                 `protobuf:"bytes,1,opt,name=id,proto3" json:"id,omitempty"`
-	Title         string                 `protobuf:"bytes,2,opt,name=title,proto3" json:"title,omitempty"`       // 1 to 200 code points
-	Text          string                 `protobuf:"bytes,3,opt,name=text,proto3" json:"text,omitempty"`         // 1 to 20,000 code points, in the Markdown subset of messages
-	Language      string                 `protobuf:"bytes,4,opt,name=language,proto3" json:"language,omitempty"` // BCP 47; empty = any
-	Inbox         []byte                 `protobuf:"bytes,5,opt,name=inbox,proto3" json:"inbox,omitempty"`       // whose customers it is for; none = all
+	Title         string                 `protobuf:"bytes,2,opt,name=title,proto3" json:"title,omitempty"`                                       // 1 to 200 code points
+	Text          string                 `protobuf:"bytes,3,opt,name=text,proto3" json:"text,omitempty"`                                         // 1 to 20,000 code points, in the Markdown subset of messages
+	Language      string                 `protobuf:"bytes,4,opt,name=language,proto3" json:"language,omitempty"`                                 // BCP 47; empty = any
+	Inbox         []byte                 `protobuf:"bytes,5,opt,name=inbox,proto3" json:"inbox,omitempty"`                                       // whose customers it is for; none = all
+	Visibility    Visibility             `protobuf:"varint,6,opt,name=visibility,proto3,enum=parley.art.Visibility" json:"visibility,omitempty"` // since cluster version 5
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -97,6 +148,13 @@ func (x *Article) GetInbox() []byte {
 		return x.Inbox
 	}
 	return nil
+}
+
+func (x *Article) GetVisibility() Visibility {
+	if x != nil {
+		return x.Visibility
+	}
+	return Visibility_PUBLISHED
 }
 
 type Command struct {
@@ -579,9 +637,11 @@ func (x *Impression) GetCount() uint64 {
 // Find searches articles for agents, in the order of their titles.
 type Find struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
-	Query         string                 `protobuf:"bytes,1,opt,name=query,proto3" json:"query,omitempty"`  // words in the title or the text; empty = all
-	After         []byte                 `protobuf:"bytes,2,opt,name=after,proto3" json:"after,omitempty"`  // folded title of the last article that is known, and its id
-	Limit         uint32                 `protobuf:"varint,3,opt,name=limit,proto3" json:"limit,omitempty"` // at most 200
+	Query         string                 `protobuf:"bytes,1,opt,name=query,proto3" json:"query,omitempty"`                                       // words in the title or the text; empty = all
+	After         []byte                 `protobuf:"bytes,2,opt,name=after,proto3" json:"after,omitempty"`                                       // folded title of the last article that is known, and its id
+	Limit         uint32                 `protobuf:"varint,3,opt,name=limit,proto3" json:"limit,omitempty"`                                      // at most 200
+	UpTo          Visibility             `protobuf:"varint,4,opt,name=up_to,json=upTo,proto3,enum=parley.art.Visibility" json:"up_to,omitempty"` // what the reader may see; nodes of cluster version 4 ignore it
+	Inbox         []byte                 `protobuf:"bytes,5,opt,name=inbox,proto3" json:"inbox,omitempty"`                                       // only the articles for it; none = all; nodes of cluster version 4 ignore it
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -637,13 +697,28 @@ func (x *Find) GetLimit() uint32 {
 	return 0
 }
 
+func (x *Find) GetUpTo() Visibility {
+	if x != nil {
+		return x.UpTo
+	}
+	return Visibility_PUBLISHED
+}
+
+func (x *Find) GetInbox() []byte {
+	if x != nil {
+		return x.Inbox
+	}
+	return nil
+}
+
 // Suggest searches articles that may answer a question.
 type Suggest struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Text          string                 `protobuf:"bytes,1,opt,name=text,proto3" json:"text,omitempty"`
 	Inbox         []byte                 `protobuf:"bytes,2,opt,name=inbox,proto3" json:"inbox,omitempty"`
-	Language      string                 `protobuf:"bytes,3,opt,name=language,proto3" json:"language,omitempty"` // of the customer
-	Broad         bool                   `protobuf:"varint,1060,opt,name=broad,proto3" json:"broad,omitempty"`   // for a model, which judges the articles itself: weaker matches count too
+	Language      string                 `protobuf:"bytes,3,opt,name=language,proto3" json:"language,omitempty"`                                 // of the customer
+	Broad         bool                   `protobuf:"varint,1060,opt,name=broad,proto3" json:"broad,omitempty"`                                   // for a model, which judges the articles itself: weaker matches count too
+	UpTo          Visibility             `protobuf:"varint,4,opt,name=up_to,json=upTo,proto3,enum=parley.art.Visibility" json:"up_to,omitempty"` // as in Find
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -704,6 +779,13 @@ func (x *Suggest) GetBroad() bool {
 		return x.Broad
 	}
 	return false
+}
+
+func (x *Suggest) GetUpTo() Visibility {
+	if x != nil {
+		return x.UpTo
+	}
+	return Visibility_PUBLISHED
 }
 
 type Get struct {
@@ -1174,13 +1256,16 @@ var File_engine_msg_art_art_proto protoreflect.FileDescriptor
 const file_engine_msg_art_art_proto_rawDesc = "" +
 	"\n" +
 	"\x18engine/msg/art/art.proto\x12\n" +
-	"parley.art\x1a engine/sensitive/sensitive.proto\"\x87\x01\n" +
+	"parley.art\x1a engine/sensitive/sensitive.proto\"\xbf\x01\n" +
 	"\aArticle\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\fR\x02id\x12\x1a\n" +
 	"\x05title\x18\x02 \x01(\tB\x04\x80\xb5\x18\x02R\x05title\x12\x18\n" +
 	"\x04text\x18\x03 \x01(\tB\x04\x80\xb5\x18\x02R\x04text\x12 \n" +
 	"\blanguage\x18\x04 \x01(\tB\x04\x80\xb5\x18\x01R\blanguage\x12\x14\n" +
-	"\x05inbox\x18\x05 \x01(\fR\x05inbox\"\xd6\x02\n" +
+	"\x05inbox\x18\x05 \x01(\fR\x05inbox\x126\n" +
+	"\n" +
+	"visibility\x18\x06 \x01(\x0e2\x16.parley.art.VisibilityR\n" +
+	"visibility\"\xd6\x02\n" +
 	"\aCommand\x12#\n" +
 	"\x03put\x18\x01 \x01(\v2\x0f.parley.art.PutH\x00R\x03put\x12,\n" +
 	"\x06remove\x18\x02 \x01(\v2\x12.parley.art.RemoveH\x00R\x06remove\x12)\n" +
@@ -1208,16 +1293,19 @@ const file_engine_msg_art_art_proto_rawDesc = "" +
 	"Impression\x12\x12\n" +
 	"\x04rule\x18\x01 \x01(\fR\x04rule\x12\x14\n" +
 	"\x05queue\x18\x02 \x01(\fR\x05queue\x12\x14\n" +
-	"\x05count\x18\x03 \x01(\x04R\x05count\"N\n" +
+	"\x05count\x18\x03 \x01(\x04R\x05count\"\x91\x01\n" +
 	"\x04Find\x12\x1a\n" +
 	"\x05query\x18\x01 \x01(\tB\x04\x80\xb5\x18\x02R\x05query\x12\x14\n" +
 	"\x05after\x18\x02 \x01(\fR\x05after\x12\x14\n" +
-	"\x05limit\x18\x03 \x01(\rR\x05limit\"r\n" +
+	"\x05limit\x18\x03 \x01(\rR\x05limit\x12+\n" +
+	"\x05up_to\x18\x04 \x01(\x0e2\x16.parley.art.VisibilityR\x04upTo\x12\x14\n" +
+	"\x05inbox\x18\x05 \x01(\fR\x05inbox\"\x9f\x01\n" +
 	"\aSuggest\x12\x18\n" +
 	"\x04text\x18\x01 \x01(\tB\x04\x80\xb5\x18\x02R\x04text\x12\x14\n" +
 	"\x05inbox\x18\x02 \x01(\fR\x05inbox\x12 \n" +
 	"\blanguage\x18\x03 \x01(\tB\x04\x80\xb5\x18\x01R\blanguage\x12\x15\n" +
-	"\x05broad\x18\xa4\b \x01(\bR\x05broad\"\x15\n" +
+	"\x05broad\x18\xa4\b \x01(\bR\x05broad\x12+\n" +
+	"\x05up_to\x18\x04 \x01(\x0e2\x16.parley.art.VisibilityR\x04upTo\"\x15\n" +
 	"\x03Get\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\fR\x02id\"T\n" +
 	"\x05Reply\x12\x0e\n" +
@@ -1244,7 +1332,12 @@ const file_engine_msg_art_art_proto_rawDesc = "" +
 	"\x02id\x18\x01 \x01(\fR\x02id\"=\n" +
 	"\x0fArticlesCounted\x12*\n" +
 	"\x06counts\x18\x01 \x03(\v2\x12.parley.art.CountsR\x06counts\"\x06\n" +
-	"\x04HeadB\x17Z\x15parley/engine/msg/artb\x06proto3"
+	"\x04Head*4\n" +
+	"\n" +
+	"Visibility\x12\r\n" +
+	"\tPUBLISHED\x10\x00\x12\f\n" +
+	"\bINTERNAL\x10\x01\x12\t\n" +
+	"\x05DRAFT\x10\x02B\x17Z\x15parley/engine/msg/artb\x06proto3"
 
 var (
 	file_engine_msg_art_art_proto_rawDescOnce sync.Once
@@ -1258,51 +1351,56 @@ func file_engine_msg_art_art_proto_rawDescGZIP() []byte {
 	return file_engine_msg_art_art_proto_rawDescData
 }
 
+var file_engine_msg_art_art_proto_enumTypes = make([]protoimpl.EnumInfo, 1)
 var file_engine_msg_art_art_proto_msgTypes = make([]protoimpl.MessageInfo, 18)
 var file_engine_msg_art_art_proto_goTypes = []any{
-	(*Article)(nil),         // 0: parley.art.Article
-	(*Command)(nil),         // 1: parley.art.Command
-	(*Put)(nil),             // 2: parley.art.Put
-	(*Remove)(nil),          // 3: parley.art.Remove
-	(*Count)(nil),           // 4: parley.art.Count
-	(*Counts)(nil),          // 5: parley.art.Counts
-	(*Impressions)(nil),     // 6: parley.art.Impressions
-	(*Impression)(nil),      // 7: parley.art.Impression
-	(*Find)(nil),            // 8: parley.art.Find
-	(*Suggest)(nil),         // 9: parley.art.Suggest
-	(*Get)(nil),             // 10: parley.art.Get
-	(*Reply)(nil),           // 11: parley.art.Reply
-	(*Found)(nil),           // 12: parley.art.Found
-	(*Event)(nil),           // 13: parley.art.Event
-	(*ArticlePut)(nil),      // 14: parley.art.ArticlePut
-	(*ArticleRemoved)(nil),  // 15: parley.art.ArticleRemoved
-	(*ArticlesCounted)(nil), // 16: parley.art.ArticlesCounted
-	(*Head)(nil),            // 17: parley.art.Head
+	(Visibility)(0),         // 0: parley.art.Visibility
+	(*Article)(nil),         // 1: parley.art.Article
+	(*Command)(nil),         // 2: parley.art.Command
+	(*Put)(nil),             // 3: parley.art.Put
+	(*Remove)(nil),          // 4: parley.art.Remove
+	(*Count)(nil),           // 5: parley.art.Count
+	(*Counts)(nil),          // 6: parley.art.Counts
+	(*Impressions)(nil),     // 7: parley.art.Impressions
+	(*Impression)(nil),      // 8: parley.art.Impression
+	(*Find)(nil),            // 9: parley.art.Find
+	(*Suggest)(nil),         // 10: parley.art.Suggest
+	(*Get)(nil),             // 11: parley.art.Get
+	(*Reply)(nil),           // 12: parley.art.Reply
+	(*Found)(nil),           // 13: parley.art.Found
+	(*Event)(nil),           // 14: parley.art.Event
+	(*ArticlePut)(nil),      // 15: parley.art.ArticlePut
+	(*ArticleRemoved)(nil),  // 16: parley.art.ArticleRemoved
+	(*ArticlesCounted)(nil), // 17: parley.art.ArticlesCounted
+	(*Head)(nil),            // 18: parley.art.Head
 }
 var file_engine_msg_art_art_proto_depIdxs = []int32{
-	2,  // 0: parley.art.Command.put:type_name -> parley.art.Put
-	3,  // 1: parley.art.Command.remove:type_name -> parley.art.Remove
-	4,  // 2: parley.art.Command.count:type_name -> parley.art.Count
-	8,  // 3: parley.art.Command.find:type_name -> parley.art.Find
-	9,  // 4: parley.art.Command.suggest:type_name -> parley.art.Suggest
-	10, // 5: parley.art.Command.get:type_name -> parley.art.Get
-	6,  // 6: parley.art.Command.count_impressions:type_name -> parley.art.Impressions
-	0,  // 7: parley.art.Put.article:type_name -> parley.art.Article
-	5,  // 8: parley.art.Count.counts:type_name -> parley.art.Counts
-	7,  // 9: parley.art.Impressions.counts:type_name -> parley.art.Impression
-	12, // 10: parley.art.Reply.found:type_name -> parley.art.Found
-	0,  // 11: parley.art.Found.article:type_name -> parley.art.Article
-	14, // 12: parley.art.Event.article_put:type_name -> parley.art.ArticlePut
-	15, // 13: parley.art.Event.article_removed:type_name -> parley.art.ArticleRemoved
-	16, // 14: parley.art.Event.articles_counted:type_name -> parley.art.ArticlesCounted
-	6,  // 15: parley.art.Event.impressions_counted:type_name -> parley.art.Impressions
-	0,  // 16: parley.art.ArticlePut.article:type_name -> parley.art.Article
-	5,  // 17: parley.art.ArticlesCounted.counts:type_name -> parley.art.Counts
-	18, // [18:18] is the sub-list for method output_type
-	18, // [18:18] is the sub-list for method input_type
-	18, // [18:18] is the sub-list for extension type_name
-	18, // [18:18] is the sub-list for extension extendee
-	0,  // [0:18] is the sub-list for field type_name
+	0,  // 0: parley.art.Article.visibility:type_name -> parley.art.Visibility
+	3,  // 1: parley.art.Command.put:type_name -> parley.art.Put
+	4,  // 2: parley.art.Command.remove:type_name -> parley.art.Remove
+	5,  // 3: parley.art.Command.count:type_name -> parley.art.Count
+	9,  // 4: parley.art.Command.find:type_name -> parley.art.Find
+	10, // 5: parley.art.Command.suggest:type_name -> parley.art.Suggest
+	11, // 6: parley.art.Command.get:type_name -> parley.art.Get
+	7,  // 7: parley.art.Command.count_impressions:type_name -> parley.art.Impressions
+	1,  // 8: parley.art.Put.article:type_name -> parley.art.Article
+	6,  // 9: parley.art.Count.counts:type_name -> parley.art.Counts
+	8,  // 10: parley.art.Impressions.counts:type_name -> parley.art.Impression
+	0,  // 11: parley.art.Find.up_to:type_name -> parley.art.Visibility
+	0,  // 12: parley.art.Suggest.up_to:type_name -> parley.art.Visibility
+	13, // 13: parley.art.Reply.found:type_name -> parley.art.Found
+	1,  // 14: parley.art.Found.article:type_name -> parley.art.Article
+	15, // 15: parley.art.Event.article_put:type_name -> parley.art.ArticlePut
+	16, // 16: parley.art.Event.article_removed:type_name -> parley.art.ArticleRemoved
+	17, // 17: parley.art.Event.articles_counted:type_name -> parley.art.ArticlesCounted
+	7,  // 18: parley.art.Event.impressions_counted:type_name -> parley.art.Impressions
+	1,  // 19: parley.art.ArticlePut.article:type_name -> parley.art.Article
+	6,  // 20: parley.art.ArticlesCounted.counts:type_name -> parley.art.Counts
+	21, // [21:21] is the sub-list for method output_type
+	21, // [21:21] is the sub-list for method input_type
+	21, // [21:21] is the sub-list for extension type_name
+	21, // [21:21] is the sub-list for extension extendee
+	0,  // [0:21] is the sub-list for field type_name
 }
 
 func init() { file_engine_msg_art_art_proto_init() }
@@ -1330,13 +1428,14 @@ func file_engine_msg_art_art_proto_init() {
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_engine_msg_art_art_proto_rawDesc), len(file_engine_msg_art_art_proto_rawDesc)),
-			NumEnums:      0,
+			NumEnums:      1,
 			NumMessages:   18,
 			NumExtensions: 0,
 			NumServices:   0,
 		},
 		GoTypes:           file_engine_msg_art_art_proto_goTypes,
 		DependencyIndexes: file_engine_msg_art_art_proto_depIdxs,
+		EnumInfos:         file_engine_msg_art_art_proto_enumTypes,
 		MessageInfos:      file_engine_msg_art_art_proto_msgTypes,
 	}.Build()
 	File_engine_msg_art_art_proto = out.File
