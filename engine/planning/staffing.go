@@ -1,126 +1,76 @@
 package planning
 
 import (
+	"cmp"
 	"math"
-	"slices"
+	"sort"
 	"time"
-
-	"parley/engine/simulation"
 )
 
-const (
-	maxSlots     = 256  // of the largest team that is simulated
-	minCustomers = 3000 // of one simulation
-	perSlot      = 40   // customers of one simulation, because a large team takes more of them to reach its steady state
-	bisections   = 5
-	maxSpare     = 3.0 // slots beyond the load that are enough for any target, in square roots of the team's slots
-)
+// UsualSlowdown follows the rule of thumb that an agent with four chats does the work of 2.9 agents.
+const UsualSlowdown = 0.13
 
 // Staffing finds the number of agents with which a queue meets a service level.
 //
-// A search for each half hour would take thousands of simulations. Instead it finds the highest rate that teams of 1, 2, 4, 8 … agents
-// can serve, and interpolates. The curve is nearly straight, so this errs by a fraction of a slot.
+// The number of chats in the queue and with its agents is a birth-death chain. Without a slowdown, that is Erlang C with a server for
+// each slot.
 type Staffing struct {
-	Concurrency int           // chats that an agent holds at once
-	Handle      time.Duration // mean
+	Concurrency int           // chats that an agent holds at once; at least 1
+	Handle      time.Duration // mean; above zero
 	WrapUp      time.Duration // after each chat
 	Within      time.Duration
-	Target      float64 // share of the chats that get an agent within that time
-	Random      Random
-	Progress    func(time.Duration) error // as in simulation.Scenario
+	Target      float64 // share of the chats that get an agent within that time; below 1
 
-	rates         map[int]float64 // results of highestRate by the number of agents
-	gaps, handles []float64       // of the customers, with mean 1
+	// Slowdown is the share by which each further chat makes all chats of an agent longer, from 0 to 1. So an agent with n chats does the
+	// work of n/(1+Slowdown*(n-1)) agents.
+	Slowdown float64
+
+	// PastConcurrency is the mean number of chats that the agent of a chat held, over the time from which Handle comes. Handle already
+	// contains their slowdown. Zero means unknown, and counts as 1.
+	PastConcurrency float64
+
+	// MaxOccupancy is the highest rate of chats, as a share of the rate that the agents finish when all their slots are in use; zero means 1.
+	// With one chat at a time, this is the occupancy of the reports. With more, their figure is no use as a bound: it is near 100 % as soon
+	// as each agent has one chat.
+	MaxOccupancy float64
 }
 
-// Agents returns the smallest number of agents who meet the target at a rate of chats. Errors: those of simulation.Run.
-func (s *Staffing) Agents(perHour float64) (int, error) {
+// Agents returns the smallest number of agents who meet the target at a rate of chats.
+func (s *Staffing) Agents(perHour float64) int {
 	if perHour <= 0 {
-		return 0, nil
+		return 0
 	}
-	// A team with no more slots than the load is too small, so the search begins with the first one above it.
-	large := 1
-	for float64(large)*s.fullRate() <= perHour && 2*large*s.Concurrency <= maxSlots {
-		large *= 2
-	}
-	high, err := s.highestRate(large)
-	for err == nil && high < perHour && 2*large*s.Concurrency <= maxSlots {
-		large *= 2
-		high, err = s.highestRate(large)
-	}
-	if err != nil || large <= 2 && perHour <= high {
-		return large, err
-	}
-	small := large / 2
-	low, err := s.highestRate(small)
-	perAgent := min((high-low)/float64(large-small), s.fullRate())
-	if err != nil || perAgent <= 0 {
-		return large, err
-	}
-	return max(small+1, int(math.Ceil(float64(large)+(perHour-high)/perAgent))), nil
+	return sort.Search(math.MaxInt32, func(agents int) bool { return s.suffice(agents, perHour) })
 }
 
-// fullRate returns the chats per hour of an agent who is never idle.
-func (s *Staffing) fullRate() float64 { return float64(s.Concurrency) / s.work().Hours() }
-
-// work returns the mean time for which a chat takes a slot.
-func (s *Staffing) work() time.Duration { return s.Handle + s.WrapUp }
-
-// highestRate returns the chats per hour at which a team just meets the target.
-func (s *Staffing) highestRate(agents int) (float64, error) {
-	if rate, known := s.rates[agents]; known || agents == 0 {
-		return rate, nil
+// suffice reports whether a team meets the target. It assumes that the chats are spread evenly over the agents.
+func (s *Staffing) suffice(agents int, perHour float64) bool {
+	const rounding = 1e-9
+	rate := float64(agents) * s.rate(s.Concurrency)
+	if perHour >= rate || perHour > rate*cmp.Or(s.MaxOccupancy, 1)*(1+rounding) {
+		return false
 	}
-	slots := agents * s.Concurrency
-	n := max(minCustomers, perSlot*slots)
-	s.gaps, s.handles = s.exponentials(n), s.exponentials(n)
-	// The loads are in erlangs. A load of all slots has no steady state, in which nobody would be answered in time.
-	low, high := max(0, float64(slots)-maxSpare*math.Sqrt(float64(slots))), float64(slots)
-	atLow, atHigh := 1.0, 0.0
-	for range bisections {
-		load := (low + high) / 2
-		level, err := s.serviceLevel(agents, load)
-		if err != nil {
-			return 0, err
-		}
-		if level >= s.Target {
-			low, atLow = load, level
-		} else {
-			high, atHigh = load, level
+	// The probabilities are relative to that of the state in which all slots are in use and nobody waits.
+	full := rate / (rate - perHour) // of the states without a free slot
+	late := full * math.Exp((perHour-rate)*s.Within.Hours())
+	all, state := full, 1.0
+	for chats := s.Concurrency; chats > 0; chats-- {
+		last := s.rate(chats) - s.rate(chats-1)
+		for range agents { // one agent after the other has a chat less
+			state *= rate / perHour
+			all, rate = all+state, rate-last
+			if met := late <= (1-s.Target)*all; met || state < rounding { // the remaining states are even less likely
+				return met
+			}
 		}
 	}
-	if s.rates == nil {
-		s.rates = map[int]float64{}
-	}
-	s.rates[agents] = (low + (high-low)*(atLow-s.Target)/(atLow-atHigh)) / s.work().Hours()
-	return s.rates[agents], nil
+	return false
 }
 
-// exponentials returns exponentially distributed numbers whose mean is exactly 1. The error of a sample's mean would be the largest part
-// of the error of a simulation.
-func (s *Staffing) exponentials(n int) []float64 {
-	all, sum := make([]float64, n), 0.0
-	for i := range all {
-		all[i] = s.Random.ExpFloat64()
-		sum += all[i]
-	}
-	for i := range all {
-		all[i] *= float64(n) / sum
-	}
-	return all
-}
-
-// serviceLevel simulates a team at a load. All loads get the same customers, so the result falls steadily with the load.
-func (s *Staffing) serviceLevel(agents int, load float64) (float64, error) {
-	sc := simulation.Uniform(1, agents, s.Concurrency)
-	sc.Config.Queue(simulation.ID(1)).WrapUpMs = s.WrapUp.Milliseconds()
-	arrivals := make([]simulation.Arrival, len(s.gaps))
-	var at time.Duration
-	for i := range arrivals {
-		at += time.Duration(s.gaps[i] * float64(s.work()) / load)
-		arrivals[i] = simulation.Arrival{At: at, Queue: simulation.ID(1), Handle: time.Duration(s.handles[i] * float64(s.Handle))}
-	}
-	sc.Arrivals, sc.Warmup, sc.Threshold, sc.Progress = slices.Values(arrivals), 4*s.work(), s.Within, s.Progress
-	r, err := simulation.Run(sc)
-	return r.ServiceLevel, err
+// rate returns the chats per hour that an agent finishes with a number of slots in use.
+func (s *Staffing) rate(slots int) float64 {
+	alone, wrapUp := s.Handle.Hours()/(1+s.Slowdown*max(0, s.PastConcurrency-1)), s.WrapUp.Hours()
+	// A slot in wrap-up slows no chat, so the handle time h solves h = alone * (1 + Slowdown*(slots-1)*h/(h+wrapUp)).
+	half := (alone*(1+s.Slowdown*float64(max(0, slots-1))) - wrapUp) / 2
+	return float64(slots) / (half + math.Sqrt(half*half+alone*wrapUp) + wrapUp)
 }

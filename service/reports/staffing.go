@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"math"
-	"math/rand/v2"
 	"slices"
 	"time"
 
@@ -84,17 +83,14 @@ func (f *forecast) run(ctx context.Context, ok *protocol.StaffingOK) error {
 	ok.HandleMS, ok.HistoryDays = handle.Milliseconds(), min(forecastDays, int(f.now.Sub(past[0].From).Hours()/24)+1)
 	// A holiday says nothing about its weekday.
 	expected := planning.NewForecast(slices.DeleteFunc(past, func(c planning.Count) bool { return c.Chats == 0 && f.closed(c.From) }))
-	search := &planning.Staffing{Concurrency: ok.Concurrency, Handle: handle, WrapUp: f.wrapUp, Within: time.Duration(ok.WithinMS) * time.Millisecond, Target: ok.ServiceLevel,
-		Random: rand.New(rand.NewPCG(1, 0)), Progress: yielding(ctx)}
+	search := &planning.Staffing{Concurrency: ok.Concurrency, Handle: handle, WrapUp: f.wrapUp, Within: time.Duration(ok.WithinMS) * time.Millisecond, Target: ok.ServiceLevel}
 	monday := 7 - int(f.now.Weekday()+6)%7
 	for from, end := f.day(monday), f.day(monday+7); from.Before(end); from = from.Add(planning.Interval) {
 		row := protocol.StaffingInterval{From: from.UnixMilli()}
 		if !f.closed(from) {
 			row.Arrivals = math.Round(expected.Chats(from)*100) / 100
 		}
-		if row.Agents, err = search.Agents(row.Arrivals / planning.Interval.Hours()); err != nil {
-			return err
-		}
+		row.Agents = search.Agents(row.Arrivals / planning.Interval.Hours())
 		ok.Intervals = append(ok.Intervals, row)
 	}
 	return nil
