@@ -3,6 +3,7 @@ package demo
 import (
 	"context"
 	"fmt"
+	"slices"
 
 	"parley/engine/articles"
 	"parley/engine/event"
@@ -18,10 +19,20 @@ var shopArticles = [][2]string{
 	{"Changing or cancelling an order", "You can change the delivery address or cancel an order until it has left our warehouse. Write to us with your order number."},
 }
 
+// unpublishedArticles show the other two states.
+var unpublishedArticles = []*art.Article{
+	{Visibility: art.Visibility_INTERNAL, Title: "Goodwill vouchers", Text: "You can give a voucher of up to 20 euros without asking. For more, ask a supervisor in a note."},
+	{Visibility: art.Visibility_DRAFT, Title: "Renting equipment", Text: "From next spring you can rent tents and sleeping bags by the week."},
+}
+
 // seedArticles fills the knowledge base in the name of the supervisor. An assistant answers from it. Repeating it adds the articles again.
 func seedArticles(ctx context.Context, to Asker) error {
+	all := slices.Clone(unpublishedArticles)
 	for _, a := range shopArticles {
-		put := &art.Put{Article: &art.Article{Title: a[0], Text: a[1]}}
+		all = append(all, &art.Article{Title: a[0], Text: a[1]})
+	}
+	for _, a := range all {
+		put := &art.Put{Article: a}
 		if err := askAs(ctx, to, event.Agent(People[2].ID), articles.Base, &art.Command{Body: &art.Command_Put{Put: put}}); err != nil {
 			return fmt.Errorf("seed the articles: %w", err)
 		}

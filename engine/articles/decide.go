@@ -48,7 +48,7 @@ func (s *State) Decide(in entity.Input, env *entity.Env) (entity.Outcome, error)
 		return entity.Outcome{Reply: s.suggest(c.Suggest)}, nil
 	case *art.Command_Get:
 		a := s.all[id.FromBytes(c.Get.Id)]
-		if a == nil {
+		if a == nil || a.Visibility > c.Get.UpTo {
 			return entity.Outcome{}, entity.ErrUnknownEntity
 		}
 		return entity.Outcome{Reply: &art.Reply{Found: []*art.Found{a.result()}}}, nil
@@ -71,7 +71,7 @@ func (s *State) Decide(in entity.Input, env *entity.Env) (entity.Outcome, error)
 	}
 	switch c := cmd.Body.(type) {
 	case *art.Command_Put:
-		return s.decidePut(c.Put.GetArticle(), c.Put.GetExpect(), in.By.ID, env)
+		return s.decidePut(c.Put, in.By.ID, env)
 	case *art.Command_Remove:
 		switch old := s.all[id.FromBytes(c.Remove.Id)]; {
 		case old == nil:
@@ -99,12 +99,16 @@ func managedBy(a *art.Article, config *centre.Config, who id.ID) bool {
 	return true
 }
 
-func (s *State) decidePut(a *art.Article, expect string, by id.ID, env *entity.Env) (entity.Outcome, error) {
-	a = &art.Article{Id: a.GetId(), Title: a.GetTitle(), Text: a.GetText(), Language: a.GetLanguage(), Inbox: a.GetInbox()}
+func (s *State) decidePut(c *art.Put, by id.ID, env *entity.Env) (entity.Outcome, error) {
+	a, expect := c.GetArticle(), c.GetExpect()
+	a = &art.Article{Id: a.GetId(), Title: a.GetTitle(), Text: a.GetText(), Language: a.GetLanguage(), Inbox: a.GetInbox(), Visibility: a.GetVisibility()}
 	if err := check(a, env); err != nil {
 		return entity.Outcome{}, err
 	}
 	old := s.all[id.FromBytes(a.Id)]
+	if old != nil && c.KeepVisibility {
+		a.Visibility = old.Visibility
+	}
 	switch {
 	case len(a.Id) > 0 && old == nil:
 		return entity.Outcome{}, entity.ErrUnknownEntity
@@ -116,7 +120,7 @@ func (s *State) decidePut(a *art.Article, expect string, by id.ID, env *entity.E
 		return entity.Outcome{}, entity.Invalid("expect")
 	case expect != "" && expect != old.version:
 		return entity.Outcome{}, ErrChanged
-	case env.ClusterVersion < 3:
+	case env.ClusterVersion < 3, a.Visibility != art.Visibility_PUBLISHED && env.ClusterVersion < VisibilitySince:
 		return entity.Outcome{}, entity.ErrClusterVersion
 	case old == nil && len(s.all) >= MaxArticles:
 		return entity.Outcome{}, ErrTooMany
@@ -141,15 +145,17 @@ func check(a *art.Article, env *entity.Env) error {
 		return entity.Invalid("language")
 	case len(a.Inbox) > 0 && env.Config.Inbox(id.FromBytes(a.Inbox)) == nil:
 		return entity.Invalid("inbox")
+	case a.Visibility < art.Visibility_PUBLISHED, a.Visibility > art.Visibility_DRAFT:
+		return entity.Invalid("state")
 	}
 	return nil
 }
 
-// count adds what gateways have counted for articles that are still there. A cluster of the previous version has no articles.
+// count adds what gateways have counted for articles that are still published. A cluster of the previous version has no articles.
 func (s *State) count(c *art.Count, env *entity.Env) entity.Outcome {
 	counted := &art.ArticlesCounted{}
 	for _, n := range c.Counts {
-		if s.all[id.FromBytes(n.Id)] != nil && n.Suggested+n.Solved > 0 {
+		if a := s.all[id.FromBytes(n.Id)]; a != nil && a.Visibility == art.Visibility_PUBLISHED && n.Suggested+n.Solved > 0 {
 			counted.Counts = append(counted.Counts, n)
 		}
 	}

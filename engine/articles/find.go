@@ -30,6 +30,9 @@ func (s *State) find(c *art.Find) *art.Reply {
 	query := strings.Fields(spelling.Search(c.Query))
 	var found []*art.Found
 	for _, a := range s.all {
+		if !a.hasVisibility(c) {
+			continue
+		}
 		if f := a.result(); bytes.Compare(f.After, c.After) > 0 && !slices.ContainsFunc(query, func(w string) bool { return !strings.Contains(a.text, w) }) {
 			found = append(found, f)
 		}
@@ -158,7 +161,7 @@ func (s *State) suggest(c *art.Suggest) *art.Reply {
 	}
 	var found []*article
 	for a, score := range scores {
-		if score >= least*math.Log(1+float64(len(s.all))) && a.serves(c) {
+		if score >= least*math.Log(1+float64(len(s.all))) && a.Visibility <= c.UpTo && a.serves(c) {
 			found = append(found, a)
 		}
 	}

@@ -1,11 +1,19 @@
 package protocol
 
+// The states of an article.
+const (
+	ArticlePublished = "published"
+	ArticleInternal  = "internal"
+	ArticleDraft     = "draft"
+)
+
 // Article is a text of the knowledge base.
 type Article struct {
 	Title    string `json:"title" doc:"1 to 200 characters"`
 	Text     string `json:"text" doc:"1 to 20,000 characters, formatted as messages are"`
 	Language string `json:"language,omitempty" doc:"of the text: en, pt-BR; any when left out"`
 	Inbox    string `json:"inbox,omitempty" doc:"whose customers it is for; all when left out"`
+	State    string `json:"state,omitempty" enum:"published,internal,draft" doc:"who reads it: everybody, agents, or those with article.edit; when it is left out, a new article is published and another one keeps its state"`
 }
 
 // PutArticle adds or changes an article.
@@ -22,11 +30,12 @@ type OfArticle struct {
 
 // FindArticles requests articles in the order of their titles.
 type FindArticles struct {
-	Article string `json:"article,omitempty" doc:"only this one, whatever the other fields say"`
-	Query   string `json:"query,omitempty" doc:"words in the title or the text"`
-	Inbox   string `json:"inbox,omitempty" doc:"only the articles for this inbox, including those for all inboxes"`
-	After   string `json:"after,omitempty" doc:"cursor of the last article that is known"`
-	Limit   int    `json:"limit,omitempty" doc:"1 to 200, 50 when left out"`
+	Article string   `json:"article,omitempty" doc:"only this one, whatever the other fields say"`
+	Query   string   `json:"query,omitempty" doc:"words in the title or the text"`
+	Inbox   string   `json:"inbox,omitempty" doc:"only the articles for this inbox, including those for all inboxes"`
+	States  []string `json:"states,omitempty" doc:"only the articles in these states: published, internal, draft (needs article.edit); published ones when left out"`
+	After   string   `json:"after,omitempty" doc:"cursor of the last article that is known"`
+	Limit   int      `json:"limit,omitempty" doc:"1 to 200, 50 when left out"`
 }
 
 // ArticlesOK is the answer to articles.
@@ -45,7 +54,7 @@ type ArticleRow struct {
 	Cursor    string `json:"cursor"`
 }
 
-// Suggest requests the articles that may answer a question.
+// Suggest requests the published articles that may answer a question.
 type Suggest struct {
 	Text     string `json:"text" doc:"the question, 1 to 10,000 characters"`
 	Inbox    string `json:"inbox,omitempty" doc:"agents: whose articles; customers have those of their inbox"`

@@ -280,6 +280,9 @@ func TestWhatAModelGets(t *testing.T) {
 		other := r.inbox()
 		other.ID, other.Name = "", "Other"
 		r.article("Refunds for staff", "PRIVATE article", done[protocol.PutInboxOK](r.rig, r.admin, "put_inbox", other).ID)
+		for _, state := range []string{protocol.ArticleInternal, protocol.ArticleDraft} {
+			done[any](r.rig, r.admin, "put_article", protocol.Article{Title: question, Text: "PRIVATE " + state, State: state})
+		}
 		r.ask(1, "PRIVATE customer", ot.Say("[CHAT] Hello."))
 		r.model.Script(ot.Say("One."))
 		r.customer = "Visitor " + inbox + ":" + gatewaytest.Secret(2)

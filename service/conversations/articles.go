@@ -31,7 +31,10 @@ func (svc *Service) putArticle(_ context.Context, x *service.Exec, b *protocol.P
 	a := &art.Article{Title: b.Title, Text: b.Text, Language: b.Language}
 	a.Id = r.OptionalID(id.Articles, "article", b.ID)
 	a.Inbox = r.OptionalID(id.Inbox, "inbox", b.Inbox)
-	put := &art.Put{Article: a, Expect: r.LimitText("expect", b.Expect, 40)}
+	if b.State != "" {
+		a.Visibility = service.Word(&r, "state", b.State, articleStates)
+	}
+	put := &art.Put{Article: a, Expect: r.LimitText("expect", b.Expect, 40), KeepVisibility: b.State == ""}
 	return service.Plan{Target: articles.Base, Body: &art.Command{Body: &art.Command_Put{Put: put}}, OK: func(reply event.Message) any {
 		svc.articles.Add(1)
 		a, _ := reply.(*art.Reply)
@@ -56,13 +59,23 @@ func findArticles(ctx context.Context, x *service.Exec, b *protocol.FindArticles
 		r.Fail("after")
 	}
 	find.After = after
+	selectStates(&r, find, b.States)
 	inbox := id.FromBytes(r.OptionalID(id.Inbox, "inbox", b.Inbox))
 	c := &art.Command{Body: &art.Command_Find{Find: find}}
 	if b.Article != "" {
-		c.Body, inbox = &art.Command_Get{Get: &art.Get{Id: r.IDBytes(id.Articles, "article", b.Article)}}, id.ID{}
+		c.Body, inbox = &art.Command_Get{Get: &art.Get{Id: r.IDBytes(id.Articles, "article", b.Article), UpTo: readableBy(x.Caller)}}, id.ID{}
 	}
 	if r.Err != nil {
 		return nil, r.Err
+	}
+	if b.Article == "" {
+		if find.UpTo > readableBy(x.Caller) {
+			return nil, x.Caller.Lacks(service.ArticleEdit)
+		}
+		// All articles are published then, and an older node would ignore the filter.
+		if x.Backend.ClusterVersion() < articles.VisibilitySince && len(find.Only) > 0 && find.Only[0] != art.Visibility_PUBLISHED {
+			return &protocol.ArticlesOK{Articles: []protocol.ArticleRow{}}, nil
+		}
 	}
 	var found *art.Reply
 	var failed *protocol.Error
@@ -80,7 +93,8 @@ func findArticles(ctx context.Context, x *service.Exec, b *protocol.FindArticles
 	for _, f := range found.GetFound() {
 		ok.Articles = append(ok.Articles, protocol.ArticleRow{
 			ID: id.Format(id.Articles, id.FromBytes(f.Article.Id)), Version: f.Version, Suggested: f.Suggested, Solved: f.Solved, Cursor: base64.RawURLEncoding.EncodeToString(f.After),
-			Article: protocol.Article{Title: f.Article.Title, Text: f.Article.Text, Language: f.Article.Language, Inbox: id.Format(id.Inbox, id.FromBytes(f.Article.Inbox))},
+			Article: protocol.Article{Title: f.Article.Title, Text: f.Article.Text, Language: f.Article.Language, Inbox: id.Format(id.Inbox, id.FromBytes(f.Article.Inbox)),
+				State: protocol.Word(f.Article.Visibility.String())},
 		})
 	}
 	rows, cut := service.Fitting(ok.Articles, false)
@@ -165,7 +179,7 @@ func PublicArticles(ctx context.Context, b backend.Backend, inbox id.ID, query s
 // findForInbox answers a Find with the articles that the customers of an inbox may read. Its limit may exceed articles.MaxFound.
 func findForInbox(ctx context.Context, b backend.Backend, inbox id.ID, asked *art.Find) (*art.Reply, *protocol.Error) {
 	all := &art.Reply{}
-	for find := (&art.Find{Query: asked.Query, After: asked.After, Limit: min(asked.Limit+1, articles.MaxFound)}); ; {
+	for find := (&art.Find{Query: asked.Query, UpTo: asked.UpTo, Only: asked.Only, After: asked.After, Limit: min(asked.Limit+1, articles.MaxFound)}); ; {
 		reply, err := service.AskArticles(ctx, b, &art.Command{Body: &art.Command_Find{Find: find}})
 		if err != nil {
 			return nil, err
@@ -185,7 +199,7 @@ func findForInbox(ctx context.Context, b backend.Backend, inbox id.ID, asked *ar
 		if err := cpushare.Yield(ctx); err != nil {
 			return nil, service.Fault(err)
 		}
-		find = &art.Find{Query: asked.Query, Limit: articles.MaxFound, After: reply.Found[len(reply.Found)-1].After}
+		find = &art.Find{Query: asked.Query, UpTo: asked.UpTo, Only: asked.Only, Limit: articles.MaxFound, After: reply.Found[len(reply.Found)-1].After}
 	}
 }
 

@@ -321,11 +321,12 @@ func (*Command_CountImpressions) isCommand_Body() {}
 
 // Put adds an article, or replaces it.
 type Put struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Article       *Article               `protobuf:"bytes,1,opt,name=article,proto3" json:"article,omitempty"` // without an id: a new one
-	Expect        string                 `protobuf:"bytes,2,opt,name=expect,proto3" json:"expect,omitempty"`   // the version that is replaced; empty = any
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	state          protoimpl.MessageState `protogen:"open.v1"`
+	Article        *Article               `protobuf:"bytes,1,opt,name=article,proto3" json:"article,omitempty"`                                      // without an id: a new one
+	Expect         string                 `protobuf:"bytes,2,opt,name=expect,proto3" json:"expect,omitempty"`                                        // the version that is replaced; empty = any
+	KeepVisibility bool                   `protobuf:"varint,3,opt,name=keep_visibility,json=keepVisibility,proto3" json:"keep_visibility,omitempty"` // an article that is replaced keeps its visibility
+	unknownFields  protoimpl.UnknownFields
+	sizeCache      protoimpl.SizeCache
 }
 
 func (x *Put) Reset() {
@@ -370,6 +371,13 @@ func (x *Put) GetExpect() string {
 		return x.Expect
 	}
 	return ""
+}
+
+func (x *Put) GetKeepVisibility() bool {
+	if x != nil {
+		return x.KeepVisibility
+	}
+	return false
 }
 
 type Remove struct {
@@ -642,6 +650,7 @@ type Find struct {
 	Limit         uint32                 `protobuf:"varint,3,opt,name=limit,proto3" json:"limit,omitempty"`                                      // at most 200
 	UpTo          Visibility             `protobuf:"varint,4,opt,name=up_to,json=upTo,proto3,enum=parley.art.Visibility" json:"up_to,omitempty"` // what the reader may see; nodes of cluster version 4 ignore it
 	Inbox         []byte                 `protobuf:"bytes,5,opt,name=inbox,proto3" json:"inbox,omitempty"`                                       // only the articles for it; none = all; nodes of cluster version 4 ignore it
+	Only          []Visibility           `protobuf:"varint,10,rep,packed,name=only,proto3,enum=parley.art.Visibility" json:"only,omitempty"`     // of those up to up_to; none = all; nodes of cluster version 4 ignore it
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -707,6 +716,13 @@ func (x *Find) GetUpTo() Visibility {
 func (x *Find) GetInbox() []byte {
 	if x != nil {
 		return x.Inbox
+	}
+	return nil
+}
+
+func (x *Find) GetOnly() []Visibility {
+	if x != nil {
+		return x.Only
 	}
 	return nil
 }
@@ -791,6 +807,7 @@ func (x *Suggest) GetUpTo() Visibility {
 type Get struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Id            []byte                 `protobuf:"bytes,1,opt,name=id,proto3" json:"id,omitempty"`
+	UpTo          Visibility             `protobuf:"varint,2,opt,name=up_to,json=upTo,proto3,enum=parley.art.Visibility" json:"up_to,omitempty"` // as in Find; an article beyond it is unknown
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -830,6 +847,13 @@ func (x *Get) GetId() []byte {
 		return x.Id
 	}
 	return nil
+}
+
+func (x *Get) GetUpTo() Visibility {
+	if x != nil {
+		return x.UpTo
+	}
+	return Visibility_PUBLISHED
 }
 
 type Reply struct {
@@ -1274,10 +1298,11 @@ const file_engine_msg_art_art_proto_rawDesc = "" +
 	"\asuggest\x18\x05 \x01(\v2\x13.parley.art.SuggestH\x00R\asuggest\x12#\n" +
 	"\x03get\x18\x06 \x01(\v2\x0f.parley.art.GetH\x00R\x03get\x12G\n" +
 	"\x11count_impressions\x18\x84\a \x01(\v2\x17.parley.art.ImpressionsH\x00R\x10countImpressionsB\x06\n" +
-	"\x04body\"R\n" +
+	"\x04body\"{\n" +
 	"\x03Put\x12-\n" +
 	"\aarticle\x18\x01 \x01(\v2\x13.parley.art.ArticleR\aarticle\x12\x1c\n" +
-	"\x06expect\x18\x02 \x01(\tB\x04\x80\xb5\x18\x01R\x06expect\"\x18\n" +
+	"\x06expect\x18\x02 \x01(\tB\x04\x80\xb5\x18\x01R\x06expect\x12'\n" +
+	"\x0fkeep_visibility\x18\x03 \x01(\bR\x0ekeepVisibility\"\x18\n" +
 	"\x06Remove\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\fR\x02id\"3\n" +
 	"\x05Count\x12*\n" +
@@ -1293,21 +1318,24 @@ const file_engine_msg_art_art_proto_rawDesc = "" +
 	"Impression\x12\x12\n" +
 	"\x04rule\x18\x01 \x01(\fR\x04rule\x12\x14\n" +
 	"\x05queue\x18\x02 \x01(\fR\x05queue\x12\x14\n" +
-	"\x05count\x18\x03 \x01(\x04R\x05count\"\x91\x01\n" +
+	"\x05count\x18\x03 \x01(\x04R\x05count\"\xbd\x01\n" +
 	"\x04Find\x12\x1a\n" +
 	"\x05query\x18\x01 \x01(\tB\x04\x80\xb5\x18\x02R\x05query\x12\x14\n" +
 	"\x05after\x18\x02 \x01(\fR\x05after\x12\x14\n" +
 	"\x05limit\x18\x03 \x01(\rR\x05limit\x12+\n" +
 	"\x05up_to\x18\x04 \x01(\x0e2\x16.parley.art.VisibilityR\x04upTo\x12\x14\n" +
-	"\x05inbox\x18\x05 \x01(\fR\x05inbox\"\x9f\x01\n" +
+	"\x05inbox\x18\x05 \x01(\fR\x05inbox\x12*\n" +
+	"\x04only\x18\n" +
+	" \x03(\x0e2\x16.parley.art.VisibilityR\x04only\"\x9f\x01\n" +
 	"\aSuggest\x12\x18\n" +
 	"\x04text\x18\x01 \x01(\tB\x04\x80\xb5\x18\x02R\x04text\x12\x14\n" +
 	"\x05inbox\x18\x02 \x01(\fR\x05inbox\x12 \n" +
 	"\blanguage\x18\x03 \x01(\tB\x04\x80\xb5\x18\x01R\blanguage\x12\x15\n" +
 	"\x05broad\x18\xa4\b \x01(\bR\x05broad\x12+\n" +
-	"\x05up_to\x18\x04 \x01(\x0e2\x16.parley.art.VisibilityR\x04upTo\"\x15\n" +
+	"\x05up_to\x18\x04 \x01(\x0e2\x16.parley.art.VisibilityR\x04upTo\"B\n" +
 	"\x03Get\x12\x0e\n" +
-	"\x02id\x18\x01 \x01(\fR\x02id\"T\n" +
+	"\x02id\x18\x01 \x01(\fR\x02id\x12+\n" +
+	"\x05up_to\x18\x02 \x01(\x0e2\x16.parley.art.VisibilityR\x04upTo\"T\n" +
 	"\x05Reply\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\fR\x02id\x12'\n" +
 	"\x05found\x18\x02 \x03(\v2\x11.parley.art.FoundR\x05found\x12\x12\n" +
@@ -1387,20 +1415,22 @@ var file_engine_msg_art_art_proto_depIdxs = []int32{
 	6,  // 9: parley.art.Count.counts:type_name -> parley.art.Counts
 	8,  // 10: parley.art.Impressions.counts:type_name -> parley.art.Impression
 	0,  // 11: parley.art.Find.up_to:type_name -> parley.art.Visibility
-	0,  // 12: parley.art.Suggest.up_to:type_name -> parley.art.Visibility
-	13, // 13: parley.art.Reply.found:type_name -> parley.art.Found
-	1,  // 14: parley.art.Found.article:type_name -> parley.art.Article
-	15, // 15: parley.art.Event.article_put:type_name -> parley.art.ArticlePut
-	16, // 16: parley.art.Event.article_removed:type_name -> parley.art.ArticleRemoved
-	17, // 17: parley.art.Event.articles_counted:type_name -> parley.art.ArticlesCounted
-	7,  // 18: parley.art.Event.impressions_counted:type_name -> parley.art.Impressions
-	1,  // 19: parley.art.ArticlePut.article:type_name -> parley.art.Article
-	6,  // 20: parley.art.ArticlesCounted.counts:type_name -> parley.art.Counts
-	21, // [21:21] is the sub-list for method output_type
-	21, // [21:21] is the sub-list for method input_type
-	21, // [21:21] is the sub-list for extension type_name
-	21, // [21:21] is the sub-list for extension extendee
-	0,  // [0:21] is the sub-list for field type_name
+	0,  // 12: parley.art.Find.only:type_name -> parley.art.Visibility
+	0,  // 13: parley.art.Suggest.up_to:type_name -> parley.art.Visibility
+	0,  // 14: parley.art.Get.up_to:type_name -> parley.art.Visibility
+	13, // 15: parley.art.Reply.found:type_name -> parley.art.Found
+	1,  // 16: parley.art.Found.article:type_name -> parley.art.Article
+	15, // 17: parley.art.Event.article_put:type_name -> parley.art.ArticlePut
+	16, // 18: parley.art.Event.article_removed:type_name -> parley.art.ArticleRemoved
+	17, // 19: parley.art.Event.articles_counted:type_name -> parley.art.ArticlesCounted
+	7,  // 20: parley.art.Event.impressions_counted:type_name -> parley.art.Impressions
+	1,  // 21: parley.art.ArticlePut.article:type_name -> parley.art.Article
+	6,  // 22: parley.art.ArticlesCounted.counts:type_name -> parley.art.Counts
+	23, // [23:23] is the sub-list for method output_type
+	23, // [23:23] is the sub-list for method input_type
+	23, // [23:23] is the sub-list for extension type_name
+	23, // [23:23] is the sub-list for extension extendee
+	0,  // [0:23] is the sub-list for field type_name
 }
 
 func init() { file_engine_msg_art_art_proto_init() }

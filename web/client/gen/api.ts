@@ -5021,6 +5021,11 @@ export interface components {
              */
             solved: number;
             /**
+             * @description who reads it: everybody, agents, or those with article.edit; when it is left out, a new article is published and another one keeps its state
+             * @enum {string}
+             */
+            state?: "published" | "internal" | "draft";
+            /**
              * Format: int64
              * @description to how many questions it was suggested
              */
@@ -7595,6 +7600,8 @@ export interface components {
             limit?: number;
             /** @description words in the title or the text */
             query?: string;
+            /** @description only the articles in these states: published, internal, draft (needs article.edit); published ones when left out */
+            states?: string[];
         };
         FindContacts: {
             /** @description the last one that is known */
@@ -10722,6 +10729,11 @@ export interface components {
             inbox?: string;
             /** @description of the text: en, pt-BR; any when left out */
             language?: string;
+            /**
+             * @description who reads it: everybody, agents, or those with article.edit; when it is left out, a new article is published and another one keeps its state
+             * @enum {string}
+             */
+            state?: "published" | "internal" | "draft";
             /** @description 1 to 20,000 characters, formatted as messages are */
             text: string;
             /** @description 1 to 200 characters */
