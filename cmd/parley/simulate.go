@@ -19,17 +19,19 @@ import (
 
 // simulateCmd is `parley simulate`.
 type simulateCmd struct {
-	Arrivals     *string        `help:"Arrival rate per s, m, h or d. Default: 120/h." placeholder:"RATE" xor:"arrivals"`
-	ArrivalsFile *string        `help:"NDJSON file with a line for each customer: arrived (seconds), and optionally queue, served_s and patience_s." placeholder:"FILE" xor:"arrivals"`
-	Agents       int            `help:"Number of agents." default:"20"`
-	Concurrency  int            `help:"Conversations that an agent holds at once." default:"1"`
-	Handle       time.Duration  `help:"Mean handle time." default:"6m"`
-	Patience     time.Duration  `help:"Mean wait after which a customer leaves; 0 means that nobody leaves." default:"0"`
-	Hours        *float64       `help:"Hours that are measured after the warm-up. Default: 500, or the whole file." placeholder:"N"`
-	Warmup       *time.Duration `help:"Time at the beginning that is not measured. Default: 10h, or 0 with a file." placeholder:"LENGTH"`
-	Threshold    time.Duration  `help:"Longest wait that meets the service level." default:"20s"`
-	Seed         uint64         `help:"Seed of the random times. The same seed gives the same result." default:"1"`
-	JSON         bool           `name:"json" help:"Print one JSON object."`
+	Arrivals        *string        `help:"Arrival rate per s, m, h or d. Default: 120/h." placeholder:"RATE" xor:"arrivals"`
+	ArrivalsFile    *string        `help:"NDJSON file with a line for each customer: arrived (seconds), and optionally queue, served_s and patience_s." placeholder:"FILE" xor:"arrivals"`
+	Agents          int            `help:"Number of agents." default:"20"`
+	Concurrency     int            `help:"Conversations that an agent holds at once." default:"1"`
+	Handle          time.Duration  `help:"Mean handle time." default:"6m"`
+	Slowdown        float64        `help:"Share by which each further conversation makes all those of an agent longer, from 0 to 1. A usual value is 0.13." default:"0" placeholder:"SHARE"`
+	PastConcurrency float64        `help:"Conversations that an agent held at once when --handle or served_s was measured. It matters only with --slowdown." default:"1" placeholder:"N"`
+	Patience        time.Duration  `help:"Mean wait after which a customer leaves; 0 means that nobody leaves." default:"0"`
+	Hours           *float64       `help:"Hours that are measured after the warm-up. Default: 500, or the whole file." placeholder:"N"`
+	Warmup          *time.Duration `help:"Time at the beginning that is not measured. Default: 10h, or 0 with a file." placeholder:"LENGTH"`
+	Threshold       time.Duration  `help:"Longest wait that meets the service level." default:"20s"`
+	Seed            uint64         `help:"Seed of the random times. The same seed gives the same result." default:"1"`
+	JSON            bool           `name:"json" help:"Print one JSON object."`
 }
 
 // Bounds of a simulation. Those of time keep every sum within a time.Duration.
@@ -79,6 +81,10 @@ func (c *simulateCmd) check() error {
 		return fmt.Errorf("--agents must be between 1 and %d, not %d", maxSimulatedAgents, c.Agents)
 	case c.Concurrency < 1 || c.Concurrency > maxConcurrency:
 		return fmt.Errorf("--concurrency must be between 1 and %d, not %d", maxConcurrency, c.Concurrency)
+	case !(c.Slowdown >= 0 && c.Slowdown <= simulation.MaxSlowdown):
+		return fmt.Errorf("--slowdown must be a share between 0 and %d, such as 0.13 for 13 %%, not %v", simulation.MaxSlowdown, c.Slowdown)
+	case !(c.PastConcurrency >= 1 && c.PastConcurrency <= maxConcurrency):
+		return fmt.Errorf("--past-concurrency must be between 1 and %d, not %v", maxConcurrency, c.PastConcurrency)
 	case c.Hours != nil && !(*c.Hours >= 0.001 && *c.Hours <= maxSimulatedHours):
 		return fmt.Errorf("--hours must be between 0.001 and %d, not %v", maxSimulatedHours, *c.Hours)
 	}
@@ -89,11 +95,16 @@ func (c *simulateCmd) check() error {
 // scenario returns a scenario without arrivals. warmup and hours are the defaults of their flags; zero hours have no end.
 func (c *simulateCmd) scenario(queues int, warmup time.Duration, hours float64) simulation.Scenario {
 	sc := simulation.Uniform(queues, c.Agents, c.Concurrency)
-	sc.Warmup, sc.Threshold = valueOr(c.Warmup, warmup), c.Threshold
+	sc.Warmup, sc.Threshold, sc.Slowdown = valueOr(c.Warmup, warmup), c.Threshold, c.Slowdown
 	if hours = valueOr(c.Hours, hours); hours > 0 {
 		sc.Until = sc.Warmup + time.Duration(hours*float64(time.Hour))
 	}
 	return sc
+}
+
+// alone returns how long a measured handle time would have been if the agent had held no other conversation.
+func (c *simulateCmd) alone(handle time.Duration) time.Duration {
+	return time.Duration(float64(handle) / simulation.Stretch(c.Slowdown, c.PastConcurrency))
 }
 
 func (c *simulateCmd) simulateRate(ctx context.Context, traffic simulation.Traffic, stderr io.Writer) (_ simulation.Result, err error) {
@@ -101,7 +112,8 @@ func (c *simulateCmd) simulateRate(ctx context.Context, traffic simulation.Traff
 		return simulation.Result{}, usageError{err}
 	}
 	const rounding = 1e-9
-	erlangs := traffic.PerHour * c.Handle.Hours()
+	traffic.Handle = c.alone(c.Handle)
+	erlangs := traffic.PerHour * traffic.Handle.Hours() * simulation.Stretch(c.Slowdown, float64(c.Concurrency)) // with all slots in use
 	if load := erlangs / float64(c.Agents*c.Concurrency); load >= 1-rounding && c.Patience == 0 {
 		return simulation.Result{}, usageError{fmt.Errorf("the load is %.2f and nobody leaves, so the queue grows without bound: use at least %.0f agents, or set --patience",
 			load, math.Floor(erlangs/float64(c.Concurrency)*(1+rounding))+1)}
@@ -121,7 +133,11 @@ func (c *simulateCmd) simulateFile(ctx context.Context, traffic simulation.Traff
 	sc.Progress = simulationProgress(ctx, stderr, wallClock, f.first, min(f.last, cmp.Or(sc.Until, f.last)))
 	var readErr error
 	sc.Arrivals = func(yield func(simulation.Arrival) bool) {
-		readErr = f.each(ctx, func(l arrivalLine) bool { return yield(l.arrival(traffic, f.queues[l.Queue])) })
+		readErr = f.each(ctx, func(l arrivalLine) bool {
+			a := l.arrival(traffic, f.queues[l.Queue])
+			a.Handle = c.alone(a.Handle)
+			return yield(a)
+		})
 	}
 	result, err := simulation.Run(sc)
 	return result, cmp.Or(readErr, err)

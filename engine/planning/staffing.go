@@ -5,6 +5,8 @@ import (
 	"math"
 	"sort"
 	"time"
+
+	"parley/engine/simulation"
 )
 
 // UsualSlowdown follows the rule of thumb that an agent with four chats does the work of 2.9 agents.
@@ -69,8 +71,8 @@ func (s *Staffing) suffice(agents int, perHour float64) bool {
 
 // rate returns the chats per hour that an agent finishes with a number of slots in use.
 func (s *Staffing) rate(slots int) float64 {
-	alone, wrapUp := s.Handle.Hours()/(1+s.Slowdown*max(0, s.PastConcurrency-1)), s.WrapUp.Hours()
+	alone, wrapUp := s.Handle.Hours()/simulation.Stretch(s.Slowdown, s.PastConcurrency), s.WrapUp.Hours()
 	// A slot in wrap-up slows no chat, so the handle time h solves h = alone * (1 + Slowdown*(slots-1)*h/(h+wrapUp)).
-	half := (alone*(1+s.Slowdown*float64(max(0, slots-1))) - wrapUp) / 2
+	half := (alone*simulation.Stretch(s.Slowdown, float64(slots)) - wrapUp) / 2
 	return float64(slots) / (half + math.Sqrt(half*half+alone*wrapUp) + wrapUp)
 }

@@ -27,10 +27,9 @@ type customer struct {
 	owner     *member       // nil = none
 	agent     id.ID         // who has the conversation, or had it last
 	low, high time.Duration // the estimated wait; zero = the customer got none
-	next      timer         // the customer's next step, or that of the owner
+	next      countdown     // the customer's next step, or that of the owner
 	answer    timer         // to the open offer
 	paused    bool          // next is stopped until an agent has the conversation again
-	remaining time.Duration // of next, while it is paused
 }
 
 // arrive begins a conversation, unless the chat would only offer the form for a ticket.
@@ -62,12 +61,6 @@ func (s *simulation) queue(q id.ID) *queue.Machine {
 	return s.hosts[id.Ref{Kind: id.Queue, ID: q}].machine.(*queue.Machine)
 }
 
-// after sets the next step in a conversation, in place of an earlier one.
-func (s *simulation) after(c *customer, d time.Duration, step func()) {
-	c.next.fire = step
-	s.timers.set(&c.next, s.now+d.Milliseconds())
-}
-
 // wait gives an estimate to a customer for whom no agent is free, and starts the customer's patience.
 func (s *simulation) wait(c *customer) {
 	q := s.queue(c.Queue)
@@ -83,8 +76,8 @@ func (s *simulation) react(c *customer, e *conv.Event) {
 		c.Observe(&s.event)
 	}
 	if Pauses(e) && !c.waits && c.next.seq != 0 {
-		c.paused, c.remaining = true, time.Duration(c.next.at-s.now)*time.Millisecond
-		s.timers.stop(&c.next)
+		c.paused = true
+		s.pause(c)
 	}
 	switch b := e.Body.(type) {
 	case *conv.Event_Queued:
@@ -103,12 +96,12 @@ func (s *simulation) react(c *customer, e *conv.Event) {
 		s.release(c)
 	case *conv.Event_KindSet: // tickets are not simulated: the first agent resolves it at once
 		c.Answers, c.Steps, c.Handle = nil, nil, 0
-		s.timers.stop(&c.next)
+		s.timers.stop(&c.next.timer)
 	case *conv.Event_Resolved:
 		s.end(c)
 	case *conv.Event_Closed:
 		s.end(c)
-		s.timers.stop(&c.next)
+		s.timers.stop(&c.next.timer)
 		delete(s.hosts, c.ref)
 	}
 }
@@ -143,6 +136,7 @@ func (s *simulation) serve(c *customer, a *conv.Assigned) {
 	if s.updateMember(m, m.workload+1, m.accepting); m.workload > m.limit && a.How != conv.How_RETURNED {
 		s.stats.CapacityExceeded++
 	}
+	s.restretch(m, c)
 	if a.ReplyUntil != 0 && len(c.Steps) == 0 {
 		s.try(c.host, event.Agent(c.agent), post)
 	}
@@ -151,7 +145,7 @@ func (s *simulation) serve(c *customer, a *conv.Assigned) {
 		s.stats.answered(s.now, c)
 		s.play(c)
 	case c.paused:
-		s.after(c, c.remaining, c.next.fire)
+		s.resume(c)
 	}
 	c.waits, c.paused = false, false
 }
@@ -179,6 +173,7 @@ func (s *simulation) release(c *customer) {
 	if m := c.owner; m != nil {
 		c.owner = nil
 		s.updateMember(m, m.workload-1, m.accepting)
+		s.restretch(m, c)
 		s.disconnectIfDone(m)
 	}
 }
@@ -188,7 +183,7 @@ func (s *simulation) end(c *customer) {
 	if c.waits {
 		c.waits = false
 		s.stats.abandoned(c)
-		s.timers.stop(&c.next)
+		s.timers.stop(&c.next.timer)
 	}
 	s.release(c)
 }

@@ -18,6 +18,7 @@ type member struct {
 
 	// The conversations' events determine the workload, so that it checks the agent's own count.
 	workload, limit int
+	customers       []*customer // of the workload; only kept with a slowdown
 }
 
 // queueHost is a simulated queue.

@@ -21,6 +21,10 @@ type Scenario struct {
 	Presence []PresenceChange
 	Offline  bool // agents are offline until their first change of presence; otherwise they accept conversations from the beginning
 
+	// Slowdown is the share by which each further conversation makes all those of an agent longer, from 0 to MaxSlowdown. The handle times and
+	// steps of the arrivals are those of an agent who holds no other conversation.
+	Slowdown float64
+
 	Begin time.Time                        // the wall-clock time at the beginning; zero = a Monday, 00:00 UTC
 	Zone  func(name string) *time.Location // as in entity.Env
 
