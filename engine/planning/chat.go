@@ -38,6 +38,8 @@ type Chat struct {
 	gaveUp  bool          // the customer has ended the first wait
 	actual  outcome
 
+	assignments []assignment
+
 	hidden     bool // the viewer may not read it any more
 	imported   bool
 	importedAt int64           // unix ms
@@ -77,6 +79,7 @@ func Record(events []event.Event, sees func(queue id.ID) bool, until, now time.T
 	if r.queue.IsZero() || !sees(r.queue) {
 		return nil
 	}
+	r.endAssignment(now)
 	if r.standIn != nil {
 		r.steps = append(r.steps, *r.standIn)
 	}
@@ -105,7 +108,7 @@ func (c *Chat) AddCustomer(present []*centre.Value, labels [][]byte) {
 
 // Size returns about how many bytes of memory the chat takes.
 func (c *Chat) Size() int {
-	return 1000 + c.start.SizeVT() + (&centre.ValueChange{Values: c.customer}).SizeVT() + 32*(len(c.steps)+len(c.answers)+2*len(c.actual.holds))
+	return 1000 + c.start.SizeVT() + (&centre.ValueChange{Values: c.customer}).SizeVT() + 32*(len(c.steps)+len(c.answers)+2*len(c.actual.holds)+4*len(c.assignments))
 }
 
 // served reports whether the chat has shown how much work it is.
@@ -131,6 +134,7 @@ func (r *recorder) record(e *event.Event, body *conv.Event) {
 		r.elapsed += max(0, e.At.Sub(r.last))
 	}
 	r.last = e.At
+	r.recordAssignment(body)
 	r.recordContent(e, body)
 	r.recordRouting(e, body)
 	r.recordStatus(e, body)

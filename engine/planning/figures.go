@@ -29,6 +29,7 @@ type Figures struct {
 	Overdue   int // still waiting beyond the threshold in a replay, although its wait had really ended
 
 	waits         []time.Duration // of the answered chats, sorted
+	handling      int64           // milliseconds in which agents held these chats
 	busy, working int64           // milliseconds in which the members had a chat; those and the idle ones in which they accepted chats
 }
 
@@ -52,6 +53,11 @@ func (f *Figures) MeanWait() time.Duration {
 		ms += w.Milliseconds()
 	}
 	return time.Duration(ms/int64(max(1, len(f.waits)))) * time.Millisecond
+}
+
+// MeanHandle returns the mean time for which agents held an answered chat, without wrap-up.
+func (f *Figures) MeanHandle() time.Duration {
+	return time.Duration(f.handling/int64(max(1, f.Answered))) * time.Millisecond
 }
 
 // P90Wait returns the wait that nine in ten answered chats did not exceed.
@@ -96,8 +102,9 @@ func (p *Period) summarize(c *centre.Config, of func(chat int) *outcome) Summary
 	s := Summary{Total: &Figures{}, Queues: map[id.ID]*Figures{}}
 	held, thresholds := map[id.ID][]span{}, report.NewThresholds(c, p.Thresholds)
 	for i, chat := range p.Chats {
-		o := of(i)
+		o, handling := of(i), int64(0)
 		for _, h := range o.holdsUntil(p.Until) {
+			handling += h.to - h.from
 			h.to += c.Queue(h.endedIn).WrapUp().Milliseconds()
 			held[h.agent] = append(held[h.agent], h.span)
 		}
@@ -112,8 +119,8 @@ func (p *Period) summarize(c *centre.Config, of func(chat int) *outcome) Summary
 			end = chat.actual.end
 		}
 		late := wait > o.threshold(thresholds, chat.importedAt, p.Until) && (end != waiting || chat.actual.end != waiting)
-		s.Total.count(end, wait, late)
-		s.Queues[chat.queue].count(end, wait, late)
+		s.Total.count(end, wait, late, handling)
+		s.Queues[chat.queue].count(end, wait, late, handling)
 	}
 	period := span{p.Since.UnixMilli(), p.Until.UnixMilli()}
 	for agent, states := range p.States {
@@ -136,10 +143,10 @@ func (p *Period) summarize(c *centre.Config, of func(chat int) *outcome) Summary
 	return s
 }
 
-func (f *Figures) count(end waitEnd, wait time.Duration, late bool) {
+func (f *Figures) count(end waitEnd, wait time.Duration, late bool, handling int64) {
 	switch end {
 	case answered:
-		f.Answered, f.waits = f.Answered+1, append(f.waits, wait)
+		f.Answered, f.waits, f.handling = f.Answered+1, append(f.waits, wait), f.handling+handling
 		if !late {
 			f.InTime++
 		}

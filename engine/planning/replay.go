@@ -34,6 +34,7 @@ type Period struct {
 	States       map[id.ID][]*audit.State // by agent, oldest first
 	Zone         func(name string) *time.Location
 	Thresholds   []*report.PastThreshold // of the service level, which were replaced since the beginning
+	Slowdown     float64                 // as in simulation.Scenario; it must be set before Prepare
 
 	arrivals []simulation.Arrival // of Chats
 }
@@ -42,6 +43,7 @@ type Period struct {
 // been. All replays use the same estimates, so that only their settings differ. It returns false if no chat of the period had an agent.
 func (p *Period) Prepare(random Random) bool {
 	slices.SortStableFunc(p.Chats, func(a, b *Chat) int { return a.at.Compare(b.at) })
+	p.removeSlowdown()
 	var served []*Chat
 	servedIn := map[id.ID][]*Chat{}
 	for _, c := range p.Chats {
@@ -98,6 +100,7 @@ func (p *Period) Replay(c *centre.Config, progress func(time.Duration) error) (S
 	outcomes := make([]outcome, len(p.Chats))
 	_, err := simulation.Run(simulation.Scenario{
 		Config: c, Presence: p.presence(c), Offline: true, Begin: p.begin(), Zone: p.Zone, Until: p.Until.Sub(p.begin()), Cut: true, Progress: progress,
+		Slowdown: p.Slowdown,
 		Arrivals: func(yield func(simulation.Arrival) bool) {
 			previous := map[id.ID]*outcome{} // by contact
 			for i, a := range p.arrivals {

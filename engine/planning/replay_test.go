@@ -48,10 +48,16 @@ func settings(change func(*centre.Config)) *centre.Config {
 // period that is recorded from the events. The customers are the same for all settings.
 func history(t testing.TB, c *centre.Config, hours int, sees func(id.ID) bool) *planning.Period {
 	t.Helper()
+	return slowedHistory(t, c, hours, sees, 0)
+}
+
+// slowedHistory is history with agents whom further chats slow down.
+func slowedHistory(t testing.TB, c *centre.Config, hours int, sees func(id.ID) bool, slowdown float64) *planning.Period {
+	t.Helper()
 	random := rand.New(rand.NewPCG(7, 0))
 	exp := func(mean time.Duration) time.Duration { return time.Duration(random.ExpFloat64() * float64(mean)) }
-	p := &planning.Period{Since: since, Until: since.Add(time.Duration(hours) * time.Hour), States: map[id.ID][]*audit.State{}}
-	sc := simulation.Scenario{Config: c, Begin: since, Until: p.Until.Sub(since), Cut: true, Offline: true}
+	p := &planning.Period{Since: since, Until: since.Add(time.Duration(hours) * time.Hour), States: map[id.ID][]*audit.State{}, Slowdown: slowdown}
+	sc := simulation.Scenario{Config: c, Begin: since, Until: p.Until.Sub(since), Cut: true, Offline: true, Slowdown: slowdown}
 	for hour := range hours {
 		for n := range agents {
 			for i, presence := range []agt.Presence{agt.Presence_ACCEPTING, []agt.Presence{agt.Presence_BREAK, agt.Presence_OFFLINE}[hour%2]} {
@@ -115,18 +121,22 @@ func replay(t testing.TB, p *planning.Period, c *centre.Config) planning.Summary
 }
 
 func describe(f *planning.Figures) []any {
-	return []any{f.Answered, f.Abandoned, f.Tickets, f.Waiting, f.MeanWait(), f.P90Wait(), f.ServiceLevel(), f.Occupancy()}
+	return []any{f.Answered, f.Abandoned, f.Tickets, f.Waiting, f.MeanWait(), f.P90Wait(), f.ServiceLevel(), f.Occupancy(), f.MeanHandle()}
 }
 
 func TestUnchangedSettingsReproduceThePeriod(t *testing.T) {
-	p := history(t, settings(nil), 12, all)
-	actual, replayed := p.Actual(settings(nil)), replay(t, p, settings(nil))
-	if actual.Total.Abandoned < 20 || actual.Total.Occupancy() < 0.5 {
-		t.Fatalf("the centre is not busy: %v", describe(actual.Total))
-	}
-	for q, want := range actual.Queues {
-		if got := replayed.Queues[q]; !slices.Equal(describe(got), describe(want)) || planning.FitOf(want, got) != planning.Good {
-			t.Errorf("got %v, want %v", describe(got), describe(want))
+	silent := withLimit(4)
+	silent.Queues[sales].InactiveMs, silent.Queues[sales].WrapUpMs = 120_000, 30_000
+	for slowdown, c := range map[float64]*centre.Config{0: settings(nil), planning.UsualSlowdown: withLimit(3), 0.5: silent} {
+		p := slowedHistory(t, c, 12, all, slowdown)
+		actual, replayed := p.Actual(c), replay(t, p, c)
+		if actual.Total.Abandoned < 20 || actual.Total.Occupancy() < 0.3 {
+			t.Fatalf("the centre is not busy: %v", describe(actual.Total))
+		}
+		for q, want := range actual.Queues {
+			if got := replayed.Queues[q]; !slices.Equal(describe(got), describe(want)) || planning.FitOf(want, got) != planning.Good {
+				t.Errorf("slowdown %v: got %v, want %v", slowdown, describe(got), describe(want))
+			}
 		}
 	}
 }

@@ -8,6 +8,8 @@ type WhatIf struct {
 	Until   int64          `json:"until" doc:"before that time, at most 31 days later; a time in the future means now"`
 	Changes []ConfigChange `json:"changes,omitempty" doc:"up to 500, applied in order to a copy of the present configuration; nothing is saved"`
 	Queues  []string       `json:"queues,omitempty" doc:"up to 20; only chats that began in these queues and in those to which they overflow are replayed. Left out: all"`
+
+	Slowdown float64 `json:"slowdown,omitempty" doc:"share by which each further chat makes all chats of an agent longer, 0 to 1; 0.13 is usual. Left out: chats keep their length"`
 }
 
 // ConfigChange is a command that changes the configuration.
@@ -47,6 +49,7 @@ type ReplayFigures struct {
 	Automatic    int     `json:"automatic" doc:"chats that a rule ended at their start, or that a program answered and ended; they are outside the service level"`
 	MeanWaitMS   int64   `json:"mean_wait_ms" doc:"of the answered chats"`
 	P90WaitMS    int64   `json:"p90_wait_ms"`
+	MeanHandleMS int64   `json:"mean_handle_ms" doc:"time for which agents held an answered chat, without wrap-up"`
 	ServiceLevel float64 `json:"service_level" doc:"as in reports; a threshold that the changes set applies to all chats of changed. A chat that waits beyond the threshold only in a replay has missed it"`
 	Abandonment  float64 `json:"abandonment" doc:"abandoned / (abandoned + answered)"`
 	Occupancy    float64 `json:"occupancy" doc:"time in which the members had a chat / (that + idle time while accepting)"`

@@ -17,6 +17,7 @@ import (
 	"parley/engine/id"
 	"parley/engine/planning"
 	"parley/engine/report"
+	"parley/engine/simulation"
 	"parley/gateway/protocol"
 	"parley/index"
 	"parley/internal/cpushare"
@@ -52,12 +53,15 @@ func (svc *Service) whatIf(ctx context.Context, x *service.Exec, b *protocol.Wha
 		return nil, protocol.NewError(protocol.NoHistory)
 	case until-b.Since > maxStateMS:
 		return nil, protocol.NewError(protocol.PeriodTooLarge).Say("A replay covers at most 31 days.")
+	case b.Slowdown < 0 || b.Slowdown > simulation.MaxSlowdown:
+		return nil, service.Invalid("slowdown").Say("The slowdown is a share from 0 to 1, such as 0.13.")
 	case len(b.Changes) > maxChanges:
 		return nil, service.Invalid("changes").With("most", maxChanges).Say("A replay takes at most %d changes.", maxChanges)
 	case len(b.Queues) > maxReplayedQueues:
 		return nil, service.Invalid("queues").With("most", maxReplayedQueues).Say("A replay takes at most %d queues. Leave out queues to replay all.", maxReplayedQueues)
 	}
 	r := &replay{Exec: x, table: svc.DraftTable, only: map[id.ID]bool{}, Period: planning.Period{Since: time.UnixMilli(b.Since), Until: time.UnixMilli(until), Zone: zone.OrUTC}}
+	r.Slowdown = b.Slowdown
 	for _, name := range b.Queues {
 		queue, _ := id.Parse(id.Queue, name) // the scope has checked it
 		r.named = append(r.named, queue)
@@ -282,6 +286,6 @@ func comparison(actual, unchanged, changed *planning.Figures) protocol.Compariso
 
 func replayFigures(f *planning.Figures) protocol.ReplayFigures {
 	return protocol.ReplayFigures{Answered: f.Answered, Abandoned: f.Abandoned, Tickets: f.Tickets, Waiting: f.Waiting, Automatic: f.Automatic,
-		MeanWaitMS: f.MeanWait().Milliseconds(), P90WaitMS: f.P90Wait().Milliseconds(),
+		MeanWaitMS: f.MeanWait().Milliseconds(), P90WaitMS: f.P90Wait().Milliseconds(), MeanHandleMS: f.MeanHandle().Milliseconds(),
 		ServiceLevel: f.ServiceLevel(), Abandonment: f.Abandonment(), Occupancy: f.Occupancy()}
 }

@@ -11960,6 +11960,11 @@ export interface components {
             automatic: number;
             /**
              * Format: int64
+             * @description time for which agents held an answered chat, without wrap-up
+             */
+            mean_handle_ms: number;
+            /**
+             * Format: int64
              * @description of the answered chats
              */
             mean_wait_ms: number;
@@ -13687,6 +13692,11 @@ export interface components {
             queues?: string[];
             /** Format: int64 */
             since: number;
+            /**
+             * Format: double
+             * @description share by which each further chat makes all chats of an agent longer, 0 to 1; 0.13 is usual. Left out: chats keep their length
+             */
+            slowdown?: number;
             /**
              * Format: int64
              * @description before that time, at most 31 days later; a time in the future means now

@@ -10,6 +10,7 @@ import { UNKNOWN } from '../ui/Placeholders';
 import { list, t } from './locales';
 import { REPLAY_PERIODS, type ReplayPeriod, replayedTime } from './replayPeriod';
 import { simulate } from './simulate';
+import { SlowdownSelect, USUAL_SLOWDOWN } from './SlowdownSelect';
 import './planning.css';
 
 type Result = AnswerOf<'what_if'>;
@@ -21,6 +22,7 @@ const CASES = ['actual', 'unchanged', 'changed'] as const;
 const FIGURES: Record<string, (f: Figures) => string | number> = {
   mean_wait_ms: (f) => (f.answered ? clock(f.mean_wait_ms) : UNKNOWN),
   p90_wait_ms: (f) => (f.answered ? clock(f.p90_wait_ms) : UNKNOWN),
+  mean_handle_ms: (f) => (f.answered ? clock(f.mean_handle_ms) : UNKNOWN),
   service_level: (f) => percent(f.service_level),
   abandonment: (f) => percent(f.abandonment),
   occupancy: (f) => percent(f.occupancy),
@@ -33,6 +35,7 @@ const FIGURES: Record<string, (f: Figures) => string | number> = {
 const DIRECTIONS: Partial<Record<keyof Figures, 1 | -1>> = {
   mean_wait_ms: -1,
   p90_wait_ms: -1,
+  mean_handle_ms: -1,
   service_level: 1,
   abandonment: -1,
   waiting: -1,
@@ -61,16 +64,17 @@ export function WhatIf({ changes, queue, invalid = false }: Props) {
   const title = useId();
   const [period, setPeriod] = useState<ReplayPeriod>('week');
   const [narrow, setNarrow] = useState(false);
+  const [slowdown, setSlowdown] = useState(USUAL_SLOWDOWN);
   const [running, setRunning] = useState<AbortController>();
   const [answer, setAnswer] = useState<{ question: string; result?: Result; why?: string }>();
   useEffect(() => () => running?.abort(), [running]);
   const queues = narrow && queue ? [queue] : [];
-  const question = JSON.stringify([period, changes, queues]);
+  const question = JSON.stringify([period, changes, queues, slowdown]);
   const run = async () => {
     const request = new AbortController();
     setRunning(request);
     setAnswer(undefined);
-    const body = { ...replayedTime(period, live.now(), zone), changes, queues };
+    const body = { ...replayedTime(period, live.now(), zone), changes, queues, slowdown };
     const got = await simulate(live, 'what_if', body, request.signal).then(
       (result) => ({ result }),
       (error: unknown) => ({ why: errorText(error) }),
@@ -85,27 +89,27 @@ export function WhatIf({ changes, queue, invalid = false }: Props) {
       <h2 id={title}>{t('whatIf')}</h2>
       <p className="hint">{t('whatIfMeans')}</p>
       <div className="row">
-        <select
-          className="in"
-          aria-label={t('replayPeriod')}
-          value={period}
-          onChange={(e) => setPeriod(e.target.value as ReplayPeriod)}
-        >
-          {REPLAY_PERIODS.map((name) => (
-            <option key={name} value={name}>
-              {list('replayPeriods')[name]}
-            </option>
-          ))}
-        </select>
+        <label>
+          <span>{t('replayPeriod')}</span>
+          <select className="in" value={period} onChange={(e) => setPeriod(e.target.value as ReplayPeriod)}>
+            {REPLAY_PERIODS.map((name) => (
+              <option key={name} value={name}>
+                {list('replayPeriods')[name]}
+              </option>
+            ))}
+          </select>
+        </label>
+        <SlowdownSelect value={slowdown} onChange={setSlowdown} />
         <button
           type="button"
-          className="btn sm"
+          className="btn"
           disabled={invalid && !running}
           onClick={() => (running ? setRunning(undefined) : void run())}
         >
           {running ? t('stopReplay') : t('startReplay')}
         </button>
       </div>
+      <p className="hint">{t('slowdownMeans')}</p>
       {queue && (
         <label className="tick">
           <input type="checkbox" checked={narrow} onChange={(e) => setNarrow(e.target.checked)} />

@@ -10,6 +10,9 @@ export const words = {
     month: 'Letzte 30 Tage',
   },
   replayOnlyQueue: 'Nur diese Warteschlange und ihr Überlauf',
+  slowdown: 'Verlangsamung je weiterem Chat',
+  slowdownUsual: '{share} (üblich)',
+  slowdownMeans: 'Jeder weitere Chat verlängert alle Chats eines Agenten um diesen Anteil.',
   replayBetter: 'Besser',
   replayWorse: 'Schlechter',
   startReplay: 'Nachspielen',
@@ -17,7 +20,7 @@ export const words = {
   simulating: 'Die Simulation läuft …',
   replayNeedsValid: 'Vervollständigen oder korrigieren Sie zuerst das Formular.',
   replayOutdated:
-    'Die Änderungen oder der Zeitraum sind jetzt andere. Spielen Sie erneut nach, um die Wirkung zu sehen.',
+    'Die Änderungen oder die Optionen sind jetzt andere. Spielen Sie erneut nach, um die Wirkung zu sehen.',
   replayedCustomers: 'Kunden von',
   replayedAll: 'Alle Warteschlangen',
   replayedChats: 'Chats: {n}',
@@ -29,6 +32,7 @@ export const words = {
   replayFigures: {
     mean_wait_ms: 'Mittlere Wartezeit',
     p90_wait_ms: '90 % warteten höchstens',
+    mean_handle_ms: 'Mittlere Bearbeitungszeit',
     service_level: 'Servicelevel',
     abandonment: 'Abgebrochen',
     occupancy: 'Auslastung',
