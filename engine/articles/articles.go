@@ -40,17 +40,17 @@ func Type() entity.Type {
 type article struct {
 	*art.Article
 	counts  art.Counts
-	version string            // a hash of the fields
-	title   string            // folded
-	text    string            // title and text, folded
-	words   map[string]weight // of title and text
+	version string // a hash of the fields
+	title   string // folded
+	gist    string // of the title
+	slot    slot   // in State.index
 }
 
 // State is the knowledge base. It implements entity.Machine; make it with New.
 type State struct {
 	*rows.Store
 	all   map[id.ID]*article
-	found *index // nil: it must be made again
+	index *index
 }
 
 // Prefixes of the rows of articles and of their counts.
@@ -61,7 +61,7 @@ const (
 
 // New returns a knowledge base without articles.
 func New() *State {
-	s := &State{all: map[id.ID]*article{}}
+	s := &State{all: map[id.ID]*article{}, index: newIndex()}
 	s.Store = rows.NewStore("articles",
 		rows.TableOf(rowArticle, s.articleRow, func(_ id.ID, a *art.Article) { s.put(a) }),
 		rows.TableOf(rowCounts, s.countsRow, func(i id.ID, c *art.Counts) {
@@ -99,8 +99,8 @@ func (s *State) Evolve(e *event.Event) {
 		s.Touch(rowArticle, id.FromBytes(ev.ArticlePut.Article.Id))
 	case *art.Event_ArticleRemoved:
 		i := id.FromBytes(ev.ArticleRemoved.Id)
+		s.unindex(s.all[i])
 		delete(s.all, i)
-		s.found = nil
 		s.Touch(rowArticle, i)
 		s.Touch(rowCounts, i)
 	case *art.Event_ArticlesCounted:
@@ -116,10 +116,16 @@ func (s *State) Evolve(e *event.Event) {
 
 func (s *State) put(a *art.Article) {
 	known := s.at(id.FromBytes(a.Id))
-	known.Article, known.title, known.words = a, spelling.Search(a.Title), wordsOf(a)
-	known.text = known.title + "\n" + spelling.Search(a.Text)
-	known.version = versionOf(a)
-	s.found = nil
+	s.unindex(known)
+	known.Article, known.version = a, versionOf(a)
+	known.title, known.gist = spelling.Search(a.Title), gist(split(a.Title))
+	known.slot = s.index.add(a.Title, a.Text, a.Language)
+}
+
+func (s *State) unindex(a *article) {
+	if a != nil && a.Article != nil {
+		s.index.remove(a.slot, a.Title, a.Text)
+	}
 }
 
 func versionOf(a *art.Article) string {

@@ -3,13 +3,9 @@ package articles
 import (
 	"bytes"
 	"cmp"
-	"math"
 	"slices"
 	"strings"
-	"unicode"
-	"unicode/utf8"
 
-	"parley/engine/id"
 	"parley/engine/msg/art"
 	"parley/engine/spelling"
 )
@@ -19,173 +15,125 @@ const (
 	MaxFound     = 200
 	foundBytes   = 1 << 20 // a reply must fit into a message between nodes
 	maxSuggested = 3
+	maxForModel  = 10
+)
+
+// cutoff says which articles fit a question.
+type cutoff struct {
+	best  float64 // none does unless one has this score
+	score float64 // the least score of each
+	share float64 // its least share of the best score
+}
+
+// nearlyBest is the share of the best score that a nearly as good article has.
+const nearlyBest = 0.5
+
+var (
+	// A suggestion that does not help costs the customer time.
+	forCustomer = cutoff{score: 0.21, share: nearlyBest}
+	// A person who searches and a model judge the results themselves. They get none if only a few letters match.
+	forSearch = cutoff{best: 0.04, share: 0.05}
 )
 
 func (a *article) result() *art.Found {
 	return &art.Found{Article: a.Article, Version: a.version, Suggested: a.counts.Suggested, Solved: a.counts.Solved, After: append([]byte(a.title+"\x00"), a.Id...)}
 }
 
-// find returns the articles that have all words of the query, in the order of their titles.
+// find returns a page of the articles that fit a query, the best one first, or without a query of all articles in the order of their titles.
 func (s *State) find(c *art.Find) *art.Reply {
-	query := strings.Fields(spelling.Search(c.Query))
-	var found []*art.Found
-	for _, a := range s.all {
-		if !a.hasVisibility(c) {
-			continue
-		}
-		if f := a.result(); bytes.Compare(f.After, c.After) > 0 && !slices.ContainsFunc(query, func(w string) bool { return !strings.Contains(a.text, w) }) {
-			found = append(found, f)
-		}
-	}
-	slices.SortFunc(found, func(a, b *art.Found) int { return bytes.Compare(a.After, b.After) })
-	limit, size := min(int(c.Limit), MaxFound), 0
-	for n, f := range found {
-		if size += len(f.Article.Text); n >= limit || n > 0 && size > foundBytes {
-			return &art.Reply{Found: found[:n], More: true}
-		}
-	}
-	return &art.Reply{Found: found}
-}
-
-// weight is how much a word says about an article.
-type weight float64
-
-const (
-	inText  weight = 1
-	inTitle weight = 2
-)
-
-// wordsOf returns the words of an article with their weights.
-func wordsOf(a *art.Article) map[string]weight {
-	words := map[string]weight{}
-	for _, w := range Words(a.Text) {
-		words[w] = inText
-	}
-	for _, w := range Words(a.Title) {
-		words[w] = inTitle
-	}
-	return words
-}
-
-// shortest is the length of a word that says something.
-const shortest = 3
-
-// Words returns the folded words of a text. Scripts without spaces give pairs of characters.
-func Words(text string) (words []string) {
-	for _, w := range strings.FieldsFunc(spelling.Search(text), func(r rune) bool { return !spelling.IsWordPart(r) }) {
-		runes := []rune(w)
-		switch {
-		case unicode.In(runes[0], unicode.Han, unicode.Hiragana, unicode.Katakana, unicode.Thai):
-			for i := range len(runes) - 1 {
-				words = append(words, string(runes[i:i+2]))
-			}
-		case len(runes) >= shortest:
-			words = append(words, w)
-		}
-	}
-	return words
-}
-
-// index finds the articles that have a word.
-type index struct {
-	words []string // sorted
-	in    map[string][]*article
-}
-
-func (s *State) index() *index {
-	if s.found == nil {
-		s.found = &index{in: map[string][]*article{}}
-		for _, a := range s.all {
-			for w := range a.words {
-				if s.found.in[w] == nil {
-					s.found.words = append(s.found.words, w)
-				}
-				s.found.in[w] = append(s.found.in[w], a)
-			}
-		}
-		slices.Sort(s.found.words)
-	}
-	return s.found
-}
-
-// forms returns the words of all articles that are probably forms of the same word: they begin alike, and differ at most in the last third.
-func (x *index) forms(word string) (forms []string) {
-	if strings.ContainsFunc(word, unicode.IsDigit) || utf8.RuneCountInString(word) <= shortest {
-		return []string{word}
-	}
-	stem := string([]rune(word)[:shortest])
-	at, _ := slices.BinarySearch(x.words, stem)
-	for _, w := range x.words[at:] {
-		if !strings.HasPrefix(w, stem) {
-			break
-		}
-		if 3*alike(w, word) >= 2*max(utf8.RuneCountInString(w), utf8.RuneCountInString(word)) {
-			forms = append(forms, w)
-		}
-	}
-	return forms
-}
-
-// alike returns how many characters two words begin with alike.
-func alike(a, b string) (n int) {
-	for i, r := range a {
-		if i >= len(b) || !strings.HasPrefix(b[i:], string(r)) {
-			break
-		}
-		n++
-	}
-	return n
-}
-
-// suggest returns the articles that probably answer a question, the best one first. Rare words count more than common ones, and those of a
-// title more than those of a text. A single common word is no reason to suggest an article.
-func (s *State) suggest(c *art.Suggest) *art.Reply {
-	x, scores := s.index(), map[*article]float64{}
-	asked := Words(c.Text)
-	slices.Sort(asked)
-	for _, word := range slices.Compact(asked) {
-		best := map[*article]weight{}
-		for _, form := range x.forms(word) {
-			for _, a := range x.in[form] {
-				best[a] = max(best[a], a.words[form])
-			}
-		}
-		rarity := math.Log(1 + float64(len(s.all))/float64(max(1, len(best))))
-		for a, w := range best {
-			scores[a] += rarity * float64(w)
-		}
-	}
-	least := enough
-	if c.Broad {
-		least = enoughForModel
-	}
+	readable := s.readable(func(a *article) bool { return a.hasVisibility(c) && (len(c.Inbox) == 0 || a.isFor(c.Inbox)) })
 	var found []*article
-	for a, score := range scores {
-		if score >= least*math.Log(1+float64(len(s.all))) && a.Visibility <= c.UpTo && a.serves(c) {
-			found = append(found, a)
-		}
+	if strings.TrimSpace(spelling.Search(c.Query)) == "" {
+		found = slices.DeleteFunc(readable, func(a *article) bool { return a.title+"\x00"+string(a.Id) <= string(c.After) })
+		slices.SortFunc(found, byTitle)
+	} else {
+		// Each change moves the scores, so the cursor names an article. If that is no longer found, the list begins again and skips nothing.
+		found = s.rank(readable, c.Query, forSearch, true)
+		found = found[1+slices.IndexFunc(found, func(a *article) bool { return bytes.HasSuffix(c.After, a.Id) }):]
 	}
-	slices.SortFunc(found, func(a, b *article) int {
-		return cmp.Or(cmp.Compare(scores[b], scores[a]), strings.Compare(a.title, b.title), strings.Compare(string(a.Id), string(b.Id)))
-	})
-	reply := &art.Reply{}
-	for _, a := range found[:min(len(found), maxSuggested)] {
-		if scores[a] >= scores[found[0]]/2 {
-			reply.Found = append(reply.Found, a.result())
+	reply, size := &art.Reply{}, 0
+	for n, a := range found {
+		size += len(a.Text)
+		if reply.More = n >= int(min(c.Limit, MaxFound)) || n > 0 && size > foundBytes; reply.More {
+			break
 		}
+		reply.Found = append(reply.Found, a.result())
 	}
 	return reply
 }
 
-// enough is the score of an article that is suggested, as a multiple of a word that stands in the text of one article alone.
-const enough = 1.9
+// suggest returns the articles that probably answer a question, the best one first.
+func (s *State) suggest(c *art.Suggest) *art.Reply {
+	language := baseOf(c.Language)
+	readable := s.readable(func(a *article) bool {
+		return a.Visibility <= c.UpTo && a.isFor(c.Inbox) && (language == "" || a.Language == "" || baseOf(a.Language) == language)
+	})
+	least, most := forCustomer, maxSuggested
+	if c.Broad {
+		least, most = forSearch, maxForModel
+	}
+	found, reply := s.rank(readable, c.Text, least, false), &art.Reply{}
+	for _, a := range found[:min(len(found), most)] {
+		reply.Found = append(reply.Found, a.result())
+	}
+	return reply
+}
 
-// enoughForModel also admits a word that is in the titles of several articles.
-const enoughForModel = 1.2
+// isFor reports whether an article is for the customers of an inbox.
+func (a *article) isFor(inbox []byte) bool { return len(a.Inbox) == 0 || bytes.Equal(a.Inbox, inbox) }
 
-// serves reports whether an article is for the customers of an inbox who read a language.
-func (a *article) serves(c *art.Suggest) bool {
-	mine, _, _ := strings.Cut(a.Language, "-")
-	theirs, _, _ := strings.Cut(strings.ToLower(c.Language), "-")
-	return (mine == "" || theirs == "" || mine == theirs) && (len(a.Inbox) == 0 || id.FromBytes(a.Inbox) == id.FromBytes(c.Inbox))
+func (s *State) readable(may func(*article) bool) []*article {
+	all := make([]*article, 0, len(s.all))
+	for _, a := range s.all {
+		if may(a) {
+			all = append(all, a)
+		}
+	}
+	return all
+}
+
+func byTitle(a, b *article) int {
+	if order := strings.Compare(a.title, b.title); order != 0 {
+		return order
+	}
+	return bytes.Compare(a.Id, b.Id)
+}
+
+// rank returns those of the readable articles that fit a question, the best one first. An article whose title is the question comes before
+// all others. With literal, an article that has all words of the question is returned whatever its score, and the others must then
+// be nearly as good as the best.
+func (s *State) rank(readable []*article, question string, least cutoff, literal bool) []*article {
+	scope := s.index.scope()
+	for _, a := range readable {
+		scope.include(a.slot)
+	}
+	terms := split(question)
+	scores, hasAll := scope.scores(terms), make([]bool, len(scope.has))
+	if literal {
+		if hasAll = scope.literal(terms); slices.Contains(hasAll, true) {
+			least.share = nearlyBest
+		}
+	}
+	const sameGist, sameTitle = 1000, 2000 // above any score
+	best, folded, asked := 0.0, spelling.Search(question), gist(terms)
+	for _, a := range readable {
+		best = max(best, scores[a.slot])
+		if a.title == folded {
+			scores[a.slot] += sameTitle
+		} else if a.gist == asked && asked != "" {
+			scores[a.slot] += sameGist
+		}
+	}
+	enough := max(least.score, least.share*best)
+	if best < least.best {
+		enough = least.best
+	}
+	found := slices.DeleteFunc(readable, func(a *article) bool { return scores[a.slot] < enough && !hasAll[a.slot] })
+	slices.SortFunc(found, func(a, b *article) int {
+		if order := cmp.Compare(scores[b.slot], scores[a.slot]); order != 0 {
+			return order
+		}
+		return byTitle(a, b)
+	})
+	return found
 }

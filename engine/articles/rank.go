@@ -1,0 +1,205 @@
+package articles
+
+import (
+	"iter"
+	"math"
+	"slices"
+	"strings"
+	"unicode"
+)
+
+// scope is the documents of an index that a reader may see. The others change no score.
+type scope struct {
+	*index
+	has    []bool // by slot
+	size   int
+	likely languageSet // the languages of the documents
+}
+
+// scope returns a scope without documents.
+func (x *index) scope() *scope { return &scope{index: x, has: make([]bool, len(x.languages))} }
+
+func (s *scope) include(at slot) {
+	s.has[at] = true
+	s.size++
+	s.likely |= s.languages[at]
+}
+
+// Bounds of the work for a question.
+const (
+	maxKeywords = 200 // later ones are ignored
+	maxInexact  = 16  // later keywords only match as they are
+	longestWord = 100 // bytes; a longer one only matches as it is
+)
+
+// leastLength is added to the squared length of each question, so that a single common word gives a low score.
+const leastLength = 0.5
+
+// scores returns by slot how well each document fits a question: 0 if it has nothing of it, and about 0.5 if the question is one rare word
+// of its title. Each keyword adds its best match in the document, times its rarity. The sum is divided by the length of the question as a
+// vector of rarities, so a keyword that no document has counts against all.
+func (s *scope) scores(question []term) []float64 {
+	scores, length := make([]float64, len(s.has)), leastLength
+	// match is the best term of a document for a keyword. Both factors are integers, so no sum depends on the order of the documents.
+	type match struct{ likeness, strength uint32 }
+	best := make([]match, len(s.has))
+	for n, t := range distinct(keywords(question, s.likely), maxKeywords) {
+		for e, likeness := range s.alike(t, n < maxInexact) {
+			for _, p := range e.in {
+				if m := &best[p.slot]; p.strength > 0 {
+					m.likeness, m.strength = max(m.likeness, likeness), max(m.strength, likeness*uint32(p.strength))
+				}
+			}
+		}
+		var having uint64 // a document with a similar word counts in part
+		for at, m := range best {
+			if s.has[at] {
+				having += uint64(m.likeness * m.likeness)
+			}
+		}
+		rarity := s.rarity(float64(having) / (identical * identical))
+		for at, m := range best {
+			scores[at] += rarity * float64(m.strength)
+		}
+		length += rarity * rarity
+		clear(best)
+	}
+	unit := 1 / (math.Sqrt(length) * identical * fullStrength)
+	for at := range scores {
+		scores[at] *= unit
+	}
+	return scores
+}
+
+// rarity is BM25's inverse frequency of a word that a number of documents have. It is 1 for a word of one document or of none, whatever the
+// size of the scope. A word of all documents keeps a little weight, so that it still finds them.
+func (s *scope) rarity(having float64) float64 {
+	inverse := func(n float64) float64 { return math.Log(float64(max(1, s.size)+1) / (n + 0.5)) }
+	return max(0.1, inverse(max(1, having))/inverse(1))
+}
+
+// distinct returns the first different terms.
+func distinct(terms []term, most int) (first []term) {
+	for _, t := range terms {
+		if len(first) < most && !slices.Contains(first, t) {
+			first = append(first, t)
+		}
+	}
+	return first
+}
+
+// The likeness of two words, in thousandths.
+const (
+	identical     = 1000
+	sameStem      = 800
+	leastLikeness = 40
+)
+
+// likenessOf returns how alike a term is to a keyword that has a number of trigrams, of which e.tally are shared. It is the square of the
+// cosine of their trigrams, which forgives typing errors and compounds. A code is only like what contains it or is contained in it,
+// because one other digit makes it another code.
+func likenessOf(e *entry, keyword string, trigrams int32, code bool) uint32 {
+	likeness := uint32(identical * e.tally * e.tally / (e.size * trigrams))
+	switch {
+	case likeness < leastLikeness || e.text == keyword:
+		return likeness
+	case code && (strings.Contains(e.text, keyword) || strings.Contains(keyword, e.text)):
+		return likeness / 2
+	case code:
+		return 0
+	case e.tally >= 3 && haveOneStem(e.text, keyword):
+		return max(likeness, sameStem)
+	}
+	return likeness
+}
+
+// haveOneStem reports whether two words differ only in the last third, or by an ending that is shorter than the rest.
+func haveOneStem(a, b string) bool {
+	common, shorter, longer := 0, min(len(a), len(b)), max(len(a), len(b))
+	for common < shorter && a[common] == b[common] {
+		common++
+	}
+	return 3*common >= 2*longer || common == shorter && 2*common > longer
+}
+
+// alike yields the terms that match a keyword, with their likeness.
+func (x *index) alike(t term, inexact bool) iter.Seq2[*entry, uint32] {
+	return func(yield func(*entry, uint32) bool) {
+		if !inexact || t.kind != word || len(t.text) > longestWord {
+			if e := x.entries[t.text]; e != nil {
+				yield(e, identical)
+			}
+			return
+		}
+		var sharing []*entry
+		trigrams := t.trigrams()
+		for _, g := range trigrams {
+			for _, e := range x.spelled[g] {
+				if e.tally++; e.tally == 1 {
+					sharing = append(sharing, e)
+				}
+			}
+		}
+		code, more := strings.ContainsFunc(t.text, unicode.IsDigit), true
+		for _, e := range sharing {
+			likeness := likenessOf(e, t.text, int32(len(trigrams)), code)
+			e.tally = 0
+			if more && likeness >= leastLikeness {
+				more = yield(e, likeness)
+			}
+		}
+	}
+}
+
+// literal returns by slot whether a document has each term of a query, also as a stop word or as a part of a word.
+func (s *scope) literal(query []term) []bool {
+	query = distinct(query, len(query))
+	slices.SortFunc(query, func(a, b term) int { return len(b.text) - len(a.text) }) // long terms exclude most, and cost least
+	left, size := s.has, s.size
+	for _, t := range query {
+		kept, n := make([]bool, len(left)), 0
+		for e := range s.containing(t) {
+			for _, p := range e.in {
+				if left[p.slot] && !kept[p.slot] {
+					kept[p.slot] = true
+					n++
+				}
+			}
+			if n == size {
+				break
+			}
+		}
+		if left, size = kept, n; size == 0 {
+			break
+		}
+	}
+	return left
+}
+
+// containing yields the terms of which a term is a part, some of them more than once.
+func (x *index) containing(t term) iter.Seq[*entry] {
+	return func(yield func(*entry) bool) {
+		if e := x.entries[t.text]; e != nil && !yield(e) || t.kind == character || t.kind == pair {
+			return
+		}
+		all := func(entries []*entry) bool {
+			return !slices.ContainsFunc(entries, func(e *entry) bool { return strings.Contains(e.text, t.text) && !yield(e) })
+		}
+		runes := []rune(t.text)
+		if len(runes) >= len(trigram{}) {
+			fewest := x.spelled[trigram(runes)]
+			for i := range len(runes) - 2 {
+				if entries := x.spelled[trigram(runes[i:])]; len(entries) < len(fewest) {
+					fewest = entries
+				}
+			}
+			all(fewest)
+			return
+		}
+		for g, entries := range x.spelled { // each character of a word is the middle of a trigram
+			if slices.Equal(g[1:1+len(runes)], runes) && !all(entries) {
+				return
+			}
+		}
+	}
+}
