@@ -28,13 +28,14 @@ func (p *Progress) Apply(e *event.Event) (out []*Measurement, changed bool) {
 	if len(p.Arrivals) > 0 && p.Arrivals[0].At != m.at {
 		p.Arrivals = nil
 	}
-	queue := p.Queue
+	queue, ticket := p.Queue, p.Ticket
 	if !m.apply(body, e.By) && !other {
 		return nil, false
 	}
 	if len(queue) > 0 && !bytes.Equal(queue, p.Queue) {
 		m.moved(queue)
 	}
+	m.followDemand(body, e.By, ticket)
 	p.Seq = e.Seq
 	return m.out, true
 }

@@ -86,11 +86,10 @@ func Find(name string) *Metric {
 	if i := slices.IndexFunc(Metrics, func(m *Metric) bool { return m.Name == name }); i >= 0 {
 		return Metrics[i]
 	}
-	if name == Occupancy.Name {
-		return Occupancy
-	}
-	if name == ProactiveShown.Name {
-		return ProactiveShown
+	for _, m := range []*Metric{Occupancy, ProactiveShown, Demand, Served} {
+		if m.Name == name {
+			return m
+		}
 	}
 	return nil
 }
@@ -114,7 +113,7 @@ func (m *Metric) HasThreshold() bool { return m.within }
 
 // Since returns the cluster version from which on all nodes understand the query.
 func (x *Query) Since() uint32 {
-	if len(x.Inbox) > 0 || x.By >= By_INBOX || Find(x.Metric).policy {
+	if len(x.Inbox) > 0 || x.By >= By_INBOX || Find(x.Metric).policy || Find(x.Metric).counts == Kind_DEMANDED {
 		return 5
 	}
 	return 0

@@ -29,12 +29,13 @@ func TestOverflowCountsInBothQueues(t *testing.T) {
 		out, _ := progress.Apply(&events[i])
 		measured = append(measured, out...)
 	}
-	if len(measured) != 4 || measured[1].Kind != report.Kind_OVERFLOWED_OUT || id.FromBytes(measured[1].Queue) != from ||
+	isDemand := func(m *report.Measurement) bool { return m.Kind == report.Kind_DEMANDED }
+	if measured = slices.DeleteFunc(measured, isDemand); len(measured) != 4 || measured[1].Kind != report.Kind_OVERFLOWED_OUT || id.FromBytes(measured[1].Queue) != from ||
 		measured[2].Kind != report.Kind_OVERFLOWED_IN || id.FromBytes(measured[2].Queue) != to {
 		t.Errorf("measured %v", measured)
 	}
 	recounted, _ := report.Recount(events)
-	if !slices.EqualFunc(measured, recounted, func(a, b *report.Measurement) bool { return proto.Equal(a, b) }) {
+	if !slices.EqualFunc(measured, slices.DeleteFunc(recounted, isDemand), func(a, b *report.Measurement) bool { return proto.Equal(a, b) }) {
 		t.Errorf("measured %v, recounted %v", measured, recounted)
 	}
 }

@@ -112,7 +112,7 @@ func Recount(events []event.Event) (out []*Measurement, labels []id.ID) {
 			queues = append(queues, queue)
 		}
 	}
-	return out, labels
+	return append(out, h.demand()...), labels
 }
 
 // Recounted is what Recount has measured in one conversation, or Solved for one article.
@@ -305,6 +305,32 @@ func (h history) queueAfter(i int) id.ID {
 		return id.FromBytes(queue)
 	}
 	return id.FromBytes(h.dimensions(i).Queue)
+}
+
+// demand returns a measurement for each time in which the conversation needed an agent.
+func (h history) demand() (out []*Measurement) {
+	setsKind := func(n int) bool { return h.body(n).GetKindSet() != nil }
+	for from := 0; from < len(h); from++ {
+		if !h.queues(from) && !h.assigns(from) && h.body(from).GetStarted().GetKind() != conv.Kind_KIND_TICKET {
+			continue
+		}
+		to := h.first(from-1, len(h), func(n int) bool { return h.assigns(n) || h.ends(n) || h.givesToBot(n) || setsKind(n) })
+		m := &Measurement{Kind: Kind_DEMANDED, At: h[from].At.UnixMilli(), Seq: h[from].Seq, Ticket: h.dimensions(from).Ticket}
+		switch {
+		case to < 0:
+			to = len(h) - 1
+		case h.assigns(to):
+			m.Value = served
+		case h.givesToBot(to), h.between(from, to) == 0, setsKind(to) && m.Ticket, h.ends(to) && h[to].By.IsProgram() && h.last(to, h.programReplies) >= 0:
+			m.Value = noDemand
+		}
+		queue := h.queueAfter(to)
+		if h.first(h.last(from, setsKind), from, func(n int) bool { return h.assigns(n) && h.queueAfter(n) == queue }) >= 0 {
+			m.Value = noDemand
+		}
+		m.Queue, out, from = queue.Bytes(), append(out, m), to
+	}
+	return out
 }
 
 // classify gives a measurement the priority and the policy that the events at its time have set after it.

@@ -42,6 +42,7 @@ const (
 	Kind_SOLVED             Kind = 10  // by an article, so there is no conversation; value: how many questions
 	Kind_PROGRAM_REPLIED    Kind = 11  // agent: the API key of the program
 	Kind_ENTERED            Kind = 12  // it has come into a queue in which it has not been before, after its start
+	Kind_DEMANDED           Kind = 13  // it has begun to need an agent; queue: where that ended, or where it still waits; value: see demand.go
 	Kind_BOT_RESOLVED       Kind = 100 // it has ended while a bot had it; agent: the bot; value: conv.CloseReason
 	Kind_BOT_HANDED_OVER    Kind = 101 // agent: the bot; value: conv.Handover
 	Kind_BOT_RATED          Kind = 102 // only a bot has written; agent: the bot; value: the score
@@ -70,6 +71,7 @@ var (
 		10:  "SOLVED",
 		11:  "PROGRAM_REPLIED",
 		12:  "ENTERED",
+		13:  "DEMANDED",
 		100: "BOT_RESOLVED",
 		101: "BOT_HANDED_OVER",
 		102: "BOT_RATED",
@@ -95,6 +97,7 @@ var (
 		"SOLVED":             10,
 		"PROGRAM_REPLIED":    11,
 		"ENTERED":            12,
+		"DEMANDED":           13,
 		"BOT_RESOLVED":       100,
 		"BOT_HANDED_OVER":    101,
 		"BOT_RATED":          102,
@@ -476,6 +479,9 @@ type Progress struct {
 	Policy         []byte                 `protobuf:"bytes,21,opt,name=policy,proto3" json:"policy,omitempty"`
 	EarlierQueues  [][]byte               `protobuf:"bytes,22,rep,name=earlier_queues,json=earlierQueues,proto3" json:"earlier_queues,omitempty"` // that it has left, each once
 	Arrivals       []*Measurement         `protobuf:"bytes,23,rep,name=arrivals,proto3" json:"arrivals,omitempty"`                                // STARTED and ENTERED at the time of the last event
+	DemandedAt     int64                  `protobuf:"varint,24,opt,name=demanded_at,json=demandedAt,proto3" json:"demanded_at,omitempty"`         // since when it needs an agent
+	DemandedSeq    uint64                 `protobuf:"varint,25,opt,name=demanded_seq,json=demandedSeq,proto3" json:"demanded_seq,omitempty"`      // of the event at that time; 0 = it needs none
+	ServedIn       [][]byte               `protobuf:"bytes,26,rep,name=served_in,json=servedIn,proto3" json:"served_in,omitempty"`                // queues whose agents have had it since it last became a chat or a ticket
 	unknownFields  protoimpl.UnknownFields
 	sizeCache      protoimpl.SizeCache
 }
@@ -695,6 +701,27 @@ func (x *Progress) GetEarlierQueues() [][]byte {
 func (x *Progress) GetArrivals() []*Measurement {
 	if x != nil {
 		return x.Arrivals
+	}
+	return nil
+}
+
+func (x *Progress) GetDemandedAt() int64 {
+	if x != nil {
+		return x.DemandedAt
+	}
+	return 0
+}
+
+func (x *Progress) GetDemandedSeq() uint64 {
+	if x != nil {
+		return x.DemandedSeq
+	}
+	return 0
+}
+
+func (x *Progress) GetServedIn() [][]byte {
+	if x != nil {
+		return x.ServedIn
 	}
 	return nil
 }
@@ -1403,7 +1430,7 @@ const file_engine_report_report_proto_rawDesc = "" +
 	"\x06policy\x18\x0f \x01(\fR\x06policy\x12%\n" +
 	"\x0eearlier_queues\x18\x10 \x03(\fR\rearlierQueues\x12\x1f\n" +
 	"\vimported_at\x18\x11 \x01(\x03R\n" +
-	"importedAt\"\x89\x06\n" +
+	"importedAt\"\xea\x06\n" +
 	"\bProgress\x12\x10\n" +
 	"\x03seq\x18\x01 \x01(\x04R\x03seq\x12\x14\n" +
 	"\x05queue\x18\x02 \x01(\fR\x05queue\x12\x14\n" +
@@ -1432,7 +1459,11 @@ const file_engine_report_report_proto_rawDesc = "" +
 	"\bpriority\x18\x14 \x01(\x05R\bpriority\x12\x16\n" +
 	"\x06policy\x18\x15 \x01(\fR\x06policy\x12%\n" +
 	"\x0eearlier_queues\x18\x16 \x03(\fR\rearlierQueues\x126\n" +
-	"\barrivals\x18\x17 \x03(\v2\x1a.parley.report.MeasurementR\barrivals\"Y\n" +
+	"\barrivals\x18\x17 \x03(\v2\x1a.parley.report.MeasurementR\barrivals\x12\x1f\n" +
+	"\vdemanded_at\x18\x18 \x01(\x03R\n" +
+	"demandedAt\x12!\n" +
+	"\fdemanded_seq\x18\x19 \x01(\x04R\vdemandedSeq\x12\x1b\n" +
+	"\tserved_in\x18\x1a \x03(\fR\bservedIn\"Y\n" +
 	"\bTimeline\x12\x14\n" +
 	"\x05times\x18\x01 \x03(\x03R\x05times\x127\n" +
 	"\n" +
@@ -1495,7 +1526,7 @@ const file_engine_report_report_proto_rawDesc = "" +
 	"\fconversation\x18\x01 \x01(\fR\fconversation\x12\x0e\n" +
 	"\x02at\x18\x02 \x01(\x03R\x02at\x12\x14\n" +
 	"\x05value\x18\x03 \x01(\x03R\x05value\x12\x1c\n" +
-	"\tabandoned\x18\x04 \x01(\bR\tabandoned*\x84\x03\n" +
+	"\tabandoned\x18\x04 \x01(\bR\tabandoned*\x92\x03\n" +
 	"\x04Kind\x12\x0e\n" +
 	"\n" +
 	"KIND_UNSET\x10\x00\x12\v\n" +
@@ -1512,7 +1543,8 @@ const file_engine_report_report_proto_rawDesc = "" +
 	"\x06SOLVED\x10\n" +
 	"\x12\x13\n" +
 	"\x0fPROGRAM_REPLIED\x10\v\x12\v\n" +
-	"\aENTERED\x10\f\x12\x10\n" +
+	"\aENTERED\x10\f\x12\f\n" +
+	"\bDEMANDED\x10\r\x12\x10\n" +
 	"\fBOT_RESOLVED\x10d\x12\x13\n" +
 	"\x0fBOT_HANDED_OVER\x10e\x12\r\n" +
 	"\tBOT_RATED\x10f\x12\x12\n" +

@@ -244,6 +244,31 @@ func (m *Progress) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 			dAtA[i] = 0xb2
 		}
 	}
+	if len(m.ServedIn) > 0 {
+		for iNdEx := len(m.ServedIn) - 1; iNdEx >= 0; iNdEx-- {
+			i -= len(m.ServedIn[iNdEx])
+			copy(dAtA[i:], m.ServedIn[iNdEx])
+			i = protohelpers.EncodeVarint(dAtA, i, uint64(len(m.ServedIn[iNdEx])))
+			i--
+			dAtA[i] = 0x1
+			i--
+			dAtA[i] = 0xd2
+		}
+	}
+	if m.DemandedSeq != 0 {
+		i = protohelpers.EncodeVarint(dAtA, i, uint64(m.DemandedSeq))
+		i--
+		dAtA[i] = 0x1
+		i--
+		dAtA[i] = 0xc8
+	}
+	if m.DemandedAt != 0 {
+		i = protohelpers.EncodeVarint(dAtA, i, uint64(m.DemandedAt))
+		i--
+		dAtA[i] = 0x1
+		i--
+		dAtA[i] = 0xc0
+	}
 	if len(m.Arrivals) > 0 {
 		for iNdEx := len(m.Arrivals) - 1; iNdEx >= 0; iNdEx-- {
 			size, err := m.Arrivals[iNdEx].MarshalToSizedBufferVT(dAtA[:i])
@@ -1277,6 +1302,18 @@ func (m *Progress) SizeVT() (n int) {
 	if len(m.Arrivals) > 0 {
 		for _, e := range m.Arrivals {
 			l = e.SizeVT()
+			n += 2 + l + protohelpers.SizeOfVarint(uint64(l))
+		}
+	}
+	if m.DemandedAt != 0 {
+		n += 2 + protohelpers.SizeOfVarint(uint64(m.DemandedAt))
+	}
+	if m.DemandedSeq != 0 {
+		n += 2 + protohelpers.SizeOfVarint(uint64(m.DemandedSeq))
+	}
+	if len(m.ServedIn) > 0 {
+		for _, b := range m.ServedIn {
+			l = len(b)
 			n += 2 + l + protohelpers.SizeOfVarint(uint64(l))
 		}
 	}
@@ -2655,6 +2692,76 @@ func (m *Progress) UnmarshalVT(dAtA []byte) error {
 			if err := m.Arrivals[len(m.Arrivals)-1].UnmarshalVT(dAtA[iNdEx:postIndex]); err != nil {
 				return err
 			}
+			iNdEx = postIndex
+		case 24:
+			if wireType != 0 {
+				return fmt.Errorf("proto: wrong wireType = %d for field DemandedAt", wireType)
+			}
+			m.DemandedAt = 0
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				m.DemandedAt |= int64(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+		case 25:
+			if wireType != 0 {
+				return fmt.Errorf("proto: wrong wireType = %d for field DemandedSeq", wireType)
+			}
+			m.DemandedSeq = 0
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				m.DemandedSeq |= uint64(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+		case 26:
+			if wireType != 2 {
+				return fmt.Errorf("proto: wrong wireType = %d for field ServedIn", wireType)
+			}
+			var byteLen int
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				byteLen |= int(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+			if byteLen < 0 {
+				return protohelpers.ErrInvalidLength
+			}
+			postIndex := iNdEx + byteLen
+			if postIndex < 0 {
+				return protohelpers.ErrInvalidLength
+			}
+			if postIndex > l {
+				return io.ErrUnexpectedEOF
+			}
+			m.ServedIn = append(m.ServedIn, make([]byte, postIndex-iNdEx))
+			copy(m.ServedIn[len(m.ServedIn)-1], dAtA[iNdEx:postIndex])
 			iNdEx = postIndex
 		case 390:
 			if wireType != 2 {

@@ -39,7 +39,7 @@ type Options struct {
 const Name = "reports"
 
 // format numbers the keys and values of the store, and the rules by which events are measured. An index of another format is rebuilt.
-const format = 6
+const format = 7
 
 // resetBatch is the number of conversations that are written together when a shard is read again.
 const resetBatch = 1000

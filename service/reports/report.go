@@ -5,6 +5,7 @@ import (
 	"context"
 	"encoding/base64"
 	"encoding/binary"
+	"slices"
 	"time"
 
 	"parley/engine/centre"
@@ -156,7 +157,7 @@ func reportQuery(b *protocol.Report, config *centre.Config, at *time.Location) (
 		Inbox: r.OptionalID(id.Inbox, "inbox", b.Inbox), Entered: b.Metric == "volume", ExtraBits: report.MaxExtraBits}
 	metric := report.Find(b.Metric)
 	switch {
-	case metric == nil || metric == report.ProactiveShown:
+	case metric != report.Occupancy && !slices.Contains(report.Metrics, metric):
 		r.Fail("metric")
 	case metric.NoAgent && (q.By == report.By_AGENT || len(q.Agent) > 0):
 		r.Fail("agent")
