@@ -74,22 +74,3 @@ func BenchmarkStaffing(b *testing.B) {
 		b.ReportMetric(float64(s.Agents(86_000)), "agents")
 	}
 }
-
-func TestForecast(t *testing.T) {
-	at := func(day, hour, minute int) time.Time { return time.Date(2026, 1, day, hour, minute, 0, 0, time.UTC) } // the 5th is a Monday
-	f := planning.NewForecast([]planning.Count{{at(5, 9, 30), 4}, {at(6, 9, 30), 11}, {at(6, 10, 0), 0}, {at(12, 9, 30), 3}})
-	for _, test := range []struct {
-		name string
-		from time.Time
-		want float64
-	}{
-		{"the mean of two Mondays", at(19, 9, 30), 3.5},
-		{"no chats", at(20, 10, 0), 0},
-		{"a weekday without history has the mean of the others", at(21, 9, 30), 6},
-		{"a time without history", at(19, 3, 0), 0},
-	} {
-		if got := f.Chats(test.from); got != test.want {
-			t.Errorf("%s: %v, want %v", test.name, got, test.want)
-		}
-	}
-}

@@ -41,7 +41,7 @@ func (svc *Service) Commands() []*service.Command {
 		service.NewRead(service.Command{Name: "what_if", Needs: service.ReportRead, Within: simulateWithin + time.Second, Scope: service.OnQueues, Query: true,
 			Summary: "Replay the chats of a past time with changes of the configuration that are not saved, and compare the result with what happened."}, svc.whatIf),
 		service.NewRead(service.Command{Name: "staffing", Needs: service.ReportRead, Within: simulateWithin + time.Second, Scope: service.OnQueues, Query: true,
-			Summary: "Return the expected chats of a queue for each half hour of next week, and the agents that a service level needs."}, svc.staffing),
+			Summary: "Return the expected chats of a queue for each half hour of next week, the agents that a service level needs, and the hours for tickets."}, svc.staffing),
 		service.NewRead(service.Command{Name: "audit", Needs: service.AuditRead, Query: true,
 			Summary: "Return who did what, and when: changes of the configuration, sign-ins, bans, states of agents, exports, and conversations of others that were opened or taken over."}, auditLog),
 		service.NewWrite[protocol.Team, protocol.LinkOK](service.Command{Name: "make_display", Needs: service.DisplayManage, Scope: service.ByResult, BlocksIf: service.Always,

@@ -165,10 +165,15 @@ func TestSimulationsRefuseWhatMakesNoSense(t *testing.T) {
 			{with(change("destroy", nil)), protocol.Invalid, "not a command that changes"},
 			{with(change("start", nil)), protocol.Invalid, "not a command that changes"},
 			{with(change("put_article", protocol.Article{Title: "Returns", Text: "Send it back."})), protocol.Invalid, "not a command that changes"},
-			{protocol.Staffing{Queue: sales.ID}, protocol.NoHistory, "28 days"},
+			{protocol.Staffing{Queue: sales.ID}, protocol.NoHistory, "84 days"},
 			{protocol.Staffing{Queue: "Sales"}, protocol.Invalid, "queue"},
 			{protocol.Staffing{Queue: sales.ID, ServiceLevel: new(80.0)}, protocol.Invalid, "0.5 to 0.99"},
 			{protocol.Staffing{Queue: sales.ID, WithinMS: -1}, protocol.Invalid, "within_ms"},
+			{protocol.Staffing{Queue: sales.ID, Shrinkage: 1}, protocol.Invalid, "no scheduled agent would ever work"},
+			{protocol.Staffing{Queue: sales.ID, MaxOccupancy: 85}, protocol.Invalid, "max_occupancy"},
+			{protocol.Staffing{Queue: sales.ID, ExtraVolume: -1}, protocol.Invalid, "extra_volume"},
+			{protocol.Staffing{Queue: sales.ID, Slowdown: 13}, protocol.Invalid, "slowdown"},
+			{protocol.Staffing{Queue: sales.ID, TicketWorkMS: -1}, protocol.Invalid, "ticket_work_ms"},
 		} {
 			cmd := "what_if"
 			if _, ok := test.body.(protocol.Staffing); ok {
@@ -215,9 +220,10 @@ func TestF91StaffingForecastsNextWeek(t *testing.T) {
 			t.Errorf("the week begins at %v", first)
 		}
 		for _, got := range got.Intervals {
-			want := protocol.StaffingInterval{From: got.From}
+			want := protocol.StaffingInterval{From: got.From, Agents: 1, Scheduled: 1}
 			if time.UnixMilli(got.From).Sub(began)%(24*time.Hour) == 0 {
-				want.Arrivals, want.Agents = 4, 2 // one agent would be busy for 12 % of the time
+				want.Arrivals, want.Agents, want.Scheduled = 4, 2, 2 // one agent would be busy for 12 % of the time
+				want.ArrivalsLow, want.ArrivalsHigh = 2, 7
 			}
 			if got != want {
 				t.Errorf("got %+v, want %+v", got, want)

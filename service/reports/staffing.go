@@ -10,21 +10,19 @@ import (
 	"parley/engine/centre"
 	"parley/engine/id"
 	"parley/engine/planning"
-	"parley/engine/report"
 	"parley/gateway/protocol"
-	"parley/index"
+	"parley/internal/cpushare"
 	"parley/internal/zone"
 	"parley/service"
 )
 
 const (
-	forecastDays     = 28                 // of history
 	minGoal, maxGoal = 0.5, 0.99          // of the service level
 	maxWithin        = 7 * 24 * time.Hour // as of service_level_ms
-	intervalsInQuery = report.MaxRows / 5 // each has a row for each style
+	maxTicketWork    = 8 * time.Hour
 )
 
-// staffing forecasts the chats of a queue for next week, and finds the agents that they need (F91).
+// staffing forecasts the chats and tickets of a queue for next week, and finds the agents that they need (F91).
 func (svc *Service) staffing(ctx context.Context, x *service.Exec, b *protocol.Staffing) (*protocol.StaffingOK, *protocol.Error) {
 	var r service.Reader
 	config, queue := x.Backend.Config(), r.ID(id.Queue, "queue", b.Queue)
@@ -35,15 +33,25 @@ func (svc *Service) staffing(ctx context.Context, x *service.Exec, b *protocol.S
 		return nil, service.Invalid("service_level").Say("The service level is a share from 0.5 to 0.99.")
 	case b.WithinMS < 0 || b.WithinMS > maxWithin.Milliseconds():
 		return nil, service.Invalid("within_ms")
+	case b.Shrinkage < 0 || b.Shrinkage > 0.95:
+		return nil, service.Invalid("shrinkage").Say("The shrinkage is a share from 0 to 0.95. With a shrinkage of 1, no scheduled agent would ever work.")
+	case b.MaxOccupancy != 0 && (b.MaxOccupancy < 0.1 || b.MaxOccupancy > 1):
+		return nil, service.Invalid("max_occupancy").Say("The highest occupancy is a share from 0.1 to 1.")
+	case b.ExtraVolume < -0.9 || b.ExtraVolume > 10:
+		return nil, service.Invalid("extra_volume").Say("The extra volume is a share from -0.9 to 10.")
+	case b.Slowdown < 0 || b.Slowdown > 1:
+		return nil, service.Invalid("slowdown").Say("The slowdown is a share from 0 to 1.")
+	case b.TicketWorkMS < 0 || b.TicketWorkMS > maxTicketWork.Milliseconds():
+		return nil, service.Invalid("ticket_work_ms").Say("The work on a ticket takes at most 8 hours.")
 	}
-	f := &forecast{Exec: x, queue: queue, hours: config.Hours(queue, zone.OrUTC).Regular(),
-		wrapUp: time.Duration(config.Queue(queue).WrapUpMs) * time.Millisecond, now: x.Now().In(zone.OrUTC(config.Settings.GetZone()))}
-	ok := &protocol.StaffingOK{Zone: f.now.Location().String(), ServiceLevel: target, Concurrency: concurrency(config, queue),
+	p := &staffingPlan{asked: b, queueHistory: queueHistory{Exec: x, queue: queue, settings: config.Queue(queue),
+		hours: config.Hours(queue, zone.OrUTC).Regular(), now: x.Now().In(zone.OrUTC(config.Settings.GetZone()))}}
+	p.ok = &protocol.StaffingOK{Zone: p.now.Location().String(), ServiceLevel: target, Concurrency: concurrency(config, queue),
 		WithinMS: cmp.Or(b.WithinMS, config.Queue(queue).ServiceLevelThreshold().Milliseconds())}
-	if bad := svc.simulate(ctx, x, func(ctx context.Context) error { return f.run(ctx, ok) }); bad != nil {
+	if bad := svc.simulate(ctx, x, p.run); bad != nil {
 		return nil, bad
 	}
-	return ok, nil
+	return p.ok, nil
 }
 
 // concurrency returns how many chats of a queue its typical member holds at once.
@@ -61,114 +69,124 @@ func concurrency(c *centre.Config, queue id.ID) int {
 	return limits[(len(limits)-1)/2]
 }
 
-// forecast is the execution of staffing.
-type forecast struct {
-	*service.Exec
-	queue  id.ID
-	hours  centre.Hours
-	wrapUp time.Duration
-	now    time.Time // in the centre's time zone
+// staffingPlan is the execution of staffing.
+type staffingPlan struct {
+	queueHistory
+	asked *protocol.Staffing
+	ok    *protocol.StaffingOK
 }
 
-func (f *forecast) run(ctx context.Context, ok *protocol.StaffingOK) error {
-	since := f.day(1 - forecastDays)
-	handle, err := f.handleTime(ctx, since)
+func (p *staffingPlan) run(ctx context.Context) error {
+	pastChats, pastTickets, err := p.demand(ctx)
 	if err != nil {
 		return err
 	}
-	past, err := f.pastChats(ctx, since)
+	var tickets *planning.Forecast
+	if p.asked.TicketWorkMS > 0 {
+		tickets = planning.NewForecast(pastTickets)
+	}
+	chats := planning.NewForecast(pastChats)
+	team, err := p.team(ctx, chats)
 	if err != nil {
 		return err
 	}
-	ok.HandleMS, ok.HistoryDays = handle.Milliseconds(), min(forecastDays, int(f.now.Sub(past[0].From).Hours()/24)+1)
-	// A holiday says nothing about its weekday.
-	expected := planning.NewForecast(slices.DeleteFunc(past, func(c planning.Count) bool { return c.Chats == 0 && f.closed(c.From) }))
-	search := &planning.Staffing{Concurrency: ok.Concurrency, Handle: handle, WrapUp: f.wrapUp, Within: time.Duration(ok.WithinMS) * time.Millisecond, Target: ok.ServiceLevel}
-	monday := 7 - int(f.now.Weekday()+6)%7
-	for from, end := f.day(monday), f.day(monday+7); from.Before(end); from = from.Add(planning.Interval) {
-		row := protocol.StaffingInterval{From: from.UnixMilli()}
-		if !f.closed(from) {
-			row.Arrivals = math.Round(expected.Chats(from)*100) / 100
+	if team == nil {
+		chats = nil
+	}
+	if chats == nil && tickets == nil {
+		return protocol.NewError(protocol.NoHistory).Say("No agent has finished a chat of this queue in the last %d days, so there is no forecast.", historyDays)
+	}
+	p.describe(cmp.Or(chats, tickets))
+	if chats != nil {
+		p.leaveOut(chats, "unusual_chats")
+	}
+	if tickets != nil {
+		p.leaveOut(tickets, "unusual_tickets")
+		p.planTickets(tickets)
+	}
+	slices.SortStableFunc(p.ok.LeftOut, func(a, b protocol.LeftOutDay) int { return cmp.Compare(a.Date, b.Date) })
+	return p.planChats(ctx, chats, team)
+}
+
+// team returns how the queue's agents work, or nil if they have finished no chat in the history of the forecast.
+func (p *staffingPlan) team(ctx context.Context, chats *planning.Forecast) (*planning.Staffing, error) {
+	if chats == nil {
+		return nil, nil
+	}
+	handle, err := p.handleTime(ctx, chats.Since)
+	if err != nil || handle == 0 {
+		return nil, err
+	}
+	team := &planning.Staffing{Concurrency: p.ok.Concurrency, Handle: handle, WrapUp: time.Duration(p.settings.WrapUpMs) * time.Millisecond,
+		Within: time.Duration(p.ok.WithinMS) * time.Millisecond, Target: p.ok.ServiceLevel, Slowdown: p.asked.Slowdown, MaxOccupancy: p.asked.MaxOccupancy}
+	if team.Slowdown > 0 {
+		team.PastConcurrency, err = p.pastConcurrency(ctx, chats.Until)
+	}
+	p.ok.HandleMS, p.ok.PastConcurrency = handle.Milliseconds(), hundredths(team.PastConcurrency)
+	return team, err
+}
+
+// describe says on what a forecast is based, and how far it can be trusted.
+func (p *staffingPlan) describe(f *planning.Forecast) {
+	p.ok.HistoryDays, p.ok.HistorySince, p.ok.HistoryUntil = f.Days, f.Since.UnixMilli(), min(f.Until.UnixMilli(), p.now.UnixMilli())
+	for _, h := range p.settings.GetHours().GetHolidays() {
+		if f.Since.Format(time.DateOnly) <= h.Date && h.Date <= p.now.Format(time.DateOnly) {
+			p.ok.LeftOut = append(p.ok.LeftOut, protocol.LeftOutDay{Date: h.Date, Reason: "holiday", Name: h.Name})
 		}
-		row.Agents = search.Agents(row.Arrivals / planning.Interval.Hours())
-		ok.Intervals = append(ok.Intervals, row)
+	}
+	if c := f.Change; c != nil {
+		p.ok.Change = &protocol.VolumeChange{Date: c.From.Format(time.DateOnly), Factor: hundredths(c.Factor)}
+	}
+	if b := f.Backtest(); b != nil {
+		p.ok.Backtest = &protocol.Backtest{Weeks: b.Weeks, IntervalError: hundredths(b.IntervalError), DayError: hundredths(b.DayError), InRange: hundredths(b.InRange)}
+	}
+}
+
+func (p *staffingPlan) leaveOut(f *planning.Forecast, reason string) {
+	for _, d := range f.Unusual {
+		p.ok.LeftOut = append(p.ok.LeftOut, protocol.LeftOutDay{Date: d.From.Format(time.DateOnly), Reason: reason, Arrivals: d.Arrivals, Usual: d.Usual})
+	}
+}
+
+// nextWeek returns the beginning of a day of next week; 0 is its Monday.
+func (p *staffingPlan) nextWeek(day int) time.Time { return p.day(7 - int(p.now.Weekday()+6)%7 + day) }
+
+// planChats adds the intervals. They are empty if chats is nil. Errors: those of ctx.
+func (p *staffingPlan) planChats(ctx context.Context, chats *planning.Forecast, team *planning.Staffing) error {
+	const rounding = 1e-9
+	for from, end := p.nextWeek(0), p.nextWeek(7); from.Before(end); from = from.Add(planning.Interval) {
+		row := protocol.StaffingInterval{From: from.UnixMilli()}
+		if chats != nil && p.isOpen(from) {
+			row.Arrivals = hundredths(chats.Arrivals(from) * (1 + p.asked.ExtraVolume))
+			row.ArrivalsLow, row.ArrivalsHigh = chats.Range(row.Arrivals)
+			row.Agents = max(1, team.Agents(row.Arrivals/planning.Interval.Hours()))
+			row.Scheduled = int(math.Ceil(float64(row.Agents)/(1-p.asked.Shrinkage) - rounding))
+		}
+		p.ok.Intervals = append(p.ok.Intervals, row)
+		if err := cpushare.Yield(ctx); err != nil {
+			return err
+		}
 	}
 	return nil
 }
 
-// day returns the beginning of the day that is n days from today.
-func (f *forecast) day(n int) time.Time {
-	y, m, d := f.now.Date()
-	at := f.now.Location()
-	return report.DayStart(time.Date(y, m, d+n, 12, 0, 0, 0, at), at).In(at)
-}
-
-// closed reports whether the queue is closed for a whole interval.
-func (f *forecast) closed(from time.Time) bool {
-	return f.hours.Between(from, from.Add(planning.Interval)) == 0
-}
-
-// count returns the rows of a figure of the queue, without those of tickets. An interval has a row for each style.
-func (f *forecast) count(ctx context.Context, metric string, bounds ...int64) ([]*report.Row, error) {
-	a, partial := index.Report.Ask(ctx, f.Backend, &report.Query{Metric: metric, By: report.By_STYLE, Queue: f.queue.Bytes(), Viewer: f.Caller.ID.Bytes(), Bounds: bounds})
-	if partial {
-		return nil, errPartial()
-	}
-	return slices.DeleteFunc(a.Rows, func(r *report.Row) bool { return r.Key == "ticket" }), nil
-}
-
-// handleTime returns all time that agents spent on the queue's chats, for each chat that they answered. So it includes the work on
-// customers who returned, and on chats that were transferred to the queue.
-func (f *forecast) handleTime(ctx context.Context, since time.Time) (time.Duration, error) {
-	held, err := f.count(ctx, "handling", since.UnixMilli(), f.now.UnixMilli()+1)
-	if err != nil {
-		return 0, err
-	}
-	answered, err := f.count(ctx, "waiting", since.UnixMilli(), f.now.UnixMilli()+1)
-	if err != nil {
-		return 0, err
-	}
-	var ms, chats int64
-	for _, r := range held {
-		ms += r.Sum
-	}
-	for _, r := range answered {
-		chats += int64(r.Count)
-	}
-	if len(held) == 0 || chats == 0 {
-		return 0, errNoForecast()
-	}
-	return min(max(time.Duration(ms/chats)*time.Millisecond, time.Second), 24*time.Hour), nil
-}
-
-// pastChats returns the chats of each interval from the first one with a chat until now.
-func (f *forecast) pastChats(ctx context.Context, since time.Time) (past []planning.Count, _ error) {
-	for from := since; !from.After(f.now); from = from.Add(planning.Interval) {
-		past = append(past, planning.Count{From: from})
-	}
-	for some := range slices.Chunk(past, intervalsInQuery) {
-		var bounds []int64
-		for i := range len(some) + 1 {
-			bounds = append(bounds, some[0].From.Add(time.Duration(i)*planning.Interval).UnixMilli())
+// planTickets adds the work on tickets. The closed days at the end of the week stand for those before it.
+func (p *staffingPlan) planTickets(tickets *planning.Forecast) {
+	var due [7]float64
+	for day := range due {
+		workday := day
+		for workday < day+7 && p.hours.Between(p.nextWeek(workday%7), p.nextWeek(workday%7+1)) == 0 {
+			workday++
 		}
-		rows, err := f.count(ctx, "volume", bounds...)
-		if err != nil {
-			return nil, err
-		}
-		for _, r := range rows {
-			some[(r.From-bounds[0])/planning.Interval.Milliseconds()].Chats += int(r.Count)
+		for from, end := p.nextWeek(day), p.nextWeek(day+1); from.Before(end); from = from.Add(planning.Interval) {
+			due[workday%7] += tickets.Arrivals(from) * (1 + p.asked.ExtraVolume)
 		}
 	}
-	first := slices.IndexFunc(past, func(c planning.Count) bool { return c.Chats > 0 })
-	if first < 0 {
-		return nil, errNoForecast()
+	for day, n := range due {
+		hours := n * (time.Duration(p.asked.TicketWorkMS) * time.Millisecond).Hours()
+		p.ok.Tickets = append(p.ok.Tickets, protocol.StaffingTickets{From: p.nextWeek(day).UnixMilli(), Tickets: hundredths(n), Hours: hundredths(hours),
+			ScheduledHours: hundredths(hours / (1 - p.asked.Shrinkage))})
 	}
-	if first < len(past)-1 { // the present interval is not over, and counts only if there is no other
-		past = past[:len(past)-1]
-	}
-	return past[first:], nil
 }
 
-func errNoForecast() error {
-	return protocol.NewError(protocol.NoHistory).Say("No agent has finished a chat that began in this queue in the last %d days, so there is no forecast.", forecastDays)
-}
+func hundredths(n float64) float64 { return math.Round(n*100) / 100 }

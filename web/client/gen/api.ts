@@ -3221,7 +3221,7 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Return the expected chats of a queue for each half hour of next week, and the agents that a service level needs.
+         * Return the expected chats of a queue for each half hour of next week, the agents that a service level needs, and the hours for tickets.
          * @description Who: supervisor (report.read).
          */
         post: operations["staffing"];
@@ -5325,6 +5325,28 @@ export interface components {
              * @description live conversations in the status new
              */
             waiting: number;
+        };
+        Backtest: {
+            /**
+             * Format: double
+             * @description the same for whole days
+             */
+            day_error: number;
+            /**
+             * Format: double
+             * @description share of the half hours that were within their range
+             */
+            in_range: number;
+            /**
+             * Format: double
+             * @description sum of the absolute errors of the half hours, as a share of all arrivals
+             */
+            interval_error: number;
+            /**
+             * Format: int64
+             * @description 1 to 4; the days of left_out are not tested
+             */
+            weeks: number;
         };
         Backup: {
             /** Format: int64 */
@@ -9293,6 +9315,24 @@ export interface components {
              */
             why?: "agent_gone";
         };
+        LeftOutDay: {
+            /**
+             * Format: int64
+             * @description of an unusual day
+             */
+            arrivals?: number;
+            /** @description such as 2026-12-25 */
+            date: string;
+            /** @description of the holiday */
+            name?: string;
+            /** @enum {string} */
+            reason: "holiday" | "unusual_chats" | "unusual_tickets";
+            /**
+             * Format: int64
+             * @description arrivals of its weekday
+             */
+            usual?: number;
+        };
         Lengths: {
             /** Format: int64 */
             longest: number;
@@ -12973,12 +13013,37 @@ export interface components {
             used: boolean;
         };
         Staffing: {
+            /**
+             * Format: double
+             * @description share by which more chats and tickets are expected than the history suggests, -0.9 to 10
+             */
+            extra_volume?: number;
+            /**
+             * Format: double
+             * @description highest share of the agents' capacity that chats may use, 0.1 to 1; 0.85 is usual
+             */
+            max_occupancy?: number;
             queue: string;
             /**
              * Format: double
              * @description share of the chats that get an agent within the threshold, 0.5 to 0.99; left out: the goal of the queue, within these bounds
              */
             service_level?: number;
+            /**
+             * Format: double
+             * @description share of the scheduled time that breaks, meetings and absences take, 0 to 0.95; 0.3 is usual
+             */
+            shrinkage?: number;
+            /**
+             * Format: double
+             * @description share by which each further chat makes all chats of an agent longer, 0 to 1; with 0.13, four chats count as 2.9 agents
+             */
+            slowdown?: number;
+            /**
+             * Format: int64
+             * @description mean work on a ticket, with all its replies, up to 8 hours; left out: tickets are not planned
+             */
+            ticket_work_ms?: number;
             /**
              * Format: int64
              * @description that threshold, up to 7 days; left out: that of the queue
@@ -12988,18 +13053,34 @@ export interface components {
         StaffingInterval: {
             /**
              * Format: int64
-             * @description who accept chats of this queue only, without breaks
+             * @description who accept chats of this queue only, without breaks; at least 1 while it is open
              */
             agents: number;
             /**
              * Format: double
-             * @description expected chats
+             * @description expected chats that need an agent
              */
             arrivals: number;
             /** Format: int64 */
+            arrivals_high: number;
+            /**
+             * Format: int64
+             * @description about 80 % of the half hours have from arrivals_low to arrivals_high chats
+             */
+            arrivals_low: number;
+            /** Format: int64 */
             from: number;
+            /**
+             * Format: int64
+             * @description agents / (1 - shrinkage), rounded up
+             */
+            scheduled: number;
         };
         StaffingOK: {
+            /** @description left out: the history has less than two weeks, so the forecast is rough */
+            backtest?: components["schemas"]["Backtest"];
+            /** @description a lasting rise or fall, to which the days before it were scaled */
+            change?: components["schemas"]["VolumeChange"];
             /**
              * Format: int64
              * @description chats that an agent holds at once: the median of the members' limits
@@ -13007,7 +13088,7 @@ export interface components {
             concurrency: number;
             /**
              * Format: int64
-             * @description mean time that agents spend on a chat
+             * @description mean time that agents spend on a chat; 0 if the queue has only tickets, which the history and the backtest then describe
              */
             handle_ms: number;
             /**
@@ -13015,14 +13096,52 @@ export interface components {
              * @description on how many past days the forecast is based, 1 to 28
              */
             history_days: number;
+            /**
+             * Format: int64
+             * @description beginning of the first of these days
+             */
+            history_since: number;
+            /**
+             * Format: int64
+             * @description end of the last one; long ago if the queue has not been in use since, as after an import
+             */
+            history_until: number;
             /** @description one for each half hour */
             intervals: components["schemas"]["StaffingInterval"][];
+            /** @description past days on which the forecast is not based, oldest first */
+            left_out?: components["schemas"]["LeftOutDay"][];
+            /**
+             * Format: double
+             * @description with slowdown: mean number of chats that the agent of a chat held at once
+             */
+            past_concurrency?: number;
             /** Format: double */
             service_level: number;
+            /** @description with ticket_work_ms, if the queue had tickets: one for each day */
+            tickets?: components["schemas"]["StaffingTickets"][];
             /** Format: int64 */
             within_ms: number;
             /** @description time zone of the centre */
             zone: string;
+        };
+        StaffingTickets: {
+            /** Format: int64 */
+            from: number;
+            /**
+             * Format: double
+             * @description of work
+             */
+            hours: number;
+            /**
+             * Format: double
+             * @description hours / (1 - shrinkage)
+             */
+            scheduled_hours: number;
+            /**
+             * Format: double
+             * @description expected; those of a day on which the queue is closed count on the next open one
+             */
+            tickets: number;
         };
         Start: {
             /** @description values of the other fields of the inbox's form, by key */
@@ -13526,6 +13645,15 @@ export interface components {
         VisitsPush: {
             /** @description the newest first, at most 10 */
             pages: components["schemas"]["VisitedPage"][];
+        };
+        VolumeChange: {
+            /** @description first day at the new level */
+            date: string;
+            /**
+             * Format: double
+             * @description new level / old level
+             */
+            factor: number;
         };
         Waiting: {
             conv: string;

@@ -1,0 +1,134 @@
+package planning_test
+
+import (
+	"fmt"
+	"math"
+	"math/rand/v2"
+	"slices"
+	"testing"
+	"time"
+
+	"parley/engine/planning"
+	"parley/internal/testlevel"
+)
+
+// firstMonday is the day 0 of the histories.
+var firstMonday = time.Date(2026, 1, 5, 0, 0, 0, 0, time.UTC)
+
+// daily returns a history whose days have all their arrivals at 10:00.
+func daily(runs ...[]int) (past []planning.Count) {
+	for day, arrivals := range slices.Concat(runs...) {
+		for i := range 48 {
+			past = append(past, planning.Count{From: firstMonday.AddDate(0, 0, day).Add(time.Duration(i) * planning.Interval)})
+		}
+		past[len(past)-28].Arrivals = arrivals
+	}
+	return past
+}
+
+func TestForecastOfUnevenHistories(t *testing.T) {
+	days := func(n int, arrivals ...int) []int { return slices.Repeat(arrivals, n) }
+	const forty = "[40 40 40 40 40 40 40]"
+	for _, c := range []struct {
+		name    string
+		past    []planning.Count
+		want    string // from Monday to Sunday
+		unusual []int
+		change  float64
+	}{
+		{"three days", daily(days(3, 40)), forty, nil, 0},
+		{"three days, one with ten times as many", daily([]int{40, 400, 40}), forty, []int{1}, 0},
+		{"quiet weekends", daily(days(4, 40, 40, 40, 40, 40, 4, 0)), "[40 40 40 40 40 4 0]", nil, 0},
+		{"the last day has ten times as many", daily(days(27, 40), days(1, 400)), forty, []int{27}, 0},
+		{"one of two Mondays has", daily(days(1, 400), days(13, 40)), forty, []int{0}, 0},
+		{"an outage", daily(days(20, 40), days(1, 0), days(7, 40)), forty, []int{20}, 0},
+		{"a sale of a week", daily(days(14, 40), days(7, 200), days(7, 40)), forty, []int{14, 15, 16, 17, 18, 19, 20}, 0},
+		{"a rise that has lasted for five days", daily(days(23, 4), days(5, 40)), forty, nil, 10},
+		{"a rise that has lasted for 17 days", daily(days(11, 20), days(17, 40)), forty, nil, 2},
+		{"a lasting fall", daily(days(21, 160), days(7, 40)), forty, nil, 0.25},
+		{"an import, and trial chats since", daily(days(28, 40), days(7, 0, 1)), forty, nil, 0},
+		{"an import, a pause and two days of work", daily(days(28, 40), days(14, 0), days(2, 40)), forty, nil, 0},
+		{"one day, four weeks ago", daily(days(1, 4), days(27, 0)), "[4 4 4 4 4 4 4]", nil, 0},
+		{"a chat on each Monday", daily(days(4, 1, 0, 0, 0, 0, 0, 0)), "[1 0 0 0 0 0 0]", nil, 0},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			f := planning.NewForecast(c.past)
+			var got []float64
+			for day := range 7 {
+				got = append(got, math.Round(f.Arrivals(firstMonday.AddDate(0, 0, day).Add(10*time.Hour))))
+			}
+			var unusual []int
+			for _, d := range f.Unusual {
+				unusual = append(unusual, int(d.From.Sub(firstMonday).Hours()/24))
+			}
+			var change float64
+			if f.Change != nil {
+				change = f.Change.Factor
+			}
+			if fmt.Sprint(got) != c.want || !slices.Equal(unusual, c.unusual) || math.Abs(change-c.change) > 1e-9 {
+				t.Errorf("%v without the days %v and with a change by %v, want %s, %v and %v", got, unusual, change, c.want, c.unusual, c.change)
+			}
+		})
+	}
+	if planning.NewForecast(daily(days(9, 0))) != nil {
+		t.Error("there is a forecast without arrivals")
+	}
+}
+
+func TestBacktestUsesOnlyTheDaysBeforeEachWeek(t *testing.T) {
+	if b := planning.NewForecast(daily(slices.Repeat([]int{40}, 13))).Backtest(); b != nil {
+		t.Errorf("13 days: %+v", b)
+	}
+	b := planning.NewForecast(daily(slices.Repeat([]int{40}, 7), slices.Repeat([]int{50}, 7))).Backtest()
+	if b.Weeks != 1 || math.Abs(b.IntervalError-0.2) > 1e-9 || math.Abs(b.DayError-0.2) > 1e-9 || b.InRange != 0 {
+		t.Errorf("a week of 50 after one of 40: %+v", b)
+	}
+}
+
+// generated returns weeks of Poisson arrivals from 7:00 to 22:00. The level of each day varies by a share, and that of each half hour by a
+// third of it. Weekends are quieter and have their peak later.
+func generated(r *rand.Rand, weeks int, peak, variation float64) (past []planning.Count) {
+	for day := range 7 * weeks {
+		level := peak * []float64{1.2, 1, 1, 0.95, 0.85, 0.4, 0.3}[day%7] * math.Exp(variation*r.NormFloat64())
+		for i := 14; i < 44; i++ {
+			fromPeak := float64(i-22-day%7/5*8) / 10
+			rate := level * (0.2 + 0.8*math.Exp(-fromPeak*fromPeak)) * math.Exp(variation/3*r.NormFloat64())
+			c := planning.Count{From: firstMonday.AddDate(0, 0, day).Add(time.Duration(i) * planning.Interval)}
+			for at := r.ExpFloat64(); at < rate; at += r.ExpFloat64() {
+				c.Arrivals++
+			}
+			past = append(past, c)
+		}
+	}
+	return past
+}
+
+// The manual quotes what this test logs.
+func TestForecastOfGeneratedHistories(t *testing.T) {
+	testlevel.Slow(t)
+	const centres, week = 30, 7 * 30
+	for _, c := range []struct{ peak, variation float64 }{{5, 0.1}, {5, 0.25}, {30, 0.1}, {30, 0.25}, {200, 0.1}, {200, 0.25}} {
+		r := rand.New(rand.NewPCG(47, 0))
+		var arrivals, ours, ofMean, ofLastWeek, inRange, reported, named float64
+		for range centres {
+			all := generated(r, 9, c.peak, c.variation)
+			f := planning.NewForecast(all[:8*week])
+			reported, named = reported+f.Backtest().IntervalError/centres, named+float64(len(f.Unusual))/centres
+			for n := 8 * week; n < len(all); n++ {
+				actual, expected := all[n].Arrivals, f.Arrivals(all[n].From)
+				if low, high := f.Range(expected); low <= actual && actual <= high {
+					inRange += 1.0 / (centres * week)
+				}
+				off := func(expected float64) float64 { return math.Abs(float64(actual) - expected) }
+				before := func(weeks int) float64 { return float64(all[n-weeks*week].Arrivals) }
+				arrivals, ours = arrivals+float64(actual), ours+off(expected)
+				ofMean, ofLastWeek = ofMean+off((before(1)+before(2)+before(3)+before(4))/4), ofLastWeek+off(before(1))
+			}
+		}
+		t.Logf("%+v: %.3f in range; error %.3f, backtest %.3f, mean of four weeks %.3f, last week %.3f; %.2f unusual days",
+			c, inRange, ours/arrivals, reported, ofMean/arrivals, ofLastWeek/arrivals, named)
+		if math.Abs(inRange-0.8) > 0.05 || ours > 1.01*min(ofMean, ofLastWeek) || math.Abs(reported/(ours/arrivals)-1) > 0.15 || named > 0.5 {
+			t.Errorf("%+v misses a bound", c)
+		}
+	}
+}

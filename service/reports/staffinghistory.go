@@ -1,0 +1,160 @@
+package reports
+
+import (
+	"cmp"
+	"context"
+	"maps"
+	"slices"
+	"time"
+
+	"parley/engine/centre"
+	"parley/engine/id"
+	"parley/engine/planning"
+	"parley/engine/report"
+	"parley/index"
+	"parley/service"
+)
+
+const (
+	// historyDays is how far back staffing reads: the weeks of the forecast, those of its backtest, and as many for the age of an import.
+	historyDays      = 3 * 7 * planning.ForecastWeeks
+	intervalsInQuery = report.MaxRows / 5 // each has a row for each style
+	sampledAgents    = 8                  // whose chats show the past concurrency
+	sampledChats     = 5000               // of one agent in a week
+	ticketKey        = "ticket"           // of a row by style
+)
+
+// queueHistory reads what staffing needs of a queue's past from the index of the reports.
+type queueHistory struct {
+	*service.Exec
+	queue    id.ID
+	settings *centre.Queue
+	hours    centre.Hours
+	now      time.Time // in the centre's time zone
+}
+
+// day returns the beginning of the day that is n days from today.
+func (h *queueHistory) day(n int) time.Time {
+	y, m, d := h.now.Date()
+	at := h.now.Location()
+	return report.DayStart(time.Date(y, m, d+n, 12, 0, 0, 0, at), at).In(at)
+}
+
+// isOpen reports whether the queue is open for a part of an interval.
+func (h *queueHistory) isOpen(from time.Time) bool {
+	return h.hours.Between(from, from.Add(planning.Interval)) > 0
+}
+
+// count returns the rows of a figure of the queue. An interval has a row for each style.
+func (h *queueHistory) count(ctx context.Context, metric string, bounds ...int64) ([]*report.Row, error) {
+	q := &report.Query{Metric: metric, By: report.By_STYLE, Queue: h.queue.Bytes(), Viewer: h.Caller.ID.Bytes(), Bounds: bounds}
+	if q.Since() > h.Backend.ClusterVersion() { // an older node measures no demand
+		q.Metric = map[string]string{report.Demand.Name: "volume", report.Served.Name: "waiting"}[metric]
+	}
+	a, partial := index.Report.Ask(ctx, h.Backend, q)
+	if partial {
+		return nil, errPartial()
+	}
+	return a.Rows, nil
+}
+
+// demand returns the chats and the tickets of each past interval that is not on a holiday. The chats are only those of open intervals.
+func (h *queueHistory) demand(ctx context.Context) (chats, tickets []planning.Count, _ error) {
+	for from := h.day(1 - historyDays); !from.After(h.now); from = from.Add(planning.Interval) {
+		chats = append(chats, planning.Count{From: from})
+	}
+	tickets = slices.Clone(chats)
+	for first := 0; first < len(chats); first += intervalsInQuery {
+		var bounds []int64
+		for i := range min(intervalsInQuery, len(chats)-first) + 1 {
+			bounds = append(bounds, chats[first].From.Add(time.Duration(i)*planning.Interval).UnixMilli())
+		}
+		rows, err := h.count(ctx, report.Demand.Name, bounds...)
+		if err != nil {
+			return nil, nil, err
+		}
+		for _, r := range rows {
+			of := chats
+			if r.Key == ticketKey {
+				of = tickets
+			}
+			of[first+int((r.From-bounds[0])/planning.Interval.Milliseconds())].Arrivals += int(r.Count)
+		}
+	}
+	holidays := map[string]bool{}
+	for _, holiday := range h.settings.GetHours().GetHolidays() {
+		holidays[holiday.Date] = true
+	}
+	onHoliday := func(c planning.Count) bool { return holidays[c.From.Format(time.DateOnly)] }
+	chats = slices.DeleteFunc(withoutPresent(chats), func(c planning.Count) bool { return onHoliday(c) || !h.isOpen(c.From) })
+	return chats, slices.DeleteFunc(withoutPresent(tickets), onHoliday), nil
+}
+
+// withoutPresent removes the last interval, which is not over, unless no other one has arrivals.
+func withoutPresent(past []planning.Count) []planning.Count {
+	if over := past[:len(past)-1]; slices.ContainsFunc(over, func(c planning.Count) bool { return c.Arrivals > 0 }) {
+		return over
+	}
+	return past
+}
+
+// handleTime returns all time that agents spent on the queue's chats, for each chat that they got, or 0 if they have finished none. So it
+// includes the work on customers who returned.
+func (h *queueHistory) handleTime(ctx context.Context, since time.Time) (time.Duration, error) {
+	ofChats := func(metric string) (count, sum int64, err error) {
+		rows, err := h.count(ctx, metric, since.UnixMilli(), h.now.UnixMilli()+1)
+		for _, r := range rows {
+			if r.Key != ticketKey {
+				count, sum = count+int64(r.Count), sum+r.Sum
+			}
+		}
+		return count, sum, err
+	}
+	finished, ms, err := ofChats("handling")
+	if err != nil || finished == 0 {
+		return 0, err
+	}
+	chats, _, err := ofChats(report.Served.Name)
+	if err != nil || chats == 0 {
+		return 0, err
+	}
+	return min(max(time.Duration(ms/chats)*time.Millisecond, time.Second), 24*time.Hour), nil
+}
+
+// pastConcurrency returns the mean number of chats that the agent of a chat held in the week before a time, or 0 if nobody held one. It
+// overlays the chats of the queue's busiest agents, in all queues that the caller sees. Their states would be cheaper to read, but an import has none.
+func (h *queueHistory) pastConcurrency(ctx context.Context, until time.Time) (float64, error) {
+	handling := func(q *report.Query) (*report.Answer, bool) {
+		q.Metric, q.Viewer, q.Bounds = "handling", h.Caller.ID.Bytes(), []int64{until.AddDate(0, 0, -7).UnixMilli(), until.UnixMilli()}
+		return index.Report.Ask(ctx, h.Backend, q)
+	}
+	agents, partial := handling(&report.Query{By: report.By_AGENT, Queue: h.queue.Bytes()})
+	if partial && len(agents.Rows) <= report.MaxRows { // a part of very many agents is enough for a sample
+		return 0, errPartial()
+	}
+	slices.SortStableFunc(agents.Rows, func(a, b *report.Row) int { return cmp.Compare(b.Count, a.Count) })
+	var chatTime, weighted float64
+	for _, r := range agents.Rows[:min(len(agents.Rows), sampledAgents)] {
+		agent, _ := id.Parse(id.Agent, r.Key)
+		all, partial := handling(&report.Query{Agent: agent.Bytes(), Conversations: sampledChats})
+		tickets, partialToo := handling(&report.Query{Agent: agent.Bytes(), Conversations: sampledChats, By: report.By_STYLE, Key: new(ticketKey)})
+		if partial || partialToo {
+			return 0, errPartial()
+		}
+		steps := map[int64]float64{} // by which the agent's chats change at a time
+		for _, c := range all.Conversations {
+			steps[c.At-c.Value]++
+			steps[c.At]--
+		}
+		for _, c := range tickets.Conversations {
+			steps[c.At-c.Value]--
+			steps[c.At]++
+		}
+		held, last := 0.0, int64(0)
+		for _, at := range slices.Sorted(maps.Keys(steps)) {
+			spent := max(held, 0) * float64(at-last)
+			chatTime, weighted, held, last = chatTime+spent, weighted+spent*held, held+steps[at], at
+		}
+	}
+	return weighted / max(chatTime, 1), nil
+}
