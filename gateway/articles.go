@@ -80,8 +80,10 @@ func pageOf(r *http.Request, inbox *centre.Inbox, c *centre.Config, all []*art.A
 		p.Language = p.Languages[at]
 	}
 	p.translate(cmp.Or(p.Language, asked))
-	for _, a := range all {
-		if a.Language == "" || baseOf(a.Language) == p.Language {
+	for n, a := range all {
+		// A reader may search in another language than that of the browser.
+		bestMatch := n == 0 && strings.TrimSpace(p.Query) != "" && p.Chosen == ""
+		if a.Language == "" || baseOf(a.Language) == p.Language || bestMatch {
 			p.Articles = append(p.Articles, articleLink{id.Format(id.Articles, id.FromBytes(a.Id)), a.Title})
 		}
 	}

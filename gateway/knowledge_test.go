@@ -2,6 +2,7 @@ package gateway_test
 
 import (
 	"net/http"
+	"regexp"
 	"strings"
 	"testing"
 	"time"
@@ -55,6 +56,38 @@ func TestArticlesAnswerFirst(t *testing.T) {
 		must[protocol.Empty](t, r.call(boss, "delete_article", returns))
 		if got := page("/articles/" + inbox + "/" + returns.Article); got != "Not Found" {
 			t.Errorf("a deleted article: %s", got)
+		}
+	})
+}
+
+func TestThePublicPageRanksAQuestion(t *testing.T) {
+	bubble(t, func(t *testing.T) {
+		r := newRig(t)
+		for _, a := range []protocol.Article{
+			{Title: "Invoices", Text: "A refund has its own invoice.", Language: "en"},
+			{Title: "Refunds", Text: "They take five days.", Language: "en"},
+			{Title: "Opening hours", Text: "From nine to six.", Language: "en"},
+			{Title: "Erstattungen", Text: "Sie dauern eine Woche.", Language: "de"},
+			{Title: "Refund (englisch)", Text: "Siehe Erstattungen.", Language: "de"},
+		} {
+			must[protocol.OfArticle](t, r.call(r.as(service.Supervisor), "put_article", a))
+		}
+		for _, c := range []struct{ query, browser, want string }{
+			{"q=Hi,+when+do+I+get+my+refunds%3F", "en", "Refunds, Invoices"},
+			{"q=Refunds", "de", "Refunds, Refund (englisch)"},
+			{"q=Refunds&lang=de", "de", "Refund (englisch)"},
+			{"q=zebra", "en", ""},
+			{"q=", "en", "Invoices, Opening hours, Refunds"},
+		} {
+			req := r.request("GET", "/articles/"+inbox+"?"+c.query, "", nil)
+			req.Header.Set("Accept-Language", c.browser)
+			var titles []string
+			for _, link := range regexp.MustCompile(`dir="auto">([^<]*)</a></li>`).FindAllStringSubmatch(string(r.do(req).body), -1) {
+				titles = append(titles, link[1])
+			}
+			if got := strings.Join(titles, ", "); got != c.want {
+				t.Errorf("%s in %s: %q, want %q", c.query, c.browser, got, c.want)
+			}
 		}
 	})
 }

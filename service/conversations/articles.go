@@ -4,7 +4,6 @@ import (
 	"context"
 	"crypto/hmac"
 	"encoding/base64"
-	"math"
 	"strconv"
 	"strings"
 	"unicode/utf8"
@@ -21,7 +20,10 @@ import (
 	"parley/service/backend"
 )
 
-const maxArticleQuery = 200 // code points
+const (
+	maxArticleQuery  = 200 // code points
+	maxPublicResults = 100 // of a search on the public page, in all languages together
+)
 
 // ArticleChanges counts the articles that were saved or deleted at this node.
 func (svc *Service) ArticleChanges() uint64 { return svc.articles.Load() }
@@ -163,12 +165,16 @@ func solved(ctx context.Context, x *service.Exec, b *protocol.OfArticle) (*proto
 	return &protocol.Empty{}, err
 }
 
-// PublicArticles returns the articles for the customers of an inbox that have the words of a query, in the order of their titles.
+// PublicArticles returns the articles for the customers of an inbox: those that fit a query best, or without one all, by title.
 func PublicArticles(ctx context.Context, b backend.Backend, inbox id.ID, query string) ([]*art.Article, *protocol.Error) {
 	if utf8.RuneCountInString(query) > maxArticleQuery {
 		return nil, service.Invalid("q")
 	}
-	found, err := findForInbox(ctx, b, inbox, &art.Find{Query: query, Limit: math.MaxInt32})
+	find := &art.Find{Query: query, Limit: articles.MaxArticles}
+	if strings.TrimSpace(query) != "" {
+		find.Limit = maxPublicResults
+	}
+	found, err := findForInbox(ctx, b, inbox, find)
 	var all []*art.Article
 	for _, f := range found.GetFound() {
 		all = append(all, f.Article)
@@ -177,9 +183,11 @@ func PublicArticles(ctx context.Context, b backend.Backend, inbox id.ID, query s
 }
 
 // findForInbox answers a Find with the articles that the customers of an inbox may read. Its limit may exceed articles.MaxFound.
+// It checks the inbox of each result, because a node of cluster version 4 ignores that filter.
 func findForInbox(ctx context.Context, b backend.Backend, inbox id.ID, asked *art.Find) (*art.Reply, *protocol.Error) {
 	all := &art.Reply{}
-	for find := (&art.Find{Query: asked.Query, UpTo: asked.UpTo, Only: asked.Only, After: asked.After, Limit: min(asked.Limit+1, articles.MaxFound)}); ; {
+	for after, limit := asked.After, min(asked.Limit+1, articles.MaxFound); ; {
+		find := &art.Find{Query: asked.Query, Inbox: inbox.Bytes(), UpTo: asked.UpTo, Only: asked.Only, After: after, Limit: limit}
 		reply, err := service.AskArticles(ctx, b, &art.Command{Body: &art.Command_Find{Find: find}})
 		if err != nil {
 			return nil, err
@@ -199,7 +207,7 @@ func findForInbox(ctx context.Context, b backend.Backend, inbox id.ID, asked *ar
 		if err := cpushare.Yield(ctx); err != nil {
 			return nil, service.Fault(err)
 		}
-		find = &art.Find{Query: asked.Query, UpTo: asked.UpTo, Only: asked.Only, Limit: articles.MaxFound, After: reply.Found[len(reply.Found)-1].After}
+		after, limit = reply.Found[len(reply.Found)-1].After, articles.MaxFound
 	}
 }
 
