@@ -42,6 +42,7 @@ type article struct {
 	counts  art.Counts
 	version string // a hash of the fields
 	title   string // folded
+	key     string // title and id: the order of lists, and the cursor
 	gist    string // of the title
 	slot    slot   // in State.index
 }
@@ -119,6 +120,7 @@ func (s *State) put(a *art.Article) {
 	s.unindex(known)
 	known.Article, known.version = a, versionOf(a)
 	known.title, known.gist = spelling.Search(a.Title), gist(split(a.Title))
+	known.key = known.title + "\x00" + string(a.Id)
 	known.slot = s.index.add(a.Title, a.Text, a.Language)
 }
 

@@ -184,6 +184,8 @@ func TestFullKnowledgeBase(t *testing.T) {
 	if got := titles(do(t, s, event.System, suggest("Which cable is delivered with my m1234?", "en", shop))); got != "Model m1234" {
 		t.Error(got)
 	}
+	do(t, s, event.Agent(sofia), put(&art.Article{Id: do(t, s, event.System, find("m7", nil, 1)).Found[0].Article.Id, Title: "Password", Text: "x"}))
+	wantFirst(t, s, "my pasword", "Password")
 }
 
 func TestGolden(t *testing.T) {

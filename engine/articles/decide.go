@@ -15,7 +15,7 @@ import (
 
 // Bounds of the knowledge base.
 const (
-	MaxArticles = 2000
+	MaxArticles = 5000
 	maxTitle    = 200
 	maxText     = 20_000
 )

@@ -36,7 +36,7 @@ var (
 )
 
 func (a *article) result() *art.Found {
-	return &art.Found{Article: a.Article, Version: a.version, Suggested: a.counts.Suggested, Solved: a.counts.Solved, After: append([]byte(a.title+"\x00"), a.Id...)}
+	return &art.Found{Article: a.Article, Version: a.version, Suggested: a.counts.Suggested, Solved: a.counts.Solved, After: []byte(a.key)}
 }
 
 // find returns a page of the articles that fit a query, the best one first, or without a query of all articles in the order of their titles.
@@ -44,7 +44,7 @@ func (s *State) find(c *art.Find) *art.Reply {
 	readable := s.readable(func(a *article) bool { return a.hasVisibility(c) && (len(c.Inbox) == 0 || a.isFor(c.Inbox)) })
 	var found []*article
 	if strings.TrimSpace(spelling.Search(c.Query)) == "" {
-		found = slices.DeleteFunc(readable, func(a *article) bool { return a.title+"\x00"+string(a.Id) <= string(c.After) })
+		found = slices.DeleteFunc(readable, func(a *article) bool { return a.key <= string(c.After) })
 		slices.SortFunc(found, byTitle)
 	} else {
 		// Each change moves the scores, so the cursor names an article. If that is no longer found, the list begins again and skips nothing.
@@ -92,12 +92,7 @@ func (s *State) readable(may func(*article) bool) []*article {
 	return all
 }
 
-func byTitle(a, b *article) int {
-	if order := strings.Compare(a.title, b.title); order != 0 {
-		return order
-	}
-	return bytes.Compare(a.Id, b.Id)
-}
+func byTitle(a, b *article) int { return strings.Compare(a.key, b.key) }
 
 // rank returns those of the readable articles that fit a question, the best one first. An article whose title is the question comes before
 // all others. With literal, an article that has all words of the question is returned whatever its score, and the others must then

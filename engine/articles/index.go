@@ -10,7 +10,9 @@ import (
 // nothing in the index depends on the other documents.
 type index struct {
 	entries   map[string]*entry
-	spelled   map[trigram][]*entry // words and signs
+	numbered  []*entry // nil at the numbers in spare
+	spare     []number
+	spelled   map[trigram][]number // words and signs
 	languages []languageSet        // of the document in each slot
 	free      []slot
 }
@@ -18,13 +20,17 @@ type index struct {
 // slot is the number of a document in an index. MaxArticles is far below its limit.
 type slot uint16
 
+// number identifies an entry. A search counts trigrams in a small array by number, which is faster than visiting the entries.
+type number int32
+
 // entry is a term that at least one document has.
 type entry struct {
 	term
+	number number
 	in     []posting // in no order
 	size   int32     // the number of its trigrams
 	stopIn languageSet
-	tally  int32 // counts within one call, and is zero between calls
+	tally  int32 // counts within add, and is zero otherwise
 }
 
 // posting says how much a document is about a term, from 0 for a stop word to nearly fullStrength.
@@ -36,7 +42,7 @@ type posting struct {
 const fullStrength = math.MaxUint16
 
 func newIndex() *index {
-	return &index{entries: map[string]*entry{}, spelled: map[trigram][]*entry{}}
+	return &index{entries: map[string]*entry{}, spelled: map[trigram][]number{}}
 }
 
 // The strength of a term grows with its frequency and saturates, as in BM25F.
@@ -99,9 +105,15 @@ func (x *index) entry(t term) *entry {
 	e := x.entries[t.text]
 	if e == nil {
 		e = &entry{term: term{strings.Clone(t.text), t.kind}, stopIn: t.stopIn()} // a copy, so that the folded text can be freed
-		x.entries[e.text] = e
+		e.number = number(len(x.numbered))
+		if n := len(x.spare); n > 0 {
+			e.number, x.spare = x.spare[n-1], x.spare[:n-1]
+		} else {
+			x.numbered = append(x.numbered, nil)
+		}
+		x.entries[e.text], x.numbered[e.number] = e, e
 		for _, g := range t.trigrams() {
-			x.spelled[g] = append(x.spelled[g], e)
+			x.spelled[g] = append(x.spelled[g], e.number)
 			e.size++
 		}
 	}
@@ -122,8 +134,9 @@ func (x *index) remove(at slot, title, text string) {
 			continue
 		}
 		delete(x.entries, e.text)
+		x.numbered[e.number], x.spare = nil, append(x.spare, e.number)
 		for _, g := range e.trigrams() {
-			if x.spelled[g] = without(x.spelled[g], slices.Index(x.spelled[g], e)); len(x.spelled[g]) == 0 {
+			if x.spelled[g] = without(x.spelled[g], slices.Index(x.spelled[g], e.number)); len(x.spelled[g]) == 0 {
 				delete(x.spelled, g)
 			}
 		}
@@ -134,6 +147,5 @@ func (x *index) remove(at slot, title, text string) {
 func without[T any](list []T, i int) []T {
 	last := len(list) - 1
 	list[i] = list[last]
-	clear(list[last:])
 	return list[:last]
 }

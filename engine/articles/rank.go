@@ -14,10 +14,13 @@ type scope struct {
 	has    []bool // by slot
 	size   int
 	likely languageSet // the languages of the documents
+	shared []uint8     // by entry, how many trigrams it shares with the present keyword
 }
 
 // scope returns a scope without documents.
-func (x *index) scope() *scope { return &scope{index: x, has: make([]bool, len(x.languages))} }
+func (x *index) scope() *scope {
+	return &scope{index: x, has: make([]bool, len(x.languages)), shared: make([]uint8, len(x.numbered))}
+}
 
 func (s *scope) include(at slot) {
 	s.has[at] = true
@@ -27,8 +30,8 @@ func (s *scope) include(at slot) {
 
 // Bounds of the work for a question.
 const (
-	maxKeywords = 200 // later ones are ignored
-	maxInexact  = 16  // later keywords only match as they are
+	maxKeywords = 100 // later ones are ignored
+	maxInexact  = 12  // later keywords only match as they are
 	longestWord = 100 // bytes; a longer one only matches as it is
 )
 
@@ -40,29 +43,32 @@ const leastLength = 0.5
 // vector of rarities, so a keyword that no document has counts against all.
 func (s *scope) scores(question []term) []float64 {
 	scores, length := make([]float64, len(s.has)), leastLength
-	// match is the best term of a document for a keyword. Both factors are integers, so no sum depends on the order of the documents.
+	// match is the best term of a document for a keyword. It has integers, so that no sum depends on the order of the documents.
 	type match struct{ likeness, strength uint32 }
-	best := make([]match, len(s.has))
+	best, matched := make([]match, len(s.has)), make([]slot, 0, s.size)
 	for n, t := range distinct(keywords(question, s.likely), maxKeywords) {
 		for e, likeness := range s.alike(t, n < maxInexact) {
 			for _, p := range e.in {
-				if m := &best[p.slot]; p.strength > 0 {
-					m.likeness, m.strength = max(m.likeness, likeness), max(m.strength, likeness*uint32(p.strength))
+				if p.strength == 0 || !s.has[p.slot] {
+					continue
 				}
+				m := &best[p.slot]
+				if m.likeness == 0 {
+					matched = append(matched, p.slot)
+				}
+				m.likeness, m.strength = max(m.likeness, likeness), max(m.strength, likeness*uint32(p.strength))
 			}
 		}
 		var having uint64 // a document with a similar word counts in part
-		for at, m := range best {
-			if s.has[at] {
-				having += uint64(m.likeness * m.likeness)
-			}
+		for _, at := range matched {
+			having += uint64(best[at].likeness * best[at].likeness)
 		}
 		rarity := s.rarity(float64(having) / (identical * identical))
-		for at, m := range best {
-			scores[at] += rarity * float64(m.strength)
+		for _, at := range matched {
+			scores[at] += rarity * float64(best[at].strength)
+			best[at] = match{}
 		}
-		length += rarity * rarity
-		clear(best)
+		length, matched = length+rarity*rarity, matched[:0]
 	}
 	unit := 1 / (math.Sqrt(length) * identical * fullStrength)
 	for at := range scores {
@@ -90,24 +96,25 @@ func distinct(terms []term, most int) (first []term) {
 
 // The likeness of two words, in thousandths.
 const (
-	identical     = 1000
-	sameStem      = 800
-	leastLikeness = 40
+	identical = 1000
+	sameStem  = 800
+	plain     = 150
+	faint     = 40 // two short words with one trigram in common
 )
 
-// likenessOf returns how alike a term is to a keyword that has a number of trigrams, of which e.tally are shared. It is the square of the
+// likenessOf returns how alike a term is to a keyword that has a number of trigrams, of which some are shared. It is the square of the
 // cosine of their trigrams, which forgives typing errors and compounds. A code is only like what contains it or is contained in it,
 // because one other digit makes it another code.
-func likenessOf(e *entry, keyword string, trigrams int32, code bool) uint32 {
-	likeness := uint32(identical * e.tally * e.tally / (e.size * trigrams))
+func likenessOf(e *entry, keyword string, trigrams, shared int32, code bool) uint32 {
+	likeness := uint32(identical * shared * shared / (e.size * trigrams))
 	switch {
-	case likeness < leastLikeness || e.text == keyword:
+	case likeness < faint || e.text == keyword:
 		return likeness
 	case code && (strings.Contains(e.text, keyword) || strings.Contains(keyword, e.text)):
 		return likeness / 2
 	case code:
 		return 0
-	case e.tally >= 3 && haveOneStem(e.text, keyword):
+	case shared >= 3 && haveOneStem(e.text, keyword):
 		return max(likeness, sameStem)
 	}
 	return likeness
@@ -122,30 +129,37 @@ func haveOneStem(a, b string) bool {
 	return 3*common >= 2*longer || common == shorter && 2*common > longer
 }
 
+// manyDocuments is the size of a scope above which faint likeness is ignored. Better matches fill the results there, and the faint ones
+// would take most of the time.
+const manyDocuments = 500
+
 // alike yields the terms that match a keyword, with their likeness.
-func (x *index) alike(t term, inexact bool) iter.Seq2[*entry, uint32] {
+func (s *scope) alike(t term, inexact bool) iter.Seq2[*entry, uint32] {
 	return func(yield func(*entry, uint32) bool) {
 		if !inexact || t.kind != word || len(t.text) > longestWord {
-			if e := x.entries[t.text]; e != nil {
+			if e := s.entries[t.text]; e != nil {
 				yield(e, identical)
 			}
 			return
 		}
-		var sharing []*entry
-		trigrams := t.trigrams()
+		trigrams, code := t.trigrams(), strings.ContainsFunc(t.text, unicode.IsDigit)
+		least, leastShared := uint32(faint), uint8(1)
+		if s.size > manyDocuments {
+			least, leastShared = plain, uint8(min(2, len(trigrams)))
+		}
+		var sharing []number
+		clear(s.shared)
 		for _, g := range trigrams {
-			for _, e := range x.spelled[g] {
-				if e.tally++; e.tally == 1 {
-					sharing = append(sharing, e)
+			for _, n := range s.spelled[g] {
+				if s.shared[n]++; s.shared[n] == leastShared {
+					sharing = append(sharing, n)
 				}
 			}
 		}
-		code, more := strings.ContainsFunc(t.text, unicode.IsDigit), true
-		for _, e := range sharing {
-			likeness := likenessOf(e, t.text, int32(len(trigrams)), code)
-			e.tally = 0
-			if more && likeness >= leastLikeness {
-				more = yield(e, likeness)
+		for _, n := range sharing {
+			e := s.numbered[n]
+			if likeness := likenessOf(e, t.text, int32(len(trigrams)), int32(s.shared[n]), code); likeness >= least && !yield(e, likeness) {
+				return
 			}
 		}
 	}
@@ -182,8 +196,8 @@ func (x *index) containing(t term) iter.Seq[*entry] {
 		if e := x.entries[t.text]; e != nil && !yield(e) || t.kind == character || t.kind == pair {
 			return
 		}
-		all := func(entries []*entry) bool {
-			return !slices.ContainsFunc(entries, func(e *entry) bool { return strings.Contains(e.text, t.text) && !yield(e) })
+		all := func(entries []number) bool {
+			return !slices.ContainsFunc(entries, func(n number) bool { return strings.Contains(x.numbered[n].text, t.text) && !yield(x.numbered[n]) })
 		}
 		runes := []rune(t.text)
 		if len(runes) >= len(trigram{}) {

@@ -28,10 +28,10 @@ type OfArticle struct {
 	Article string `json:"article"`
 }
 
-// FindArticles requests articles in the order of their titles.
+// FindArticles requests articles: without a query in the order of their titles.
 type FindArticles struct {
 	Article string   `json:"article,omitempty" doc:"only this one, whatever the other fields say"`
-	Query   string   `json:"query,omitempty" doc:"words in the title or the text"`
+	Query   string   `json:"query,omitempty" doc:"words or a question; the best match comes first, and each article that contains all the words is among the results"`
 	Inbox   string   `json:"inbox,omitempty" doc:"only the articles for this inbox, including those for all inboxes"`
 	States  []string `json:"states,omitempty" doc:"only the articles in these states: published, internal, draft (needs article.edit); published ones when left out"`
 	After   string   `json:"after,omitempty" doc:"cursor of the last article that is known"`

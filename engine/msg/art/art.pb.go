@@ -642,10 +642,10 @@ func (x *Impression) GetCount() uint64 {
 	return 0
 }
 
-// Find searches articles for agents, in the order of their titles.
+// Find lists articles by title, or with a query the best match first.
 type Find struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
-	Query         string                 `protobuf:"bytes,1,opt,name=query,proto3" json:"query,omitempty"`                                       // words in the title or the text; empty = all
+	Query         string                 `protobuf:"bytes,1,opt,name=query,proto3" json:"query,omitempty"`                                       // words or a question; empty = all
 	After         []byte                 `protobuf:"bytes,2,opt,name=after,proto3" json:"after,omitempty"`                                       // folded title of the last article that is known, and its id
 	Limit         uint32                 `protobuf:"varint,3,opt,name=limit,proto3" json:"limit,omitempty"`                                      // at most 200
 	UpTo          Visibility             `protobuf:"varint,4,opt,name=up_to,json=upTo,proto3,enum=parley.art.Visibility" json:"up_to,omitempty"` // what the reader may see; nodes of cluster version 4 ignore it

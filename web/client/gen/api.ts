@@ -7620,7 +7620,7 @@ export interface components {
              * @description 1 to 200, 50 when left out
              */
             limit?: number;
-            /** @description words in the title or the text */
+            /** @description words or a question; the best match comes first, and each article that contains all the words is among the results */
             query?: string;
             /** @description only the articles in these states: published, internal, draft (needs article.edit); published ones when left out */
             states?: string[];
