@@ -109,9 +109,15 @@ func (c *Centre) contents(ctx context.Context) (*contents, error) {
 		}
 		more = ok.More
 	}
-	for find, more := (protocol.FindArticles{Limit: 200}), true; more; {
+	states := []string{protocol.ArticlePublished, protocol.ArticleInternal, protocol.ArticleDraft}
+	for find, more := (protocol.FindArticles{States: states, Limit: 200}), true; more; {
 		var ok protocol.ArticlesOK
-		if err := c.call(ctx, "articles", find, &ok); err != nil {
+		err := c.call(ctx, "articles", find, &ok)
+		if refusal, refused := errors.AsType[*client.Error](err); refused && refusal.Code == protocol.UnknownField {
+			find.States = nil // an older release has only published articles
+			err = c.call(ctx, "articles", find, &ok)
+		}
+		if err != nil {
 			return nil, err
 		}
 		for _, a := range ok.Articles {

@@ -195,17 +195,21 @@ func (s *chatwoot) articles(ctx context.Context) (all []Record, _ error) {
 			}
 			before = len(seen)
 			for _, a := range articles.Payload {
-				if !seen[a.ID] {
+				switch {
+				case seen[a.ID]:
+				case portal.Archived || a.Status == "archived":
+					s.problem("articles: %q is left out, because it is archived", a.Title)
+				default:
 					all = append(all, s.article(sourceArticle{
 						title: a.Title, text: markdownPicture.ReplaceAllStringFunc(a.Content, pictureLink), locale: cmp.Or(a.Locale, a.Category.Locale),
-						public: a.Status == "published" && !portal.Archived, pictures: markdownPicture.MatchString(a.Content),
+						draft: a.Status != "published", pictures: markdownPicture.MatchString(a.Content),
 					})...)
 				}
 				seen[a.ID] = true
 			}
 		}
 	}
-	return all, nil
+	return publishedFirst(all), nil
 }
 
 // pictureLink turns a picture in Markdown, which parley does not show, into a link.

@@ -136,17 +136,18 @@ func TestChatwoot(t *testing.T) {
 		has(t, out, "conversations: 3 created", "agents: 3 created", "messages: 259 created", "customers: 1 created, 1 with conversations")
 		equal(t, r.exported(), before)
 
-		r.imports(s.source(), "conversations: 3 created\n", "messages: 259 created", "files: 1 created, 2 left out", "{{account.name}}", `"Plans" is left out`, "problems: 4")
+		r.imports(s.source(), "conversations: 3 created\n", "messages: 259 created", "files: 1 created, 2 left out", "{{account.name}}", "problems: 3")
+		equal(t, r.articleStates(), "Plans draft, Returns published")
 		records := r.exported()
 		has(t, records, `"type":"note","at":946000030000,"by":"agent","author":"chatwoot-6","text":"A regular"`, "name: Olaf", "By a deleted user",
 			"(File not imported: gone.png)", `"name":"invoice.txt","size":11`, `"ended_at":946000050000,"agent":"marta@acme.example","labels":["refund"]`,
 			`"order_no":"4711"`, `"phone":"+4930123"`, `"score":"good"`, `"short":"say-hi","text":"Hello {{customer.name}}`, `"language":"pt-BR"`, "night shift", "gil@example.org", "queues: [Website]")
-		lacks(t, records, "a secret", "was deleted", "marked resolved", "Rate us")
+		lacks(t, records, "was deleted", "marked resolved", "Rate us")
 
 		// One is resolved, and one that was resolved goes on within the same second.
 		s.open, s.reads = 1, 0
 		s.add(1, 0, "One more thing", object{"created_at": chatwootEpoch + 50})
-		r.imports(s.source(), "conversations: 1 unchanged, 2 updated", "messages: 1 created", "articles: 1 unchanged")
+		r.imports(s.source(), "conversations: 1 unchanged, 2 updated", "messages: 1 created", "articles: 2 unchanged")
 		equal(t, s.reads, 2)
 		var statuses []string
 		for _, row := range r.rows() {

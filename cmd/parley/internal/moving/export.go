@@ -79,14 +79,14 @@ func readHead(ctx context.Context, c *Centre, s *Summary) ([]Record, error) {
 		return cmp.Or(cmp.Compare(a.Short, b.Short), cmp.Compare(a.Queue, b.Queue))
 	})
 	slices.SortFunc(all.articles, func(a, b protocol.Article) int {
-		return cmp.Or(cmp.Compare(articleKey(&a), articleKey(&b)), cmp.Compare(a.Text, b.Text))
+		return cmp.Or(cmp.Compare(articleKey(&a), articleKey(&b)), cmp.Compare(a.Text, b.Text), cmp.Compare(a.State, b.State))
 	})
 	for _, r := range all.responses {
 		r.Text = centrefile.MentionsByName(r.Text, all.names)
 		head = append(head, Record{CannedResponse: &r})
 	}
 	for _, a := range all.articles {
-		head = append(head, Record{Article: &a})
+		head = append(head, articleRecord(a))
 	}
 	s.count("canned responses", "exported", len(all.responses))
 	s.count("articles", "exported", len(all.articles))

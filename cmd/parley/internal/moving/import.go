@@ -1,6 +1,7 @@
 package moving
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -162,6 +163,10 @@ func (w *writer) write(ctx context.Context, r Record) error {
 		return w.view(ctx, *r.View)
 	case r.Article != nil:
 		o.article(*r.Article)
+	case r.UnpublishedArticle != nil:
+		a := *r.UnpublishedArticle
+		a.State = cmp.Or(a.State, protocol.ArticleDraft)
+		o.article(a)
 	case r.Problem != "":
 		w.summary.problem("%s", r.Problem)
 	}

@@ -30,8 +30,21 @@ type Record struct {
 	Customer       *protocol.ArchivedCustomer `json:"customer,omitempty"`
 	End            *Trailer                   `json:"end,omitempty"`
 
+	// UnpublishedArticle is a draft or an internal article. It has a key of its own, because an older release would ignore the state of an
+	// Article and publish it.
+	UnpublishedArticle *protocol.Article `json:"unpublished_article,omitempty"`
+
 	// Problem says what a source leaves out. Conversation.Load may emit one too: from any goroutine, and after Source.Read has returned.
 	Problem string `json:"-"`
+}
+
+// articleRecord returns the record of an article. That of a published one has no state, so that older releases know all of its fields.
+func articleRecord(a protocol.Article) Record {
+	if a.State != "" && a.State != protocol.ArticlePublished {
+		return Record{UnpublishedArticle: &a}
+	}
+	a.State = ""
+	return Record{Article: &a}
 }
 
 // Header is the first record.

@@ -91,14 +91,19 @@ func (a *account) cannedResponses(title, text string, queues ...string) (all []R
 // sourceArticle is an article of another product.
 type sourceArticle struct {
 	title, text, locale string
-	public, pictures    bool
+	draft, pictures     bool
+	restricted          bool // only some readers have access
 }
 
-// article returns the parts of an article. It returns none unless it is public, because customers can read every article in parley.
+// article returns the parts of an article.
 func (a *account) article(from sourceArticle) (parts []Record) {
-	if !from.public {
-		a.problem("articles: %q is left out, because it is not public", from.title)
-		return nil
+	state := protocol.ArticlePublished
+	switch {
+	case from.draft:
+		state = protocol.ArticleDraft
+	case from.restricted:
+		state = protocol.ArticleInternal
+		a.problem("articles: %q is for all agents and no customers, because only some readers had access to it", from.title)
 	}
 	if from.pictures {
 		a.problem("articles: %q has links in place of its pictures, which stay at their present addresses", from.title)
@@ -108,11 +113,24 @@ func (a *account) article(from sourceArticle) (parts []Record) {
 		language += "-" + strings.ToUpper(region)
 	}
 	for titles, rest := (distinctNames{}), from.text; len(parts) == 0 || !spelling.Blank(rest); {
-		part := &protocol.Article{Title: titles.name(from.title, maxName), Language: language}
+		part := protocol.Article{Title: titles.name(from.title, maxName), Language: language, State: state}
 		part.Text, rest = cut(rest, maxArticle)
-		parts = append(parts, Record{Article: part})
+		parts = append(parts, articleRecord(part))
 	}
 	return parts
+}
+
+// publishedFirst orders the records of articles so that drafts do not take the room of published ones in a full knowledge base.
+func publishedFirst(all []Record) []Record {
+	var published, others []Record
+	for _, r := range all {
+		if r.Article != nil {
+			published = append(published, r)
+		} else {
+			others = append(others, r)
+		}
+	}
+	return append(published, others...)
 }
 
 // unknownBot is the name of a bot of which the source has none.

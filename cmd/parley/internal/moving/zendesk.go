@@ -359,9 +359,9 @@ func (s *zendesk) articles(ctx context.Context) (all []Record, _ error) {
 		for _, a := range p.Articles {
 			all = append(all, s.article(sourceArticle{
 				title: a.Title, text: receive.TextOfHTML(a.Body), locale: a.Locale,
-				public: !a.Draft && a.Segment == 0 && len(a.Segments) == 0, pictures: strings.Contains(a.Body, "<img"),
+				draft: a.Draft, restricted: a.Segment != 0 || len(a.Segments) > 0, pictures: strings.Contains(a.Body, "<img"),
 			})...)
 		}
 	})
-	return all, err
+	return publishedFirst(all), err
 }

@@ -103,7 +103,7 @@ func TestZendesk(t *testing.T) {
 		has(t, records, `"name":"Cy","email":"cy@example.org"},"inbox":"Zendesk","queue":"Billing","kind":"ticket"`, `"subject":"Invoice","priority":"high"`, `"agent":"marta@acme.example","labels":["vip"]`,
 			"gold", `"zendesk_id":"1"`, `"score":"bad","comment":"Slow"`, `"by":"third_party","author":"boss@example.org"`, `"type":"note","at":928382400000,"by":"agent","author":"zendesk-31"`,
 			`"name":"bill.txt","size":8`, "From a deleted user", `"short":"billing-thanks","text":"Thanks, {{customer.first_name}}","queue":"Billing"`, "Within **30** days")
-		lacks(t, records, "for agents only", "SCRUBBED")
+		lacks(t, records, "SCRUBBED")
 
 		delete(s.answers, "tickets/1/comments") // they are not read again
 		const last = "incremental/tickets/cursor b"
