@@ -31,7 +31,15 @@ test('ci: an administrator writes an article, and everybody can read it', async 
   await page.getByRole('group', { name: 'Preview' }).getByText('30 days').waitFor();
   await accessible(one, 'an article');
   await shot(page, 'article-edited');
-  await page.getByRole('button', { name: 'Save article' }).click();
+  await page.getByRole('button', { name: 'Save as draft' }).click();
+  await page.getByRole('button', { name: /^Returning an item.*Draft/ }).click();
+  await page.getByRole('radio', { name: /^Published/ }).check();
+  assert.equal(await page.getByRole('link', { name: 'Public page' }).count(), 0);
+  await page.getByRole('button', { name: 'Publish', exact: true }).click();
+  await page.getByRole('button', { name: /^Returning an item.*Published/ }).waitFor();
+  await page.getByRole('button', { name: 'Draft', exact: true }).click();
+  await page.getByText('No articles found.').waitFor();
+  await page.getByRole('button', { name: 'Published', exact: true }).click();
   await page.getByRole('button', { name: /^Returning an item/ }).click();
   const [open] = await Promise.all([
     page.context().waitForEvent('page'),
@@ -69,7 +77,18 @@ test('ci: an agent finds the article among the canned responses and with Ctrl K,
   await shot(one.page, 'article-palette');
   await one.page.keyboard.press('Enter');
   await one.page.waitForFunction(() => document.activeElement.value?.startsWith('Hello.\nSend it back'));
-  await one.page.context().close();
+
+  // An internal article is marked, and is inserted in a note instead of the reply.
+  await boss.call('put_article', { title: 'Goodwill', text: 'Give up to 20 euros.', state: 'internal' });
+  const { page } = one;
+  await page.getByRole('button', { name: 'Canned responses' }).click();
+  await page.getByRole('searchbox').fill('goodwill');
+  await page.getByRole('button', { name: /^Goodwill Agents only/ }).click();
+  await page.getByRole('dialog', { name: 'Goodwill' }).getByRole('button', { name: 'Insert in a note' }).click();
+  await page.waitForFunction(() => document.querySelector('.comp textarea').value === 'Give up to 20 euros.');
+  await page.locator('.comp').getByRole('tab', { name: 'Reply' }).click();
+  await page.waitForFunction(() => document.querySelector('.comp textarea').value.endsWith('label on it'));
+  await page.context().close();
 });
 
 test('ci: customers see the article first', async () => {
@@ -178,5 +197,15 @@ test('of two people who edit an article, neither undoes the change of the other 
   await save.click();
   await open.waitFor();
   assert.equal((await saved()).text, 'They are valid for three years.');
+
+  await open.click();
+  await page.getByRole('radio', { name: /^Draft/ }).check();
+  await page.getByRole('button', { name: 'Unpublish' }).click();
+  await page.getByRole('button', { name: /^Gift cards.*Draft/ }).click();
+  await boss.call('put_article', { article, title: merged.title, text: 'They never expire.', state: 'published' });
+  await page.getByLabel('Title').fill('Gift cards, unfinished');
+  await page.getByRole('button', { name: 'Save as draft' }).click();
+  await page.getByRole('alert').filter({ hasText: 'Someone else has changed this article' }).waitFor();
+  assert.equal((await saved()).title, merged.title, 'changes to a draft do not become public by surprise');
   await context.close();
 });

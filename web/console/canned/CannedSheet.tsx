@@ -1,5 +1,6 @@
 import type { BodyOf, Canned, Refusal } from '@parley/client';
 import { type FormEvent, useEffect, useId, useRef, useState } from 'react';
+import { AgentsOnly, type Article, ArticleSheet, FOR_AGENTS } from '../conversation/ArticleSheet';
 import { useOpenInbox } from '../conversation/useOpenInbox';
 import { saveCsv } from '../files/csv';
 import { ImportPreview, rowFaultText } from '../files/ImportPreview';
@@ -40,7 +41,9 @@ interface Props {
 export function CannedSheet({ list, text, values, insert, close }: Props) {
   const [edited, setEdited] = useState<Edited | null>(null);
   const [file, setFile] = useState<OpenFile | null>(null);
+  const [reading, setReading] = useState<Article | null>(null);
   const done = () => (list.forget(), setEdited(null), setFile(null));
+  if (reading) return <ArticleSheet article={reading} inserts={false} close={close} />;
   return (
     <Sheet label={t('cannedResponses')} close={close} wide className="responses">
       <div className="row">
@@ -72,7 +75,7 @@ export function CannedSheet({ list, text, values, insert, close }: Props) {
               {t('saveWritten')}
             </button>
           )}
-          <Responses values={values} insert={insert} edit={setEdited} />
+          <Responses values={values} insert={insert} edit={setEdited} show={setReading} />
           {allows('canned_response.edit') && <Files open={setFile} />}
         </>
       )}
@@ -80,7 +83,12 @@ export function CannedSheet({ list, text, values, insert, close }: Props) {
   );
 }
 
-function Responses({ values, insert, edit }: Pick<Props, 'values' | 'insert'> & { edit: (answer: Canned) => void }) {
+function Responses({
+  values,
+  insert,
+  edit,
+  show,
+}: Pick<Props, 'values' | 'insert'> & { edit: (answer: Canned) => void; show: (article: Article) => void }) {
   const scope = useScope();
   const [query, setQuery] = useState('');
   const { shown, pager, problem, loaded } = useResponses(query);
@@ -146,19 +154,23 @@ function Responses({ values, insert, edit }: Pick<Props, 'values' | 'insert'> & 
           </li>
         ))}
       </ul>
-      {(query !== '' || none) && <Articles query={query} insert={insert} />}
+      {(query !== '' || none) && <Articles query={query} insert={insert} show={show} />}
     </>
   );
 }
 
-/** Articles of the knowledge base, whose text can be inserted like a response. */
-function Articles({ query, insert }: { query: string; insert: (answer: Canned) => void }) {
+/** Articles of the knowledge base, whose text can be inserted like a response. An internal one is shown instead. */
+function Articles({
+  query,
+  insert,
+  show,
+}: Pick<Props, 'insert'> & { query: string; show: (article: Article) => void }) {
   const live = useLive();
   const inbox = useOpenInbox();
-  const [found, setFound] = useState<readonly { article: string; title: string; text: string }[]>([]);
+  const [found, setFound] = useState<readonly Article[]>([]);
   useEffect(() => {
     let current = true;
-    live.connection.call('articles', { query, inbox, limit: 10 }).then(
+    live.connection.call('articles', { query, inbox, states: FOR_AGENTS, limit: 10 }).then(
       (ok) => current && setFound(ok.articles),
       () => current && setFound([]),
     );
@@ -175,18 +187,20 @@ function Articles({ query, insert }: { query: string; insert: (answer: Canned) =
               type="button"
               className="grow"
               onClick={() =>
-                insert({
-                  answer: '',
-                  short: a.title,
-                  text: a.text,
-                  scope: 'everyone',
-                  uses: 0,
-                  editing: false,
-                  cursor: '',
-                })
+                a.state === 'internal'
+                  ? show(a)
+                  : insert({
+                      answer: '',
+                      short: a.title,
+                      text: a.text,
+                      scope: 'everyone',
+                      uses: 0,
+                      editing: false,
+                      cursor: '',
+                    })
               }
             >
-              <b dir="auto">{a.title}</b>
+              <b dir="auto">{a.title}</b> {a.state === 'internal' && <AgentsOnly />}
               <span className="cut" dir="auto">
                 {a.text}
               </span>

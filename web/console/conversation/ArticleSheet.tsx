@@ -1,9 +1,12 @@
 import { createElement, useEffect, useState } from 'react';
+import { flushSync } from 'react-dom';
 import { markup } from '../../kit/markup';
-import { perform } from '../keyboard/KeyListener';
+import { available, perform } from '../keyboard/KeyListener';
 import type { Entry } from '../keyboard/paletteSearch';
 import { t } from '../lists/locales';
 import { useLive } from '../session/context';
+import { allows } from '../session/role';
+import { Icon } from '../ui/Icon';
 import { Sheet, SheetTitle } from '../ui/Sheet';
 import { useOpenInbox } from './useOpenInbox';
 
@@ -11,7 +14,11 @@ export interface Article {
   article: string;
   title: string;
   text: string;
+  state?: string;
 }
+
+/** The states of the articles that are found for agents. Drafts are only in the settings. */
+export const FOR_AGENTS = ['published', 'internal'];
 
 /** The pause in typing after which the server is asked. */
 const PAUSE_MS = 200;
@@ -33,11 +40,12 @@ export function useArticles(query: string, read: (article: Article) => void): En
       id: `article:${a.article}`,
       group: t('foundArticles'),
       name: a.title,
-      icon: 'note',
+      icon: a.state === 'internal' ? 'lock' : 'note',
+      hint: a.state === 'internal' ? t('agentsOnly') : undefined,
       run: () => read(a),
     });
     const ask = () =>
-      connection.request('articles', { query, inbox, limit: 30 }).then(
+      connection.request('articles', { query, inbox, states: FOR_AGENTS, limit: 30 }).then(
         (ok) => current && setFound({ query, entries: ok.articles.map(entry) }),
         () => {},
       );
@@ -50,9 +58,22 @@ export function useArticles(query: string, read: (article: Article) => void): En
   return found.query === query ? found.entries : NONE;
 }
 
-/** Shows an article. inserts: the agent can reply in the open conversation. */
+/** Marks an article that customers cannot read. */
+export function AgentsOnly() {
+  return (
+    <span className="chip note">
+      <Icon name="lock" />
+      {t('agentsOnly')}
+    </span>
+  );
+}
+
+/**
+ * Shows an article. inserts: the agent can reply in the open conversation. An internal article is inserted in a note,
+ * and never in the reply.
+ */
 export function ArticleSheet({
-  article: { title, text },
+  article: { title, text, state },
   inserts,
   close,
 }: {
@@ -62,18 +83,22 @@ export function ArticleSheet({
 }) {
   const live = useLive();
   const [conv] = useState(live.store.state.current);
-  const usable = inserts && conv !== null;
+  const internal = state === 'internal';
+  const mode = internal ? 'note' : 'reply';
+  const usable = conv !== null && (internal ? allows('conversation.note') && available('note') : inserts);
   const insert = (into: string) => {
     close();
-    // The first step waits until the sheet has restored the focus, the second until the field is that of the reply.
+    // Waits until the sheet has restored the focus.
     afterPaint(() => {
-      if (live.store.state.current === into) perform('reply');
-      afterPaint(() => live.drafts.append(into, live.drafts.get(into, 'reply') === '' ? text : `\n${text}`));
+      // The field must be that of the mode before it gets the text.
+      const switched = live.store.state.current === into && flushSync(() => perform(mode));
+      if (switched || !internal) live.drafts.append(into, live.drafts.get(into, mode) === '' ? text : `\n${text}`);
     });
   };
   return (
     <Sheet label={title} close={close} className="reading">
       <SheetTitle text={title} close={close} />
+      {internal && <AgentsOnly />}
       {/* Without the button the text has the focus, so that a second Enter opens none of its links. */}
       <div className="txt" dir="auto" tabIndex={-1} data-first={usable ? undefined : true}>
         {markup(text, createElement)}
@@ -81,7 +106,7 @@ export function ArticleSheet({
       {usable && (
         <div className="use">
           <button type="button" className="btn pri" data-first onClick={() => insert(conv)}>
-            {t('insertInReply')}
+            {t(internal ? 'insertInNote' : 'insertInReply')}
           </button>
         </div>
       )}

@@ -22,6 +22,17 @@ import { managed } from './model/members';
 import { Page } from './Page';
 import './articles.css';
 
+/** The states of an article, from the fewest readers to the most. */
+const STATES = ['draft', 'internal', 'published'] as const;
+
+type State = (typeof STATES)[number];
+
+const STATE_TEXTS = {
+  draft: { name: 'articleDraft', means: 'articleDraftMeans', chip: 'chip' },
+  internal: { name: 'articleInternal', means: 'articleInternalMeans', chip: 'chip note' },
+  published: { name: 'articlePublished', means: 'articlePublishedMeans', chip: 'chip ok' },
+} as const;
+
 interface Article {
   article?: string;
   version?: string;
@@ -29,6 +40,7 @@ interface Article {
   text: string;
   language?: string;
   inbox?: string;
+  state?: State;
 }
 
 interface Row extends Article {
@@ -37,40 +49,43 @@ interface Row extends Article {
   cursor: string;
 }
 
-const FIELDS = ['title', 'text', 'language', 'inbox'] as const;
+const FIELDS = ['title', 'text', 'language', 'inbox', 'state'] as const;
 
-const NEW: Article = { title: '', text: '' };
+const NEW: Article = { title: '', text: '', state: 'draft' };
 
 /** The knowledge base: articles that are suggested to customers before they reach an agent. */
 export function ArticlesPage() {
   const live = useLive();
   const [query, setQuery] = useState('');
-  const [found, setFound] = useState<{ query: string; articles: Row[]; more: boolean } | null>(null);
+  const [filter, setFilter] = useState<State>();
+  const search = `${filter ?? ''} ${query}`;
+  const [found, setFound] = useState<{ search: string; articles: Row[]; more: boolean } | null>(null);
   const [edited, setEdited] = useState<Article | null>(null);
   const [why, setWhy] = useState('');
-  const read = (after?: string) => live.connection.call('articles', { query, after });
+  const read = (after?: string) =>
+    live.connection.call('articles', { query, states: filter ? [filter] : [...STATES], after });
   const loadFirstPage = useEffectEvent(() => {
     let current = true;
     if (!edited)
       read().then(
-        (page) => current && (setFound({ query, ...page }), setWhy('')),
+        (page) => current && (setFound({ search, ...page }), setWhy('')),
         (error: unknown) => current && setWhy(refusal(error).said),
       );
     return () => void (current = false);
   });
-  useEffect(() => loadFirstPage(), [query, edited]);
+  useEffect(() => loadFirstPage(), [search, edited]);
   const on = (before: NonNullable<typeof found>) =>
     read(before.articles.at(-1)!.cursor).then(
       // Another list may have taken its place since.
       ({ articles, more }) =>
         setFound((current) =>
-          current === before ? { query, articles: [...before.articles, ...articles], more } : current,
+          current === before ? { search, articles: [...before.articles, ...articles], more } : current,
         ),
       (error: unknown) => live.toast(refusal(error).said, { bad: true }),
     );
   const { shown, pager } = usePaged(found?.articles ?? [], 50, s('articles'), {
-    reset: `${found?.query} ${!edited}`,
-    more: found?.more ? () => found.query === query && on(found) : undefined,
+    reset: `${found?.search} ${!edited}`,
+    more: found?.more ? () => found.search === search && on(found) : undefined,
   });
   return (
     <Page
@@ -94,14 +109,28 @@ export function ArticlesPage() {
           <p className="hint" style={{ marginBottom: 12 }}>
             {t('articlesMean')}
           </p>
-          <input
-            className="in"
-            type="search"
-            aria-label={t('findArticle')}
-            placeholder={t('findArticle')}
-            value={query}
-            onChange={(e) => setQuery(e.target.value)}
-          />
+          <div className="article-tools">
+            <input
+              className="in"
+              type="search"
+              aria-label={t('findArticle')}
+              placeholder={t('findArticle')}
+              value={query}
+              onChange={(e) => setQuery(e.target.value)}
+            />
+            <div className="seg" role="group" aria-label={t('articleState')}>
+              {[undefined, ...STATES].map((state) => (
+                <button
+                  key={state ?? ''}
+                  type="button"
+                  aria-pressed={filter === state}
+                  onClick={() => setFilter(state)}
+                >
+                  {t(state ? STATE_TEXTS[state].name : 'allArticles')}
+                </button>
+              ))}
+            </div>
+          </div>
           {pager}
           {why && (
             <p className="t-bad" role="alert">
@@ -111,7 +140,7 @@ export function ArticlesPage() {
           {!found ? (
             !why && <Skeleton rows={4} height={56} />
           ) : found.articles.length === 0 ? (
-            <Empty icon="note" title={t(found.query ? 'noArticleFound' : 'noArticles')} />
+            <Empty icon="note" title={t(found.search.trim() ? 'noArticleFound' : 'noArticles')} />
           ) : (
             <ul className="articles">
               {shown.map((a) => (
@@ -122,6 +151,7 @@ export function ArticlesPage() {
                       {a.language}{' '}
                       {a.suggested > 0 && t('suggestedSolved', { n: number(a.suggested), m: number(a.solved) })}
                     </span>
+                    <StateChip state={a.state} />
                   </button>
                 </li>
               ))}
@@ -131,6 +161,17 @@ export function ArticlesPage() {
       )}
     </Page>
   );
+}
+
+function StateChip({ state = 'published' }: { state: State | undefined }) {
+  return <span className={STATE_TEXTS[state].chip}>{t(STATE_TEXTS[state].name)}</span>;
+}
+
+/** Returns the label of the button that saves, which says what changes for the readers. */
+function saveLabel(from: State | undefined, to: State | undefined) {
+  if (to === 'draft') return from === 'draft' ? 'saveAsDraft' : 'unpublishArticle';
+  if (to === from) return 'saveArticle';
+  return to === 'internal' ? 'saveForAgents' : 'publishArticle';
 }
 
 const differ = (a: Article, b: Article, field: (typeof FIELDS)[number]) => (a[field] ?? '') !== (b[field] ?? '');
@@ -165,9 +206,10 @@ function Editor({ article: opened, done }: { article: Article; done: () => void 
   const foreign = !manages(inbox) || (article.article !== undefined && !manages(article.inbox));
   const mine = FIELDS.filter((field) => differ(now, article, field));
   // What somebody else has saved meanwhile is kept. If both have changed a field, only a second Save replaces it.
+  // Another state also takes a second Save, so that changes to a draft do not become public by surprise.
   const saveOver = async (saved: Article): Promise<boolean> => {
     const merged: Article = { ...saved, ...Object.fromEntries(mine.map((field) => [field, now[field]])) };
-    if (mine.some((field) => differ(saved, article, field) && differ(saved, now, field))) {
+    if ([...mine, 'state' as const].some((field) => differ(saved, article, field) && differ(saved, now, field))) {
       setArticle(saved);
       setNow(merged);
       setWhy(t('articleChanged'));
@@ -181,6 +223,7 @@ function Editor({ article: opened, done }: { article: Article; done: () => void 
         text: merged.text,
         language: merged.language ?? '',
         inbox: merged.inbox ?? '',
+        state: merged.state,
       });
       return true;
     } catch (error) {
@@ -195,9 +238,21 @@ function Editor({ article: opened, done }: { article: Article; done: () => void 
   useHold(changed ? s('whenSavedOrDiscarded') : '');
   const ready = !busy && !foreign && !blank(title) && !blank(text);
   useCommand('save', () => void (ready && save()), true);
-  const shown = inbox || config?.inboxes[0]?.id;
+  const shown = article.inbox || config?.inboxes[0]?.id;
   return (
     <div className="article form-rows">
+      <fieldset>
+        <legend className="lbl">{t('articleState')}</legend>
+        <div className="modes">
+          {STATES.map((state) => (
+            <label key={state}>
+              <input type="radio" name="state" checked={now.state === state} onChange={() => put({ state })} />
+              <b>{t(STATE_TEXTS[state].name)}</b>
+              <span>{t(STATE_TEXTS[state].means)}</span>
+            </label>
+          ))}
+        </div>
+      </fieldset>
       <label className="wide">
         <span className="lbl">{t('articleTitle')}</span>
         <input
@@ -246,7 +301,7 @@ function Editor({ article: opened, done }: { article: Article; done: () => void 
       </label>
       {foreign && <p className="hint">{t('articleOfOtherQueues')}</p>}
       <FormBar>
-        {article.article && shown && (
+        {article.state === 'published' && shown && (
           <a className="btn" href={`${address()}/articles/${shown}/${article.article}`} target="_blank" rel="noopener">
             {t('publicPage')}
           </a>
@@ -268,7 +323,7 @@ function Editor({ article: opened, done }: { article: Article; done: () => void 
           {t('cancelArticle')}
         </button>
         <button type="button" className="btn pri" disabled={!ready} onClick={() => void save()}>
-          {t('saveArticle')}
+          {t(saveLabel(article.state, now.state))}
         </button>
       </FormBar>
       <Unsaved changes={changed ? 1 : 0} save={save} stops={() => true} />

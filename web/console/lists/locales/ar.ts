@@ -423,6 +423,8 @@ export const words = {
   moreConvs: 'محادثات أخرى',
   settingOfWhich: '{name}: اختر أين تغيّره',
   foundArticles: 'المقالات',
+  agentsOnly: 'للموظفين فقط',
+  insertInNote: 'إدراج في ملاحظة',
   insertInReply: 'إدراج في الرد',
   queueNamed: 'القائمة: {queue}',
   people: 'الأشخاص',

@@ -430,6 +430,8 @@ export const words = {
   moreConvs: 'Weitere Gespräche',
   settingOfWhich: '{name}: Wählen Sie, wo Sie es ändern',
   foundArticles: 'Artikel',
+  agentsOnly: 'Nur für Agenten',
+  insertInNote: 'In eine Notiz einfügen',
   insertInReply: 'In die Antwort einfügen',
   queueNamed: 'Warteschlange: {queue}',
   people: 'Personen',

@@ -428,6 +428,8 @@ export const words = {
   moreConvs: 'More conversations',
   settingOfWhich: '{name}: choose where to change it',
   foundArticles: 'Articles',
+  agentsOnly: 'Agents only',
+  insertInNote: 'Insert in a note',
   insertInReply: 'Insert in the reply',
   queueNamed: 'Queue: {queue}',
   people: 'People',

@@ -430,6 +430,8 @@ export const words = {
   moreConvs: 'Más conversaciones',
   settingOfWhich: '{name}: elige dónde cambiarlo',
   foundArticles: 'Artículos',
+  agentsOnly: 'Solo agentes',
+  insertInNote: 'Insertar en una nota',
   insertInReply: 'Insertar en la respuesta',
   queueNamed: 'Cola: {queue}',
   people: 'Personas',

@@ -433,6 +433,8 @@ export const words = {
   moreConvs: 'Autres conversations',
   settingOfWhich: '{name} : choisissez où le modifier',
   foundArticles: 'Articles',
+  agentsOnly: 'Conseillers uniquement',
+  insertInNote: 'Insérer dans une note',
   insertInReply: 'Insérer dans la réponse',
   queueNamed: 'File : {queue}',
   people: 'Personnes',

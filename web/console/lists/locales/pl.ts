@@ -444,6 +444,8 @@ export const words = {
   moreConvs: 'Więcej rozmów',
   settingOfWhich: '{name}: wybierz, gdzie to zmienić',
   foundArticles: 'Artykuły',
+  agentsOnly: 'Tylko dla konsultantów',
+  insertInNote: 'Wstaw do notatki',
   insertInReply: 'Wstaw do odpowiedzi',
   queueNamed: 'Kolejka: {queue}',
   people: 'Osoby',
