@@ -7,6 +7,7 @@ import (
 	"parley/engine/conversation"
 	"parley/engine/event"
 	"parley/engine/id"
+	"parley/engine/msg/agt"
 	"parley/engine/msg/conv"
 	"parley/engine/queue"
 )
@@ -98,6 +99,9 @@ func (s *simulation) react(c *customer, e *conv.Event) {
 		c.Answers, c.Steps, c.Handle = nil, nil, 0
 		s.timers.stop(&c.next.timer)
 	case *conv.Event_Resolved:
+		if c.owner != nil && len(c.Steps) == 0 {
+			c.agentDelay = c.AfterWork - s.Config.Queue(c.Queue).WrapUp()
+		}
 		s.end(c)
 	case *conv.Event_Closed:
 		s.end(c)
@@ -148,6 +152,9 @@ func (s *simulation) serve(c *customer, a *conv.Assigned) {
 		s.resume(c)
 	}
 	c.waits, c.paused = false, false
+	if m.quota--; m.quota == 0 {
+		s.setPresence(m, agt.Presence_NOT_ACCEPTING)
+	}
 }
 
 // play schedules the next step. After the last one the agent resolves the conversation.

@@ -23,6 +23,7 @@ type host struct {
 
 	seq, pub, effects uint64 // numbers of the last event, public event and effect
 	wake              timer
+	agentDelay        time.Duration // of the effects for agents in the present decision
 }
 
 // delivery is an input that an entity has not received yet.
@@ -51,6 +52,10 @@ func (s *simulation) send(to *host, by event.Author, command event.Message) {
 // try is send for a command that the settings may refuse.
 func (s *simulation) try(to *host, by event.Author, command event.Message) {
 	s.pending = append(s.pending, delivery{to: to, in: entity.Input{By: by, Body: command}, mayFail: true})
+}
+
+func (s *simulation) deliverAfter(delay time.Duration, d delivery) {
+	s.timers.set(&timer{fire: func() { s.pending = append(s.pending, d) }}, s.now+delay.Milliseconds())
 }
 
 // deliverAll delivers the pending inputs and all that follow from them, in order. Only effects and the commands of try may be refused.
@@ -118,9 +123,14 @@ func (s *simulation) decide(h *host, in entity.Input) (reply event.Message, err 
 		h.effects++
 		if to := s.host(effect.Target); to != nil {
 			in := entity.Input{By: event.Entity(h.ref), Cause: event.Source{Ref: h.ref, Seq: h.effects}, Body: effect.Body}
-			s.pending = append(s.pending, delivery{to: to, in: in, from: h, effect: effect})
+			if d := (delivery{to: to, in: in, from: h, effect: effect}); h.agentDelay > 0 && to.ref.Kind == id.Agent {
+				s.deliverAfter(h.agentDelay, d)
+			} else {
+				s.pending = append(s.pending, d)
+			}
 		}
 	}
+	h.agentDelay = 0
 	if at := h.machine.Wake(); at.IsZero() {
 		s.timers.stop(&h.wake)
 	} else {

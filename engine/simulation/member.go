@@ -12,6 +12,7 @@ import (
 type member struct {
 	*host
 	presence  agt.Presence // that the scenario has set
+	quota     int          // what is left of PresenceChange.Quota
 	session   id.ID        // zero = the agent is not connected
 	changed   bool         // the agent is in simulation.changed
 	accepting bool         // as the pool knows it

@@ -48,6 +48,7 @@ type Arrival struct {
 	Answers     []Answer      // to the first offers of the conversation
 	AcceptAfter time.Duration // for further offers, which are always accepted in time
 	Steps       []Step        // what happens after the assignment
+	AfterWork   time.Duration // for which the slot stays in use after the last step has resolved it; the queue's wrap-up is part of this time
 
 	// Observe is called with each event of the conversation, which it must not keep. It is not called at all for a customer who can only
 	// leave a ticket. It may be nil.
@@ -73,6 +74,7 @@ type PresenceChange struct {
 	At       time.Duration
 	Agent    id.ID
 	Presence agt.Presence
+	Quota    int // after so many assignments the agent stops accepting; zero = no limit
 }
 
 // Uniform returns a scenario without arrivals in which all agents serve all queues, and hold up to concurrency conversations each.

@@ -104,7 +104,7 @@ func (s *simulation) begin() error {
 		if m == nil {
 			return fmt.Errorf("simulation: presence of %s, who serves no queue", p.Agent)
 		}
-		s.timers.set(&timer{fire: func() { s.setPresence(m, p.Presence) }}, p.At.Milliseconds())
+		s.timers.set(&timer{fire: func() { m.quota = p.Quota; s.setPresence(m, p.Presence) }}, p.At.Milliseconds())
 	}
 	if err := s.step(0, func() {}); err != nil {
 		return err
