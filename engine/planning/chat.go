@@ -3,6 +3,7 @@
 package planning
 
 import (
+	"slices"
 	"time"
 
 	"parley/engine/centre"
@@ -36,13 +37,17 @@ type Chat struct {
 	open    bool          // an agent had it when the log was read
 	rest    time.Duration // of an open chat: the time since its last step
 	gaveUp  bool          // the customer has ended the first wait
+	byHand  bool          // somebody has chosen its agent
 	actual  outcome
+	work    *Chat // whose steps are replayed: this chat, or another one if it was not served
 
 	assignments []assignment
 
 	hidden     bool // the viewer may not read it any more
 	imported   bool
 	importedAt int64           // unix ms
+	rang       bool            // it is imported, and its wait counts as the time to accept an offer
+	afterWork  int64           // of an imported chat: the estimated milliseconds for which it kept its slot after its end
 	customer   []*centre.Value // the attributes of the customer
 	labels     [][]byte        // of the customer
 }
@@ -66,7 +71,9 @@ func Record(events []event.Event, sees func(queue id.ID) bool, until, now time.T
 		}
 		if q := body.GetQueued(); q != nil {
 			if r.queue.IsZero() {
-				r.queue = id.FromBytes(q.Queue)
+				if r.queue = id.FromBytes(q.Queue); r.imported { // the other product may have queued it later than it began
+					r.at = e.At
+				}
 			}
 			readable = readable && sees(id.FromBytes(q.Queue))
 		}
@@ -82,6 +89,9 @@ func Record(events []event.Event, sees func(queue id.ID) bool, until, now time.T
 	r.endAssignment(now)
 	if r.standIn != nil {
 		r.steps = append(r.steps, *r.standIn)
+	}
+	if r.imported && r.assigned && !r.replied { // the log of a call has no messages, but no reply was overdue
+		r.steps = slices.Insert(r.steps, 0, simulation.Step{Command: post})
 	}
 	if r.open = r.open && !r.paused; r.open {
 		r.rest = r.elapsed + now.Sub(r.last)
@@ -108,7 +118,7 @@ func (c *Chat) AddCustomer(present []*centre.Value, labels [][]byte) {
 
 // Size returns about how many bytes of memory the chat takes.
 func (c *Chat) Size() int {
-	return 1000 + c.start.SizeVT() + (&centre.ValueChange{Values: c.customer}).SizeVT() + 32*(len(c.steps)+len(c.answers)+2*len(c.actual.holds)+4*len(c.assignments))
+	return 1000 + c.start.SizeVT() + (&centre.ValueChange{Values: c.customer}).SizeVT() + 32*(len(c.steps)+len(c.answers)+3*len(c.actual.holds)+4*len(c.assignments))
 }
 
 // served reports whether the chat has shown how much work it is.
@@ -120,6 +130,7 @@ type recorder struct {
 	startedIn id.ID
 	ended     bool // it is resolved or closed
 	assigned  bool // an agent has had it
+	replied   bool // an agent has written
 	paused    bool // it waits for an agent
 	withBot   bool // a bot has it, or had it when it ended
 	last      time.Time
@@ -163,6 +174,7 @@ func (r *recorder) recordContent(e *event.Event, body *conv.Event) {
 			r.start.Message = &conv.Post{Text: b.Posted.Text, Additions: b.Posted.Additions, Via: b.Posted.Via}
 		case !b.Posted.Note && !r.withBot && (e.By.IsCustomer() || e.By.IsAgent()):
 			r.step(post, e.By.IsCustomer())
+			r.replied = r.replied || e.By.IsAgent()
 		}
 	}
 }
@@ -194,6 +206,7 @@ func (r *recorder) recordRouting(e *event.Event, body *conv.Event) {
 		if len(b.Assigned.R) == 0 {
 			break
 		}
+		r.byHand = r.byHand || b.Assigned.How == conv.How_PICKED || b.Assigned.How == conv.How_BY_HAND
 		if !r.offeredAt.IsZero() {
 			r.answers = append(r.answers, simulation.Answer{After: e.At.Sub(r.offeredAt)})
 		}

@@ -28,6 +28,9 @@ type Figures struct {
 	InTime    int // answered within the threshold
 	Overdue   int // still waiting beyond the threshold in a replay, although its wait had really ended
 
+	Imported int
+	ByHand   int // really picked from the queue, or assigned by somebody
+
 	waits         []time.Duration // of the answered chats, sorted
 	handling      int64           // milliseconds in which agents held these chats
 	busy, working int64           // milliseconds in which the members had a chat; those and the idle ones in which they accepted chats
@@ -103,9 +106,14 @@ func (p *Period) summarize(c *centre.Config, of func(chat int) *outcome) Summary
 	held, thresholds := map[id.ID][]span{}, report.NewThresholds(c, p.Thresholds)
 	for i, chat := range p.Chats {
 		o, handling := of(i), int64(0)
-		for _, h := range o.holdsUntil(p.Until) {
+		o.cut(p.Until)
+		for n, h := range o.holds {
+			after := c.Queue(h.endedIn).WrapUp().Milliseconds()
+			if n == len(o.holds)-1 && !h.endedIn.IsZero() {
+				after = max(after, chat.work.afterWork)
+			}
 			handling += h.to - h.from
-			h.to += c.Queue(h.endedIn).WrapUp().Milliseconds()
+			h.to += after
 			held[h.agent] = append(held[h.agent], h.span)
 		}
 		if chat.at.Before(p.Since) {
@@ -119,8 +127,8 @@ func (p *Period) summarize(c *centre.Config, of func(chat int) *outcome) Summary
 			end = chat.actual.end
 		}
 		late := wait > o.threshold(thresholds, chat.importedAt, p.Until) && (end != waiting || chat.actual.end != waiting)
-		s.Total.count(end, wait, late, handling)
-		s.Queues[chat.queue].count(end, wait, late, handling)
+		s.Total.count(chat, end, wait, late, handling)
+		s.Queues[chat.queue].count(chat, end, wait, late, handling)
 	}
 	period := span{p.Since.UnixMilli(), p.Until.UnixMilli()}
 	for agent, states := range p.States {
@@ -143,7 +151,13 @@ func (p *Period) summarize(c *centre.Config, of func(chat int) *outcome) Summary
 	return s
 }
 
-func (f *Figures) count(end waitEnd, wait time.Duration, late bool, handling int64) {
+func (f *Figures) count(c *Chat, end waitEnd, wait time.Duration, late bool, handling int64) {
+	if c.imported {
+		f.Imported++
+	}
+	if c.byHand {
+		f.ByHand++
+	}
 	switch end {
 	case answered:
 		f.Answered, f.waits, f.handling = f.Answered+1, append(f.waits, wait), f.handling+handling

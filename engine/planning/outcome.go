@@ -27,13 +27,15 @@ type outcome struct {
 	wait     time.Duration       // unset while it waits
 	answer   *report.Measurement // of an answered chat
 	holds    []hold              // those that have ended
+	imported bool                // the last event came by an import
 }
 
 // hold is a time in which an agent had a chat.
 type hold struct {
-	agent id.ID
+	agent, queue id.ID
 	span
-	endedIn id.ID // the queue whose wrap-up follows; zero if the chat went on without the agent
+	endedIn  id.ID // the queue whose wrap-up follows; zero if the chat went on without the agent
+	imported bool
 }
 
 // span is a time, in Unix milliseconds.
@@ -46,6 +48,7 @@ func (o *outcome) observe(e *event.Event) {
 	if o.progress.Ticket {
 		return
 	}
+	o.imported = e.Imported != nil
 	measured, _ := o.progress.Apply(e)
 	for _, m := range measured {
 		switch m.Kind {
@@ -55,7 +58,7 @@ func (o *outcome) observe(e *event.Event) {
 		case report.Kind_ABANDONED:
 			o.endWait(abandoned, m.Value)
 		case report.Kind_HELD:
-			h := hold{agent: id.FromBytes(m.Agent), span: span{m.At - m.Value, m.At}}
+			h := hold{agent: id.FromBytes(m.Agent), queue: id.FromBytes(m.Queue), span: span{m.At - m.Value, m.At}, imported: o.imported}
 			if o.progress.Ended {
 				h.endedIn = id.FromBytes(m.Queue)
 			}
@@ -75,12 +78,12 @@ func (o *outcome) endWait(end waitEnd, ms int64) {
 	}
 }
 
-// holdsUntil returns the holds, with the open one up to a time.
-func (o *outcome) holdsUntil(until time.Time) []hold {
-	if o.progress.Held == 0 {
-		return o.holds
+// cut ends the open hold at a time.
+func (o *outcome) cut(until time.Time) {
+	if p := &o.progress; p.Held != 0 {
+		o.holds = append(o.holds, hold{agent: id.FromBytes(p.Agent), queue: id.FromBytes(p.Queue), span: span{p.Held, until.UnixMilli()}, imported: o.imported})
+		p.Held = 0
 	}
-	return append(o.holds, hold{agent: id.FromBytes(o.progress.Agent), span: span{o.progress.Held, until.UnixMilli()}})
 }
 
 // threshold returns the threshold of the service level for the chat: that of the queue in which its wait ended, or in which it still waits.

@@ -14,6 +14,7 @@ import (
 	"parley/engine/contact"
 	"parley/engine/id"
 	"parley/engine/msg/agt"
+	"parley/engine/msg/conv"
 	"parley/engine/report"
 	"parley/engine/simulation"
 )
@@ -36,7 +37,11 @@ type Period struct {
 	Thresholds   []*report.PastThreshold // of the service level, which were replaced since the beginning
 	Slowdown     float64                 // as in simulation.Scenario; it must be set before Prepare
 
-	arrivals []simulation.Arrival // of Chats
+	AfterWork AfterWork // of an earlier time; it must be set before EstimateAgents
+
+	arrivals   []simulation.Arrival // of Chats
+	pastAgents map[id.ID]*pastAgent // of imported chats
+	saved      *centre.Config       // nil before EstimateAgents
 }
 
 // Prepare estimates what the chats do not show: the patience of customers who were answered, and the work that the others would have
@@ -54,20 +59,29 @@ func (p *Period) Prepare(random Random) bool {
 	if len(served) == 0 || p.Chats[len(p.Chats)-1].at.Before(p.Since) {
 		return false
 	}
+	markRings(p.Chats)
 	patience, acceptAfter := estimatePatience(p.Chats, p.Until), medianAcceptance(served)
 	for _, c := range p.Chats {
 		a := simulation.Arrival{At: c.at.Sub(p.begin()), Answers: c.answers, AcceptAfter: acceptAfter, Patience: max(c.actual.wait, time.Millisecond)}
 		if !c.left() {
 			a.Patience = patience.beyond(c.actual.waited(c.at, p.Until), random.ExpFloat64())
 		}
-		work := c
+		if c.rang {
+			a.AcceptAfter = c.actual.wait
+			if c.left() {
+				a.AcceptAfter += time.Second
+			}
+		} else if c.imported {
+			a.AcceptAfter = 0 // it is part of the estimated absence
+		}
+		c.work = c
 		if similar := servedIn[c.queue]; !c.served() {
 			if len(similar) == 0 {
 				similar = served
 			}
-			work = similar[random.IntN(len(similar))]
+			c.work = similar[random.IntN(len(similar))]
 		}
-		a.Steps, a.Handle = work.steps, work.rest
+		a.Steps, a.Handle = c.work.steps, c.work.rest
 		p.arrivals = append(p.arrivals, a)
 	}
 	return true
@@ -91,12 +105,12 @@ func medianAcceptance(chats []*Chat) time.Duration {
 
 // Actual returns the figures of what happened. The configuration provides the members, the present threshold and the wrap-up time of each queue.
 func (p *Period) Actual(c *centre.Config) Summary {
-	return p.summarize(c, func(i int) *outcome { return &p.Chats[i].actual })
+	return p.summarize(p.withPastAgents(c), func(i int) *outcome { return &p.Chats[i].actual })
 }
 
 // Replay simulates a prepared period with a configuration. progress is as in simulation.Scenario. Errors: those of simulation.Run.
 func (p *Period) Replay(c *centre.Config, progress func(time.Duration) error) (Summary, error) {
-	c = withoutManualWork(c)
+	c = withoutManualWork(p.withPastAgents(c))
 	outcomes := make([]outcome, len(p.Chats))
 	_, err := simulation.Run(simulation.Scenario{
 		Config: c, Presence: p.presence(c), Offline: true, Begin: p.begin(), Zone: p.Zone, Until: p.Until.Sub(p.begin()), Cut: true, Progress: progress,
@@ -106,7 +120,8 @@ func (p *Period) Replay(c *centre.Config, progress func(time.Duration) error) (S
 			for i, a := range p.arrivals {
 				a.Start, a.Observe = proto.CloneOf(p.Chats[i].start), outcomes[i].observe
 				a.Start.CustomerAttributes, a.Start.CustomerLabels = c.Tested(p.Chats[i].customer), c.TestedLabels(p.Chats[i].labels)
-				contact.Route(a.Start, c.Inbox(id.FromBytes(a.Start.Inbox)), a.Start.Topic, c)
+				p.route(p.Chats[i], a.Start, c)
+				a.AfterWork = time.Duration(p.Chats[i].work.afterWork) * time.Millisecond
 				if o := previous[p.Chats[i].contact]; o != nil {
 					a.Start.LastAgent = o.progress.Agent
 				}
@@ -122,6 +137,19 @@ func (p *Period) Replay(c *centre.Config, progress func(time.Duration) error) (S
 	return p.summarize(c, func(i int) *outcome { return &outcomes[i] }), nil
 }
 
+// route sets the queue of a start. The other product has routed an imported chat in its own way, so that chat keeps its queue unless c
+// changes where its inbox and topic lead.
+func (p *Period) route(chat *Chat, start *conv.Start, c *centre.Config) {
+	inbox, topic := id.FromBytes(start.Inbox), start.Topic
+	contact.Route(start, c.Inbox(inbox), topic, c)
+	if chat.imported && inUse(c.Queue(chat.queue)) {
+		var saved conv.Start
+		if contact.Route(&saved, p.saved.Inbox(inbox), topic, p.saved); bytes.Equal(saved.Queue, start.Queue) {
+			start.Queue = chat.queue.Bytes()
+		}
+	}
+}
+
 // presence returns the states of the agents who serve a queue in a configuration.
 func (p *Period) presence(c *centre.Config) (changes []simulation.PresenceChange) {
 	for agent, states := range p.States {
@@ -133,7 +161,8 @@ func (p *Period) presence(c *centre.Config) (changes []simulation.PresenceChange
 			if presence == agt.Presence_CALL { // the states already include the wrap-up that the end of a call would add
 				presence = agt.Presence_BREAK
 			}
-			changes = append(changes, simulation.PresenceChange{At: time.UnixMilli(s.At).Sub(p.begin()), Agent: agent, Presence: presence})
+			changes = append(changes, simulation.PresenceChange{At: time.UnixMilli(s.At).Sub(p.begin()), Agent: agent, Presence: presence,
+				Quota: p.pastAgents[agent].quotaAt(s.At)})
 		}
 	}
 	slices.SortStableFunc(changes, func(a, b simulation.PresenceChange) int {

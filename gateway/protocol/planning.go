@@ -24,6 +24,15 @@ type WhatIfOK struct {
 	Total        Comparison   `json:"total" doc:"of all replayed queues"`
 	Queues       []Comparison `json:"queues" doc:"by name; those with chats. A chat counts for the queue in which it really waited first"`
 	HiddenQueues bool         `json:"hidden_queues,omitempty" doc:"some agents also get chats of queues that are not replayed, because one does not see them or has not named them"`
+
+	Imported *ImportEstimate `json:"imported,omitempty" doc:"only if agents had imported chats in the time"`
+}
+
+// ImportEstimate describes what a replay has inferred about the agents of imported chats.
+type ImportEstimate struct {
+	MinLimit    int    `json:"min_limit" doc:"lowest number of chats that an agent held at once at most. Both replays use these limits, except those that the changes set"`
+	MaxLimit    int    `json:"max_limit" doc:"highest such number"`
+	AfterWorkMS *int64 `json:"after_work_ms,omitempty" doc:"mean hidden work after a chat in the week before the replayed time; left out if that week shows too little"`
 }
 
 // Comparison has the figures of the same chats in three cases.
@@ -35,6 +44,7 @@ type Comparison struct {
 	Unchanged ReplayFigures `json:"unchanged" doc:"the replay with the present configuration"`
 	Changed   ReplayFigures `json:"changed" doc:"the replay with the changes"`
 	Fit       string        `json:"fit" enum:"good,fair,poor" doc:"how well unchanged reproduces actual"`
+	Reasons   []string      `json:"reasons,omitempty" enum:"imported,settings_changed,assigned_by_hand,hidden_queues,few_chats,estimates" doc:"what was found that makes unchanged differ from actual; left out if the fit is good"`
 
 	Goal     int32 `json:"goal,omitempty" doc:"of the service level of a queue in percent, with the changes"`
 	WithinMS int64 `json:"within_ms,omitempty" doc:"threshold of the service level of a queue, with the changes"`

@@ -96,6 +96,45 @@ func TestWhatIfReplaysThePastWithAChangeThatIsNotSaved(t *testing.T) {
 	})
 }
 
+func TestWhatIfSaysWhyItsReplayDiffers(t *testing.T) {
+	RunDemo(t, func(t *testing.T, h *Centre) {
+		since := time.Now().UnixMilli()
+		rushInSales(h, 4, 0)
+		admin, sales := h.Agent(3), h.QueueNamed("Sales")
+		expect := func(want ...string) {
+			t.Helper()
+			h.Pass(2 * time.Second)
+			got := Do[protocol.WhatIfOK](admin, "what_if", protocol.WhatIf{Since: since, Until: since + 3600_000})
+			if !slices.Equal(got.Total.Reasons, want) || !slices.Equal(got.Queues[0].Reasons, want) || got.Imported != nil {
+				t.Errorf("want %v, got %+v", want, got)
+			}
+		}
+		expect()
+		h.ChangeQueue("Sales", func(q *protocol.Queue) { q.Limit = 4 })
+		expect("settings_changed", "few_chats")
+		Do[protocol.VersionOK](admin, "put_member", protocol.PutMember{Queue: sales.ID, Agent: id.Format(id.Agent, demo.People[0].ID), Gone: true})
+		expect("settings_changed", "few_chats")
+	})
+}
+
+func TestWhatIfDoesNotBlameANewNameForChatsThatWerePicked(t *testing.T) {
+	RunDemo(t, func(t *testing.T, h *Centre) {
+		since := time.Now().UnixMilli()
+		h.ChangeQueue("Sales", func(q *protocol.Queue) { q.PullOnly = new(true) })
+		marta := h.Agent(0)
+		Do[protocol.Empty](marta, "presence", protocol.SetPresence{State: "accepting"})
+		_, conv := h.Talk()
+		h.Pass(40 * time.Second)
+		Do[map[string]any](marta, "pick", protocol.OfConv{Conv: conv})
+		h.ChangeQueue("Sales", func(q *protocol.Queue) { q.Name = "Orders" })
+		h.Pass(2 * time.Second)
+		got := Do[protocol.WhatIfOK](h.Agent(3), "what_if", protocol.WhatIf{Since: since, Until: since + 3600_000}).Total
+		if !slices.Equal(got.Reasons, []string{"assigned_by_hand", "few_chats"}) {
+			t.Errorf("%+v", got)
+		}
+	})
+}
+
 func TestWhatIfReplaysOnlyTheNamedQueuesAndTheirOverflow(t *testing.T) {
 	RunDemo(t, func(t *testing.T, h *Centre) {
 		since := time.Now().UnixMilli()

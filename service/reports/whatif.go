@@ -37,6 +37,9 @@ const (
 	maxReplayedBytes   = 128 << 20
 	maxReplayedStates  = 300_000
 	agentsInStateQuery = 200
+
+	fittedTime = 7 * 24 * time.Hour // before the period, on which the after-chat work of imports is fitted
+	maxFitted  = 3000               // the newest conversations of that time
 )
 
 var fits = map[planning.Fit]string{planning.Good: "good", planning.Fair: "fair", planning.Poor: "poor"}
@@ -96,10 +99,10 @@ func (r *replay) run(ctx context.Context, changes []protocol.ConfigChange) (*pro
 	if len(r.named) > 0 {
 		r.includeDestinations()
 	}
-	if err := r.readChats(ctx); err != nil {
+	if err := r.readPeriod(ctx); err != nil {
 		return nil, err
 	}
-	if !r.Prepare(rand.New(rand.NewPCG(1, 0))) { // the same question gets the same answer
+	if !prepare(&r.Period) {
 		return nil, protocol.NewError(protocol.NoHistory)
 	}
 	agents, hidden := r.agents()
@@ -109,7 +112,10 @@ func (r *replay) run(ctx context.Context, changes []protocol.ConfigChange) (*pro
 			return nil, err
 		}
 	}
-	r.EstimateShifts()
+	imported, err := r.estimateAgents(ctx)
+	if err != nil {
+		return nil, err
+	}
 	past, err := r.Env.PastThresholds(ctx, r.Since.UnixMilli())
 	if err != nil {
 		return nil, err
@@ -128,15 +134,47 @@ func (r *replay) run(ctx context.Context, changes []protocol.ConfigChange) (*pro
 	if err != nil {
 		return nil, err
 	}
-	ok := &protocol.WhatIfOK{Until: r.Until.UnixMilli(), Total: comparison(actual.Total, unchanged.Total, changed.Total), HiddenQueues: hidden}
+	why := causes{hiddenQueues: hidden, settingsChanged: r.settingsChanged(ctx, actual.Total.Imported == actual.Total.Chats())}
+	ok := &protocol.WhatIfOK{Until: r.Until.UnixMilli(), Total: comparison(actual.Total, unchanged.Total, changed.Total, why), HiddenQueues: hidden, Imported: imported}
 	for q := range actual.Queues {
-		c := comparison(actual.Queues[q], unchanged.Queues[q], changed.Queues[q])
+		c := comparison(actual.Queues[q], unchanged.Queues[q], changed.Queues[q], why)
 		c.Queue, c.Name = id.Format(id.Queue, q), r.present.Queue(q).GetName()
 		c.Goal, c.WithinMS = r.changed.Queue(q).ServiceLevelTarget(), r.changed.Queue(q).ServiceLevelThreshold().Milliseconds()
 		ok.Queues = append(ok.Queues, c)
 	}
 	slices.SortFunc(ok.Queues, func(a, b protocol.Comparison) int { return cmp.Compare(a.Name, b.Name) })
 	return ok, nil
+}
+
+// prepare prepares a period so that the same question gets the same answer.
+func prepare(p *planning.Period) bool { return p.Prepare(rand.New(rand.NewPCG(1, 0))) }
+
+// estimateAgents infers the agents of imported chats. It returns nil if there are none. Their after-chat work is fitted on the time before
+// the period, so that the fit of a replay is not the result of tuning.
+func (r *replay) estimateAgents(ctx context.Context) (*protocol.ImportEstimate, error) {
+	if !r.HasImports() {
+		return nil, nil
+	}
+	earlier := &planning.Period{Since: r.Since.Add(-fittedTime), Until: r.Since.Add(-planning.Warmup), States: map[id.ID][]*audit.State{}}
+	found, err := r.findConversations(ctx, earlier, maxFitted)
+	if err == nil {
+		err = r.readChats(ctx, earlier, found)
+	}
+	if err != nil {
+		return nil, err
+	}
+	if prepare(earlier) {
+		r.AfterWork = earlier.EstimateAgents(r.present)
+	}
+	r.EstimateAgents(r.present)
+	var estimate protocol.ImportEstimate
+	if estimate.MinLimit, estimate.MaxLimit = r.PastLimits(); estimate.MaxLimit == 0 {
+		return nil, nil
+	}
+	if mean, ok := r.AfterWork.Mean(); ok {
+		estimate.AfterWorkMS = new(mean.Milliseconds())
+	}
+	return &estimate, nil
 }
 
 func (r *replay) applyChanges(ctx context.Context, changes []protocol.ConfigChange) error {
@@ -157,32 +195,41 @@ func (r *replay) applyChanges(ctx context.Context, changes []protocol.ConfigChan
 	return nil
 }
 
-// findConversations returns the conversations of the period from the reports.
-func (r *replay) findConversations(ctx context.Context) (all []*report.Counted, _ error) {
+// findConversations returns the newest conversations of a period from the reports.
+func (r *replay) findConversations(ctx context.Context, p *planning.Period, most int) (all []*report.Counted, _ error) {
 	queues := []id.ID{{}} // all
 	if len(r.only) > 0 {
 		queues = slices.SortedFunc(maps.Keys(r.only), func(a, b id.ID) int { return bytes.Compare(a[:], b[:]) })
 	}
 	for _, queue := range queues {
 		found, partial := index.Report.Ask(ctx, r.Backend, &report.Query{Metric: "volume", Queue: queue.Bytes(), Viewer: r.Caller.ID.Bytes(),
-			Conversations: maxReplayed + 1, Bounds: []int64{r.Since.Add(-planning.Warmup).UnixMilli(), r.Until.UnixMilli()}})
-		switch all = append(all, found.Conversations...); {
-		case len(all) > maxReplayed:
-			return nil, protocol.NewError(protocol.PeriodTooLarge).With("most", maxReplayed).
-				Say("More than %d conversations began in this time. Choose a shorter time, or replay only one queue: on its page, or with the field queues.", maxReplayed)
-		case partial:
+			Conversations: uint32(most), Bounds: []int64{p.Since.Add(-planning.Warmup).UnixMilli(), p.Until.UnixMilli()}})
+		if partial {
 			return nil, errPartial()
+		}
+		if all = append(all, found.Conversations...); len(all) > most {
+			slices.SortStableFunc(all, func(a, b *report.Counted) int { return cmp.Compare(b.At, a.At) })
+			all = all[:most]
 		}
 	}
 	return all, nil
 }
 
-// readChats reads the logs of the period's conversations.
-func (r *replay) readChats(ctx context.Context) error {
-	found, err := r.findConversations(ctx)
+// readPeriod reads the chats that are replayed.
+func (r *replay) readPeriod(ctx context.Context) error {
+	found, err := r.findConversations(ctx, &r.Period, maxReplayed+1)
 	if err != nil {
 		return err
 	}
+	if len(found) > maxReplayed {
+		return protocol.NewError(protocol.PeriodTooLarge).With("most", maxReplayed).
+			Say("More than %d conversations began in this time. Choose a shorter time, or replay only one queue: on its page, or with the field queues.", maxReplayed)
+	}
+	return r.readChats(ctx, &r.Period, found)
+}
+
+// readChats reads the logs of some conversations into a period.
+func (r *replay) readChats(ctx context.Context, p *planning.Period, found []*report.Counted) error {
 	for some := range slices.Chunk(found, readAtOnce) {
 		var logs [readAtOnce][]event.Event
 		var failed [readAtOnce]error
@@ -197,7 +244,7 @@ func (r *replay) readChats(ctx context.Context) error {
 			if err := cmp.Or(failed[i], cpushare.Yield(ctx)); err != nil {
 				return err
 			}
-			if err := r.addChat(ctx, logs[i]); err != nil {
+			if err := r.addChat(ctx, p, logs[i]); err != nil {
 				return err
 			}
 		}
@@ -205,22 +252,22 @@ func (r *replay) readChats(ctx context.Context) error {
 	return nil
 }
 
-// addChat adds a conversation to the period, if it is a chat that the caller sees.
-func (r *replay) addChat(ctx context.Context, events []event.Event) error {
+// addChat adds a conversation to a period, if it is a chat that the caller sees.
+func (r *replay) addChat(ctx context.Context, p *planning.Period, events []event.Event) error {
 	end := r.Now()
 	if len(events) == maxReplayedEvents {
 		end = events[len(events)-1].At
 	}
-	chat := planning.Record(events, r.sees, r.Until, end)
+	chat := planning.Record(events, r.sees, p.Until, end)
 	if chat == nil {
 		return nil
 	}
-	if r.present.TestsCustomers() || r.changed.TestsCustomers() {
+	if p == &r.Period && (r.present.TestsCustomers() || r.changed.TestsCustomers()) {
 		if err := r.readCustomer(ctx, chat); err != nil {
 			return err
 		}
 	}
-	if r.Chats, r.size = append(r.Chats, chat), r.size+chat.Size(); r.size > maxReplayedBytes {
+	if p.Chats, r.size = append(p.Chats, chat), r.size+chat.Size(); r.size > maxReplayedBytes {
 		return protocol.NewError(protocol.PeriodTooLarge)
 	}
 	return nil
@@ -279,9 +326,10 @@ func (r *replay) readStates(ctx context.Context, agents [][]byte) error {
 	return cpushare.Yield(ctx)
 }
 
-func comparison(actual, unchanged, changed *planning.Figures) protocol.Comparison {
+func comparison(actual, unchanged, changed *planning.Figures, why causes) protocol.Comparison {
+	fit := planning.FitOf(actual, unchanged)
 	return protocol.Comparison{Chats: actual.Chats(), Actual: replayFigures(actual), Unchanged: replayFigures(unchanged), Changed: replayFigures(changed),
-		Fit: fits[planning.FitOf(actual, unchanged)]}
+		Fit: fits[fit], Reasons: why.reasons(actual, fit)}
 }
 
 func replayFigures(f *planning.Figures) protocol.ReplayFigures {

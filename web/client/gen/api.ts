@@ -5642,6 +5642,8 @@ export interface components {
             goal?: number;
             name?: string;
             queue?: string;
+            /** @description what was found that makes unchanged differ from actual; left out if the fit is good */
+            reasons?: ("imported" | "settings_changed" | "assigned_by_hand" | "hidden_queues" | "few_chats" | "estimates")[];
             /** @description the replay with the present configuration */
             unchanged: components["schemas"]["ReplayFigures"];
             /**
@@ -8965,6 +8967,23 @@ export interface components {
              * @description as in import_conversations
              */
             version?: number;
+        };
+        ImportEstimate: {
+            /**
+             * Format: int64
+             * @description mean hidden work after a chat in the week before the replayed time; left out if that week shows too little
+             */
+            after_work_ms?: number;
+            /**
+             * Format: int64
+             * @description highest such number
+             */
+            max_limit: number;
+            /**
+             * Format: int64
+             * @description lowest number of chats that an agent held at once at most. Both replays use these limits, except those that the changes set
+             */
+            min_limit: number;
         };
         ImportFile: {
             /** @description Base64 */
@@ -13834,6 +13853,8 @@ export interface components {
         WhatIfOK: {
             /** @description some agents also get chats of queues that are not replayed, because one does not see them or has not named them */
             hidden_queues?: boolean;
+            /** @description only if agents had imported chats in the time */
+            imported?: components["schemas"]["ImportEstimate"];
             /** @description by name; those with chats. A chat counts for the queue in which it really waited first */
             queues: components["schemas"]["Comparison"][];
             /** @description of all replayed queues */

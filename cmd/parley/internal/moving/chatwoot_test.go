@@ -205,7 +205,7 @@ func TestDaysOfSilenceAreNoHandleTime(t *testing.T) {
 				row := r.rows()[0]
 				equal(t, []any{row.Status, ask[protocol.StaffingOK](r, "staffing", protocol.Staffing{Queue: row.Queue.ID}).HandleMS}, "[closed 100000]")
 				replay := ask[protocol.WhatIfOK](r, "what_if", protocol.WhatIf{Since: chatwootEpoch * 1000, Until: chatwootEpoch*1000 + 3*day.Milliseconds()}).Total
-				equal(t, replay.Unchanged.Answered, 8) // the four slots of the agent become free once during the short shifts
+				equal(t, replay.Unchanged.Answered, 24) // the history shows that the agent had all of them at once
 			})
 		})
 	}
