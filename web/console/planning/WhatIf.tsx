@@ -132,6 +132,8 @@ export function WhatIf({ changes, queue, invalid = false }: Props) {
 function Comparison({ result, queue = '' }: { result: Result; queue: string | undefined }) {
   const [chosen, choose] = useState(queue);
   const shown = result.queues.find((q) => q.queue === chosen) ?? result.total;
+  // Queues that are left out also bias the replay with changes, so they are named even if the fit is good.
+  const reasons = shown.reasons ?? (result.hidden_queues ? ['hidden_queues'] : []);
   return (
     <>
       <select
@@ -181,10 +183,40 @@ function Comparison({ result, queue = '' }: { result: Result; queue: string | un
           })}
         </tbody>
       </table>
-      <p className="hint" role="status">
-        <Icon name={shown.fit === 'good' ? 'check' : 'warn'} className="sm" /> {list('replayFits')[shown.fit]}
-      </p>
-      {result.hidden_queues && <p className="hint">{t('replayHidden')}</p>}
+      <div className="hint replay-fit" role="status">
+        <Icon name={shown.fit === 'good' ? 'check' : 'warn'} className="sm" />
+        <p>{list('replayFits')[shown.fit]}</p>
+        {reasons.length > 0 && (
+          <ul>
+            {reasons.map((reason) => (
+              <li key={reason}>{list('replayReasons')[reason]}</li>
+            ))}
+          </ul>
+        )}
+      </div>
+      {result.imported && <ImportEstimate {...result.imported} />}
     </>
+  );
+}
+
+/** Says what the replay has inferred from imported chats. */
+function ImportEstimate({ min_limit, max_limit, after_work_ms }: NonNullable<Result['imported']>) {
+  const limits =
+    min_limit === max_limit
+      ? number(max_limit)
+      : t('replayLimitRange', { from: number(min_limit), to: number(max_limit) });
+  return (
+    <div className="hint replay-import">
+      <h3>{t('replayImport')}</h3>
+      <ul>
+        <li>{t('replayImportAway')}</li>
+        <li>{t('replayImportLimits', { limits })}</li>
+        <li>
+          {after_work_ms === undefined
+            ? t('replayImportNoAfterWork')
+            : t('replayImportAfterWork', { time: clock(after_work_ms) })}
+        </li>
+      </ul>
+    </div>
   );
 }

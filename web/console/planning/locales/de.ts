@@ -43,10 +43,30 @@ export const words = {
   replayFits: {
     good: 'Ohne Änderungen kommt die Simulation dem tatsächlichen Verlauf nahe.',
     fair: 'Ohne Änderungen weicht die Simulation etwas vom tatsächlichen Verlauf ab. Vergleichen Sie die beiden Simulationen miteinander.',
-    poor: 'Ohne Änderungen weicht die Simulation stark vom tatsächlichen Verlauf ab; verlassen Sie sich nicht darauf. Vielleicht galten damals andere Einstellungen, oder Chats wurden von Hand zugewiesen.',
+    poor: 'Ohne Änderungen weicht die Simulation stark vom tatsächlichen Verlauf ab; verlassen Sie sich nicht darauf.',
   },
-  replayHidden:
-    'Einige Agenten erhalten auch Chats aus Warteschlangen, die nicht nachgespielt werden. Die Wartezeiten können daher zu kurz sein.',
+  replayReasons: {
+    imported:
+      'Die Chats sind importiert. Die Verfügbarkeit der Agenten ist geschätzt, und im anderen Produkt galten vielleicht andere Prioritäten, Öffnungszeiten oder Regeln.',
+    settings_changed:
+      'Einstellungen, Mitglieder oder Regeln wurden seitdem geändert. Die Simulation verwendet die heutigen.',
+    assigned_by_hand:
+      'Einige Chats wurden von Hand übernommen oder zugewiesen. Die Simulation verteilt alle automatisch.',
+    hidden_queues:
+      'Einige Agenten erhalten auch Chats aus Warteschlangen, die nicht nachgespielt werden. Die Wartezeiten können daher zu kurz sein.',
+    few_chats: 'Es sind so wenige Chats, dass einzelne die Zahlen verändern.',
+    estimates: 'Seitdem wurde nichts geändert. Die Abweichung kommt von Schätzungen, etwa der Geduld der Kunden.',
+  },
+  replayImport: 'Aus dem Import geschätzt',
+  replayImportAway:
+    'Ein Agent mit freiem Platz gilt als abwesend, solange ein Kunde in einer seiner Warteschlangen wartet.',
+  replayImportLimits:
+    'Die Agenten haben die Warteschlangen und die Kapazität von damals (gleichzeitige Chats: {limits}). Kapazitäten und Mitglieder, die Sie ändern, gelten wie eingestellt.',
+  replayLimitRange: '{from} bis {to}',
+  replayImportAfterWork:
+    'Nicht erfasste Nacharbeit wird aus der Woche vor dem nachgespielten Zeitraum geschätzt. Dort dauerte sie im Mittel {time}.',
+  replayImportNoAfterWork:
+    'Die Woche vor dem nachgespielten Zeitraum hat zu wenige Daten, um nicht erfasste Nacharbeit zu schätzen. Eine Änderung, die die Last erhöht, kann zu günstig erscheinen.',
   staffingTarget: 'Servicelevel',
   staffingOwnGoal: 'Laut Warteschlange',
   staffingWithin: 'Angenommen innerhalb von',

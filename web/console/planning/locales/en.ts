@@ -41,9 +41,27 @@ export const words = {
   replayFits: {
     good: 'Without changes, the replay is close to what happened.',
     fair: 'Without changes, the replay differs somewhat from what happened. Compare the two replays with each other.',
-    poor: 'Without changes, the replay is far from what happened, so do not rely on it. The settings may have been different then, or chats were assigned by hand.',
+    poor: 'Without changes, the replay is far from what happened, so do not rely on it.',
   },
-  replayHidden: 'Some agents also get chats of queues that are not replayed, so the waits may be too short.',
+  replayReasons: {
+    imported:
+      'The chats are imported. The availability of agents is estimated, and the other product may have had other priorities, opening hours or rules.',
+    settings_changed: 'Settings, members or rules have changed since then. The replay uses the present ones.',
+    assigned_by_hand: 'Some chats were picked or assigned by hand. The replay routes them all.',
+    hidden_queues: 'Some agents also get chats of queues that are not replayed, so the waits may be too short.',
+    few_chats: 'There are so few chats that single ones change the figures.',
+    estimates:
+      'Nothing has changed since then. The difference comes from what is estimated, such as the patience of customers.',
+  },
+  replayImport: 'Estimated from the import',
+  replayImportAway: 'An agent with a free slot counts as away while a customer waits in one of their queues.',
+  replayImportLimits:
+    'Agents have the queues and the capacity that they had then (chats at once: {limits}). Capacities and members that you change apply as you set them.',
+  replayLimitRange: '{from} to {to}',
+  replayImportAfterWork:
+    'Hidden work after a chat is fitted on the week before the replayed time, where it took {time} on average.',
+  replayImportNoAfterWork:
+    'The week before the replayed time has too little history to fit hidden work after chats. A change that adds load may look better than it is.',
   staffingTarget: 'Service level',
   staffingOwnGoal: 'Queue setting',
   staffingWithin: 'Answered within',

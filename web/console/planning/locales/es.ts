@@ -42,10 +42,29 @@ export const words = {
   replayFits: {
     good: 'Sin cambios, la reproducción se acerca a lo que ocurrió.',
     fair: 'Sin cambios, la reproducción difiere algo de lo que ocurrió. Compara las dos reproducciones entre sí.',
-    poor: 'Sin cambios, la reproducción se aleja mucho de lo que ocurrió, así que no te fíes de ella. Puede que los ajustes fueran otros o que los chats se asignaran a mano.',
+    poor: 'Sin cambios, la reproducción se aleja mucho de lo que ocurrió, así que no te fíes de ella.',
   },
-  replayHidden:
-    'Algunos agentes reciben también chats de colas que no se reproducen, así que las esperas pueden ser demasiado cortas.',
+  replayReasons: {
+    imported:
+      'Los chats son importados. La disponibilidad de los agentes es una estimación, y el otro producto pudo tener otras prioridades, horarios o reglas.',
+    settings_changed: 'Desde entonces han cambiado ajustes, miembros o reglas. La reproducción usa los actuales.',
+    assigned_by_hand:
+      'Algunos chats se tomaron o se asignaron a mano. La reproducción los reparte todos automáticamente.',
+    hidden_queues:
+      'Algunos agentes reciben también chats de colas que no se reproducen, así que las esperas pueden ser demasiado cortas.',
+    few_chats: 'Hay tan pocos chats que uno solo cambia las cifras.',
+    estimates:
+      'Nada ha cambiado desde entonces. La diferencia viene de las estimaciones, como la paciencia de los clientes.',
+  },
+  replayImport: 'Estimado a partir de la importación',
+  replayImportAway: 'Un agente con un hueco libre cuenta como ausente mientras un cliente espera en una de sus colas.',
+  replayImportLimits:
+    'Los agentes tienen las colas y la capacidad de entonces (chats a la vez: {limits}). Las capacidades y los miembros que cambies se aplican tal como los fijes.',
+  replayLimitRange: 'de {from} a {to}',
+  replayImportAfterWork:
+    'El trabajo no registrado tras un chat se estima con la semana anterior al periodo reproducido, en la que duró {time} de media.',
+  replayImportNoAfterWork:
+    'La semana anterior al periodo reproducido tiene muy poco historial para estimar el trabajo no registrado tras los chats. Un cambio que añada carga puede parecer mejor de lo que es.',
   staffingTarget: 'Nivel de servicio',
   staffingOwnGoal: 'Según la cola',
   staffingWithin: 'Atendidos en',

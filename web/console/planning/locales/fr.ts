@@ -42,10 +42,30 @@ export const words = {
   replayFits: {
     good: 'Sans modification, la simulation est proche de la réalité.',
     fair: 'Sans modification, la simulation s’écarte un peu de la réalité. Comparez les deux simulations entre elles.',
-    poor: 'Sans modification, la simulation est loin de la réalité : ne vous y fiez pas. Les réglages étaient peut-être différents, ou des chats ont été attribués à la main.',
+    poor: 'Sans modification, la simulation est loin de la réalité : ne vous y fiez pas.',
   },
-  replayHidden:
-    'Certains conseillers reçoivent aussi des chats de files qui ne sont pas rejouées. Les attentes peuvent donc être trop courtes.',
+  replayReasons: {
+    imported:
+      'Les chats sont importés. La disponibilité des conseillers est estimée, et l’autre produit avait peut-être d’autres priorités, horaires ou règles.',
+    settings_changed:
+      'Des réglages, des membres ou des règles ont changé depuis. La simulation utilise ceux d’aujourd’hui.',
+    assigned_by_hand:
+      'Certains chats ont été pris ou attribués à la main. La simulation les distribue tous automatiquement.',
+    hidden_queues:
+      'Certains conseillers reçoivent aussi des chats de files qui ne sont pas rejouées. Les attentes peuvent donc être trop courtes.',
+    few_chats: 'Il y a si peu de chats qu’un seul suffit à modifier les chiffres.',
+    estimates: 'Rien n’a changé depuis. L’écart vient des estimations, comme la patience des clients.',
+  },
+  replayImport: 'Estimé à partir de l’import',
+  replayImportAway:
+    'Un conseiller qui a une place libre est considéré comme absent tant qu’un client attend dans l’une de ses files.',
+  replayImportLimits:
+    'Les conseillers ont les files et la capacité qu’ils avaient alors (chats simultanés : {limits}). Les capacités et les membres que vous modifiez s’appliquent tels quels.',
+  replayLimitRange: 'de {from} à {to}',
+  replayImportAfterWork:
+    'Le travail non enregistré après un chat est estimé sur la semaine précédant la période rejouée, où il durait {time} en moyenne.',
+  replayImportNoAfterWork:
+    'La semaine précédant la période rejouée a trop peu d’historique pour estimer le travail non enregistré après les chats. Une modification qui ajoute de la charge peut paraître trop favorable.',
   staffingTarget: 'Niveau de service',
   staffingOwnGoal: 'Selon la file',
   staffingWithin: 'Pris en charge en',

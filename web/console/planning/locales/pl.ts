@@ -42,10 +42,28 @@ export const words = {
   replayFits: {
     good: 'Bez zmian symulacja jest bliska rzeczywistości.',
     fair: 'Bez zmian symulacja nieco odbiega od rzeczywistości. Porównaj obie symulacje ze sobą.',
-    poor: 'Bez zmian symulacja mocno odbiega od rzeczywistości, więc nie polegaj na niej. Ustawienia mogły być wtedy inne albo czaty przypisywano ręcznie.',
+    poor: 'Bez zmian symulacja mocno odbiega od rzeczywistości, więc nie polegaj na niej.',
   },
-  replayHidden:
-    'Niektórzy konsultanci dostają też czaty z kolejek, które nie są odtwarzane, więc czasy oczekiwania mogą być zaniżone.',
+  replayReasons: {
+    imported:
+      'Czaty pochodzą z importu. Dostępność konsultantów jest szacowana, a w poprzednim produkcie mogły obowiązywać inne priorytety, godziny pracy lub reguły.',
+    settings_changed: 'Od tego czasu zmieniono ustawienia, członków lub reguły. Symulacja używa obecnych.',
+    assigned_by_hand: 'Niektóre czaty pobrano lub przypisano ręcznie. Symulacja rozdziela wszystkie automatycznie.',
+    hidden_queues:
+      'Niektórzy konsultanci dostają też czaty z kolejek, które nie są odtwarzane, więc czasy oczekiwania mogą być zaniżone.',
+    few_chats: 'Czatów jest tak mało, że pojedyncze zmieniają wyniki.',
+    estimates: 'Od tego czasu nic się nie zmieniło. Różnica wynika z szacunków, na przykład cierpliwości klientów.',
+  },
+  replayImport: 'Oszacowane na podstawie importu',
+  replayImportAway:
+    'Konsultant z wolnym miejscem jest uznawany za nieobecnego, gdy klient czeka w jednej z jego kolejek.',
+  replayImportLimits:
+    'Konsultanci mają takie kolejki i limity jak wtedy (czaty naraz: {limits}). Limity i członkowie, których zmienisz, obowiązują zgodnie z Twoimi ustawieniami.',
+  replayLimitRange: 'od {from} do {to}',
+  replayImportAfterWork:
+    'Niezarejestrowana praca po czacie jest szacowana z tygodnia przed odtwarzanym okresem, gdy trwała średnio {time}.',
+  replayImportNoAfterWork:
+    'Tydzień przed odtwarzanym okresem ma za mało danych, by oszacować niezarejestrowaną pracę po czatach. Zmiana zwiększająca obciążenie może wyglądać zbyt korzystnie.',
   staffingTarget: 'Poziom obsługi',
   staffingOwnGoal: 'Według kolejki',
   staffingWithin: 'Przyjęte w ciągu',
