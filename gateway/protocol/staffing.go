@@ -37,7 +37,7 @@ type StaffingInterval struct {
 	ArrivalsLow  int     `json:"arrivals_low" doc:"about 80 % of the half hours have from arrivals_low to arrivals_high chats"`
 	ArrivalsHigh int     `json:"arrivals_high"`
 	Agents       int     `json:"agents" doc:"who accept chats of this queue only, without breaks; at least 1 while it is open"`
-	Scheduled    int     `json:"scheduled" doc:"agents / (1 - shrinkage), rounded up"`
+	Scheduled    float64 `json:"scheduled" doc:"agents / (1 - shrinkage); it is not rounded up, so that the hours of a week add up"`
 }
 
 // StaffingTickets is the work on tickets on a day of a forecast.

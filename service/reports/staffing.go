@@ -153,14 +153,13 @@ func (p *staffingPlan) nextWeek(day int) time.Time { return p.day(7 - int(p.now.
 
 // planChats adds the intervals. They are empty if chats is nil. Errors: those of ctx.
 func (p *staffingPlan) planChats(ctx context.Context, chats *planning.Forecast, team *planning.Staffing) error {
-	const rounding = 1e-9
 	for from, end := p.nextWeek(0), p.nextWeek(7); from.Before(end); from = from.Add(planning.Interval) {
 		row := protocol.StaffingInterval{From: from.UnixMilli()}
 		if chats != nil && p.isOpen(from) {
 			row.Arrivals = hundredths(chats.Arrivals(from) * (1 + p.asked.ExtraVolume))
 			row.ArrivalsLow, row.ArrivalsHigh = chats.Range(row.Arrivals)
 			row.Agents = max(1, team.Agents(row.Arrivals/planning.Interval.Hours()))
-			row.Scheduled = int(math.Ceil(float64(row.Agents)/(1-p.asked.Shrinkage) - rounding))
+			row.Scheduled = hundredths(float64(row.Agents) / (1 - p.asked.Shrinkage))
 		}
 		p.ok.Intervals = append(p.ok.Intervals, row)
 		if err := cpushare.Yield(ctx); err != nil {

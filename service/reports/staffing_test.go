@@ -186,7 +186,7 @@ func TestStaffingOfThreeDaysWithEachParameter(t *testing.T) {
 		if i := plain.Intervals[20]; plain.Backtest != nil || plain.HistoryDays != 3 || i.Scheduled != 17 || i.ArrivalsLow > 30 || i.ArrivalsHigh < 50 {
 			t.Errorf("%d days, backtest %+v, %+v", plain.HistoryDays, plain.Backtest, i)
 		}
-		if i := p.staffing(gatewaytest.Queue, protocol.Staffing{Shrinkage: 0.3}).Intervals[20]; i.Agents != 17 || i.Scheduled != 25 {
+		if i := p.staffing(gatewaytest.Queue, protocol.Staffing{Shrinkage: 0.3}).Intervals[20]; i.Agents != 17 || i.Scheduled != 24.29 {
 			t.Errorf("with shrinkage: %+v", i)
 		}
 		p.expect(p.staffing(gatewaytest.Queue, protocol.Staffing{MaxOccupancy: 0.5}), 40, 27)

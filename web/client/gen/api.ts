@@ -13090,8 +13090,8 @@ export interface components {
             /** Format: int64 */
             from: number;
             /**
-             * Format: int64
-             * @description agents / (1 - shrinkage), rounded up
+             * Format: double
+             * @description agents / (1 - shrinkage); it is not rounded up, so that the hours of a week add up
              */
             scheduled: number;
         };
