@@ -74,13 +74,18 @@ test('what if a queue had another limit, and how many agents it needs next week'
   await page.getByRole('combobox', { name: /^Queue/ }).selectOption('Support');
   await page.getByLabel('Service level').selectOption('95');
   await page.getByLabel('Answered within').selectOption('20');
-  const means = page.getByText('95% of the chats are answered within 20 sec');
+  await page.getByLabel('Shrinkage').fill('100');
+  await page.getByRole('alert').getByText('Enter a number from 0 to 95.').waitFor();
+  await page.getByLabel('Shrinkage').fill('50');
+  await page.waitForURL(/shrinkage=50/);
+  const means = page.getByText('95% of the expected chats are answered within 20 sec');
   await means.waitFor();
   await look(ines, 'staffing', means);
   await page.getByRole('button', { name: /^Monday/ }).click();
   const morning = page.getByRole('row', { name: /^10:30/ }).getByRole('cell');
-  const [, chats, agents] = (await morning.allTextContents()).map(Number);
+  const [, chats, , agents, scheduled] = (await morning.allTextContents()).map(Number);
   assert.ok(chats > 0 && agents > 0, `${chats} chats, ${agents} agents`);
+  assert.equal(scheduled, 2 * agents);
 
   for (const [name, shown] of [
     ['Export CSV', 1],
@@ -88,9 +93,9 @@ test('what if a queue had another limit, and how many agents it needs next week'
   ]) {
     const [file] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name }).click()]);
     const text = await readFile(await file.path(), 'utf8');
-    assert.match(text, /^\uFEFFQueue,Half hour,Expected chats,Agents needed\r\n/);
+    assert.match(text, /^\uFEFFQueue,Half hour,Expected chats,Agents online,Agents to schedule,.*,Shrinkage \(%\),/);
     // The page shows one decimal place, and the file two.
-    const rows = [...text.matchAll(/\nSupport,[\d-]+ 10:30,([\d.]+),(\d+)\r/g)];
+    const rows = [...text.matchAll(/\nSupport,[\d-]+ 10:30,([\d.]+),(\d+),.*,50,85,13,0,10\r/g)];
     assert.ok(
       rows.some((row) => Math.abs(row[1] - chats) < 0.06 && Number(row[2]) === agents),
       rows.join(),

@@ -1,23 +1,23 @@
 import { type AnswerOf, type BodyOf, Refusal } from '@parley/client';
 import { type ReactNode, useEffect, useState } from 'react';
 import { Link, useSearchParams } from 'react-router';
-import { csv, saveCsv } from '../files/csv';
-import { clock } from '../format/clock';
-import { wallTime } from '../format/snooze';
 import { durationText, percent } from '../format/units';
 import { number } from '../i18n';
 import { LIMITS } from '../reports/report';
 import { useLive, useLiveState } from '../session/context';
 import { errorText } from '../session/errorText';
-import type { Live } from '../session/live';
 import { Strips } from '../shell/Strips';
 import { Icon } from '../ui/Icon';
 import { Empty, Skeleton } from '../ui/Placeholders';
 import { useChange } from '../ui/useTyped';
+import { type Assumed, assumedIn, parametersOf } from './assumptions';
 import { t } from './locales';
 import { simulate } from './simulate';
+import { StaffingAssumptions } from './StaffingAssumptions';
 import { StaffingDays } from './StaffingDays';
-import './planning.css';
+import { saveStaffing } from './staffingFile';
+import { StaffingBasis, StaffingSummary } from './StaffingSummary';
+import './staffing.css';
 
 type Forecast = AnswerOf<'staffing'>;
 type Target = Omit<BodyOf<'staffing'>, 'queue'>;
@@ -40,9 +40,15 @@ export function Staffing() {
   const queue = queues?.find((q) => q.id === search.get('queue')) ?? queues?.[0];
   const level = LEVELS.find((n) => String(n) === search.get('level'));
   const within = LIMITS.find((s) => String(s) === search.get('within')) ?? 0;
-  const target = { ...(level && { service_level: level / 100 }), within_ms: within * 1000 };
+  const assumed = assumedIn(search);
+  const parameters = parametersOf(assumed);
+  const target = parameters && {
+    ...(level && { service_level: level / 100 }),
+    within_ms: within * 1000,
+    ...parameters,
+  };
   const [attempt, setAttempt] = useState(0);
-  const question = queue && JSON.stringify({ queue: queue.id, ...target });
+  const question = queue && target && JSON.stringify({ queue: queue.id, ...target });
   const [answer, setAnswer] = useState<{ question: string; forecast?: Forecast; error?: unknown }>();
   const online = useLiveState((s) => s.net.kind === 'online');
   useEffect(() => {
@@ -76,7 +82,12 @@ export function Staffing() {
           <Icon name="cleft" />
         </Link>
         <h1 className="grow">{t('staffing')}</h1>
-        <button type="button" className="btn sm" disabled={!forecast} onClick={() => save(live, [[queue!, forecast!]])}>
+        <button
+          type="button"
+          className="btn sm"
+          disabled={!forecast}
+          onClick={() => saveStaffing(live, [[queue!.name, forecast!]], assumed)}
+        >
           <Icon name="down" className="sm" />
           {t('staffingSave')}
         </button>
@@ -84,41 +95,47 @@ export function Staffing() {
       <Strips />
       <div className="staffing" role="region" aria-label={t('staffing')} tabIndex={0}>
         <div className="card staffing-choice">
-          {select(
-            t('queue'),
-            'queue',
-            queue?.id ?? '',
-            queues?.map((q) => option(q.id, q.name)),
-          )}
-          {select(t('staffingTarget'), 'level', level ?? '', [
-            option('', t('staffingOwnGoal')),
-            ...LEVELS.map((n) => option(n, percent(n / 100))),
-          ])}
-          {select(t('staffingWithin'), 'within', within || '', [
-            option('', t('staffingOwnLimit')),
-            ...LIMITS.map((s) => option(s, durationText(s * 1000))),
-          ])}
-          {queues && queues.length > 1 && <SaveAll queues={queues} target={target} />}
+          <div className="staffing-fields">
+            {select(
+              t('queue'),
+              'queue',
+              queue?.id ?? '',
+              queues?.map((q) => option(q.id, q.name)),
+            )}
+            {select(t('staffingTarget'), 'level', level ?? '', [
+              option('', t('staffingOwnGoal')),
+              ...LEVELS.map((n) => option(n, percent(n / 100))),
+            ])}
+            {select(t('staffingWithin'), 'within', within || '', [
+              option('', t('staffingOwnLimit')),
+              ...LIMITS.map((s) => option(s, durationText(s * 1000))),
+            ])}
+            {queues && queues.length > 1 && <SaveAll queues={queues} target={target} assumed={assumed} />}
+          </div>
+          <StaffingAssumptions assumed={assumed} />
         </div>
         {forecast ? (
-          <section className="card staffing-week">
-            <h2>{t('staffingNextWeek')}</h2>
-            <p>
-              {t('staffingMeans', {
-                share: percent(forecast.service_level),
-                within: durationText(forecast.within_ms),
-              })}
-            </p>
-            <p className="meta">
-              {t('staffingBasis', {
-                days: number(forecast.history_days),
-                handle: clock(forecast.handle_ms),
-                concurrency: number(forecast.concurrency),
-                zone: forecast.zone,
-              })}
-            </p>
-            <StaffingDays forecast={forecast} />
-          </section>
+          <>
+            <StaffingSummary forecast={forecast} />
+            <section className="card staffing-week">
+              <div>
+                <h2>{t('staffingNextWeek')}</h2>
+                {forecast.handle_ms > 0 && (
+                  <p>
+                    {t('staffingMeans', {
+                      share: percent(forecast.service_level),
+                      within: durationText(forecast.within_ms),
+                      concurrency: number(forecast.concurrency),
+                    })}
+                  </p>
+                )}
+              </div>
+              <StaffingDays forecast={forecast} />
+            </section>
+            <StaffingBasis forecast={forecast} />
+          </>
+        ) : !target ? (
+          <Empty icon="warn" title={t('replayNeedsValid')} />
         ) : noHistory(failure) || queues?.length === 0 ? (
           <Empty icon="chart" title={t('staffingNoHistory')} />
         ) : failure ? (
@@ -141,7 +158,15 @@ export function Staffing() {
 }
 
 /** Asks for one queue after the other, and saves those that have a forecast. */
-function SaveAll({ queues, target }: { queues: readonly Queue[]; target: Target }) {
+function SaveAll({
+  queues,
+  target,
+  assumed,
+}: {
+  queues: readonly Queue[];
+  target: Target | undefined;
+  assumed: Assumed;
+}) {
   const live = useLive();
   const [running, setRunning] = useState<AbortController>();
   const [status, setStatus] = useState('');
@@ -149,12 +174,12 @@ function SaveAll({ queues, target }: { queues: readonly Queue[]; target: Target 
   const run = async () => {
     const request = new AbortController();
     setRunning(request);
-    const all: [Queue, Forecast][] = [];
+    const all: [string, Forecast][] = [];
     let failure = '';
     for (const queue of queues) {
       setStatus(`${t('simulating')} ${queue.name}`);
       try {
-        all.push([queue, await simulate(live, 'staffing', { queue: queue.id, ...target }, request.signal)]);
+        all.push([queue.name, await simulate(live, 'staffing', { queue: queue.id, ...target }, request.signal)]);
       } catch (error) {
         if (request.signal.aborted) return;
         if (noHistory(error)) continue;
@@ -162,7 +187,7 @@ function SaveAll({ queues, target }: { queues: readonly Queue[]; target: Target 
         break;
       }
     }
-    if (!failure && all.length > 0) save(live, all);
+    if (!failure && all.length > 0) saveStaffing(live, all, assumed);
     setStatus(failure || (all.length > 0 ? '' : t('staffingNoHistory')));
     setRunning(undefined);
   };
@@ -171,6 +196,7 @@ function SaveAll({ queues, target }: { queues: readonly Queue[]; target: Target 
       <button
         type="button"
         className="btn"
+        disabled={!target && !running}
         onClick={() => (running ? (setRunning(undefined), setStatus('')) : void run())}
       >
         {running ? t('stopReplay') : t('staffingSaveAll')}
@@ -180,13 +206,4 @@ function SaveAll({ queues, target }: { queues: readonly Queue[]; target: Target 
       </span>
     </div>
   );
-}
-
-/** Saves forecasts as CSV. Times are those of the centre. */
-function save(live: Live, all: readonly (readonly [Queue, Forecast])[]): void {
-  const rows = all.flatMap(([{ name }, { intervals, zone }]) =>
-    intervals.map(({ from, arrivals, agents }) => [name, wallTime(from, zone).replace('T', ' '), arrivals, agents]),
-  );
-  const heading = [t('queue'), t('staffingTime'), t('staffingChats'), t('staffingAgents')];
-  saveCsv(live, `staffing ${String(rows[0]![1]).slice(0, 10)}.csv`, csv([heading, ...rows]));
 }

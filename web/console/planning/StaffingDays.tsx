@@ -1,21 +1,22 @@
 import type { AnswerOf } from '@parley/client';
-import { useMemo, useState } from 'react';
+import { type ReactNode, useMemo, useState } from 'react';
 import { wallTime } from '../format/snooze';
 import { number, tag } from '../i18n';
 import { ticksOf } from '../reports/axis';
+import { Icon } from '../ui/Icon';
 import { t } from './locales';
+import { decimal, highest, sum } from './staffingFigures';
 
 type Forecast = AnswerOf<'staffing'>;
 type Interval = Forecast['intervals'][number] & { time: string };
-type Scale = Pick<Interval, 'arrivals' | 'agents'>;
+type Tickets = NonNullable<Forecast['tickets']>[number];
+/** The ends of the value axes. */
+type Tops = Record<'chats' | 'agents', number>;
 
-const highest = (intervals: readonly Scale[], of: keyof Scale) => Math.max(...intervals.map((i) => i[of]));
-const axisTop = (intervals: readonly Scale[], of: keyof Scale) => ticksOf(highest(intervals, of), 'count').at(-1)!;
-const sum = (intervals: readonly Scale[], of: keyof Scale) => intervals.reduce((all, i) => all + i[of], 0);
-const decimal = (n: number) => number(n, { maximumFractionDigits: 1 });
+const rangeText = (i: Interval) => `${number(i.arrivals_low)}–${number(i.arrivals_high)}`;
 
-/** A chart for each day of a forecast. All have the same scale. */
-export function StaffingDays({ forecast: { intervals, zone } }: { forecast: Forecast }) {
+/** The charts of each day of a forecast. All days have the same scales. */
+export function StaffingDays({ forecast: { intervals, tickets, zone, handle_ms } }: { forecast: Forecast }) {
   const days = useMemo(() => {
     const day = new Intl.DateTimeFormat(tag(), { timeZone: zone, weekday: 'long', day: 'numeric', month: 'long' });
     const all = new Map<string, Interval[]>();
@@ -25,76 +26,103 @@ export function StaffingDays({ forecast: { intervals, zone } }: { forecast: Fore
     }
     return [...all];
   }, [intervals, zone]);
-  const scale = { agents: axisTop(intervals, 'agents'), arrivals: axisTop(intervals, 'arrivals') };
+  const top = (of: 'arrivals_high' | 'scheduled') => ticksOf(highest(intervals, of), 'count').at(-1)!;
+  const tops = { chats: top('arrivals_high'), agents: top('scheduled') };
+  const key = (className: string, text: string) => (
+    <li>
+      <i className={className} />
+      {text}
+    </li>
+  );
   return (
     <>
-      <ul className="staffing-keys" aria-hidden="true">
-        <li>
-          <i className="key-agents" />
-          {t('staffingAgents')}
-        </li>
-        <li>
-          <i className="key-chats" />
-          {t('staffingChats')}
-        </li>
-      </ul>
-      {days.map(([name, ofDay]) => (
-        <Day key={name} name={name} intervals={ofDay} scale={scale} />
+      {handle_ms > 0 && (
+        <div className="staffing-keys" aria-hidden="true">
+          <ul>
+            {key('expected', t('staffingChats'))}
+            {key('range', t('staffingRange'))}
+          </ul>
+          <ul>
+            {key('online', t('staffingAgents'))}
+            {key('scheduled', t('staffingScheduled'))}
+          </ul>
+        </div>
+      )}
+      {days.map(([name, ofDay], n) => (
+        <Day key={name} name={name} intervals={ofDay} tickets={tickets?.[n]} tops={tops} />
       ))}
     </>
   );
 }
 
-/** The chart of a day. Its values are in a table that the day's name opens, so the drawing is hidden from screen readers. */
-function Day({ name, intervals, scale }: { name: string; intervals: readonly Interval[]; scale: Scale }) {
+/** The values of a day are in a table that its name opens, so the drawings are hidden from screen readers. */
+function Day(props: { name: string; intervals: readonly Interval[]; tickets: Tickets | undefined; tops: Tops }) {
+  const { name, intervals, tickets, tops } = props;
   const [open, setOpen] = useState(false);
-  const y = (i: Interval, of: keyof Scale) => 100 - (100 * i[of]) / scale[of];
+  const staffed = intervals.filter((i) => i.agents > 0);
+  const y = (value: number, of: keyof Tops) => 100 - (100 * value) / tops[of];
+  const points = (of: 'arrivals' | 'arrivals_low' | 'arrivals_high') =>
+    intervals.map((i, x) => `${x + 0.5},${y(i[of], 'chats')}`);
+  const bars = (of: 'agents' | 'scheduled') =>
+    intervals.map((i, x) => `M${x + 0.1},100V${y(i[of], 'agents')}h0.8V100z`).join('');
+  const total = (label: string, value: number) => (
+    <div>
+      <dt>{label}</dt>
+      <dd className="num">{decimal(value)}</dd>
+    </div>
+  );
   return (
     <div className="staffing-day">
-      <button type="button" className="link" aria-expanded={open} onClick={() => setOpen(!open)}>
-        {name}
-      </button>
-      <span className="meta">
-        {t('staffingDay', {
-          chats: number(Math.round(sum(intervals, 'arrivals'))),
-          agents: number(highest(intervals, 'agents')),
-          hours: decimal(sum(intervals, 'agents') / 2),
-        })}
-      </span>
-      <div className="staffing-chart" aria-hidden="true" dir="ltr">
-        <Axis top={scale.agents} className="of-agents" />
-        <Axis top={scale.arrivals} className="of-chats" />
-        <svg viewBox={`0 0 ${intervals.length} 100`} preserveAspectRatio="none">
-          {intervals.map((i, x) => (
-            <g key={i.from}>
-              <title>{`${i.time}\n${t('staffingAgents')}: ${number(i.agents)}\n${t('staffingChats')}: ${decimal(i.arrivals)}`}</title>
-              <rect className="hit" x={x} y={0} width={1} height={100} />
-              <rect x={x + 0.08} y={y(i, 'agents')} width={0.84} height={100 - y(i, 'agents')} />
-            </g>
-          ))}
-          <polyline points={intervals.map((i, x) => `${x + 0.5},${y(i, 'arrivals')}`).join(' ')} />
-        </svg>
-        {[0, 1, 2, 3].map((quarter) => (
-          <span key={quarter} style={{ gridColumn: quarter + 2 }}>
-            {intervals[Math.floor((quarter * intervals.length) / 4)]!.time}
-          </span>
-        ))}
+      <div className="staffing-day-totals">
+        {staffed.length > 0 ? (
+          <button type="button" className="link" aria-expanded={open} onClick={() => setOpen(!open)}>
+            {name}
+            <Icon name="cdown" className="sm" />
+          </button>
+        ) : (
+          <b>{name}</b>
+        )}
+        <dl>
+          {total(t('staffingChats'), Math.round(sum(intervals, 'arrivals')))}
+          {staffed.length > 0 && total(t('staffingPeak'), Math.ceil(highest(intervals, 'scheduled')))}
+          {staffed.length > 0 && total(t('staffingChatHours'), sum(intervals, 'scheduled') / 2)}
+          {tickets && total(t('staffingTicketHours'), tickets.scheduled_hours)}
+        </dl>
       </div>
+      {staffed.length > 0 && (
+        <>
+          <Chart intervals={intervals} top={tops.chats}>
+            <polygon
+              className="range"
+              points={[...points('arrivals_high'), ...points('arrivals_low').toReversed()].join(' ')}
+            />
+            <polyline className="expected" points={points('arrivals').join(' ')} />
+          </Chart>
+          <Chart intervals={intervals} top={tops.agents}>
+            <path className="scheduled" d={bars('scheduled')} />
+            <path className="online" d={bars('agents')} />
+          </Chart>
+        </>
+      )}
       {open && (
         <table className="tbl" aria-label={name}>
           <thead>
             <tr>
               <th>{t('staffingTime')}</th>
               <th className="r">{t('staffingChats')}</th>
+              <th className="r">{t('staffingRange')}</th>
               <th className="r">{t('staffingAgents')}</th>
+              <th className="r">{t('staffingScheduled')}</th>
             </tr>
           </thead>
           <tbody>
-            {intervals.map((i) => (
+            {staffed.map((i) => (
               <tr key={i.from}>
                 <td>{i.time}</td>
                 <td className="r num">{decimal(i.arrivals)}</td>
+                <td className="r num">{rangeText(i)}</td>
                 <td className="r num">{number(i.agents)}</td>
+                <td className="r num">{decimal(i.scheduled)}</td>
               </tr>
             ))}
           </tbody>
@@ -104,12 +132,36 @@ function Day({ name, intervals, scale }: { name: string; intervals: readonly Int
   );
 }
 
-/** The highest and the lowest value of a scale, beside the chart. */
-function Axis({ top, className }: { top: number; className: string }) {
+/** The axes of a day, and a tooltip for each half hour. The drawing is 1 wide for each half hour, and 100 high. */
+function Chart({ intervals, top, children }: { intervals: readonly Interval[]; top: number; children: ReactNode }) {
   return (
-    <div className={`staffing-axis num ${className}`}>
-      <span>{number(top)}</span>
-      <span>{number(0)}</span>
+    <div className="staffing-chart num" aria-hidden="true" dir="ltr">
+      <div className="staffing-axis">
+        <span>{number(top)}</span>
+        <span>{decimal(top / 2)}</span>
+        <span>{number(0)}</span>
+      </div>
+      <svg viewBox={`0 0 ${intervals.length} 100`} preserveAspectRatio="none">
+        <path className="grid" d={`M0,0H${intervals.length}M0,50H${intervals.length}M0,100H${intervals.length}`} />
+        {children}
+        {intervals.map((i, x) => (
+          <rect key={i.from} x={x} y={0} width={1} height={100}>
+            <title>
+              {[
+                i.time,
+                `${t('staffingChats')}: ${decimal(i.arrivals)} (${rangeText(i)})`,
+                `${t('staffingAgents')}: ${number(i.agents)}`,
+                `${t('staffingScheduled')}: ${decimal(i.scheduled)}`,
+              ].join('\n')}
+            </title>
+          </rect>
+        ))}
+      </svg>
+      {[0, 1, 2, 3].map((quarter) => (
+        <span key={quarter} style={{ gridColumn: quarter + 2 }}>
+          {intervals[Math.floor((quarter * intervals.length) / 4)]!.time}
+        </span>
+      ))}
     </div>
   );
 }

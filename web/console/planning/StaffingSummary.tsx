@@ -1,0 +1,135 @@
+import type { AnswerOf } from '@parley/client';
+import { clock } from '../format/clock';
+import { percent } from '../format/units';
+import { number, tag } from '../i18n';
+import { Icon } from '../ui/Icon';
+import { t } from './locales';
+import { decimal, highest, sum } from './staffingFigures';
+
+type Forecast = AnswerOf<'staffing'>;
+
+/** The age from which the end of the history is a warning. A long weekend is shorter. */
+const OLD_MS = 5 * 86_400_000;
+
+/** Formats a time, or a date such as 2026-12-25, which is read as its midnight in UTC. */
+const dayText = (at: number | string, timeZone = 'UTC') =>
+  new Date(at).toLocaleDateString(tag(), { timeZone, weekday: 'short', day: 'numeric', month: 'short' });
+
+/** The reasons to distrust a forecast, and the totals of its week. */
+export function StaffingSummary({ forecast }: { forecast: Forecast }) {
+  const { intervals, tickets, backtest, change, history_until: until } = forecast;
+  const warnings = [
+    !backtest && t('staffingShort', { days: number(forecast.history_days) }),
+    Date.now() - until > OLD_MS && t('staffingOld', { day: dayText(until - 1, forecast.zone) }),
+    change &&
+      t('staffingChange', {
+        day: dayText(change.date),
+        change: number(change.factor - 1, { style: 'percent', signDisplay: 'always' }),
+      }),
+  ].filter((text) => typeof text === 'string');
+  const figure = (name: string, value: string, detail: string) => (
+    <div>
+      <dt>{name}</dt>
+      <dd className="value num">{value}</dd>
+      <dd className="meta">{detail}</dd>
+    </div>
+  );
+  const whole = (n: number) => number(Math.round(n));
+  return (
+    <>
+      {warnings.map((text) => (
+        <div key={text} className="bar warn" role="status">
+          <Icon name="warn" className="sm" />
+          <span>{text}</span>
+        </div>
+      ))}
+      <dl className="card staffing-totals">
+        {forecast.handle_ms > 0 && (
+          <>
+            {figure(
+              t('staffingChats'),
+              whole(sum(intervals, 'arrivals')),
+              t('staffingHandle', { time: clock(forecast.handle_ms) }),
+            )}
+            {figure(
+              t('staffingPeak'),
+              number(Math.ceil(highest(intervals, 'scheduled'))),
+              t('staffingOnline', { n: number(highest(intervals, 'agents')) }),
+            )}
+            {figure(
+              t('staffingChatHours'),
+              whole(sum(intervals, 'scheduled') / 2),
+              t('staffingOnline', { n: whole(sum(intervals, 'agents') / 2) }),
+            )}
+          </>
+        )}
+        {tickets &&
+          figure(
+            t('staffingTicketHours'),
+            decimal(sum(tickets, 'scheduled_hours')),
+            `${t('staffingTickets')}: ${whole(sum(tickets, 'tickets'))}`,
+          )}
+        {backtest &&
+          figure(
+            t('staffingError'),
+            percent(backtest.interval_error),
+            t('staffingDayError', { share: percent(backtest.day_error) }),
+          )}
+      </dl>
+    </>
+  );
+}
+
+/** The history from which a forecast comes, and the days that it leaves out. */
+export function StaffingBasis({ forecast }: { forecast: Forecast }) {
+  const { backtest, left_out: leftOut, zone } = forecast;
+  return (
+    <section className="card staffing-basis">
+      <div>
+        <h2>{t('staffingBasisTitle')}</h2>
+        <p>
+          {t('staffingBasis', {
+            days: number(forecast.history_days),
+            since: dayText(forecast.history_since, zone),
+            until: dayText(forecast.history_until - 1, zone),
+            zone,
+          })}
+        </p>
+        {!!forecast.past_concurrency && (
+          <p>{t('staffingPastConcurrency', { n: decimal(forecast.past_concurrency) })}</p>
+        )}
+        {backtest && (
+          <p>
+            {t('staffingBacktest', {
+              weeks: number(backtest.weeks),
+              error: percent(backtest.interval_error),
+              share: percent(backtest.in_range),
+            })}
+          </p>
+        )}
+      </div>
+      {leftOut && (
+        <div>
+          <h2>{t('staffingLeftOut')}</h2>
+          <ul>
+            {leftOut.map(({ date, reason, name, arrivals = 0, usual = 0 }) => (
+              <li key={date + reason}>
+                <b>{dayText(date)}</b>
+                {reason === 'holiday' ? (
+                  <span>
+                    <span className="chip line">{t('staffingHoliday')}</span> <bdi>{name}</bdi>
+                  </span>
+                ) : (
+                  t(reason === 'unusual_chats' ? 'staffingUnusualChats' : 'staffingUnusualTickets', {
+                    n: number(arrivals),
+                    usual: number(usual),
+                  })
+                )}
+              </li>
+            ))}
+          </ul>
+        </div>
+      )}
+    </section>
+  );
+}

@@ -1,0 +1,7 @@
+import { number } from '../i18n';
+
+type Rows<K extends string> = readonly Record<NoInfer<K>, number>[];
+
+export const highest = <K extends string>(rows: Rows<K>, of: K) => Math.max(...rows.map((row) => row[of]));
+export const sum = <K extends string>(rows: Rows<K>, of: K) => rows.reduce((all, row) => all + row[of], 0);
+export const decimal = (n: number) => number(n, { maximumFractionDigits: 1 });
