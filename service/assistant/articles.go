@@ -1,13 +1,13 @@
 package assistant
 
 import (
-	"cmp"
 	"context"
 	"slices"
-	"strings"
 	"unicode/utf8"
 
 	"parley/engine/articles"
+	"parley/engine/id"
+	"parley/engine/msg/art"
 )
 
 // Article is an article of the knowledge base.
@@ -16,73 +16,80 @@ type Article struct {
 	URL             string // of its public page
 }
 
+// Query is a search for articles.
+type Query struct {
+	Text     string
+	Language string // of the articles; empty = any
+	Broad    bool   // weak matches count too, and not only those that the widget would suggest
+}
+
+// Command returns the query for the articles that the customers of an inbox may read.
+func (q Query) Command(inbox id.ID) *art.Command {
+	return &art.Command{Body: &art.Command_Suggest{Suggest: &art.Suggest{Text: q.Text, Inbox: inbox.Bytes(), Language: q.Language, Broad: q.Broad}}}
+}
+
 // Limits of the articles in a prompt.
 const (
-	maxArticles  = 3
-	maxKnowledge = 9000 // code points of their texts together
+	maxArticles  = 10   // citation must match each number
+	maxKnowledge = 9000 // code points of their numbers, titles and texts together
 )
 
-// retrieve returns the articles for an agent's hint, which may be empty, and for the customer's last turn. A question such as "and how long does
-// that take?" has no words to search for, so those for the last three turns follow.
-func (a *Assistant) retrieve(ctx context.Context, hint string, lines []Line) ([]Article, error) {
-	var found []Article
-	asked := questions(lines, 3)
-	for _, question := range slices.Compact([]string{keywords(hint), keywords(questions(lines, 1)), keywords(asked)}) {
-		if question == "" {
-			continue
-		}
-		more, err := a.Search(ctx, question)
-		if err != nil {
-			return nil, err
-		}
-		for _, article := range more {
-			if len(found) < maxArticles && !slices.ContainsFunc(found, func(f Article) bool { return f.ID == article.ID }) {
-				found = append(found, article)
-			}
-		}
+// Retrieve returns the articles that the model gets, with their texts shortened to the best passages. They are those for an agent's hint,
+// which may be empty, for the customer's last turn, and for the last three turns, because a question such as "and how long does that take?"
+// does not name its subject.
+func (a *Assistant) Retrieve(ctx context.Context, hint string, lines []Line) ([]Article, error) {
+	asked := slices.Compact(slices.DeleteFunc([]string{hint, questions(lines, 1), questions(lines, 3)}, func(q string) bool { return q == "" }))
+	found, err := a.search(ctx, asked, true)
+	if err != nil {
+		return nil, err
 	}
-	for i := range found {
-		found[i].Text = excerpt(found[i].Text, keywords(hint+" "+asked), maxKnowledge/len(found))
+	room, texts := maxKnowledge, make([]string, len(found))
+	for i, article := range found {
+		room, texts[i] = room-utf8.RuneCountInString(heading(i, article)), article.Text
+	}
+	for i, text := range articles.Excerpts(texts, asked, room) {
+		found[i].Text = text
 	}
 	return found, nil
 }
 
-// maxPassage is the length of the parts of which an excerpt is made, in code points.
-const maxPassage = 1000
-
-// excerpt shortens a text to a number of code points. It keeps the passages that have most words of the question, in their order.
-func excerpt(text, question string, room int) string {
-	if utf8.RuneCountInString(text) <= room {
-		return text
-	}
-	type passage struct {
-		text       string
-		at, shared int
-	}
-	var all, kept []passage
-	words := slices.Compact(slices.Sorted(slices.Values(articles.Words(question))))
-	for paragraph := range strings.SplitAfterSeq(text, "\n\n") {
-		for part := range slices.Chunk([]rune(paragraph), maxPassage) {
-			p := passage{text: string(part), at: len(all)}
-			for _, w := range slices.Compact(slices.Sorted(slices.Values(articles.Words(p.text)))) {
-				if _, ok := slices.BinarySearch(words, w); ok {
-					p.shared++
-				}
+// search looks for each text in the language of the customer's browser and in all languages, because the customer may write in another one.
+// The results take turns, since the weak matches of one search could fill all places.
+func (a *Assistant) search(ctx context.Context, texts []string, broad bool) (found []Article, _ error) {
+	var results [][]Article
+	for _, text := range texts {
+		for _, language := range slices.Compact([]string{a.Locale, ""}) {
+			result, err := a.Search(ctx, Query{Text: text, Language: language, Broad: broad})
+			if err != nil {
+				return nil, err
 			}
-			all = append(all, p)
+			results = append(results, result)
 		}
 	}
-	slices.SortStableFunc(all, func(a, b passage) int { return cmp.Compare(b.shared, a.shared) })
-	for _, p := range all {
-		if room -= utf8.RuneCountInString(p.text); room < 0 {
-			break
+	for place := range maxArticles {
+		for _, result := range results {
+			if place < len(result) && len(found) < maxArticles && indexOf(found, result[place]) < 0 {
+				found = append(found, result[place])
+			}
 		}
-		kept = append(kept, p)
 	}
-	slices.SortFunc(kept, func(a, b passage) int { return cmp.Compare(a.at, b.at) })
-	var b strings.Builder
-	for _, p := range kept {
-		b.WriteString(p.text)
+	return found, nil
+}
+
+// strongMatch returns the one of the given articles that fits a text best, or none if the widget would suggest none of them.
+func (a *Assistant) strongMatch(ctx context.Context, text string, given []Article) ([]Article, error) {
+	if len(given) == 0 {
+		return nil, nil
 	}
-	return b.String()
+	found, err := a.search(ctx, []string{text}, false)
+	for _, article := range found {
+		if i := indexOf(given, article); i >= 0 {
+			return given[i : i+1], nil
+		}
+	}
+	return nil, err
+}
+
+func indexOf(all []Article, a Article) int {
+	return slices.IndexFunc(all, func(other Article) bool { return other.ID == a.ID })
 }

@@ -19,11 +19,12 @@ type Assistant struct {
 	MaxTokens    int    // of one answer of the model, with its reasoning
 	Company      string // the public name of the inbox; may be empty
 	Messaging    bool   // the customer writes in a messaging channel
+	Locale       string // the language of the customer's browser; may be empty
 
 	// Complete asks the model. The methods of Assistant return its errors and those of Search.
 	Complete func(context.Context, openai.Request) (string, error)
 	// Search returns the articles that may answer a question, the best one first.
-	Search func(ctx context.Context, question string) ([]Article, error)
+	Search func(context.Context, Query) ([]Article, error)
 }
 
 // Outcome is what the assistant does with a customer's turn.
@@ -55,7 +56,11 @@ const (
 // active; that text may be empty.
 func (a *Assistant) Answer(ctx context.Context, lines []Line, progress func(text string)) (Reply, error) {
 	lines = recent(lines)
-	articles, err := a.retrieve(ctx, "", lines)
+	articles, err := a.Retrieve(ctx, "", lines)
+	if err != nil {
+		return Reply{}, err
+	}
+	strong, err := a.strongMatch(ctx, questions(lines, 3), articles)
 	if err != nil {
 		return Reply{}, err
 	}
@@ -63,9 +68,12 @@ func (a *Assistant) Answer(ctx context.Context, lines []Line, progress func(text
 	var visible string
 	var parsed int // bytes
 	raw, err := a.Complete(ctx, openai.Request{Messages: dialogue(a.answerPrompt(articles), lines), MaxTokens: a.MaxTokens, Progress: func(raw string) {
-		// Without an article, only the whole text shows whether the customer may read it. Parsing a long text for each token would take seconds.
+		// Without a strong match or a citation, only the whole text shows whether the customer may read it. Parsing a long text for each token
+		// would take seconds.
 		if len(articles) > 0 && !a.Messaging && (len(raw) < parsed || len(raw) > parsed+parsed/50) {
-			visible, parsed = partial(raw, known), len(raw)
+			if visible, parsed = "", len(raw); len(strong) > 0 || citation.MatchString(raw) {
+				visible = partial(raw, known)
+			}
 		}
 		progress(visible)
 	}})
@@ -74,7 +82,14 @@ func (a *Assistant) Answer(ctx context.Context, lines []Line, progress func(text
 	}
 	out, reply := parse(raw, known), Reply{Outcome: Answered, Articles: articles}
 	smallTalk := (out.chat || out.done) && utf8.RuneCountInString(out.text) <= maxSmallTalk
-	if out.handover || out.text == "" || len(articles) == 0 && !smallTalk || utf8.RuneCountInString(out.text) > a.MaxLength {
+	unusable := out.handover || out.text == "" || utf8.RuneCountInString(out.text) > a.MaxLength
+	sources := out.sources(articles)
+	if len(sources) == 0 && !smallTalk && !unusable { // small models often forget to cite
+		if sources, err = a.strongMatch(ctx, out.text+"\n"+questions(lines, 3), articles); err != nil {
+			return Reply{Articles: articles}, err
+		}
+	}
+	if unusable || len(sources) == 0 && !smallTalk {
 		reply.Outcome = HandedOver
 		if a.Messaging && utf8.RuneCountInString(out.farewell) <= min(maxSmallTalk, a.MaxLength) {
 			reply.Farewell = out.farewell
@@ -84,22 +99,17 @@ func (a *Assistant) Answer(ctx context.Context, lines []Line, progress func(text
 		}
 		return reply, nil
 	}
-	reply.Sources = out.sources(articles)
-	switch {
-	case len(reply.Sources) > 0:
-	case !smallTalk: // small models often forget to cite
-		reply.Sources = articles[:1]
-	case out.done && slices.ContainsFunc(lines[firstOfCustomer(lines):], func(l Line) bool { return !l.Customer }):
+	if len(sources) == 0 && out.done && slices.ContainsFunc(lines[firstOfCustomer(lines):], func(l Line) bool { return !l.Customer }) {
 		reply.Outcome = Resolved
 	}
-	reply.Text, reply.Sources = a.withLinks(out.text, reply.Sources)
+	reply.Text, reply.Sources = a.withLinks(out.text, sources)
 	return reply, nil
 }
 
 // Draft writes a reply for an agent. hint is what the agent has typed, and may be empty.
 func (a *Assistant) Draft(ctx context.Context, lines []Line, hint string) (Reply, error) {
 	lines = recent(lines)
-	articles, err := a.retrieve(ctx, hint, lines)
+	articles, err := a.Retrieve(ctx, hint, lines)
 	if err != nil {
 		return Reply{}, err
 	}

@@ -43,9 +43,9 @@ func newRig(script ...string) *rig {
 		}
 		return text, nil
 	}
-	r.Search = func(_ context.Context, question string) (found []assistant.Article, _ error) {
+	r.Search = func(_ context.Context, q assistant.Query) (found []assistant.Article, _ error) {
 		for _, a := range []assistant.Article{returns, shipping} {
-			if strings.Contains(question, strings.ToLower(a.Title[:4])) {
+			if strings.Contains(q.Text, strings.ToLower(a.Title[:4])) || q.Broad && strings.Contains(q.Text, "days") {
 				found = append(found, a)
 			}
 		}
@@ -76,6 +76,9 @@ func TestAnswer(t *testing.T) {
 		{"other forms", both, []string{"Yes [1, 2], no【2】 and [Source 1](https://made.up) in [2026]."}, "Yes, no and in [2026].", assistant.Answered, "Yes, no and in [2026].\n" + returnsLink + shippingLink},
 		{"a word that is no marker", both, []string{"Our HANDOVER box [1]."}, "Our HANDOVER box.", assistant.Answered, "Our HANDOVER box.\n" + returnsLink},
 		{"an unknown number", both, []string{"Yes [7]."}, "Yes.", assistant.Answered, "Yes.\n" + returnsLink},
+		{"no citation", lines("how many days?"), []string{"We ship in two."}, "", assistant.Answered, "We ship in two.\n" + shippingLink},
+		{"no citation, and only weak matches", lines("open on holidays?"), []string{"Yes.", "Asks about holidays."}, "", assistant.HandedOver, "Asks about holidays."},
+		{"a weak match is cited", lines("how many days?"), []string{"Two [2], mostly."}, "Two, mostly.", assistant.Answered, "Two, mostly.\n" + shippingLink},
 		{"a follow-up", lines("ship?", "Two days.", "and abroad?"), []string{"The same [1]."}, "The same.", assistant.Answered, "The same.\n" + shippingLink},
 		{"the articles do not fit", both, []string{"[HANDOVER] Wants a refund."}, "", assistant.HandedOver, "Wants a refund."},
 		{"a late and bold marker", both, []string{"Sorry. **[Hand over]**: Wants a refund."}, "Sorry.", assistant.HandedOver, "Wants a refund."},
@@ -154,11 +157,11 @@ func TestAnswersInAMessagingChannel(t *testing.T) {
 func TestWhatIsSearched(t *testing.T) {
 	r := newRig("Yes.")
 	var searched []string
-	r.Search = func(_ context.Context, question string) ([]assistant.Article, error) {
-		searched = append(searched, question)
+	r.Search = func(_ context.Context, q assistant.Query) ([]assistant.Article, error) {
+		searched = append(searched, q.Text)
 		return nil, nil
 	}
-	if _, err := r.Draft(t.Context(), lines("Can you find the parcel?", "No.", assistant.File, "Hm.", "Why not?"), "lost parcels"); err != nil || !slices.Equal(searched, []string{"lost parcels", "find parcel"}) {
+	if _, err := r.Draft(t.Context(), lines("Can you find the parcel?", "No.", assistant.File, "Hm.", "Why not?"), "lost parcels"); err != nil || !slices.Equal(searched, []string{"lost parcels", "Why not?", "Why not?\nCan you find the parcel?"}) {
 		t.Errorf("got %v after %q", err, searched)
 	}
 }
@@ -211,7 +214,9 @@ func TestCustomersTextIsInNoSystemPrompt(t *testing.T) {
 func TestLongTextsAreShortened(t *testing.T) {
 	r, long := newRig("Yes [1]."), returns
 	long.Text = strings.Repeat(strings.Repeat("filler ", 50)+"\n\n", 50) + "A bicycle needs a box."
-	r.Search = func(context.Context, string) ([]assistant.Article, error) { return []assistant.Article{long}, nil }
+	r.Search = func(context.Context, assistant.Query) ([]assistant.Article, error) {
+		return []assistant.Article{long}, nil
+	}
 	said := append(lines(slices.Repeat([]string{strings.Repeat("é", 10_000)}, 40)...), assistant.Line{Customer: true, Text: "And my bicycle?"})
 	if _, err := r.Answer(t.Context(), said, func(string) {}); err != nil {
 		t.Fatal(err)
@@ -219,6 +224,60 @@ func TestLongTextsAreShortened(t *testing.T) {
 	p := r.prompts[0]
 	if n := openai.Estimate(p); n > 8000 || !strings.HasSuffix(p[0].Content, "A bicycle needs a box.") || p[len(p)-1].Content != "And my bicycle?" {
 		t.Errorf("the prompt has %d tokens: %.200q", n, p)
+	}
+}
+
+// numbered returns ten articles with the longest title, whose ids begin with a prefix.
+func numbered(prefix, text string) (all []assistant.Article) {
+	for n := range 10 {
+		name := fmt.Sprint(prefix, n+1)
+		all = append(all, assistant.Article{ID: name, Title: fmt.Sprintf("%-200s", name), Text: text, URL: "https://c.test/articles/i/" + name})
+	}
+	return all
+}
+
+func ids(all []assistant.Article) string {
+	var names []string
+	for _, a := range all {
+		names = append(names, a.ID)
+	}
+	return strings.Join(names, " ")
+}
+
+func TestTenArticlesShareTheRoomAndOnlyCitedOnesAreLinked(t *testing.T) {
+	const answer = "A bicycle needs a box."
+	r := newRig("In a box [10][2, 10].")
+	r.Search = func(context.Context, assistant.Query) ([]assistant.Article, error) {
+		return numbered("a", strings.Repeat(strings.Repeat("filler ", 70)+"\n\n", 40)+answer), nil
+	}
+	got, err := r.Answer(t.Context(), lines("How do I send my bicycle?"), func(string) {})
+	if err != nil || ids(got.Sources) != "a10 a2" || !strings.HasPrefix(got.Text, "In a box.\n") {
+		t.Errorf("got %q with the sources %q, and %v", got.Text, ids(got.Sources), err)
+	}
+	_, knowledge, _ := strings.Cut(r.prompts[0][0].Content, "Articles:")
+	if n, answers := len([]rune(knowledge)), strings.Count(knowledge, answer); n > 9000 || n < 8000 || answers != 10 {
+		t.Errorf("the articles have %d characters, and %d times the answer", n, answers)
+	}
+}
+
+func TestWeakMatchesDisplaceNoOtherSearch(t *testing.T) {
+	for _, c := range []struct {
+		name, locale string
+		lines        []assistant.Line
+	}{
+		{"a follow-up", "", lines("Can I get a refund?", "Yes.", "and how long does that take?")},
+		{"the browser has another language", "de", lines("Can I get a refund?")},
+	} {
+		r := newRig()
+		r.Locale, r.Search = c.locale, func(_ context.Context, q assistant.Query) ([]assistant.Article, error) {
+			if strings.Contains(q.Text, "refund") && q.Language == "" {
+				return numbered("r", "Five days."), nil
+			}
+			return numbered("w", "Weak."), nil
+		}
+		if got, err := r.Retrieve(t.Context(), "", c.lines); err != nil || ids(got) != "w1 r1 w2 r2 w3 r3 w4 r4 w5 r5" {
+			t.Errorf("%s: got %s and %v", c.name, ids(got), err)
+		}
 	}
 }
 

@@ -3,6 +3,7 @@ package assistant
 import (
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 )
 
@@ -12,7 +13,7 @@ var (
 	chatMarker     = regexp.MustCompile(`\**(?i:\[ ?chat ?\])\**:?`)
 	doneMarker     = regexp.MustCompile(`\**(?i:\[ ?done ?\])\**:?`)
 	// citation also matches an address that the model has added, because that is invented.
-	citation = regexp.MustCompile(` ?[\[【]\^?(?i:(?:article|source) )?([1-9](?:, ?[1-9])*)[\]】](?:\([^\s)]*\))?`)
+	citation = regexp.MustCompile(` ?[\[【]\^?(?i:(?:article|source) )?((?:10|[1-9])(?:, ?(?:10|[1-9]))*)[\]】](?:\([^\s)]*\))?`)
 	// unfinished matches the end of a text that may become a marker or a citation.
 	unfinished = regexp.MustCompile(`[ *]*(?:[\[【][^\]】\n]{0,24}(?:[\]】](?:\*+|\([^\s)]*)?)?|\b[A-Z]{1,8})?$`)
 )
@@ -31,9 +32,9 @@ func parse(raw string, known addresses) output {
 		o.farewell, raw = plain(parts[0], known), parts[1]
 	}
 	for _, match := range citation.FindAllStringSubmatch(raw, -1) {
-		for _, digit := range match[1] {
-			if i := int(digit - '1'); i >= 0 && !slices.Contains(o.cited, i) { // the comma and the space come before the digits
-				o.cited = append(o.cited, i)
+		for number := range strings.SplitSeq(match[1], ",") {
+			if n, _ := strconv.Atoi(strings.TrimSpace(number)); !slices.Contains(o.cited, n-1) {
+				o.cited = append(o.cited, n-1)
 			}
 		}
 	}

@@ -10,7 +10,6 @@ import (
 	"parley/engine/centre"
 	"parley/engine/event"
 	"parley/engine/id"
-	"parley/engine/msg/art"
 	"parley/engine/msg/conv"
 	"parley/engine/msg/usg"
 	"parley/engine/usage"
@@ -25,18 +24,17 @@ import (
 type modelRun struct {
 	assistant.Assistant
 
-	svc      *Service
-	bot      *centre.Integration
-	inbox    id.ID
-	language string        // of the customer; may be empty
-	silence  time.Duration // how long the model may write nothing
-	tokens   int           // used so far
+	svc     *Service
+	bot     *centre.Integration
+	inbox   id.ID
+	silence time.Duration // how long the model may write nothing
+	tokens  int           // used so far
 }
 
 func (svc *Service) runAssistant(bot *centre.Integration, v *conv.View) *modelRun {
-	r := &modelRun{svc: svc, bot: bot, inbox: id.FromBytes(v.Inbox), language: v.Language, silence: bot.GetBot().Timeout()}
+	r := &modelRun{svc: svc, bot: bot, inbox: id.FromBytes(v.Inbox), silence: bot.GetBot().Timeout()}
 	r.Assistant = assistant.Assistant{
-		Name: bot.Name, Instructions: bot.GetBot().GetAssistant().GetInstructions(), MaxLength: svc.MessageLimit(), Messaging: v.Messaging != nil,
+		Name: bot.Name, Instructions: bot.GetBot().GetAssistant().GetInstructions(), MaxLength: svc.MessageLimit(), Messaging: v.Messaging != nil, Locale: v.Language,
 		MaxTokens: bot.GetBot().GetAssistant().AnswerTokens(), Complete: r.complete, Search: r.search, Company: svc.Backend.Config().Inbox(r.inbox).GetPublicName(),
 	}
 	if most := svc.Backend.Config().Channel(v.Messaging.GetCustomer().GetChannel()).GetConnector().GetCapabilities().GetMaxLength(); most > 0 {
@@ -78,21 +76,15 @@ func (r *modelRun) complete(ctx context.Context, req openai.Request) (string, er
 	return got.Text, err
 }
 
-// search finds articles that the customers of the inbox may read. The language of a customer is that of the browser, and the question may
-// be in another one. Errors: *protocol.Error.
-func (r *modelRun) search(ctx context.Context, question string) (found []assistant.Article, _ error) {
-	for _, language := range slices.Compact([]string{r.language, ""}) {
-		reply, err := service.AskArticles(ctx, r.svc.Backend, &art.Command{Body: &art.Command_Suggest{Suggest: &art.Suggest{Text: question, Inbox: r.inbox.Bytes(), Language: language, Broad: true}}})
-		if err != nil {
-			return nil, err
-		}
-		for _, f := range reply.GetFound() {
-			name := id.Format(id.Articles, id.FromBytes(f.Article.Id))
-			found = append(found, assistant.Article{ID: name, Title: f.Article.Title, Text: f.Article.Text, URL: r.svc.PublicURL + "/articles/" + id.Format(id.Inbox, r.inbox) + "/" + name})
-		}
-		if len(found) > 0 {
-			break
-		}
+// search finds articles that the customers of the inbox may read. Errors: *protocol.Error.
+func (r *modelRun) search(ctx context.Context, q assistant.Query) (found []assistant.Article, _ error) {
+	reply, err := service.AskArticles(ctx, r.svc.Backend, q.Command(r.inbox))
+	if err != nil {
+		return nil, err
+	}
+	for _, f := range reply.GetFound() {
+		name := id.Format(id.Articles, id.FromBytes(f.Article.Id))
+		found = append(found, assistant.Article{ID: name, Title: f.Article.Title, Text: f.Article.Text, URL: r.svc.PublicURL + "/articles/" + id.Format(id.Inbox, r.inbox) + "/" + name})
 	}
 	return found, nil
 }
