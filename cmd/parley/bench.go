@@ -32,6 +32,7 @@ type benchCmd struct {
 	Storm    benchStormCmd    `cmd:"" help:"Measure customers who all reconnect and resume at once."`
 	Surge    benchSurgeCmd    `cmd:"" help:"Measure running conversations while more new customers arrive than the server can take."`
 	History  benchHistoryCmd  `cmd:"" help:"Measure queries of the list of all conversations after many conversations."`
+	Articles benchArticlesCmd `cmd:"" help:"Measure how often questions find their article: in the widget, for the assistant, and on the article page."`
 
 	Floor benchFloorCmd `cmd:"" hidden:"" help:"Run the reference relay."`
 	Hold  benchHoldCmd  `cmd:"" hidden:"" help:"Keep customers connected, for the scenario idle."`
@@ -66,15 +67,20 @@ func benchCommit() string {
 	return bench.Commit(b.Commit, b.Modified)
 }
 
-// reportFlags are the flags of all scenarios.
+// fileFlags are the flags of all scenarios.
+type fileFlags struct {
+	JSON string `name:"json" help:"Write the report as JSON to this file; - for standard output." placeholder:"FILE"`
+	HTML string `name:"html" help:"Write the report as a page with charts to this file." placeholder:"FILE"`
+}
+
+func (c *fileFlags) files() bench.ReportFiles { return bench.ReportFiles{JSON: c.JSON, HTML: c.HTML} }
+
+// reportFlags are the flags of the scenarios that measure a server.
 type reportFlags struct {
-	JSON    string `name:"json" help:"Write the report as JSON to this file; - for standard output." placeholder:"FILE"`
-	HTML    string `name:"html" help:"Write the report as a page with charts to this file." placeholder:"FILE"`
+	fileFlags
 	Profile string `help:"Save profiles of the server's CPU, memory, locks and waiting in this folder, and show what used the CPU." placeholder:"DIR"`
 	Quick   bool   `help:"Measure less, in under a minute."`
 }
-
-func (c *reportFlags) files() bench.ReportFiles { return bench.ReportFiles{JSON: c.JSON, HTML: c.HTML} }
 
 // prepare finds what would waste a run: files that cannot be written, and a disk without room for a temporary server.
 func (c *reportFlags) prepare(temporary bool) error {

@@ -73,14 +73,6 @@ func keywords(text []term, likely languageSet) []term {
 	return slices.DeleteFunc(slices.Clone(text), func(t term) bool { return languages.ignores(t.stopIn()) })
 }
 
-// Words returns the folded words of a text without its stop words. Scripts without spaces give characters and pairs of them.
-func Words(text string) (words []string) {
-	for _, t := range keywords(split(text), 0) {
-		words = append(words, t.text)
-	}
-	return words
-}
-
 // gist returns what a question and a title are compared by: the text without punctuation and, unless it has nothing else, without greetings.
 func gist(text []term) string {
 	var words, greetings []string

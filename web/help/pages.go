@@ -8,7 +8,7 @@ var folders = []struct {
 }{
 	{"start", "Start", []string{index, "tour", "install", "limitations"}},
 	{"guides", "Guides", []string{
-		"agents", "supervisors", "administration", "brands", "automation", "assistant", "email", "whatsapp", "simulation",
+		"agents", "supervisors", "administration", "brands", "automation", "assistant", "finding-articles", "email", "whatsapp", "simulation",
 		"sign-in", "roles", "privacy", "redaction", "changing-settings", "centre-files", "moving", "chatwoot-zendesk",
 	}},
 	{"integrate", "Integrate", []string{"api", "page-api", "sdk", "go-client", "webhooks", "bots", "channels", "panels"}},

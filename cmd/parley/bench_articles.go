@@ -1,0 +1,89 @@
+package main
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"slices"
+
+	"golang.org/x/text/language"
+
+	"parley/bench"
+	"parley/cmd/parley/internal/articlebench"
+)
+
+type benchArticlesCmd struct {
+	Questions string `required:"" help:"CSV with the columns question and article (its title or id; empty if no article answers), or JSON, which can have the articles too. It may be gzipped." placeholder:"FILE"`
+	Articles  string `xor:"source" help:"Take the articles from this file: CSV with the columns title and text, or JSON." placeholder:"FILE"`
+	URL       string `xor:"source" help:"Take the published articles of this centre, which is only read. PARLEY_TOKEN must have an API key. Default: PARLEY_URL, if no file has articles." placeholder:"URL"`
+	Inbox     string `help:"Name or id of the centre's inbox whose customers ask. It is needed if the inboxes have different articles." placeholder:"NAME"`
+	Language  string `help:"Language of the customers' browsers, such as de. Default: articles in all languages are searched." placeholder:"TAG"`
+	Missed    bool   `help:"List the questions that do not find their article, and what is suggested instead."`
+	Config    string `help:"Configuration file of a node, for its proxy and its certificate authorities." placeholder:"FILE" env:"PARLEY_CONFIG"`
+	fileFlags
+}
+
+func (c *benchArticlesCmd) Run(ctx context.Context, s streams) error {
+	if err := c.measure(ctx, s); err != nil {
+		return fmt.Errorf("bench articles: %w", err)
+	}
+	return nil
+}
+
+func (c *benchArticlesCmd) measure(ctx context.Context, s streams) error {
+	if c.Language != "" {
+		tag, err := language.Parse(c.Language)
+		if err != nil {
+			return usageError{fmt.Errorf("--language must be a tag such as de or pt-BR, not %q", c.Language)}
+		}
+		c.Language = tag.String()
+	}
+	if err := c.files().Check(); err != nil {
+		return err
+	}
+	sets, err := articlebench.ReadQuestions(c.Questions)
+	if err != nil {
+		return err
+	}
+	source, articles, err := c.otherArticles(ctx, !slices.ContainsFunc(sets, func(s articlebench.Set) bool { return len(s.Articles) == 0 }))
+	if err != nil {
+		return err
+	}
+	report := &articlebench.Report{Scenario: "articles", Commit: benchCommit(), Language: c.Language, ListMissed: c.Missed}
+	for _, set := range sets {
+		if articles != nil {
+			set.Use(source, articles)
+		}
+		result, err := articlebench.Measure(ctx, set, c.Language, bench.ProgressOn(s.Err))
+		if err != nil {
+			return err
+		}
+		report.Sets = append(report.Sets, result)
+	}
+	return c.files().Write(s.Out, s.Err, report)
+}
+
+// otherArticles returns the articles that the flags name, or none if those in the file of the questions are meant.
+func (c *benchArticlesCmd) otherArticles(ctx context.Context, included bool) (source string, _ []articlebench.Article, _ error) {
+	if c.Articles == "" && !included {
+		if c.URL = cmp.Or(c.URL, os.Getenv("PARLEY_URL")); c.URL == "" {
+			return "", nil, usageError{fmt.Errorf("%s has no articles: name a centre with --url, or a file with --articles", c.Questions)}
+		}
+	}
+	switch {
+	case c.URL != "":
+		api, err := centreFlags{URL: c.URL, Config: c.Config}.api(centreRequestWithin)
+		if err != nil {
+			return "", nil, err
+		}
+		return articlebench.FromCentre(ctx, api, c.Inbox)
+	case c.Inbox != "":
+		return "", nil, usageError{errors.New("--inbox is for the articles of a centre; give its address with --url")}
+	case c.Articles != "":
+		articles, err := articlebench.ReadArticles(c.Articles)
+		return "the articles of " + c.Articles, articles, err
+	}
+	return "", nil, nil
+}

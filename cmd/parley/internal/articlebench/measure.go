@@ -1,0 +1,156 @@
+package articlebench
+
+import (
+	"context"
+	"encoding/binary"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"parley/actors"
+	"parley/engine/articles"
+	"parley/engine/centre"
+	"parley/engine/conversation"
+	"parley/engine/entity"
+	"parley/engine/event"
+	"parley/engine/id"
+	"parley/engine/msg/art"
+	"parley/engine/msg/conv"
+	"parley/service"
+	"parley/service/assistant"
+	"parley/service/backend"
+	"parley/service/conversations"
+)
+
+// pageResults is how many results of the article page count.
+const pageResults = 10
+
+// Measure asks each question as a customer who reads a language, which may be empty: in the widget, of the assistant, and on the article page.
+// The error lists the questions whose article is unknown.
+func Measure(ctx context.Context, s Set, language string, progress func(stage string, done, of int)) (Result, error) {
+	wanted, err := s.expected(language)
+	if err != nil {
+		return Result{}, err
+	}
+	base := load(s.Articles)
+	if _, err := base.ask(ctx, s.Articles[0].Title, language); err != nil { // the first search makes the index
+		return Result{}, err
+	}
+	r := Result{Name: s.Name, Source: s.Source, Articles: len(s.Articles), Missed: []Miss{}}
+	stage := strings.TrimSpace("asking the questions " + s.Name)
+	var times []time.Duration
+	for n, q := range s.Questions {
+		progress(stage, n, len(s.Questions))
+		got, err := base.ask(ctx, q.Text, language)
+		if err != nil {
+			return Result{}, err
+		}
+		times = append(times, got.took)
+		miss := Miss{Question: q.Text, Suggested: []string{}}
+		for _, i := range got.widget {
+			miss.Suggested = append(miss.Suggested, s.Articles[i].Title)
+		}
+		if wanted[n] == none {
+			if r.Unanswerable.add(len(got.widget) > 0) {
+				r.Missed = append(r.Missed, miss)
+			}
+			continue
+		}
+		for _, place := range []struct {
+			name  string
+			share *Share
+			found []int
+		}{{"widget", &r.Widget, got.widget}, {"assistant", &r.Assistant, got.assistant}, {"page", &r.Page, got.page}} {
+			if !place.share.add(slices.Contains(place.found, wanted[n])) {
+				miss.Article, miss.MissedBy = s.Articles[wanted[n]].Title, append(miss.MissedBy, place.name)
+			}
+		}
+		if len(miss.MissedBy) > 0 {
+			r.Missed = append(r.Missed, miss)
+		}
+	}
+	progress(stage, len(s.Questions), len(s.Questions))
+	r.Search = quantiles(times)
+	return r, nil
+}
+
+// knowledgeBase is a backend that has only articles, in memory. The id of an article is its index plus one.
+type knowledgeBase struct {
+	backend.Backend // nil
+
+	state *articles.State
+	env   entity.Env
+}
+
+func load(all []Article) *knowledgeBase {
+	b := &knowledgeBase{state: articles.New(), env: entity.Env{Config: &centre.Config{}, ClusterVersion: entity.Version}}
+	for i, a := range all {
+		put := &art.Article{Id: binary.BigEndian.AppendUint64(make([]byte, 8), uint64(i+1)), Title: a.Title, Text: a.Text, Language: strings.ToLower(a.Language)}
+		b.state.Evolve(&event.Event{Body: &art.Event{Body: &art.Event_ArticlePut{ArticlePut: &art.ArticlePut{Article: put}}}})
+	}
+	return b
+}
+
+func indexOf(a *art.Article) int { return int(binary.BigEndian.Uint64(a.Id[8:])) - 1 }
+
+// Config returns a centre without settings.
+func (b *knowledgeBase) Config() *centre.Config { return b.env.Config }
+
+// Ask answers a search.
+func (b *knowledgeBase) Ask(a actors.Ask) {
+	out, err := b.state.Decide(entity.Input{By: a.By, Body: a.Body}, &b.env)
+	a.Done(actors.Answer{Reply: out.Reply, Err: err})
+}
+
+// found has the indexes of the articles that a question finds.
+type found struct {
+	widget, assistant, page []int
+	took                    time.Duration // the search of the widget
+}
+
+// anyInbox is the customer's inbox. The articles of a set are for all inboxes.
+var anyInbox = id.ID{1}
+
+func (b *knowledgeBase) ask(ctx context.Context, question, language string) (f found, _ error) {
+	if err := ctx.Err(); err != nil {
+		return f, err
+	}
+	bot := assistant.Assistant{Locale: language, Search: func(ctx context.Context, q assistant.Query) (all []assistant.Article, _ error) {
+		reply, err := service.AskArticles(ctx, b, q.Command(anyInbox))
+		if err != nil {
+			return nil, err
+		}
+		for _, f := range reply.GetFound() {
+			all = append(all, assistant.Article{ID: strconv.Itoa(indexOf(f.Article)), Title: f.Article.Title, Text: f.Article.Text})
+		}
+		return all, nil
+	}}
+	given, err := bot.Retrieve(ctx, "", []assistant.Line{{Customer: true, Text: question}})
+	if err != nil {
+		return f, err
+	}
+	for _, a := range given {
+		i, _ := strconv.Atoi(a.ID)
+		f.assistant = append(f.assistant, i)
+	}
+
+	began := time.Now()
+	suggest := &art.Suggest{Text: conversation.OwnWords(&conv.Posted{Text: question}), Inbox: anyInbox.Bytes(), Language: language}
+	reply, failed := service.AskArticles(ctx, b, &art.Command{Body: &art.Command_Suggest{Suggest: suggest}})
+	if failed != nil {
+		return f, failed
+	}
+	f.took = time.Since(began)
+	for _, one := range reply.GetFound() {
+		f.widget = append(f.widget, indexOf(one.Article))
+	}
+
+	listed, _ := conversations.PublicArticles(ctx, b, anyInbox, question) // a question that the page refuses finds nothing
+	for n, a := range listed {
+		if len(f.page) < pageResults && (n == 0 || readable(a.Language, language)) { // the page shows the best match in any language
+			f.page = append(f.page, indexOf(a))
+		}
+	}
+	return f, ctx.Err()
+}

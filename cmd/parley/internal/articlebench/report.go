@@ -1,0 +1,126 @@
+package articlebench
+
+import (
+	"cmp"
+	"fmt"
+	"io"
+	"math"
+	"slices"
+	"strings"
+	"time"
+
+	"parley/bench"
+)
+
+// Report is the result of `parley bench articles`, as --json writes it.
+type Report struct {
+	Scenario string   `json:"scenario"`
+	Commit   string   `json:"commit"`
+	Language string   `json:"language,omitempty"` // of the customers
+	Sets     []Result `json:"sets"`
+
+	ListMissed bool `json:"-"` // Write lists the missed questions
+}
+
+// Result is what was measured with one set.
+type Result struct {
+	Name     string `json:"name,omitempty"`
+	Source   string `json:"source"`
+	Articles int    `json:"articles"`
+
+	Widget       Share `json:"widget"`       // questions whose article is suggested
+	Unanswerable Share `json:"unanswerable"` // questions without an article that get a suggestion
+	Assistant    Share `json:"assistant"`    // questions whose article the model gets
+	Page         Share `json:"page"`         // questions whose article is among the first ten on the article page
+
+	Search bench.Quantiles `json:"search_ms"` // of the widget, without the network
+	Missed []Miss          `json:"missed"`
+}
+
+// Share is a part of the questions.
+type Share struct {
+	Count   int     `json:"count"`
+	Of      int     `json:"of"`
+	Percent float64 `json:"percent"` // 0 without questions
+}
+
+// add counts a question, and returns whether it is in the share.
+func (s *Share) add(in bool) bool {
+	if s.Of++; in {
+		s.Count++
+	}
+	s.Percent = math.Round(1000*float64(s.Count)/float64(s.Of)) / 10
+	return in
+}
+
+// Miss is a question whose article was not found everywhere, or that has no article and got a suggestion.
+type Miss struct {
+	Question  string   `json:"question"`
+	Article   string   `json:"article,omitempty"`   // its title
+	MissedBy  []string `json:"missed_by,omitempty"` // widget, assistant, page
+	Suggested []string `json:"suggested"`           // the titles that the widget shows
+}
+
+func quantiles(times []time.Duration) bench.Quantiles {
+	slices.Sort(times)
+	at := func(q float64) float64 { return float64(times[int(q*float64(len(times)))].Microseconds()) / 1000 }
+	return bench.Quantiles{P50: at(0.5), P99: at(0.99), P999: at(0.999)}
+}
+
+// Write prints the report for people.
+func (r *Report) Write(w io.Writer) {
+	fmt.Fprintf(w, "articles: how often a question finds its article, commit %s\n", r.Commit)
+	for _, s := range r.Sets {
+		fmt.Fprintf(w, "\n%s\n  articles: %d, questions: %d\n", cmp.Or(s.Name, "With "+s.Source), s.Articles, s.Widget.Of+s.Unanswerable.Of)
+		s.Widget.write(w, "among the widget's three suggestions")
+		s.Assistant.write(w, "among the articles that the model gets")
+		s.Page.write(w, "among the first ten on the article page")
+		s.Unanswerable.write(w, "no article, but a suggestion (less is better)")
+		fmt.Fprintf(w, "  %-46s p50 %.2f  p99 %.2f ms\n", "time of a search", s.Search.P50, s.Search.P99)
+		if r.ListMissed {
+			s.writeMissed(w)
+		}
+	}
+	if !r.ListMissed && slices.ContainsFunc(r.Sets, func(s Result) bool { return len(s.Missed) > 0 }) {
+		fmt.Fprintln(w, "\n--missed lists the questions that were missed.")
+	}
+}
+
+func (s Share) write(w io.Writer, name string) {
+	if s.Of == 0 {
+		fmt.Fprintf(w, "  %-46s no such questions\n", name)
+		return
+	}
+	fmt.Fprintf(w, "  %-46s %5.1f %%  %d of %d\n", name, s.Percent, s.Count, s.Of)
+}
+
+// writeMissed lists the missed questions by article, first the article that has most of them.
+func (r *Result) writeMissed(w io.Writer) {
+	byArticle := map[string][]Miss{}
+	var titles []string
+	for _, m := range r.Missed {
+		if byArticle[m.Article] == nil && m.Article != "" {
+			titles = append(titles, m.Article)
+		}
+		byArticle[m.Article] = append(byArticle[m.Article], m)
+	}
+	slices.SortStableFunc(titles, func(a, b string) int { return len(byArticle[b]) - len(byArticle[a]) })
+	for _, title := range append(titles, "") {
+		if title != "" {
+			fmt.Fprintf(w, "\n  Questions that miss %q:\n", title)
+		} else if len(byArticle[""]) > 0 {
+			fmt.Fprintln(w, "\n  Questions without an article that get a suggestion:")
+		}
+		for _, m := range byArticle[title] {
+			fmt.Fprintf(w, "    %.200q\n      ", m.Question)
+			if title != "" {
+				fmt.Fprintf(w, "missed by: %s; ", strings.Join(m.MissedBy, ", "))
+			}
+			suggested := make([]string, len(m.Suggested))
+			for i, s := range m.Suggested {
+				suggested[i] = fmt.Sprintf("%q", s)
+			}
+			fmt.Fprintf(w, "suggested: %s\n", cmp.Or(strings.Join(suggested, ", "), "nothing"))
+		}
+	}
+}
