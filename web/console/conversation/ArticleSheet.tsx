@@ -40,6 +40,7 @@ export function useArticles(query: string, read: (article: Article) => void): En
       id: `article:${a.article}`,
       group: t('foundArticles'),
       name: a.title,
+      also: a.text,
       icon: a.state === 'internal' ? 'lock' : 'note',
       hint: a.state === 'internal' ? t('agentsOnly') : undefined,
       run: () => read(a),

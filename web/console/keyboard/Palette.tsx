@@ -68,7 +68,7 @@ export function Palette({ close, newTicket }: { close: () => void; newTicket: ()
       typed,
       recent,
     );
-    return text === '' ? matches : [...withArticles(matches, articles, text), all];
+    return text === '' ? matches : withArticles(matches, articles, all, text);
   }, [objects, entries, assignees, others, articles, typed, recent, navigate]);
   const at = Math.max(
     0,

@@ -44,10 +44,14 @@ test('what was used last comes first, once', () => {
 });
 
 test('an article comes first if its title is the best match', () => {
-  const articles = [entry('x', 'Articles', 'Delivery'), entry('y', 'Articles', 'Warranty and returns')];
+  const articles = [
+    entry('x', 'Articles', 'Delivery', { also: 'A parcel from example.org' }),
+    entry('y', 'Articles', 'Warranty and returns'),
+  ];
   const order = (typed: string) =>
-    withArticles(search(entries, typed, []), articles, typed)
+    withArticles(search(entries, typed, []), articles, entry('s', 'Search', typed), typed)
       .map((e) => e.id)
       .join('');
-  expect(['warranty', 'returns', 'example.org', 'parcel'].map(order)).toEqual(['yxc', 'cyx', 'dxy', 'xy']);
+  expect(['warranty', 'returns', 'example.org', 'parcel'].map(order)).toEqual(['yxcs', 'cyxs', 'dxys', 'xys']);
+  expect(order('Oliver')).toBe('sxy');
 });

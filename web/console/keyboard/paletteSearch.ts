@@ -79,15 +79,23 @@ export function search<E extends Entry>(
 const MOST_ARTICLES = 5;
 
 /**
- * Adds the best articles to the entries that were found. They come last, unless an article has the words in its title
- * and no entry has them in its name.
+ * Adds the best articles to the entries that were found, and the search of all text. The articles follow the entries,
+ * unless one has the words in its title and no entry has them in its name. If they only resemble the words, they follow
+ * the search too, so that Enter after a customer's name opens no article.
  */
-export function withArticles<E extends Entry>(found: readonly E[], articles: readonly E[], typed: string): E[] {
+export function withArticles<E extends Entry>(
+  found: readonly E[],
+  articles: readonly E[],
+  allText: E,
+  typed: string,
+): E[] {
   const words = wordsOf(typed);
   const byName = (e: E) => rank({ ...e, also: '' }, words);
   const titled = articles.filter((a) => byName(a) >= 0).toSorted((a, b) => byName(a) - byName(b));
   const best = [...new Set([...titled, ...articles])].slice(0, MOST_ARTICLES);
-  return titled.length > 0 && found.every((e) => byName(e) < 0) ? [...best, ...found] : [...found, ...best];
+  if (best.every((a) => rank(a, words) < 0)) return [...found, allText, ...best];
+  const first = titled.length > 0 && found.every((e) => byName(e) < 0);
+  return first ? [...best, ...found, allText] : [...found, ...best, allText];
 }
 
 const wordsOf = (typed: string) => fold(typed).split(/\s+/).filter(Boolean);
