@@ -182,6 +182,16 @@ func TestImportedHistoryPredictsTheEffectOfAChange(t *testing.T) {
 	}
 }
 
+// The page asks for a slowdown by default. After-chat work neither slows other chats nor is slowed.
+func TestASlowdownKeepsAnImportedHistory(t *testing.T) {
+	g := callcentretest.Chat()
+	log, c, until := g.Run(3, *importSeed), configOf(g), midnight.AddDate(0, 0, 3)
+	p := &planning.Period{Since: midnight, Until: until, Chats: importedChats(log, until), States: map[id.ID][]*audit.State{}, Slowdown: planning.UsualSlowdown}
+	p.Prepare(rand.New(rand.NewPCG(1, 0)))
+	p.EstimateAgents(c)
+	agrees(t, "all", replay(t, p, c).Total, callcentretest.Measure(log, -1))
+}
+
 // The history shows who served which queue and how many chats at once, whatever the accounts are like by now.
 func TestImportedAgentsDoNotDependOnTheirAccounts(t *testing.T) {
 	g := callcentretest.Departments()
