@@ -206,7 +206,8 @@ func (r *recorder) recordRouting(e *event.Event, body *conv.Event) {
 		if len(b.Assigned.R) == 0 {
 			break
 		}
-		r.byHand = r.byHand || b.Assigned.How == conv.How_PICKED || b.Assigned.How == conv.How_BY_HAND
+		passedOn := r.open && !r.paused && b.Assigned.How == conv.How_ACCEPTED
+		r.byHand = r.byHand || passedOn || b.Assigned.How == conv.How_PICKED || b.Assigned.How == conv.How_BY_HAND
 		if !r.offeredAt.IsZero() {
 			r.answers = append(r.answers, simulation.Answer{After: e.At.Sub(r.offeredAt)})
 		}

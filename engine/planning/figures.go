@@ -29,7 +29,7 @@ type Figures struct {
 	Overdue   int // still waiting beyond the threshold in a replay, although its wait had really ended
 
 	Imported int
-	ByHand   int // really picked from the queue, or assigned by somebody
+	ByHand   int // really picked from the queue, assigned by somebody, or passed directly to a colleague
 
 	waits         []time.Duration // of the answered chats, sorted
 	handling      int64           // milliseconds in which agents held these chats

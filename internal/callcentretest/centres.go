@@ -7,8 +7,8 @@ func Team(n int, from, to float64, limit int, queues ...int) []Agent {
 	return slices.Repeat([]Agent{{From: from, To: to, Limit: limit, Queues: queues}}, n)
 }
 
-// Bank has the daily curve and the talk times of the "Anonymous Bank" (Technion, February 1999). Its shifts are chosen so that about as
-// many callers wait and leave as there: 58 and 13 %.
+// Bank has the daily curve and the talk times of the "Anonymous Bank" (Technion, February 1999). Its shifts are chosen so that about 12 %
+// of the callers leave, as 12.7 % did there.
 func Bank() Centre {
 	return Centre{
 		Opens: 7, PerHour: []float64{40, 95, 109, 125, 113, 94, 120, 115, 113, 116, 94, 84, 67, 59, 62, 53, 41},

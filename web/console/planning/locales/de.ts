@@ -55,7 +55,8 @@ export const words = {
     hidden_queues:
       'Einige Agenten erhalten auch Chats aus Warteschlangen, die nicht nachgespielt werden. Die Wartezeiten können daher zu kurz sein.',
     few_chats: 'Es sind so wenige Chats, dass einzelne die Zahlen verändern.',
-    estimates: 'Seitdem wurde nichts geändert. Die Abweichung kommt von Schätzungen, etwa der Geduld der Kunden.',
+    estimates:
+      'Es wurde keine Änderung der Einstellungen gefunden. Die Abweichung kommt vermutlich von Schätzungen, etwa der Geduld der Kunden.',
   },
   replayImport: 'Aus dem Import geschätzt',
   replayImportAway:

@@ -51,7 +51,7 @@ export const words = {
     hidden_queues: 'Some agents also get chats of queues that are not replayed, so the waits may be too short.',
     few_chats: 'There are so few chats that single ones change the figures.',
     estimates:
-      'Nothing has changed since then. The difference comes from what is estimated, such as the patience of customers.',
+      'No change of the settings was found. The difference probably comes from what is estimated, such as the patience of customers.',
   },
   replayImport: 'Estimated from the import',
   replayImportAway: 'An agent with a free slot counts as away while a customer waits in one of their queues.',

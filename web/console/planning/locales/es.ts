@@ -54,7 +54,7 @@ export const words = {
       'Algunos agentes reciben también chats de colas que no se reproducen, así que las esperas pueden ser demasiado cortas.',
     few_chats: 'Hay tan pocos chats que uno solo cambia las cifras.',
     estimates:
-      'Nada ha cambiado desde entonces. La diferencia viene de las estimaciones, como la paciencia de los clientes.',
+      'No se encontró ningún cambio de los ajustes. La diferencia viene probablemente de las estimaciones, como la paciencia de los clientes.',
   },
   replayImport: 'Estimado a partir de la importación',
   replayImportAway: 'Un agente con un hueco libre cuenta como ausente mientras un cliente espera en una de sus colas.',

@@ -54,7 +54,8 @@ export const words = {
     hidden_queues:
       'Certains conseillers reçoivent aussi des chats de files qui ne sont pas rejouées. Les attentes peuvent donc être trop courtes.',
     few_chats: 'Il y a si peu de chats qu’un seul suffit à modifier les chiffres.',
-    estimates: 'Rien n’a changé depuis. L’écart vient des estimations, comme la patience des clients.',
+    estimates:
+      'Aucune modification des réglages n’a été trouvée. L’écart vient sans doute des estimations, comme la patience des clients.',
   },
   replayImport: 'Estimé à partir de l’import',
   replayImportAway:

@@ -52,7 +52,7 @@ export const words = {
     hidden_queues:
       'Niektórzy konsultanci dostają też czaty z kolejek, które nie są odtwarzane, więc czasy oczekiwania mogą być zaniżone.',
     few_chats: 'Czatów jest tak mało, że pojedyncze zmieniają wyniki.',
-    estimates: 'Od tego czasu nic się nie zmieniło. Różnica wynika z szacunków, na przykład cierpliwości klientów.',
+    estimates: 'Nie znaleziono zmian ustawień. Różnica wynika zapewne z szacunków, na przykład cierpliwości klientów.',
   },
   replayImport: 'Oszacowane na podstawie importu',
   replayImportAway:
