@@ -47,15 +47,46 @@ func TestCustomersGetARangeOfTheirWait(t *testing.T) {
 	inCentre(t, func(h *testCentre) {
 		customers := h.rushInSales(5, 2)
 		h.pass(3 * time.Second)
-		var last protocol.QueuePush
-		for _, f := range customers[6].frames() {
-			if f.Ev == "queue" {
-				last = protocol.QueuePush{}
-				h.ok(json.Unmarshal(f.Body, &last))
+		if last := customers[6].queued(); last.Position != 2 || last.WaitFromMS/10_000 != 2 || last.WaitToMS/10_000 != 24 || last.WaitMS < 120_000 || last.WaitMS > 150_000 {
+			t.Errorf("%+v", last)
+		}
+	})
+}
+
+// The waits of a rush do not apply to a customer for whom an agent is free.
+func TestAnOfferedChatGetsNoEstimate(t *testing.T) {
+	inCentre(t, func(h *testCentre) {
+		h.rushInSales(5, 0)
+		h.pass(5 * time.Second)
+		customer, _ := h.talk()
+		h.pass(3 * time.Second)
+		if got := customer.queued(); got != (protocol.QueuePush{Position: 1}) {
+			t.Errorf("%+v", got)
+		}
+	})
+}
+
+// Chats that an agent took within seconds say nothing about the wait when no agent is free.
+func TestQuickAnswersPromiseNoShortWait(t *testing.T) {
+	inCentre(t, func(h *testCentre) {
+		h.changeQueue("Sales", func(q *protocol.Queue) { q.Limit, q.ReplyMS = 1, new(int64(100_000)) })
+		marta := h.agent(0)
+		done[protocol.Empty](marta, "presence", protocol.SetPresence{State: "accepting"})
+		for i := range 6 {
+			_, conv := h.talk()
+			offer := marta.offered(conv)
+			h.pass(2 * time.Second)
+			done[protocol.SeqOK](marta, "accept", protocol.OfOffer{Conv: conv, Offer: offer})
+			if i < 5 {
+				done[protocol.ResolveOK](marta, "resolve", protocol.Resolve{Conv: conv})
 			}
 		}
-		if last.Position != 2 || last.WaitFromMS/1000 != 21 || last.WaitToMS/10_000 != 21 || last.WaitMS < 120_000 || last.WaitMS > 150_000 {
-			t.Errorf("%+v", last)
+		for position := 1; position <= 6; position++ {
+			customer, _ := h.talk()
+			h.pass(3 * time.Second)
+			if got := customer.queued(); got != (protocol.QueuePush{Position: position}) {
+				t.Errorf("number %d is told %+v", position, got)
+			}
 		}
 	})
 }

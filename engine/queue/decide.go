@@ -71,12 +71,15 @@ func (m *Machine) enqueue(c *que.Enqueue, env *entity.Env) (entity.Outcome, erro
 	if !env.Config.Served(env.Self.ID) {
 		effects = []entity.Send{reroute(conversation)} // the sender may have used an older configuration
 	}
+	waiting := &que.Waiting{Conversation: c.Conversation, N: c.N, Rank: c.Rank, Exclude: m.exclude(old, c, env), Prefer: prefer(old, c),
+		First: m.live() == 0 && !w.Aside()}
+	if old == nil && !w.Aside() && !c.Rank.Away {
+		m.addEstimate(waiting, position, env)
+	}
 	return entity.Outcome{
 		Effects: effects,
-		Events: []entity.New{{Body: &que.Event{Body: &que.Event_Waiting{Waiting: &que.Waiting{
-			Conversation: c.Conversation, N: c.N, Rank: c.Rank, Exclude: m.exclude(old, c, env), Prefer: prefer(old, c),
-			First: m.live() == 0 && !w.Aside()}}}}},
-		Reply: m.enqueued(c, position, ahead, env),
+		Events:  []entity.New{{Body: &que.Event{Body: &que.Event_Waiting{Waiting: waiting}}}},
+		Reply:   m.enqueued(c, position, ahead, env),
 	}, nil
 }
 

@@ -7,47 +7,68 @@ import (
 	"parley/engine/msg/que"
 )
 
-// minGaps is the number of gaps between assignments from which there is an estimate.
-const minGaps = 3
+// From farPosition on, no estimate ends within a minute. A few long chats are enough to hold up so many customers, however quick the last
+// assignments were.
+const (
+	farPosition = 6
+	farWait     = time.Minute + time.Second
+)
 
-// maxEmpty is how much of a gap counts in which nobody waited. A longer time shows that customers are rare, and not that agents are slow.
-// It is about the length of a chat.
-const maxEmpty = 10 * time.Minute
+// ShortestEstimate returns the least wait that a customer at a position (1 = next) is told to allow for.
+func ShortestEstimate(position int) time.Duration {
+	if position < farPosition {
+		return 0
+	}
+	return farWait
+}
 
-// WaitRange returns a range that contains about 80 % of the waits of customers who enter a queue at a position (1 = next). It is not
-// rounded. Both bounds are zero if there is no estimate.
+// WaitRange returns a range in whole seconds that contains about 80 % of the waits of customers at a position (1 = next). Both bounds are
+// zero if there is no estimate.
+func WaitRange(d *que.Digest, position int, now time.Time) (low, high time.Duration) {
+	if low, high = calibratedRange(d, position, now); high == 0 {
+		return 0, 0
+	}
+	return low, max(high, ShortestEstimate(position))
+}
+
+// paceError is the relative standard deviation of the pace during a wait. It matters only until the queue has calibrated its range.
+const paceError = 0.25
+
+// calibratedRange is WaitRange without ShortestEstimate.
 //
-// The wait is the sum of one gap between assignments for each position. So the range is wide at the head of the queue, where a single
-// gap decides, and approaches 0.7 to 1.4 times the expected wait further back, where the error of the mean gap remains. The constants
-// were fitted to simulations: see engine/simulation/DESIGN.md.
-func WaitRange(d *que.Digest, position int) (low, high time.Duration) {
+// A wait is the sum of one gap between assignments for each position, so it has roughly a gamma distribution: wide at the head of the
+// queue, and narrower further back. The bounds are its 10th and 90th percentile (Wilson and Hilferty, 1931), multiplied by the factors
+// that the queue has learned.
+func calibratedRange(d *que.Digest, position int, now time.Time) (low, high time.Duration) {
 	if position < 1 || d.GetUnstaffed() {
 		return 0, 0
 	}
+	const z90 = 1.2816
 	n := float64(position)
-	expected := n * float64(d.GetAssignmentGapMs()) * float64(time.Millisecond)
-	bound := func(factor float64) time.Duration { return time.Duration(min(expected*factor, 1<<62)) }
-	return bound(0.7 * n / (n + 6)), bound(1.4 + 0.5/math.Sqrt(n))
+	mean, variance := n*float64(Pace(d, now))/1000, 1/n+paceError*paceError
+	seconds := func(z float64, factor int32) float64 {
+		root := 1 - variance/9 + z*math.Sqrt(variance)/3
+		if factor <= 0 { // the digest of an earlier release
+			factor = unit
+		}
+		return min(mean*root*root*root*float64(factor)/unit, math.MaxInt32)
+	}
+	from, to := seconds(-z90, d.GetLowFactor()), seconds(z90, d.GetHighFactor())
+	return time.Duration(min(from, to)) * time.Second, time.Duration(math.Ceil(to)) * time.Second
 }
 
-// assignmentGap returns the mean time between the last assignments in milliseconds; 0 = unknown. The longest gap is left out, because it
-// may be a night.
+// stallStep is the step in which the time without an assignment grows, so that supervisors do not constantly receive a new estimate.
+const stallStep = time.Minute
+
+// Pace returns the expected time per position in milliseconds; 0 = unknown.
 //
-// perAssignment cannot replace it: that counts only time in which somebody waits, so it is almost zero as long as agents are free, and
-// stays so for the first ten customers who have to wait.
-func (m *Machine) assignmentGap() int64 {
-	at, took := m.head.AssignedAt, m.head.Took
-	if len(at) <= minGaps {
-		return 0
+// While nobody is assigned, the time since the last assignment counts like one of the last 20 gaps. If it replaced their mean, the estimate
+// would grow with every minute, multiplied by the position, and collapse with the next assignment.
+func Pace(d *que.Digest, now time.Time) int64 {
+	gap, since := d.GetAssignmentGapMs(), d.GetUnservedSince()
+	if gap == 0 || since == 0 {
+		return gap
 	}
-	var sum, longest int64
-	for back := 1; back < len(at); back++ {
-		limit := maxEmpty.Milliseconds()
-		if back <= len(took) { // it is unknown for the assignments of earlier releases
-			limit += took[len(took)-back]
-		}
-		gap := min(at[len(at)-back]-at[len(at)-back-1], limit)
-		sum, longest = sum+gap, max(longest, gap)
-	}
-	return max(0, (sum-longest)/int64(len(at)-2))
+	unserved := time.Duration(now.UnixMilli()-since) * time.Millisecond
+	return max(gap, ((maxRecent-1)*gap+unserved.Truncate(stallStep).Milliseconds())/maxRecent)
 }

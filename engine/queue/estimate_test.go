@@ -1,75 +1,58 @@
 package queue_test
 
 import (
+	"math"
 	"testing"
 	"time"
 
-	"parley/engine/msg/conv"
 	"parley/engine/msg/que"
 	"parley/engine/queue"
 )
 
 // The tests of engine/simulation check how many waits the range contains.
 func TestWaitRange(t *testing.T) {
-	minute := &que.Digest{AssignmentGapMs: 60_000}
+	now := time.UnixMilli(1_000_000)
+	minute, quick := &que.Digest{AssignmentGapMs: 60_000}, &que.Digest{AssignmentGapMs: 1000}
 	for _, test := range []struct {
 		name      string
 		digest    *que.Digest
 		position  int
-		low, high time.Duration
+		low, high time.Duration // seconds
 	}{
 		{"no digest", nil, 1, 0, 0},
-		{"too few assignments", &que.Digest{}, 1, 0, 0},
+		{"too few waits", &que.Digest{PerAssignmentMs: 2000}, 6, 0, 0},
 		{"no agents", &que.Digest{AssignmentGapMs: 60_000, Unstaffed: true}, 1, 0, 0},
 		{"no position", minute, 0, 0, 0},
-		{"next", minute, 1, 6 * time.Second, 114 * time.Second},
-		{"ninth", minute, 9, 227 * time.Second, 846 * time.Second},
+		{"next, by the digest of an earlier release", minute, 1, 5, 139},
+		{"ninth", minute, 9, 279, 841},
+		{"calibrated", &que.Digest{AssignmentGapMs: 60_000, LowFactor: 500_000, HighFactor: 2_000_000}, 9, 139, 1681},
+		{"factors that cross", &que.Digest{AssignmentGapMs: 60_000, LowFactor: 5_000_000, HighFactor: 1_000_000}, 9, 840, 841},
+		{"fifth in a large centre", quick, 5, 2, 9},
+		{"sixth in a large centre", quick, 6, 2, 61},
+		{"sixth after ten minutes without an assignment", &que.Digest{AssignmentGapMs: 1000, UnservedSince: 400_000}, 6, 84, 305},
+		{"no overflow", &que.Digest{AssignmentGapMs: 1 << 50}, 100_000, math.MaxInt32, math.MaxInt32},
 	} {
 		t.Run(test.name, func(t *testing.T) {
-			if low, high := queue.WaitRange(test.digest, test.position); low.Round(time.Second) != test.low || high.Round(time.Second) != test.high {
-				t.Errorf("%v to %v, want %v to %v", low, high, test.low, test.high)
+			if low, high := queue.WaitRange(test.digest, test.position, now); low != test.low*time.Second || high != test.high*time.Second {
+				t.Errorf("%.0f to %.0f s, want %d to %d", low.Seconds(), high.Seconds(), test.low, test.high)
 			}
 		})
 	}
 }
 
-func TestANightIsNoGapBetweenAssignments(t *testing.T) {
-	s := begin()
-	for i, step := range []struct {
-		after time.Duration
-		want  int64
-	}{{0, 0}, {10 * time.Second, 0}, {12 * time.Hour, 0}, {20 * time.Second, 15_000}, {time.Minute, 30_000}} {
-		s.Advance(step.after)
-		must(t, s, enqueue(uint64(i+1), 1, &conv.Rank{SinceMs: s.Now.UnixMilli()}))
-		must(t, s, remove(uint64(i+1), 1, que.LeftWhy_ASSIGNED))
-		if got := machine(s).Digest(self).AssignmentGapMs; got != step.want {
-			t.Errorf("after %d assignments the gap is %d ms, want %d", i+1, got, step.want)
-		}
-	}
-}
-
-// A customer comes every two hours. Then two come at once, and the only agent takes the first.
-func TestHoursWithoutCustomersAreNoWait(t *testing.T) {
-	for _, test := range []struct {
-		name          string
-		empty, waited time.Duration
-		low, high     time.Duration
+func TestATimeWithoutAssignmentsCountsAsOneOfThem(t *testing.T) {
+	for name, test := range map[string]struct {
+		digest *que.Digest
+		want   int64
 	}{
-		{"answered at once", 2 * time.Hour, 5 * time.Second, time.Minute, 19 * time.Minute},
-		{"each has waited for hours", 0, 2 * time.Hour, 12 * time.Minute, 228 * time.Minute},
+		"nothing known":          {&que.Digest{UnservedSince: 1}, 0},
+		"one was just accepted":  {&que.Digest{AssignmentGapMs: 8000, UnservedSince: 95_000}, 8000},
+		"nobody for a minute":    {&que.Digest{AssignmentGapMs: 8000, UnservedSince: 40_000}, 10_600},
+		"an older release":       {&que.Digest{AssignmentGapMs: 8000, OldestSince: 1000}, 8000},
+		"another clock is ahead": {&que.Digest{AssignmentGapMs: 8000, UnservedSince: 101_000}, 8000},
 	} {
-		t.Run(test.name, func(t *testing.T) {
-			s := begin()
-			for c := uint64(1); c <= 25; c++ {
-				s.Advance(test.empty)
-				must(t, s, enqueue(c, 1, &conv.Rank{SinceMs: s.Now.UnixMilli()}))
-				s.Advance(test.waited)
-				must(t, s, remove(c, 1, que.LeftWhy_ASSIGNED))
-			}
-			must(t, s, enqueue(26, 1, &conv.Rank{SinceMs: s.Now.UnixMilli()}))
-			if low, high := queue.WaitRange(machine(s).Digest(self), 1); low.Round(time.Minute) != test.low || high.Round(time.Minute) != test.high {
-				t.Errorf("%v to %v, want %v to %v", low, high, test.low, test.high)
-			}
-		})
+		if got := queue.Pace(test.digest, time.UnixMilli(100_000)); got != test.want {
+			t.Errorf("%s: %d ms, want %d", name, got, test.want)
+		}
 	}
 }

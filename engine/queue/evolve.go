@@ -23,12 +23,17 @@ func (m *Machine) Evolve(e *event.Event) {
 		if w.First {
 			m.head.BusySince = e.At.UnixMilli()
 		}
-		m.put(routing.Enqueued(id.ID{}, w))
+		attempt := routing.Enqueued(id.ID{}, w)
+		m.trackWait(attempt, w, e.At.UnixMilli())
+		m.put(attempt)
 		m.touch(id.FromBytes(w.Conversation))
 	case *que.Event_OfferOut:
 		c := id.FromBytes(ev.OfferOut.Conversation)
 		if w := m.waiting[c]; w != nil {
 			*w = w.WithOffer(ev.OfferOut)
+			if !m.hadToWait(w, e.At.UnixMilli()) {
+				w.EnteredAt = 0
+			}
 			m.touch(c)
 		}
 	case *que.Event_Left:
@@ -51,7 +56,7 @@ func (m *Machine) leave(ev *que.Left, at int64) {
 		delete(m.waiting, c)
 		m.touch(c)
 		if !w.Aside() {
-			m.count(ev, at)
+			m.count(w, ev, at)
 		}
 	}
 	m.left[c] = max(m.left[c], ev.N)
@@ -67,7 +72,7 @@ func (m *Machine) leave(ev *que.Left, at int64) {
 }
 
 // count counts each conversation once, by the event that ended its first wait. The assignments determine the time per assignment.
-func (m *Machine) count(ev *que.Left, at int64) {
+func (m *Machine) count(w *routing.Waiting, ev *que.Left, at int64) {
 	if ev.Late {
 		m.head.Late++
 	}
@@ -80,6 +85,7 @@ func (m *Machine) count(ev *que.Left, at int64) {
 		if ev.Took > 0 {
 			m.head.Took = appendRecent(m.head.Took, ev.Took)
 		}
+		m.calibrate(w, ev.Took, at)
 	case ev.Why == que.LeftWhy_ENDED && !ev.Again:
 		m.head.Ended++
 	}

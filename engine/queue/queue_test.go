@@ -345,6 +345,12 @@ func TestGolden(t *testing.T) {
 		c.GetRemove().Late = true
 		must(t, s, c)
 	}
+	for c := uint64(11); c <= 15; c++ { // the last two get an estimate
+		must(t, s, enqueue(c, 1, &conv.Rank{SinceMs: 5}))
+		s.Advance(time.Duration(c-10) * time.Minute)
+		must(t, s, remove(c, 1, que.LeftWhy_ASSIGNED))
+	}
+	must(t, s, enqueue(16, 1, &conv.Rank{SinceMs: 5}))
 	must(t, s, staffing(false))
 	s.Golden(t, "queue")
 }

@@ -51,11 +51,13 @@ func (m *Machine) All(self id.ID) iter.Seq[routing.Waiting] {
 // Totals returns the part of the digest that is known without reading the waiting conversations.
 func (m *Machine) Totals(self id.ID) *que.Digest {
 	live := m.live()
-	return &que.Digest{
+	d := &que.Digest{
 		Queue: self.Bytes(), Waiting: int32(live), Tickets: int32(m.waitingInOrder.Len() - live), PerAssignmentMs: m.perAssignment(),
 		Assigned: m.head.Assigned, Ended: m.head.Ended, UnservedSince: m.unservedSince(),
-		Unstaffed: m.head.UnstaffedSince > 0, Late: m.head.Late, AssignmentGapMs: m.assignmentGap(),
+		Unstaffed: m.head.UnstaffedSince > 0, Late: m.head.Late,
 	}
+	m.fillEstimate(d)
+	return d
 }
 
 // Digest returns a summary for subscribers. Tickets are only counted, and conversations that

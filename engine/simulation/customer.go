@@ -65,7 +65,9 @@ func (s *simulation) queue(q id.ID) *queue.Machine {
 // wait gives an estimate to a customer for whom no agent is free, and starts the customer's patience.
 func (s *simulation) wait(c *customer) {
 	q := s.queue(c.Queue)
-	c.low, c.high = queue.WaitRange(q.Totals(c.Queue), q.Position(c.ref.ID))
+	if c.answer.seq == 0 { // no offer is open
+		c.low, c.high = queue.WaitRange(q.Totals(c.Queue), q.Position(c.ref.ID), s.env.Now)
+	}
 	if c.Patience > 0 {
 		s.after(c, c.Patience, func() { s.send(c.host, event.Customer(c.ref.ID), leave) })
 	}

@@ -4,6 +4,8 @@ import (
 	"math"
 	"slices"
 	"time"
+
+	"parley/engine/id"
 )
 
 // Result has the figures of the conversations that arrived after the warm-up. Shares are 0 to 1, and 0 if nothing was counted.
@@ -34,6 +36,15 @@ type ETA struct {
 	Inside80 float64 `json:"inside_80"` // the share of them whose wait was in that range
 }
 
+// Estimate is the range that a customer got at the beginning of a wait, with the real wait.
+type Estimate struct {
+	Queue           id.ID
+	Low, High, Wait time.Duration
+}
+
+// Holds reports whether the wait was in the range.
+func (e Estimate) Holds() bool { return e.Low <= e.Wait && e.Wait <= e.High }
+
 // stats collects the figures of a run. Its times are milliseconds.
 type stats struct {
 	Result
@@ -41,6 +52,7 @@ type stats struct {
 	threshold       int64
 	waits           []int64 // of answered conversations, without those of zero
 	inTime, inRange int
+	estimated       func(Estimate) // may be nil
 
 	// Occupancy is measured from the warm-up or the first arrival, whichever is later.
 	from, until           int64
@@ -50,7 +62,7 @@ type stats struct {
 }
 
 func newStats(sc Scenario) stats {
-	s := stats{warmup: sc.Warmup, threshold: sc.Threshold.Milliseconds(), from: math.MaxInt64, until: math.MaxInt64}
+	s := stats{warmup: sc.Warmup, estimated: sc.Estimated, threshold: sc.Threshold.Milliseconds(), from: math.MaxInt64, until: math.MaxInt64}
 	if sc.Until > 0 {
 		s.until = sc.Until.Milliseconds()
 	}
@@ -84,8 +96,12 @@ func (s *stats) answered(now int64, c *customer) {
 	}
 	if c.high > 0 {
 		s.ETA.Asked++
-		if c.low.Milliseconds() <= wait && wait <= c.high.Milliseconds() {
+		e := Estimate{Queue: c.Queue, Low: c.low, High: c.high, Wait: time.Duration(wait) * time.Millisecond}
+		if e.Holds() {
 			s.inRange++
+		}
+		if s.estimated != nil {
+			s.estimated(e)
 		}
 	}
 }

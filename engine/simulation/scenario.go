@@ -35,6 +35,9 @@ type Scenario struct {
 
 	// Progress is called with the virtual time every few dozen steps. An error ends the simulation. It may be nil.
 	Progress func(now time.Duration) error
+
+	// Estimated is called for each wait that Result.ETA counts. It may be nil.
+	Estimated func(Estimate)
 }
 
 // Arrival is one customer.

@@ -10,6 +10,7 @@ import (
 	"parley/engine/id"
 	"parley/engine/msg/conv"
 	"parley/engine/msg/que"
+	"parley/engine/queue"
 	"parley/gateway/protocol"
 	"parley/internal/zone"
 	"parley/service/wire"
@@ -60,9 +61,8 @@ func (l *queueState) newest() *que.Digest {
 
 func queueRow(c *centre.Config, q id.ID, d *que.Digest, now time.Time) protocol.QueueRow {
 	row := wire.QueueRow(q, d, c, nil)
-	row.PerAssignmentMS = pace(d, now)
-	row.WaitMS = estimate(row.Waiting+1, row.PerAssignmentMS)
-	row.WaitFromMS, row.WaitToMS = waitRange(d, row.Waiting+1)
+	row.PerAssignmentMS = cmp.Or(queue.Pace(d, now), d.GetPerAssignmentMs())
+	row.WaitMS, row.WaitFromMS, row.WaitToMS = estimate(d, row.Waiting+1, now)
 	row.Late = late(d, now.Add(-c.Queue(q).ServiceLevelThreshold()))
 	hours := c.Hours(q, zone.OrUTC)
 	row.Closed, row.OpensAt = !hours.OpenAt(now), opensAt(hours, now)

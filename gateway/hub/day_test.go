@@ -85,7 +85,8 @@ func TestEstimatesOfADay(t *testing.T) {
 		d := s.Machine.(*queue.Machine).Digest(self)
 		for _, c := range line {
 			_, place := position(d, stage.ID(c.n), &conv.Rank{SinceMs: c.since.UnixMilli()})
-			now := time.Duration(estimate(place, pace(d, s.Now))) * time.Millisecond
+			waitMS, _, _ := estimate(d, place, s.Now)
+			now := time.Duration(waitMS) * time.Millisecond
 			if c.told == 0 && s.Now.Sub(c.since) < 30*time.Second {
 				c.told = now
 			}

@@ -48,7 +48,7 @@ const (
 )
 
 // Conversations that begin at almost the same time reach their queue in any order, and a digest is up to 1.5 s old. So in a rush the
-// first position is sent only when the digest has all who came earlier.
+// first position is sent only when the digest has all who came earlier. The first estimate waits as long, because an offer may be on its way.
 const (
 	rushWithin = 250 * time.Millisecond
 	settleTime = 2 * time.Second
@@ -93,8 +93,13 @@ func (t *topic) showPosition(d *que.Digest, now time.Time) {
 	if least <= p.shown.Position && p.shown.Position < pos { // only the marks have moved
 		pos = p.shown.Position
 	}
-	show := protocol.QueuePush{Position: pos, WaitMS: estimate(pos, pace(d, now))}
-	show.WaitFromMS, show.WaitToMS = waitRange(d, pos)
+	show := protocol.QueuePush{Position: pos}
+	show.WaitMS, show.WaitFromMS, show.WaitToMS = estimate(d, pos, now)
+	// The estimate is for customers for whom no agent is free, so an offer brings no new one. Nor is the range alone worth a push.
+	offered := exact && pos > 0 && pos <= len(d.First) && len(d.First[pos-1].R) > 0
+	if offered || pos == p.shown.Position && show.WaitMS == p.shown.WaitMS {
+		show.WaitMS, show.WaitFromMS, show.WaitToMS = p.shown.WaitMS, p.shown.WaitFromMS, p.shown.WaitToMS
+	}
 	if d.Unstaffed {
 		show = protocol.QueuePush{Unstaffed: true}
 	}
@@ -107,7 +112,7 @@ func (t *topic) showPosition(d *que.Digest, now time.Time) {
 	if (show.Unstaffed || show.Closed) && t.feed.hub.queueStates.overflowsSoon(d, now) {
 		show = protocol.QueuePush{} // an agent of another queue is being looked for
 	}
-	if show.Position > 0 && p.shown.Position == 0 && (!exact || inRush(d, t.feed.ref.ID, p.rank)) && t.holdPosition(now) {
+	if show.Position > 0 && p.shown.Position == 0 && (!exact || show.WaitMS > 0 || inRush(d, t.feed.ref.ID, p.rank)) && t.holdPosition(now) {
 		return
 	}
 	moved := p.shown // with the new place and nothing else
@@ -209,37 +214,17 @@ const (
 	coarseFrom = 5 * time.Minute
 )
 
-// While nobody is assigned, the time since the last assignment counts like one of the queue's last assignments. If it replaced their median,
-// the estimate would grow with every minute, multiplied by the place, and collapse with the next assignment.
-const (
-	paceOf   = 20          // assignments, as many as the queue remembers
-	paceStep = time.Minute // in which that time grows, so that supervisors do not constantly receive a new estimate
-)
-
-// pace returns the time per assignment in milliseconds, 0 = unknown. The estimated waits that customers and supervisors see are derived
-// from it. The time per assignment while somebody waits is too short when a queue begins to form, so it is used only until the gap
-// between assignments is known.
-func pace(d *que.Digest, now time.Time) int64 {
-	per, since := cmp.Or(d.GetAssignmentGapMs(), d.GetPerAssignmentMs()), d.GetUnservedSince()
-	if per == 0 || since == 0 {
-		return per
+// estimate returns the estimated wait at a position and its range, in milliseconds; 0 = unknown. The wait is rounded up to a step.
+func estimate(d *que.Digest, pos int, now time.Time) (waitMS, fromMS, toMS int64) {
+	low, high := queue.WaitRange(d, pos, now)
+	if high == 0 {
+		return 0, 0, 0
 	}
-	unserved := time.Duration(now.UnixMilli()-since) * time.Millisecond
-	return max(per, ((paceOf-1)*per+unserved.Truncate(paceStep).Milliseconds())/paceOf)
-}
-
-// waitRange returns queue.WaitRange in milliseconds, rounded outwards to seconds.
-func waitRange(d *que.Digest, pos int) (from, to int64) {
-	low, high := queue.WaitRange(d, pos)
-	return low.Truncate(time.Second).Milliseconds(), (high + time.Second - 1).Truncate(time.Second).Milliseconds()
-}
-
-// estimate returns position × time per assignment in milliseconds, rounded up to a step; 0 = unknown.
-func estimate(pos int, perAssignmentMS int64) int64 {
-	wait := time.Duration(int64(pos)*perAssignmentMS) * time.Millisecond
+	wait := time.Duration(int64(pos)*queue.Pace(d, now)) * time.Millisecond
+	wait = max(min(max(wait, low), high), queue.ShortestEstimate(pos))
 	step := fineStep
 	if wait > coarseFrom {
 		step = coarseStep
 	}
-	return ((wait + step - 1) / step * step).Milliseconds()
+	return ((wait + step - 1) / step * step).Milliseconds(), low.Milliseconds(), high.Milliseconds()
 }

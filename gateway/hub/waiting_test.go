@@ -20,27 +20,10 @@ func TestEstimatesAreRoundedUpAsPeopleSayThem(t *testing.T) {
 		per, want int64
 	}{
 		{0, 1000, 0}, {1, 0, 0}, {1, 1000, 30_000}, {2, 25_000, 60_000}, {3, 30_000, 90_000}, {4, 31_000, 150_000}, {10, 31_000, 360_000}, {11, 60_000, 660_000},
+		{5, 1000, 30_000}, {6, 1000, 90_000}, {6, 0, 0},
 	} {
-		if got := estimate(test.pos, test.per); got != test.want {
+		if got, _, _ := estimate(&que.Digest{AssignmentGapMs: test.per}, test.pos, time.Time{}); got != test.want {
 			t.Errorf("place %d at %d ms each: %d, want %d", test.pos, test.per, got, test.want)
-		}
-	}
-}
-
-func TestATimeWithoutAssignmentsCountsAsOneOfThem(t *testing.T) {
-	for name, test := range map[string]struct {
-		digest *que.Digest
-		want   int64
-	}{
-		"nothing known":          {&que.Digest{UnservedSince: 1}, 0},
-		"one was just accepted":  {&que.Digest{PerAssignmentMs: 8000, UnservedSince: 95_000}, 8000},
-		"nobody for a minute":    {&que.Digest{PerAssignmentMs: 8000, UnservedSince: 40_000}, 10_600},
-		"a queue begins to form": {&que.Digest{PerAssignmentMs: 300, AssignmentGapMs: 20_000}, 20_000},
-		"an older release":       {&que.Digest{PerAssignmentMs: 8000, OldestSince: 1000}, 8000},
-		"another clock is ahead": {&que.Digest{PerAssignmentMs: 8000, UnservedSince: 101_000}, 8000},
-	} {
-		if got := pace(test.digest, time.UnixMilli(100_000)); got != test.want {
-			t.Errorf("%s: %d ms, want %d", name, got, test.want)
 		}
 	}
 }

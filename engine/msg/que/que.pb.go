@@ -859,13 +859,17 @@ func (*Event_Left) isEvent_Body() {}
 func (*Event_StaffingChanged) isEvent_Body() {}
 
 type Waiting struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Conversation  []byte                 `protobuf:"bytes,1,opt,name=conversation,proto3" json:"conversation,omitempty"`
-	N             uint64                 `protobuf:"varint,2,opt,name=n,proto3" json:"n,omitempty"`
-	Rank          *conv.Rank             `protobuf:"bytes,3,opt,name=rank,proto3" json:"rank,omitempty"`
-	Exclude       []*Exclusion           `protobuf:"bytes,4,rep,name=exclude,proto3" json:"exclude,omitempty"`
-	Prefer        []byte                 `protobuf:"bytes,5,opt,name=prefer,proto3" json:"prefer,omitempty"`
-	First         bool                   `protobuf:"varint,6,opt,name=first,proto3" json:"first,omitempty"` // nobody waited before it
+	state        protoimpl.MessageState `protogen:"open.v1"`
+	Conversation []byte                 `protobuf:"bytes,1,opt,name=conversation,proto3" json:"conversation,omitempty"`
+	N            uint64                 `protobuf:"varint,2,opt,name=n,proto3" json:"n,omitempty"`
+	Rank         *conv.Rank             `protobuf:"bytes,3,opt,name=rank,proto3" json:"rank,omitempty"`
+	Exclude      []*Exclusion           `protobuf:"bytes,4,rep,name=exclude,proto3" json:"exclude,omitempty"`
+	Prefer       []byte                 `protobuf:"bytes,5,opt,name=prefer,proto3" json:"prefer,omitempty"`
+	First        bool                   `protobuf:"varint,6,opt,name=first,proto3" json:"first,omitempty"` // nobody waited before it
+	// The first attempt of a live conversation has its position and the range of its estimated wait. Since cluster version 5
+	Position      int32 `protobuf:"varint,7,opt,name=position,proto3" json:"position,omitempty"`
+	LowS          int32 `protobuf:"varint,8,opt,name=low_s,json=lowS,proto3" json:"low_s,omitempty"`
+	HighS         int32 `protobuf:"varint,9,opt,name=high_s,json=highS,proto3" json:"high_s,omitempty"` // 0 = there is no estimate
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -940,6 +944,27 @@ func (x *Waiting) GetFirst() bool {
 		return x.First
 	}
 	return false
+}
+
+func (x *Waiting) GetPosition() int32 {
+	if x != nil {
+		return x.Position
+	}
+	return 0
+}
+
+func (x *Waiting) GetLowS() int32 {
+	if x != nil {
+		return x.LowS
+	}
+	return 0
+}
+
+func (x *Waiting) GetHighS() int32 {
+	if x != nil {
+		return x.HighS
+	}
+	return 0
 }
 
 type Exclusion struct {
@@ -1200,6 +1225,10 @@ type Entry struct {
 	R             []byte                 `protobuf:"bytes,5,opt,name=r,proto3" json:"r,omitempty"` // offer that is out
 	Agent         []byte                 `protobuf:"bytes,6,opt,name=agent,proto3" json:"agent,omitempty"`
 	Prefer        []byte                 `protobuf:"bytes,7,opt,name=prefer,proto3" json:"prefer,omitempty"`
+	EnteredAt     int64                  `protobuf:"varint,8,opt,name=entered_at,json=enteredAt,proto3" json:"entered_at,omitempty"` // when it came into this queue; 0 = the queue does not learn from its wait
+	Position      int32                  `protobuf:"varint,9,opt,name=position,proto3" json:"position,omitempty"`                    // as in the Waiting of that time
+	LowS          int32                  `protobuf:"varint,10,opt,name=low_s,json=lowS,proto3" json:"low_s,omitempty"`               // likewise
+	HighS         int32                  `protobuf:"varint,11,opt,name=high_s,json=highS,proto3" json:"high_s,omitempty"`            // likewise
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1283,6 +1312,34 @@ func (x *Entry) GetPrefer() []byte {
 	return nil
 }
 
+func (x *Entry) GetEnteredAt() int64 {
+	if x != nil {
+		return x.EnteredAt
+	}
+	return 0
+}
+
+func (x *Entry) GetPosition() int32 {
+	if x != nil {
+		return x.Position
+	}
+	return 0
+}
+
+func (x *Entry) GetLowS() int32 {
+	if x != nil {
+		return x.LowS
+	}
+	return 0
+}
+
+func (x *Entry) GetHighS() int32 {
+	if x != nil {
+		return x.HighS
+	}
+	return 0
+}
+
 // Digest is a queue for those who look on, published at most every 1.5 s while somebody does.
 type Digest struct {
 	state           protoimpl.MessageState `protogen:"open.v1"`
@@ -1299,11 +1356,14 @@ type Digest struct {
 	Late            int32                  `protobuf:"varint,11,opt,name=late,proto3" json:"late,omitempty"`                                               // conversations whose first wait is over and was late
 	// An agent can take another conversation. The distributor adds this for subscribers: in the log it would be one more entry for each
 	// conversation.
-	Free            bool    `protobuf:"varint,100,opt,name=free,proto3" json:"free,omitempty"`
-	Lacks           []*Lack `protobuf:"bytes,101,rep,name=lacks,proto3" json:"lacks,omitempty"`                                               // added by the distributor as well, at most 10
-	Tickets         int32   `protobuf:"varint,110,opt,name=tickets,proto3" json:"tickets,omitempty"`                                          // that wait; no other field counts them
-	OldestTicket    int64   `protobuf:"varint,111,opt,name=oldest_ticket,json=oldestTicket,proto3" json:"oldest_ticket,omitempty"`            // since when the oldest of them waits; 0 = none
-	AssignmentGapMs int64   `protobuf:"varint,112,opt,name=assignment_gap_ms,json=assignmentGapMs,proto3" json:"assignment_gap_ms,omitempty"` // mean time between the last 20 assignments, without the longest; 0 = unknown
+	Free         bool    `protobuf:"varint,100,opt,name=free,proto3" json:"free,omitempty"`
+	Lacks        []*Lack `protobuf:"bytes,101,rep,name=lacks,proto3" json:"lacks,omitempty"`                                    // added by the distributor as well, at most 10
+	Tickets      int32   `protobuf:"varint,110,opt,name=tickets,proto3" json:"tickets,omitempty"`                               // that wait; no other field counts them
+	OldestTicket int64   `protobuf:"varint,111,opt,name=oldest_ticket,json=oldestTicket,proto3" json:"oldest_ticket,omitempty"` // since when the oldest of them waits; 0 = none
+	// Mean time between assignments while no agent is free; 0 = unknown. Before cluster version 5 it is that between any assignments.
+	AssignmentGapMs int64 `protobuf:"varint,112,opt,name=assignment_gap_ms,json=assignmentGapMs,proto3" json:"assignment_gap_ms,omitempty"`
+	LowFactor       int32 `protobuf:"varint,113,opt,name=low_factor,json=lowFactor,proto3" json:"low_factor,omitempty"`    // as in Calibration; 0 = unknown
+	HighFactor      int32 `protobuf:"varint,114,opt,name=high_factor,json=highFactor,proto3" json:"high_factor,omitempty"` // likewise
 	unknownFields   protoimpl.UnknownFields
 	sizeCache       protoimpl.SizeCache
 }
@@ -1450,6 +1510,20 @@ func (x *Digest) GetAssignmentGapMs() int64 {
 	return 0
 }
 
+func (x *Digest) GetLowFactor() int32 {
+	if x != nil {
+		return x.LowFactor
+	}
+	return 0
+}
+
+func (x *Digest) GetHighFactor() int32 {
+	if x != nil {
+		return x.HighFactor
+	}
+	return 0
+}
+
 // Lack counts the waiting conversations that require a set of skills which no accepting member has.
 type Lack struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -1574,10 +1648,11 @@ type Head struct {
 	Took       []int64                `protobuf:"varint,6,rep,packed,name=took,proto3" json:"took,omitempty"`                               // Left.took of the last 20, oldest first
 	// Since when somebody waits here; 0 = unknown. A conversation's own wait counts from its start, also over the hour in which
 	// an agent had it (T11), and says nothing of this queue.
-	BusySince      int64 `protobuf:"varint,7,opt,name=busy_since,json=busySince,proto3" json:"busy_since,omitempty"`
-	UnstaffedSince int64 `protobuf:"varint,8,opt,name=unstaffed_since,json=unstaffedSince,proto3" json:"unstaffed_since,omitempty"` // since when no agent serves the queue; 0 = one does, or unknown
-	StaffedAt      int64 `protobuf:"varint,9,opt,name=staffed_at,json=staffedAt,proto3" json:"staffed_at,omitempty"`                // when the last time without agents ended; 0 = there was none
-	Late           int32 `protobuf:"varint,10,opt,name=late,proto3" json:"late,omitempty"`                                          // as in Digest
+	BusySince      int64        `protobuf:"varint,7,opt,name=busy_since,json=busySince,proto3" json:"busy_since,omitempty"`
+	UnstaffedSince int64        `protobuf:"varint,8,opt,name=unstaffed_since,json=unstaffedSince,proto3" json:"unstaffed_since,omitempty"` // since when no agent serves the queue; 0 = one does, or unknown
+	StaffedAt      int64        `protobuf:"varint,9,opt,name=staffed_at,json=staffedAt,proto3" json:"staffed_at,omitempty"`                // when the last time without agents ended; 0 = there was none
+	Late           int32        `protobuf:"varint,10,opt,name=late,proto3" json:"late,omitempty"`                                          // as in Digest
+	Calibration    *Calibration `protobuf:"bytes,11,opt,name=calibration,proto3" json:"calibration,omitempty"`                             // absent until a conversation enters under cluster version 5
 	unknownFields  protoimpl.UnknownFields
 	sizeCache      protoimpl.SizeCache
 }
@@ -1682,6 +1757,106 @@ func (x *Head) GetLate() int32 {
 	return 0
 }
 
+func (x *Head) GetCalibration() *Calibration {
+	if x != nil {
+		return x.Calibration
+	}
+	return nil
+}
+
+// Calibration is what a queue has learned from the customers who had to wait, for the estimate of further waits.
+type Calibration struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Waits         int64                  `protobuf:"varint,1,opt,name=waits,proto3" json:"waits,omitempty"`                                      // how many of them were assigned
+	PaceUs        int64                  `protobuf:"varint,2,opt,name=pace_us,json=paceUs,proto3" json:"pace_us,omitempty"`                      // moving average of their Left.took, in microseconds
+	Weight        int32                  `protobuf:"varint,3,opt,name=weight,proto3" json:"weight,omitempty"`                                    // number of assignments that the average stands for
+	LowFactor     int32                  `protobuf:"varint,4,opt,name=low_factor,json=lowFactor,proto3" json:"low_factor,omitempty"`             // corrects the lower bound of the range, in millionths
+	HighFactor    int32                  `protobuf:"varint,5,opt,name=high_factor,json=highFactor,proto3" json:"high_factor,omitempty"`          // likewise the upper bound
+	At            int64                  `protobuf:"varint,6,opt,name=at,proto3" json:"at,omitempty"`                                            // when the last of them was assigned
+	AssignedSince int64                  `protobuf:"varint,7,opt,name=assigned_since,json=assignedSince,proto3" json:"assigned_since,omitempty"` // other assignments since then
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Calibration) Reset() {
+	*x = Calibration{}
+	mi := &file_engine_msg_que_que_proto_msgTypes[20]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Calibration) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Calibration) ProtoMessage() {}
+
+func (x *Calibration) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_msg_que_que_proto_msgTypes[20]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Calibration.ProtoReflect.Descriptor instead.
+func (*Calibration) Descriptor() ([]byte, []int) {
+	return file_engine_msg_que_que_proto_rawDescGZIP(), []int{20}
+}
+
+func (x *Calibration) GetWaits() int64 {
+	if x != nil {
+		return x.Waits
+	}
+	return 0
+}
+
+func (x *Calibration) GetPaceUs() int64 {
+	if x != nil {
+		return x.PaceUs
+	}
+	return 0
+}
+
+func (x *Calibration) GetWeight() int32 {
+	if x != nil {
+		return x.Weight
+	}
+	return 0
+}
+
+func (x *Calibration) GetLowFactor() int32 {
+	if x != nil {
+		return x.LowFactor
+	}
+	return 0
+}
+
+func (x *Calibration) GetHighFactor() int32 {
+	if x != nil {
+		return x.HighFactor
+	}
+	return 0
+}
+
+func (x *Calibration) GetAt() int64 {
+	if x != nil {
+		return x.At
+	}
+	return 0
+}
+
+func (x *Calibration) GetAssignedSince() int64 {
+	if x != nil {
+		return x.AssignedSince
+	}
+	return 0
+}
+
 var File_engine_msg_que_que_proto protoreflect.FileDescriptor
 
 const file_engine_msg_que_que_proto_rawDesc = "" +
@@ -1738,14 +1913,17 @@ const file_engine_msg_que_que_proto_rawDesc = "" +
 	"\toffer_out\x18\x02 \x01(\v2\x14.parley.que.OfferOutH\x00R\bofferOut\x12&\n" +
 	"\x04left\x18\x03 \x01(\v2\x10.parley.que.LeftH\x00R\x04left\x12H\n" +
 	"\x10staffing_changed\x18\x04 \x01(\v2\x1b.parley.que.StaffingChangedH\x00R\x0fstaffingChangedB\x06\n" +
-	"\x04body\"\xc1\x01\n" +
+	"\x04body\"\x89\x02\n" +
 	"\aWaiting\x12\"\n" +
 	"\fconversation\x18\x01 \x01(\fR\fconversation\x12\f\n" +
 	"\x01n\x18\x02 \x01(\x04R\x01n\x12%\n" +
 	"\x04rank\x18\x03 \x01(\v2\x11.parley.conv.RankR\x04rank\x12/\n" +
 	"\aexclude\x18\x04 \x03(\v2\x15.parley.que.ExclusionR\aexclude\x12\x16\n" +
 	"\x06prefer\x18\x05 \x01(\fR\x06prefer\x12\x14\n" +
-	"\x05first\x18\x06 \x01(\bR\x05first\"7\n" +
+	"\x05first\x18\x06 \x01(\bR\x05first\x12\x1a\n" +
+	"\bposition\x18\a \x01(\x05R\bposition\x12\x13\n" +
+	"\x05low_s\x18\b \x01(\x05R\x04lowS\x12\x15\n" +
+	"\x06high_s\x18\t \x01(\x05R\x05highS\"7\n" +
 	"\tExclusion\x12\x14\n" +
 	"\x05agent\x18\x01 \x01(\fR\x05agent\x12\x14\n" +
 	"\x05until\x18\x02 \x01(\x03R\x05until\"`\n" +
@@ -1762,7 +1940,7 @@ const file_engine_msg_que_que_proto_rawDesc = "" +
 	"\x05again\x18\x05 \x01(\bR\x05again\x12\x12\n" +
 	"\x04late\x18\x06 \x01(\bR\x04late\"+\n" +
 	"\x0fStaffingChanged\x12\x18\n" +
-	"\astaffed\x18\x01 \x01(\bR\astaffed\"\xcd\x01\n" +
+	"\astaffed\x18\x01 \x01(\bR\astaffed\"\xb4\x02\n" +
 	"\x05Entry\x12\"\n" +
 	"\fconversation\x18\x01 \x01(\fR\fconversation\x12\f\n" +
 	"\x01n\x18\x02 \x01(\x04R\x01n\x12%\n" +
@@ -1770,7 +1948,13 @@ const file_engine_msg_que_que_proto_rawDesc = "" +
 	"\aexclude\x18\x04 \x03(\v2\x15.parley.que.ExclusionR\aexclude\x12\f\n" +
 	"\x01r\x18\x05 \x01(\fR\x01r\x12\x14\n" +
 	"\x05agent\x18\x06 \x01(\fR\x05agent\x12\x16\n" +
-	"\x06prefer\x18\a \x01(\fR\x06prefer\"\x8a\x04\n" +
+	"\x06prefer\x18\a \x01(\fR\x06prefer\x12\x1d\n" +
+	"\n" +
+	"entered_at\x18\b \x01(\x03R\tenteredAt\x12\x1a\n" +
+	"\bposition\x18\t \x01(\x05R\bposition\x12\x13\n" +
+	"\x05low_s\x18\n" +
+	" \x01(\x05R\x04lowS\x12\x15\n" +
+	"\x06high_s\x18\v \x01(\x05R\x05highS\"\xca\x04\n" +
 	"\x06Digest\x12\x14\n" +
 	"\x05queue\x18\x01 \x01(\fR\x05queue\x12\x18\n" +
 	"\awaiting\x18\x02 \x01(\x05R\awaiting\x12!\n" +
@@ -1788,14 +1972,18 @@ const file_engine_msg_que_que_proto_rawDesc = "" +
 	"\x05lacks\x18e \x03(\v2\x10.parley.que.LackR\x05lacks\x12\x18\n" +
 	"\atickets\x18n \x01(\x05R\atickets\x12#\n" +
 	"\roldest_ticket\x18o \x01(\x03R\foldestTicket\x12*\n" +
-	"\x11assignment_gap_ms\x18p \x01(\x03R\x0fassignmentGapMs\"T\n" +
+	"\x11assignment_gap_ms\x18p \x01(\x03R\x0fassignmentGapMs\x12\x1d\n" +
+	"\n" +
+	"low_factor\x18q \x01(\x05R\tlowFactor\x12\x1f\n" +
+	"\vhigh_factor\x18r \x01(\x05R\n" +
+	"highFactor\"T\n" +
 	"\x04Lack\x122\n" +
 	"\x06skills\x18\x01 \x03(\v2\x1a.parley.centre.RequirementR\x06skills\x12\x18\n" +
 	"\awaiting\x18\x02 \x01(\x05R\awaiting\"m\n" +
 	"\x04Mark\x12\x1a\n" +
 	"\bposition\x18\x01 \x01(\x05R\bposition\x12%\n" +
 	"\x04rank\x18\x02 \x01(\v2\x11.parley.conv.RankR\x04rank\x12\"\n" +
-	"\fconversation\x18\x03 \x01(\fR\fconversation\"\x96\x02\n" +
+	"\fconversation\x18\x03 \x01(\fR\fconversation\"\xd1\x02\n" +
 	"\x04Head\x12\x18\n" +
 	"\aversion\x18\x01 \x01(\x04R\aversion\x12\x12\n" +
 	"\x04left\x18\x02 \x01(\x04R\x04left\x12\x1a\n" +
@@ -1810,7 +1998,18 @@ const file_engine_msg_que_que_proto_rawDesc = "" +
 	"\n" +
 	"staffed_at\x18\t \x01(\x03R\tstaffedAt\x12\x12\n" +
 	"\x04late\x18\n" +
-	" \x01(\x05R\x04late*X\n" +
+	" \x01(\x05R\x04late\x129\n" +
+	"\vcalibration\x18\v \x01(\v2\x17.parley.que.CalibrationR\vcalibration\"\xcb\x01\n" +
+	"\vCalibration\x12\x14\n" +
+	"\x05waits\x18\x01 \x01(\x03R\x05waits\x12\x17\n" +
+	"\apace_us\x18\x02 \x01(\x03R\x06paceUs\x12\x16\n" +
+	"\x06weight\x18\x03 \x01(\x05R\x06weight\x12\x1d\n" +
+	"\n" +
+	"low_factor\x18\x04 \x01(\x05R\tlowFactor\x12\x1f\n" +
+	"\vhigh_factor\x18\x05 \x01(\x05R\n" +
+	"highFactor\x12\x0e\n" +
+	"\x02at\x18\x06 \x01(\x03R\x02at\x12%\n" +
+	"\x0eassigned_since\x18\a \x01(\x03R\rassignedSince*X\n" +
 	"\aLeftWhy\x12\x0e\n" +
 	"\n" +
 	"LEFT_UNSET\x10\x00\x12\f\n" +
@@ -1833,7 +2032,7 @@ func file_engine_msg_que_que_proto_rawDescGZIP() []byte {
 }
 
 var file_engine_msg_que_que_proto_enumTypes = make([]protoimpl.EnumInfo, 1)
-var file_engine_msg_que_que_proto_msgTypes = make([]protoimpl.MessageInfo, 20)
+var file_engine_msg_que_que_proto_msgTypes = make([]protoimpl.MessageInfo, 21)
 var file_engine_msg_que_que_proto_goTypes = []any{
 	(LeftWhy)(0),               // 0: parley.que.LeftWhy
 	(*Command)(nil),            // 1: parley.que.Command
@@ -1856,8 +2055,9 @@ var file_engine_msg_que_que_proto_goTypes = []any{
 	(*Lack)(nil),               // 18: parley.que.Lack
 	(*Mark)(nil),               // 19: parley.que.Mark
 	(*Head)(nil),               // 20: parley.que.Head
-	(*conv.Rank)(nil),          // 21: parley.conv.Rank
-	(*centre.Requirement)(nil), // 22: parley.centre.Requirement
+	(*Calibration)(nil),        // 21: parley.que.Calibration
+	(*conv.Rank)(nil),          // 22: parley.conv.Rank
+	(*centre.Requirement)(nil), // 23: parley.centre.Requirement
 }
 var file_engine_msg_que_que_proto_depIdxs = []int32{
 	2,  // 0: parley.que.Command.enqueue:type_name -> parley.que.Enqueue
@@ -1866,7 +2066,7 @@ var file_engine_msg_que_que_proto_depIdxs = []int32{
 	7,  // 3: parley.que.Command.staffing:type_name -> parley.que.Staffing
 	8,  // 4: parley.que.Command.abandon:type_name -> parley.que.Abandon
 	3,  // 5: parley.que.Command.check:type_name -> parley.que.Check
-	21, // 6: parley.que.Enqueue.rank:type_name -> parley.conv.Rank
+	22, // 6: parley.que.Enqueue.rank:type_name -> parley.conv.Rank
 	3,  // 7: parley.que.Enqueue.check:type_name -> parley.que.Check
 	4,  // 8: parley.que.Check.checked:type_name -> parley.que.Checked
 	0,  // 9: parley.que.Remove.why:type_name -> parley.que.LeftWhy
@@ -1874,21 +2074,22 @@ var file_engine_msg_que_que_proto_depIdxs = []int32{
 	13, // 11: parley.que.Event.offer_out:type_name -> parley.que.OfferOut
 	14, // 12: parley.que.Event.left:type_name -> parley.que.Left
 	15, // 13: parley.que.Event.staffing_changed:type_name -> parley.que.StaffingChanged
-	21, // 14: parley.que.Waiting.rank:type_name -> parley.conv.Rank
+	22, // 14: parley.que.Waiting.rank:type_name -> parley.conv.Rank
 	12, // 15: parley.que.Waiting.exclude:type_name -> parley.que.Exclusion
 	0,  // 16: parley.que.Left.why:type_name -> parley.que.LeftWhy
-	21, // 17: parley.que.Entry.rank:type_name -> parley.conv.Rank
+	22, // 17: parley.que.Entry.rank:type_name -> parley.conv.Rank
 	12, // 18: parley.que.Entry.exclude:type_name -> parley.que.Exclusion
 	16, // 19: parley.que.Digest.first:type_name -> parley.que.Entry
 	19, // 20: parley.que.Digest.marks:type_name -> parley.que.Mark
 	18, // 21: parley.que.Digest.lacks:type_name -> parley.que.Lack
-	22, // 22: parley.que.Lack.skills:type_name -> parley.centre.Requirement
-	21, // 23: parley.que.Mark.rank:type_name -> parley.conv.Rank
-	24, // [24:24] is the sub-list for method output_type
-	24, // [24:24] is the sub-list for method input_type
-	24, // [24:24] is the sub-list for extension type_name
-	24, // [24:24] is the sub-list for extension extendee
-	0,  // [0:24] is the sub-list for field type_name
+	23, // 22: parley.que.Lack.skills:type_name -> parley.centre.Requirement
+	22, // 23: parley.que.Mark.rank:type_name -> parley.conv.Rank
+	21, // 24: parley.que.Head.calibration:type_name -> parley.que.Calibration
+	25, // [25:25] is the sub-list for method output_type
+	25, // [25:25] is the sub-list for method input_type
+	25, // [25:25] is the sub-list for extension type_name
+	25, // [25:25] is the sub-list for extension extendee
+	0,  // [0:25] is the sub-list for field type_name
 }
 
 func init() { file_engine_msg_que_que_proto_init() }
@@ -1916,7 +2117,7 @@ func file_engine_msg_que_que_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_engine_msg_que_que_proto_rawDesc), len(file_engine_msg_que_que_proto_rawDesc)),
 			NumEnums:      1,
-			NumMessages:   20,
+			NumMessages:   21,
 			NumExtensions: 0,
 			NumServices:   0,
 		},
