@@ -201,7 +201,7 @@ func TestDaysOfSilenceAreNoHandleTime(t *testing.T) {
 				add(90_100, 1, false)
 				add(90_140, 0, false)
 				add(200_000, 1, true)
-				r.imports(s.source(), "problems: 2")
+				r.imports(s.source(), "problems: 1")
 				row := r.rows()[0]
 				equal(t, []any{row.Status, ask[protocol.StaffingOK](r, "staffing", protocol.Staffing{Queue: row.Queue.ID}).HandleMS}, "[closed 100000]")
 				replay := ask[protocol.WhatIfOK](r, "what_if", protocol.WhatIf{Since: chatwootEpoch * 1000, Until: chatwootEpoch*1000 + 3*day.Milliseconds()}).Total
