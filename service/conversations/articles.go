@@ -10,6 +10,7 @@ import (
 
 	"parley/engine/articles"
 	"parley/engine/conversation"
+	"parley/engine/entity"
 	"parley/engine/event"
 	"parley/engine/id"
 	"parley/engine/msg/art"
@@ -35,6 +36,10 @@ func (svc *Service) putArticle(_ context.Context, x *service.Exec, b *protocol.P
 	a.Inbox = r.OptionalID(id.Inbox, "inbox", b.Inbox)
 	if b.State != "" {
 		a.Visibility = service.Word(&r, "state", b.State, articleStates)
+	}
+	// The knowledge base checks this too, but it may run on an older node, which would publish the article.
+	if r.Err == nil && a.Visibility != art.Visibility_PUBLISHED && x.Backend.ClusterVersion() < articles.VisibilitySince {
+		return service.Plan{}, service.Fault(entity.ErrClusterVersion)
 	}
 	put := &art.Put{Article: a, Expect: r.LimitText("expect", b.Expect, 40), KeepVisibility: b.State == ""}
 	return service.Plan{Target: articles.Base, Body: &art.Command{Body: &art.Command_Put{Put: put}}, OK: func(reply event.Message) any {

@@ -18,6 +18,10 @@ func TestOnlyPublishedArticlesBeforeVersion5(t *testing.T) {
 				t.Errorf("the state %q: %s", state, a)
 			}
 		}
+		// The knowledge base would refuse the missing title first, so this answer shows that it was not asked.
+		if a := boss.Call("put_article", protocol.Article{Text: "Within 30 days.", State: "draft"}); a.Code() != "cluster_version" {
+			t.Errorf("a draft was passed on: %s", a)
+		}
 		for state, want := range map[string]int{"published": 2, "draft": 0} {
 			if found := Do[protocol.ArticlesOK](boss, "articles", protocol.FindArticles{States: []string{state}}).Articles; len(found) != want {
 				t.Errorf("the state %q: %+v", state, found)
