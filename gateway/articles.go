@@ -122,6 +122,7 @@ func (p *articlePage) Direction() string {
 	return "ltr"
 }
 
+// articleLayout limits the search field so that a question in any script fits into the head of a request.
 var articleLayout = template.Must(template.New("articles").Parse(`<!doctype html>
 <html lang="{{.Language}}" dir="{{.Direction}}">
 <meta charset="utf-8">
@@ -147,7 +148,7 @@ button{font:inherit;padding:.5rem 1rem;border:1px solid light-dark(#8a939b,#6c75
 <main>
 <h1 dir="auto">{{.Title}}</h1>
 {{if .Text}}<div class="text" dir="auto">{{.Text}}</div>{{else}}
-<form role="search">{{with .Chosen}}<input type="hidden" name="lang" value="{{.}}">{{end}}<input type="search" name="q" value="{{.Query}}" aria-label="{{.Search}}"><button>{{.Search}}</button></form>
+<form role="search">{{with .Chosen}}<input type="hidden" name="lang" value="{{.}}">{{end}}<input type="search" name="q" maxlength="1500" value="{{.Query}}" aria-label="{{.Search}}"><button>{{.Search}}</button></form>
 {{if .Articles}}<ul class="list">{{range .Articles}}<li><a href="{{$.Inbox}}/{{.ID}}" dir="auto">{{.Title}}</a></li>{{end}}</ul>{{else}}<p>{{.Nothing}}</p>{{end}}{{end}}
 </main>
 </html>

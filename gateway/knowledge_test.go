@@ -74,6 +74,7 @@ func TestThePublicPageRanksAQuestion(t *testing.T) {
 		}
 		for _, c := range []struct{ query, browser, want string }{
 			{"q=Hi,+when+do+I+get+my+refunds%3F", "en", "Refunds, Invoices"},
+			{"q=" + strings.Repeat("When+do+I+get+my+refunds%3F+", 380), "en", "Refunds, Invoices"},
 			{"q=Refunds", "de", "Refunds, Refund (englisch)"},
 			{"q=Refunds&lang=de", "de", "Refund (englisch)"},
 			{"q=zebra", "en", ""},
@@ -86,7 +87,7 @@ func TestThePublicPageRanksAQuestion(t *testing.T) {
 				titles = append(titles, link[1])
 			}
 			if got := strings.Join(titles, ", "); got != c.want {
-				t.Errorf("%s in %s: %q, want %q", c.query, c.browser, got, c.want)
+				t.Errorf("%.60s in %s: %q, want %q", c.query, c.browser, got, c.want)
 			}
 		}
 	})

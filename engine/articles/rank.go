@@ -165,9 +165,9 @@ func (s *scope) alike(t term, inexact bool) iter.Seq2[*entry, uint32] {
 	}
 }
 
-// literal returns by slot whether a document has each term of a query, also as a stop word or as a part of a word.
+// literal returns by slot whether a document has each of the first terms of a query, also as a stop word or as a part of a word.
 func (s *scope) literal(query []term) []bool {
-	query = distinct(query, len(query))
+	query = distinct(query, maxKeywords)
 	slices.SortFunc(query, func(a, b term) int { return len(b.text) - len(a.text) }) // long terms exclude most, and cost least
 	left, size := s.has, s.size
 	for _, t := range query {

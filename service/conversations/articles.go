@@ -22,8 +22,8 @@ import (
 )
 
 const (
-	maxArticleQuery  = 200 // code points
-	maxPublicResults = 100 // of a search on the public page, in all languages together
+	maxArticleQuery  = conversation.MaxText // people paste whole messages
+	maxPublicResults = 100                  // of a search on the public page, in all languages together
 )
 
 // ArticleChanges counts the articles that were saved or deleted at this node.

@@ -146,7 +146,10 @@ func (b *knowledgeBase) ask(ctx context.Context, question, language string) (f f
 		f.widget = append(f.widget, indexOf(one.Article))
 	}
 
-	listed, _ := conversations.PublicArticles(ctx, b, anyInbox, question) // a question that the page refuses finds nothing
+	listed, failed := conversations.PublicArticles(ctx, b, anyInbox, question)
+	if failed != nil {
+		return f, failed
+	}
 	for n, a := range listed {
 		if len(f.page) < pageResults && (n == 0 || readable(a.Language, language)) { // the page shows the best match in any language
 			f.page = append(f.page, indexOf(a))
