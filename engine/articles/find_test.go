@@ -116,6 +116,11 @@ func TestLongArticlesAreSuggested(t *testing.T) {
 	wantFirst(t, s, "How long is the warranty on my phone?", "Warranty")
 	wantFirst(t, s, "My display is cracked", "Warranty")
 	wantFirst(t, s, "I forgot my password", "Changing your password")
+
+	for n := range 20 {
+		do(t, s, event.Agent(sofia), put(&art.Article{Title: fmt.Sprint("Manual ", n), Text: filler.String() + "See the warranty."}))
+	}
+	wantFirst(t, s, "How long is the warranty on my phone?", "Warranty")
 }
 
 func TestOneArticle(t *testing.T) {

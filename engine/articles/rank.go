@@ -38,6 +38,10 @@ const (
 // leastLength is added to the squared length of each question, so that a single common word gives a low score.
 const leastLength = 0.5
 
+// inPassing is the strength below which a document makes a word less common than a short text with the word does. Long texts have most
+// words somewhere, so that otherwise no word of a title would be rare among them.
+const inPassing = fullStrength * 3 / 10
+
 // scores returns by slot how well each document fits a question: 0 if it has nothing of it, and about 0.5 if the question is one rare word
 // of its title. Each keyword adds its best match in the document, times its rarity. The sum is divided by the length of the question as a
 // vector of rarities, so a keyword that no document has counts against all.
@@ -59,9 +63,10 @@ func (s *scope) scores(question []term) []float64 {
 				m.likeness, m.strength = max(m.likeness, likeness), max(m.strength, likeness*uint32(p.strength))
 			}
 		}
-		var having uint64 // a document with a similar word counts in part
+		var having uint64 // a document counts in part if it has a similar word, or mentions the word in passing
 		for _, at := range matched {
-			having += uint64(best[at].likeness * best[at].likeness)
+			part := min(best[at].likeness, best[at].strength/inPassing)
+			having += uint64(part * part)
 		}
 		rarity := s.rarity(float64(having) / (identical * identical))
 		for _, at := range matched {
