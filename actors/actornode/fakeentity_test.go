@@ -3,6 +3,7 @@ package actornode_test
 import (
 	"errors"
 	"fmt"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -54,6 +55,8 @@ type fakeMachine struct {
 	lines []string
 	wake  time.Time
 }
+
+func (m *fakeMachine) Resident() bool { return slices.Contains(m.lines, "resident") }
 
 var errFake = entity.Refuse("fake_no", "the fake entity refuses")
 

@@ -153,6 +153,18 @@ func TestPassivationRace(t *testing.T) {
 	})
 }
 
+func TestResidentEntityStaysInMemory(t *testing.T) {
+	bubble(t, func(o *actornode.Options) { o.Idle = time.Second }, func(r *rig) {
+		r.reply(fakeRef(1), "add resident")
+		r.reply(fakeRef(2), "add other")
+		time.Sleep(time.Minute)
+		synctest.Wait()
+		want(t, "entities in memory", r.metric("parley_entities"), 1)
+		r.reply(fakeRef(1), "add more")
+		want(t, "view", r.view(fakeRef(1)), "resident|more")
+	})
+}
+
 func TestWakesOnTime(t *testing.T) {
 	bubble(t, func(o *actornode.Options) { o.Idle = time.Second }, func(r *rig) {
 		due := map[int]int64{}

@@ -169,10 +169,11 @@ func (e *entityActor) decideQueued() {
 
 // passivate ends the actor if nothing is in flight; otherwise the actor informs its shard that it continues. An entity that
 // cannot be read is also ended, because it would otherwise stay in memory forever. Marks that were not written yet prevent the
-// end, unless the entity cannot be read.
+// end, unless the entity cannot be read. So does a machine that is resident, because it takes long to load.
 func (e *entityActor) passivate() {
-	loose := e.loose && e.phase == open
-	if e.phase != lost && !e.broken && len(e.flights) == 0 && len(e.awaits) == 0 && len(e.queue) == 0 && e.reads == nil && !loose {
+	m, ok := e.machine.(interface{ Resident() bool })
+	stays := e.phase == open && (e.loose || ok && m.Resident())
+	if e.phase != lost && !e.broken && len(e.flights) == 0 && len(e.awaits) == 0 && len(e.queue) == 0 && e.reads == nil && !stays {
 		e.phase = lost
 		e.ctx.Stop(e.ctx.Self())
 		return

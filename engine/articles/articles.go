@@ -148,6 +148,9 @@ func (s *State) at(i id.ID) *article {
 // Wake returns zero: articles have no deadlines.
 func (s *State) Wake() time.Time { return time.Time{} }
 
+// Resident asks the host to keep a knowledge base with articles in memory, because building its index can take seconds.
+func (s *State) Resident() bool { return len(s.all) > 0 }
+
 // Head encodes what is in no other row.
 func (s *State) Head() []byte { return s.EncodeHead(&art.Head{}) }
 
