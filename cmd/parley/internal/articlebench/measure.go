@@ -3,6 +3,7 @@ package articlebench
 import (
 	"context"
 	"encoding/binary"
+	"fmt"
 	"slices"
 	"strconv"
 	"strings"
@@ -29,14 +30,14 @@ const pageResults = 10
 // Measure asks each question as a customer who reads a language, which may be empty: in the widget, of the assistant, and on the article page.
 // The error lists the questions whose article is unknown.
 func Measure(ctx context.Context, s Set, language string, progress func(stage string, done, of int)) (Result, error) {
+	if len(s.Articles) > articles.MaxArticles {
+		return Result{}, fmt.Errorf("there are %d articles, and a centre can have %d", len(s.Articles), articles.MaxArticles)
+	}
 	wanted, err := s.expected(language)
 	if err != nil {
 		return Result{}, err
 	}
 	base := load(s.Articles)
-	if _, err := base.ask(ctx, s.Articles[0].Title, language); err != nil { // the first search makes the index
-		return Result{}, err
-	}
 	r := Result{Name: s.Name, Source: s.Source, Articles: len(s.Articles), Missed: []Miss{}}
 	stage := strings.TrimSpace("asking the questions " + s.Name)
 	var times []time.Duration
