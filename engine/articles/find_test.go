@@ -181,8 +181,8 @@ func TestOtherArticlesChangeNothing(t *testing.T) {
 		for range rapid.IntRange(1, 8).Draw(r, "articles") {
 			a, other := drawArticle(r), drawArticle(r)
 			do(t, plain, event.Agent(sofia), put(a))
-			fate := rapid.SampledFrom([]string{"inbox", "internal", "draft", "removed", "replaced"}).Draw(r, "other")
-			switch fate {
+			kind := rapid.SampledFrom([]string{"inbox", "internal", "draft", "removed", "replaced"}).Draw(r, "other")
+			switch kind {
 			case "inbox":
 				other.Inbox = bank.Bytes()
 			case "internal":
@@ -190,7 +190,7 @@ func TestOtherArticlesChangeNothing(t *testing.T) {
 			case "draft":
 				other.Visibility = art.Visibility_DRAFT
 			}
-			switch i := do(t, crowded, event.Agent(sofia), put(other)).Id; fate {
+			switch i := do(t, crowded, event.Agent(sofia), put(other)).Id; kind {
 			case "removed":
 				do(t, crowded, event.Agent(sofia), remove(i))
 			case "replaced":
