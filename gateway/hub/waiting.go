@@ -24,7 +24,7 @@ type waiting struct {
 	shown      protocol.QueuePush
 	shownAt    time.Time
 	digest     *que.Digest // the newest one
-	settling   *time.Timer // holds the first position back; nil if it was not held
+	settling   *time.Timer // holds the first position or estimate back; nil if neither was held
 	settled    bool        // that timer has fired
 }
 
@@ -48,7 +48,7 @@ const (
 )
 
 // Conversations that begin at almost the same time reach their queue in any order, and a digest is up to 1.5 s old. So in a rush the
-// first position is sent only when the digest has all who came earlier. The first estimate waits as long, because an offer may be on its way.
+// first position is sent only when the digest has all who came earlier. The first estimate waits as long if an offer may be on its way.
 const (
 	rushWithin = 250 * time.Millisecond
 	settleTime = 2 * time.Second
@@ -95,10 +95,10 @@ func (t *topic) showPosition(d *que.Digest, now time.Time) {
 	}
 	show := protocol.QueuePush{Position: pos}
 	show.WaitMS, show.WaitFromMS, show.WaitToMS = estimate(d, pos, now)
-	// The estimate is for customers for whom no agent is free, so an offer brings no new one. Nor is the range alone worth a push.
-	offered := exact && pos > 0 && pos <= len(d.First) && len(d.First[pos-1].R) > 0
-	if offered || pos == p.shown.Position && show.WaitMS == p.shown.WaitMS {
-		show.WaitMS, show.WaitFromMS, show.WaitToMS = p.shown.WaitMS, p.shown.WaitFromMS, p.shown.WaitToMS
+	if show.WaitMS > 0 && p.shown.WaitMS == 0 && t.agentMayBeFree(d, pos, now) {
+		show = protocol.QueuePush{Position: pos}
+	} else if pos == p.shown.Position && show.WaitMS == p.shown.WaitMS { // the range alone is not worth a push
+		show.WaitFromMS, show.WaitToMS = p.shown.WaitFromMS, p.shown.WaitToMS
 	}
 	if d.Unstaffed {
 		show = protocol.QueuePush{Unstaffed: true}
@@ -112,7 +112,7 @@ func (t *topic) showPosition(d *que.Digest, now time.Time) {
 	if (show.Unstaffed || show.Closed) && t.feed.hub.queueStates.overflowsSoon(d, now) {
 		show = protocol.QueuePush{} // an agent of another queue is being looked for
 	}
-	if show.Position > 0 && p.shown.Position == 0 && (!exact || show.WaitMS > 0 || inRush(d, t.feed.ref.ID, p.rank)) && t.holdPosition(now) {
+	if show.Position > 0 && p.shown.Position == 0 && (!exact || inRush(d, t.feed.ref.ID, p.rank)) && t.awaitSettling(now) {
 		return
 	}
 	moved := p.shown // with the new place and nothing else
@@ -125,8 +125,18 @@ func (t *topic) showPosition(d *que.Digest, now time.Time) {
 	t.showAll(show)
 }
 
-// holdPosition reports whether the wait has begun too recently for a position, and then has it sent later. The lock must be held.
-func (t *topic) holdPosition(now time.Time) bool {
+// agentMayBeFree reports whether the conversation at a position is offered, or is new and the next to be offered. The estimate does not
+// apply to it then. The lock must be held.
+func (t *topic) agentMayBeFree(d *que.Digest, pos int, now time.Time) bool {
+	if pos > len(d.First) {
+		return false
+	}
+	offered := func(pos int) bool { return len(d.First[pos-1].R) > 0 }
+	return offered(pos) || (pos == 1 || offered(pos-1)) && t.awaitSettling(now)
+}
+
+// awaitSettling reports whether the wait is younger than settleTime, and then calls showPosition when it is that old. The lock must be held.
+func (t *topic) awaitSettling(now time.Time) bool {
 	p := &t.mu.waiting
 	left := settleTime - now.Sub(time.UnixMilli(p.rank.GetSinceMs()))
 	if left <= 0 || p.settled {
