@@ -20,7 +20,8 @@ type centreDay struct {
 	agents, concurrency int
 	peak                float64 // load at noon, if all agents were at work
 	patience            time.Duration
-	chats               int // at least so many are expected
+	chats               int  // at least so many are expected
+	everyday            bool // the others run only in CI and the proofs
 
 	queues    []queueShare // that share all agents; nil = one queue
 	logNormal bool         // handle times are log-normal and end with 90 s of after-call work; otherwise they are exponential
@@ -87,14 +88,14 @@ func (c centreDay) scenario(seed uint64, chats int) simulation.Scenario {
 	return sc
 }
 
-// The method was developed on another model, with other centres and seeds.
+// The method was developed on another model, with other centres and seeds. The seeds are fixed, so each level always has the same result.
 func TestMostWaitsAreInTheEstimatedRange(t *testing.T) {
 	testlevel.Slow(t)
 	const minute = time.Minute
 	for i, c := range []centreDay{
 		{name: "six queues", agents: 10, concurrency: 1, peak: 0.9, patience: 8 * minute, chats: 40_000, logNormal: true,
 			queues: []queueShare{{0.6, 50}, {0.15, 50}, {0.1, 50}, {0.07, 50}, {0.05, 50}, {0.03, 50}}},
-		{name: "six queues with priorities", agents: 6, concurrency: 1, peak: 0.9, patience: 8 * minute, chats: 25_000, logNormal: true,
+		{name: "six queues with priorities", agents: 6, concurrency: 1, peak: 0.9, patience: 8 * minute, chats: 25_000, logNormal: true, everyday: true,
 			queues: []queueShare{{0.5, 50}, {0.2, 90}, {0.12, 10}, {0.08, 50}, {0.06, 90}, {0.04, 10}}},
 		{name: "small", agents: 5, concurrency: 1, peak: 0.9, patience: 10 * minute},
 		{name: "impatient customers", agents: 20, concurrency: 1, peak: 1, patience: 2 * minute},
@@ -111,6 +112,8 @@ func TestMostWaitsAreInTheEstimatedRange(t *testing.T) {
 		t.Run(c.name, func(t *testing.T) {
 			if c.agents > 100 {
 				testlevel.Proof(t)
+			} else if !c.everyday {
+				testlevel.CI(t)
 			}
 			sc := c.scenario(uint64(i), max(c.chats, 8000)*testlevel.Size(1, 4))
 			byQueue := map[id.ID][]simulation.Estimate{}
