@@ -15,6 +15,7 @@ const (
 	intervalsOfDay = int(24 * time.Hour / Interval)
 	tail           = 0.1  // share of the counts below a range, and of those above it
 	shortSpread    = 0.09 // least spread of a history of less than a week, which cannot show how weekdays differ
+	manyArrivals   = 100  // in an interval; from here on their distribution is nearly a gamma distribution
 	noise          = 1.5  // variance of the counts within a day, as a multiple of that of Poisson arrivals
 )
 
@@ -74,6 +75,11 @@ func (f *Forecast) Range(expected float64) (low, high int) {
 		return 0, 0
 	}
 	spread := max(f.spread, 1e-6)
+	if expected >= manyArrivals { // the sum below takes a step for each count, so the Wilson-Hilferty approximation replaces it
+		v, z := (spread+1/expected)/9, math.Sqrt2*math.Erfinv(1-2*tail)
+		bound := func(z float64) float64 { return expected * math.Pow(1-v+z*math.Sqrt(v), 3) }
+		return int(math.Ceil(bound(-z))), int(bound(z))
+	}
 	logP, below := -math.Log1p(spread*expected)/spread, 0.0
 	for n := 0; ; n++ {
 		p := math.Exp(logP)

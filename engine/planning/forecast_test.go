@@ -85,6 +85,21 @@ func TestBacktestUsesOnlyTheDaysBeforeEachWeek(t *testing.T) {
 	}
 }
 
+// Large counts have an approximate range, which must continue the exact one.
+func TestRangeHasNoJump(t *testing.T) {
+	for _, variation := range []float64{0, 0.25, 0.6} {
+		f := planning.NewForecast(generated(rand.New(rand.NewPCG(47, 0)), 4, 30, variation))
+		lastLow, lastHigh := f.Range(1)
+		for expected := 1.25; expected < 200; expected += 0.25 {
+			low, high := f.Range(expected)
+			if max(low-lastLow, lastLow-low, high-lastHigh, lastHigh-high) > 1 {
+				t.Errorf("variation %v, %v chats: %d to %d after %d to %d", variation, expected, low, high, lastLow, lastHigh)
+			}
+			lastLow, lastHigh = low, high
+		}
+	}
+}
+
 // generated returns weeks of Poisson arrivals from 7:00 to 22:00. The level of each day varies by a share, and that of each half hour by a
 // third of it. Weekends are quieter and have their peak later.
 func generated(r *rand.Rand, weeks int, peak, variation float64) (past []planning.Count) {
