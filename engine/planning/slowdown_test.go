@@ -1,8 +1,10 @@
 package planning_test
 
 import (
+	"iter"
 	"math"
 	"math/rand/v2"
+	"slices"
 	"testing"
 	"time"
 
@@ -37,33 +39,72 @@ func TestReplayPredictsTheSlowdownAtAnotherLimit(t *testing.T) {
 	}
 }
 
+// evenTeam returns the service level of a team whose chats are always spread evenly, as the formula assumes. It has no wrap-up.
+func evenTeam(s planning.Staffing, agents int, arrivals iter.Seq[simulation.Arrival]) float64 {
+	speeds := []float64{1} // of each chat, by the number of chats
+	for n := 1; n <= agents*s.Concurrency; n++ {
+		work := func(chats int) float64 { return float64(chats) / (1 + s.Slowdown*float64(max(0, chats-1))) }
+		speeds = append(speeds, (float64(n%agents)*work(n/agents+1)+float64(agents-n%agents)*work(n/agents))/float64(n))
+	}
+	var now, done, chats, inTime float64 // done is the work on a chat that has been there from the beginning
+	var ends []float64                   // the values of done at which the chats end, sorted
+	for a := range arrivals {
+		at := a.At.Seconds()
+		for len(ends) > 0 {
+			end := now + (ends[0]-done)/speeds[len(ends)]
+			if end > at && len(ends) < agents*s.Concurrency {
+				break
+			}
+			now, done, ends = end, ends[0], ends[1:]
+		}
+		if now < at {
+			now, done = at, done+(at-now)*speeds[len(ends)]
+		}
+		if chats++; now-at <= s.Within.Seconds() {
+			inTime++
+		}
+		n, _ := slices.BinarySearch(ends, done+a.Handle.Seconds())
+		ends = slices.Insert(ends, n, done+a.Handle.Seconds())
+	}
+	return inTime / chats
+}
+
 // The formula assumes that chats are spread evenly, and that wrap-ups vary as handle times do. The simulation assumes neither. It runs the
-// highest rate for which the formula asks for a team, at which the service level should be the target. The teams are small,
-// because the service level of a large one varies by several points even between runs of 100,000 chats.
+// highest rate for which the formula asks for a team, at which the service level should be the target.
+//
+// The service level of a large team varies by several points between samples that the simulation can afford. evenTeam is fast enough for a
+// far larger sample, so it shows how lucky the simulated customers were, and the result is corrected by that (a control variate).
 func TestStaffingAgreesWithTheSimulation(t *testing.T) {
 	testlevel.CI(t)
 	for _, test := range []struct {
 		agents   int
 		staffing planning.Staffing
 	}{
-		{5, planning.Staffing{Concurrency: 3, Slowdown: planning.UsualSlowdown}},
+		{30, planning.Staffing{Concurrency: 3, Slowdown: planning.UsualSlowdown}},
 		{3, planning.Staffing{Concurrency: 4, Slowdown: 0.3, WrapUp: 2 * time.Minute}},
+		{5, planning.Staffing{Concurrency: 3, Slowdown: planning.UsualSlowdown}},
 		{6, planning.Staffing{Concurrency: 1, WrapUp: time.Minute}},
 		{2, planning.Staffing{Concurrency: 10, Slowdown: planning.UsualSlowdown}},
-	}[:testlevel.Size(2, 4)] {
-		s := test.staffing
+	}[:testlevel.Size(3, 5)] {
+		s, perHour := test.staffing, 1.0
 		s.Handle, s.Within, s.Target = 6*time.Minute, 20*time.Second, 0.8
-		traffic := simulation.Traffic{PerHour: 1, Handle: s.Handle, Exp: rand.New(rand.NewPCG(1, 0)).ExpFloat64}
-		for s.Agents(traffic.PerHour*1.001) <= test.agents {
-			traffic.PerHour *= 1.001
+		for s.Agents(perHour*1.0001) <= test.agents {
+			perHour *= 1.0001
 		}
-		sc := simulation.Uniform(1, test.agents, s.Concurrency)
+		first := func(chats int) iter.Seq[simulation.Arrival] {
+			traffic := simulation.Traffic{PerHour: perHour, Handle: s.Handle, Exp: rand.New(rand.NewPCG(1, 0)).ExpFloat64}
+			return traffic.Poisson(simulation.ID(1), time.Duration(float64(chats)/perHour*float64(time.Hour)))
+		}
+		sc, chats := simulation.Uniform(1, test.agents, s.Concurrency), testlevel.Size(20_000, 100_000)
 		sc.Config.Queue(simulation.ID(1)).WrapUpMs = s.WrapUp.Milliseconds()
-		sc.Arrivals = traffic.Poisson(simulation.ID(1), time.Duration(float64(testlevel.Size(20_000, 100_000))/traffic.PerHour*float64(time.Hour)))
-		sc.Slowdown, sc.Threshold = s.Slowdown, s.Within
+		sc.Arrivals, sc.Slowdown, sc.Threshold = first(chats), s.Slowdown, s.Within
 		r, err := simulation.Run(sc)
-		t.Logf("%+v: service level %.3f at %.1f chats an hour", test, r.ServiceLevel, traffic.PerHour)
-		if err != nil || math.Abs(r.ServiceLevel-s.Target) > 0.04 {
+		luck, tolerance := 0.0, 0.04
+		if s.WrapUp == 0 {
+			luck, tolerance = evenTeam(s, test.agents, first(chats))-evenTeam(s, test.agents, first(5_000_000)), 0.015
+		}
+		t.Logf("%+v: service level %.3f at %.1f chats an hour; %.3f before the correction", test, r.ServiceLevel-luck, perHour, r.ServiceLevel)
+		if err != nil || math.Abs(r.ServiceLevel-luck-s.Target) > tolerance {
 			t.Errorf("the difference is too large, or: %v", err)
 		}
 	}
