@@ -22,7 +22,7 @@ type StaffingOK struct {
 	HistoryUntil    int64              `json:"history_until" doc:"end of the last one; long ago if the queue has not been in use since, as after an import"`
 	HandleMS        int64              `json:"handle_ms" doc:"mean time that agents spend on a chat; 0 if the queue has only tickets, which the history and the backtest then describe"`
 	Concurrency     int                `json:"concurrency" doc:"chats that an agent holds at once: the median of the members' limits"`
-	PastConcurrency float64            `json:"past_concurrency,omitempty" doc:"with slowdown: mean number of chats that the agent of a chat held at once"`
+	PastConcurrency float64            `json:"past_concurrency,omitempty" doc:"mean number of chats that the agent of a chat held at once; left out if it is unknown"`
 	LeftOut         []LeftOutDay       `json:"left_out,omitempty" doc:"past days on which the forecast is not based, oldest first"`
 	Change          *VolumeChange      `json:"change,omitempty" doc:"a lasting rise or fall, to which the days before it were scaled"`
 	Backtest        *Backtest          `json:"backtest,omitempty" doc:"left out: the history has less than two weeks, so the forecast is rough"`

@@ -119,9 +119,7 @@ func (p *staffingPlan) team(ctx context.Context, chats *planning.Forecast) (*pla
 	}
 	team := &planning.Staffing{Concurrency: p.ok.Concurrency, Handle: handle, WrapUp: time.Duration(p.settings.WrapUpMs) * time.Millisecond,
 		Within: time.Duration(p.ok.WithinMS) * time.Millisecond, Target: p.ok.ServiceLevel, Slowdown: p.asked.Slowdown, MaxOccupancy: p.asked.MaxOccupancy}
-	if team.Slowdown > 0 {
-		team.PastConcurrency, err = p.pastConcurrency(ctx, chats.Until)
-	}
+	team.PastConcurrency, err = p.pastConcurrency(ctx, chats.Until)
 	p.ok.HandleMS, p.ok.PastConcurrency = handle.Milliseconds(), hundredths(team.PastConcurrency)
 	return team, err
 }

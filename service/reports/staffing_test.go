@@ -138,6 +138,18 @@ func TestStaffingLeavesOutHolidaysAndUnusualDays(t *testing.T) {
 	})
 }
 
+// 10:00 in the centre's zone is 23:00 of the day before in that of the queue.
+func TestStaffingLeavesOutAHolidayInTheZoneOfItsQueue(t *testing.T) {
+	runPlanner(t, func(t *testing.T, p *planner) {
+		p.putQueue(&centre.Queue{Id: gatewaytest.Queue.Bytes(), Name: "Support", Limit: 1, Hours: &centre.BusinessHours{Zone: "Pacific/Pago_Pago",
+			Holidays: []*centre.Holiday{{Date: "1999-12-29", Open: []*centre.Span{{From: 22 * 60, To: 24*60 - 1}}}}}})
+		for i, chats := range []int{40, 25, 40} {
+			p.answered(i+1, chats)
+		}
+		p.expect(p.staffing(gatewaytest.Queue, protocol.Staffing{}), 40, 17)
+	})
+}
+
 func TestStaffingOfAnImportThatEndedTwoWeeksAgo(t *testing.T) {
 	runPlanner(t, func(t *testing.T, p *planner) {
 		for day := range 14 {
@@ -202,7 +214,7 @@ func TestStaffingSlowsAgentsOnlyWhereTheLimitDiffersFromThePast(t *testing.T) {
 		p.add("ticket", 1, 3, inSupport, withAna)
 		ask := protocol.Staffing{ExtraVolume: 9, Slowdown: 0.13}
 		one := p.staffing(gatewaytest.Queue, ask)
-		if without := p.staffing(gatewaytest.Queue, protocol.Staffing{ExtraVolume: 9}); one.PastConcurrency != 4 || one.Intervals[20].Agents > without.Intervals[20].Agents*4/5 {
+		if without := p.staffing(gatewaytest.Queue, protocol.Staffing{ExtraVolume: 9}); one.PastConcurrency != 4 || without.PastConcurrency != 4 || one.Intervals[20].Agents > without.Intervals[20].Agents*4/5 {
 			t.Errorf("one chat at a time after %v: %+v, and %+v without a slowdown", one.PastConcurrency, one.Intervals[20], without.Intervals[20])
 		}
 		p.putQueue(&centre.Queue{Id: gatewaytest.Queue.Bytes(), Name: "Support", Limit: 4})

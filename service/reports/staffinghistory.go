@@ -3,6 +3,7 @@ package reports
 import (
 	"cmp"
 	"context"
+	"iter"
 	"maps"
 	"slices"
 	"time"
@@ -12,6 +13,7 @@ import (
 	"parley/engine/planning"
 	"parley/engine/report"
 	"parley/index"
+	"parley/internal/zone"
 	"parley/service"
 )
 
@@ -19,7 +21,7 @@ const (
 	// historyDays is how far back staffing reads: the weeks of the forecast, those of its backtest, and as many for the age of an import.
 	historyDays      = 3 * 7 * planning.ForecastWeeks
 	intervalsInQuery = report.MaxRows / 5 // each has a row for each style
-	sampledAgents    = 8                  // whose chats show the past concurrency
+	sampledAgents    = 8                  // about so many show the past concurrency
 	sampledChats     = 5000               // of one agent in a week
 	ticketKey        = "ticket"           // of a row by style
 )
@@ -85,7 +87,8 @@ func (h *queueHistory) demand(ctx context.Context) (chats, tickets []planning.Co
 	for _, holiday := range h.settings.GetHours().GetHolidays() {
 		holidays[holiday.Date] = true
 	}
-	onHoliday := func(c planning.Count) bool { return holidays[c.From.Format(time.DateOnly)] }
+	queueZone := zone.OrUTC(cmp.Or(h.settings.GetHours().GetZone(), h.now.Location().String()))
+	onHoliday := func(c planning.Count) bool { return holidays[c.From.In(queueZone).Format(time.DateOnly)] }
 	chats = slices.DeleteFunc(withoutPresent(chats), func(c planning.Count) bool { return onHoliday(c) || !h.isOpen(c.From) })
 	return chats, slices.DeleteFunc(withoutPresent(tickets), onHoliday), nil
 }
@@ -122,7 +125,7 @@ func (h *queueHistory) handleTime(ctx context.Context, since time.Time) (time.Du
 }
 
 // pastConcurrency returns the mean number of chats that the agent of a chat held in the week before a time, or 0 if nobody held one. It
-// overlays the chats of the queue's busiest agents, in all queues that the caller sees. Their states would be cheaper to read, but an import has none.
+// overlays the chats of a sample of the queue's agents, in all queues that the caller sees. Their states would be cheaper to read, but an import has none.
 func (h *queueHistory) pastConcurrency(ctx context.Context, until time.Time) (float64, error) {
 	handling := func(q *report.Query) (*report.Answer, bool) {
 		q.Metric, q.Viewer, q.Bounds = "handling", h.Caller.ID.Bytes(), []int64{until.AddDate(0, 0, -7).UnixMilli(), until.UnixMilli()}
@@ -132,10 +135,9 @@ func (h *queueHistory) pastConcurrency(ctx context.Context, until time.Time) (fl
 	if partial && len(agents.Rows) <= report.MaxRows { // a part of very many agents is enough for a sample
 		return 0, errPartial()
 	}
-	slices.SortStableFunc(agents.Rows, func(a, b *report.Row) int { return cmp.Compare(b.Count, a.Count) })
-	var chatTime, weighted float64
-	for _, r := range agents.Rows[:min(len(agents.Rows), sampledAgents)] {
-		agent, _ := id.Parse(id.Agent, r.Key)
+	var mean float64
+	for key, share := range sampleAgents(agents.Rows) {
+		agent, _ := id.Parse(id.Agent, key)
 		all, partial := handling(&report.Query{Agent: agent.Bytes(), Conversations: sampledChats})
 		tickets, partialToo := handling(&report.Query{Agent: agent.Bytes(), Conversations: sampledChats, By: report.By_STYLE, Key: new(ticketKey)})
 		if partial || partialToo {
@@ -150,11 +152,34 @@ func (h *queueHistory) pastConcurrency(ctx context.Context, until time.Time) (fl
 			steps[c.At-c.Value]--
 			steps[c.At]++
 		}
-		held, last := 0.0, int64(0)
+		var chatTime, weighted, held float64
+		var last int64
 		for _, at := range slices.Sorted(maps.Keys(steps)) {
 			spent := max(held, 0) * float64(at-last)
 			chatTime, weighted, held, last = chatTime+spent, weighted+spent*held, held+steps[at], at
 		}
+		mean += share * max(1, weighted/max(chatTime, 1))
 	}
-	return weighted / max(chatTime, 1), nil
+	return mean, nil
+}
+
+// sampleAgents yields the keys of a few rows of handling times, each with the share of all that time for which it stands. The busiest
+// agents alone would overstate the concurrency.
+func sampleAgents(rows []*report.Row) iter.Seq2[string, float64] {
+	slices.SortStableFunc(rows, func(a, b *report.Row) int { return cmp.Compare(b.Sum, a.Sum) })
+	var total int64
+	for _, r := range rows {
+		total += r.Sum
+	}
+	return func(yield func(string, float64) bool) {
+		first, sum := 0, int64(0) // of a group of similar agents
+		for n, r := range rows {
+			if sum += r.Sum; sum > 0 && (sum*sampledAgents >= total || n == len(rows)-1) {
+				if !yield(rows[(first+n)/2].Key, float64(sum)/float64(total)) {
+					return
+				}
+				first, sum = n+1, 0
+			}
+		}
+	}
 }

@@ -13131,7 +13131,7 @@ export interface components {
             left_out?: components["schemas"]["LeftOutDay"][];
             /**
              * Format: double
-             * @description with slowdown: mean number of chats that the agent of a chat held at once
+             * @description mean number of chats that the agent of a chat held at once; left out if it is unknown
              */
             past_concurrency?: number;
             /** Format: double */
