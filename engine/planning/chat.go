@@ -53,7 +53,8 @@ type Chat struct {
 }
 
 // Record reads a chat from its events, for a period that ends at until. It returns nil for a ticket, and for a conversation whose first
-// queue the viewer does not see, that an agent began, or that has ended with a bot. The texts of a chat that the viewer may not read any more are left out.
+// queue the viewer does not see, that an agent began, that has ended with a bot, or that was imported without a wait.
+// The texts of a chat that the viewer may not read any more are left out.
 func Record(events []event.Event, sees func(queue id.ID) bool, until, now time.Time) *Chat {
 	r := recorder{Chat: &Chat{}, paused: true}
 	readable := true
@@ -80,7 +81,7 @@ func Record(events []event.Event, sees func(queue id.ID) bool, until, now time.T
 		readable = readable && body.GetDeleted() == nil
 		r.record(e, body)
 	}
-	if r.queue.IsZero() && !r.assigned && !r.withBot && r.actual.end == automatic {
+	if r.queue.IsZero() && !r.assigned && !r.withBot && !r.imported && r.actual.end == automatic { // a rule has ended it at its start
 		r.queue = r.startedIn
 	}
 	if r.queue.IsZero() || !sees(r.queue) {

@@ -32,8 +32,8 @@ type pastHold struct {
 // EstimateAgents infers the limits, queues and states of the agents of imported chats, because an import has none of them. The period
 // must be prepared, and States must have been read. Replays take what differs from the saved configuration for a deliberate change.
 //
-// It returns the after-chat work that the period shows, for use in a later period.
-func (p *Period) EstimateAgents(saved *centre.Config) (seen AfterWork) {
+// It returns the after-chat work that the period shows, for use in a later period. It calls yield before each agent, and ends with its error.
+func (p *Period) EstimateAgents(saved *centre.Config, yield func() error) (seen AfterWork, _ error) {
 	p.saved, p.pastAgents = saved, map[id.ID]*pastAgent{}
 	held, volume, total := map[id.ID][]pastHold{}, map[id.ID]int{}, 0
 	for _, c := range p.Chats {
@@ -56,6 +56,9 @@ func (p *Period) EstimateAgents(saved *centre.Config) (seen AfterWork) {
 	}
 	waits := newBacklog(p.Chats, p.Until)
 	for agent, holds := range held {
+		if err := yield(); err != nil {
+			return nil, err
+		}
 		slices.SortStableFunc(holds, func(a, b pastHold) int { return cmp.Compare(a.offered, b.offered) })
 		a := &pastAgent{account: agent, limit: estimateLimit(holds), queues: estimateQueues(holds, saved.Agent(agent), volume, total)}
 		// One who has also worked in parley keeps the recorded states and the saved settings for that work, and is a second agent for the import.
@@ -70,7 +73,7 @@ func (p *Period) EstimateAgents(saved *centre.Config) (seen AfterWork) {
 		seen = append(seen, p.AfterWork.estimate(gaps)...)
 	}
 	slices.Sort(seen)
-	return seen
+	return seen, nil
 }
 
 // estimateQueues returns the queues that an agent has served. volume has the holds of all agents by queue, and total is their sum.
@@ -174,7 +177,7 @@ func (a *pastAgent) members(saved, c *centre.Config) (members []*centre.Member) 
 
 // limitIn returns the past limit of the agent, unless c changes the agent's limit, or raises that of a queue above the past one.
 func (a *pastAgent) limitIn(saved, c *centre.Config, members []*centre.Member) int {
-	if c.Limit(a.account) != saved.Limit(a.account) {
+	if c.Limit(a.account) != saved.Limit(a.account) || c.Agent(a.account).GetLimit() != saved.Agent(a.account).GetLimit() {
 		return c.Limit(a.account)
 	}
 	limit := a.limit

@@ -1,6 +1,8 @@
 package planning_test
 
 import (
+	"context"
+	"errors"
 	"flag"
 	"fmt"
 	"math"
@@ -20,6 +22,7 @@ import (
 	"parley/internal/testlevel"
 )
 
+// A few days of one queue are a small sample, so about every second seed misses a bound of agrees somewhere. The manual has the spread.
 var (
 	importSeed = flag.Uint64("import-seed", 101, "of the generated call logs")
 	unfitted   = flag.Bool("import-unfitted", false, "replay the call logs without the after-call work of other days")
@@ -73,14 +76,23 @@ func prepared(log []callcentretest.Call, days int) *planning.Period {
 	return p
 }
 
+func estimateAgents(t testing.TB, p *planning.Period, saved *centre.Config) planning.AfterWork {
+	t.Helper()
+	seen, err := p.EstimateAgents(saved, func() error { return nil })
+	if err != nil {
+		t.Fatal(err)
+	}
+	return seen
+}
+
 // importedPeriod returns some days of a centre, with the after-call work of as many other days.
 func importedPeriod(t testing.TB, g callcentretest.Centre, days int, saved *centre.Config) *planning.Period {
 	t.Helper()
 	p := prepared(g.Run(days, *importSeed), days)
 	if !*unfitted {
-		p.AfterWork = prepared(g.Run(min(days, 7), ^*importSeed), days).EstimateAgents(saved)
+		p.AfterWork = estimateAgents(t, prepared(g.Run(min(days, 7), ^*importSeed), days), saved)
 	}
-	p.EstimateAgents(saved)
+	estimateAgents(t, p, saved)
 	return p
 }
 
@@ -188,7 +200,7 @@ func TestASlowdownKeepsAnImportedHistory(t *testing.T) {
 	log, c, until := g.Run(3, *importSeed), configOf(g), midnight.AddDate(0, 0, 3)
 	p := &planning.Period{Since: midnight, Until: until, Chats: importedChats(log, until), States: map[id.ID][]*audit.State{}, Slowdown: planning.UsualSlowdown}
 	p.Prepare(rand.New(rand.NewPCG(1, 0)))
-	p.EstimateAgents(c)
+	estimateAgents(t, p, c)
 	agrees(t, "all", replay(t, p, c).Total, callcentretest.Measure(log, -1))
 }
 
@@ -219,7 +231,7 @@ func TestImportedAgentsDoNotDependOnTheirAccounts(t *testing.T) {
 func TestOnlyAChangeReplacesAnImportedLimit(t *testing.T) {
 	g := callcentretest.Centre{Queues: []callcentretest.Queue{{}}, Agents: callcentretest.Team(1, 0, 0, 1, 0)}
 	p := prepared([]callcentretest.Call{{Arrived: 3600, Answered: 3600, Ended: 3660}, {Arrived: 3600, Answered: 3660, Ended: 3720}}, 1)
-	p.EstimateAgents(configOf(g))
+	estimateAgents(t, p, configOf(g))
 	for _, test := range []struct {
 		name   string
 		change func(*centre.Config)
@@ -229,6 +241,8 @@ func TestOnlyAChangeReplacesAnImportedLimit(t *testing.T) {
 		{"of the centre", func(c *centre.Config) { c.Settings.Limit = 3 }, 0},
 		{"of the agent", func(c *centre.Config) { c.Agents[simulation.ID(1)].Limit = 2 }, 0},
 		{"of the queue", func(c *centre.Config) { c.Queues[simulation.ID(1)].Limit = 2 }, 0},
+		{"the default, set for the agent", func(c *centre.Config) { c.Agents[simulation.ID(1)].Limit = 4 }, 0},
+		{"the default, set for the queue", func(c *centre.Config) { c.Queues[simulation.ID(1)].Limit = 4 }, 0},
 		{"one in the queue", func(c *centre.Config) { c.Queues[simulation.ID(1)].Limit = 1 }, time.Minute},
 	} {
 		c := configOf(g)
@@ -253,10 +267,31 @@ func TestAPeriodMixesImportedAndLiveChats(t *testing.T) {
 	live := history(t, c, 4, func(q id.ID) bool { return q == sales })
 	p := &planning.Period{Since: midnight.AddDate(0, 0, -1), Until: live.Until, States: live.States, Chats: append(importedChats(log, live.Until), live.Chats...)}
 	p.Prepare(rand.New(rand.NewPCG(1, 0)))
-	p.EstimateAgents(c)
+	estimateAgents(t, p, c)
 	got, want := replay(t, p, c), replay(t, live, c).Queues[sales]
 	agrees(t, "imported", got.Queues[support], callcentretest.Measure(log, -1))
 	agrees(t, "live", got.Queues[sales], callcentretest.Figures{MeanWait: want.MeanWait().Seconds(), ServiceLevel: want.ServiceLevel()})
+}
+
+// An import may have only the messages of a chat. That is no chat which a rule has ended.
+func TestAnImportedChatWithoutAWaitIsNotReplayed(t *testing.T) {
+	var events []event.Event
+	for n, body := range []*conv.Event{
+		{Body: &conv.Event_Started{Started: &conv.Started{Inbox: simulation.ID(1).Bytes(), Queue: simulation.ID(1).Bytes()}}},
+		{Body: &conv.Event_Closed{Closed: &conv.Closed{Reason: conv.CloseReason_BY_AGENT}}},
+	} {
+		events = append(events, event.Event{Seq: uint64(n + 1), At: midnight.Add(time.Duration(n) * time.Minute), By: event.System, Body: body, Imported: &event.Imported{}})
+	}
+	if until := midnight.Add(time.Hour); planning.Record(events, all, until, until) != nil {
+		t.Error("it is replayed")
+	}
+}
+
+func TestEstimateAgentsCanBeStopped(t *testing.T) {
+	g := callcentretest.Quiet()
+	if _, err := prepared(g.Run(1, *importSeed), 1).EstimateAgents(configOf(g), func() error { return context.Canceled }); !errors.Is(err, context.Canceled) {
+		t.Errorf("got %v", err)
+	}
 }
 
 // BenchmarkEstimateAgents infers 5,000 agents in 200 queues from as many chats as what_if accepts.
@@ -271,6 +306,6 @@ func BenchmarkEstimateAgents(b *testing.B) {
 		b.StopTimer()
 		p := prepared(log, 1)
 		b.StartTimer()
-		p.EstimateAgents(c)
+		estimateAgents(b, p, c)
 	}
 }

@@ -90,10 +90,12 @@ func (s span) join(other span) span {
 // estimateLimit returns how many chats an agent held at once. It ignores one chat in fifty, and overlaps of a second, which come from
 // rounded times. The holds are in order of their beginning.
 func estimateLimit(holds []pastHold) int {
-	var ends []int64
+	var ends []int64 // sorted
 	var counts []int
 	for _, h := range holds {
-		ends = append(slices.DeleteFunc(ends, func(end int64) bool { return end <= h.from+1000 }), h.to)
+		ended, _ := slices.BinarySearch(ends, h.from+1000+1)
+		n, _ := slices.BinarySearch(ends[ended:], h.to)
+		ends = slices.Insert(ends[ended:], n, h.to)
 		counts = append(counts, len(ends))
 	}
 	slices.Sort(counts)
@@ -124,8 +126,9 @@ func (a *pastAgent) gaps(holds []pastHold, waits backlog) (gaps []gap) {
 		}
 		g.away = g.away.join(span{idle + shiftMargin, h.offered - shiftMargin})
 		gaps = append(gaps, g)
-		assigned, idle, slots[0] = h.offered, max(idle, h.to), h
-		slices.SortStableFunc(slots, func(a, b pastHold) int { return cmp.Compare(a.to, b.to) })
+		assigned, idle = h.offered, max(idle, h.to)
+		n, _ := slices.BinarySearchFunc(slots[1:], h.to, func(s pastHold, end int64) int { return cmp.Compare(s.to, end) })
+		slots = slices.Insert(slots[1:], n, h)
 	}
 	return gaps
 }

@@ -117,9 +117,14 @@ func TestWhatIfSaysWhyItsReplayDiffers(t *testing.T) {
 	})
 }
 
-func TestWhatIfDoesNotBlameANewNameForChatsThatWerePicked(t *testing.T) {
+func TestWhatIfDoesNotBlameOtherChangesForChatsThatWerePicked(t *testing.T) {
 	RunDemo(t, func(t *testing.T, h *Centre) {
-		since := time.Now().UnixMilli()
+		since, jonas := time.Now().UnixMilli(), demo.People[1].ID
+		putMember := func(agent id.ID, queue string, gone bool) {
+			Do[protocol.VersionOK](h.Agent(3), "put_member", protocol.PutMember{Queue: h.QueueNamed(queue).ID, Agent: id.Format(id.Agent, agent), Gone: gone})
+		}
+		putMember(jonas, "Sales", true)
+		putMember(demo.People[2].ID, "Sales", false)
 		h.ChangeQueue("Sales", func(q *protocol.Queue) { q.PullOnly = new(true) })
 		marta := h.Agent(0)
 		Do[protocol.Empty](marta, "presence", protocol.SetPresence{State: "accepting"})
@@ -127,11 +132,18 @@ func TestWhatIfDoesNotBlameANewNameForChatsThatWerePicked(t *testing.T) {
 		h.Pass(40 * time.Second)
 		Do[map[string]any](marta, "pick", protocol.OfConv{Conv: conv})
 		h.ChangeQueue("Sales", func(q *protocol.Queue) { q.Name = "Orders" })
-		h.Pass(2 * time.Second)
-		got := Do[protocol.WhatIfOK](h.Agent(3), "what_if", protocol.WhatIf{Since: since, Until: since + 3600_000}).Total
-		if !slices.Equal(got.Reasons, []string{"assigned_by_hand", "few_chats"}) {
-			t.Errorf("%+v", got)
+		expect := func(want ...string) {
+			t.Helper()
+			h.Pass(2 * time.Second)
+			ask := protocol.WhatIf{Since: since, Until: since + 3600_000, Queues: []string{h.QueueNamed("Orders").ID}}
+			if got := Do[protocol.WhatIfOK](h.Agent(3), "what_if", ask).Total; !slices.Equal(got.Reasons, want) {
+				t.Errorf("want %v, got %+v", want, got)
+			}
 		}
+		putMember(jonas, "Support", true)
+		expect("assigned_by_hand", "hidden_queues", "few_chats")
+		putMember(demo.People[2].ID, "Orders", true)
+		expect("settings_changed", "assigned_by_hand", "hidden_queues", "few_chats")
 	})
 }
 

@@ -163,10 +163,15 @@ func (r *replay) estimateAgents(ctx context.Context) (*protocol.ImportEstimate, 
 	if err != nil {
 		return nil, err
 	}
+	yield := func() error { return cpushare.Yield(ctx) }
 	if prepare(earlier) {
-		r.AfterWork = earlier.EstimateAgents(r.present)
+		if r.AfterWork, err = earlier.EstimateAgents(r.present, yield); err != nil {
+			return nil, err
+		}
 	}
-	r.EstimateAgents(r.present)
+	if _, err := r.EstimateAgents(r.present, yield); err != nil {
+		return nil, err
+	}
 	var estimate protocol.ImportEstimate
 	if estimate.MinLimit, estimate.MaxLimit = r.PastLimits(); estimate.MaxLimit == 0 {
 		return nil, nil
@@ -289,17 +294,21 @@ func (r *replay) readCustomer(ctx context.Context, chat *planning.Chat) error {
 
 // agents returns who serves a replayed queue, with or without the changes. hidden is set if one of them also gets the chats of another queue.
 func (r *replay) agents() (agents [][]byte, hidden bool) {
-	seen := func(m *centre.Member) bool { return r.replays(id.FromBytes(m.Queue)) }
 	for i, a := range r.present.Agents {
-		if slices.ContainsFunc(a.Queues, seen) || slices.ContainsFunc(r.changed.Agent(i).GetQueues(), seen) {
+		if r.serves(a) || r.serves(r.changed.Agent(i)) {
 			agents = append(agents, a.Id)
-			hidden = hidden || slices.ContainsFunc(a.Queues, func(m *centre.Member) bool { return !seen(m) })
+			hidden = hidden || slices.ContainsFunc(a.Queues, func(m *centre.Member) bool { return !r.replays(id.FromBytes(m.Queue)) })
 		}
 	}
 	for queue := range r.present.Queues {
 		hidden = hidden || !r.replays(queue) && slices.ContainsFunc(r.passesTo(queue), r.replays)
 	}
 	return agents, hidden
+}
+
+// serves reports whether an agent is a member of a replayed queue. a may be nil.
+func (r *replay) serves(a *centre.Agent) bool {
+	return slices.ContainsFunc(a.GetQueues(), func(m *centre.Member) bool { return r.replays(id.FromBytes(m.Queue)) })
 }
 
 // readStates reads the states of agents. If they are too many for one answer, it asks for each half.

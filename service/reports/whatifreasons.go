@@ -79,7 +79,8 @@ func (r *replay) affects(e *audit.Entry, onlyImports bool) bool {
 	case *cfg.Event_InboxPut:
 		return !onlyImports && changes(e, oneOf("queue", "topics", "style"))
 	case *cfg.Event_AgentPut:
-		return changes(e, oneOf("skills")) || !onlyImports && changes(e, oneOf("queues", "limit", "deactivated"))
+		member := r.serves(r.present.Agent(id.FromBytes(b.AgentPut.Id))) || r.serves(e.Before.GetAgentPut())
+		return member && (changes(e, oneOf("skills")) || !onlyImports && changes(e, oneOf("queues", "limit", "deactivated")))
 	case *cfg.Event_SettingsPut:
 		return !onlyImports && changes(e, oneOf("limit"))
 	}
