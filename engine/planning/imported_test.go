@@ -22,7 +22,8 @@ import (
 	"parley/internal/testlevel"
 )
 
-// A few days of one queue are a small sample, so about every second seed misses a bound of agrees somewhere. The manual has the spread.
+// A few days of one queue are a small sample, so most other seeds miss a bound of agrees in one to three of their checks
+// by queue or of changes. The manual states that spread. Compare with it if a change of the routing makes this seed miss one.
 var (
 	importSeed = flag.Uint64("import-seed", 101, "of the generated call logs")
 	unfitted   = flag.Bool("import-unfitted", false, "replay the call logs without the after-call work of other days")
