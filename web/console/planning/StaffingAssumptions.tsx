@@ -40,10 +40,9 @@ function Field({ name, hint, invalid }: { name: Assumption; hint: string; invali
         <span>{t(label)}</span>
         <div className="in">
           <input
-            type="number"
-            step="any"
-            min={min}
-            max={max}
+            // A field of the type number drops a decimal comma, so that 2,5 becomes 25. The decimal keypad has no minus.
+            inputMode={min < 0 ? 'text' : 'decimal'}
+            autoComplete="off"
             placeholder={String(suggested)}
             value={text || (editing ? '' : suggested)}
             aria-invalid={invalid || undefined}
@@ -51,7 +50,7 @@ function Field({ name, hint, invalid }: { name: Assumption; hint: string; invali
             onChange={(e) => (setEditing(true), setText(e.target.value))}
             onBlur={() => setEditing(false)}
           />
-          <span className="meta">{unitOf(name)}</span>
+          <span className="u">{unitOf(name)}</span>
         </div>
       </label>
       <p id={hintId} className={invalid ? 'hint t-bad' : 'hint'} role={invalid ? 'alert' : undefined}>

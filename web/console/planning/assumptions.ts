@@ -15,11 +15,17 @@ export type Assumed = Record<Assumption, number>;
 
 export const ASSUMPTION_NAMES = Object.keys(ASSUMPTIONS) as Assumption[];
 
+/** Reads a number with a decimal point or comma. It refuses three decimal places, because "1,000" may mean a thousand. */
+function numberIn(typed: string): number {
+  const text = typed.replaceAll(/[٠-٩]/g, (digit) => String('٠١٢٣٤٥٦٧٨٩'.indexOf(digit))).replace(/[,٫]/, '.');
+  return /^[-+]?\d*(\.\d{0,2})?$/.test(text) ? Number(text) : NaN;
+}
+
 /** Returns the values of an address. One that is not allowed is NaN. */
 export function assumedIn(search: URLSearchParams): Assumed {
   const entries = ASSUMPTION_NAMES.map((name) => {
     const { min, max, suggested } = ASSUMPTIONS[name];
-    const value = Number(search.get(name) || suggested);
+    const value = search.get(name) ? numberIn(search.get(name)!) : suggested;
     return [name, value >= min && value <= max ? value : NaN];
   });
   return Object.fromEntries(entries) as Assumed;
