@@ -143,6 +143,7 @@ function Chart({ intervals, top, children }: { intervals: readonly Interval[]; t
       </div>
       <svg viewBox={`0 0 ${intervals.length} 100`} preserveAspectRatio="none">
         <path className="grid" d={`M0,0H${intervals.length}M0,50H${intervals.length}M0,100H${intervals.length}`} />
+        <path className="grid" d={[1, 2, 3].map((n) => `M${Math.floor((n * intervals.length) / 4)},0V104`).join('')} />
         {children}
         {intervals.map((i, x) => (
           <rect key={i.from} x={x} y={0} width={1} height={100}>

@@ -1,32 +1,18 @@
 import type { AnswerOf } from '@parley/client';
 import { clock } from '../format/clock';
 import { percent } from '../format/units';
-import { number, tag } from '../i18n';
+import { number } from '../i18n';
 import { Icon } from '../ui/Icon';
 import { t } from './locales';
-import { decimal, highest, sum } from './staffingFigures';
+import { dayText, decimal, highest, sum } from './staffingFigures';
+import { warningsOf } from './staffingWarnings';
 
 type Forecast = AnswerOf<'staffing'>;
 
-/** The age from which the end of the history is a warning. A long weekend is shorter. */
-const OLD_MS = 5 * 86_400_000;
-
-/** Formats a time, or a date such as 2026-12-25, which is read as its midnight in UTC. */
-const dayText = (at: number | string, timeZone = 'UTC') =>
-  new Date(at).toLocaleDateString(tag(), { timeZone, weekday: 'short', day: 'numeric', month: 'short' });
-
 /** The reasons to distrust a forecast, and the totals of its week. */
 export function StaffingSummary({ forecast }: { forecast: Forecast }) {
-  const { intervals, tickets, backtest, change, history_until: until } = forecast;
-  const warnings = [
-    !backtest && t('staffingShort', { days: number(forecast.history_days) }),
-    Date.now() - until > OLD_MS && t('staffingOld', { day: dayText(until - 1, forecast.zone) }),
-    change &&
-      t('staffingChange', {
-        day: dayText(change.date),
-        change: number(change.factor - 1, { style: 'percent', signDisplay: 'always' }),
-      }),
-  ].filter((text) => typeof text === 'string');
+  const { intervals, tickets, backtest } = forecast;
+  const warnings = warningsOf(forecast, Date.now());
   const figure = (name: string, value: string, detail: string) => (
     <div>
       <dt>{name}</dt>
@@ -37,12 +23,16 @@ export function StaffingSummary({ forecast }: { forecast: Forecast }) {
   const whole = (n: number) => number(Math.round(n));
   return (
     <>
-      {warnings.map((text) => (
-        <div key={text} className="bar warn" role="status">
-          <Icon name="warn" className="sm" />
-          <span>{text}</span>
+      {warnings.length > 0 && (
+        <div className="staffing-warnings" role="status">
+          {warnings.map((text) => (
+            <div key={text} className="bar warn">
+              <Icon name="warn" className="sm" />
+              <span>{text}</span>
+            </div>
+          ))}
         </div>
-      ))}
+      )}
       <dl className="card staffing-totals">
         {forecast.handle_ms > 0 && (
           <>
@@ -98,6 +88,7 @@ export function StaffingBasis({ forecast }: { forecast: Forecast }) {
         {!!forecast.past_concurrency && (
           <p>{t('staffingPastConcurrency', { n: decimal(forecast.past_concurrency) })}</p>
         )}
+        {forecast.handle_ms > 0 && <p>{t('staffingAfterWork')}</p>}
         {backtest && (
           <p>
             {t('staffingBacktest', {

@@ -5,10 +5,12 @@ import { percent } from '../format/units';
 import { number } from '../i18n';
 import { useLive, useZone } from '../session/context';
 import { errorText } from '../session/errorText';
+import { DayField } from '../ui/DayField';
 import { Icon } from '../ui/Icon';
 import { UNKNOWN } from '../ui/Placeholders';
 import { list, t } from './locales';
-import { REPLAY_PERIODS, type ReplayPeriod, replayedTime } from './replayPeriod';
+import { gainOf } from './replayGain';
+import { lastDays, REPLAY_PERIODS, type ReplayPeriod, replayedTime } from './replayPeriod';
 import { simulate } from './simulate';
 import { SlowdownSelect, USUAL_SLOWDOWN } from './SlowdownSelect';
 import './planning.css';
@@ -31,19 +33,9 @@ const FIGURES: Record<string, (f: Figures) => string | number> = {
   waiting: (f) => f.waiting,
 };
 
-/** The figures that are better when they are higher (1) or lower (-1). The others have no good direction. */
-const DIRECTIONS: Partial<Record<keyof Figures, 1 | -1>> = {
-  mean_wait_ms: -1,
-  p90_wait_ms: -1,
-  mean_handle_ms: -1,
-  service_level: 1,
-  abandonment: -1,
-  waiting: -1,
-};
-
 /** Says whether the changes make a figure better or worse. */
 function Verdict({ figure, from, to }: { figure: keyof Figures; from: Figures; to: Figures }) {
-  const gain = (Number(to[figure]) - Number(from[figure])) * (DIRECTIONS[figure] ?? 0);
+  const gain = gainOf(figure, Number(from[figure]), Number(to[figure]));
   if (!gain) return null;
   return <span className={`chip ${gain > 0 ? 'ok' : 'bad'}`}>{t(gain > 0 ? 'replayBetter' : 'replayWorse')}</span>;
 }
@@ -63,18 +55,20 @@ export function WhatIf({ changes, queue, invalid = false }: Props) {
   const zone = useZone();
   const title = useId();
   const [period, setPeriod] = useState<ReplayPeriod>('week');
+  const [days, setDays] = useState(() => lastDays('week', live.now(), zone));
   const [narrow, setNarrow] = useState(false);
   const [slowdown, setSlowdown] = useState(USUAL_SLOWDOWN);
   const [running, setRunning] = useState<AbortController>();
   const [answer, setAnswer] = useState<{ question: string; result?: Result; why?: string }>();
   useEffect(() => () => running?.abort(), [running]);
   const queues = narrow && queue ? [queue] : [];
-  const question = JSON.stringify([period, changes, queues, slowdown]);
+  const time = period === 'days' ? days : period;
+  const question = JSON.stringify([time, changes, queues, slowdown]);
   const run = async () => {
     const request = new AbortController();
     setRunning(request);
     setAnswer(undefined);
-    const body = { ...replayedTime(period, live.now(), zone), changes, queues, slowdown };
+    const body = { ...replayedTime(time, live.now(), zone), changes, queues, slowdown };
     const got = await simulate(live, 'what_if', body, request.signal).then(
       (result) => ({ result }),
       (error: unknown) => ({ why: errorText(error) }),
@@ -99,6 +93,13 @@ export function WhatIf({ changes, queue, invalid = false }: Props) {
             ))}
           </select>
         </label>
+        {period === 'days' &&
+          (['first', 'last'] as const).map((day) => (
+            <label key={day}>
+              <span>{day === 'first' ? t('replayFirstDay') : t('replayLastDay')}</span>
+              <DayField required value={days[day]} onDay={(chosen) => setDays((was) => ({ ...was, [day]: chosen }))} />
+            </label>
+          ))}
         <SlowdownSelect value={slowdown} onChange={setSlowdown} />
         <button
           type="button"

@@ -17,3 +17,10 @@ test.each([
 test('the last 24 hours end now', () => {
   expect(replayedTime('day', now, zone)).toEqual({ since: now - 86_400_000, until: now });
 });
+
+test('chosen days include the last one', () => {
+  expect(replayedTime({ first: '2026-01-05', last: '2026-01-09' }, now, zone)).toEqual({
+    since: Date.parse('2026-01-05T00:00+01:00'),
+    until: Date.parse('2026-01-10T00:00+01:00'),
+  });
+});

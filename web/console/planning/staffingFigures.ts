@@ -1,7 +1,11 @@
-import { number } from '../i18n';
+import { number, tag } from '../i18n';
 
 type Rows<K extends string> = readonly Record<NoInfer<K>, number>[];
 
 export const highest = <K extends string>(rows: Rows<K>, of: K) => Math.max(...rows.map((row) => row[of]));
 export const sum = <K extends string>(rows: Rows<K>, of: K) => rows.reduce((all, row) => all + row[of], 0);
 export const decimal = (n: number) => number(n, { maximumFractionDigits: 1 });
+
+/** Formats a time, or a date such as 2026-12-25, which is read as its midnight in UTC. */
+export const dayText = (at: number | string, timeZone = 'UTC') =>
+  new Date(at).toLocaleDateString(tag(), { timeZone, weekday: 'short', day: 'numeric', month: 'long' });

@@ -8,7 +8,10 @@ export const words = {
     day: 'Letzte 24 Stunden',
     week: 'Letzte 7 Tage',
     month: 'Letzte 30 Tage',
+    days: 'Gewählte Tage',
   },
+  replayFirstDay: 'Erster Tag',
+  replayLastDay: 'Letzter Tag',
   replayOnlyQueue: 'Nur diese Warteschlange und ihr Überlauf',
   slowdown: 'Verlangsamung je weiterem Chat',
   slowdownUsual: '{share} (üblich)',
@@ -60,7 +63,7 @@ export const words = {
   },
   replayImport: 'Aus dem Import geschätzt',
   replayImportAway:
-    'Ein Agent mit freiem Platz gilt als abwesend, solange ein Kunde in einer seiner Warteschlangen wartet.',
+    'Ein Agent mit freiem Platz gilt als abwesend, solange ein Kunde in einer seiner Warteschlangen wartet. Andere Pausen sind unbekannt, daher kann mehr Last leichter aussehen, als sie ist.',
   replayImportLimits:
     'Die Agenten haben die Warteschlangen und die Kapazität von damals (gleichzeitige Chats: {limits}). Kapazitäten und Mitglieder, die Sie ändern, gelten wie eingestellt.',
   replayLimitRange: '{from} bis {to}',
@@ -75,9 +78,9 @@ export const words = {
   staffingSave: 'CSV exportieren',
   staffingSaveAll: 'Alle Warteschlangen exportieren',
   staffingShrinkage: 'Ausfallzeiten',
-  staffingShrinkageHint: 'Pausen, Besprechungen und Abwesenheiten. Üblich sind 30 %.',
+  staffingShrinkageHint: 'Pausen, Besprechungen und Abwesenheiten. Üblich sind 30\u00a0%.',
   staffingOccupancy: 'Höchste Auslastung',
-  staffingOccupancyHint: 'Genutzter Anteil der Kapazität. Üblich sind 85 %.',
+  staffingOccupancyHint: 'Genutzter Anteil der Kapazität. Üblich sind 85\u00a0%.',
   staffingSlowdownHint: 'Ein Agent mit vier Chats leistet so viel wie {agents} Agenten.',
   staffingExtra: 'Zusätzliches Volumen',
   staffingExtraHint: 'Für eine Kampagne oder Saison. Darf negativ sein.',
@@ -93,6 +96,11 @@ export const words = {
     'Der Verlauf endet am {day}. Seitdem wurde die Warteschlange kaum genutzt; die Prognose geht vom damaligen Volumen aus.',
   staffingChange:
     'Das Volumen hat sich seit {day} um {change} verändert. Die Prognose geht davon aus, dass es so bleibt.',
+  staffingUnreliable: 'Diese Prognose ist unzuverlässig. In vergangenen Wochen lag sie pro Tag um {share} daneben.',
+  staffingOneAtOnce:
+    'Dieser Plan gibt jedem Agenten bis zu {concurrency} Chats gleichzeitig, bisher war es aber meist nur einer. Bleibt das so, brauchen Sie mehr Agenten: Senken Sie die Kapazität in den Einstellungen der Warteschlange.',
+  staffingIdle:
+    'Der Plan enthält {hours} geöffnete Stunden, in denen kein Chat erwartet wird. Ist die Warteschlange dann geschlossen, legen Sie ihre Geschäftszeiten fest.',
   staffingHandle: 'Mittlere Bearbeitungszeit: {time}',
   staffingPeak: 'Agenten zur Spitzenzeit',
   staffingOnline: 'Davon online: {n}',
@@ -105,6 +113,8 @@ export const words = {
   staffingBasis: 'Ausgewertete Tage: {days}, von {since} bis {until}. Zeitzone: {zone}.',
   staffingPastConcurrency:
     'Gleichzeitige Chats je Agent: im Mittel {n}. Die Bearbeitungszeit enthält deren Verlangsamung bereits.',
+  staffingAfterWork:
+    'Arbeit nach einem Chat zählt nur, wenn die Warteschlange eine Nachbearbeitungszeit hat. Importierte Chats enthalten sie nicht.',
   staffingBacktest:
     'Vergangene Wochen, an denen das Verfahren geprüft wurde: {weeks}. Je halbe Stunde lag es um {error} daneben, und {share} der halben Stunden lagen im wahrscheinlichen Bereich.',
   staffingLeftOut: 'Nicht berücksichtigte Tage',

@@ -7,7 +7,10 @@ export const words = {
     day: 'Last 24 hours',
     week: 'Last 7 days',
     month: 'Last 30 days',
+    days: 'Custom',
   },
+  replayFirstDay: 'First day',
+  replayLastDay: 'Last day',
   replayOnlyQueue: 'Only this queue and its overflow',
   slowdown: 'Slowdown per further chat',
   slowdownUsual: '{share} (usual)',
@@ -54,7 +57,8 @@ export const words = {
       'No change of the settings was found. The difference probably comes from what is estimated, such as the patience of customers.',
   },
   replayImport: 'Estimated from the import',
-  replayImportAway: 'An agent with a free slot counts as away while a customer waits in one of their queues.',
+  replayImportAway:
+    'An agent with a free slot counts as away while a customer waits in one of their queues. Other breaks are unknown, so more load may look easier than it is.',
   replayImportLimits:
     'Agents have the queues and the capacity that they had then (chats at once: {limits}). Capacities and members that you change apply as you set them.',
   replayLimitRange: '{from} to {to}',
@@ -86,6 +90,11 @@ export const words = {
     'The history ends on {day}. The queue has hardly been used since, and the forecast assumes the volume of that time.',
   staffingChange:
     'The volume has changed by {change} since {day}. The forecast assumes that it stays at the new level.',
+  staffingUnreliable: 'This forecast is unreliable. In past weeks it was off by {share} per day.',
+  staffingOneAtOnce:
+    'This plan gives each agent up to {concurrency} chats at once, but they mostly had only one. If that stays so, lower the queue’s agent capacity.',
+  staffingIdle:
+    'The plan includes {hours} open hours in which no chat is expected. If the queue is closed then, set its business hours.',
   staffingHandle: 'Mean handling time: {time}',
   staffingPeak: 'Agents to schedule at peak',
   staffingOnline: 'Of these online: {n}',
@@ -98,6 +107,7 @@ export const words = {
   staffingBasis: 'Days of history: {days}, from {since} to {until}. Time zone: {zone}.',
   staffingPastConcurrency:
     'Chats that an agent held at once: {n} on average. The handling time already includes their slowdown.',
+  staffingAfterWork: 'Work after a chat counts only if the queue has a wrap-up time. Imported chats do not include it.',
   staffingBacktest:
     'Past weeks on which the method was tested: {weeks}. It was off by {error} for a half hour, and {share} of the half hours were within the likely range.',
   staffingLeftOut: 'Days left out',

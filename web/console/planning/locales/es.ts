@@ -8,7 +8,10 @@ export const words = {
     day: 'Últimas 24 horas',
     week: 'Últimos 7 días',
     month: 'Últimos 30 días',
+    days: 'Días elegidos',
   },
+  replayFirstDay: 'Primer día',
+  replayLastDay: 'Último día',
   replayOnlyQueue: 'Solo esta cola y su desbordamiento',
   slowdown: 'Ralentización por chat adicional',
   slowdownUsual: '{share} (habitual)',
@@ -57,7 +60,8 @@ export const words = {
       'No se encontró ningún cambio de los ajustes. La diferencia viene probablemente de las estimaciones, como la paciencia de los clientes.',
   },
   replayImport: 'Estimado a partir de la importación',
-  replayImportAway: 'Un agente con un hueco libre cuenta como ausente mientras un cliente espera en una de sus colas.',
+  replayImportAway:
+    'Un agente con un hueco libre cuenta como ausente mientras un cliente espera en una de sus colas. Las demás pausas no se conocen, así que una carga mayor puede parecer más fácil de lo que es.',
   replayImportLimits:
     'Los agentes tienen las colas y la capacidad de entonces (chats a la vez: {limits}). Las capacidades y los miembros que cambies se aplican tal como los fijes.',
   replayLimitRange: 'de {from} a {to}',
@@ -72,9 +76,9 @@ export const words = {
   staffingSave: 'Exportar CSV',
   staffingSaveAll: 'Exportar todas las colas',
   staffingShrinkage: 'Tiempo no productivo',
-  staffingShrinkageHint: 'Pausas, reuniones y ausencias. Lo habitual es un 30 %.',
+  staffingShrinkageHint: 'Pausas, reuniones y ausencias. Lo habitual es un 30\u00a0%.',
   staffingOccupancy: 'Ocupación máxima',
-  staffingOccupancyHint: 'Parte de la capacidad en uso. Lo habitual es un 85 %.',
+  staffingOccupancyHint: 'Parte de la capacidad en uso. Lo habitual es un 85\u00a0%.',
   staffingSlowdownHint: 'Un agente con cuatro chats rinde como {agents} agentes.',
   staffingExtra: 'Volumen adicional',
   staffingExtraHint: 'Para una campaña o temporada. Puede ser negativo.',
@@ -90,6 +94,11 @@ export const words = {
     'El historial termina el {day}. La cola apenas se ha usado desde entonces, y la previsión supone el volumen de ese periodo.',
   staffingChange:
     'El volumen ha cambiado un {change} desde el {day}. La previsión supone que se mantiene en ese nivel.',
+  staffingUnreliable: 'Esta previsión es poco fiable. En semanas pasadas se desvió un {share} por día.',
+  staffingOneAtOnce:
+    'Este plan da a cada agente hasta {concurrency} chats a la vez, pero casi siempre tenían solo uno. Si sigue así, hacen falta más agentes: hay que reducir la capacidad en los ajustes de la cola.',
+  staffingIdle:
+    'El plan incluye {hours} horas de apertura sin chats previstos. Si la cola está cerrada entonces, hay que definir su horario de atención.',
   staffingHandle: 'Tiempo medio de atención: {time}',
   staffingPeak: 'Agentes en hora punta',
   staffingOnline: 'De ellos, en línea: {n}',
@@ -102,6 +111,8 @@ export const words = {
   staffingBasis: 'Días de historial: {days}, del {since} al {until}. Zona horaria: {zone}.',
   staffingPastConcurrency:
     'Chats simultáneos por agente: {n} de media. El tiempo de atención ya incluye esa ralentización.',
+  staffingAfterWork:
+    'El trabajo tras un chat solo cuenta si la cola tiene un tiempo de trabajo posterior. Los chats importados no lo incluyen.',
   staffingBacktest:
     'Semanas pasadas con las que se probó el método: {weeks}. El error fue del {error} por media hora, y el {share} de las medias horas quedó en el rango probable.',
   staffingLeftOut: 'Días excluidos',

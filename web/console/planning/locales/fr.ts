@@ -8,7 +8,10 @@ export const words = {
     day: '24 dernières heures',
     week: '7 derniers jours',
     month: '30 derniers jours',
+    days: 'Jours choisis',
   },
+  replayFirstDay: 'Premier jour',
+  replayLastDay: 'Dernier jour',
   replayOnlyQueue: 'Seulement cette file et son débordement',
   slowdown: 'Ralentissement par chat en plus',
   slowdownUsual: '{share} (habituel)',
@@ -59,7 +62,7 @@ export const words = {
   },
   replayImport: 'Estimé à partir de l’import',
   replayImportAway:
-    'Un conseiller qui a une place libre est considéré comme absent tant qu’un client attend dans l’une de ses files.',
+    'Un conseiller qui a une place libre est considéré comme absent tant qu’un client attend dans l’une de ses files. Les autres pauses sont inconnues, donc une charge plus forte peut sembler plus facile qu’elle ne l’est.',
   replayImportLimits:
     'Les conseillers ont les files et la capacité qu’ils avaient alors (chats simultanés : {limits}). Les capacités et les membres que vous modifiez s’appliquent tels quels.',
   replayLimitRange: 'de {from} à {to}',
@@ -74,9 +77,9 @@ export const words = {
   staffingSave: 'Exporter en CSV',
   staffingSaveAll: 'Exporter toutes les files',
   staffingShrinkage: 'Temps improductif',
-  staffingShrinkageHint: 'Pauses, réunions et absences. 30 % est habituel.',
+  staffingShrinkageHint: 'Pauses, réunions et absences. 30\u00a0% est habituel.',
   staffingOccupancy: 'Occupation maximale',
-  staffingOccupancyHint: 'Part de la capacité utilisée. 85 % est habituel.',
+  staffingOccupancyHint: 'Part de la capacité utilisée. 85\u00a0% est habituel.',
   staffingSlowdownHint: 'Un conseiller avec quatre chats fait le travail de {agents} conseillers.',
   staffingExtra: 'Volume supplémentaire',
   staffingExtraHint: 'Pour une campagne ou une saison. Peut être négatif.',
@@ -91,6 +94,11 @@ export const words = {
   staffingOld:
     'L’historique s’arrête le {day}. La file a peu servi depuis, et la prévision reprend le volume de cette période.',
   staffingChange: 'Le volume a changé de {change} depuis le {day}. La prévision suppose qu’il reste à ce niveau.',
+  staffingUnreliable: 'Cette prévision est peu fiable. Les semaines passées, son écart était de {share} par jour.',
+  staffingOneAtOnce:
+    'Ce plan donne à chaque conseiller jusqu’à {concurrency} chats à la fois, mais ils n’en avaient le plus souvent qu’un. Si cela ne change pas, il faut plus de conseillers. Réduisez alors la capacité dans les paramètres de la file.',
+  staffingIdle:
+    'Le plan comprend {hours} heures d’ouverture sans chat attendu. Si la file est alors fermée, définissez ses horaires d’ouverture.',
   staffingHandle: 'Durée moyenne de traitement : {time}',
   staffingPeak: 'Conseillers en pointe',
   staffingOnline: 'Dont en ligne : {n}',
@@ -103,6 +111,8 @@ export const words = {
   staffingBasis: 'Jours d’historique : {days}, du {since} au {until}. Fuseau horaire : {zone}.',
   staffingPastConcurrency:
     'Chats simultanés par conseiller : {n} en moyenne. La durée de traitement inclut déjà ce ralentissement.',
+  staffingAfterWork:
+    'Le travail après un chat ne compte que si la file a un temps de post-traitement. Les chats importés ne l’incluent pas.',
   staffingBacktest:
     'Semaines passées sur lesquelles la méthode a été testée : {weeks}. L’écart était de {error} par demi-heure, et {share} des demi-heures étaient dans la fourchette probable.',
   staffingLeftOut: 'Jours écartés',

@@ -8,7 +8,10 @@ export const words = {
     day: 'Ostatnie 24 godziny',
     week: 'Ostatnie 7 dni',
     month: 'Ostatnie 30 dni',
+    days: 'Wybrane dni',
   },
+  replayFirstDay: 'Pierwszy dzień',
+  replayLastDay: 'Ostatni dzień',
   replayOnlyQueue: 'Tylko ta kolejka i jej przepełnienie',
   slowdown: 'Spowolnienie na kolejny czat',
   slowdownUsual: '{share} (typowe)',
@@ -56,7 +59,7 @@ export const words = {
   },
   replayImport: 'Oszacowane na podstawie importu',
   replayImportAway:
-    'Konsultant z wolnym miejscem jest uznawany za nieobecnego, gdy klient czeka w jednej z jego kolejek.',
+    'Konsultant z wolnym miejscem jest uznawany za nieobecnego, gdy klient czeka w jednej z jego kolejek. Inne przerwy nie są znane, więc większe obciążenie może wyglądać na łatwiejsze, niż jest.',
   replayImportLimits:
     'Konsultanci mają takie kolejki i limity jak wtedy (czaty naraz: {limits}). Limity i członkowie, których zmienisz, obowiązują zgodnie z Twoimi ustawieniami.',
   replayLimitRange: 'od {from} do {to}',
@@ -88,6 +91,11 @@ export const words = {
   staffingOld:
     'Koniec historii: {day}. Od tego czasu kolejka prawie nie była używana, a prognoza zakłada ówczesny ruch.',
   staffingChange: 'Ruch zmienił się o {change} (od: {day}). Prognoza zakłada, że pozostanie na nowym poziomie.',
+  staffingUnreliable: 'Ta prognoza jest niepewna. W minionych tygodniach myliła się o {share} dziennie.',
+  staffingOneAtOnce:
+    'Ten plan daje każdemu konsultantowi do {concurrency} czatów naraz, ale dotąd mieli zwykle tylko jeden. Jeśli tak zostanie, potrzeba więcej konsultantów: zmniejsz pojemność w ustawieniach kolejki.',
+  staffingIdle:
+    'Plan obejmuje godziny otwarcia, w których nie oczekuje się czatów: {hours}. Jeśli kolejka jest wtedy zamknięta, ustaw jej godziny pracy.',
   staffingHandle: 'Średni czas obsługi: {time}',
   staffingPeak: 'Konsultanci w szczycie',
   staffingOnline: 'W tym online: {n}',
@@ -100,6 +108,8 @@ export const words = {
   staffingBasis: 'Dni historii: {days} ({since} – {until}). Strefa czasowa: {zone}.',
   staffingPastConcurrency:
     'Jednoczesne czaty na konsultanta: średnio {n}. Czas obsługi uwzględnia już to spowolnienie.',
+  staffingAfterWork:
+    'Praca po czacie liczy się tylko wtedy, gdy kolejka ma ustawiony czas pracy po rozmowie. Importowane czaty jej nie zawierają.',
   staffingBacktest:
     'Minione tygodnie, na których sprawdzono metodę: {weeks}. Błąd na pół godziny wyniósł {error}, a {share} półgodzin mieściło się w prawdopodobnym zakresie.',
   staffingLeftOut: 'Pominięte dni',

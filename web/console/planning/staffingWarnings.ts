@@ -1,0 +1,39 @@
+import type { AnswerOf } from '@parley/client';
+import { percent } from '../format/units';
+import { number } from '../i18n';
+import { t } from './locales';
+import { dayText, highest } from './staffingFigures';
+
+const HALF_HOUR_MS = 1_800_000;
+/** The age from which the end of the history is a warning. A long weekend is shorter. */
+const OLD_MS = 5 * 86_400_000;
+/** The past error per day above which a forecast is unreliable. */
+const UNRELIABLE = 0.4;
+/** Below this mean number of chats at once, agents mostly had one. */
+const ONE_AT_ONCE = 1.2;
+/** The open hours of a week without expected chats from which the business hours are probably missing. */
+const IDLE_HOURS = 24;
+
+/** Returns the reasons to distrust a forecast or its plan, as sentences. */
+export function warningsOf(forecast: AnswerOf<'staffing'>, now: number): string[] {
+  const { intervals, backtest, change, concurrency, past_concurrency: past, history_until: until } = forecast;
+  const idleHours = intervals.filter((i) => i.agents > 0 && i.arrivals === 0).length / 2;
+  // In a queue that keeps one agent busy for less than half of the time, the capacity hardly matters.
+  const overlaps = (highest(intervals, 'arrivals') * forecast.handle_ms) / HALF_HOUR_MS > 0.5;
+  return [
+    overlaps &&
+      !!past &&
+      past < ONE_AT_ONCE &&
+      concurrency > 1 &&
+      t('staffingOneAtOnce', { concurrency: number(concurrency) }),
+    idleHours >= IDLE_HOURS && t('staffingIdle', { hours: number(idleHours) }),
+    !backtest && t('staffingShort', { days: number(forecast.history_days) }),
+    backtest && backtest.day_error > UNRELIABLE && t('staffingUnreliable', { share: percent(backtest.day_error) }),
+    now - until > OLD_MS && t('staffingOld', { day: dayText(until - 1, forecast.zone) }),
+    change &&
+      t('staffingChange', {
+        day: dayText(change.date),
+        change: number(change.factor - 1, { style: 'percent', signDisplay: 'always' }),
+      }),
+  ].filter((text) => typeof text === 'string');
+}
