@@ -19,10 +19,12 @@ import (
 	"parley/service/conversations"
 )
 
-// articlePage is what the template shows: one article, or the list.
+// articlePage is what the template shows: one article, the list, or that an article is missing.
 type articlePage struct {
 	Language, Title, Centre, Brand    string
 	Query, Search, Chat, All, Nothing string
+	Unavailable                       string
+	Below                             bool   // the address is that of an article
 	Up                                string // to the root, which may lie below a path
 	Inbox                             string
 	Text                              template.HTML
@@ -34,6 +36,7 @@ type articlePage struct {
 type articleLink struct{ ID, Title string }
 
 // articles renders the public pages of the knowledge base: the articles for an inbox in the reader's language, and each article.
+// The address of an article that customers cannot read gets a page with the search, which is returned with the error.
 func (g *Gateway) articles(ctx context.Context, r *http.Request) ([]byte, *protocol.Error) {
 	c := g.options.Backend.Config()
 	i, err := id.Parse(id.Inbox, r.PathValue("inbox"))
@@ -44,24 +47,28 @@ func (g *Gateway) articles(ctx context.Context, r *http.Request) ([]byte, *proto
 	var all []*art.Article
 	var one *art.Article
 	var failed *protocol.Error
-	if name := r.PathValue("article"); name != "" {
+	name := r.PathValue("article")
+	if name != "" {
 		one, failed = conversations.PublicArticle(ctx, g.options.Backend, i, name)
 	} else {
 		all, failed = conversations.PublicArticles(ctx, g.options.Backend, i, r.URL.Query().Get("q"))
 	}
-	if failed != nil {
+	if failed != nil && (name == "" || failed.Code != protocol.NotFound) {
 		return nil, failed
 	}
 	p := pageOf(r, inbox, c, all)
+	if name != "" {
+		p.Title, p.Below, p.Up = p.Unavailable, true, "../../"
+	}
 	if one != nil {
-		p.Title, p.Text, p.Up = one.Title, template.HTML(g.options.Format(one.Text)), "../../"
+		p.Title, p.Text = one.Title, template.HTML(g.options.Format(one.Text))
 		p.Language = cmp.Or(one.Language, p.Language)
 	}
 	var html bytes.Buffer
 	if err := articleLayout.Execute(&html, p); err != nil {
 		return nil, service.Fault(err)
 	}
-	return html.Bytes(), nil
+	return html.Bytes(), failed
 }
 
 // pageOf returns the list, in the language that the address names or the reader prefers.
@@ -97,13 +104,13 @@ func baseOf(tag string) string {
 }
 
 // articleWords are the words of the pages, in the languages of the chat.
-var articleWords = map[string][4]string{
-	"en": {"Search", "Chat with us", "All articles", "Nothing found."},
-	"de": {"Suchen", "Mit uns chatten", "Alle Artikel", "Nichts gefunden."},
-	"es": {"Buscar", "Chatear con nosotros", "Todos los artículos", "No se ha encontrado nada."},
-	"pl": {"Szukaj", "Napisz do nas na czacie", "Wszystkie artykuły", "Nic nie znaleziono."},
-	"fr": {"Rechercher", "Discuter avec nous", "Tous les articles", "Aucun résultat."},
-	"ar": {"بحث", "تحدث معنا", "كل المقالات", "لم يُعثر على شيء."},
+var articleWords = map[string][5]string{
+	"en": {"Search", "Chat with us", "All articles", "Nothing found.", "This article is not available"},
+	"de": {"Suchen", "Mit uns chatten", "Alle Artikel", "Nichts gefunden.", "Dieser Artikel ist nicht verfügbar"},
+	"es": {"Buscar", "Chatear con nosotros", "Todos los artículos", "No se ha encontrado nada.", "Este artículo no está disponible"},
+	"pl": {"Szukaj", "Napisz do nas na czacie", "Wszystkie artykuły", "Nic nie znaleziono.", "Ten artykuł jest niedostępny"},
+	"fr": {"Rechercher", "Discuter avec nous", "Tous les articles", "Aucun résultat.", "Cet article n’est pas disponible"},
+	"ar": {"بحث", "تحدث معنا", "كل المقالات", "لم يُعثر على شيء.", "هذا المقال غير متاح"},
 }
 
 func (p *articlePage) translate(asked string) {
@@ -111,7 +118,7 @@ func (p *articlePage) translate(asked string) {
 	if !ok {
 		words = articleWords["en"]
 	}
-	p.Search, p.Chat, p.All, p.Nothing = words[0], words[1], words[2], words[3]
+	p.Search, p.Chat, p.All, p.Nothing, p.Unavailable = words[0], words[1], words[2], words[3], words[4]
 }
 
 // Direction is the writing direction of the page.
@@ -142,14 +149,14 @@ ul.list a:hover{text-decoration:underline}
 form{display:flex;gap:.5rem;margin-block:1rem}
 input{flex:1;min-width:0;font:inherit;padding:.5rem .75rem;border:1px solid light-dark(#8a939b,#6c757d);border-radius:8px;background:transparent;color:inherit}
 button{font:inherit;padding:.5rem 1rem;border:1px solid light-dark(#8a939b,#6c757d);border-radius:8px;background:transparent;color:inherit;cursor:pointer}
-.text{white-space:pre-wrap;overflow-wrap:anywhere}.text :is(ul,ol){white-space:normal}pre{overflow-x:auto}
+.text{overflow-wrap:anywhere}pre{overflow-x:auto}
 </style>
-<header><span dir="auto">{{.Centre}}</span>{{if .Text}}<a href="../{{.Inbox}}">{{.All}}</a>{{else}}{{range .Languages}}<a href="?lang={{.}}" lang="{{.}}">{{.}}</a>{{end}}{{end}}<a href="{{.Up}}chat/{{.Inbox}}">{{.Chat}}</a></header>
+<header><span dir="auto">{{.Centre}}</span>{{if .Below}}<a href="../{{.Inbox}}">{{.All}}</a>{{else if gt (len .Languages) 1}}{{range .Languages}}<a href="?lang={{.}}" lang="{{.}}">{{.}}</a>{{end}}{{end}}<a href="{{.Up}}chat/{{.Inbox}}">{{.Chat}}</a></header>
 <main>
 <h1 dir="auto">{{.Title}}</h1>
 {{if .Text}}<div class="text" dir="auto">{{.Text}}</div>{{else}}
-<form role="search">{{with .Chosen}}<input type="hidden" name="lang" value="{{.}}">{{end}}<input type="search" name="q" maxlength="1500" value="{{.Query}}" aria-label="{{.Search}}"><button>{{.Search}}</button></form>
-{{if .Articles}}<ul class="list">{{range .Articles}}<li><a href="{{$.Inbox}}/{{.ID}}" dir="auto">{{.Title}}</a></li>{{end}}</ul>{{else}}<p>{{.Nothing}}</p>{{end}}{{end}}
+<form role="search"{{if .Below}} action="../{{.Inbox}}"{{end}}>{{with .Chosen}}<input type="hidden" name="lang" value="{{.}}">{{end}}<input type="search" name="q" maxlength="1500" value="{{.Query}}" aria-label="{{.Search}}"><button>{{.Search}}</button></form>
+{{if .Articles}}<ul class="list">{{range .Articles}}<li><a href="{{$.Inbox}}/{{.ID}}" dir="auto">{{.Title}}</a></li>{{end}}</ul>{{else if not .Below}}<p>{{.Nothing}}</p>{{end}}{{end}}
 </main>
 </html>
 `))

@@ -98,6 +98,9 @@ func TestWhoReadsWhichArticles(t *testing.T) {
 		}
 		put("published", "draft")
 		unknown := page("/" + id.Format(id.Articles, id.ID{9}))
+		if body := string(unknown.body); !strings.Contains(body, "This article is not available") || !strings.Contains(body, `action="../`+inbox+`"`) {
+			t.Errorf("the page of an unknown article does not lead on: %s", body)
+		}
 		for marker, article := range ids {
 			if a := page("/" + article); a.status != http.StatusNotFound || fmt.Sprint(a) != fmt.Sprint(unknown) {
 				t.Errorf("%s: %v, but an unknown article: %v", marker, a, unknown)

@@ -31,6 +31,7 @@ type publicPages struct {
 }
 
 // renderer returns the HTML of a page. It may use only those parts of the request that are in a pageKey.
+// HTML that it returns with an error explains that error to the reader, and is not cached.
 type renderer func(context.Context, *http.Request) ([]byte, *protocol.Error)
 
 func newPublicPages(svc *conversations.Service, perMinute int, r prometheus.Registerer) *publicPages {
@@ -45,21 +46,28 @@ func (p *publicPages) handler(render renderer) http.HandlerFunc {
 		h := w.Header()
 		page, result, err := p.page(r, render)
 		if err != nil {
-			p.answers.WithLabelValues(err.Code).Inc()
+			result = err.Code
+		}
+		p.answers.WithLabelValues(result).Inc()
+		if page == nil {
 			if err.RetryAfterMS > 0 {
 				h.Set("Retry-After", strconv.FormatInt((err.RetryAfterMS+999)/1000, 10))
 			}
 			http.Error(w, err.Message, err.Row().Status)
 			return
 		}
-		p.answers.WithLabelValues(result).Inc()
 		h.Set("Content-Type", "text/html; charset=utf-8")
 		h.Set("Cache-Control", "no-cache")
-		h.Set("ETag", page.etag)
 		h.Set("Vary", "Accept-Language")
 		h.Set("X-Content-Type-Options", "nosniff")
 		h.Set("Referrer-Policy", "no-referrer")
 		h.Set("Content-Security-Policy", "default-src 'none'; style-src 'unsafe-inline'; img-src 'self' data:; form-action 'self'; base-uri 'none'; frame-ancestors 'none'")
+		if err != nil {
+			w.WriteHeader(err.Row().Status)
+			_, _ = w.Write(page.html) // the reader may have left
+			return
+		}
+		h.Set("ETag", page.etag)
 		http.ServeContent(w, r, "", time.Time{}, bytes.NewReader(page.html))
 	}
 }
@@ -89,6 +97,8 @@ func (p *publicPages) page(r *http.Request, render renderer) (page *renderedPage
 		if html, err = render(ctx, r); err == nil {
 			page, result = newRenderedPage(html), "rendered"
 			p.cache.put(key, version, page)
+		} else if html != nil {
+			page = &renderedPage{html: html}
 		}
 	})
 	return page, result, cmp.Or(refused, err)

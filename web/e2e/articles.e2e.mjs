@@ -27,7 +27,7 @@ test('ci: an administrator writes an article, and everybody can read it', async 
   await page.getByLabel('Title').fill('Returning an item');
   await page
     .getByLabel('Text', { exact: true })
-    .fill('Send it back within **30 days**:\n- pack it\n- put the label on it');
+    .fill('Send it back within **30 days**.\nIt is free:\n- pack it\n- put the label on it');
   await page.getByRole('group', { name: 'Preview' }).getByText('30 days').waitFor();
   await accessible(one, 'an article');
   await shot(page, 'article-edited');
@@ -46,6 +46,7 @@ test('ci: an administrator writes an article, and everybody can read it', async 
     page.getByRole('link', { name: 'Public page' }).click(),
   ]);
   await open.locator('main strong', { hasText: '30 days' }).waitFor();
+  assert.match(await open.locator('main').innerText(), /30 days\.\nIt is free:/, 'the page adds no empty lines');
   await shot(open, 'article-public');
   await open.getByRole('link', { name: 'All articles' }).click();
   await open.getByRole('searchbox').fill('nothing like this');
