@@ -56,6 +56,7 @@ const NEW: Article = { title: '', text: '', state: 'draft' };
 /** The knowledge base: articles that are suggested to customers before they reach an agent. */
 export function ArticlesPage() {
   const live = useLive();
+  const { config } = useEditorState();
   const [query, setQuery] = useState('');
   const [filter, setFilter] = useState<State>();
   const search = `${filter ?? ''} ${query}`;
@@ -148,8 +149,13 @@ export function ArticlesPage() {
                   <button type="button" onClick={() => setEdited(a)}>
                     <b dir="auto">{a.title}</b>
                     <span className="meta num">
-                      {a.language}{' '}
-                      {a.suggested > 0 && t('suggestedSolved', { n: number(a.suggested), m: number(a.solved) })}
+                      {[
+                        config?.inboxes.find((i) => i.id === a.inbox)?.name,
+                        a.language,
+                        a.suggested > 0 && t('suggestedSolved', { n: number(a.suggested), m: number(a.solved) }),
+                      ]
+                        .filter(Boolean)
+                        .join(' · ')}
                     </span>
                     <StateChip state={a.state} />
                   </button>
