@@ -26,7 +26,7 @@ func TestAMovePublishesNoArticle(t *testing.T) {
 			ask[any](a, "put_article", protocol.Article{Title: title, Text: "Text", State: state})
 		}
 		folder, text := a.export()
-		// An older release imports the first record as before, and leaves out the key that it does not know.
+		// An older release imports the first record as before, and publishes nothing under a key that it does not know.
 		has(t, text, `{"article":{"title":"A","text":"Text"}}`, `{"unpublished_article":{"title":"B"`, `{"unpublished_article":{"title":"C"`)
 		b.imports(folder, "articles: 3 created")
 		b.imports(folder, "articles: 3 unchanged")
