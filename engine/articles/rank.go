@@ -30,7 +30,7 @@ func (s *scope) include(at slot) {
 
 // Bounds of the work for a question.
 const (
-	maxKeywords = 100 // later ones are ignored
+	maxKeywords = 50  // later ones are ignored
 	maxInexact  = 12  // later keywords only match as they are
 	longestWord = 100 // bytes; a longer one only matches as it is
 )
