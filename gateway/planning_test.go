@@ -2,6 +2,7 @@ package gateway_test
 
 import (
 	"encoding/json"
+	"regexp"
 	"slices"
 	"testing"
 	"time"
@@ -48,6 +49,22 @@ func TestCustomersGetARangeOfTheirWait(t *testing.T) {
 		h.pass(3 * time.Second)
 		if last := customers[6].queued(); last.Position != 2 || last.WaitFromMS/10_000 != 2 || last.WaitToMS/10_000 != 24 || last.WaitMS < 120_000 || last.WaitMS > 150_000 {
 			t.Errorf("%+v", last)
+		}
+	})
+}
+
+// Released clients read the estimate from wait_ms, in the pushes to customers and to agents.
+func TestEstimatesHaveTheirReleasedFields(t *testing.T) {
+	inCentre(t, func(h *testCentre) {
+		customers, _ := h.rushInSales(5, 2)
+		agent := h.agent(0)
+		done[protocol.Empty](agent, "watch", protocol.Watch{View: "queues"})
+		h.pass(3 * time.Second)
+		estimate := regexp.MustCompile(`"wait_ms":[1-9]\d*[,}]`)
+		for push, to := range map[string]*wsClient{"queue": customers[6], "queues": agent} {
+			if !slices.ContainsFunc(to.frames(), func(f frame) bool { return f.Ev == push && estimate.Match(f.Body) }) {
+				t.Errorf("no push %s has an estimate", push)
+			}
 		}
 	})
 }

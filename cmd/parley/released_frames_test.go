@@ -294,6 +294,9 @@ func (r *replay) push(c *replayed, want client.Frame) {
 	what := c.role + " push " + want.Ev
 	r.then.add(what, want.Body)
 	delete(r.then[what], ".conv.position") // it is there only if the push happens to be sent while the conversation waits
+	// An estimate needs a minute of waits. The gateway's TestEstimatesHaveTheirReleasedFields checks these two in virtual time.
+	delete(r.then["customer push queue"], ".wait_ms")
+	delete(r.then["agent push queues"], ".queues[].wait_ms")
 	for !r.missing[what] && (!r.now.have(r.then, what) || r.newOffer(want.Body)) {
 		got, err := c.next(func(f client.Frame) bool { return f.Ev == want.Ev && f.Seq == 0 })
 		if err != nil {

@@ -212,7 +212,7 @@ type QueuePush struct {
 	Position    int    `json:"position"`
 	WaitMS      int64  `json:"wait_ms,omitempty" doc:"estimated wait, rounded up; left out if it is unknown"`
 	WaitFromMS  int64  `json:"wait_from_ms,omitempty" doc:"about four in five waits are between this and wait_to_ms"`
-	WaitToMS    int64  `json:"wait_to_ms,omitempty" doc:"left out while the queue has had too few assignments for a range"`
+	WaitToMS    int64  `json:"wait_to_ms,omitempty" doc:"left out while the queue has had too few waits for a range"`
 	Unstaffed   bool   `json:"unstaffed,omitempty" doc:"the customer waits, but no agent serves the queue at the moment"`
 	Closed      bool   `json:"closed,omitempty" doc:"a supervisor has closed the queue; the conversation still waits"`
 	OpensAt     int64  `json:"opens_at,omitempty" doc:"of such a queue; left out if that is not known"`

@@ -11787,7 +11787,7 @@ export interface components {
             wait_ms?: number;
             /**
              * Format: int64
-             * @description left out while the queue has had too few assignments for a range
+             * @description left out while the queue has had too few waits for a range
              */
             wait_to_ms?: number;
         };
