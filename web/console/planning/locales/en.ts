@@ -33,7 +33,7 @@ export const words = {
   replayFigures: {
     mean_wait_ms: 'Mean wait',
     p90_wait_ms: '90 % waited at most',
-    mean_handle_ms: 'Mean handling time',
+    mean_handle_ms: 'Mean handle time',
     service_level: 'Service level',
     abandonment: 'Abandoned',
     occupancy: 'Occupancy',
@@ -52,7 +52,7 @@ export const words = {
     settings_changed: 'Settings, members or rules have changed since then. The replay uses the present ones.',
     assigned_by_hand: 'Some chats were picked or assigned by hand. The replay routes them all.',
     hidden_queues: 'Some agents also get chats of queues that are not replayed, so the waits may be too short.',
-    few_chats: 'There are so few chats that single ones change the figures.',
+    few_chats: 'There are so few chats that single ones change the results.',
     estimates:
       'No change of the settings was found. The difference probably comes from what is estimated, such as the patience of customers.',
   },
@@ -95,7 +95,7 @@ export const words = {
     'This plan gives each agent up to {concurrency} chats at once, but they mostly had only one. If that stays so, lower the queue’s agent capacity.',
   staffingIdle:
     'The plan includes {hours} open hours in which no chat is expected. If the queue is closed then, set its business hours.',
-  staffingHandle: 'Mean handling time: {time}',
+  staffingHandle: 'Mean handle time: {time}',
   staffingPeak: 'Agents to schedule at peak',
   staffingOnline: 'Of these online: {n}',
   staffingChatHours: 'Hours to schedule for chats',
@@ -106,7 +106,7 @@ export const words = {
   staffingBasisTitle: 'Basis of the forecast',
   staffingBasis: 'Days of history: {days}, from {since} to {until}. Time zone: {zone}.',
   staffingPastConcurrency:
-    'Chats that an agent held at once: {n} on average. The handling time already includes their slowdown.',
+    'Chats that an agent held at once: {n} on average. The handle time already includes their slowdown.',
   staffingAfterWork: 'Work after a chat counts only if the queue has a wrap-up time. Imported chats do not include it.',
   staffingBacktest:
     'Past weeks on which the method was tested: {weeks}. It was off by {error} for a half hour, and {share} of the half hours were within the likely range.',
