@@ -21,6 +21,7 @@ interface Props {
   title: string;
   /** The object that the page edits; the title shows whether it has unsaved changes. */
   of?: Key;
+  /** Buttons beside the title. They appear when the configuration is loaded, because an earlier click would do nothing. */
   actions?: ReactNode;
   /** Tabs above the form. */
   jump?: ReactNode;
@@ -65,7 +66,7 @@ export function Page({ crumbs, title, of, actions, jump, preview, full = false, 
         </h1>
         {of && <Unsaved of={of} />}
         <span className="grow" />
-        {actions}
+        {config && actions}
         {of && <ObjectActions of={of} />}
         {config && <span className="meta num version">{t('versionN', { version: config.version })}</span>}
       </div>
