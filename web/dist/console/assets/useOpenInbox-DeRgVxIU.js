@@ -1,1 +1,0 @@
-import{ai as e}from"./first-DnLtJvJm.js";function t(){return e(e=>e.current?e.rows.get(e.current)?.inbox:void 0)}export{t};
