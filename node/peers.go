@@ -120,7 +120,7 @@ func (p *peers) join(ctx context.Context, m discovery, secret member.Secret) err
 	defer cancel()
 	members, err := member.Join(joining, member.Options{
 		Self: member.Info{
-			ID: p.node, Name: p.keys.Identity.Name(), Link: net.JoinHostPort(conf.Advertised(), port), Client: m.client, Oldest: oldestVersion, Newest: p.opts.NewestVersion, Version: m.version,
+			ID: p.node, Name: p.keys.Identity.Name(), Link: net.JoinHostPort(conf.Advertised(), port), Client: m.client, Zone: p.opts.Config.Zone, Oldest: oldestVersion, Newest: p.opts.NewestVersion, Version: m.version,
 			Run: binary.BigEndian.Uint64(run[:]) | 1, Birth: birth, State: state, Recovered: secret.Recovered,
 		},
 		Cluster: p.keys.Identity.Cluster(), Key: p.keys.Gossip, Bind: conf.Bind, Port: conf.GossipPort, Advertise: conf.Advertise,

@@ -47,6 +47,7 @@ type Info struct {
 	Name   string // as in its certificate
 	Link   string // address of its links, host:port
 	Client string // URL of its gateway
+	Zone   string // name of the nodes that may fail together with it; empty: none
 	Oldest int    // oldest format of links, log and rows that it supports
 	Newest int    // newest format that it supports
 	Run    uint64 // random number that identifies the process
@@ -66,6 +67,7 @@ type meta struct {
 	ID     string `json:"i"`
 	Link   string `json:"l"`
 	Client string `json:"c,omitempty"`
+	Zone   string `json:"z,omitempty"`
 	Oldest int    `json:"o"`
 	Newest int    `json:"n"`
 	Run    uint64 `json:"r"`
@@ -81,9 +83,9 @@ type meta struct {
 var errMeta = errors.New("member: the description of the node cannot be read")
 
 func (i Info) encode() ([]byte, error) {
-	b, err := json.Marshal(meta{i.ID.String(), i.Link, i.Client, i.Oldest, i.Newest, i.Run, i.Birth, i.State, i.Skewed, i.Version, i.Recovered, i.Health})
+	b, err := json.Marshal(meta{i.ID.String(), i.Link, i.Client, i.Zone, i.Oldest, i.Newest, i.Run, i.Birth, i.State, i.Skewed, i.Version, i.Recovered, i.Health})
 	if err == nil && len(b) > maxMeta {
-		err = fmt.Errorf("member: the addresses %s and %s are together longer than %d bytes", i.Link, i.Client, maxMeta)
+		err = fmt.Errorf("member: the description of this node is longer than %d bytes: shorten its addresses %s and %s, or its zone", maxMeta, i.Link, i.Client)
 	}
 	return b, err
 }
@@ -98,7 +100,7 @@ func decode(name string, b []byte) (Info, error) {
 	if err != nil || node.IsZero() {
 		return Info{}, fmt.Errorf("%s: %w", name, errMeta)
 	}
-	return Info{node, name, m.Link, m.Client, m.Oldest, m.Newest, m.Run, m.Birth, m.State, m.Skewed, m.Version, m.Recovered, m.Health}, nil
+	return Info{node, name, m.Link, m.Client, m.Zone, m.Oldest, m.Newest, m.Run, m.Birth, m.State, m.Skewed, m.Version, m.Recovered, m.Health}, nil
 }
 
 // Member is a node as known to this node.

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
+	"math"
 	"net"
 	"net/netip"
 	"time"
@@ -81,7 +82,9 @@ func (o *Options) Validate() error {
 	need(len(o.Key) == KeyLength, fmt.Sprintf("Key: the gossip key has %d bytes", KeyLength))
 	need(o.Now != nil, "Now: a clock is needed")
 	need(!o.Must || len(o.Seeds) > 0, "Seeds: to join, an address is needed")
-	_, err := o.Self.encode()
+	longest := o.Self // what the node reports later must fit too
+	longest.Birth, longest.Version, longest.Skewed, longest.Health = math.MaxUint64, o.Self.Newest, true, Health{CPUStarved, true}
+	_, err := longest.encode()
 	return errors.Join(append(errs, err)...)
 }
 

@@ -182,6 +182,7 @@ type Record struct {
 	ID           id.ID
 	Name         string
 	Link, Gossip string // its last addresses
+	Zone         string // its last zone
 	Newest       int    // newest cluster version that it supported; 0: unknown
 	Replaced     bool
 }
@@ -192,7 +193,7 @@ func (r *registry) addRecorded(all []Record) {
 	defer r.mu.Unlock()
 	changed := false
 	for _, k := range all {
-		m := Member{Info: Info{ID: k.ID, Name: k.Name, Link: k.Link, Newest: k.Newest, State: Serving}, Gossip: k.Gossip, Since: r.now(), Replaced: k.Replaced}
+		m := Member{Info: Info{ID: k.ID, Name: k.Name, Link: k.Link, Zone: k.Zone, Newest: k.Newest, State: Serving}, Gossip: k.Gossip, Since: r.now(), Replaced: k.Replaced}
 		_, gone := r.mu.replaced[k.ID]
 		now, seen := r.mu.names[k.Name]
 		switch {

@@ -24,6 +24,11 @@ type Status struct {
 	Safe   bool           `json:"safe"`             // any single node can fail without a shard becoming unavailable or depending on a degraded node
 	Stands []string       `json:"stands,omitempty"` // reasons why this is not the case, as sentences
 
+	Zones       []ZoneStatus `json:"zones,omitempty"`        // sorted by name
+	ZoneSafe    bool         `json:"zone_safe"`              // like Safe, for all nodes of any single zone; false without zones
+	ZoneReasons []string     `json:"zone_reasons,omitempty"` // reasons why this is not the case, as sentences; none without zones
+	ZoneRemedy  string       `json:"zone_remedy,omitempty"`  // what to do about these reasons
+
 	Version int            `json:"version"`           // cluster version, which determines the newest kinds of events that may be written
 	Upgrade string         `json:"upgrade,omitempty"` // what to do about different versions, as a sentence
 	Closed  []ClosedStatus `json:"closed,omitempty"`  // entities that no node could read so far, sorted by shard
@@ -44,6 +49,7 @@ type NodeStatus struct {
 	ID      id.ID  `json:"-"`
 	Node    string `json:"id"` // 32 hex digits
 	Name    string `json:"name"`
+	Zone    string `json:"zone,omitempty"`
 	State   string `json:"state"`   // serving, draining and so on; gone, replaced
 	Seconds int    `json:"seconds"` // time since which it has been alive or gone
 	Link    string `json:"link,omitempty"`
@@ -78,6 +84,7 @@ type ReplicaCount struct {
 func Combine(shards uint16, view member.View, reports []Report, now time.Time) Status {
 	b := statusBuilder{s: Status{Shards: int(shards)}, names: map[id.ID]string{}, at: map[id.ID]int{}, detours: map[pair][]id.ID{}}
 	b.nodes(view, reports, now)
+	b.findZones()
 	for _, r := range reports {
 		b.addDetours(r)
 	}
@@ -125,6 +132,7 @@ type statusBuilder struct {
 	weak    map[string]int // number of shards that become unavailable if the node with this name fails
 	exposed map[string]int // number of shards that need a degraded node in that case
 	detours map[pair][]id.ID
+	zones   []zoneRisk // sorted by name
 }
 
 func (b *statusBuilder) nodes(view member.View, reports []Report, now time.Time) {
@@ -132,7 +140,7 @@ func (b *statusBuilder) nodes(view member.View, reports []Report, now time.Time)
 	for _, m := range view.Members {
 		n := NodeStatus{
 			ID: m.ID, Node: m.ID.String(), Name: m.Name, State: m.State.String(), Seconds: int(now.Sub(m.Since) / time.Second),
-			Link: m.Link, Client: m.Client, Skewed: m.Skewed, Newest: m.Newest,
+			Zone: m.Zone, Link: m.Link, Client: m.Client, Skewed: m.Skewed, Newest: m.Newest,
 		}
 		b.s.Version = max(b.s.Version, m.Version)
 		switch {
@@ -180,12 +188,13 @@ func (b *statusBuilder) shard(l reportedLeader) {
 	}
 	b.keeping[len(keep)]++
 	for _, node := range keep {
-		if !b.stays(keep, node, voters) {
+		if rest := without(keep, []id.ID{node}); !b.stays(rest, voters) {
 			b.weak[b.names[node]]++
-		} else if !b.stays(b.healthy(keep), node, voters) {
+		} else if !b.stays(b.healthy(rest), voters) {
 			b.exposed[b.names[node]]++
 		}
 	}
+	b.loseZones(keep, voters)
 }
 
 func (b *statusBuilder) move(m Move, l reportedLeader) {
@@ -236,6 +245,7 @@ func (b *statusBuilder) done() Status {
 	s.Upgrade = s.upgrade()
 	slices.SortStableFunc(s.Closed, func(a, b ClosedStatus) int { return cmp.Compare(a.Shard, b.Shard) })
 	slices.SortStableFunc(s.Nodes, func(a, b NodeStatus) int { return cmp.Compare(a.Name, b.Name) })
+	b.tellZones()
 	slices.SortFunc(s.Moves, func(a, b MoveStatus) int { return cmp.Compare(a.Shard, b.Shard) })
 	return *s
 }
@@ -243,7 +253,7 @@ func (b *statusBuilder) done() Status {
 // Text writes the status as text for a terminal.
 func (s *Status) Text(w io.Writer) error {
 	t := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
-	fmt.Fprintln(t, "NODE\tSTATE\tSINCE\tLEADS\tHOLDS\tLAG\tVERSION\tLINK\tGATEWAY")
+	fmt.Fprintln(t, "NODE"+s.zoneCell("ZONE")+"\tSTATE\tSINCE\tLEADS\tHOLDS\tLAG\tVERSION\tLINK\tGATEWAY")
 	var skewed []string
 	for _, n := range s.Nodes {
 		state := n.State
@@ -257,7 +267,7 @@ func (s *Status) Text(w io.Writer) error {
 		if n.Silent {
 			state += ", silent"
 		}
-		fmt.Fprintf(t, "%s\t%s\t%s\t%d\t%d\t%d\t%s\t%s\t%s\n", n.Name, state, time.Duration(n.Seconds)*time.Second, n.Leads, n.Held, n.Lag, n.version(), n.Link, n.Client)
+		fmt.Fprintf(t, "%s\t%s\t%s\t%d\t%d\t%d\t%s\t%s\t%s\n", n.Name+s.zoneCell(n.Zone), state, time.Duration(n.Seconds)*time.Second, n.Leads, n.Held, n.Lag, n.version(), n.Link, n.Client)
 	}
 	if err := t.Flush(); err != nil {
 		return err
@@ -286,6 +296,7 @@ func (s *Status) Text(w io.Writer) error {
 	for _, why := range s.Stands {
 		fmt.Fprintf(w, "the cluster cannot lose a node now: %s\n", why)
 	}
+	s.textZones(w)
 	return s.textConsumers(w)
 }
 

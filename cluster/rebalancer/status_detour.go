@@ -52,17 +52,17 @@ func (b *statusBuilder) addDetours(r Report) {
 	}
 }
 
-// stays reports whether a shard remains available without one of its replicas. This requires that a majority of all voters
+// stays reports whether a shard remains available with only these replicas. This requires that a majority of all voters
 // remains that one of them can reach directly, because Raft messages are not sent through third nodes.
-func (b *statusBuilder) stays(keep []id.ID, without id.ID, voters int) bool {
+func (b *statusBuilder) stays(keep []id.ID, voters int) bool {
 	for _, leader := range keep {
 		sees := 0
 		for _, node := range keep {
-			if node != without && b.detours[pairOf(leader, node)] == nil {
+			if b.detours[pairOf(leader, node)] == nil {
 				sees++
 			}
 		}
-		if leader != without && sees >= voters/2+1 {
+		if sees >= voters/2+1 {
 			return true
 		}
 	}

@@ -20,6 +20,7 @@ import (
 type Config struct {
 	Data         string      `yaml:"data" path:"" doc:"Data folder of this node. It is created if it does not exist."`
 	Name         string      `yaml:"name" doc:"Name of this node in commands such as parley cluster drain; empty: the host name."`
+	Zone         string      `yaml:"zone" doc:"Zone of this node: a name for the nodes that may fail together, such as an availability zone or a rack. The replicas of a shard go to different zones where possible; empty: none."`
 	Bind         string      `yaml:"bind" doc:"Address that serves browsers: pages, API and WebSocket. An IP address or a host name of this machine."`
 	Port         int         `yaml:"port" range:"0..65535" doc:"Port for browsers; 0 takes any free one."`
 	PublicURL    string      `yaml:"public_url" doc:"Address under which browsers reach this node, such as https://chat.example.org or https://shop.example/support; used in links, and by pages that connect to another node. Empty: derived from bind and port."`

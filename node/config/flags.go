@@ -4,6 +4,7 @@ package config
 type Flags struct {
 	Data       *string `help:"Folder of this node's data." placeholder:"DIR"`
 	Name       *string `help:"Name of this node. Default: the host name."`
+	Zone       *string `help:"Zone of this node, such as eu-west-1a. The replicas of a shard go to different zones."`
 	Bind       *string `help:"Address that serves browsers." placeholder:"ADDRESS"`
 	Port       *int    `help:"Port for browsers; 0 takes any free one."`
 	PublicURL  *string `help:"Address under which browsers reach this node, such as https://chat.example.org." placeholder:"URL"`
@@ -23,6 +24,7 @@ type Flags struct {
 func (f Flags) apply(l *Loaded) {
 	set(l, "data", "--data", &l.Data, f.Data)
 	set(l, "name", "--name", &l.Name, f.Name)
+	set(l, "zone", "--zone", &l.Zone, f.Zone)
 	set(l, "bind", "--bind", &l.Bind, f.Bind)
 	set(l, "port", "--port", &l.Port, f.Port)
 	set(l, "public_url", "--public-url", &l.PublicURL, f.PublicURL)

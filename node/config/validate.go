@@ -51,6 +51,9 @@ func (c Config) Validate() error {
 	if c.Name != "" && !isName(c.Name) {
 		add("name", "%q is not a valid name: use 1 to 63 letters, digits, dots or hyphens", c.Name)
 	}
+	if c.Zone != "" && !zones.MatchString(c.Zone) {
+		add("zone", "%q is not a valid zone: use 1 to 63 letters, digits, dots, hyphens or underscores, and begin with a letter or a digit", c.Zone)
+	}
 	for _, b := range []struct{ key, host string }{{"bind", c.Bind}, {"ops_bind", c.OpsBind}, {"peers.bind", c.Peers.Bind}} {
 		if _, err := netip.ParseAddr(b.host); err != nil && !isName(b.host) {
 			add(b.key, "%q is neither an IP address nor a host name", b.host)
@@ -145,6 +148,9 @@ var hosts = regexp.MustCompile(`^(\*\.)?[A-Za-z0-9.-]{1,253}(:[0-9]{1,5})?$`)
 
 // hostNames matches a full host name, which may be longer than the name of a node.
 var hostNames = regexp.MustCompile(`^[A-Za-z0-9.-]{1,254}$`)
+
+// zones matches the name of a zone. Every value of a label of Kubernetes is one.
+var zones = regexp.MustCompile(`^[A-Za-z0-9][A-Za-z0-9._-]{0,62}$`)
 
 // tokens matches what is long enough for a token, and can be sent in an HTTP header.
 var tokens = regexp.MustCompile(`^[!-~]{16,}$`)
