@@ -19,7 +19,8 @@ type applier struct {
 
 	cachedAbove id.ID // metas has all conversations with a higher id, unless group.newest is nil
 
-	staged feedStage
+	staged    feedStage
+	retaining retained
 	progress
 
 	// Buffers that are reused for each entry.
@@ -108,6 +109,7 @@ func (a *applier) publish() {
 	g, index := a.g, a.state.index
 	g.mu.Lock()
 	a.s.cacheChanges(g)
+	a.s.retain(g)
 	g.mu.state = a.state
 	if a.conf != nil {
 		g.mu.conf = a.conf
@@ -167,6 +169,9 @@ func (a *applier) entry(i *Committed) (Outcome, error) {
 	a.changed = a.changed || i.Entry.Term != a.state.term
 	a.state.index, a.state.term = i.Entry.Index, i.Entry.Term
 	a.state.hash = chain(a.state.hash, a.sums.entry(a.shard, i.Entry), out)
+	if a.s.opts.RetainBytes > 0 {
+		a.retaining = append(a.retaining, retainedEntry{i.Entry, a.state.hash})
+	}
 	return out, nil
 }
 

@@ -25,6 +25,8 @@ type group struct {
 		conf    []byte
 		checks  fileChecks
 		feed    feedCache
+
+		retained retained // only appended to or replaced, like the slices of logState
 	}
 	checking sync.Mutex // held by MissingFiles
 

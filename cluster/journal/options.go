@@ -56,6 +56,8 @@ type Options struct {
 	MemTableBytes int // size of Pebble's memtable; 0: DefaultMemTable
 	CacheBytes    int // size of Pebble's block cache; 0: DefaultCache
 
+	RetainBytes int64 // applied entries stay in memory for ReadRun until they are released, up to this size; 0: none stay
+
 	NoCompactions bool // no automatic compactions, no timed writes of the state, and ingestion in the foreground, for simulations that have to be reproducible
 
 	// Fatal ends the process. After a failed fsync, a wrong checksum or a broken database, no request may be answered. Fatal should

@@ -48,6 +48,7 @@ type Store struct {
 	disk          diskProbe
 	onChange      atomic.Pointer[func(shard uint16)] // set by OnChange
 	feedCached    atomic.Int64                       // bytes in the feed caches of all groups
+	retainedBytes atomic.Int64                       // size of the retained entries of all shards
 	rng           struct {
 		sync.Mutex
 		io.Reader
