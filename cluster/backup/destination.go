@@ -22,7 +22,7 @@ type Destination interface {
 	Get(ctx context.Context, key string) ([]byte, error)
 	Remove(ctx context.Context, key string) error
 	Walk(ctx context.Context, folder string, visit func(objectstore.Object)) error
-	Folders(ctx context.Context) ([]string, error)
+	Folders(ctx context.Context, folder string) ([]string, error)
 	Close()
 }
 
@@ -141,8 +141,11 @@ func (f Folder) Walk(ctx context.Context, folder string, visit func(objectstore.
 	return ctx.Err()
 }
 
-// Folders returns the names of the folders in this one.
-func (f Folder) Folders(context.Context) (folders []string, err error) {
+// Folders returns the names of the folders in a folder, or at the top if that is empty.
+func (f Folder) Folders(_ context.Context, folder string) (folders []string, err error) {
+	if folder != "" {
+		f.Dir = f.path(folder)
+	}
 	names, err := f.FS.List(f.Dir)
 	if err != nil {
 		return nil, fmt.Errorf("backup: list %s: %w", f.Dir, err)

@@ -58,7 +58,7 @@ func List(ctx context.Context, d Destination) ([]Entry, error) {
 
 // readAll returns the backups in a destination, with the states that follow from their manifests alone.
 func readAll(ctx context.Context, d Destination) (all []Entry, err error) {
-	names, err := d.Folders(ctx)
+	names, err := d.Folders(ctx, "")
 	if err != nil {
 		return nil, err
 	}

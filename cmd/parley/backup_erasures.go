@@ -26,7 +26,7 @@ func (c *backupErasuresCmd) Run(ctx context.Context, s streams) error {
 		return err
 	}
 	defer to.Close()
-	if _, err := to.Folders(ctx); err != nil { // a mistyped folder must not be created
+	if _, err := to.Folders(ctx, ""); err != nil { // a mistyped folder must not be created
 		return err
 	}
 	listed, err := backup.AddErasures(ctx, to, all)

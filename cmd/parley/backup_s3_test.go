@@ -93,7 +93,7 @@ func TestBackupInSeaweedFS(t *testing.T) {
 	do(t, err)
 	defer bucket.Close()
 	do(t, await(func() error {
-		_, err := bucket.Folders(t.Context())
+		_, err := bucket.Folders(t.Context(), "")
 		if errors.Is(err, objectstore.ErrNoBucket) {
 			return nil
 		}

@@ -217,10 +217,13 @@ func (b *Bucket) Walk(ctx context.Context, folder string, visit func(Object)) er
 	})
 }
 
-// Folders returns the distinct first parts of the keys that have a slash.
-func (b *Bucket) Folders(ctx context.Context) (names []string, err error) {
-	err = b.list(ctx, "", false, func(o Object) {
-		if name, ok := strings.CutSuffix(o.Key, "/"); ok {
+// Folders returns the names of the folders in a folder, or at the top if that is empty. A folder is a part of a key before a slash.
+func (b *Bucket) Folders(ctx context.Context, folder string) (names []string, err error) {
+	if folder != "" {
+		folder += "/"
+	}
+	err = b.list(ctx, folder, false, func(o Object) {
+		if name, ok := strings.CutSuffix(strings.TrimPrefix(o.Key, folder), "/"); ok {
 			names = append(names, name)
 		}
 	})

@@ -60,7 +60,7 @@ func TestObjects(t *testing.T) {
 	if data, err := b.Get(ctx, "a/b/2"); string(data) != "a/b/2" || err != nil {
 		t.Errorf("read %q, %v", data, err)
 	}
-	if names, err := b.Folders(ctx); !slices.Equal(names, []string{"a", "ab"}) || err != nil {
+	if names, err := b.Folders(ctx, ""); !slices.Equal(names, []string{"a", "ab"}) || err != nil {
 		t.Errorf("folders %v, %v", names, err)
 	}
 	must(t, b.Remove(ctx, "a/1"))
@@ -201,7 +201,7 @@ func TestErrors(t *testing.T) {
 			o.Timeout = c.timeout
 			b := open(t, "s3://missing/prefix", o)
 			_, readErr := b.Get(t.Context(), "key")
-			_, listErr := b.Folders(t.Context())
+			_, listErr := b.Folders(t.Context(), "")
 			for _, err := range []error{b.Put(t.Context(), "key", []byte("data")), b.Remove(t.Context(), "key"), readErr, listErr} {
 				if !errors.Is(err, c.want) || !strings.Contains(err.Error(), "s3://missing/prefix") {
 					t.Errorf("got %v, want %v", err, c.want)

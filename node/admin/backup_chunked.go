@@ -94,7 +94,7 @@ func (r *chunkedRun) write(ctx context.Context, keysDir string, gossip []byte, k
 		return made, "", err
 	}
 	defer w.Close()
-	taken, err := r.To.Folders(ctx)
+	taken, err := r.To.Folders(ctx, "")
 	if err != nil {
 		return made, "", err
 	}
