@@ -6,8 +6,8 @@ import (
 	"slices"
 )
 
-// retainedOverhead is the size of a retained entry without its payload.
-const retainedOverhead = 64
+// entryOverhead is the size of an entry in memory without its payload.
+const entryOverhead = 64
 
 // ErrDiverged is returned for a position that is not in the log of the shard, for example after a disk was reset to an older state.
 var ErrDiverged = errors.New("journal: the log has other entries than the position expects")
@@ -28,6 +28,14 @@ func (r Run) End() Position {
 	return Position{last.Index, last.Term}
 }
 
+// Size returns about how many bytes of memory the entries take.
+func (r Run) Size() (bytes int) {
+	for _, e := range r.Entries {
+		bytes += entryOverhead + len(e.Payload)
+	}
+	return bytes
+}
+
 // retained holds the applied entries of a shard that a continuous backup has not stored yet. The log on disk is not enough, because an
 // erasure truncates it and must not wait for the backup.
 type retained []retainedEntry
@@ -39,7 +47,7 @@ type retainedEntry struct {
 
 func (r retained) size() (bytes int64) {
 	for _, e := range r {
-		bytes += retainedOverhead + int64(len(e.Payload))
+		bytes += entryOverhead + int64(len(e.Payload))
 	}
 	return bytes
 }

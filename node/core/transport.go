@@ -7,6 +7,7 @@ import (
 	"parley/actors/actornode"
 	"parley/actors/calls"
 	"parley/actors/pushes"
+	"parley/cluster/cut"
 	"parley/cluster/detour"
 	"parley/cluster/link"
 	"parley/cluster/replica"
@@ -29,13 +30,14 @@ type Transport struct {
 	Calls  *calls.Calls
 	Pushes *pushes.Pushes
 	Relays *detour.Relays // of commands and pushes
+	Marker *cut.Marker    // all messages pass through it
 
 	host atomic.Pointer[link.Handler] // of the replicas; nil before Bind
 }
 
 // NewTransport returns a Transport without links. Pushes and relays use the node id, clock, randomness, logger and registerer of the calls.
 func NewTransport(o calls.Options) (*Transport, error) {
-	t := &Transport{}
+	t := &Transport{Marker: &cut.Marker{}}
 	var err error
 	if t.Calls, err = calls.New(o); err != nil {
 		return nil, err
@@ -56,8 +58,19 @@ func NewTransport(o calls.Options) (*Transport, error) {
 
 // Use sets the links, which pass what they receive to Handler.
 func (t *Transport) Use(l Links) {
+	l = markedLinks{l, t.Marker}
 	t.Relays.Use(l)
 	t.Raft.Use(l)
+}
+
+// markedLinks marks the messages that are sent during a cut of the continuous backup.
+type markedLinks struct {
+	Links
+	marker *cut.Marker
+}
+
+func (l markedLinks) Send(to id.ID, lane link.Lane, msg []byte) bool {
+	return l.Links.Send(to, lane, l.marker.Mark(msg))
 }
 
 // Bind connects replicas and actors. Pushes are sent over pushLinks, which is t.Relays unless a test wraps it.
@@ -72,7 +85,7 @@ func (t *Transport) Bind(host *replica.Host, node *actornode.Node, pushLinks pus
 func (t *Transport) Handler() link.Handler {
 	return link.Handler{
 		Message: func(from id.ID, lane link.Lane, msg []byte) {
-			switch lane {
+			switch msg = t.Marker.Unmark(msg); lane {
 			case link.Raft:
 				if h := t.host.Load(); h != nil {
 					h.Message(from, lane, msg)
