@@ -27,6 +27,10 @@ type polling struct{ interval, longestRetry time.Duration }
 var (
 	backupPoll   = polling{5 * time.Second, 10 * time.Minute}
 	erasuresPoll = polling{15 * time.Second, 30 * time.Second} // a restore brings back what the list lacks
+
+	// With a continuous backup, a gap is soon followed by a full backup, and the list of erasures is as current as the log.
+	continuousBackupPoll   = polling{time.Second, time.Minute}
+	continuousErasuresPoll = polling{2 * time.Second, 4 * time.Second}
 )
 
 // backupSchedule makes the backups that the settings backup.* ask for, as a client of the node's own operations port. It runs on
@@ -35,12 +39,13 @@ type backupSchedule struct {
 	node     *Node
 	client   admin.Client
 	opts     admin.ChunkedOptions
-	done     time.Time // the latest due time that has its backup
-	savedSeq uint64    // of the register when the list of erasures was last saved
+	shipper  *backup.Shipper // nil without backup.continuous
+	done     time.Time       // the latest due time that has its backup
+	savedSeq uint64          // of the register when the list of erasures was last saved
 }
 
 // startBackups starts the schedule, if there is one.
-func (n *Node) startBackups() error {
+func (n *Node) startBackups(r prometheus.Registerer) error {
 	conf := n.conf.Backup
 	if conf.To == "" {
 		return nil
@@ -61,15 +66,22 @@ func (n *Node) startBackups() error {
 		BackupOptions: admin.BackupOptions{Config: n.conf, To: to, Now: n.opts.Now},
 		Rand:          n.opts.Rand, Recipients: recipients, Incremental: conf.Incremental, Keep: conf.Keep,
 	}}
+	backups, lists, stopShipper := backupPoll, erasuresPoll, func() {}
+	if conf.Continuous {
+		backups, lists, stopShipper = continuousBackupPoll, continuousErasuresPoll, s.startShipper(r)
+	}
 	ctx, cancel := context.WithCancel(context.Background())
 	var running sync.WaitGroup
-	running.Go(func() { s.repeat(ctx, backupPoll, s.backUp, "the scheduled backup has failed") })
+	running.Go(func() { s.repeat(ctx, backups, s.backUp, "the scheduled backup has failed") })
 	running.Go(func() {
-		s.repeat(ctx, erasuresPoll, s.saveErasures, "the list of erasures beside the backups cannot be updated")
+		s.repeat(ctx, lists, s.saveErasures, "the list of erasures beside the backups cannot be updated")
 	})
 	n.stopBackups = func() {
 		cancel()
 		running.Wait()
+	}
+	n.stopShipper = func() {
+		stopShipper()
 		to.Close()
 	}
 	return nil
@@ -99,19 +111,31 @@ func (s *backupSchedule) repeat(ctx context.Context, poll polling, step func(con
 	}
 }
 
-// backUp makes a backup, unless the destination has got one since the last time that one was due.
+// needsBackup reports whether a continuous backup has a log that continues no backup.
+func (s *backupSchedule) needsBackup(ctx context.Context) (bool, error) {
+	if s.shipper == nil {
+		return false, nil
+	}
+	return s.shipper.NeedsBackup(ctx)
+}
+
+// backUp makes a backup if the destination has got none since the last time that one was due, or if the log needs one.
 func (s *backupSchedule) backUp(ctx context.Context) error {
+	needed, err := s.needsBackup(ctx)
+	if err != nil {
+		return err
+	}
 	n, o := s.node, s.opts
 	now := n.opts.Now()
 	due := n.conf.Backup.LastDue(now)
-	if due.Equal(s.done) {
+	if due.Equal(s.done) && !needed {
 		return nil
 	}
 	if n.clusterVersion() < 3 {
 		return errors.New("the schedule needs the cluster's list of backups: run parley cluster raise-version")
 	}
 	o.Due = func(known []admin.BackupRecord) bool {
-		return !slices.ContainsFunc(known, func(b admin.BackupRecord) bool { // one from the future was made with a wrong clock
+		return needed || !slices.ContainsFunc(known, func(b admin.BackupRecord) bool { // one from the future was made with a wrong clock
 			return b.Finished() && b.In(o.To) && !b.At.Before(due) && b.At.Before(now.Add(time.Hour))
 		})
 	}

@@ -16,6 +16,8 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 
 	"parley/actors/actornode"
+	"parley/cluster/backup"
+	"parley/cluster/cut"
 	"parley/cluster/filestore"
 	"parley/cluster/journal"
 	"parley/cluster/replica"
@@ -76,7 +78,10 @@ type Node struct {
 	retention sync.WaitGroup
 
 	stopBackups func()
-	fileStore   *filestore.Store // nil: attachments are kept on the nodes
+	stopShipper func()
+	cutter      *cut.Cutter                    // nil: this node is alone
+	shipper     atomic.Pointer[backup.Shipper] // nil without backup.continuous
+	fileStore   *filestore.Store               // nil: attachments are kept on the nodes
 
 	pauseVersion atomic.Uint64 // the node counts as paused while its configuration is older
 	operatorKey  string        // proves access to the data folder; empty: operators cannot use the node's commands that need that
@@ -95,7 +100,7 @@ const (
 // that read it, and the gateway. Clients are served last. ctx bounds only the start.
 func Start(ctx context.Context, o Options) (*Node, error) {
 	o.ensureDefaults()
-	n := &Node{opts: o, conf: o.Config, log: o.Logger, stopMail: func() {}, stopBackups: func() {}, stopOps: func() error { return nil }}
+	n := &Node{opts: o, conf: o.Config, log: o.Logger, stopMail: func() {}, stopBackups: func() {}, stopShipper: func() {}, stopOps: func() error { return nil }}
 	var m *discovery
 	var err error
 	if o.Clustered {
@@ -180,7 +185,7 @@ func (n *Node) start(ctx context.Context, registry *prometheus.Registry, m *disc
 	if err := n.repeatErasures(ctx); err != nil { // operators can release an entity meanwhile; no client and no e-mail comes before
 		return errors.Join(fmt.Errorf("repeat the erasures since the backup: %w", err), n.Stop())
 	}
-	if err := n.startBackups(); err != nil {
+	if err := n.startBackups(registry); err != nil {
 		return errors.Join(err, n.Stop())
 	}
 	mux := http.NewServeMux()
@@ -229,6 +234,7 @@ func (n *Node) startCore(ctx context.Context, registry prometheus.Registerer, m 
 		n.answerPurged()
 		n.answerPaused()
 		n.answerAttempts()
+		n.answerCuts()
 		if err := n.peers.bind(n.replicas, n.core); err != nil {
 			return errors.Join(err, n.stopCore())
 		}
@@ -419,6 +425,7 @@ func (n *Node) Stop() error {
 	if err != nil {
 		err = n.server.Close()
 	}
+	n.stopShipper() // nothing is acknowledged any more, so a single node leaves nothing out
 	return errors.Join(err, n.stopCore(), n.stopOps())
 }
 

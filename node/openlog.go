@@ -24,7 +24,7 @@ import (
 func (n *Node) openLog(ctx context.Context, registry prometheus.Registerer, m *discovery) (*journal.Store, error) {
 	o := changed(journal.Options{
 		Dir: n.conf.Data, FS: n.opts.FS, Rand: n.opts.Rand, Now: n.opts.Now, Logger: n.log, Registerer: registry, Newest: n.opts.NewestVersion,
-		ReserveBytes: reserve(int64(n.conf.Limits.DiskReserve)), Shards: uint16(n.conf.Shards), Fatal: n.fatal,
+		ReserveBytes: reserve(int64(n.conf.Limits.DiskReserve)), Shards: uint16(n.conf.Shards), Fatal: n.fatal, RetainBytes: n.retainBytes(),
 		MemTableBytes: n.opts.memoryShare(24, journal.DefaultMemTable), CacheBytes: n.opts.memoryShare(24, journal.DefaultCache),
 	}, n.opts.Journal)
 	if m == nil {

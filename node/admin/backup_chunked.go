@@ -23,6 +23,9 @@ type ChunkedOptions struct {
 
 	// Due is asked while the destination is locked, with the backups that the cluster knows. nil: a backup is always made.
 	Due func(known []BackupRecord) bool
+
+	// Anchor returns where a stored log continues the backup, or nil. It is called before the moment of the backup. nil: there is no log.
+	Anchor func() *backup.Anchor
 }
 
 // ErrNotDue is returned when ChunkedOptions.Due has returned false.
@@ -101,6 +104,10 @@ func (r *chunkedRun) write(ctx context.Context, keysDir string, gossip []byte, k
 	for _, b := range known {
 		taken = append(taken, strings.TrimSuffix(b.Name, unfinishedSuffix))
 	}
+	var anchor *backup.Anchor
+	if r.opts.Anchor != nil {
+		anchor = r.opts.Anchor()
+	}
 	began := r.Now().Truncate(time.Second)
 	token, at, err := r.begin(ctx, gossip)
 	if err != nil {
@@ -113,6 +120,10 @@ func (r *chunkedRun) write(ctx context.Context, keysDir string, gossip []byte, k
 	}
 	made.Name = backup.Name(named, at.Cluster)
 	err = w.Begin(named, at.Cluster)
+	if err == nil && anchor != nil {
+		anchor.At = at.At
+		err = w.Anchor(*anchor)
+	}
 	if r.registered = !at.At.IsZero(); err == nil && r.registered {
 		unfinished := newRecord(r.To, made.Name, at.At)
 		unfinished.Name += unfinishedSuffix

@@ -35,6 +35,7 @@ type Backup struct {
 	Keep        int      `yaml:"keep" range:"0..365" doc:"Number of this cluster's backups that stay in the destination; older ones are removed. 0: none is removed."`
 	Recipients  string   `yaml:"recipients" doc:"Public keys of age (age1…) to which scheduled backups are encrypted, separated by spaces; empty: they are not encrypted."`
 	Incremental bool     `yaml:"incremental" doc:"true: a scheduled backup writes only what the destination does not have yet."`
+	Continuous  bool     `yaml:"continuous" doc:"true: between the scheduled backups, all changes are written to backup.to within 5 seconds, so that parley restore --until can return to any moment."`
 }
 
 // timeOfDay is the layout of Backup.At.
@@ -72,6 +73,9 @@ func (a Attachments) validate(add func(key, format string, args ...any)) {
 func (b Backup) validate(add func(key, format string, args ...any)) {
 	if b.To != "" && !strings.HasPrefix(b.To, "s3://") && !filepath.IsAbs(b.To) {
 		add("backup.to", "%q is neither s3://BUCKET/PREFIX nor the full path of a folder", b.To)
+	}
+	if b.Continuous && b.To == "" {
+		add("backup.continuous", "is true, but backup.to names no destination")
 	}
 	if _, err := time.Parse(timeOfDay, b.At); err != nil {
 		add("backup.at", "%q is not a time of day such as 03:30", b.At)

@@ -38,6 +38,7 @@ func TestBackupSettings(t *testing.T) {
 		"PARLEY_BACKUP_TO":          {"backups", "full path"},
 		"PARLEY_BACKUP_AT":          {"25:00", "time of day"},
 		"PARLEY_BACKUP_INCREMENTAL": {"often", "neither true nor false"},
+		"PARLEY_BACKUP_CONTINUOUS":  {"true", "backup.to names no destination"},
 		"PARLEY_BACKUP_RECIPIENTS":  {"AGE-SECRET-KEY-1PRIVATE", "not a public key"},
 		"PARLEY_S3_ENDPOINT":        {"s3.example.org", "https://"},
 		"PARLEY_S3_KMS_KEY_ID":      {"alias/parley", "s3.sse is not aws:kms"},

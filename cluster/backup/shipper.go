@@ -1,0 +1,252 @@
+package backup
+
+import (
+	"context"
+	"errors"
+	"io"
+	"log/slog"
+	"slices"
+	"sync"
+	"time"
+
+	"golang.org/x/time/rate"
+
+	"parley/cluster/cut"
+	"parley/cluster/journal"
+	"parley/engine/id"
+	"parley/internal/backoff"
+)
+
+// RetainBytes bounds the entries that a node keeps in memory while the destination does not take them.
+const RetainBytes = 64 << 20
+
+const (
+	cutEvery    = 2 * time.Second
+	promised    = 5 * time.Second        // a cut stands for the times until the next one, if that follows within this time
+	retryAfter  = 200 * time.Millisecond // also how often a node looks whether it leads shard 0
+	flushWithin = 3 * time.Second        // for the last cut of a node that stops
+	beginWithin = 10 * time.Second       // how long a backup waits for the log that is to continue it
+)
+
+// ShipperHost is what a Shipper needs of the replicas: replica.Host.
+type ShipperHost interface {
+	ClusterID() id.ID
+	ClusterKey() [32]byte
+	Lineage() journal.Lineage
+	Term(shard uint16) uint64
+	OpenFile(shard uint16, conv id.ID, hash [32]byte) (io.ReadSeekCloser, int64, error)
+	FileNamed(shard uint16, ref journal.FileRef) (bool, error)
+}
+
+// Cutter finds consistent states, and the entries between them: cut.Cutter.
+type Cutter interface {
+	Take(ctx context.Context, prev []journal.Position, note cut.Note) (cut.Cut, error)
+	Read(ctx context.Context, from []journal.Position, to cut.Cut, maxBytes int) ([]journal.Run, error)
+}
+
+// ShipperOptions configures a Shipper. All fields are needed except Recipients and Begin.
+type ShipperOptions struct {
+	Host       ShipperHost
+	Cutter     Cutter
+	To         Destination
+	Recipients Recipients
+	Active     func() bool // nothing is written while it returns false
+	Now        func() time.Time
+	Rand       io.Reader
+	Logger     *slog.Logger
+
+	// Begin is called before the first segment of a log is written, and when this node continues a log. No entry that is still to be written
+	// is older than since. It is called again after an error.
+	Begin func(ctx context.Context, log LogName, since time.Time) error
+}
+
+// Shipper writes the logs of all shards to a destination while this node leads shard 0. See "Continuous backup" in DESIGN.md. Its methods
+// are safe for concurrent use.
+type Shipper struct {
+	opts    ShipperOptions
+	started time.Time
+	cutting rate.Sometimes // limit the messages about failures
+	storing rate.Sometimes
+	mu      struct {
+		sync.Mutex
+		next       Anchor    // the segment that this node writes next; zero while it has no log
+		based      LogName   // a log that is known to continue a finished backup
+		note       cut.Note  // what is stored, as this node or the last leader knew it
+		restorable time.Time // the newest moment that can be restored, by this node's clock; zero: unknown
+	}
+}
+
+// NewShipper returns a Shipper that is not running yet.
+func NewShipper(o ShipperOptions) *Shipper {
+	if o.Begin == nil {
+		o.Begin = func(context.Context, LogName, time.Time) error { return nil }
+	}
+	return &Shipper{opts: o, started: o.Now(), cutting: rate.Sometimes{Interval: time.Minute}, storing: rate.Sometimes{Interval: time.Minute}}
+}
+
+// Run writes the log whenever this node leads shard 0. When ctx ends it writes what is missing, for a few seconds at most.
+func (s *Shipper) Run(ctx context.Context) {
+	working, cancel := context.WithCancel(context.WithoutCancel(ctx))
+	defer cancel()
+	defer context.AfterFunc(ctx, func() { time.AfterFunc(flushWithin, cancel) })()
+	for failures := 0; ; {
+		var err error
+		if term := s.opts.Host.Term(0); term != 0 && s.opts.Active() {
+			err = s.lead(working, ctx.Done(), term)
+		}
+		if failures++; err == nil {
+			failures = 0
+		}
+		if s.report(err); !backoff.Sleep(ctx, backoff.Delay(retryAfter, cutEvery, failures)) {
+			return
+		}
+	}
+}
+
+func (s *Shipper) report(err error) {
+	if err != nil && !errors.Is(err, context.Canceled) {
+		s.storing.Do(func() {
+			s.opts.Logger.Error("the continuous backup cannot be written; check the destination", "err", err)
+		})
+	}
+}
+
+// lead takes cuts and stores them until the term ends. What is not stored by then is left to the next leader.
+func (s *Shipper) lead(ctx context.Context, stop <-chan struct{}, term uint64) error {
+	w, err := s.resume(ctx)
+	if err != nil {
+		return err
+	}
+	defer s.setNext(Anchor{})
+	ctx, cancel := context.WithCancel(ctx)
+	var storing sync.WaitGroup
+	storing.Go(func() { w.storeAll(ctx) })
+	defer storing.Wait()
+	defer cancel()
+	for next := time.After(0); s.opts.Host.Term(0) == term && s.opts.Active(); {
+		select {
+		case <-stop:
+			_ = w.takeCut(ctx) // the entries stay in the log for the next start
+			w.queue.close()
+			storing.Wait()
+			return nil
+		case <-next:
+		}
+		if next = time.After(cutEvery); w.takeCut(ctx) != nil {
+			next = time.After(retryAfter)
+		}
+	}
+	return nil
+}
+
+func (s *Shipper) setNext(a Anchor) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.mu.next = a
+}
+
+// stored records that the log has everything that was acknowledged until a time.
+func (s *Shipper) stored(end []journal.Position, current time.Time) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.mu.note = cut.Note{Stored: end, Current: current}
+	if s.mu.next.Log == s.mu.based && s.mu.based != "" {
+		s.mu.restorable = current
+	}
+}
+
+// note returns what the other nodes are told with the next cut.
+func (s *Shipper) note() cut.Note {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	n := s.mu.note
+	if n.Age = 0; !s.mu.restorable.IsZero() {
+		n.Age = max(1, s.opts.Now().Sub(s.mu.restorable))
+	}
+	return n
+}
+
+// Noted receives the note of the node that writes the log.
+func (s *Shipper) Noted(n cut.Note) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if s.opts.Host.Term(0) != 0 {
+		return
+	}
+	if s.mu.note = n; n.Age > 0 {
+		s.mu.restorable = s.opts.Now().Add(-n.Age)
+	}
+}
+
+// Age returns how old the newest moment is that can be restored. If the node has not learnt of one, it counts from its start.
+func (s *Shipper) Age() time.Duration {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if s.mu.restorable.IsZero() {
+		return s.opts.Now().Sub(s.started)
+	}
+	return max(0, s.opts.Now().Sub(s.mu.restorable))
+}
+
+// Anchor returns the anchor, without its time, for a backup that begins after this call. It is nil while this node has no log.
+func (s *Shipper) Anchor() *Anchor {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if a := s.mu.next; a.Log != "" {
+		return &a
+	}
+	return nil
+}
+
+// NeedsBackup reports whether the present log continues no finished backup, as after a gap. A node that has just become the leader
+// first waits for its log. Errors: those of the destination.
+func (s *Shipper) NeedsBackup(ctx context.Context) (bool, error) {
+	waiting, cancel := context.WithTimeout(ctx, beginWithin)
+	defer cancel()
+	a := s.Anchor()
+	for ; a == nil; a = s.Anchor() {
+		if s.opts.Host.Term(0) == 0 || !s.opts.Active() || !backoff.Sleep(waiting, retryAfter) {
+			return false, nil
+		}
+	}
+	s.mu.Lock()
+	based := s.mu.based == a.Log
+	s.mu.Unlock()
+	if based {
+		return false, nil
+	}
+	based, err := hasBackup(ctx, s.opts.To, a.Log)
+	if err != nil || !based {
+		return err == nil, err
+	}
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if s.mu.based = a.Log; s.mu.next.Log == a.Log && s.mu.note.Current.After(s.mu.restorable) {
+		s.mu.restorable = s.mu.note.Current
+	}
+	return false, nil
+}
+
+// hasBackup reports whether a log continues a finished backup.
+func hasBackup(ctx context.Context, d Destination, log LogName) (bool, error) {
+	names, err := subfolders(ctx, d, "")
+	if err != nil {
+		return false, err
+	}
+	for _, name := range slices.Backward(names) {
+		if !isNameOf(name, log.Source()) {
+			continue
+		}
+		a, err := readAnchor(ctx, d, name)
+		if err == nil && (a == nil || a.Log != log) {
+			continue
+		}
+		if err == nil {
+			_, err = ReadIn(ctx, d, name)
+		}
+		if !errors.Is(err, ErrPart) && !errors.Is(err, ErrForeign) && !errors.Is(err, ErrDamaged) {
+			return err == nil, err
+		}
+	}
+	return false, nil
+}

@@ -1,0 +1,257 @@
+package backup
+
+import (
+	"cmp"
+	"context"
+	"crypto/sha256"
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"slices"
+	"strings"
+	"time"
+
+	"parley/cluster/cut"
+	"parley/cluster/journal"
+	"parley/internal/backoff"
+)
+
+// fileAttempts is how often an attachment is looked for before the log goes on without it.
+const fileAttempts = 4
+
+// logWriter is the work of a Shipper in one term of shard 0.
+type logWriter struct {
+	*Shipper
+	queue cutQueue
+
+	// The last cut. Only takeCut uses these fields.
+	end []journal.Position // nil: the next cut begins a new log
+	at  time.Time
+
+	// The last segment. Only store uses these fields.
+	log LogName
+	seq uint64
+}
+
+// source returns the beginning of the names of this cluster's logs.
+func (o *ShipperOptions) source() string {
+	key := o.Host.ClusterKey()
+	return fmt.Sprintf("%.8s-%.4x", o.Host.ClusterID(), namer(key[:]).sum("parley log origin 1\n", nil))
+}
+
+// epoch is what must not change within a log: one key has to open all of it, and a recovery changes the state without an entry.
+func (o *ShipperOptions) epoch() [8]byte {
+	key, l := o.Host.ClusterKey(), o.Host.Lineage()
+	return [8]byte(namer(key[:]).sum("parley log epoch 1\n", fmt.Appendf(nil, "%d %d %s", l.Count, l.Mark, strings.Join(o.Recipients.texts, " "))))
+}
+
+// resume finds out where the stored log ends.
+func (s *Shipper) resume(ctx context.Context) (*logWriter, error) {
+	w := &logWriter{Shipper: s, queue: cutQueue{changed: make(chan struct{}, 1)}}
+	logs, err := storedLogs(ctx, s.opts.To)
+	source := s.opts.source()
+	if logs = slices.DeleteFunc(logs, func(l LogName) bool { return l.Source() != source }); err != nil || len(logs) == 0 {
+		return w, err
+	}
+	w.log = logs[len(logs)-1]
+	last, head, err := lastSegment(ctx, s.opts.To, w.log)
+	switch {
+	case errors.Is(err, fs.ErrNotExist), errors.Is(err, errSegment), errors.Is(err, ErrNewer):
+		s.opts.Logger.Warn("the stored log cannot be continued, so a new log and a full backup begin", "err", err)
+		return w, nil
+	case err != nil:
+		return nil, err
+	case head.epoch != s.opts.epoch():
+		s.opts.Logger.Info("the recipients have changed or the cluster was recovered, so a new log and a full backup begin")
+		return w, nil
+	}
+	if err := s.opts.Begin(ctx, w.log, last.at); err != nil {
+		return nil, err
+	}
+	w.end, w.at, w.seq = head.end, last.at, last.seq
+	if n := s.note(); slices.Equal(n.Stored, w.end) && n.Current.After(w.at) { // the centre was idle under the last leader
+		w.queue.add(queuedCut{logCut: logCut{since: w.at, at: n.Current}, end: w.end})
+		w.at = n.Current
+	}
+	s.setNext(Anchor{Log: w.log, Segment: w.seq + 1})
+	s.stored(w.end, w.at)
+	return w, nil
+}
+
+// lastSegment returns the newest segment of a log. Errors: fs.ErrNotExist, those of decodeHead, and those of the destination.
+func lastSegment(ctx context.Context, d Destination, log LogName) (last segmentName, head segmentHead, err error) {
+	folders, err := subfolders(ctx, d, log.folder())
+	var all []segmentName
+	for n := len(folders) - 1; n >= 0 && err == nil && len(all) == 0; n-- {
+		all, err = segmentsIn(ctx, d, log, folders[n])
+	}
+	if err != nil || len(all) == 0 {
+		return last, head, cmp.Or(err, fmt.Errorf("%s has no segment: %w", Location(d, log.folder()), fs.ErrNotExist))
+	}
+	last = all[len(all)-1]
+	data, err := d.Get(ctx, last.key(log))
+	if err == nil {
+		head, _, err = decodeHead(data)
+	}
+	if err != nil {
+		return last, head, fmt.Errorf("%s: %w", Location(d, last.key(log)), err)
+	}
+	return last, head, nil
+}
+
+// takeCut adds a cut to the queue, unless that is full.
+func (w *logWriter) takeCut(ctx context.Context) error {
+	if w.queue.full() {
+		return nil
+	}
+	c, err := w.readCut(ctx)
+	if errors.Is(err, cut.ErrGap) {
+		w.opts.Logger.Warn("the continuous backup has a gap, so a new log and a full backup begin", "since", w.at, "err", err)
+		w.end = nil
+	}
+	if err != nil {
+		if w.opts.Now().Sub(w.at) > 2*promised && w.end != nil && ctx.Err() == nil {
+			w.cutting.Do(func() { w.opts.Logger.Warn("the continuous backup waits for the cluster", "err", err) })
+		}
+		return err
+	}
+	w.end, w.at = c.end, c.at
+	if w.queue.add(c) {
+		w.stored(w.note().Stored, c.at)
+	}
+	return nil
+}
+
+func (w *logWriter) readCut(ctx context.Context) (c queuedCut, err error) {
+	taken, err := w.opts.Cutter.Take(ctx, w.end, w.note())
+	if err != nil {
+		return c, err
+	}
+	now := w.opts.Now().Add(time.Millisecond - 1).Truncate(time.Millisecond)
+	if c = (queuedCut{logCut: logCut{since: now, at: now}, end: taken.At, begins: w.end == nil}); c.begins {
+		return c, nil
+	}
+	if c.runs, err = w.opts.Cutter.Read(ctx, w.end, taken, RetainBytes); err != nil {
+		return c, err
+	}
+	if err := c.examine(); err != nil {
+		return c, err
+	}
+	if now.After(w.at) && (!c.work || now.Sub(w.at) <= promised) {
+		c.since = w.at
+	}
+	return c, nil
+}
+
+// storeAll stores the cuts of the queue until it is closed or ctx ends. A segment is repeated unchanged, because a failed request may have arrived.
+func (w *logWriter) storeAll(ctx context.Context) {
+	for cuts := w.queue.next(ctx); len(cuts) > 0; cuts = w.queue.next(ctx) {
+		s, err := w.newSegment(cuts)
+		if err != nil {
+			w.report(err)
+			return
+		}
+		for failures, done := 0, make([]bool, len(s.files)); ; failures++ {
+			if err = w.store(ctx, s, done); err == nil {
+				break
+			}
+			if w.report(err); !backoff.Sleep(ctx, backoff.Delay(retryAfter, time.Second, failures)) {
+				return
+			}
+		}
+		w.setNext(Anchor{Log: w.log, Segment: w.seq + 1})
+		w.stored(s.end, cuts[len(cuts)-1].at)
+		w.queue.drop(len(cuts))
+	}
+}
+
+// newSegment moves on to the next segment, and names its attachments.
+func (w *logWriter) newSegment(cuts []queuedCut) (*segment, error) {
+	s := &segment{segmentHead: segmentHead{epoch: w.opts.epoch(), end: cuts[len(cuts)-1].end}}
+	seen := map[logFile]bool{}
+	for _, c := range cuts {
+		s.cuts = append(s.cuts, c.logCut)
+		for _, f := range c.files {
+			if !seen[f] {
+				seen[f], s.files = true, append(s.files, f)
+			}
+		}
+	}
+	var random [4]byte
+	_, err := io.ReadFull(w.opts.Rand, random[:])
+	for n := 0; n < len(s.files) && err == nil; n++ {
+		_, err = io.ReadFull(w.opts.Rand, s.files[n].name[:])
+	}
+	if err != nil {
+		return nil, fmt.Errorf("backup: random bytes: %w", err)
+	}
+	if w.seq++; cuts[0].begins {
+		w.log, w.seq = LogName(fmt.Sprintf("%s-%06d-%x", w.opts.source(), w.log.number()+1, random)), 1
+	}
+	return s, nil
+}
+
+// store writes the attachments of a segment that are not done yet, and then the segment.
+func (w *logWriter) store(ctx context.Context, s *segment, done []bool) error {
+	name := segmentName{seq: w.seq, since: s.cuts[0].since, at: s.cuts[len(s.cuts)-1].at}
+	if w.seq == 1 {
+		if err := w.opts.Begin(ctx, w.log, name.since); err != nil {
+			return err
+		}
+	}
+	if err := each(ctx, len(s.files), func(ctx context.Context, n int) (err error) {
+		if !done[n] {
+			err = w.storeFile(ctx, &s.files[n])
+			done[n] = err == nil
+		}
+		return err
+	}); err != nil {
+		return err
+	}
+	data, err := s.encode(w.opts.Recipients)
+	if err != nil {
+		return err
+	}
+	return w.opts.To.Put(ctx, name.key(w.log), data)
+}
+
+// storeFile writes an attachment. One that was erased meanwhile or cannot be read loses its name, because it must not hold up all messages.
+func (w *logWriter) storeFile(ctx context.Context, f *logFile) error {
+	data, err := w.readFile(f)
+	for attempt := 1; err != nil; attempt++ {
+		if named, unknown := w.opts.Host.FileNamed(f.shard, f.ref); unknown == nil && !named && errors.Is(err, journal.ErrNoFile) && attempt > 1 {
+			f.name = chunkID{}
+			return nil
+		}
+		if attempt == fileAttempts {
+			w.opts.Logger.Warn("the continuous backup lacks an attachment until the next full backup", "conv", f.ref.Conv.String(), "err", err)
+			f.name = chunkID{}
+			return nil
+		}
+		if !backoff.Sleep(ctx, retryAfter) {
+			return ctx.Err()
+		}
+		data, err = w.readFile(f)
+	}
+	if data, err = w.opts.Recipients.encrypt(data); err != nil {
+		return err
+	}
+	return w.opts.To.Put(ctx, w.log.fileKey(w.seq, f.name), data)
+}
+
+func (w *logWriter) readFile(f *logFile) ([]byte, error) {
+	r, size, err := w.opts.Host.OpenFile(f.shard, f.ref.Conv, f.ref.Hash)
+	if err != nil {
+		return nil, err
+	}
+	defer r.Close()
+	data := make([]byte, size)
+	if _, err := io.ReadFull(r, data); err != nil {
+		return nil, err
+	}
+	if sha256.Sum256(data) != f.ref.Hash {
+		return nil, journal.ErrBadFile
+	}
+	return data, nil
+}

@@ -1,0 +1,68 @@
+package node
+
+import (
+	"context"
+	"sync"
+
+	"github.com/prometheus/client_golang/prometheus"
+
+	"parley/cluster/backup"
+	"parley/cluster/cut"
+	"parley/engine/id"
+)
+
+// answerCuts lets this node take part in the cuts of a continuous backup. It does so whatever its own settings are, because they are changed one
+// node at a time.
+func (n *Node) answerCuts() {
+	n.cutter = cut.New(cut.Options{
+		Host: n.replicas, Marker: n.peers.Marker, Requests: n.peers.requests, Others: n.aliveOthers,
+		Noted: func(note cut.Note) {
+			if s := n.shipper.Load(); s != nil {
+				s.Noted(note)
+			}
+		},
+	})
+}
+
+func (n *Node) aliveOthers() (all []id.ID) {
+	view, _ := n.peers.members.Load().View()
+	for _, m := range view.Members {
+		if m.Alive && !m.Replaced && m.ID != n.peers.node {
+			all = append(all, m.ID)
+		}
+	}
+	return all
+}
+
+// retainBytes returns how much of the applied entries the log keeps in memory.
+func (n *Node) retainBytes() int64 {
+	if !n.conf.Backup.Continuous {
+		return 0
+	}
+	return backup.RetainBytes
+}
+
+// startShipper starts the continuous backup. The function that it returns writes what is missing, and ends it.
+func (s *backupSchedule) startShipper(r prometheus.Registerer) (stop func()) {
+	n := s.node
+	if n.clusterVersion() < cut.Since {
+		n.log.Warn("backup.continuous has no effect until parley cluster raise-version")
+	}
+	s.shipper = backup.NewShipper(backup.ShipperOptions{
+		Host: n.replicas, Cutter: n.cutter, To: s.opts.To, Recipients: s.opts.Recipients, Now: n.opts.Now, Rand: n.opts.Rand, Logger: n.log,
+		Active: func() bool { return n.clusterVersion() >= cut.Since && !n.Paused() },
+	})
+	n.shipper.Store(s.shipper)
+	s.opts.Anchor = s.shipper.Anchor
+	r.MustRegister(prometheus.NewGaugeFunc(prometheus.GaugeOpts{
+		Name: "parley_backup_restorable_age_seconds", Help: "Age of the newest moment that the continuous backup can restore. It is missing without backup.continuous.",
+	}, func() float64 { return s.shipper.Age().Seconds() }))
+	ctx, cancel := context.WithCancel(context.Background())
+	var running sync.WaitGroup
+	running.Go(func() { s.shipper.Run(ctx) })
+	return func() {
+		cancel()
+		running.Wait()
+		n.cutter.Close()
+	}
+}
