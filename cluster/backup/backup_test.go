@@ -57,7 +57,7 @@ func flip(file string) func(*testing.T, vfs.FS, string) {
 	}
 }
 
-func cut(file string) func(*testing.T, vfs.FS, string) {
+func truncate(file string) func(*testing.T, vfs.FS, string) {
 	return func(t *testing.T, fs vfs.FS, dir string) {
 		change(t, fs, dir+"/"+file, func(b []byte) []byte { return b[:len(b)-1] })
 	}
@@ -88,9 +88,9 @@ func TestDamage(t *testing.T) {
 		{"a bit of a key", flip(keyFile), backup.ErrDamaged, "keys/gossip.key has changed", backup.Whole},
 		{"a bit of the manifest", flip("MANIFEST.json"), backup.ErrDamaged, "MANIFEST.json", backup.Damaged},
 		{"a bit of its sum", flip("MANIFEST.sha256"), backup.ErrDamaged, "MANIFEST.sha256", backup.Damaged},
-		{"a shard cut short", cut(shardFile), backup.ErrDamaged, "bytes", backup.Damaged},
-		{"an attachment cut short", cut(attached), backup.ErrDamaged, "bytes", backup.Damaged},
-		{"the manifest cut short", cut("MANIFEST.json"), backup.ErrDamaged, "MANIFEST.json", backup.Damaged},
+		{"a shard cut short", truncate(shardFile), backup.ErrDamaged, "bytes", backup.Damaged},
+		{"an attachment cut short", truncate(attached), backup.ErrDamaged, "bytes", backup.Damaged},
+		{"the manifest cut short", truncate("MANIFEST.json"), backup.ErrDamaged, "MANIFEST.json", backup.Damaged},
 		{"no shard", gone(shardFile), backup.ErrDamaged, "shards/007", backup.Damaged},
 		{"no attachment", gone(attached), backup.ErrDamaged, attached, backup.Damaged},
 		{"no sum", gone("MANIFEST.sha256"), backup.ErrDamaged, "MANIFEST.sha256 is missing", backup.Damaged},

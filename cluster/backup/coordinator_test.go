@@ -68,6 +68,7 @@ func withDesks(t *testing.T, test func(t *testing.T, d *testCluster)) {
 
 func (d *testCluster) start() {
 	o := journaltest.Options(vfs.NewMem())
+	o.RetainBytes = testRetainBytes
 	if len(d.nodes) > 0 {
 		first := d.nodes[0].host
 		o.Cluster, o.Key = first.ClusterID(), first.ClusterKey()
@@ -78,7 +79,7 @@ func (d *testCluster) start() {
 	}
 	transport := &replica.LinkTransport{}
 	n := &testNode{}
-	if n.host, err = replica.New(replica.Options{Store: s, Transport: transport, Now: time.Now, ScrubEvery: -1}); err != nil {
+	if n.host, err = replica.New(replica.Options{Store: s, Transport: transport, Now: time.Now, ScrubEvery: -1, Holders: d.holders}); err != nil {
 		d.t.Fatal(err)
 	}
 	asks, h := member.NewPeerRequests(slog.New(slog.DiscardHandler)), n.host.Handler()
@@ -109,6 +110,16 @@ func (d *testCluster) start() {
 	if err := n.host.Start(); err != nil {
 		d.t.Fatal(err)
 	}
+}
+
+// holders returns the nodes that hold a shard.
+func (d *testCluster) holders(shard uint16) (ids []id.ID) {
+	for _, n := range d.nodes {
+		if n.host.Group(shard).State == journal.Held {
+			ids = append(ids, n.host.NodeID())
+		}
+	}
+	return ids
 }
 
 func (d *testCluster) kill(n *testNode) {

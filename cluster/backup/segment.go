@@ -6,10 +6,9 @@ import (
 	"encoding/binary"
 	"errors"
 	"fmt"
-	"sync"
 	"time"
 
-	"github.com/klauspost/compress/zstd"
+	"github.com/klauspost/compress/s2"
 
 	"parley/cluster/journal"
 )
@@ -45,17 +44,6 @@ type logFile struct {
 	name  chunkID // random; zero if no node had the attachment any more
 }
 
-var (
-	compressor = sync.OnceValue(func() *zstd.Encoder {
-		e, _ := zstd.NewWriter(nil, zstd.WithEncoderLevel(zstd.SpeedFastest), zstd.WithEncoderConcurrency(1)) // the options are valid
-		return e
-	})
-	decompressor = sync.OnceValue(func() *zstd.Decoder {
-		d, _ := zstd.NewReader(nil, zstd.WithDecoderMaxMemory(maxObject)) // the options are valid
-		return d
-	})
-)
-
 // errSegment is wrapped by the errors of a segment that cannot be decoded.
 var errSegment = errors.New("not a whole segment")
 
@@ -71,7 +59,7 @@ func (s *segment) encode(to Recipients) ([]byte, error) {
 		body.uint(uint64(f.shard))
 		body = append(append(append(body, f.ref.Conv[:]...), f.ref.Hash[:]...), f.name[:]...)
 	}
-	sealed, err := to.encrypt(compressor().EncodeAll(body, nil))
+	sealed, err := to.encrypt(s2.EncodeBetter(nil, body))
 	if err != nil {
 		return nil, fmt.Errorf("backup: %w", err)
 	}
@@ -119,7 +107,7 @@ func decodeSegment(data []byte, keys Identities) (*segment, error) {
 		}
 	}
 	if err == nil {
-		body, err = decompressor().DecodeAll(body, nil)
+		body, err = s2.Decode(nil, body)
 	}
 	if err != nil {
 		return nil, fmt.Errorf("%w: %w", errSegment, err)

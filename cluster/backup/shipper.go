@@ -113,7 +113,7 @@ func (s *Shipper) report(err error) {
 
 // lead takes cuts and stores them until the term ends. What is not stored by then is left to the next leader.
 func (s *Shipper) lead(ctx context.Context, stop <-chan struct{}, term uint64) error {
-	w, err := s.resume(ctx)
+	w, err := s.resume(ctx, term)
 	if err != nil {
 		return err
 	}

@@ -23,6 +23,7 @@ const fileAttempts = 4
 // logWriter is the work of a Shipper in one term of shard 0.
 type logWriter struct {
 	*Shipper
+	term  uint64
 	queue cutQueue
 
 	// The last cut. Only takeCut uses these fields.
@@ -47,8 +48,8 @@ func (o *ShipperOptions) epoch() [8]byte {
 }
 
 // resume finds out where the stored log ends.
-func (s *Shipper) resume(ctx context.Context) (*logWriter, error) {
-	w := &logWriter{Shipper: s, queue: cutQueue{changed: make(chan struct{}, 1)}}
+func (s *Shipper) resume(ctx context.Context, term uint64) (*logWriter, error) {
+	w := &logWriter{Shipper: s, term: term, queue: cutQueue{changed: make(chan struct{}, 1)}}
 	logs, err := storedLogs(ctx, s.opts.To)
 	source := s.opts.source()
 	if logs = slices.DeleteFunc(logs, func(l LogName) bool { return l.Source() != source }); err != nil || len(logs) == 0 {
@@ -212,6 +213,9 @@ func (w *logWriter) store(ctx context.Context, s *segment, done []bool) error {
 	data, err := s.encode(w.opts.Recipients)
 	if err != nil {
 		return err
+	}
+	if w.opts.Host.Term(0) != w.term { // so at most one segment overlaps with those of the next leader
+		return context.Canceled
 	}
 	return w.opts.To.Put(ctx, name.key(w.log), data)
 }
