@@ -187,13 +187,18 @@ type Record struct {
 	Replaced     bool
 }
 
+// Member returns the node as a member that has been gone since the given time.
+func (k Record) Member(since time.Time) Member {
+	return Member{Info: Info{ID: k.ID, Name: k.Name, Link: k.Link, Zone: k.Zone, Newest: k.Newest, State: Serving}, Gossip: k.Gossip, Since: since, Replaced: k.Replaced}
+}
+
 // addRecorded adds recorded nodes that gossip has not reported since this process was started.
 func (r *registry) addRecorded(all []Record) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	changed := false
 	for _, k := range all {
-		m := Member{Info: Info{ID: k.ID, Name: k.Name, Link: k.Link, Zone: k.Zone, Newest: k.Newest, State: Serving}, Gossip: k.Gossip, Since: r.now(), Replaced: k.Replaced}
+		m := k.Member(r.now())
 		_, gone := r.mu.replaced[k.ID]
 		now, seen := r.mu.names[k.Name]
 		switch {

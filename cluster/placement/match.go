@@ -5,26 +5,25 @@ import (
 	"slices"
 )
 
-// match gives each row some of the columns, and no column to more than most rows. It is the stable matching of Gale and
+// match gives each row some of the columns, and no column to more rows than its bound. It is the stable matching of Gale and
 // Shapley, in which the rows propose. The result does not depend on the order of the rows, so one more column changes
 // little.
 type match struct {
-	most   int
-	grows  bool       // most is raised by one while a row finds no place, so that a column gets more only when all others are full
+	zones  zones      // limits the columns that one row has together
+	most   []int      // by column: its bound
+	grows  bool       // the lowest bounds are raised by one while a row finds no place, so that a column gets more only when all others are full
 	scores [][]uint64 // by row and column
 	ranks  [][]int    // by row: its columns, best first
 	got    [][]int    // by row: the columns it has
 	load   [][]int    // by column: the rows it has
-	next   []int      // by row: the rank to which it proposes next
+	open   [][]int    // by row: the columns to which it has not proposed, best first
 }
-
-func newMatch(columns, most int) *match { return &match{most: most, load: make([][]int, columns)} }
 
 // add adds a row that may have these columns.
 func (m *match) add(scores []uint64, columns []int) {
 	slices.SortFunc(columns, func(a, b int) int { return cmp.Or(cmp.Compare(scores[b], scores[a]), cmp.Compare(a, b)) })
 	m.scores, m.ranks = append(m.scores, scores), append(m.ranks, columns)
-	m.got, m.next = append(m.got, nil), append(m.next, 0)
+	m.got, m.open = append(m.got, nil), append(m.open, slices.Clone(columns))
 }
 
 // taken returns the columns of a row, its best first.
@@ -40,22 +39,31 @@ func (m *match) run(want int) {
 	}
 	for len(rows) > 0 {
 		row := rows[len(rows)-1]
-		if len(m.got[row]) >= want || m.next[row] == len(m.ranks[row]) {
+		next := slices.IndexFunc(m.open[row], func(c int) bool { return m.may(row, -1, c) })
+		if len(m.got[row]) >= want || next < 0 {
 			rows = rows[:len(rows)-1]
 			continue
 		}
-		column := m.ranks[row][m.next[row]]
-		m.next[row]++
+		column := m.open[row][next]
+		m.open[row] = slices.Delete(m.open[row], next, next+1)
 		m.take(row, column)
-		if len(m.load[column]) > m.most {
+		if len(m.load[column]) > m.most[column] {
 			out := m.least(column)
 			m.drop(out, column)
 			rows = append(rows, out)
 		}
 	}
 	for !m.fill(want) {
-		m.most++
+		lowest := slices.Min(m.most)
+		for c := range m.most {
+			m.most[c] = max(m.most[c], lowest+1)
+		}
 	}
+}
+
+// may reports whether a row may take the column to, in exchange for the column from; -1: none.
+func (m *match) may(row, from, to int) bool {
+	return !slices.Contains(m.got[row], to) && m.zones.admits(m.got[row], from, to)
 }
 
 // fill finds the columns that rows still lack, and reports whether it has found all.
@@ -97,7 +105,7 @@ func (m *match) make(row int) bool {
 	by := map[int]step{}
 	var queue []int
 	for _, c := range m.ranks[row] {
-		if !slices.Contains(m.got[row], c) {
+		if m.may(row, -1, c) {
 			by[c] = step{-1, row}
 			queue = append(queue, c)
 		}
@@ -110,7 +118,7 @@ func (m *match) make(row int) bool {
 	}
 	for i := 0; i < len(queue); i++ {
 		c := queue[i]
-		if len(m.load[c]) < m.most {
+		if len(m.load[c]) < m.most[c] {
 			for c >= 0 {
 				s := by[c]
 				if s.from >= 0 {
@@ -123,7 +131,7 @@ func (m *match) make(row int) bool {
 		}
 		for _, r := range m.load[c] {
 			for _, to := range m.ranks[r] {
-				if _, seen := by[to]; !seen && !slices.Contains(m.got[r], to) && r != row {
+				if _, seen := by[to]; !seen && m.may(r, c, to) {
 					by[to] = step{c, r}
 					queue = append(queue, to)
 				}

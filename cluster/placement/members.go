@@ -30,6 +30,7 @@ func (l *Limits) EnsureDefaults() {
 // Member is a node as the planner sees it.
 type Member struct {
 	ID    id.ID
+	Zone  string
 	Alive bool
 	Since time.Time // time of the last change of Alive
 	Holds bool      // it has a vote in some shard, and need not wait for Settled
@@ -43,7 +44,7 @@ type Member struct {
 func Count(members []Member, now time.Time, l Limits) (settled, hurry []Node) {
 	for _, m := range members {
 		seen := now.Sub(m.Since)
-		n := Node{ID: m.ID, Leads: m.Leads && m.Alive}
+		n := Node{ID: m.ID, Zone: m.Zone, Leads: m.Leads && m.Alive}
 		switch {
 		case m.Out:
 		case !m.Alive && m.Holds && seen < l.Gone:

@@ -16,7 +16,8 @@ const Copies = 3
 // Node is a node that may hold shards.
 type Node struct {
 	ID    id.ID
-	Leads bool // false: it is being drained or its clock is off, so it holds and leads only shards that no other node can
+	Zone  string // empty: it is alone in a zone
+	Leads bool   // false: it is being drained or its clock is off, so it holds and leads only shards that no other node can
 }
 
 // Plan says which nodes should hold and lead each shard.
@@ -30,14 +31,18 @@ type Plan struct {
 //
 // Each shard has its own order of the nodes (rendezvous hashing) and takes the first min(Copies, nodes) of them. A node
 // holds no more than Cap shards: a full node keeps those that rank it highest, and the others take their next node.
+//
+// A shard passes over the nodes of a zone in which it has as many replicas as it must. So the nodes of a small zone may hold
+// more than Cap shards.
 func Make(shards uint16, nodes []Node) Plan {
 	p := Plan{able: map[id.ID]bool{}}
 	ids := make([]id.ID, 0, len(nodes))
+	zoneOf := map[id.ID]string{}
 	for _, n := range nodes {
 		if _, twice := p.able[n.ID]; !twice {
 			ids = append(ids, n.ID)
 		}
-		p.able[n.ID] = n.Leads
+		p.able[n.ID], zoneOf[n.ID] = n.Leads, n.Zone
 	}
 	if len(ids) == 0 {
 		return p
@@ -45,7 +50,11 @@ func Make(shards uint16, nodes []Node) Plan {
 	slices.SortFunc(ids, compare)
 	copies := min(Copies, len(ids))
 	scores := score(shards, ids)
-	held := assign(scores, func(int) []int { return everybody(len(ids)) }, len(ids), copies)
+	names := make([]string, len(ids))
+	for n, node := range ids {
+		names[n] = zoneOf[node]
+	}
+	held := assign(scores, func(int) []int { return everybody(len(ids)) }, newZones(names, copies), len(ids), copies)
 	for shard := range held {
 		for _, n := range held[shard] {
 			p.holders[shard] = append(p.holders[shard], ids[n])
@@ -58,10 +67,14 @@ func Make(shards uint16, nodes []Node) Plan {
 // assign gives each shard want of its candidates, the preferred one first. The shards are shared by this many nodes.
 //
 // With few shards, one more is a large part of a node's load. So they are spread as evenly as possible, and shard 0, which has
-// almost no load, is not counted. The plan for id.MaxShards must not change, because nodes of the previous release compute it too.
-func assign(scores [][]uint64, candidates func(shard int) []int, nodes, want int) (taken [][]int) {
+// almost no load, is not counted. Without zones the plan must not change, because nodes of the previous release compute it too.
+func assign(scores [][]uint64, candidates func(shard int) []int, z zones, nodes, want int) (taken [][]int) {
 	shards, columns := len(scores), len(scores[0])
-	run := func(m *match, from, to int) {
+	run := func(from, to int, grows bool, most func(share) int) {
+		m := &match{zones: z, grows: grows, load: make([][]int, columns)}
+		for _, s := range z.shares(columns, share{want, nodes}) {
+			m.most = append(m.most, most(s))
+		}
 		for shard := from; shard < to; shard++ {
 			m.add(scores[shard], candidates(shard))
 		}
@@ -71,13 +84,11 @@ func assign(scores [][]uint64, candidates func(shard int) []int, nodes, want int
 		}
 	}
 	if shards == id.MaxShards {
-		run(newMatch(columns, Cap(id.MaxShards, nodes, want)), 0, shards)
+		run(0, shards, false, func(s share) int { return Cap(id.MaxShards, s.nodes, s.copies) })
 		return taken
 	}
-	run(newMatch(columns, 1), 0, 1)
-	even := newMatch(columns, (shards-1)*want/nodes)
-	even.grows = true
-	run(even, 1, shards)
+	run(0, 1, false, func(share) int { return 1 })
+	run(1, shards, true, func(s share) int { return (shards - 1) * s.copies / s.nodes })
 	return taken
 }
 
@@ -101,7 +112,7 @@ func (p *Plan) lead(ids []id.ID, scores [][]uint64, held [][]int) {
 	among := func(shard int) []int {
 		return slices.DeleteFunc(slices.Clone(held[shard]), func(n int) bool { return !p.able[ids[n]] })
 	}
-	for shard, taken := range assign(scores, among, max(able, 1), 1) {
+	for shard, taken := range assign(scores, among, zones{}, max(able, 1), 1) {
 		if len(taken) > 0 {
 			p.leads[shard] = ids[taken[0]]
 		} else {

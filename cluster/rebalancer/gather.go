@@ -106,7 +106,20 @@ func (s *Rebalancer) collectReports(ctx context.Context, asks *member.PeerReques
 		})
 	}
 	all.Wait()
-	return view, reports
+	return s.withGone(view, reports), reports
+}
+
+// withGone adds the nodes that were gone before this one started. It knows nothing of them unless it holds shard 0.
+func (s *Rebalancer) withGone(view member.View, reports []Report) member.View {
+	view.Members = slices.Clip(view.Members)
+	for _, r := range reports {
+		for _, k := range r.Gone {
+			if !slices.ContainsFunc(view.Members, func(m member.Member) bool { return m.ID == k.ID || m.Name == k.Name && !m.Replaced }) {
+				view.Members = append(view.Members, k.Member(s.began))
+			}
+		}
+	}
+	return view
 }
 
 func ask(ctx context.Context, asks *member.PeerRequests, node id.ID) (r Report, err error) {

@@ -102,6 +102,7 @@ func (s *Rebalancer) resting() bool { return s.opts.Now().Sub(s.busy) >= restAft
 // observation is the input of one step: the members by id, and the shards of which this node has a replica.
 type observation struct {
 	now     time.Time
+	version int // of the cluster; 0: unknown
 	members map[id.ID]member.Member
 	shards  []shard
 }
@@ -115,7 +116,7 @@ type shard struct {
 
 func (s *Rebalancer) see() observation {
 	view, _ := s.opts.Members.View()
-	g := observation{now: s.opts.Now(), members: map[id.ID]member.Member{}, shards: make([]shard, s.opts.Host.Shards())}
+	g := observation{now: s.opts.Now(), version: s.opts.Members.Version(), members: map[id.ID]member.Member{}, shards: make([]shard, s.opts.Host.Shards())}
 	for _, m := range view.Members {
 		g.members[m.ID] = m
 	}
@@ -167,7 +168,7 @@ func (s *Rebalancer) places(g *observation) []placement.Member {
 	var all []placement.Member
 	for node, m := range g.members {
 		all = append(all, placement.Member{
-			ID: node, Alive: m.Alive, Since: m.Since, Holds: holds[node] || s.established.nodes[node],
+			ID: node, Zone: zoneAt(g.version, m), Alive: m.Alive, Since: m.Since, Holds: holds[node] || s.established.nodes[node],
 			Leads: fit(m) && !(right && m.Skewed), Out: m.Replaced || m.State == member.Leaving || m.State == member.Joining,
 		})
 	}
@@ -197,7 +198,9 @@ func (s *Rebalancer) moving() bool {
 
 // move sets the intended members of the shards that this node leads, and transfers the leadership of a limited number of shards.
 func (s *Rebalancer) move(g *observation, transfers int) {
-	settled, hurry := placement.Count(s.places(g), g.now, s.opts.Limits)
+	places := s.places(g)
+	settled, hurry := placement.Count(places, g.now, s.opts.Limits)
+	unsure := g.unsure(places, s.opts.Limits)
 	shards := s.opts.Host.Shards()
 	full, few := s.plans[0].of(shards, settled), s.plans[1].of(shards, hurry)
 	var moves []Move
@@ -219,7 +222,8 @@ func (s *Rebalancer) move(g *observation, transfers int) {
 			s.busy = g.now
 		}
 		next := placement.Next(sh.voters, sh.learners, plan.Holders(uint16(n)), g.alive, g.replaced)
-		if !same(next, sh.voters) || len(sh.learners) > 0 {
+		stays := unsure && plan == full // a missing replica is replaced in any case
+		if !stays && (!same(next, sh.voters) || len(sh.learners) > 0) {
 			s.busy = g.now
 			move := Move{Shard: uint16(n), Add: without(next, sh.voters), Remove: without(sh.voters, next)}
 			if len(moves) < s.opts.Changes {
@@ -235,7 +239,7 @@ func (s *Rebalancer) move(g *observation, transfers int) {
 		} else {
 			s.opts.Host.Want(uint16(n), nil)
 		}
-		if transfers > 0 && (s.pass(g, uint16(n)) || s.handOver(g, plan, uint16(n))) {
+		if transfers > 0 && (s.pass(g, uint16(n)) || (!stays || !plan.Leads(s.self)) && s.handOver(g, plan, uint16(n))) {
 			transfers--
 		}
 	}

@@ -59,6 +59,21 @@ type node struct {
 	older  atomic.Bool                           // it got member.ErrOlder
 
 	detours map[id.ID]id.ID
+
+	zone    string
+	unheard []id.ID // nodes of which its gossip knows nothing while they are gone
+}
+
+// ownView is the members as one node sees them.
+type ownView struct {
+	*world
+	unheard []id.ID
+}
+
+func (o ownView) View() (member.View, <-chan struct{}) {
+	v, changed := o.world.View()
+	v.Members = slices.DeleteFunc(slices.Clone(v.Members), func(m member.Member) bool { return !m.Alive && slices.Contains(o.unheard, m.ID) })
+	return v, changed
 }
 
 // View returns the members as member.Cluster does.
@@ -171,8 +186,8 @@ func (n *node) start() {
 	if err := n.host.Start(); err != nil {
 		t.Fatal(err)
 	}
-	w.tell(n, func(m *member.Member) { m.Alive, m.Since, m.Newest = true, time.Now(), n.newest })
-	n.rebalancer, err = rebalancer.New(rebalancer.Options{Host: n.host, Members: w, Now: time.Now, Newest: n.newest, Unsupported: n.beyond, Older: func(err error) { n.older.Store(errors.Is(err, member.ErrOlder)) },
+	w.tell(n, func(m *member.Member) { m.Alive, m.Since, m.Newest, m.Zone = true, time.Now(), n.newest, n.zone })
+	n.rebalancer, err = rebalancer.New(rebalancer.Options{Host: n.host, Members: ownView{w, n.unheard}, Now: time.Now, Newest: n.newest, Unsupported: n.beyond, Older: func(err error) { n.older.Store(errors.Is(err, member.ErrOlder)) },
 		Detours: func() map[id.ID]id.ID { return n.detours }})
 	if err != nil {
 		t.Fatal(err)
@@ -228,6 +243,9 @@ func (w *world) settled(on ...*node) bool {
 	var all []placement.Node
 	for _, n := range on {
 		all = append(all, placement.Node{ID: n.id, Leads: !n.draining()})
+		if w.Version() >= 5 {
+			all[len(all)-1].Zone = n.zone
+		}
 	}
 	plan := placement.Make(held, all)
 	for shard := range uint16(held) {

@@ -15,7 +15,7 @@ import (
 )
 
 // nodeRow is the prefix of the rows of shard 0's own entity that contain records of the nodes. It is followed by the node's id.
-// If all other nodes restart, they learn from these rows about a node that is unavailable: its name, its address, and whether
+// If all other nodes restart, they learn from these rows about a node that is unavailable: its name, address and zone, and whether
 // another node has replaced it.
 var nodeRow = []byte("node")
 
@@ -52,6 +52,7 @@ type record struct {
 	Name     string `json:"n"`
 	Link     string `json:"l,omitempty"`
 	Gossip   string `json:"g,omitempty"`
+	Zone     string `json:"z,omitempty"`
 	Replaced bool   `json:"r,omitempty"`
 	Newest   int    `json:"f,omitempty"`
 }
@@ -71,7 +72,7 @@ func (r *records) look(g *observation) {
 	}
 	var all []member.Record
 	for node, k := range known.nodes {
-		all = append(all, member.Record{ID: node, Name: k.Name, Link: k.Link, Gossip: k.Gossip, Replaced: k.Replaced, Newest: k.Newest})
+		all = append(all, member.Record{ID: node, Name: k.Name, Link: k.Link, Gossip: k.Gossip, Zone: k.Zone, Replaced: k.Replaced, Newest: k.Newest})
 	}
 	slices.SortFunc(all, func(a, b member.Record) int { return slices.Compare(a.ID[:], b.ID[:]) })
 	r.members.AddRecorded(all)
@@ -148,7 +149,7 @@ func changes(known map[id.ID]record, g *observation) (rows []journal.Row) {
 		if !recordable(m) || known[node].Replaced {
 			continue
 		}
-		if now := (record{Name: m.Name, Link: m.Link, Gossip: m.Gossip, Newest: m.Newest}); known[node] != now {
+		if now := (record{Name: m.Name, Link: m.Link, Gossip: m.Gossip, Zone: zoneAt(g.version, m), Newest: m.Newest}); known[node] != now {
 			out[node] = now
 		}
 		for other, k := range known {

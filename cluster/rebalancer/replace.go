@@ -56,7 +56,7 @@ func PlanReplacement(shards uint16, view member.View, reports []Report, name str
 		record: member.Record{ID: m.ID, Name: m.Name, Link: m.Link, Gossip: m.Gossip, Replaced: true, Newest: m.Newest},
 	}
 	p := planner{names: map[id.ID]string{}, there: map[id.ID]bool{}, gone: m.ID}
-	p.read(shards, view)
+	p.read(shards, view, reports)
 	led := leaders(reports)
 	unled, few := 0, map[string]int{}
 	for shard := range shards {
@@ -118,13 +118,17 @@ type planner struct {
 	plan  placement.Plan
 }
 
-func (p *planner) read(shards uint16, view member.View) {
+func (p *planner) read(shards uint16, view member.View, reports []Report) {
+	version := 0
+	for _, r := range reports {
+		version = max(version, r.Version)
+	}
 	var nodes []placement.Node
 	for _, m := range view.Members {
 		p.names[m.ID] = m.Name
 		if m.Alive && !m.Replaced && (m.State == member.Serving || m.State == member.Draining) {
 			p.there[m.ID] = true
-			nodes = append(nodes, placement.Node{ID: m.ID, Leads: m.State == member.Serving && !m.Skewed})
+			nodes = append(nodes, placement.Node{ID: m.ID, Zone: zoneAt(version, m), Leads: m.State == member.Serving && !m.Skewed})
 		}
 	}
 	p.plan = placement.Make(shards, nodes)

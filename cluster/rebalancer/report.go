@@ -2,6 +2,7 @@ package rebalancer
 
 import (
 	"parley/cluster/feed"
+	"parley/cluster/member"
 	"parley/engine/id"
 )
 
@@ -26,6 +27,9 @@ type Report struct {
 	Detours     []Detour            `json:"detours,omitempty"`
 
 	Consumers []feed.Consumer `json:"consumers,omitempty"`
+
+	// Gone are the nodes that are not alive. Only the leader of shard 0 reports them, which has the records of all nodes.
+	Gone []member.Record `json:"gone,omitempty"`
 }
 
 // LedShard is a shard that a node leads.
@@ -52,6 +56,11 @@ func (s *Rebalancer) Report() Report {
 	s.mu.Unlock()
 	r := Report{Node: s.self, Moves: moves, Release: s.opts.Release, Version: s.opts.Members.Version(), Unsupported: s.opts.Unsupported(), Detours: s.detours(),
 		Consumers: s.opts.Consumers()}
+	for _, m := range seen.members {
+		if !m.Alive && !m.Replaced && s.opts.Host.Term(0) != 0 {
+			r.Gone = append(r.Gone, member.Record{ID: m.ID, Name: m.Name, Link: m.Link, Gossip: m.Gossip, Zone: m.Zone, Newest: m.Newest})
+		}
+	}
 	for n := range seen.shards {
 		if len(seen.shards[n].voters) > 0 {
 			r.Held++

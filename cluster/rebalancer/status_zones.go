@@ -12,10 +12,6 @@ import (
 	"parley/engine/id"
 )
 
-// zonesSince is the cluster version from which zones are recorded and planned with. Older nodes plan without them, and would move
-// the replicas back.
-const zonesSince = 5
-
 // ZoneStatus is the status of one zone.
 type ZoneStatus struct {
 	Name string `json:"name"`
