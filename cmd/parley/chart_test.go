@@ -129,6 +129,8 @@ func TestChartObjects(t *testing.T) {
 		{plain, statefulSet, podSpec + "enableServiceLinks", "false"},
 		{plain, statefulSet, podSpec + "affinity.podAntiAffinity.preferredDuringSchedulingIgnoredDuringExecution[*].podAffinityTerm.topologyKey",
 			"[kubernetes.io/hostname topology.kubernetes.io/zone]"},
+		{plain, statefulSet, podSpec + "topologySpreadConstraints[0]",
+			"map[labelSelector:map[matchLabels:" + selector + "] maxSkew:1 topologyKey:topology.kubernetes.io/zone whenUnsatisfiable:ScheduleAnyway]"},
 		{plain, statefulSet, podSpec + "securityContext.runAsNonRoot", "true"},
 		{plain, statefulSet, container + "securityContext.readOnlyRootFilesystem", "true"},
 		{plain, statefulSet, container + "image", "parley:" + strings.TrimSuffix(version, "-dev")},
@@ -178,6 +180,34 @@ func TestChartObjects(t *testing.T) {
 	}
 }
 
+func TestChartPassesTheZoneOn(t *testing.T) {
+	t.Parallel()
+	labelled := render(t, "parley", "-f", configFile(t, kubernetesExample(t, "From Kubernetes 1.35")), "--set", "topologySpreadConstraints[0].maxSkew=2")
+	listed := render(t, "parley", "-f", configFile(t, kubernetesExample(t, "Then list them")), "--set", "replicas=4")
+	for _, tt := range []struct {
+		in         rendered
+		path, want string
+	}{
+		{labelled, container + "env[14]", "map[name:PARLEY_ZONE valueFrom:map[fieldRef:map[fieldPath:metadata.labels['topology.kubernetes.io/zone']]]]"},
+		{labelled, podSpec + "topologySpreadConstraints", "[map[maxSkew:2]]"},
+		{listed, container + "env[0].name", "PARLEY_NAME"}, // a variable can refer only to earlier ones
+		{listed, container + "env[3]", "map[name:PARLEY_CONFIG value:/etc/parley/$(PARLEY_NAME).yaml]"},
+	} {
+		if got := tt.in.text(t, statefulSet, tt.path); got != tt.want {
+			t.Errorf("%s: %s, want %s", tt.path, got, tt.want)
+		}
+	}
+	var files map[string]string
+	listed.read(t, "ConfigMap/parley", "data", &files)
+	for i, zone := range []string{"eu-west-1b", "eu-west-1a", "eu-west-1c", ""} {
+		name := fmt.Sprintf("parley-%d.yaml", i)
+		loaded, err := config.Load(config.Sources{FileName: name, File: []byte(files[name])})
+		if err != nil || loaded.Zone != zone || loaded.Peers.ReplaceIn == config.Default().Peers.ReplaceIn {
+			t.Errorf("%s: %v\n%s", name, err, files[name])
+		}
+	}
+}
+
 func TestChartRefusesWrongValues(t *testing.T) {
 	t.Parallel()
 	for value, want := range map[string]string{
@@ -186,6 +216,8 @@ func TestChartRefusesWrongValues(t *testing.T) {
 		"config.ops_token=secret":     "remove ops_token from config",
 		"config.peers.bind=0.0.0.0":   "remove peers.bind from config",
 		"config.s3.secret_key=secret": "PARLEY_S3_SECRET_KEY",
+		"config.zone=a":               "zone.podLabel",
+		"zone.ofPods={a b}":           "ofPods",
 		"ingress.enabled=true":        "ingress.host is needed",
 
 		"config.outgoing.proxy=http://a:b@proxy":            "PARLEY_OUTGOING_PROXY",

@@ -50,6 +50,13 @@ extraEnvFrom: []
 extraVolumes: []
 extraVolumeMounts: []
 
+# How a pod learns its zone, so that the replicas of a shard go to different zones. Without either, the nodes have no zones.
+zone:
+  # Label of the pod that has the zone. From 1.35 on, Kubernetes copies topology.kubernetes.io/zone from the machine to the pod.
+  podLabel: ""
+  # For older releases of Kubernetes: the zones of the volumes of NAME-0, NAME-1 and so on.
+  ofPods: []
+
 # Kubernetes cannot change these after the installation.
 persistence:
   size: 20Gi
@@ -101,7 +108,7 @@ serviceAccountName: ""
 priorityClassName: ""
 nodeSelector: {}
 tolerations: []
-topologySpreadConstraints: []
+topologySpreadConstraints: [] # empty: the pods are spread evenly over zones and machines where that is possible
 affinity: {} # empty: the pods prefer different machines and zones
 
 podSecurityContext:

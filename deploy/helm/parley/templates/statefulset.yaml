@@ -18,6 +18,9 @@ spec:
         {{- with .Values.podLabels }}{{ toYaml . | nindent 8 }}{{ end }}
       annotations:
         checksum/config: {{ toYaml .Values.config | sha256sum | quote }}
+        {{- with (.Values.zone).ofPods }}
+        checksum/zones: {{ toYaml . | sha256sum | quote }}
+        {{- end }}
         {{- with .Values.podAnnotations }}{{ toYaml . | nindent 8 }}{{ end }}
     spec:
       enableServiceLinks: false
@@ -28,6 +31,16 @@ spec:
       {{- with get $.Values $key }}
       {{ $key }}: {{- toYaml . | nindent 8 }}
       {{- end }}
+      {{- end }}
+      {{- if not .Values.topologySpreadConstraints }}
+      topologySpreadConstraints:
+        {{- range list "topology.kubernetes.io/zone" "kubernetes.io/hostname" }}
+        - topologyKey: {{ . }}
+          maxSkew: 1
+          whenUnsatisfiable: ScheduleAnyway # DoNotSchedule would exclude every machine without the label
+          labelSelector:
+            matchLabels: {{- include "parley.selector" $ | nindent 14 }}
+        {{- end }}
       {{- end }}
       {{- if not .Values.affinity }}
       affinity:
@@ -58,7 +71,7 @@ spec:
               valueFrom: {fieldRef: {fieldPath: status.podIP}}
             - name: PARLEY_OPS_TOKEN
               valueFrom: {secretKeyRef: {name: {{ include "parley.secret" . | quote }}, key: ops-token}}
-            - {name: PARLEY_CONFIG, value: /etc/parley/parley.yaml}
+            - {name: PARLEY_CONFIG, value: /etc/parley/{{ if (.Values.zone).ofPods }}$(PARLEY_NAME){{ else }}parley{{ end }}.yaml}
             - {name: PARLEY_DATA, value: /data/parley} # the root of a volume may contain lost+found
             - {name: PARLEY_PEERS_KEYS, value: /keys}
             - {name: PARLEY_PUBLIC_URL, value: {{ include "parley.publicURL" . | quote }}}
@@ -71,6 +84,10 @@ spec:
             - {name: PARLEY_PEERS_LINK_PORT, value: {{ .Values.ports.link | quote }}}
             {{- if (.Values.caBundle).configMap }}
             - {name: PARLEY_OUTGOING_CA_FILE, value: /authorities/ca.crt}
+            {{- end }}
+            {{- with (.Values.zone).podLabel }}
+            - name: PARLEY_ZONE # empty if the pod lacks the label
+              valueFrom: {fieldRef: {fieldPath: {{ printf "metadata.labels['%s']" . | quote }}}}
             {{- end }}
             {{- with .Values.extraEnv }}{{ toYaml . | nindent 12 }}{{ end }}
           {{- with .Values.extraEnvFrom }}
