@@ -45,12 +45,21 @@ func TestChatsBesides(t *testing.T) {
 const ownSpace = "PARLEY_CHATS_SPACE"
 
 // TestChatsNetwork interrupts the network between nodes, which run in network namespaces behind a switch that the test
-// implements. The test runs itself again in its own namespace, so that it does not change the machine.
+// implements.
 func TestChatsNetwork(t *testing.T) {
 	rounds := roundsOr(t, len(ofNetwork))
+	if network := ownNetwork(t, 3); network != nil {
+		c := newNodes(t, 3, network)
+		play(t, c, rounds, c.inTurn(ofNetwork))
+	}
+}
+
+// ownNetwork runs the test again in its own namespace, so that it does not change the machine, and then returns nil. In that
+// namespace it returns a switch for this many nodes.
+func ownNetwork(t *testing.T, count int) *network {
 	if os.Getenv(ownSpace) == "" {
 		theProgram(t)
-		self := exec.Command(os.Args[0], append(os.Args[1:], "-test.run=^TestChatsNetwork$", "-chats.parley="+program)...)
+		self := exec.Command(os.Args[0], append(os.Args[1:], "-test.run=^"+t.Name()+"$", "-chats.parley="+program)...)
 		self.Env = append(os.Environ(), ownSpace+"=1")
 		self.SysProcAttr = &syscall.SysProcAttr{Cloneflags: syscall.CLONE_NEWNET, Pdeathsig: syscall.SIGKILL}
 		out, err := self.CombinedOutput()
@@ -63,14 +72,13 @@ func TestChatsNetwork(t *testing.T) {
 			t.Fatalf("%v\n%s", err, out)
 		}
 		t.Logf("%s", out)
-		return
+		return nil
 	}
-	network, err := newNetwork(t, 3)
+	network, err := newNetwork(t, count)
 	if err != nil {
 		t.Skipf("%s: no partitions were tried: this machine gives no switch: %v", leftOut, err)
 	}
-	c := newNodes(t, 3, network)
-	play(t, c, rounds, c.inTurn(ofNetwork))
+	return network
 }
 
 const leftOut = "LEFT OUT"

@@ -28,10 +28,18 @@ type nodes struct {
 }
 
 // names are the names of the nodes in the order of their start.
-var names = []string{"a", "b", "c"}
+var names = []string{"a", "b", "c", "d", "e", "f"}
 
 // newNodes starts this many nodes with additional environment variables, and waits until every node has every shard.
 func newNodes(t *testing.T, count int, network *network, env ...string) *nodes {
+	t.Helper()
+	c := startNodes(t, count, network, func(int) []string { return env })
+	c.settle()
+	return c
+}
+
+// startNodes starts this many nodes, each with its additional environment variables.
+func startNodes(t *testing.T, count int, network *network, env func(i int) []string) *nodes {
 	t.Helper()
 	dir, err := os.MkdirTemp("", "parley-nodes")
 	must(t, err)
@@ -46,7 +54,7 @@ func newNodes(t *testing.T, count int, network *network, env ...string) *nodes {
 		t.Fatalf("init-keys: %v\n%s", err, out)
 	}
 	for i, name := range names[:count] {
-		n := &node{t: t, name: name, dir: dir, ip: "127.0.0.1", env: env, log: &tail{}}
+		n := &node{t: t, name: name, dir: dir, ip: "127.0.0.1", env: env(i), log: &tail{}}
 		n.log.file, err = os.Create(filepath.Join(dir, name+".log"))
 		must(t, err)
 		if network != nil {
@@ -59,7 +67,6 @@ func newNodes(t *testing.T, count int, network *network, env ...string) *nodes {
 		}
 		n.start("--join", join)
 	}
-	c.settle()
 	return c
 }
 
