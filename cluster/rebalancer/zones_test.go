@@ -16,15 +16,17 @@ import (
 	"parley/engine/id"
 )
 
-// inZones starts a1, b1, c1, a2, b2 and c2 in the zones a, b and c. They support versions up to newest.
-func (w *world) inZones(newest int) []*node {
-	for _, name := range []string{"a1", "b1", "c1", "a2", "b2", "c2"} {
+var sixNodes = []string{"a1", "b1", "c1", "a2", "b2", "c2"}
+
+// inZones starts nodes whose names begin with their zone. They support versions up to newest.
+func (w *world) inZones(newest int, names ...string) []*node {
+	for _, name := range names {
 		n := &node{w: w, name: name, zone: name[:1], fs: vfs.NewMem(), newest: newest}
 		w.nodes = append(w.nodes, n)
 		n.start()
 	}
 	w.pass(35 * time.Second)
-	w.until("on six nodes", time.Minute, func() bool { return w.settled(w.nodes...) })
+	w.until("on all nodes", time.Minute, func() bool { return w.settled(w.nodes...) })
 	return w.nodes
 }
 
@@ -76,7 +78,7 @@ func (w *world) attach(shard uint16) func() string {
 
 func TestAZoneIsLostAndComesBack(t *testing.T) {
 	inBubble(t, func(w *world) {
-		all := w.inZones(5)
+		all := w.inZones(5, sixNodes...)
 		a1, b1, c1, a2, b2, c2 := all[0], all[1], all[2], all[3], all[4], all[5]
 		if s := a1.status(); !s.ZoneSafe {
 			t.Errorf("with three zones: %q", s.ZoneReasons)
@@ -116,9 +118,27 @@ func TestAZoneIsLostAndComesBack(t *testing.T) {
 	})
 }
 
+// A planner that took c2 for a zone of its own would give some shards to c1 and c2 together.
+func TestAPlannerThatLacksAZoneMovesNothing(t *testing.T) {
+	inBubble(t, func(w *world) {
+		all := w.inZones(5, "a1", "b1", "c1", "c2")
+		before := w.replicas()
+		all[3].kill()
+		for _, n := range all[:3] {
+			n.unheard = []id.ID{all[3].id}
+			n.upgrade(5)
+		}
+		w.pass(50 * time.Second)
+		if now := w.replicas(); now != before {
+			t.Errorf("the replicas were\n%sand are\n%s", before, now)
+		}
+		w.until("c2 is replaced", time.Minute, func() bool { return w.settled(all[:3]...) })
+	})
+}
+
 func TestNodesChangeWithinZones(t *testing.T) {
 	inBubble(t, func(w *world) {
-		all := w.inZones(5)
+		all := w.inZones(5, sixNodes...)
 		a1, b1, c1, a2, b2, c2 := all[0], all[1], all[2], all[3], all[4], all[5]
 		before := w.replicas()
 		w.tell(b1, func(m *member.Member) { m.State = member.Draining })
@@ -158,7 +178,7 @@ func (w *world) recordedZone(n *node) string {
 // Nodes of version 4 plan without zones, and so do all others until the version is raised.
 func TestZonesWaitForTheClusterVersion(t *testing.T) {
 	inBubble(t, func(w *world) {
-		old := w.inZones(4)[0]
+		old := w.inZones(4, sixNodes...)[0]
 		before := w.replicas()
 		for _, n := range w.nodes {
 			n.upgrade(5)
