@@ -346,6 +346,7 @@ func (n *Node) startAdmin(registry *prometheus.Registry) {
 	if p := n.peers; p != nil {
 		n.checks.Note("clock", p.members.Load().ClockOff)
 		n.checks.Note("certificate", func() string { return keystore.RenewalNote(p.keys.Identity, n.opts.Now()) })
+		n.checks.Note("keys", p.keys.RotationNote)
 		o.Cluster = &admin.Cluster{
 			Self: p.node, Keys: p.keys, Members: p.members.Load(), Requests: p.requests, Rebalancer: p.rebalancer, Leader: p.Calls.Leader, Drain: n.drain,
 		}

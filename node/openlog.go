@@ -62,7 +62,7 @@ func (n *Node) openLog(ctx context.Context, registry prometheus.Registerer, m *d
 		}
 	}
 	if k.Identity.Cluster() != store.ClusterID() {
-		return nil, errors.Join(fmt.Errorf("%s belongs to cluster %s, but the keys belong to %s: give the keys of this cluster, or an empty data folder", n.conf.Data, store.ClusterID(), k.Identity.Cluster()), store.Close())
+		return nil, errors.Join(fmt.Errorf("%s belongs to cluster %s, but the keys belong to %s: give the keys of this cluster, or an empty data folder. To replace the keys of a cluster, run parley cluster rotate-keys", n.conf.Data, store.ClusterID(), k.Identity.Cluster()), store.Close())
 	}
 	if m.version = rebalancer.VersionIn(store.Load); m.version > n.opts.NewestVersion {
 		return nil, errors.Join(member.TooOld(k.Identity.Name(), n.opts.NewestVersion, m.version), store.Close())

@@ -86,6 +86,9 @@ func openPeers(ctx context.Context, o *Options, m discovery, k keystore.Keys, no
 		return nil, err
 	}
 	p := &peers{Transport: t, opts: o, keys: k, node: node, log: o.Logger, requests: member.NewPeerRequests(o.Logger)}
+	if note := k.RotationNote(); note != "" {
+		o.Logger.Warn("the keys of this node need attention", "keys", k.Dir, "note", note)
+	}
 	p.links, err = link.New(link.Options{
 		Node: node, Keys: k.Identity, Now: o.Now, Rand: o.Rand, Listener: m.listener, Handler: p.handler(),
 		Lanes: core.Lanes, Admit: p.admit, Logger: o.Logger, Registerer: registry,
@@ -123,7 +126,7 @@ func (p *peers) join(ctx context.Context, m discovery, secret member.Secret) err
 			ID: p.node, Name: p.keys.Identity.Name(), Link: net.JoinHostPort(conf.Advertised(), port), Client: m.client, Zone: p.opts.Config.Zone, Oldest: oldestVersion, Newest: p.opts.NewestVersion, Version: m.version,
 			Run: binary.BigEndian.Uint64(run[:]) | 1, Birth: birth, State: state, Recovered: secret.Recovered,
 		},
-		Cluster: p.keys.Identity.Cluster(), Key: p.keys.Gossip, Bind: conf.Bind, Port: conf.GossipPort, Advertise: conf.Advertise,
+		Cluster: p.keys.Identity.Cluster(), Key: p.keys.Gossip.Key(), Accepted: p.keys.Gossip.Accepted, Bind: conf.Bind, Port: conf.GossipPort, Advertise: conf.Advertise,
 		Seeds: m.seeds, Must: m.must, Named: m.named, Older: p.leave, Now: p.opts.Now, Logger: p.log, Abandoned: p.abandoned,
 	})
 	if err != nil {

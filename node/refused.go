@@ -24,8 +24,8 @@ func (p *peers) led() bool {
 	return false
 }
 
-// abandoned ends the process of a node when the rest of its cluster was recovered without it. While shards have leaders
-// among nodes like this one, it continues, and the operator decides.
+// abandoned ends the process of a node when the rest of its cluster was recovered, or has replaced its keys, without it.
+// While shards have leaders among nodes like this one, it continues, and the operator decides.
 func (p *peers) abandoned(err error) {
 	if !p.led() {
 		p.leave(err)

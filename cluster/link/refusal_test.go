@@ -95,7 +95,7 @@ func TestRefused(t *testing.T) {
 		text string
 	}{
 		{"another cluster", issue(t, other, "b", now, 0), nil, link.ErrOtherCluster, "keys of this one"},
-		{"another authority", issue(t, again, "b", now, 0), nil, link.ErrOtherCluster, "keys of this one"},
+		{"another authority", issue(t, again, "b", now, 0), nil, link.ErrCertificate, "has missed a phase of parley cluster rotate-keys"},
 		{"expired", issue(t, ca, "b", now.Add(-48*time.Hour), 24*time.Hour),
 			func(o *link.Options) { o.Now = func() time.Time { return now.Add(-36 * time.Hour) } }, link.ErrCertificate, "init-keys"},
 		{"not yet valid", issue(t, ca, "b", now.Add(48*time.Hour), 0),

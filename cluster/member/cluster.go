@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"net"
+	"slices"
 	"strconv"
 	"strings"
 	"sync"
@@ -40,6 +41,10 @@ var (
 	ErrPortTaken = errors.New("member: the gossip port is taken")
 )
 
+// errOutvoted is returned when several nodes of this cluster have another gossip key, and no node has this one. If only one has
+// another key, either of the two may be outdated, and the node with the right keys must not give up.
+var errOutvoted = fmt.Errorf("%w", ErrOtherKey)
+
 // Cluster is this node's membership in the cluster. Its methods are safe for concurrent use.
 type Cluster struct {
 	opts     Options
@@ -64,6 +69,11 @@ func Join(ctx context.Context, opts Options) (*Cluster, error) {
 	r := newRegister(opts.Self, opts.Now)
 	d := &delegate{r: r, logger: opts.Logger}
 	conf := opts.config()
+	ring, err := memberlist.NewKeyring(opts.Accepted, opts.Key)
+	if err != nil {
+		return nil, fmt.Errorf("member: %w", err)
+	}
+	conf.Keyring = ring
 	conf.Logger = newGossipLog(opts.Logger)
 	conf.Delegate, conf.Events, conf.Alive, conf.Merge = d, d, d, d
 	// memberlist's tickers count from this moment, and should fire when the node is awake anyway.
@@ -129,7 +139,8 @@ func (c *Cluster) ask(addrs []string) error {
 	c.register.mu.Lock()
 	c.register.mu.trouble = nil
 	c.register.mu.Unlock()
-	_, err := c.list.Join(full)
+	slices.Sort(full)
+	_, err := c.list.Join(slices.Compact(full))
 	c.register.mu.Lock()
 	trouble := c.register.mu.trouble
 	c.register.mu.Unlock()
@@ -153,8 +164,12 @@ func explain(addrs []string, err error) error {
 	}
 	where, text := strings.Join(addrs, ", "), err.Error()
 	switch {
+	case strings.Count(text, "could decrypt") > 1: // nodes of other clusters close the connection instead
+		return fmt.Errorf("%s: the other nodes use another gossip key: this node has missed a phase of parley cluster rotate-keys, or is more than one phase ahead. "+
+			"Copy ca.crt, gossip.key and its own two files of the cluster's phase to its folder of keys, and start it again. Keep its data folder: %w", where, errOutvoted)
 	case strings.Contains(text, "could decrypt"), strings.Contains(text, "ncrypt"):
-		return fmt.Errorf("%s: uses another gossip key: give both nodes keys of the same parley cluster init-keys: %w", where, ErrOtherKey)
+		return fmt.Errorf("%s: uses another gossip key: give both nodes keys of the same parley cluster init-keys. "+
+			"If one has missed a phase of parley cluster rotate-keys, copy the current files to it and restart it with its data folder: %w", where, ErrOtherKey)
 	case strings.Contains(text, "EOF"), strings.Contains(text, "reset by peer"), strings.Contains(text, "broken pipe"), strings.Contains(text, "closed pipe"):
 		return fmt.Errorf("%s: closed the connection: check that this is the gossip port of a node of this cluster, with keys of the same parley cluster init-keys: %w", where, ErrOtherKey)
 	}
@@ -178,8 +193,12 @@ func (c *Cluster) reconnect(ctx context.Context) {
 	defer t.Stop()
 	refused := "" // the last reason for a refusal
 	for n := 0; ; n++ {
-		if addrs := c.missingAddrs(n <= againTimes || n%seedsEvery == 0); len(addrs) > 0 {
+		seeds := n <= againTimes || n%seedsEvery == 0 || c.alone()
+		if addrs := c.missingAddrs(seeds); len(addrs) > 0 {
 			err := c.ask(addrs)
+			if seeds && errors.Is(err, errOutvoted) && c.opts.Abandoned != nil {
+				c.opts.Abandoned(err)
+			}
 			switch was := refused; {
 			case err == nil || errors.Is(err, ErrNobody):
 				refused = ""
@@ -211,7 +230,7 @@ func (c *Cluster) reconnect(ctx context.Context) {
 
 // missingAddrs returns the addresses of nodes that this node does not see.
 func (c *Cluster) missingAddrs(seeds bool) (addrs []string) {
-	if seeds || c.alone() {
+	if seeds {
 		addrs = append(addrs, c.opts.Seeds...)
 	}
 	v, _ := c.register.view()

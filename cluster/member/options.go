@@ -12,18 +12,21 @@ import (
 
 	"github.com/hashicorp/memberlist"
 
+	"parley/cluster/link/keys"
 	"parley/engine/id"
 	"parley/internal/pace"
 )
 
-// KeyLength is the length of the gossip key in bytes: AES-256.
-const KeyLength = 32
+// KeyLength is the length of the gossip key in bytes.
+const KeyLength = keys.GossipKeyLength
 
 // Options configures a Cluster. Self, Cluster, Key and Now have no default.
 type Options struct {
-	Self    Info  // at least Name, ID, Run and Link
-	Cluster id.ID // nodes of other clusters are ignored
-	Key     []byte
+	Self    Info   // at least Name, ID, Run and Link
+	Cluster id.ID  // nodes of other clusters are ignored
+	Key     []byte // encrypts what this node sends
+	// Accepted are further keys with which other nodes may encrypt, during a rotation.
+	Accepted [][]byte
 
 	Bind          string // address to listen on; "": all addresses
 	Port          int    // UDP and TCP; 0: any free port
@@ -41,7 +44,7 @@ type Options struct {
 
 	// Older is called repeatedly while this node does not support the cluster's version; nil: nothing is called.
 	Older func(error)
-	// Abandoned is called repeatedly after the cluster was recovered without this node; nil: nothing is called.
+	// Abandoned is called repeatedly after the cluster was recovered, or has replaced its gossip key, without this node; nil: nothing is called.
 	Abandoned func(error)
 
 	Now    func() time.Time
@@ -94,7 +97,6 @@ func (o *Options) config() *memberlist.Config {
 	c := memberlist.DefaultLANConfig()
 	c.Name = o.Self.Name
 	c.Label = "parley/" + o.Cluster.String()
-	c.SecretKey = o.Key
 	c.Transport = o.transport
 	c.BindAddr, c.BindPort = o.Bind, o.Port
 	c.AdvertiseAddr, c.AdvertisePort = o.Advertise, o.AdvertisePort

@@ -109,6 +109,6 @@ func (c *backupKeysCmd) Run(ctx context.Context, s streams) error {
 	if err := b.SaveKeys(ctx, backup.Folder{FS: keystore.PrivateFS{FS: vfs.Default}, Dir: filepath.Clean(c.To)}); err != nil {
 		return err
 	}
-	_, err = fmt.Fprintf(s.Out, "%s has the keys of cluster %s\n", c.To, b.Cluster)
+	_, err = fmt.Fprintf(s.Out, "%s has the keys of cluster %s as of the backup. The cluster refuses them if it has replaced its keys since\n", c.To, b.Cluster)
 	return err
 }

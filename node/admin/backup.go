@@ -9,6 +9,7 @@ import (
 	"io"
 	"maps"
 	"net/http"
+	"slices"
 	"strconv"
 	"strings"
 	"sync"
@@ -108,7 +109,7 @@ func (b *backups) challenge(w http.ResponseWriter, r *http.Request) {
 	writeJSON(w, backupChallenge{name})
 }
 
-// begin begins a backup for a client that has the cluster's gossip key.
+// begin begins a backup for a client that has a gossip key which this node accepts.
 func (b *backups) begin(w http.ResponseWriter, r *http.Request) {
 	name := r.PathValue("backup")
 	b.mu.Lock()
@@ -117,8 +118,9 @@ func (b *backups) begin(w http.ResponseWriter, r *http.Request) {
 	b.mu.Unlock()
 	var p backupProof
 	err := json.NewDecoder(http.MaxBytesReader(w, r.Body, 1<<10)).Decode(&p)
-	if !ok || err != nil || !backup.Proves(b.server.opts.Cluster.Keys.Gossip, name, p.Proof) {
-		http.Error(w, "the keys are not those of this cluster: run parley backup create as the user that runs the node, with the node's --data or --keys", http.StatusForbidden)
+	proves := func(key []byte) bool { return backup.Proves(key, name, p.Proof) }
+	if !ok || err != nil || !slices.ContainsFunc(b.server.opts.Cluster.Keys.Gossip.Accepted, proves) {
+		http.Error(w, "the keys are not those of this cluster, or not those that the node has read at its start: run parley backup create as the user that runs the node, with the node's --data or --keys", http.StatusForbidden)
 		return
 	}
 	raw, err := hex.DecodeString(name)

@@ -2,6 +2,7 @@
 package doctor
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -207,8 +208,9 @@ func examineKeys(c config.Config, now time.Time) Finding {
 		return f
 	}
 	ends := k.Identity.Ends()
-	f.Detail = fmt.Sprintf("certificate of %s, valid until %s", k.Identity.Name(), ends.Format(time.DateOnly))
-	if f.Hint = keystore.RenewalNote(k.Identity, now); f.Hint != "" {
+	s := k.Summary()
+	f.Detail = fmt.Sprintf("certificate of %s, valid until %s; authority %s and gossip key %s in %s", k.Identity.Name(), ends.Format(time.DateOnly), s.Authority.Uses, s.Gossip.Uses, k.Dir)
+	if f.Hint = cmp.Or(keystore.RenewalNote(k.Identity, now), k.RotationNote()); f.Hint != "" {
 		f.Status = Warn
 	}
 	if !now.Before(ends) {

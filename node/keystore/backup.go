@@ -13,7 +13,7 @@ import (
 	"parley/node/config"
 )
 
-// FindGossip returns the folder of the cluster's keys on this machine, and the gossip key, which a backup needs as proof.
+// FindGossip returns the folder of the cluster's keys on this machine, and the gossip key in use, which a backup needs as proof.
 func FindGossip(conf config.Config) (dir string, gossip []byte, err error) {
 	var looked []string
 	for _, dir := range []string{filepath.Join(conf.Data, Folder), conf.Peers.Keys} { // as Find does
@@ -21,12 +21,15 @@ func FindGossip(conf config.Config) (dir string, gossip []byte, err error) {
 			continue
 		}
 		gossip, err := readGossip(dir)
-		if err == nil || !errors.Is(err, fs.ErrNotExist) {
-			return dir, gossip, err
+		if err == nil {
+			return dir, gossip.Key(), nil
+		}
+		if !errors.Is(err, fs.ErrNotExist) {
+			return "", nil, err
 		}
 		looked = append(looked, dir)
 	}
-	return "", nil, fmt.Errorf("no %s in %s: a backup needs the cluster's keys. Give the node's data folder with --data, or the folder of the keys with --keys", GossipFile, strings.Join(looked, " and "))
+	return "", nil, fmt.Errorf("no %s in %s: a backup needs the cluster's keys. Give the node's data folder with --data, or the folder of the keys with --keys", keys.GossipFile, strings.Join(looked, " and "))
 }
 
 // Copy calls write for each file in a folder of keys.

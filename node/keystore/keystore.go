@@ -2,6 +2,7 @@
 package keystore
 
 import (
+	"bytes"
 	"crypto/rand"
 	"errors"
 	"fmt"
@@ -14,7 +15,6 @@ import (
 
 	"parley/cluster/journal"
 	"parley/cluster/link/keys"
-	"parley/cluster/member"
 	"parley/engine/id"
 	"parley/node/config"
 )
@@ -22,13 +22,12 @@ import (
 // Folder is the default folder of a node's keys, within its data folder.
 const Folder = journal.KeysName
 
-// GossipFile contains the gossip key, beside the certificates.
-const GossipFile = "gossip.key"
-
 // Keys are the keys with which a node authenticates itself to the others.
 type Keys struct {
 	Identity *keys.Identity
-	Gossip   []byte
+	Gossip   keys.Gossip
+	Dir      string       // the folder that has them
+	ignored  string       // a folder given with --keys that has other keys
 	save     func() error // writes new keys when the data folder exists; nil: there are none
 }
 
@@ -71,6 +70,11 @@ func Find(conf config.Config, cluster id.ID, joins bool, now time.Time) (Keys, e
 			continue
 		}
 		k, err := readKeys(dir, name)
+		if err == nil && dir == own && conf.Peers.Keys != "" {
+			if g, err := readGossip(conf.Peers.Keys); err == nil && !bytes.Equal(g.Encode(), k.Gossip.Encode()) {
+				k.ignored = conf.Peers.Keys
+			}
+		}
 		if err == nil || !errors.Is(err, fs.ErrNotExist) {
 			return k, err
 		}
@@ -98,6 +102,9 @@ func RenewalNote(i *keys.Identity, now time.Time) string {
 		return ""
 	}
 	n := i.Name()
+	if i.EndsWithAuthority() {
+		return fmt.Sprintf("the certificate of %s and the cluster's authority expire on %s; the nodes then refuse each other. Replace the authority with parley cluster rotate-keys", n, i.Ends().Format(time.DateOnly))
+	}
 	return fmt.Sprintf("the certificate of %s expires on %s; other nodes then refuse this node. In the folder with ca.key, move %s.crt and %s.key away, create new ones with parley cluster init-keys --dir FOLDER --name %s, and restart the node with them",
 		n, i.Ends().Format(time.DateOnly), n, n, n)
 }
@@ -118,15 +125,15 @@ func readKeys(dir, name string) (Keys, error) {
 		return Keys{}, fmt.Errorf("%s: %w", dir, err)
 	}
 	g, err := readGossip(dir)
-	return Keys{Identity: i, Gossip: g}, err
+	return Keys{Identity: i, Gossip: g, Dir: dir}, err
 }
 
-func readGossip(dir string) ([]byte, error) {
-	g, err := os.ReadFile(filepath.Join(dir, GossipFile))
-	if err == nil && len(g) != member.KeyLength {
-		err = fmt.Errorf("%s has %d bytes instead of %d, so it is not the cluster's gossip key", filepath.Join(dir, GossipFile), len(g), member.KeyLength)
+func readGossip(dir string) (keys.Gossip, error) {
+	g, err := keys.LoadGossip(os.DirFS(dir))
+	if err != nil {
+		return g, fmt.Errorf("%s: %w", dir, err)
 	}
-	return g, err
+	return g, nil
 }
 
 // issueKeys creates a certificate with an authority whose key is in a folder of this machine.
@@ -137,7 +144,7 @@ func issueKeys(from, own, name string, now time.Time) (Keys, error) {
 	}
 	g, err := readGossip(from)
 	if err != nil {
-		return Keys{}, fmt.Errorf("--keys %s: %w", from, err)
+		return Keys{}, fmt.Errorf("--keys %w", err)
 	}
 	return issued(authority, own, name, g, false, now)
 }
@@ -153,14 +160,14 @@ func New(own, name string, cluster id.ID, now time.Time) (Keys, error) {
 	if err != nil {
 		return Keys{}, err
 	}
-	g := make([]byte, member.KeyLength)
-	if _, err := rand.Read(g); err != nil {
+	g, err := keys.NewGossip(rand.Reader)
+	if err != nil {
 		return Keys{}, err
 	}
 	return issued(authority, own, name, g, true, now)
 }
 
-func issued(authority *keys.Authority, own, name string, gossip []byte, first bool, now time.Time) (Keys, error) {
+func issued(authority *keys.Authority, own, name string, gossip keys.Gossip, first bool, now time.Time) (Keys, error) {
 	i, err := authority.Issue(name, now, 0, rand.Reader)
 	if err != nil {
 		return Keys{}, err
@@ -178,10 +185,10 @@ func issued(authority *keys.Authority, own, name string, gossip []byte, first bo
 			if err := i.Save(write, !first); err != nil {
 				return err
 			}
-			return write(GossipFile, gossip, true)
+			return write(keys.GossipFile, gossip.Encode(), true)
 		})
 	}
-	return Keys{Identity: i, Gossip: gossip, save: save}, nil
+	return Keys{Identity: i, Gossip: gossip, Dir: own, save: save}, nil
 }
 
 // whole creates a folder with all of its files or none, so that a crash leaves no incomplete keys.
@@ -226,21 +233,21 @@ func OpenAuthority(dir string, now time.Time) (_ *keys.Authority, made bool, err
 		return a, false, err
 	}
 	if left, _ := filepath.Glob(filepath.Join(dir, "ca.*")); len(left) > 0 {
-		return nil, false, fmt.Errorf("%s contains %s, but not both ca.crt and ca.key: give the whole folder of the operator, or an empty one for a new cluster", dir, strings.Join(left, ", "))
+		return nil, false, fmt.Errorf("%s contains %s, but not both ca.crt and ca.key: give the whole folder of the operator, or an empty one for a new cluster. If ca.key is lost, parley cluster rotate-keys makes a new authority", dir, strings.Join(left, ", "))
 	}
 	var cluster id.ID
-	gossip := make([]byte, member.KeyLength)
 	if _, err := rand.Read(cluster[:]); err != nil {
 		return nil, false, err
 	}
-	if _, err := rand.Read(gossip); err != nil {
+	gossip, err := keys.NewGossip(rand.Reader)
+	if err != nil {
 		return nil, false, err
 	}
 	if a, err = keys.NewAuthority(cluster, now, rand.Reader); err != nil {
 		return nil, false, err
 	}
-	if err := write(GossipFile, gossip, true); err != nil {
-		return nil, false, fmt.Errorf("write %s: %w", GossipFile, err)
+	if err := write(keys.GossipFile, gossip.Encode(), true); err != nil {
+		return nil, false, fmt.Errorf("write %s: %w", keys.GossipFile, err)
 	}
 	return a, true, a.Save(write)
 }

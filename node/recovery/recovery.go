@@ -136,6 +136,8 @@ func nobodyAnswers(ctx context.Context, conf config.Config, cluster id.ID, other
 			return ctx.Err() // interrupted: this node was not really asked
 		case err == nil:
 			return errors.Join(fmt.Errorf("%s still answers at %s. Recovering would separate this node from it, and is meant for when all other nodes are lost permanently. Start this node instead: two nodes can serve every shard, and parley cluster replace creates the replicas of a lost third one", o.Name, o.Link), conn.Close())
+		case errors.As(err, new(x509.UnknownAuthorityError)):
+			return fmt.Errorf("%s still answers at %s, with a certificate of an authority that this node does not trust: one of them has missed a phase of parley cluster rotate-keys. Copy the current files to it, and start this node instead", o.Name, o.Link)
 		case !lostFor(err):
 			return fmt.Errorf("a program accepts connections at %s, the address of %s, but does not identify itself: it may be %s, paused or with an expired certificate. Recovering is meant for when all other nodes are lost permanently. Stop that program first: %w", o.Link, o.Name, o.Name, err)
 		}
@@ -149,7 +151,6 @@ func nobodyAnswers(ctx context.Context, conf config.Config, cluster id.ID, other
 func lostFor(err error) bool {
 	var network *net.OpError
 	var otherCluster x509.HostnameError // checked first, because every node's certificate has the cluster's name
-	var stranger x509.UnknownAuthorityError
 	var noTLS tls.RecordHeaderError
-	return errors.As(err, &network) && network.Op == "dial" || errors.As(err, &otherCluster) || errors.As(err, &stranger) || errors.As(err, &noTLS)
+	return errors.As(err, &network) && network.Op == "dial" || errors.As(err, &otherCluster) || errors.As(err, &noTLS)
 }

@@ -28,6 +28,14 @@ func TestRecoverAsksWhetherTheOthersAreGone(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+	successor, err := keys.NewAuthority(authority.Cluster(), time.Now(), rand.Reader)
+	if err != nil {
+		t.Fatal(err)
+	}
+	rotated, err := successor.Issue("b", time.Now(), 0, rand.Reader)
+	if err != nil {
+		t.Fatal(err)
+	}
 	shows := func(k *keys.Identity) func(net.Conn) {
 		return func(c net.Conn) { _ = tls.Server(c, k.Server(time.Now)).Handshake() }
 	}
@@ -41,6 +49,7 @@ func TestRecoverAsksWhetherTheOthersAreGone(t *testing.T) {
 		{"hangs up", func(c net.Conn) { _ = c.Close() }, "does not identify itself"},
 		{"with a certificate that has expired", shows(expired), "does not identify itself"},
 		{"b itself", shows(b), "b still answers at"},
+		{"b after a rotation that this node has missed", shows(rotated), "has missed a phase"},
 		{"a node of another cluster", shows(stranger), ""},
 		{"another program", func(c net.Conn) { _, _ = io.WriteString(c, "SSH-2.0-OpenSSH_9.6\r\n") }, ""},
 	} {

@@ -1,6 +1,6 @@
-// Package keys creates and reads the certificates with which nodes authenticate each other. There is one authority per cluster,
-// whose key stays with the operator, and one certificate per node, which contains the cluster's id and the node's name. The
-// clock, random bytes and files are passed in by the caller.
+// Package keys creates and reads the certificates and the gossip key with which nodes authenticate each other. There is one
+// authority per cluster, or two during a Rotation, whose key stays with the operator, and one certificate per node, which
+// contains the cluster's id and the node's name. The clock, random bytes and files are passed in by the caller.
 package keys
 
 import (
@@ -35,6 +35,7 @@ type Authority struct {
 	cluster id.ID
 	cert    *x509.Certificate
 	key     ed25519.PrivateKey
+	trusted []*x509.Certificate // all of ca.crt
 }
 
 // Cluster returns the id of the cluster for which the authority signs certificates.
@@ -45,6 +46,20 @@ func NewAuthority(cluster id.ID, now time.Time, random io.Reader) (*Authority, e
 	if cluster.IsZero() {
 		return nil, fmt.Errorf("keys: an authority needs the id of its cluster: %w", ErrBad)
 	}
+	return newAuthority(cluster, now.Add(-backdate), now, random)
+}
+
+// successor creates the next authority of the same cluster. It is valid from a later second than a, whatever the clock says,
+// because that tells the new one from the old one.
+func (a *Authority) successor(now time.Time, random io.Reader) (*Authority, error) {
+	begins := now.Add(-backdate)
+	if earliest := a.cert.NotBefore.Add(time.Second); begins.Before(earliest) {
+		begins = earliest
+	}
+	return newAuthority(a.cluster, begins, now, random)
+}
+
+func newAuthority(cluster id.ID, begins, now time.Time, random io.Reader) (*Authority, error) {
 	key, serial, err := newKey(random)
 	if err != nil {
 		return nil, err
@@ -52,7 +67,7 @@ func NewAuthority(cluster id.ID, now time.Time, random io.Reader) (*Authority, e
 	template := &x509.Certificate{
 		SerialNumber:          serial,
 		Subject:               pkix.Name{CommonName: "parley cluster " + cluster.String()},
-		NotBefore:             now.Add(-backdate),
+		NotBefore:             begins,
 		NotAfter:              now.AddDate(AuthorityYears, 0, 0),
 		KeyUsage:              x509.KeyUsageCertSign,
 		IsCA:                  true,
@@ -64,7 +79,7 @@ func NewAuthority(cluster id.ID, now time.Time, random io.Reader) (*Authority, e
 	if err != nil {
 		return nil, fmt.Errorf("keys: authority of %s: %w", cluster, err)
 	}
-	return &Authority{cluster: cluster, cert: cert, key: key}, nil
+	return &Authority{cluster: cluster, cert: cert, key: key, trusted: []*x509.Certificate{cert}}, nil
 }
 
 // Issue creates the certificate and the key of the node with the given name, which consists of at most 63 lower-case letters,
@@ -99,7 +114,7 @@ func (a *Authority) Issue(name string, now time.Time, lasts time.Duration, rando
 	if err != nil {
 		return nil, fmt.Errorf("keys: certificate of %s: %w", name, err)
 	}
-	return newIdentity(cert, a.cert, key)
+	return newIdentity(cert, a.trusted, key)
 }
 
 // newKey generates a private key and a serial number. An Ed25519 key is derived from 32 bytes by a fixed rule, so that equal

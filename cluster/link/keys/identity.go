@@ -8,6 +8,7 @@ import (
 	"errors"
 	"fmt"
 	"net/url"
+	"slices"
 	"strings"
 	"time"
 
@@ -20,38 +21,51 @@ const scheme = "parley"
 
 // Errors that are returned when certificates and keys are read.
 var (
-	ErrBad      = errors.New("keys: not usable")                                 // damaged, made for another purpose, or with an invalid name
-	ErrForeign  = errors.New("keys: signed by the authority of another cluster") // the certificate was not signed by this authority
+	ErrBad      = errors.New("keys: not usable")                  // damaged, made for another purpose, or with an invalid name
+	ErrForeign  = errors.New("keys: signed by another authority") // the certificate was not signed by this authority
 	ErrMismatch = errors.New("keys: key and certificate do not match")
 )
 
-// Identity is the identity of a node: its certificate, the private key, and the authority that it trusts.
+// Identity is the identity of a node: its certificate, the private key, and the authorities that it trusts.
 type Identity struct {
-	cluster   id.ID
-	name      string
-	cert, ca  *x509.Certificate
-	key       ed25519.PrivateKey
-	authority *x509.CertPool
+	cluster      id.ID
+	name         string
+	cert, issuer *x509.Certificate
+	key          ed25519.PrivateKey
+	trusted      []*x509.Certificate // of one cluster, the old one first
+	authority    *x509.CertPool
 }
 
-func newIdentity(cert, ca *x509.Certificate, key ed25519.PrivateKey) (*Identity, error) {
+func newIdentity(cert *x509.Certificate, trusted []*x509.Certificate, key ed25519.PrivateKey) (*Identity, error) {
 	cluster, name, err := Holder(cert)
 	if err != nil {
 		return nil, err
 	}
-	of, _, err := parseURI(ca)
+	of, _, err := parseURI(trusted[0])
 	if err != nil {
 		return nil, err
 	}
-	if err := cert.CheckSignatureFrom(ca); err != nil || of != cluster {
+	if of != cluster {
 		return nil, fmt.Errorf("keys: the certificate of %s is for cluster %s, but the authority is of %s: use files of the same parley cluster init-keys: %w", name, cluster, of, ErrForeign)
 	}
-	if public, ok := cert.PublicKey.(ed25519.PublicKey); !ok || !public.Equal(key.Public()) {
-		return nil, fmt.Errorf("keys: certificate of %s: %w", name, ErrMismatch)
+	issuer := slices.IndexFunc(trusted, func(ca *x509.Certificate) bool { return cert.CheckSignatureFrom(ca) == nil })
+	if issuer < 0 {
+		return nil, fmt.Errorf("keys: %s and %s%s are from different phases of parley cluster rotate-keys: copy all files of this node again: %w", authorityCert, name, certSuffix, ErrForeign)
+	}
+	if !belongs(key, cert) {
+		return nil, fmt.Errorf("keys: certificate of %s: %w: copy both files again, or repeat an interrupted parley cluster rotate-keys", name, ErrMismatch)
 	}
 	pool := x509.NewCertPool()
-	pool.AddCert(ca)
-	return &Identity{cluster: cluster, name: name, cert: cert, ca: ca, key: key, authority: pool}, nil
+	for _, ca := range trusted {
+		pool.AddCert(ca)
+	}
+	return &Identity{cluster: cluster, name: name, cert: cert, issuer: trusted[issuer], key: key, trusted: trusted, authority: pool}, nil
+}
+
+// belongs reports whether a private key is that of a certificate.
+func belongs(key ed25519.PrivateKey, cert *x509.Certificate) bool {
+	public, ok := cert.PublicKey.(ed25519.PublicKey)
+	return ok && public.Equal(key.Public())
 }
 
 // Cluster returns the id of the cluster for which the certificate was issued.
@@ -62,6 +76,9 @@ func (i *Identity) Name() string { return i.name }
 
 // Ends returns the time at which the certificate expires, in UTC.
 func (i *Identity) Ends() time.Time { return i.cert.NotAfter.UTC() }
+
+// EndsWithAuthority reports whether the authority expires together with the certificate, so that a renewal would gain nothing.
+func (i *Identity) EndsWithAuthority() bool { return !i.issuer.NotAfter.After(i.cert.NotAfter) }
 
 // Server returns the TLS configuration for accepting connections. now is the clock that is used to check the validity of
 // certificates.
