@@ -14,6 +14,7 @@ import (
 
 	"parley/actors"
 	"parley/engine/bans"
+	"parley/engine/centre"
 	"parley/engine/event"
 	"parley/engine/id"
 	"parley/engine/msg/agt"
@@ -197,12 +198,12 @@ func (g *Gateway) notify() *accounts.Push {
 	if o.Push.Subscribed == nil || len(o.Push.Services) == 0 {
 		return nil
 	}
-	keys := webpush.NewKeys(o.Backend.Derive)
 	g.notifier = webpush.New(webpush.Options{
-		Backend: o.Backend, Subscribed: o.Push.Subscribed, Services: o.Push.Services, Client: o.Push.Client, Keys: keys,
+		Backend: o.Backend, Subscribed: o.Push.Subscribed, Services: o.Push.Services, Client: o.Push.Client,
 		Now: o.Now, Logger: o.Logger, Registerer: o.Registerer,
 	})
-	return &accounts.Push{Key: keys.Public, Takes: o.Push.Services.Take}
+	public := func(k centre.SecretKey) string { return webpush.NewKeys(k).Public }
+	return &accounts.Push{Key: public, Takes: o.Push.Services.Take}
 }
 
 // Service returns the service that the gateway's clients use, for the channels of the same node.

@@ -6,11 +6,13 @@ import (
 	"encoding/hex"
 
 	"parley/engine/id"
+	"parley/service/backend"
 )
 
 // NewToken derives a token for an API key from the key of the command.
 func (x *Exec) NewToken(key id.ID) string {
-	left, right := x.Derive("api token"), x.Derive("api token, second half")
+	secret, command := backend.SecretKey(x.Backend), append(x.Caller.ID.Bytes(), x.Key[:]...)
+	left, right := secret.Derive("api token", command), secret.Derive("api token, second half", command)
 	return APITokenPrefix + key.String() + base64.RawURLEncoding.EncodeToString(append(left[:], right[:]...))
 }
 

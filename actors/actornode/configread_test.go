@@ -12,7 +12,8 @@ import (
 // Nodes that do not lead the org entity get the whole configuration from the one that does.
 func TestAllOfTheConfigurationReachesOtherNodes(t *testing.T) {
 	i := id.ID{1}
-	sent := reflect.ValueOf(&centre.Config{Version: 7, Settings: &centre.Settings{Name: "Acme"}, SignIn: &centre.SignIn{Enabled: true}}).Elem()
+	sent := reflect.ValueOf(&centre.Config{Version: 7, Settings: &centre.Settings{Name: "Acme"}, SignIn: &centre.SignIn{Enabled: true},
+		SecretKeys: &centre.SecretKeys{Version: 2}}).Elem()
 	for _, field := range reflect.VisibleFields(sent.Type()) {
 		if f := sent.FieldByIndex(field.Index); field.IsExported() && f.Kind() == reflect.Map {
 			object := reflect.New(f.Type().Elem().Elem())

@@ -4,8 +4,6 @@ package actornode
 
 import (
 	"context"
-	"crypto/hmac"
-	"crypto/sha256"
 	"encoding/binary"
 	"log/slog"
 	"sync"
@@ -239,15 +237,10 @@ func (n *Node) leaseOf(r id.Ref) *shardactor.Shard {
 	return n.shards[shard].Load()
 }
 
-// Derive returns a keyed hash that is the same on every node: the HMAC-SHA-256 of purpose, a zero byte and value, using the
-// cluster's key.
+// Derive returns the hash with the cluster's key, which is the same on every node.
 func (n *Node) Derive(purpose string, value []byte) id.ID {
 	key := n.journal.ClusterKey()
-	h := hmac.New(sha256.New, key[:])
-	h.Write([]byte(purpose))
-	h.Write([]byte{0})
-	h.Write(value)
-	return id.FromBytes(h.Sum(nil)[:16])
+	return centre.KeyedHash(key[:], purpose, value)
 }
 
 // RetryEffect sends a parked effect again. It returns false if there is no such effect. It blocks. Errors: ErrNotHere (the effect

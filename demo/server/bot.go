@@ -4,13 +4,13 @@ import (
 	"context"
 	"errors"
 	"net/http"
-	"time"
 
 	"parley/demo"
 	"parley/engine/entity"
 	"parley/engine/id"
 	"parley/examples/bot/shopbot"
 	"parley/node"
+	"parley/service/backend"
 )
 
 // botShop is the address of the shop with the bot's inbox, relative to the root.
@@ -34,7 +34,7 @@ func serveBot(w http.ResponseWriter, r *http.Request, page *startPage) {
 		return
 	}
 	example := shopbot.Bot{
-		Parley: page.node.LocalURL(), Secret: bot.Secrets(actors.Derive, time.Time{})[0], Token: demo.BotToken(actors.Derive), Client: http.DefaultClient,
+		Parley: page.node.LocalURL(), Secret: backend.SecretKey(actors).SigningSecret(bot.GetSalts().GetCurrent()), Token: demo.BotToken(actors.Derive), Client: http.DefaultClient,
 	}
 	example.ServeHTTP(w, r)
 }

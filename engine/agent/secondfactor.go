@@ -54,7 +54,7 @@ func (m *Machine) useCode(c *agt.SecondFactor, env *entity.Env) (entity.Outcome,
 	}
 	o := m.begin(env)
 	o.event(&agt.Event{Body: &agt.Event_CodeUsed{CodeUsed: &agt.SecondFactor{
-		Salt: f.Salt, Step: max(f.Step, c.Step), UsedRecoveryCodes: f.UsedRecoveryCodes | c.UsedRecoveryCodes}}})
+		Salt: f.Salt, KeyVersion: f.KeyVersion, Step: max(f.Step, c.Step), UsedRecoveryCodes: f.UsedRecoveryCodes | c.UsedRecoveryCodes}}})
 	return o.Outcome, nil
 }
 

@@ -39,7 +39,7 @@ func Configured(e *event.Event, before *cfg.Event) (entry *Entry, now *cfg.Event
 	if (now.GetAgentPut() != nil || now.GetTeamPut() != nil || now.GetRolePut() != nil) && slices.ContainsFunc(changed, isRight) || now.GetApiKeyPut() != nil || now.GetIntegrationPut() != nil {
 		entry.Kind = EntryKind_RIGHTS
 	}
-	if now.GetSignInPut() != nil || now.GetExternalAccountPut() != nil || now.GetGroupPut() != nil {
+	if now.GetSignInPut() != nil || now.GetExternalAccountPut() != nil || now.GetGroupPut() != nil || now.GetSecretKeysPut() != nil {
 		entry.Kind = EntryKind_RIGHTS
 	}
 	return entry, now

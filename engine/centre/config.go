@@ -36,6 +36,8 @@ type Config struct {
 	Accounts map[id.ID]*ExternalAccount // by agent
 	Groups   map[id.ID]*Group           // also the deleted ones
 
+	SecretKeys *SecretKeys // secret; nil = version 1
+
 	logins   map[string]id.ID // by login and by its spelling.Login; nil = not indexed
 	staff    staff
 	lastDiff agentsDiff

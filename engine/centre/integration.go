@@ -42,17 +42,21 @@ func (i *Integration) KeyUse() KeyUse {
 	return map[id.Kind]KeyUse{id.Bot: KeyUse_OF_BOT, id.Channel: KeyUse_OF_CHANNEL}[i.IDKind()]
 }
 
-// Secret returns the secret that a salt stands for, in the form of Standard Webhooks. derive is the cluster's keyed hash.
-func Secret(derive func(purpose string, value []byte) id.ID, salt []byte) string {
-	left, right := derive("signing secret", salt), derive("signing secret, second half", salt)
+// SigningSecret returns the secret that a salt stands for, in the form of Standard Webhooks.
+func (k SecretKey) SigningSecret(salt []byte) string {
+	left, right := k.Derive("signing secret", salt), k.Derive("signing secret, second half", salt)
 	return "whsec_" + base64.StdEncoding.EncodeToString(append(left[:], right[:]...))
 }
 
-// Secrets returns the secrets with which a request is signed at a time, the current one first.
-func (i *Integration) Secrets(derive func(purpose string, value []byte) id.ID, now time.Time) []string {
-	secrets := []string{Secret(derive, i.GetSalts().GetCurrent())}
-	if now.UnixMilli() < i.GetSalts().GetPreviousUntil() {
-		secrets = append(secrets, Secret(derive, i.Salts.Previous))
+// Secrets returns the secrets with which a request is signed at a time, the current one first. keys are those that are valid then.
+func (i *Integration) Secrets(keys []SecretKey, now time.Time) (secrets []string) {
+	for n, k := range keys {
+		if n == 0 || k.Version >= i.GetSalts().GetKeyVersion() { // nobody was given the secret of a salt with an older key
+			secrets = append(secrets, k.SigningSecret(i.GetSalts().GetCurrent()))
+		}
+		if now.UnixMilli() < i.GetSalts().GetPreviousUntil() {
+			secrets = append(secrets, k.SigningSecret(i.Salts.Previous))
+		}
 	}
 	return secrets
 }

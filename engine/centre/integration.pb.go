@@ -185,12 +185,13 @@ func (*Integration_Connector) isIntegration_Kind() {}
 
 func (*Integration_Panel) isIntegration_Kind() {}
 
-// Salts determine the secrets of an integration, together with the cluster's key.
+// Salts determine the secrets of an integration, together with the key for secrets.
 type Salts struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Current       []byte                 `protobuf:"bytes,1,opt,name=current,proto3" json:"current,omitempty"`
 	Previous      []byte                 `protobuf:"bytes,2,opt,name=previous,proto3" json:"previous,omitempty"`
 	PreviousUntil int64                  `protobuf:"varint,3,opt,name=previous_until,json=previousUntil,proto3" json:"previous_until,omitempty"` // unix ms; until then requests are signed with both
+	KeyVersion    uint32                 `protobuf:"varint,4,opt,name=key_version,json=keyVersion,proto3" json:"key_version,omitempty"`          // SecretKey.Tag of the key with which current was made
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -242,6 +243,13 @@ func (x *Salts) GetPrevious() []byte {
 func (x *Salts) GetPreviousUntil() int64 {
 	if x != nil {
 		return x.PreviousUntil
+	}
+	return 0
+}
+
+func (x *Salts) GetKeyVersion() uint32 {
+	if x != nil {
+		return x.KeyVersion
 	}
 	return 0
 }
@@ -746,11 +754,13 @@ const file_engine_centre_integration_proto_rawDesc = "" +
 	"\x03bot\x18\v \x01(\v2\x12.parley.centre.BotH\x00R\x03bot\x128\n" +
 	"\tconnector\x18\f \x01(\v2\x18.parley.centre.ConnectorH\x00R\tconnector\x12,\n" +
 	"\x05panel\x18\r \x01(\v2\x14.parley.centre.PanelH\x00R\x05panelB\x06\n" +
-	"\x04kind\"d\n" +
+	"\x04kind\"\x85\x01\n" +
 	"\x05Salts\x12\x18\n" +
 	"\acurrent\x18\x01 \x01(\fR\acurrent\x12\x1a\n" +
 	"\bprevious\x18\x02 \x01(\fR\bprevious\x12%\n" +
-	"\x0eprevious_until\x18\x03 \x01(\x03R\rpreviousUntil\"\x83\x01\n" +
+	"\x0eprevious_until\x18\x03 \x01(\x03R\rpreviousUntil\x12\x1f\n" +
+	"\vkey_version\x18\x04 \x01(\rR\n" +
+	"keyVersion\"\x83\x01\n" +
 	"\aWebhook\x12\x1c\n" +
 	"\x06events\x18\x01 \x03(\tB\x04\x80\xb5\x18\x01R\x06events\x12\x14\n" +
 	"\x05notes\x18\x02 \x01(\bR\x05notes\x12\x1d\n" +

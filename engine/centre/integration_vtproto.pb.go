@@ -233,6 +233,11 @@ func (m *Salts) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 		i -= len(m.unknownFields)
 		copy(dAtA[i:], m.unknownFields)
 	}
+	if m.KeyVersion != 0 {
+		i = protohelpers.EncodeVarint(dAtA, i, uint64(m.KeyVersion))
+		i--
+		dAtA[i] = 0x20
+	}
 	if m.PreviousUntil != 0 {
 		i = protohelpers.EncodeVarint(dAtA, i, uint64(m.PreviousUntil))
 		i--
@@ -794,6 +799,9 @@ func (m *Salts) SizeVT() (n int) {
 	}
 	if m.PreviousUntil != 0 {
 		n += 1 + protohelpers.SizeOfVarint(uint64(m.PreviousUntil))
+	}
+	if m.KeyVersion != 0 {
+		n += 1 + protohelpers.SizeOfVarint(uint64(m.KeyVersion))
 	}
 	n += len(m.unknownFields)
 	return n
@@ -1475,6 +1483,25 @@ func (m *Salts) UnmarshalVT(dAtA []byte) error {
 				b := dAtA[iNdEx]
 				iNdEx++
 				m.PreviousUntil |= int64(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+		case 4:
+			if wireType != 0 {
+				return fmt.Errorf("proto: wrong wireType = %d for field KeyVersion", wireType)
+			}
+			m.KeyVersion = 0
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				m.KeyVersion |= uint32(b&0x7F) << shift
 				if b < 0x80 {
 					break
 				}

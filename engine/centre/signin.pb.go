@@ -22,7 +22,7 @@ const (
 	_ = protoimpl.EnforceVersion(protoimpl.MaxVersion - 20)
 )
 
-// SignIn says how agents sign in. protocol.SignInSettings describes the fields. Since cluster version 4, as all messages here.
+// SignIn says how agents sign in. protocol.SignInSettings describes the fields. Since cluster version 4, as the other messages here unless they name another.
 type SignIn struct {
 	state                  protoimpl.MessageState `protogen:"open.v1"`
 	Issuer                 string                 `protobuf:"bytes,1,opt,name=issuer,proto3" json:"issuer,omitempty"`
@@ -442,6 +442,91 @@ func (x *Group) GetDeleted() bool {
 	return false
 }
 
+// SecretKeys are the versions of the key for secrets. Version 1 is the cluster's key, and is not stored here. Since cluster version 5.
+type SecretKeys struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Version       uint32                 `protobuf:"varint,1,opt,name=version,proto3" json:"version,omitempty"`                                  // the current one, 2 or more
+	Key           string                 `protobuf:"bytes,2,opt,name=key,proto3" json:"key,omitempty"`                                           // random
+	Since         int64                  `protobuf:"varint,3,opt,name=since,proto3" json:"since,omitempty"`                                      // unix ms
+	PreviousKey   string                 `protobuf:"bytes,4,opt,name=previous_key,json=previousKey,proto3" json:"previous_key,omitempty"`        // of the version before; empty for version 1, and without an overlap
+	PreviousSince int64                  `protobuf:"varint,5,opt,name=previous_since,json=previousSince,proto3" json:"previous_since,omitempty"` // unix ms; 0 for version 1
+	OverlapUntil  int64                  `protobuf:"varint,6,opt,name=overlap_until,json=overlapUntil,proto3" json:"overlap_until,omitempty"`    // unix ms; until then the previous key is valid too. 0 = it is not, whatever a node's clock says
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *SecretKeys) Reset() {
+	*x = SecretKeys{}
+	mi := &file_engine_centre_signin_proto_msgTypes[4]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *SecretKeys) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*SecretKeys) ProtoMessage() {}
+
+func (x *SecretKeys) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_centre_signin_proto_msgTypes[4]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use SecretKeys.ProtoReflect.Descriptor instead.
+func (*SecretKeys) Descriptor() ([]byte, []int) {
+	return file_engine_centre_signin_proto_rawDescGZIP(), []int{4}
+}
+
+func (x *SecretKeys) GetVersion() uint32 {
+	if x != nil {
+		return x.Version
+	}
+	return 0
+}
+
+func (x *SecretKeys) GetKey() string {
+	if x != nil {
+		return x.Key
+	}
+	return ""
+}
+
+func (x *SecretKeys) GetSince() int64 {
+	if x != nil {
+		return x.Since
+	}
+	return 0
+}
+
+func (x *SecretKeys) GetPreviousKey() string {
+	if x != nil {
+		return x.PreviousKey
+	}
+	return ""
+}
+
+func (x *SecretKeys) GetPreviousSince() int64 {
+	if x != nil {
+		return x.PreviousSince
+	}
+	return 0
+}
+
+func (x *SecretKeys) GetOverlapUntil() int64 {
+	if x != nil {
+		return x.OverlapUntil
+	}
+	return 0
+}
+
 var File_engine_centre_signin_proto protoreflect.FileDescriptor
 
 const file_engine_centre_signin_proto_rawDesc = "" +
@@ -491,7 +576,15 @@ const file_engine_centre_signin_proto_rawDesc = "" +
 	"\vexternal_id\x18\x03 \x01(\tB\x04\x80\xb5\x18\x01R\n" +
 	"externalId\x12\x18\n" +
 	"\amembers\x18\x04 \x03(\fR\amembers\x12\x18\n" +
-	"\adeleted\x18\x05 \x01(\bR\adeletedB\x16Z\x14parley/engine/centreb\x06proto3"
+	"\adeleted\x18\x05 \x01(\bR\adeleted\"\xc9\x01\n" +
+	"\n" +
+	"SecretKeys\x12\x18\n" +
+	"\aversion\x18\x01 \x01(\rR\aversion\x12\x16\n" +
+	"\x03key\x18\x02 \x01(\tB\x04\x80\xb5\x18\x05R\x03key\x12\x14\n" +
+	"\x05since\x18\x03 \x01(\x03R\x05since\x12'\n" +
+	"\fprevious_key\x18\x04 \x01(\tB\x04\x80\xb5\x18\x05R\vpreviousKey\x12%\n" +
+	"\x0eprevious_since\x18\x05 \x01(\x03R\rpreviousSince\x12#\n" +
+	"\roverlap_until\x18\x06 \x01(\x03R\foverlapUntilB\x16Z\x14parley/engine/centreb\x06proto3"
 
 var (
 	file_engine_centre_signin_proto_rawDescOnce sync.Once
@@ -505,18 +598,19 @@ func file_engine_centre_signin_proto_rawDescGZIP() []byte {
 	return file_engine_centre_signin_proto_rawDescData
 }
 
-var file_engine_centre_signin_proto_msgTypes = make([]protoimpl.MessageInfo, 4)
+var file_engine_centre_signin_proto_msgTypes = make([]protoimpl.MessageInfo, 5)
 var file_engine_centre_signin_proto_goTypes = []any{
 	(*SignIn)(nil),          // 0: parley.centre.SignIn
 	(*GroupMapping)(nil),    // 1: parley.centre.GroupMapping
 	(*ExternalAccount)(nil), // 2: parley.centre.ExternalAccount
 	(*Group)(nil),           // 3: parley.centre.Group
-	(Role)(0),               // 4: parley.centre.Role
+	(*SecretKeys)(nil),      // 4: parley.centre.SecretKeys
+	(Role)(0),               // 5: parley.centre.Role
 }
 var file_engine_centre_signin_proto_depIdxs = []int32{
 	1, // 0: parley.centre.SignIn.mappings:type_name -> parley.centre.GroupMapping
-	4, // 1: parley.centre.SignIn.second_factor_roles:type_name -> parley.centre.Role
-	4, // 2: parley.centre.GroupMapping.role:type_name -> parley.centre.Role
+	5, // 1: parley.centre.SignIn.second_factor_roles:type_name -> parley.centre.Role
+	5, // 2: parley.centre.GroupMapping.role:type_name -> parley.centre.Role
 	3, // [3:3] is the sub-list for method output_type
 	3, // [3:3] is the sub-list for method input_type
 	3, // [3:3] is the sub-list for extension type_name
@@ -536,7 +630,7 @@ func file_engine_centre_signin_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_engine_centre_signin_proto_rawDesc), len(file_engine_centre_signin_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   4,
+			NumMessages:   5,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

@@ -108,6 +108,12 @@ func (m *Machine) changeOf(by event.Author, cmd *cfg.Command, env *entity.Env) (
 		return change{rowSettings, nil, &centre.Centre, s}, err
 	case *cfg.Command_Resume:
 		return change{rowSettings, nil, &centre.Centre, m.resumed(c.Resume, env)}, nil
+	case *cfg.Command_RotateSecretKey:
+		k, err := m.rotatedSecretKeys(c.RotateSecretKey, by, env)
+		return change{rowSecretKeys, nil, &centre.SecretKeysObject, k}, err
+	case *cfg.Command_EndOverlap:
+		k, err := m.withoutOverlap(c.EndOverlap, by)
+		return change{rowSecretKeys, nil, &centre.SecretKeysObject, k}, err
 	case *cfg.Command_PutMember:
 		a, err := m.placed(c.PutMember)
 		return change{rowAgent, c.PutMember.GetAgent(), &centre.Agents, a}, err

@@ -38,6 +38,9 @@ func (m *Machine) TouchAll() {
 	for _, k := range m.stored.Identities {
 		m.touch(rowIdentity, k.Id)
 	}
+	if m.stored.SecretKeys != nil {
+		m.touch(rowSecretKeys, nil)
+	}
 	if m.stored.SignIn != nil {
 		m.touch(rowSignIn, nil)
 	}

@@ -78,7 +78,10 @@ func (m *Machine) changedIntegration(c *cfg.ChangeIntegration, env *entity.Env) 
 		i.ProtoReflect().Mutable(kind)
 	case *cfg.ChangeIntegration_Secret:
 		if !bytes.Equal(what.Secret.GetSalt(), i.GetSalts().GetCurrent()) {
-			i.Salts = &centre.Salts{Current: what.Secret.GetSalt(), Previous: i.GetSalts().GetCurrent(), PreviousUntil: env.Now.UnixMilli() + what.Secret.GetOverlapMs()}
+			i.Salts = &centre.Salts{
+				Current: what.Secret.GetSalt(), KeyVersion: what.Secret.GetKeyVersion(),
+				Previous: i.GetSalts().GetCurrent(), PreviousUntil: env.Now.UnixMilli() + what.Secret.GetOverlapMs(),
+			}
 		}
 	case *cfg.ChangeIntegration_Stop:
 		if w := i.GetWebhook(); w != nil && i.Url == what.Stop.GetUrl() && !i.Disabled {

@@ -29,6 +29,7 @@ const (
 	rowAPIKey      = 'y'
 	rowRule        = 'r'
 	rowIntegration = 'w'
+	rowSecretKeys  = 'K'
 )
 
 // kind tells where a centre.Config has the objects of one type.
@@ -42,6 +43,7 @@ type kind struct {
 var kinds = []kind{
 	single(rowSettings, func(c *centre.Config) **centre.Settings { return &c.Settings }),
 	single(rowSignIn, func(c *centre.Config) **centre.SignIn { return &c.SignIn }),
+	single(rowSecretKeys, func(c *centre.Config) **centre.SecretKeys { return &c.SecretKeys }),
 	byID(rowPool, func(c *centre.Config) *map[id.ID]*centre.Pool { return &c.Pools }),
 	byID(rowQueue, func(c *centre.Config) *map[id.ID]*centre.Queue { return &c.Queues }),
 	byID(rowInbox, func(c *centre.Config) *map[id.ID]*centre.Inbox { return &c.Inboxes }),

@@ -139,6 +139,10 @@ func TestConfigHoldsWhatWasPut(t *testing.T) {
 	if _, err := s.Command(event.Agent(boss), put(aTeam())); err != nil || len(m.Config().TeamsOf(ana)) != 1 {
 		t.Fatalf("a new team lacks its member: %v", err)
 	}
+	rotate := &cfg.RotateSecretKey{Version: 2, Key: strings.Repeat("k", centre.MinSecretKey), OverlapMs: 1000}
+	if _, err := s.Command(event.Author{Kind: event.Actor_OPERATOR}, &cfg.Command{Body: &cfg.Command_RotateSecretKey{RotateSecretKey: rotate}}); err != nil {
+		t.Fatal(err)
+	}
 	if err := s.Check(); err != nil {
 		t.Fatal(err)
 	}

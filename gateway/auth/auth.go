@@ -173,36 +173,6 @@ func (a *Auth) token(agent id.ID) (token string, hash []byte, err error) {
 	return format(tokenPrefix, agent, secret), a.hashOf(agent, secret), nil
 }
 
-// Link makes the secret of a one-time link out of the key of its command, so that a repeat of the command gives the same
-// link. It implements accounts.Options.Link.
-func (a *Auth) Link(agent, key id.ID, invitation bool) (link string, hash []byte) {
-	value := append(agent.Bytes(), key.Bytes()...)
-	left, right := a.Backend.Derive("link", value), a.Backend.Derive("link, second half", value)
-	if invitation {
-		right = a.invitationMark(left[:])
-	}
-	secret := append(left[:], right[:]...)
-	return format(linkPrefix, agent, secret), a.hashOf(agent, secret)
-}
-
-// invitationMark derives the second half of an invitation's secret from the first. So an invitation is recognised without stored state,
-// and has the same form as other links, on which scripts rely.
-func (a *Auth) invitationMark(firstHalf []byte) id.ID {
-	return a.Backend.Derive("invitation", firstHalf)
-}
-
-// isInvitation reports whether a link that was redeemed is an invitation.
-func (a *Auth) isInvitation(link string) bool {
-	secret := secretOf(link)
-	return a.invitationMark(secret[:secretLen/2]) == id.ID(secret[secretLen/2:])
-}
-
-// secretOf returns the secret of a link that parse has accepted.
-func secretOf(link string) []byte {
-	secret, _ := base.DecodeString(link[len(link)-base.EncodedLen(secretLen):])
-	return secret
-}
-
 // ask sends a command to an agent and waits for its answer. The zero key is none.
 func (a *Auth) ask(ctx context.Context, agent, key id.ID, body *agt.Command) *protocol.Error {
 	return a.send(ctx, actors.Ask{Target: id.Ref{Kind: id.Agent, ID: agent}, By: event.System, Key: key, Body: body})

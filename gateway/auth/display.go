@@ -12,7 +12,7 @@ import (
 
 // Display checks a link for wall displays. It returns the supervisor who made it. Errors: link_invalid, and those of the backend.
 func (a *Auth) Display(ctx context.Context, link string, team *protocol.Team) (maker id.ID, err *protocol.Error) {
-	maker, secret, ok := a.parse(linkPrefix, link)
+	maker, secret, ok := a.parseLink(link)
 	config := a.Backend.Config()
 	if conf := config.Agent(maker); !ok || conf == nil || conf.Deactivated || !new(service.PersonOf(conf, config)).Can(service.DisplayManage) {
 		return id.ID{}, protocol.NewError(protocol.LinkInvalid)

@@ -14,6 +14,7 @@ import (
 	"parley/engine/msg/agt"
 	"parley/gateway/protocol"
 	"parley/service/accounts"
+	"parley/service/backend"
 )
 
 // A node sends resetMails e-mails to an account at once, and then one in resetEvery.
@@ -87,7 +88,7 @@ func (a *Auth) sendReset(svc *accounts.Service, conf *centre.Agent, language str
 	if _, err := io.ReadFull(a.Rand, r[:]); err != nil {
 		return err.Error()
 	}
-	link, err := a.resetLink(ctx, id.FromBytes(conf.Id), id.V7(a.Now(), r))
+	link, err := a.resetLink(ctx, backend.SecretKey(a.Backend), id.FromBytes(conf.Id), id.V7(a.Now(), r))
 	switch {
 	case err != nil:
 		return err.Message
@@ -103,7 +104,7 @@ func (a *Auth) sendReset(svc *accounts.Service, conf *centre.Agent, language str
 
 // resetLink returns the secret of a link, or "" if the agent's password cannot be reset. Nothing is stored: the link has key, which contains
 // its time, and a signature that covers the present password and e-mail address. So it ends when one of them changes, and with a deactivation.
-func (a *Auth) resetLink(ctx context.Context, agent, key id.ID) (string, *protocol.Error) {
+func (a *Auth) resetLink(ctx context.Context, k centre.SecretKey, agent, key id.ID) (string, *protocol.Error) {
 	c := a.Backend.Config()
 	conf := c.Agent(agent)
 	if conf.GetEmail() == "" || conf.Deactivated || !c.SignIn.AllowsPassword(agent) {
@@ -114,9 +115,20 @@ func (a *Auth) resetLink(ctx context.Context, agent, key id.ID) (string, *protoc
 	if v.GetPassword() == "" || conf.Role == centre.Role_ADMINISTRATOR && v.GetSecondFactor() == nil {
 		return "", err
 	}
-	signature := a.Backend.Derive("password reset", conf.Salted(slices.Concat(agent[:], key[:], []byte(v.Password+" "+conf.Email))))
+	signature := k.Derive("password reset", conf.Salted(slices.Concat(agent[:], key[:], []byte(v.Password+" "+conf.Email))))
 	// It has the form of a sign-in link, because those are removed from replies and bounces that agents can read.
 	return format(linkPrefix, agent, slices.Concat(key[:], signature[:])), nil
+}
+
+// resetKeys returns the keys whose links are accepted. Whoever has the previous key can sign a link with any time, so that key ends with
+// the last link that was really sent, however long the overlap is.
+func (a *Auth) resetKeys() []centre.SecretKey {
+	stored := a.Backend.Config().SecretKeys
+	keys := stored.Valid(a.Backend.Derive, a.Now())
+	if a.Now().Sub(time.UnixMilli(stored.GetSince())) > resetLife {
+		return keys[:1]
+	}
+	return keys
 }
 
 // ResetPassword sets a password and ends all sessions. It opens none, so the second factor is still needed.
@@ -130,11 +142,15 @@ func (a *Auth) ResetPassword(ctx context.Context, from string, b *protocol.Reset
 		return protocol.NewError(protocol.LinkInvalid)
 	}
 	key := id.ID(secretOf(b.Link))
-	want, err := a.resetLink(ctx, agent, key)
-	if err != nil {
-		return err
+	signed := false
+	for _, k := range a.resetKeys() {
+		want, err := a.resetLink(ctx, k, agent, key)
+		if err != nil {
+			return err
+		}
+		signed = signed || subtle.ConstantTimeCompare([]byte(want), []byte(b.Link)) == 1
 	}
-	if subtle.ConstantTimeCompare([]byte(want), []byte(b.Link)) != 1 || a.Now().Sub(key.Time()) > resetLife {
+	if !signed || a.Now().Sub(key.Time()) > resetLife {
 		a.networks.failed(from, a.Now())
 		return protocol.NewError(protocol.LinkInvalid)
 	}

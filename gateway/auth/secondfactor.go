@@ -21,7 +21,7 @@ const (
 
 // secondFactor checks the code of a sign-in whose password was right. f is nil if the agent has no second factor. If the role needs one,
 // it is set up here, and the recovery codes are returned.
-// Errors: code_needed, second_factor_needed, wrong_code, rate_limited, and those of the agent.
+// Errors: code_needed, second_factor_needed, second_factor_expired, wrong_code, rate_limited, busy, and those of the agent.
 func (a *Auth) secondFactor(ctx context.Context, from string, conf *centre.Agent, f *agt.SecondFactor, b *protocol.Login) ([]string, *protocol.Error) {
 	account := secondfactor.Account{Backend: a.Backend, Agent: id.FromBytes(conf.Id)}
 	switch {
@@ -29,6 +29,14 @@ func (a *Auth) secondFactor(ctx context.Context, from string, conf *centre.Agent
 		return a.enrol(ctx, account, b)
 	case f == nil:
 		return nil, nil
+	}
+	keys := a.Backend.Config().SecretKeys
+	key, valid := keys.Find(a.Backend.Derive, f.KeyVersion, a.Now())
+	switch {
+	case f.KeyVersion > keys.CurrentVersion(): // this node does not have the newest configuration yet
+		return nil, protocol.NewError(protocol.Busy).After(busyFor)
+	case !valid: // the password alone does not set up another one, because a backup that has the old key also has its hash
+		return nil, protocol.NewError(protocol.SecondFactorExpired)
 	case b.Code == "":
 		return nil, protocol.NewError(protocol.CodeNeeded)
 	}
@@ -36,7 +44,7 @@ func (a *Auth) secondFactor(ctx context.Context, from string, conf *centre.Agent
 		return nil, protocol.NewError(protocol.RateLimited).After(wait)
 	}
 	err := protocol.NewError(protocol.WrongCode)
-	if use := account.Match(f.Salt, b.Code, a.Now()); use != nil {
+	if use := account.Match(key, f.Salt, b.Code, a.Now()); use != nil {
 		err = a.ask(ctx, account.Agent, id.ID{}, &agt.Command{Body: &agt.Command_UseCode{UseCode: use}})
 	}
 	if err != nil && err.Code == protocol.WrongCode {

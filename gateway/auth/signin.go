@@ -62,7 +62,7 @@ func (a *Auth) Redeem(ctx context.Context, from, link string) (*protocol.TokenOK
 	if wait := a.networks.wait(from, now); wait > 0 {
 		return nil, protocol.NewError(protocol.RateLimited).After(wait)
 	}
-	agent, linkHash, ok := a.parse(linkPrefix, link)
+	agent, linkHash, ok := a.parseLink(link)
 	conf := a.Backend.Config().Agent(agent)
 	if !ok || conf == nil {
 		a.networks.failed(from, now)

@@ -5,6 +5,7 @@ import (
 	"crypto/sha256"
 	"slices"
 
+	"parley/engine/centre"
 	"parley/engine/conversation"
 	"parley/engine/event"
 	"parley/engine/id"
@@ -54,7 +55,9 @@ func (s *Store) mayRead(ctx context.Context, who event.Author, v *conv.View, has
 
 // uploaded reports whether a person has uploaded a file less than an hour ago.
 func (s *Store) uploaded(who event.Author, c id.ID, hash [32]byte) bool {
-	return s.Backend.Files().Nameable(c, sha256.Sum256(s.receipt(who, c, hash)))
+	return slices.ContainsFunc(backend.ValidSecretKeys(s.Backend, s.Now()), func(k centre.SecretKey) bool {
+		return s.Backend.Files().Nameable(c, sha256.Sum256(receipt(k, who, c, hash)))
+	})
 }
 
 // isUnnamed reports whether a file is attached to no message of a conversation, including notes. Gateways of the previous release
@@ -71,10 +74,10 @@ func (s *Store) isUnnamed(ctx context.Context, c id.ID, hash [32]byte) (bool, er
 
 // receipt returns the content of a small file that is stored together with an upload and identifies the uploader. Because it is a
 // file, it is copied to every replica, and it is removed like any upload that is attached to no message. Its content is derived
-// from the cluster's key, so nobody else can upload it.
-func (s *Store) receipt(who event.Author, c id.ID, hash [32]byte) []byte {
+// from the key for secrets, so nobody else can upload it.
+func receipt(k centre.SecretKey, who event.Author, c id.ID, hash [32]byte) []byte {
 	value := slices.Concat([]byte{byte(who.Kind)}, who.ID.Bytes(), c.Bytes(), hash[:])
-	return s.Backend.Derive("upload", value).Bytes()
+	return k.Derive("upload", value).Bytes()
 }
 
 // eachNamed calls f with the hash of each file that is attached to a message of the conversation, or only to public messages, and

@@ -108,7 +108,7 @@ func (s *Store) put(u *Upload) (protocol.File, [32]byte, *protocol.Error) {
 		err = errEmpty
 	}
 	if err == nil {
-		err = s.Backend.Files().PutLocal(u.Conv, s.receipt(u.By, u.Conv, hash))
+		err = s.Backend.Files().PutLocal(u.Conv, receipt(backend.SecretKey(s.Backend), u.By, u.Conv, hash))
 	}
 	if err != nil {
 		return file, hash, fault(err)

@@ -65,6 +65,10 @@ func applyAgentEvent(v *agt.View, e *event.Event, m *agt.Event) *agt.View {
 		if b.TokenOpened.SignIn {
 			n.SignedInAt = b.TokenOpened.Since
 		}
+	case *agt.Event_SecondFactorSet:
+		if n.SecondFactor = b.SecondFactorSet; len(n.SecondFactor.Salt) == 0 {
+			n.SecondFactor = nil
+		}
 	case *agt.Event_TokenClosed:
 		n.Tokens = without(n.Tokens, b.TokenClosed.TokenHash)
 	}

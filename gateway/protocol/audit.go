@@ -55,8 +55,8 @@ type AuditWho struct {
 
 // AuditObject is an object of the configuration with its present name.
 type AuditObject struct {
-	Kind string `json:"kind" enum:"settings,pool,queue,inbox,agent,team,role,label,attribute,identity_key,sign_in,external_account,group,mail,api_key,webhook,bot,channel,panel,rule,policy,article,view,answer"`
-	ID   string `json:"id,omitempty" doc:"of the inbox for identity_key and mail; left out for settings"`
+	Kind string `json:"kind" enum:"settings,pool,queue,inbox,agent,team,role,label,attribute,identity_key,secret_key,sign_in,external_account,group,mail,api_key,webhook,bot,channel,panel,rule,policy,article,view,answer"`
+	ID   string `json:"id,omitempty" doc:"of the inbox for identity_key and mail; left out for settings and secret_key"`
 	Name string `json:"name,omitempty"`
 }
 

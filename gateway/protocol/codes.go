@@ -92,6 +92,8 @@ const (
 	SecondFactorNeeded = "second_factor_needed"
 	WeakPassword       = "weak_password"
 
+	SecondFactorExpired = "second_factor_expired"
+
 	PushOff     = "push_off"
 	PushUnknown = "push_service_unknown"
 
@@ -271,6 +273,7 @@ var Codes = []Code{
 	{CodeNeeded, http.StatusUnauthorized, Fix, "Enter the code of your authenticator app, or a recovery code."},
 	{WrongCode, http.StatusForbidden, Fix, "This code is wrong or was used before. Enter the next one."},
 	{SecondFactorNeeded, http.StatusUnauthorized, Fix, "Your role needs two-factor authentication. Set up an authenticator app."},
+	{SecondFactorExpired, http.StatusForbidden, Stop, "The codes of your authenticator app are no longer accepted. Ask an administrator for a sign-in link, then set up the app again."},
 	{"second_factor_exists", http.StatusConflict, Stop, "This account already has two-factor authentication."},
 	{"second_factor_required", http.StatusConflict, Stop, "Your role needs two-factor authentication. You can replace it, but not remove it."},
 	{SSOOff, http.StatusConflict, Stop, "Single sign-on is not enabled."},

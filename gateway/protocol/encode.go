@@ -92,6 +92,9 @@ func (m *Me) AppendPush(b []byte) ([]byte, error) {
 	w.optional(`,"say":`, m.Say)
 	w.optional(`,"name":`, m.Name)
 	w.flag(`,"paused":`, m.Paused)
+	if m.SecondFactorUntil != 0 {
+		w.int(`,"second_factor_until":`, m.SecondFactorUntil)
+	}
 	w.raw("}}")
 	return w.b, w.err
 }

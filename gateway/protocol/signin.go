@@ -90,6 +90,7 @@ type AccountOK struct {
 	Password             bool             `json:"password" doc:"the agent has a password and may use it"`
 	SecondFactor         bool             `json:"second_factor"`
 	SecondFactorRequired bool             `json:"second_factor_required" doc:"by the agent's role"`
+	SecondFactorUntil    int64            `json:"second_factor_until,omitempty" doc:"the second factor has to be set up again, because its codes are not accepted from this time on, which may have passed"`
 	RecoveryCodes        int              `json:"recovery_codes" doc:"how many are left"`
 	Sessions             []AccountSession `json:"sessions" doc:"the newest first"`
 }
@@ -119,6 +120,8 @@ type AccountSummary struct {
 	SecondFactor bool   `json:"second_factor"`
 	Required     bool   `json:"second_factor_required" doc:"by the agent's role"`
 	Linked       bool   `json:"linked" doc:"to an identity of the provider of single sign-on"`
+
+	SecondFactorUntil int64 `json:"second_factor_until,omitempty" doc:"as in account"`
 }
 
 // EndSession ends one of the caller's sessions.

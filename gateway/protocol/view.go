@@ -312,6 +312,8 @@ type Me struct {
 	Say         string    `json:"say,omitempty" doc:"what the supervisor says about it"`
 	Name        string    `json:"name,omitempty" doc:"the agent's current name"`
 	Paused      bool      `json:"paused,omitempty" doc:"the centre was restored from a backup, and e-mail and Web Push wait for resume_outbound"`
+
+	SecondFactorUntil int64 `json:"second_factor_until,omitempty" doc:"as in account"`
 }
 
 // Mention is the last note of a conversation that mentions the agent.

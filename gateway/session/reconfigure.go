@@ -98,7 +98,8 @@ func (x *configChange) changesMe(v *agt.View) bool {
 		}
 		return wire.Named(i, x.old) != wire.Named(i, x.now)
 	}
-	return x.old.Paused() != x.now.Paused() || len(v.GetBy()) > 0 && renamed(v.By) ||
+	return x.old.Paused() != x.now.Paused() || wire.SecondFactorUntil(v, x.old) != wire.SecondFactorUntil(v, x.now) ||
+		len(v.GetBy()) > 0 && renamed(v.By) ||
 		slices.ContainsFunc(v.GetMentions(), func(m *agt.Mention) bool { return renamed(m.By) }) ||
 		slices.ContainsFunc(v.GetReservations(), func(r *agt.Reservation) bool { return !r.Confirmed }) // an offer has its queue's miss limit
 }

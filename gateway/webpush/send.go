@@ -36,6 +36,15 @@ func (n *Notifier) send(agent id.ID, s *agt.PushSubscription, x *notification) {
 		n.metrics.sent.WithLabelValues("refused").Inc()
 		return
 	}
+	keys := n.Backend.Config().SecretKeys
+	key, valid := keys.Find(n.Backend.Derive, s.KeyVersion, n.Now())
+	if !valid { // the console subscribes again when it is opened
+		n.metrics.sent.WithLabelValues("gone").Inc()
+		if s.KeyVersion < keys.CurrentVersion() {
+			n.forget(agent, s)
+		}
+		return
+	}
 	if n.waiting.Add(1) > maxWaiting {
 		n.waiting.Add(-1)
 		n.metrics.sent.WithLabelValues("failed").Inc()
@@ -43,7 +52,7 @@ func (n *Notifier) send(agent id.ID, s *agt.PushSubscription, x *notification) {
 	}
 	n.done.Go(func() {
 		defer n.waiting.Add(-1)
-		result := n.deliver(s, x)
+		result := n.deliver(NewKeys(key), s, x)
 		n.metrics.sent.WithLabelValues(result).Inc()
 		if result == "gone" {
 			n.forget(agent, s)
@@ -53,14 +62,14 @@ func (n *Notifier) send(agent id.ID, s *agt.PushSubscription, x *notification) {
 
 // deliver repeats the request until the push service accepts or refuses the notification, or the notification is too late. It
 // returns the result for the metric.
-func (n *Notifier) deliver(s *agt.PushSubscription, x *notification) string {
+func (n *Notifier) deliver(keys *Keys, s *agt.PushSubscription, x *notification) string {
 	result := "late"
 	for retries := 0; ; retries++ {
 		left := x.until.Sub(n.Now())
 		if left < time.Second {
 			return result
 		}
-		status, after, err := n.try(s, x, left)
+		status, after, err := n.try(keys, s, x, left)
 		switch {
 		case status >= 200 && status < 300:
 			return "sent"
@@ -84,7 +93,7 @@ func (n *Notifier) deliver(s *agt.PushSubscription, x *notification) string {
 
 // try makes one attempt. after is the delay that the service asks for. The error does not contain the endpoint, which is a secret
 // of the browser.
-func (n *Notifier) try(s *agt.PushSubscription, x *notification, left time.Duration) (status int, after time.Duration, err error) {
+func (n *Notifier) try(keys *Keys, s *agt.PushSubscription, x *notification, left time.Duration) (status int, after time.Duration, err error) {
 	select {
 	case n.sending <- struct{}{}:
 		defer func() { <-n.sending }()
@@ -103,7 +112,7 @@ func (n *Notifier) try(s *agt.PushSubscription, x *notification, left time.Durat
 		Endpoint: s.Endpoint, Keys: webpush.Keys{Auth: encode(s.Auth), P256dh: encode(s.P256Dh)},
 	}, &webpush.Options{
 		HTTPClient: n.Client, Subscriber: s.Site, Topic: encode(x.topic[:]), TTL: int(left / time.Second), Urgency: urgency, RecordSize: recordSize,
-		VAPIDPublicKey: n.Keys.Public, VAPIDPrivateKey: n.Keys.private,
+		VAPIDPublicKey: keys.Public, VAPIDPrivateKey: keys.private,
 	})
 	if err != nil {
 		if full := (*url.Error)(nil); errors.As(err, &full) {
@@ -116,7 +125,7 @@ func (n *Notifier) try(s *agt.PushSubscription, x *notification, left time.Durat
 	return answer.StatusCode, protocol.RetryAfter(answer.Header, n.Now()), nil
 }
 
-// forget removes a subscription that its push service does not know any more. If that fails, it is repeated after the next
+// forget removes a subscription that cannot be used any more. If that fails, it is repeated after the next
 // notification.
 func (n *Notifier) forget(agent id.ID, s *agt.PushSubscription) {
 	n.Backend.Ask(actors.Ask{

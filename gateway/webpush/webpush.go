@@ -21,12 +21,11 @@ import (
 // lookEvery is how often the notifier reads which agents have subscriptions. A new subscription takes effect within this time.
 const lookEvery = time.Second
 
-// Options configures a Notifier. Backend, Subscribed, Now and Keys have no default.
+// Options configures a Notifier. Backend, Subscribed and Now have no default.
 type Options struct {
 	Backend    backend.Backend
 	Subscribed func() []id.ID // the agents to notify; each agent is returned by exactly one node
 	Services   Services
-	Keys       *Keys
 	Now        func() time.Time
 	Client     *http.Client          // nil: NewClient without a proxy
 	Logger     *slog.Logger          // nil: messages are discarded

@@ -268,3 +268,18 @@ func TestTheReplyAddressIsTested(t *testing.T) {
 		})
 	}
 }
+
+func TestAFlowEndsWithItsKey(t *testing.T) {
+	r := newRig(t)
+	configure := func(c *cfg.Command) { r.node.Do(event.Author{Kind: event.Actor_OPERATOR}, id.Ref{Kind: id.Org}, c) }
+	early, late := r.signIn("google", mailtest.ClientSecret), r.signIn("google", mailtest.ClientSecret)
+	configure(&cfg.Command{Body: &cfg.Command_RotateSecretKey{RotateSecretKey: &cfg.RotateSecretKey{Version: 2, Key: gatewaytest.KeyCanary, OverlapMs: 3_600_000}}})
+	if _, refusal := r.Connect(t.Context(), admin, early); refusal != nil {
+		t.Errorf("in the overlap: %v", refusal)
+	}
+	configure(&cfg.Command{Body: &cfg.Command_EndOverlap{EndOverlap: 2}})
+	if _, refusal := r.Connect(t.Context(), admin, late); refusal == nil {
+		t.Error("a flow is accepted after the overlap")
+	}
+	r.connect("google", mailtest.ClientSecret)
+}

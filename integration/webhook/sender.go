@@ -115,7 +115,8 @@ func (s *Sender) post(ctx context.Context, to *centre.Integration, about id.Ref,
 	var answer *outgoing.Answer
 	body, err := protocol.AppendJSON(nil, h)
 	if err == nil {
-		answer, err = s.opts.Client.Post(ctx, outgoing.Signed{URL: to.Url, ID: h.ID, Secrets: to.Secrets(s.Backend.Derive, began), At: began, Body: body, Limit: maxAnswer})
+		secrets := to.Secrets(backend.ValidSecretKeys(s.Backend, began), began)
+		answer, err = s.opts.Client.Post(ctx, outgoing.Signed{URL: to.Url, ID: h.ID, Secrets: secrets, At: began, Body: body, Limit: maxAnswer})
 	}
 	attempt.TookMs = s.opts.Now().Sub(began).Milliseconds()
 	if err != nil {

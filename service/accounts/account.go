@@ -15,6 +15,7 @@ import (
 	"parley/gateway/protocol"
 	"parley/service"
 	"parley/service/secondfactor"
+	"parley/service/wire"
 )
 
 // How long a one-time link is valid: the default and the bounds.
@@ -66,7 +67,7 @@ func readAccount(ctx context.Context, x *service.Exec, b *protocol.OfAccount) (*
 	ok := &protocol.AccountOK{
 		SSO: c.SignIn.GetEnabled(), Linked: c.Linked(x.Target.ID), Password: v.GetPassword() != "" && c.SignIn.AllowsPassword(x.Target.ID),
 		SecondFactor: v.GetSecondFactor() != nil, RecoveryCodes: secondfactor.RecoveryCodesLeft(v.GetSecondFactor()), Sessions: []protocol.AccountSession{},
-		SecondFactorRequired: c.SignIn.NeedsSecondFactor(c.Agent(x.Target.ID)),
+		SecondFactorRequired: c.SignIn.NeedsSecondFactor(c.Agent(x.Target.ID)), SecondFactorUntil: wire.SecondFactorUntil(v, c),
 	}
 	for _, t := range v.GetTokens() {
 		if t.Until > x.Now().UnixMilli() && !bytes.HasPrefix(t.TokenHash, []byte(agent.DisplayTokenPrefix)) {

@@ -10,6 +10,7 @@ import (
 	"parley/engine/org"
 	"parley/gateway/protocol"
 	"parley/service"
+	"parley/service/backend"
 )
 
 // CurrentConfig returns a configuration with every change that was acknowledged before, at any node. It may block.
@@ -73,22 +74,9 @@ func sendProvision(ctx context.Context, e *service.Env, by event.Author, p *cfg.
 		return nil, nil, err
 	}
 	reply, _ := answer.(*cfg.Reply)
-	changed := make(chan struct{}, 1)
-	cancel := e.Backend.OnConfig(func(*centre.Config) {
-		select {
-		case changed <- struct{}{}:
-		default:
-		}
-	})
-	defer cancel()
-	for {
-		if c := e.Backend.Config(); c.Version >= reply.GetVersion() {
-			return c, reply, nil
-		}
-		select {
-		case <-changed:
-		case <-ctx.Done():
-			return nil, nil, service.Fault(ctx.Err())
-		}
+	c, late := backend.AwaitConfig(ctx, e.Backend, reply.GetVersion())
+	if late != nil {
+		return nil, nil, service.Fault(late)
 	}
+	return c, reply, nil
 }

@@ -7,16 +7,18 @@ import (
 	"regexp"
 	"strings"
 
+	"parley/engine/centre"
 	"parley/engine/msg/agt"
 	"parley/gateway/protocol"
 	"parley/service"
+	"parley/service/backend"
 )
 
 func (svc *Service) pushKey(_ context.Context, x *service.Exec, _ *protocol.Empty) (*protocol.PushKeyOK, *protocol.Error) {
 	if svc.Push == nil {
 		return nil, protocol.NewError(protocol.PushOff)
 	}
-	return &protocol.PushKeyOK{Key: svc.Push.Key}, nil
+	return &protocol.PushKeyOK{Key: svc.Push.Key(backend.SecretKey(x.Backend))}, nil
 }
 
 // site matches an origin. Browsers allow subscriptions without TLS only on localhost.
@@ -30,7 +32,7 @@ func (svc *Service) subscribePush(_ context.Context, x *service.Exec, b *protoco
 	}
 	s := &agt.PushSubscription{
 		TokenHash: x.Caller.TokenHash, Endpoint: b.Endpoint, P256Dh: p256dh, Auth: readBase64(&r, "auth", b.Auth),
-		Site: strings.Replace(b.Site, "http:", "https:", 1), Offers: b.Offers, Messages: b.Messages,
+		Site: strings.Replace(b.Site, "http:", "https:", 1), Offers: b.Offers, Messages: b.Messages, KeyVersion: backend.SecretKey(x.Backend).Tag(),
 	}
 	switch {
 	case svc.Push == nil:
@@ -60,6 +62,6 @@ func readBase64(r *service.Reader, field, s string) []byte {
 
 // Push has the key for subscriptions of browsers, and the check of their push service.
 type Push struct {
-	Key   string                     // base64url, to subscribe with
-	Takes func(endpoint string) bool // whether this node may send requests to that push service
+	Key   func(centre.SecretKey) string // base64url, to subscribe with
+	Takes func(endpoint string) bool    // whether this node may send requests to that push service
 }

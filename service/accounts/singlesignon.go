@@ -27,6 +27,7 @@ const (
 
 // flow derives the values of a sign-in from its attempt, a secret that only the browser keeps. So any node can finish it, and
 // beginning one stores nothing. The attempt ends with the redirect URI, which may differ between nodes; changing it changes the verifier.
+// The values are as secret as the attempt, so they need not change with the key for secrets.
 func (svc *Service) flow(s *centre.SignIn, attempt string) *sso.Flow {
 	_, redirectURI, _ := strings.Cut(attempt, "~")
 	derive := func(purpose string) string {

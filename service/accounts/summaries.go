@@ -12,6 +12,7 @@ import (
 	"parley/gateway/protocol"
 	"parley/internal/panics"
 	"parley/service"
+	"parley/service/wire"
 )
 
 // maxSummaries is the largest page of agents. Each summary reads one entity.
@@ -35,7 +36,7 @@ func readAccounts(ctx context.Context, x *service.Exec, b *protocol.Accounts) (*
 			v, errs[i] = service.ViewOf[*agt.View](ctx, x.Backend, id.Ref{Kind: id.Agent, ID: a})
 			summaries[i] = protocol.AccountSummary{
 				Agent: id.Format(id.Agent, a), LastSignInAt: lastSignIn(v), Linked: c.Linked(a),
-				SecondFactor: v.GetSecondFactor() != nil, Required: c.SignIn.NeedsSecondFactor(c.Agents[a]),
+				SecondFactor: v.GetSecondFactor() != nil, Required: c.SignIn.NeedsSecondFactor(c.Agents[a]), SecondFactorUntil: wire.SecondFactorUntil(v, c),
 			}
 		})
 	}

@@ -6,9 +6,11 @@ import (
 	"crypto/hmac"
 	"encoding/base64"
 	"encoding/binary"
+	"slices"
 
 	"parley/actors"
 	"parley/engine/bans"
+	"parley/engine/centre"
 	"parley/engine/id"
 	"parley/engine/listing"
 	"parley/engine/msg/conv"
@@ -17,6 +19,7 @@ import (
 	"parley/index"
 	"parley/internal/cpushare"
 	"parley/service"
+	"parley/service/backend"
 	"parley/service/wire"
 )
 
@@ -34,15 +37,17 @@ type exportCursor struct {
 }
 
 // signed returns a cursor that only this caller can use, so that nobody gets a page without the audit entry of the first one.
-func (c exportCursor) signed(x *service.Exec) string {
+func (c exportCursor) signed(x *service.Exec, k centre.SecretKey) string {
 	data, _ := binary.Append(nil, binary.BigEndian, c) // all fields have a fixed size
-	return base64.RawURLEncoding.EncodeToString(append(data, x.Backend.Derive("export cursor", append(x.Caller.ID.Bytes(), data...)).Bytes()...))
+	return base64.RawURLEncoding.EncodeToString(append(data, k.Derive("export cursor", append(x.Caller.ID.Bytes(), data...)).Bytes()...))
 }
 
 func (c *exportCursor) parse(x *service.Exec, text string) bool {
 	data, err := base64.RawURLEncoding.DecodeString(text)
 	_, short := binary.Decode(data, binary.BigEndian, c)
-	return err == nil && short == nil && hmac.Equal([]byte(text), []byte(c.signed(x)))
+	return err == nil && short == nil && slices.ContainsFunc(backend.ValidSecretKeys(x.Backend, x.Now()), func(k centre.SecretKey) bool {
+		return hmac.Equal([]byte(text), []byte(c.signed(x, k)))
+	})
 }
 
 // exportPage is a page in the making.
@@ -90,7 +95,7 @@ func (p *exportPage) fill(ctx context.Context, kind id.Kind, after, file string,
 		return "", service.Invalid("after")
 	case p.cursor.Seq != 0:
 		err := add(ctx)
-		return p.cursor.signed(p.Exec), err
+		return p.cursor.signed(p.Exec, backend.SecretKey(p.Backend)), err
 	}
 	page, partial := index.Scan.Ask(ctx, p.Backend, &listing.Scan{Kind: uint32(p.cursor.Kind), After: p.cursor.ID.Bytes(), Limit: exportedEntities})
 	if partial {
@@ -99,7 +104,7 @@ func (p *exportPage) fill(ctx context.Context, kind id.Kind, after, file string,
 	for n, i := range page.Ids {
 		p.cursor.ID = id.FromBytes(i)
 		if err := add(ctx); err != nil || p.size >= exportedBytes || n+1 == exportedEntities {
-			return p.cursor.signed(p.Exec), err
+			return p.cursor.signed(p.Exec, backend.SecretKey(p.Backend)), err
 		}
 	}
 	return "", nil

@@ -50,7 +50,8 @@ type Backend interface {
 	OnConfig(f func(*centre.Config)) (cancel func())
 	// ClusterVersion returns the version that all nodes have agreed on.
 	ClusterVersion() uint32
-	// Derive is the cluster's keyed hash: the same purpose and value give the same identifier on every node.
+	// Derive is the cluster's keyed hash: the same purpose and value give the same identifier on every node. Its key never
+	// changes, so whatever grants something is derived from SecretKey instead.
 	Derive(purpose string, value []byte) id.ID
 	// Files stores attachments.
 	Files() actors.Files
@@ -70,6 +71,28 @@ func Await(ctx context.Context, b Backend, a actors.Ask) actors.Answer {
 		return answer
 	case <-ctx.Done():
 		return actors.Answer{Err: ctx.Err()}
+	}
+}
+
+// AwaitConfig waits until this node has a version of the configuration, or a later one, and returns it. Errors: the context's.
+func AwaitConfig(ctx context.Context, b Backend, version uint64) (*centre.Config, error) {
+	changed := make(chan struct{}, 1)
+	cancel := b.OnConfig(func(*centre.Config) {
+		select {
+		case changed <- struct{}{}:
+		default:
+		}
+	})
+	defer cancel()
+	for {
+		if c := b.Config(); c.Version >= version {
+			return c, nil
+		}
+		select {
+		case <-changed:
+		case <-ctx.Done():
+			return nil, ctx.Err()
+		}
 	}
 }
 

@@ -4,11 +4,13 @@ import (
 	"context"
 	"crypto/hmac"
 	"encoding/base64"
+	"slices"
 	"strconv"
 	"strings"
 	"unicode/utf8"
 
 	"parley/engine/articles"
+	"parley/engine/centre"
 	"parley/engine/conversation"
 	"parley/engine/entity"
 	"parley/engine/event"
@@ -134,15 +136,15 @@ func (svc *Service) suggest(ctx context.Context, x *service.Exec, b *protocol.Su
 		}
 	}
 	if customer && len(ok.Articles) > 0 && x.Backend.Config().Inbox(x.Caller.Inbox).GetArticles() {
-		ok.Arrival = arrival(x, x.Now().UnixMilli())
+		ok.Arrival = arrival(x, backend.SecretKey(x.Backend), x.Now().UnixMilli())
 	}
 	return ok, nil
 }
 
 // arrival returns the proof that the caller asked at a time, unix ms. It is signed, so that nobody can choose a place in the line.
-func arrival(x *service.Exec, at int64) string {
+func arrival(x *service.Exec, k centre.SecretKey, at int64) string {
 	stamp := strconv.FormatInt(at, 10)
-	signature := x.Backend.Derive("arrival", append(x.Caller.ID.Bytes(), stamp...))
+	signature := k.Derive("arrival", append(x.Caller.ID.Bytes(), stamp...))
 	return stamp + "." + base64.RawURLEncoding.EncodeToString(signature[:])
 }
 
@@ -154,7 +156,8 @@ func arrived(x *service.Exec, proof string) int64 {
 		return 0
 	}
 	at, err := strconv.ParseInt(stamp, 10, 64)
-	if err != nil || !hmac.Equal([]byte(proof), []byte(arrival(x, at))) {
+	signed := func(k centre.SecretKey) bool { return hmac.Equal([]byte(proof), []byte(arrival(x, k, at))) }
+	if err != nil || !slices.ContainsFunc(backend.ValidSecretKeys(x.Backend, x.Now()), signed) {
 		return 0
 	}
 	return at

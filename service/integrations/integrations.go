@@ -12,13 +12,11 @@ import (
 	"parley/engine/org"
 	"parley/gateway/protocol"
 	"parley/service"
+	"parley/service/backend"
 )
 
-// The time for which a replaced secret stays in use.
-const (
-	defaultOverlap = 24 * time.Hour
-	maxOverlap     = 30 * 24 * time.Hour
-)
+// defaultOverlap is the time for which a replaced secret stays in use.
+const defaultOverlap = 24 * time.Hour
 
 // putIntegration plans to store i, which has everything but its id and secrets. given is the id that the caller has named, empty for a
 // new integration. The answer is protocol.Credentials. The command must be blocking.
@@ -30,9 +28,10 @@ func (svc *Service) putIntegration(ctx context.Context, x *service.Exec, given s
 		}
 	}
 	cmd, ok := &cfg.Command{Body: &cfg.Command_PutIntegration{PutIntegration: i}, Create: given == ""}, &protocol.Credentials{}
+	key := backend.SecretKey(x.Backend)
 	if cmd.Create {
-		i.Id, i.Salts = x.Derive("integration").Bytes(), &centre.Salts{Current: x.Derive("salt").Bytes()}
-		ok.Secret = centre.Secret(x.Backend.Derive, i.Salts.Current)
+		i.Id, i.Salts = x.Derive("integration").Bytes(), &centre.Salts{Current: x.Derive("salt").Bytes(), KeyVersion: key.Tag()}
+		ok.Secret = key.SigningSecret(i.Salts.Current)
 		if i.KeyUse() != centre.KeyUse_PROGRAM {
 			ok.Token = x.NewToken(i.Ref().ID)
 			cmd.TokenHash = service.TokenHash(ok.Token)
@@ -42,7 +41,7 @@ func (svc *Service) putIntegration(ctx context.Context, x *service.Exec, given s
 		if err != nil {
 			return service.Plan{}, err
 		}
-		i.Id, ok.Secret = old.Id, centre.Secret(x.Backend.Derive, old.GetSalts().GetCurrent())
+		i.Id, ok.Secret = old.Id, key.SigningSecret(old.GetSalts().GetCurrent())
 	}
 	ok.ID = i.Ref().String()
 	return service.Plan{Target: org.Self, Key: service.HashedKey(x.Key[:]), Body: cmd, OK: func(reply event.Message) any {
@@ -82,17 +81,18 @@ func changeIntegration(c *cfg.ChangeIntegration) *cfg.Command {
 }
 
 func rotateSecret(_ context.Context, x *service.Exec, b *protocol.RotateSecret) (service.Plan, *protocol.Error) {
-	next := &cfg.NewSecret{Salt: x.Derive("salt").Bytes(), OverlapMs: defaultOverlap.Milliseconds()}
+	key := backend.SecretKey(x.Backend)
+	next := &cfg.NewSecret{Salt: x.Derive("salt").Bytes(), KeyVersion: key.Tag(), OverlapMs: defaultOverlap.Milliseconds()}
 	if b.OverlapMs != nil {
 		next.OverlapMs = *b.OverlapMs
 	}
-	if next.OverlapMs < 0 || next.OverlapMs > maxOverlap.Milliseconds() {
+	if next.OverlapMs < 0 || next.OverlapMs > centre.MaxOverlap.Milliseconds() {
 		return service.Plan{}, service.Invalid("overlap_ms").Say("The overlap is between 0 and 30 days.")
 	}
 	i, err := findIntegration(x.Env, b.ID)
 	return service.Plan{Target: org.Self, Key: service.HashedKey(x.Key[:]), Body: changeIntegration(&cfg.ChangeIntegration{Id: i.GetId(), What: &cfg.ChangeIntegration_Secret{Secret: next}}),
 		OK: func(event.Message) any {
-			return &protocol.RotateSecretOK{Secret: centre.Secret(x.Backend.Derive, next.Salt)}
+			return &protocol.RotateSecretOK{Secret: key.SigningSecret(next.Salt)}
 		}}, err
 }
 

@@ -18,6 +18,7 @@ import (
 	"parley/gateway/protocol"
 	"parley/internal/outgoing"
 	"parley/service"
+	"parley/service/backend"
 	"parley/service/panel"
 	"parley/service/wire"
 )
@@ -83,7 +84,10 @@ func (svc *Service) pressPanelButton(ctx context.Context, x *service.Exec, b *pr
 	if err != nil {
 		return nil, err
 	}
-	if subtle.ConstantTimeCompare([]byte(b.Token), []byte(call.token(b.Button, b.Value))) != 1 {
+	offered := func(k centre.SecretKey) bool {
+		return subtle.ConstantTimeCompare([]byte(b.Token), []byte(call.token(k, b.Button, b.Value))) == 1
+	}
+	if !slices.ContainsFunc(backend.ValidSecretKeys(x.Backend, x.Now()), offered) {
 		return nil, service.Invalid("token").Say("The panel has not offered this button in this conversation. Load the panel again.")
 	}
 	press := x.Backend.Derive("panel press", append(x.Key.Bytes(), b.Token...))
@@ -135,8 +139,8 @@ func (svc *Service) newPanelCall(ctx context.Context, x *service.Exec, b *protoc
 }
 
 // token returns the proof that the panel has offered a button to the caller, for this conversation and customer.
-func (c *panelCall) token(button, value string) string {
-	return c.x.Backend.Derive("panel button", fmt.Appendf(nil, "%x %x %s %s %q %q", c.panel.Id, c.view.Id, c.data.Customer.ID, c.x.Caller.ID, button, value)).String()
+func (c *panelCall) token(k centre.SecretKey, button, value string) string {
+	return k.Derive("panel button", fmt.Appendf(nil, "%x %x %s %s %q %q", c.panel.Id, c.view.Id, c.data.Customer.ID, c.x.Caller.ID, button, value)).String()
 }
 
 // record writes a press to the audit log, and reports whether it is new. The entity refuses a known key, because the attempt makes the
@@ -175,7 +179,7 @@ func (c *panelCall) send(ctx context.Context, request id.ID) (*protocol.PanelOK,
 	ctx, cancel := context.WithTimeout(ctx, panelWithin)
 	defer cancel()
 	ok, err := readPanel(c.svc.Outgoing.Post(ctx, outgoing.Signed{
-		URL: c.panel.Url, ID: "msg_" + request.String(), Secrets: c.panel.Secrets(x.Backend.Derive, now), At: now, Body: raw, Limit: panel.MaxBytes,
+		URL: c.panel.Url, ID: "msg_" + request.String(), Secrets: c.panel.Secrets(backend.ValidSecretKeys(x.Backend, now), now), At: now, Body: raw, Limit: panel.MaxBytes,
 	}))
 	if err != nil {
 		return nil, panelFailed(outgoing.Describe(err))
@@ -183,7 +187,7 @@ func (c *panelCall) send(ctx context.Context, request id.ID) (*protocol.PanelOK,
 	for _, s := range ok.Sections {
 		for n, b := range s.Buttons {
 			if c.view != nil {
-				s.Buttons[n].Token = c.token(b.ID, b.Value)
+				s.Buttons[n].Token = c.token(backend.SecretKey(x.Backend), b.ID, b.Value)
 			}
 		}
 	}

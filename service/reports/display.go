@@ -2,6 +2,7 @@ package reports
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"crypto/sha256"
 	"encoding/hex"
@@ -80,9 +81,11 @@ func (svc *Service) makeDisplay(ctx context.Context, x *service.Exec, b *protoco
 func listDisplays(ctx context.Context, x *service.Exec, _ *protocol.Empty) (*protocol.DisplaysOK, *protocol.Error) {
 	v, err := service.ViewOf[*agt.View](ctx, x.Backend, id.Ref{Kind: id.Agent, ID: x.Caller.ID})
 	ok := &protocol.DisplaysOK{Displays: []protocol.DisplayLink{}}
+	keys := x.Backend.Config().SecretKeys
 	for _, t := range v.GetTokens() {
-		if bytes.HasPrefix(t.TokenHash, []byte(displayMark)) && t.Until > x.Now().UnixMilli() {
-			ok.Displays = append(ok.Displays, protocol.DisplayLink{ID: displayID(t.TokenHash), Name: t.Name, Since: t.Since, Until: t.Until})
+		until := min(t.Until, cmp.Or(keys.End(keys.VersionAt(t.Since)), t.Until))
+		if bytes.HasPrefix(t.TokenHash, []byte(displayMark)) && until > x.Now().UnixMilli() {
+			ok.Displays = append(ok.Displays, protocol.DisplayLink{ID: displayID(t.TokenHash), Name: t.Name, Since: t.Since, Until: until})
 		}
 	}
 	slices.SortFunc(ok.Displays, func(a, b protocol.DisplayLink) int { return int(a.Since - b.Since) })

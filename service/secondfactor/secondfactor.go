@@ -1,4 +1,4 @@
-// Package secondfactor makes and checks TOTP codes (RFC 6238) and recovery codes. Both are derived from the cluster's key and a salt, so
+// Package secondfactor makes and checks TOTP codes (RFC 6238) and recovery codes. Both are derived from the key for secrets and a salt, so
 // the log contains neither. The agent entity refuses a code that was used before.
 package secondfactor
 
@@ -19,6 +19,7 @@ import (
 	"github.com/pquerna/otp/hotp"
 	"github.com/pquerna/otp/totp"
 
+	"parley/engine/centre"
 	"parley/engine/id"
 	"parley/engine/msg/agt"
 	"parley/gateway/protocol"
@@ -40,9 +41,9 @@ type Account struct {
 	Agent   id.ID
 }
 
-func (a Account) secret(salt []byte) []byte {
+func (a Account) secret(k centre.SecretKey, salt []byte) []byte {
 	of := slices.Concat(a.Agent[:], salt)
-	left, right := a.Backend.Derive("totp secret", of), a.Backend.Derive("totp secret, second half", of)
+	left, right := k.Derive("totp secret", of), k.Derive("totp secret, second half", of)
 	return append(left[:], right[:]...)[:secretBytes]
 }
 
@@ -51,7 +52,8 @@ func (a Account) Setup(salt id.ID) (*protocol.SecondFactorSetup, *protocol.Error
 	c := a.Backend.Config()
 	label := func(s string) string { return fmt.Sprintf("%.40s", strings.ReplaceAll(s, ":", " ")) }
 	key, err := totp.Generate(totp.GenerateOpts{
-		Issuer: label(cmp.Or(c.Settings.GetName(), "parley")), AccountName: label(c.Agent(a.Agent).GetLogin()), Secret: a.secret(salt[:])})
+		Issuer: label(cmp.Or(c.Settings.GetName(), "parley")), AccountName: label(c.Agent(a.Agent).GetLogin()),
+		Secret: a.secret(backend.SecretKey(a.Backend), salt[:])})
 	if err != nil {
 		return nil, protocol.NewError(protocol.Internal)
 	}
@@ -68,23 +70,25 @@ func (a Account) Confirm(setup, code string, now time.Time) (*agt.Command, []str
 	if err != nil || len(salt) != len(id.ID{}) {
 		return nil, nil
 	}
-	f := a.Match(salt, code, now)
-	if f.GetStep() == 0 {
-		return nil, nil
+	for _, k := range backend.ValidSecretKeys(a.Backend, now) { // the key may have been replaced since Setup
+		if f := a.Match(k, salt, code, now); f.GetStep() != 0 {
+			f.KeyVersion = k.Tag()
+			return &agt.Command{Body: &agt.Command_SetSecondFactor{SetSecondFactor: f}}, a.recoveryCodes(k, salt)
+		}
 	}
-	return &agt.Command{Body: &agt.Command_SetSecondFactor{SetSecondFactor: f}}, a.recoveryCodes(salt)
+	return nil, nil
 }
 
 // Match returns the time step of a code or the bit of a recovery code, or nil if it is neither. The app's clock may be one step off.
-func (a Account) Match(salt []byte, code string, now time.Time) *agt.SecondFactor {
+func (a Account) Match(k centre.SecretKey, salt []byte, code string, now time.Time) *agt.SecondFactor {
 	code = normalize(code)
 	present := now.Unix() / stepSeconds
 	for step := present + 1; step >= present-1; step-- {
-		if hotp.Validate(code, uint64(step), encoding.EncodeToString(a.secret(salt))) {
+		if hotp.Validate(code, uint64(step), encoding.EncodeToString(a.secret(k, salt))) {
 			return &agt.SecondFactor{Salt: salt, Step: step}
 		}
 	}
-	for i, one := range a.recoveryCodes(salt) {
+	for i, one := range a.recoveryCodes(k, salt) {
 		if subtle.ConstantTimeCompare([]byte(normalize(one)), []byte(code)) == 1 {
 			return &agt.SecondFactor{Salt: salt, UsedRecoveryCodes: 1 << i}
 		}
@@ -97,9 +101,9 @@ func normalize(code string) string {
 }
 
 // recoveryCodes returns codes of 60 bits each.
-func (a Account) recoveryCodes(salt []byte) (codes []string) {
+func (a Account) recoveryCodes(k centre.SecretKey, salt []byte) (codes []string) {
 	for i := range byte(recoveryCodes) {
-		s := strings.ToLower(encoding.EncodeToString(a.Backend.Derive("recovery code", slices.Concat(a.Agent[:], salt, []byte{i})).Bytes()))
+		s := strings.ToLower(encoding.EncodeToString(k.Derive("recovery code", slices.Concat(a.Agent[:], salt, []byte{i})).Bytes()))
 		codes = append(codes, s[:4]+"-"+s[4:8]+"-"+s[8:12])
 	}
 	return codes

@@ -21,6 +21,7 @@ func Me(v *agt.View, c *centre.Config) protocol.Me {
 	}
 	m.By, m.Say = SetBy(v, c)
 	m.Paused, m.Name = c.Paused(), c.Agent(id.FromBytes(v.Id)).GetName()
+	m.SecondFactorUntil = SecondFactorUntil(v, c)
 	for _, r := range v.Reservations {
 		if r.Confirmed && r.Ask != agt.Ask_TAKE_PART {
 			m.Work = append(m.Work, protocol.Work{
@@ -42,6 +43,14 @@ func Me(v *agt.View, c *centre.Config) protocol.Me {
 		})
 	}
 	return m
+}
+
+// SecondFactorUntil returns when the second factor of an agent ends with its key, or 0 if it does not, or if the agent cannot use it. v may be nil.
+func SecondFactorUntil(v *agt.View, c *centre.Config) int64 {
+	if v.GetSecondFactor() == nil || !c.SignIn.AllowsPassword(id.FromBytes(v.Id)) {
+		return 0
+	}
+	return c.SecretKeys.End(v.SecondFactor.KeyVersion)
 }
 
 // SetBy returns the supervisor who set an agent's presence or signed the agent out, and the message. It is nil if nobody did.

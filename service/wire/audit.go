@@ -93,6 +93,10 @@ func AuditEntry(e *audit.Entry, c *centre.Config) protocol.AuditEntry {
 	}
 	out.New, out.Version = e.Before == nil, objectVersion(e.Version)
 	out.Object, out.Changes = configChange(e.Before, e.After, c)
+	if e.After.GetSecretKeysPut() != nil { // version 1 existed before, and the version says that the key has changed
+		out.New = false
+		return out
+	}
 	for _, name := range e.Secrets {
 		out.Changes = append(out.Changes, protocol.AuditChange{Field: name, Secret: true})
 	}
@@ -180,6 +184,8 @@ func configChange(before, after *cfg.Event, c *centre.Config) (*protocol.AuditOb
 		return object(&centre.Attributes, b.AttributePut.Id, c.Attributes[id.FromBytes(b.AttributePut.Id)].GetName()), changedFields[protocol.Attribute](&centre.Attributes, before.GetAttributePut(), b.AttributePut)
 	case *cfg.Event_IdentityKeyPut:
 		return object(&centre.IdentityKeys, b.IdentityKeyPut.Id, c.Inbox(id.FromBytes(b.IdentityKeyPut.Id)).GetName()), nil
+	case *cfg.Event_SecretKeysPut:
+		return &protocol.AuditObject{Kind: centre.SecretKeysObject.Kind}, changedSecretKeys(before.GetSecretKeysPut(), b.SecretKeysPut)
 	case *cfg.Event_SignInPut, *cfg.Event_ExternalAccountPut, *cfg.Event_GroupPut:
 		return provisionChange(before, after, c)
 	case *cfg.Event_IntegrationPut:
@@ -195,6 +201,18 @@ func configChange(before, after *cfg.Event, c *centre.Config) (*protocol.AuditOb
 		return object(&centre.Mailboxes, b.MailboxPut.Id, c.Inbox(id.FromBytes(b.MailboxPut.Id)).GetName()), changedMailbox(before.GetMailboxPut(), b.MailboxPut)
 	}
 	return nil, nil
+}
+
+// changedSecretKeys returns a rotation or the end of its overlap. Both objects have only what was changed.
+func changedSecretKeys(before, after *centre.SecretKeys) (changes []protocol.AuditChange) {
+	if after.Version == 0 {
+		return []protocol.AuditChange{{Field: "overlap_until", From: before.GetOverlapUntil()}}
+	}
+	changes = []protocol.AuditChange{{Field: "key_version", From: after.Version - 1, To: after.Version}}
+	if after.OverlapUntil != 0 {
+		changes = append(changes, protocol.AuditChange{Field: "overlap_until", To: after.OverlapUntil})
+	}
+	return changes
 }
 
 // outbound returns the state of e-mail and Web Push.

@@ -3600,6 +3600,7 @@ type PushSubscription struct {
 	Site          string                 `protobuf:"bytes,5,opt,name=site,proto3" json:"site,omitempty"`                            // origin of our pages there: who we are to the maker (RFC 8292)
 	Offers        bool                   `protobuf:"varint,6,opt,name=offers,proto3" json:"offers,omitempty"`
 	Messages      bool                   `protobuf:"varint,7,opt,name=messages,proto3" json:"messages,omitempty"`
+	KeyVersion    uint32                 `protobuf:"varint,8,opt,name=key_version,json=keyVersion,proto3" json:"key_version,omitempty"` // centre.SecretKey.Tag of the key with which the browser has subscribed; since cluster version 5
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -3681,6 +3682,13 @@ func (x *PushSubscription) GetMessages() bool {
 		return x.Messages
 	}
 	return false
+}
+
+func (x *PushSubscription) GetKeyVersion() uint32 {
+	if x != nil {
+		return x.KeyVersion
+	}
+	return 0
 }
 
 // Reservation is one slot in use or offered: a row.
@@ -4424,9 +4432,10 @@ func (x *Token) GetAddress() string {
 // SecondFactor is the authenticator app of an agent: a row.
 type SecondFactor struct {
 	state             protoimpl.MessageState `protogen:"open.v1"`
-	Salt              []byte                 `protobuf:"bytes,1,opt,name=salt,proto3" json:"salt,omitempty"`                                                       // determines the TOTP secret and the recovery codes, together with the cluster's key
+	Salt              []byte                 `protobuf:"bytes,1,opt,name=salt,proto3" json:"salt,omitempty"`                                                       // determines the TOTP secret and the recovery codes, together with the key for secrets
 	Step              int64                  `protobuf:"varint,2,opt,name=step,proto3" json:"step,omitempty"`                                                      // time step of the last code that was accepted
 	UsedRecoveryCodes uint32                 `protobuf:"varint,3,opt,name=used_recovery_codes,json=usedRecoveryCodes,proto3" json:"used_recovery_codes,omitempty"` // one bit for each
+	KeyVersion        uint32                 `protobuf:"varint,4,opt,name=key_version,json=keyVersion,proto3" json:"key_version,omitempty"`                        // centre.SecretKey.Tag of that key; since cluster version 5
 	unknownFields     protoimpl.UnknownFields
 	sizeCache         protoimpl.SizeCache
 }
@@ -4478,6 +4487,13 @@ func (x *SecondFactor) GetStep() int64 {
 func (x *SecondFactor) GetUsedRecoveryCodes() uint32 {
 	if x != nil {
 		return x.UsedRecoveryCodes
+	}
+	return 0
+}
+
+func (x *SecondFactor) GetKeyVersion() uint32 {
+	if x != nil {
+		return x.KeyVersion
 	}
 	return 0
 }
@@ -5233,7 +5249,7 @@ const file_engine_msg_agt_agt_proto_rawDesc = "" +
 	"\x06number\x18\x02 \x01(\x04R\x06number\x12\x14\n" +
 	"\x05owner\x18\x03 \x01(\fR\x05owner\x12\x0e\n" +
 	"\x02to\x18\x04 \x01(\fR\x02toB\x06\n" +
-	"\x04body\"\xcd\x01\n" +
+	"\x04body\"\xee\x01\n" +
 	"\x10PushSubscription\x12\x1d\n" +
 	"\n" +
 	"token_hash\x18\x01 \x01(\fR\ttokenHash\x12 \n" +
@@ -5242,7 +5258,9 @@ const file_engine_msg_agt_agt_proto_rawDesc = "" +
 	"\x04auth\x18\x04 \x01(\fR\x04auth\x12\x18\n" +
 	"\x04site\x18\x05 \x01(\tB\x04\x80\xb5\x18\x01R\x04site\x12\x16\n" +
 	"\x06offers\x18\x06 \x01(\bR\x06offers\x12\x1a\n" +
-	"\bmessages\x18\a \x01(\bR\bmessages\"\xcd\x02\n" +
+	"\bmessages\x18\a \x01(\bR\bmessages\x12\x1f\n" +
+	"\vkey_version\x18\b \x01(\rR\n" +
+	"keyVersion\"\xcd\x02\n" +
 	"\vReservation\x12\f\n" +
 	"\x01r\x18\x01 \x01(\fR\x01r\x12\"\n" +
 	"\fconversation\x18\x02 \x01(\fR\fconversation\x12\f\n" +
@@ -5318,11 +5336,13 @@ const file_engine_msg_agt_agt_proto_rawDesc = "" +
 	"\x05since\x18\x03 \x01(\x03R\x05since\x12\x18\n" +
 	"\x04name\x18\x04 \x01(\tB\x04\x80\xb5\x18\x01R\x04name\x12\x1f\n" +
 	"\aaddress\x18\xf8\n" +
-	" \x01(\tB\x04\x80\xb5\x18\x04R\aaddress\"f\n" +
+	" \x01(\tB\x04\x80\xb5\x18\x04R\aaddress\"\x87\x01\n" +
 	"\fSecondFactor\x12\x12\n" +
 	"\x04salt\x18\x01 \x01(\fR\x04salt\x12\x12\n" +
 	"\x04step\x18\x02 \x01(\x03R\x04step\x12.\n" +
-	"\x13used_recovery_codes\x18\x03 \x01(\rR\x11usedRecoveryCodes\"\xb1\x04\n" +
+	"\x13used_recovery_codes\x18\x03 \x01(\rR\x11usedRecoveryCodes\x12\x1f\n" +
+	"\vkey_version\x18\x04 \x01(\rR\n" +
+	"keyVersion\"\xb1\x04\n" +
 	"\x04Head\x12\x18\n" +
 	"\aversion\x18\x01 \x01(\x04R\aversion\x120\n" +
 	"\bpresence\x18\x02 \x01(\x0e2\x14.parley.agt.PresenceR\bpresence\x12\x1c\n" +

@@ -3922,6 +3922,11 @@ func (m *PushSubscription) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 		i -= len(m.unknownFields)
 		copy(dAtA[i:], m.unknownFields)
 	}
+	if m.KeyVersion != 0 {
+		i = protohelpers.EncodeVarint(dAtA, i, uint64(m.KeyVersion))
+		i--
+		dAtA[i] = 0x40
+	}
 	if m.Messages {
 		i--
 		if m.Messages {
@@ -4694,6 +4699,11 @@ func (m *SecondFactor) MarshalToSizedBufferVT(dAtA []byte) (int, error) {
 	if m.unknownFields != nil {
 		i -= len(m.unknownFields)
 		copy(dAtA[i:], m.unknownFields)
+	}
+	if m.KeyVersion != 0 {
+		i = protohelpers.EncodeVarint(dAtA, i, uint64(m.KeyVersion))
+		i--
+		dAtA[i] = 0x20
 	}
 	if m.UsedRecoveryCodes != 0 {
 		i = protohelpers.EncodeVarint(dAtA, i, uint64(m.UsedRecoveryCodes))
@@ -6747,6 +6757,9 @@ func (m *PushSubscription) SizeVT() (n int) {
 	if m.Messages {
 		n += 2
 	}
+	if m.KeyVersion != 0 {
+		n += 1 + protohelpers.SizeOfVarint(uint64(m.KeyVersion))
+	}
 	n += len(m.unknownFields)
 	return n
 }
@@ -7055,6 +7068,9 @@ func (m *SecondFactor) SizeVT() (n int) {
 	}
 	if m.UsedRecoveryCodes != 0 {
 		n += 1 + protohelpers.SizeOfVarint(uint64(m.UsedRecoveryCodes))
+	}
+	if m.KeyVersion != 0 {
+		n += 1 + protohelpers.SizeOfVarint(uint64(m.KeyVersion))
 	}
 	n += len(m.unknownFields)
 	return n
@@ -15512,6 +15528,25 @@ func (m *PushSubscription) UnmarshalVT(dAtA []byte) error {
 				}
 			}
 			m.Messages = bool(v != 0)
+		case 8:
+			if wireType != 0 {
+				return fmt.Errorf("proto: wrong wireType = %d for field KeyVersion", wireType)
+			}
+			m.KeyVersion = 0
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				m.KeyVersion |= uint32(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
 		default:
 			iNdEx = preIndex
 			skippy, err := protohelpers.Skip(dAtA[iNdEx:])
@@ -17500,6 +17535,25 @@ func (m *SecondFactor) UnmarshalVT(dAtA []byte) error {
 				b := dAtA[iNdEx]
 				iNdEx++
 				m.UsedRecoveryCodes |= uint32(b&0x7F) << shift
+				if b < 0x80 {
+					break
+				}
+			}
+		case 4:
+			if wireType != 0 {
+				return fmt.Errorf("proto: wrong wireType = %d for field KeyVersion", wireType)
+			}
+			m.KeyVersion = 0
+			for shift := uint(0); ; shift += 7 {
+				if shift >= 64 {
+					return protohelpers.ErrIntOverflow
+				}
+				if iNdEx >= l {
+					return io.ErrUnexpectedEOF
+				}
+				b := dAtA[iNdEx]
+				iNdEx++
+				m.KeyVersion |= uint32(b&0x7F) << shift
 				if b < 0x80 {
 					break
 				}

@@ -49,6 +49,8 @@ type Command struct {
 	//	*Command_PutRule
 	//	*Command_PutIntegration
 	//	*Command_ChangeIntegration
+	//	*Command_RotateSecretKey
+	//	*Command_EndOverlap
 	Body   isCommand_Body `protobuf_oneof:"body"`
 	Expect uint64         `protobuf:"varint,6,opt,name=expect,proto3" json:"expect,omitempty"` // version the sender has read; 0 = put over whatever stands
 	// Names of the optional fields (centre.Setting.Optional) that the sender has set. One that is neither named here nor holds a
@@ -286,6 +288,24 @@ func (x *Command) GetChangeIntegration() *ChangeIntegration {
 	return nil
 }
 
+func (x *Command) GetRotateSecretKey() *RotateSecretKey {
+	if x != nil {
+		if x, ok := x.Body.(*Command_RotateSecretKey); ok {
+			return x.RotateSecretKey
+		}
+	}
+	return nil
+}
+
+func (x *Command) GetEndOverlap() uint32 {
+	if x != nil {
+		if x, ok := x.Body.(*Command_EndOverlap); ok {
+			return x.EndOverlap
+		}
+	}
+	return 0
+}
+
 func (x *Command) GetExpect() uint64 {
 	if x != nil {
 		return x.Expect
@@ -402,6 +422,14 @@ type Command_ChangeIntegration struct {
 	ChangeIntegration *ChangeIntegration `protobuf:"bytes,1001,opt,name=change_integration,json=changeIntegration,proto3,oneof"`
 }
 
+type Command_RotateSecretKey struct {
+	RotateSecretKey *RotateSecretKey `protobuf:"bytes,1500,opt,name=rotate_secret_key,json=rotateSecretKey,proto3,oneof"` // from the operator, as end_overlap
+}
+
+type Command_EndOverlap struct {
+	EndOverlap uint32 `protobuf:"varint,1501,opt,name=end_overlap,json=endOverlap,proto3,oneof"` // the current version of the key for secrets, as the sender has read it
+}
+
 func (*Command_PutSettings) isCommand_Body() {}
 
 func (*Command_PutPool) isCommand_Body() {}
@@ -443,6 +471,10 @@ func (*Command_PutRule) isCommand_Body() {}
 func (*Command_PutIntegration) isCommand_Body() {}
 
 func (*Command_ChangeIntegration) isCommand_Body() {}
+
+func (*Command_RotateSecretKey) isCommand_Body() {}
+
+func (*Command_EndOverlap) isCommand_Body() {}
 
 // ChangeIntegration changes one part of an integration, or only its token.
 type ChangeIntegration struct {
@@ -607,6 +639,7 @@ type NewSecret struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Salt          []byte                 `protobuf:"bytes,1,opt,name=salt,proto3" json:"salt,omitempty"`
 	OverlapMs     int64                  `protobuf:"varint,2,opt,name=overlap_ms,json=overlapMs,proto3" json:"overlap_ms,omitempty"`
+	KeyVersion    uint32                 `protobuf:"varint,3,opt,name=key_version,json=keyVersion,proto3" json:"key_version,omitempty"` // as in centre.Salts
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -655,6 +688,74 @@ func (x *NewSecret) GetOverlapMs() int64 {
 	return 0
 }
 
+func (x *NewSecret) GetKeyVersion() uint32 {
+	if x != nil {
+		return x.KeyVersion
+	}
+	return 0
+}
+
+// RotateSecretKey raises the version of the key for secrets by one.
+type RotateSecretKey struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Version       uint32                 `protobuf:"varint,1,opt,name=version,proto3" json:"version,omitempty"` // the new one
+	Key           string                 `protobuf:"bytes,2,opt,name=key,proto3" json:"key,omitempty"`
+	OverlapMs     int64                  `protobuf:"varint,3,opt,name=overlap_ms,json=overlapMs,proto3" json:"overlap_ms,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *RotateSecretKey) Reset() {
+	*x = RotateSecretKey{}
+	mi := &file_engine_msg_cfg_cfg_proto_msgTypes[4]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *RotateSecretKey) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*RotateSecretKey) ProtoMessage() {}
+
+func (x *RotateSecretKey) ProtoReflect() protoreflect.Message {
+	mi := &file_engine_msg_cfg_cfg_proto_msgTypes[4]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use RotateSecretKey.ProtoReflect.Descriptor instead.
+func (*RotateSecretKey) Descriptor() ([]byte, []int) {
+	return file_engine_msg_cfg_cfg_proto_rawDescGZIP(), []int{4}
+}
+
+func (x *RotateSecretKey) GetVersion() uint32 {
+	if x != nil {
+		return x.Version
+	}
+	return 0
+}
+
+func (x *RotateSecretKey) GetKey() string {
+	if x != nil {
+		return x.Key
+	}
+	return ""
+}
+
+func (x *RotateSecretKey) GetOverlapMs() int64 {
+	if x != nil {
+		return x.OverlapMs
+	}
+	return 0
+}
+
 // Provision stores one of sign_in, group and account, together with the roles, queues and teams that follow from it. An empty one
 // only asks for the version.
 type Provision struct {
@@ -671,7 +772,7 @@ type Provision struct {
 
 func (x *Provision) Reset() {
 	*x = Provision{}
-	mi := &file_engine_msg_cfg_cfg_proto_msgTypes[4]
+	mi := &file_engine_msg_cfg_cfg_proto_msgTypes[5]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -683,7 +784,7 @@ func (x *Provision) String() string {
 func (*Provision) ProtoMessage() {}
 
 func (x *Provision) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_cfg_cfg_proto_msgTypes[4]
+	mi := &file_engine_msg_cfg_cfg_proto_msgTypes[5]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -696,7 +797,7 @@ func (x *Provision) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Provision.ProtoReflect.Descriptor instead.
 func (*Provision) Descriptor() ([]byte, []int) {
-	return file_engine_msg_cfg_cfg_proto_rawDescGZIP(), []int{4}
+	return file_engine_msg_cfg_cfg_proto_rawDescGZIP(), []int{5}
 }
 
 func (x *Provision) GetSignIn() *centre.SignIn {
@@ -754,7 +855,7 @@ type PutMember struct {
 
 func (x *PutMember) Reset() {
 	*x = PutMember{}
-	mi := &file_engine_msg_cfg_cfg_proto_msgTypes[5]
+	mi := &file_engine_msg_cfg_cfg_proto_msgTypes[6]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -766,7 +867,7 @@ func (x *PutMember) String() string {
 func (*PutMember) ProtoMessage() {}
 
 func (x *PutMember) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_cfg_cfg_proto_msgTypes[5]
+	mi := &file_engine_msg_cfg_cfg_proto_msgTypes[6]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -779,7 +880,7 @@ func (x *PutMember) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PutMember.ProtoReflect.Descriptor instead.
 func (*PutMember) Descriptor() ([]byte, []int) {
-	return file_engine_msg_cfg_cfg_proto_rawDescGZIP(), []int{5}
+	return file_engine_msg_cfg_cfg_proto_rawDescGZIP(), []int{6}
 }
 
 func (x *PutMember) GetQueue() []byte {
@@ -821,7 +922,7 @@ type ShutQueue struct {
 
 func (x *ShutQueue) Reset() {
 	*x = ShutQueue{}
-	mi := &file_engine_msg_cfg_cfg_proto_msgTypes[6]
+	mi := &file_engine_msg_cfg_cfg_proto_msgTypes[7]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -833,7 +934,7 @@ func (x *ShutQueue) String() string {
 func (*ShutQueue) ProtoMessage() {}
 
 func (x *ShutQueue) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_cfg_cfg_proto_msgTypes[6]
+	mi := &file_engine_msg_cfg_cfg_proto_msgTypes[7]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -846,7 +947,7 @@ func (x *ShutQueue) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ShutQueue.ProtoReflect.Descriptor instead.
 func (*ShutQueue) Descriptor() ([]byte, []int) {
-	return file_engine_msg_cfg_cfg_proto_rawDescGZIP(), []int{6}
+	return file_engine_msg_cfg_cfg_proto_rawDescGZIP(), []int{7}
 }
 
 func (x *ShutQueue) GetQueue() []byte {
@@ -873,7 +974,7 @@ type Pause struct {
 
 func (x *Pause) Reset() {
 	*x = Pause{}
-	mi := &file_engine_msg_cfg_cfg_proto_msgTypes[7]
+	mi := &file_engine_msg_cfg_cfg_proto_msgTypes[8]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -885,7 +986,7 @@ func (x *Pause) String() string {
 func (*Pause) ProtoMessage() {}
 
 func (x *Pause) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_cfg_cfg_proto_msgTypes[7]
+	mi := &file_engine_msg_cfg_cfg_proto_msgTypes[8]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -898,7 +999,7 @@ func (x *Pause) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Pause.ProtoReflect.Descriptor instead.
 func (*Pause) Descriptor() ([]byte, []int) {
-	return file_engine_msg_cfg_cfg_proto_rawDescGZIP(), []int{7}
+	return file_engine_msg_cfg_cfg_proto_rawDescGZIP(), []int{8}
 }
 
 func (x *Pause) GetBackupAt() int64 {
@@ -917,7 +1018,7 @@ type Resume struct {
 
 func (x *Resume) Reset() {
 	*x = Resume{}
-	mi := &file_engine_msg_cfg_cfg_proto_msgTypes[8]
+	mi := &file_engine_msg_cfg_cfg_proto_msgTypes[9]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -929,7 +1030,7 @@ func (x *Resume) String() string {
 func (*Resume) ProtoMessage() {}
 
 func (x *Resume) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_cfg_cfg_proto_msgTypes[8]
+	mi := &file_engine_msg_cfg_cfg_proto_msgTypes[9]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -942,7 +1043,7 @@ func (x *Resume) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Resume.ProtoReflect.Descriptor instead.
 func (*Resume) Descriptor() ([]byte, []int) {
-	return file_engine_msg_cfg_cfg_proto_rawDescGZIP(), []int{8}
+	return file_engine_msg_cfg_cfg_proto_rawDescGZIP(), []int{9}
 }
 
 func (x *Resume) GetWithhold() bool {
@@ -962,7 +1063,7 @@ type Reply struct {
 
 func (x *Reply) Reset() {
 	*x = Reply{}
-	mi := &file_engine_msg_cfg_cfg_proto_msgTypes[9]
+	mi := &file_engine_msg_cfg_cfg_proto_msgTypes[10]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -974,7 +1075,7 @@ func (x *Reply) String() string {
 func (*Reply) ProtoMessage() {}
 
 func (x *Reply) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_cfg_cfg_proto_msgTypes[9]
+	mi := &file_engine_msg_cfg_cfg_proto_msgTypes[10]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -987,7 +1088,7 @@ func (x *Reply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reply.ProtoReflect.Descriptor instead.
 func (*Reply) Descriptor() ([]byte, []int) {
-	return file_engine_msg_cfg_cfg_proto_rawDescGZIP(), []int{9}
+	return file_engine_msg_cfg_cfg_proto_rawDescGZIP(), []int{10}
 }
 
 func (x *Reply) GetVersion() uint64 {
@@ -1025,6 +1126,7 @@ type Event struct {
 	//	*Event_ApiKeyPut
 	//	*Event_RulePut
 	//	*Event_IntegrationPut
+	//	*Event_SecretKeysPut
 	Body          isEvent_Body `protobuf_oneof:"body"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -1032,7 +1134,7 @@ type Event struct {
 
 func (x *Event) Reset() {
 	*x = Event{}
-	mi := &file_engine_msg_cfg_cfg_proto_msgTypes[10]
+	mi := &file_engine_msg_cfg_cfg_proto_msgTypes[11]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1044,7 +1146,7 @@ func (x *Event) String() string {
 func (*Event) ProtoMessage() {}
 
 func (x *Event) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_cfg_cfg_proto_msgTypes[10]
+	mi := &file_engine_msg_cfg_cfg_proto_msgTypes[11]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1057,7 +1159,7 @@ func (x *Event) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Event.ProtoReflect.Descriptor instead.
 func (*Event) Descriptor() ([]byte, []int) {
-	return file_engine_msg_cfg_cfg_proto_rawDescGZIP(), []int{10}
+	return file_engine_msg_cfg_cfg_proto_rawDescGZIP(), []int{11}
 }
 
 func (x *Event) GetBody() isEvent_Body {
@@ -1220,6 +1322,15 @@ func (x *Event) GetIntegrationPut() *centre.Integration {
 	return nil
 }
 
+func (x *Event) GetSecretKeysPut() *centre.SecretKeys {
+	if x != nil {
+		if x, ok := x.Body.(*Event_SecretKeysPut); ok {
+			return x.SecretKeysPut
+		}
+	}
+	return nil
+}
+
 type isEvent_Body interface {
 	isEvent_Body()
 }
@@ -1292,6 +1403,10 @@ type Event_IntegrationPut struct {
 	IntegrationPut *centre.Integration `protobuf:"bytes,1000,opt,name=integration_put,json=integrationPut,proto3,oneof"`
 }
 
+type Event_SecretKeysPut struct {
+	SecretKeysPut *centre.SecretKeys `protobuf:"bytes,1500,opt,name=secret_keys_put,json=secretKeysPut,proto3,oneof"`
+}
+
 func (*Event_SettingsPut) isEvent_Body() {}
 
 func (*Event_PoolPut) isEvent_Body() {}
@@ -1326,6 +1441,8 @@ func (*Event_RulePut) isEvent_Body() {}
 
 func (*Event_IntegrationPut) isEvent_Body() {}
 
+func (*Event_SecretKeysPut) isEvent_Body() {}
+
 // Head is org without its objects, which are rows.
 type Head struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -1336,7 +1453,7 @@ type Head struct {
 
 func (x *Head) Reset() {
 	*x = Head{}
-	mi := &file_engine_msg_cfg_cfg_proto_msgTypes[11]
+	mi := &file_engine_msg_cfg_cfg_proto_msgTypes[12]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1348,7 +1465,7 @@ func (x *Head) String() string {
 func (*Head) ProtoMessage() {}
 
 func (x *Head) ProtoReflect() protoreflect.Message {
-	mi := &file_engine_msg_cfg_cfg_proto_msgTypes[11]
+	mi := &file_engine_msg_cfg_cfg_proto_msgTypes[12]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1361,7 +1478,7 @@ func (x *Head) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Head.ProtoReflect.Descriptor instead.
 func (*Head) Descriptor() ([]byte, []int) {
-	return file_engine_msg_cfg_cfg_proto_rawDescGZIP(), []int{11}
+	return file_engine_msg_cfg_cfg_proto_rawDescGZIP(), []int{12}
 }
 
 func (x *Head) GetVersion() uint64 {
@@ -1376,8 +1493,7 @@ var File_engine_msg_cfg_cfg_proto protoreflect.FileDescriptor
 const file_engine_msg_cfg_cfg_proto_rawDesc = "" +
 	"\n" +
 	"\x18engine/msg/cfg/cfg.proto\x12\n" +
-	"parley.cfg\x1a\x1aengine/centre/centre.proto\x1a\x1fengine/centre/integration.proto\x1a\x1aengine/centre/signin.proto\x1a\x18engine/rules/rules.proto\x1a engine/sensitive/sensitive.proto\"\xb1\n" +
-	"\n" +
+	"parley.cfg\x1a\x1aengine/centre/centre.proto\x1a\x1fengine/centre/integration.proto\x1a\x1aengine/centre/signin.proto\x1a\x18engine/rules/rules.proto\x1a engine/sensitive/sensitive.proto\"\xa1\v\n" +
 	"\aCommand\x12<\n" +
 	"\fput_settings\x18\x01 \x01(\v2\x17.parley.centre.SettingsH\x00R\vputSettings\x120\n" +
 	"\bput_pool\x18\x02 \x01(\v2\x13.parley.centre.PoolH\x00R\aputPool\x123\n" +
@@ -1404,7 +1520,10 @@ const file_engine_msg_cfg_cfg_proto_rawDesc = "" +
 	"\x06resume\x18\xa7\x04 \x01(\v2\x12.parley.cfg.ResumeH\x00R\x06resume\x120\n" +
 	"\bput_rule\x18\xf0\x06 \x01(\v2\x12.parley.rules.RuleH\x00R\aputRule\x12F\n" +
 	"\x0fput_integration\x18\xe8\a \x01(\v2\x1a.parley.centre.IntegrationH\x00R\x0eputIntegration\x12O\n" +
-	"\x12change_integration\x18\xe9\a \x01(\v2\x1d.parley.cfg.ChangeIntegrationH\x00R\x11changeIntegration\x12\x16\n" +
+	"\x12change_integration\x18\xe9\a \x01(\v2\x1d.parley.cfg.ChangeIntegrationH\x00R\x11changeIntegration\x12J\n" +
+	"\x11rotate_secret_key\x18\xdc\v \x01(\v2\x1b.parley.cfg.RotateSecretKeyH\x00R\x0frotateSecretKey\x12\"\n" +
+	"\vend_overlap\x18\xdd\v \x01(\rH\x00R\n" +
+	"endOverlap\x12\x16\n" +
 	"\x06expect\x18\x06 \x01(\x04R\x06expect\x12\x1a\n" +
 	"\x05given\x18\a \x03(\tB\x04\x80\xb5\x18\x01R\x05given\x12\x17\n" +
 	"\x06create\x18\x92\x03 \x01(\bR\x06create\x12$\n" +
@@ -1419,11 +1538,18 @@ const file_engine_msg_cfg_cfg_proto_rawDesc = "" +
 	"\x04what\"=\n" +
 	"\vStopWebhook\x12\x16\n" +
 	"\x03url\x18\x01 \x01(\tB\x04\x80\xb5\x18\x05R\x03url\x12\x16\n" +
-	"\x03why\x18\x02 \x01(\tB\x04\x80\xb5\x18\x01R\x03why\">\n" +
+	"\x03why\x18\x02 \x01(\tB\x04\x80\xb5\x18\x01R\x03why\"_\n" +
 	"\tNewSecret\x12\x12\n" +
 	"\x04salt\x18\x01 \x01(\fR\x04salt\x12\x1d\n" +
 	"\n" +
-	"overlap_ms\x18\x02 \x01(\x03R\toverlapMs\"\x88\x02\n" +
+	"overlap_ms\x18\x02 \x01(\x03R\toverlapMs\x12\x1f\n" +
+	"\vkey_version\x18\x03 \x01(\rR\n" +
+	"keyVersion\"b\n" +
+	"\x0fRotateSecretKey\x12\x18\n" +
+	"\aversion\x18\x01 \x01(\rR\aversion\x12\x16\n" +
+	"\x03key\x18\x02 \x01(\tB\x04\x80\xb5\x18\x05R\x03key\x12\x1d\n" +
+	"\n" +
+	"overlap_ms\x18\x03 \x01(\x03R\toverlapMs\"\x88\x02\n" +
 	"\tProvision\x12.\n" +
 	"\asign_in\x18\x01 \x01(\v2\x15.parley.centre.SignInR\x06signIn\x12*\n" +
 	"\x05group\x18\x02 \x01(\v2\x14.parley.centre.GroupR\x05group\x128\n" +
@@ -1446,7 +1572,7 @@ const file_engine_msg_cfg_cfg_proto_rawDesc = "" +
 	"\x05Reply\x12\x18\n" +
 	"\aversion\x18\x01 \x01(\x04R\aversion\x12\x13\n" +
 	"\x04more\x18\xf8\n" +
-	" \x01(\bR\x04more\"\xfc\a\n" +
+	" \x01(\bR\x04more\"\xc2\b\n" +
 	"\x05Event\x12<\n" +
 	"\fsettings_put\x18\x01 \x01(\v2\x17.parley.centre.SettingsH\x00R\vsettingsPut\x120\n" +
 	"\bpool_put\x18\x02 \x01(\v2\x13.parley.centre.PoolH\x00R\apoolPut\x123\n" +
@@ -1469,7 +1595,8 @@ const file_engine_msg_cfg_cfg_proto_rawDesc = "" +
 	"mailboxPut\x128\n" +
 	"\vapi_key_put\x18\x90\x03 \x01(\v2\x15.parley.centre.APIKeyH\x00R\tapiKeyPut\x120\n" +
 	"\brule_put\x18\xf0\x06 \x01(\v2\x12.parley.rules.RuleH\x00R\arulePut\x12F\n" +
-	"\x0fintegration_put\x18\xe8\a \x01(\v2\x1a.parley.centre.IntegrationH\x00R\x0eintegrationPutB\x06\n" +
+	"\x0fintegration_put\x18\xe8\a \x01(\v2\x1a.parley.centre.IntegrationH\x00R\x0eintegrationPut\x12D\n" +
+	"\x0fsecret_keys_put\x18\xdc\v \x01(\v2\x19.parley.centre.SecretKeysH\x00R\rsecretKeysPutB\x06\n" +
 	"\x04body\" \n" +
 	"\x04Head\x12\x18\n" +
 	"\aversion\x18\x01 \x01(\x04R\aversionB\x17Z\x15parley/engine/msg/cfgb\x06proto3"
@@ -1486,89 +1613,93 @@ func file_engine_msg_cfg_cfg_proto_rawDescGZIP() []byte {
 	return file_engine_msg_cfg_cfg_proto_rawDescData
 }
 
-var file_engine_msg_cfg_cfg_proto_msgTypes = make([]protoimpl.MessageInfo, 12)
+var file_engine_msg_cfg_cfg_proto_msgTypes = make([]protoimpl.MessageInfo, 13)
 var file_engine_msg_cfg_cfg_proto_goTypes = []any{
 	(*Command)(nil),                // 0: parley.cfg.Command
 	(*ChangeIntegration)(nil),      // 1: parley.cfg.ChangeIntegration
 	(*StopWebhook)(nil),            // 2: parley.cfg.StopWebhook
 	(*NewSecret)(nil),              // 3: parley.cfg.NewSecret
-	(*Provision)(nil),              // 4: parley.cfg.Provision
-	(*PutMember)(nil),              // 5: parley.cfg.PutMember
-	(*ShutQueue)(nil),              // 6: parley.cfg.ShutQueue
-	(*Pause)(nil),                  // 7: parley.cfg.Pause
-	(*Resume)(nil),                 // 8: parley.cfg.Resume
-	(*Reply)(nil),                  // 9: parley.cfg.Reply
-	(*Event)(nil),                  // 10: parley.cfg.Event
-	(*Head)(nil),                   // 11: parley.cfg.Head
-	(*centre.Settings)(nil),        // 12: parley.centre.Settings
-	(*centre.Pool)(nil),            // 13: parley.centre.Pool
-	(*centre.Queue)(nil),           // 14: parley.centre.Queue
-	(*centre.Inbox)(nil),           // 15: parley.centre.Inbox
-	(*centre.Agent)(nil),           // 16: parley.centre.Agent
-	(*centre.Team)(nil),            // 17: parley.centre.Team
-	(*centre.CustomRole)(nil),      // 18: parley.centre.CustomRole
-	(*centre.Label)(nil),           // 19: parley.centre.Label
-	(*centre.Attribute)(nil),       // 20: parley.centre.Attribute
-	(*centre.IdentityKey)(nil),     // 21: parley.centre.IdentityKey
-	(*centre.Mailbox)(nil),         // 22: parley.centre.Mailbox
-	(*centre.APIKey)(nil),          // 23: parley.centre.APIKey
-	(*rules.Rule)(nil),             // 24: parley.rules.Rule
-	(*centre.Integration)(nil),     // 25: parley.centre.Integration
-	(*centre.SignIn)(nil),          // 26: parley.centre.SignIn
-	(*centre.Group)(nil),           // 27: parley.centre.Group
-	(*centre.ExternalAccount)(nil), // 28: parley.centre.ExternalAccount
-	(*centre.Override)(nil),        // 29: parley.centre.Override
+	(*RotateSecretKey)(nil),        // 4: parley.cfg.RotateSecretKey
+	(*Provision)(nil),              // 5: parley.cfg.Provision
+	(*PutMember)(nil),              // 6: parley.cfg.PutMember
+	(*ShutQueue)(nil),              // 7: parley.cfg.ShutQueue
+	(*Pause)(nil),                  // 8: parley.cfg.Pause
+	(*Resume)(nil),                 // 9: parley.cfg.Resume
+	(*Reply)(nil),                  // 10: parley.cfg.Reply
+	(*Event)(nil),                  // 11: parley.cfg.Event
+	(*Head)(nil),                   // 12: parley.cfg.Head
+	(*centre.Settings)(nil),        // 13: parley.centre.Settings
+	(*centre.Pool)(nil),            // 14: parley.centre.Pool
+	(*centre.Queue)(nil),           // 15: parley.centre.Queue
+	(*centre.Inbox)(nil),           // 16: parley.centre.Inbox
+	(*centre.Agent)(nil),           // 17: parley.centre.Agent
+	(*centre.Team)(nil),            // 18: parley.centre.Team
+	(*centre.CustomRole)(nil),      // 19: parley.centre.CustomRole
+	(*centre.Label)(nil),           // 20: parley.centre.Label
+	(*centre.Attribute)(nil),       // 21: parley.centre.Attribute
+	(*centre.IdentityKey)(nil),     // 22: parley.centre.IdentityKey
+	(*centre.Mailbox)(nil),         // 23: parley.centre.Mailbox
+	(*centre.APIKey)(nil),          // 24: parley.centre.APIKey
+	(*rules.Rule)(nil),             // 25: parley.rules.Rule
+	(*centre.Integration)(nil),     // 26: parley.centre.Integration
+	(*centre.SignIn)(nil),          // 27: parley.centre.SignIn
+	(*centre.Group)(nil),           // 28: parley.centre.Group
+	(*centre.ExternalAccount)(nil), // 29: parley.centre.ExternalAccount
+	(*centre.Override)(nil),        // 30: parley.centre.Override
+	(*centre.SecretKeys)(nil),      // 31: parley.centre.SecretKeys
 }
 var file_engine_msg_cfg_cfg_proto_depIdxs = []int32{
-	12, // 0: parley.cfg.Command.put_settings:type_name -> parley.centre.Settings
-	13, // 1: parley.cfg.Command.put_pool:type_name -> parley.centre.Pool
-	14, // 2: parley.cfg.Command.put_queue:type_name -> parley.centre.Queue
-	15, // 3: parley.cfg.Command.put_inbox:type_name -> parley.centre.Inbox
-	16, // 4: parley.cfg.Command.put_agent:type_name -> parley.centre.Agent
-	17, // 5: parley.cfg.Command.put_team:type_name -> parley.centre.Team
-	18, // 6: parley.cfg.Command.put_role:type_name -> parley.centre.CustomRole
-	19, // 7: parley.cfg.Command.put_label:type_name -> parley.centre.Label
-	20, // 8: parley.cfg.Command.put_attribute:type_name -> parley.centre.Attribute
-	21, // 9: parley.cfg.Command.put_identity_key:type_name -> parley.centre.IdentityKey
-	4,  // 10: parley.cfg.Command.provision:type_name -> parley.cfg.Provision
-	22, // 11: parley.cfg.Command.put_mailbox:type_name -> parley.centre.Mailbox
-	5,  // 12: parley.cfg.Command.put_member:type_name -> parley.cfg.PutMember
-	6,  // 13: parley.cfg.Command.shut_queue:type_name -> parley.cfg.ShutQueue
-	23, // 14: parley.cfg.Command.create_api_key:type_name -> parley.centre.APIKey
-	7,  // 15: parley.cfg.Command.pause:type_name -> parley.cfg.Pause
-	8,  // 16: parley.cfg.Command.resume:type_name -> parley.cfg.Resume
-	24, // 17: parley.cfg.Command.put_rule:type_name -> parley.rules.Rule
-	25, // 18: parley.cfg.Command.put_integration:type_name -> parley.centre.Integration
+	13, // 0: parley.cfg.Command.put_settings:type_name -> parley.centre.Settings
+	14, // 1: parley.cfg.Command.put_pool:type_name -> parley.centre.Pool
+	15, // 2: parley.cfg.Command.put_queue:type_name -> parley.centre.Queue
+	16, // 3: parley.cfg.Command.put_inbox:type_name -> parley.centre.Inbox
+	17, // 4: parley.cfg.Command.put_agent:type_name -> parley.centre.Agent
+	18, // 5: parley.cfg.Command.put_team:type_name -> parley.centre.Team
+	19, // 6: parley.cfg.Command.put_role:type_name -> parley.centre.CustomRole
+	20, // 7: parley.cfg.Command.put_label:type_name -> parley.centre.Label
+	21, // 8: parley.cfg.Command.put_attribute:type_name -> parley.centre.Attribute
+	22, // 9: parley.cfg.Command.put_identity_key:type_name -> parley.centre.IdentityKey
+	5,  // 10: parley.cfg.Command.provision:type_name -> parley.cfg.Provision
+	23, // 11: parley.cfg.Command.put_mailbox:type_name -> parley.centre.Mailbox
+	6,  // 12: parley.cfg.Command.put_member:type_name -> parley.cfg.PutMember
+	7,  // 13: parley.cfg.Command.shut_queue:type_name -> parley.cfg.ShutQueue
+	24, // 14: parley.cfg.Command.create_api_key:type_name -> parley.centre.APIKey
+	8,  // 15: parley.cfg.Command.pause:type_name -> parley.cfg.Pause
+	9,  // 16: parley.cfg.Command.resume:type_name -> parley.cfg.Resume
+	25, // 17: parley.cfg.Command.put_rule:type_name -> parley.rules.Rule
+	26, // 18: parley.cfg.Command.put_integration:type_name -> parley.centre.Integration
 	1,  // 19: parley.cfg.Command.change_integration:type_name -> parley.cfg.ChangeIntegration
-	3,  // 20: parley.cfg.ChangeIntegration.secret:type_name -> parley.cfg.NewSecret
-	2,  // 21: parley.cfg.ChangeIntegration.stop:type_name -> parley.cfg.StopWebhook
-	26, // 22: parley.cfg.Provision.sign_in:type_name -> parley.centre.SignIn
-	27, // 23: parley.cfg.Provision.group:type_name -> parley.centre.Group
-	28, // 24: parley.cfg.Provision.account:type_name -> parley.centre.ExternalAccount
-	16, // 25: parley.cfg.Provision.agent:type_name -> parley.centre.Agent
-	29, // 26: parley.cfg.ShutQueue.override:type_name -> parley.centre.Override
-	12, // 27: parley.cfg.Event.settings_put:type_name -> parley.centre.Settings
-	13, // 28: parley.cfg.Event.pool_put:type_name -> parley.centre.Pool
-	14, // 29: parley.cfg.Event.queue_put:type_name -> parley.centre.Queue
-	15, // 30: parley.cfg.Event.inbox_put:type_name -> parley.centre.Inbox
-	16, // 31: parley.cfg.Event.agent_put:type_name -> parley.centre.Agent
-	17, // 32: parley.cfg.Event.team_put:type_name -> parley.centre.Team
-	18, // 33: parley.cfg.Event.role_put:type_name -> parley.centre.CustomRole
-	19, // 34: parley.cfg.Event.label_put:type_name -> parley.centre.Label
-	20, // 35: parley.cfg.Event.attribute_put:type_name -> parley.centre.Attribute
-	21, // 36: parley.cfg.Event.identity_key_put:type_name -> parley.centre.IdentityKey
-	26, // 37: parley.cfg.Event.sign_in_put:type_name -> parley.centre.SignIn
-	28, // 38: parley.cfg.Event.external_account_put:type_name -> parley.centre.ExternalAccount
-	27, // 39: parley.cfg.Event.group_put:type_name -> parley.centre.Group
-	22, // 40: parley.cfg.Event.mailbox_put:type_name -> parley.centre.Mailbox
-	23, // 41: parley.cfg.Event.api_key_put:type_name -> parley.centre.APIKey
-	24, // 42: parley.cfg.Event.rule_put:type_name -> parley.rules.Rule
-	25, // 43: parley.cfg.Event.integration_put:type_name -> parley.centre.Integration
-	44, // [44:44] is the sub-list for method output_type
-	44, // [44:44] is the sub-list for method input_type
-	44, // [44:44] is the sub-list for extension type_name
-	44, // [44:44] is the sub-list for extension extendee
-	0,  // [0:44] is the sub-list for field type_name
+	4,  // 20: parley.cfg.Command.rotate_secret_key:type_name -> parley.cfg.RotateSecretKey
+	3,  // 21: parley.cfg.ChangeIntegration.secret:type_name -> parley.cfg.NewSecret
+	2,  // 22: parley.cfg.ChangeIntegration.stop:type_name -> parley.cfg.StopWebhook
+	27, // 23: parley.cfg.Provision.sign_in:type_name -> parley.centre.SignIn
+	28, // 24: parley.cfg.Provision.group:type_name -> parley.centre.Group
+	29, // 25: parley.cfg.Provision.account:type_name -> parley.centre.ExternalAccount
+	17, // 26: parley.cfg.Provision.agent:type_name -> parley.centre.Agent
+	30, // 27: parley.cfg.ShutQueue.override:type_name -> parley.centre.Override
+	13, // 28: parley.cfg.Event.settings_put:type_name -> parley.centre.Settings
+	14, // 29: parley.cfg.Event.pool_put:type_name -> parley.centre.Pool
+	15, // 30: parley.cfg.Event.queue_put:type_name -> parley.centre.Queue
+	16, // 31: parley.cfg.Event.inbox_put:type_name -> parley.centre.Inbox
+	17, // 32: parley.cfg.Event.agent_put:type_name -> parley.centre.Agent
+	18, // 33: parley.cfg.Event.team_put:type_name -> parley.centre.Team
+	19, // 34: parley.cfg.Event.role_put:type_name -> parley.centre.CustomRole
+	20, // 35: parley.cfg.Event.label_put:type_name -> parley.centre.Label
+	21, // 36: parley.cfg.Event.attribute_put:type_name -> parley.centre.Attribute
+	22, // 37: parley.cfg.Event.identity_key_put:type_name -> parley.centre.IdentityKey
+	27, // 38: parley.cfg.Event.sign_in_put:type_name -> parley.centre.SignIn
+	29, // 39: parley.cfg.Event.external_account_put:type_name -> parley.centre.ExternalAccount
+	28, // 40: parley.cfg.Event.group_put:type_name -> parley.centre.Group
+	23, // 41: parley.cfg.Event.mailbox_put:type_name -> parley.centre.Mailbox
+	24, // 42: parley.cfg.Event.api_key_put:type_name -> parley.centre.APIKey
+	25, // 43: parley.cfg.Event.rule_put:type_name -> parley.rules.Rule
+	26, // 44: parley.cfg.Event.integration_put:type_name -> parley.centre.Integration
+	31, // 45: parley.cfg.Event.secret_keys_put:type_name -> parley.centre.SecretKeys
+	46, // [46:46] is the sub-list for method output_type
+	46, // [46:46] is the sub-list for method input_type
+	46, // [46:46] is the sub-list for extension type_name
+	46, // [46:46] is the sub-list for extension extendee
+	0,  // [0:46] is the sub-list for field type_name
 }
 
 func init() { file_engine_msg_cfg_cfg_proto_init() }
@@ -1598,13 +1729,15 @@ func file_engine_msg_cfg_cfg_proto_init() {
 		(*Command_PutRule)(nil),
 		(*Command_PutIntegration)(nil),
 		(*Command_ChangeIntegration)(nil),
+		(*Command_RotateSecretKey)(nil),
+		(*Command_EndOverlap)(nil),
 	}
 	file_engine_msg_cfg_cfg_proto_msgTypes[1].OneofWrappers = []any{
 		(*ChangeIntegration_Delete)(nil),
 		(*ChangeIntegration_Secret)(nil),
 		(*ChangeIntegration_Stop)(nil),
 	}
-	file_engine_msg_cfg_cfg_proto_msgTypes[10].OneofWrappers = []any{
+	file_engine_msg_cfg_cfg_proto_msgTypes[11].OneofWrappers = []any{
 		(*Event_SettingsPut)(nil),
 		(*Event_PoolPut)(nil),
 		(*Event_QueuePut)(nil),
@@ -1622,6 +1755,7 @@ func file_engine_msg_cfg_cfg_proto_init() {
 		(*Event_ApiKeyPut)(nil),
 		(*Event_RulePut)(nil),
 		(*Event_IntegrationPut)(nil),
+		(*Event_SecretKeysPut)(nil),
 	}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
@@ -1629,7 +1763,7 @@ func file_engine_msg_cfg_cfg_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_engine_msg_cfg_cfg_proto_rawDesc), len(file_engine_msg_cfg_cfg_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   12,
+			NumMessages:   13,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

@@ -113,7 +113,7 @@ func (c *Connector) Begin(r Request) (address, sealed string, err error) {
 		"state": {f.State}, "code_challenge": {encode(challenge[:])}, "code_challenge_method": {"S256"},
 	}
 	maps.Copy(query, p.Params)
-	return p.AuthURL + "?" + query.Encode(), encode(c.cipher().Seal(nil, nil, plain, r.By[:])), nil
+	return p.AuthURL + "?" + query.Encode(), encode(flowCipher(c.Config().SecretKeys.Current(c.Derive)).Seal(nil, nil, plain, r.By[:])), nil
 }
 
 // Complete exchanges the code with which the provider has sent the administrator back. It returns the account to put: the provider's
@@ -122,9 +122,7 @@ func (c *Connector) Begin(r Request) (address, sealed string, err error) {
 // Errors: ErrFlow, *Error.
 func (c *Connector) Complete(ctx context.Context, by id.ID, sealed, state, code string) (*centre.Mailbox, error) {
 	var f flow
-	data, _ := base64.RawURLEncoding.DecodeString(sealed) // Open refuses what is damaged
-	plain, err := c.cipher().Open(nil, nil, data, by[:])
-	if err != nil || json.Unmarshal(plain, &f) != nil || c.Client.now().After(f.Until) || subtle.ConstantTimeCompare([]byte(state), []byte(f.State)) != 1 {
+	if json.Unmarshal(c.open(by, sealed), &f) != nil || c.Client.now().After(f.Until) || subtle.ConstantTimeCompare([]byte(state), []byte(f.State)) != 1 {
 		return nil, ErrFlow
 	}
 	p := c.provider(f.Request)
@@ -159,8 +157,19 @@ func (c *Connector) provider(r Request) Provider {
 	return p
 }
 
-func (c *Connector) cipher() cipher.AEAD {
-	key := c.Derive("mail oauth flow", nil)
+// open decrypts a flow. It returns nil if no valid key has sealed it for this administrator.
+func (c *Connector) open(by id.ID, sealed string) []byte {
+	data, _ := base64.RawURLEncoding.DecodeString(sealed) // Open refuses what is damaged
+	for _, k := range c.Config().SecretKeys.Valid(c.Derive, c.Client.now()) {
+		if plain, err := flowCipher(k).Open(nil, nil, data, by[:]); err == nil {
+			return plain
+		}
+	}
+	return nil
+}
+
+func flowCipher(k centre.SecretKey) cipher.AEAD {
+	key := k.Derive("mail oauth flow", nil)
 	block, _ := aes.NewCipher(key[:]) // neither fails with a key of 16 bytes
 	aead, _ := cipher.NewGCMWithRandomNonce(block)
 	return aead

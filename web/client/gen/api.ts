@@ -4571,6 +4571,11 @@ export interface components {
             second_factor: boolean;
             /** @description by the agent's role */
             second_factor_required: boolean;
+            /**
+             * Format: int64
+             * @description the second factor has to be set up again, because its codes are not accepted from this time on, which may have passed
+             */
+            second_factor_until?: number;
             /** @description the newest first */
             sessions: components["schemas"]["AccountSession"][];
             /** @description single sign-on is enabled */
@@ -4596,6 +4601,11 @@ export interface components {
             second_factor: boolean;
             /** @description by the agent's role */
             second_factor_required: boolean;
+            /**
+             * Format: int64
+             * @description as in account
+             */
+            second_factor_until?: number;
         };
         Accounts: {
             /** @description at most 200; unknown ones are left out */
@@ -5241,10 +5251,10 @@ export interface components {
             partial?: boolean;
         };
         AuditObject: {
-            /** @description of the inbox for identity_key and mail; left out for settings */
+            /** @description of the inbox for identity_key and mail; left out for settings and secret_key */
             id?: string;
             /** @enum {string} */
-            kind: "settings" | "pool" | "queue" | "inbox" | "agent" | "team" | "role" | "label" | "attribute" | "identity_key" | "sign_in" | "external_account" | "group" | "mail" | "api_key" | "webhook" | "bot" | "channel" | "panel" | "rule" | "policy" | "article" | "view" | "answer";
+            kind: "settings" | "pool" | "queue" | "inbox" | "agent" | "team" | "role" | "label" | "attribute" | "identity_key" | "secret_key" | "sign_in" | "external_account" | "group" | "mail" | "api_key" | "webhook" | "bot" | "channel" | "panel" | "rule" | "policy" | "article" | "view" | "answer";
             name?: string;
         };
         AuditWho: {
@@ -9883,6 +9893,11 @@ export interface components {
             reason?: string;
             /** @description what the supervisor says about it */
             say?: string;
+            /**
+             * Format: int64
+             * @description as in account
+             */
+            second_factor_until?: number;
             /** Format: int64 */
             since: number;
             /** Format: int64 */
