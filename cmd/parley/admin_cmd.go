@@ -16,6 +16,8 @@ import (
 type adminCmd struct {
 	Link   adminLinkCmd   `cmd:"" help:"Print a one-time sign-in link, for an administrator who is locked out."`
 	Resume adminResumeCmd `cmd:"" help:"End the pause of e-mail, integrations and Web Push in a centre that was restored from a backup."`
+
+	SecretKey secretKeyCmd `cmd:"" help:"Replace the key from which signing secrets, second factors and links are derived."`
 }
 
 // folderClient reaches the node that runs on a data folder, and proves that it can read the folder.

@@ -171,7 +171,7 @@ func (c *centreApplyCmd) Run(ctx context.Context, s streams) error {
 		fmt.Fprintln(s.Out, "The secrets in the environment are sent, because they cannot be compared.")
 	}
 	if !c.Yes {
-		if err := confirmPlan(ctx, s, centrefile.RedactURL(c.Diff.URL)); err != nil {
+		if err := confirm(ctx, s, "Apply this to "+centrefile.RedactURL(c.Diff.URL)+"?"); err != nil {
 			return err
 		}
 	}
@@ -192,13 +192,13 @@ func (c *centreApplyCmd) Run(ctx context.Context, s streams) error {
 	return err
 }
 
-// confirmPlan asks on the terminal.
-func confirmPlan(ctx context.Context, s streams, centre string) error {
+// confirm asks on the terminal.
+func confirm(ctx context.Context, s streams, question string) error {
 	const notConfirmed = "nothing was changed: confirm on a terminal, or add --yes"
 	if !ops.IsTerminal(os.Stdin) {
 		return errors.New(notConfirmed)
 	}
-	fmt.Fprintf(s.Err, "Apply this to %s? [y/N] ", centre)
+	fmt.Fprintf(s.Err, "%s [y/N] ", question)
 	answer := make(chan string, 1)
 	go func() { // a read of the terminal cannot be cancelled, so this may last until the process ends
 		line, _ := bufio.NewReader(os.Stdin).ReadString('\n')

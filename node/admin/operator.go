@@ -43,6 +43,10 @@ type OperatorRequest struct {
 	Key      string `json:"key"`
 	Login    string `json:"login,omitempty"`    // of link; empty: the only administrator
 	Withhold bool   `json:"withhold,omitempty"` // of resume: the e-mails from the backup are not sent
+
+	Version uint32        `json:"version,omitempty"` // of the key for secrets: the current one, as the operator has seen it
+	Overlap time.Duration `json:"overlap,omitempty"` // of a rotation
+	DryRun  bool          `json:"dry_run,omitempty"`
 }
 
 // SignInLink is the answer of POST /admin/link.
@@ -85,6 +89,9 @@ func (s *Server) operatorPages() map[string]http.HandlerFunc {
 		"POST /admin/resume": page(func(ctx context.Context, r OperatorRequest) (any, error) {
 			return struct{}{}, o.Resume(ctx, r.Withhold)
 		}),
+		"POST /admin/secret-key":             page(s.secretKeyStatus),
+		"POST /admin/secret-key/rotate":      page(s.rotateSecretKey),
+		"POST /admin/secret-key/end-overlap": page(s.endOverlap),
 		"POST /admin/services": page(func(context.Context, OperatorRequest) (any, error) {
 			return o.Services(s.opts.Core.Actors.Config()), nil
 		}),
