@@ -29,6 +29,8 @@ export const words = {
     other_address: 'Single Sign-on funktioniert nur unter {address}',
     weak_password: 'Dieses Passwort ist zu leicht zu erraten. Verwenden Sie mehrere unzusammenhängende Wörter',
     wrong_code: 'Dieser Code ist falsch oder schon verwendet. Geben Sie den nächsten ein',
+    second_factor_expired:
+      'Die Codes Ihrer Authenticator-App gelten nicht mehr. Bitten Sie einen Administrator um einen Anmeldelink und richten Sie die App neu ein',
     sso_failed: 'Single Sign-on ist fehlgeschlagen: {reason}',
     sso_required: 'Passwörter sind abgeschaltet. Verwenden Sie Single Sign-on',
     no_account: 'Sie haben hier kein Konto. Bitten Sie einen Administrator um Zugang',

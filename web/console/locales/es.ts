@@ -29,6 +29,8 @@ export const words = {
     other_address: 'El inicio de sesión único solo funciona en {address}',
     weak_password: 'Esta contraseña es muy fácil de adivinar. Usa varias palabras sin relación',
     wrong_code: 'Este código es incorrecto o ya se usó. Introduce el siguiente',
+    second_factor_expired:
+      'Los códigos de tu aplicación de autenticación ya no se aceptan. Pide un enlace de acceso a un administrador y vuelve a configurar la aplicación',
     sso_failed: 'El inicio de sesión único ha fallado: {reason}',
     sso_required: 'Las contraseñas están desactivadas. Usa el inicio de sesión único',
     no_account: 'No tienes cuenta aquí. Pide acceso a un administrador',

@@ -30,6 +30,8 @@ export const words = {
     other_address: 'L’authentification unique ne fonctionne qu’à l’adresse {address}',
     weak_password: 'Ce mot de passe est trop facile à deviner. Utilisez plusieurs mots sans rapport',
     wrong_code: 'Ce code est faux ou déjà utilisé. Entrez le suivant',
+    second_factor_expired:
+      'Les codes de votre application d’authentification ne sont plus acceptés. Demandez un lien de connexion à un administrateur, puis reconfigurez l’application',
     sso_failed: 'L’authentification unique a échoué : {reason}',
     sso_required: 'Les mots de passe sont désactivés. Utilisez l’authentification unique',
     no_account: 'Vous n’avez pas de compte ici. Demandez l’accès à un administrateur',

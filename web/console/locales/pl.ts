@@ -29,6 +29,8 @@ export const words = {
     other_address: 'Logowanie jednokrotne działa tylko pod adresem {address}',
     weak_password: 'To hasło zbyt łatwo odgadnąć. Użyj kilku niepowiązanych słów',
     wrong_code: 'Ten kod jest błędny lub już użyty. Podaj następny',
+    second_factor_expired:
+      'Kody z Twojej aplikacji uwierzytelniającej nie są już przyjmowane. Poproś administratora o link do logowania i skonfiguruj aplikację ponownie',
     sso_failed: 'Logowanie jednokrotne nie powiodło się: {reason}',
     sso_required: 'Hasła są wyłączone. Użyj logowania jednokrotnego',
     no_account: 'Nie masz tu konta. Poproś administratora o dostęp',

@@ -51,6 +51,7 @@ export function LastSignIn({ account }: { account: Account | undefined }) {
 /** Whether an agent signs in with a code. The provider of single sign-on asks for its own. */
 export function TwoFactor({ account }: { account: Account | undefined }) {
   if (!account) return <Unread account={account} />;
+  if (account.second_factor_until) return <span className="t-warn">{t('twoFactorAgain')}</span>;
   if (account.second_factor)
     return (
       <span className="two-factor t-ok">

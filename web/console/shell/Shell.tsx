@@ -62,6 +62,11 @@ const PauseBar = lazyComponent(
   () => import('../supervise/PauseBar'),
   (m) => m.PauseBar,
 );
+const EnrolBar = lazyComponent(
+  'signin',
+  () => import('../signin/EnrolBar'),
+  (m) => m.EnrolBar,
+);
 const KeySheet = lazyComponent(
   'lists',
   () => import('../keyboard/KeySheet'),
@@ -93,6 +98,7 @@ export function Shell({ leave }: { leave: (why: string) => void }) {
   const declining = useLiveState((s) => s.declining);
   useEffect(() => followViews(live), [live]);
   const paused = useLiveState((s) => s.me?.paused);
+  const factorUntil = useLiveState((s) => s.me?.second_factor_until);
   // On a phone the list is hidden while a conversation is open.
   const floats = !work || (phone && talk);
   return (
@@ -102,6 +108,11 @@ export function Shell({ leave }: { leave: (why: string) => void }) {
         {paused && (
           <Suspense>
             <PauseBar />
+          </Suspense>
+        )}
+        {factorUntil !== undefined && !full && (
+          <Suspense>
+            <EnrolBar until={factorUntil} />
           </Suspense>
         )}
         <Outlet />

@@ -63,9 +63,11 @@ function OwnFactor({ account, changed }: { account: components['schemas']['Accou
     setStep({
       codes: (await connection.call('set_second_factor', { setup: step!.setup!.setup, code, present })).recovery_codes,
     });
+  const state = account.second_factor_until ? t('factorOutdated') : t('recoveryCodesLeft', { n: left });
+  const means = on ? state : t('secondFactorMeans');
   return (
     <>
-      <Setting name={t('secondFactor')} means={on ? t('recoveryCodesLeft', { n: left }) : t('secondFactorMeans')}>
+      <Setting name={t('secondFactor')} means={means}>
         {!step && (
           <div className="row">
             <button type="button" className="btn sm" onClick={() => request.run(begin)}>

@@ -5,6 +5,7 @@ test.each([
   ['a new account', { second_factor_required: true }, false, 'password'],
   ['a password', { password: true }, false, 'done'],
   ['a missing factor', { password: true, second_factor_required: true }, false, 'secondFactor'],
+  ['a factor whose key ends', { password: true, second_factor: true, second_factor_until: 1 }, false, 'secondFactor'],
   ['both', { password: true, second_factor_required: true, second_factor: true }, false, 'done'],
   ['optional single sign-on', { sso: true }, false, 'passwordOrSso'],
   ['required single sign-on', { sso: true }, true, 'sso'],

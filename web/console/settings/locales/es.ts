@@ -665,6 +665,7 @@ export const words = {
   twoFactorOn: 'Activada',
   twoFactorOff: 'Desactivada',
   twoFactorDue: 'Sin configurar',
+  twoFactorAgain: 'Por reconfigurar',
   twoFactorProvider: 'Usa SSO',
   requireOrReset: 'Exigir o restablecer',
   invitationLabel: 'Invitación',

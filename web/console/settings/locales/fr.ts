@@ -679,6 +679,7 @@ export const words = {
   twoFactorOn: 'Activée',
   twoFactorOff: 'Désactivée',
   twoFactorDue: 'À configurer',
+  twoFactorAgain: 'À reconfigurer',
   twoFactorProvider: 'Via SSO',
   requireOrReset: 'Exiger ou réinitialiser',
   invitationLabel: 'Invitation',

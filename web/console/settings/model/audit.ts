@@ -73,6 +73,8 @@ export function fieldName(entry: Entry, { field: name }: Change): string {
   if (ofKey(entry) && name === 'role') return field('agent', name).label;
   if (ofKey(entry) && name in KEY_FIELDS) return s(KEY_FIELDS[name as keyof typeof KEY_FIELDS]);
   if (name === 'outbound') return t('auditOutbound');
+  if (name === 'key_version') return t('auditKeyVersion');
+  if (name === 'overlap_until') return t('auditOverlapUntil');
   return name === 'by_hand' ? t('openOrClose') : (integrationLabel(entry.object?.kind, name) ?? name);
 }
 
@@ -89,7 +91,7 @@ export function valueOf(entry: Entry, { field: name, from, to }: Change, value: 
       .map((one) => (name === 'queues' ? words(keyOf('queue', one), 'queue', one) : one))
       .join(', ');
   if (integrationLabel(entry.object?.kind, name)) return integrationValue(name, value, from ?? to);
-  if (name === 'until' && typeof value === 'number') return full(value);
+  if ((name === 'until' || name === 'overlap_until') && typeof value === 'number') return full(value);
   if (name === 'outbound') return list('auditOutbounds')[String(value)] ?? '';
   if (name !== 'by_hand') return value === undefined ? s('none') : String(value);
   const { open, until } = (value ?? {}) as { open?: boolean; until?: number };

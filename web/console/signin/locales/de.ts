@@ -12,6 +12,10 @@ export const words = {
     'Bewahren Sie diese Wiederherstellungscodes sicher auf. Jeder ersetzt die App einmal. Sie werden nicht wieder angezeigt.',
   recoveryCodesKept: 'Ich habe sie gespeichert',
   recoveryCodesLeft: 'Aktiv. Übrige Wiederherstellungscodes: {n}',
+  factorEnds:
+    'Richten Sie Ihre Authenticator-App bis {time} neu ein. Danach können Sie sich mit ihren Codes nicht mehr anmelden.',
+  factorEnded: 'Die Codes Ihrer Authenticator-App gelten nicht mehr. Richten Sie sie neu ein, bevor Sie sich abmelden.',
+  factorOutdated: 'Muss neu eingerichtet werden. Wählen Sie „Ersetzen“.',
   setUpFactor: 'Einrichten',
   replaceFactor: 'Ersetzen',
   removeFactor: 'Zwei-Faktor-Authentifizierung ausschalten',

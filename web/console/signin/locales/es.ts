@@ -12,6 +12,11 @@ export const words = {
     'Guarda estos códigos de recuperación en un lugar seguro. Cada uno sustituye a la aplicación una vez. No se mostrarán de nuevo.',
   recoveryCodesKept: 'Los he guardado',
   recoveryCodesLeft: 'Activado. Códigos de recuperación restantes: {n}',
+  factorEnds:
+    'Vuelve a configurar tu aplicación de autenticación antes del {time}. Después no podrás iniciar sesión con sus códigos.',
+  factorEnded:
+    'Los códigos de tu aplicación de autenticación ya no se aceptan. Vuelve a configurarla antes de cerrar la sesión.',
+  factorOutdated: 'Hay que volver a configurarla. Elige Sustituir.',
   setUpFactor: 'Configurar',
   replaceFactor: 'Sustituir',
   removeFactor: 'Desactivar la autenticación de dos factores',

@@ -12,6 +12,11 @@ export const words = {
     'Conservez ces codes de récupération en lieu sûr. Chacun remplace l’application une fois. Ils ne seront plus affichés.',
   recoveryCodesKept: 'Je les ai enregistrés',
   recoveryCodesLeft: 'Activé. Codes de récupération restants : {n}',
+  factorEnds:
+    'Reconfigurez votre application d’authentification avant le {time}. Ensuite, ses codes ne permettront plus de vous connecter.',
+  factorEnded:
+    'Les codes de votre application d’authentification ne sont plus acceptés. Reconfigurez-la avant de vous déconnecter.',
+  factorOutdated: 'À reconfigurer. Choisissez Remplacer.',
   setUpFactor: 'Configurer',
   replaceFactor: 'Remplacer',
   removeFactor: 'Désactiver l’authentification à deux facteurs',

@@ -12,6 +12,10 @@ export const words = {
     'Zapisz te kody odzyskiwania w bezpiecznym miejscu. Każdy raz zastępuje aplikację. Nie pojawią się ponownie.',
   recoveryCodesKept: 'Kody są zapisane',
   recoveryCodesLeft: 'Włączony. Pozostałe kody odzyskiwania: {n}',
+  factorEnds: 'Skonfiguruj ponownie aplikację uwierzytelniającą do {time}. Potem nie zalogujesz się jej kodami.',
+  factorEnded:
+    'Kody z Twojej aplikacji uwierzytelniającej nie są już przyjmowane. Skonfiguruj ją ponownie, zanim się wylogujesz.',
+  factorOutdated: 'Wymaga ponownej konfiguracji. Wybierz „Zastąp”.',
   setUpFactor: 'Skonfiguruj',
   replaceFactor: 'Zastąp',
   removeFactor: 'Wyłącz uwierzytelnianie dwuskładnikowe',

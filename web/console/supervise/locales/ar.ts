@@ -107,6 +107,8 @@ export const words = {
   auditMessageDeleted: 'تم حذف رسالة من {name} في المحادثة {number}',
   auditCustomerMessageDeleted: 'تم حذف رسالة من العميل في المحادثة {number}',
   auditOutbound: 'البريد الإلكتروني وWeb Push',
+  auditKeyVersion: 'الإصدار',
+  auditOverlapUntil: 'المفتاح السابق صالح حتى',
   auditOutbounds: {
     on: 'مفعّلان',
     paused: 'متوقفان مؤقتًا بعد استعادة',
@@ -134,6 +136,7 @@ export const words = {
     label: 'الوسم',
     attribute: 'السمة',
     identity_key: 'مصادقة الزوار',
+    secret_key: 'مفتاح الأسرار',
     sign_in: 'تسجيل الدخول',
     external_account: 'حساب الشركة',
     group: 'مجموعة SCIM',

@@ -108,6 +108,8 @@ export const words = {
   auditMessageDeleted: 'Nachricht von {name} in Gespräch {number} gelöscht',
   auditCustomerMessageDeleted: 'Nachricht des Kunden in Gespräch {number} gelöscht',
   auditOutbound: 'E-Mail und Web Push',
+  auditKeyVersion: 'Version',
+  auditOverlapUntil: 'Vorheriger Schlüssel gültig bis',
   auditOutbounds: {
     on: 'an',
     paused: 'nach einer Wiederherstellung angehalten',
@@ -136,6 +138,7 @@ export const words = {
     label: 'Label',
     attribute: 'Attribut',
     identity_key: 'Besucherauthentifizierung',
+    secret_key: 'Schlüssel für Geheimnisse',
     sign_in: 'Anmeldung',
     external_account: 'Firmenkonto',
     group: 'SCIM-Gruppe',

@@ -108,6 +108,8 @@ export const words = {
   auditMessageDeleted: 'Deleted a message of {name} in conversation {number}',
   auditCustomerMessageDeleted: 'Deleted a message of the customer in conversation {number}',
   auditOutbound: 'E-mail and Web Push',
+  auditKeyVersion: 'Version',
+  auditOverlapUntil: 'Previous key valid until',
   auditOutbounds: {
     on: 'on',
     paused: 'paused after a restore',
@@ -136,6 +138,7 @@ export const words = {
     label: 'Label',
     attribute: 'Attribute',
     identity_key: 'Visitor authentication',
+    secret_key: 'Key for secrets',
     sign_in: 'Sign-in',
     external_account: 'Company account',
     group: 'SCIM group',

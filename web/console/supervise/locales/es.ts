@@ -108,6 +108,8 @@ export const words = {
   auditMessageDeleted: 'Mensaje de {name} eliminado en la conversación {number}',
   auditCustomerMessageDeleted: 'Mensaje del cliente eliminado en la conversación {number}',
   auditOutbound: 'Correo y Web Push',
+  auditKeyVersion: 'Versión',
+  auditOverlapUntil: 'Clave anterior válida hasta',
   auditOutbounds: {
     on: 'activados',
     paused: 'en pausa tras una restauración',
@@ -136,6 +138,7 @@ export const words = {
     label: 'Etiqueta',
     attribute: 'Atributo',
     identity_key: 'Autenticación de visitantes',
+    secret_key: 'Clave de los secretos',
     sign_in: 'Inicio de sesión',
     external_account: 'Cuenta de empresa',
     group: 'Grupo SCIM',

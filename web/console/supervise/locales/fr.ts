@@ -109,6 +109,8 @@ export const words = {
   auditMessageDeleted: 'Message de {name} supprimé dans la conversation {number}',
   auditCustomerMessageDeleted: 'Message du client supprimé dans la conversation {number}',
   auditOutbound: 'E-mail et Web Push',
+  auditKeyVersion: 'Version',
+  auditOverlapUntil: 'Clé précédente valable jusqu’au',
   auditOutbounds: {
     on: 'activés',
     paused: 'suspendus après une restauration',
@@ -137,6 +139,7 @@ export const words = {
     label: 'Étiquette',
     attribute: 'Attribut',
     identity_key: 'Authentification des visiteurs',
+    secret_key: 'Clé des secrets',
     sign_in: 'Connexion',
     external_account: 'Compte d’entreprise',
     group: 'Groupe SCIM',

@@ -108,6 +108,8 @@ export const words = {
   auditMessageDeleted: 'Usunięto wiadomość w rozmowie {number}. Autor: {name}',
   auditCustomerMessageDeleted: 'Usunięto wiadomość klienta w rozmowie {number}',
   auditOutbound: 'E-mail i Web Push',
+  auditKeyVersion: 'Wersja',
+  auditOverlapUntil: 'Poprzedni klucz ważny do',
   auditOutbounds: {
     on: 'włączone',
     paused: 'wstrzymane po przywróceniu',
@@ -136,6 +138,7 @@ export const words = {
     label: 'Etykieta',
     attribute: 'Atrybut',
     identity_key: 'Uwierzytelnianie odwiedzających',
+    secret_key: 'Klucz sekretów',
     sign_in: 'Logowanie',
     external_account: 'Konto firmowe',
     group: 'Grupa SCIM',
