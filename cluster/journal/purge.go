@@ -43,7 +43,11 @@ func (s *Store) Purge(ctx context.Context, shard uint16, upTo uint64) error {
 	case cut < upTo:
 		return ErrStillLogged
 	}
-	spans, err := s.erasedSpans(shard, upTo)
+	purged, err := s.Purged(shard)
+	if err != nil {
+		return err
+	}
+	spans, err := s.erasedSpans(shard, purged, upTo)
 	if err != nil {
 		return err
 	}
@@ -61,12 +65,8 @@ func (s *Store) Purge(ctx context.Context, shard uint16, upTo uint64) error {
 // entitySubs are the sub-ranges in which the keys of an entity may have what people wrote, or the hashes of their files.
 var entitySubs = [...]Sub{subEvents, subEffects, subKeys, subReceived, subFiles, subObjects, subLoose, SubRows, SubSessions}
 
-// erasedSpans returns the keys that the erasures since the last purge concern, up to an index.
-func (s *Store) erasedSpans(shard uint16, upTo uint64) ([]pebblepurge.Span, error) {
-	purged, err := s.Purged(shard)
-	if err != nil {
-		return nil, err
-	}
+// erasedSpans returns the keys that the erasures after one index and up to another concern.
+func (s *Store) erasedSpans(shard uint16, purged, upTo uint64) ([]pebblepurge.Span, error) {
 	erasures, err := s.ErasuresFrom(shard, purged+1)
 	if err != nil {
 		return nil, err
